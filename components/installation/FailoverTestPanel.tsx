@@ -95,7 +95,7 @@ function Tests({ built, simulation, playScriptedRun, startOver }: TestsProps): V
         {built.first !== built.now ? 'Test the cluster again' : 'Test the cluster'}
       </p>
       <p class="about">
-        These tests reproduce everyday events: a power failure, a move for maintenance and a
+        These tests reproduce everyday events: a power failure, planned maintenance and a
         disconnected cable. Run each test to check your installation.
       </p>
       <ul class="action-buttons">

@@ -53,12 +53,14 @@ function CauseAndFix({
     <div class="which">
       <p ref={heading} class="heading" tabIndex={-1}>
         {isUnasked
-          ? 'Cause: a manual step after Setup was missed'
+          ? 'Cause: a required step was skipped after Setup'
           : `Cause: ${summarizeAnswer(questions, answers)}`}
       </p>
       <p>{INSTALL_CHOICES[found.choice].why}</p>
       {faultySettings.length > 1 && (
-        <p>This is not the only cause. Fix it, and then run the test again.</p>
+        <p>
+          The test failed for more than one reason. Apply this fix, and then run the test again.
+        </p>
       )}
       <button type="button" class="button right" onClick={() => fix(suspect)}>
         {found.fix}
@@ -99,7 +101,7 @@ export function FailureDiagnosis(props: FailureDiagnosisProps): VNode {
             </button>
             {wrong.includes(page.id) && (
               <span role="status">
-                This step is not the cause. Changing it gives the same result.
+                This step is not the cause. The test fails even if you change this step.
               </span>
             )}
           </li>
@@ -127,12 +129,12 @@ export function RemainingRisksList({ cluster, answers }: RemainingRisksProps): V
         Your cluster passes every test
       </p>
       <p>
-        The disks are in the mailbox server’s group, and the database depends on them. Setup does
-        not configure either of these settings for you.
+        You moved the disks to the mailbox server’s group and made the database depend on them.
+        Setup does not perform these steps for you.
       </p>
       {notes.length > 0 && (
         <>
-          <p>The tests do not cover these remaining risks:</p>
+          <p>The tests do not cover the following risks:</p>
           <ul>
             {notes.map((note) => (
               <li key={note}>{note}</li>

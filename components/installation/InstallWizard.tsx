@@ -61,7 +61,7 @@ function CompletionPage({ wizardState, navigate, open }: WizardNavigationProps):
           Setup is complete
         </p>
         <p class="about">
-          Setup reports 0 errors and 0 warnings. 240 users are waiting for their mail.
+          Setup reports 0 errors and 0 warnings. Your 240 users are waiting for their mail.
         </p>
         <div class="finish">
           <button type="button" class="button right" onClick={open}>
@@ -159,7 +159,7 @@ function WizardStatus({ page, refused }: WizardState): VNode {
         <span>
           {isAsking
             ? `Step ${page + 1} of ${WIZARD_STEPS.length}: ${WIZARD_STEPS[page]?.title}`
-            : 'No users connected yet'}
+            : 'No users are connected yet'}
         </span>
       </p>
       <p class="counts">

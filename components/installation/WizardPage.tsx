@@ -63,8 +63,8 @@ function NameAndAddressFields({ wizardState, navigate }: WizardNavigationProps):
 /** Returns the start of a rejection message: whether the option is impossible or inadvisable. */
 function rejectionPrefixOf({ error }: WizardOption): string {
   return error && INSTALL_CHOICES[error].verdict !== 'refused'
-    ? 'Windows allows this, but Microsoft advises against it.'
-    : 'Not allowed.';
+    ? 'Microsoft advises against this option, although Windows allows it.'
+    : 'This option is not allowed.';
 }
 
 interface QuestionFieldProps extends WizardNavigationProps {

@@ -102,9 +102,7 @@ export function ClusterForm(props: ClusterFormProps): VNode {
         options={witnesses.map((id) => [id, WITNESS_CHOICES[id].label])}
         onChange={(choice) => onChange(withWitness(cluster, choice))}
       />
-      {second.length > 0 && (
-        <VoteField {...props} label="Votes in the second site" nodes={second} />
-      )}
+      {second.length > 0 && <VoteField {...props} label="Second site has votes" nodes={second} />}
       {second.length > 0 && cluster.workload === 'ag' && (
         <ReplicaField {...props} label="Replicas in the second site" nodes={second} />
       )}

@@ -32,15 +32,14 @@ function Recommendations({
     return (
       <p>
         {rows.some(isLasting)
-          ? 'No suitable change was found. Each change tested either leaves a lasting outage or makes another failure worse.'
-          : 'No change is needed to survive these failures.'}
+          ? 'There are no recommended changes. None of the simulated changes keeps the service available in more scenarios without making another scenario worse.'
+          : 'The cluster already survives every simulated failure, so no changes are needed.'}
       </p>
     );
   return (
     <>
       <p class="hint">
-        Each recommendation was simulated separately. None gave a worse result in any failure
-        scenario.
+        Each change was simulated separately and did not make any failure scenario worse.
       </p>
       <ol class="recommendations">
         {recommendations.map((change) => (

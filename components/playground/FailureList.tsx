@@ -62,9 +62,7 @@ function Row({ cluster, row, procedures, isCollapsed }: RowProps): VNode {
       {details && <p>{details}</p>}
       {assumption && <p class="assumption">Assumption: {assumption}</p>}
       <p class="failure-links">
-        {otherRun && (
-          <StateLink to={runLinkFor(cluster, otherRun)}>Play the run that survives</StateLink>
-        )}
+        {otherRun && <StateLink to={runLinkFor(cluster, otherRun)}>Play the best case</StateLink>}
         {run.recovery && (
           <StateLink to={runLinkFor(cluster, run.recovery)}>Play the recovery</StateLink>
         )}

@@ -64,7 +64,7 @@ export function NodeSettings({
         ))}
         {startsWithTieBreaker(cluster) && (
           <SelectField
-            label="Node with DynamicWeight 0"
+            label="Node whose DynamicWeight is 0"
             value={cluster.withoutVote ?? '?'}
             options={[['?', 'Unknown'], ...voters.map(({ id }) => [id, id] as const)]}
             onChange={(id) => onChange({ ...cluster, withoutVote: id === '?' ? null : id })}

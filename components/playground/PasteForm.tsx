@@ -38,7 +38,9 @@ function Questions({ findings, onSubmit }: QuestionsProps): VNode {
   };
   return (
     <form class="questions" onSubmit={submit}>
-      {questions.length > 0 && <p>The output does not answer these questions:</p>}
+      {questions.length > 0 && (
+        <p>Answer these questions to supply the details that are missing from the output:</p>
+      )}
       <div class="fields">
         {questions.map(({ id, label, options }) => (
           <SelectField
@@ -88,8 +90,8 @@ export function PasteForm({ onChange }: { readonly onChange: (cluster: Cluster) 
     <details ref={details} class="paste">
       <summary>Paste PowerShell output</summary>
       <p>
-        Run these commands on a cluster node and paste their output. The commands are read-only, and
-        only the first is required. The output is not sent to any server.
+        Run these commands on a cluster node and paste their output. Only the first command is
+        required. The commands do not change the cluster, and the output stays in your browser.
       </p>
       <pre>{SUGGESTED_COMMANDS}</pre>
       <div class="field">

@@ -25,12 +25,18 @@ export function ReportTools({ cluster, analysis }: ReportToolsProps): VNode {
       await navigator.clipboard.writeText(text);
       setNotice({ message });
     } catch {
-      setNotice({ message: 'Your browser blocked the clipboard. Copy this text instead:', text });
+      setNotice({
+        message: 'Your browser blocked access to the clipboard. Copy this text manually:',
+        text,
+      });
     }
   };
   const copyMarkdown = (): void => {
     if (analysis)
-      void copy(analysisToMarkdown(cluster, analysis, pageUrl()), 'Analysis copied as Markdown');
+      void copy(
+        analysisToMarkdown(cluster, analysis, pageUrl()),
+        'Copied the analysis as Markdown',
+      );
   };
   const copyLink = (): void =>
     void copy(pageUrl() + formatPlaygroundLink({ cluster }), 'Copied a link to this cluster');

@@ -83,7 +83,8 @@ export function createPlaygroundStore(site: SiteData): PlaygroundStore {
       update({ ...view, state: shown, revision: request, problem: '', isLoading: false });
     } catch (error) {
       if (!(error instanceof InputError)) throw error;
-      const lead = source === 'url' ? 'This link could not be opened.' : 'The change was not made.';
+      const lead =
+        source === 'url' ? 'This link could not be opened.' : 'Your change could not be applied.';
       if (request === requests) update({ problem: `${lead} ${error.message}`, isLoading: false });
     }
   };

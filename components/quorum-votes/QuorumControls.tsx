@@ -18,7 +18,7 @@ const WITNESS_LOCATIONS: readonly (readonly [SiteLocation | null, string])[] = [
 ];
 
 const CLICK_MODES: readonly (readonly [NodeClickMode, string])[] = [
-  ['power', 'Toggle power'],
+  ['power', 'Power on/off'],
   ['move', 'Move'],
 ];
 
@@ -30,7 +30,7 @@ export function QuorumControls({ controller }: QuorumControllerProps): VNode {
   return (
     <div class="votes-controls">
       <fieldset class="choice">
-        <legend>When you select a node</legend>
+        <legend>Node action</legend>
         {CLICK_MODES.map(([clickMode, words]) => (
           <button
             key={clickMode}
@@ -157,7 +157,7 @@ export function FailureToleranceChart({
           now.withoutWitness > 0 &&
           now.withoutWitness === withOneNodeFewer?.withoutWitness &&
           ` (the same as with ${withOneNodeFewer.count} nodes)`}
-        {hasTwoNodeMode && servers === 2 && ' (only with Corosync’s two_node option)'}.
+        {hasTwoNodeMode && servers === 2 && ' (only with Corosync’s “two_node” option)'}.
         {name && (
           <>
             {' '}

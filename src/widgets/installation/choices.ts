@@ -37,13 +37,13 @@ const CHOICE_DEFINITIONS = {
   'unequal-servers': {
     choice: 'Using two different server models as nodes',
     verdict: 'fine',
-    why: 'The nodes do not have to be identical, but the complete solution must be on Microsoft’s list of tested cluster hardware.',
+    why: 'The nodes do not have to be identical. However, your combination of servers and storage must be on Microsoft’s list of tested cluster hardware.',
     sources: ['nodes'],
   },
   'node-is-directory': {
     choice: 'Making a node a domain controller',
     verdict: 'unsupported',
-    why: 'Cluster nodes that run Exchange must be member servers, not domain controllers.',
+    why: 'A cluster node that runs Exchange must be a member of the domain, but it must not be a domain controller.',
     sources: ['directoryNode'],
   },
   'two-sites': {
@@ -62,7 +62,7 @@ const CHOICE_DEFINITIONS = {
   'one-network': {
     choice: 'Using a single network for both clients and heartbeats',
     verdict: 'unsupported',
-    why: 'A cluster with one network runs, but that network is a single point of failure. If the active node’s network cable is disconnected, the nodes lose all contact with each other. The simulation assumes that the disconnected node then keeps the disks and that the healthy node stops its cluster service.',
+    why: 'The cluster works, but its only network is a single point of failure. If the active node’s network cable is disconnected, the nodes lose all contact with each other. The simulation assumes that the disconnected node keeps the disks, so the healthy node cannot take over.',
     shownBy: 'NODE1’s network cable is disconnected',
     sources: ['kb258750'],
     consequence: 'model',
@@ -70,55 +70,55 @@ const CHOICE_DEFINITIONS = {
   'public-clients-only': {
     choice: 'Allowing only client traffic on the public network',
     verdict: 'bites later',
-    why: 'If the public network carries client traffic only, heartbeats depend entirely on the private network. When the private network fails, the two healthy nodes compete for the quorum disk, and the loser stops its cluster service.',
-    shownBy: 'the private network is disconnected after a handoff to NODE2',
+    why: 'Heartbeats can use only the private network. If that network fails, the two nodes compete for the quorum disk. The node that does not get the disk stops its cluster service.',
+    shownBy: 'you move the mailbox server to NODE2 and the private network then fails',
     sources: ['q176320', 'roles'],
     consequence: 'model',
   },
   'public-mixed': {
     choice: 'Allowing both client and cluster traffic on the public network',
     verdict: 'fine',
-    why: 'Microsoft recommends this setting, which gives heartbeats a second path between the nodes.',
+    why: 'Microsoft recommends allowing cluster traffic on the public network, so that the nodes can still exchange heartbeats if the private network fails.',
     sources: ['roles'],
   },
   'private-not-for-cluster': {
-    choice: 'Disabling the private network for cluster use',
+    choice: 'Preventing the cluster from using the private network',
     verdict: 'bites later',
-    why: 'A network that is disabled for cluster use carries no heartbeats, so the cluster has only one usable network.',
+    why: 'The private network carries no heartbeats, so the public network is a single point of failure.',
     shownBy: 'NODE1’s network cable is disconnected',
     sources: ['roles'],
     consequence: 'model',
   },
   'private-teamed': {
-    choice: 'Teaming the private network adapters',
+    choice: 'Using network adapter teaming on the private network',
     verdict: 'unsupported',
-    why: 'Use teaming only on the public network. For redundant heartbeats, configure two separate networks.',
+    why: 'Teaming, which combines several adapters into one connection, is supported only on the public network. To give heartbeats a second path, use two separate networks.',
     sources: ['kb258750'],
   },
   'private-gateway': {
-    choice: 'Setting a default gateway on the private adapter',
+    choice: 'Setting a default gateway on the private network adapter',
     verdict: 'bites later',
-    why: 'Microsoft recommends that the private adapter has only a static IP address in its own subnet, with no default gateway, DNS server or WINS server.',
+    why: 'Microsoft recommends giving the private network adapter a static IP address in a separate subnet. Do not set a default gateway, DNS server or WINS server.',
     sources: ['kb258750'],
   },
   'binding-order': {
-    choice: 'Leaving the private adapter first in the Windows binding order',
+    choice: 'Listing the private network adapter first in the Windows binding order',
     verdict: 'bites later',
-    why: 'The public adapter must be first in the binding order. Otherwise, updates may fail to install.',
+    why: 'The binding order is the order in which Windows uses its network adapters. If the public network adapter is not first, updates may fail to install.',
     shownBy: 'you install the next service pack',
     sources: ['bindingOrder', 'updates'],
   },
   'priority-private': {
     choice: 'Giving the private network the highest priority for cluster traffic',
     verdict: 'fine',
-    why: 'Cluster traffic should prefer the private network. The Windows binding order is a separate list, in which the private adapter comes last.',
+    why: 'The nodes should use the private network for cluster traffic whenever it is available. Do not confuse this priority with the Windows binding order, which must list the public network adapter first.',
     sources: ['kb258750'],
   },
   // Shared disks
   'both-on': {
     choice: 'Formatting the shared disks with both nodes powered on',
     verdict: 'bites later',
-    why: 'Until the cluster exists, nothing stops both servers from writing to a shared disk and corrupting it.',
+    why: 'Until you create the cluster, both nodes can write to a shared disk at the same time, which can corrupt the disk.',
     shownBy: 'the disk is first checked for errors',
     sources: ['oneServerOn'],
   },
@@ -132,7 +132,7 @@ const CHOICE_DEFINITIONS = {
   'quorum-shared': {
     choice: 'Storing the databases on the quorum disk',
     verdict: 'bites later',
-    why: 'The quorum disk stays in Cluster Group, so databases on that disk cannot move with the mailbox server. Heavy database I/O can also cause the cluster to lose access to the quorum.',
+    why: 'The quorum disk must stay in the default group (Cluster Group), so the databases cannot move with the mailbox server. In addition, heavy database activity can make the quorum disk unavailable to the cluster.',
     shownBy: 'you move the mailbox server to NODE2',
     sources: ['kb280345'],
     consequence: 'model',
@@ -140,13 +140,13 @@ const CHOICE_DEFINITIONS = {
   'quorum-own': {
     choice: 'Using a dedicated 500 MB quorum disk',
     verdict: 'fine',
-    why: 'The quorum needs little space, but it should have a dedicated disk.',
+    why: 'The quorum data needs little space, but you should store it on a dedicated disk.',
     sources: ['kb280345'],
   },
   'logs-with-database': {
     choice: 'Storing the database and its transaction logs on the same disk',
     verdict: 'bites later',
-    why: 'If that disk fails, you lose both the database and its logs. Without the logs, you cannot recover mail received since the last backup.',
+    why: 'A single disk failure destroys both the database and its logs. Without the logs, you cannot recover the mail that arrived after the last backup.',
     shownBy: 'disk E: fails',
     sources: ['seed'],
     consequence: 'model',
@@ -168,10 +168,10 @@ const CHOICE_DEFINITIONS = {
     consequence: 'model',
   },
   'mount-one-root': {
-    choice: 'Mounting all the disks in folders on one root disk',
+    choice: 'Creating the mount points for all the disks on a single disk',
     verdict: 'bites later',
-    why: 'Every mounted disk depends on the root disk. If the root disk fails, all the mounted disks go offline.',
-    shownBy: 'the root disk fails',
+    why: 'If the disk that holds the mount points fails, all the other disks go offline with it.',
+    shownBy: 'the disk that holds the mount points fails',
     sources: ['mountPoints'],
     consequence: 'model',
   },
@@ -179,7 +179,7 @@ const CHOICE_DEFINITIONS = {
   'account-local-system': {
     choice: 'Running the cluster service as Local System on Windows Server 2003',
     verdict: 'refused',
-    why: 'On Windows Server 2003, the cluster service must use the same domain account on all nodes, and that account must be a local administrator on each node. Local System is used from Windows Server 2008 onwards.',
+    why: 'On Windows Server 2003, the cluster service requires a domain account that is a local administrator on every node. The service runs as Local System only on Windows Server 2008 and later.',
     sources: ['account'],
   },
   'account-expires': {
@@ -191,14 +191,14 @@ const CHOICE_DEFINITIONS = {
     consequence: 'memory',
   },
   'group-in-advance': {
-    choice: 'Creating the EXMBX group before running Setup, as for Exchange 2003',
+    choice: 'Creating the mailbox server’s group before you run Setup',
     verdict: 'bites later',
-    why: 'Exchange 2007 Setup creates the group itself. Leave the disks in Cluster Group until Setup has finished.',
+    why: 'Unlike Exchange 2003, Exchange 2007 creates the mailbox server’s group during Setup. Leave the disks in the default group (Cluster Group) until Setup has finished.',
     shownBy: 'you run Setup, or an administrator later looks for the disks',
     sources: ['changes'],
   },
   'extra-in-cluster-group': {
-    choice: 'Adding a file share to Cluster Group',
+    choice: 'Adding a file share to the default group (Cluster Group)',
     verdict: 'bites later',
     why: 'A failure of any resource in Cluster Group can affect the whole group, including the quorum disk.',
     shownBy: 'the disk that holds the share fills up',
@@ -206,7 +206,7 @@ const CHOICE_DEFINITIONS = {
   },
   // The clustered mailbox server and the passive node
   typical: {
-    choice: 'Selecting the Typical installation type in Setup',
+    choice: 'Selecting “Typical” as the installation type in Setup',
     verdict: 'refused',
     why: 'A typical installation includes the Client Access and Hub Transport roles, but a cluster node can run only the Mailbox role.',
     sources: ['wizard', 'seed'],
@@ -214,19 +214,19 @@ const CHOICE_DEFINITIONS = {
   'path-share': {
     choice: 'Using a file share, such as \\\\FILES1\\EXMBX, as the database path',
     verdict: 'refused',
-    why: 'The database path must start with a drive letter. A file share is not a disk that the cluster can move between nodes.',
+    why: 'The cluster cannot move a file share between nodes. The database path must be on a shared disk and start with a drive letter.',
     sources: ['dataPath'],
   },
   'path-local': {
     choice: 'Using a local folder, such as C:\\EXMBX, as the database path',
     verdict: 'refused',
-    why: 'C: is a local disk that only NODE1 can access. The database path must be on a shared disk.',
+    why: 'Drive C: is a local disk that only NODE1 can access. The database path must be on a shared disk.',
     sources: ['modify'],
   },
   'no-shared-switch': {
     choice: 'Omitting /CMSSharedStorage from the Setup command',
     verdict: 'bites later',
-    why: 'Without this switch, Setup configures cluster continuous replication (CCR), which keeps a separate copy of the data on each node.',
+    why: 'Without /CMSSharedStorage, Setup configures cluster continuous replication (CCR) instead of a single copy cluster. In CCR, each node keeps its own copy of the data.',
     shownBy: 'Get-MailboxServer reports ClusteredStorageType as NonShared',
     sources: ['modify'],
   },
@@ -237,9 +237,9 @@ const CHOICE_DEFINITIONS = {
     sources: ['mailboxServers'],
   },
   'far-directory': {
-    choice: 'Running Setup.com /NewCms again after it fails to find the new computer account',
+    choice: 'Rerunning Setup when it cannot find the mailbox server’s computer account',
     verdict: 'fine',
-    why: 'The cluster service creates the computer account on one domain controller, but Setup looks for it on another and times out after about 60 s. Wait for Active Directory replication, then run the command again. You do not need to reinstall the Mailbox role.',
+    why: 'Setup times out after about 60 s if the new account has not yet reached the domain controller that Setup uses. Wait for Active Directory to replicate the account, and then run “Setup.com /NewCms” again. You do not need to reinstall the Mailbox role.',
     sources: ['accounts'],
   },
   'active-twice': {
@@ -251,22 +251,22 @@ const CHOICE_DEFINITIONS = {
   'role-beside': {
     choice: 'Adding the Client Access role to the passive node',
     verdict: 'refused',
-    why: 'A cluster node can run the Mailbox role only.',
+    why: 'Mailbox is the only Exchange server role that a cluster node can run.',
     sources: ['seed', 'wrox'],
   },
   'passive-later': {
     choice: 'Postponing the installation of Exchange on NODE2',
     verdict: 'bites later',
-    why: 'Until the passive role is installed on NODE2, the mailbox server cannot fail over.',
+    why: 'The mailbox server cannot fail over until you install Exchange on NODE2.',
     shownBy: 'NODE1 loses power',
     sources: ['phases'],
     consequence: 'model',
   },
   // After Setup
   finish: {
-    choice: 'Leaving the disks in Cluster Group after Setup',
+    choice: 'Leaving the disks in the default group (Cluster Group) after Setup',
     verdict: 'bites later',
-    why: 'Setup creates the network name, IP address and Exchange resources, but it leaves the disks in Cluster Group. A handoff moves only the mailbox server’s group, so the database is separated from its disks. A power-off test does not reveal the problem, because both groups fail over together.',
+    why: 'Setup creates a group for the mailbox server but does not add the disks to it. When you move that group to the other node, the disks stay behind and the database cannot mount. Powering off the active node does not reveal this mistake, because all groups then fail over together.',
     shownBy: 'you move the mailbox server to NODE2',
     sources: ['changes'],
     consequence: 'model',
@@ -274,21 +274,21 @@ const CHOICE_DEFINITIONS = {
   'database-disk-only': {
     choice: 'Making the database depend on the database disk but not the log disk',
     verdict: 'bites later',
-    why: 'The database must also depend on its log disk. Otherwise, the cluster can take the log disk offline before the database has dismounted, and the other node then has to replay logs.',
+    why: 'If the database does not depend on its log disk, the cluster can take that disk offline while the database is still mounted. The node that takes over must then replay the transaction logs.',
     shownBy: 'you move the mailbox server to NODE2',
     sources: ['mountPoints'],
     consequence: 'model',
   },
   'test-both-ways': {
-    choice: 'Testing a handoff to NODE2 and back',
+    choice: 'Moving the mailbox server to NODE2 and back as a test',
     verdict: 'fine',
-    why: 'Testing a handoff is the last documented installation phase. It reveals disks that are in the wrong group, which a power-off test does not.',
+    why: 'Microsoft’s installation procedure ends with a test of a planned move (a handoff). Unlike powering off a node, a planned move shows whether the disks are in the correct group.',
     sources: ['phases'],
   },
   'move-with-cluster-tool': {
-    choice: 'Moving the mailbox server with Move Group in Cluster Administrator',
+    choice: 'Using Cluster Administrator’s “Move Group” command to move the mailbox server',
     verdict: 'fine',
-    why: 'Microsoft recommends the Exchange tools instead, because they check the target node first and record the reason for the move.',
+    why: 'Cluster Administrator can move the mailbox server, but Microsoft recommends the Exchange management tools. Those tools check the target node first and record the reason for the move.',
     sources: ['move'],
   },
 } as const satisfies Record<string, InstallChoice>;
@@ -298,7 +298,7 @@ export type InstallChoiceId = keyof typeof CHOICE_DEFINITIONS;
 export const VERDICT_LABELS: Readonly<Record<Verdict, string>> = {
   refused: 'Blocked.',
   unsupported: 'Not supported.',
-  'bites later': 'Can cause problems later.',
+  'bites later': 'Risky.',
   fine: 'Supported.',
 };
 

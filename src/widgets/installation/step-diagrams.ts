@@ -49,7 +49,7 @@ export function installStepDiagrams(documented: Scenario): readonly InstallStepD
   return [
     {
       title: 'Configure the networks',
-      text: 'Connect both nodes to a public network for clients and to a private network. Allow both networks to carry heartbeats, the messages that the nodes use to monitor each other.',
+      text: 'Connect both nodes to two networks: a public network for clients and a private network for cluster traffic. Allow both networks to carry heartbeats, the messages that the nodes use to monitor each other.',
       other: [
         WHY,
         `If NODE1’s public network cable is disconnected, the nodes stay in contact over the private network. NODE2 takes over, and ${describeOutage('network-cable')}.`,
@@ -61,7 +61,7 @@ export function installStepDiagrams(documented: Scenario): readonly InstallStepD
       text: 'Power off NODE2. On NODE1, format three shared disks: a database disk, a log disk and a quorum disk. The cluster uses the quorum disk to decide which node stays online.',
       other: [
         WHY,
-        'Until the cluster exists, two running nodes could write to the same disk and corrupt it.',
+        'Until you create the cluster, two running nodes can write to the same disk and corrupt it.',
       ],
       frame: frameAtStage('disks', true),
     },
@@ -79,14 +79,14 @@ export function installStepDiagrams(documented: Scenario): readonly InstallStepD
       text: 'Run Exchange Setup on NODE1, and select only the Active Clustered Mailbox Role. Set the database path to a folder on the shared database disk.',
       other: [
         WHY,
-        'Setup creates a second group, which contains the mailbox server’s network name, IP address and services.',
+        'Setup creates a separate resource group for the mailbox server. This group contains the server’s network name, IP address and services.',
       ],
       frame: frameAtStage('database'),
     },
     {
       title: 'Install Exchange on the passive node',
       text: 'Run Exchange Setup on NODE2, and select the Passive Clustered Mailbox Role.',
-      other: [WHY, 'NODE2 cannot take over from NODE1 until it has Exchange installed.'],
+      other: [WHY, 'NODE2 cannot take over from NODE1 until you install Exchange on NODE2.'],
       frame: frameAtStage('passive role'),
     },
     {

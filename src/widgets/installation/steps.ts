@@ -7,7 +7,7 @@ export const WIZARD_STEPS: readonly WizardStep[] = [
     title: 'Networks',
     heading: 'Configure the networks',
     about:
-      'NODE1 and NODE2 run Windows Server 2003. Clients connect over the public network. The nodes will monitor each other with messages called heartbeats.',
+      'You are building a cluster from two Windows Server 2003 computers, NODE1 and NODE2. The nodes need a network connection to serve clients and to exchange heartbeats, the messages that they use to monitor each other.',
     screen: 'NODE1',
     questions: [
       {
@@ -26,23 +26,23 @@ export const WIZARD_STEPS: readonly WizardStep[] = [
           {
             value: '2',
             label: 'Two',
-            detail: 'the second is for heartbeats only',
+            detail: 'the public network and a heartbeat network',
             summary: 'two networks',
           },
           {
             value: 'unused',
             label: 'Two',
-            detail: 'the second is for backups only',
+            detail: 'the public network and a network for backup jobs',
             summary: 'second network not used for heartbeats',
             choice: 'private-not-for-cluster',
-            fix: 'Enable the second network for cluster use',
+            fix: 'Allow heartbeats on the second network',
             after: 'With two networks',
           },
         ],
       },
       {
         question: 'public',
-        prompt: 'Which traffic do you allow on the public network?',
+        prompt: 'Which traffic do you allow on the public (client) network?',
         options: [
           {
             value: 'client',
@@ -69,7 +69,7 @@ export const WIZARD_STEPS: readonly WizardStep[] = [
     title: 'Disks',
     heading: 'Prepare the shared disks',
     about:
-      'Both nodes are connected to one disk array, and you need to format its disks. One disk will be the quorum disk. If the nodes lose contact, only the node that owns this disk stays online.',
+      'Format the disks in the shared disk array, and choose one of them as the quorum disk. If the nodes lose contact with each other, only the node that owns the quorum disk stays online.',
     screen: 'NODE1',
     questions: [
       {
@@ -92,7 +92,7 @@ export const WIZARD_STEPS: readonly WizardStep[] = [
       },
       {
         question: 'quorum',
-        prompt: 'Which disk is the quorum disk?',
+        prompt: 'Which drive do you use as the quorum disk?',
         options: [
           {
             value: 'own',
@@ -106,14 +106,14 @@ export const WIZARD_STEPS: readonly WizardStep[] = [
             detail: 'the large disk, which has free space',
             summary: 'quorum on drive E:',
             choice: 'quorum-shared',
-            fix: 'Move the quorum to a dedicated disk',
+            fix: 'Use a dedicated quorum disk',
             after: 'With a dedicated quorum disk',
           },
         ],
       },
     ],
     windows2008Note:
-      'The disk can be a disk witness, which has one quorum vote, as each node does.',
+      'A disk witness can replace the quorum disk. The witness and the nodes have one vote each.',
   },
   {
     id: 'cluster',
@@ -152,14 +152,14 @@ export const WIZARD_STEPS: readonly WizardStep[] = [
       },
     ],
     windows2008Note:
-      'The cluster service runs as Local System and needs no domain account. You validate the cluster with a wizard before you install Exchange.',
+      'The cluster service runs as Local System, so it does not need a domain account. Before you install Exchange, run the cluster validation wizard.',
   },
   {
     id: 'mailbox-server',
     title: 'Active node',
     heading: 'Install the active node',
     about:
-      'Exchange Setup creates a clustered mailbox server. It has its own network name and IP address, which move with it between the nodes.',
+      'Exchange Setup creates a clustered mailbox server, which can run on either node. The mailbox server keeps the same network name and IP address when it moves between nodes.',
     screen: 'NODE1',
     questions: [
       {
@@ -214,7 +214,8 @@ export const WIZARD_STEPS: readonly WizardStep[] = [
         ],
       },
     ],
-    windows2008Note: 'You use the same Setup program and the same switches.',
+    windows2008Note:
+      'The Setup program and its command-line options are the same as on Windows Server 2003.',
   },
   {
     id: 'second-server',
@@ -234,7 +235,7 @@ export const WIZARD_STEPS: readonly WizardStep[] = [
             detail: 'postpone the installation until next week',
             summary: 'Exchange not installed on NODE2',
             choice: 'passive-later',
-            fix: 'Install the passive role on NODE2',
+            fix: 'Install Exchange on NODE2',
             after: 'With a passive node',
           },
           {
@@ -245,7 +246,7 @@ export const WIZARD_STEPS: readonly WizardStep[] = [
           },
           {
             value: 'beside',
-            label: 'Passive Clustered Mailbox and Client Access roles',
+            label: 'Passive role and Client Access role',
             detail: 'NODE2 also hosts Outlook Web Access',
             error: 'role-beside',
           },
@@ -270,7 +271,7 @@ export const REVIEW_STEP: WizardStep = {
   questions: [
     {
       question: 'disks',
-      prompt: 'Do you want to change the groups?',
+      prompt: 'Do you want to change the resource groups?',
       options: [
         {
           value: 'left',
@@ -300,7 +301,7 @@ export const REVIEW_STEP: WizardStep = {
     },
   ],
   windows2008Note:
-    'Microsoft lists disk dependencies as a separate installation phase only for Windows Server 2003.',
+    'Microsoft’s installation procedure has no separate step for adding disk dependencies.',
 };
 
 export const ALL_WIZARD_STEPS: readonly WizardStep[] = [...WIZARD_STEPS, REVIEW_STEP];

@@ -6,14 +6,14 @@ export function heartbeatNetworkError({
   public: publicRole,
 }: Partial<InstallConfiguration>): string {
   return publicRole === 'client' && (networks === '1' || networks === 'unused')
-    ? 'No network would be able to carry heartbeats. A cluster needs at least one such network, and Microsoft requires two for a supported configuration (KB 258750).'
+    ? 'At least one network must carry heartbeats. For a supported configuration, Microsoft requires two heartbeat networks (see Knowledge Base article 258750).'
     : '';
 }
 
 /** Returns an error if the database drive does not exist, otherwise an empty string. */
 export function databaseDriveError({ quorum, path }: Partial<InstallConfiguration>): string {
   return quorum === 'shared' && path === 'Q'
-    ? 'The databases cannot be on drive Q: because that drive does not exist when the quorum is on drive E:.'
+    ? 'The databases cannot be stored on drive Q. That drive exists only if the cluster has a dedicated quorum disk.'
     : '';
 }
 

@@ -65,7 +65,7 @@ const THRESHOLDS: readonly Threshold[] = [
   },
   {
     parameter: 'logGenerationPeriod',
-    label: 'Time to fill a log (s)',
+    label: 'Time to fill a log file (s)',
     scale: 1_000,
     appliesTo: ({ copies }) => copies.length > 0,
   },

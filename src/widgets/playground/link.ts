@@ -102,7 +102,7 @@ function parseDesignFields(name: string, fields: readonly (readonly string[])[])
 export function parsePlaygroundLink(fragment: string): PlaygroundState | null {
   if (!/^(?:cluster|design|run)(?:=|%(?:25)*3D)/.test(fragment)) return null;
   if (fragment.length > MAX_LINK_LENGTH)
-    throw new InputError(`It has ${fragment.length} characters, and the limit is 2,000.`);
+    throw new InputError(`The link is ${fragment.length} characters long, but the limit is 2,000.`);
   const [settings = '', run] = cleanUrlFragment(fragment).split(/(?:^|;)run=/);
   const [[kind, value = ''] = [], ...fields] = settings
     .split(';')

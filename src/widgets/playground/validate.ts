@@ -48,9 +48,9 @@ function conflictIn({
   if (workload === 'dag' && (witnessType === 'cloud' || witnessType === 'disk'))
     return `An Exchange database availability group cannot use a ${witnessType} witness. Choose a file share witness.`;
   if (witnessType === 'cloud' && (version === '2008' || version === '2012r2'))
-    return 'A cloud witness requires Windows Server 2016 or later. Choose another witness or a later version.';
+    return 'A cloud witness requires Windows Server 2016 or later. Change the witness type or the Windows version.';
   if (workload === 'ag' && version === '2008')
-    return 'The playground simulates availability groups only on Windows Server 2012 R2 and later. Choose one of those versions or another workload.';
+    return 'The playground simulates availability groups only on Windows Server 2012 R2 and later. Change the Windows version or the workload.';
   return null;
 }
 

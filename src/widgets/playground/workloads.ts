@@ -53,7 +53,7 @@ export const WORKLOADS: Readonly<Record<WorkloadId, Workload>> = {
     sharedDiskResources: [{ id: 'virtual-machine', name: 'Virtual machine', type: 'generic' }],
   },
   disks: {
-    label: 'Any other role with shared disks',
+    label: 'Other workload on shared disks',
     nodePrefix: 'NODE',
     role: 'ROLE1',
     sharedDiskResources: [

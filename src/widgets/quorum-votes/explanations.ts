@@ -30,10 +30,10 @@ function explainForcedQuorum(quorumState: QuorumState, forced: EvaluatedPartitio
   );
   if (others.length === 0) return 'Forcing quorum was safe, because no other node is running.';
   if (others.some(({ verdict }) => verdict === 'goes on'))
-    return 'Forcing quorum was not safe: the other partition is also online, and both accept writes.';
+    return 'Forcing quorum caused split-brain. Two groups of nodes are now accepting writes independently.';
   return others.some(({ verdict }) => verdict !== 'stops')
-    ? 'Forcing quorum was risky, because the other partition may also be online.'
-    : 'Forcing quorum is harmless here, because the other nodes have stopped. In a real outage, you must confirm that first, because the cluster cannot.';
+    ? 'Forcing quorum was risky, because the unreachable nodes may still be accepting writes.'
+    : 'Forcing quorum was safe, because the unreachable nodes have stopped serving clients. In a real outage, confirm that they have stopped before you force quorum. The cluster cannot check for you.';
 }
 
 function explainUndocumentedCase(
@@ -41,16 +41,16 @@ function explainUndocumentedCase(
   { servers }: EvaluatedPartition,
 ): string {
   return servers.length === 1 && !cluster.isWitnessOn
-    ? 'Sources disagree on whether a failed witness keeps its vote when only two nodes are left.'
-    : 'The nodes in this site left the cluster before the others and have no vote. It is not fully documented whether the witness lets them start the cluster anyway.';
+    ? 'This node may lose quorum. The result depends on whether a failed witness still counts as a vote in a two-node cluster, and published descriptions of this case differ.'
+    : 'The nodes in this site lost their votes when they left the cluster. Microsoft does not fully document whether a witness allows such nodes to restart the cluster.';
 }
 
 function explainChanceResult({ cluster, design }: QuorumState, side: EvaluatedPartition): string {
   if (side.isTwoNodeMode)
-    return 'With the two_node option, each node has quorum on its own. The node that fences the other first stays online.';
+    return 'With Corosync’s “two_node” option, both nodes keep quorum, and each tries to fence (power off) the other. The faster node stays online.';
   const isLast = design.servers.length === 2 && cluster.servers.some(({ isOn }) => !isOn);
-  return `This partition has ${describeMembers(side, null)}, exactly half of the cluster. Dynamic quorum removed one node’s vote to make the total odd, and you cannot predict which node it chose.${
-    isLast ? ' In a clean shutdown, a node transfers its vote to the other node first.' : ''
+  return `This partition has ${describeMembers(side, null)}, exactly half of the cluster. Dynamic quorum has removed one node’s vote to keep the number of votes odd. You cannot predict which node lost its vote.${
+    isLast ? ' If you shut down a node cleanly, it transfers its vote to the remaining node.' : ''
   }`;
 }
 
@@ -73,15 +73,15 @@ function explainPartition(
   }
   if (side.isTwoNodeMode)
     return verdict === 'stops'
-      ? 'After both nodes have been down, a node does not start any resources until it has seen the other node.'
-      : 'With the two_node option, one node is enough for quorum. That node first fences the other node to make sure that it is off.';
+      ? 'Both nodes were down, so this node does not start any resources until it can contact the other node.'
+      : 'With Corosync’s “two_node” option, a single node keeps quorum. Before it takes over, it fences (powers off) the other node.';
   if (verdict === 'stops')
-    return `${membersText}. It does not hold a majority of the votes, so it goes offline to prevent split-brain.`;
+    return `${membersText}. Without a majority of the votes, the site goes offline to prevent split-brain.`;
   if (isSplitBrain(quorumState))
-    return `${membersText}. It has a majority, but the partition with forced quorum is also active.`;
+    return `${membersText}. The site holds a majority of the votes and stays online, even though you forced quorum in another site.`;
   const hasOtherRunningNodes =
     cluster.servers.filter(({ isOn }) => isOn).length > side.servers.length;
-  return `${membersText}. ${hasOtherRunningNodes ? 'It holds a majority of the votes, so it can safely stay online.' : 'It holds a majority of the votes even without the other nodes.'}`;
+  return `${membersText}. ${hasOtherRunningNodes ? 'With a majority of the votes, the site can safely stay online.' : 'With a majority of the votes, the site stays online.'}`;
 }
 
 /** A number, such as a vote count, with its label and explanation. */
@@ -106,7 +106,7 @@ function describeDynamicVoters({ cluster, assignment }: QuorumState): string {
   const count = assignment.servers.length;
   const isOdd = count % 2 === 1;
   if (cluster.witness !== null && !assignment.witness && count === 2)
-    return 'If the failed witness keeps its vote, there are 3 votes in total. Sources disagree on whether it does.';
+    return 'The simulation assumes that dynamic quorum removes the votes of the failed witness and one node. A real two-node cluster may keep all 3 votes.';
   const removedNodesNote =
     count < cluster.servers.length ? ' A node that has left the cluster has no vote.' : '';
   if (assignment.witness)
@@ -127,7 +127,7 @@ export function describeVoters(quorumState: QuorumState): string {
     const recalculation =
       next === assignment
         ? ''
-        : ` When nodes leave or join, dynamic quorum recalculates the votes. The new total will be ${of}, with ${needed} needed for quorum.`;
+        : ` When nodes leave or join, dynamic quorum recalculates the votes. After the recalculation, the cluster needs ${needed} of ${of} ${of === 1 ? 'vote' : 'votes'}.`;
     return describeDynamicVoters(quorumState) + recalculation;
   }
   const count = assignment.servers.length;
@@ -135,7 +135,7 @@ export function describeVoters(quorumState: QuorumState): string {
   const voters = haveVotes(count, assignment.witness ? witness?.toLowerCase() : undefined);
   const limit =
     count < all ? ` The cluster has ${all} nodes, but only ${count} are allowed to vote.` : '';
-  return `${voters}${limit} A failed node still counts towards the total.`;
+  return `${voters}${limit} The total number of votes does not change when a node fails.`;
 }
 
 /** Returns the number of votes to display for one site. */
@@ -195,8 +195,8 @@ export function explainVoteTotals(quorumState: QuorumState): readonly NumberWith
   );
   const half =
     of % 2 === 0
-      ? 'Exactly half is not enough.'
-      : 'Because the total is odd, two partitions cannot tie.';
+      ? 'A partition with exactly half of the votes does not have quorum.'
+      : 'The number of votes is odd, so a tie is not possible.';
   return [
     {
       number: String(of),
@@ -208,10 +208,10 @@ export function explainVoteTotals(quorumState: QuorumState): readonly NumberWith
       number: String(needed),
       text: needed === 1 ? 'vote needed for quorum' : 'votes needed for quorum',
       why: isTwoNodeMode
-        ? 'One vote is enough only with Corosync’s two_node option, which pcs sets for two-node clusters. Without this option, as in Proxmox VE, a single node loses quorum.'
+        ? 'Corosync’s “two_node” option lets a single node keep quorum. The pcs setup tool enables this option for two-node clusters. Proxmox VE does not, so it needs both nodes for quorum.'
         : needed === 1
-          ? 'The node that has the only vote stays online.'
-          : `Only one partition can have more than half of the votes. ${half}`,
+          ? 'Only one node has a vote, so the cluster loses quorum if that node fails.'
+          : `Quorum requires more than half of the votes. ${half}`,
       tone: 'offline',
     },
   ];

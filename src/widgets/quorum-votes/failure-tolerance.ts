@@ -62,9 +62,9 @@ export function failureToleranceTable(
     caption: [
       `The table shows how many node failures a cluster can survive with ${QUORUM_PRODUCTS[product].name}.`,
       product === 'windows-today' &&
-        'Windows Server 2008 has no dynamic quorum, so only the columns for simultaneous failures apply to it.',
+        'For Windows Server 2008, which has no dynamic quorum, use the columns for simultaneous failures.',
       QUORUM_PRODUCTS[product].hasTwoNodeMode &&
-        'A two-node cluster without a witness survives a failure only with Corosync’s two_node option.',
+        'A two-node cluster without a witness survives a failure only with Corosync’s “two_node” option.',
     ]
       .filter(Boolean)
       .join(' '),

@@ -63,21 +63,21 @@ export function quorumHeadline(quorumState: QuorumState): string {
     return `The ${name} ${withQuorum.isForced ? 'runs with forced quorum' : 'keeps quorum'}`;
   }
   const isAny = (wanted: QuorumVerdict): boolean => sides.some(({ verdict }) => verdict === wanted);
-  if (isAny('toss')) return 'The result depends on chance';
-  return isAny('open') ? 'The result is uncertain' : 'The cluster loses quorum';
+  if (isAny('toss')) return 'Quorum depends on chance';
+  return isAny('open') ? 'The cluster may lose quorum' : 'The cluster loses quorum';
 }
 
 /** Returns the line below the headline, which usually gives the vote count. */
 export function quorumSubheading(quorumState: QuorumState): string {
   if (isSplitBrain(quorumState))
-    return 'Each partition accepts different writes. The changes from one of them will have to be discarded.';
+    return 'The two partitions accept writes independently, so one partition’s changes will be lost.';
   if (quorumState.cluster.overruled !== null)
-    return 'The other nodes restart and rejoin. Everything they wrote during the partition is lost.';
+    return 'The other nodes restart and rejoin the cluster. The data that they wrote while the sites were disconnected is lost.';
   const sides = evaluatedPartitionsOf(quorumState);
   const withQuorum = sides.find(({ verdict }) => verdict === 'goes on');
   const { of = 0, needed = 0 } = sides[0] ?? {};
   if (of === 1 && sides.some(({ verdict }) => verdict === 'toss'))
-    return 'Only one node has a vote, so quorum depends on which node is lost';
+    return 'The cluster keeps quorum only if the node with the single vote is still running';
   return withQuorum && !withQuorum.isForced
     ? `${withQuorum.votes} of ${of} votes available, ${needed} needed`
     : `Quorum requires ${needed} of ${of} votes in one partition`;

@@ -10,7 +10,7 @@ const keepalived: SplitBrainProduct = {
   faults: { cut: 'Disconnect the nodes', freeze: 'Freeze NODE1 for 6 s' },
   repair: 'Reconnect the nodes',
   canRepair: isCut,
-  choices: [['NODE2 notifies NODE1', 'silently', 'and tells NODE1']],
+  choices: [['Notify NODE1 of a failover', 'silently', 'and tells NODE1']],
   // The takeover time is three missed VRRP advertisements at one per second, plus a skew time of
   // 156/256 s for a priority of 100 (RFC 5798).
   steps: ({ choices: [notifiesFirstNode] }) => [
@@ -26,8 +26,8 @@ const keepalived: SplitBrainProduct = {
       second: 'waits',
       text: 'NODE1 resumes, and NODE2 releases the IP address',
       why: notifiesFirstNode
-        ? 'NODE2 notifies NODE1, which announces to the network that it has the address again.'
-        : 'NODE1 is unaware of the failover, so it does not announce the address again. The network still sends clients to NODE2.',
+        ? 'NODE2 notifies NODE1 of the failover. NODE1 then tells the network that it owns the IP address again.'
+        : 'NODE1 did not detect the failover, so it does not tell the network that it owns the IP address. Client traffic still goes to NODE2.',
     },
     {
       isRepair: true,
@@ -62,7 +62,7 @@ const pacemaker: SplitBrainProduct = {
           at: 6.6,
           second: 'serves',
           text: 'NODE2 loses contact with NODE1 and takes over',
-          why: 'Fencing is disabled, so the cluster does not make sure that NODE1 has stopped.',
+          why: 'Fencing is disabled, so NODE2 takes over without confirming that NODE1 has stopped.',
         },
       ];
     if (power === 1)
@@ -79,7 +79,7 @@ const pacemaker: SplitBrainProduct = {
           text: 'NODE2 accepts your confirmation and takes over',
           why: isAlive
             ? 'NODE1 is still running, so both nodes now write data.'
-            : 'This is safe because NODE1 is powered off.',
+            : 'The takeover is safe because NODE1 is powered off.',
         },
       ];
     return [
@@ -152,7 +152,7 @@ const patroni: SplitBrainProduct = {
       isRepair: true,
       at: 10,
       first: 'waits',
-      text: 'NODE1 rejoins as a replica of NODE2 (with use_pg_rewind enabled)',
+      text: 'NODE1 rejoins as a replica of NODE2 because “use_pg_rewind” is enabled',
     },
   ],
 };
@@ -176,7 +176,7 @@ const sentinel: SplitBrainProduct = {
     {
       at: 30,
       text: 'Two Sentinels agree that NODE1 is down',
-      why: 'This meets the configured quorum for declaring the master down.',
+      why: 'The “quorum” setting requires two Sentinels to agree before a failover can start.',
     },
     {
       at: 32,
@@ -190,8 +190,8 @@ const sentinel: SplitBrainProduct = {
       second: requiresReplica ? 'stopped' : 'serves',
       text: 'The Sentinels promote NODE2',
       why: requiresReplica
-        ? 'NODE2 has no replica either, so it also rejects writes. Rejecting writes without a replica is useful only if there is a third node.'
-        : 'The two Sentinels are a majority, so they can promote a replica. They cannot reach NODE1 to demote it, so there are now two masters.',
+        ? 'NODE2 rejects writes because it has no replica. To accept writes after a failover, you need a third Redis server.'
+        : 'Two of the three Sentinels form a majority, which is enough to promote NODE2. They cannot reach NODE1 to demote it, so both nodes are now masters.',
     },
     { isRepair: true, at: 1, if: four === 1, first: 'serves', text: 'NODE1 is still the master' },
     {

@@ -32,7 +32,7 @@ const FAULT_TEXTS: Readonly<Record<SplitBrainFault, string>> = {
   cut: 'A network failure separates NODE1 from NODE2',
   power: 'NODE1 loses power',
   freeze: 'NODE1 freezes',
-  hang: 'Patroni hangs on NODE1, while PostgreSQL keeps running',
+  hang: 'Patroni freezes on NODE1, but PostgreSQL keeps running',
   'stop-etcd': 'etcd stops responding to both nodes',
 };
 /** The seconds between the last automatic event and the repair. */

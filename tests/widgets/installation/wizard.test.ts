@@ -33,7 +33,7 @@ function answer(wizard: WizardState, detail: string): WizardState {
 }
 
 test('a page is complete only when all of its questions are answered', () => {
-  const half = answer(INITIAL_WIZARD_STATE, 'the second is for heartbeats only');
+  const half = answer(INITIAL_WIZARD_STATE, 'the public network and a heartbeat network');
   expect(isPageComplete(half)).toBe(false);
   expect(isPageComplete(answer(half, 'no heartbeats'))).toBe(true);
 });
@@ -82,7 +82,7 @@ test('with the database on the quorum disk, the review step offers to move only 
 
 test('a saved wizard state is restored unless it is invalid', () => {
   const left = changeWizardPage(
-    answer(INITIAL_WIZARD_STATE, 'the second is for heartbeats only'),
+    answer(INITIAL_WIZARD_STATE, 'the public network and a heartbeat network'),
     1,
   );
   expect(restoreWizardState(structuredClone(left))).toEqual(left);
@@ -184,8 +184,8 @@ test.each([
   ['constructor:2', '“constructor” is not an installation setting'],
   ['__proto__:2', 'is not an installation setting'],
   ['disks:left,disks:both', 'twice'],
-  ['networks:1,public:client', 'No network would be able to carry heartbeats'],
-  ['quorum:shared,path:Q', 'cannot be on drive Q:'],
+  ['networks:1,public:client', 'At least one network must carry heartbeats'],
+  ['quorum:shared,path:Q', 'cannot be stored on drive Q'],
   ['name:<b>,disks:left', '“<b>” is not a valid server name'],
   ['name:NODE1', 'NODE1 is already in use'],
   ['address:10.0.0.11', 'already used by NODE1'],

@@ -152,9 +152,21 @@ const table = (...rows: string[]): string =>
   ['Name       State', '----       -----', ...rows].join('\n');
 
 test.each([
-  ['only other text', 'Dear all, the cluster is down.', /No list of nodes.*Get-ClusterNode/],
-  ['only networks', table('Cluster Network 1  Up', 'Cluster Network 2  Up'), /No list of nodes/],
-  ['a shortened name', table('A          Up', 'SQLPROD... Up'), /Line 4, “SQLPROD... Up”.*cut off/],
+  [
+    'only other text',
+    'Dear all, the cluster is down.',
+    /does not contain a list of nodes.*Get-ClusterNode/,
+  ],
+  [
+    'only networks',
+    table('Cluster Network 1  Up', 'Cluster Network 2  Up'),
+    /does not contain a list of nodes/,
+  ],
+  [
+    'a shortened name',
+    table('A          Up', 'SQLPROD... Up'),
+    /Line 4, “SQLPROD... Up”.*truncated/,
+  ],
   [
     'a cut-off row',
     table('A          Up', 'B          Up', 'SQL'),
@@ -182,7 +194,7 @@ test.each([
   ],
   ['two clusters', `${sample(2)}\n\n${sample(7)}`, /more than one cluster/],
   ['a disk-only quorum', sample(3).replace('NodeAndDiskMajority', 'DiskOnly'), /disk-only quorum/],
-  ['more than 1 MB', 'é'.repeat(600_000), /limit of 1 MB/],
+  ['more than 1 MB', 'é'.repeat(600_000), /1 MB limit/],
 ])('a paste that contains %s is refused with the cause', (_, text, message) => {
   expect(() => readClusterOutput(text)).toThrow(message);
 });

@@ -215,7 +215,7 @@ test.each<Case>([
 test('the explanation for a two-node Pacemaker cluster without a witness mentions the two_node option', () => {
   const needed = (witness: SiteLocation | null): string | undefined =>
     explainVoteTotals(stateAfter(2, witness, off(2), 'pacemaker'))[1]?.why;
-  expect(needed(null)).toMatch(/only with Corosync’s two_node.*Proxmox VE.*loses quorum/);
+  expect(needed(null)).toMatch(/“two_node” option.*Proxmox VE.*needs both nodes/);
   expect(needed('third')).not.toContain('two_node');
 });
 
@@ -316,8 +316,13 @@ test('the explanation always lists the total, the majority and the votes of each
 
 test.each<[string, SiteLocation | null, QuorumAction[], RegExp]>([
   ['no other node is running', 'second', [lose('second'), force('first')], /was safe/],
-  ['the other partition is online', 'second', [cut, force('first')], /was not safe/],
-  ['the other partition has stopped', null, [cut, force('first')], /other nodes have stopped/],
+  ['the other partition is online', 'second', [cut, force('first')], /caused split-brain/],
+  [
+    'the other partition has stopped',
+    null,
+    [cut, force('first')],
+    /unreachable nodes have stopped/,
+  ],
 ])('the explanation says whether forcing quorum was safe when %s', (_, witness, actions, words) => {
   const quorumState = actions.reduce(
     applyQuorumAction,
@@ -338,7 +343,7 @@ test('the answer to the prediction question names the sites that lose quorum', (
 });
 
 test.each([
-  ['2 none windows-today lose-one-server', 'The result depends on chance'],
+  ['2 none windows-today lose-one-server', 'Quorum depends on chance'],
   ['2 third windows-today lose-one-server', 'The second site keeps quorum'],
   ['4 third windows-today lose-the-first-site', 'The second site keeps quorum'],
   ['4 first windows-today lose-the-first-site', 'The cluster loses quorum'],
@@ -359,7 +364,7 @@ test('after a failure, the summary shows the original vote count and the explana
   const cut = runQuorumActionSequence('4 second windows-today cut-the-link');
   expect(quorumSubheading(cut)).toBe('3 of 5 votes available, 3 needed');
   expect(explainVoteTotals(cut)[0]?.why).toMatch(
-    /The new total will be 3, with 2 needed for quorum/,
+    /After the recalculation, the cluster needs 2 of 3 votes/,
   );
 });
 
@@ -373,6 +378,6 @@ test('the Markdown export uses the quorum rules of the product that the "product
   // With four votes and three needed, neither half has quorum. Dynamic quorum instead removes one
   // node's vote, and which node loses it cannot be predicted.
   expect(markdownFor('windows-2008')).toContain('The cluster loses quorum.');
-  expect(markdownFor()).toContain('The result depends on chance.');
+  expect(markdownFor()).toContain('Quorum depends on chance.');
   expect(markdownFor('windows-2008')).toContain('with Windows Server 2008.\n\n| Nodes |');
 });

@@ -27,7 +27,7 @@ function witnessChanges(cluster: Cluster): readonly Change[] {
   }
   const preposition = cluster.witness === null ? 'in' : 'to';
   const costs = {
-    third: 'Both sites need their own network connection to the third site.',
+    third: 'The first and second sites each need their own network connection to the third site.',
     first: 'If the first site fails, the witness fails with it.',
   };
   return (['third', 'first'] as const)
@@ -46,13 +46,13 @@ function voteChanges(cluster: Cluster): readonly Change[] {
   const restore: Change = {
     subject: 'votes',
     title: `Give ${describeList(namesOf(without))} a vote`,
-    cost: 'Set NodeWeight to 1. First check why the vote was removed.',
+    cost: 'Find out why the vote was removed before you restore it. To restore a node’s vote, set its NodeWeight property to 1.',
     cluster: withNodeSettings(cluster, without, { hasVote: true }),
   };
   const remove: Change = {
     subject: 'votes',
     title: `Remove the vote from ${describeList(namesOf(remote))}`,
-    cost: 'Set NodeWeight to 0 on those nodes. If the first site fails, you will have to force quorum.',
+    cost: 'After this change, you must force quorum if the first site fails. To remove a node’s vote, set its NodeWeight property to 0.',
     cluster: withNodeSettings(cluster, remote, { hasVote: false }),
   };
   const canRemove = remote.length > 0 && nodesIn(cluster, 'first').some(({ hasVote }) => hasVote);
@@ -75,7 +75,7 @@ function replicaChanges(cluster: Cluster): readonly Change[] {
     {
       subject: 'replicas',
       title: `Use automatic failover on ${describeList(namesOf(nodes))}`,
-      cost: 'Applications must be able to reconnect after a failover that no administrator started.',
+      cost: 'Your applications must be able to reconnect after an automatic failover.',
       cluster: withNodeSettings(cluster, nodes, { replica: 'automatic' }),
     },
   ];
@@ -90,7 +90,7 @@ function nodeChanges(cluster: Cluster): readonly Change[] {
     return nodes.slice(-1).map((node) => ({
       subject: 'nodes',
       title: `Move ${node.id} to the ${place} site`,
-      cost: `The ${from} site has one node less to carry the load.`,
+      cost: `The ${from} site will have fewer nodes to handle its workload.`,
       cluster: withNodeSettings(cluster, [node], { place }),
     }));
   });
@@ -104,7 +104,7 @@ function nodeChanges(cluster: Cluster): readonly Change[] {
     return {
       subject: 'nodes',
       title: hasTwoSites(cluster) ? `Add a node to the ${place} site` : 'Add a node',
-      cost: 'The change requires another server and its licences.',
+      cost: 'You need an additional server and software licences for it.',
       cluster: isOverLimit
         ? withNodeSettings(larger, larger.servers.slice(-1), { replica: 'async' })
         : larger,

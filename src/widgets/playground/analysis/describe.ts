@@ -22,22 +22,25 @@ export const OUTCOME_LABELS: Readonly<Record<Outcome, string>> = {
 };
 
 const CAUSES: Readonly<Record<OutageCause, string>> = {
-  'no-nodes': 'No node is left running.',
-  storage: 'Every node uses the same disks, so a failover cannot help.',
+  'no-nodes': 'All nodes are down.',
+  storage: 'A failover cannot restore the service, because all nodes use the same disks.',
   quorum: 'The cluster loses quorum.',
-  unreachable: 'The second site keeps quorum, but users in the first site cannot reach it.',
+  unreachable:
+    'The second site keeps quorum, but users in the first site cannot connect to the service.',
   'no-failover-target':
     'The cluster keeps quorum, but no remaining node can take over automatically.',
 };
 
 function describeRun({ outcome, cause, wasDown, owners, downtime }: RunResult): string {
   if (cause !== null)
-    return wasDown ? `The shutdown alone stops the service. ${CAUSES[cause]}` : CAUSES[cause];
+    return wasDown
+      ? `The service stops as soon as the node is shut down for patching. ${CAUSES[cause]}`
+      : CAUSES[cause];
   if (outcome === 'no-outage') return '';
   const [before, after] = owners;
   const duration = describeDuration(downtime);
   if (before === 'several' || after === 'several')
-    return `The affected databases are activated on other members after ${duration}.`;
+    return `The affected databases are activated on other servers after ${duration}.`;
   return before === after
     ? `The service resumes on ${after} after ${duration}.`
     : `${after} takes over after ${duration}.`;
@@ -60,7 +63,7 @@ function describeRecovery(recovery: ManualRecovery): string {
 
 /** Explains a row's outcome and any manual recovery. Empty if there is no outage. */
 export function describeRow({ runs: [worst, best] }: AnalysisRow): string {
-  const chance = `The outcome depends on which node loses its vote to dynamic quorum. If ${worst.pick} loses it, the service stays down. If ${best?.pick} loses it, the service ${best?.outcome === 'recovers' ? `recovers after ${describeDuration(best.downtime)}` : 'stays online'}.`;
+  const chance = `The outcome depends on which node’s vote dynamic quorum removes. If ${worst.pick} has no vote, the service stays down. If ${best?.pick} has no vote, the service ${best?.outcome === 'recovers' ? `recovers after ${describeDuration(best.downtime)}` : 'stays online'}.`;
   const recovery = worst.recovery ? ` ${describeRecovery(worst.recovery)}` : '';
   return `${best ? chance : describeRun(worst)}${recovery}`;
 }
@@ -74,19 +77,19 @@ export function rowAssumptionOf(cluster: Cluster, { fault, outcome, runs }: Anal
   if (fault === 'link' && workload === 'dag' && runs[0].isInSecondSite)
     return 'Users can still reach the second site, where the databases are now active.';
   if (fault === 'link' && witness === 'third' && isTie)
-    return 'Both sites can reach the witness. When the link between the sites fails, the first site gets the witness vote.';
+    return 'Both sites can still reach the witness, and the first site gets the witness’s vote.';
   if (
     fault === 'site' &&
     (hasSharedDisks || witnessType === 'disk') &&
     runs[0].cause !== 'no-nodes'
   )
-    return 'The shared storage is replicated and stays available in the other site.';
+    return 'The shared storage is replicated between the sites, so it stays available when one site fails.';
   if (fault === 'witness-server' && outcome === 'may-stay-down' && voters.length === 2)
-    return 'The failed witness loses its vote, and the cluster removes one node’s vote to keep the total odd. Sources disagree on whether this happens in a two-node cluster, so plan for an outage.';
+    return 'After the witness fails, dynamic quorum leaves only one of the two nodes with a vote. A real two-node cluster may behave differently, so plan for an outage.';
   if (runs[0].recovery?.commitsLost)
     return 'The amount of lost data depends on the simulated write rate and replication delay.';
   if (workload === 'dag' && runs[0].recovery)
-    return 'The simulation assumes that the passive copies are up to date. A real DAG can lose any logs that have not been copied yet.';
+    return 'The passive database copies are up to date. In a real failure, you can lose any transaction logs that have not been copied yet.';
   return '';
 }
 
@@ -101,35 +104,32 @@ export function assumptionsOf(cluster: Cluster): readonly string[] {
     ],
     [
       hasTwoSites(cluster),
-      'Users are in the first site. They can reach the second site unless the link between the sites fails. Each site is a separate subnet.',
+      'Each site has its own subnet. Users are in the first site, and they reach the second site over the link between the sites.',
     ],
     [
       cluster.version !== '2008',
-      'Dynamic quorum and dynamic witness are on, as they are by default.',
+      'Dynamic quorum and dynamic witness are enabled, which is the Windows default.',
     ],
-    [
-      workload !== 'dag',
-      `The clustered role initially runs on ${servers[0]?.id}, the first node in the list.`,
-    ],
+    [workload !== 'dag', `The workload initially runs on ${servers[0]?.id}.`],
     [
       workload === 'dag',
-      'Each member in the first site hosts one active database. Every other member has an up-to-date copy that can be activated automatically.',
+      'Each server in the first site hosts the active copy of one database. All the other servers have up-to-date passive copies of that database, which Exchange can activate automatically.',
     ],
     [
       workload === 'ag' && automatic.length > 3,
-      `${automatic.length} replicas are set to automatic failover, but SQL Server allows at most three. Set the real mode of each replica under “Node settings”.`,
+      `${automatic.length} replicas are set to automatic failover, but SQL Server allows at most three. Select each replica’s actual mode under “Node settings and heartbeat thresholds”.`,
     ],
     [
       workload !== 'ag' && workload !== 'dag',
-      'The data is on one shared disk array. Storage Spaces Direct has its own pool quorum, which is not simulated.',
+      'The data is on one shared disk array. The simulation does not cover Storage Spaces Direct, which has additional quorum rules for its storage pool.',
     ],
     [
       workload === 'hyperv',
-      'The virtual machine restarts as soon as its node is removed from the cluster. Windows Server 2016 and later can first wait up to 4 minutes for an isolated node to return, which is not simulated.',
+      'The virtual machine restarts on another node as soon as the cluster removes the failed node. On Windows Server 2016 and later, a real cluster can wait up to 4 minutes for an unreachable node to reconnect.',
     ],
     [
       true,
-      'Downtime includes the time to detect the failure, establish quorum and start the cluster resources. Startup times are assumptions, and your application may need longer to recover.',
+      'Downtime includes the time to detect the failure, establish quorum and start the cluster resources. The startup times are assumed values, so your application may take longer to recover.',
     ],
   ];
   return texts.filter(([applies]) => applies).map(([, text]) => text);
@@ -153,7 +153,7 @@ export function describeCluster(cluster: Cluster): readonly (readonly [string, s
     [hasTwoSites(cluster) ? 'First site' : 'Nodes', first],
     ['Second site', second],
     ['Witness', WITNESS_CHOICES[witnessChoiceOf(cluster)].label],
-    ['Vote removed by dynamic quorum', withoutVote ?? ''],
+    ['Node without a vote (dynamic quorum)', withoutVote ?? ''],
     ...HEARTBEAT_SETTING_NAMES.map((name) => [name, String(heartbeat[name] ?? '')] as const),
   ];
   return facts.filter(([, value]) => value !== '');

@@ -62,7 +62,7 @@ function witnessFailures(cluster: Cluster): readonly Failure[] {
       {
         fault: 'witness-server',
         parts: [node],
-        title: `The witness fails unnoticed, and later ${node} fails`,
+        title: `${node} fails while the witness is down`,
         earlier: failWitness,
         actions: [powerOff(node)],
       },

@@ -20,13 +20,13 @@ const AVAILABILITY_GROUPS = 'why-did-my-availability-group-fail-over';
 export const PROCEDURES = {
   forceQuorum: ['Forcing quorum', 'starting-again', 'forcing-quorum'],
   startCluster: [
-    'Starting the cluster again',
+    'Restarting the cluster',
     'starting-again',
     'start-up-order-after-a-power-failure',
   ],
   forceFailover: ['Forcing a failover', AVAILABILITY_GROUPS, 'forcing-a-failover'],
   resolving: [
-    'Recovering the group',
+    'Recovering an availability group',
     AVAILABILITY_GROUPS,
     'recovering-a-group-in-the-resolving-state',
   ],
@@ -40,8 +40,8 @@ export const PROCEDURES = {
     'single-copy-clusters',
     'shared-storage-is-a-single-point-of-failure',
   ],
-  placeWitness: ['Placing the witness', 'votes', 'where-to-place-the-witness'],
-  checkVotes: ['Checking the votes', 'votes', 'checking-which-nodes-have-a-vote'],
+  placeWitness: ['Choosing a witness location', 'votes', 'where-to-place-the-witness'],
+  checkVotes: ['Checking quorum votes', 'votes', 'checking-which-nodes-have-a-vote'],
   thresholds: ['Changing heartbeat thresholds', 'votes', 'changing-the-heartbeat-thresholds'],
   patching: ['Checks before patching', 'patch-night', 'checks-before-you-patch-each-node'],
 } as const satisfies Record<string, readonly [title: string, article: string, anchor: string]>;

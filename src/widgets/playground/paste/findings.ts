@@ -118,7 +118,7 @@ function notesOn(nodes: readonly FoundNode[], records: Records): readonly string
       : [],
   );
   const fixedVotes =
-    'Dynamic quorum is turned off in this cluster, but the simulation of Windows Server 2012 R2 and later always uses it. Your cluster survives fewer successive failures than the analysis shows.';
+    'Your cluster has dynamic quorum turned off, so it survives fewer successive failures than the analysis shows. The simulation always uses dynamic quorum on Windows Server 2012 R2 and later.';
   return valuesOf(records, 'DynamicQuorum').includes('0') ? [...states, fixedVotes] : states;
 }
 

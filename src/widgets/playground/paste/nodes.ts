@@ -60,7 +60,7 @@ function nodeFrom(record: OutputRecord): FoundNode {
   if (/\.{3}|…/.test(written))
     throw unreadable(
       record,
-      'The text is cut off. Add | Format-List to the command, and paste its output again.',
+      'The node name is truncated. Run the command again with “| Format-List” at the end, and paste the new output.',
     );
   const state = record.fields.get('state');
   if (state === '' || written === '')
@@ -103,7 +103,7 @@ export function findNodes(records: readonly OutputRecord[]): readonly FoundNode[
   }
   if (nodes.size === 0)
     throw new InputError(
-      'No list of nodes was found in the pasted text. Paste the output of Get-ClusterNode, including its column headings.',
+      'The pasted text does not contain a list of nodes. Paste the output of Get-ClusterNode, including its column headings.',
     );
   checkNodeCount(nodes.size);
   for (const record of records) {

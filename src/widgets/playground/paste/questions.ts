@@ -63,7 +63,7 @@ function askSecondSite(
     (one, other) => Number(other.includes(active ?? '')) - Number(one.includes(active ?? '')),
   );
   if (sites?.basis === 'fault domains' || sites?.basis === 'disk witness') return second;
-  const suggested = `${describeList(first)} in the first site, ${describeList(second)} in the second (suggested by the ${sites?.basis})`;
+  const suggested = `${describeList(first)} in the first site, ${describeList(second)} in the second (based on the ${sites?.basis})`;
   const layout = interview.ask('sites', 'Where are the nodes?', [
     ...(sites ? [['suggested', suggested] as const] : []),
     ['one', 'All in one site'],
@@ -84,10 +84,14 @@ function askRemovedVotes(interview: Interview, nodes: readonly FoundNode[]): rea
   const unknown = nodes.filter(({ hasVote }) => hasVote === undefined);
   const answer =
     unknown.length > 0 &&
-    interview.ask('votes', 'Has any node had its vote removed (NodeWeight 0)?', [
-      ['no', 'No (the default)'],
-      ['each', 'Yes (specify which nodes)'],
-    ]);
+    interview.ask(
+      'votes',
+      'Has an administrator removed any node’s vote by setting NodeWeight to 0?',
+      [
+        ['no', 'No (the default)'],
+        ['each', 'Yes (specify which nodes)'],
+      ],
+    );
   const isRemoved = ({ name, hasVote }: FoundNode): boolean =>
     hasVote === undefined
       ? answer === 'each' &&
@@ -106,17 +110,17 @@ function askReplicaModes(
 ): readonly ReplicaMode[] {
   const answer =
     nodes.some(({ replica }) => replica === undefined) &&
-    interview.ask('replicas', 'How do the replicas commit and fail over?', [
+    interview.ask('replicas', 'Which commit and failover modes do the replicas use?', [
       ...(second.length > 0
         ? [
             [
               'remote',
-              'First site: synchronous commit with automatic failover. Second site: asynchronous commit',
+              'Synchronous with automatic failover in the first site, asynchronous in the second site',
             ] as const,
           ]
         : []),
       ['automatic', 'All synchronous with automatic failover'],
-      ['each', 'Choose for each replica'],
+      ['each', 'Select a mode for each replica'],
     ]);
   const modes = Object.entries(REPLICA_MODES) as readonly Option<ReplicaMode>[];
   return nodes.map(({ name, replica }) => {
@@ -164,14 +168,14 @@ export function completeFindings(
     findings.workload ??
     interview.ask(
       'workload',
-      'What does the cluster run?',
+      'Which workload does the cluster run?',
       WORKLOAD_IDS.map((id) => [id, WORKLOADS[id].label] as const),
     );
   const version =
     findings.version ??
     interview.ask(
       'version',
-      'Which Windows version does it use?',
+      'Which version of Windows Server do the nodes run?',
       WINDOWS_VERSION_IDS.map((id) => [id, WINDOWS_VERSIONS[id].label] as const),
     );
   const active =
