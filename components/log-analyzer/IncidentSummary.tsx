@@ -19,7 +19,7 @@ export function IncidentSummary({ analysis, onIncident }: Props): VNode {
         <p class="ask">
           The log contains {incidents.length} incidents that are hours or days apart.
           <label>
-            Diagnose the incident of{' '}
+            Incident to diagnose:{' '}
             <select
               value={incident}
               onChange={({ currentTarget }) => onIncident(Number(currentTarget.value))}

@@ -41,7 +41,7 @@ export function DateAndTimeZoneNotes({ notes, settings, onSetting }: NotesProps)
   if (notes.length === 0) return null;
   return (
     <section aria-labelledby="time-notes">
-      <h2 id="time-notes">How the times were read</h2>
+      <h2 id="time-notes">How timestamps were interpreted</h2>
       <ul>
         {notes.map(({ text, isWarning, setting }) => (
           <li key={setting?.key ?? text} class={isWarning ? 'note' : undefined}>

@@ -128,19 +128,19 @@ function listInferredIds(
 }
 
 const describeUnrecognised = (error: string): string =>
-  `This page does not recognise this error, which may show the cause: “${error}”`;
+  `The following error is not recognised, but it may indicate the cause: “${error}”`;
 
 function describeUnseen(unseen: string, hasCauses: boolean): string {
-  const effect = hasCauses ? 'the cause might not be listed here' : 'no cause is ranked';
+  const effect = hasCauses ? 'the cause might not be listed here' : 'no cause is suggested';
   return `No simulation on this site produces ${unseen}, so ${effect}.`;
 }
 
 function describeWeakRanking([best, next]: readonly RankedCause[]): string | undefined {
   if (best && matchesOnlyGenericEvents(best)) {
-    return 'These events say that a resource failed, but not why. The causes below are only examples. Check the log for earlier events.';
+    return 'These events show that a resource failed but do not give the reason, so the causes below are only examples. Check the log for earlier events.';
   }
   return best && next && best.both.join() === next.both.join()
-    ? 'The log fits more than one cause. Use “How to confirm” under each cause to tell them apart.'
+    ? 'The log matches more than one possible cause. To find out which cause applies, follow the “How to confirm” advice for each.'
     : undefined;
 }
 

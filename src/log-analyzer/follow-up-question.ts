@@ -69,7 +69,7 @@ interface QuestionContext {
 
 const UNKNOWN_TYPE = 'unknown-type';
 const RESOURCE_TYPE_QUESTION: FollowUpQuestion = {
-  title: 'Which resource type does event 1069 name?',
+  title: 'Which resource type appears in event 1069?',
   choices: [
     ...Object.entries(RESOURCE_TYPE_NAMES).map(([type, label]) => ({ label, yes: [type] })),
     { label: 'Another type', yes: ['type other'] },

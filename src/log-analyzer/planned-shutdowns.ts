@@ -93,9 +93,9 @@ function describeMissingRequester(stops: readonly LogEntryEvidence[]): string[] 
   if (stops.length === 0 || stops.some(({ requester }) => requester !== undefined)) return [];
   const isShutdown = stops.some((stop) => effectsOf(actionOf(stop)) === EFFECTS_OF_NODE_STOP);
   const next = isShutdown
-    ? ' If Windows was restarted, event 1074 in the node’s System log names the user and the program.'
+    ? ' If Windows was restarted, event 1074 in the node’s System log identifies the user and the program that requested the restart.'
     : '';
-  return [`These entries do not say who made the request.${next}`];
+  return [`The log entries do not identify who requested the stop or failover.${next}`];
 }
 
 /** Returns the stops that did not follow a failure, and the failures that those stops account for. */
@@ -163,7 +163,7 @@ export function findPlannedShutdowns(
   ];
   if (explained.size > 0) {
     statements.push(
-      'Errors that follow within ten minutes and are an expected effect of this are not diagnosed as a failure.',
+      'Some errors are expected within ten minutes of a requested stop or failover. This page does not treat those errors as failures.',
     );
   }
   if (stops.length > 0 && remaining > 0) {
@@ -172,12 +172,12 @@ export function findPlannedShutdowns(
     );
     statements.push(
       canCompare
-        ? 'The log also has errors that this page cannot attribute to the request.'
-        : 'The time zones of the logs are unknown, so this page cannot tell whether the request caused the errors.',
+        ? 'The log contains errors that this page cannot attribute to the requested stop or failover.'
+        : 'The time zones of the logs are unknown, so this page cannot tell whether the requested stop or failover caused the errors.',
     );
   } else if (stops.length === 0 ? untimedStops.length > 0 && hasFailures : hasUntimedFailures) {
     statements.push(
-      'Without timestamps, this page cannot tell whether the request caused the other events.',
+      'Without timestamps, this page cannot tell whether the requested stop or failover caused the other events in the log.',
     );
   }
   return {

@@ -47,14 +47,14 @@ test('a long single-line export is read in chunks, and keeps its first and last 
   const { timeline, timeNotes } = analyze('log' in result ? [result.log] : []);
   const seconds = timeline.entries.map(({ at }) => (at - 1.8e12) / 1000);
   expect(seconds).toEqual(Array.from({ length: 1_000 }, (_, n) => (n < 500 ? n : n + 2_000)));
-  expect(timeNotes).toContain('leaves out 2,000 entries');
+  expect(timeNotes).toContain('2,000 entries were omitted');
   expect(progress.length).toBeGreaterThan(2);
   expect(progress.at(-1)).toBe(file.size);
 });
 
 test.each([
   ['', 'The file is empty.'],
-  ['ElfFile\0', 'save it as XML or CSV'],
+  ['ElfFile\0', 'choose the XML or CSV format'],
   ['PK\u0003\u0004', 'Extract the logs'],
   ['\u0001\u0002\u0003\u0004', 'not a text file'],
 ])('a file that is not a text log is refused with advice: %j', async (content, advice) => {

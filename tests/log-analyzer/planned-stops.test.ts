@@ -39,7 +39,9 @@ test('a requested stop of SQL Server explains the lost connection, and names no 
     analyze(`2026-09-14 04:05:10.00 spid9s      SQL Server is terminating in response to a 'stop' request from Service Control Manager.
 2026-09-14 04:05:11.00 spid20s     Always On Availability Groups connection with secondary database terminated for primary database 'A'.`);
   expect(slugs).toEqual([]);
-  expect(plannedStops).toContain('These entries do not say who made the request.');
+  expect(plannedStops).toContain(
+    'The log entries do not identify who requested the stop or failover.',
+  );
 });
 
 test('quorum loss after a planned restart is still diagnosed', () => {

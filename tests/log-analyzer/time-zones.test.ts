@@ -20,7 +20,7 @@ test('an offset is inferred from two matching events, and the page says so', () 
     cluster + lease('2026-09-14 07:35:12') + lease('2026-09-14 07:35:41'),
   );
   expect(times[0]).toBe('1135 07:35:11 N2');
-  expect(timeNotes).toContain('UTC+5:30, which is inferred because 2 events coincide');
+  expect(timeNotes).toContain('UTC+5:30, as inferred from 2 events that coincide');
 });
 
 test('events that recur every hour do not settle the offset', () => {
@@ -28,7 +28,9 @@ test('events that recur every hour do not settle the offset', () => {
   const text = hours.map(
     (hour) => lost(`2026/09/14-${hour}:05:11`) + lease(`2026-09-14 ${Number(hour) + 3}:05:11`),
   );
-  expect(analyze(text.join('')).warnings).toContain('the order of UTC and local times is unknown');
+  expect(analyze(text.join('')).warnings).toContain(
+    'cannot be reliably ordered relative to the UTC entries',
+  );
 });
 
 test('a cluster log whose header says local time is not shifted', () => {
@@ -63,7 +65,7 @@ test('an offset from before a daylight saving change is used only if a matching 
   const errorLog = adjustment('2026-09-14 01:00:00', '2:00') + lease('2026-11-20 04:05:12');
   const apart = analyze(errorLog + lost('2026/11/20-03:00:00'));
   expect(apart.times).toContain('1135 03:00:00 UTC N2');
-  expect(apart.warnings).toContain('daylight saving time may have changed that to UTC+1');
+  expect(apart.warnings).toContain('daylight saving time may have changed the offset to UTC+1');
   expect(analyze(errorLog + lost('2026/11/20-03:05:11')).times[0]).toBe('1135 04:05:11 N2');
 });
 

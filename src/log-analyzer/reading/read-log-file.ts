@@ -19,10 +19,10 @@ export type LogFileResult =
 function describeBinaryFile(bytes: Uint8Array, text: string): string | undefined {
   const start = String.fromCodePoint(...bytes.subarray(0, 8));
   if (start.startsWith('ElfFile') || start.endsWith('LfLe')) {
-    return 'This is a binary event log. Open it in Event Viewer, select Save All Events As, and save it as XML or CSV.';
+    return 'This is a binary event log. Open it in Event Viewer, select “Save All Events As”, and choose the XML or CSV format.';
   }
   if (start.startsWith('PK\u0003\u0004') || start.startsWith('\u001F\u008B')) {
-    return 'This is an archive or an Office document. Extract the logs or save them as text, and add those files.';
+    return 'This is an archive or an Office document. Extract the logs from the archive, or save the document as text. Then add the resulting files.';
   }
   const sample = text.slice(0, 2_000);
   const controls = sample.match(/(?![\t\n\r])\p{Cc}/gu)?.length ?? 0;
@@ -40,7 +40,7 @@ export async function readLogFile(
   if (file.size === 0) return { problem: 'The file is empty.' };
   if (file.size > MAX_FILE_BYTES) {
     return {
-      problem: `The file is larger than the limit of ${MAX_FILE_BYTES / 1e6} MB. Export a shorter period, for example with Get-ClusterLog -TimeSpan 60.`,
+      problem: `The file is larger than the limit of ${MAX_FILE_BYTES / 1e6} MB. Export a shorter period, for example with “Get-ClusterLog -TimeSpan 60”.`,
     };
   }
   const decoder = new LogDecoder();

@@ -19,8 +19,8 @@ export const AVAILABILITY_GROUP_EFFECTS: StatedCauses = {
     level: 'effect',
     evidenceKeys: ['sql-server-missed'],
     title: 'The SQL Server service was not running',
-    meaning: 'The cluster found that the service had stopped or crashed.',
-    next: 'Read the end of the previous ERRORLOG, and look for event 7034 in the System log.',
+    meaning: 'The cluster detected that the SQL Server service had stopped or crashed.',
+    next: 'Read the last entries in the previous ERRORLOG file, and look for event 7034 in the System log.',
     source: SQL_FAILOVER,
     symptom: 'sql-server-stopped',
     followsStop: true,
@@ -32,7 +32,7 @@ export const AVAILABILITY_GROUP_EFFECTS: StatedCauses = {
     title: 'The availability group’s lease expired',
     meaning:
       'SQL Server and the cluster did not renew the lease in time, so the primary replica went offline. The usual causes are a memory dump, an overloaded or frozen server, and quorum loss.',
-    next: 'Check the performance counters that follow “Lease timeout detected” in the cluster log, and look for dump files.',
+    next: 'In the cluster log, check the performance counter values listed after “Lease timeout detected”. Also look for memory dump files.',
     source: SQL_FAILOVER,
     symptom: 'lease-expired',
     followsStop: true,
@@ -43,8 +43,8 @@ export const AVAILABILITY_GROUP_EFFECTS: StatedCauses = {
     evidenceKeys: ['1254'],
     title: 'The group reached its failover limit',
     meaning:
-      'The group failed more often than “Maximum failures in the specified period” allows, so the cluster left it in the failed state.',
-    next: 'Find out why the group kept failing, and then bring it online manually. Raising the limit allows more failovers, but does not fix their cause.',
+      'The group failed more often than the “Maximum failures in the specified period” setting allows, so the cluster left it in the failed state.',
+    next: 'Find out why the group kept failing, and then bring it online manually. Raising the limit allows more failovers but does not fix the underlying problem.',
     source: SQL_NO_FAILOVER,
   },
   listener: {
@@ -54,8 +54,8 @@ export const AVAILABILITY_GROUP_EFFECTS: StatedCauses = {
     evidenceKeys: ['name-not-online'],
     title: 'A new network name could not be brought online',
     meaning:
-      'The usual cause is that the cluster name object (CNO) lacks permission to create the computer object in Active Directory. The name or IP address may also be in use already.',
-    next: 'Look in the System log for events 1194 and 1207 (computer object), and event 1049 (duplicate IP address).',
+      'The usual cause is that the cluster name object (CNO) lacks permission to create the computer object in Active Directory. Another possible cause is that the network name or IP address is already in use.',
+    next: 'Check the System log. Events 1194 and 1207 indicate a problem with the computer object, and event 1049 indicates a duplicate IP address.',
     source: ALWAYS_ON_ISSUES,
     symptom: 'no-rights-to-the-name',
   },
@@ -66,7 +66,7 @@ export const AVAILABILITY_GROUP_EFFECTS: StatedCauses = {
     title: 'The cluster could not bring the availability group online',
     meaning:
       'The cluster must connect to SQL Server before it brings the group online. The connection fails if `NT AUTHORITY\\SYSTEM` lacks permissions, or if the instance is stopped or overloaded.',
-    next: 'Check that login’s permissions, and read the entries marked `[hadrag]` in the cluster log.',
+    next: 'Check the permissions of the `NT AUTHORITY\\SYSTEM` login, and read the entries marked `[hadrag]` in the cluster log.',
     source: SQL_NO_FAILOVER,
     followsStop: true,
   },
@@ -75,8 +75,8 @@ export const AVAILABILITY_GROUP_EFFECTS: StatedCauses = {
     message: /data movement for database…has been suspended for the following reason/,
     title: 'Data movement for a database was suspended',
     meaning:
-      'The secondary database falls behind, and the primary database cannot truncate its log. SUSPEND_FROM_USER means that an administrator suspended data movement. SUSPEND_FROM_REDO means that redo failed.',
-    next: 'After a forced failover, resuming discards any changes that the new primary replica lacks, so save them first. Fix any error just before this message, and then run `ALTER DATABASE … SET HADR RESUME` on the replica where the database is suspended.',
+      'While data movement is suspended, the secondary database falls behind and the primary database cannot truncate its log. The message gives the reason, such as `SUSPEND_FROM_USER` (an administrator’s request) or `SUSPEND_FROM_REDO` (a redo failure).',
+    next: 'If a failover was forced, first save any changes that did not reach the new primary replica, because resuming data movement discards them. Fix any error that was logged just before this message. Then run `ALTER DATABASE … SET HADR RESUME` on the replica where the database is suspended.',
     source: RESUME_DATABASE,
   },
   'replica-unreachable': {
@@ -86,8 +86,8 @@ export const AVAILABILITY_GROUP_EFFECTS: StatedCauses = {
     evidenceKeys: ['35201', '35250'],
     title: 'A replica cannot connect to another replica’s endpoint',
     meaning:
-      'A firewall may be blocking the port, the endpoint may be stopped or have the wrong URL, or the other server may be off.',
-    next: 'Test the endpoint’s port (usually 5022) with `Test-NetConnection` in both directions, and read the other replica’s ERRORLOG.',
+      'Possible causes include a firewall that blocks the port, a stopped endpoint, an incorrect endpoint URL and a server that is powered off.',
+    next: 'Use `Test-NetConnection` to test the endpoint’s port (usually 5022) in both directions. Also read the other replica’s ERRORLOG.',
     source: GROUP_CONFIGURATION,
     symptom: 'replica-does-not-connect',
     followsStop: true,
@@ -97,8 +97,8 @@ export const AVAILABILITY_GROUP_EFFECTS: StatedCauses = {
     evidenceKeys: ['35206'],
     title: 'The connection between two replicas timed out',
     meaning:
-      'The other replica did not respond within the session timeout, which is 10 seconds by default. That replica may have been stopped, overloaded or in the resolving role, or the network may have failed.',
-    next: 'Check the other replica’s ERRORLOG, processor load and worker threads at that time, and then the network.',
+      'The other replica did not respond within the session timeout, which is 10 seconds by default. The replica may have been stopped, overloaded or in the resolving role. A network failure can also cause the timeout.',
+    next: 'On the other replica, check the ERRORLOG, the processor load and the worker thread usage at the time of the timeout. Then check the network.',
     source: SQL_TIMEOUTS,
     followsStop: true,
   },
@@ -107,8 +107,8 @@ export const AVAILABILITY_GROUP_EFFECTS: StatedCauses = {
     evidenceKeys: ['undo'],
     title: 'A secondary database is reverting after a failover',
     meaning:
-      'The database is undoing changes that the new primary replica does not have. This is slow if the failover interrupted a large transaction.',
-    next: 'Do not restart this replica or fail over to it, because the database could become unusable. Follow the progress in the “Log remaining for undo” performance counter.',
+      'The database is undoing changes that the new primary replica does not have. Reverting takes a long time if the failover interrupted a large transaction.',
+    next: 'Do not restart this replica or fail over to it, because the database could become unusable. To monitor progress, use the “Log remaining for undo” performance counter.',
     source: SQL_REVERTING,
   },
 };

@@ -10,15 +10,16 @@ export const CLUSTER_CAUSES: StatedCauses = {
     title: 'The cluster is denied access to the file share witness',
     meaning:
       'The file server denied access to the cluster’s account (error 5) or rejected its password (error 1326).',
-    next: 'For error 5, check that the cluster name object (CNO) has Full Control of both the share and its folder. For error 1326, check that the CNO is enabled, and repair it in Failover Cluster Manager to reset its password.',
+    next: 'For error 5, check that the cluster name object (CNO) has Full Control of both the share and its folder. For error 1326, check that the CNO is enabled, and then reset its password by repairing the CNO in Failover Cluster Manager.',
     source: WITNESS,
   },
   'cloud-witness-key': {
     level: 'root',
     message: /cloud witness resource failed to authenticate/,
     title: 'Azure denied access to the cloud witness',
-    meaning: 'The storage account’s access key that the cluster uses may no longer be valid.',
-    next: 'If the key has changed, run `Set-ClusterQuorum -CloudWitness -AccountName NAME -AccessKey KEY` with the storage account’s name and its current key.',
+    meaning:
+      'The cluster may be using an access key that is no longer valid for the storage account.',
+    next: 'If the access key has changed, run `Set-ClusterQuorum -CloudWitness -AccountName NAME -AccessKey KEY`, where `NAME` is the storage account and `KEY` is its current access key.',
     source: CLUSTER_EVENTS,
   },
   'cluster-database': {
@@ -29,7 +30,7 @@ export const CLUSTER_CAUSES: StatedCauses = {
     title: 'The cluster configuration on a node is missing or corrupt',
     meaning:
       'The cluster service cannot start without its copy of the cluster database. Event 1090 can also mean that the server is not a member of a cluster.',
-    next: 'Start the cluster service on a node that has an intact copy, and then start it on this node. Restore the system state only if no such node is available, because a restore discards the changes made since the backup.',
+    next: 'Start the cluster service first on a node that has an intact cluster database, and then on the affected node. If no node with an intact database is available, restore the system state as a last resort. A restore discards all changes made since the backup.',
     source: CLUSTER_EVENTS,
   },
   'cluster-rights': {
@@ -39,7 +40,7 @@ export const CLUSTER_CAUSES: StatedCauses = {
     title: 'A cluster account lacks a user right',
     meaning:
       'An account that the cluster uses lacks a privilege or logon right. A security policy or Group Policy may have removed it.',
-    next: 'Run `sc.exe qprivs clussvc` to list the cluster service’s privileges. Check that the “Deny access to this computer from the network” policy does not include the cluster’s local CLIUSR account or all local accounts.',
+    next: 'Run `sc.exe qprivs clussvc` to list the cluster service’s privileges. Also check the “Deny access to this computer from the network” policy. It must not apply to the cluster’s local account, `CLIUSR`, either by name or by including all local accounts.',
     source: CLUSTER_EVENTS,
   },
   versions: {
@@ -50,7 +51,7 @@ export const CLUSTER_CAUSES: StatedCauses = {
     title: 'The nodes run incompatible versions of the cluster service',
     meaning:
       'A node cannot form or join a cluster with nodes that run an incompatible version of the cluster service.',
-    next: 'Compare the nodes’ Windows versions and updates.',
+    next: 'Compare the Windows version and the installed updates on each node.',
     source: CLUSTER_EVENTS,
   },
   'witness-unreachable': {
@@ -59,7 +60,7 @@ export const CLUSTER_CAUSES: StatedCauses = {
       /file share witness…(?:(?:error|status|with|code was):? .?(?:53|64|67|121|0x35|0x43)\b|network (?:path|name) (?:was not|cannot be) found)/,
     title: 'The file share witness could not be reached',
     meaning:
-      'The file server or share was not found (error 53 or 67), or the connection to it was lost or timed out (error 64 or 121).',
+      'Errors 53 and 67 mean that the file server or share was not found. Errors 64 and 121 mean that the connection was lost or timed out.',
     next: 'Check that the file server was running and that the share exists. From each node, run `Test-NetConnection SERVER -Port 445`, where `SERVER` is the file server.',
     source: WITNESS,
   },
@@ -69,7 +70,7 @@ export const CLUSTER_CAUSES: StatedCauses = {
     evidenceKeys: ['1568'],
     title: 'The cloud witness could not be reached',
     meaning: 'The node could not connect to the Azure storage account.',
-    next: 'Check that the storage account exists, that the proxy and firewall allow the node to reach it on TCP port 443, and that the node uses TLS 1.2.',
+    next: 'Check that the storage account exists and that the node uses TLS 1.2. Also check that the proxy and firewall allow connections from the node to the storage account on TCP port 443.',
     source: WITNESS,
   },
   'resource-hung': {
@@ -79,7 +80,7 @@ export const CLUSTER_CAUSES: StatedCauses = {
     title: 'A cluster resource stopped responding',
     meaning:
       'A call to the resource timed out, so the cluster restarts the Resource Hosting Subsystem (RHS) process. The restart can also affect other resources in that process.',
-    next: 'Check the storage, network or service that the resource in the message depends on.',
+    next: 'Find the resource name in the message, and then check the storage, network or service that the resource depends on.',
     source: CLUSTER_EVENTS,
     symptom: 'resource-does-not-answer',
   },
@@ -87,10 +88,10 @@ export const CLUSTER_CAUSES: StatedCauses = {
     level: 'failure',
     message:
       /node is not a possible owner of the (?:resource|group)|error_host_node_not_(?:resource|group)_owner/,
-    title: 'The node does not own the resource or is not a possible owner',
+    title: 'The node is not the current owner or a possible owner of the resource',
     meaning:
-      'The operation failed because the node is not the current owner of the resource or group, or is not on its list of possible owners.',
-    next: 'Look for an earlier error from the resource, and list its possible owners with `Get-ClusterOwnerNode`. Do not change the owners of an availability group, because SQL Server sets them automatically.',
+      'An operation on a resource or group failed. Either the node is not the current owner, or it is not on the list of possible owners.',
+    next: 'Check whether the resource logged an earlier error, and run `Get-ClusterOwnerNode` to list its possible owners. Do not change the owners of an availability group, because SQL Server sets them automatically.',
     source: SYSTEM_ERRORS,
   },
   'already-joined': {
@@ -99,7 +100,7 @@ export const CLUSTER_CAUSES: StatedCauses = {
     evidenceKeys: ['5065'],
     title: 'The server already has a cluster configuration',
     meaning:
-      'The server is a member of a cluster, or was evicted from one and still has its configuration.',
+      'Either the server is already a member of a cluster, or it kept its cluster configuration after it was evicted.',
     next: 'Run `Get-ClusterNode` on another node to check whether the server is still a member. `Clear-ClusterNode` deletes a server’s cluster configuration, so run it only for a server that has been evicted.',
     source: CLEAR_NODE,
   },
@@ -109,7 +110,7 @@ export const CLUSTER_CAUSES: StatedCauses = {
     title: 'A node was removed from the cluster',
     meaning:
       'The nodes lost contact with each other. Either the network between them failed, or the removed node was frozen or stopped.',
-    next: 'Check the removed node’s System log for a restart. If it kept running, check for packet loss, a snapshot or a live migration.',
+    next: 'Check the removed node’s System log for a restart. If the node kept running, check for packet loss, a virtual machine snapshot or a live migration.',
     source: NODE_REMOVAL,
     followsStop: true,
   },
@@ -120,8 +121,8 @@ export const CLUSTER_CAUSES: StatedCauses = {
     evidenceKeys: ['1557', '1558', '1562', '1563', '1564', '1573'],
     title: 'A node could not use the witness',
     meaning:
-      'The witness was unreachable, refused access or was held by another node. The node cannot count the witness’s vote towards quorum.',
-    next: 'Check that each node can reach the witness. For a file share witness, also check the permissions of the cluster name object (CNO) on the share.',
+      'The node cannot count the witness’s vote towards quorum. The witness was unreachable, was held by another node, or refused access.',
+    next: 'Check that each node can reach the witness. For a file share witness, also check that the cluster name object (CNO) has the required permissions on the share.',
     source: CLUSTER_EVENTS,
   },
   'quorum-lost': {
@@ -131,8 +132,8 @@ export const CLUSTER_CAUSES: StatedCauses = {
     evidenceKeys: ['1177'],
     title: 'A node lost quorum',
     meaning:
-      'The node could no longer reach a majority of the votes, so it took its groups offline.',
-    next: 'Check which nodes were unreachable just before the event, whether the witness was reachable, and what interrupted the connections.',
+      'The node could no longer communicate with a majority of the cluster’s voters, so it took its resource groups offline.',
+    next: 'Check which nodes were unreachable just before the event, and whether the witness was reachable. Then find out what interrupted the connections.',
     source: CLUSTER_EVENTS,
   },
   quarantine: {
@@ -141,7 +142,7 @@ export const CLUSTER_CAUSES: StatedCauses = {
     title: 'A node was quarantined',
     meaning:
       'The node left the cluster several times in a short period, so the cluster prevents it from rejoining until the time given in the message.',
-    next: 'Find out why the node left. After you fix the cause, run `Start-ClusterNode -ClearQuarantine` on that node.',
+    next: 'Find out why the node kept leaving the cluster. After you fix the cause, run `Start-ClusterNode -ClearQuarantine` on that node.',
     source: CLUSTER_EVENTS,
   },
   'old-configuration': {
@@ -150,8 +151,8 @@ export const CLUSTER_CAUSES: StatedCauses = {
     evidenceKeys: ['1561', '5398'],
     title: 'The cluster cannot start with the available nodes',
     meaning:
-      'These nodes may not have the latest cluster configuration, because it changed while they were not members.',
-    next: 'Start all nodes and check that they can reach each other. Forcing quorum can lose the latest changes to the cluster configuration, so force it only if the other nodes have failed permanently.',
+      'The cluster configuration changed while the available nodes were not active members of the cluster, so their copies may be out of date.',
+    next: 'Start all nodes and check that they can reach each other. Force quorum only if the missing nodes have failed permanently, because you can lose the latest changes to the cluster configuration.',
     source: CLUSTER_EVENTS,
   },
   'host-process-ended': {
@@ -159,10 +160,10 @@ export const CLUSTER_CAUSES: StatedCauses = {
     message:
       /resource host(?:ing)? subsystem \(rhs\) (?:process )?stopped unexpectedly|faulting application(?: name:)? rhs\.exe/,
     evidenceKeys: ['1146'],
-    title: 'The process that hosts cluster resources ended',
+    title: 'The process that hosts cluster resources was terminated',
     meaning:
-      'The Resource Hosting Subsystem (RHS) process ended, typically because a resource crashed or stopped responding.',
-    next: 'Look for event 1230 or an application crash just before this event. Either one names the resource or its DLL.',
+      'The Resource Hosting Subsystem (RHS) process was terminated, typically because a resource crashed or stopped responding.',
+    next: 'To identify the resource or its DLL, look for event 1230 or an application crash that was logged just before the process was terminated.',
     source: CLUSTER_EVENTS,
   },
   'service-halted': {
@@ -172,8 +173,8 @@ export const CLUSTER_CAUSES: StatedCauses = {
     evidenceKeys: ['1006', '1073', '5377'],
     title: 'The cluster service stopped itself',
     meaning:
-      'The service stops when it cannot stay consistent with the other nodes, or when an internal operation takes too long.',
-    next: 'Check this node’s network connections and load just before the event.',
+      'The cluster service stops when it cannot keep its state consistent with the other nodes, or when an internal operation takes too long.',
+    next: 'Check whether the node had network problems or was under heavy load just before the service stopped.',
     source: CLUSTER_EVENTS,
   },
   'drain-failed': {

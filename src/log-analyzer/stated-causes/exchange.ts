@@ -21,8 +21,8 @@ export const EXCHANGE_CAUSES: StatedCauses = {
     evidenceKeys: ['log-disk-full'],
     title: 'An Exchange log or database disk is full',
     meaning:
-      'Exchange dismounts a database when it cannot write to the disk. Logs build up when backups fail or a copy is behind.',
-    next: 'Check the free space, the last full backup and the copy queues. Do not delete any logs.',
+      'Exchange dismounts a database when it cannot write to the disk. Transaction logs accumulate when backups fail or a passive copy falls behind.',
+    next: 'Check the free disk space, the date of the last full backup and the copy queue lengths. Do not delete any transaction logs.',
     source: ESE_ERRORS,
     symptom: 'log-disk-full',
   },
@@ -34,7 +34,7 @@ export const EXCHANGE_CAUSES: StatedCauses = {
     title: 'An Exchange database is corrupt',
     meaning:
       'A database page is damaged, or is not the version that Exchange last wrote. A storage fault is a common cause.',
-    next: 'Check the storage, and activate a healthy copy if you have one. Otherwise, copy the database and its logs to a safe place, and then restore a backup. A repair with `eseutil /p` can lose data, so use it only as a last resort.',
+    next: 'Check the storage, and activate a healthy database copy. If you have no healthy copy, save the database and log files in a safe place, and then restore a backup. Use `eseutil /p` only as a last resort, because a repair can cause data loss.',
     source: ESE_ERRORS,
     symptom: 'database-is-corrupt',
   },
@@ -45,7 +45,7 @@ export const EXCHANGE_CAUSES: StatedCauses = {
     title: 'An Exchange log or checkpoint file is corrupt',
     meaning:
       'The database engine could not read a transaction log or checkpoint file, so a recovery or backup can fail.',
-    next: 'Check the logs with `eseutil /ml` and the checkpoint file with `eseutil /mk`. Then check the storage and the antivirus exclusions. Do not delete any logs.',
+    next: 'Check the logs with `eseutil /ml` and the checkpoint file with `eseutil /mk`. Then check the storage and the antivirus exclusions. Do not delete any transaction logs.',
     source: ESE_ERRORS,
   },
   'log-missing': {
@@ -64,8 +64,8 @@ export const EXCHANGE_CAUSES: StatedCauses = {
       /(?:jet_?err(?:or)?|mapiexception)(?:attacheddatabasemismatch|badlogsignature|baddbsignature|databaselogsetmismatch|invalidlogsequence|consistenttimemismatch)|(?:ec ?= ?|error:? \(?|err = )-(?:1216|530|531|539|515|551)\b/,
     title: 'An Exchange database does not match its transaction logs',
     meaning:
-      'A database file is missing, or the database and log files do not belong together. The database engine cannot replay these logs into this copy.',
-    next: 'Check that the database file is in its original location, and read its header with `eseutil /mh`. Reseeding replaces this copy’s files, so save them before you reseed from a healthy copy.',
+      'A database file is missing, or the database and log files do not belong together. As a result, the database engine cannot replay the logs into this database copy.',
+    next: 'Check that the database file is in its original location, and read its header with `eseutil /mh`. If you reseed from a healthy copy, save the existing database and log files first, because reseeding replaces them.',
     source: ESE_ERRORS,
   },
   'file-locked': {
@@ -73,8 +73,9 @@ export const EXCHANGE_CAUSES: StatedCauses = {
     message:
       /(?:jet_?err(?:or)?|mapiexception)(?:fileaccessdenied)|(?:ec ?= ?|error:? \(?|err = )-(?:1032)\b/,
     title: 'Exchange cannot access a database or log file',
-    meaning: 'The file is locked by another process, or its permissions deny access.',
-    next: 'Check antivirus exclusions, running backups and the folder’s permissions.',
+    meaning:
+      'Another process has locked the file, or Exchange does not have permission to access it.',
+    next: 'Check the antivirus exclusions and the folder’s permissions. Also check whether a backup is running.',
     source: ESE_ERRORS,
   },
   'witness-server': {
@@ -85,7 +86,7 @@ export const EXCHANGE_CAUSES: StatedCauses = {
     title: 'Exchange cannot manage the witness server',
     meaning:
       'Exchange could not create or reach the witness share, usually because of missing permissions or a firewall.',
-    next: 'If the witness server is not an Exchange server, check that the Exchange Trusted Subsystem group is in its local Administrators group. Check that its firewall allows file sharing and WMI.',
+    next: 'Check that the witness server’s firewall allows file sharing and WMI. If the witness server does not run Exchange, also check that its local Administrators group contains the Exchange Trusted Subsystem group.',
     source: DAGS,
   },
   'exchange-io': {
@@ -103,7 +104,7 @@ export const EXCHANGE_CAUSES: StatedCauses = {
       /jet_?err(?:or)?(?:versionstore)?outofmemory|version store for this instance…has reached its maximum size/,
     title: 'The Exchange database engine ran out of memory',
     meaning:
-      'Either the server is short of memory, or a long transaction has filled the version store.',
+      'Either the server is short of memory, or a long-running transaction has filled the database engine’s version store.',
     next: 'Check the server’s free memory. Look in the Application log for ESE event 623, which reports a long-running transaction.',
     source: ESE_ERRORS,
   },
@@ -113,7 +114,7 @@ export const EXCHANGE_CAUSES: StatedCauses = {
       /(?:jet_?err(?:or)?|mapiexception)(?:databasedirtyshutdown|databaseinconsistent)|(?:ec ?= ?|error:? \(?|err = )-(?:550)\b|state: dirty shutdown/,
     title: 'An Exchange database was not shut down cleanly',
     meaning:
-      'The transaction logs must be replayed before the database is consistent. This state does not mean that the database is corrupt, and it is normal after a restore.',
+      'The database is inconsistent until its transaction logs are replayed. This state, called “Dirty Shutdown”, is normal after a restore and does not mean that the database is corrupt.',
     next: 'Run `eseutil /mh`, and check that the logs in the “Log Required” range exist. Copy the database and its logs to a safe place before you replay the logs with `eseutil /r`.',
     source: ESE_ERRORS,
   },
@@ -123,8 +124,8 @@ export const EXCHANGE_CAUSES: StatedCauses = {
       /(?:responder|recovery ?action|actionid)…forcereboot|forcereboot…(?:responder|requester)/,
     title: 'Managed Availability tried to force a restart of the server',
     meaning:
-      'An Exchange health check kept failing, so its responder requested a restart with a stop error. Exchange skips the restart if the responder is throttled.',
-    next: 'Read the ManagedAvailability/RecoveryActionResults event log to see which responder acted and whether it succeeded. Then find out why its health check failed.',
+      'An Exchange health check kept failing, so a responder (an automatic recovery component) tried to restart the server by forcing a stop error. The restart does not happen if the responder has reached its throttling limit.',
+    next: 'Check the `ManagedAvailability/RecoveryActionResults` event log to see which responder requested the restart and whether the restart succeeded. Then find out why the health check failed.',
     source: MANAGED_AVAILABILITY,
     isLoggedLater: true,
   },
@@ -135,7 +136,7 @@ export const EXCHANGE_CAUSES: StatedCauses = {
     title: 'The content index of a database copy is not healthy',
     meaning:
       'By default, Exchange blocks a switchover to a copy whose content index (search catalogue) is unhealthy or out of date.',
-    next: 'Check the search services. In Exchange 2010 to 2016, you can reseed a passive copy’s index from a healthy copy with `Update-MailboxDatabaseCopy -CatalogOnly`.',
+    next: 'Check the Exchange search services. In Exchange 2010 to 2016, you can run `Update-MailboxDatabaseCopy -CatalogOnly` to reseed the content index of a passive copy from a healthy copy.',
     source: DATABASE_COPIES,
   },
   'mount-dial': {
@@ -143,8 +144,8 @@ export const EXCHANGE_CAUSES: StatedCauses = {
     evidenceKeys: ['mount-dial'],
     title: 'A database copy is missing too many logs to be activated',
     meaning:
-      'The copy queue is longer than the limit for activation. Mounting the copy without the missing logs can lose mail.',
-    next: 'Check the copy queue length, and whether the former active server can supply the missing logs.',
+      'The copy queue length exceeds the limit for activation. If you mount the database without the missing logs, you can lose mail.',
+    next: 'Check the copy queue length. Then check whether the missing logs are available on the server that previously hosted the active copy.',
     source: ACTIVE_MANAGER,
     symptom: 'moved-and-not-mounted',
   },
@@ -153,8 +154,8 @@ export const EXCHANGE_CAUSES: StatedCauses = {
     message: /appears to be inconsistent with the active database copy/,
     evidenceKeys: ['diverged'],
     title: 'A database copy is inconsistent with the active copy',
-    meaning: 'The copy has diverged from the active copy, or it is corrupt.',
-    next: 'Reseeding replaces this copy’s files, which may hold mail that was lost in a failover, so save them first. Confirm that another copy is active and healthy, and then suspend and reseed this copy.',
+    meaning: 'The passive copy is corrupt or has diverged from the active copy.',
+    next: 'First save the files of the affected copy, because reseeding replaces them and they may contain mail that was lost in a failover. Confirm that another copy is active and healthy. Then suspend and reseed the affected copy.',
     source: RESEED_COPY,
     symptom: 'copy-failed-after-failover',
   },
@@ -163,8 +164,8 @@ export const EXCHANGE_CAUSES: StatedCauses = {
     evidenceKeys: ['dac'],
     title: 'DAC mode is preventing databases from mounting',
     meaning:
-      'In Datacenter Activation Coordination (DAC) mode, a restarted member needs permission to mount databases. It must reach either a member that already has permission, or all the members that the DAG lists as started.',
-    next: 'Check which members are running. Compare them with `StartedMailboxServers` and `StoppedMailboxServers` in the output of `Get-DatabaseAvailabilityGroup`.',
+      'In Datacenter Activation Coordination (DAC) mode, a DAG member needs permission to mount databases after it restarts. To get permission, it must contact either a member that already has permission or every member that the DAG lists as started.',
+    next: 'Run `Get-DatabaseAvailabilityGroup`, and compare the `StartedMailboxServers` and `StoppedMailboxServers` lists with the DAG members that are actually running.',
     source: DAC_MODE,
     symptom: 'databases-do-not-mount',
   },
@@ -174,8 +175,8 @@ export const EXCHANGE_CAUSES: StatedCauses = {
       /databasecopyautoactivationpolicy…blocked|activation (?:is|has been) (?:suspended|blocked) (?:for|on)|exceed…maximum(?:activedatabases| number of active databases)/,
     title: 'A setting blocks the activation of a database copy',
     meaning:
-      'The server or copy may be excluded from automatic activation, or the server may have reached its limit of active databases.',
-    next: 'Run `Get-MailboxServer`, and check `DatabaseCopyAutoActivationPolicy` and `MaximumActiveDatabases`. Check whether the server is still in maintenance mode, or activation is suspended for this copy.',
+      'Automatic activation may be blocked for the server or for the database copy. Alternatively, the server may have reached its maximum number of active databases.',
+    next: 'Run `Get-MailboxServer`, and check `DatabaseCopyAutoActivationPolicy` and `MaximumActiveDatabases`. Also check whether the server is still in maintenance mode and whether activation is suspended for the database copy.',
     source: DAGS,
   },
   'replication-service': {
@@ -183,8 +184,8 @@ export const EXCHANGE_CAUSES: StatedCauses = {
     message: /exchange replication service (?:may|does) not (?:appear to )?be running/,
     title: 'The Exchange Replication service could not be reached',
     meaning:
-      'The service on the server named in the message is stopped or not responding, or RPC traffic to it is blocked.',
-    next: 'Run `Test-ReplicationHealth` for that server. Check its MSExchangeRepl service, and the firewall and DNS between the servers.',
+      'Either the Replication service is stopped or unresponsive on the server named in the message, or RPC traffic to the service is blocked.',
+    next: 'Run `Test-ReplicationHealth` for the server named in the message, and check its `MSExchangeRepl` service. Then check the firewall rules and DNS name resolution between the servers.',
     source: DAG_MONITORING,
     followsStop: true,
   },
@@ -192,10 +193,10 @@ export const EXCHANGE_CAUSES: StatedCauses = {
     level: 'failure',
     message: /mapiexception(?:ad)?notfound: unable to mount database/,
     evidenceKeys: ['account-not-replicated'],
-    title: 'Exchange may not have found a new object in Active Directory',
+    title: 'A new Active Directory object may not be visible to Exchange yet',
     meaning:
       'If the database or computer account is new, it has probably not yet replicated to the domain controller that Exchange uses.',
-    next: 'Wait for Active Directory replication, and then try again. In Exchange 2010 and later, `Set-ADServerSettings -PreferredServer` makes your commands use one domain controller.',
+    next: 'Wait for Active Directory replication, and then try again. In Exchange 2010 and later, you can run `Set-ADServerSettings -PreferredServer` so that all your commands use the same domain controller.',
     source: NEW_DATABASE_NOT_FOUND,
   },
   'dag-quorum': {
@@ -203,8 +204,8 @@ export const EXCHANGE_CAUSES: StatedCauses = {
     evidenceKeys: ['dag-quorum'],
     title: 'The DAG has no quorum',
     meaning:
-      'This member cannot reach a majority of the DAG’s voters (the members and the witness), or its cluster service is stopped.',
-    next: 'Read the reason after “Error:” in the message. Check the members with `Get-ClusterNode`, and check that the witness share is reachable.',
+      'Either the cluster service is stopped on this server, or the server cannot reach a majority of the DAG’s voters. The voters are the DAG members and the witness.',
+    next: 'Read the reason after “Error:” in the message. Run `Get-ClusterNode` to see the state of each DAG member, and check that the witness share is reachable.',
     source: DAG_OVERVIEW,
   },
   'log-copy': {
@@ -223,7 +224,7 @@ export const EXCHANGE_CAUSES: StatedCauses = {
     title: 'Seeding a database copy failed',
     meaning:
       'Exchange could not copy the database to the target server. The text after the last “Error:” in the message usually gives the reason.',
-    next: 'On the target server, check the paths and the free space, and look for existing database or log files. Then check the network between the servers.',
+    next: 'On the target server, check the database and log paths and the free disk space, and look for existing database or log files. Then check the network between the servers.',
     source: DATABASE_COPIES,
   },
 };

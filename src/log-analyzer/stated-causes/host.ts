@@ -23,7 +23,7 @@ export const HOST_CAUSES: StatedCauses = {
     message:
       /(?:operating system|system|os) error:? \(?112\b|there is not enough space on the disk|status_disk_full/,
     title: 'A disk is full',
-    meaning: 'Windows refused a write because the volume has no free space.',
+    meaning: 'A write operation failed because the volume has no free space.',
     next: 'Check the free space on the volume that the message names. Do not delete database or transaction log files.',
     source: SYSTEM_ERRORS,
   },
@@ -33,8 +33,8 @@ export const HOST_CAUSES: StatedCauses = {
       /diagnosed a low virtual memory condition|paging file is too small for this operation|unable to allocate from the system (?:non)?paged pool|system error:? \(?(?:1450|1455)\b/,
     title: 'The server ran low on memory or other system resources',
     meaning:
-      'Windows was short of memory or another system resource. Services can then respond slowly, fail to start or crash.',
-    next: 'Check which processes used the most memory, how much memory the server has, and the size of the page file.',
+      'When Windows runs low on memory or another system resource, services can respond slowly, crash or fail to start.',
+    next: 'Find out which processes used the most memory. Also check the amount of installed memory and the size of the paging file.',
     source: SYSTEM_ERRORS,
   },
   'iscsi-lost': {
@@ -53,7 +53,7 @@ export const HOST_CAUSES: StatedCauses = {
     title: 'A path to the storage failed',
     meaning:
       'Multipath I/O (MPIO) lost one or more paths to a disk. The disk is unavailable if no path remains.',
-    next: 'Check the paths with `mpclaim -s -d`, and then the adapters, switches and storage controllers.',
+    next: 'Run `mpclaim -s -d` to check the storage paths. Then check the adapters, switches and storage controllers.',
     source: MPIO,
   },
   'disk-gone': {
@@ -62,8 +62,8 @@ export const HOST_CAUSES: StatedCauses = {
       /has been surprise removed|(?:operating system|system|os) error:? \(?(?:21|55|433|1167)\b|the device is not (?:ready|connected)|status_device_not_connected|status_no_such_device/,
     title: 'A disk became unavailable',
     meaning:
-      'The server could no longer reach a disk. The storage or its path failed, or the disk was taken offline.',
-    next: 'Check the System log for disk events at the same time, and the disk’s state with `Get-Disk`.',
+      'The server could no longer reach a disk. The cause is a storage failure, a failed storage path or a disk that was taken offline.',
+    next: 'Check the System log for disk events from the time of the failure. Run `Get-Disk` to see the state of the disk.',
     source: DISK_ERRORS,
   },
   'disk-error': {
@@ -71,8 +71,8 @@ export const HOST_CAUSES: StatedCauses = {
     message:
       /harddisk\d…has a bad block|detected a controller error on|because of an i\/o device error|failed due to a (?:fatal device )?hardware error|(?:operating system|system|os) error:? \(?(?:23|483|1117)\b|error was detected on device…during a paging operation/,
     title: 'The storage reported an I/O error',
-    meaning: 'A disk or its controller failed a read or write request.',
-    next: 'Check the storage hardware, its driver and its firmware. Then check the databases on the disk for corruption. Back up the data before you attempt a repair.',
+    meaning: 'A disk or its controller could not complete a read or write request.',
+    next: 'Check the storage hardware, its driver and its firmware. Then check whether any database on the disk is corrupt. Back up the data before you attempt a repair.',
     source: DISK_ERRORS,
   },
   'slow-storage': {
@@ -84,7 +84,7 @@ export const HOST_CAUSES: StatedCauses = {
     title: 'The storage responded too slowly',
     meaning:
       'Disk requests took many seconds, timed out or had to be retried. Slow storage can also make health checks time out.',
-    next: 'Check the disk latency, the storage array’s log, and whether a backup or snapshot was running.',
+    next: 'Check the disk latency and the storage array’s log. Also check whether a backup or snapshot was in progress.',
     source: SQL_FAILOVER,
     symptom: 'health-report-missing',
   },
@@ -95,8 +95,8 @@ export const HOST_CAUSES: StatedCauses = {
     evidenceKeys: ['1066', '1037'],
     title: 'A file system may be corrupt',
     meaning:
-      'Windows found or suspects corruption on a volume. A cluster disk is unavailable while Chkdsk repairs it.',
-    next: 'Check for earlier disk errors, and read the Chkdsk output if Chkdsk has run. Back up the volume before you start a repair.',
+      'Windows detected corruption, or signs of possible corruption, on a volume. A cluster disk is unavailable while Chkdsk repairs it.',
+    next: 'Check for earlier disk errors. If Chkdsk has run, read its output. Back up the volume before you start a repair.',
     source: DISK_ERRORS,
   },
   'clock-skew': {
@@ -115,7 +115,7 @@ export const HOST_CAUSES: StatedCauses = {
       /(?:sql|cluster|clussvc|exchange)…(?:did not start due to a logon failure|unable to log on as…with the currently configured password)/,
     title: 'A service account could not log on',
     meaning: 'The service did not start because Windows rejected its account.',
-    next: 'Check the password that the service uses, whether the account is disabled or locked out, and whether it has the “Log on as a service” right.',
+    next: 'Check that the service is configured with the correct password. Also check that the account is enabled, is not locked out and has the “Log on as a service” right.',
     source: SERVICE_LOGON,
   },
   'cluster-bugcheck': {
@@ -125,7 +125,7 @@ export const HOST_CAUSES: StatedCauses = {
     title: 'The cluster restarted an unresponsive node (stop error 0x9E)',
     meaning:
       'The cluster’s health monitoring stopped Windows deliberately because a cluster process or resource did not respond in time.',
-    next: 'Look for events 1230 and 4870 before the restart, and check whether the storage hung or a snapshot was running. Analyse the memory dump to find what was blocked.',
+    next: 'Look for events 1230 and 4870 before the restart. Check whether the storage stopped responding or a snapshot was in progress. To identify the blocked component, analyse the memory dump.',
     source: STOP_CODE_9E,
     isLoggedLater: true,
   },
@@ -136,7 +136,7 @@ export const HOST_CAUSES: StatedCauses = {
     title: 'Windows stopped because a critical process ended (stop error 0xEF or 0xF4)',
     meaning:
       'A process that Windows needs ended unexpectedly. On an Exchange server, this can be deliberate: Exchange forces a restart when storage hangs or a health check keeps failing.',
-    next: 'On an Exchange server, check the ManagedAvailability and HighAvailability event logs for entries just before the restart. Otherwise, analyse the memory dump.',
+    next: 'On an Exchange server, check the `ManagedAvailability` and `HighAvailability` event logs for entries from just before the restart. On other servers, analyse the memory dump.',
     source: EXCHANGE_BUGCHECKS,
     isLoggedLater: true,
   },
@@ -155,8 +155,8 @@ export const HOST_CAUSES: StatedCauses = {
     evidenceKeys: ['41', '6008'],
     title: 'The server restarted without a clean shutdown',
     meaning:
-      'The server lost power, stopped responding, crashed or was reset. Windows logs this event at the next start, so the outage began earlier.',
-    next: 'Look for event 1001, which gives the stop code after a crash. Also check the log of the server’s management controller (BMC) or virtual machine host.',
+      'The server lost power, stopped responding, crashed or was reset. Windows logs this event when it starts again, so the outage began before the time of the event.',
+    next: 'Look for event 1001, which gives the stop code after a crash. Also check the log of the baseboard management controller (BMC) or, for a virtual machine, the log of the host.',
     source: RESTARTS,
     symptom: 'failed-over-by-itself',
     isLoggedLater: true,
@@ -168,7 +168,7 @@ export const HOST_CAUSES: StatedCauses = {
     title: 'A node stopped responding',
     meaning:
       'The cluster’s health monitoring lost contact with a cluster process on the same node.',
-    next: 'Check for heavy paging, 100% processor use or a virtual machine snapshot at that time.',
+    next: 'Check for heavy paging, 100% processor use or a virtual machine snapshot at the time of the event.',
     source: CLUSTER_EVENTS,
     symptom: 'removed-while-running',
   },
@@ -177,10 +177,10 @@ export const HOST_CAUSES: StatedCauses = {
     message:
       /reservation (?:of cluster disk…)?(?:has been|was) lost|failed to (?:preempt|reserve) (?:disk|reservation)|physical disk…(?:pr reserve failed|failed to arbitrate|arbitrat\w+ failed)|does not support (?:scsi-3 )?persistent reservations/,
     evidenceKeys: ['1038'],
-    title: 'A node lost or could not get the reservation on a cluster disk',
+    title: 'A node could not obtain or keep its reservation on a cluster disk',
     meaning:
-      'A node must hold a SCSI reservation to use a cluster disk. The storage or its path may have failed, another node may hold the reservation, or the storage may not support persistent reservations.',
-    next: 'Check the System log for disk and Multipath I/O (MPIO) events at the same time, and check which node owns the disk.',
+      'A node must hold a SCSI reservation to use a cluster disk. Possible causes include a failure of the storage or its path, a reservation held by another node, and storage that does not support persistent reservations.',
+    next: 'Check the System log for disk and Multipath I/O (MPIO) events from the time of the failure. Also check which node owns the disk.',
     source: CLUSTER_DISK,
   },
   'disk-missing': {
@@ -190,8 +190,8 @@ export const HOST_CAUSES: StatedCauses = {
     evidenceKeys: ['1034'],
     title: 'A cluster disk could not be found',
     meaning:
-      'No disk on the node has the identity that the cluster expects. The disk is not presented to the node, or its signature has changed.',
-    next: 'Run `Get-Disk` on each node to check that the disk is visible. Only if the disk was replaced or restored, use the Repair action on the disk resource in Failover Cluster Manager.',
+      'None of the node’s disks has the identifier that the cluster expects. Either the disk is not presented to the node, or the disk signature has changed.',
+    next: 'Run `Get-Disk` on each node to check that the disk is visible. Use the disk resource’s “Repair” action in Failover Cluster Manager only if the disk was replaced or restored.',
     source: CLUSTER_EVENTS,
   },
   'volume-timeout': {
@@ -199,8 +199,8 @@ export const HOST_CAUSES: StatedCauses = {
     message: /shared volume…(?:status_io_timeout|c00000b5|error .?\(?1460|error_timeout)/,
     title: 'I/O to a Cluster Shared Volume timed out',
     meaning:
-      'A request to the volume took too long, so the node paused or lost access to the volume.',
-    next: 'Check the storage latency, the network to the volume’s owner node, and whether a backup was running.',
+      'A request to the volume took too long, so the node’s access to the volume was paused or lost.',
+    next: 'Check the storage latency and the network connection to the node that owns the volume. Also check whether a backup was running.',
     source: SHARED_VOLUME,
   },
   'volume-network': {
@@ -210,7 +210,7 @@ export const HOST_CAUSES: StatedCauses = {
     title: 'A node lost its connection to a Cluster Shared Volume',
     meaning:
       'Communication between the node and the volume was interrupted or could not be established. Nodes use SMB to reach the node that owns the volume.',
-    next: 'Check whether the owner node was running, and look for network, host bus adapter and disk errors in the System log.',
+    next: 'Check whether the node that owns the volume was running. In the System log, look for errors from the network, the host bus adapter or the disks.',
     source: SHARED_VOLUME,
     followsStop: true,
   },
@@ -221,7 +221,7 @@ export const HOST_CAUSES: StatedCauses = {
     evidenceKeys: ['5142'],
     title: 'Access to a Cluster Shared Volume was interrupted',
     meaning:
-      'A node lost access to the volume. If only direct access was lost, the node sends its I/O through the node that owns the volume, which can be slower.',
+      'A node lost access to the volume. If the node lost only its direct connection to the storage, it redirects I/O through the volume’s owner node. Redirected I/O can be slower.',
     next: 'Look up the status code in the message, and check the node’s storage and network connections.',
     source: SHARED_VOLUME,
   },

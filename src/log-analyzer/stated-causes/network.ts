@@ -18,7 +18,7 @@ export const NETWORK_CAUSES: StatedCauses = {
     title: 'Another device is using the IP address',
     meaning:
       'Windows detected the same IP address elsewhere on the network. A cluster IP address resource cannot come online while another device uses its address.',
-    next: 'Find the other device’s MAC address in the message or with `arp -a`. Then give that device or the cluster resource a different IP address.',
+    next: 'To find the other device’s MAC address, read the message or run `arp -a`. Then assign a different IP address to either the device or the cluster resource.',
     source: CLUSTER_EVENTS,
     symptom: 'address-taken',
   },
@@ -37,10 +37,10 @@ export const NETWORK_CAUSES: StatedCauses = {
     message:
       /(?:associated error code|network name|computer object)…there is no such object on the server|network name…(?:status|error|result):? (?:8240|(?:0x)?80072030)\b/,
     evidenceKeys: ['1684', '1685'],
-    title: 'The computer object of a network name cannot be found',
+    title: 'The computer object for a network name cannot be found',
     meaning:
       'The cluster could not find the network name’s computer object in Active Directory. The object may have been deleted.',
-    next: 'Restore the object from the Active Directory Recycle Bin, and check that it is enabled.',
+    next: 'Restore the computer object from the Active Directory Recycle Bin, and check that the object is enabled.',
     source: DELETED_OBJECT,
     symptom: 'name-does-not-start',
   },
@@ -49,9 +49,9 @@ export const NETWORK_CAUSES: StatedCauses = {
     message:
       /computer object in active directory (?:to be|was) disabled|network name…account is (?:currently )?disabled/,
     evidenceKeys: ['1686', '1687', '1688'],
-    title: 'The computer object of a network name is disabled',
+    title: 'The computer object for a network name is disabled',
     meaning:
-      'Authentication that depends on the network name can fail while its computer object in Active Directory is disabled.',
+      'While the computer object is disabled in Active Directory, authentication that uses the network name can fail.',
     next: 'Enable the computer object in Active Directory, and find out who or what disabled it.',
     source: CLUSTER_EVENTS,
   },
@@ -60,8 +60,8 @@ export const NETWORK_CAUSES: StatedCauses = {
     message: /exceeded the maximum number of computer accounts/,
     title: 'The quota for computer objects has been reached',
     meaning:
-      'The account has created as many computer objects as the domain allows, which is 10 by default.',
-    next: 'Check that the cluster name object (CNO) has the Create Computer Objects permission. If it does, ask a domain administrator to create the object in advance (prestage it) or to raise the quota.',
+      'The account has already created the maximum number of computer objects that the domain allows. The default limit is 10.',
+    next: 'Check that the cluster name object (CNO) has the “Create Computer Objects” permission. If it does, ask a domain administrator to raise the quota or to prestage the new computer object (create it in advance).',
     source: CLUSTER_ACCOUNTS,
     symptom: 'no-rights-to-the-name',
   },
@@ -72,8 +72,8 @@ export const NETWORK_CAUSES: StatedCauses = {
     evidenceKeys: ['name-access-denied'],
     title: 'The cluster lacks permissions in Active Directory',
     meaning:
-      'Active Directory refused to let the cluster create or change the computer object of a network name.',
-    next: 'Check that the cluster name object (CNO) has the Create Computer Objects permission on its container, and Full Control of the network name’s computer object.',
+      'Active Directory denied the cluster’s request to create or change the computer object for a network name.',
+    next: 'Check that the cluster name object (CNO) has two permissions: “Create Computer Objects” on the CNO’s container, and “Full Control” on the network name’s computer object.',
     source: CLUSTER_ACCOUNTS,
     symptom: 'no-rights-to-the-name',
   },
@@ -84,7 +84,7 @@ export const NETWORK_CAUSES: StatedCauses = {
     title: 'The password of a cluster computer object was rejected',
     meaning:
       'The password that the cluster stores for the computer object does not match the password in Active Directory.',
-    next: 'For the cluster name, take the Name resource offline in Failover Cluster Manager, and select More Actions > Repair Active Directory Object. You need the Reset Password permission on the object.',
+    next: 'If the error is for the cluster’s own name, take the “Name” resource offline in Failover Cluster Manager. Then select More Actions > Repair Active Directory Object. You need the “Reset Password” permission on the computer object.',
     source: CLUSTER_ACCOUNTS,
   },
   'no-domain-controller': {
@@ -94,7 +94,7 @@ export const NETWORK_CAUSES: StatedCauses = {
     evidenceKeys: ['1211', '1212', '1683'],
     title: 'No domain controller could be reached',
     meaning:
-      'The node could not contact a suitable domain controller. The cluster needs a writable domain controller to create or update the computer object of a network name.',
+      'The node could not contact a suitable domain controller. The cluster needs a writable domain controller to create or update the computer object for a network name.',
     next: 'Check the node’s DNS servers, and run `nltest /dsgetdc:DOMAIN /writable`, where `DOMAIN` is the name of your domain.',
     source: CLUSTER_EVENTS,
   },
@@ -103,8 +103,8 @@ export const NETWORK_CAUSES: StatedCauses = {
     evidenceKeys: ['1193', '1194'],
     title: 'The computer object for a network name could not be created',
     meaning:
-      'The cluster name object (CNO) may lack the Create Computer Objects permission or Full Control of an existing object, or it may have reached the quota for computer objects.',
-    next: 'Read the error text in the event. Check the CNO’s permissions on its container in Active Directory, and on any existing object with the same name.',
+      'The cluster name object (CNO) may lack the “Create Computer Objects” permission. If the computer object already exists, the CNO may lack “Full Control” on it. Another possible cause is that the CNO has reached its quota of computer objects.',
+    next: 'Read the error text in the event. In Active Directory, check the permissions that the CNO has on its container. If a computer object for the network name already exists, also check the CNO’s permissions on that object.',
     source: CLUSTER_EVENTS,
     symptom: 'no-rights-to-the-name',
   },
@@ -123,10 +123,10 @@ export const NETWORK_CAUSES: StatedCauses = {
       /is not configured to allow client access|ensure the network property…matches a cluster network|none of the ip addresses configured for the availability group listener can be hosted|is not valid in the cluster-allowed ip range|matching cluster network for the specified ip address could not be found/,
     errors: [19_456, 19_457],
     evidenceKeys: ['1223', '1360'],
-    title: 'An IP address does not match a cluster network that allows clients',
+    title: 'An IP address is not on a cluster network that allows client access',
     meaning:
-      'Either the address is outside the subnets of this node’s cluster networks, or its network does not allow client access.',
-    next: 'Run `Get-ClusterNetwork | Format-Table Name, Address, AddressMask, Role`, and compare the subnets with the address. In a multi-subnet cluster, a network name needs an IP address in each subnet.',
+      'Either the IP address does not belong to any cluster network on this node, or it belongs to a network that does not allow client access.',
+    next: 'Run `Get-ClusterNetwork | Format-Table Name, Address, AddressMask, Role`, and check whether the IP address is in one of the listed subnets. In a multi-subnet cluster, a network name needs an IP address in each subnet.',
     source: CLUSTER_EVENTS,
   },
   'virtual-adapter': {
@@ -137,7 +137,7 @@ export const NETWORK_CAUSES: StatedCauses = {
     title: 'The cluster’s virtual network adapter did not start',
     meaning:
       'The cluster service cannot run without the Microsoft Failover Cluster Virtual Adapter.',
-    next: 'In Device Manager, show hidden devices and check the adapter for errors.',
+    next: 'In Device Manager, select View > Show hidden devices, and then check the virtual adapter for errors.',
     source: CLUSTER_EVENTS,
   },
   'join-network': {
@@ -147,7 +147,7 @@ export const NETWORK_CAUSES: StatedCauses = {
     evidenceKeys: ['1572', '1652', '1653'],
     title: 'A node cannot reach the other nodes over the network',
     meaning: 'The node could not join the cluster because its connections to other nodes failed.',
-    next: 'Check that the other nodes are running, and that routing and firewalls allow UDP and TCP port 3343 in both directions.',
+    next: 'Check that the other nodes are running. Also check that the routing and firewall rules allow UDP and TCP traffic on port 3343 in both directions.',
     source: CLUSTER_EVENTS,
   },
   partition: {
@@ -156,7 +156,7 @@ export const NETWORK_CAUSES: StatedCauses = {
     evidenceKeys: ['1129'],
     title: 'A cluster network is partitioned',
     meaning: 'Some nodes cannot communicate with each other over this network.',
-    next: 'Check which nodes can still reach each other, and the switches and links between them.',
+    next: 'Find out which nodes can still reach each other. Then check the switches and links between the nodes.',
     source: CLUSTER_EVENTS,
   },
   'join-authentication': {
@@ -177,8 +177,8 @@ export const NETWORK_CAUSES: StatedCauses = {
     evidenceKeys: ['missed-heartbeats', '1126'],
     title: 'Heartbeats between nodes were lost',
     meaning:
-      'A node missed heartbeats from another node on at least one network. Either the network dropped or delayed them, or the other node was frozen or off. A node is removed only if all routes to it are down.',
-    next: 'If the other node kept running, check for packet loss, and for a snapshot, backup or live migration at that time.',
+      'A node missed heartbeats from another node on at least one network. Either the heartbeats were dropped or delayed in transit, or the sending node was frozen or powered off. The cluster removes a node only if all routes to that node are down.',
+    next: 'If the node that stopped responding was still running, check for packet loss. Also check whether a snapshot, backup or live migration was in progress.',
     source: HEARTBEATS,
     followsStop: true,
   },
@@ -186,10 +186,10 @@ export const NETWORK_CAUSES: StatedCauses = {
     level: 'effect',
     message: /computer object associated with…could not be updated/,
     evidenceKeys: ['1206', '1207'],
-    title: 'The computer object of a network name could not be updated',
+    title: 'The computer object for a network name could not be updated',
     meaning:
-      'The cluster could not change the object in Active Directory. The cluster name object (CNO) may lack permissions.',
-    next: 'Read the error text in the event. Check that the object exists, and that the CNO has Full Control of it.',
+      'The cluster could not change the computer object in Active Directory, possibly because the cluster name object (CNO) lacks the required permissions.',
+    next: 'Read the error text in the event. Check that the computer object exists and that the cluster name object (CNO) has the “Full Control” permission on it.',
     source: NETWORK_NAME,
   },
   'dns-denied': {
@@ -197,9 +197,9 @@ export const NETWORK_CAUSES: StatedCauses = {
     message:
       /access to update the secure dns|dns (?:bad key|operation refused|signature failed to verify)|does not have the sufficient privileges to update that record/,
     evidenceKeys: ['1257'],
-    title: 'DNS refused to update the record of a network name',
+    title: 'The DNS server refused to update the record for a network name',
     meaning:
-      'The DNS server rejected the update. The cluster may lack permission on the zone or on an existing record. Clients can then get an outdated address.',
+      'The cluster may lack permission to update the DNS zone or an existing record. Until the record is updated, clients may receive an outdated IP address.',
     next: 'Check that the cluster name object (CNO) has permission to update the record, and that the zone accepts dynamic updates.',
     source: CLUSTER_EVENTS,
   },
@@ -209,8 +209,8 @@ export const NETWORK_CAUSES: StatedCauses = {
       /network name resource…failed to (?:register (?:dns name|the name|dynamic updates)|modify the dns)/,
     evidenceKeys: ['1195', '1196'],
     title: 'A network name could not be registered in DNS',
-    meaning: 'The DNS update failed for the reason that the message gives.',
-    next: 'Check the DNS servers of each network adapter, and the permissions on the record.',
+    meaning: 'The cluster could not update the DNS record. The log message gives the reason.',
+    next: 'Check the DNS server settings of each network adapter. Also check the permissions on the DNS record.',
     source: CLUSTER_EVENTS,
   },
   kerberos: {
@@ -218,8 +218,8 @@ export const NETWORK_CAUSES: StatedCauses = {
     message: /krb_ap_err_modified|cannot generate sspi context/,
     title: 'Kerberos authentication to a server failed',
     meaning:
-      'The service principal name (SPN) may be duplicated or registered to the wrong account, or the server’s account password may not match the password in Active Directory.',
-    next: 'Run `setspn -X` to find duplicate SPNs, and `setspn -Q` followed by the SPN to see which account it is registered to.',
+      'The service principal name (SPN) may be duplicated or registered to the wrong account. Alternatively, the server’s account password may differ from the password stored in Active Directory.',
+    next: 'Run `setspn -X` to find duplicate SPNs. To see which account an SPN is registered to, run `setspn -Q` followed by the SPN.',
     source: KERBEROS,
   },
 };

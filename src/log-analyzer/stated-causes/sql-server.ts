@@ -19,7 +19,7 @@ export const SQL_SERVER_CAUSES: StatedCauses = {
     errors: [17_890],
     title: 'Windows paged out SQL Server’s memory',
     meaning:
-      'Windows moved much of SQL Server’s memory to the paging file, usually because the server was short of memory. Heavy paging can stall SQL Server until its lease expires.',
+      'Windows moved much of SQL Server’s memory to the paging file, usually because the server was short of memory. Heavy paging can stall SQL Server for long enough that an availability group’s lease expires.',
     next: 'Check the `max server memory` setting and the memory use of other processes. On a virtual machine, also check whether the host’s memory is overcommitted.',
     source: sqlErrorPage(17_890),
   },
@@ -30,7 +30,7 @@ export const SQL_SERVER_CAUSES: StatedCauses = {
     errors: [701, 802],
     title: 'SQL Server ran out of memory',
     meaning: 'SQL Server could not allocate the memory that it needed.',
-    next: 'Check the memory report in the ERRORLOG, and the `max server memory` setting.',
+    next: 'Read the memory report in the ERRORLOG, and check the `max server memory` setting.',
     source: sqlErrorPage(701),
   },
   workers: {
@@ -41,7 +41,7 @@ export const SQL_SERVER_CAUSES: StatedCauses = {
     title: 'SQL Server’s worker threads were exhausted or deadlocked',
     meaning:
       'SQL Server could not start new work, usually because all its worker threads were busy or blocked. Health checks and data movement can then stall.',
-    next: 'Look for blocked or long-running queries, and check the processor load, before you raise `max worker threads`.',
+    next: 'Before you increase the `max worker threads` setting, look for blocked or long-running queries and check the processor load.',
     source: sqlErrorPage(17_884),
   },
   'non-yielding': {
@@ -51,7 +51,7 @@ export const SQL_SERVER_CAUSES: StatedCauses = {
     title: 'A SQL Server thread did not yield',
     meaning:
       'A thread did not release its scheduler, so other tasks could not run. The health check can then time out. If SQL Server writes a memory dump, the lease can also expire.',
-    next: 'Keep any dump file from the LOG folder for Microsoft Support, and check whether a cumulative update fixes the problem.',
+    next: 'If SQL Server’s `LOG` folder contains a dump file, keep the file for Microsoft Support. Check whether a cumulative update fixes the problem.',
     source: SQL_FAILOVER,
     symptom: 'health-report-missing',
   },
@@ -61,8 +61,8 @@ export const SQL_SERVER_CAUSES: StatedCauses = {
       /(?:\[hadrag\]|failed to run diagnostics command)…(?:does not have permission to perform this action|permission was denied|login failed for user)|login failed for user .nt authority.system(?!…explicitly specified database)/,
     title: 'The cluster lacks permissions in SQL Server',
     meaning:
-      'The cluster checks SQL Server’s health as `NT AUTHORITY\\SYSTEM`. It cannot bring an availability group online if that login is missing or lacks permissions.',
-    next: 'Check that the login has CONNECT SQL, VIEW SERVER STATE and ALTER ANY AVAILABILITY GROUP on every replica.',
+      'The cluster uses the `NT AUTHORITY\\SYSTEM` login to check SQL Server’s health. If that login is missing or lacks permissions, the cluster cannot bring an availability group online.',
+    next: 'On every replica, check that `NT AUTHORITY\\SYSTEM` has the `CONNECT SQL`, `VIEW SERVER STATE` and `ALTER ANY AVAILABILITY GROUP` permissions.',
     source: SQL_NO_FAILOVER,
   },
   'endpoint-permission': {
@@ -70,8 +70,8 @@ export const SQL_SERVER_CAUSES: StatedCauses = {
     evidenceKeys: ['28034'],
     title: 'A replica lacks permission to connect to the endpoint',
     meaning:
-      'The login in the message has no CONNECT permission on the database mirroring endpoint.',
-    next: 'Create the login if it is missing, and run `GRANT CONNECT ON ENDPOINT` for it on the replica that logged the error.',
+      'The login named in the message does not have the `CONNECT` permission on the database mirroring endpoint.',
+    next: 'On the replica that logged the error, create the login if it does not exist. Then use `GRANT CONNECT ON ENDPOINT` to give the login access to the endpoint.',
     source: GROUP_CONFIGURATION,
     symptom: 'replica-does-not-connect',
   },
@@ -80,7 +80,7 @@ export const SQL_SERVER_CAUSES: StatedCauses = {
     evidenceKeys: ['28035', '28036'],
     title: 'An endpoint certificate is missing or not valid',
     meaning: 'The replicas cannot authenticate each other with their certificates.',
-    next: 'On both replicas, compare the certificates and their expiry dates in `sys.certificates` in the `master` database.',
+    next: 'On both replicas, query `sys.certificates` in the `master` database. Compare the certificates and their expiry dates.',
     source: ENDPOINT_CERTIFICATES,
     symptom: 'replica-does-not-connect',
   },
@@ -99,8 +99,8 @@ export const SQL_SERVER_CAUSES: StatedCauses = {
     errors: [9692, 26_023, 26_075],
     title: 'SQL Server cannot listen on a port',
     meaning:
-      'SQL Server could not open the port of the instance, endpoint or listener. Another process may already be using that port.',
-    next: 'Read the reason in the message. If the port is in use, run `Get-NetTCPConnection -LocalPort` with the port number. The `OwningProcess` property gives the process ID.',
+      'SQL Server could not open the port that is configured for the instance, an endpoint or a listener. Another process may already be using that port.',
+    next: 'Read the reason in the message. If the port is in use, run `Get-NetTCPConnection -LocalPort` with the port number. In the output, `OwningProcess` is the ID of the process that is using the port.',
     source: REPLICA_DISCONNECTED,
   },
   'encryption-key': {
@@ -110,18 +110,18 @@ export const SQL_SERVER_CAUSES: StatedCauses = {
     errors: [33_111, 15_581, 26_014],
     title: 'A certificate or encryption key is unavailable',
     meaning:
-      'This instance lacks a certificate or key, or cannot open it. Errors 33111 and 15581 usually concern an encrypted database or backup. Error 26014 concerns the TLS certificate for client connections.',
-    next: 'For an encrypted database, check that every replica has the certificate with its private key, and can open the master key. For TLS, check that the certificate is installed correctly on this server.',
+      'SQL Server cannot find or open a certificate or key. Errors 33111 and 15581 usually relate to an encrypted database or backup, and error 26014 relates to the TLS certificate for client connections.',
+    next: 'For an encrypted database, check that the certificate and its private key are on every replica, and that every replica can open the master key. For a TLS error, check that the certificate is installed correctly on this server.',
     source: SQL_ERRORS,
   },
   'upgrade-script': {
     level: 'root',
     message: /script level upgrade for database…failed/,
     errors: [912],
-    title: 'An upgrade script failed after an update',
+    title: 'A database upgrade script failed after SQL Server was updated',
     meaning:
-      'The database in the message stays offline until its upgrade scripts succeed. If that database is `master`, SQL Server cannot start.',
-    next: 'Read the error just before this message in the ERRORLOG.',
+      'The database named in the message stays offline until its upgrade scripts succeed. If that database is `master`, SQL Server cannot start.',
+    next: 'In the ERRORLOG, read the error that was logged just before the upgrade script failed.',
     source: sqlErrorPage(912),
   },
   'log-held': {
@@ -130,7 +130,7 @@ export const SQL_SERVER_CAUSES: StatedCauses = {
     title: 'A secondary replica is preventing log truncation',
     meaning:
       'The transaction log filled up because a secondary replica has not yet received or redone the log records.',
-    next: 'Check for a disconnected, suspended or slow replica in `sys.dm_hadr_database_replica_states`.',
+    next: 'Query `sys.dm_hadr_database_replica_states` to find a replica that is disconnected, suspended or slow.',
     source: LOG_HELD_BY_REPLICA,
   },
   'always-on-disabled': {
@@ -138,7 +138,8 @@ export const SQL_SERVER_CAUSES: StatedCauses = {
     message:
       /availability (?:groups feature|replica manager) (?:is disabled|must be enabled)|availability groups feature is not enabled/,
     title: 'Always On availability groups are not enabled',
-    meaning: 'SQL Server reports that the feature is disabled on this instance.',
+    meaning:
+      'SQL Server reports that the Always On availability groups feature is disabled on this instance.',
     next: 'If this instance should host a replica, enable the feature in SQL Server Configuration Manager, and restart the instance. If the error appeared when you added a database file, install the latest cumulative update instead.',
     source: GROUP_CONFIGURATION,
   },
@@ -149,8 +150,8 @@ export const SQL_SERVER_CAUSES: StatedCauses = {
     errors: [824, 9003, 9004],
     title: 'A database page or transaction log failed a consistency check',
     meaning:
-      'A damaged page (error 824) usually indicates a storage fault. Errors 9003 and 9004 concern the transaction log, which may be damaged or may not match the data file.',
-    next: 'Check the System log for disk errors, and confirm that you have a good backup. For error 824, run `DBCC CHECKDB` without a repair option, because a repair can lose data. If a log error prevents the database from starting, keep a copy of its files, and then restore a backup.',
+      'A damaged page (error 824) usually indicates a storage fault. Errors 9003 and 9004 mean that the transaction log may be damaged or may not match the data file.',
+    next: 'Check the System log for disk errors, and confirm that you have a good backup. For error 824, run `DBCC CHECKDB` without a repair option, because a repair can cause data loss. If a transaction log error prevents the database from starting, copy the database files to a safe place, and then restore a backup.',
     source: sqlErrorPage(824),
   },
   'file-access': {
@@ -160,7 +161,7 @@ export const SQL_SERVER_CAUSES: StatedCauses = {
     errors: [17_204, 17_207, 17_113, 17_058],
     title: 'SQL Server cannot open a file',
     meaning:
-      'A file or folder is missing on this server, the service account cannot access it, or another process has locked it.',
+      'A file or folder on this server is missing, inaccessible to the service account, or locked by another process.',
     next: 'Read the operating system error in the message. Check that the path exists on every node, and that the service account has permission to use it.',
     source: sqlErrorPage(17_207),
   },
@@ -170,7 +171,8 @@ export const SQL_SERVER_CAUSES: StatedCauses = {
       /operating system returned error…to sql server during a|write error during log flush|logwriter: operating system error/,
     errors: [823],
     title: 'SQL Server could not read or write a database file',
-    meaning: 'Windows returned an error for a request to a data or log file.',
+    meaning:
+      'Windows returned an error when SQL Server tried to read or write a data file or log file.',
     next: 'Read the operating system error in the message, and check the System log for disk events. Then check the database with `DBCC CHECKDB`.',
     source: sqlErrorPage(823),
   },
@@ -179,8 +181,9 @@ export const SQL_SERVER_CAUSES: StatedCauses = {
     message: /transaction log for database…is full/,
     evidenceKeys: ['9002'],
     title: 'A transaction log is full',
-    meaning: 'The database accepts no changes until its log can be truncated or can grow.',
-    next: 'Check `log_reuse_wait_desc` in `sys.databases`, and the free space on the disk.',
+    meaning:
+      'The database cannot accept changes until the transaction log is truncated or has room to grow.',
+    next: 'Check the `log_reuse_wait_desc` column in `sys.databases`. Also check the free space on the disk.',
     source: SQL_LOG_FULL,
   },
   dump: {
@@ -190,8 +193,8 @@ export const SQL_SERVER_CAUSES: StatedCauses = {
     errors: [17_065, 17_066, 17_310],
     title: 'SQL Server wrote a memory dump',
     meaning:
-      'SQL Server writes a dump when it detects an internal problem, such as an access violation. The process is frozen while it writes the dump, which can make the lease expire.',
-    next: 'Read the reason after “BEGIN STACK DUMP”, and keep the dump file for Microsoft Support.',
+      'SQL Server writes a dump when it detects an internal problem, such as an access violation. The SQL Server process is frozen until the dump is complete, so an availability group’s lease can expire.',
+    next: 'In the ERRORLOG, read the reason that follows “BEGIN STACK DUMP”. Keep the dump file for Microsoft Support.',
     source: SQL_FAILOVER,
     symptom: 'lease-expired',
   },
@@ -201,8 +204,8 @@ export const SQL_SERVER_CAUSES: StatedCauses = {
     errors: [9001, 41_653],
     title: 'A database went offline after an error',
     meaning:
-      'SQL Server shut the database down, for example because it could not write to the transaction log. This triggers a failover of the availability group only if database-level health detection is enabled.',
-    next: 'Read the errors just before this message, and check the disk that holds the log.',
+      'SQL Server shut the database down, for example because it could not write to the transaction log. The availability group fails over as a result only if database-level health detection is enabled.',
+    next: 'Read the errors that were logged just before the database went offline, and check the disk that holds the transaction log.',
     source: DATABASE_HEALTH,
   },
   'sql-busy': {
@@ -211,7 +214,7 @@ export const SQL_SERVER_CAUSES: StatedCauses = {
     title: 'SQL Server was too slow to accept a connection',
     meaning:
       'The login timed out, usually because the instance was overloaded. A replica cannot become primary until the cluster can connect to it.',
-    next: 'Check the processor load and worker threads on that replica at the time.',
+    next: 'On the affected replica, check the processor load and the worker thread usage at the time of the error.',
     source: SQL_NO_FAILOVER,
   },
   'sql-crashed': {
@@ -219,8 +222,8 @@ export const SQL_SERVER_CAUSES: StatedCauses = {
     message:
       /the sql server \([^)]{1,40}\) service terminated (?:unexpectedly|with)|sql server is terminating because of (?:a )?fatal exception/,
     title: 'The SQL Server service ended unexpectedly',
-    meaning: 'The process crashed, was ended by force or stopped with an error.',
-    next: 'Read the end of the previous ERRORLOG, and look for dump files in the same folder.',
+    meaning: 'The SQL Server process crashed, was forcibly terminated or exited with an error.',
+    next: 'Read the last entries in the previous ERRORLOG file, and look for dump files in the same folder.',
     source: SQL_FAILOVER,
     symptom: 'sql-server-stopped',
   },
@@ -229,8 +232,8 @@ export const SQL_SERVER_CAUSES: StatedCauses = {
     message: /failure detected, the state of \w+ component is error/,
     title: 'SQL Server reported itself as unhealthy',
     meaning:
-      '`sp_server_diagnostics` returned an error state, which meets the failure condition level. Too many dumps are one possible reason.',
-    next: 'Open the SQLDIAG extended event files in the LOG folder, and read the component’s data.',
+      '`sp_server_diagnostics` reported an error that counts as a failure at the configured failure condition level. One possible cause is an excessive number of memory dumps.',
+    next: 'In SQL Server’s `LOG` folder, open the `SQLDIAG` extended event files. Read the diagnostic data for the component that reported the error.',
     source: SQL_FAILOVER,
   },
   'not-synchronised': {
@@ -239,8 +242,8 @@ export const SQL_SERVER_CAUSES: StatedCauses = {
     evidenceKeys: ['41142'],
     title: 'The replica was not synchronised, so it could not become primary',
     meaning:
-      'A failover without data loss needs synchronous commit, and every database must be synchronised.',
-    next: 'Check `is_failover_ready` in `sys.dm_hadr_database_replica_cluster_states`. If it is 0 for a database, a forced failover to this replica can lose data.',
+      'To fail over without data loss, the replica must use synchronous commit and all its databases must be synchronised.',
+    next: 'Check the `is_failover_ready` column in `sys.dm_hadr_database_replica_cluster_states`. If the value is 0 for any database, a forced failover to this replica can cause data loss.',
     source: SQL_NO_FAILOVER,
     symptom: 'availability-group-stays-resolving',
   },
@@ -249,8 +252,8 @@ export const SQL_SERVER_CAUSES: StatedCauses = {
     message: /force_failover_allow_data_loss|suspend_from_partner/,
     title: 'A failover was forced',
     meaning:
-      'A forced failover can lose data, and it suspends data movement to the secondary databases.',
-    next: 'Resuming a suspended database discards any changes that the new primary replica lacks. To keep those changes, create a database snapshot and copy them out before you resume data movement.',
+      'A forced failover suspends data movement to the secondary databases and can cause data loss.',
+    next: 'Resuming a suspended database discards any changes that did not reach the new primary replica. To keep those changes, create a database snapshot and copy the data from the snapshot before you resume data movement.',
     source: SQL_FORCED_FAILOVER,
   },
   'log-gap': {
@@ -259,8 +262,9 @@ export const SQL_SERVER_CAUSES: StatedCauses = {
       /has insufficient transaction log data to preserve the log backup chain|has not been rolled forward to a point in time|is not recovered far enough to/,
     errors: [1408, 1412, 1478],
     title: 'The secondary database is missing log backups',
-    meaning: 'The restored copy is too far behind to join the primary database.',
-    next: 'Back up the log of the primary database. Restore all missing log backups to the secondary database with NORECOVERY, and then join it again.',
+    meaning:
+      'The restored secondary database cannot be joined because it is too far behind the primary database.',
+    next: 'Back up the log of the primary database. Restore all missing log backups to the secondary database with the `NORECOVERY` option. Then try to join the secondary database again.',
     source: PREPARE_SECONDARY,
   },
   'endpoint-handshake': {
@@ -270,7 +274,7 @@ export const SQL_SERVER_CAUSES: StatedCauses = {
     title: 'The connection handshake between two replicas failed',
     meaning:
       'A connection reached the database mirroring endpoint, but SQL Server could not complete the login.',
-    next: 'Read the reason in the message. Check that each service account has a login on the other replica, and can reach a domain controller.',
+    next: 'Read the reason in the message. Check that each replica’s service account has a login on the other replica and can reach a domain controller.',
     source: REPLICA_DISCONNECTED,
   },
 };

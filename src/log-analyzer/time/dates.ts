@@ -39,10 +39,18 @@ function decideOrder(dates: readonly UnresolvedLogDate[], known: readonly number
   const hasDayFirst = dates.some(({ first }) => first > 12);
   const hasMonthFirst = dates.some(({ second }) => second > 12);
   if (hasDayFirst !== hasMonthFirst) {
-    return { isDayFirst: hasDayFirst, reason: 'because a day is above 12', isWarning: false };
+    return {
+      isDayFirst: hasDayFirst,
+      reason: 'because at least one date is valid only in that order',
+      isWarning: false,
+    };
   }
   if (style.startsWith('.') && !hasMonthFirst) {
-    return { isDayFirst: true, reason: 'as is usual for dates with dots', isWarning: false };
+    return {
+      isDayFirst: true,
+      reason: 'which is the usual order for dates written with dots',
+      isWarning: false,
+    };
   }
   const [monthFirst = 0, dayFirst = 0] = [false, true].map((isDayFirst) => {
     const days = dates.map((date) => toDay(date, isDayFirst));
@@ -54,11 +62,11 @@ function decideOrder(dates: readonly UnresolvedLogDate[], known: readonly number
     Math.min(monthFirst, dayFirst) <= SHORT_INCIDENT &&
     Math.abs(monthFirst - dayFirst) >= CLEAR_DIFFERENCE;
   if (isClear && !hasDayFirst) {
-    const reason = 'which is inferred because the other order would put the entries weeks apart';
+    const reason = 'because the opposite order would put the entries weeks apart';
     return { isDayFirst: dayFirst < monthFirst, reason, isWarning: false };
   }
   const reason = hasDayFirst
-    ? 'but the day/month order is ambiguous because the text uses both orders'
+    ? 'but the order is ambiguous because the log has both day-first and month-first dates'
     : 'but the day/month order is ambiguous';
   return { isDayFirst: !style.endsWith('h12'), reason, isWarning: true };
 }
@@ -109,7 +117,7 @@ export function resolveAmbiguousDates(
       const used = events.flatMap(({ time }) => (time?.style === style ? [time] : []));
       const example = used.find((time) => !isCertain(time));
       if (style[1] === '2' && used.length > 0) {
-        const text = `Dates in ${name} have a two-digit year, which is assumed to be the last number.`;
+        const text = `Dates in ${name} have a two-digit year. The last number in each date is assumed to be the year.`;
         notes.push({ text, isWarning: false });
       }
       if (!example) continue;

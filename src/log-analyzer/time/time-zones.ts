@@ -78,7 +78,7 @@ function inferOffset(
 const isUtcClusterLog = ({ section }: TimestampsWithoutUtcOffset): boolean =>
   section.format === 'cluster-log' && section.writtenIn !== 'local';
 const matches = (count: number): string =>
-  count === 1 ? 'one event coincides' : `${count} events coincide`;
+  count === 1 ? 'one event that coincides' : `${count} events that coincide`;
 
 /** Returns the stated offset, followed by any that daylight saving time may have changed it to. */
 function possibleOffsets(
@@ -156,7 +156,7 @@ class TimeZoneResolver {
     const local = this.shownOffset;
     const found = local ? inferOffset(clock.times, this.#instants(), [0, local]) : undefined;
     if (found?.offset) {
-      const reason = `which is inferred because ${matches(found.count)} with the other logs. The log was probably generated with -UseLocalTime`;
+      const reason = `as inferred from ${matches(found.count)} with the other logs. The cluster log was probably generated with the -UseLocalTime parameter`;
       this.#setLocal(clock, found.offset, reason);
     } else this.offsets.set(clock, 0);
   }
@@ -175,18 +175,18 @@ class TimeZoneResolver {
       for (const other of assumed) this.offsets.delete(other);
       return;
     }
-    const reason = `which is inferred because ${matches(found.count)} with the other logs at that offset`;
+    const reason = `as inferred from ${matches(found.count)} with the other logs at that offset`;
     this.#setLocal(clock, found.offset, reason);
   }
 
   #describeHeaderlessClusterLog(clock: TimestampsWithoutUtcOffset): void {
     if (this.asLocal.has(clock)) {
       const text =
-        'coincide with the other logs and are shown as written. Either the log was generated with -UseLocalTime, or the server uses UTC.';
+        'coincide with the other logs and are shown as written. Either the cluster log was generated with the -UseLocalTime parameter, or the server uses UTC.';
       this.#note(clock, text);
     } else if (this.offsets.get(clock) === 0) {
       const text =
-        'are assumed to be in UTC, which is the default. Without the log’s header, this page cannot tell whether it was generated with -UseLocalTime.';
+        'are assumed to be in UTC, which is the default. The header is missing, so this page cannot tell whether the log was generated with the -UseLocalTime parameter.';
       this.#note(clock, text);
     }
   }
@@ -209,17 +209,18 @@ class TimeZoneResolver {
     const possible = possibleOffsets(clock, clock.times).map(formatUtcOffset);
     const why =
       possible.length > 0
-        ? `The log states ${possible[0]}, but daylight saving time may have changed that to ${possible[1]}`
+        ? `The log states ${possible[0]}, but daylight saving time may have changed the offset to ${possible[1]}`
         : 'The log does not state its time zone';
     const others = this.#clocks.filter((other) => other !== clock && other.times.length > 0);
     const hasUtc = this.#instants().length > 0;
     let effect = '';
     if (hasUtc && this.shownOffset === undefined) {
-      effect = ', so the order of UTC and local times is unknown';
+      effect = ', so these entries cannot be reliably ordered relative to the UTC entries';
     } else if (hasUtc) {
       effect = `, so the order of the timeline is correct only if these times are in ${formatUtcOffset(this.shownOffset ?? 0)}`;
     } else if (others.some((other) => !this.asLocal.has(other))) {
-      effect = ', so the order of the timeline is correct only if all the logs use the same one';
+      effect =
+        ', so the order of the timeline is correct only if all the logs use the same time zone';
     }
     this.#note(clock, `are shown as written. ${why}${effect}.`, hasUtc);
   }

@@ -78,14 +78,14 @@ function describeTimeline(
   const omitted = logs.reduce((sum, log) => sum + log.omitted, 0);
   const [first, last] = [entries[0]?.at ?? 0, entries.at(-1)?.at ?? 0];
   const texts = [
-    ...[...new Set(stating)].map((file) => `Entries in ${file} state their own offset from UTC.`),
+    ...[...new Set(stating)].map((file) => `Entries in ${file} include their offset from UTC.`),
     offset !== undefined && `The timeline is shown in ${formatUtcOffset(offset)}.`,
     offset !== undefined &&
       possibleDaylightSavingOffsets(offset, last, first).length > 0 &&
       'Daylight saving time may have started or ended during this period, so earlier times can differ from the server’s clock by one hour.',
-    hasUntimed && 'Events without a readable timestamp of their own are not in the timeline.',
+    hasUntimed && 'The timeline omits events that have no readable timestamp.',
     omitted > 0 &&
-      `Only the first and last ${MAX_STORED_EVENT_OCCURRENCES} occurrences of each event in a file are used, which leaves out ${omitted.toLocaleString('en-GB')} entries.`,
+      `Only the first and last ${MAX_STORED_EVENT_OCCURRENCES} occurrences of each event in a file are analysed, so ${omitted.toLocaleString('en-GB')} entries were omitted.`,
     entries.some(({ at, evidence }, index) => {
       const next = entries[index + 1];
       return next && Math.abs(next.at - at) < 1_000 && next.evidence.join() !== evidence.join();
