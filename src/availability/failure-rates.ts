@@ -22,31 +22,31 @@ export const FAILURE_RATES = {
     name: 'Server crash',
     perYear: null,
     confidence: 'assumption',
-    note: 'By default, Windows or a driver crashes twice a year. The server writes a memory dump and restarts.',
+    note: 'By default, each server crashes twice a year because of a fault in Windows or a driver. The server then writes a memory dump and restarts.',
   },
   'server-hardware': {
     name: 'Server hardware failure',
     perYear: 0.08,
     confidence: 'assumption',
-    note: 'Each year, 8% of servers are assumed to need a hardware repair. The server stays off until it is repaired.',
+    note: 'The simulation assumes that 8% of servers need a hardware repair each year. A failed server stays off until it is repaired.',
   },
   'mail-store': {
     name: 'Information Store crash',
     perYear: 3,
     confidence: 'assumption',
-    note: 'The Information Store process crashes. A cluster restarts it automatically. On a standalone server, an administrator restarts it.',
+    note: 'The Information Store process crashes three times a year. In a cluster, the process is restarted automatically. On a standalone server, an administrator must restart it.',
   },
   cable: {
     name: 'Network cable failure',
     perYear: 0.25,
     confidence: 'assumption',
-    note: 'Once every 4 years, a cable is unplugged by mistake, or its adapter or port fails.',
+    note: 'Each network connection fails once every 4 years, because of an unplugged cable or a faulty adapter or port.',
   },
   network: {
     name: 'Network failure',
     perYear: 0.125,
     confidence: 'assumption',
-    note: 'Each switch fails once every 8 years. A network with no switches defined counts as one switch.',
+    note: 'Each switch fails once every 8 years. If a scenario defines no switches for a network, the whole network fails at this rate.',
   },
   link: {
     name: 'Inter-site link failure',
@@ -77,7 +77,7 @@ export const FAILURE_RATES = {
     perYear: 0.03,
     confidence: 'reported',
     source: schroeder,
-    note: 'Each year, 2% to 4% of disks are replaced. Each simulated disk is one physical disk. A mirrored volume would fail less often.',
+    note: 'Between 2% and 4% of disks are replaced each year. The simulation treats each disk as a single physical disk, which fails more often than a mirrored volume.',
   },
   witness: {
     name: 'Witness failure',
@@ -89,7 +89,7 @@ export const FAILURE_RATES = {
     name: 'Power feed failure',
     perYear: 0.25,
     confidence: 'assumption',
-    note: 'Each power feed fails once every 4 years. A scenario with no power feeds defined never loses power.',
+    note: 'Each power feed fails once every 4 years. Power failures occur only in scenarios that define power feeds.',
   },
 } as const satisfies Record<string, FailureRate>;
 

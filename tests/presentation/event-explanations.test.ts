@@ -45,7 +45,7 @@ describe('explanations name the actual cause', () => {
     );
     const cut = runCluster({ quorumOwner: 'NODE2' }, '0s cut NODE1.path-1');
     expect(lastExplanationOf(cut, 'resource-offline', 'mailbox-database')).toBe(
-      'One of its disks is unavailable.',
+      'A disk that the database uses is unavailable.',
     );
   });
 
@@ -229,7 +229,7 @@ describe('explanations that depend on which hardware and nodes are still working
 
   test('the message for a node that owns no groups does not mention moving groups', () => {
     expect(explanationsOf(runCluster({}, '0s restart NODE2'), 'node-shutting-down')[0]).toContain(
-      'owns no resource groups',
+      'has no resource groups to move',
     );
     const moved = runCluster({}, '0s move EXMBX NODE2', '1m restart NODE2');
     expect(explanationsOf(moved, 'node-shutting-down')[0]).toContain(
@@ -243,7 +243,9 @@ describe('explanations that depend on which hardware and nodes are still working
 
   test('the explanation of a shutdown depends on the state of the cluster service', () => {
     const hung = runCluster(on2008, '0s hang-service NODE1', '20s shut-down NODE1');
-    expect(explanationsOf(hung, 'node-shutting-down')[0]).toContain('cannot announce the shutdown');
+    expect(explanationsOf(hung, 'node-shutting-down')[0]).toContain(
+      'cannot notify the other nodes',
+    );
     expect(explanationsOf(hung, 'cluster-service-stopped')[0]).not.toContain('1063');
     const stopped = runCluster({}, '0s stop-cluster-service NODE1', '5m shut-down NODE1');
     expect(explanationsOf(stopped, 'cluster-service-stopped')[0]).toContain('1063');

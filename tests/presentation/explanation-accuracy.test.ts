@@ -123,7 +123,7 @@ describe('explanations claim only what is documented', () => {
   test('the message for an active node that loses its network says that the behaviour is documented only for Windows 2000 (Microsoft KB 286342)', () => {
     const apart = ['0s cut NODE1.private', '0s cut NODE1.public'];
     const [alone] = explanationsOf({}, apart, 'quorum-defence-started');
-    expect(alone).toMatch(/how Windows 2000 behaves\..* the simulation follows Windows 2000\./);
+    expect(alone).toMatch(/The simulation follows Windows 2000 here\..* details are unconfirmed\./);
     const whole = explanationsOf(
       { publicRole: 'client' },
       ['0s cut private'],

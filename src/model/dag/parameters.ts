@@ -13,7 +13,7 @@ export const dagParameters = {
       address:
         'https://learn.microsoft.com/exchange/high-availability/database-availability-groups/dac-mode',
     },
-    note: 'When DAC mode is on, a server that has just started checks with the other DAG members before it mounts databases. The setting is DatacenterActivationMode, and it is off by default.',
+    note: 'In DAC mode, a server that has just started must contact the other members of its database availability group before it mounts databases. The mode is controlled by the DatacenterActivationMode property and is off by default.',
   },
   copyDiskRoom: {
     label: 'Number of logs that fit on the disk of a database copy',
@@ -26,7 +26,7 @@ export const dagParameters = {
   copyMountDuration: defineAssumedDurationParameter(
     'Time to mount the copy that Active Manager selects',
     10_000,
-    'Microsoft says only that the outage is short. No published measurement was found.',
+    'The default is an estimate. Microsoft describes the outage as short but does not give a figure.',
   ),
 } as const satisfies Record<string, Parameter>;
 

@@ -65,7 +65,7 @@ export function restoreRefusal(context: ReadContext, copy: DatabaseCopy): Refusa
   if (copy.disk.value === 'failed')
     return createRefusal(
       'disk-failed',
-      `The disk on ${id} has failed. Replace it first ("repair ${copy.id}").`,
+      `The disk on ${id} has failed. Replace the disk first: \`repair ${copy.id}\`.`,
     );
   return system.value === 'up' ? null : refuseOperatingSystemNotRunning(id, system.value);
 }

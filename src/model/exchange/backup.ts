@@ -170,7 +170,7 @@ function survivingLogsOf({
     const ageMs = describeDuration(Math.max(0, stoppedAt - backupAt));
     const describeLogs = (logs: string): string =>
       copiedLogs
-        ? `The logs written since the backup were lost with the log disk. The passive copy still has the logs that it received, so the database will replay ${logs} from there.`
+        ? `The logs written since the backup were lost with the log disk. The passive copy still has the logs that it received, so the database will replay ${logs} from that copy.`
         : `The logs written since the backup were lost with the log disk, so ${ageMs} of mail is lost.`;
     return { until, isAll: false, tell: describeLogs, since: copiedLogs?.since ?? [] };
   }
@@ -299,7 +299,7 @@ export function endRestore(context: RunContext, database: ResolvedResource): voi
     because: causeIdsOf(started, logsSinceBackup, verdict.because, keptSince),
     why:
       hasLogs && logs === 0
-        ? 'No log has been closed since the backup, so there are none to replay.'
+        ? 'There are no logs to replay, because no log has been closed since the backup.'
         : describeLogs(describeCount(logs, 'log')),
   });
   files.file = { value: 'kept', since };

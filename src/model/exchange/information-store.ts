@@ -178,7 +178,7 @@ export function readCorruptPage(context: RunContext, database: ResolvedResource)
   mounted.files.pageReadAt = null;
   const { because } = verdict;
   const why =
-    'The Information Store read a corrupt page. The simulation assumes that this dismounts the whole database.';
+    'The Information Store read a corrupt page. The simulation assumes that this error causes the whole database to be dismounted.';
   failResource(mounted, { how: 'damage', why, because });
 }
 
@@ -222,7 +222,7 @@ export function loseFilesOnReplacedDisk(
       context,
       database,
       [since],
-      'The replacement disk is empty, so files that the database needs are missing.',
+      'The database cannot find its files because the replacement disk is empty.',
     );
   }
 }
@@ -260,7 +260,8 @@ function diskAccessFailureOf(
 /** Dismounts a database after a failed write. */
 export function dismountAfterWriteFailure(context: RunContext, database: ResolvedResource): void {
   const lost = diskAccessFailureOf(context, database);
-  if (lost) failMounted(context, database, lost.since, 'One of its disks is unavailable.');
+  if (lost)
+    failMounted(context, database, lost.since, 'A disk that the database uses is unavailable.');
 }
 
 /** Fails a database on the node that has it mounted, because it can no longer write. */

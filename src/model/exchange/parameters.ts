@@ -13,15 +13,15 @@ export const exchangeParameters = {
     range: [1, 10_000],
     confidence: 'reported',
     source: SOURCES.checkpointDepth,
-    note: 'The checkpoint depth is 20 MB and each log file is 1 MB, so a database that has been in use for a while replays 20 logs after a dirty shutdown.',
+    note: 'The checkpoint depth determines how many logs a busy database must replay after a dirty shutdown. The default of 20 logs corresponds to 20 MB.',
   },
   logGenerationPeriod: {
-    label: 'Time for user activity to fill one 1 MB log',
+    label: 'Time for user activity to fill a 1 MB log',
     unit: 'ms',
     default: 15_000,
     range: [100, 3_600_000],
     confidence: 'assumption',
-    note: 'This value determines how many logs are generated while a database is mounted. The default represents 240 mailboxes during a working day. With one message every 3 s, each log holds five messages, so each message accounts for about 200 kB of log data.',
+    note: 'This value determines how quickly a mounted database generates logs. The default represents 240 mailboxes during a working day. At that rate, each log holds five messages, or about 200 kB of log data per message.',
   },
   recoveryDurationPerLog: {
     label: 'Time to replay one log during database recovery',
@@ -29,7 +29,7 @@ export const exchangeParameters = {
     default: 500,
     range: [10, 60_000],
     confidence: 'assumption',
-    note: 'Microsoft estimates at least two logs per second for each database (Activate a lagged mailbox database copy, Exchange 2016 and 2019). No figure was found for Exchange 2007, so the simulation uses the same rate.',
+    note: 'For Exchange 2016 and 2019, Microsoft estimates that each database replays at least two logs per second (see “Activate a lagged mailbox database copy”). The simulation assumes the same rate for Exchange 2007.',
   },
   mailboxes: {
     label: 'Number of mailboxes',
@@ -45,7 +45,7 @@ export const exchangeParameters = {
     default: 24,
     range: [0, 100_000],
     confidence: 'assumption',
-    note: 'These users cannot work while the server is unavailable. Users of Outlook in cached mode can continue to work with a local copy of their mailbox.',
+    note: 'In online mode, users cannot work while the server is unavailable. In cached mode, they can continue to work with a local copy of their mailbox.',
   },
   webAccessClients: {
     label: 'Clients that use Outlook Web Access',
@@ -53,7 +53,7 @@ export const exchangeParameters = {
     default: 24,
     range: [0, 100_000],
     confidence: 'assumption',
-    note: 'These clients reach the mailbox server through a Client Access server.',
+    note: 'Outlook Web Access clients connect to the mailbox server through a Client Access server.',
   },
   clientRetryPeriod: {
     label: 'Interval between Outlook reconnection attempts',
@@ -61,7 +61,7 @@ export const exchangeParameters = {
     default: 10_000,
     range: [100, 3_600_000],
     confidence: 'assumption',
-    note: 'Microsoft documents that Outlook reconnects automatically, but not how often it tries.',
+    note: 'Outlook reconnects automatically. The default interval is an estimate, because Microsoft does not document it.',
   },
   webRetryPeriod: {
     label: 'Interval between Outlook Web Access reconnection attempts',
@@ -89,7 +89,7 @@ export const exchangeParameters = {
     note: 'The timeout ranges from minutes to hours, depending on the router and its configuration.',
   },
   usersWrite: {
-    label: 'Users are sending and receiving mail',
+    label: 'Simulate users sending and receiving mail',
     unit: 'switch',
     default: 1,
     range: [0, 1],
@@ -102,7 +102,7 @@ export const exchangeParameters = {
     default: 3_000,
     range: [10, 3_600_000],
     confidence: 'assumption',
-    note: 'Messages arrive at regular intervals. The default is 20 per minute across all mailboxes, so a 1 MB log that fills in 15 s holds five messages.',
+    note: 'Messages arrive at regular intervals. The default corresponds to 20 messages per minute across all mailboxes.',
   },
   queueRetryPeriod: {
     label: 'Retry interval of the transport queue',
@@ -113,12 +113,12 @@ export const exchangeParameters = {
     note: 'A Hub Transport server queues messages that it cannot deliver and retries later. In the simulation, new messages are delivered as soon as the mailboxes are available again, ahead of the queued messages.',
   },
   queueIsLostWithServer: {
-    label: 'Treat powering off the mailbox server as the loss of its site',
+    label: 'Simulate a site loss when the mailbox server is powered off',
     unit: 'switch',
     default: 0,
     range: [0, 1],
     confidence: 'assumption',
-    note: 'Turn this setting on to simulate a disaster such as a fire. The site’s Hub Transport server and its queued messages are then lost too. Every site with mailboxes has a Hub Transport server (TechNet article bb693352).',
+    note: 'Turn this setting on to simulate a disaster, such as a fire, that also destroys the site’s Hub Transport server and its queued messages. Every site that has mailboxes also has a Hub Transport server (TechNet article bb693352).',
   },
   damagedPageReadDelay: {
     label: 'Time until a corrupt database page is read',
@@ -126,7 +126,7 @@ export const exchangeParameters = {
     default: 30_000,
     range: [1, 31_536_000_000],
     confidence: 'assumption',
-    note: 'Corruption is not detected until the page is read. On a real server, that can take months.',
+    note: 'Exchange detects a corrupt page only when it reads the page. On a real server, corruption can go unnoticed for months.',
   },
   damagedDatabaseMounts: {
     label: 'A database with a corrupt page can be mounted again',
@@ -142,7 +142,7 @@ export const exchangeParameters = {
     default: 43_200_000,
     range: [0, 31_536_000_000],
     confidence: 'assumption',
-    note: 'With daily backups, the last backup is 12 hours old on average. Microsoft assumes the same average for the loss of a storage array.',
+    note: 'With daily backups, the last backup is 12 hours old on average. Microsoft uses the same figure to estimate the data loss when a storage array fails.',
   },
   backupDuration: {
     label: 'Time to back up a database',
@@ -166,7 +166,7 @@ export const exchangeParameters = {
     default: 0,
     range: [0, 1],
     confidence: 'assumption',
-    note: 'The simulation assumes that Exchange Server 2007 restarts these services on the same node and does not fail over the group when they fail. This behaviour is unconfirmed.',
+    note: 'By default, a failed service is restarted on the same node, and the group does not fail over. This behaviour is an unconfirmed assumption about Exchange Server 2007.',
   },
   databaseAffectsGroup: {
     label: 'A mailbox database failure causes a failover',
@@ -174,7 +174,7 @@ export const exchangeParameters = {
     default: 0,
     range: [0, 1],
     confidence: 'assumption',
-    note: 'The simulation assumes that Exchange Server 2007 keeps the other databases mounted and leaves the decision to an administrator. This behaviour is unconfirmed.',
+    note: 'By default, the other databases stay mounted when one database fails, and an administrator decides whether to move the group. This behaviour is an unconfirmed assumption about Exchange Server 2007.',
   },
   informationStoreNeedsSystemAttendant: {
     label: 'The Information Store depends on the System Attendant',
@@ -182,35 +182,35 @@ export const exchangeParameters = {
     default: 0,
     range: [0, 1],
     confidence: 'assumption',
-    note: 'This dependency existed in Exchange Server 2003. For Exchange Server 2007, the simulation assumes that both services depend on the network name. No primary source has been found that confirms this assumption.',
+    note: 'In Exchange Server 2003, the Information Store depends on the System Attendant. For Exchange Server 2007, the simulation assumes that both services depend on the network name instead. This assumption is unconfirmed.',
   },
   systemAttendantOnlineDuration: defineAssumedDurationParameter(
-    'System Attendant: time to come online',
+    'Time to bring the System Attendant online',
     4_000,
   ),
   informationStoreOnlineDuration: defineAssumedDurationParameter(
-    'Information Store: time to come online',
+    'Time to bring the Information Store online',
     8_000,
   ),
   databaseMountDuration: defineAssumedDurationParameter(
-    'Mailbox database: time to mount, excluding log replay',
+    'Time to mount a mailbox database, excluding log replay',
     2_000,
   ),
   systemAttendantOfflineDuration: defineAssumedDurationParameter(
-    'System Attendant: time to go offline',
+    'Time to take the System Attendant offline',
     2_000,
   ),
   informationStoreOfflineDuration: defineAssumedDurationParameter(
-    'Information Store: time to go offline',
+    'Time to take the Information Store offline',
     4_000,
   ),
   databaseDismountDuration: defineAssumedDurationParameter(
-    'Mailbox database: time to dismount cleanly',
+    'Time to dismount a mailbox database cleanly',
     4_000,
-    `All pending changes are written to the database file. ${NO_PUBLISHED_FIGURE_NOTE}`,
+    `During a clean dismount, all pending changes are written to the database file. ${NO_PUBLISHED_FIGURE_NOTE}`,
   ),
   failedServiceAttemptDuration: defineAssumedDurationParameter(
-    'Duration of a failed attempt to start a service or database',
+    'Duration of a failed attempt to start a service or mount a database',
     10_000,
   ),
 } as const satisfies Record<string, Parameter>;

@@ -82,13 +82,13 @@ export const workloadSubsystem: Subsystem = {
   },
   actions: {
     'stop-writing': {
-      does: 'Stops user activity, as at the end of a working day. No mail arrives and no logs fill up.',
+      does: 'Stops user activity to simulate the end of a working day. No mail arrives and no new logs are generated.',
       example: 'stop-writing SG1',
       takes: ['storage-group'],
       perform: (context, { part }) => setUserActivity(context, part, false),
     },
     'start-writing': {
-      does: 'Restarts user activity, as at the start of a working day.',
+      does: 'Resumes user activity to simulate the start of a working day.',
       example: 'start-writing SG1',
       takes: ['storage-group'],
       perform: (context, { part }) => setUserActivity(context, part, true),
@@ -99,11 +99,11 @@ export const workloadSubsystem: Subsystem = {
 export const workloadEventMessages = {
   'writing-stopped': () => ({
     text: 'Users stop work for the day',
-    why: 'No new mail arrives and no logs fill up until the users return.',
+    why: 'No mail arrives and no new logs are generated until the users return.',
   }),
   'writing-started': () => ({
     text: 'Users start work',
-    why: 'Mail starts to arrive. The database generates logs while it is available.',
+    why: 'Mail starts to arrive, and the database generates logs whenever it is mounted.',
   }),
 } satisfies EventMessagesByKind<'writing-stopped' | 'writing-started'>;
 

@@ -40,7 +40,7 @@ export const hardwareActions: Actions = {
     perform: nodeActionHandler((context, node) => pressPowerButton(context, node, 'on')),
   },
   hang: {
-    does: 'Freezes a server completely, as a blocked driver would.',
+    does: 'Freezes a whole server, as can happen when a driver hangs.',
     example: 'hang NODE1',
     takes: ['node'],
     button: {
@@ -51,7 +51,7 @@ export const hardwareActions: Actions = {
     perform: nodeActionHandler(freezeNode),
   },
   wake: {
-    does: 'Unfreezes a server. The server resumes from the point where it froze.',
+    does: 'Unfreezes a server, which then continues from where it stopped.',
     example: 'wake NODE1',
     takes: ['node'],
     button: {
@@ -62,14 +62,14 @@ export const hardwareActions: Actions = {
     perform: nodeActionHandler(unfreezeNode),
   },
   cut: {
-    does: 'Disconnects a network, a switch, a server’s network cable or storage path, or the link between two sites.',
+    does: 'Disconnects a network, switch, network cable, storage path or link between sites.',
     example: 'cut NODE1.public',
     takes: CONNECTION_KINDS,
     button: disconnectButton,
     perform: (context, { part }) => setConnected(context, part, false),
   },
   mend: {
-    does: 'Reconnects a network, switch, cable, storage path or site link, and removes any blocking, packet loss or delay from it.',
+    does: 'Reconnects a network, switch, network cable, storage path or link between sites. Also clears any traffic blocking, packet loss or delay on that connection.',
     example: 'mend private',
     takes: CONNECTION_KINDS,
     button: reconnectButton,

@@ -7,7 +7,7 @@ export const hardwareParameters = {
     default: 120_000,
     range: [1_000, 3_600_000],
     confidence: 'assumption',
-    note: 'The time from power-on until the operating system is running, including the self-test. The default represents a physical server of the Exchange 2007 era. A modern virtual machine takes about 30 s.',
+    note: 'Boot time is measured from power-on until the operating system is running, and includes the hardware self-test. The default represents a physical server of the Exchange 2007 era. A modern virtual machine starts in about 30 s.',
   },
   powerReturnsOn: {
     label: 'Start a server automatically when power is restored',
@@ -15,7 +15,7 @@ export const hardwareParameters = {
     default: 1,
     range: [0, 1],
     confidence: 'assumption',
-    note: 'This server setting is usually on. When it is off, an administrator must power on the server manually.',
+    note: 'Most servers are configured to start automatically. When this setting is off, an administrator must power on the server manually.',
   },
 } as const satisfies Record<string, Parameter>;
 

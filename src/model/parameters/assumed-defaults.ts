@@ -2,7 +2,7 @@ import type { Milliseconds } from '../kernel/instant.ts';
 import type { Parameter } from './types.ts';
 
 export const NO_PUBLISHED_FIGURE_NOTE =
-  'No published figure was found. The default is a typical value for hardware of that era.';
+  'The default is an estimate for hardware of the Exchange 2007 era, because no published figure was found.';
 
 /** Defines a duration parameter whose default is an assumption because no source gives a value. */
 export function defineAssumedDurationParameter(

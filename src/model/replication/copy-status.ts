@@ -330,7 +330,7 @@ export function resumeCopy(copyContext: PassiveCopyRunContext): Refusal | null {
 }
 
 function noCopyRefusal(group: string): Refusal {
-  const text = `${group} has no usable passive copy. Seed a new one: \`seed-copy ${group}\`.`;
+  const text = `${group} has no usable passive copy. To create a new copy, use \`seed-copy ${group}\`.`;
   return createRefusal('no-copy', text);
 }
 

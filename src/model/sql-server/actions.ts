@@ -198,7 +198,7 @@ export const sqlServerActions: Actions = {
     perform: setProcessState('hung'),
   },
   'hang-check': {
-    does: 'Stalls the SQL Server health check, as an unresponsive disk would. No writes complete during the stall.',
+    does: 'Stalls the SQL Server health check, as can happen when a disk stops responding. SQL Server cannot complete any writes during the stall.',
     example: 'hang-check SQL1.sql',
     takes: ['sql-server'],
     button: sqlButton(

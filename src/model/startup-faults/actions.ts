@@ -39,7 +39,7 @@ function preventStart(context: RunContext, { part, option, on }: NodeScopedActio
   if (reason === undefined)
     return createRefusal(
       'other-reason',
-      `That startup fault does not apply to ${name} on this version of Windows. Use one of these: ${reasons.join(', ')}.`,
+      `That startup fault does not apply to ${name} on this version of Windows. Use one of these options: ${reasons.join(', ')}.`,
     );
   const only = on ?? null;
   if (world.startFaults.some(({ part: other, only: where }) => other === part && where === only))
@@ -81,7 +81,7 @@ function defaultReasonOf({ plan, part }: ButtonContext): StartFailureReason | un
 
 export const startFaultActions = {
   refuse: {
-    does: 'Adds a startup fault to one node or all nodes. An affected resource or cluster service cannot start again after it stops. An affected replica cannot reconnect.',
+    does: 'Adds a fault that prevents a resource or the cluster service from starting, or a replica from reconnecting. The fault can apply to one node or to all nodes.',
     example: 'refuse information-store hangs NODE2',
     takes: ['resource', 'node', 'sql-server'],
     options: START_FAULT_NAMES,
@@ -98,7 +98,7 @@ export const startFaultActions = {
     perform: preventStart,
   } satisfies ActionDefinition<NodeScopedAction>,
   repair: {
-    does: 'Repairs a startup fault, so that the resource or cluster service can start or the replica can connect.',
+    does: 'Repairs a fault that prevents a component from starting or a replica from connecting.',
     example: 'repair information-store',
     takes: ['resource', 'node', 'sql-server'],
     button: {

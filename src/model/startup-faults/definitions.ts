@@ -47,8 +47,9 @@ export const START_FAULT_DEFINITIONS = {
     since2008: true,
     done: (name) => `delete ${computerObjectOf(name)}`,
     undone: (name) => `restore ${computerObjectOf(name)}`,
-    waits: 'Nothing fails until the cluster next tries to bring the network name online.',
-    met: 'Its computer object has been deleted from Active Directory.',
+    waits:
+      'The fault has no effect until the next time the cluster tries to bring the network name online.',
+    met: 'The computer object for the network name has been deleted from Active Directory.',
     logged: [1207],
   },
   'no-rights': {
@@ -57,7 +58,7 @@ export const START_FAULT_DEFINITIONS = {
     done: (name) => `revoke the cluster's permissions on ${computerObjectOf(name)}`,
     undone: (name) => `restore the cluster's permissions on ${computerObjectOf(name)}`,
     waits: 'The cluster needs these permissions only when it brings the network name online.',
-    met: 'The cluster does not have permissions on the computer object of the network name.',
+    met: 'The cluster does not have the required permissions on the computer object for the network name.',
     logged: [1194],
   },
   taken: {
@@ -72,7 +73,7 @@ export const START_FAULT_DEFINITIONS = {
     of: SERVICES,
     done: (name) => `make ${name} fail at startup`,
     undone: (name) => `fix the startup failure of ${name}`,
-    waits: 'Nothing fails until the service next starts.',
+    waits: 'The fault has no effect until the next time the service starts.',
     met: 'The service stops immediately after it starts.',
     logged: [],
   },
@@ -80,7 +81,7 @@ export const START_FAULT_DEFINITIONS = {
     of: SERVICES,
     done: (name) => `make ${name} hang at startup`,
     undone: (name) => `fix the startup hang of ${name}`,
-    waits: 'Nothing fails until the service next starts.',
+    waits: 'The fault has no effect until the next time the service starts.',
     met: '',
     logged: [],
   },

@@ -62,7 +62,7 @@ function isLeftDismounted({ plan, world, part }: ButtonContext): boolean {
 
 const logActions = {
   fill: {
-    does: 'Fills a log disk, leaving the specified amount of free space. When there is no space for the next log, the databases that use the disk are dismounted.',
+    does: 'Fills a log disk until only the specified amount of space is free. If the disk then runs out of space for new logs, the databases that use it are dismounted.',
     example: 'fill L 160kB',
     takes: ['disk'],
     amount: 'size',
@@ -92,7 +92,7 @@ const logActions = {
     perform: (context, action) => changeFreeSpace(context, action, true),
   } satisfies ActionDefinition<ActionWithNumericArgument>,
   'remove-log': {
-    does: 'Removes the current log ("open") or the most recent closed log ("closed"), as antivirus software might.',
+    does: 'Removes a log file, as antivirus software sometimes does. Specify "open" for the current log or "closed" for the most recent closed log.',
     example: 'remove-log mailbox-database open',
     takes: ['storage-group', 'resource'],
     options: ['open', 'closed'],

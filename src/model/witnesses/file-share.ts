@@ -19,7 +19,7 @@ export const fileShareWitness: RemoteWitnessType<'node-and-file-share-majority'>
   actions: {
     fail: {
       verb: 'disconnect',
-      why: 'The witness can no longer vote. The nodes will not detect this until they next access the file share.',
+      why: 'The witness can no longer vote. The nodes detect the failure the next time they access the file share.',
     },
     repair: {
       verb: 'reconnect',

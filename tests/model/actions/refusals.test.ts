@@ -33,7 +33,7 @@ test.each<[string, readonly string[], string, ClusterOptions?]>([
   [
     'a move to a node that is down',
     ['0s power-off NODE2', '1m move EXMBX NODE2'],
-    'NODE2 is not currently a cluster member. Its cluster service must be running for this action.',
+    'NODE2 is not currently a cluster member. This action requires a node whose cluster service is running.',
   ],
   [
     'a move to a paused node',
@@ -60,7 +60,7 @@ test.each<[string, readonly string[], string, ClusterOptions?]>([
   [
     'bringing an online group online',
     ['0s bring-online EXMBX'],
-    'EXMBX is already online or coming online. None of its resources has been left failed or offline.',
+    'EXMBX is already online or coming online.',
   ],
   ['resuming a node that is not paused', ['0s resume-node NODE1'], 'NODE1 is not paused.'],
   [
@@ -86,7 +86,7 @@ test.each<[string, readonly string[], string, ClusterOptions?]>([
   [
     'backing up an offline database',
     ['0s take-offline mailbox-database', '1m back-up mailbox-database'],
-    'mailbox-database is offline. It must be online for this action.',
+    'mailbox-database is offline. This action requires an online resource.',
   ],
   [
     'backing up a resource that is not a database',

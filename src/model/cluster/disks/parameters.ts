@@ -13,7 +13,7 @@ export const diskParameters = {
     windowsServer2008: {
       default: 3_000,
       confidence: 'assumption',
-      note: 'At this interval, the owner checks its persistent reservation and removes the keys of any nodes that are trying to take over the disk. The simulation assumes 3 s, as on Windows Server 2003.',
+      note: 'At this interval, the node that owns a disk checks its persistent reservation and removes the reservation keys of competing nodes. The simulation assumes the same 3 s interval as on Windows Server 2003.',
     },
   },
 } as const satisfies Record<string, Parameter>;

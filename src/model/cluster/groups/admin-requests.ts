@@ -130,7 +130,7 @@ export function startPlannedGroupMove(
 /** The refusal for a normal start or failover of an availability group after a forced quorum. */
 export const FORCED_FAILOVER_REQUIRED_REFUSAL = createRefusal(
   'awaits-force',
-  'Quorum was forced, so you must also force a failover of the availability group. Use `force-failover` and name a replica.',
+  'Quorum was forced, so the availability group needs a forced failover. Use `force-failover` and specify a replica.',
 );
 
 /**
@@ -149,12 +149,12 @@ function bringOnlineRefusal(
   if (barred?.type === 'availability-group')
     return createRefusal(
       'not-a-possible-owner',
-      `SQL Server does not allow ${owner.id} to become the primary replica, because it might be missing committed transactions. Restore a replica that has them, or force a failover to ${owner.id}.`,
+      `SQL Server does not allow ${owner.id} to become the primary replica, because it might be missing committed transactions. Bring back a replica that has those transactions, or force a failover to ${owner.id}.`,
     );
   if (barred)
     return createRefusal(
       'not-a-possible-owner',
-      `${owner.id} is not a possible owner of ${barred.name}. Add it to the list first: \`set ${barred.id}.PossibleOwners ${[...ownersOf(barred), owner.id].join(',')}\`.`,
+      `${owner.id} is not a possible owner of ${barred.name}. Add the node to the possible owners first: \`set ${barred.id}.PossibleOwners ${[...ownersOf(barred), owner.id].join(',')}\`.`,
     );
   const isOpen = wanted.some((resource) => checkNodeNotPaused(context, owner, resource).holds);
   const paused = `${owner.id} is paused, so resources cannot come online on it. Resume the node first.`;
@@ -174,17 +174,14 @@ export function bringOnline(context: RunContext, part: string): Refusal | null {
   if (resource && !here.includes(resource))
     return createRefusal(
       'belongs-elsewhere',
-      `${owner.id} has its own name and services. To recover the name and services of ${group.name}, you must run Setup /m:RecoverServer.`,
+      `${owner.id} is a separate server, so it cannot run the network name or services of ${group.name}. To recover those resources, run Setup /m:RecoverServer.`,
     );
   const chain = resource ? dependencyChainOf(hosted, resource) : group.resources;
   const down = failedOrTakenOffline(view, resource ? chain : here);
   if (down.length === 0 && state.desiredState.value === 'online')
     return resource
       ? refuseAlreadyInState(plan, part, getResourceState(view, resource).state.value)
-      : createRefusal(
-          'nothing-failed',
-          `${group.name} is already online or coming online. None of its resources has been left failed or offline.`,
-        );
+      : createRefusal('nothing-failed', `${group.name} is already online or coming online.`);
   const objection = bringOnlineRefusal(hosted, chain, resource ? [resource] : chain);
   if (objection) return objection;
   const left = down.flatMap(({ state: its, desiredState }) => [

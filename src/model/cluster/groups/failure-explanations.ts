@@ -93,13 +93,13 @@ function describeFailoverObstacle(
   const { nodes } = context.plan;
   if (obstacle === 'no-member')
     return nodes.length > 1
-      ? 'No other node can host the group. Every other node is down, paused, leaving the cluster or not a possible owner.'
+      ? 'No other node can host the group. To qualify, a node must be a possible owner and must not be down, paused or leaving the cluster.'
       : 'There is no other node to fail over to.';
   const limit = failoverThresholdOf(context, group).value;
   if (limit === 0)
     return 'The group is not allowed to fail over, because its FailoverThreshold is 0.';
   const failovers = limit === ONE_FAILOVER_PER_OTHER_NODE ? nodes.length - 1 : limit;
-  return `The group has already failed over ${failovers === 1 ? 'once' : `${failovers} times`}, which is the most that its policy allows.`;
+  return `The group has already failed over ${failovers === 1 ? 'once' : `${failovers} times`}, so it has reached its failover limit.`;
 }
 
 /** Explains why a group stays failed and how it can be recovered. */

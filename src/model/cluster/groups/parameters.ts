@@ -16,7 +16,7 @@ export const groupParameters = {
     range: [100, 3_600_000],
     confidence: 'documented',
     source: SOURCES.looksAlive,
-    note: 'LooksAlive is the quick health check of a resource. The simulation assumes that it detects a failed network interface or a stopped process, and that a file share witness is checked at the same interval.',
+    note: 'LooksAlive is the basic health check of a resource. The simulation assumes that this check detects a failed network interface or a stopped process. The same interval is assumed for checks of a file share witness.',
   },
   isAlivePollPeriod: {
     label: 'Interval between thorough health checks (IsAlive)',
@@ -25,7 +25,7 @@ export const groupParameters = {
     range: [1_000, 3_600_000],
     confidence: 'documented',
     source: SOURCES.isAlive,
-    note: 'IsAlive is the thorough health check of a resource. The simulation assumes that only IsAlive detects a hung process, and that LooksAlive is skipped when both checks are due at the same time.',
+    note: 'IsAlive is the thorough health check of a resource. The simulation assumes that only this check detects a hung process, and that it replaces LooksAlive when both checks are due at the same time.',
   },
   restartThreshold: {
     label: 'Maximum resource restarts before failover',
@@ -34,12 +34,12 @@ export const groupParameters = {
     range: [0, 100],
     confidence: 'documented',
     source: SOURCES.kb947712,
-    note: 'The cluster restarts a failed resource up to three times on the same node. After that, the group fails over if the resource is configured to affect the group.',
+    note: 'By default, the cluster restarts a failed resource up to three times on the same node. If the resource fails again and its “Affect the group” option is selected, the whole group fails over.',
     windowsServer2008: {
       default: 1,
       confidence: 'documented',
       source: SOURCES.kb947712,
-      note: 'The installed default is 1, although one page of the API reference still gives 3.',
+      note: 'By default, the cluster restarts a failed resource once. One page of the API reference still gives the earlier default of three restarts.',
     },
   },
   restartPeriod: {
@@ -61,17 +61,17 @@ export const groupParameters = {
     note: 'The default is documented for Windows Server 2012. The simulation assumes that it also applies to earlier versions.',
   },
   retryPeriodOnFailure: {
-    label: 'Retry interval after a resource reaches its restart and failover limits',
+    label: 'Retry interval for a resource that remains in the failed state',
     unit: 'ms',
     default: RETRY_DISABLED,
     range: [1, RETRY_DISABLED],
     confidence: 'assumption',
-    note: 'A value of 4294967295 turns off retries. The simulation assumes that Windows Server 2003 never retries. Retries that cannot succeed are not shown.',
+    note: 'After a resource reaches its restart and failover limits, the cluster tries to bring it online again at this interval. A value of 4294967295 turns off retries, which is the assumed behaviour on Windows Server 2003. The simulation does not show retries that cannot succeed.',
     windowsServer2008: {
       default: 3_600_000,
       confidence: 'documented',
       source: SOURCES.retryPeriod,
-      note: 'The default is one hour. The value must be at least RestartPeriod. A value of 4294967295 turns off retries.',
+      note: 'The default is one hour, and the interval cannot be shorter than the RestartPeriod property. To turn off retries, set the value to 4294967295.',
     },
   },
   pendingTimeout: {
@@ -81,7 +81,7 @@ export const groupParameters = {
     range: [10, 4_294_967_295],
     confidence: 'documented',
     source: SOURCES.pendingTimeout,
-    note: 'The default is three minutes, measured from the last time that the resource reported progress. The timeout does not apply while an Exchange store is coming online (TechNet article bb124063, for Exchange Server 2003). To model this exception, the simulated database reports progress while it replays logs.',
+    note: 'The default is three minutes, measured from the last time that the resource reported progress. According to TechNet article bb124063, the timeout does not apply while an Exchange Server 2003 store is coming online. To reproduce this behaviour, a simulated database reports progress while it replays logs.',
   },
   deadlockTimeout: {
     label: 'Time that the resource monitor waits for a resource to respond',
@@ -89,12 +89,12 @@ export const groupParameters = {
     default: 4_294_967_295,
     range: [1_000, 4_294_967_295],
     confidence: 'assumption',
-    note: 'Windows Server 2003 is not known to have this timeout, so the simulation omits it for that version.',
+    note: 'The simulation assumes that Windows Server 2003 does not have this timeout.',
     windowsServer2008: {
       default: 300_000,
       confidence: 'documented',
       source: SOURCES.deadlockTimeout,
-      note: 'The default is five minutes. This timeout takes precedence over a longer PendingTimeout.',
+      note: 'The default is five minutes. This timeout applies even if the PendingTimeout property is set to a longer time.',
     },
   },
   resourceHostRestart: {
@@ -104,7 +104,7 @@ export const groupParameters = {
     range: [0, 600_000],
     confidence: 'reported',
     source: SOURCES.sharedMonitor,
-    note: 'In one report, an availability group on Windows Server 2012 was online again after 15 s. In the simulation, bringing the group online takes 4 s, and this parameter accounts for the other 11 s.',
+    note: 'The default is based on a report in which an availability group on Windows Server 2012 took 15 s to recover. The simulation allows 11 s for the process to restart and 4 s for the group to come online.',
   },
   groupFailoverThreshold: {
     label: 'Maximum failovers before a group is left in the failed state',
@@ -113,12 +113,12 @@ export const groupParameters = {
     range: [0, ONE_FAILOVER_PER_OTHER_NODE],
     confidence: 'documented',
     source: SOURCES.failoverThreshold,
-    note: 'A group that cannot run on any node fails over between the nodes ten times.',
+    note: 'By default, the cluster fails over a group up to ten times within the failover period.',
     windowsServer2008: {
       default: ONE_FAILOVER_PER_OTHER_NODE,
       confidence: 'documented',
       source: SOURCES.failoverThreshold,
-      note: 'A value of 4294967295 sets the limit to the number of nodes minus one.',
+      note: 'The default of 4294967295 is a special value that sets the limit to one less than the number of nodes.',
     },
   },
   groupFailoverPeriod: {
@@ -161,43 +161,46 @@ export const groupParameters = {
     default: 12,
     range: [0, 23],
     confidence: 'assumption',
-    note: 'This value is used only to determine when a failback window opens. The simulation assumes that a window is specified in hours from 0 to 23, and that failback is immediate if no window is set.',
+    note: 'The time of day affects only when a failback window opens. The simulation assumes that a window is specified in hours from 0 to 23, and that failback is immediate if no window is set.',
   },
   genericOnlineDuration: defineAssumedDurationParameter(
-    'Generic resource: time to come online',
+    'Time to bring a generic resource online',
     1_000,
   ),
   genericOfflineDuration: defineAssumedDurationParameter(
-    'Generic resource: time to go offline',
+    'Time to take a generic resource offline',
     500,
   ),
   diskOnlineDuration: defineAssumedDurationParameter(
-    'Disk: time to come online',
+    'Time to bring a disk online',
     2_000,
     `This time includes reserving and mounting the disk. ${NO_PUBLISHED_FIGURE_NOTE}`,
   ),
   ipAddressOnlineDuration: defineAssumedDurationParameter(
-    'IP address: time to come online',
+    'Time to bring an IP address online',
     1_000,
-    `KB Q171277 says only that an IP address comes online quickly. ${NO_PUBLISHED_FIGURE_NOTE}`,
+    `According to KB Q171277, an IP address comes online quickly. ${NO_PUBLISHED_FIGURE_NOTE}`,
   ),
   networkNameOnlineDuration: {
     ...defineAssumedDurationParameter(
-      'Network name: time to come online',
+      'Time to bring a network name online',
       4_000,
-      `KB Q171277 says only that a network name takes longer to come online than an IP address, because the name is registered and checked for duplicates. ${NO_PUBLISHED_FIGURE_NOTE}`,
+      `According to KB Q171277, a network name takes longer to come online than an IP address, because the name is registered and checked for duplicates. ${NO_PUBLISHED_FIGURE_NOTE}`,
     ),
     windowsServer2016: {
       default: 2_200,
       confidence: 'derived',
       source: SOURCES.recorded,
-      note: 'In a recorded test, an availability group was online 4.7 s after its node was removed from the cluster. The default is 4.7 s minus the time spent waiting for other nodes and bringing the IP address and the availability group online.',
+      note: 'The default is derived from a recorded test, in which an availability group came online 4.7 s after the failed node was removed from the cluster. The other steps of the simulated failover take 2.5 s, which leaves 2.2 s for the network name.',
     },
   },
-  diskOfflineDuration: defineAssumedDurationParameter('Disk: time to go offline', 500),
-  ipAddressOfflineDuration: defineAssumedDurationParameter('IP address: time to go offline', 500),
+  diskOfflineDuration: defineAssumedDurationParameter('Time to take a disk offline', 500),
+  ipAddressOfflineDuration: defineAssumedDurationParameter(
+    'Time to take an IP address offline',
+    500,
+  ),
   networkNameOfflineDuration: defineAssumedDurationParameter(
-    'Network name: time to go offline',
+    'Time to take a network name offline',
     500,
   ),
   failedDiskAttemptDuration: defineAssumedDurationParameter(

@@ -43,7 +43,7 @@ const PROCESS_ACTIONS = {
 /** Returns the refusal for an action that requires an online resource. */
 export function notOnlineRefusal({ name }: Pick<ResolvedResource, 'name'>, state: string): Refusal {
   const is = state === 'failed' ? 'has failed' : `is ${describeState(state)}`;
-  return createRefusal('not-online', `${name} ${is}. It must be online for this action.`);
+  return createRefusal('not-online', `${name} ${is}. This action requires an online resource.`);
 }
 
 /**
@@ -89,7 +89,7 @@ export function hangHealthCheck(context: RunContext, part: string): Refusal | nu
   if (!resource && !isWitnessAClusterResource(plan))
     return createRefusal(
       'no-resource',
-      `In this cluster ${witnessName(plan)} is not a resource, so it has no health check.`,
+      `In this cluster, ${witnessName(plan)} is not a resource, so it has no health check.`,
     );
   const it =
     resource &&
@@ -105,7 +105,7 @@ export function hangHealthCheck(context: RunContext, part: string): Refusal | nu
   if (node.hungCheck)
     return createRefusal(
       'check-hangs',
-      `A health check on ${node.id} is already hung. You can hang only one check per node.`,
+      `A health check on ${node.id} is already hung. The simulation allows only one hung health check per node.`,
     );
   const values = { resource: part, node: node.id };
   const since = context.record('check-hung', part, values, eventReasonForUserAction(online));

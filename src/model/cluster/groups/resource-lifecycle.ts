@@ -103,7 +103,7 @@ export function areDependenciesOnline({ view, resource, its }: ResourceContext):
   const online = dependsOnAny
     ? anyOf(providers, isOnline)
     : checkConditionForEveryItem(providers, isOnline);
-  return withFailureReason(online, 'A resource that it depends on is no longer online.');
+  return withFailureReason(online, 'A dependency of this resource is no longer online.');
 }
 
 /** Returns the time limit for a pending resource: PendingTimeout, capped by DeadlockTimeout. */

@@ -123,7 +123,7 @@ export function pollResource(it: ResourceContext): void {
 
 function describeFailedPoll({ context, resource }: ResourceContext): string {
   if (!context.plan.quorum)
-    return 'This server is not clustered, but the simulation detects the failure at the next health check, as a cluster would.';
+    return 'This server is not clustered, but the simulation uses the same health checks as a cluster to detect the failure.';
   return resource.type === 'ip-address'
     ? 'A health check found that the network interface is disconnected.'
     : 'The resource did not pass its health check.';
@@ -217,7 +217,7 @@ export function terminateResourceHost(context: RunContext, node: Node): void {
       recordAbruptResourceStop(
         it,
         since,
-        'The resource was running in the process that was terminated.',
+        'The resource stopped because its host process was terminated.',
         'end-with-host',
       );
       stopResourceAbruptly(it, since);

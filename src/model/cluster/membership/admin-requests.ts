@@ -34,7 +34,7 @@ export function noClusterRefusal({ quorum, nodes, copies: [copy] }: Plan, verb: 
 export function notAMemberRefusal({ id }: Node): Refusal {
   return createRefusal(
     'not-a-member',
-    `${id} is not currently a cluster member. Its cluster service must be running for this action.`,
+    `${id} is not currently a cluster member. This action requires a node whose cluster service is running.`,
   );
 }
 

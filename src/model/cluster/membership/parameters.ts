@@ -9,12 +9,12 @@ export const membershipParameters = {
     range: [200, 10_000],
     confidence: 'documented',
     source: SOURCES.kb892422,
-    note: 'Each network interface of a node sends heartbeats to the corresponding interface of every other node. With three or more nodes, Windows Server 2003 uses multicast, but the simulation counts heartbeats in the same way.',
+    note: 'Each node sends heartbeats to every other node on each network. Windows Server 2003 uses multicast heartbeats in clusters of three or more nodes, but the simulation treats all cluster sizes alike.',
     windowsServer2008: {
       default: 1_000,
       confidence: 'documented',
       source: SOURCES.dd197562,
-      note: 'This is the SameSubnetDelay property. An administrator can set it to between 250 ms and 2 s.',
+      note: 'This is the SameSubnetDelay property, which accepts values from 250 ms to 2 s.',
     },
   },
   missedHeartbeatsUntilContactLost: {
@@ -24,11 +24,11 @@ export const membershipParameters = {
     range: [1, 20],
     confidence: 'documented',
     source: SOURCES.kb892422,
-    note: 'Windows logs the loss of contact as event 1123. According to KB 892422, the event is logged after two missed heartbeats. The property that controls this threshold might default to 3, but no source confirms that value.',
+    note: 'According to KB 892422, Windows logs event 1123 after two missed heartbeats on a network. The simulation uses this figure, although the property that controls the threshold might have a default of 3.',
     windowsServer2008: {
       default: 2,
       confidence: 'assumption',
-      note: 'The default is documented only for Windows Server 2003. The simulation assumes that it also applies to later versions.',
+      note: 'The simulation assumes that Windows Server 2008 and later use the default that is documented for Windows Server 2003.',
     },
   },
   missedHeartbeatsUntilNodeDown: {
@@ -38,24 +38,24 @@ export const membershipParameters = {
     range: [2, 120],
     confidence: 'documented',
     source: SOURCES.kb892422,
-    note: 'The heartbeats must be missed on every network that the cluster can use between the nodes. The detection time of 7.2 s is calculated as 6 × 1.2 s.',
+    note: 'A node is declared down only if its heartbeats are missed on every cluster network. With the default settings, detection takes 7.2 s (6 heartbeats at intervals of 1.2 s).',
     windowsServer2008: {
       default: 5,
       confidence: 'documented',
       source: SOURCES.dd197562,
-      note: 'This is the SameSubnetThreshold property. An administrator can set it to between 3 and 10. Later versions have different defaults.',
+      note: 'This is the SameSubnetThreshold property, which accepts values from 3 to 10.',
     },
     windowsServer2016: {
       default: 10,
       confidence: 'documented',
       source: SOURCES.thresholds,
-      note: 'This is the SameSubnetThreshold property. A node is declared down one interval after the threshold is reached, which is 11 s after its last heartbeat.',
+      note: 'This is the SameSubnetThreshold property. The cluster waits one more heartbeat interval after the threshold is reached, so by default a node is declared down 11 s after its last heartbeat.',
     },
     windowsServer2019: {
       default: 20,
       confidence: 'documented',
       source: SOURCES.thresholds,
-      note: 'This is the SameSubnetThreshold property. A node is declared down 21 s after its last heartbeat.',
+      note: 'This is the SameSubnetThreshold property. By default, a node is declared down 21 s after its last heartbeat.',
     },
   },
   crossSubnetHeartbeatPeriod: {
@@ -69,7 +69,7 @@ export const membershipParameters = {
       default: 1_000,
       confidence: 'documented',
       source: SOURCES.dd197562,
-      note: 'This is the CrossSubnetDelay property. An administrator can set it to between 250 ms and 4 s.',
+      note: 'This is the CrossSubnetDelay property, which accepts values from 250 ms to 4 s.',
     },
   },
   crossSubnetMissedHeartbeatsUntilNodeDown: {
@@ -83,13 +83,13 @@ export const membershipParameters = {
       default: 5,
       confidence: 'documented',
       source: SOURCES.dd197562,
-      note: 'This is the CrossSubnetThreshold property. An administrator can set it to between 3 and 10.',
+      note: 'This is the CrossSubnetThreshold property, which accepts values from 3 to 10.',
     },
     windowsServer2016: {
       default: 20,
       confidence: 'reported',
       source: SOURCES.tuning,
-      note: 'This is the CrossSubnetThreshold property. Another Microsoft document gives a default of 10.',
+      note: 'This is the CrossSubnetThreshold property. The simulation uses the default of 20 from a Microsoft support article, although Microsoft’s guidance for Azure virtual machines gives 10.',
     },
     windowsServer2019: {
       default: 20,
@@ -113,7 +113,7 @@ export const membershipParameters = {
     range: [100, 30_000],
     confidence: 'assumption',
     source: SOURCES.regroupTimeout,
-    note: 'No published figure was found for Windows Server 2003, so the simulation assumes that a regroup takes a few seconds. The documentation for later versions limits one stage of a regroup to 5 s. The simulation also assumes that the lowest-numbered node leads the regroup and arbitrates for its partition. The rule that decides which of two equal partitions survives is an assumption too.',
+    note: 'The simulation assumes that a regroup takes a few seconds on Windows Server 2003. For comparison, Windows Server 2012 limits one stage of a regroup to 5 s. The simulation also assumes that the lowest-numbered node in each partition leads the regroup and the arbitration. When two partitions are the same size, an assumed rule decides which partition survives.',
     windowsServer2016: {
       default: 600,
       confidence: 'reported',
@@ -127,7 +127,7 @@ export const membershipParameters = {
     default: 1_200,
     range: [200, 60_000],
     confidence: 'assumption',
-    note: 'The simulation adds this safety margin to the documented minimum wait of 7 s (QuorumArbitrationTimeMin). The other node can detect the failure up to one heartbeat later, so without the margin both nodes could briefly hold the same disks. If the heartbeat interval within or between subnets is longer than the margin, that interval is used instead.',
+    note: 'Two nodes can detect the same failure up to one heartbeat apart. To prevent both nodes from briefly holding the same disks, the simulation adds this safety margin to the documented minimum wait of 7 s (QuorumArbitrationTimeMin). The margin is never shorter than the longest heartbeat interval in the cluster.',
     windowsServer2008: {
       default: 1_000,
       confidence: 'assumption',
@@ -135,18 +135,17 @@ export const membershipParameters = {
     },
   },
   lostConnectionIsSilence: {
-    label:
-      'A node that loses its last network connection declares the other nodes down immediately',
+    label: 'Declare the other nodes down as soon as a node loses its last network connection',
     unit: 'switch',
     default: 0,
     range: [0, 1],
     confidence: 'assumption',
-    note: 'On Windows Server 2003, the disconnected node waits for the heartbeat threshold, as the other nodes do.',
+    note: 'On Windows Server 2003, a disconnected node declares the other nodes down only after it has missed the usual number of heartbeats.',
     windowsServer2008: {
       default: 1,
       confidence: 'reported',
       source: SOURCES.patched,
-      note: 'This behaviour was observed when a driver update removed a network adapter for one second. The simulation assumes the same behaviour on Windows Server 2008 and later, and that a disconnected cable has the same effect.',
+      note: 'In one reported case, a node declared the other nodes down when a driver update removed its network adapter for one second. The simulation assumes that Windows Server 2008 and later all behave in this way, and that a disconnected cable has the same effect.',
     },
   },
   countedOutIsAvoided: {
@@ -155,12 +154,12 @@ export const membershipParameters = {
     default: 0,
     range: [0, 1],
     confidence: 'assumption',
-    note: 'On Windows Server 2003, heartbeats continue, and the removed node is told to stop its cluster service (event 1118).',
+    note: 'On Windows Server 2003, the other nodes continue to exchange heartbeats with a removed node and tell it to stop its cluster service (event 1118).',
     windowsServer2008: {
       default: 1,
       confidence: 'assumption',
       source: SOURCES.patched,
-      note: 'This behaviour is inferred from the cluster logs of two nodes. The removed node is not notified of its removal, even by a node that has restarted. The simulation assumes that the other nodes take over groups only after the removed node has had time to detect the loss of contact. It also assumes that a frozen node detects its removal when it resumes.',
+      note: 'The other nodes do not tell a node that it has been removed, even after they restart. This behaviour is inferred from the cluster logs of two nodes. The simulation assumes that the other nodes take over groups only after the removed node has had time to detect the loss of contact. It also assumes that a frozen node detects its removal when it resumes.',
     },
   },
   disconnectedOwnerGivesWay: {
@@ -170,12 +169,12 @@ export const membershipParameters = {
     range: [0, 1],
     confidence: 'assumption',
     source: SOURCES.kb286342,
-    note: 'When this setting is on, a quorum disk owner that has no client network does not renew its reservation during arbitration. On Windows 2000, the owner keeps the disk even though no client can reach that node. Windows Server 2003 behaves differently, but the details could not be confirmed.',
+    note: 'When this setting is on, a node that loses its client networks lets another node take the quorum disk during arbitration. When the setting is off, the node keeps the disk, as on Windows 2000. Windows Server 2003 differs from Windows 2000, but the simulation keeps the earlier behaviour by default because the details are unconfirmed.',
     windowsServer2008: {
       default: 1,
       confidence: 'reported',
       source: SOURCES.eventList,
-      note: 'A node stops its cluster service when it loses every network, according to the text of events 1553 and 1554 in a version later than Windows Server 2008. The simulation assumes that the service stops after the node has detected both the missed heartbeats and the failure of its own interfaces.',
+      note: 'A node stops its cluster service when it loses every network. This behaviour is based on events 1553 and 1554, as worded in a release after Windows Server 2008. The simulation assumes that the node first has to detect both the missed heartbeats and the failure of its own network interfaces.',
     },
   },
   clusterServiceRestartDelay: {
@@ -184,7 +183,7 @@ export const membershipParameters = {
     default: 60_000,
     range: [1_000, 3_600_000],
     confidence: 'assumption',
-    note: 'The simulation assumes that the Service Control Manager uses this interval by default. If several attempts fail for the same reason, the event log shows only the first. On Windows Server 2008, the service reportedly keeps running in the Joining state, and forms or joins a cluster as soon as it can. The simulation retries at the same interval on both versions.',
+    note: 'The simulation assumes that the Service Control Manager restarts a failed cluster service at this interval. On Windows Server 2008, the service reportedly waits in the “Joining” state instead, but the simulation uses the same interval for every version. If several attempts fail for the same reason, only the first attempt is logged.',
   },
   clusterServiceHangTimeout: {
     label: 'Watchdog timeout for a hung cluster service',
@@ -193,7 +192,7 @@ export const membershipParameters = {
     range: [6_000, 3_600_000],
     confidence: 'documented',
     source: SOURCES.hangTimeout,
-    note: 'This is the ClusSvcHangTimeout property. The cluster network driver monitors the cluster service on its own node. On Windows Server 2008, a timeout stops the whole node (HangRecoveryAction is 3, documented for 2008 R2). The simulation assumes that the node then restarts, and that Windows Server 2003 terminates only the service.',
+    note: 'This is the ClusSvcHangTimeout property, which sets how long the cluster network driver waits for the local cluster service to respond. For Windows Server 2003, the simulation assumes that a timeout terminates only the service. For Windows Server 2008, it assumes that the whole node stops and then restarts, based on the HangRecoveryAction default of 3 that is documented for Windows Server 2008 R2.',
   },
   joinDuration: {
     label: 'Time for a node to join a running cluster',
@@ -201,7 +200,7 @@ export const membershipParameters = {
     default: 5_000,
     range: [100, 600_000],
     confidence: 'assumption',
-    note: 'No published figure was found.',
+    note: 'The default is an estimate, because no published figure was found.',
   },
   shutdownIsAnnounced: {
     label: 'A node notifies the other nodes and moves its groups before it shuts down',
@@ -210,7 +209,7 @@ export const membershipParameters = {
     range: [0, 1],
     confidence: 'assumption',
     source: SOURCES.q252974,
-    note: 'When this setting is off, the node stops sending heartbeats immediately and the other nodes detect the shutdown from the missed heartbeats. That behaviour is documented for Windows NT 4.0 and Windows 2000.',
+    note: 'When this setting is off, a node shuts down without warning, and the other nodes detect the shutdown from missed heartbeats. Windows NT 4.0 and Windows 2000 are documented to shut down in this way.',
   },
   shutdownAllowance: {
     label: 'Time allowed for the cluster service to stop during a shutdown',
@@ -227,7 +226,7 @@ export const membershipParameters = {
     default: 20_000,
     range: [100, 3_600_000],
     confidence: 'assumption',
-    note: 'No published figure was found.',
+    note: 'The default is an estimate, because no published figure was found.',
   },
 } as const satisfies Record<string, Parameter>;
 

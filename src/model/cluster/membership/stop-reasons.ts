@@ -50,7 +50,8 @@ export function describeStopReason(
   plan: Plan,
 ): string {
   const isDisk = plan.quorum?.model === 'disk';
-  const splitBrainNote = 'It stops all its resources so that they cannot run on two nodes at once.';
+  const splitBrainNote =
+    'The node stops all its resources so that they cannot run on two nodes at once.';
   switch (reason) {
     case 'quorum-lost':
       return isDisk
@@ -59,15 +60,15 @@ export function describeStopReason(
     case 'arbitration-lost':
       return `The node failed to ${isDisk ? 'take ownership of the quorum disk' : "obtain the witness's vote"}, so it does not have quorum. ${splitBrainNote}`;
     case 'form-failed':
-      return `${node} found no cluster to join. It could not form one either, because it did not ${isDisk ? 'win the quorum disk' : 'achieve quorum'}.`;
+      return `${node} found no cluster to join, and could not form a new cluster because it did not ${isDisk ? 'win the quorum disk' : 'achieve quorum'}.`;
     case 'join-failed':
       return `${node} lost contact with the cluster before it had finished joining.`;
     case 'evicted':
       return `Some of the other nodes cannot reach ${node}, so the cluster continues without it. ${RESOURCES_STOP_NOTE}`;
     case 'counted-out':
-      return `The other nodes removed ${node} from the cluster. Now that they can reach it again, they tell it to stop. ${RESOURCES_STOP_NOTE}`;
+      return `The other nodes removed ${node} from the cluster. Now that ${node} is reachable again, they tell it to stop its cluster service. ${RESOURCES_STOP_NOTE}`;
     case 'forced-elsewhere':
-      return `${node} has found a node that was started with forced quorum, so it restarts its cluster service to join that node. Any data that was written in ${node}'s partition after quorum was forced is lost. Microsoft documents this behaviour for later versions of Windows.`;
+      return `${node} has found a node that was started with forced quorum, so it restarts its cluster service to join that node. Any data that was written in ${node}'s partition after quorum was forced is lost. The simulation follows the behaviour that Microsoft documents for Windows Server 2016.`;
     case 'stopped-by-administrator':
       return 'Windows does not restart a service that was stopped manually.';
     case 'node-shut-down':
@@ -117,7 +118,7 @@ export function serviceStopEventIds(
 
 /** Messages for a node that shuts down without a running cluster service, by service state. */
 const SHUTDOWN_NOTES_BY_STATE = {
-  hung: 'The cluster service is hung and cannot announce the shutdown. The other nodes detect it from missed heartbeats.',
+  hung: 'The cluster service is hung, so it cannot notify the other nodes. They detect the shutdown from missed heartbeats.',
   joining: 'The node was still joining the cluster, so it has no resource groups to move.',
   forming: 'The node was still forming the cluster, so it has no resource groups to move.',
   stopped: 'The cluster service is not running, so the node has no resource groups to move.',
@@ -132,7 +133,7 @@ export function describeShutdown(
   if (plan.scenario.parameters.shutdownIsAnnounced === 0)
     return 'The cluster service stops immediately, without notifying the other nodes. They detect the shutdown from missed heartbeats.';
   return hosts === ''
-    ? `The node owns no resource groups, so none need to move. The simulation assumes that ${node} notifies the other nodes before leaving the cluster.`
+    ? `The node has no resource groups to move. The simulation assumes that ${node} notifies the other nodes before leaving the cluster.`
     : `The simulation assumes that ${node} first moves its resource groups to another node, if one is available. ${node} then notifies the other nodes that it is leaving the cluster.`;
 }
 
@@ -150,20 +151,21 @@ export function describeClusterExitNotification({
 const OBSTACLES: Readonly<Record<Exclude<ServiceStartBlocker, 'old-configuration'>, string>> = {
   'no-account': 'The cluster service account cannot log on.',
   'no-network': 'The node is disconnected from every network.',
-  'not-let-in': 'The node finds a running cluster, but is not currently allowed to join it.',
+  'not-let-in': 'The node finds a running cluster but is not currently allowed to join it.',
   evicted:
     'The node was evicted and cannot rejoin until an administrator adds it to the cluster again.',
   'no-quorum-disk':
-    'The node finds no cluster to join, and it cannot form one because the quorum disk does not respond.',
+    'There is no cluster to join, and the node cannot form a new cluster because the quorum disk does not respond.',
   'quorum-disk-held':
-    'The node finds no cluster to join, and it cannot form one because another node owns the quorum disk.',
-  'too-few-votes': 'The node finds no cluster to join and has too few votes to form one.',
+    'There is no cluster to join, and the node cannot form a new cluster because another node owns the quorum disk.',
+  'too-few-votes':
+    'There is no cluster to join, and the node has too few votes to form a new cluster.',
 };
 
 function describeObstacle(obstacle: ServiceStartBlocker, scenario: Plan['scenario']): string {
   if (obstacle !== 'old-configuration') return OBSTACLES[obstacle];
   const { name } = remoteWitnessTypeOf(scenario);
-  return `The cluster ran or was changed without this node, so the node's cluster configuration is out of date. The ${name} stores no copy of the configuration, so its vote is not enough to form the cluster.`;
+  return `This node's cluster configuration is out of date, because the cluster ran or was changed while the node was absent. The ${name} stores no copy of the configuration, so its vote is not enough to form the cluster.`;
 }
 
 /** Describes a failure to find a cluster, and how each version of Windows responds. */

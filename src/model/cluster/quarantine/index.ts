@@ -87,7 +87,7 @@ export const quarantineSubsystem: Subsystem = {
   }),
   actions: {
     'clear-quarantine': {
-      does: 'Ends the quarantine of a node that left the cluster unexpectedly too often, so that the node can rejoin.',
+      does: 'Releases a node from quarantine so that it can rejoin the cluster. A node is quarantined after repeated failures.',
       example: 'clear-quarantine NODE1',
       takes: ['node'],
       button: {

@@ -9,12 +9,12 @@ export const quarantineParameters = {
     range: [0, 1_000],
     confidence: 'documented',
     source: SOURCES.quarantineThreshold,
-    note: 'Windows Server 2016 introduced the QuarantineThreshold property. A value of 0 means that nodes are never quarantined.',
+    note: 'A value of 0 turns off quarantine. Versions before Windows Server 2016 do not have this feature.',
     windowsServer2016: {
       default: 3,
       confidence: 'documented',
       source: SOURCES.quarantineThreshold,
-      note: 'This is the QuarantineThreshold property. A clean shutdown does not count as a failure. At most 25% of the nodes can be quarantined at a time, or one node in a cluster of two or three (urtech.ca, March 2018).',
+      note: 'This is the QuarantineThreshold property. A clean shutdown does not count as a failure. According to urtech.ca (March 2018), no more than 25% of the nodes can be quarantined at the same time. In a cluster of two or three nodes, the limit is one node.',
     },
   },
   quarantinePeriod: {
@@ -24,7 +24,7 @@ export const quarantineParameters = {
     range: [1_000, 86_400_000],
     confidence: 'reported',
     source: SOURCES.quarantine,
-    note: 'The default is one hour. It applies only to Windows Server 2016 and later.',
+    note: 'The default is one hour. This parameter applies only to Windows Server 2016 and later.',
   },
   quarantineDuration: {
     label: 'Quarantine duration',
@@ -33,7 +33,7 @@ export const quarantineParameters = {
     range: [1_000, 4_294_967_295],
     confidence: 'reported',
     source: SOURCES.quarantine,
-    note: 'This is the QuarantineDuration property. The sources disagree: the property reference gives a default of 0, but Microsoft’s article about the feature gives two hours. The simulation assumes that a quarantine ends early if the cluster stops.',
+    note: 'This is the QuarantineDuration property. The default of two hours comes from Microsoft’s article about the feature, although the API reference gives a default of 0. The simulation assumes that a quarantine ends early if the cluster stops.',
   },
 } as const satisfies Record<string, Parameter>;
 

@@ -119,7 +119,7 @@ function describeDefence(context: RunContext, node: Node): string {
     return 'The owner repeatedly renews its SCSI reservation.';
   return context.parameters.disconnectedOwnerGivesWay === 1
     ? `${node.id} owns the disk, but no client can reach ${node.id}.`
-    : `${node.id} owns the disk and keeps renewing its SCSI reservation, although no client can reach ${node.id}. This is how Windows 2000 behaves. Windows Server 2003 differs in ways that could not be confirmed, so the simulation follows Windows 2000.`;
+    : `${node.id} owns the disk and keeps renewing its SCSI reservation, although no client can reach ${node.id}. The simulation follows Windows 2000 here. Windows Server 2003 behaves differently, but the details are unconfirmed.`;
 }
 
 function defend(

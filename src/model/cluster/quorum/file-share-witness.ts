@@ -58,13 +58,13 @@ export function isShareLocked(plan: Plan, { nodes, witnessHolder }: World): bool
 function describeOwnerPriority(plan: Plan): string {
   return isLockedAtRest(plan)
     ? 'This node already holds the lock on the witness.'
-    : 'This node owns the witness, so it locks the witness immediately and updates the sequence number stored there.';
+    : 'This node owns the witness, so it can take the lock immediately and update the sequence number on the witness.';
 }
 
 export function describeWitnessLockAvailability(plan: Plan): string {
   return isLockedAtRest(plan)
     ? 'The lock is available because no other running node holds it.'
-    : 'It also updates a sequence number on the witness. A node that rejoins later uses this number to check whether its own configuration is current.';
+    : 'When a node locks the witness, it also updates the sequence number that is stored there. Nodes that rejoin later use this number to check whether their configuration is current.';
 }
 
 /** Updates the share's sequence number, which makes every node outside `members` outdated. */

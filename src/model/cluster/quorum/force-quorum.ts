@@ -55,7 +55,7 @@ export function forceQuorum(
   if (others.length > 0 && usesFixQuorumSwitch(plan))
     return createRefusal(
       'forced-alone',
-      'Specify only one node. In a cluster that uses a quorum disk, /fixquorum starts a single node without the disk, and no other node can join.',
+      'Specify only one node. This cluster uses a quorum disk, so forcing quorum (/fixquorum) starts a single node that no other node can join.',
     );
   const isAlone = world.nodes.every((other) => other.service.value === 'stopped');
   const why = eventReasonForUserAction(

@@ -9,11 +9,11 @@ export const quorumParameters = {
     range: [1_000, 3_600_000],
     confidence: 'documented',
     source: SOURCES.kb309186,
-    note: 'The delay is long enough for a running owner to renew its reservation twice. The default of QuorumArbitrationTimeMin is also 7 s.',
+    note: 'The delay gives the node that owns the disk time to renew its reservation twice. The default matches the 7 s default of the QuorumArbitrationTimeMin property.',
     windowsServer2008: {
       default: 6_000,
       confidence: 'assumption',
-      note: 'On this version, the delay starts when a node registers its key on the disk and ends when that node tries to pre-empt the owner. The simulation assumes a delay of 6 to 7 s, so that the owner has time to check the disk twice.',
+      note: 'On Windows Server 2008 and later, a competing node registers its key on the disk and waits for this delay before it tries to take over the reservation. The simulation assumes a delay of 6 to 7 s, which gives the owner time to check the disk twice.',
     },
   },
   arbitrationOnlineDelay: {
@@ -23,12 +23,12 @@ export const quorumParameters = {
     range: [1_000, 3_600_000],
     confidence: 'documented',
     source: SOURCES.kb309186,
-    note: 'The source does not say whether the 10 s delay starts at the bus reset or when the reservation succeeds. The simulation counts from the reset.',
+    note: 'The simulation measures this 10 s delay from the bus reset. KB 309186 does not specify whether the delay starts at the reset or when the disk is reserved.',
     windowsServer2008: {
       default: 7_000,
       confidence: 'reported',
       source: SOURCES.arbitrate2012,
-      note: 'The documentation for Windows Server 2012 says that arbitration adds 7 s. The simulation assumes the same delay for Windows Server 2008.',
+      note: 'According to the documentation for Windows Server 2012, arbitration adds a delay of 7 s. The simulation assumes the same delay for Windows Server 2008.',
     },
   },
   arbitrationTimeMax: {
@@ -38,7 +38,7 @@ export const quorumParameters = {
     range: [1_000, 3_600_000],
     confidence: 'documented',
     source: SOURCES.arbitrationTimeMax,
-    note: 'This is the QuorumArbitrationTimeMax property. Its value is documented, but its exact effect is not. In the simulation, a node that tries to take over the quorum disk gives up if the disk is not online within this time.',
+    note: 'This is the QuorumArbitrationTimeMax property. In the simulation, a node abandons its attempt to take over the quorum disk if the disk is not online within this time. Microsoft documents the default value, but not the exact effect of the property.',
     windowsServer2008: {
       default: 60_000,
       confidence: 'documented',
@@ -47,18 +47,18 @@ export const quorumParameters = {
     },
   },
   witnessLockDelay: {
-    label: 'Delay before a node that does not own the file share witness tries to lock it',
+    label: 'Delay before a competing node tries to lock the file share witness',
     unit: 'ms',
     default: 6_000,
     range: [0, 60_000],
     confidence: 'assumption',
     source: SOURCES.arbitrationDelay2012,
-    note: 'This delay is documented for Windows Server 2012, but not for Windows Server 2003. The node that already holds the lock skips the delay, so it wins the arbitration.',
+    note: 'The delay ensures that the node that already holds the lock wins the arbitration. The simulation assumes that Windows Server 2003 uses the delay that is documented for Windows Server 2012.',
     windowsServer2008: {
       default: 6_000,
       confidence: 'reported',
       source: SOURCES.arbitrationDelay2012,
-      note: 'This is the ArbitrationDelay property. It is documented for Windows Server 2012 and assumed to apply to Windows Server 2008. The node that owns the witness gets the first chance to lock it.',
+      note: 'This is the ArbitrationDelay property, which gives the node that owns the witness the first chance to lock it. The default is documented for Windows Server 2012, and the simulation assumes that it also applies to Windows Server 2008.',
     },
   },
   witnessIsLockedAtRest: {
@@ -72,17 +72,17 @@ export const quorumParameters = {
       default: 0,
       confidence: 'reported',
       source: SOURCES.patched,
-      note: 'This behaviour was observed on a version later than Windows Server 2008. The simulation assumes that it applies from Windows Server 2008 onwards. A node that needs the witness vote locks the share and writes a newer sequence number to it. Any node that then finds the newer number stops its cluster service (error 5925).',
+      note: 'A node locks the file share only when it needs the witness vote, and then increases the sequence number that is stored there. A node whose own sequence number is lower stops its cluster service (error 5925). This behaviour was observed on a release after Windows Server 2008, and the simulation assumes that it applies from Windows Server 2008 onwards.',
     },
   },
   witnessRestartAllowance: {
-    label: 'Time before an unavailable file share witness is left in the failed state',
+    label: 'Time before an unavailable file share witness is marked as failed',
     unit: 'ms',
     default: 60_000,
     range: [0, 3_600_000],
     confidence: 'reported',
     source: SOURCES.lostShare,
-    note: 'On Windows Server 2008, where the witness is a core cluster resource, the cluster marks an unavailable witness as failed after one minute. Windows Server 2003 never marks the witness as failed, so this parameter does not apply to that version.',
+    note: 'On Windows Server 2008, the cluster marks an unavailable witness as failed after one minute. This parameter does not apply to Windows Server 2003, which never marks the witness as failed.',
   },
   witnessRetryPeriod: {
     label: 'Retry interval for a failed file share witness',
@@ -91,12 +91,12 @@ export const quorumParameters = {
     range: [300_000, 86_400_000],
     confidence: 'reported',
     source: SOURCES.failedShare,
-    note: 'The sources disagree on the default. An interval of one hour was observed on Windows Server 2008, but the API reference gives 15 minutes for that version and later (WitnessRestartInterval).',
+    note: 'The default of one hour was observed on Windows Server 2008. However, the API reference gives a default of 15 minutes for the corresponding property, WitnessRestartInterval.',
     windowsServer2016: {
       default: 900_000,
       confidence: 'documented',
       source: SOURCES.witnessRestart,
-      note: 'This is the WitnessRestartInterval property. The same default is documented for Windows Server 2008, but one hour was observed on that version.',
+      note: 'This is the WitnessRestartInterval property, which has a documented default of 15 minutes. For Windows Server 2008, the simulation uses the observed interval of one hour instead.',
     },
   },
   lostQuorumReservationStopsService: {
@@ -106,7 +106,7 @@ export const quorumParameters = {
     range: [0, 1],
     confidence: 'assumption',
     source: SOURCES.kb309186,
-    note: 'This behaviour is documented for Windows Server 2003 when another node takes the reservation. The simulation assumes that it also applies when the storage is unreachable, and that Windows Server 2008, which uses persistent reservations, behaves in the same way. When this setting is off, the quorum disk fails like any other disk.',
+    note: 'Microsoft documents that the cluster service on Windows Server 2003 stops if another node takes the reservation. The simulation assumes that the service also stops if the storage is unreachable, and that Windows Server 2008 behaves in the same way. When this setting is off, the quorum disk fails like any other disk.',
   },
 } as const satisfies Record<string, Parameter>;
 
