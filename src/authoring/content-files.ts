@@ -22,7 +22,7 @@ export function decodeText(bytes: Uint8Array): Decoded {
   if (marked) return new TextDecoder(marked[0]).decode(bytes);
   if (bytes.includes(0)) {
     const message =
-      'this file is either binary or UTF-16 without a byte order mark; save it as UTF-8';
+      'this file cannot be read as text (it is binary, or it is UTF-16 without a byte order mark); save it as UTF-8';
     return { line: 1, column: 1, message };
   }
   const text = new TextDecoder().decode(bytes);

@@ -17,7 +17,7 @@ function problemsInFile({ path, text }: SourceFile): Problem[] {
       const inner = withoutCurlyQuotes(value);
       if (inner === value) return;
       const { line, col: column } = lineCounter.linePos(range?.[0] ?? 0);
-      const message = `the curly quotes will appear as part of the text; write ${quoteYamlString(inner)} with straight quotes, or ${quoteYamlString(value)} to keep them`;
+      const message = `the curly quotes will appear as part of the text; write ${quoteYamlString(inner)} with straight quotes, or write ${quoteYamlString(value)} to keep the curly quotes`;
       problems.push({ file: path, line, column, message, isWarning: true });
     },
   });

@@ -57,8 +57,7 @@ const FOLDER_RULES: ReadonlyMap<string, NamingRule> = new Map([
 ]);
 
 const TOP_LEVEL_RULE: NamingRule = {
-  namingAdvice:
-    'the only files read directly from the content folder are tags.yaml and categories.yaml',
+  namingAdvice: 'only tags.yaml and categories.yaml belong at the top level of the content folder',
   isValidPath: (path) => /^(?:tags|categories)\.ya?ml$/.test(path),
 };
 

@@ -5,82 +5,87 @@ import type { RunMetricName } from '#presentation';
 
 /** Describes each property that the `set` action can change, for the author reference. */
 export const PROPERTY_DESCRIPTIONS: Readonly<Record<PropertyName, string>> = {
-  SameSubnetDelay: 'The heartbeat interval, as a duration. Requires Windows Server 2008 or later.',
+  SameSubnetDelay:
+    'The heartbeat interval. Specify a duration, such as 1s. Requires Windows Server 2008 or later.',
   SameSubnetThreshold:
     'The number of missed heartbeats before a node is declared down. Requires Windows Server 2008 or later.',
   CrossSubnetDelay:
-    'The heartbeat interval between nodes in different subnets, as a duration. Requires Windows Server 2008 or later.',
+    'The heartbeat interval between nodes in different subnets. Specify a duration, such as 1s. Requires Windows Server 2008 or later.',
   CrossSubnetThreshold:
     'The number of missed heartbeats before a node in another subnet is declared down. Requires Windows Server 2008 or later.',
   FailoverThreshold:
-    'The number of failovers allowed within FailoverPeriod before a group is left in the failed state. A value of 4294967295 sets the limit to the number of nodes minus one.',
+    'The maximum number of times that a group can fail over within FailoverPeriod. If the group fails again, it stays in the failed state. The special value 4294967295 means the number of nodes minus one.',
   FailoverPeriod:
-    'The period over which failovers of a group are counted, as a duration in whole hours.',
-  AutoFailbackType: 'Whether a group fails back to a preferred owner: "prevent" or "allow".',
+    'The period during which a group’s failovers count towards FailoverThreshold. Specify a duration in whole hours, such as 6h.',
+  AutoFailbackType:
+    'Controls whether a group fails back to a preferred owner. Specify "prevent" or "allow".',
   FailbackWindowStart:
     'The hour of the day at which the failback window starts. Use -1 for immediate failback.',
   FailbackWindowEnd:
     'The hour of the day at which the failback window ends. Use -1 for immediate failback.',
   PreferredOwners:
-    'The preferred owners of a group in order of preference, such as "NODE1,NODE2", or "none".',
+    'The preferred owners of a group, in order of preference, such as "NODE1,NODE2". Use "none" to clear the list.',
   PossibleOwners: 'The nodes that can host a resource, such as "NODE1,NODE2".',
   RestartAction:
-    'The action that the cluster takes when a resource fails: "leave", "restart" or "fail-over".',
+    'How the cluster responds when a resource fails: "leave", "restart" or "fail-over". With "leave", the resource stays in the failed state. The other two values restart the resource, and "fail-over" also moves the group if the restarts do not succeed.',
   RestartThreshold:
     'The number of times that a resource can restart within RestartPeriod before its group fails over.',
   RestartPeriod:
-    'The period over which failures of a resource are counted, as a duration. Cannot exceed RetryPeriodOnFailure.',
+    'The period during which a resource’s failures count towards RestartThreshold. Specify a duration, such as 15m. The value cannot exceed RetryPeriodOnFailure.',
   RetryPeriodOnFailure:
-    'The delay before the cluster retries a resource that remains in the failed state. Must be a duration of at least RestartPeriod. Use 4294967295ms to turn off retries.',
+    'How long the cluster waits before it tries again to start a failed resource. Specify a duration, such as 1h. The value cannot be less than RestartPeriod. To turn off retries, use the special value 4294967295ms.',
   PendingTimeout:
-    'How long a resource can take to come online or go offline without reporting progress, as a duration.',
+    'The timeout for a resource that reports no progress while it is coming online or going offline. Specify a duration, such as 3m.',
   DiskRunChkDsk:
-    'How the cluster handles a disk that is marked as dirty, as a number from 0 to 6. The value 4 skips the disk check, 5 fails the disk instead, and all other values run the check. Requires Windows Server 2008 or later.',
-  LooksAlivePollInterval: 'The interval between LooksAlive checks of a resource, as a duration.',
-  IsAlivePollInterval: 'The interval between IsAlive checks of a resource, as a duration.',
+    'Controls whether the cluster runs Chkdsk on a disk that is marked as dirty. Use 4 to skip Chkdsk, or 5 to mark the disk as failed instead. Any other number from 0 to 6 runs Chkdsk. Requires Windows Server 2008 or later.',
+  LooksAlivePollInterval:
+    'The interval between basic health checks (LooksAlive) of a resource. Specify a duration, such as 5s.',
+  IsAlivePollInterval:
+    'The interval between thorough health checks (IsAlive) of a resource. Specify a duration, such as 1m.',
 };
 
 /** Help text for each result that `<Reading>` can display. Durations are totals so far. */
 export const RUN_METRIC_DESCRIPTIONS: Readonly<Record<RunMetricName, string>> = {
   outage:
-    'The time during which clients cannot access at least one database. It starts when the last working path is lost. It ends when the databases are mounted and the server that the mailboxes point to responds. It does not include the time that clients take to reconnect. If nothing in the run ends the outage, the reading says so instead of giving a duration.',
+    'The time during which one or more databases are unavailable to clients. The outage ends when the databases are mounted and clients can reach their mailbox server, even if they have not yet reconnected. If the service never recovers, a message appears instead of a duration.',
   detection:
-    'The time from the fault until a node is declared down. It includes the time before the first missed heartbeat, the period of missed heartbeats and the time after contact is lost on a network.',
+    'The time from the fault until the cluster declares the node down, including the wait for missed heartbeats.',
   regroup: 'The time that the remaining nodes take to agree on the new cluster membership.',
   arbitration: 'The time spent on arbitration for the quorum disk.',
   disks:
     'The time that disks, the IP address and the network name take to come online or go offline.',
   services:
-    'The time that the Information Store and System Attendant take to come online or go offline. It includes mounting or dismounting a database that needs no recovery.',
-  recovery: 'The time taken to restore a database or replay its logs, and then mount it.',
+    'The time taken to start or stop the Information Store and System Attendant services. This includes the time to mount or dismount any database that needs no recovery.',
+  recovery:
+    'The time taken to recover and mount a database. Recovery means restoring the database or replaying its logs.',
   clients:
-    'The time after the service is restored during which clients are still waiting to reconnect or mail is still waiting for the next delivery attempt.',
+    'The time that clients take to reconnect and mail delivery takes to resume after the service is restored.',
   'messages-lost':
-    'The number of accepted messages that are no longer in any database, log or queue.',
+    'The number of messages that were accepted for delivery but no longer exist in any database, log or queue.',
   'messages-late':
     'The number of messages that were delivered after waiting in the transport queue.',
   'messages-waiting': 'The number of messages currently in the transport queue.',
   owner:
-    'The node on which the group is online or coming online. If there is no such node, the value is the last owner. If no node is up, the value is "none".',
+    'The node that owns the group. If the group is offline, the reading shows the last owner. If all nodes are down, it shows "none".',
   service:
-    'The current status as clients see it: "online", "degraded" (only some databases are available), "coming back" (no database is available, but a resource is coming online) or "down". If the public network is disconnected, the status is "down" even when the cluster reports the group as online.',
-  instant:
-    'The time since the first action, in minutes and seconds (such as 1:05). After an hour, the hours are shown too (such as 1:02:05).',
+    'The service status that clients see: "online", "degraded" (some databases are unavailable), "coming back" (resources are starting, but no database is available yet) or "down". If clients cannot reach the server, the status is "down" even if the group is online.',
+  instant: 'The time since the first action, in the format m:ss or h:mm:ss.',
   'copy-status':
-    'The copy status that Get-StorageGroupCopyStatus reports for the first storage group in "copies".',
+    'The status of the passive copy, as reported by Get-StorageGroupCopyStatus. If the scenario has several copies, the reading shows the first one.',
   'copy-queue':
     'The copy queue length: the number of closed logs that have not yet been copied and inspected.',
   'replay-queue':
     'The replay queue length: the number of copied logs that have not yet been replayed into the passive copy.',
   'changes-at-risk': 'The number of messages and other changes that exist only on the active copy.',
-  'logs-lost': 'The number of closed logs lost when the passive copy was activated.',
+  'logs-lost': 'The number of closed log files that were lost when the passive copy was activated.',
   'mail-sent-again':
-    'The number of messages lost during activation and then resent by Hub Transport servers.',
-  'mail-lost': 'The number of messages permanently lost during activation.',
+    'The number of lost messages that Hub Transport servers resent after the passive copy was activated.',
+  'mail-lost':
+    'The number of messages that were permanently lost when the passive copy was activated.',
   'edits-lost':
-    'The number of drafts, flags, appointments and other changes permanently lost during activation.',
+    'The number of drafts, flags, appointments and other mailbox changes that were permanently lost when the passive copy was activated.',
   reseed:
-    'The kind of reseed that the copy needs before replication can resume: "none", "incremental" (the copy discards its latest logs) or "full".',
+    'The type of reseed that the passive copy needs before replication can resume: "none", "incremental" (the copy discards its latest logs) or "full".',
 };
 
 /** A scenario that changes a parameter from the default for its profile (Windows version). */

@@ -32,27 +32,30 @@ const SYMPTOM_SCHEMA = strictMappingSchema('a symptom', {
   symptom: [shortTextSchema(90), 'The symptom, as an administrator or user would describe it'],
   group: [
     optional(shortTextSchema(40)),
-    'The heading under which similar symptoms are grouped. If omitted, the symptom is listed after the groups',
+    'The heading under which the symptom is listed. Symptoms with no heading are listed last',
   ],
   also: [
     optionalListSchema('search terms', nonEmptyTextSchema),
-    'Other search terms for the symptom',
+    'Additional search terms for the symptom',
   ],
-  check: [advice, 'A question or command that confirms this cause and rules out others'],
+  check: [
+    advice,
+    'A question or command that confirms the cause of the symptom and rules out other causes',
+  ],
   now: [advice, 'The immediate recovery action'],
   later: [advice, 'The change that prevents the problem from happening again'],
-  scenario: [nonEmptyTextSchema, 'The name of a scenario that appears in an article'],
+  scenario: [
+    nonEmptyTextSchema,
+    'The name of the scenario that reproduces the symptom. The scenario must appear in an article',
+  ],
   do: [
     nonEmptyListSchema('actions', nonEmptyTextSchema),
-    'The timed actions that reproduce the symptom, in the same format as in a "try" entry',
+    'A list of timed actions that reproduce the symptom, such as "0s power-off NODE1"',
   ],
-  parameters: [
-    parameterNamesSchema,
-    'The names of related parameters from the parameter reference',
-  ],
+  parameters: [parameterNamesSchema, 'The names of related simulation parameters'],
   sources: [
     sourcesSchema,
-    'A list of sources, each with a title and an optional address (URL). If omitted, the explanation must contain the word "assumption"',
+    'A list of sources. Each source has a "title" key and an optional "address" key for its URL. If you list no sources, the explanation must contain the word "assumption"',
   ],
 });
 

@@ -6,9 +6,9 @@ import { simulateAndPrint } from './simulate/simulate-and-print.ts';
 import { parseStartOptions } from './start/options.mjs';
 
 const usage = `pull-the-plug [--port N] [--host ADDRESS]
-    Serves the site. By default, it listens on 127.0.0.1, on port 4321 or the next free port.
+    Serves the site. The default address is 127.0.0.1:4321, or the next free port.
 pull-the-plug simulate SCENARIO|FILE [options]
-    Runs a simulation in the terminal. Add --help for the options or --list for the scenarios.`;
+    Runs a simulation in the terminal. Use --help to see the options or --list to see the scenarios.`;
 
 const PORTS_TO_TRY = 100;
 

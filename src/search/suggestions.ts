@@ -1,11 +1,11 @@
 import type { PreparedSearchIndex, SearchResult } from './search.ts';
 
 const STARTING_POINTS = [
-  ['archive/', 'All articles', 'Browse every article by date.'],
-  ['symptoms/', 'Troubleshoot', 'Look up an event ID or a symptom, or paste a log.'],
+  ['archive/', 'All articles', 'Browse all articles by date.'],
+  ['symptoms/', 'Troubleshoot', 'Look up an event ID or symptom, or analyse a log.'],
   ['glossary/', 'Glossary', 'Read the definitions of terms and acronyms.'],
-  ['products/', 'Compare products', 'See how today’s products handle failover.'],
-  ['which-one/', 'Compare designs', 'See which design survives which failure.'],
+  ['products/', 'Compare products', 'See how current products handle failover.'],
+  ['which-one/', 'Compare designs', 'See which failures each design survives.'],
 ] as const;
 
 /** Lists the overview pages to offer when a search finds nothing, if the site has them. */

@@ -18,16 +18,17 @@ export const EVIDENCE_LEVEL_LABELS: Readonly<
   measured: {
     label: 'Measured',
     meaning:
-      'Observed in a single-machine test cluster, possibly with an earlier version of the product than the one described. Times on a real network will differ.',
+      'Measured in a test cluster that ran on one computer, so times on a real network will differ. The test might have used an older product version.',
   },
-  'source-code': { label: 'From source code', meaning: 'Read from the product’s source code.' },
+  'source-code': { label: 'From source code', meaning: 'Based on the product’s source code.' },
   reported: {
     label: 'Reported',
-    meaning: 'Described by users or independent authors, and not confirmed in the documentation.',
+    meaning: 'Reported by users or independent authors, but not confirmed in the documentation.',
   },
   inferred: {
     label: 'Inferred',
-    meaning: 'Inferred from how the product works. The source does not state it directly.',
+    meaning:
+      'Inferred from how the product works. The cited source does not state this behaviour directly.',
   },
 };
 

@@ -36,7 +36,7 @@ describe('a broken MDX component tag', () => {
     [
       'Two nodes',
       'The "two" nodes',
-      '10:3: the value of "caption" contains a double quote, which ends the value; write &quot; for each quote inside it',
+      '10:3: the value of "caption" contains a double quote, which ends the value too early; replace each inner quote with &quot;',
     ],
     [
       'NODE1"',

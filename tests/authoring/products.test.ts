@@ -61,7 +61,11 @@ describe('a mistake is reported once, with its line and the fix', () => {
     ['documented', 'mesured', /^example.yaml:9:15: .*"measured"/],
     ['    source: https://example.com/quorum\n', '', /^example.yaml:6:5: .*key "source"/],
     ['https://example.com/log', 'example.com', /^example.yaml:15:13: .*starts with https:/],
-    ['has lost quorum', 'failed 3 times', /^example.yaml:12:14: .*fewer than 4 fixed words/],
+    [
+      'has lost quorum',
+      'failed 3 times',
+      /^example.yaml:12:14: .*fewer than 4 words outside its placeholders/,
+    ],
   ])('%j replaced by %j', (right, wrong, message) => {
     const problems = problemsWith({ [PRODUCT_PATH]: PRODUCT.replace(right, wrong) });
     expect(problems).toEqual([expect.stringMatching(message)]);

@@ -96,9 +96,9 @@ describe('simulate exit codes', () => {
     const result = runSimulate('scc-two-nodes --set recoveryDurationPerLog=5s');
     expect(result.code).toBe(1);
     expect(result.errorOutput).toMatch(
-      /^scc-two-nodes: expected outage at most 45\.2s, but it was 13\d\.\d+s$/,
+      /^scc-two-nodes: expected outage at most 45\.2s, but the result was 13\d\.\d+s$/,
     );
-    expect(result.output).toMatch(/^ {2}FAIL {2}outage at most 45\.2s, but it was/m);
+    expect(result.output).toMatch(/^ {2}FAIL {2}outage at most 45\.2s, but the result was/m);
   });
 
   test('a violated invariant is reported with a command and a link that reproduce it', () => {
@@ -116,7 +116,7 @@ describe('simulate exit codes', () => {
 
   test.each(
     Object.entries({
-      '': 'no scenario specified; give a scenario name or a file (use --list to see the names, or --help for the options)',
+      '': 'no scenario specified; enter a scenario name or file path (use --list to see the scenarios, or --help to see the options)',
       'scc-two-node': 'there is no scenario "scc-two-node"; did you mean "scc-two-nodes"?',
       'nothing.yaml': 'cannot find the file nothing.yaml; check the path',
       'scc-split x':

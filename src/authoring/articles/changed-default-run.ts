@@ -22,6 +22,6 @@ export function changedDefaultRunWarnings(
   const current = plans.get(name)?.scenario.tries[0]?.id;
   const isOverridden = builtInScenarioName(name, ids) !== name;
   if (former === undefined || current === undefined || isOverridden) return [];
-  const message = `the default run of ${name} is "${current}", but in an earlier release it was "${former}"; add run="${former}" or run="${current}" to say which run this question is about`;
+  const message = `the default run of ${name} is "${current}", but in an earlier release it was "${former}"; add run="${former}" or run="${current}" to specify which run this question is about`;
   return [{ ...question.location, message, isWarning: true }];
 }

@@ -25,7 +25,7 @@ function explainQuotes(name: string, text: string): string | undefined {
     return `the value of "${name}" has no closing quote; add ${quote ?? '"'} at the end of the value`;
   }
   return quote === '"' && REST_OF_VALUE.test(text.slice(value.length))
-    ? `the value of "${name}" contains a double quote, which ends the value; write &quot; for each quote inside it`
+    ? `the value of "${name}" contains a double quote, which ends the value too early; replace each inner quote with &quot;`
     : undefined;
 }
 

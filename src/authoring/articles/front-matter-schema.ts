@@ -28,7 +28,7 @@ const ARTICLE_SCHEMA = strictMappingSchema('an article', {
   title: [nonEmptyTextSchema, 'The article title, in quotes'],
   description: [
     shortTextSchema(300),
-    'A summary of one or two sentences for article lists, feeds and search engines. Maximum: 300 characters',
+    'A summary of one or two sentences for article lists, feeds and search engines. Use at most 300 characters',
   ],
   question: [
     optional(shortTextSchema(60)),
@@ -36,29 +36,29 @@ const ARTICLE_SCHEMA = strictMappingSchema('an article', {
   ],
   author: [
     optional(v.lazy((input) => (Array.isArray(input) ? names : nonEmptyTextSchema))),
-    'The name of the author, or a list of names. Default: the site author',
+    'The name of the author, or a list of names. Defaults to the site author',
   ],
   date: [
     dateSchema,
-    'The publication date, such as 2026-12-01. An article with a future date is not published until the site is built on or after that date',
+    'The publication date, such as 2026-12-01. If the date is in the future, the article is published the first time that you build the site on or after that date',
   ],
   updated: [optional(dateSchema), 'The date of the last significant change'],
   series: [
     optional(nonEmptyTextSchema),
-    'The name of a file in content/series, without the extension. Requires the "part" key',
+    'The series that the article belongs to. Specify a file name from content/series, without the extension. You must also set the "part" key',
   ],
   part: [optional(wholeNumberSchema(1)), 'The part number in the series, starting at 1'],
   order: [
     optional(wholeNumberSchema(1)),
-    'The position of the article among those with the same part number or date. Default: 1',
+    'The sort order for articles that have the same part number or date. Defaults to 1',
   ],
   tags: [
     optionalListSchema('tags', nonEmptyTextSchema),
-    'A list of IDs from content/tags.yaml. If that file does not exist, you can use any tags',
+    'A list of tag IDs from content/tags.yaml. If that file does not exist, you can use any tags',
   ],
   category: [
     optional(nonEmptyTextSchema),
-    'An ID from content/categories.yaml. If that file does not exist, you can use any category',
+    'A category ID from content/categories.yaml. If that file does not exist, you can use any category',
   ],
   appliesTo: [
     optionalListSchema('product versions', nonEmptyTextSchema),
@@ -66,7 +66,7 @@ const ARTICLE_SCHEMA = strictMappingSchema('an article', {
   ],
   also: [
     optionalListSchema('search terms', nonEmptyTextSchema),
-    'Other search terms for the article',
+    'Additional search terms for the article',
   ],
   aliases: [
     optionalListSchema(
@@ -77,17 +77,17 @@ const ARTICLE_SCHEMA = strictMappingSchema('an article', {
   ],
   movedAnchors: [
     optional(MOVED_ANCHORS_SCHEMA),
-    'A mapping from each removed anchor to the anchor or page that replaces it, such as { old-heading: new-heading, setup: /articles/other/#setup }',
+    'Redirects for anchors that you have removed. Map each old anchor to a new anchor or page, such as { old-heading: new-heading, setup: /articles/other/#setup }',
   ],
   still: [
     optional(
       strictMappingSchema('the "still" setting', {
-        scenario: [nonEmptyTextSchema, 'The name of a scenario'],
-        run: [nonEmptyTextSchema, 'The ID of a "try" entry in that scenario'],
-        at: [nonEmptyTextSchema, 'The time after the first action, such as 25s'],
+        scenario: [nonEmptyTextSchema, 'The name of the scenario to show in the thumbnail'],
+        run: [nonEmptyTextSchema, 'The ID of the run to show, from the scenario’s "try" list'],
+        at: [nonEmptyTextSchema, 'The moment to show, measured from the first action, such as 25s'],
       }),
     ),
-    'The simulation frame to use as the article’s home page thumbnail, such as { scenario: scc-two-nodes, run: pull-the-plug, at: 25s }',
+    'The article’s thumbnail on the home page. Specify a moment in a simulation, such as { scenario: scc-two-nodes, run: pull-the-plug, at: 25s }',
   ],
   draft: [
     optional(booleanSchema, false),

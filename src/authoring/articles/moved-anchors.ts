@@ -14,7 +14,7 @@ const NO_TARGET =
   'this anchor has no target; write the new anchor without "#" (YAML reads "#" as a comment), or a path such as /articles/other/#setup';
 
 const notAMap = ({ input }: { readonly input: unknown }): string =>
-  `${describeValue(input)} is not a map of anchors; write one "old-anchor: new-anchor" per line`;
+  `${describeValue(input)} is not a mapping of anchors; write one "old-anchor: new-anchor" per line`;
 
 /** Schema of the `movedAnchors` front matter key. Its output maps each old anchor to a link. */
 export const MOVED_ANCHORS_SCHEMA = v.pipe(
@@ -64,7 +64,7 @@ export function movedAnchorProblems(
 ): Problem[] {
   return movedAnchors.flatMap(({ from, to, fromLocation, toLocation }) => {
     if (ownAnchors?.includes(from)) {
-      const message = `"${from}" is still an anchor in this article; remove it from movedAnchors`;
+      const message = `"${from}" is still an anchor in this article; remove it from "movedAnchors"`;
       return [{ ...fromLocation, message }];
     }
     const message = explainBrokenLink(to);

@@ -45,7 +45,7 @@ export function outcomesTableProblems(
   const incomplete = names.flatMap((name) => {
     const missing = (wanted ?? []).filter((id) => triesOf(name)?.includes(id) === false);
     if (missing.length === 0) return [];
-    const message = `scenario "${name}" is missing "try" entries that "${names[0]}" has; add ${missing.join(', ')}`;
+    const message = `scenario "${name}" is missing "try" entries that are defined in "${names[0]}"; add ${missing.join(', ')}`;
     return [{ ...scenarios.location, message }];
   });
   return [...scenarioListProblems(use, ids), ...incomplete];

@@ -38,7 +38,7 @@ export function parameterChoiceProblems(
   if (!of || !choices || !isParameterName(of.value)) return [];
   const name = of.value;
   if (plan && !(name in plan.scenario.parameters)) {
-    const message = `the scenario ${plan.scenario.id} does not use ${name}, so choosing a value would have no effect; remove "choices", or set simulation="…" to a simulation that uses it`;
+    const message = `the scenario ${plan.scenario.id} does not use ${name}, so choosing a value would have no effect; remove "choices", or set simulation="…" to a simulation that uses this parameter`;
     return [{ ...choices.location, message }];
   }
   try {

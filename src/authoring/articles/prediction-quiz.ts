@@ -82,7 +82,7 @@ export function predictionQuizProblems(
 ): Problem[] {
   const { run, expect, wrong } = attributes;
   const wrongAnswerCount = wrong ? wrongAnswers(wrong.value).length : 1;
-  const message = `"wrong" has ${wrongAnswerCount} answers; list one to three, separated by semicolons`;
+  const message = `the "wrong" attribute has ${wrongAnswerCount} answers; list one to three, separated by semicolons`;
   return [
     ...unknownRunProblems(plan, run),
     ...(wrong && (wrongAnswerCount < 1 || wrongAnswerCount > 3)

@@ -46,7 +46,13 @@ export function linkToSimulationState(state: SimulationStateReference): string {
 function timedActionProblems({ attributes }: MdxComponentUsage, plan: Plan | null): Problem[] {
   const { do: actions, run } = attributes;
   if (!actions || !plan) return [];
-  if (run) return [{ ...actions.location, message: '"run" and "do" both name a run; remove one' }];
+  if (run)
+    return [
+      {
+        ...actions.location,
+        message: 'the "run" and "do" attributes cannot be used together; remove one of them',
+      },
+    ];
   return timedActionsOf(actions.value).flatMap((text) => {
     const message = catchErrorMessage(() => parseTimedActionWithHints(plan, text), ActionError);
     return message ? [{ ...actions.location, message }] : [];

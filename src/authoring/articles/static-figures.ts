@@ -114,6 +114,6 @@ export function waterfallChartProblems(
   const phases = buildWaterfallChartBars(runTimedActions(plan, attempt.do));
   if (phases.length === use.items) return [];
   const times = phases.map(({ from }) => describeElapsedTime(from, 0)).join(', ');
-  const message = `the list has ${describeCount(use.items, 'item')}, but the run "${attempt.id}" has ${describeCount(phases.length, 'phase')}; write one item for each phase (they start at ${times})`;
+  const message = `the list has ${describeCount(use.items, 'item')}, but the run "${attempt.id}" has ${describeCount(phases.length, 'phase')}; write one item for each phase (the phases start at ${times})`;
   return [{ ...use.location, message }];
 }

@@ -90,7 +90,7 @@ function answerProblems(
     ...(missing.length > unknown.length ? [incomplete] : []),
     ...extraTimings.map((id) => ({
       ...locationOf(['answers', id, 'timing'], 'key'),
-      message: `the chart already uses the timing in "${charted}"; remove one of the two`,
+      message: `the chart already uses the timing in "${charted}"; remove "timing" from one of the two answers`,
     })),
   ];
 }
@@ -104,7 +104,7 @@ function shortMessageProblems({ data, locationOf }: ValidatedYaml<ProductFile>):
         countWordsOutsidePlaceholders(text) >= MIN_WORDS_OUTSIDE_PLACEHOLDERS
       )
         return [];
-      const message = `"${text}" has fewer than ${MIN_WORDS_OUTSIDE_PLACEHOLDERS} fixed words and could match unrelated logs; quote more of the message, or add "displayOnly: true"`;
+      const message = `"${text}" has fewer than ${MIN_WORDS_OUTSIDE_PLACEHOLDERS} words outside its placeholders and could match unrelated logs; quote more of the message, or add "displayOnly: true"`;
       return [{ ...locationOf(['logMessages', index, 'message']), message }];
     },
   );

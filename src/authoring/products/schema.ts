@@ -33,10 +33,13 @@ const articleLink = patternSchema(
 const chartDuration = durationInRangeSchema(1, ONE_HOUR);
 
 const TIMING_SCHEMA = strictMappingSchema('a timing', {
-  detection: [chartDuration, 'The default time until a failure is detected, such as 30s.'],
+  detection: [
+    chartDuration,
+    'How long the product takes to detect a failure with its default settings, such as 30s.',
+  ],
   measuredDetection: [
     optional(chartDuration),
-    'The measured detection time, if it differs from the default time in "detection".',
+    'The detection time measured in a test. Set this key only if the time differs from the "detection" value.',
   ],
   writesResume: [
     optional(chartDuration),
@@ -45,31 +48,37 @@ const TIMING_SCHEMA = strictMappingSchema('a timing', {
 });
 
 const COMMAND_SCHEMA = strictMappingSchema('a command', {
-  purpose: [textWithCode, 'What the command does, such as "List the members".'],
+  purpose: [textWithCode, 'The purpose of the command, such as "List the members".'],
   warning: [optional(textWithCode), 'A warning that is shown before the command.'],
-  text: [nonEmptyTextSchema, 'The command itself.'],
+  text: [nonEmptyTextSchema, 'The command to run.'],
 });
 
 const ANSWER_SCHEMA = strictMappingSchema('an answer', {
   summary: [
     v.pipe(shortTextSchema(MAX_SUMMARY_LENGTH), hasPairedBackticks),
-    `The short answer for the overview, in at most ${MAX_SUMMARY_LENGTH} characters.`,
+    `The short answer that appears in the product overview. Use at most ${MAX_SUMMARY_LENGTH} characters.`,
   ],
   details: [textWithCode, 'The full answer, including any conditions and exceptions.'],
   timing: [
     optional(TIMING_SCHEMA),
-    'The times to plot in the chart. Set this key in only one answer for each product.',
+    'The detection and recovery times to show in the comparison chart. Only one answer for each product can have this key.',
   ],
   steps: [
     optional(nonEmptyListSchema('steps', textWithCode)),
-    'Numbered steps that follow the details.',
+    'A list of steps, shown as a numbered procedure below the full answer.',
   ],
-  default: [optional(nonEmptyTextSchema), 'The relevant setting with its default value.'],
-  command: [optional(COMMAND_SCHEMA), 'A command for the checked version.'],
+  default: [
+    optional(nonEmptyTextSchema),
+    'The name and default value of the relevant product setting.',
+  ],
+  command: [
+    optional(COMMAND_SCHEMA),
+    'An example command for the product version specified in "version".',
+  ],
   procedure: [optional(articleLink), 'A link to the full procedure in an article.'],
   evidence: [
     oneOf(EVIDENCE_KINDS),
-    `The basis of the answer: ${EVIDENCE_KINDS.map((kind) => `"${kind}"`).join(', ')}.`,
+    `The type of evidence for the answer: ${EVIDENCE_KINDS.map((kind) => `"${kind}"`).join(', ')}.`,
   ],
   source: [sourceUrl, 'The URL of the main source.'],
   moreSources: [optionalListSchema('URLs', sourceUrl), 'The URLs of any other sources.'],
@@ -78,14 +87,14 @@ const ANSWER_SCHEMA = strictMappingSchema('an answer', {
 const LOG_MESSAGE_SCHEMA = strictMappingSchema('a log message', {
   message: [
     nonEmptyTextSchema,
-    `The text, with at least ${MIN_WORDS_OUTSIDE_PLACEHOLDERS} fixed words. Write variable parts as <name>.`,
+    `The text of the log message. Replace variable parts with placeholders, such as <name>. At least ${MIN_WORDS_OUTSIDE_PLACEHOLDERS} words must remain outside the placeholders.`,
   ],
   displayOnly: [
     optional(booleanSchema),
-    'Set to true to list a shorter message on the page but keep it out of the log analyzer.',
+    'Set to true if the message is too short for the log analyzer to match. The message then appears only on the product page.',
   ],
   meaning: [textWithCode, 'What the message means and what to do.'],
-  topic: [nonEmptyTextSchema, 'The ID of the topic that explains it.'],
+  topic: [nonEmptyTextSchema, 'The ID of the topic that explains the message.'],
   source: [sourceUrl, 'The URL of the source.'],
 });
 
@@ -103,16 +112,19 @@ export const PRODUCT_SCHEMA = strictMappingSchema('a product', {
         ({ input }) => `"${input}" will go out of date; name the version that you checked`,
       ),
     ),
-    'The version that the answers were checked against.',
+    'The product version that you checked the answers against.',
   ],
   versionNote: [optional(nonEmptyTextSchema), 'A note about other versions or components.'],
-  also: [optionalListSchema('names', nonEmptyTextSchema), 'Other names that readers search for.'],
+  also: [
+    optionalListSchema('names', nonEmptyTextSchema),
+    'Additional search terms for the product.',
+  ],
   answers: [
     v.pipe(
       v.custom<object>((input) => input instanceof Object && !Array.isArray(input), notAnswers),
       v.record(v.string(), ANSWER_SCHEMA),
     ),
-    'One answer for each topic ID in topics.yaml.',
+    'The answers for this product. Add an answer for each topic in topics.yaml, with the topic ID as the key.',
   ],
   logMessages: [
     optionalListSchema('log messages', LOG_MESSAGE_SCHEMA),
@@ -121,37 +133,40 @@ export const PRODUCT_SCHEMA = strictMappingSchema('a product', {
 });
 
 const TOPIC_SIMULATION_SCHEMA = strictMappingSchema('a simulation', {
-  title: [nonEmptyTextSchema, 'The link text, which says what the reader can try.'],
-  link: [articleLink, 'The article or section that contains the simulation.'],
+  title: [
+    nonEmptyTextSchema,
+    'The text of the link to the simulation. Describe what the reader can try.',
+  ],
+  link: [articleLink, 'A link to the article or section that contains the simulation.'],
   subject: [
     nonEmptyTextSchema,
-    'The subject of the simulation, displayed after the word "Simulates".',
+    'The system that is simulated. This text completes the sentence "Simulates …".',
   ],
   product: [
     optional(nonEmptyTextSchema),
-    'The file name of the simulated product, if the comparison includes it.',
+    'The file name of the simulated product. Omit this key if the product has no file in content/products.',
   ],
 });
 
 export const PRODUCT_TOPIC_SCHEMA = strictMappingSchema('a topic', {
   id: [
     patternSchema(SLUG_PATTERN, 'a valid ID; use lower-case words separated by hyphens'),
-    'The ID of the topic, used as its key in product files and as its link anchor on product pages.',
+    'The topic ID. Product files use this ID as a key, and product pages use it as an anchor.',
   ],
-  title: [nonEmptyTextSchema, 'The heading.'],
+  title: [nonEmptyTextSchema, 'The heading of the topic.'],
   question: [nonEmptyTextSchema, 'The question to answer for each product.'],
   description: [
     nonEmptyTextSchema,
     'One or two sentences that introduce the topic in the overview.',
   ],
-  also: [optionalListSchema('words', nonEmptyTextSchema), 'Other words that readers search for.'],
+  also: [optionalListSchema('words', nonEmptyTextSchema), 'Additional search terms for the topic.'],
   terms: [
     optionalListSchema('terms', nonEmptyTextSchema),
     'The file names of the glossary entries that link to this topic.',
   ],
   simulations: [
     optionalListSchema('simulations', TOPIC_SIMULATION_SCHEMA),
-    'The simulations for this topic. A product that has no simulation of its own links to the first simulation in this list.',
+    'The simulations for this topic. If a product has no simulation of its own, its page links to the first simulation in this list.',
   ],
 });
 

@@ -58,7 +58,7 @@ export function optionalListSchema<Item extends v.GenericSchema>(
 export const sourcesSchema = optionalListSchema(
   'sources',
   strictMappingSchema('a source', {
-    title: [nonEmptyTextSchema, 'The author, title and year.'],
+    title: [nonEmptyTextSchema, 'The author, title and year of the source.'],
     address: [
       v.exactOptional(patternSchema(/^https:\/\/\S+$/, 'a URL that starts with https://')),
       'The URL of the source.',

@@ -50,12 +50,12 @@ Options:
   --years N            Number of years to simulate, up to ${LIMITS.years} (default: 10000)
   --seed N             Random seed; a different seed gives different failures (default: 1)
   --crashes N          Average number of crashes per server per year (default: 2)
-  --comes-after TIME   Average time from a hardware failure until it is repaired (default: 4h)
+  --comes-after TIME   Average time to repair a hardware failure (default: 4h)
   --json               Print the results as JSON
   --help               Show this help
 
 Clusters with many nodes and resource groups take longer to simulate. If a run would take
-hours, the command does not start it and reports the maximum value for --years.
+hours, the command exits and reports the maximum value that you can use for --years.
 
 Exit codes: 0 for success, 2 for invalid input.`;
 

@@ -124,10 +124,9 @@ function formatFrontMatter(
   return `---\n${lines.join('\n')}\n---\n`;
 }
 
-const NO_CATEGORY_MESSAGE = 'The post has no category, so it was added to the first category';
+const NO_CATEGORY_MESSAGE = 'The post has no category, so it was assigned to a default category';
 const EMPTY_ARTICLE_MESSAGE = 'The article is empty; check whether the original post has any text';
-const MERGED_TOPIC_MESSAGE =
-  'A tag or category was merged with an existing one that is spelled differently';
+const MERGED_TOPIC_MESSAGE = 'Two spellings of the same tag or category were merged';
 
 /** Writes articles into the project and collects their report entries. */
 export class ArticleWriter {

@@ -85,7 +85,7 @@ function readDate(text: string): DateCandidates {
 const INVALID_DATE_MESSAGE =
   'The date could not be read; use the format YYYY-MM-DD, such as 2009-07-14';
 const AMBIGUOUS_DATE_MESSAGE =
-  'The date is ambiguous; check that the day and month are in the right order';
+  'The date is ambiguous; check that the day and month are in the correct order';
 
 /** Matches front matter keys that hold a date (lower case, no punctuation). */
 const DATE_KEY =

@@ -221,7 +221,7 @@ interface KnownMetadata {
 const CANNOT_REDIRECT_MESSAGE =
   'This site cannot redirect the old URL; set up a redirect on your web host';
 const UNKNOWN_URL_MESSAGE =
-  'The old URL could not be determined; import the post from inside its site folder, or add "aliases" to the article';
+  'The old URL could not be determined; import the post from its original location in the old site, or add the URL to "aliases" in the article';
 
 const textAt = ({ frontMatter }: Post, ...keys: readonly string[]): string | undefined =>
   keys

@@ -76,7 +76,8 @@ export function createLinkToArticleResolver(arrivals: readonly PostToImport[]): 
 const ALREADY_EXISTS_MESSAGE = 'Skipped because an article with this name already exists';
 const URL_TAKEN_MESSAGE =
   'The old URL is not redirected because another article or page already uses it';
-const RENAMED_MESSAGE = 'Another post has the same name, so this article was given a different URL';
+const RENAMED_MESSAGE =
+  'This post was given a different URL because another post has the same name';
 
 /** Sorts translations last, so that posts in the site's main language get the plain slug. */
 function sortTranslationsLast(posts: readonly Post[]): Post[] {

@@ -47,8 +47,8 @@ Start by defining the subject in two or three sentences. Then invite the reader 
 
 ## How the failover works
 
-Use a reading instead of typing a simulation result: the cluster detects the failure
-after <Reading of="detection" run="pull-the-plug" />. Use a parameter to show a setting with its
+Insert simulation results instead of typing them. For example, the cluster detects the failure
+after <Reading of="detection" run="pull-the-plug" />. You can also show a setting with its
 source: each node sends a heartbeat every <Parameter of="heartbeatPeriod" />.${explained}
 Cite the source of any other fact in a footnote.[^source]
 

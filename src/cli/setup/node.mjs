@@ -57,11 +57,13 @@ function installNode(root, machine) {
   const folder = join(root, 'node_modules', '.node');
   const remove = () => rmSync(folder, { recursive: true, force: true });
   for (const { name, install } of availableNodeDownloadSources(machine)) {
-    console.error(`The system's Node.js is not supported. Installing Node.js from ${name} …`);
+    console.error(
+      `The installed version of Node.js is not supported. Installing Node.js from ${name} …`,
+    );
     remove();
     const executable = install({ root, folder, env: machine.env });
     if (executable !== undefined && findSupportedNode(executable, machine.env)) return executable;
-    console.error(`A working Node.js could not be installed from ${name}.`);
+    console.error(`A working version of Node.js could not be installed from ${name}.`);
     remove();
   }
   return undefined;

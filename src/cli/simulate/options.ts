@@ -46,8 +46,8 @@ first "try" entry in the scenario.
   --try ID             Run this "try" entry at the scenario's "start" time and check its
                        expected results. The check is skipped if you also use --do.
   --until TIME         Stop at this time. Default: 60 s after the cluster is stable again.
-  --at TIME            Also print the state at this time. --at 10m is measured from the
-                       beginning of the scenario, and --at +10m from the first action.
+  --at TIME            Print the cluster state at this time, measured from the beginning
+                       of the scenario. To measure from the first action, write +10m.
                        Can be repeated.
   --seed N             Use a different random seed.
   --profile NAME       Use a different profile: windows-server-2003, windows-server-2008,
@@ -110,7 +110,7 @@ export function parseSimulateRequest(args: readonly string[]): SimulateRequest {
   const [scenario, extra] = positionals;
   if (scenario === undefined) {
     throw new UsageError(
-      'no scenario specified; give a scenario name or a file (use --list to see the names, or --help for the options)',
+      'no scenario specified; enter a scenario name or file path (use --list to see the scenarios, or --help to see the options)',
     );
   }
   if (extra !== undefined) {

@@ -83,7 +83,7 @@ export function describeRunFailures({
   return [
     ...expectations
       .filter(({ holds }) => !holds)
-      .map(({ expected, found }) => `${id}: expected ${expected}, but it was ${found}`),
+      .map(({ expected, found }) => `${id}: expected ${expected}, but the result was ${found}`),
     ...broken.flatMap(({ at, what }) => [
       `${id}: invariant violated at ${at} ms (seed ${seed}): ${what}`,
       `  ${buildSimulateShellCommand(run)}`,

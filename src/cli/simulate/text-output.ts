@@ -203,7 +203,7 @@ export function formatRunAsText(simulation: SimulationResult, columns: number): 
   const from = run.execution.run.actions[0]?.at ?? run.plan.scenario.start;
   const results = expectations.map(
     ({ holds, expected, found }) =>
-      `  ${holds ? 'PASS' : 'FAIL'}  ${expected}${holds ? '' : `, but it was ${found}`}`,
+      `  ${holds ? 'PASS' : 'FAIL'}  ${expected}${holds ? '' : `, but the result was ${found}`}`,
   );
   return [
     ...formatHeader(simulation),

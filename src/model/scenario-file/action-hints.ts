@@ -77,7 +77,7 @@ function hintFor(
     if (word !== undefined) return `use "${word}", which corresponds to the API value ${given}`;
     const parameter = names.includes('SameSubnetDelay') ? parameterForProperty(given) : undefined;
     if (parameter !== undefined)
-      return `the simulator treats it as a parameter, so use --set ${parameter}=VALUE or the "parameters" key in a scenario file`;
+      return `this property is a simulation parameter, so set it with --set ${parameter}=VALUE or the "parameters" key in a scenario file`;
     return hintListingValidNames(given, names);
   };
 }

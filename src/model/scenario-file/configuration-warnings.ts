@@ -39,13 +39,13 @@ const clientOnlyNetwork: Advice = ({ profile, networks }) =>
         .filter(({ role }) => role === 'client')
         .map(
           ({ id }) =>
-            `Network ${id} has the client-only role, which is not supported in Windows Server 2008 and later (Failover Cluster API, Role)`,
+            `Network ${id} has the client-only role, which is not supported in Windows Server 2008 and later (Failover Cluster API documentation, Role property)`,
         );
 
 const subnets: Advice = ({ profile, nodes }) =>
   isWindows2008OrLater(profile) || new Set(nodes.map(({ subnet }) => subnet)).size === 1
     ? []
-    : 'The nodes are in different subnets, which is documented only for Windows Server 2008 and later (bb676571)';
+    : 'The nodes are in different subnets. Microsoft documents this configuration only for Windows Server 2008 and later (TechNet bb676571)';
 
 const REDUNDANCY = 'A single copy cluster usually has redundant power, networks and storage';
 const REDUNDANCY_SOURCE = 'P. Cunningham, “Single Copy Clusters”, 2009';
@@ -111,11 +111,11 @@ const commonSwitches: Advice = ({ networks, switches }) =>
 const singleMountRoot: Advice = ({ disks }) => {
   const mounted = disks.flatMap(({ root }) => root ?? []);
   if (mounted.length < 2 || new Set(mounted).size > 1) return [];
-  return `All mount points are on disk ${mounted[0]}. If that disk fails, all of them become unavailable (timmcmic, 2009-09-21)`;
+  return `All mount points are on disk ${mounted[0]}. If that disk fails, every mount point becomes unavailable (Tim McMichael, TechNet blog, 21 September 2009)`;
 };
 
 const DISK_DEPENDENCY_SOURCE =
-  'benw, “Exchange 2007 Single Copy Cluster Changes”; timmcmic, 2009-09-21';
+  'TechNet blogs: “Exchange 2007 Single Copy Cluster Changes”; Tim McMichael, 21 September 2009';
 
 const databaseDisks: Advice = (scenario) => {
   // The cluster does not manage local disks, so no resource can depend on them.
@@ -127,7 +127,7 @@ const databaseDisks: Advice = (scenario) => {
   const databases = allResources.filter(({ type }) => type === 'mailbox-database');
   return databases.flatMap(({ id, dependsOn, dependsOnAny, filesOn }) => {
     if (filesOn.length === 0) {
-      return `Database ${id} has no disk dependency. It must depend on the disks that hold its files (${DISK_DEPENDENCY_SOURCE})`;
+      return `Database ${id} has no disk dependency. A database must depend on the disks that hold its files (${DISK_DEPENDENCY_SOURCE})`;
     }
     return filesOn
       .map((number) => scenario.disks[number]?.id ?? '')
@@ -159,28 +159,28 @@ const clusterGroup: Advice = (scenario) => {
     )
     .map(({ id }) => id);
   if (!group || !extra || extra.length === 0) return [];
-  return `${group.name} contains resources other than the quorum disk, cluster IP address and cluster name (${listed(extra)}). If one of them fails, it can take the quorum disk offline too (KB Q168948)`;
+  return `${group.name} contains resources other than the quorum disk, cluster IP address and cluster name (${listed(extra)}). If one of these extra resources fails, the quorum disk can go offline too (KB Q168948)`;
 };
 
 const quorumModel: Advice = ({ quorum, profile, nodes, arrays: [array] }) => {
   const isEven = nodes.length % 2 === 0;
   if (quorum === 'disk' && isWindows2008OrLater(profile)) {
-    return 'The cluster uses a disk-only quorum, which is supported but not recommended in Windows Server 2008 and later (bb676571)';
+    return 'The cluster uses a disk-only quorum, which is supported but not recommended in Windows Server 2008 and later (TechNet bb676571)';
   }
   if (isWindows2016OrLater(profile)) {
     return quorum === 'node-majority' && isEven
-      ? `Without a witness, one of the ${nodes.length} nodes has no vote, so whether the cluster keeps quorum can depend on which node fails (Understanding quorum, Microsoft Learn)`
+      ? `Without a witness, one of the ${nodes.length} nodes has no vote. The cluster might keep or lose quorum, depending on which node fails (“Understanding quorum”, Microsoft Learn)`
       : [];
   }
   if (quorum === 'node-majority' && nodes.length === 2) {
-    return 'A two-node majority needs both nodes, so the cluster loses quorum if either node fails (KB 921181)';
+    return 'With two nodes and no witness, the cluster loses quorum if either node fails (KB 921181)';
   }
   const isShared = array && array.node === undefined;
   if (usesRemoteWitness(quorum) && isWindows2008OrLater(profile) && isEven && isShared) {
-    return `A ${witnessTypeOf(quorum)?.name} is recommended when each node has its own copy of the data. For a single copy cluster, use node-and-disk-majority (bb676571)`;
+    return `A ${witnessTypeOf(quorum)?.name} is recommended when each node has its own copy of the data. For a single copy cluster, use "node-and-disk-majority" (TechNet bb676571)`;
   }
   return witnessTypeOf(quorum) && !isEven
-    ? `With ${nodes.length} nodes, the witness makes the number of votes even. The cluster tolerates no more node failures than it would with no witness, and one fewer while the witness is down (cc773510 gives the figures for even numbers of nodes)`
+    ? `With ${nodes.length} nodes, the witness makes the number of votes even. The witness does not increase the number of node failures that the cluster tolerates, and a failed witness reduces that number by one (TechNet cc773510 gives the figures for even numbers of nodes)`
     : [];
 };
 
@@ -191,7 +191,7 @@ const possibleOwners: Advice = ({ groups, nodes }) =>
     );
     return others.length > 0
       ? []
-      : `${owner} is the only possible owner of all the resources in ${id}, so the group cannot fail over automatically (KB Q197047)`;
+      : `Only ${owner} can host all the resources in ${id}, so the group cannot fail over automatically (KB Q197047)`;
   });
 
 const ADVICE: readonly Advice[] = [

@@ -11,7 +11,7 @@ const owners: ScenarioConsistencyCheck = (file) => {
     const preferred = [...path, 'preferred-owners'];
     const isBound = group.failback === undefined || group.failback === 'prevent';
     const message =
-      'failback requires a preferred owner; add "preferred-owners", or set failback to "prevent"';
+      'failback requires a preferred owner; add "preferred-owners", or set "failback" to "prevent"';
     return [
       ...checkReference([...path, 'owner'], group.owner, 'node', nodes),
       ...checkReferences(preferred, group['preferred-owners'], 'node', nodes),
@@ -28,13 +28,13 @@ const mailboxServers: ScenarioConsistencyCheck = (file) => {
     definedItemsWithIndex(resources).some(([, { type }]) => type === 'mailbox-database'),
   );
   const nodes = file.nodes?.length ?? 0;
-  const message = `${servers.length} clustered mailbox servers on ${nodes} nodes leave no passive node; add a node or remove a clustered mailbox server`;
+  const message = `the cluster has ${servers.length} clustered mailbox servers on ${nodes} nodes, so no node is passive; add a node or remove a clustered mailbox server`;
   return [
     ...(nodes > 1 && servers.length >= nodes ? invalidValueProblem(['groups'], message) : []),
     ...servers.flatMap(([index, { owner }], place) => {
       const other = servers.slice(0, place).find(([, group]) => group.owner === owner)?.[1].id;
       if (owner === undefined || other === undefined) return [];
-      const conflictMessage = `${owner} already hosts clustered mailbox server ${other}, and a node can host only one; choose another owner`;
+      const conflictMessage = `${owner} already hosts clustered mailbox server ${other}, and a node can host only one mailbox server; choose another owner`;
       return invalidValueProblem(['groups', index, 'owner'], conflictMessage);
     }),
   ];

@@ -85,7 +85,8 @@ const networks: ScenarioConsistencyCheck = (file) => {
   const list = definedItemsWithIndex(file.networks);
   const switches = idsOfOptionalList(file, 'switches');
   const hasNoHeartbeatNetwork = list.every(([, { role }]) => role === 'client' || role === 'none');
-  const message = 'no network carries heartbeats; set the role of one network to internal or mixed';
+  const message =
+    'no network carries heartbeats; set the role of one network to "internal" or "mixed"';
   return [
     ...(hasNoHeartbeatNetwork && list.length > 0 && !isStandalone(file)
       ? invalidValueProblem(['networks'], message)

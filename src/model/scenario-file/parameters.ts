@@ -27,7 +27,7 @@ const UNIT_DESCRIPTIONS = {
   ms: 'a duration such as 500ms, 1.2s or 5m',
   bytes: 'a size such as 40kB or 18MB',
   count: 'a whole number',
-  switch: 'on or off',
+  switch: '"on" or "off"',
 } as const;
 
 function read(name: string, { unit }: Parameter, value: unknown): number {

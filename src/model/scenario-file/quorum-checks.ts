@@ -29,7 +29,7 @@ const model: ScenarioConsistencyCheck = (file) => {
   const type = witnessTypeOf(file.quorum);
   if (!type || file.profile === undefined || !isOlderWindowsVersion(file.profile, type.since))
     return [];
-  const message = `${type.quorumModel} requires ${WINDOWS_VERSION_NAMES[type.since]} or later; choose another quorum model or a later profile`;
+  const message = `${type.quorumModel} requires ${WINDOWS_VERSION_NAMES[type.since]} or later; choose another quorum model or change "profile"`;
   return invalidValueProblem(['quorum'], message);
 };
 
@@ -108,7 +108,7 @@ const withoutVote: ScenarioConsistencyCheck = (file) => {
   if (isWindows2016OrLater(file.profile) && isCounted)
     return checkReference(path, file['without-vote'], 'node', idsIfAllValid(file.nodes));
   const message = isCounted
-    ? `every node has a vote on ${file.profile}; remove this key, or use windows-server-2016 or windows-server-2019`
+    ? `the profile "${file.profile}" does not support dynamic quorum; remove this key, or use "windows-server-2016" or "windows-server-2019"`
     : 'this scenario does not use quorum votes; remove this key, or choose a majority quorum model';
   return invalidKeyProblem(path, message);
 };

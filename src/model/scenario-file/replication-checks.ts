@@ -34,12 +34,12 @@ const group: ScenarioConsistencyCheck = (file) => {
   if (first && file.profile !== undefined && !isWindows2016OrLater(file.profile))
     return invalidValueProblem(
       ['profile'],
-      'availability groups are not simulated for this profile; use windows-server-2016 or windows-server-2019',
+      'availability groups are not simulated for this profile; use "windows-server-2016" or "windows-server-2019"',
     );
   if (second)
     return invalidValueProblem(
       second.path,
-      'a scenario can have only one availability group; remove this one',
+      'a scenario can have only one availability group; remove this resource',
     );
   if (!first)
     return 'replicas' in file
@@ -63,7 +63,7 @@ const group: ScenarioConsistencyCheck = (file) => {
     ...(first.owner !== undefined && !nodes.includes(undefined) && !nodes.includes(first.owner)
       ? invalidValueProblem(
           ['replicas'],
-          `${first.owner} is the initial owner of the group but has no replica; add it to "replicas"`,
+          `${first.owner} is the initial owner of the group but has no replica; add this node to "replicas"`,
         )
       : []),
   ];
@@ -78,7 +78,10 @@ const replicas: ScenarioConsistencyCheck = (file) => {
     return [
       ...checkReference([...path, 'node'], node, 'node', nodes),
       ...(isTwice && node !== undefined
-        ? invalidValueProblem([...path, 'node'], `${node} already has a replica; remove this one`)
+        ? invalidValueProblem(
+            [...path, 'node'],
+            `${node} already has a replica; remove the duplicate`,
+          )
         : []),
       ...(commits === 'asynchronous' && failover === 'automatic'
         ? invalidValueProblem(
@@ -128,7 +131,7 @@ function serverProblems(
     invalidValueProblem([...path, 'server'], message);
   if (nodes.length !== 2)
     return wrong(
-      `a cluster with a copy on each node must have two nodes, but this one has ${nodes.length}`,
+      `a cluster with a copy on each node must have two nodes, but this cluster has ${nodes.length}`,
     );
   const { owner } =
     definedItemsWithIndex(file.groups).find(([, { id }]) => id === file.subject)?.[1] ?? {};

@@ -62,7 +62,7 @@ const references: ResourceCheck = ({ file, resource, path }) => {
   const known = idsIfAllValid(file.storage?.disks);
   const role = definedItemsWithIndex(file.networks).find(([, { id }]) => id === network)?.[1].role;
   const isClosedToClients = network !== undefined && (role === 'internal' || role === 'none');
-  const message = `clients cannot reach network ${network} because its role is ${role}; choose a network with the role client or mixed`;
+  const message = `clients cannot reach network ${network} because its role is "${role}"; choose a network with the role "client" or "mixed"`;
   return [
     ...checkReference([...path, 'disk'], disk, 'disk', known),
     ...checkReferences([...path, 'disks'], disks, 'disk', known),
@@ -119,7 +119,7 @@ const possibleOwners: ResourceCheck = ({ file, group, resource, path }) => {
     list !== undefined &&
     definedItemsWithIndex(list).length === list.length &&
     !list.includes(group.owner);
-  const message = `${group.owner} is the initial owner of the group; add it to "possible-owners"`;
+  const message = `${group.owner} is the initial owner of the group; add this node to "possible-owners"`;
   return [
     ...checkReferences(at, list, 'node', idsIfAllValid(file.nodes)),
     ...(isMissing ? invalidValueProblem(at, message) : []),

@@ -112,16 +112,18 @@ function expectationProblems(
         )
       : []),
     ...(!isInstant && !isForWholeRun
-      ? wrong('this expectation checks nothing; add service, owner, outage, messagesLost or never')
+      ? wrong(
+          'this expectation checks nothing; add "service", "owner", "outage", "messagesLost" or "never"',
+        )
       : []),
     ...(!isInstant && isForWholeRun && 'at' in expected
-      ? wrong('outage, messagesLost and never apply to the whole run; remove "at"')
+      ? wrong('"outage", "messagesLost" and "never" apply to the whole run; remove "at"')
       : []),
     ...(outage && !('atLeast' in outage) && !('atMost' in outage)
-      ? wrong('an expected outage needs atLeast, atMost or both')
+      ? wrong('an expected outage needs "atLeast", "atMost" or both')
       : []),
     ...(atLeast > atMost
-      ? wrong('atLeast is greater than atMost; lower atLeast or raise atMost')
+      ? wrong('"atLeast" is greater than "atMost"; decrease "atLeast" or increase "atMost"')
       : []),
   ];
 }

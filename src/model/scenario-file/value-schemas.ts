@@ -112,7 +112,7 @@ export const failbackSchema = v.pipe(
     const [, from, to] = HOURS.exec(String(value)) ?? [];
     if (from !== undefined && from !== to) return { from: Number(from), to: Number(to) };
     addIssue({
-      message: `${describeValue(value)} is not a valid failback setting; use prevent, immediate or a range of two different hours, such as "22-5"`,
+      message: `${describeValue(value)} is not a valid failback setting; use "prevent", "immediate" or a range of two different hours, such as "22-5"`,
     });
     return NEVER;
   }),

@@ -8,7 +8,7 @@ const list = (lines: readonly ResultLine[] = []): string =>
 /** The availability calculator. The Markdown export shows the default example, worked out. */
 export const AvailabilityCalculator = {
   description:
-    'A calculator that turns the MTBF and MTTR of components in series or in parallel into availability, nines and downtime per year. Without JavaScript, it shows a worked example.',
+    'Calculates availability and yearly downtime from the MTBF and MTTR of each component. The components can be in series or in parallel. If JavaScript is off, a worked example appears instead.',
   required: { caption: 'One or two sentences that describe the example and suggest what to try.' },
   optional: {},
   allowedChildren: 'nothing',

@@ -5,7 +5,7 @@ import { DESIGN_IDS, DESIGNS, computeDesignTable, FAULT_IDS, FAULTS } from './in
 /** The design comparison table, which also appears on the page /which-one/. */
 export const Designs = {
   description:
-    'A table that compares the downtime and data loss of each design for each failure. Most results are simulated when the site is built. The others come from documentation and are marked as such.',
+    'Shows a table of the downtime and data loss that each failure causes in each design. Most results are simulated when the site is built. Results that come from documentation are labelled.',
   required: { caption: 'A sentence that describes the table.' },
   optional: {},
   allowedChildren: 'nothing',

@@ -5,9 +5,10 @@ import { INSTALL_CHOICES, installStepDiagrams, testResultsTable, VERDICT_LABELS 
 /** The installation wizard. The Markdown export lists each step and its purpose. */
 export const SetUp = {
   description:
-    'A simulated installation in which readers build a cluster and then test it. In print and without JavaScript, it appears as six diagrams.',
+    'Embeds a simulation in which readers install and test a cluster. If the page is printed or JavaScript is off, six static diagrams appear instead.',
   required: {
-    scenario: 'Must be "set-up", the scenario for a correctly installed cluster.',
+    scenario:
+      'The scenario name. The only valid value is "set-up", which describes a correctly installed cluster.',
     caption:
       'One or two sentences that tell the reader what the simulation shows and how to use it.',
   },
@@ -34,7 +35,8 @@ export const SetUp = {
 } satisfies Widget;
 
 export const Choices = {
-  description: 'A table of installation choices, with the result and the source for each.',
+  description:
+    'Shows a table of installation choices. Each row gives the result of a choice and cites a source.',
   required: { caption: 'One sentence that describes the table.' },
   optional: {},
   allowedChildren: 'nothing',
@@ -50,7 +52,7 @@ export const Choices = {
 
 export const Trials = {
   description:
-    'A table of the downtime that each installation mistake causes in each failover test. The simulator computes it when the site is built.',
+    'Shows a table of the downtime that each installation mistake causes in each failover test. The results are calculated when the site is built.',
   required: { caption: 'One sentence that describes the table.' },
   optional: {},
   allowedChildren: 'nothing',

@@ -6,13 +6,13 @@ import { OUTCOME_TABLE_HEADINGS, outcomeTableRows, findFreezeThresholds } from '
 /** The freeze simulation. The Markdown export shows a table of outcomes by duration. */
 export const Freeze = {
   description:
-    'A simulation that freezes the primary replica of an availability group for a duration that the reader chooses. Four timeouts count down and determine whether the group pauses, restarts or fails over. In print and without JavaScript, a table lists every outcome.',
+    'Simulates a freeze of the primary replica in an availability group. The reader chooses how long the freeze lasts, and four timeouts determine whether the group pauses, restarts or fails over. If the page is printed or JavaScript is off, a table of outcomes appears instead.',
   required: {
     scenario: 'The name of a scenario with an availability group, such as "ag-three-replicas".',
     caption: 'One or two sentences that say what the simulation shows and what to try.',
   },
   optional: {
-    id: 'A unique ID, needed if an article shows the same scenario twice. The default is the scenario name.',
+    id: 'A unique ID for the simulation. Required if the article shows the same scenario twice. Defaults to the scenario name.',
   },
   allowedChildren: 'nothing',
   isCluster: true,

@@ -16,16 +16,16 @@ const WITNESSES = ['first', 'second', 'third', 'none'] as const;
 const PRODUCT =
   'The product whose quorum rules apply. The default is "windows-today" (Windows Server 2012 R2 and later).';
 const WITNESS =
-  'The site that hosts the witness: "first", "second" or "third" (a separate site that the other two can reach). Use "none" for a cluster without a witness.';
+  'The location of the witness. Use "first" or "second" for one of the two cluster sites, "third" for a separate site, or "none" for no witness.';
 const productIds = Object.keys(QUORUM_PRODUCTS) as readonly QuorumProductId[];
 
 export const Vote = {
   description:
-    'An inline action that sets up a cluster in the article’s <Votes> simulation and applies a failure to it. If JavaScript is off, it links to the text version of the simulation. If the element is empty, no button appears, and the simulation shows the result when the reader scrolls to the paragraph.',
+    'Turns a phrase into a button that causes a failure in the article’s <Votes> simulation. If JavaScript is off, the phrase links to a text version of the simulation. If you leave the element empty, there is no button, and the failure appears when the reader scrolls to the paragraph.',
   required: {
-    servers: 'The number of nodes, from 1 to 8. They are divided between the two sites.',
+    servers: 'The number of nodes, from 1 to 8. The nodes are divided between the two sites.',
     witness: WITNESS,
-    does: 'The action, or sequence of actions, to apply to the cluster. Set this attribute to "nothing" to show the healthy cluster.',
+    does: 'The name of the action or sequence of actions to perform. To show the healthy cluster, use the value "nothing".',
   },
   optional: { product: PRODUCT },
   choices: {
@@ -42,7 +42,7 @@ export const Vote = {
 
 export const Votes = {
   description:
-    'A quorum simulation with nodes in two sites and an optional witness. Readers power off nodes or disconnect the sites, and see which partition keeps quorum and why.',
+    'Simulates quorum in a two-site cluster with an optional witness. Readers can power off nodes or disconnect the sites to see which partition keeps quorum and why.',
   required: {
     servers: 'The initial number of nodes, from 1 to 8.',
     witness: WITNESS,
@@ -51,8 +51,8 @@ export const Votes = {
   optional: {
     product: PRODUCT,
     controls:
-      'Use "simple" for a diagram that updates as the reader scrolls and has only the playback, Reset and Share buttons. The default, "full", also lets readers change the cluster.',
-    id: 'A unique ID for an additional quorum simulation in the same article. <Vote> always acts on the simulation that has no ID.',
+      'The controls to show. With "full" (the default), readers can change the cluster. With "simple", the diagram updates as the reader scrolls, and only the playback, Reset and Share buttons appear.',
+    id: 'A unique ID, required for each additional quorum simulation in an article. <Vote> buttons control only the simulation that has no ID.',
   },
   choices: {
     servers: COUNTS,

@@ -8,14 +8,15 @@ const settings = Object.values(SPLIT_BRAIN_PRODUCTS).flatMap(({ choices }) =>
 
 export const Fault = {
   description:
-    'An inline action that causes a failure in a <TwoMasters> simulation in the same article. If JavaScript is off, it links to the text version of the simulation. If the element is empty, no button appears, and the simulation shows the failure when the reader scrolls to the paragraph.',
+    'Turns a phrase into a button that causes a failure in one of the article’s <TwoMasters> simulations. If JavaScript is off, the phrase links to a text version of the simulation. If you leave the element empty, there is no button, and the failure appears when the reader scrolls to the paragraph.',
   required: {
-    product: 'The product of the <TwoMasters> simulation to control.',
-    does: 'The failure to apply: "cut" (disconnect the nodes), "power" (power off NODE1), "freeze" (freeze NODE1), "hang" (hang only Patroni), "stop-etcd" (stop the store that holds Patroni’s lease) or "nothing" (show the healthy nodes).',
+    product:
+      'Selects the <TwoMasters> simulation to control. The value must match the "product" attribute of that simulation.',
+    does: 'The failure to apply: "cut" (disconnect the nodes), "power" (power off NODE1), "freeze" (freeze NODE1), "hang" (hang only Patroni), "stop-etcd" (stop etcd, which holds the Patroni lease) or "nothing" (show the healthy nodes).',
   },
   optional: {
     setting:
-      'A setting to change from its default. For keepalived: "and tells NODE1" (NODE2 notifies NODE1 when it releases the address). For Pacemaker: "15 s later" (fencing delay), "is silent" (the fence device does not respond) or "none" (no fence device). For Patroni: "on" (watchdog). For Redis Sentinel: "2 of 4" (reachable Sentinels) or "stop" (reject writes without a replica).',
+      'Changes a product setting. For keepalived, the value "and tells NODE1" makes NODE2 notify NODE1 when NODE2 releases the address. For Pacemaker, "15 s later" delays fencing, "is silent" simulates a failed fence device, and "none" removes the fence device. For Patroni, "on" enables the watchdog. For Redis Sentinel, "2 of 4" makes two of four Sentinels reachable, and "stop" rejects writes that cannot be replicated.',
     until: 'Set this attribute to "mended" to apply the recovery action after the failure.',
   },
   choices: {
@@ -32,7 +33,7 @@ export const Fault = {
 
 export const TwoMasters = {
   description:
-    'A split-brain simulation in which two nodes lose contact with each other. A timeline shows which node serves clients, for one of four products.',
+    'Simulates how a high-availability product handles split-brain when two nodes lose contact with each other. A timeline shows which node serves clients.',
   required: {
     product: 'The high-availability product that manages the two nodes.',
     caption: 'One or two sentences that say what the simulation shows and what to try.',

@@ -6,10 +6,10 @@ import { formatDowntime, simulateDefaultYears, buildDowntimeQuiz } from './index
 /** The yearly downtime plot. The Markdown export shows its statistics in a table. */
 export const Years = {
   description:
-    'A chart of 1,000 simulated years for each scenario, with one dot per year, positioned by that year’s downtime. The first 1,000 years are simulated when the site is built, and readers can simulate more in the browser.',
+    'Shows a chart of yearly downtime for each scenario. Each dot represents one simulated year. The chart starts with 1,000 years, and readers can simulate more in the browser.',
   required: {
     scenarios:
-      'A comma-separated list of scenario names. Each scenario gets one row in the chart. One year of the second scenario is selected by default.',
+      'A comma-separated list of scenario names. Each scenario gets one row in the chart. The chart initially selects a year in the second row.',
     caption: 'One or two sentences that describe the chart and suggest what to try.',
   },
   optional: {},
@@ -43,10 +43,10 @@ export const Years = {
 /** A quiz about average downtime. The Markdown export lists the answers and then gives the result. */
 export const YearsQuiz = {
   description:
-    'A quiz that asks for a scenario’s average downtime per year: 5 minutes, 1 hour or 1 day. When the site is built, the answer closest to the average of 1,000 simulated years is marked as correct.',
+    'Asks the reader whether a scenario’s average yearly downtime is closest to 5 minutes, 1 hour or 1 day. The correct answer is calculated from 1,000 simulated years when the site is built.',
   required: {
     scenario: 'The name of the scenario to simulate.',
-    question: 'The question. It must ask for the average downtime per year.',
+    question: 'The text of the question, which must ask for the average downtime per year.',
   },
   optional: {},
   allowedChildren: 'nothing',

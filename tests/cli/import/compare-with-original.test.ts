@@ -73,7 +73,7 @@ test('the import summary groups and counts warnings, while the report file lists
   ]);
   const { output, report } = importFixture(Object.fromEntries(posts));
   expect(output).toMatch(
-    /An unsupported template tag was removed, and its content was kept \(6\)\n(?: {4}.*\n){3} {4}… and 3 more/,
+    /An unsupported template tag was removed, but its content was kept \(6\)\n(?: {4}.*\n){3} {4}… and 3 more/,
   );
   expect(report).toContain('old/posts/5.md:7  {{< button "Press me" >}}');
   expect(report).not.toContain('…');

@@ -65,7 +65,7 @@ test('a date that stays ambiguous is reported with its post and the interpretati
   const { days, report } = importPostsWithDates('07/12/2009', '12/12/2009');
   expect(days).toEqual(['2009-12-07', '2009-12-12']);
   expect(report).toContain(
-    `${AMBIGUOUS_DATE_MESSAGE}; check that the day and month are in the right order (1)\n    old/posts/1.md:3  date: 07/12/2009, read as 7 December 2009\n`,
+    `${AMBIGUOUS_DATE_MESSAGE}; check that the day and month are in the correct order (1)\n    old/posts/1.md:3  date: 07/12/2009, read as 7 December 2009\n`,
   );
   expect(importPostsWithDates('07/12/2009', '13/12/2009', '12/13/2009').report).toContain(
     `${AMBIGUOUS_DATE_MESSAGE}`,

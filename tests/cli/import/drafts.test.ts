@@ -43,7 +43,9 @@ test('a post with a future Hugo publishDate gets that date and is not a draft', 
   const { read, report } = importFixture({ 'posts/one.md': post(`publishDate: ${ahead}`) });
   expect(read('one.md')).toContain(`date: ${ahead}\n`);
   expect(read('one.md')).not.toContain('draft');
-  expect(report).toContain(`The post has a future date and will not be published before then (1)`);
+  expect(report).toContain(
+    `The post has a future date and will not be published until that date (1)`,
+  );
 });
 
 test.each([

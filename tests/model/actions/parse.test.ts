@@ -187,7 +187,7 @@ describe('invalid actions', () => {
     ['set MAIL1.AutoFailbackType 0', 'use "prevent", which corresponds to the API value 0'],
     [
       'set QuorumArbitrationTimeMax 20s',
-      'unknown property "QuorumArbitrationTimeMax"; the simulator treats it as a parameter, so use --set arbitrationTimeMax=VALUE',
+      'unknown property "QuorumArbitrationTimeMax"; this property is a simulation parameter, so set it with --set arbitrationTimeMax=VALUE',
     ],
     ['set store-1.deadlocktimeout 1m', '--set deadlockTimeout=VALUE'],
     [

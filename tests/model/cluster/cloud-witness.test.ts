@@ -68,7 +68,7 @@ test.each(['windows-server-2003', 'windows-server-2008'])(
   'a cloud witness is refused on %s',
   (profile) => {
     expect(problemsIn({ ...FILE, profile })).toContain(
-      'node-and-cloud-majority requires Windows Server 2016 or later; choose another quorum model or a later profile',
+      'node-and-cloud-majority requires Windows Server 2016 or later; choose another quorum model or change "profile"',
     );
   },
 );

@@ -21,7 +21,7 @@ describe('consistency between the components of a scenario', () => {
     [
       'groups.1.resources.1.network',
       'private',
-      'groups.1.resources.1.network: clients cannot reach network private because its role is internal; choose a network with the role client or mixed',
+      'groups.1.resources.1.network: clients cannot reach network private because its role is "internal"; choose a network with the role "client" or "mixed"',
     ],
     [
       'groups.1.resources.0.disk',
@@ -91,7 +91,7 @@ describe('consistency between the components of a scenario', () => {
     expect(
       problemsAfter(({ networks }) => networks.forEach((network) => (network.role = 'client'))),
     ).toEqual([
-      'networks: no network carries heartbeats; set the role of one network to internal or mixed',
+      'networks: no network carries heartbeats; set the role of one network to "internal" or "mixed"',
     ]);
   });
 

@@ -91,7 +91,7 @@ describe('network validation', () => {
   test('warns about nodes in different subnets before Windows Server 2008 (TechNet bb676571)', () => {
     expect(adviceOn(withValue(wellBuilt2008(), 'nodes.1.subnet', 'B'))).toEqual([]);
     expect(adviceOn(withValue(wellBuilt(), 'nodes.1.subnet', 'B'))).toEqual([
-      'The nodes are in different subnets, which is documented only for Windows Server 2008 and later (bb676571)',
+      'The nodes are in different subnets. Microsoft documents this configuration only for Windows Server 2008 and later (TechNet bb676571)',
     ]);
   });
 });
@@ -146,7 +146,7 @@ describe('power and storage validation', () => {
     const disk = { id: 'L1', letter, holds: 'logs', root: 'R' };
     const second = withValue(file, 'storage.disks.3', disk);
     expect(warnings(withValue(second, 'groups.1.resources.2.depends-on', ['disk-R']))).toEqual([
-      'All mount points are on disk R. If that disk fails, all of them become unavailable (timmcmic, 2009-09-21)',
+      'All mount points are on disk R. If that disk fails, every mount point becomes unavailable (Tim McMichael, TechNet blog, 21 September 2009)',
     ]);
   });
 });
@@ -159,7 +159,7 @@ describe('database disk validation', () => {
     expect(adviceOn(file)).toEqual([]);
     expect(adviceOn(withValue(file, `${database}.depends-on`, ['store']))).toEqual([
       expect.stringMatching(
-        /^Database database has files on disk E but does not depend on that disk.*benw/,
+        /^Database database has files on disk E but does not depend on that disk.*Single Copy Cluster Changes/,
       ),
     ]);
   });
@@ -207,7 +207,7 @@ describe('group validation', () => {
   test('warns that a group with one possible owner cannot fail over (Microsoft KB Q197047)', () => {
     const file = withValue(wellBuilt(), 'groups.1.resources.0.possible-owners', ['NODE1']);
     expect(adviceOn(file)).toEqual([
-      'NODE1 is the only possible owner of all the resources in MAIL, so the group cannot fail over automatically (KB Q197047)',
+      'Only NODE1 can host all the resources in MAIL, so the group cannot fail over automatically (KB Q197047)',
     ]);
   });
 });
@@ -218,7 +218,7 @@ describe('quorum validation', () => {
 
   test('warns about a disk-only quorum on Windows Server 2008 (TechNet bb676571)', () => {
     expect(adviceOn({ ...wellBuilt2008(), quorum: 'disk' })).toEqual([
-      'The cluster uses a disk-only quorum, which is supported but not recommended in Windows Server 2008 and later (bb676571)',
+      'The cluster uses a disk-only quorum, which is supported but not recommended in Windows Server 2008 and later (TechNet bb676571)',
     ]);
   });
 
@@ -233,7 +233,7 @@ describe('quorum validation', () => {
   test('warns that a two-node majority cannot survive a node failure (Microsoft KB 921181)', () => {
     const file = withValue(wellBuilt(), 'storage.disks.0.holds', 'data');
     expect(adviceOn({ ...file, quorum: 'node-majority' })).toEqual([
-      'A two-node majority needs both nodes, so the cluster loses quorum if either node fails (KB 921181)',
+      'With two nodes and no witness, the cluster loses quorum if either node fails (KB 921181)',
     ]);
     const three = { ...file, quorum: 'node-majority', nodes: [...file.nodes, third] };
     expect(adviceOn(three)).toEqual([]);

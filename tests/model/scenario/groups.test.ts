@@ -17,7 +17,7 @@ describe('group owner validation', () => {
     [
       'groups.2.resources.1.possible-owners',
       ['NODE1', 'NODE3'],
-      'groups.2.resources.1.possible-owners: NODE2 is the initial owner of the group; add it to "possible-owners"',
+      'groups.2.resources.1.possible-owners: NODE2 is the initial owner of the group; add this node to "possible-owners"',
     ],
     [
       'groups.2.resources.1.possible-owners',
@@ -30,7 +30,7 @@ describe('group owner validation', () => {
 
   test('failback requires a preferred owner (Microsoft KB Q197047)', () => {
     const message =
-      'groups.2.failback: failback requires a preferred owner; add "preferred-owners", or set failback to "prevent"';
+      'groups.2.failback: failback requires a preferred owner; add "preferred-owners", or set "failback" to "prevent"';
     expect(problemsWith('groups.2.failback', 'immediate', largeFile())).toEqual([message]);
     expect(problemsWith('groups.2.failback', '0-6', largeFile())).toEqual([message]);
     expect(problemsWith('groups.2.failback', 'prevent', largeFile())).toEqual([]);
@@ -41,7 +41,7 @@ describe('clustered mailbox servers', () => {
   test('a node can host only one clustered mailbox server (Move-ClusteredMailboxServer)', () => {
     const file = withValue(largeFile(), 'groups.2.resources.1.possible-owners', undefined);
     expect(problemsWith('groups.2.owner', 'NODE1', file)).toEqual([
-      'groups.2.owner: NODE1 already hosts clustered mailbox server MAIL1, and a node can host only one; choose another owner',
+      'groups.2.owner: NODE1 already hosts clustered mailbox server MAIL1, and a node can host only one mailbox server; choose another owner',
     ]);
   });
 
@@ -51,7 +51,7 @@ describe('clustered mailbox servers', () => {
     const withNewOwner = withValue(file, 'groups.0.owner', 'NODE2');
     const others = withValue(withNewOwner, 'groups.1.preferred-owners', ['NODE1']);
     expect(problemsWith('groups.2.resources.1.possible-owners', undefined, others)).toEqual([
-      'groups: 2 clustered mailbox servers on 2 nodes leave no passive node; add a node or remove a clustered mailbox server',
+      'groups: the cluster has 2 clustered mailbox servers on 2 nodes, so no node is passive; add a node or remove a clustered mailbox server',
     ]);
   });
 

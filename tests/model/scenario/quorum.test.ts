@@ -28,7 +28,7 @@ describe('quorum model validation', () => {
 
   test('node-and-disk-majority requires Windows Server 2008 or later (TechNet bb676571)', () => {
     expect(problemsWith('title', 'x', withQuorum('node-and-disk-majority', 'quorum'))).toEqual([
-      'quorum: node-and-disk-majority requires Windows Server 2008 or later; choose another quorum model or a later profile',
+      'quorum: node-and-disk-majority requires Windows Server 2008 or later; choose another quorum model or change "profile"',
     ]);
   });
 
@@ -71,7 +71,7 @@ describe('quorum model validation', () => {
       'without-vote: there is no node "NODE3"; did you mean "NODE1"? (valid values: NODE1, NODE2)',
     ]);
     expect(problemsWith('profile', 'windows-server-2008', named)).toEqual([
-      'without-vote: every node has a vote on windows-server-2008; remove this key, or use windows-server-2016 or windows-server-2019',
+      'without-vote: the profile "windows-server-2008" does not support dynamic quorum; remove this key, or use "windows-server-2016" or "windows-server-2019"',
     ]);
     expect(problemsWith('without-vote', 'NODE1')).toEqual([
       'without-vote: this scenario does not use quorum votes; remove this key, or choose a majority quorum model',

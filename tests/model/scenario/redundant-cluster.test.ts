@@ -137,7 +137,7 @@ describe('invalid hardware in a redundant cluster', () => {
     [
       'groups.1.resources.3.network',
       'backup',
-      'groups.1.resources.3.network: clients cannot reach network backup because its role is none; choose a network with the role client or mixed',
+      'groups.1.resources.3.network: clients cannot reach network backup because its role is "none"; choose a network with the role "client" or "mixed"',
     ],
     [
       'groups.1.resources.8.disks',

@@ -31,22 +31,22 @@ describe('scripted runs in a scenario file', () => {
     [
       'expect',
       [{ at: '5m' }],
-      'try.0.expect.0: this expectation checks nothing; add service, owner, outage, messagesLost or never',
+      'try.0.expect.0: this expectation checks nothing; add "service", "owner", "outage", "messagesLost" or "never"',
     ],
     [
       'expect',
       [{ at: '5m', messagesLost: 0 }],
-      'try.0.expect.0: outage, messagesLost and never apply to the whole run; remove "at"',
+      'try.0.expect.0: "outage", "messagesLost" and "never" apply to the whole run; remove "at"',
     ],
     [
       'expect',
       [{ outage: {} }],
-      'try.0.expect.0: an expected outage needs atLeast, atMost or both',
+      'try.0.expect.0: an expected outage needs "atLeast", "atMost" or both',
     ],
     [
       'expect',
       [{ outage: { atLeast: '2s', atMost: '1s' } }],
-      'try.0.expect.0: atLeast is greater than atMost; lower atLeast or raise atMost',
+      'try.0.expect.0: "atLeast" is greater than "atMost"; decrease "atLeast" or increase "atMost"',
     ],
     [
       'expect',

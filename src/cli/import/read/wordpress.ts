@@ -145,7 +145,8 @@ function warningsFor(item: Item, text: string): ImportWarning[] {
   );
   return [
     {
-      message: 'A WordPress gallery, playlist, audio or video shortcode needs to be checked',
+      message:
+        'The post uses a WordPress shortcode for a gallery, playlist, audio or video; check the imported article',
       detail: gallery ?? '',
     },
     { message: 'Reader comments were not imported', detail: `${comments.length || ''}` },
@@ -185,7 +186,7 @@ export function isWordpressExport(text: string): boolean {
   return text.includes('<rss') && /<wp:\w|xmlns:wp=/.test(text);
 }
 
-export const SKIPPED_PAGE_MESSAGE = 'Skipped because the entry is a page, not a post';
+export const SKIPPED_PAGE_MESSAGE = 'Skipped because the entry is a WordPress page, not a post';
 const DAMAGED_ENTRY_MESSAGE = 'Skipped because the entry is damaged; export the blog again';
 const TRUNCATED_EXPORT_MESSAGE =
   'The export file appears to be truncated; export the blog again to get the remaining posts';

@@ -112,7 +112,7 @@ export function convertMdxComponents(text: string, file: string): ConversionResu
     .replace(/\sstyle=\{\{[^}]*\}\}/g, '')
     .replace(/\sclassName=/g, ' class=')
     .replace(TAG, component);
-  const message = 'An unsupported component was removed, and its content was kept';
+  const message = 'An unsupported component was removed, but its content was kept';
   const warnings = [...unknown].map((name): ImportWarning => ({ message, detail: `<${name}>` }));
   return { text: changed, warnings };
 }

@@ -169,7 +169,7 @@ export function convertCodeTagsToFences(text: string): string {
 }
 
 const TAG = /\{\{[<%]-?\s*(\/?[\w./-]+)([\s\S]*?)\/?\s*[>%]\}\}|\{%-?\s*([\w-]+)([\s\S]*?)-?%\}/g;
-const UNSUPPORTED_TAG_MESSAGE = 'An unsupported template tag was removed, and its content was kept';
+const UNSUPPORTED_TAG_MESSAGE = 'An unsupported template tag was removed, but its content was kept';
 
 /**
  * Converts Hugo shortcodes (`{{< figure >}}`) and Jekyll and Hexo tags to Markdown. Unsupported

@@ -22,17 +22,17 @@ const stepDuration = optional(durationInRangeSchema(1, 86_400_000));
 const startFailureSchema = strictMappingSchema('a start failure', {
   reason: [
     oneOf(START_FAULT_NAMES),
-    'The cause of the failure, with the same values as the "refuse" action. For a network name: "object-deleted" or "no-rights". For an IP address: "taken". For a service: "fails" or "hangs".',
+    'The reason that the resource fails to start. Use "object-deleted" or "no-rights" for a network name, "taken" for an IP address, and "fails" or "hangs" for a service.',
   ],
   on: [
     optionalIdListSchema('node'),
-    'The IDs of the nodes on which the resource fails to start. Default: all nodes.',
+    'The IDs of the nodes on which the resource fails to start. Defaults to all nodes.',
   ],
 });
 
 const resource = strictMappingSchema('a resource', {
   ...idAndNameSchemaEntries,
-  id: [idSchema, 'The ID used in actions and messages.'],
+  id: [idSchema, 'The resource ID, which is used in actions and messages.'],
   type: [
     oneOf([
       'physical-disk',
@@ -48,19 +48,19 @@ const resource = strictMappingSchema('a resource', {
   ],
   'depends-on': [
     optionalIdListSchema('resource'),
-    'The IDs of the resources in the same group that must be online first.',
+    'The IDs of the resources that must be online before this resource can start. They must be in the same group.',
   ],
   'depends-on-any': [
     optionalIdListSchema('resource'),
-    'An alternative to "depends-on": at least one of these resources must be online first. Requires Windows Server 2008 or later.',
+    'A list of resource IDs. At least one of the listed resources must be online before this resource can start. Use this key instead of "depends-on". Requires Windows Server 2008 or later.',
   ],
   'possible-owners': [
     optionalIdListSchema('node'),
-    'The IDs of the nodes that can host the resource. Default: all nodes.',
+    'The IDs of the nodes that can host the resource. Defaults to all nodes.',
   ],
   'affects-group': [
     optional(booleanSchema),
-    'Whether the group fails over when the resource cannot be restarted. Default: true, except for Exchange resources, whose default is set by parameters.',
+    'Set to true to fail over the group if the resource cannot be restarted. For Exchange resources, the default comes from the "databaseAffectsGroup" or "exchangeServicesAffectGroup" parameter. For other resources, the default is true.',
   ],
   restart: [
     optional(booleanSchema),
@@ -72,32 +72,32 @@ const resource = strictMappingSchema('a resource', {
   ],
   'restart-period': [
     failoverPolicySchema('restart-period'),
-    'The period over which failures of the resource are counted, as a duration.',
+    'The period during which the resource’s failures count towards its restart limit. Specify a duration, such as 15m.',
   ],
   'retry-period': [
     failoverPolicySchema('retry-period'),
-    'The delay before the cluster retries a resource that remains in the failed state. Must be a duration of at least "restart-period". Use 4294967295ms to turn off retries.',
+    'How long the cluster waits before it tries again to start a failed resource. Specify a duration, such as 1h. The value cannot be less than "restart-period". To turn off retries, use the special value 4294967295ms.',
   ],
   'pending-timeout': [
     failoverPolicySchema('pending-timeout'),
-    'How long the resource can take to come online or go offline without reporting progress, as a duration.',
+    'The timeout for a resource that reports no progress while it is coming online or going offline. Specify a duration, such as 3m.',
   ],
   'looks-alive': [
     failoverPolicySchema('looks-alive'),
-    'The interval between LooksAlive checks, as a duration.',
+    'The interval between basic health checks (LooksAlive). Specify a duration, such as 5s.',
   ],
   'is-alive': [
     failoverPolicySchema('is-alive'),
-    'The interval between IsAlive checks, as a duration.',
+    'The interval between thorough health checks (IsAlive). Specify a duration, such as 1m.',
   ],
-  disk: [optional(idSchema), 'For a "physical-disk" resource, the ID of the disk.'],
+  disk: [optional(idSchema), 'The ID of the disk. Applies only to "physical-disk" resources.'],
   disks: [
     optionalIdListSchema('disk'),
-    'For a "mailbox-database" resource, the IDs of the disks that hold its files. Default: the disks that it depends on.',
+    'The IDs of the disks that hold the database files. Defaults to the disks that the database depends on. Applies only to "mailbox-database" resources.',
   ],
   network: [
     optional(idSchema),
-    'For an "ip-address" resource, the ID of the network that it uses.',
+    'The ID of the network that the IP address belongs to. Applies only to "ip-address" resources.',
   ],
   address: [
     optional(
@@ -108,14 +108,20 @@ const resource = strictMappingSchema('a resource', {
         ),
       ),
     ),
-    'For an "ip-address" resource, the IPv4 address, such as 10.0.0.50.',
+    'The IPv4 address, such as 10.0.0.50. Applies only to "ip-address" resources.',
   ],
   refuses: [
     optional(startFailureSchema),
     'A fault that prevents the resource from starting again after it stops.',
   ],
-  online: [stepDuration, 'For a "generic" resource, how long it takes to come online.'],
-  offline: [stepDuration, 'For a "generic" resource, how long it takes to go offline.'],
+  online: [
+    stepDuration,
+    'The time that the resource takes to come online. Applies only to "generic" resources.',
+  ],
+  offline: [
+    stepDuration,
+    'The time that the resource takes to go offline. Applies only to "generic" resources.',
+  ],
 });
 
 export const groupSchema = strictMappingSchema('a group', {
@@ -127,36 +133,36 @@ export const groupSchema = strictMappingSchema('a group', {
   ],
   failback: [
     optional(failbackSchema),
-    'When the group fails back to a preferred owner: "prevent" (the default), "immediate", or a range of hours such as 22-5.',
+    'Controls when the group fails back to a preferred owner. Specify "prevent" (the default), "immediate" or a range of hours, such as "22-5" for 22:00 to 05:00.',
   ],
   'anti-affinity': [
     optional(nonEmptyTextSchema),
-    'An anti-affinity class name. The cluster keeps groups with the same name on different nodes if it can. Mailbox servers use the name "exchange".',
+    'The anti-affinity class of the group. Where possible, the cluster keeps groups of the same class on different nodes. Mailbox servers use the class "exchange".',
   ],
   'failover-threshold': [
     failoverPolicySchema('failover-threshold'),
-    'The number of failovers allowed within "failover-period" before the group is left in the failed state.',
+    'The maximum number of times that the group can fail over within "failover-period". If the group fails again, it stays in the failed state.',
   ],
   'failover-period': [
     failoverPolicySchema('failover-period'),
-    'The period over which failovers of the group are counted, as a duration.',
+    'The period during which the group’s failovers count towards its failover limit. Specify a duration, such as 6h.',
   ],
   resources: [nonEmptyListSchema('resources', resource), 'The resources in the group.'],
 });
 
 export const storageGroupSchema = strictMappingSchema('a storage group', {
-  id: [idSchema, 'The ID used in actions, such as SG1.'],
-  name: [optional(nonEmptyTextSchema), 'The name shown in messages.'],
+  id: [idSchema, 'The storage group ID to use in actions, such as SG1.'],
+  name: [optional(nonEmptyTextSchema), 'The display name of the storage group.'],
   database: [
     idSchema,
-    'The ID of the mailbox database. It must be the only database in the group that the "subject" key specifies.',
+    'The ID of the mailbox database. It must be the only database in the main resource group (see the "subject" key).',
   ],
   server: [
     optional(idSchema),
-    'The cluster node that stores the passive copy, on disks that only that node can access. If omitted, both copies are on the same server.',
+    'The cluster node that stores the passive copy. The disks for the copy must not be shared with other nodes. If omitted, both copies are on the same server.',
   ],
   disks: [
-    nonEmptyListSchema('disk ids', idSchema),
+    nonEmptyListSchema('disk IDs', idSchema),
     'The IDs of the disks for the passive copy: one for the database and one for the logs.',
   ],
 });
@@ -168,11 +174,11 @@ const databaseCopy = strictMappingSchema('a database copy', {
   ],
   lacks: [
     optional(wholeNumberSchema(0, 1_000)),
-    'How many logs the copy is behind when the scenario starts.',
+    'The number of logs that the copy is missing when the scenario starts.',
   ],
   lag: [
     optional(durationSchema),
-    'The replay lag: how long the copy waits before it replays a log, such as 7d.',
+    'The delay before each log is replayed into the copy (the replay lag), such as 7d.',
   ],
   blocked: [
     optional(booleanSchema),
@@ -181,7 +187,7 @@ const databaseCopy = strictMappingSchema('a database copy', {
 });
 
 export const databaseSchema = strictMappingSchema('a database', {
-  id: [idSchema, 'The ID used in actions, such as DB1.'],
+  id: [idSchema, 'The database ID to use in actions, such as DB1.'],
   copies: [
     nonEmptyListSchema('copies', databaseCopy),
     'The copies of the database, in order of activation preference. The first copy is mounted when the scenario starts.',
@@ -191,14 +197,14 @@ export const databaseSchema = strictMappingSchema('a database', {
 export const replicaSchema = strictMappingSchema('a replica', {
   node: [
     idSchema,
-    'The node that hosts the replica. In actions, refer to its SQL Server instance as NODE.sql, such as SQL1.sql.',
+    'The node that hosts the replica. In actions, refer to the node’s SQL Server instance as NODE.sql, such as SQL1.sql.',
   ],
   commits: [
     optional(oneOf(['synchronous', 'asynchronous'])),
-    'The availability mode: "synchronous" (the default), in which commits wait for this replica, or "asynchronous".',
+    'The availability mode: "synchronous" (the default) or "asynchronous". In synchronous mode, the primary replica waits for this replica before it commits a transaction.',
   ],
   failover: [
     optional(oneOf(['automatic', 'manual'])),
-    'The failover mode: "automatic" or "manual". An asynchronous replica always uses manual failover. Automatic failover also requires the primary replica to be set to "automatic".',
+    'The failover mode: "automatic" or "manual". For automatic failover, both this replica and the primary replica must be set to "automatic". Asynchronous replicas support only manual failover.',
   ],
 });

@@ -14,7 +14,7 @@ import {
 } from '../value-schemas.ts';
 
 export const idAndNameSchemaEntries = {
-  id: [idSchema, 'The ID used in actions.'],
+  id: [idSchema, 'A unique ID. Actions use this ID to specify their target.'],
   name: [optional(nonEmptyTextSchema), 'The name shown in the diagram.'],
 } as const;
 
@@ -22,13 +22,13 @@ const poweredKeys = {
   ...idAndNameSchemaEntries,
   feeds: [
     optionalIdListSchema('feed'),
-    'The IDs of the power feeds that supply this device. One working feed is enough. If omitted, the device does not depend on any feed.',
+    'The IDs of the power feeds that supply this device. The device has power if at least one of its feeds is working. If you omit this key, feed failures do not affect the device.',
   ],
 } as const;
 
 const localNodeKey = [
   optional(idSchema),
-  'The only node that can access the array. If omitted, all nodes can access it.',
+  'The node that has exclusive access to the array. If you omit this key, all nodes share the array.',
 ] as const;
 
 export const powerFeedSchema = strictMappingSchema('a power feed', idAndNameSchemaEntries);
@@ -38,19 +38,19 @@ export const nodeSchema = strictMappingSchema('a node', {
   ...poweredKeys,
   paths: [
     optional(wholeNumberSchema(1, 2)),
-    'The number of storage paths, 1 or 2. The paths have IDs such as NODE1.path-1 and NODE1.path-2.',
+    'The number of paths from the node to the storage (1 or 2). The paths have IDs such as NODE1.path-1 and NODE1.path-2.',
   ],
   subnet: [
     optional(idSchema),
-    'A name for the subnet of the node. By default, all nodes are in one subnet. Windows Server 2008 and later use separate heartbeat settings between subnets.',
+    'The name of the node’s subnet. By default, all nodes are in the same subnet. In Windows Server 2008 and later, nodes in different subnets use the cross-subnet heartbeat settings.',
   ],
   'boot-delay': [
     optional(durationSchema),
-    'An extra delay before this node starts, as a duration.',
+    'Additional time that this node takes to start, such as 30s.',
   ],
   weight: [
     optional(wholeNumberSchema(0, 1)),
-    'The number of quorum votes that the node can have (NodeWeight), 0 or 1. Defaults to 1. Dynamic quorum never gives a vote to a node with weight 0.',
+    'The node’s quorum vote (NodeWeight): 1 (the default) or 0. A node with a weight of 0 never votes, even with dynamic quorum.',
   ],
 });
 
@@ -62,7 +62,7 @@ export const networkSchema = strictMappingSchema('a network', {
   ],
   switches: [
     optionalIdListSchema('switch'),
-    'The IDs of the switches in the network. Unless the network is teamed, the first node connects to the first switch, the second node to the next, and so on, starting again after the last switch. If omitted, the network has no switches that can fail individually.',
+    'The IDs of the switches in the network. If the network is not teamed, nodes are assigned to the switches in round-robin order. If you omit this key, switch failures are not simulated for this network.',
   ],
   teamed: [
     optional(booleanSchema),
@@ -80,18 +80,21 @@ const disk = strictMappingSchema('a disk', {
     oneOf(['quorum', 'logs', 'database', 'data']),
     'The contents of the disk: "quorum", "logs", "database" or "data".',
   ],
-  root: [optional(idSchema), 'For a mount point, the ID of the disk that contains the folder.'],
+  root: [
+    optional(idSchema),
+    'The ID of the disk that contains the mount point folder. Applies only to mount points.',
+  ],
   array: [
     optional(idSchema),
-    'The ID of the array that contains the disk. Default: the first array.',
+    'The ID of the array that contains the disk. Defaults to the first array.',
   ],
   free: [
     optional(sizeSchema),
-    'The free space when the scenario starts, such as 12GB. Logs use up this space. If omitted, the disk never fills up.',
+    'The initial free space on the disk, such as 12GB. The free space decreases as logs are written. If you omit this key, the disk never fills up.',
   ],
   dirty: [
     optional(booleanSchema),
-    'Set to true to mark the disk as dirty, so that it is checked the next time it comes online.',
+    'Set to true to mark the disk as dirty. Chkdsk then runs the next time that the disk comes online.',
   ],
 });
 
@@ -100,7 +103,7 @@ export const storageSchema = strictMappingSchema('the storage', {
   node: localNodeKey,
   controllers: [
     optionalIdListSchema('controller'),
-    'The IDs of the storage controllers. Path 1 uses the first controller and path 2 the second. If there is only one controller, all paths use it.',
+    'The IDs of the storage controllers. Storage path 1 uses the first controller, and path 2 uses the second. If there is only one controller, all paths use it.',
   ],
   disks: [nonEmptyListSchema('disks', disk), 'The list of disks.'],
 });
@@ -117,6 +120,6 @@ export const siteSchema = strictMappingSchema('a site', {
   id: [idSchema, 'A short ID for the site.'],
   parts: [
     nonEmptyListSchema('server IDs', idSchema),
-    'The IDs of the nodes in the site. Include the ID of the witness if this site hosts it. A witness that is not listed in either site is in a third location, with a separate connection to each site.',
+    'The IDs of the nodes in this site. To place the witness in this site, add its ID. If neither site lists the witness, it is placed in a third location that is connected to both sites.',
   ],
 });

@@ -52,31 +52,31 @@ export const scenarioSchema = strictMappingSchema('a scenario', {
   title: [nonEmptyTextSchema, 'A short description of the scenario.'],
   version: [
     wholeNumberSchema(1, 1_000_000),
-    'A whole number. Increase it when the behaviour of the scenario changes, because share links include the version.',
+    'The version number of the scenario, which is recorded in share links. Increase this whole number whenever you change how the scenario behaves.',
   ],
   changes: [
     mapping('a mapping of version numbers to descriptions'),
-    'A description of what changed in each version after the first, such as { 2: "…" }. Readers who open an older link see this text. An empty string shows no notice.',
+    'A description of what changed in each version after the first, such as { 2: "…" }. Readers see the description when they open a link to an earlier version. To show no description, use an empty string.',
   ],
   extends: [
     optional(idSchema),
-    'The base scenario, which cannot itself extend another. Mappings are merged by key, and list items are merged by ID. The keys "title", "version", "changes" and "try" are not inherited.',
+    'The name of a base scenario to inherit settings from. All keys except "title", "version", "changes" and "try" are inherited. Mappings are merged by key, and lists are merged by item ID. The base scenario cannot have an "extends" key of its own.',
   ],
   subject: [
     idSchema,
-    'The ID of the main resource group. The status line and <Reading> show the results for this group. It does not have to be a mailbox server.',
+    'The ID of the main resource group, which can be a mailbox server or any other group. The status line and the <Reading> component show the results for this group.',
   ],
   profile: [
     v.custom<Profile>(isWindowsVersionProfile, ({ input }) => invalidProfileMessage(input)),
-    'The Windows Server version whose behaviour and defaults apply: "windows-server-2003", "windows-server-2008", "windows-server-2016" or "windows-server-2019" (for 2019 and later).',
+    'The Windows Server version to simulate: "windows-server-2003", "windows-server-2008", "windows-server-2016" or "windows-server-2019" (for 2019 and later).',
   ],
   seed: [
     wholeNumberSchema(0, 4_294_967_295),
-    'A whole number that sets the timing offsets of heartbeats and health checks.',
+    'The random seed, a whole number that determines the exact timing of heartbeats and health checks.',
   ],
   start: [
     durationSchema,
-    'The delay from the start of the simulation until a "try" entry starts, as a duration. Applies unless the reader chooses a start time.',
+    'How long the simulation waits before it starts a run from the "try" list. Specify a duration, such as 1m. Readers can choose a different start time.',
   ],
   parameters: [
     mapping('a mapping of parameter names to values'),
@@ -95,7 +95,7 @@ export const scenarioSchema = strictMappingSchema('a scenario', {
   ],
   'without-vote': [
     optional(idSchema),
-    'The ID of the node that loses its vote when the number of votes would be even. Default: the last node. Requires Windows Server 2016 or later.',
+    'The ID of the node whose vote is removed by dynamic quorum to keep the total number of votes odd. Defaults to the last node. Requires Windows Server 2016 or later.',
   ],
   feeds: [optional(nonEmptyListSchema('feeds', powerFeedSchema)), 'The list of power feeds.'],
   switches: [
@@ -108,23 +108,23 @@ export const scenarioSchema = strictMappingSchema('a scenario', {
   ],
   networks: [
     nonEmptyListSchema('networks', networkSchema),
-    'The list of networks. Each server has a cable to each network, with an ID such as NODE1.public.',
+    'The list of networks. Every server is connected to every network. The cables have IDs such as NODE1.public.',
   ],
   storage: [
     optional(storageSchema),
-    'The disk array. Each server has a path to it, with an ID such as NODE1.path-1. Optional for an availability group.',
+    'The main disk array. The storage paths from the servers to this array have IDs such as NODE1.path-1. You can omit this key if the scenario uses an availability group.',
   ],
   arrays: [
     optional(nonEmptyListSchema('arrays', arraySchema)),
-    'Additional disk arrays. Each server has a cable to each array, with an ID such as NODE1.array-2.',
+    'Additional disk arrays. The cables from the servers to these arrays have IDs such as NODE1.array-2.',
   ],
   witness: [
     optional(witnessSchema),
-    'The witness outside the cluster, such as a file share. The quorum model decides its type.',
+    'An external witness, such as a file share. The "quorum" key determines the type of witness.',
   ],
   sites: [
     optional(nonEmptyListSchema('sites', siteSchema)),
-    'Two sites, joined by a link that carries all networks. The action "cut link" disconnects them. Clients are in the first site. The simulation assumes that the storage has a separate connection to each site. If omitted, everything is in one location.',
+    'The two sites of a multi-site cluster. Clients are in the first site. All network traffic between the sites uses a single link, which you can disconnect with the "cut link" action. The simulation assumes that the storage has its own connection to each site.',
   ],
   groups: [nonEmptyListSchema('groups', groupSchema), 'The list of resource groups.'],
   copies: [
@@ -141,7 +141,7 @@ export const scenarioSchema = strictMappingSchema('a scenario', {
   ],
   try: [
     optional(nonEmptyListSchema('"try" entries', scriptedRunSchema)),
-    'Named sequences of actions that readers can run. The first entry is the default.',
+    'The runs that readers can play. Each run is a named sequence of actions. The first run in the list is the default.',
   ],
 });
 

@@ -13,8 +13,8 @@ import {
 const count = optional(wholeNumberSchema(0, 1_000_000_000));
 
 const outage = strictMappingSchema('an expected outage', {
-  atLeast: [optional(durationSchema), 'The minimum downtime, as a duration.'],
-  atMost: [optional(durationSchema), 'The maximum downtime, as a duration.'],
+  atLeast: [optional(durationSchema), 'The minimum expected downtime, such as 30s.'],
+  atMost: [optional(durationSchema), 'The maximum expected downtime, such as 2m.'],
 });
 
 /** The scenario file keys that state the expected status of a passive copy at a given time. */
@@ -31,7 +31,7 @@ export const passiveCopyExpectationSchemaEntries = {
         'Disabled',
       ]),
     ),
-    'The copy status that Get-StorageGroupCopyStatus reports: "Healthy", "Initializing", "Suspended", "Seeding", "Failed", "Service Down" or "Disabled".',
+    'The expected status of the passive copy, as reported by Get-StorageGroupCopyStatus: "Healthy", "Initializing", "Suspended", "Seeding", "Failed", "Service Down" or "Disabled".',
   ],
   copyQueue: [
     count,
@@ -41,27 +41,36 @@ export const passiveCopyExpectationSchemaEntries = {
     count,
     'The number of messages and other changes that are not yet on the passive copy.',
   ],
-  logsLost: [count, 'The number of closed logs lost when the passive copy was activated.'],
+  logsLost: [
+    count,
+    'The number of closed log files that were lost when the passive copy was activated.',
+  ],
   reseed: [
     optional(oneOf(['none', 'incremental', 'full'])),
-    'The kind of reseed that the copy needs before replication can resume: "none", "incremental" or "full".',
+    'The type of reseed that the passive copy needs before replication can resume: "none", "incremental" or "full".',
   ],
   mailSentAgain: [
     count,
-    'The number of messages lost during activation and then resent by Hub Transport servers.',
+    'The number of lost messages that Hub Transport servers resent after the passive copy was activated.',
   ],
-  mailLost: [count, 'The number of messages permanently lost during activation.'],
-  editsLost: [count, 'The number of drafts, flags and appointments lost during activation.'],
+  mailLost: [
+    count,
+    'The number of messages that were permanently lost when the passive copy was activated.',
+  ],
+  editsLost: [
+    count,
+    'The number of drafts, flags and appointments that were lost when the passive copy was activated.',
+  ],
   purgeInCopyDatabase: [
     optional(booleanSchema),
-    'Whether a purged mailbox has also been deleted from the passive copy.',
+    'Whether the deletion of a purged mailbox has reached the passive copy.',
   ],
 } as const;
 
 export const expectationSchema = strictMappingSchema('an expectation', {
   at: [
     optional(durationSchema),
-    'When to run the check, measured from the first action. Required if you set "service", "owner" or any key that describes a copy.',
+    'When to check the result, measured from the first action. This key is required when you check the service status, the owner or the passive copy.',
   ],
   service: [
     optional(oneOf(['online', 'degraded', 'coming-back', 'down'])),
@@ -78,14 +87,14 @@ export const expectationSchema = strictMappingSchema('an expectation', {
 });
 
 export const scriptedRunSchema = strictMappingSchema('a "try" entry', {
-  id: [idSchema, 'The ID used in <Reading run="…"> and on the command line.'],
-  label: [nonEmptyTextSchema, 'The button label.'],
+  id: [idSchema, 'The run ID to use in articles and on the command line.'],
+  label: [nonEmptyTextSchema, 'The label of the button that starts the run.'],
   do: [
     nonEmptyListSchema('timed actions', nonEmptyTextSchema),
-    'A list of timed actions. Each has a delay from the start time followed by an action, such as "0s power-off NODE1".',
+    'A list of timed actions, such as "0s power-off NODE1". Each time is measured from the start of the run.',
   ],
   expect: [
     optional(nonEmptyListSchema('expectations', expectationSchema)),
-    'A list of expected results. The command "npm test" checks the run against them.',
+    'The expected results of the run. The "npm test" command checks these results.',
   ],
 });
