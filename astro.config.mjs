@@ -52,8 +52,8 @@ export default defineConfig({
   ...(SITE_URL ? { site: SITE_URL } : {}),
   integrations: [
     mdx(),
-    // By default, the integration also runs Babel on every file that has no JSX.
-    preact({ include: ['**/*.tsx'] }),
+    // The integration always sets up Babel, but Vite's own JSX compiler is much faster.
+    preact({ include: ['**/*.tsx'], babel: { ignore: [/\.tsx$/] } }),
     authoringIntegration(),
     hydrationDirective,
     sitemapIntegration(),
