@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import { expectAccessible } from '../support/accessibility.ts';
-import { advanceClock } from '../support/clock.ts';
+import { advanceClock, installClock } from '../support/clock.ts';
 import { scrollToAndMeasure, scrollWithGesture } from '../support/scrolling.ts';
 import { PlayerDriver } from '../support/player.ts';
 import { expectUsable } from '../support/layout.ts';
@@ -110,7 +110,7 @@ test('A vertical swipe over the slider scrolls the page, and a horizontal swipe 
 
 test('Play runs through a 25 s freeze and stops at the outcome', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'no-preference' });
-  await page.clock.install();
+  await installClock(page);
   const { freeze, told } = await openFreeze(page);
   await page.clock.pauseAt(Date.now() + 60_000);
   await freeze.button('Play').click();

@@ -24,6 +24,8 @@ for (const [inputMethod, activate] of Object.entries(inputMethods)) {
       await activate(player.sentence(POWER_OFF_NODE1));
       await advanceClock(page, pause);
       await activate(player.sentence(POWER_OFF_NODE1));
+      // Throttling keeps a CPU core busy, and the rest of the test only observes the result.
+      await processor.send('Emulation.setCPUThrottlingRate', { rate: 1 });
       await advanceClock(page, 3_000);
       await player.expectState({ service: 'down', playing: true });
       await expect(player.now).toContainText('You power off NODE1');

@@ -1,5 +1,7 @@
 // Clicking an action link must show the simulation without losing the reader's place in the text.
 import type { Locator, Page } from '@playwright/test';
+import { installClock } from '../support/clock.ts';
+import { locate } from '../support/light-dom.ts';
 import { scrollToAndMeasure } from '../support/scrolling.ts';
 import { waitForSimulation } from '../support/wait-for-simulation.ts';
 import { expect, test } from '../support/test.ts';
@@ -32,6 +34,9 @@ const topOf = (element: Locator): Promise<number> =>
 const isInView = (top: number, page: Page): boolean =>
   top >= 0 && top < (page.viewportSize()?.height ?? 0);
 
+/** Skips the time for which the page ignores clicks after a scroll or a click on the same spot. */
+const skipClickGuard = (page: Page): Promise<void> => page.clock.fastForward(2_000);
+
 interface InlineActionClick {
   readonly word: Locator;
   /** The action link's vertical position before and after the click. */
@@ -42,24 +47,26 @@ interface InlineActionClick {
 
 /** Centres each action link of an article in the viewport and clicks it. */
 async function* clickInlineActions(page: Page, article: string): AsyncGenerator<InlineActionClick> {
+  await installClock(page);
   await page.goto(`articles/${article}/`);
-  const inlineActions = page.locator('.scene-text [data-do]');
-  for (let index = 0; index < (await inlineActions.count()); index += 1) {
+  const inlineActions = locate(page, '.scene-text [data-do]');
+  const ids = await inlineActions.evaluateAll((all) => all.map((one) => one.dataset['in'] ?? ''));
+  for (const [index, id] of ids.entries()) {
     const word = inlineActions.nth(index);
-    const id = (await word.getAttribute('data-in')) ?? '';
-    await waitForSimulation(page, id);
+    if (id !== ids[index - 1]) await waitForSimulation(page, id);
+    await skipClickGuard(page);
     const { y: from } = await scrollToAndMeasure(word);
     await expect(async () => {
       await word.click();
       await expect(word).toHaveClass(/done/, { timeout: 2_000 });
     }).toPass();
-    const status = page.locator(`[data-simulation="${id}"] .status`).first();
+    const status = locate(page, `[data-simulation="${id}"] .status`).first();
     await expect.poll(async () => isInView(await topOf(status), page)).toBe(true);
     yield {
       word,
       from,
       to: await topOf(word),
-      back: page.locator('.sticky-toggle', { hasText: 'Back' }),
+      back: locate(page, '.sticky-toggle').filter({ hasText: 'Back' }),
     };
   }
 }
@@ -87,6 +94,7 @@ for (const article of ARTICLES) {
       await page.setViewportSize({ width, height });
       for await (const { word, from, to, back } of clickInlineActions(page, article)) {
         if (isInView(to, page)) continue;
+        await skipClickGuard(page);
         await expect(async () => {
           if (await back.isVisible()) await back.click();
           expect(Math.abs((await topOf(word)) - from)).toBeLessThanOrEqual(24);

@@ -1,5 +1,5 @@
 import { countDomMutations } from '../support/page-activity.ts';
-import { openPlayer } from '../support/player.ts';
+import { openPlayerWithClockPaused } from '../support/player.ts';
 import { expect, test } from '../support/test.ts';
 
 /** Re-rendering the whole player would cause well over 1,000 mutations. */
@@ -8,9 +8,7 @@ const MAX_IN_A_FRAME = 250;
 
 test('Playback causes only a few DOM mutations per frame @desktop', async ({ page }, info) => {
   // A fake clock makes the number of frames independent of the machine's load.
-  await page.clock.install();
-  const player = await openPlayer(page);
-  await page.clock.pauseAt(Date.now() + 60_000);
+  const player = await openPlayerWithClockPaused(page);
   await countDomMutations(page, `[data-simulation="${player.id}"]`);
   await player.setPace(5);
   await player.sentence('power-off NODE1').click();

@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test';
+import { installClock } from '../support/clock.ts';
 import { ExpectedRun } from '../support/expected-run.ts';
 import { ARTICLE_PATH, FIRST_SIMULATION_ID, PlayerDriver } from '../support/player.ts';
 import { holdScripts } from '../support/delay-scripts.ts';
@@ -8,7 +9,7 @@ const POWER_OFF_NODE1 = 'power-off NODE1';
 
 /** Opens the article with a paused clock, so that the test controls playback time. */
 async function openWithClockPaused(page: Page): Promise<void> {
-  await page.clock.install();
+  await installClock(page);
   await page.goto(ARTICLE_PATH);
   await page.clock.pauseAt(Date.now() + 60_000);
 }

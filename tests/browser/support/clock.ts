@@ -1,13 +1,23 @@
 import type { Page } from '@playwright/test';
+import { limitFrameRate } from './frame-rate.ts';
 
-/** Less than the longest gap between frames that playback accepts as elapsed time. */
-const FRAME_INTERVAL_MS = 200;
+/** Twenty frames per second. The fake clock would otherwise render sixty. */
+const FRAME_INTERVAL_MS = 50;
+
+/** The longest gap between frames that playback accepts as elapsed time is 500 ms. */
+const JUMP_MS = 250;
+
+/** Gives the page a fake clock, which runs until it is paused. Call this before opening the page. */
+export async function installClock(page: Page): Promise<void> {
+  await page.clock.install();
+  await limitFrameRate(page.context(), FRAME_INTERVAL_MS);
+}
 
 /**
- * Advances the page's fake clock at five frames per second, as on a slow device. `page.clock.runFor`
- * renders 60 frames per second, which takes about as long as waiting in real time.
+ * Advances the page's fake clock at four frames per second, as on a slow device. For long durations,
+ * this is much faster than `page.clock.runFor`.
  */
 export async function advanceClock(page: Page, duration: number): Promise<void> {
-  for (let left = duration; left > 0; left -= FRAME_INTERVAL_MS)
-    await page.clock.fastForward(Math.min(left, FRAME_INTERVAL_MS));
+  for (let left = duration; left > 0; left -= JUMP_MS)
+    await page.clock.fastForward(Math.min(left, JUMP_MS));
 }

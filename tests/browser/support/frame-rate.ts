@@ -5,10 +5,12 @@ const FRAME_INTERVAL_MS = 100;
 
 /**
  * Limits the rate of animation frames. Without a GPU, playback at 60 frames per second occupies a
- * whole CPU core. Simulation time still advances at the same speed. A test that installs
- * `page.clock` gets 60 frames per second again.
+ * whole CPU core. Simulation time still advances at the same speed.
  */
-export async function limitFrameRate(context: BrowserContext): Promise<void> {
+export async function limitFrameRate(
+  context: BrowserContext,
+  frameInterval = FRAME_INTERVAL_MS,
+): Promise<void> {
   await context.addInitScript((interval) => {
     // Keep the original functions, in case a test replaces them to count the page's own timers.
     const setTimeout = window.setTimeout.bind(window);
@@ -16,5 +18,5 @@ export async function limitFrameRate(context: BrowserContext): Promise<void> {
     window.requestAnimationFrame = (callback) =>
       setTimeout(() => callback(performance.now()), interval);
     window.cancelAnimationFrame = (handle) => clearTimeout(handle);
-  }, FRAME_INTERVAL_MS);
+  }, frameInterval);
 }

@@ -15,7 +15,7 @@ interface TextLine {
 
 /** Returns all visible text on the page, line by line. */
 async function visibleTextLinesOf(page: Page): Promise<readonly TextLine[]> {
-  return page.evaluate(() => {
+  const json = await page.evaluate(() => {
     const words: TextLine[] = [];
     const pinned = [...document.querySelectorAll('.simulation *')].filter(
       (element) => getComputedStyle(element).position === 'sticky',
@@ -64,8 +64,10 @@ async function visibleTextLinesOf(page: Page): Promise<readonly TextLine[]> {
         });
       }
     }
-    return words;
+    // Playwright takes much longer to transfer thousands of objects than one string.
+    return JSON.stringify(words);
   });
+  return JSON.parse(json) as TextLine[];
 }
 
 function overlaps({ box: one }: TextLine, { box: other }: TextLine): boolean {

@@ -1,5 +1,7 @@
 import type { Locator, Page } from '@playwright/test';
 import type { PlaybackSpeed } from '#stores';
+import { installClock } from './clock.ts';
+import { locate } from './light-dom.ts';
 import { expect } from './test.ts';
 import { waitForSimulation } from './wait-for-simulation.ts';
 
@@ -36,7 +38,7 @@ export class PlayerDriver {
   constructor(page: Page, id: string = FIRST_SIMULATION_ID) {
     this.page = page;
     this.id = id;
-    this.root = page.locator(`[data-simulation="${id}"]`);
+    this.root = locate(page, `[data-simulation="${id}"]`);
     this.stage = this.root.locator('.diagram');
     this.now = this.root.locator('.narration');
     this.log = this.root.locator('.log');
@@ -51,7 +53,7 @@ export class PlayerDriver {
 
   /** Returns the action link (or its button) in the article that runs `action` in this simulation. */
   sentence(action: string): Locator {
-    return this.page.locator(`[data-do="${action}"][data-in="${this.id}"]`).first();
+    return locate(this.page, `[data-do="${action}"][data-in="${this.id}"]`).first();
   }
 
   button(name: string | RegExp): Locator {
@@ -144,7 +146,7 @@ export async function openPlayer(
  * that even a slow machine can observe short-lived states.
  */
 export async function openPlayerWithClockPaused(page: Page): Promise<PlayerDriver> {
-  await page.clock.install();
+  await installClock(page);
   const player = await openPlayer(page);
   await page.clock.pauseAt(Date.now() + 60_000);
   return player;

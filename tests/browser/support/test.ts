@@ -1,6 +1,11 @@
 import { expect, test as base } from '@playwright/test';
 import { limitFrameRate } from './frame-rate.ts';
 
+// Playwright records a stack trace for every call, and passes each frame through a source map. Node
+// runs these files without moving any code, so its own, much faster traces are already correct.
+Reflect.deleteProperty(Error, 'prepareStackTrace');
+Error.stackTraceLimit = 20;
+
 interface Options {
   /** Patterns for the browser errors that a test expects, such as a 404. Any other error fails it. */
   allowedComplaints: readonly RegExp[];

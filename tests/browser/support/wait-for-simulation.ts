@@ -1,9 +1,10 @@
 import type { Page } from '@playwright/test';
+import { locate } from './light-dom.ts';
 import { expect } from './test.ts';
 
 /** Scrolls a simulation into view, which may be needed to hydrate it, and waits until it is ready. */
 export async function waitForSimulation(page: Page, simulation: string): Promise<void> {
-  const root = page.locator(`[data-simulation="${simulation}"]`);
+  const root = locate(page, `[data-simulation="${simulation}"]`);
   // Retry, because loading a run from the URL can replace the element.
   await expect(() => root.scrollIntoViewIfNeeded()).toPass();
   await expect(root).toHaveAttribute('data-ready', 'true');

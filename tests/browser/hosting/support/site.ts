@@ -37,7 +37,8 @@ export const test = base.extend<Fixtures>({
     const root = mkdtempSync(join(tmpdir(), 'site-'));
     const folder = join(root, 'served', way.path);
     mkdirSync(folder, { recursive: true });
-    cpSync(dist, folder, { recursive: true });
+    // The embedded pages are three quarters of the site, and no hosting test opens them.
+    cpSync(dist, folder, { recursive: true, filter: (path) => path !== join(dist, 'embed') });
     let running: RunningServer | undefined;
     try {
       running = await startServer(way, join(root, 'served'), root);
