@@ -102,8 +102,8 @@ function DataLossSummary({ caption, loss, isLost }: DataLossView): VNode {
       )}
       {loss && mailLost + editsLost > 0 && (
         <span>
-          {isLost ? <em>✕</em> : <i>{(mailLost ? '●' : '') + (editsLost ? '■' : '')}</i>}{' '}
-          {describeLoss(loss)} {!isLost && 'would be '}lost
+          {isLost ? <em>✕</em> : <i>{mailLost > 0 ? '●' : '■'}</i>} {describeLoss(loss)}{' '}
+          {!isLost && 'would be '}lost
         </span>
       )}
     </p>

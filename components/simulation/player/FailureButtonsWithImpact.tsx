@@ -1,5 +1,5 @@
 import type { VNode } from 'preact';
-import { failureImpactsOf } from '#presentation';
+import { failureChoicesOf } from '#presentation';
 import type { Frame } from '#presentation';
 import type { PlayerCommands } from './commands.ts';
 
@@ -9,28 +9,27 @@ interface FailureImpactsProps {
   readonly act: PlayerCommands['act'];
 }
 
-/** Lists the available failures as buttons, each with the impact that it would have right now. */
+/** Lists the failures as buttons, each with the impact that it would have right now. */
 export function FailureButtonsWithImpact({ frame, ready, act }: FailureImpactsProps): VNode | null {
   // Two-server diagrams already show the impact of a failure, so they need no list.
   if (!frame.copy || frame.nodes.length > 1) return null;
-  const impacts = failureImpactsOf(frame);
   return (
     <div class="impacts" role="group" aria-label="Simulate a failure">
-      <p aria-hidden="true">
-        {impacts.length > 0 ? 'Simulate a failure' : 'A failure has already occurred'}
-      </p>
-      {impacts.map(({ action, label, costs, isDear }) => (
+      <p aria-hidden="true">Simulate a failure</p>
+      {failureChoicesOf(frame).map(({ impact: { action, label, costs, isDear }, isAvailable }) => (
         <button
-          key={action}
+          key={label}
           type="button"
           class="impact"
           data-action={action}
-          data-dear={isDear}
+          data-dear={isAvailable && isDear}
           disabled={!ready}
-          onClick={() => act(action)}
+          // Unlike `disabled`, this attribute lets the button keep the keyboard focus.
+          aria-disabled={!isAvailable || undefined}
+          onClick={() => isAvailable && act(action)}
         >
           <b>{label}</b>
-          <span>{costs}</span>
+          <span>{isAvailable ? costs : 'Not available now'}</span>
         </button>
       ))}
     </div>

@@ -35,7 +35,7 @@ export function ReplicaStatus({ frame, needsManualRecovery, ended }: StatusProps
       {outage !== '' && (
         <p class="outage">
           <b>{withNonBreakingUnits(outage)}</b>
-          <span>{needsManualRecovery ? 'and not recovering' : 'without writes'}</span>
+          <span>{needsManualRecovery ? 'recovery needed' : 'without writes'}</span>
         </p>
       )}
     </div>

@@ -135,7 +135,7 @@ export const StatusBar = memo(
         {(outage > 0 || isUnavailable) && (
           <p class="outage">
             <b>{outage < DAY_MS ? formatElapsedClockTime(outage, 0) : describeDuration(outage)}</b>
-            <span>{needsManualRecovery ? 'no auto-recovery' : 'downtime'}</span>
+            <span>{needsManualRecovery ? 'recovery needed' : 'downtime'}</span>
           </p>
         )}
       </div>

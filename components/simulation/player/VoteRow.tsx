@@ -1,4 +1,5 @@
 import type { VNode } from 'preact';
+import { describeCount } from '#model';
 import type { VotesView } from '#presentation';
 import { memo } from '../diagram/memo.ts';
 import { abbreviateVoterName } from '../diagram/abbreviate-voter-name.ts';
@@ -21,7 +22,7 @@ export const VoteRow = memo(({ votes }: { readonly votes: VotesView }): VNode =>
         ))}
       </p>
       <p class="vote-count">
-        <b>{counted}</b> of {of} votes, <span>{needed} needed</span>
+        <b>{counted}</b> of {describeCount(of, 'vote')}, <span>{needed} needed</span>
       </p>
     </div>
   );

@@ -6,6 +6,6 @@ export const SERVICE_STATUS_LABELS: Readonly<
 > = {
   online: { label: 'online', tone: 'online' },
   degraded: { label: 'partly online', tone: 'pending' },
-  'coming-back': { label: 'coming back', tone: 'pending' },
+  'coming-back': { label: 'recovering', tone: 'pending' },
   down: { label: 'down', tone: 'failed' },
 };

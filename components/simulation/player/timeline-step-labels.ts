@@ -16,14 +16,14 @@ export const TIMELINE_STEP_LABELS: Readonly<
   booting: ['Starting Windows', 'to start Windows'],
   restore: ['Restoring the backup', 'to restore the backup'],
   disks: ['Starting resources', 'to start resources'],
-  services: ['Services', 'to start services'],
-  database: ['Database', 'to recover and mount the database'],
+  services: ['Starting services', 'to start services'],
+  database: ['Mounting the database', 'to recover and mount the database'],
   people: ['Clients reconnect', ''],
   activation: ['Activating the copy', 'to activate the passive copy'],
   apart: ['Replication stopped', ''],
   'catching-up': ['Copy catching up', ''],
   'replica-behind': ['Replica behind', ''],
-  idle: ['No activity', 'waiting for an administrator'],
+  idle: ['Waiting', 'waiting for an administrator'],
 };
 
 /** Returns the failover steps to show on the timeline. The simplest view merges some steps. */

@@ -55,7 +55,7 @@ function copyCellOf(
   if (state.value === 'mounting') return ['pending', 'mounting'];
   if (movement.value === 'suspended') return ['offline', 'suspended'];
   const hasIt = lag > 0 ? stillHasPurgedMailbox(context, copy, at) : null;
-  if (hasIt !== null) return hasIt ? ['late', 'mailbox intact'] : ['pending', 'mailbox purged'];
+  if (hasIt !== null) return hasIt ? ['late', 'mailbox intact'] : ['pending', 'mailbox deleted'];
   if (lag > 0) return ['late', `${Math.round(lag / DAY)}-day lag`];
   // A database copy cannot know about logs written on the other side of a network partition.
   const known = databaseCopiesOf(world, copy.database).filter(
@@ -85,7 +85,13 @@ function describeMountState(
     return { tone: 'failed', words: ['No database is mounted', 'users cannot access mail'] };
   const mounted = `${all - dismounted.length} of ${all} databases mounted`;
   if (dismounted.length > 0)
-    return { tone: 'pending', words: [mounted, `no mail for ${describeList(dismounted)} users`] };
+    return {
+      tone: 'pending',
+      words: [
+        mounted,
+        `${describeList(dismounted)} ${dismounted.length > 1 ? 'are' : 'is'} unavailable`,
+      ],
+    };
   const statusLabels = rows.flatMap(({ copies }) => copies.map(({ word }) => word));
   const behind = statusLabels.filter((word) => /behind$|^suspended/.test(word)).length;
   const copies = behind === 1 ? '1 passive copy is' : `${behind} passive copies are`;

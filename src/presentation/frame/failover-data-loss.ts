@@ -55,6 +55,6 @@ export function failoverDataLossOf(
   if (!canPassiveTakeOver(context, votes))
     return { caption: `${passive} cannot take over from ${active.id} now`, loss: null };
   return loss.logsLost > plan.scenario.parameters.autoDatabaseMountDial
-    ? { caption: `${missing} missing: too many for automatic failover`, loss: null }
+    ? { caption: `No automatic failover: the copy is ${missing} behind`, loss: null }
     : { caption: `If ${active.id} failed now`, loss };
 }

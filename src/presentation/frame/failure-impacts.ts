@@ -9,63 +9,90 @@ export interface FailureImpact extends ActionButton {
   readonly isDear: boolean;
 }
 
+interface FailureChoice {
+  readonly impact: FailureImpact;
+  /** False if the fault cannot be triggered at this instant, for example during an outage. */
+  readonly isAvailable: boolean;
+}
+
 type ImpactSummary = Pick<FailureImpact, 'costs' | 'isDear'>;
 
 /** Describes the data loss caused by activating the passive copy. */
 function summarizeLoss(loss: DataLoss): ImpactSummary {
-  const lost = describeLoss(loss);
-  if (lost)
+  const { mailLost, editsLost } = loss;
+  if (mailLost > 0 && editsLost > 0)
     return {
-      costs: `Loses ${lost}${loss.mailLost === 0 ? ' but no mail' : ''}`,
+      costs: `Loses ${(mailLost + editsLost).toLocaleString('en-GB')} messages and changes`,
+      isDear: true,
+    };
+  if (mailLost + editsLost > 0)
+    return {
+      costs: `Loses ${describeLoss(loss)}${mailLost === 0 ? ' but no mail' : ''}`,
       isDear: true,
     };
   const costs = loss.mailSentAgain > 0 ? 'No data loss; mail is redelivered' : 'No data loss';
   return { costs, isDear: false };
 }
 
-/** Lists the faults that the reader can trigger on a replicated server, with the impact of each. */
-export function failureImpactsOf({
+function summarizeDatabaseDiskFailure({
+  lossIfDatabaseDiskFails,
+  hasLogsSinceBackup,
+}: NonNullable<Frame['copy']>): ImpactSummary {
+  if (lossIfDatabaseDiskFails) return summarizeLoss(lossIfDatabaseDiskFails);
+  return hasLogsSinceBackup
+    ? { costs: 'Restoring a backup takes hours', isDear: false }
+    : { costs: 'Loses data from the damaged log onwards', isDear: true };
+}
+
+/**
+ * Lists the faults of a replicated server. The list has the same length throughout a run, so that
+ * the buttons for these faults never move.
+ */
+export function failureChoicesOf({
   copy,
   service,
   nodes: [node],
-}: Frame): readonly FailureImpact[] {
-  if (!copy || !node || service !== 'online') return [];
-  const {
-    activeDisks,
-    passiveDisks,
-    lossIfDatabaseDiskFails,
-    lossIfLogDiskFails,
-    survivesPowerCut,
-    hasLogsSinceBackup,
-  } = copy;
-  const works = ({ tone }: { readonly tone: string }): boolean => tone === 'online';
-  const impact = (
+}: Frame): readonly FailureChoice[] {
+  if (!copy || !node) return [];
+  const { activeDisks, passiveDisks, lossIfLogDiskFails, survivesPowerCut } = copy;
+  const { database, logs } = activeDisks;
+  const choice = (
     action: string,
     label: string,
-    { costs, isDear }: ImpactSummary,
-  ): FailureImpact[] => [{ action, label, breaks: true, costs, isDear }];
-  const databaseDiskImpact = lossIfDatabaseDiskFails
-    ? summarizeLoss(lossIfDatabaseDiskFails)
-    : hasLogsSinceBackup
-      ? { costs: 'Restoring a backup takes hours', isDear: false }
-      : { costs: 'Loses data from the damaged log onwards', isDear: true };
-  const logDiskImpact = lossIfLogDiskFails
-    ? summarizeLoss(lossIfLogDiskFails)
-    : { costs: 'Loses all data since the last backup', isDear: true };
-  const copyDiskImpact = { costs: 'No outage; passive copy is unusable', isDear: false };
-  const powerLossImpact = { costs: 'An outage, but no data loss', isDear: false };
-  const { database, logs } = activeDisks;
+    isPossible: boolean,
+    summary: ImpactSummary,
+  ): FailureChoice => ({
+    impact: { action, label, breaks: true, ...summary },
+    isAvailable: isPossible && service === 'online',
+  });
   return [
-    ...(works(database)
-      ? impact(`fail ${database.id}`, 'Database disk fails', databaseDiskImpact)
-      : []),
-    ...(works(logs) ? impact(`fail ${logs.id}`, 'Log disk fails', logDiskImpact) : []),
-    ...(lossIfLogDiskFails
-      ? impact(`fail ${passiveDisks.logs.id}`, 'Passive copy’s log disk fails', copyDiskImpact)
-      : []),
-    // Hide the power-off action if a damaged transaction log would make crash recovery fail.
-    ...(node.hasPower && survivesPowerCut
-      ? impact(`power-off ${node.id}`, `${node.id} loses power`, powerLossImpact)
-      : []),
+    choice(
+      `fail ${database.id}`,
+      'Database disk fails',
+      database.tone === 'online',
+      summarizeDatabaseDiskFailure(copy),
+    ),
+    choice(
+      `fail ${logs.id}`,
+      'Log disk fails',
+      logs.tone === 'online',
+      lossIfLogDiskFails
+        ? summarizeLoss(lossIfLogDiskFails)
+        : { costs: 'Loses all data since the last backup', isDear: true },
+    ),
+    choice(`fail ${passiveDisks.logs.id}`, 'Passive log disk fails', Boolean(lossIfLogDiskFails), {
+      costs: 'Stops replication but causes no outage',
+      isDear: false,
+    }),
+    // Power loss is not offered if a damaged transaction log would make crash recovery fail.
+    choice(`power-off ${node.id}`, `${node.id} loses power`, node.hasPower && survivesPowerCut, {
+      costs: 'Causes an outage but no data loss',
+      isDear: false,
+    }),
   ];
+}
+
+/** Lists the faults that the reader can trigger at this instant, with the impact of each. */
+export function failureImpactsOf(frame: Frame): readonly FailureImpact[] {
+  return failureChoicesOf(frame).flatMap(({ impact, isAvailable }) => (isAvailable ? impact : []));
 }

@@ -6,7 +6,7 @@ import type { ReplicaView, ReplicationLinkView } from './types.ts';
 const UNRESPONSIVE_LABELS: Readonly<Partial<Record<ReplicaReport['process'], string>>> = {
   off: 'powered off',
   frozen: 'frozen',
-  hung: 'SQL Server hangs',
+  hung: 'unresponsive',
   stuck: 'no health data',
   stopped: 'crashed',
 };

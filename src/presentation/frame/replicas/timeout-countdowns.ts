@@ -52,10 +52,10 @@ export function timeoutCountdownView(
     rests: timeoutLocationLabel(timeout, node, other),
     runs: timeoutLocationLabel(timeout, node, other),
     goes: 'not triggered',
-    idle: 'inactive',
-    unheard: 'not enforced',
+    idle: 'not in use',
+    unheard: 'not monitored',
     rang: wasClosed ? 'disconnected' : expired,
-    decides: `fired at ${when}`,
+    decides: `triggered at ${when}`,
   }[dialState];
   return {
     id,
