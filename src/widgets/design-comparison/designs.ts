@@ -23,8 +23,10 @@ export interface Design {
   readonly avoidWhen: string;
   /** Why to prefer this design to an equally simple one. Displayed after “Choose <design>”. */
   readonly advantage?: string;
-  /** The condition under which the design survives the loss of a site, if there is one. */
-  readonly siteCondition?: string;
+  /** How the design recovers from a failure. Displayed as the reason for a recommendation. */
+  readonly recovery: string;
+  /** What to do so that the design survives the loss of a site, if anything is needed. */
+  readonly siteAdvice?: string;
   readonly infrastructure: (typeof INFRASTRUCTURE_LEVELS)[number];
   readonly sharesStorage: boolean;
   /** True if the design can be combined with standby continuous replication (SCR). */
@@ -41,13 +43,14 @@ export const DESIGNS: Readonly<Record<DesignId, Design>> = {
     name: 'One server',
     fullName: 'One server with backups',
     is: 'A single server with no redundancy, backed up every night.',
-    chooseWhen: 'you can accept hours of downtime and the loss of all mail since the last backup.',
-    avoidWhen: 'users cannot wait while you repair the server or restore a backup.',
+    chooseWhen: 'You can accept hours of downtime and the loss of all mail since the last backup.',
+    avoidWhen: 'Users cannot wait while you repair the server or restore a backup.',
+    recovery: 'After a failure, you repair the server or restore the latest backup.',
     infrastructure: 'a server',
     sharesStorage: false,
     article: 'high-availability-fundamentals',
     today: {
-      text: 'Any single-server service that relies on backups for recovery.',
+      text: 'Any service that runs on one server and relies on backups for recovery.',
       sources: [],
     },
   },
@@ -57,9 +60,10 @@ export const DESIGNS: Readonly<Record<DesignId, Design>> = {
     shortDescription: 'local copy',
     is: 'One server that keeps a passive copy of its database on separate disks.',
     chooseWhen:
-      'you have only one server and want to recover from a disk failure or a corrupted database without restoring a backup.',
+      'You have only one server and want to recover from a disk failure or a corrupted database without restoring a backup.',
     avoidWhen:
-      'you need protection from server failures. Both copies are on the same server, and an administrator must activate the passive copy.',
+      'You need protection from server failures. Both copies are on the same server, and an administrator must activate the passive copy.',
+    recovery: 'If a disk fails, you can activate a second copy of the database on the same server.',
     infrastructure: 'more disks',
     sharesStorage: false,
     article: 'local-continuous-replication',
@@ -74,10 +78,11 @@ export const DESIGNS: Readonly<Record<DesignId, Design>> = {
     shortDescription: 'shared disks',
     is: 'Two clustered servers that share one copy of the database on shared storage.',
     chooseWhen:
-      'you need automatic failover with no data loss when a server fails, and you already have reliable shared storage.',
+      'You need automatic failover with no data loss when a server fails, and you already have reliable shared storage.',
     avoidWhen:
-      'you need protection from storage failures. There is only one copy of the database, so the shared storage is a single point of failure.',
+      'You need protection from storage failures. There is only one copy of the database, so the shared storage is a single point of failure.',
     advantage: 'if a failover must not lose data',
+    recovery: 'If one node fails, the other takes over the shared disks automatically.',
     infrastructure: 'a cluster',
     sharesStorage: true,
     canHaveStandby: true,
@@ -93,18 +98,20 @@ export const DESIGNS: Readonly<Record<DesignId, Design>> = {
     shortDescription: 'two copies',
     is: 'Two clustered servers that each have a copy of the database, with a file share witness for quorum.',
     chooseWhen:
-      'you need automatic failover and a second copy of the database, without shared storage.',
+      'You need automatic failover and a second copy of the database, without shared storage.',
     avoidWhen:
-      'you need failover with no data loss. Log shipping is asynchronous, so the most recent changes might not have reached the passive copy.',
+      'You need failover with no data loss. Log shipping is asynchronous, so the most recent changes might not have reached the passive copy.',
     advantage: 'if you need a second copy of the database',
-    siteCondition: 'if its nodes are at separate sites',
+    recovery:
+      'If one node fails, the other takes over automatically with its own copy of the database.',
+    siteAdvice: 'To survive the loss of a site, place the two nodes at different sites.',
     infrastructure: 'a cluster',
     sharesStorage: false,
     canHaveStandby: true,
     oldAnchors: ['ccr-fails-over', 'ccr-restarts', 'ccr-network', 'ccr-page'],
     article: 'cluster-continuous-replication',
     today: {
-      text: 'An Exchange database availability group (DAG), which fails over individual databases automatically, or a SQL Server Always On availability group.',
+      text: 'An Exchange database availability group (DAG) or a SQL Server Always On availability group. Unlike CCR, a DAG can fail over one database at a time.',
       sources: ['databaseGroup', 'availabilityGroup'],
     },
   },
@@ -114,9 +121,10 @@ export const DESIGNS: Readonly<Record<DesignId, Design>> = {
     shortDescription: 'standby server',
     is: 'One server that ships its logs to a standby server at another site. The standby server replays the logs after a delay.',
     chooseWhen:
-      'you need disaster recovery at a second site, or a lagged copy that gives you time to catch a mistake. You can also add SCR to an SCC or CCR cluster.',
+      'You need disaster recovery at a second site, or a lagged copy from which to recover deleted data. You can also add SCR to an SCC or CCR cluster.',
     avoidWhen:
-      'you need automatic failover and have no cluster to provide it. An administrator must activate the standby server.',
+      'You need automatic failover. With SCR alone, an administrator must activate the standby server.',
+    recovery: 'If the main site fails, you can activate a standby copy at a second site.',
     infrastructure: 'a second server',
     sharesStorage: false,
     oldAnchors: ['scr-activated', 'scr-restart', 'scr-logs-left'],

@@ -1,7 +1,7 @@
 import type { NoteId } from './sources.ts';
 import type { DesignId, DocumentedResultCell, FaultId, FaultResult } from './types.ts';
 
-const NEWEST = { lost: 'newest', loss: 'recent changes may be lost' } as const;
+const NEWEST = { lost: 'newest', loss: 'Recent changes may be lost' } as const;
 const NOTHING = { lost: 'nothing', loss: '' } as const;
 
 const documented = (note: NoteId, result: FaultResult): DocumentedResultCell => ({
@@ -12,28 +12,28 @@ const documented = (note: NoteId, result: FaultResult): DocumentedResultCell => 
 
 /** Returns the table cell for a fault that an administrator resolves with a manual failover. */
 const manualMoveResult = (loss: Pick<FaultResult, 'lost' | 'loss'>): DocumentedResultCell =>
-  documented('ccr-disks', { back: 'hand', text: 'about 10 min', ...loss });
+  documented('ccr-disks', { back: 'hand', text: 'Down for about 10 min', ...loss });
 
 /** The result of losing the site, for all single-site designs. */
 const SITE_LOST = documented('one-room', {
   back: 'never',
-  text: 'stays down',
+  text: 'No recovery',
   lost: 'backup',
-  loss: 'mail since the last backup is lost',
+  loss: 'Mail since the last backup is lost',
 });
 
 /** A permanent deletion is replicated to every up-to-date copy like any other change. */
 const PURGED = documented('purge-follows', {
   back: 'hand',
-  text: 'restore from backup',
+  text: 'Restore from backup',
   lost: 'backup',
-  loss: 'newer mail is lost',
+  loss: 'Mail since the backup is lost',
 });
 
 /** A lagged standby still has the mailbox if an administrator suspends replay in time. */
 const PURGED_WITH_LAGGED_COPY = documented('purge-waits', {
   back: 'hand',
-  text: 'restore from standby',
+  text: 'Restore from the standby copy',
   ...NOTHING,
 });
 
@@ -53,7 +53,7 @@ export const DOCUMENTED_RESULTS: Readonly<
     'array-away': manualMoveResult(NEWEST),
     'site-lost': documented('ccr-two-sites', {
       back: 'hand',
-      text: 'recovers if nodes are at separate sites',
+      text: 'Recovers if the other node is at a second site',
       ...NEWEST,
     }),
     'mailbox-purged': PURGED,

@@ -1,8 +1,7 @@
 /** An answer to a requirements question. `today` names a modern product that can satisfy it. */
 export interface RequirementOption {
   readonly label: string;
-  /** The requirement as a phrase, displayed after the word “It”. */
-  readonly requirementText?: string;
+
   /** The key of the answer that is one step less strict than this one, if there is one. */
   readonly relaxesTo?: string;
   /** The compromise that this answer involves, as a phrase displayed after the words “If you”. */
@@ -25,17 +24,15 @@ export const REQUIREMENT_QUESTIONS = {
     answers: {
       nothing: {
         label: 'None (manual recovery is acceptable)',
-        concession: 'accept manual recovery from every failure',
+        concession: 'can accept manual recovery from every failure',
       },
       server: {
         label: 'Server failures',
-        requirementText: 'recovers automatically from server failures',
         relaxesTo: 'nothing',
-        concession: 'accept manual recovery from disk failures',
+        concession: 'can accept manual recovery from disk failures',
       },
       disks: {
         label: 'Server and disk failures',
-        requirementText: 'recovers automatically from server and disk failures',
         relaxesTo: 'server',
         today: {
           text: 'In current versions of Exchange, a database availability group (DAG) fails over an individual database automatically.',
@@ -49,20 +46,18 @@ export const REQUIREMENT_QUESTIONS = {
     answers: {
       backup: {
         label: 'Everything since the last backup',
-        concession: 'accept losing everything since the last backup',
+        concession: 'can accept the loss of everything since the last backup',
       },
       newest: {
         label: 'Only the most recent changes',
-        requirementText: 'protects all but the most recent changes from a server or disk failure',
         relaxesTo: 'backup',
-        concession: 'accept losing the most recent changes',
+        concession: 'can accept the loss of the most recent changes',
       },
       nothing: {
         label: 'No data loss',
-        requirementText: 'prevents data loss if a server or disk fails',
         relaxesTo: 'newest',
         today: {
-          text: 'Outside Exchange, a SQL Server availability group can guarantee zero data loss if you set REQUIRED_SYNCHRONIZED_SECONDARIES_TO_COMMIT to at least 1.',
+          text: 'For comparison, a SQL Server availability group can guarantee no data loss if you set REQUIRED_SYNCHRONIZED_SECONDARIES_TO_COMMIT to at least 1.',
           source: 'availabilityGroup',
         },
       },
@@ -71,10 +66,9 @@ export const REQUIREMENT_QUESTIONS = {
   site: {
     question: 'Must the service survive the loss of a site?',
     answers: {
-      no: { label: 'No', concession: 'do without site resilience' },
+      no: { label: 'No', concession: 'do not need site resilience' },
       yes: {
         label: 'Yes, by moving to a second site',
-        requirementText: 'survives the loss of a site',
         relaxesTo: 'no',
       },
     },
@@ -82,7 +76,7 @@ export const REQUIREMENT_QUESTIONS = {
   storage: {
     question: 'Do you have shared storage, such as a SAN?',
     answers: {
-      no: { label: 'No', requirementText: 'needs no shared storage', relaxesTo: 'yes' },
+      no: { label: 'No', relaxesTo: 'yes' },
       yes: { label: 'Yes', concession: 'add shared storage' },
     },
   },
@@ -91,7 +85,6 @@ export const REQUIREMENT_QUESTIONS = {
     answers: {
       no: {
         label: 'An IT generalist',
-        requirementText: 'needs no clustering experience',
         relaxesTo: 'yes',
       },
       yes: {

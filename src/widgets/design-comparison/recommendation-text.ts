@@ -22,30 +22,21 @@ export function formatDesignNameList(candidates: readonly DesignCandidate[]): st
   return listCandidates(candidates).replace(DESIGNS['one-server'].name, 'a single server');
 }
 
-/** Lists what the recommended designs do to meet the requirements, as verb phrases. */
-function describeDemands(
-  simplest: readonly DesignCandidate[],
-  answers: RequirementAnswers,
-): readonly string[] {
-  const condition = simplest
-    .map(([design, standby]) => (standby ? undefined : DESIGNS[design].siteCondition))
-    .find((text) => text !== undefined);
-  return QUESTION_IDS.flatMap((question) => {
-    const demand = getSelectedAnswer(question, answers)?.requirementText;
-    if (demand === undefined) return [];
-    return question === 'site' && condition ? `${demand} ${condition}` : demand;
-  });
+/** Describes how a candidate recovers from the failures that the reader cares about. */
+function describeRecovery(
+  [design, standby]: DesignCandidate,
+  { site }: RequirementAnswers,
+): string {
+  const { recovery, siteAdvice } = DESIGNS[design];
+  if (standby) return `${recovery} ${DESIGNS.scr.recovery}`;
+  return site === 'yes' && siteAdvice ? `${recovery} ${siteAdvice}` : recovery;
 }
 
 /** Explains why the designs are recommended and, if there are several, how to choose one. */
 function describeReason({ simplest, others }: Recommendation, answers: RequirementAnswers): string {
-  const demands = describeDemands(simplest, answers);
-  const sentences = demands.map((demand) => `It ${demand}.`);
-  if (simplest.length === 1)
-    return [
-      `This is the ${others.length === 0 ? 'only' : 'simplest'} design that meets your requirements.`,
-      ...sentences,
-    ].join(' ');
+  const [first] = simplest;
+  if (first && simplest.length === 1)
+    return `This is the ${others.length === 0 ? 'only' : 'simplest'} design that meets your requirements. ${describeRecovery(first, answers)}`;
   const advantages = simplest.flatMap((candidate) => {
     const { advantage } = DESIGNS[candidate[0]];
     return advantage ? `Choose ${candidateName(candidate)} ${advantage}.` : [];
@@ -96,7 +87,7 @@ export function describeRecommendation(
     alternatives:
       others.length === 0
         ? ''
-        : `${listOf(others.map(candidateName), 'and')} also ${others.length > 1 ? 'meet your requirements but are' : 'meets your requirements but is'} more complex.`,
+        : `${listOf(others.map(candidateName), 'and')} would also work, but ${others.length > 1 ? 'are' : 'is'} more complex.`,
   };
 }
 

@@ -59,7 +59,7 @@ export function faultResultOf(
   const backAt = outages.at(-1)?.to ?? brokenAt;
   return {
     back: recoveryTypeOf(backAt - brokenAt, isRestored),
-    text: isRestored ? formatShortDuration(downtimeMs) : 'stays down',
+    text: isRestored ? `Down for ${formatShortDuration(downtimeMs)}` : 'No recovery',
     ...lossIn(execution),
     run: {
       scenario: run.plan.scenario.id,
