@@ -39,7 +39,8 @@ function withMessageCounts(
   ];
   if (clauses.length === 0) return `${outage}. No messages were delayed or lost.`;
   const noLoss = isRestored && lost === 0 ? ' No messages were lost.' : '';
-  return `${outage}${clauses.length > 1 ? ':' : ', and'} ${describeList(clauses)}.${noLoss}`;
+  const link = clauses.length === 1 ? ', and' : isRestored ? '. In total,' : '. So far,';
+  return `${outage}${link} ${describeList(clauses)}.${noLoss}`;
 }
 
 /** Summarises the outcome of a run. An unresolved outage is described without a duration. */

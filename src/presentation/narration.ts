@@ -151,10 +151,7 @@ function narrateResourceStarts(
   const longest = Math.max(...times);
   const slowest = together[times.indexOf(longest)] ?? first.subject;
   const names = together.map((id) => resourceName(plan, id));
-  const subject =
-    names.length > 1
-      ? `The last to come online is ${resourceName(plan, slowest)}, which`
-      : 'Startup';
+  const subject = names.length > 1 ? `The slowest, ${resourceName(plan, slowest)},` : 'Startup';
   const long = longest > 0 ? ` ${subject} takes ${describeDuration(longest)}.` : '';
   return [
     {

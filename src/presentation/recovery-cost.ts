@@ -49,7 +49,7 @@ export function describeRecoveryCost({ takesMs, loss }: RecoveryTimeAndLoss): st
     ...counted(loss.commits, 'commit'),
   ];
   const time = takesMs < 1_000 ? 'less than 1 s' : describeDuration(takesMs);
-  const data = lost.length > 0 ? describeList(lost) : 'no data';
+  const data = lost.length > 0 ? `the loss of ${describeList(lost)}` : 'no data loss';
   const removed = loss.copies === 1 ? '1 database copy' : `${loss.copies} database copies`;
-  return `In the simulation, recovery takes ${time} and you lose ${data}.${loss.copies > 0 ? ` The recovery removes ${removed}.` : ''}`;
+  return `The simulated recovery takes ${time}, with ${data}.${loss.copies > 0 ? ` The recovery removes ${removed}.` : ''}`;
 }

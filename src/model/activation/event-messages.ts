@@ -66,19 +66,16 @@ declare module '../subsystem.ts' {
   interface EventPayloads extends ActivationEvents {}
 }
 
-function sayLoss(
-  {
-    logsLost,
-    openLogLost,
-    mailSentAgain,
-    mailLost,
-    editsLost,
-    canReadLogs,
-    asked,
-    damaged,
-  }: ActivationEvents['copy-restored'],
-  keptBy: ReplicationType['keptBy'] | undefined,
-): string {
+function sayLoss({
+  logsLost,
+  openLogLost,
+  mailSentAgain,
+  mailLost,
+  editsLost,
+  canReadLogs,
+  asked,
+  damaged,
+}: ActivationEvents['copy-restored']): string {
   if (logsLost === 0 && !openLogLost)
     return canReadLogs
       ? 'The remaining logs, including the current log, have been copied, so no data is lost.'
@@ -97,12 +94,10 @@ function sayLoss(
         ]
       : []),
   ];
-  const missing = asked
-    ? `${logs} ${keptBy === 'cluster' ? 'on the other node' : 'of the active copy'} cannot be read.`
-    : `The forced activation did not copy ${logs.replace('The', 'the')}.`;
+  const notCopied = `${logs} ${logsLost > 0 ? 'were' : 'was'} not copied before the ${asked ? 'failure' : 'forced activation'}.`;
   const cause =
     damaged === null
-      ? missing
+      ? notCopied
       : `Log ${damaged} is corrupt, and later logs cannot be replayed without it.`;
   const redelivery = `The transport dumpster will redeliver ${describeCount(mailSentAgain, 'message')}`;
   if (lost.length === 0) return mailSentAgain > 0 ? `${cause} ${redelivery}.` : cause;
@@ -113,26 +108,30 @@ function sayLoss(
 const copyHostKindOf = ({ copies }: Plan, group: string): ReplicationType['keptBy'] | undefined =>
   copies.find(({ id }) => id === group)?.kind.keptBy;
 
+/** Returns the word for a copy that is not active. SCR calls it a standby copy. */
+const copyRoleOf = (plan: Plan, group: string): string =>
+  copyHostKindOf(plan, group) === 'standby' ? 'standby' : 'passive';
+
 /** Describes how many logs can be missing from a copy that is mounted automatically. */
 export const describeAutoMountLogLossLimit = (accepted: number): string =>
-  `the AutoDatabaseMountDial setting allows ${accepted === 0 ? 'no missing logs' : `at most ${describeCount(accepted, 'missing log')}`}`;
+  `the AutoDatabaseMountDial setting allows ${accepted === 0 ? 'no missing logs' : `up to ${describeCount(accepted, 'missing log')}`}`;
 
 const sayMissing = (missing: number, accepted: number): string =>
-  `The passive copy is ${describeCount(missing, 'log')} behind, ${missing > accepted ? 'but' : 'and'} ${describeAutoMountLogLossLimit(accepted)}.`;
+  `The passive copy is missing ${describeCount(missing, 'log')}, ${missing > accepted ? 'but' : 'and'} ${describeAutoMountLogLossLimit(accepted)}.`;
 
 export const activationEventMessages = {
   'activation-started': ({ values: { group, takesMs, asked } }, plan) => {
     const keptBy = copyHostKindOf(plan, group);
-    const copy = keptBy === 'standby' ? 'standby' : 'passive';
+    const copy = copyRoleOf(plan, group);
     const steps = asked
-      ? `In this manual procedure, you dismount the active copy, transfer the remaining logs and mount the ${copy} copy.`
+      ? `To do this, you dismount the active copy, transfer the remaining logs and mount the ${copy} copy.`
       : 'This is a forced activation, so the remaining logs are not transferred first.';
     const takes = describeAssumedDuration('activation', takesMs);
     return {
       text: `You activate the ${copy} copy of ${group}`,
       why:
         keptBy === 'cluster'
-          ? `If a log ${asked ? 'cannot be read' : 'has not been copied'}, the changes that it contains will be lost. ${takes}`
+          ? `Data in any logs that ${asked ? 'cannot be' : 'have not been'} copied will be lost. ${takes}`
           : `${steps} ${takes}`,
     };
   },
@@ -144,22 +143,22 @@ export const activationEventMessages = {
     canReadLogs
       ? {
           text: `${node} copies the remaining logs`,
-          why: `The logs are still readable, so no data is lost. ${node} will mount the database when it has the last log.`,
+          why: `No data is lost, because the active copy's logs are still available. ${node} will mount the database after it has received them all.`,
         }
       : {
           text: `${node} activates its passive copy automatically`,
           why:
             missing === 0
-              ? 'The passive copy has received every closed log, so Exchange can mount it without an administrator.'
+              ? 'No administrator is needed, because the passive copy has received every closed log.'
               : sayMissing(missing, accepted),
         },
   'database-waits': {
     explains: true,
     tell: ({ values: { node, missing, accepted }, why }) => ({
-      text: `The database is not mounted on ${node}`,
+      text: `${node} cannot mount the database`,
       why:
         why ||
-        `${sayMissing(missing, accepted)} The database stays dismounted until the missing logs can be read or an administrator accepts the data loss.`,
+        `${sayMissing(missing, accepted)} The database stays dismounted until those logs are copied or an administrator accepts the data loss.`,
     }),
   },
   'tail-discarded': ({ values: { node, logs } }) => ({
@@ -168,14 +167,11 @@ export const activationEventMessages = {
   }),
   'copy-diverged': ({ values: { node, logs, depth } }) => ({
     text: `The copy on ${node} has diverged and must be reseeded`,
-    why: `The last ${logs} logs on ${node} do not match those of the active copy. Lost log resilience allows a difference of at most ${describeCount(depth, 'log')}, so the database file on ${node} cannot be reused.`,
+    why: `The last ${logs} logs on ${node} do not match those of the active copy. Exchange can discard at most ${describeCount(depth, 'log')} without a reseed. This feature is called lost log resilience.`,
   }),
   'copy-restored': ({ values }, plan) => ({
-    text:
-      values.logsLost > 0 || values.openLogLost
-        ? 'The passive copy is missing the latest changes'
-        : 'The passive copy is up to date',
-    why: sayLoss(values, copyHostKindOf(plan, values.group)),
+    text: `The ${copyRoleOf(plan, values.group)} copy is ${values.logsLost > 0 || values.openLogLost ? 'missing the latest data' : 'up to date'}`,
+    why: sayLoss(values),
   }),
   'copy-activated': ({ values }, plan) => {
     const keptBy = copyHostKindOf(plan, values.group);
@@ -184,16 +180,16 @@ export const activationEventMessages = {
       text: `The copy on ${where} is now the active copy`,
       why:
         keptBy === 'cluster'
-          ? 'The copy on the other node becomes the passive copy. It receives new logs whenever that node is available.'
-          : `${keptBy === 'standby' ? `Clients must now connect to ${values.node} instead of the original server. ` : ''}The database has no passive copy until an administrator creates (seeds) a new one.`,
+          ? 'The previously active copy becomes passive. It will receive new logs whenever its node is running.'
+          : `${keptBy === 'standby' ? `Clients must now connect to ${values.node} instead of the original server. ` : ''}The database has no passive copy until an administrator seeds a new one.`,
     };
   },
   'mailboxes-pointed': ({ values: { group, server } }, plan) => ({
-    text: `The ${nameOf(plan, group)} mailboxes are now assigned to ${server}`,
-    why: `${describeAssumedDuration('updating all the mailboxes in Active Directory', plan.scenario.parameters.mailboxes * plan.scenario.parameters.mailboxPointDuration)} Instead of reassigning the mailboxes, you can run Setup /m:RecoverServer to rebuild the server under its original name.`,
+    text: `The mailboxes are reassigned from ${nameOf(plan, group)} to ${server}`,
+    why: `${describeAssumedDuration('updating them in Active Directory', plan.scenario.parameters.mailboxes * plan.scenario.parameters.mailboxPointDuration)} Another way to recover is to rebuild the failed server with Setup /m:RecoverServer.`,
   }),
   'mail-sent-again': ({ values }, plan) => ({
-    text: `The transport dumpster redelivers ${describeCount(values.messages, 'message')}`,
-    why: `It resends all recent mail, not only the missing messages, so some users receive duplicates. Drafts, flags and appointments cannot be recovered this way.${plan.quorum ? ' Exchange event IDs: 9796 and 2099.' : ''}`,
+    text: `The transport dumpster redelivers ${describeCount(values.messages, 'missing message')}`,
+    why: `Other recent mail is also resent, so some users might see duplicates. The dumpster cannot recover drafts, flags or appointments.${plan.quorum ? ' Exchange event IDs: 9796 and 2099.' : ''}`,
   }),
 } satisfies EventMessagesByKind<keyof ActivationEvents>;

@@ -61,11 +61,11 @@ const OBSTACLE_PHRASES: Readonly<Record<string, readonly [one: string, several: 
   unavailable: ['is unavailable', 'are unavailable'],
   suspended: ['is suspended', 'are suspended'],
   failed: ['is on a failed disk', 'are on failed disks'],
-  full: ['is on a full disk', 'are on full disks'],
+  full: ['has run out of disk space', 'have run out of disk space'],
   dac: ['is blocked by DAC mode', 'are blocked by DAC mode'],
 };
 
-/** Explains in one sentence why none of the copies can be mounted. */
+/** Explains why none of the copies can be mounted. */
 function describeObstacles(obstacles: string): string {
   const entries = obstacles.split(' ').map((entry) => entry.split(':'));
   const clauses = Object.entries(OBSTACLE_PHRASES).flatMap(([obstacle, [one, several]]) => {
@@ -75,7 +75,7 @@ function describeObstacles(obstacles: string): string {
       ? `the copy on ${describeList(nodes)} ${one}`
       : `the copies on ${describeList(nodes)} ${several}`;
   });
-  return `${capitalised(clauses.join('; '))}.`;
+  return clauses.map((clause) => `${capitalised(clause)}.`).join(' ');
 }
 
 function describeSelectionOrder(accepted: number): string {
@@ -108,7 +108,7 @@ export const dagEventMessages = {
   },
   'copy-disk-failed': defineUndetectedFaultMessage(({ values }) => ({
     text: `You simulate a failure of the ${values.database} disk on ${values.node}`,
-    why: 'The disk held both the database copy and its logs.',
+    why: 'The database file and the logs on that disk are lost.',
   })),
   'copy-disk-filled': {
     explains: true,
@@ -128,7 +128,7 @@ export const dagEventMessages = {
         ? `No better copy is available. This copy must replay its queued logs before it can be mounted, which takes ${describeDuration(replayMs)}.`
         : missing === 0
           ? `This copy has all the logs.${from === '' ? '' : ` The last logs were copied from ${from}, which is still reachable.`} ${describeSelectionOrder(accepted)}`
-          : `This is the most up-to-date healthy copy. It is ${describeCount(missing, 'log')} behind, and ${describeAutoMountLogLossLimit(accepted)}.`,
+          : `This is the most up-to-date healthy copy. It is missing ${describeCount(missing, 'log')}, and ${describeAutoMountLogLossLimit(accepted)}.`,
   }),
   'copy-refused': {
     explains: true,
@@ -137,7 +137,7 @@ export const dagEventMessages = {
       text: `Active Manager does not mount ${database}`,
       why: isBlocked
         ? `The only remaining copy is on ${node}, and an administrator has blocked its automatic activation.`
-        : `The best copy is ${describeCount(missing, 'log')} behind, but ${describeAutoMountLogLossLimit(accepted)}. An administrator must decide whether to accept the data loss.`,
+        : `The best copy is missing ${describeCount(missing, 'log')}, but ${describeAutoMountLogLossLimit(accepted)}. An administrator must decide whether to accept the data loss.`,
     }),
   },
   'loss-accepted': ({ values }) => ({
@@ -149,15 +149,15 @@ export const dagEventMessages = {
     why:
       also === ''
         ? 'Users can access their mailboxes in this database again.'
-        : `${node} does not know that ${database} is already mounted on ${also}. The database now has more than one active copy, which is called split-brain.`,
+        : `${node} does not know that ${database} is already mounted on ${also}. The database now has more than one active copy. This condition is called split-brain.`,
   }),
   'copy-dismounted': defineLogOnlyMessage(({ values, why }) => ({
-    text: `${values.database} is dismounted on ${values.node}`,
+    text: `Exchange dismounts ${values.database} on ${values.node}`,
     why,
   })),
   'database-copy-suspended': ({ values }) => ({
     text: `You suspend the copy of ${values.database} on ${values.node}`,
-    why: 'The other copies stop deleting old logs, because the suspended copy will need those logs when it resumes.',
+    why: 'Exchange stops deleting old logs, because the suspended copy will need them when it resumes.',
   }),
   'database-copy-blocked': ({ values }) => ({
     text: `You block automatic activation of ${values.database} on ${values.node}`,
@@ -187,11 +187,11 @@ export const dagEventMessages = {
   }),
   'purged-by-mistake': defineUndetectedFaultMessage(({ values }) => ({
     text: `A script permanently deletes a mailbox from ${values.database}`,
-    why: 'Replication deletes the mailbox from the passive copies within seconds. Only a lagged copy keeps the mailbox for longer.',
+    why: 'The deletion reaches the passive copies within seconds. Only a lagged copy still contains the mailbox.',
   })),
   'late-copy-hurried': ({ values }, plan) => ({
-    text: `The lagged copy of ${copyName(plan, values.copy)} starts catching up automatically (play-down)`,
-    why: 'The database has had fewer than three healthy copies for 24 hours, so Exchange brings the lagged copy up to date. After play-down, you cannot use the copy to recover to an earlier point in time.',
+    text: `The lagged copy of ${copyName(plan, values.copy)} starts to catch up`,
+    why: 'This is called automatic play-down. It starts when a database has had fewer than three healthy copies for 24 hours. Afterwards, you cannot use the lagged copy to recover to an earlier point in time.',
   }),
   'purge-replayed-late': ({ values }, plan) => ({
     text: `The lagged copy of ${copyName(plan, values.copy)} replays the mailbox deletion`,

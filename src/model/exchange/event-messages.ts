@@ -97,13 +97,12 @@ function sayServiceLevel(
 ): Sentence {
   const { length: all } = plan.movingDatabases;
   if (all > 0)
-    return {
-      text:
-        values.databasesLeft === null
-          ? 'No database is available'
-          : `Only ${values.databasesLeft} of ${all} databases ${values.databasesLeft === 1 ? 'is' : 'are'} available`,
-      why: 'Users whose mailboxes are in a dismounted database cannot access their mail.',
-    };
+    return values.databasesLeft === null
+      ? { text: 'All databases are dismounted', why: 'No users can access their mail.' }
+      : {
+          text: `Only ${values.databasesLeft} of ${all} databases ${values.databasesLeft === 1 ? 'is' : 'are'} available`,
+          why: 'Users whose mailboxes are in a dismounted database cannot access their mail.',
+        };
   if (values.databasesLeft !== null)
     return {
       text: `Some users cannot access their mail on ${nameOf(plan, values.group)}`,
@@ -112,11 +111,11 @@ function sayServiceLevel(
   return isMailboxServer(plan, values.group)
     ? {
         text: `Users cannot access their mail on ${nameOf(plan, values.group)}`,
-        why: `Access resumes when the server is reachable and its database is mounted. Until then, new mail waits ${plan.scenario.parameters.queueIsLostWithServer ? 'for delivery' : 'in the transport queue'}.`,
+        why: `New mail waits ${plan.scenario.parameters.queueIsLostWithServer ? 'for delivery' : 'in the transport queue'} until the server is reachable and its database is mounted.`,
       }
     : {
         text: `${capitalised(groupName(plan, values.group))} is unavailable to clients`,
-        why: 'At least one resource in the group is unavailable. The simulation assumes that clients need every resource.',
+        why: 'The simulation assumes that clients cannot connect until all of its resources are online.',
       };
 }
 
@@ -124,7 +123,7 @@ export const exchangeEventMessages = {
   'recovery-started'({ values: { resource, logs, takesMs, after } }, plan) {
     return {
       text: `Log replay starts for ${databaseName(plan, resource)}`,
-      why: `${REPLAY_REASONS[after](describeCount(logs, 'log'))} ${describeAssumedDuration('this', takesMs)}`,
+      why: `${REPLAY_REASONS[after](describeCount(logs, 'log'))} ${describeAssumedDuration('replay', takesMs)}`,
       ...(after === 'checkpoint' && {
         otherwise:
           'After a clean shutdown, such as during a handoff, the database has no logs to replay.',
@@ -178,7 +177,7 @@ export const exchangeEventMessages = {
       };
     return {
       text: server
-        ? `Users can access their mail on the server ${server}`
+        ? `Users can access their mail again`
         : `${capitalised(groupName(plan, group))} is available again`,
       why: `${server ? `The database is mounted, and the mailboxes are now assigned to ${server}.` : describeRestoredService(plan, group)} ${outage}`,
     };
@@ -188,7 +187,7 @@ export const exchangeEventMessages = {
       values.clients === 1
         ? 'The client has reconnected'
         : `All ${describeCount(values.clients, 'client')} have reconnected`,
-    why: `Each client retries on its own schedule. The last client reconnected ${describeDuration(values.tookMs)} after service was restored.`,
+    why: `Clients retry at different times. The last one reconnected ${describeDuration(values.tookMs)} after service was restored.`,
   }),
   'queue-lost': ({ values: { messages } }) => ({
     text: 'The site’s Hub Transport server also fails',
@@ -196,6 +195,6 @@ export const exchangeEventMessages = {
   }),
   'queue-delivered': ({ values }) => ({
     text: `${values.keptBy === null ? 'The transport queue delivers' : 'The senders’ mail servers deliver'} ${describeCount(values.messages, 'delayed message')}`,
-    why: `${values.keptBy === null ? 'The queue held incoming mail during the outage and kept trying to deliver it' : 'These servers kept retrying during the outage and can now reach the standby site'}. The longest delay was ${describeDuration(values.longestWaitMs)}.`,
+    why: `${values.keptBy === null ? 'This mail arrived during the outage' : 'These servers retried throughout the outage and can now reach the standby site'}. The longest delay was ${describeDuration(values.longestWaitMs)}.`,
   }),
 } satisfies EventMessagesByKind<keyof ExchangeEvents>;

@@ -14,16 +14,16 @@ import type { EventPayloads, Sentence, EventMessagesByKind } from '../subsystem.
 import type { HardwareEvents } from './events.ts';
 import { remoteWitnessTypeOf } from '../witnesses/index.ts';
 
-const RECONNECTED_MESSAGE = 'Network traffic can use this connection again.';
+const RECONNECTED_MESSAGE = 'The connection is working again.';
 
 function describeNextBootStep(
   { quorum }: Plan,
   { isDisabled }: EventPayloads['node-booted'],
 ): string {
-  if (!quorum) return 'Its services start next.';
+  if (!quorum) return 'Its services will start next.';
   return isDisabled
     ? 'The cluster service is disabled, so it does not start.'
-    : 'The cluster service then tries to join or form a cluster.';
+    : 'The cluster service will start next.';
 }
 
 /** True if a node has a second cable to the same network. */
@@ -74,7 +74,7 @@ export const hardwareEventMessages = {
     why:
       (rule === null ? '' : `${why || `${values.node} has no working power feed.`} `) +
       (plan.quorum
-        ? 'A node that loses power cannot warn the other nodes. They can detect the failure only from missed heartbeats.'
+        ? 'The other nodes get no warning. They will detect the failure when heartbeats stop arriving.'
         : 'Everything on the server stops immediately, without a clean shutdown.'),
   })),
   'node-powered-on': ({ values, rule }) => ({
@@ -82,11 +82,11 @@ export const hardwareEventMessages = {
     why:
       (rule === 'power-returns'
         ? 'Power is restored, and the server is configured to start automatically. '
-        : '') + 'Its services will start when Windows finishes booting.',
+        : '') + 'Services will start after Windows has booted.',
   }),
   'node-booted': defineLogOnlyMessage(({ values }, plan) => ({
     text: `${values.node} finishes booting`,
-    why: `${describeAssumedDuration('starting Windows', values.tookMs)} ${describeNextBootStep(plan, values)}`,
+    why: `${describeNextBootStep(plan, values)} ${describeAssumedDuration('booting', values.tookMs)}`,
   })),
   'node-shut-down': defineLogOnlyMessage(({ values }) => ({
     text: `${values.node} finishes shutting down`,
@@ -95,7 +95,7 @@ export const hardwareEventMessages = {
   'node-hung': defineUndetectedFaultMessage(({ values }, plan) => ({
     text: `You freeze ${values.node}`,
     why: plan.quorum
-      ? `The simulation freezes the whole operating system, so ${values.node} sends no heartbeats. In practice, most freezes affect only part of the system, and heartbeats continue.`
+      ? `The simulation freezes the whole operating system, so ${values.node} sends no heartbeats. In real clusters, heartbeats often continue because only part of the system freezes.`
       : 'The server is still powered on, but it does not respond to any requests.',
   })),
   'node-crashed': defineUndetectedFaultMessage(({ values }) => ({
@@ -104,7 +104,7 @@ export const hardwareEventMessages = {
   })),
   'node-woke': ({ values }, plan) => ({
     text: `You unfreeze ${values.node}`,
-    why: `${values.node} was frozen for ${describeDuration(values.hungMs)} and resumes where it stopped. ${plan.quorum ? 'It does not know what the other nodes did during that time.' : 'It is unaware that any time has passed.'}`,
+    why: `${values.node} resumes after being frozen for ${describeDuration(values.hungMs)}. ${plan.quorum ? 'It does not know what the other nodes did during that time.' : 'It is unaware that any time has passed.'}`,
   }),
   'feed-failed': defineUndetectedFaultMessage(({ values }, plan) => ({
     text: `You simulate a failure of ${nameForUseMidSentence(nameOf(plan, values.feed))}`,
@@ -126,7 +126,7 @@ export const hardwareEventMessages = {
   }),
   'link-cut': () => ({
     text: 'You disconnect the link between the sites',
-    why: 'Nodes in different sites can no longer communicate, although their network adapters still show as connected. The simulation assumes that storage traffic uses a separate link.',
+    why: 'Nodes in different sites can no longer communicate, although their network adapters still show as connected. The simulation assumes that storage connections are not affected.',
   }),
   'link-mended': () => ({
     text: 'You reconnect the link between the sites',
@@ -182,7 +182,7 @@ export const hardwareEventMessages = {
       return {
         text,
         why: plan.quorum
-          ? `No node can access the disks, and there is no second copy of the data. The simulation assumes that the data is intact. If the data were lost, you would have to restore a backup.${plan.mailboxServers.length > 0 ? ' Microsoft estimates that this would mean about a day of downtime and half a day of lost mail.' : ''}`
+          ? `No node can access the disks, and there is no second copy of the data. The simulation assumes that the data is intact, so no restore is needed.${plan.mailboxServers.length > 0 ? ' Microsoft estimates that restoring from backup would cost about a day of downtime and half a day of mail.' : ''}`
           : 'The server cannot access the disks, and there is no second copy of the data. The simulation assumes that the data is intact.',
       };
     },

@@ -25,8 +25,8 @@ export function describeCableLoss(
       : `This was the last working cable from ${node} to this network.`;
   if (!plan.quorum) return 'The server keeps running, but clients cannot reach it.';
   return connected.length > 0
-    ? `Only ${node} loses its connection. ${describeList(connected)} ${connected.length > 1 ? 'are' : 'is'} still connected to the network.`
-    : `${node} loses its connection, and no other running node is connected to this network.`;
+    ? `${describeList(connected)} ${connected.length > 1 ? 'are' : 'is'} still connected to the network.`
+    : 'No other running node is connected to this network.';
 }
 
 /** Lists the nodes that lost a network when a switch failed. */

@@ -39,7 +39,7 @@ declare module '../subsystem.ts' {
 }
 
 const sayWaiting = (logs: number): string =>
-  `${describeCount(logs, 'log')} ${logs === 1 ? 'is' : 'are'} waiting to be copied`;
+  `There ${logs === 1 ? 'is' : 'are'} ${describeCount(logs, 'log')} waiting to be copied`;
 
 /** The statuses of a copy that is not suspended but receives no logs. */
 const NOT_REPLICATING_STATUSES: readonly CopyStatus[] = ['Failed', 'Service Down'];
@@ -73,7 +73,7 @@ export const replicationEventMessages = {
   }),
   'copying-stopped': ({ values, why }) => ({
     text: `The passive copy of ${values.group} stops receiving logs`,
-    why: `${why} ${values.status === 'Failed' ? 'The simulation assumes that ' : ''}Exchange reports the passive copy's status as “${values.status}”.`,
+    why: `${why} ${values.status === 'Failed' ? 'In the simulation, the' : 'The'} copy status changes to “${values.status}”.`,
   }),
   'copying-started': defineLogOnlyMessage(({ values }) => ({
     text: `The copy status of ${values.group} changes to Initializing`,
@@ -88,7 +88,7 @@ export const replicationEventMessages = {
   })),
   'copy-in-step': ({ values }) => ({
     text: `The passive copy of ${values.group} has caught up`,
-    why: `Exchange has copied every log up to log ${values.log}. The next log is still being written, so it cannot be copied yet.`,
+    why: `Exchange has copied every closed log, up to and including log ${values.log}.`,
   }),
   'quiet-log-closed': ({ values }) => ({
     text: `Exchange closes log ${values.log} before it is full`,
@@ -117,7 +117,7 @@ export const replicationEventMessages = {
         : '';
     return {
       text: `The mailbox is deleted from the ${keptBy === 'standby' ? 'standby' : 'passive'} copy`,
-      why: `Exchange has replayed the log that contains the deletion, ${describeDuration(afterMs)} after it was written.${though} You can recover the mailbox only from a backup.`,
+      why: `After a delay of ${describeDuration(afterMs)}, Exchange has replayed the log that contains the deletion.${though} You can now recover the mailbox only from a backup.`,
     };
   },
   'log-damaged': ({ values }) => ({
@@ -130,7 +130,7 @@ export const replicationEventMessages = {
   }),
   'seeding-started': ({ values }) => ({
     text: `You reseed the passive copy of ${values.group}`,
-    why: `Exchange copies the whole database while it stays online. ${describeAssumedDuration('this', values.takesMs)} There is no usable passive copy until seeding finishes.`,
+    why: `Exchange copies the whole database while it stays online. ${describeAssumedDuration('seeding', values.takesMs)} There is no usable passive copy until seeding finishes.`,
   }),
   'seeding-ended': ({ values }) => ({
     text: `Seeding of ${values.group} is complete`,

@@ -149,7 +149,7 @@ export const sqlServerEventMessages = {
       text: `${by} loses its connection to the replica on ${node}`,
       why:
         silentMs === 0
-          ? `The connection was closed, so ${by} does not wait for a timeout.${sayErrors(CONNECTION_CLOSED_ERRORS)}`
+          ? `${by} detects this immediately, because the connection was closed at the other end.${sayErrors(CONNECTION_CLOSED_ERRORS)}`
           : `${node} has not responded for ${describeDuration(silentMs)}, so the session times out. A session timeout does not cause a failover.${sayErrors(SESSION_TIMEOUT_ERRORS)}`,
     }),
   },
@@ -163,7 +163,7 @@ export const sqlServerEventMessages = {
   })),
   'replica-left-behind': ({ values: { by, node } }) => ({
     text: `${by} stops waiting for ${node} to acknowledge commits`,
-    why: `${node} is no longer synchronised, so automatic failover to it is not possible until it catches up.`,
+    why: `${node} is no longer synchronised, so it cannot take over automatically until it catches up.`,
   }),
   'replica-synchronized': ({ values: { node, by } }) => ({
     text: `${node} is synchronised again`,

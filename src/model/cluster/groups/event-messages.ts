@@ -30,8 +30,8 @@ function hasDisk(plan: Plan, group: string): boolean {
 
 const OFFLINE_ORDER_NOTE = 'The resource group must go offline before it can move.';
 
-const CLUSTER_TOOLS_NOTE =
-  'Note that the Windows cluster tools, unlike the Exchange tools, do not check that the target node is ready.';
+const EXCHANGE_TOOLS_NOTE =
+  'On a real server, use the Exchange tools for this task, because they first check that the target node is ready.';
 
 const namesIn = (names: string): readonly string[] => (names === '' ? [] : names.split(' '));
 
@@ -89,11 +89,11 @@ export const groupEventMessages = {
       rule === null
         ? {
             text: `You move ${groupName(plan, values.group)} to ${values.to}`,
-            why: `${OFFLINE_ORDER_NOTE}${plan.mailboxServers.some(({ id }) => id === values.group) ? ` ${CLUSTER_TOOLS_NOTE}` : ''}`,
+            why: `${OFFLINE_ORDER_NOTE}${plan.mailboxServers.some(({ id }) => id === values.group) ? ` ${EXCHANGE_TOOLS_NOTE}` : ''}`,
           }
         : {
             text: `${capitalised(groupName(plan, values.group))} starts moving to ${values.to}`,
-            why: `${values.from} is leaving the cluster, so it takes the resource group offline and hands it over.`,
+            why: `${values.from} is leaving the cluster and must first hand over its resource groups.`,
           },
   },
   'failover-started': {
@@ -102,7 +102,7 @@ export const groupEventMessages = {
       text: `${capitalised(groupName(plan, values.group))} fails over to ${values.to}`,
       why:
         why ||
-        `${capitalised(resourceName(plan, values.resource))} has failed on ${values.from} and has no restart attempts left. The cluster therefore moves the whole resource group to ${values.to}.`,
+        `${capitalised(resourceName(plan, values.resource))} has failed on ${values.from} and has no restart attempts left, so the cluster moves the whole resource group.`,
     }),
   },
   'failback-started': {
@@ -110,7 +110,7 @@ export const groupEventMessages = {
     logged: unlessOffline(1203),
     tell: ({ values }, plan) => ({
       text: `${capitalised(groupName(plan, values.group))} fails back to ${values.to}`,
-      why: `Failback is enabled, and ${values.to} is ahead of ${values.from} in the list of preferred owners. ${OFFLINE_ORDER_NOTE}`,
+      why: `Automatic failback is enabled, and ${values.to} ranks above ${values.from} in the list of preferred owners. ${OFFLINE_ORDER_NOTE}`,
     }),
   },
   'group-moved': {
@@ -124,7 +124,7 @@ export const groupEventMessages = {
           }
         : {
             text: `${capitalised(groupName(plan, values.group))} moves from ${values.from} to ${values.to}`,
-            why: `${values.from} has released the resource group. ${values.to} can now ${hasDisk(plan, values.group) ? 'take over the disks' : 'bring it online'}.`,
+            why: `${values.to} now owns the resource group and can bring its ${hasDisk(plan, values.group) ? 'disks and other ' : ''}resources online.`,
           },
   },
   'group-failed': {

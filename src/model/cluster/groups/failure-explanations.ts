@@ -1,6 +1,6 @@
 import { INITIAL_EVENT_ID } from '../../kernel/value-with-cause.ts';
 import { describeCount } from '../../wording/counts-and-lists.ts';
-import { capitalised, resourceName } from '../../wording/names.ts';
+import { resourceName } from '../../wording/names.ts';
 import { describeDuration } from '../../wording/time.ts';
 import type { ResolvedResourceGroup, ResolvedResource } from '../../scenario/group-plan.ts';
 import type { Node, RunContext } from '../../subsystem.ts';
@@ -21,7 +21,7 @@ function describeRetry(context: RunContext, resource: ResolvedResource): string 
   const { value } = retryPeriodOf(context, resource);
   return value === RETRY_DISABLED
     ? ''
-    : `The cluster will try again ${describeDuration(value)} after the last failure`;
+    : `The next automatic restart is due ${describeDuration(value)} after the last failure`;
 }
 
 /** True if no source confirms the assumption that this resource's failure causes no failover. */
@@ -41,8 +41,8 @@ function describeRestartLimit(
   if (maxRestarts === 0) return `No restarts are allowed for ${name}`;
   const limit = `${describeCount(maxRestarts, 'restart')} in ${describeDuration(periodMs)}`;
   return failures > maxRestarts
-    ? `${capitalised(name)} has reached its limit of ${limit}`
-    : `The cluster will try to restart the resource. The limit is ${limit}`;
+    ? `The resource has reached its limit of ${limit}`
+    : `The cluster will try to restart the resource, up to a limit of ${limit}`;
 }
 
 /** Describes whether a failed resource is restarted, and what happens if it is not. */
@@ -75,10 +75,10 @@ export function describeFailureResponse(
     }`;
   if (failures <= maxRestarts) return `${limit}.`;
   if (action.value === 'fail-over')
-    return `${limit}, so the cluster tries to fail over the whole group.`;
+    return `${limit}, so the cluster tries to fail over the whole resource group.`;
   const isAssumed = action.since === INITIAL_EVENT_ID && isNoFailoverAssumed(context, resource);
   const noFailover = isAssumed
-    ? 'The simulation assumes that the group does not fail over'
+    ? 'The simulation assumes that no failover follows'
     : 'The resource is configured not to trigger a failover';
   const retry = describeRetry(context, resource);
   return `${limit}. ${noFailover}${retry === '' ? ', so an administrator must intervene' : `. ${retry}`}.`;
@@ -99,7 +99,7 @@ function describeFailoverObstacle(
   if (limit === 0)
     return 'The group is not allowed to fail over, because its FailoverThreshold is 0.';
   const failovers = limit === ONE_FAILOVER_PER_OTHER_NODE ? nodes.length - 1 : limit;
-  return `The group has already failed over ${failovers === 1 ? 'once' : `${failovers} times`}, so it has reached its failover limit.`;
+  return `The resource group has also reached its limit of ${describeCount(failovers, 'failover')}.`;
 }
 
 /** Explains why a group stays failed and how it can be recovered. */

@@ -56,7 +56,7 @@ function describeStartupTime(
   const isDatabase = type === 'mailbox-database';
   if (isAssumed) return describeAssumedDuration(isDatabase ? 'mounting' : 'startup', tookMs);
   return isDatabase
-    ? `Mounting took ${describeDuration(tookMs)}, including the time to replay logs.`
+    ? `Mounting took ${describeDuration(tookMs)}, including any log replay.`
     : `Startup took ${describeDuration(tookMs)}.`;
 }
 
@@ -87,7 +87,7 @@ export const resourceEventMessages = {
           : `${capitalised(resourceName(plan, values.resource))} is coming online on ${values.node}`,
       why:
         values.attempt > 1
-          ? `This is the ${describeOrdinal(values.attempt - 1)} attempt.`
+          ? `This is the ${describeOrdinal(values.attempt - 1)} restart attempt.`
           : describeDependencies(plan, values.resource),
     }),
   },

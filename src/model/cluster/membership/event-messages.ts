@@ -146,19 +146,16 @@ function describeRegroupResult(
 ): Sentence {
   const nodes = (members || node).split(' ');
   const check = isWindows2016OrLater(scenario.profile)
-    ? `The membership check (regroup) took ${describeDuration(tookMs)}.`
-    : describeAssumedDuration('the membership check (regroup)', tookMs);
-  const requirement = quorum?.model === 'disk' ? 'the quorum disk' : 'a majority of the votes';
-  const rule =
-    nodes.length > 1
-      ? 'the nodes can stay online only if they hold'
-      : `${node} can stay online only if it holds`;
+    ? `This membership check, called a regroup, took ${describeDuration(tookMs)}.`
+    : describeAssumedDuration('this membership check, called a regroup,', tookMs);
+  const requirement =
+    quorum?.model === 'disk' ? 'ownership of the quorum disk' : 'a majority of the votes';
   return {
     text:
       nodes.length > 1
-        ? `${describeList(nodes)} confirm the cluster membership`
-        : `${node} checks for other cluster members and finds none`,
-    why: `To prevent split-brain, ${rule} ${requirement}. ${check}`,
+        ? `${describeList(nodes)} agree on the new cluster membership`
+        : `${node} cannot reach any other cluster member`,
+    why: `${check} To keep running, ${nodes.length > 1 ? 'these nodes need' : `${node} needs`} ${requirement}.`,
   };
 }
 
@@ -234,7 +231,7 @@ export const membershipEventMessages = {
     logged: eventIdsForAllVersions(1135),
     tell: ({ values }) => ({
       text: `${values.by} removes ${values.node} from its list of cluster members`,
-      why: `A node can remain a member only while it can communicate with the rest of the cluster.`,
+      why: 'A node that cannot be reached cannot remain in the cluster.',
     }),
   },
   'cluster-service-stopped': {

@@ -50,13 +50,12 @@ export function describeStopReason(
   plan: Plan,
 ): string {
   const isDisk = plan.quorum?.model === 'disk';
-  const splitBrainNote =
-    'The node stops all its resources so that they cannot run on two nodes at once.';
+  const splitBrainNote = 'To prevent split-brain, all resources on the node go offline.';
   switch (reason) {
     case 'quorum-lost':
       return isDisk
-        ? `The node has lost the quorum disk, so it no longer has quorum. ${splitBrainNote}`
-        : `The node no longer has a majority of the votes, so it has lost quorum. ${splitBrainNote}`;
+        ? `The node has lost the quorum disk. ${splitBrainNote}`
+        : `The node has lost quorum because it no longer has a majority of the votes. ${splitBrainNote}`;
     case 'arbitration-lost':
       return `The node failed to ${isDisk ? 'take ownership of the quorum disk' : "obtain the witness's vote"}, so it does not have quorum. ${splitBrainNote}`;
     case 'form-failed':
@@ -133,7 +132,7 @@ export function describeShutdown(
   if (plan.scenario.parameters.shutdownIsAnnounced === 0)
     return 'The cluster service stops immediately, without notifying the other nodes. They detect the shutdown from missed heartbeats.';
   return hosts === ''
-    ? `The node has no resource groups to move. The simulation assumes that ${node} notifies the other nodes before leaving the cluster.`
+    ? `${node} has no resource groups to move. The simulation assumes that it notifies the other nodes before leaving the cluster.`
     : `The simulation assumes that ${node} first moves its resource groups to another node, if one is available. ${node} then notifies the other nodes that it is leaving the cluster.`;
 }
 
@@ -142,8 +141,7 @@ export function describeClusterExitNotification({
   node,
   told,
 }: EventPayloads['node-left']): string {
-  if (told === '')
-    return `No other node is reachable, so ${node} cannot announce that it is leaving.`;
+  if (told === '') return 'There are no other reachable nodes to notify.';
   const peers = told.split(' ');
   return `${node} has notified ${describeList(peers)}, so the cluster does not need to wait for missed heartbeats.`;
 }
@@ -155,11 +153,11 @@ const OBSTACLES: Readonly<Record<Exclude<ServiceStartBlocker, 'old-configuration
   evicted:
     'The node was evicted and cannot rejoin until an administrator adds it to the cluster again.',
   'no-quorum-disk':
-    'There is no cluster to join, and the node cannot form a new cluster because the quorum disk does not respond.',
+    'The node cannot find a running cluster. It cannot form a new one, because the quorum disk does not respond.',
   'quorum-disk-held':
-    'There is no cluster to join, and the node cannot form a new cluster because another node owns the quorum disk.',
+    'The node cannot reach a running cluster. It cannot form a new one, because another node owns the quorum disk.',
   'too-few-votes':
-    'There is no cluster to join, and the node has too few votes to form a new cluster.',
+    'The node cannot find a running cluster, and it has too few votes to form a new one.',
 };
 
 function describeObstacle(obstacle: ServiceStartBlocker, scenario: Plan['scenario']): string {

@@ -114,9 +114,9 @@ function beginArbitration(
 
 function describeDefence(context: RunContext, node: Node): string {
   if (hasPersistentReservations(context.plan))
-    return 'The owner removes any reservation key that another node registers on the disk.';
+    return `To do this, ${node.id} removes any reservation key that another node registers on the disk.`;
   if (!isUnreachableByClients(context, node).holds)
-    return 'The owner repeatedly renews its SCSI reservation.';
+    return `To do this, ${node.id} keeps renewing its SCSI reservation.`;
   return context.parameters.disconnectedOwnerGivesWay === 1
     ? `${node.id} owns the disk, but no client can reach ${node.id}.`
     : `${node.id} owns the disk and keeps renewing its SCSI reservation, although no client can reach ${node.id}. The simulation follows Windows 2000 here. Windows Server 2003 behaves differently, but the details are unconfirmed.`;
@@ -225,7 +225,7 @@ function hasArbitrationTimedOut(context: RunContext, node: Node): boolean {
 
 function describeLostChallenge(context: RunContext, node: Node): string {
   if (!hasPersistentReservations(context.plan))
-    return `After the SCSI bus was reset, another node reserved the disk before ${node.id} could.`;
+    return `Another node reserved the disk while ${node.id} was waiting.`;
   const holder = getQuorumDiskState(context).renewer.value ?? 'Another node';
   switch (node.key.value) {
     case 'removed-by-owner':

@@ -1,6 +1,6 @@
 import { defineLogOnlyMessage } from '../../handlers.ts';
 import { describeCount, describeList } from '../../wording/counts-and-lists.ts';
-import { quorumResourceName } from '../../wording/names.ts';
+import { capitalised, quorumResourceName } from '../../wording/names.ts';
 import { describeAssumedDuration, describeDuration } from '../../wording/time.ts';
 import { eventIdsForAllVersions } from '../../wording/windows-events.ts';
 import type { Plan } from '../../scenario/plan.ts';
@@ -88,7 +88,7 @@ function sayWitness(
     return {
       text: `The cluster regains access to ${witness}`,
       why: isSaidLater
-        ? 'Dynamic quorum decides whether the witness gets a vote.'
+        ? 'The witness can vote again whenever its vote is needed to prevent a tie.'
         : `The witness can vote again, so the cluster now has ${count}.`,
     };
   if (state === 'failed') {
@@ -96,14 +96,14 @@ function sayWitness(
     const next = describeDuration(parameters.witnessRetryPeriod);
     return {
       text: `The cluster marks ${witness} as failed`,
-      why: `The witness has been unavailable for ${away}. The cluster will try to reconnect in ${next}. The witness cannot vote before then, even if it becomes reachable.`,
+      why: `The witness has been unavailable for ${away}. The cluster will not try to reconnect for ${next}, so the witness cannot vote during that time.`,
     };
   }
   const risk = votes > needed ? '' : ', but it will stop if it loses another vote';
   const then = isSaidLater ? '' : ` The cluster keeps quorum with ${count}${risk}.`;
   return {
     text: `The cluster loses access to ${witness}`,
-    why: `The witness cannot vote, because ${node} cannot connect to it on behalf of the cluster.${then}`,
+    why: `The witness cannot vote until its owner node, ${node}, can reach it again.${then}`,
   };
 }
 
@@ -119,16 +119,14 @@ function describeVoteAssignment(
   const without = nodes.find((id) => !voters.includes(id));
   if (without !== undefined) {
     const choice =
-      without === plan.scenario.withoutVote
-        ? ''
-        : ' A real cluster might remove a different node’s vote.';
-    return `Dynamic quorum has removed ${without}'s vote to prevent a tie.${choice}`;
+      without === plan.scenario.withoutVote ? '' : ' A real cluster might choose a different node.';
+    return `An even number of votes could cause a tie, so dynamic quorum removes the vote from ${without}.${choice}`;
   }
   const unweighted = plan.scenario.nodes.some(({ weight }) => weight === 0)
     ? ', except for those with NodeWeight 0'
     : '';
   return voters.length > nodes.length
-    ? 'The number of nodes is even, so the witness gets a vote to prevent a tie.'
+    ? 'An even number of nodes are running, so the witness gets a vote to prevent a tie.'
     : `Each running cluster member gets one vote${unweighted}.`;
 }
 
@@ -143,7 +141,9 @@ function sayVoters({ nodes, voters }: EventPayloads['votes-counted-again'], plan
   const list = describeList(named ?? ids.map((id) => voterName(plan, id)));
   return {
     text:
-      ids.length > 1 ? `Dynamic quorum assigns votes to ${list}` : `Only ${list} now has a vote`,
+      ids.length > 1
+        ? `Dynamic quorum assigns votes to ${list}`
+        : `${capitalised(list)} now has the only vote`,
     why: describeVoteAssignment(nodes.split(' '), ids, plan),
   };
 }
@@ -165,14 +165,14 @@ function describeVoteCount({ node, votes, of }: EventPayloads['votes-counted']):
     ? `${node} has the cluster's only vote`
     : votes === 1
       ? `${node} has only 1 of the ${of} votes`
-      : `${node}'s partition has ${votes} of the ${of} votes`;
+      : `${node} and the nodes it can reach have ${votes} of ${of} votes`;
 }
 
 function votesReason({ node, votes, needed, witness }: EventPayloads['votes-counted']): string {
   const rule = `Quorum requires ${describeCount(needed, 'vote')}`;
-  if (witness === 'needed') return `${rule}, so ${node} also needs the witness's vote.`;
+  if (witness === 'needed') return `${rule}, so the witness's vote is also needed.`;
   if (witness === 'lost')
-    return `${rule}. The witness is unavailable, so it cannot provide the missing vote.`;
+    return `${rule}, and the witness is not available to make up the difference.`;
   return votes < needed
     ? `${rule}, so ${node} cannot run any resource groups.`
     : `This is enough for quorum, so ${node} can run resource groups.`;
@@ -185,11 +185,11 @@ function challengeReason(
   const wait = describeDuration(waitMs);
   switch (by) {
     case 'reset':
-      return `${node} resets the SCSI bus, which clears the owner's reservation on the disk. If the owner is still running, it reserves the disk again within ${describeReservationRenewalPeriod(plan)}. ${node} waits ${wait} to see whether that happens.`;
+      return `${node} resets the SCSI bus to clear the current owner's reservation, and then waits ${wait}. If the owner is still running, it will reserve the disk again within ${describeReservationRenewalPeriod(plan)}.`;
     case 'registration':
       return `${node} claims the disk by registering a reservation key on it. If the owner is still running, it removes that key within ${describeReservationRenewalPeriod(plan)}. The simulation assumes that ${node} waits ${wait} to see whether that happens.`;
     case 'lock':
-      return `To use the witness's vote, a node must lock the witness. ${node} waits ${wait} before trying, in case the node that owns the witness is still running.`;
+      return `The first node to lock the witness gets its vote. ${node} waits ${wait} before trying, so that the current owner has priority.`;
   }
 }
 
@@ -211,7 +211,7 @@ function refusalReason(
   if (reason === 'too-late')
     return `The disk did not come online within ${describeDuration(plan.scenario.parameters.arbitrationTimeMax)}, which is the time limit set by QuorumArbitrationTimeMax.`;
   if (reason === 'failed')
-    return `The cluster has marked the witness as failed and waits ${describeDuration(plan.scenario.parameters.witnessRetryPeriod)} before it tries to reconnect, even if the ${remoteWitnessTypeOf(plan.scenario).storeName} is available sooner.`;
+    return `After marking the witness as failed, the cluster waits ${describeDuration(plan.scenario.parameters.witnessRetryPeriod)} before it tries to reconnect, even if the ${remoteWitnessTypeOf(plan.scenario).storeName} is available sooner.`;
   if (reason === 'outdated')
     return `The witness has a newer sequence number than ${node}, which shows that the cluster kept running without ${node}. The cluster log records error 5925.`;
   if (reason === 'unreachable')
@@ -231,14 +231,14 @@ function reserveReason({ node, disk }: EventPayloads['quorum-reserved'], plan: P
   if (isShare(plan, disk)) return describeWitnessLockAvailability(plan);
   return hasPersistentReservations(plan)
     ? `No other node removed ${node}'s reservation key, so ${node} can reserve the disk.`
-    : `${node} cleared the old reservation by resetting the SCSI bus, and no other node has reserved the disk since then.`;
+    : `No other node reserved the disk while ${node} was waiting.`;
 }
 
 function takenReason({ node, disk, tookMs }: EventPayloads['quorum-taken'], plan: Plan): string {
   const took = describeDuration(tookMs);
   if (isShare(plan, disk))
     return `With the witness's vote, ${node} now has quorum. Arbitration took ${took}.`;
-  return `${node} now has quorum and can take over resource groups. Arbitration for the quorum disk took ${took}.`;
+  return `${node} now has quorum and can take over resource groups. Arbitration took ${took}.`;
 }
 
 /** Explains a forced quorum: who joins and, on Windows Server 2003, the switches (KB 258078). */
@@ -312,7 +312,7 @@ export const quorumEventMessages = {
     logged: eventIdsForAllVersions(1061),
     tell: ({ values }, plan) => ({
       text: `You force quorum on ${values.node}`,
-      why: `${forcedReason(values, plan)} Forced quorum can cause split-brain if the unreachable nodes are still running.`,
+      why: `${forcedReason(values, plan)} If any unreachable nodes are still running, this can cause split-brain.`,
     }),
   },
 } satisfies EventMessagesByKind<keyof QuorumEvents>;

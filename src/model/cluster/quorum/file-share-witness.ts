@@ -63,8 +63,8 @@ function describeOwnerPriority(plan: Plan): string {
 
 export function describeWitnessLockAvailability(plan: Plan): string {
   return isLockedAtRest(plan)
-    ? 'The lock is available because no other running node holds it.'
-    : 'When a node locks the witness, it also updates the sequence number that is stored there. Nodes that rejoin later use this number to check whether their configuration is current.';
+    ? 'No other node can use the witness’s vote while the lock is held.'
+    : 'The node also updates the sequence number that is stored on the witness. Other nodes use this number to check whether their cluster configuration is up to date.';
 }
 
 /** Updates the share's sequence number, which makes every node outside `members` outdated. */
