@@ -45,7 +45,7 @@ function HomeDemoNarration({
         <p class="why">
           {withNonBreakingUnits(
             moment?.why ??
-              `How long is mail down if ${owner} loses power? Choose an answer to find out.`,
+              `How long is mail unavailable if ${owner} loses power? Make a guess, then watch.`,
           )}
         </p>
       )}

@@ -163,7 +163,7 @@ function WizardStatus({ page, refused }: WizardState): VNode {
         </span>
       </p>
       <p class="counts">
-        <b>{refused.length}</b> invalid {refused.length === 1 ? 'choice' : 'choices'}
+        <b>{refused.length}</b> {refused.length === 1 ? 'error' : 'errors'}
         <span>
           {', '}
           <b>0</b> warnings

@@ -102,7 +102,9 @@ export function ClusterForm(props: ClusterFormProps): VNode {
         options={witnesses.map((id) => [id, WITNESS_CHOICES[id].label])}
         onChange={(choice) => onChange(withWitness(cluster, choice))}
       />
-      {second.length > 0 && <VoteField {...props} label="Second site has votes" nodes={second} />}
+      {second.length > 0 && (
+        <VoteField {...props} label="Nodes in the second site can vote" nodes={second} />
+      )}
       {second.length > 0 && cluster.workload === 'ag' && (
         <ReplicaField {...props} label="Replicas in the second site" nodes={second} />
       )}

@@ -39,7 +39,8 @@ function Recommendations({
   return (
     <>
       <p class="hint">
-        Each change was simulated separately and did not make any failure scenario worse.
+        Each recommended change was simulated separately. In every failure scenario, the result was
+        at least as good as with your current settings.
       </p>
       <ol class="recommendations">
         {recommendations.map((change) => (

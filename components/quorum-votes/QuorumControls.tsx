@@ -30,7 +30,7 @@ export function QuorumControls({ controller }: QuorumControllerProps): VNode {
   return (
     <div class="votes-controls">
       <fieldset class="choice">
-        <legend>Node action</legend>
+        <legend>What happens when you select a node</legend>
         {CLICK_MODES.map(([clickMode, words]) => (
           <button
             key={clickMode}
@@ -161,11 +161,11 @@ export function FailureToleranceChart({
         {name && (
           <>
             {' '}
-            With {withArticle(name)}, it survives <b>{now?.withWitness}</b>.
+            With {withArticle(name)}, it survives <b>{now?.withWitness}</b>.{' '}
           </>
         )}
         {hasDynamicQuorum &&
-          ` If nodes fail simultaneously, it survives ${maxSimultaneousFailures({ servers, hasWitness: false, product })} without a witness and ${maxSimultaneousFailures({ servers, hasWitness: true, product })} with a witness.`}
+          ` If nodes fail at the same time, the cluster survives ${maxSimultaneousFailures({ servers, hasWitness: false, product })} without a witness and ${maxSimultaneousFailures({ servers, hasWitness: true, product })} with a witness.`}
       </p>
       {tolerances.map((tolerance) => (
         <button

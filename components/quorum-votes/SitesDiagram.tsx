@@ -214,7 +214,7 @@ function ThirdSite({ controller }: QuorumControllerProps): VNode {
     <fieldset class="votes-third" data-place="third">
       <legend>{SITE_NAMES.third}</legend>
       {hasServers && <p class="said">{siteStatusOf(quorumState, 'third')}</p>}
-      {isUsed ? <Voters controller={controller} place="third" /> : <p>This site is empty</p>}
+      {isUsed ? <Voters controller={controller} place="third" /> : <p>No servers at this site</p>}
       {hasServers && <Service controller={controller} place="third" />}
       {(hasServers || isThirdCut) && (
         <button

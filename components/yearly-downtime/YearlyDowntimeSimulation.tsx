@@ -122,7 +122,7 @@ function YearDetails({ title, year, isLoading, scenarioUrl }: YearDetailsProps):
   return (
     <div class="open-year" aria-busy={isLoading}>
       <p class="heading" role="status">
-        {title}, year {(number + 1).toLocaleString('en-GB')}.
+        {title}, simulated year {(number + 1).toLocaleString('en-GB')}.
         <span> {withNonBreakingUnits(summary)}</span>
       </p>
       <svg class="strip" width="100%" height={HEIGHT} aria-hidden="true">
@@ -160,7 +160,7 @@ const TABLE_ROWS: readonly (readonly [string, (row: ClusterPlotData) => string |
   ...AVAILABILITY_NINES_COLUMN_RANGES.map(
     ({ range, from, to }) =>
       [
-        `Years with ${range} availability`,
+        `Number of years with ${range} availability`,
         ({ heights }: ClusterPlotData) =>
           heights.slice(from, to).reduce((sum, height) => sum + height, 0),
       ] as const,

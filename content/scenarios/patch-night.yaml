@@ -26,7 +26,7 @@ try:
       ]
     expect: [{ outage: { atLeast: 35s, atMost: 60s } }]
   - id: stopped
-    label: Stop SQL2’s cluster service, then update the driver
+    label: Stop the cluster service on SQL2, then update the driver
     do: [0s stop-cluster-service SQL2, 10s cut SQL2.public, 11s mend SQL2.public, 18s restart SQL2]
     expect: [{ outage: { atMost: 0s } }, { at: 5m, service: online, owner: SQL1 }]
   - id: second-driver

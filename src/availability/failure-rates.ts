@@ -22,7 +22,7 @@ export const FAILURE_RATES = {
     name: 'Server crash',
     perYear: null,
     confidence: 'assumption',
-    note: 'By default, each server crashes twice a year because of a fault in Windows or a driver. The server then writes a memory dump and restarts.',
+    note: 'The simulation assumes that each server crashes twice a year because of a fault in Windows or a driver. The server then writes a memory dump and restarts.',
   },
   'server-hardware': {
     name: 'Server hardware failure',

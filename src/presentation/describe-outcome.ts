@@ -9,7 +9,7 @@ import { describeRecovery, findLeastCostlyRecovery } from './recovery-actions.ts
 function describeDismountedTime(downtime: Milliseconds): string {
   return downtime === 0
     ? 'Every database stayed mounted.'
-    : `At least one database was dismounted for ${describeDuration(downtime)}.`;
+    : `For ${describeDuration(downtime)}, one or more databases were unavailable.`;
 }
 
 function describeWriteOutage(downtime: Milliseconds): string {
@@ -21,7 +21,7 @@ function describeWriteOutage(downtime: Milliseconds): string {
 function describeDowntime(service: string, downtime: Milliseconds): string {
   return downtime === 0
     ? 'There was no outage'
-    : `${service} was down for ${describeDuration(downtime)}`;
+    : `${service} was unavailable for ${describeDuration(downtime)}`;
 }
 
 /** Adds to an outage how many messages were delayed, are queued or were lost, omitting zero counts. */
@@ -39,7 +39,7 @@ function withMessageCounts(
   ];
   if (clauses.length === 0) return `${outage}. No messages were delayed or lost.`;
   const noLoss = isRestored && lost === 0 ? ' No messages were lost.' : '';
-  const link = clauses.length === 1 ? ', and' : isRestored ? '. In total,' : '. So far,';
+  const link = clauses.length === 1 ? ', and' : '. In total,';
   return `${outage}${link} ${describeList(clauses)}.${noLoss}`;
 }
 

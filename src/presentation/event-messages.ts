@@ -46,9 +46,9 @@ export function isEventIdDocumented(id: number, profile: Profile): boolean {
 }
 
 /** Returns a labelled list with a leading space, such as ` Windows event ID: 1135.` */
-function labelEventIds(version: string, ids: readonly number[]): string {
+function labelEventIds(label: (noun: string) => string, ids: readonly number[]): string {
   if (ids.length === 0) return '';
-  return ` ${version} event ${ids.length > 1 ? 'IDs' : 'ID'}: ${describeList(ids.map(String))}.`;
+  return ` ${label(ids.length > 1 ? 'event IDs' : 'event ID')}: ${describeList(ids.map(String))}.`;
 }
 
 /** Lists an event's Windows event IDs. Names the version if an ID is known only for a later one. */
@@ -59,8 +59,8 @@ function describeLoggedEvents(event: SimulationEvent, plan: Plan): string {
   const laterIds = ids.filter((id) => !isDocumented(id));
   const version = laterIds.length > 0 ? WINDOWS_VERSION_NAMES[profile] : 'Windows';
   return (
-    labelEventIds(version, ids.filter(isDocumented)) +
-    labelEventIds('Windows Server 2016', laterIds)
+    labelEventIds((noun) => `${version} ${noun}`, ids.filter(isDocumented)) +
+    labelEventIds((noun) => `Equivalent ${noun} in Windows Server 2016`, laterIds)
   );
 }
 

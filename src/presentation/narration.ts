@@ -151,7 +151,10 @@ function narrateResourceStarts(
   const longest = Math.max(...times);
   const slowest = together[times.indexOf(longest)] ?? first.subject;
   const names = together.map((id) => resourceName(plan, id));
-  const subject = names.length > 1 ? `The slowest, ${resourceName(plan, slowest)},` : 'Startup';
+  const subject =
+    names.length > 1
+      ? `The slowest to start is ${resourceName(plan, slowest)}, which`
+      : 'This step';
   const long = longest > 0 ? ` ${subject} takes ${describeDuration(longest)}.` : '';
   return [
     {
@@ -215,7 +218,7 @@ function narrateUnresolvedOutage(execution: Execution, last: NarratedEvent): Nar
     happened: steadyAt,
     text: 'Manual recovery is required',
     why: isMore
-      ? `${cause}. Eventually, ${lowercaseFirstWord(last.text)}.`
+      ? `${cause}. This eventually leads to an outage: ${lowercaseFirstWord(last.text)}.`
       : `${cause}. There is no automatic recovery from this failure.`,
     about: last.about,
   };

@@ -49,7 +49,8 @@ export function describeRecoveryCost({ takesMs, loss }: RecoveryTimeAndLoss): st
     ...counted(loss.commits, 'commit'),
   ];
   const time = takesMs < 1_000 ? 'less than 1 s' : describeDuration(takesMs);
-  const data = lost.length > 0 ? `the loss of ${describeList(lost)}` : 'no data loss';
+  const data =
+    lost.length > 0 ? `and you permanently lose ${describeList(lost)}` : 'and no data is lost';
   const removed = loss.copies === 1 ? '1 database copy' : `${loss.copies} database copies`;
-  return `The simulated recovery takes ${time}, with ${data}.${loss.copies > 0 ? ` The recovery removes ${removed}.` : ''}`;
+  return `In the simulation, recovery takes ${time} ${data}.${loss.copies > 0 ? ` The recovery removes ${removed}.` : ''}`;
 }

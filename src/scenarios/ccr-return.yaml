@@ -23,7 +23,7 @@ try:
         }
       - { at: 4h, copyStatus: Healthy, copyQueue: 0 }
   - id: many-logs-lost
-    label: Power off NODE1 after 20 minutes of slow log shipping, then accept the data loss
+    label: Slow down log shipping, power off NODE1, then force the database to mount
     do: [16m power-off NODE1, 26m activate-copy SG1, 2h power-on NODE1]
     expect:
       - { at: 3h, service: online, owner: NODE2, copyStatus: Failed, reseed: full }

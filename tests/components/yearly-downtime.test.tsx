@@ -71,7 +71,7 @@ const selectedYearHeading = (): string =>
 
 test('the widget opens with one year selected and links its failures to a simulation', () => {
   renderWidget();
-  expect(selectedYearHeading()).toMatch(/^One server, year \d+\. Of \d+ failures?, /);
+  expect(selectedYearHeading()).toMatch(/^One server, simulated year \d+\. Of \d+ failures?, /);
   const [fault] = document.querySelectorAll('.open-year a');
   expect(fault?.getAttribute('href')).toMatch(
     /^\.\.\/\.\.\/embed\/one-server\/#run=one-server@\d+;play;at=\d+;do=/,

@@ -5,7 +5,7 @@ test.each([
   [0, 0, ''],
   [1, 0, '1 message'],
   [0, 3, '3 mailbox changes'],
-  [2, 1, '2 messages and 1 mailbox change'],
+  [2, 1, '2 messages and 1 other change'],
 ])(
   'the data loss text names %i lost messages and %i lost edits separately',
   (mailLost, editsLost, text) => {

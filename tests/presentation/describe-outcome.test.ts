@@ -15,12 +15,12 @@ test('the summary of a run without an outage omits counts that are zero', () => 
 
 test('the summary of a failover gives the downtime and the delayed messages', () => {
   expect(summaryOf(cluster().at('0s', 'power-off NODE1').run())).toMatch(
-    /^Mail was down for [1-9]\d* s, and [1-9]\d* messages were delivered late\. No messages were lost\.$/,
+    /^Mail was unavailable for [1-9]\d* s, and [1-9]\d* messages were delivered late\. No messages were lost\.$/,
   );
 });
 
 test('the summary of an unresolved outage gives the recovery steps, the recovery time and the data loss', () => {
   expect(summaryOf(standaloneServer().do('0s fail E').run())).toMatch(
-    /^Mail is unavailable, and [1-9]\d* messages are waiting for delivery\. To recover, replace disk E and restore .+ from backup\. In the simulation, recovery takes \d+ min \d+ s and you lose no data\.$/,
+    /^Mail is unavailable, and [1-9]\d* messages are waiting for delivery\. To recover, replace disk E and restore .+ from backup\. In the simulation, recovery takes \d+ min \d+ s and no data is lost\.$/,
   );
 });

@@ -112,10 +112,10 @@ describe('explanations of the restart policy', () => {
       'resource-failed',
     );
     expect(first).toContain(
-      'The cluster will try to restart the resource. The limit is 1 restart in 15 min.',
+      'The cluster will try to restart information-store. The restart policy allows 1 restart within a period of 15 min.',
     );
     expect(second).toContain(
-      'has reached its limit of 1 restart in 15 min. The simulation assumes that the group does not fail over.',
+      'has reached its restart limit. In the simulation, reaching the limit does not trigger a failover.',
     );
     expect(second).toContain('The cluster will try again 1 h after the last failure');
   });
@@ -135,7 +135,7 @@ describe('explanations of the restart policy', () => {
       '1s crash information-store',
     );
     expect(explanationsOf(ran, 'resource-failed')[0]).toContain(
-      'No restarts are allowed for information-store, so the cluster tries to fail over the whole group',
+      'No restarts are allowed for information-store, so the cluster tries to fail over the whole resource group',
     );
   });
 
@@ -284,7 +284,7 @@ describe('explanations that depend on which hardware and nodes are still working
     for (const gone of ['hang NODE1', 'power-off NODE1'])
       expect(
         explanationsOf(runCluster({}, `0s ${gone}`, '6s shut-down NODE2'), 'node-left')[0],
-      ).toContain('No other node is reachable');
+      ).toContain('cannot reach any other node');
   });
 
   test('the message for a node joining the cluster says whether failback is enabled', () => {
@@ -295,7 +295,7 @@ describe('explanations that depend on which hardware and nodes are still working
       '1s restart NODE1',
     );
     expect(explanationsOf(allowed, 'node-joined')[0]).toContain(
-      'Automatic failback to NODE1 is enabled for EXMBX',
+      'configured to move EXMBX back to NODE1 automatically',
     );
     expect(explanationsOf(runCluster({}, '0s restart NODE1'), 'node-joined')[0]).toContain(
       'failback is off',

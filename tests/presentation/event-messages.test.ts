@@ -65,7 +65,7 @@ describe('messages match the cluster configuration', () => {
     const headlines = ran.all('votes-counted').map((one) => sentenceFor(ran.plan, one).text);
     expect(headlines).toEqual([
       'NODE1 has only 1 of the 3 votes',
-      "NODE2's partition has 2 of the 3 votes",
+      'NODE2 counts 2 available votes out of 3',
     ]);
   });
 
@@ -84,8 +84,8 @@ describe('messages match the cluster configuration', () => {
       const ran = cluster({ nodes }).at('0s', 'power-off NODE1').run();
       return sentenceFor(ran.plan, ran.the('regroup-ended')).text;
     };
-    expect(left(2)).toBe('NODE2 checks for other cluster members and finds none');
-    expect(left(4)).toBe('NODE2, NODE3 and NODE4 confirm the cluster membership');
+    expect(left(2)).toBe('NODE2 regroups and finds no other cluster members');
+    expect(left(4)).toBe('NODE2, NODE3 and NODE4 agree on the new membership');
   });
 
   test('the same decision made by several nodes is narrated only once', () => {

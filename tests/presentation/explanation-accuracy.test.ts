@@ -23,7 +23,7 @@ function explanationsOf(
 describe('after a node boots', () => {
   test('the explanation says that the cluster service tries to join or form a cluster', () => {
     const [why] = explanationsOf({}, ['0s restart NODE1'], 'node-booted');
-    expect(why).toContain('then tries to join or form a cluster');
+    expect(why).toContain('The cluster service will start next');
   });
 
   test('after a reboot, the cluster service starts even if it had been stopped manually', () => {
@@ -35,7 +35,9 @@ describe('after a node boots', () => {
 describe('the startup time of a resource', () => {
   test('a resource’s startup time is described as an assumption if it comes from an assumed parameter value', () => {
     for (const why of explanationsOf({}, ['0s move EXMBX'], 'resource-online'))
-      expect(why).toMatch(/ The simulation assumes that (?:startup|mounting) takes [\d.]+ m?s\.$/);
+      expect(why).toMatch(
+        / The simulation assumes that (?:this step|mounting) takes [\d.]+ m?s\.$/,
+      );
   });
 
   test('a resource’s startup time is not described as an assumption if the node was frozen during startup', () => {
@@ -44,24 +46,22 @@ describe('the startup time of a resource', () => {
       ['0s shut-down NODE1', '1800ms hang NODE2', '30s wake NODE2'],
       'resource-online',
     );
-    expect(why).toMatch(/ Startup took \d{2}(?:\.\d)? s\.$/);
+    expect(why).toMatch(/ This step took \d{2}(?:\.\d)? s\.$/);
   });
 
   test('a database’s mount time is not described as an assumption if most of it is log replay', () => {
     const explanations = explanationsOf({}, ['0s power-off NODE1'], 'resource-online');
-    expect(explanations.at(-1)).toMatch(
-      / Mounting took 12 s, including the time to replay logs\.$/,
-    );
+    expect(explanations.at(-1)).toMatch(/ Recovery and mounting took 12 s\.$/);
   });
 });
 
 describe('the explanation of a pulled cable says which nodes remain connected', () => {
   test.each<[string, readonly string[], string]>([
     ['the other node is connected', [], 'NODE2 is still connected to the network'],
-    ['the other node was already disconnected', ['0s cut NODE2.private'], 'no other running node'],
-    ['the other node is powered off', ['0s power-off NODE2'], 'no other running node'],
-    ['the other node is shut down', ['0s shut-down NODE2'], 'no other running node'],
-    ['the network itself is cut', ['0s cut private'], 'no other running node'],
+    ['the other node was already disconnected', ['0s cut NODE2.private'], 'No other running node'],
+    ['the other node is powered off', ['0s power-off NODE2'], 'No other running node'],
+    ['the other node is shut down', ['0s shut-down NODE2'], 'No other running node'],
+    ['the network itself is cut', ['0s cut private'], 'No other running node'],
     [
       'the other node has restarted',
       ['0s power-off NODE2', '1s power-on NODE2'],
@@ -79,16 +79,21 @@ describe('the explanation of why a group stays failed', () => {
       'the default limit is one failover for each other node',
       on2008,
       [],
-      'has already failed over once',
+      'has reached its limit of 1 failover',
     ],
     [
       'the limit on Windows Server 2003 is ten failovers',
       {},
       [],
-      'has already failed over 10 times',
+      'has reached its limit of 10 failovers',
     ],
     ['the limit is 0', {}, ['0s set EXMBX.FailoverThreshold 0'], 'is not allowed to fail over'],
-    ['the limit is 1', {}, ['0s set EXMBX.FailoverThreshold 1'], 'has already failed over once'],
+    [
+      'the limit is 1',
+      {},
+      ['0s set EXMBX.FailoverThreshold 1'],
+      'has reached its limit of 1 failover',
+    ],
     ['the other node is paused', {}, ['0s pause-node NODE2'], 'No other node can host the group'],
   ])(
     'the explanation of why a resource group stays failed gives the reason when %s',

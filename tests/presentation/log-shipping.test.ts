@@ -66,7 +66,9 @@ test('the predicted data loss matches the actual loss, whenever the power is cut
 test('the CCR failover caption describes each case: database cannot mount, planned move, passive node unavailable', () => {
   const at = (line: string, when: string): string =>
     dataLossIn(frameOfExecution(run(line).execution, parseDuration(when))).caption;
-  expect(at('11m power-off NODE1', '10m')).toBe('11 logs missing: too many for automatic failover');
+  expect(at('11m power-off NODE1', '10m')).toBe(
+    'No automatic failover: the copy is 11 logs behind',
+  );
   const given = run('11m power-off NODE1', '20m activate-copy SG1');
   const { mailSentAgain, editsLost } = given.at('30m');
   expect(dataLossIn(frameOfExecution(given.execution, parseDuration('19m')))).toMatchObject({

@@ -30,7 +30,7 @@ test('a mailbox deletion reaches the standby database after the 24-hour lag', ()
   expect(remainingMailboxes(logStreamAt('59m'))).toEqual(['Ana Kim Lee', 'Ana Kim Lee']);
   const halfway = logStreamAt('13h');
   expect(halfway.purges).toEqual([0.5]);
-  expect(halfway.caption).toBe('The deletion will reach the standby copy in 12 h');
+  expect(halfway.caption).toBe('The standby copy will replay the deletion in 12 h');
   expect(remainingMailboxes(halfway)).toEqual(['Ana Lee', 'Ana Kim Lee']);
   const frame = frameAt('570m');
   expect(frame.copy && describeReplicationDiagram(frame, frame.copy)).toContain(
@@ -67,7 +67,7 @@ test('with a replay lag of 0, a mailbox deletion is still not replayed until 50 
   expect(logStreamAt('59m')).toMatchObject({ waiting: 50, ages: ['now', '6 min', '13 min'] });
   expect(logStreamAt('59m').caption).toBe('Built-in lag on STANDBY: 50 logs (13 min)');
   expect(logStreamAt('61m').caption).toBe(
-    'The deletion will reach the standby copy after 47 more logs',
+    'The standby copy will replay the deletion after 47 more logs',
   );
   expect(remainingMailboxes(logStreamAt('72m'))).toEqual(['Ana Lee', 'Ana Kim Lee']);
   expect(remainingMailboxes(logStreamAt('74m'))).toEqual(['Ana Lee', 'Ana Lee']);

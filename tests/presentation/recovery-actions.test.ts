@@ -161,15 +161,19 @@ describe('the recommended recovery', () => {
 describe('the time and data loss of a recovery', () => {
   test.each([
     // Two actions a minute apart, a 30-minute restore and a 10-second mount.
-    ['dag', LOSE_DB1, /^In the simulation, recovery takes 31 min 10 s and you lose \d+ logs\.$/],
+    [
+      'dag',
+      LOSE_DB1,
+      /^In the simulation, recovery takes 31 min 10 s and you permanently lose \d+ logs\.$/,
+    ],
     [
       'dag-late',
       ['0s fail DB1.MBX4', ...LOSE_DB1],
       /^In the simulation, recovery takes 31 min 10 s and you /,
     ],
-    ['one-server', ['0s fail L'], / and you lose [\d,]+ messages\.$/],
-    ['one-server', ['0s fail E'], / and you lose no data\.$/],
-    ['lcr', ['0s fail L'], / and you lose 1 mailbox change\.$/],
+    ['one-server', ['0s fail L'], / and you permanently lose [\d,]+ messages\.$/],
+    ['one-server', ['0s fail E'], / and no data is lost\.$/],
+    ['lcr', ['0s fail L'], / and you permanently lose 1 mailbox change\.$/],
   ])(
     'in the scenario %s, after the actions %j, the description of recovery time and data loss matches %s',
     (id, lines, expected) => {

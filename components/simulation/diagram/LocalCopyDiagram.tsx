@@ -12,7 +12,7 @@ export function LocalCopyDiagram({ node, ...props }: LogShippingProps & { node: 
         <StateIcon tone={node.tone} />
         <b>{node.id}</b>
         {node.tone !== 'online' && node.word}
-        <span data-term="transaction log">● message ■ mailbox change</span>
+        <span data-term="transaction log">● message ■ other change</span>
       </p>
       <p class="copy-names">
         <b data-term="active copy">Active copy</b>

@@ -23,8 +23,8 @@ function PrivateNetworkLabel({ heartbeat }: { readonly heartbeat: HeartbeatView 
       <span class={whole ? 'wide' : undefined}>
         {name}: {whole && 'heartbeats'}
       </span>
-      {whole && <span class="narrow">Heartbeats:</span>}
-      <b>{whole ? (missed > 0 ? `${missed} missed, limit ${limit}` : word) : 'down'}</b>
+      {whole && <span class="narrow">Heartbeats: </span>}
+      <b>{whole ? (missed > 0 ? `${missed} of ${limit} missed` : word) : 'down'}</b>
       {whole && missed > 0 && limit <= 9 && (
         <MissedHeartbeatCounter missed={missed} limit={limit} perRow={limit} />
       )}

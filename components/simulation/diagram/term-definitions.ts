@@ -32,7 +32,8 @@ const TERM_DEFINITIONS: Readonly<Partial<Record<string, string>>> = {
   'usable log': 'These logs predate the mailbox deletion, so they are safe to replay.',
   'sample mailboxes': 'These sample mailboxes show what this copy of the database contains.',
 
-  commits: 'The primary sends each commit to the secondaries, and synchronous ones acknowledge it.',
+  commits:
+    'The primary replica sends each commit to the secondaries, and each synchronous secondary acknowledges it.',
   'lease timeout':
     'The primary stops accepting writes if its lease is not renewed within this period (half of the LeaseTimeout property).',
   'session timeout':

@@ -22,7 +22,7 @@ export function StartPrompt(props: StartPromptProps): VNode {
   if (hasLocalCopy)
     return (
       <>
-        <p class="what">{question ?? 'What would you lose if a failure happened now?'}</p>
+        <p class="what">{question ?? 'How much data would you lose if a disk failed now?'}</p>
         <p class="why">
           Shaded logs have not been copied yet. Select Play to watch log shipping. To simulate a
           failure, use the buttons below.

@@ -61,7 +61,7 @@ const ANSWER_SCHEMA = strictMappingSchema('an answer', {
   details: [textWithCode, 'The full answer, including any conditions and exceptions.'],
   timing: [
     optional(TIMING_SCHEMA),
-    'The detection and recovery times to show in the comparison chart. Only one answer for each product can have this key.',
+    'The detection and recovery times to show in the comparison chart. You can set this key in only one answer per product.',
   ],
   steps: [
     optional(nonEmptyListSchema('steps', textWithCode)),

@@ -86,7 +86,7 @@ function sayLoss({
       : 'The current log';
   const lost = [
     ...(mailLost > 0
-      ? [describeCount(mailLost, mailSentAgain > 0 ? 'other message' : 'message')]
+      ? [describeCount(mailLost, mailSentAgain > 0 ? 'older message' : 'message')]
       : []),
     ...(editsLost > 0
       ? [
@@ -114,7 +114,7 @@ const copyRoleOf = (plan: Plan, group: string): string =>
 
 /** Describes how many logs can be missing from a copy that is mounted automatically. */
 export const describeAutoMountLogLossLimit = (accepted: number): string =>
-  `the AutoDatabaseMountDial setting allows ${accepted === 0 ? 'no missing logs' : `up to ${describeCount(accepted, 'missing log')}`}`;
+  `the AutoDatabaseMountDial setting allows ${accepted === 0 ? 'no missing logs' : `no more than ${describeCount(accepted, 'missing log')}`}`;
 
 const sayMissing = (missing: number, accepted: number): string =>
   `The passive copy is missing ${describeCount(missing, 'log')}, ${missing > accepted ? 'but' : 'and'} ${describeAutoMountLogLossLimit(accepted)}.`;
@@ -124,8 +124,8 @@ export const activationEventMessages = {
     const keptBy = copyHostKindOf(plan, group);
     const copy = copyRoleOf(plan, group);
     const steps = asked
-      ? `To do this, you dismount the active copy, transfer the remaining logs and mount the ${copy} copy.`
-      : 'This is a forced activation, so the remaining logs are not transferred first.';
+      ? `Activation is a manual process: you dismount the active copy, transfer the remaining logs and mount the ${copy} copy.`
+      : 'A forced activation skips any logs that have not been copied yet.';
     const takes = describeAssumedDuration('activation', takesMs);
     return {
       text: `You activate the ${copy} copy of ${group}`,
@@ -143,7 +143,7 @@ export const activationEventMessages = {
     canReadLogs
       ? {
           text: `${node} copies the remaining logs`,
-          why: `No data is lost, because the active copy's logs are still available. ${node} will mount the database after it has received them all.`,
+          why: "The active copy's logs are still available, so no data is lost.",
         }
       : {
           text: `${node} activates its passive copy automatically`,
@@ -167,7 +167,7 @@ export const activationEventMessages = {
   }),
   'copy-diverged': ({ values: { node, logs, depth } }) => ({
     text: `The copy on ${node} has diverged and must be reseeded`,
-    why: `The last ${logs} logs on ${node} do not match those of the active copy. Exchange can discard at most ${describeCount(depth, 'log')} without a reseed. This feature is called lost log resilience.`,
+    why: `The last ${logs} logs on ${node} do not match those of the active copy. Exchange can safely discard no more than ${describeCount(depth, 'mismatched log')}.`,
   }),
   'copy-restored': ({ values }, plan) => ({
     text: `The ${copyRoleOf(plan, values.group)} copy is ${values.logsLost > 0 || values.openLogLost ? 'missing the latest data' : 'up to date'}`,
@@ -180,16 +180,16 @@ export const activationEventMessages = {
       text: `The copy on ${where} is now the active copy`,
       why:
         keptBy === 'cluster'
-          ? 'The previously active copy becomes passive. It will receive new logs whenever its node is running.'
+          ? `The old active copy becomes the passive copy and will receive new logs from ${values.node}.`
           : `${keptBy === 'standby' ? `Clients must now connect to ${values.node} instead of the original server. ` : ''}The database has no passive copy until an administrator seeds a new one.`,
     };
   },
   'mailboxes-pointed': ({ values: { group, server } }, plan) => ({
     text: `The mailboxes are reassigned from ${nameOf(plan, group)} to ${server}`,
-    why: `${describeAssumedDuration('updating them in Active Directory', plan.scenario.parameters.mailboxes * plan.scenario.parameters.mailboxPointDuration)} Another way to recover is to rebuild the failed server with Setup /m:RecoverServer.`,
+    why: `${describeAssumedDuration('updating them in Active Directory', plan.scenario.parameters.mailboxes * plan.scenario.parameters.mailboxPointDuration)} Instead of reassigning the mailboxes, you could rebuild the failed server with Setup /m:RecoverServer.`,
   }),
   'mail-sent-again': ({ values }, plan) => ({
     text: `The transport dumpster redelivers ${describeCount(values.messages, 'missing message')}`,
-    why: `Other recent mail is also resent, so some users might see duplicates. The dumpster cannot recover drafts, flags or appointments.${plan.quorum ? ' Exchange event IDs: 9796 and 2099.' : ''}`,
+    why: `It also redelivers other recent mail, so some users might see duplicates. It cannot recover drafts, flags or appointments.${plan.quorum ? ' Exchange event IDs: 9796 and 2099.' : ''}`,
   }),
 } satisfies EventMessagesByKind<keyof ActivationEvents>;

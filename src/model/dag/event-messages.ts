@@ -191,10 +191,10 @@ export const dagEventMessages = {
   })),
   'late-copy-hurried': ({ values }, plan) => ({
     text: `The lagged copy of ${copyName(plan, values.copy)} starts to catch up`,
-    why: 'This is called automatic play-down. It starts when a database has had fewer than three healthy copies for 24 hours. Afterwards, you cannot use the lagged copy to recover to an earlier point in time.',
+    why: 'The database has had fewer than three healthy copies for 24 hours, which triggers automatic play-down. After play-down, you cannot use the lagged copy to recover to an earlier point in time.',
   }),
   'purge-replayed-late': ({ values }, plan) => ({
     text: `The lagged copy of ${copyName(plan, values.copy)} replays the mailbox deletion`,
-    why: `The mailbox was deleted from the active copy ${describeDuration(values.afterMs)} earlier. You can no longer recover it from the lagged copy.`,
+    why: `You can no longer use this copy to recover the mailbox, which was deleted ${describeDuration(values.afterMs)} ago.`,
   }),
 } satisfies EventMessagesByKind<keyof DagEvents>;

@@ -110,8 +110,8 @@ function sayServiceLevel(
     };
   return isMailboxServer(plan, values.group)
     ? {
-        text: `Users cannot access their mail on ${nameOf(plan, values.group)}`,
-        why: `New mail waits ${plan.scenario.parameters.queueIsLostWithServer ? 'for delivery' : 'in the transport queue'} until the server is reachable and its database is mounted.`,
+        text: `Users cannot access their mail on server ${nameOf(plan, values.group)}`,
+        why: `New mail ${plan.scenario.parameters.queueIsLostWithServer ? 'is queued' : 'waits in the transport queue'} until the server is reachable and its database is mounted.`,
       }
     : {
         text: `${capitalised(groupName(plan, values.group))} is unavailable to clients`,
@@ -123,7 +123,7 @@ export const exchangeEventMessages = {
   'recovery-started'({ values: { resource, logs, takesMs, after } }, plan) {
     return {
       text: `Log replay starts for ${databaseName(plan, resource)}`,
-      why: `${REPLAY_REASONS[after](describeCount(logs, 'log'))} ${describeAssumedDuration('replay', takesMs)}`,
+      why: `${REPLAY_REASONS[after](describeCount(logs, 'log'))} At the assumed replay speed, this takes ${describeDuration(takesMs)}.`,
       ...(after === 'checkpoint' && {
         otherwise:
           'After a clean shutdown, such as during a handoff, the database has no logs to replay.',
@@ -195,6 +195,6 @@ export const exchangeEventMessages = {
   }),
   'queue-delivered': ({ values }) => ({
     text: `${values.keptBy === null ? 'The transport queue delivers' : 'The senders’ mail servers deliver'} ${describeCount(values.messages, 'delayed message')}`,
-    why: `${values.keptBy === null ? 'This mail arrived during the outage' : 'These servers retried throughout the outage and can now reach the standby site'}. The longest delay was ${describeDuration(values.longestWaitMs)}.`,
+    why: `${values.keptBy === null ? 'This mail arrived during the outage' : 'These servers queued the messages during the outage'}. The longest delay was ${describeDuration(values.longestWaitMs)}.`,
   }),
 } satisfies EventMessagesByKind<keyof ExchangeEvents>;

@@ -21,7 +21,7 @@ export const exchangeParameters = {
     default: 15_000,
     range: [100, 3_600_000],
     confidence: 'assumption',
-    note: 'This value determines how quickly a mounted database generates logs. The default represents 240 mailboxes during a working day. At that rate, each log holds five messages, or about 200 kB of log data per message.',
+    note: 'This value determines how quickly a mounted database generates logs. The default represents 240 mailboxes during a working day. The simulation assumes that each log holds five messages of about 200 kB each.',
   },
   recoveryDurationPerLog: {
     label: 'Time to replay one log during database recovery',

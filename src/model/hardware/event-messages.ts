@@ -14,7 +14,7 @@ import type { EventPayloads, Sentence, EventMessagesByKind } from '../subsystem.
 import type { HardwareEvents } from './events.ts';
 import { remoteWitnessTypeOf } from '../witnesses/index.ts';
 
-const RECONNECTED_MESSAGE = 'The connection is working again.';
+const RECONNECTED_MESSAGE = 'Network traffic can flow again.';
 
 function describeNextBootStep(
   { quorum }: Plan,
@@ -82,7 +82,7 @@ export const hardwareEventMessages = {
     why:
       (rule === 'power-returns'
         ? 'Power is restored, and the server is configured to start automatically. '
-        : '') + 'Services will start after Windows has booted.',
+        : '') + 'The server is not available until Windows is running.',
   }),
   'node-booted': defineLogOnlyMessage(({ values }, plan) => ({
     text: `${values.node} finishes booting`,
@@ -95,7 +95,7 @@ export const hardwareEventMessages = {
   'node-hung': defineUndetectedFaultMessage(({ values }, plan) => ({
     text: `You freeze ${values.node}`,
     why: plan.quorum
-      ? `The simulation freezes the whole operating system, so ${values.node} sends no heartbeats. In real clusters, heartbeats often continue because only part of the system freezes.`
+      ? `The simulation freezes the whole operating system, so ${values.node} sends no heartbeats. A real freeze, however, often affects only part of the system, and the node might keep sending heartbeats.`
       : 'The server is still powered on, but it does not respond to any requests.',
   })),
   'node-crashed': defineUndetectedFaultMessage(({ values }) => ({
@@ -104,7 +104,7 @@ export const hardwareEventMessages = {
   })),
   'node-woke': ({ values }, plan) => ({
     text: `You unfreeze ${values.node}`,
-    why: `${values.node} resumes after being frozen for ${describeDuration(values.hungMs)}. ${plan.quorum ? 'It does not know what the other nodes did during that time.' : 'It is unaware that any time has passed.'}`,
+    why: `The server was frozen for ${describeDuration(values.hungMs)}${plan.quorum ? ' and received no updates from the other nodes during that time' : ''}.`,
   }),
   'feed-failed': defineUndetectedFaultMessage(({ values }, plan) => ({
     text: `You simulate a failure of ${nameForUseMidSentence(nameOf(plan, values.feed))}`,
@@ -182,7 +182,7 @@ export const hardwareEventMessages = {
       return {
         text,
         why: plan.quorum
-          ? `No node can access the disks, and there is no second copy of the data. The simulation assumes that the data is intact, so no restore is needed.${plan.mailboxServers.length > 0 ? ' Microsoft estimates that restoring from backup would cost about a day of downtime and half a day of mail.' : ''}`
+          ? `No node can access the disks, and there is no second copy of the data. The simulation assumes that the data is intact.${plan.mailboxServers.length > 0 ? ' If a restore were needed, Microsoft estimates that it would take about a day and that about 12 hours of mail would be lost.' : ''}`
           : 'The server cannot access the disks, and there is no second copy of the data. The simulation assumes that the data is intact.',
       };
     },

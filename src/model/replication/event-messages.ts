@@ -59,7 +59,7 @@ export const replicationEventMessages = {
   }),
   'replication-service-started': ({ values }) => ({
     text: `You start the Replication service on ${values.node}`,
-    why: 'The service can now continue copying logs from where it stopped.',
+    why: 'Log copying and replay can now resume.',
   }),
   'copy-suspended': ({ values }) => ({
     text: `You suspend replication for ${values.group}`,
@@ -92,7 +92,7 @@ export const replicationEventMessages = {
   }),
   'quiet-log-closed': ({ values }) => ({
     text: `Exchange closes log ${values.log} before it is full`,
-    why: `Only closed logs can be copied, so Exchange closes the current log after ${describeDuration(values.quietMs)} of inactivity. This is called a log roll.`,
+    why: `After ${describeDuration(values.quietMs)} of inactivity, Exchange closes the current log so that it can be copied. This is called a log roll.`,
   }),
   'message-written': ({ values }) => ({
     text: 'A message arrives',
@@ -117,7 +117,7 @@ export const replicationEventMessages = {
         : '';
     return {
       text: `The mailbox is deleted from the ${keptBy === 'standby' ? 'standby' : 'passive'} copy`,
-      why: `After a delay of ${describeDuration(afterMs)}, Exchange has replayed the log that contains the deletion.${though} You can now recover the mailbox only from a backup.`,
+      why: `Exchange replayed the deletion ${describeDuration(afterMs)} after it happened.${though} The only way to recover the mailbox now is from a backup.`,
     };
   },
   'log-damaged': ({ values }) => ({

@@ -10,7 +10,7 @@ export const replicationParameters = {
     default: 1_000,
     range: [1, 3_600_000],
     confidence: 'assumption',
-    note: 'This time includes detecting the new log, copying the 1 MB file between disks and inspecting it.',
+    note: 'This is the time to detect a new 1 MB log file, copy it between disks and inspect it.',
   },
   replayDurationPerLog: {
     label: 'Time to replay one log into the passive copy',
@@ -38,7 +38,7 @@ export const replicationParameters = {
     note: 'A log is closed only if it contains data, so a completely idle storage group generates no logs.',
   },
   quietLogReading: {
-    label: 'Start condition for the log roll timer',
+    label: 'When the log roll timer starts',
     unit: 'count',
     default: 1,
     range: [1, 3],

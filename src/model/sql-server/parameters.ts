@@ -52,7 +52,7 @@ export const sqlServerParameters = {
     default: 500,
     range: [1, 60_000],
     confidence: 'assumption',
-    note: 'The simulation assumes that a responsive replica takes the primary role in 0.5 s, and gives up the role in the same time. A real replica takes longer if its databases have many transactions to redo or undo.',
+    note: 'The simulation assumes that a responsive replica needs 0.5 s to take or give up the primary role. A real replica takes longer if its databases have many transactions to redo or undo.',
   },
   commitsPerSecond: {
     label: 'Commits per second',
@@ -79,7 +79,7 @@ export const sqlServerParameters = {
     note: 'On a real server, the catch-up speed depends on the network and the disks.',
   },
   soloCommitNeedsCluster: {
-    label: 'Require stable cluster membership before committing without a secondary replica',
+    label: 'Let the primary replica commit alone only when cluster membership is stable',
     unit: 'switch',
     default: 1,
     range: [0, 1],

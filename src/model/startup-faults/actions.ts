@@ -81,7 +81,7 @@ function defaultReasonOf({ plan, part }: ButtonContext): StartFailureReason | un
 
 export const startFaultActions = {
   refuse: {
-    does: 'Adds a fault that prevents a resource or the cluster service from starting, or a replica from reconnecting. The fault can apply to one node or to all nodes.',
+    does: 'Adds a startup fault. The affected resource or cluster service cannot start, and an affected replica cannot reconnect. The fault can apply to one node or to all nodes.',
     example: 'refuse information-store hangs NODE2',
     takes: ['resource', 'node', 'sql-server'],
     options: START_FAULT_NAMES,

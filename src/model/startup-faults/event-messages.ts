@@ -12,7 +12,7 @@ export const startFaultEventMessages = {
       const where = only === null || only === part ? '' : ` (on ${only} only)`;
       return {
         text: `You ${done(withDefiniteArticle(nameOf(plan, part)))}${where}`,
-        why: `There is no immediate effect. ${waits}`,
+        why: waits,
       };
     },
   },

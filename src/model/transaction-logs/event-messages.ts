@@ -36,7 +36,7 @@ function nameIn({ resources }: Plan, part: string): string {
 const DISMOUNT_MESSAGES: Readonly<Record<DismountReason, (letter: string) => Sentence>> = {
   'disk-full': (letter) => ({
     text: `Log disk ${letter} is full`,
-    why: 'Exchange cannot create the next log, so it dismounts the database cleanly. No data is lost, but no new mail can be delivered. Database engine (ESE) event ID: 428.',
+    why: 'Exchange cannot create the next log file, so it dismounts the database cleanly. No data is lost, but no new mail can be delivered. Database engine (ESE) event ID: 428.',
   }),
   'log-missing': (letter) => ({
     text: `The current log on disk ${letter} is missing`,

@@ -274,7 +274,7 @@ export function dismountForLogFailure(
   markDismounted(context, database, mountedBy, how, since);
   failResource(held, {
     how: 'access',
-    why: 'The Information Store dismounted the database.',
+    why: 'Exchange has dismounted the database.',
     because: [since],
   });
 }

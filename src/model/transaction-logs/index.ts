@@ -97,7 +97,7 @@ const logActions = {
     takes: ['storage-group', 'resource'],
     options: ['open', 'closed'],
     button: {
-      label: () => 'Let antivirus remove the current log',
+      label: () => 'Remove the current log (as antivirus might)',
       breaks: true,
       isQuiet: true,
       isThere(now) {

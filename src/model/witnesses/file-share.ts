@@ -19,11 +19,11 @@ export const fileShareWitness: RemoteWitnessType<'node-and-file-share-majority'>
   actions: {
     fail: {
       verb: 'disconnect',
-      why: 'The witness can no longer vote. The nodes detect the failure the next time they access the file share.',
+      why: 'The witness can no longer vote. The nodes will detect this the next time they try to access the file share.',
     },
     repair: {
       verb: 'reconnect',
-      why: 'The file share is reachable, but the witness cannot vote until the cluster reconnects to it.',
+      why: 'The file share is reachable again, but the witness cannot vote until the cluster brings it online.',
     },
   },
   // 1562: the health check failed. 1563: the witness did not come online. 1564: arbitration failed.

@@ -22,12 +22,12 @@ function summarizeLoss(loss: DataLoss): ImpactSummary {
   const { mailLost, editsLost } = loss;
   if (mailLost > 0 && editsLost > 0)
     return {
-      costs: `Loses ${(mailLost + editsLost).toLocaleString('en-GB')} messages and changes`,
+      costs: `You lose ${(mailLost + editsLost).toLocaleString('en-GB')} messages and changes`,
       isDear: true,
     };
   if (mailLost + editsLost > 0)
     return {
-      costs: `Loses ${describeLoss(loss)}${mailLost === 0 ? ' but no mail' : ''}`,
+      costs: `You lose ${describeLoss(loss)}`,
       isDear: true,
     };
   const costs = loss.mailSentAgain > 0 ? 'No data loss; mail is redelivered' : 'No data loss';
@@ -41,7 +41,7 @@ function summarizeDatabaseDiskFailure({
   if (lossIfDatabaseDiskFails) return summarizeLoss(lossIfDatabaseDiskFails);
   return hasLogsSinceBackup
     ? { costs: 'Restoring a backup takes hours', isDear: false }
-    : { costs: 'Loses data from the damaged log onwards', isDear: true };
+    : { costs: 'You lose all data after the damaged log', isDear: true };
 }
 
 /**
@@ -78,15 +78,15 @@ export function failureChoicesOf({
       logs.tone === 'online',
       lossIfLogDiskFails
         ? summarizeLoss(lossIfLogDiskFails)
-        : { costs: 'Loses all data since the last backup', isDear: true },
+        : { costs: 'You lose all data since the last backup', isDear: true },
     ),
-    choice(`fail ${passiveDisks.logs.id}`, 'Passive log disk fails', Boolean(lossIfLogDiskFails), {
-      costs: 'Stops replication but causes no outage',
+    choice(`fail ${passiveDisks.logs.id}`, 'Copy’s log disk fails', Boolean(lossIfLogDiskFails), {
+      costs: 'No outage, but replication stops',
       isDear: false,
     }),
     // Power loss is not offered if a damaged transaction log would make crash recovery fail.
     choice(`power-off ${node.id}`, `${node.id} loses power`, node.hasPower && survivesPowerCut, {
-      costs: 'Causes an outage but no data loss',
+      costs: 'An outage, but no data loss',
       isDear: false,
     }),
   ];

@@ -55,7 +55,7 @@ export function describeLogStream(
       isByCount && more > 0
         ? `after ${describeCount(more, 'more log')}`
         : `in ${describeTimeRemaining(left)}`;
-    return `The deletion will reach the standby copy ${when}`;
+    return `The standby copy will replay the deletion ${when}`;
   }
   if (purges.length > 0) return 'The mailbox now exists only in a backup';
   if (motion === 'stopped')

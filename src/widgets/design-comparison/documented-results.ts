@@ -19,7 +19,7 @@ const SITE_LOST = documented('one-room', {
   back: 'never',
   text: 'No recovery',
   lost: 'backup',
-  loss: 'Mail since the last backup is lost',
+  loss: 'Mail received after the last backup is lost',
 });
 
 /** A permanent deletion is replicated to every up-to-date copy like any other change. */
@@ -27,7 +27,7 @@ const PURGED = documented('purge-follows', {
   back: 'hand',
   text: 'Restore from backup',
   lost: 'backup',
-  loss: 'Mail since the backup is lost',
+  loss: 'Mail received after the last backup is lost',
 });
 
 /** A lagged standby still has the mailbox if an administrator suspends replay in time. */
@@ -53,7 +53,7 @@ export const DOCUMENTED_RESULTS: Readonly<
     'array-away': manualMoveResult(NEWEST),
     'site-lost': documented('ccr-two-sites', {
       back: 'hand',
-      text: 'Recovers if the other node is at a second site',
+      text: 'Service recovers if the nodes are at different sites',
       ...NEWEST,
     }),
     'mailbox-purged': PURGED,

@@ -46,18 +46,18 @@ export const REQUIREMENT_QUESTIONS = {
     answers: {
       backup: {
         label: 'Everything since the last backup',
-        concession: 'can accept the loss of everything since the last backup',
+        concession: 'can afford to lose everything since the last backup',
       },
       newest: {
-        label: 'Only the most recent changes',
+        label: 'A few minutes of data',
         relaxesTo: 'backup',
-        concession: 'can accept the loss of the most recent changes',
+        concession: 'can afford to lose a few minutes of data',
       },
       nothing: {
         label: 'No data loss',
         relaxesTo: 'newest',
         today: {
-          text: 'For comparison, a SQL Server availability group can guarantee no data loss if you set REQUIRED_SYNCHRONIZED_SECONDARIES_TO_COMMIT to at least 1.',
+          text: 'For SQL Server databases, an availability group can guarantee no data loss if you set REQUIRED_SYNCHRONIZED_SECONDARIES_TO_COMMIT to at least 1.',
           source: 'availabilityGroup',
         },
       },
@@ -126,11 +126,11 @@ export const TYPICAL_REQUIREMENTS: readonly {
     answers: { alone: 'nothing', lost: 'backup' },
   },
   {
-    need: 'Manual recovery is acceptable, but data loss must be limited to the most recent changes.',
+    need: 'Manual recovery is acceptable. You can afford to lose only a few minutes of data.',
     answers: { alone: 'nothing', lost: 'newest' },
   },
   {
-    need: 'Manual recovery is acceptable, but the service must survive the loss of a site. Data loss must be limited to the most recent changes.',
+    need: 'Manual recovery is acceptable, but the service must survive the loss of a site. You can afford to lose only a few minutes of data.',
     answers: { alone: 'nothing', lost: 'newest', site: 'yes' },
   },
   {
@@ -138,11 +138,11 @@ export const TYPICAL_REQUIREMENTS: readonly {
     answers: { alone: 'server', lost: 'backup' },
   },
   {
-    need: 'You need automatic failover when a server fails, and data loss must be limited to the most recent changes.',
+    need: 'You need automatic failover when a server fails. You can afford to lose only a few minutes of data.',
     answers: { alone: 'server', lost: 'newest' },
   },
   {
-    need: 'You need automatic failover when a server fails, and the service must survive the loss of a site. Data loss must be limited to the most recent changes.',
+    need: 'You need automatic failover when a server fails, and the service must survive the loss of a site. You can afford to lose only a few minutes of data.',
     answers: { alone: 'server', lost: 'newest', site: 'yes' },
   },
   {

@@ -41,7 +41,10 @@ function describeReason({ simplest, others }: Recommendation, answers: Requireme
     const { advantage } = DESIGNS[candidate[0]];
     return advantage ? `Choose ${candidateName(candidate)} ${advantage}.` : [];
   });
-  return ['Each of these designs meets your requirements.', ...advantages].join(' ');
+  return [
+    `${simplest.length === 2 ? 'Both' : 'All these'} designs meet your requirements.`,
+    ...advantages,
+  ].join(' ');
 }
 
 /** Says which requirements to relax, and which designs would then match. */
@@ -77,7 +80,7 @@ export function describeRecommendation(
     };
   if (simplest.length === 0)
     return {
-      head: 'No design meets all your requirements',
+      head: 'No Exchange 2007 design meets all your requirements',
       rest: describeRelaxations(choice),
       alternatives: '',
     };

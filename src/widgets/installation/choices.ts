@@ -70,7 +70,7 @@ const CHOICE_DEFINITIONS = {
   'public-clients-only': {
     choice: 'Allowing only client traffic on the public network',
     verdict: 'bites later',
-    why: 'Heartbeats can use only the private network. If that network fails, the two nodes compete for the quorum disk. The node that does not get the disk stops its cluster service.',
+    why: 'With this configuration, heartbeats use only the private network. If that network fails, the two nodes compete for the quorum disk. The node that does not get the disk stops its cluster service.',
     shownBy: 'you move the mailbox server to NODE2 and the private network then fails',
     sources: ['q176320', 'roles'],
     consequence: 'model',

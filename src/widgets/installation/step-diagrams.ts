@@ -94,7 +94,7 @@ export function installStepDiagrams(documented: Scenario): readonly InstallStepD
       text: `Move the database disk and the log disk to the mailbox server’s resource group. Make the database depend on both disks. To test the cluster, move the mailbox server to NODE2 and back. During each move, ${describeOutage('planned-move')}.`,
       other: [
         WHY,
-        `Setup leaves the disks in the default group, Cluster Group. If the mailbox server moves to NODE2 without them, ${describeOutage('planned-move', { disks: 'left' })}.`,
+        `Exchange Setup does not move the disks out of the default resource group. If the mailbox server moves to NODE2 without them, ${describeOutage('planned-move', { disks: 'left' })}.`,
       ],
       frame: initialDiagramFrame(documented),
     },

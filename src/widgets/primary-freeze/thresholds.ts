@@ -148,13 +148,13 @@ export const findFreezeThresholds = (
 export const OUTCOME_TABLE_HEADINGS = [
   'Freeze duration',
   'Outcome',
-  'Time without writes',
+  'Write downtime',
   'Trigger',
 ] as const;
 
 export const OUTCOME_DESCRIPTIONS: Readonly<Record<Zone['end'], (primary: string) => string>> = {
-  pause: () => 'writes pause, then resume',
-  restart: (primary) => `the group restarts on ${primary}`,
+  pause: () => 'Writes pause, then resume',
+  restart: (primary) => `The availability group restarts on ${primary}`,
   moves: (primary) => `${primary} takes over`,
 };
 
@@ -163,14 +163,14 @@ function describeZoneStart([earliest, latest]: SecondsRange): string {
   const [from, to] = [Math.ceil(earliest), Math.ceil(latest)];
   return from === to
     ? `${from} s or more`
-    : `over ${from} to ${to} s, depending on when the freeze starts`;
+    : `More than ${from} s to ${to} s, depending on when the freeze starts`;
 }
 
 function describeOutage({ end, from, to, begins, outages: [first, last] }: Zone): string {
-  if (end === 'pause') return 'until the freeze ends';
+  if (end === 'pause') return 'Same as the freeze duration';
   if (end === 'restart') {
     const more = Math.max(first - from * 1_000, last - to * 1_000);
-    return `up to ${Math.ceil(more / 1_000)} s longer than the freeze`;
+    return `Up to ${Math.ceil(more / 1_000)} s longer than the freeze`;
   }
   // Rounds to whole seconds, which is the precision of the model's assumptions.
   const [earliest, latest] = begins.map((begin) => Math.round(last / 1_000 + begin - from));
@@ -185,7 +185,7 @@ export function outcomeTableRows(
     what: FREEZE_TARGET_DEFINITIONS[what].word,
     rows: thresholds[what].zones.map((zone, index, zones) => [
       index === 0
-        ? `less than ${Math.ceil(zones[1]?.begins[0] ?? zone.to)} s`
+        ? `Less than ${Math.ceil(zones[1]?.begins[0] ?? zone.to)} s`
         : describeZoneStart(zone.begins),
       OUTCOME_DESCRIPTIONS[zone.end](zone.primary),
       describeOutage(zone),

@@ -127,7 +127,7 @@ export function describeVoters(quorumState: QuorumState): string {
     const recalculation =
       next === assignment
         ? ''
-        : ` When nodes leave or join, dynamic quorum recalculates the votes. After the recalculation, the cluster needs ${needed} of ${of} ${of === 1 ? 'vote' : 'votes'}.`;
+        : ` Dynamic quorum will recalculate the votes for the nodes that remain in the cluster, so that ${needed} of ${of} ${of === 1 ? 'vote is' : 'votes are'} needed.`;
     return describeDynamicVoters(quorumState) + recalculation;
   }
   const count = assignment.servers.length;
@@ -181,7 +181,7 @@ function explainSite(quorumState: QuorumState, place: SiteLocation): NumberWithE
   const number = voteCountFor(quorumState, side, place);
   return {
     number,
-    text: `${number === '1' ? 'vote' : 'votes'} in ${name} (${status})`,
+    text: `${number === '1' ? 'vote' : 'votes'} in ${name}, which ${status}`,
     why: explainPartition(quorumState, side, place),
     tone: partitionColourOf(side),
   };
@@ -196,7 +196,7 @@ export function explainVoteTotals(quorumState: QuorumState): readonly NumberWith
   const half =
     of % 2 === 0
       ? 'A partition with exactly half of the votes does not have quorum.'
-      : 'The number of votes is odd, so a tie is not possible.';
+      : 'The cluster has an odd number of votes, so a tie is not possible.';
   return [
     {
       number: String(of),

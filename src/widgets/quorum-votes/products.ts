@@ -49,7 +49,7 @@ export const QUORUM_PRODUCTS = {
     stops: 'Cluster service stops',
     uncertainStatus: 'May or may not keep quorum',
     forced: 'Running with forced quorum',
-    serviceLabel: 'Mailboxes are online here',
+    serviceLabel: 'Hosting the mailboxes',
   },
   etcd: {
     ...STATIC_MAJORITY,
@@ -107,7 +107,7 @@ export const QUORUM_PRODUCTS = {
     stops: 'Cluster service stops',
     uncertainStatus: '',
     forced: 'Running with forced quorum',
-    serviceLabel: 'Mailboxes are online here',
+    serviceLabel: 'Hosting the mailboxes',
   },
 } as const satisfies Record<string, QuorumProduct>;
 

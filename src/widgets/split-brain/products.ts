@@ -176,7 +176,7 @@ const sentinel: SplitBrainProduct = {
     {
       at: 30,
       text: 'Two Sentinels agree that NODE1 is down',
-      why: 'The “quorum” setting requires two Sentinels to agree before a failover can start.',
+      why: 'The “quorum” setting is 2, so a failover can start.',
     },
     {
       at: 32,
@@ -191,7 +191,7 @@ const sentinel: SplitBrainProduct = {
       text: 'The Sentinels promote NODE2',
       why: requiresReplica
         ? 'NODE2 rejects writes because it has no replica. To accept writes after a failover, you need a third Redis server.'
-        : 'Two of the three Sentinels form a majority, which is enough to promote NODE2. They cannot reach NODE1 to demote it, so both nodes are now masters.',
+        : 'Two of the three Sentinels agree to promote NODE2, which is a majority. These two Sentinels cannot reach NODE1 to demote it, so both nodes are now masters.',
     },
     { isRepair: true, at: 1, if: four === 1, first: 'serves', text: 'NODE1 is still the master' },
     {

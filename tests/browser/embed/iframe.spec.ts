@@ -59,7 +59,7 @@ test('An iframe that blocks scripts shows the static fallback @desktop', async (
   openElsewhere,
 }) => {
   const frame = `<iframe sandbox src="${baseURL}embed/scc-two-nodes/"></iframe>`;
-  const fallback = (await openElsewhere(page, frame)).getByText('Mail was down for');
+  const fallback = (await openElsewhere(page, frame)).getByText('Mail was unavailable for');
   await expect(fallback).toBeVisible();
 });
 

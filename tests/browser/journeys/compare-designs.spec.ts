@@ -14,7 +14,7 @@ test('Choosing requirements filters the cluster designs and updates the URL, and
   await expect(page.getByText('This is the simplest design').first()).toBeVisible();
   await expect(page).toHaveURL(/#needs=alone:server,lost:newest$/);
   await expect(page.locator('#scc')).toContainText(
-    'Does not meet your requirements. Failure of both database and log disks',
+    'Does not meet your requirements. Failure of both the database disk and the log disk',
   );
   await page.locator('td[data-design="scc"][data-decides] a').click();
   await expect(page).toHaveURL(/\/embed\/all-faults-scc\/#run=all-faults-scc@/);
@@ -69,7 +69,9 @@ test('An invalid URL fragment shows an error, and the questions still work @deep
   );
   await page.getByLabel('Server and disk failures').check();
   await expect(page.getByRole('alert')).toBeHidden();
-  await expect(page.getByText('No design meets all your requirements').first()).toBeVisible();
+  await expect(
+    page.getByText('No Exchange 2007 design meets all your requirements').first(),
+  ).toBeVisible();
   await page.getByRole('button', { name: 'Clear answers' }).click();
   await expect(page.getByText('No requirements selected')).toBeVisible();
   await expect(page).toHaveURL(/which-one\/$/);

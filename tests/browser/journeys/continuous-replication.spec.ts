@@ -38,14 +38,14 @@ test('The button that fails a disk shows in advance how much data the failure wi
 }) => {
   const player = await openLcrSimulation(page);
   const disk = player.root.locator('.impact', { hasText: /^Log disk fails/ });
-  await expect(disk).toContainText('Loses 1 mailbox change but no mail');
+  await expect(disk).toContainText('You lose 1 mailbox change');
   await disk.click();
   await player.expectState({ service: 'down' });
   await player.pressFor(
     player.button('Activate copy'),
     player.now.getByText('You activate the passive copy of SG1'),
   );
-  await stepTo(player, /The passive copy is missing the latest changes/);
+  await stepTo(player, /The passive copy is missing the latest data/);
   await expect(player.now).toContainText(
     '1 mailbox change (such as a saved draft) is permanently lost',
   );

@@ -73,6 +73,6 @@ test.describe('Without JavaScript', () => {
     await page.getByRole('link', { name: GUESS, exact: true }).click();
     const fallback = page.getByRole('region', { name: `Run summary: ${POWER_OFF_LABEL}` });
     await expect(fallback).toBeInViewport();
-    await expect(fallback).toContainText('Mail was down for 45 s,');
+    await expect(fallback).toContainText('Mail was unavailable for 45 s,');
   });
 });

@@ -36,12 +36,12 @@ async function paste(page: Page, text: string): Promise<void> {
 
 async function pasteTwoNodesAndDr(page: Page): Promise<void> {
   await paste(page, TWO_NODES_AND_DR);
-  await page.getByLabel('What does the cluster run?').selectOption('ag');
-  await page.getByLabel('Which Windows version').selectOption('2019');
+  await page.getByLabel('Which workload does the cluster run?').selectOption('ag');
+  await page.getByLabel('Which version of Windows Server').selectOption('2019');
   await page.getByLabel('Which node normally runs').selectOption('SRV-01');
   await page.getByLabel('Where are the nodes?').selectOption('suggested');
   await page.getByLabel('Where is the file share witness?').selectOption('first');
-  await page.getByLabel('How do the replicas commit').selectOption('remote');
+  await page.getByLabel('Which commit and failover modes').selectOption('remote');
   await page.getByRole('button', { name: 'Analyse this cluster' }).click();
 }
 
@@ -105,12 +105,12 @@ test('A keyboard user changes the cluster, plays a failure and copies the analys
   await expectAccessible(page);
   await tabTo(page, page.getByRole('button', { name: 'Copy as Markdown' }));
   await page.keyboard.press('Enter');
-  await expect(page.getByText('Analysis copied as Markdown')).toBeVisible();
+  await expect(page.getByText('Copied the analysis as Markdown')).toBeVisible();
   expect(await page.evaluate(() => navigator.clipboard.readText())).toContain(
     '| NODE1 fails | May stay down |',
   );
 
-  const survivor = row.getByRole('link', { name: 'Play the run that survives' });
+  const survivor = row.getByRole('link', { name: 'Play the best case' });
   await tabTo(page, survivor);
   await page.keyboard.press('Enter');
   await player.expectState({ service: 'down' });

@@ -20,7 +20,7 @@ test('The reader guesses which site loses quorum, sees the result and forces quo
   await votes.locator('.guesses').getByRole('button', { name: 'Second site' }).press('Enter');
   await expect(votes.getByText('First site. You answered: Second site.')).toBeFocused();
   await expect(headline).toHaveText('The second site keeps quorum');
-  await expect(votes.getByRole('status')).toContainText('the first site (loses quorum)');
+  await expect(votes.getByRole('status')).toContainText('the first site, which loses quorum');
   // The full simulation has four nodes, so only a cluster of that size links to it.
   const seen = votes.getByRole('link', { name: 'Watch this in the full simulation' });
   await votes.getByRole('button', { name: /^2-node cluster/ }).press('Enter');
@@ -32,12 +32,12 @@ test('The reader guesses which site loses quorum, sees the result and forces quo
   );
   await votes.getByRole('button', { name: 'Force quorum' }).press('Enter');
   await expect(headline).toHaveText('Split-brain: both partitions are active');
-  await expect(votes.getByRole('status')).toContainText('Forcing quorum was not safe');
+  await expect(votes.getByRole('status')).toContainText('Forcing quorum caused split-brain');
   // The same fault is replayed with the witness in another site, then with another product.
   await votes.getByRole('button', { name: 'Third site', exact: true }).press('Enter');
   await expect(headline).toHaveText('The first site keeps quorum');
   await votes.getByLabel('Cluster product').selectOption('etcd');
-  await expect(votes).toContainText('No leader: writes fail');
+  await expect(votes).toContainText('Rejects writes and may return stale data');
   for (const width of [320, 1440]) {
     await page.setViewportSize({ width, height: 900 });
     await expectReadable(page);
@@ -75,7 +75,7 @@ test('A link in the article configures and runs the quorum simulation, and Back 
   }).toPass();
   await expect(inlineAction).toHaveRole('button');
   await page.getByRole('button', { name: 'power off one node' }).first().press('Enter');
-  await expect(headline).toHaveText('The result depends on chance');
+  await expect(headline).toHaveText('Quorum is not guaranteed');
 });
 
 test('The votes, both sites and all answers fit on one phone screen @phone', async ({ page }) => {

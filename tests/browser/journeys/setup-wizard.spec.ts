@@ -20,12 +20,12 @@ const answer = (page: Page, words: string): Locator => page.getByRole('radio', {
 /** Completes the five wizard pages as documented, after trying one answer that is rejected. */
 async function completeWizard(page: Page): Promise<void> {
   const next = page.getByRole('button', { name: 'Next ›' });
-  await answer(page, 'the second is for heartbeats only').check();
+  await answer(page, 'the public network and a heartbeat network').check();
   await answer(page, 'Clients and heartbeats').check();
   await next.click();
   await answer(page, 'Both nodes').click();
   await expect(
-    page.getByText('Windows allows this, but Microsoft advises against it.'),
+    page.getByText('Microsoft advises against this option, although Windows allows it.'),
   ).toBeVisible();
   await answer(page, 'NODE2 is powered off').check();
   await answer(page, 'a small, dedicated disk').check();
@@ -64,7 +64,7 @@ test('A reader installs a cluster that survives a power-off but fails a planned 
   );
   await player.pressFor(
     player.button(/^After Setup/),
-    player.root.getByText('it leaves the disks in Cluster Group.'),
+    player.root.getByText('does not add the disks to it.'),
   );
   await expect(installationSteps).toBeVisible();
   await player.pressFor(
@@ -97,14 +97,14 @@ test('A shared URL restores the cluster configuration for the article’s simula
   await page.goto('about:blank');
   await openSetUp(page, '#built=networks:9');
   await expect(page.getByRole('alert')).toContainText('“9” is not a valid value for “networks”');
-  await expect(answer(page, 'the second is for heartbeats only')).toBeVisible();
+  await expect(answer(page, 'the public network and a heartbeat network')).toBeVisible();
 });
 
 test('The setup wizard is accessible while asking a question and after diagnosis @desktop @deep', async ({
   page,
 }) => {
   const player = await openSetUp(page);
-  await answer(page, 'the second is for heartbeats only').check();
+  await answer(page, 'the public network and a heartbeat network').check();
   await answer(page, 'Clients only').check();
   await expectAccessible(page);
   await page.goto('about:blank');
@@ -118,7 +118,7 @@ test('The setup wizard is accessible while asking a question and after diagnosis
   await expectAccessible(page);
   await player.pressFor(
     player.button(/^After Setup/),
-    player.root.getByText('Cause: a manual step after Setup was missed'),
+    player.root.getByText('Cause: a required step was skipped after Setup'),
   );
   await expectAccessible(page);
 });

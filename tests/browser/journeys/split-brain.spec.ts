@@ -29,6 +29,6 @@ test('A reader cuts the cluster link, replays the fault with other settings and 
     simulation.getByRole('group', { name: 'Fence device' }).getByRole('button', { name: 'None' }),
   ).toHaveAttribute('aria-pressed', 'true');
   await expect(
-    simulation.getByText('Fencing is disabled, so the cluster does not make sure'),
+    simulation.getByText('Fencing is disabled, so NODE2 takes over without confirming'),
   ).toBeInViewport();
 });

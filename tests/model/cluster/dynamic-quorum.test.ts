@@ -20,12 +20,12 @@ test('an unreachable witness loses its vote and regains it when it returns', () 
   expect(voters(run)).toEqual(['NODE1', 'NODE2', 'witness']);
   expect(run.all('votes-counted-again').map((one) => sentenceFor(run.plan, one))).toEqual([
     {
-      text: 'Only NODE1 now has a vote',
-      why: "Dynamic quorum has removed NODE2's vote to prevent a tie. A real cluster might remove a different node’s vote.",
+      text: 'Dynamic quorum makes NODE1 the only voting node',
+      why: "NODE2's vote is removed to prevent a tie. A real cluster might remove a different node’s vote.",
     },
     {
       text: 'Dynamic quorum assigns votes to NODE1, NODE2 and the file share witness',
-      why: 'The number of nodes is even, so the witness gets a vote to prevent a tie.',
+      why: 'An even number of nodes are running, so the witness gets a vote to prevent a tie.',
     },
   ]);
 });

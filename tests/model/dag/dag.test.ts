@@ -207,7 +207,7 @@ test('a database with no usable copy is reported once, with the reason for each 
   expect(messages('no-copy-found')).toEqual([
     {
       text: 'Active Manager cannot mount any copy of DB1',
-      why: 'The copy on MBX1 is unavailable; the copies on MBX2 and MBX3 are suspended.',
+      why: 'The copy on MBX1 is unavailable. The copies on MBX2 and MBX3 are suspended.',
     },
   ]);
 });

@@ -90,7 +90,7 @@ test.each<[string, RequirementAnswers, string]>([
   [
     'disk failures need automatic recovery',
     { alone: 'disks' },
-    'No design meets all your requirements',
+    'No Exchange 2007 design meets all your requirements',
   ],
 ])('the expected cluster designs are recommended when %s', (_need, answers, head) => {
   expect(describeRecommendation(recommendDesigns(answers, table), answers).head).toBe(head);
@@ -110,30 +110,36 @@ test('when no design meets the requirements, the recommendation explains why and
     text: 'Power failure lasting 4 hours: the service stays down until the fault is repaired',
   });
   expect(describeRecommendation(choice, answers).rest).toBe(
-    'If you accept manual recovery from every failure, you can use a single server. If you bring in a Windows cluster administrator, you can use SCC or CCR.',
+    'If you can accept manual recovery from every failure, you can use a single server. If you bring in a Windows cluster administrator, you can use SCC or CCR.',
   );
   const all: RequirementAnswers = { lost: 'nothing' };
   expect(findModernAlternatives(recommendDesigns(all, table), all)).toHaveLength(1);
 });
 
 test.each<[RequirementAnswers, string]>([
-  [{ alone: 'nothing' }, 'This is the simplest design that meets your requirements.'],
+  [
+    { alone: 'nothing' },
+    'This is the simplest design that meets your requirements. After a failure, you repair the server or restore the latest backup.',
+  ],
   [
     { lost: 'newest', cluster: 'no' },
-    'This is the simplest design that meets your requirements. It protects all but the most recent changes from a server or disk failure. It needs no clustering experience.',
+    'This is the simplest design that meets your requirements. If a disk fails, you can activate a second copy of the database on the same server.',
   ],
   [
     { alone: 'server' },
-    'Each of these designs meets your requirements. Choose SCC if a failover must not lose data. Choose CCR if you need a second copy of the database.',
+    'Both designs meet your requirements. Choose SCC if a failover must not lose data. Choose CCR if you need a second copy of the database.',
   ],
   [
     { alone: 'server', site: 'yes', storage: 'no' },
-    'This is the only design that meets your requirements. It recovers automatically from server failures. It survives the loss of a site if its nodes are at separate sites. It needs no shared storage.',
+    'This is the only design that meets your requirements. If one node fails, the other takes over automatically with its own copy of the database. To survive the loss of a site, place the two nodes at different sites.',
   ],
-  [{ alone: 'disks' }, 'If you accept manual recovery from disk failures, you can use SCC or CCR.'],
+  [
+    { alone: 'disks' },
+    'If you can accept manual recovery from disk failures, you can use SCC or CCR.',
+  ],
   [
     { alone: 'disks', lost: 'nothing' },
-    'If you accept manual recovery from disk failures and accept losing the most recent changes, you can use CCR.',
+    'If you can accept manual recovery from disk failures and can afford to lose a few minutes of data, you can use CCR.',
   ],
 ])('the recommendation for the requirements %j has the expected explanation', (answers, reason) => {
   expect(describeRecommendation(recommendDesigns(answers, table), answers).rest).toBe(reason);

@@ -60,10 +60,10 @@ test('12 s into a server freeze, the session timeout has expired, but the frozen
   const run = simulateFreeze(plan, { what: 'machine', seconds: 25 });
   const { replicas } = run.frameAt((run.firstActionAt ?? 0) + 12_000);
   expect(replicas?.dials.map(({ name, look, says }) => `${name} ${look}: ${says}`)).toEqual([
-    'Lease unheard: not enforced',
-    'Session rang: expired at 10\u00a0s',
-    'Heartbeat runs: on all nodes',
-    'Health check unheard: not enforced',
+    'Lease unheard: timer not running',
+    'Session rang: expired after 10\u00a0s',
+    'Heartbeat runs: on every node',
+    'Health check unheard: timer not running',
   ]);
   expect(replicas?.replicas[0]).toEqual({ id: 'SQL1', look: 'still', word: 'frozen' });
   expect(replicas?.words).toEqual(['Writes are unavailable', 'commits are waiting']);
@@ -76,27 +76,27 @@ test.each([
     so: 'after SQL Server crashes, the dials monitor SQL2 and show that the session has ended',
     done: ['0 crash SQL1.sql'],
     at: 15,
-    says: ['not triggered', 'disconnected', 'not triggered', 'not triggered'],
+    says: ['not triggered', 'connection closed', 'not triggered', 'not triggered'],
   },
   {
     so: 'after a power failure, the lease and health check are unmonitored',
     done: ['0 power-off SQL1'],
     at: 12,
-    says: ['not enforced', 'expired at 10 s', 'on all nodes', 'not enforced'],
+    says: ['timer not running', 'expired after 10 s', 'on every node', 'timer not running'],
   },
   {
     so: 'when the only other voter is off, heartbeats expire and there is no primary to hold a lease',
     scenario: 'ag-no-witness',
     done: ['0 power-off SQL2'],
     at: 60,
-    says: ['inactive', 'expired at 10 s', 'expired at 20 s', 'inactive'],
+    says: ['not in use', 'expired after 10 s', 'expired after 20 s', 'not in use'],
   },
   {
     so: 'after a second crash, heartbeats are healthy but there is no primary',
     scenario: 'ag-two-replicas',
     done: ['0 crash SQL1.sql', '600 start-service SQL1.sql', '7200 crash SQL2.sql'],
     at: 7_210,
-    says: ['inactive', 'disconnected', 'not triggered', 'inactive'],
+    says: ['not in use', 'connection closed', 'not triggered', 'not in use'],
   },
   {
     so: 'the session is healthy again once a replica has resynchronised',

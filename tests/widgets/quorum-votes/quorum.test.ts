@@ -304,13 +304,13 @@ test('the explanation always lists the total, the majority and the votes of each
   const power: QuorumAction = { kind: 'power', server: 'NODE1', isOn: true };
   expect(explanationLines('second', [power])).toEqual([
     ...sums,
-    '2 votes in the first site (has quorum)',
-    '3 votes in the second site (has quorum)',
+    '2 votes in the first site, which has quorum',
+    '3 votes in the second site, which has quorum',
   ]);
   expect(explanationLines('second', [cut])).toEqual([
     ...sums,
-    '2 votes in the first site (loses quorum)',
-    '3 votes in the second site (has quorum)',
+    '2 votes in the first site, which loses quorum',
+    '3 votes in the second site, which has quorum',
   ]);
 });
 
@@ -343,7 +343,7 @@ test('the answer to the prediction question names the sites that lose quorum', (
 });
 
 test.each([
-  ['2 none windows-today lose-one-server', 'Quorum depends on chance'],
+  ['2 none windows-today lose-one-server', 'Quorum is not guaranteed'],
   ['2 third windows-today lose-one-server', 'The second site keeps quorum'],
   ['4 third windows-today lose-the-first-site', 'The second site keeps quorum'],
   ['4 first windows-today lose-the-first-site', 'The cluster loses quorum'],
@@ -363,9 +363,7 @@ test.each([
 test('after a failure, the summary shows the original vote count and the explanation adds the recalculated one', () => {
   const cut = runQuorumActionSequence('4 second windows-today cut-the-link');
   expect(quorumSubheading(cut)).toBe('3 of 5 votes available, 3 needed');
-  expect(explainVoteTotals(cut)[0]?.why).toMatch(
-    /After the recalculation, the cluster needs 2 of 3 votes/,
-  );
+  expect(explainVoteTotals(cut)[0]?.why).toMatch(/so that 2 of 3 votes are needed/);
 });
 
 test('the Markdown export uses the quorum rules of the product that the "product" attribute names', () => {
@@ -378,6 +376,6 @@ test('the Markdown export uses the quorum rules of the product that the "product
   // With four votes and three needed, neither half has quorum. Dynamic quorum instead removes one
   // node's vote, and which node loses it cannot be predicted.
   expect(markdownFor('windows-2008')).toContain('The cluster loses quorum.');
-  expect(markdownFor()).toContain('Quorum depends on chance.');
+  expect(markdownFor()).toContain('Quorum is not guaranteed.');
   expect(markdownFor('windows-2008')).toContain('with Windows Server 2008.\n\n| Nodes |');
 });

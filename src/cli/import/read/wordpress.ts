@@ -146,7 +146,7 @@ function warningsFor(item: Item, text: string): ImportWarning[] {
   return [
     {
       message:
-        'The post uses a WordPress shortcode for a gallery, playlist, audio or video; check the imported article',
+        'The post uses a WordPress shortcode for a gallery, playlist, audio or video; check that the media appears in the imported article',
       detail: gallery ?? '',
     },
     { message: 'Reader comments were not imported', detail: `${comments.length || ''}` },

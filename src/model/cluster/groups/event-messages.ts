@@ -1,6 +1,6 @@
 import { getOrThrow } from '../../kernel/lookup.ts';
 import { describeList } from '../../wording/counts-and-lists.ts';
-import { capitalised, groupName, resourceName } from '../../wording/names.ts';
+import { capitalised, groupName } from '../../wording/names.ts';
 import { eventIdsForWindows2008 } from '../../wording/windows-events.ts';
 import type { Plan } from '../../scenario/plan.ts';
 import type { EventOf, Sentence, EventMessagesByKind } from '../../subsystem.ts';
@@ -31,7 +31,7 @@ function hasDisk(plan: Plan, group: string): boolean {
 const OFFLINE_ORDER_NOTE = 'The resource group must go offline before it can move.';
 
 const EXCHANGE_TOOLS_NOTE =
-  'On a real server, use the Exchange tools for this task, because they first check that the target node is ready.';
+  'To move it in a real cluster, run Move-ClusteredMailboxServer, which first checks that the target node is ready.';
 
 const namesIn = (names: string): readonly string[] => (names === '' ? [] : names.split(' '));
 
@@ -55,7 +55,7 @@ function describeLeftOffline(
       why: `${owner} is not a possible owner of every resource in the group. The group stays offline until a possible owner returns. Alternatively, an administrator can add ${owner} as a possible owner and bring the group online.`,
     };
   const [node = '', ...others] = [...namesIn(paused), ...namesIn(barred)];
-  const waits = `The group stays offline until ${owner} returns${paused === '' ? '' : ` or you resume ${namesIn(paused).join(' or ')}`}.`;
+  const waits = `The resource group stays offline until ${owner} rejoins the cluster${paused === '' ? '' : ` or you resume ${namesIn(paused).join(' or ')}`}.`;
   if (others.length === 0)
     return {
       text: `${node} is ${paused === '' ? 'not a possible owner' : 'paused'}, so it does not take over ${group}`,
@@ -92,8 +92,8 @@ export const groupEventMessages = {
             why: `${OFFLINE_ORDER_NOTE}${plan.mailboxServers.some(({ id }) => id === values.group) ? ` ${EXCHANGE_TOOLS_NOTE}` : ''}`,
           }
         : {
-            text: `${capitalised(groupName(plan, values.group))} starts moving to ${values.to}`,
-            why: `${values.from} is leaving the cluster and must first hand over its resource groups.`,
+            text: `${values.from} starts to hand over ${groupName(plan, values.group)} to ${values.to}`,
+            why: 'Before a planned shutdown, a node moves its resource groups to another node.',
           },
   },
   'failover-started': {
@@ -102,7 +102,7 @@ export const groupEventMessages = {
       text: `${capitalised(groupName(plan, values.group))} fails over to ${values.to}`,
       why:
         why ||
-        `${capitalised(resourceName(plan, values.resource))} has failed on ${values.from} and has no restart attempts left, so the cluster moves the whole resource group.`,
+        `A resource failed on ${values.from} and has no restart attempts left, so the cluster moves the whole resource group.`,
     }),
   },
   'failback-started': {
@@ -130,8 +130,8 @@ export const groupEventMessages = {
   'group-failed': {
     logged: groupFailedEventIds,
     tell: ({ values, why }, plan) => ({
-      text: `The cluster leaves ${groupName(plan, values.group)} in the failed state`,
-      why: `${capitalised(resourceName(plan, values.resource))} has failed and has no restart attempts left. ${why}`,
+      text: `${capitalised(groupName(plan, values.group))} remains in the failed state`,
+      why: `One of its resources has no restart attempts left. ${why}`,
     }),
   },
   'group-left-offline': ({ values }, plan) =>

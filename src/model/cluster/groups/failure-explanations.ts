@@ -1,6 +1,6 @@
 import { INITIAL_EVENT_ID } from '../../kernel/value-with-cause.ts';
 import { describeCount } from '../../wording/counts-and-lists.ts';
-import { resourceName } from '../../wording/names.ts';
+import { capitalised, resourceName } from '../../wording/names.ts';
 import { describeDuration } from '../../wording/time.ts';
 import type { ResolvedResourceGroup, ResolvedResource } from '../../scenario/group-plan.ts';
 import type { Node, RunContext } from '../../subsystem.ts';
@@ -21,7 +21,7 @@ function describeRetry(context: RunContext, resource: ResolvedResource): string 
   const { value } = retryPeriodOf(context, resource);
   return value === RETRY_DISABLED
     ? ''
-    : `The next automatic restart is due ${describeDuration(value)} after the last failure`;
+    : `The cluster will wait ${describeDuration(value)} before it tries to start the resource again`;
 }
 
 /** True if no source confirms the assumption that this resource's failure causes no failover. */
@@ -39,10 +39,10 @@ function describeRestartLimit(
   periodMs: number,
 ): string {
   if (maxRestarts === 0) return `No restarts are allowed for ${name}`;
-  const limit = `${describeCount(maxRestarts, 'restart')} in ${describeDuration(periodMs)}`;
+  const limit = `The restart policy allows ${describeCount(maxRestarts, 'restart')} within a period of ${describeDuration(periodMs)}`;
   return failures > maxRestarts
-    ? `The resource has reached its limit of ${limit}`
-    : `The cluster will try to restart the resource, up to a limit of ${limit}`;
+    ? `${capitalised(name)} has reached its restart limit`
+    : `The cluster will try to restart ${name}. ${limit}`;
 }
 
 /** Describes whether a failed resource is restarted, and what happens if it is not. */
@@ -78,7 +78,7 @@ export function describeFailureResponse(
     return `${limit}, so the cluster tries to fail over the whole resource group.`;
   const isAssumed = action.since === INITIAL_EVENT_ID && isNoFailoverAssumed(context, resource);
   const noFailover = isAssumed
-    ? 'The simulation assumes that no failover follows'
+    ? 'In the simulation, reaching the limit does not trigger a failover'
     : 'The resource is configured not to trigger a failover';
   const retry = describeRetry(context, resource);
   return `${limit}. ${noFailover}${retry === '' ? ', so an administrator must intervene' : `. ${retry}`}.`;
@@ -99,7 +99,7 @@ function describeFailoverObstacle(
   if (limit === 0)
     return 'The group is not allowed to fail over, because its FailoverThreshold is 0.';
   const failovers = limit === ONE_FAILOVER_PER_OTHER_NODE ? nodes.length - 1 : limit;
-  return `The resource group has also reached its limit of ${describeCount(failovers, 'failover')}.`;
+  return `The resource group has reached its limit of ${describeCount(failovers, 'failover')}.`;
 }
 
 /** Explains why a group stays failed and how it can be recovered. */
@@ -110,8 +110,6 @@ export function describeFailedGroup(
 ): string {
   const retry = describeRetry(context, resource);
   return `${describeFailoverObstacle(context, resource.group, obstacle)} ${
-    retry === ''
-      ? 'An administrator must fix the problem and bring the group online.'
-      : `${retry}. An administrator can bring the group online sooner.`
+    retry === '' ? 'An administrator must fix the problem and bring the group online.' : `${retry}.`
   }`;
 }

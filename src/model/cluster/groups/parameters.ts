@@ -34,7 +34,7 @@ export const groupParameters = {
     range: [0, 100],
     confidence: 'documented',
     source: SOURCES.kb947712,
-    note: 'By default, the cluster restarts a failed resource up to three times on the same node. If the resource fails again and its “Affect the group” option is selected, the whole group fails over.',
+    note: 'By default, the cluster restarts a failed resource up to three times on the same node. If the resource fails after the third restart and its “Affect the group” option is selected, the whole group fails over.',
     windowsServer2008: {
       default: 1,
       confidence: 'documented',
@@ -138,7 +138,7 @@ export const groupParameters = {
     range: [0, 1],
     confidence: 'documented',
     source: SOURCES.cc740098,
-    note: 'When this setting is off, the healthy resources in the group stay online. The simulation assumes that the setting also applies when no other node can host the group.',
+    note: 'When this setting is off and a resource fails, the other resources in the group stay online. The simulation assumes that the setting takes effect even if no other node can host the group.',
     windowsServer2008: {
       default: 1,
       confidence: 'reported',

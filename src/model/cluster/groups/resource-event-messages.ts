@@ -54,10 +54,10 @@ function describeStartupTime(
     onlineDuration === undefined &&
     tookMs === scenario.parameters[ONLINE_DURATION_PARAMETERS[type]];
   const isDatabase = type === 'mailbox-database';
-  if (isAssumed) return describeAssumedDuration(isDatabase ? 'mounting' : 'startup', tookMs);
+  if (isAssumed) return describeAssumedDuration(isDatabase ? 'mounting' : 'this step', tookMs);
   return isDatabase
-    ? `Mounting took ${describeDuration(tookMs)}, including any log replay.`
-    : `Startup took ${describeDuration(tookMs)}.`;
+    ? `Recovery and mounting took ${describeDuration(tookMs)}.`
+    : `This step took ${describeDuration(tookMs)}.`;
 }
 
 function attemptLogLevel({ values }: EventOf<'resource-going-online'>): LogLevel {

@@ -122,7 +122,11 @@ const NETWORK_STATE_MESSAGES = {
     text: 'is partitioned',
     why: 'Every node is connected to this network, but heartbeats do not get through. The fault is somewhere between the nodes.',
   },
-  down: { events: [1130], text: 'is down', why: 'No node is connected to this network.' },
+  down: {
+    events: [1130],
+    text: 'is down',
+    why: 'Every node has lost its connection to this network.',
+  },
 } as const;
 
 const START_REASONS = {
@@ -146,16 +150,16 @@ function describeRegroupResult(
 ): Sentence {
   const nodes = (members || node).split(' ');
   const check = isWindows2016OrLater(scenario.profile)
-    ? `This membership check, called a regroup, took ${describeDuration(tookMs)}.`
-    : describeAssumedDuration('this membership check, called a regroup,', tookMs);
+    ? `Regrouping took ${describeDuration(tookMs)}.`
+    : describeAssumedDuration('regrouping', tookMs);
   const requirement =
     quorum?.model === 'disk' ? 'ownership of the quorum disk' : 'a majority of the votes';
   return {
     text:
       nodes.length > 1
-        ? `${describeList(nodes)} agree on the new cluster membership`
-        : `${node} cannot reach any other cluster member`,
-    why: `${check} To keep running, ${nodes.length > 1 ? 'these nodes need' : `${node} needs`} ${requirement}.`,
+        ? `${describeList(nodes)} agree on the new membership`
+        : `${node} regroups and finds no other cluster members`,
+    why: `To keep the cluster running, ${nodes.length > 1 ? 'these nodes need' : `${node} needs`} ${requirement}. ${check}`,
   };
 }
 
@@ -231,7 +235,7 @@ export const membershipEventMessages = {
     logged: eventIdsForAllVersions(1135),
     tell: ({ values }) => ({
       text: `${values.by} removes ${values.node} from its list of cluster members`,
-      why: 'A node that cannot be reached cannot remain in the cluster.',
+      why: `${values.node} is no longer reachable.`,
     }),
   },
   'cluster-service-stopped': {

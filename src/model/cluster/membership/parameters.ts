@@ -9,7 +9,7 @@ export const membershipParameters = {
     range: [200, 10_000],
     confidence: 'documented',
     source: SOURCES.kb892422,
-    note: 'Each node sends heartbeats to every other node on each network. Windows Server 2003 uses multicast heartbeats in clusters of three or more nodes, but the simulation treats all cluster sizes alike.',
+    note: 'In the simulation, each node sends heartbeats to every other node on each network. A real Windows Server 2003 cluster uses multicast heartbeats if it has three or more nodes.',
     windowsServer2008: {
       default: 1_000,
       confidence: 'documented',

@@ -57,7 +57,7 @@ export function describeStopReason(
         ? `The node has lost the quorum disk. ${splitBrainNote}`
         : `The node has lost quorum because it no longer has a majority of the votes. ${splitBrainNote}`;
     case 'arbitration-lost':
-      return `The node failed to ${isDisk ? 'take ownership of the quorum disk' : "obtain the witness's vote"}, so it does not have quorum. ${splitBrainNote}`;
+      return `The node could not ${isDisk ? 'take ownership of the quorum disk' : "obtain the witness's vote"}, so it does not have quorum. ${splitBrainNote}`;
     case 'form-failed':
       return `${node} found no cluster to join, and could not form a new cluster because it did not ${isDisk ? 'win the quorum disk' : 'achieve quorum'}.`;
     case 'join-failed':
@@ -132,7 +132,7 @@ export function describeShutdown(
   if (plan.scenario.parameters.shutdownIsAnnounced === 0)
     return 'The cluster service stops immediately, without notifying the other nodes. They detect the shutdown from missed heartbeats.';
   return hosts === ''
-    ? `${node} has no resource groups to move. The simulation assumes that it notifies the other nodes before leaving the cluster.`
+    ? `${node} has no resource groups to move. The simulation assumes that ${node} tells the other nodes that it is leaving the cluster.`
     : `The simulation assumes that ${node} first moves its resource groups to another node, if one is available. ${node} then notifies the other nodes that it is leaving the cluster.`;
 }
 
@@ -141,7 +141,7 @@ export function describeClusterExitNotification({
   node,
   told,
 }: EventPayloads['node-left']): string {
-  if (told === '') return 'There are no other reachable nodes to notify.';
+  if (told === '') return `${node} cannot reach any other node to announce that it is leaving.`;
   const peers = told.split(' ');
   return `${node} has notified ${describeList(peers)}, so the cluster does not need to wait for missed heartbeats.`;
 }
@@ -149,7 +149,7 @@ export function describeClusterExitNotification({
 const OBSTACLES: Readonly<Record<Exclude<ServiceStartBlocker, 'old-configuration'>, string>> = {
   'no-account': 'The cluster service account cannot log on.',
   'no-network': 'The node is disconnected from every network.',
-  'not-let-in': 'The node finds a running cluster but is not currently allowed to join it.',
+  'not-let-in': 'The node finds a running cluster, but the cluster does not allow it to join yet.',
   evicted:
     'The node was evicted and cannot rejoin until an administrator adds it to the cluster again.',
   'no-quorum-disk':

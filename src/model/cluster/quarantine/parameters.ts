@@ -18,7 +18,7 @@ export const quarantineParameters = {
     },
   },
   quarantinePeriod: {
-    label: 'Period for counting node failures towards quarantine',
+    label: 'Period in which node failures count towards the quarantine threshold',
     unit: 'ms',
     default: 3_600_000,
     range: [1_000, 86_400_000],

@@ -173,7 +173,7 @@ function takeOverGroup(hosted: GroupContext, node: Node): void {
   // The group stays offline if no node is eligible or a forced failover is required.
   const isLeft = target.value === null || state.awaitsForce;
   const forcedNote = isForced
-    ? `The previous owner, ${from.id}, is no longer in the cluster, and you have forced quorum.`
+    ? `Because you forced quorum, the cluster does not wait for the previous owner, ${from.id}, to return.`
     : '';
   const why = isLeft ? explainGroupLeftOffline(from.id, state.awaitsForce) : forcedNote;
   const reason = { because, rule: isLeft ? 'keep-group' : 'take-group', why };

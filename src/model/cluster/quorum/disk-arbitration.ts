@@ -116,7 +116,7 @@ function describeDefence(context: RunContext, node: Node): string {
   if (hasPersistentReservations(context.plan))
     return `To do this, ${node.id} removes any reservation key that another node registers on the disk.`;
   if (!isUnreachableByClients(context, node).holds)
-    return `To do this, ${node.id} keeps renewing its SCSI reservation.`;
+    return `${node.id} repeatedly renews its SCSI reservation on the disk.`;
   return context.parameters.disconnectedOwnerGivesWay === 1
     ? `${node.id} owns the disk, but no client can reach ${node.id}.`
     : `${node.id} owns the disk and keeps renewing its SCSI reservation, although no client can reach ${node.id}. The simulation follows Windows 2000 here. Windows Server 2003 behaves differently, but the details are unconfirmed.`;

@@ -1,6 +1,6 @@
 import { defineLogOnlyMessage } from '../../handlers.ts';
 import { describeCount, describeList } from '../../wording/counts-and-lists.ts';
-import { capitalised, quorumResourceName } from '../../wording/names.ts';
+import { quorumResourceName } from '../../wording/names.ts';
 import { describeAssumedDuration, describeDuration } from '../../wording/time.ts';
 import { eventIdsForAllVersions } from '../../wording/windows-events.ts';
 import type { Plan } from '../../scenario/plan.ts';
@@ -76,7 +76,7 @@ declare module '../../subsystem.ts' {
 
 /** Describes a change of witness state and its effect on the votes. */
 function sayWitness(
-  { node, state, votes, of, needed }: EventPayloads['witness-state-changed'],
+  { state, votes, of, needed }: EventPayloads['witness-state-changed'],
   witness: string,
   plan: Plan,
 ): Sentence {
@@ -99,11 +99,11 @@ function sayWitness(
       why: `The witness has been unavailable for ${away}. The cluster will not try to reconnect for ${next}, so the witness cannot vote during that time.`,
     };
   }
-  const risk = votes > needed ? '' : ', but it will stop if it loses another vote';
+  const risk = votes > needed ? '' : ', but cannot survive the loss of another vote';
   const then = isSaidLater ? '' : ` The cluster keeps quorum with ${count}${risk}.`;
   return {
     text: `The cluster loses access to ${witness}`,
-    why: `The witness cannot vote until its owner node, ${node}, can reach it again.${then}`,
+    why: `The witness cannot vote until the connection is restored.${then}`,
   };
 }
 
@@ -119,8 +119,10 @@ function describeVoteAssignment(
   const without = nodes.find((id) => !voters.includes(id));
   if (without !== undefined) {
     const choice =
-      without === plan.scenario.withoutVote ? '' : ' A real cluster might choose a different node.';
-    return `An even number of votes could cause a tie, so dynamic quorum removes the vote from ${without}.${choice}`;
+      without === plan.scenario.withoutVote
+        ? ''
+        : ' A real cluster might remove a different node’s vote.';
+    return `${without}'s vote is removed to prevent a tie.${choice}`;
   }
   const unweighted = plan.scenario.nodes.some(({ weight }) => weight === 0)
     ? ', except for those with NodeWeight 0'
@@ -143,7 +145,7 @@ function sayVoters({ nodes, voters }: EventPayloads['votes-counted-again'], plan
     text:
       ids.length > 1
         ? `Dynamic quorum assigns votes to ${list}`
-        : `${capitalised(list)} now has the only vote`,
+        : `Dynamic quorum makes ${list} the only voting node`,
     why: describeVoteAssignment(nodes.split(' '), ids, plan),
   };
 }
@@ -165,17 +167,17 @@ function describeVoteCount({ node, votes, of }: EventPayloads['votes-counted']):
     ? `${node} has the cluster's only vote`
     : votes === 1
       ? `${node} has only 1 of the ${of} votes`
-      : `${node} and the nodes it can reach have ${votes} of ${of} votes`;
+      : `${node} counts ${votes} available votes out of ${of}`;
 }
 
 function votesReason({ node, votes, needed, witness }: EventPayloads['votes-counted']): string {
   const rule = `Quorum requires ${describeCount(needed, 'vote')}`;
-  if (witness === 'needed') return `${rule}, so the witness's vote is also needed.`;
+  if (witness === 'needed') return `${rule}, so ${node} also needs the witness's vote.`;
   if (witness === 'lost')
-    return `${rule}, and the witness is not available to make up the difference.`;
+    return `${rule} and the witness is unavailable, so ${node} does not have quorum.`;
   return votes < needed
     ? `${rule}, so ${node} cannot run any resource groups.`
-    : `This is enough for quorum, so ${node} can run resource groups.`;
+    : `${node} therefore has quorum and can run resource groups.`;
 }
 
 function challengeReason(
@@ -189,7 +191,7 @@ function challengeReason(
     case 'registration':
       return `${node} claims the disk by registering a reservation key on it. If the owner is still running, it removes that key within ${describeReservationRenewalPeriod(plan)}. The simulation assumes that ${node} waits ${wait} to see whether that happens.`;
     case 'lock':
-      return `The first node to lock the witness gets its vote. ${node} waits ${wait} before trying, so that the current owner has priority.`;
+      return `The witness's vote goes to the first node that locks it. ${node} waits ${wait} to give the current owner priority.`;
   }
 }
 
@@ -231,7 +233,7 @@ function reserveReason({ node, disk }: EventPayloads['quorum-reserved'], plan: P
   if (isShare(plan, disk)) return describeWitnessLockAvailability(plan);
   return hasPersistentReservations(plan)
     ? `No other node removed ${node}'s reservation key, so ${node} can reserve the disk.`
-    : `No other node reserved the disk while ${node} was waiting.`;
+    : 'No other node claimed the disk during arbitration.';
 }
 
 function takenReason({ node, disk, tookMs }: EventPayloads['quorum-taken'], plan: Plan): string {
@@ -244,7 +246,7 @@ function takenReason({ node, disk, tookMs }: EventPayloads['quorum-taken'], plan
 /** Explains a forced quorum: who joins and, on Windows Server 2003, the switches (KB 258078). */
 function forcedReason({ node, others }: EventPayloads['quorum-forced'], plan: Plan): string {
   const joining = others?.split(' ') ?? [];
-  const starts = `Forcing quorum lets ${node} form the cluster without ${plan.quorum?.model === 'disk' ? 'the quorum disk' : 'a majority of the votes'}`;
+  const starts = `${node} can now form the cluster without ${plan.quorum?.model === 'disk' ? 'the quorum disk' : 'a majority of the votes'}`;
   if (isWindows2008OrLater(plan.scenario.profile)) {
     const joins = joining.length > 0 ? `. ${describeList(joining)} can then join` : '';
     return plan.scenario.replicas.length > 0
@@ -312,7 +314,7 @@ export const quorumEventMessages = {
     logged: eventIdsForAllVersions(1061),
     tell: ({ values }, plan) => ({
       text: `You force quorum on ${values.node}`,
-      why: `${forcedReason(values, plan)} If any unreachable nodes are still running, this can cause split-brain.`,
+      why: `${forcedReason(values, plan)} Forcing quorum can cause split-brain if any unreachable nodes are still running.`,
     }),
   },
 } satisfies EventMessagesByKind<keyof QuorumEvents>;

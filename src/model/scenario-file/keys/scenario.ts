@@ -64,7 +64,7 @@ export const scenarioSchema = strictMappingSchema('a scenario', {
   ],
   subject: [
     idSchema,
-    'The ID of the main resource group, which can be a mailbox server or any other group. The status line and the <Reading> component show the results for this group.',
+    'The ID of the main resource group, such as the group of a mailbox server. The status line and the <Reading> component show the results for this group.',
   ],
   profile: [
     v.custom<Profile>(isWindowsVersionProfile, ({ input }) => invalidProfileMessage(input)),

@@ -70,7 +70,7 @@ export const passiveCopyExpectationSchemaEntries = {
 export const expectationSchema = strictMappingSchema('an expectation', {
   at: [
     optional(durationSchema),
-    'When to check the result, measured from the first action. This key is required when you check the service status, the owner or the passive copy.',
+    'The time at which to check the result, measured from the first action. This key is required if you check the service status, the owner node or the passive copy.',
   ],
   service: [
     optional(oneOf(['online', 'degraded', 'coming-back', 'down'])),

@@ -12,7 +12,7 @@ const NAMES: Readonly<Record<TimeoutReport['id'], string>> = {
 
 /** Returns a label that says which node enforces a timeout. `other` is a running secondary. */
 function timeoutLocationLabel({ id }: TimeoutReport, node: string, other: string): string {
-  if (id === 'heartbeat') return 'on all nodes';
+  if (id === 'heartbeat') return 'on every node';
   return `on ${id === 'session' ? other : node}`;
 }
 
@@ -45,7 +45,7 @@ export function timeoutCountdownView(
       ? outage?.decides
       : outage?.rings.find((one) => one.id === id && one.isHeard);
   const when = expiry && outage ? `${Math.round((expiry.at - outage.from) / 1_000)}\u00a0s` : '';
-  const expired = when ? `expired at ${when}` : 'expired';
+  const expired = when ? `expired after ${when}` : 'expired';
   // A session that ends at once was closed by the other replica, so it did not time out.
   const wasClosed = id === 'session' && when === '0\u00a0s';
   const labels = {
@@ -53,9 +53,9 @@ export function timeoutCountdownView(
     runs: timeoutLocationLabel(timeout, node, other),
     goes: 'not triggered',
     idle: 'not in use',
-    unheard: 'not monitored',
-    rang: wasClosed ? 'disconnected' : expired,
-    decides: `triggered at ${when}`,
+    unheard: 'timer not running',
+    rang: wasClosed ? 'connection closed' : expired,
+    decides: `triggered after ${when}`,
   }[dialState];
   return {
     id,

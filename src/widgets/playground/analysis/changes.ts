@@ -104,7 +104,7 @@ function nodeChanges(cluster: Cluster): readonly Change[] {
     return {
       subject: 'nodes',
       title: hasTwoSites(cluster) ? `Add a node to the ${place} site` : 'Add a node',
-      cost: 'You need an additional server and software licences for it.',
+      cost: 'This change requires one more licensed server.',
       cluster: isOverLimit
         ? withNodeSettings(larger, larger.servers.slice(-1), { replica: 'async' })
         : larger,

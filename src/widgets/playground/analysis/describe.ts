@@ -100,7 +100,7 @@ export function assumptionsOf(cluster: Cluster): readonly string[] {
   const texts: readonly (readonly [boolean, string])[] = [
     [
       true,
-      'Each node failure is simulated as a permanent power loss. In the patching scenarios, one node shuts down cleanly, and another component fails 30 minutes later.',
+      'A node failure is simulated as a permanent power loss. In the patching scenarios, the simulated failure occurs 30 minutes after one node is shut down for maintenance.',
     ],
     [
       hasTwoSites(cluster),

@@ -119,7 +119,7 @@ function askReplicaModes(
             ] as const,
           ]
         : []),
-      ['automatic', 'All synchronous with automatic failover'],
+      ['automatic', 'All replicas synchronous, with automatic failover'],
       ['each', 'Select a mode for each replica'],
     ]);
   const modes = Object.entries(REPLICA_MODES) as readonly Option<ReplicaMode>[];
