@@ -117,7 +117,9 @@ describe('explanations of the restart policy', () => {
     expect(second).toContain(
       'has reached its restart limit. In the simulation, reaching the limit does not trigger a failover.',
     );
-    expect(second).toContain('The cluster will try again 1 h after the last failure');
+    expect(second).toContain(
+      'The cluster will wait 1 h before it tries to start the resource again',
+    );
   });
 
   test('Windows Server 2003 does not retry a failed resource', () => {
@@ -141,7 +143,7 @@ describe('explanations of the restart policy', () => {
 
   test('the message for a failed resource group asks for an administrator only if there is no automatic retry', () => {
     expect(explanationsOf(runCluster(on2008, '0s cut public'), 'group-failed')[0]).toContain(
-      '1 h after',
+      'wait 1 h',
     );
     expect(explanationsOf(runCluster({}, '0s cut public'), 'group-failed')[0]).toContain(
       'An administrator must fix',

@@ -34,7 +34,7 @@ test('a mailbox deletion reaches the standby database after the 24-hour lag', ()
   expect(remainingMailboxes(halfway)).toEqual(['Ana Lee', 'Ana Kim Lee']);
   const frame = frameAt('570m');
   expect(frame.copy && describeReplicationDiagram(frame, frame.copy)).toContain(
-    'will reach the standby copy in 15 h 30 min.',
+    'will replay the deletion in 15 h 30 min.',
   );
   expect(logStreamAt('26h')).toMatchObject({
     purges: [],
