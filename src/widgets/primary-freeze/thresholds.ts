@@ -154,7 +154,7 @@ export const OUTCOME_TABLE_HEADINGS = [
 
 export const OUTCOME_DESCRIPTIONS: Readonly<Record<Zone['end'], (primary: string) => string>> = {
   pause: () => 'Writes pause, then resume',
-  restart: (primary) => `The availability group restarts on ${primary}`,
+  restart: (primary) => `The group restarts on ${primary}`,
   moves: (primary) => `${primary} takes over`,
 };
 

@@ -72,7 +72,7 @@ export function quorumSubheading(quorumState: QuorumState): string {
   if (isSplitBrain(quorumState))
     return 'The two partitions accept writes independently, so one partition’s changes will be lost.';
   if (quorumState.cluster.overruled !== null)
-    return 'The other nodes restart and rejoin the cluster. The data that they wrote while the sites were disconnected is lost.';
+    return 'The other nodes rejoin and lose the data that they wrote during the partition.';
   const sides = evaluatedPartitionsOf(quorumState);
   const withQuorum = sides.find(({ verdict }) => verdict === 'goes on');
   const { of = 0, needed = 0 } = sides[0] ?? {};

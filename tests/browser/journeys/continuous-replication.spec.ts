@@ -56,12 +56,17 @@ test('The button that fails a disk shows in advance how much data the failure wi
 for (const width of [320, 390, 1440]) {
   const where = width < 768 ? '@phone' : '@desktop';
   const deepTag = width === 320 ? '' : '@deep';
-  test(`At ${width} px the LCR simulation stays usable throughout a run ${where} ${deepTag}`, async ({
+  test(`At ${width} px the LCR simulation stays usable and keeps its height throughout a run ${where} ${deepTag}`, async ({
     page,
   }, { project }) => {
     await page.setViewportSize({ width, height: 900 });
     const player = await openLcrSimulation(page);
-    const check = (): Promise<void> => expectUsable(page, project);
+    const heightOf = (): Promise<number> => player.root.evaluate((root) => root.clientHeight);
+    const heightAtRest = await heightOf();
+    const check = async (): Promise<void> => {
+      await expectUsable(page, project);
+      expect(await heightOf()).toBe(heightAtRest);
+    };
     await check();
     await player.sentence('suspend-copy SG1').first().click();
     await expect(player.stage.locator('[data-copy="missing"]')).toHaveCount(4);
@@ -82,7 +87,12 @@ for (const deviceTag of ['@phone', '@desktop @deep'])
     const player = new PlayerDriver(page, 'ccr');
     await player.ready();
     const { stage } = player;
-    const check = (): Promise<void> => expectUsable(page, project);
+    const heightOf = (): Promise<number> => player.root.evaluate((root) => root.clientHeight);
+    const heightAtRest = await heightOf();
+    const check = async (): Promise<void> => {
+      await expectUsable(page, project);
+      expect(await heightOf()).toBe(heightAtRest);
+    };
     await expect(stage).toContainText('If NODE1 failed now');
     await expect(stage).toContainText(
       /○ 2 messages would be redelivered\s*■ 1 mailbox change would be lost/,

@@ -69,7 +69,7 @@ test.describe('Without JavaScript', () => {
 
   test('each quiz answer links to a static version of the simulation', async ({ page }) => {
     await page.goto('./');
-    await expect(page.getByText('How long is mail down')).toBeVisible();
+    await expect(page.getByText('How long is mail unavailable')).toBeVisible();
     await page.getByRole('link', { name: GUESS, exact: true }).click();
     const fallback = page.getByRole('region', { name: `Run summary: ${POWER_OFF_LABEL}` });
     await expect(fallback).toBeInViewport();
