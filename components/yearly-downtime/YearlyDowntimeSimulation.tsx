@@ -146,7 +146,10 @@ function YearDetails({ title, year, isLoading, scenarioUrl }: YearDetailsProps):
           <li key={`${at} ${link}`} data-tone={toneOf(downtimeMs)}>
             <a href={scenarioUrl + link}>
               <StateIcon tone={toneOf(downtimeMs)} /> {day}: {what}
-              <b>{formatOutage(downtimeMs)}</b>
+              <b>
+                {downtimeMs > 0 && 'Down for '}
+                {formatOutage(downtimeMs)}
+              </b>
             </a>
           </li>
         ))}
@@ -160,7 +163,7 @@ const TABLE_ROWS: readonly (readonly [string, (row: ClusterPlotData) => string |
   ...AVAILABILITY_NINES_COLUMN_RANGES.map(
     ({ range, from, to }) =>
       [
-        `Number of years with ${range} availability`,
+        `Simulated years with ${range} availability`,
         ({ heights }: ClusterPlotData) =>
           heights.slice(from, to).reduce((sum, height) => sum + height, 0),
       ] as const,

@@ -9,7 +9,7 @@ import { describeRecovery, findLeastCostlyRecovery } from './recovery-actions.ts
 function describeDismountedTime(downtime: Milliseconds): string {
   return downtime === 0
     ? 'Every database stayed mounted.'
-    : `For ${describeDuration(downtime)}, one or more databases were unavailable.`;
+    : `At least one database was unavailable for ${describeDuration(downtime)}.`;
 }
 
 function describeWriteOutage(downtime: Milliseconds): string {

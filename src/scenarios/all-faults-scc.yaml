@@ -45,7 +45,7 @@ try:
     expect:
       - { outage: { atLeast: 275m, atMost: 285m }, messagesLost: 11520 }
   - id: array-away
-    label: The disk array is offline for 4 hours, with its data intact
+    label: The disk array goes offline for 4 hours (no data loss)
     do: [0s fail array, 4h repair array]
     expect:
       - { outage: { atLeast: 4h, atMost: 242m }, messagesLost: 0 }

@@ -28,6 +28,6 @@ try:
     do: [0s power-off MBX3, 5m fail DB4.MBX1]
     expect: [{ at: 4m, service: online }, { at: 6m, service: degraded }]
   - id: accept-the-loss
-    label: Power off MBX3, simulate a disk failure for DB4, then accept the data loss
+    label: Power off MBX3, simulate a disk failure for DB4, then force DB4 to mount
     do: [0s power-off MBX3, 5m fail DB4.MBX1, 10m accept-loss DB4.MBX2]
     expect: [{ at: 11m, service: online }]

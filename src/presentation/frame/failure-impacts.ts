@@ -80,10 +80,15 @@ export function failureChoicesOf({
         ? summarizeLoss(lossIfLogDiskFails)
         : { costs: 'You lose all data since the last backup', isDear: true },
     ),
-    choice(`fail ${passiveDisks.logs.id}`, 'Copy’s log disk fails', Boolean(lossIfLogDiskFails), {
-      costs: 'No outage, but replication stops',
-      isDear: false,
-    }),
+    choice(
+      `fail ${passiveDisks.logs.id}`,
+      'Passive copy’s log disk fails',
+      Boolean(lossIfLogDiskFails),
+      {
+        costs: 'No outage, but replication stops',
+        isDear: false,
+      },
+    ),
     // Power loss is not offered if a damaged transaction log would make crash recovery fail.
     choice(`power-off ${node.id}`, `${node.id} loses power`, node.hasPower && survivesPowerCut, {
       costs: 'An outage, but no data loss',
