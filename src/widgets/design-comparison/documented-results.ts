@@ -12,7 +12,7 @@ const documented = (note: NoteId, result: FaultResult): DocumentedResultCell => 
 
 /** Returns the table cell for a fault that an administrator resolves with a manual failover. */
 const manualMoveResult = (loss: Pick<FaultResult, 'lost' | 'loss'>): DocumentedResultCell =>
-  documented('ccr-disks', { back: 'hand', text: 'Down for about 10 min', ...loss });
+  documented('ccr-disks', { back: 'hand', text: 'About 10 min', ...loss });
 
 /** The result of losing the site, for all single-site designs. */
 const SITE_LOST = documented('one-room', {

@@ -44,8 +44,7 @@ function lossIn(execution: Execution): { lost: DataLossLevel; loss: string } {
       lost: 'backup',
       loss: `${formatShortDuration(messagesLost * messagePeriod)} of mail lost`,
     };
-  if (changes > 0)
-    return { lost: 'newest', loss: `${describeCount(changes, 'mailbox change')} lost` };
+  if (changes > 0) return { lost: 'newest', loss: `${describeCount(changes, 'change')} lost` };
   return { lost: 'nothing', loss: '' };
 }
 
@@ -60,7 +59,7 @@ export function faultResultOf(
   const backAt = outages.at(-1)?.to ?? brokenAt;
   return {
     back: recoveryTypeOf(backAt - brokenAt, isRestored),
-    text: isRestored ? `Down for ${formatShortDuration(downtimeMs)}` : 'No recovery',
+    text: isRestored ? formatShortDuration(downtimeMs) : 'No recovery',
     ...lossIn(execution),
     run: {
       scenario: run.plan.scenario.id,
