@@ -218,7 +218,7 @@ function narrateUnresolvedOutage(execution: Execution, last: NarratedEvent): Nar
     happened: steadyAt,
     text: 'Manual recovery is required',
     why: isMore
-      ? `${cause}. This eventually leads to an outage: ${lowercaseFirstWord(last.text)}.`
+      ? `${cause}. Eventually, ${lowercaseFirstWord(last.text)}.`
       : `${cause}. There is no automatic recovery from this failure.`,
     about: last.about,
   };

@@ -50,7 +50,7 @@ export function buildSeries(
 
 /** An entry in a series' reading order: an article, or a placeholder for an unwritten one. */
 export interface SeriesEntry {
-  /** The position in the series, such as `3 of 5` or `3b of 5`. */
+  /** The position in the series, such as `3 of 5`, or `3b` for a supplement. */
   readonly position: string;
   /** The part number and its short title, such as `Part 3 · SCC`. */
   readonly label: string;
@@ -75,7 +75,7 @@ export function seriesEntriesOf(parts: readonly SeriesPart[]): readonly SeriesEn
     return [first, ...others].map((article, index) => {
       const suffix = index === 0 ? '' : String.fromCodePoint(LETTER_A + index);
       return {
-        position: `${part.number}${suffix} of ${parts.length}`,
+        position: suffix ? `${part.number}${suffix}` : `${part.number} of ${parts.length}`,
         label: seriesPartLabel(part, suffix),
         title: article?.title ?? part.title,
         article,

@@ -47,7 +47,7 @@ test('series navigation visits all articles in the same part of the series in or
   });
   expect(ways).toEqual([
     [undefined, '2 of 4: two'],
-    ['1 of 4: one', '2b of 4: more'],
+    ['1 of 4: one', '2b: more'],
     ['2 of 4: two', '3 of 4: 3'],
     ['3 of 4: 3', undefined],
   ]);

@@ -88,7 +88,7 @@ function sayWitness(
     return {
       text: `The cluster regains access to ${witness}`,
       why: isSaidLater
-        ? 'The witness can vote again whenever its vote is needed to prevent a tie.'
+        ? 'The witness can now break a tie if needed.'
         : `The witness can vote again, so the cluster now has ${count}.`,
     };
   if (state === 'failed') {
@@ -177,7 +177,7 @@ function votesReason({ node, votes, needed, witness }: EventPayloads['votes-coun
     return `${rule} and the witness is unavailable, so ${node} does not have quorum.`;
   return votes < needed
     ? `${rule}, so ${node} cannot run any resource groups.`
-    : `${node} therefore has quorum and can run resource groups.`;
+    : `${node} has quorum and can run resource groups.`;
 }
 
 function challengeReason(
