@@ -72,26 +72,39 @@ async function embedCodeOf(page: Page, article: string): Promise<string> {
   return offer.locator('code').innerText();
 }
 
-test('The embed code displays the simulation on another site', async ({ page, openElsewhere }) => {
+async function expectFitsAtEveryWidth(page: Page, frame: FrameLocator): Promise<void> {
+  for (const width of [320, 390, 700, 1000]) {
+    await page.setViewportSize({ width, height: 900 });
+    const spare = await frame
+      .locator(':root')
+      .evaluate((root) => innerHeight - root.getBoundingClientRect().height);
+    expect(spare, `${width} px`).toBeGreaterThanOrEqual(0);
+    expect(spare, `${width} px`).toBeLessThan(30);
+  }
+}
+
+const NO_MARGIN = '<style>body{margin:0}</style>';
+
+test('The embed code displays the simulation on another site, in an iframe as tall as its content @desktop', async ({
+  page,
+  openElsewhere,
+}) => {
+  const frame = await openElsewhere(page, NO_MARGIN + (await embedCodeOf(page, ARTICLE_PATH)));
+  await expectFitsAtEveryWidth(page, frame);
+  await expectPowerOffWorks(frame);
+});
+
+test('The embed code displays the simulation on another site on a phone @phone @deep', async ({
+  page,
+  openElsewhere,
+}) => {
   await expectPowerOffWorks(await openElsewhere(page, await embedCodeOf(page, ARTICLE_PATH)));
 });
 
-for (const article of [ARTICLE_PATH, 'articles/local-continuous-replication/']) {
-  test(`The iframe for a simulation from ${article} is as tall as its content at every width @desktop`, async ({
-    page,
-    openElsewhere,
-  }) => {
-    const frame = await openElsewhere(
-      page,
-      `<style>body{margin:0}</style>${await embedCodeOf(page, article)}`,
-    );
-    for (const width of [320, 390, 700, 1000]) {
-      await page.setViewportSize({ width, height: 900 });
-      const spare = await frame
-        .locator(':root')
-        .evaluate((root) => innerHeight - root.getBoundingClientRect().height);
-      expect(spare, `${width} px`).toBeGreaterThanOrEqual(0);
-      expect(spare, `${width} px`).toBeLessThan(30);
-    }
-  });
-}
+test('The iframe for the LCR simulation is as tall as its content at every width @desktop', async ({
+  page,
+  openElsewhere,
+}) => {
+  const code = await embedCodeOf(page, 'articles/local-continuous-replication/');
+  await expectFitsAtEveryWidth(page, await openElsewhere(page, NO_MARGIN + code));
+});

@@ -11,52 +11,52 @@ test.use({
 const POWER_OFF_NODE1 = 'power-off NODE1';
 const expected = ExpectedRun.of(FIRST_SIMULATION_ID, POWER_OFF_NODE1);
 
-test('Without JavaScript the initial diagram is shown, and controls that need scripts are not', async ({
-  page,
-}) => {
+test('An article can be read without JavaScript', async ({ page }) => {
   await page.goto(ARTICLE_PATH);
-  const player = new PlayerDriver(page);
-  await expect(player.stage.first()).toBeVisible();
-  await expect(player.root).toContainText('Mail is online');
 
-  const controls = page.locator('button:enabled, input:enabled, select:enabled');
-  // The only control opens a popover, which needs no script.
-  await expect(controls.filter({ visible: true })).toHaveText(['Contents']);
-  await page.getByRole('button', { name: 'Contents' }).click();
-  await expect(page.locator('#article-contents')).toBeVisible();
-  for (const part of ['.controls', '.time-line', '.narration', '.panel']) {
-    await expect(page.locator(`.simulation ${part}`).filter({ visible: true })).toHaveCount(0);
-  }
-});
+  await test.step('the initial diagram is shown, and controls that need scripts are not', async () => {
+    const player = new PlayerDriver(page);
+    await expect(player.stage.first()).toBeVisible();
+    await expect(player.root).toContainText('Mail is online');
 
-test('Without JavaScript, links that control a simulation lead to its static version, and the article still shows simulation results', async ({
-  page,
-}) => {
-  await page.goto(ARTICLE_PATH);
-  const links = page.locator('a[data-do]');
-  const targets = await links.evaluateAll((all) => all.map((link) => link.getAttribute('href')));
-  expect(targets.length).toBeGreaterThan(1);
-  for (const target of new Set(targets)) {
-    await expect(page.locator(target ?? ''), target ?? '').toBeVisible();
-  }
-  await page.locator('.guess').first().click();
-  const fallback = page.locator(`#${FIRST_SIMULATION_ID}-story`);
-  await expect(fallback).toBeInViewport();
-  await expect(fallback.locator('.diagram')).toHaveCount(4);
-  for (const diagram of await fallback.locator('.diagram').all())
-    await expect(diagram).toBeVisible();
-  const transcript = fallback.getByRole('list', { name: 'Transcript' });
-  await expect(transcript).toContainText(expected.sentence('node-declared-down').why);
-  await expect(page.locator('.reading-fixed').first()).toHaveText(expected.reading('outage'));
-});
+    const controls = page.locator('button:enabled, input:enabled, select:enabled');
+    // The only control opens a popover, which needs no script.
+    await expect(controls.filter({ visible: true })).toHaveText(['Contents']);
+    await page.getByRole('button', { name: 'Contents' }).click();
+    await expect(page.locator('#article-contents')).toBeVisible();
+    await page.keyboard.press('Escape');
+    for (const part of ['.controls', '.time-line', '.narration', '.panel']) {
+      await expect(page.locator(`.simulation ${part}`).filter({ visible: true })).toHaveCount(0);
+    }
+  });
 
-test('Without JavaScript each outage phase shows its duration and a diagram', async ({ page }) => {
-  await page.goto(ARTICLE_PATH);
-  const phases = page
-    .getByRole('listitem')
-    .filter({ has: page.getByRole('img', { name: 'runs EXMBX' }) });
-  await expect(phases).toHaveCount(7);
-  await expect(phases.first()).toContainText(`${expected.reading('detection')}Failure detection.`);
-  await expect(phases.first().getByRole('img')).toHaveAccessibleName(/No node runs EXMBX/);
-  await expect(phases.last().getByRole('img')).toHaveAccessibleName(/NODE2 runs EXMBX/);
+  await test.step('each outage phase shows its duration and a diagram', async () => {
+    const phases = page
+      .getByRole('listitem')
+      .filter({ has: page.getByRole('img', { name: 'runs EXMBX' }) });
+    await expect(phases).toHaveCount(7);
+    await expect(phases.first()).toContainText(
+      `${expected.reading('detection')}Failure detection.`,
+    );
+    await expect(phases.first().getByRole('img')).toHaveAccessibleName(/No node runs EXMBX/);
+    await expect(phases.last().getByRole('img')).toHaveAccessibleName(/NODE2 runs EXMBX/);
+  });
+
+  await test.step('action links lead to the static version, and results are still shown', async () => {
+    const links = page.locator('a[data-do]');
+    const targets = await links.evaluateAll((all) => all.map((link) => link.getAttribute('href')));
+    expect(targets.length).toBeGreaterThan(1);
+    for (const target of new Set(targets)) {
+      await expect(page.locator(target ?? ''), target ?? '').toBeVisible();
+    }
+    await page.locator('.guess').first().click();
+    const fallback = page.locator(`#${FIRST_SIMULATION_ID}-story`);
+    await expect(fallback).toBeInViewport();
+    await expect(fallback.locator('.diagram')).toHaveCount(4);
+    for (const diagram of await fallback.locator('.diagram').all())
+      await expect(diagram).toBeVisible();
+    const transcript = fallback.getByRole('list', { name: 'Transcript' });
+    await expect(transcript).toContainText(expected.sentence('node-declared-down').why);
+    await expect(page.locator('.reading-fixed').first()).toHaveText(expected.reading('outage'));
+  });
 });

@@ -1,42 +1,39 @@
 import { FIRST_SIMULATION_ID, openPlayer } from '../support/player.ts';
 import { expect, test } from '../support/test.ts';
 
-test('In print the static fallback replaces the controls @desktop', async ({ page }) => {
+test('The longest article can be printed @desktop', async ({ page }) => {
   const player = await openPlayer(page);
   const fallback = page.locator(`#${FIRST_SIMULATION_ID}-story`);
   await expect(fallback).toBeHidden();
-
-  await page.emulateMedia({ media: 'print' });
-  await expect(fallback).toBeVisible();
-  await expect(fallback.locator('.diagram')).toHaveCount(4);
-  await expect(fallback.getByRole('list', { name: 'Transcript' })).toBeVisible();
-  await expect(player.root.locator('.controls')).toBeHidden();
-  await expect(player.root.locator('.time-line')).toBeHidden();
-  await expect(page.locator('.static-run').filter({ visible: false })).toHaveCount(0);
-});
-
-test('In print captions omit interaction hints, and labels keep their background colour @desktop', async ({
-  page,
-}) => {
-  await openPlayer(page);
   const figure = page.locator(`figure#${FIRST_SIMULATION_ID}`);
   const request = figure.getByText('Select any component in the diagram to see its actions.');
   await expect(request).toBeVisible();
-  await page.emulateMedia({ media: 'print' });
-  await expect(request).toBeHidden();
-  await expect(figure.getByText('A two-node SCC with 240 users.')).toBeVisible();
-  await expect(figure.locator('.static-run .identity').first()).toHaveCSS(
-    'print-color-adjust',
-    'exact',
-  );
-});
 
-test('The longest article prints on at most 15 pages @desktop', async ({ page }) => {
-  await openPlayer(page);
-  const pdf = await page.pdf({ format: 'A4', preferCSSPageSize: true });
-  const pages = pdf.toString('latin1').match(/\/Type\s*\/Page\b/g) ?? [];
-  expect(pages.length).toBeGreaterThan(5);
-  expect(pages.length).toBeLessThanOrEqual(15);
+  await test.step('the article takes at most 15 pages', async () => {
+    const pdf = await page.pdf({ format: 'A4', preferCSSPageSize: true });
+    const pages = pdf.toString('latin1').match(/\/Type\s*\/Page\b/g) ?? [];
+    expect(pages.length).toBeGreaterThan(5);
+    expect(pages.length).toBeLessThanOrEqual(15);
+  });
+
+  await page.emulateMedia({ media: 'print' });
+  await test.step('the static fallback replaces the controls', async () => {
+    await expect(fallback).toBeVisible();
+    await expect(fallback.locator('.diagram')).toHaveCount(4);
+    await expect(fallback.getByRole('list', { name: 'Transcript' })).toBeVisible();
+    await expect(player.root.locator('.controls')).toBeHidden();
+    await expect(player.root.locator('.time-line')).toBeHidden();
+    await expect(page.locator('.static-run').filter({ visible: false })).toHaveCount(0);
+  });
+
+  await test.step('captions omit interaction hints, and labels keep their background colour', async () => {
+    await expect(request).toBeHidden();
+    await expect(figure.getByText('A two-node SCC with 240 users.')).toBeVisible();
+    await expect(figure.locator('.static-run .identity').first()).toHaveCSS(
+      'print-color-adjust',
+      'exact',
+    );
+  });
 });
 
 test('The home page prints its static fallback and takes at most 3 pages @desktop', async ({

@@ -4,6 +4,9 @@ import { ARTICLE_PATH, FIRST_SIMULATION_ID } from '../support/player.ts';
 import { waitForSimulation } from '../support/wait-for-simulation.ts';
 import { expect, test } from '../support/test.ts';
 
+/** A short page, for tests that do not depend on the content of the page. */
+const SHORT_PAGE = 'accessibility/';
+
 const dialogOf = (page: Page): Locator => page.getByRole('dialog', { name: 'Search' });
 const links = (page: Page): Locator => dialogOf(page).getByRole('link');
 
@@ -37,59 +40,58 @@ test('search can be operated entirely by keyboard @desktop', async ({ page }) =>
   await expect(page).toHaveURL(/\/glossary\/#quorum$/);
 });
 
-test('search loads on first use and announces the number of results', async ({ page }) => {
-  const requestedUrls: string[] = [];
-  page.on('request', (request) => requestedUrls.push(request.url()));
-  await page.goto(ARTICLE_PATH);
-  await waitForSimulation(page, FIRST_SIMULATION_ID);
-  const searchRequests = (): string[] =>
-    requestedUrls.filter((url) => /SearchDialog|search\.json/.test(url));
-  expect(searchRequests()).toEqual([]);
-  await page.getByRole('button', { name: 'Search' }).click();
-  await expect.poll(searchRequests).toHaveLength(2);
+test('a reader searches from an article', async ({ page }) => {
+  await test.step('search loads on first use and announces the number of results', async () => {
+    const requestedUrls: string[] = [];
+    page.on('request', (request) => requestedUrls.push(request.url()));
+    await page.goto(ARTICLE_PATH);
+    await waitForSimulation(page, FIRST_SIMULATION_ID);
+    const searchRequests = (): string[] =>
+      requestedUrls.filter((url) => /SearchDialog|search\.json/.test(url));
+    expect(searchRequests()).toEqual([]);
+    await page.getByRole('button', { name: 'Search' }).click();
+    await expect.poll(searchRequests).toHaveLength(2);
 
-  const status = dialogOf(page).getByRole('status');
-  await dialogOf(page).getByRole('searchbox').fill('quorum');
-  await expect(status).toHaveText(/^\d+ results/);
-  await dialogOf(page).getByRole('searchbox').fill('quorrum');
-  await expect(status).toHaveText(/^\d+ results for “quorum”/);
-  await dialogOf(page).getByRole('searchbox').fill('quorum zebra');
-  await expect(status).toHaveText(/^\d+ results for some of your words/);
-  await dialogOf(page).getByRole('searchbox').fill('zebra');
-  await expect(status).toHaveText(/^No results\./);
-  await dialogOf(page).getByRole('searchbox').fill('');
-  await expect(status).toHaveText('');
-});
+    const status = dialogOf(page).getByRole('status');
+    await dialogOf(page).getByRole('searchbox').fill('quorum');
+    await expect(status).toHaveText(/^\d+ results/);
+    await dialogOf(page).getByRole('searchbox').fill('quorrum');
+    await expect(status).toHaveText(/^\d+ results for “quorum”/);
+    await dialogOf(page).getByRole('searchbox').fill('quorum zebra');
+    await expect(status).toHaveText(/^\d+ results for some of your words/);
+    await dialogOf(page).getByRole('searchbox').fill('zebra');
+    await expect(status).toHaveText(/^No results\./);
+    await dialogOf(page).getByRole('searchbox').fill('');
+    await expect(status).toHaveText('');
+  });
 
-test('a search without results suggests pages to start from', async ({ page }) => {
-  await page.goto(ARTICLE_PATH);
-  await page.getByRole('button', { name: 'Search' }).click();
-  await dialogOf(page).getByRole('searchbox').fill('zebra');
-  await expect(dialogOf(page).getByRole('status')).toContainText('start from one of these pages');
-  await expect(links(page).locator('strong')).toHaveText([
-    'All articles',
-    'Troubleshoot',
-    'Glossary',
-    'Compare products',
-    'Compare designs',
-  ]);
-  await links(page).filter({ hasText: 'Troubleshoot' }).click();
-  await expect(page).toHaveURL(/\/symptoms\/$/);
-});
+  await test.step('a result scrolls to its section, even on the current page', async () => {
+    await dialogOf(page).getByRole('searchbox').fill('failover step by step');
+    await links(page).first().click();
+    await expect(dialogOf(page)).toBeHidden();
+    await expect(page.getByRole('heading', { name: 'Failover step by step' })).toBeInViewport();
+  });
 
-test('a result scrolls to its section, even on the current page', async ({ page }) => {
-  await page.goto(ARTICLE_PATH);
-  await page.getByRole('button', { name: 'Search' }).click();
-  await dialogOf(page).getByRole('searchbox').fill('failover step by step');
-  await links(page).first().click();
-  await expect(dialogOf(page)).toBeHidden();
-  await expect(page.getByRole('heading', { name: 'Failover step by step' })).toBeInViewport();
+  await test.step('a search without results suggests pages to start from', async () => {
+    await page.getByRole('button', { name: 'Search' }).click();
+    await dialogOf(page).getByRole('searchbox').fill('zebra');
+    await expect(dialogOf(page).getByRole('status')).toContainText('start from one of these pages');
+    await expect(links(page).locator('strong')).toHaveText([
+      'All articles',
+      'Troubleshoot',
+      'Glossary',
+      'Compare products',
+      'Compare designs',
+    ]);
+    await links(page).filter({ hasText: 'Troubleshoot' }).click();
+    await expect(page).toHaveURL(/\/symptoms\/$/);
+  });
 });
 
 test('the / shortcut can be disabled and does not interfere with typing @desktop', async ({
   page,
 }) => {
-  await page.goto(ARTICLE_PATH);
+  await page.goto(SHORT_PAGE);
   await page.keyboard.press('/');
   const field = dialogOf(page).getByRole('searchbox');
   await expect(field).toBeFocused();
@@ -125,7 +127,7 @@ test.describe('when the search files fail to load', () => {
   ] as const) {
     test(`the search button shows the message: ${message}`, async ({ page }) => {
       await page.route(blockedUrls, (route) => route.abort());
-      await page.goto(ARTICLE_PATH);
+      await page.goto(SHORT_PAGE);
       await page.getByRole('button', { name: 'Search' }).click();
       const words = page.getByText(message);
       await expect(words).toBeVisible();

@@ -49,19 +49,21 @@ test.describe('Without JavaScript', () => {
   // A browser with JavaScript disabled refuses the page's script preloads.
   test.use({ javaScriptEnabled: false, allowedComplaints: [/^failed: \S+\.js csp$/] });
 
-  test('The availability calculator shows a worked example and no controls', async ({ page }) => {
+  test('The calculator and the downtime quiz have static versions', async ({ page }) => {
     const calculator = await openCalculator(page);
-    await expect(calculator.getByText('99.9% × 99.9% = 99.8001%')).toBeVisible();
-    await expect(calculator.getByRole('textbox')).toHaveCount(0);
-  });
 
-  test('The downtime quiz gives feedback on the selected answer', async ({ page }) => {
-    await page.goto(ARTICLE);
-    const feedback = page.locator('.years-quiz [data-feedback]:visible');
-    await expect(feedback).toHaveCount(0);
-    await page.getByRole('radio', { name: '5 minutes' }).check();
-    await expect(feedback).toHaveText(/^That is close to a typical year/);
-    await page.getByRole('radio', { name: '1 hour' }).check();
-    await expect(feedback).toHaveText(/^Correct\./);
+    await test.step('the calculator shows a worked example and no controls', async () => {
+      await expect(calculator.getByText('99.9% × 99.9% = 99.8001%')).toBeVisible();
+      await expect(calculator.getByRole('textbox')).toHaveCount(0);
+    });
+
+    await test.step('the quiz gives feedback on the selected answer', async () => {
+      const feedback = page.locator('.years-quiz [data-feedback]:visible');
+      await expect(feedback).toHaveCount(0);
+      await page.getByRole('radio', { name: '5 minutes' }).check();
+      await expect(feedback).toHaveText(/^That is close to a typical year/);
+      await page.getByRole('radio', { name: '1 hour' }).check();
+      await expect(feedback).toHaveText(/^Correct\./);
+    });
   });
 });

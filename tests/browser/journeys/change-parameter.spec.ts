@@ -3,7 +3,7 @@ import { expect, test } from '../support/test.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
-for (const deviceTag of ['@desktop', '@phone'])
+for (const deviceTag of ['@desktop', '@phone @deep'])
   test(`Changing a parameter updates the text, draws the previous timeline and takes one click to undo ${deviceTag}`, async ({
     page,
   }) => {

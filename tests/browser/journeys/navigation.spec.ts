@@ -12,78 +12,84 @@ const topOf = (element: Locator): Promise<number> =>
 const headerBottom = (page: Page): Promise<number> =>
   header(page).evaluate((one) => one.getBoundingClientRect().bottom);
 
-async function openHalfway(page: Page): Promise<void> {
-  await page.goto(LCR);
+async function scrollHalfway(page: Page): Promise<void> {
   await page
     .locator('.prose h2')
     .nth(3)
     .evaluate((heading) => heading.scrollIntoView());
 }
 
-test('The site header links to every section of the site, even halfway down an article @desktop', async ({
-  page,
-}) => {
-  await openHalfway(page);
-  const links = header(page).getByRole('navigation', { name: 'Site' }).getByRole('link');
-  await expect(links).toHaveText(['Learn', 'Playground', 'Compare', 'Troubleshoot', 'Glossary']);
-  await expect(links.first()).toHaveAttribute('aria-current', 'true');
-  await expect(links.last()).toBeInViewport({ ratio: 1 });
-  const before = await page.evaluate(() => scrollY);
-  await links.first().focus();
-  await page.keyboard.press('Tab');
-  expect(await page.evaluate(() => scrollY), 'focus in the header does not scroll').toBe(before);
-  await links.nth(3).click();
-  await expect(page).toHaveURL(/\/symptoms\/$/);
-  await expect(links.nth(3)).toHaveAttribute('aria-current', 'page');
+async function checkPinnedSimulation(page: Page): Promise<void> {
+  const scene = page.locator('.scene').first();
+  await scene
+    .locator('.scene-figure ~ .scene-text')
+    .first()
+    .evaluate((text) => text.scrollIntoView());
+  const status = scene.locator('.status').first();
+  await expect(status).toBeInViewport();
+  await expect.poll(() => topOf(status)).toBeGreaterThanOrEqual((await headerBottom(page)) - 1);
+}
+
+async function checkTableOfContents(page: Page): Promise<void> {
+  await scrollHalfway(page);
+  const open = header(page).getByRole('button', { name: 'Contents' });
+  await open.click();
+  const series = page.getByRole('navigation', { name: 'In this series' });
+  await expect(series.locator('[aria-current="page"]')).toContainText('Part 2 · LCR');
+  const links = sections(page).getByRole('link');
+  await expect(links.nth(3)).toHaveAttribute('aria-current', 'location');
+
+  await links.nth(1).click();
+  await expect(sections(page)).toBeHidden();
+  const heading = page.locator('.prose h2').nth(1);
+  await expect(heading).toBeInViewport();
+  expect(await topOf(heading)).toBeGreaterThanOrEqual(await headerBottom(page));
+  await open.click();
+  await expect(sections(page).locator('[aria-current]')).toHaveText(await heading.innerText());
+  await page.keyboard.press('Escape');
+  await expect(sections(page)).toBeHidden();
+}
+
+test('The site header can be used halfway down an article @desktop', async ({ page }) => {
+  await page.goto(LCR);
+  await test.step('a pinned simulation stays below the header', () => checkPinnedSimulation(page));
+  await test.step('the table of contents marks the current section and scrolls a heading clear of the header', () =>
+    checkTableOfContents(page));
+
+  await test.step('the header links to every section of the site', async () => {
+    await scrollHalfway(page);
+    const links = header(page).getByRole('navigation', { name: 'Site' }).getByRole('link');
+    await expect(links).toHaveText(['Learn', 'Playground', 'Compare', 'Troubleshoot', 'Glossary']);
+    await expect(links.first()).toHaveAttribute('aria-current', 'true');
+    await expect(links.last()).toBeInViewport({ ratio: 1 });
+    const before = await page.evaluate(() => scrollY);
+    await links.first().focus();
+    await page.keyboard.press('Tab');
+    expect(await page.evaluate(() => scrollY), 'focus in the header does not scroll').toBe(before);
+    await links.nth(3).click();
+    await expect(page).toHaveURL(/\/symptoms\/$/);
+    await expect(links.nth(3)).toHaveAttribute('aria-current', 'page');
+  });
 });
 
-test('The header fits a narrow phone, and its menu leads to the glossary @phone', async ({
-  page,
-}) => {
-  await page.setViewportSize({ width: 320, height: 640 });
-  await openHalfway(page);
-  for (const name of ['Contents', 'Menu', 'Search'])
-    await expect(header(page).getByRole('button', { name })).toBeInViewport({ ratio: 1 });
-  await header(page).getByRole('button', { name: 'Menu' }).tap();
-  await header(page).getByRole('link', { name: 'Glossary' }).tap();
-  await expect(page).toHaveURL(/\/glossary\/$/);
+test('The site header can be used halfway down an article on a phone @phone', async ({ page }) => {
+  await page.goto(LCR);
+  await test.step('a pinned simulation stays below the header', () => checkPinnedSimulation(page));
+  await test.step('the table of contents marks the current section and scrolls a heading clear of the header', () =>
+    checkTableOfContents(page));
+
+  await test.step('the header fits a narrow phone, and its menu leads to the glossary', async () => {
+    await page.setViewportSize({ width: 320, height: 640 });
+    await scrollHalfway(page);
+    for (const name of ['Contents', 'Menu', 'Search'])
+      await expect(header(page).getByRole('button', { name })).toBeInViewport({ ratio: 1 });
+    await header(page).getByRole('button', { name: 'Menu' }).tap();
+    await header(page).getByRole('link', { name: 'Glossary' }).tap();
+    await expect(page).toHaveURL(/\/glossary\/$/);
+  });
 });
 
 for (const device of ['@desktop', '@phone']) {
-  test(`The table of contents marks the current article and section, and scrolls a heading clear of the site header ${device}`, async ({
-    page,
-  }) => {
-    await openHalfway(page);
-    const open = header(page).getByRole('button', { name: 'Contents' });
-    await open.click();
-    const series = page.getByRole('navigation', { name: 'In this series' });
-    await expect(series.locator('[aria-current="page"]')).toContainText('Part 2 · LCR');
-    const links = sections(page).getByRole('link');
-    await expect(links.nth(3)).toHaveAttribute('aria-current', 'location');
-
-    await links.nth(1).click();
-    await expect(sections(page)).toBeHidden();
-    const heading = page.locator('.prose h2').nth(1);
-    await expect(heading).toBeInViewport();
-    expect(await topOf(heading)).toBeGreaterThanOrEqual(await headerBottom(page));
-    await open.click();
-    await expect(sections(page).locator('[aria-current]')).toHaveText(await heading.innerText());
-    await page.keyboard.press('Escape');
-    await expect(sections(page)).toBeHidden();
-  });
-
-  test(`A pinned simulation stays below the header ${device}`, async ({ page }) => {
-    await page.goto(LCR);
-    const scene = page.locator('.scene').first();
-    await scene
-      .locator('.scene-figure ~ .scene-text')
-      .first()
-      .evaluate((text) => text.scrollIntoView());
-    const status = scene.locator('.status').first();
-    await expect(status).toBeInViewport();
-    await expect.poll(() => topOf(status)).toBeGreaterThanOrEqual((await headerBottom(page)) - 1);
-  });
-
   test(`The home page shows the topic of the site and a link to the series without scrolling ${device}`, async ({
     page,
   }) => {

@@ -58,32 +58,34 @@ test('Servers can be moved by keyboard and mouse, and keep focus @deep @desktop'
   await expect(node).toContainText('Power off');
 });
 
-test('A link in the article configures and runs the quorum simulation, and Back returns to the text @phone', async ({
-  page,
-}) => {
+test('A reader uses the quorum diagram on a phone @phone', async ({ page }) => {
   await page.goto('articles/votes/');
-  const inlineAction = page.getByText('force quorum in the site that stopped');
-  await inlineAction.click();
-  const headline = page.locator('#votes .votes-head .heading');
-  await expect(headline).toHaveText('Split-brain: both partitions are active');
-  await expect(headline).toBeInViewport();
-  const back = page.getByRole('button', { name: 'Back' });
-  // Clicks are ignored during scrolling and shortly afterwards.
-  await expect(async () => {
-    if (await back.isVisible()) await back.click();
-    await expect(inlineAction).toBeInViewport({ timeout: 1_000 });
-  }).toPass();
-  await expect(inlineAction).toHaveRole('button');
-  await page.getByRole('button', { name: 'power off one node' }).first().press('Enter');
-  await expect(headline).toHaveText('Quorum is not guaranteed');
-});
 
-test('The votes, both sites and all answers fit on one phone screen @phone', async ({ page }) => {
-  await page.goto('articles/votes/');
-  const votes = page.getByRole('region', { name: 'Quorum diagram', exact: true });
-  const row = await votes.locator('.votes-row').boundingBox();
-  const answer = await votes.getByRole('button', { name: 'Both sites', exact: true }).boundingBox();
-  expect((answer?.y ?? 0) + (answer?.height ?? 0) - (row?.y ?? 0)).toBeLessThanOrEqual(664);
+  await test.step('the votes, both sites and all answers fit on one screen', async () => {
+    const votes = page.getByRole('region', { name: 'Quorum diagram', exact: true });
+    const row = await votes.locator('.votes-row').boundingBox();
+    const answer = await votes
+      .getByRole('button', { name: 'Both sites', exact: true })
+      .boundingBox();
+    expect((answer?.y ?? 0) + (answer?.height ?? 0) - (row?.y ?? 0)).toBeLessThanOrEqual(664);
+  });
+
+  await test.step('a link configures and runs the simulation, and Back returns to the text', async () => {
+    const inlineAction = page.getByText('force quorum in the site that stopped');
+    await inlineAction.click();
+    const headline = page.locator('#votes .votes-head .heading');
+    await expect(headline).toHaveText('Split-brain: both partitions are active');
+    await expect(headline).toBeInViewport();
+    const back = page.getByRole('button', { name: 'Back' });
+    // Clicks are ignored during scrolling and shortly afterwards.
+    await expect(async () => {
+      if (await back.isVisible()) await back.click();
+      await expect(inlineAction).toBeInViewport({ timeout: 1_000 });
+    }).toPass();
+    await expect(inlineAction).toHaveRole('button');
+    await page.getByRole('button', { name: 'power off one node' }).first().press('Enter');
+    await expect(headline).toHaveText('Quorum is not guaranteed');
+  });
 });
 
 test.describe('Without scripts', () => {

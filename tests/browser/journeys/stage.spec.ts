@@ -45,26 +45,6 @@ test.describe('With animation', () => {
   });
 });
 
-test('One stage shows the simulation and the state that each paragraph describes @desktop', async ({
-  page,
-}) => {
-  await openPlayer(page);
-  for (const [text, id, state] of [
-    ['Outlook does not connect to NODE1', FIRST_SIMULATION_ID, { phase: 'rest' }],
-    ['Next, try a different fault', 'scc-heartbeat', { service: 'coming-back' }],
-    ['NODE2 is healthy, but it cannot', 'scc-storage', { service: 'down' }],
-    ['A failover does help when', 'scc-storage', { owner: 'NODE2' }],
-  ] as const) {
-    await read(paragraph(page, text));
-    const player = new PlayerDriver(page, id);
-    await player.expectState(state);
-    await expect(player.root).toBeInViewport({ ratio: 1 });
-    await expect(visiblePlayers(page)).toHaveCount(1);
-  }
-  await read(page.getByRole('heading', { name: 'Modern equivalents' }));
-  await expect(visiblePlayers(page)).not.toBeInViewport();
-});
-
 test('Scrolling does not take over from a reader who is using the stage until "Follow the text" is selected @desktop', async ({
   page,
 }) => {
@@ -87,16 +67,34 @@ test('Scrolling does not take over from a reader who is using the stage until "F
   await expect(player.now.getByText('NODE2: ')).toBeVisible();
 });
 
-test('An unanswered quiz holds back its own run until the reader scrolls past it @desktop', async ({
-  page,
-}) => {
+test('The stage follows the text as the reader scrolls @desktop', async ({ page }) => {
   await openPlayer(page);
-  const player = new PlayerDriver(page, 'scc-heartbeat');
-  await read(paragraph(page, 'First, disconnect the private network'));
-  await expect(player.root).toBeVisible();
-  await player.expectState({ ready: true, phase: 'rest' });
-  await read(paragraph(page, 'A node is declared down only when'));
-  await expect(player.now).toContainText('private network');
+
+  await test.step('an unanswered quiz holds back its own run until the reader scrolls past it', async () => {
+    const player = new PlayerDriver(page, 'scc-heartbeat');
+    await read(paragraph(page, 'First, disconnect the private network'));
+    await expect(player.root).toBeVisible();
+    await player.expectState({ ready: true, phase: 'rest' });
+    await read(paragraph(page, 'A node is declared down only when'));
+    await expect(player.now).toContainText('private network');
+  });
+
+  await test.step('one stage shows the simulation and the state that each paragraph describes', async () => {
+    for (const [text, id, state] of [
+      ['Outlook does not connect to NODE1', FIRST_SIMULATION_ID, { phase: 'rest' }],
+      ['Next, try a different fault', 'scc-heartbeat', { service: 'coming-back' }],
+      ['NODE2 is healthy, but it cannot', 'scc-storage', { service: 'down' }],
+      ['A failover does help when', 'scc-storage', { owner: 'NODE2' }],
+    ] as const) {
+      await read(paragraph(page, text));
+      const player = new PlayerDriver(page, id);
+      await player.expectState(state);
+      await expect(player.root).toBeInViewport({ ratio: 1 });
+      await expect(visiblePlayers(page)).toHaveCount(1);
+    }
+    await read(page.getByRole('heading', { name: 'Modern equivalents' }));
+    await expect(visiblePlayers(page)).not.toBeInViewport();
+  });
 });
 
 test('An anchor or a share link selects its simulation, which then stops following the text @desktop', async ({
@@ -144,10 +142,14 @@ test('Answering a quiz question shows the result immediately, but its share link
   await new PlayerDriver(page, FIRST_SIMULATION_ID).expectState({ service: 'online' });
 });
 
-test('The next and previous links come directly after the article text, before the sources @desktop', async ({
-  page,
-}) => {
-  for (const article of pagePaths.filter((one) => /^.articles.[^/]+.$/.test(one))) {
+/** One article of each layout: with simulations, with widgets only, and with text only. */
+const SAMPLE_ARTICLES = /single-copy-clusters|two-masters|recovering-etcd/;
+
+for (const article of pagePaths.filter((one) => /^.articles.[^/]+.$/.test(one))) {
+  const deepTag = SAMPLE_ARTICLES.test(article) ? '' : '@deep';
+  test(`In ${article} the next and previous links come directly after the text, before the sources @desktop ${deepTag}`, async ({
+    page,
+  }) => {
     await page.goto(article);
     const [gap, order] = await page.evaluate(() => {
       const place = (one?: Element | null) => one?.getBoundingClientRect() ?? new DOMRect();
@@ -160,5 +162,5 @@ test('The next and previous links come directly after the article text, before t
     expect(gap, article).toBeLessThanOrEqual(100);
     expect(gap, article).toBeGreaterThan(0);
     expect(order, article).toBeGreaterThan(0);
-  }
-});
+  });
+}

@@ -28,7 +28,13 @@ async function heightsInNamedStates(page: Page, id: string): Promise<number[]> {
   });
 }
 
-test('The quorum diagram shows each named state in any order, without moving the focus or changing the URL @desktop', async ({
+async function expectConstantQuorumHeight(page: Page): Promise<void> {
+  const heights = await heightsInNamedStates(page, 'votes');
+  expect(new Set(heights)).toEqual(new Set([heights[0]]));
+  expect(heights[0]).toBeLessThanOrEqual(630);
+}
+
+test('The quorum diagram shows each named state in any order, without changing its height, the focus or the URL @desktop', async ({
   page,
 }) => {
   const widget = await openWidget(page, 'votes', 'votes');
@@ -53,6 +59,7 @@ test('The quorum diagram shows each named state in any order, without moving the
     'BODY',
     url,
   ]);
+  await expectConstantQuorumHeight(page);
 });
 
 test('A split-brain simulation that loads late shows the end of the current state @desktop', async ({
@@ -68,39 +75,34 @@ test('A split-brain simulation that loads late shows the end of the current stat
   await expect(widget).toContainText('NODE2 cannot take over');
 });
 
-for (const device of ['@desktop', '@phone'])
-  test(`The quorum diagram keeps one height, of at most 630 px, in every named state ${device}`, async ({
-    page,
-  }) => {
-    await openWidget(page, 'votes', 'votes');
-    const heights = await heightsInNamedStates(page, 'votes');
-    expect(new Set(heights)).toEqual(new Set([heights[0]]));
-    expect(heights[0]).toBeLessThanOrEqual(630);
-  });
-
-test('Every split-brain simulation fits in a stage of 630 px in every named state @desktop', async ({
+test('On a phone the quorum diagram keeps one height, of at most 630 px, in every named state @phone', async ({
   page,
 }) => {
-  await page.goto('articles/two-masters/');
-  for (const product of ['keepalived', 'pacemaker', 'patroni', 'sentinel']) {
-    await page.evaluate((id) => (location.hash = id), product);
-    const reset = page.locator(`#${product}`).getByRole('button', { name: 'Reset' });
-    await expect(reset).toBeEnabled();
-    const heights = await heightsInNamedStates(page, product);
-    expect(Math.max(...heights), product).toBeLessThanOrEqual(630);
-  }
+  await openWidget(page, 'votes', 'votes');
+  await expectConstantQuorumHeight(page);
 });
 
-test('Scrolling to a procedure puts its product on the stage, in the state that the text describes @desktop', async ({
-  page,
-}) => {
+test('The split-brain simulations share one stage @desktop', async ({ page }) => {
   await page.goto('articles/two-masters/');
-  await page
-    .getByText('Use this procedure only when a failover is blocked')
-    .evaluate((paragraph) => {
-      const top = paragraph.getBoundingClientRect().top - window.innerHeight / 3;
-      window.scrollBy({ top });
-    });
-  const widget = page.locator('[data-widget="pacemaker"]');
-  await expect(widget.getByText('The fence device does not respond')).toBeInViewport();
+
+  await test.step('scrolling to a procedure shows its product in the state that the text describes', async () => {
+    await page
+      .getByText('Use this procedure only when a failover is blocked')
+      .evaluate((paragraph) => {
+        const top = paragraph.getBoundingClientRect().top - window.innerHeight / 3;
+        window.scrollBy({ top });
+      });
+    const widget = page.locator('[data-widget="pacemaker"]');
+    await expect(widget.getByText('The fence device does not respond')).toBeInViewport();
+  });
+
+  await test.step('every simulation fits in 630 px in every named state', async () => {
+    for (const product of ['keepalived', 'pacemaker', 'patroni', 'sentinel']) {
+      await page.evaluate((id) => (location.hash = id), product);
+      const reset = page.locator(`#${product}`).getByRole('button', { name: 'Reset' });
+      await expect(reset).toBeEnabled();
+      const heights = await heightsInNamedStates(page, product);
+      expect(Math.max(...heights), product).toBeLessThanOrEqual(630);
+    }
+  });
 });

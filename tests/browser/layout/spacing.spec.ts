@@ -45,42 +45,33 @@ function findClippedText(page: Page): Promise<readonly string[]> {
   });
 }
 
-for (const path of ['./', 'articles/single-copy-clusters/', 'symptoms/', 'parameters/']) {
-  test(`No text on ${path} is clipped at 320 px, with or without increased spacing @phone`, async ({
-    page,
-  }) => {
-    await page.setViewportSize({ width: 320, height: 800 });
-    await page.goto(path);
-    expect(await findClippedText(page)).toEqual([]);
-    await page.addStyleTag({ content: WCAG_TEXT_SPACING });
-    expect(await findClippedText(page)).toEqual([]);
-  });
+async function expectNoClippedText(page: Page): Promise<void> {
+  await page.setViewportSize({ width: 320, height: 800 });
+  expect(await findClippedText(page), 'clipped text').toEqual([]);
+  await page.addStyleTag({ content: WCAG_TEXT_SPACING });
+  expect(await findClippedText(page), 'clipped text with increased spacing').toEqual([]);
 }
 
-for (const path of ['./', 'symptoms/', 'which-one/', 'series/exchange-2007-high-availability/']) {
-  test(`Standalone links on ${path} are at least 44 px high @phone`, async ({ page }) => {
-    await page.goto(path);
-    const low = await page.locator('main :is(p, li, dd, h3) > a').evaluateAll((links) =>
-      links
-        .filter((link) => link.checkVisibility() && !link.closest('.static-run, .visually-hidden'))
-        // Ignore a heading's link to its own anchor.
-        .filter((link) => !link.matches(':is(h2, h3) > [href^="#"]'))
-        .filter((link) => link.textContent.trim() === link.parentElement?.textContent.trim())
-        // Ignore links that CSS stretches over their container, because the whole container is
-        // clickable.
-        .filter((link) => {
-          const isStretched = getComputedStyle(link, '::after').position === 'absolute';
-          const target = isStretched && link instanceof HTMLElement ? link.offsetParent : link;
-          return (target ?? link).getBoundingClientRect().height < 43.5;
-        })
-        .map(({ textContent }) => textContent.trim()),
-    );
-    expect(low).toEqual([]);
-  });
+async function expectTallLinks(page: Page): Promise<void> {
+  const low = await page.locator('main :is(p, li, dd, h3) > a').evaluateAll((links) =>
+    links
+      .filter((link) => link.checkVisibility() && !link.closest('.static-run, .visually-hidden'))
+      // Ignore a heading's link to its own anchor.
+      .filter((link) => !link.matches(':is(h2, h3) > [href^="#"]'))
+      .filter((link) => link.textContent.trim() === link.parentElement?.textContent.trim())
+      // Ignore links that CSS stretches over their container, because the whole container is
+      // clickable.
+      .filter((link) => {
+        const isStretched = getComputedStyle(link, '::after').position === 'absolute';
+        const target = isStretched && link instanceof HTMLElement ? link.offsetParent : link;
+        return (target ?? link).getBoundingClientRect().height < 43.5;
+      })
+      .map(({ textContent }) => textContent.trim()),
+  );
+  expect(low, 'links under 44 px high').toEqual([]);
 }
 
-test('No line ends between a number and its unit @phone', async ({ page }) => {
-  await page.goto('articles/single-copy-clusters/');
+async function expectNumbersNextToUnits(page: Page): Promise<void> {
   for (const width of [320, 347, 390]) {
     await page.setViewportSize({ width, height: 800 });
     const broken = await page
@@ -97,4 +88,26 @@ test('No line ends between a number and its unit @phone', async ({ page }) => {
       );
     expect(broken).toEqual([]);
   }
-});
+}
+
+const TALL_LINKS = ['standalone links are at least 44 px high', expectTallLinks] as const;
+const UNITS = ['no line ends between a number and its unit', expectNumbersNextToUnits] as const;
+/** This check changes the text spacing, so it must come last. */
+const NO_CLIPPING = [
+  'no text is clipped at 320 px, with or without increased spacing',
+  expectNoClippedText,
+] as const;
+
+for (const [path, ...checks] of [
+  ['./', TALL_LINKS, NO_CLIPPING],
+  ['symptoms/', TALL_LINKS, NO_CLIPPING],
+  ['articles/single-copy-clusters/', UNITS, NO_CLIPPING],
+  ['parameters/', NO_CLIPPING],
+  ['which-one/', TALL_LINKS],
+  ['series/exchange-2007-high-availability/', TALL_LINKS],
+] as const) {
+  test(`On ${path} ${checks.map(([title]) => title).join(', and ')} @phone`, async ({ page }) => {
+    await page.goto(path);
+    for (const [title, check] of checks) await test.step(title, () => check(page));
+  });
+}

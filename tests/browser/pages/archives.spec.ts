@@ -2,15 +2,36 @@ import { expect, test } from '../support/test.ts';
 
 const article = '/articles/single-copy-clusters/';
 
-test('A tag page lists its posts, each with a uniquely named link', async ({ page }) => {
-  await page.goto('/tags/scc/');
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Articles tagged SCC');
-  const cards = page.locator('article.card');
-  const names = await cards.getByRole('link', { name: 'Continue reading' }).allInnerTexts();
-  expect(names.length).toBe(await cards.count());
-  expect(new Set(names).size).toBe(names.length);
-  await cards.getByRole('link', { name: /^Continue reading ?: Single copy clusters/ }).click();
-  await expect(page).toHaveURL(new RegExp(`${article}$`));
+test('A reader goes from a tag page to an article, and on to its category', async ({ page }) => {
+  await test.step('the tag page lists its posts, each with a uniquely named link', async () => {
+    await page.goto('/tags/scc/');
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText('Articles tagged SCC');
+    const cards = page.locator('article.card');
+    const names = await cards.getByRole('link', { name: 'Continue reading' }).allInnerTexts();
+    expect(names.length).toBe(await cards.count());
+    expect(new Set(names).size).toBe(names.length);
+    await cards.getByRole('link', { name: /^Continue reading ?: Single copy clusters/ }).click();
+    await expect(page).toHaveURL(new RegExp(`${article}$`));
+  });
+
+  await test.step('the article shows its position in the series, its tags and its category', async () => {
+    await expect(page.locator('.article-head')).toContainText('Part 3 of 5');
+    const foot = page.locator('.article-foot');
+    await expect(page.locator('.article-head')).toContainText('Applies to: Exchange Server 2007');
+    await expect(foot.locator('[aria-current="page"]')).toHaveText(/^\s*Single copy clusters/);
+    await expect(foot).toContainText('You are here');
+    await expect(foot).toContainText('Last updated');
+    const onward = page.getByRole('navigation', { name: 'Next and previous articles' });
+    await expect(onward.locator('[rel="prev"]')).toBeVisible();
+    await expect(foot.getByRole('link', { name: 'SCC', exact: true })).toHaveAttribute(
+      'href',
+      /\/tags\/scc\/$/,
+    );
+    await foot.getByRole('link', { name: 'Exchange Server', exact: true }).click();
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText(
+      'Articles in the Exchange Server category',
+    );
+  });
 });
 
 test('The home page lists each article once with its diagram, and links to the series', async ({
@@ -29,26 +50,6 @@ test('The home page lists each article once with its diagram, and links to the s
   await expect(parts).toHaveCount(7);
   await parts.nth(3).getByRole('link').first().click();
   await expect(page).toHaveURL(new RegExp(`${article}$`));
-});
-
-test('An article shows its position in the series, its tags and its category', async ({ page }) => {
-  await page.goto(article);
-  await expect(page.locator('.article-head')).toContainText('Part 3 of 5');
-  const foot = page.locator('.article-foot');
-  await expect(page.locator('.article-head')).toContainText('Applies to: Exchange Server 2007');
-  await expect(foot.locator('[aria-current="page"]')).toHaveText(/^\s*Single copy clusters/);
-  await expect(foot).toContainText('You are here');
-  await expect(foot).toContainText('Last updated');
-  const onward = page.getByRole('navigation', { name: 'Next and previous articles' });
-  await expect(onward.locator('[rel="prev"]')).toBeVisible();
-  await expect(foot.getByRole('link', { name: 'SCC', exact: true })).toHaveAttribute(
-    'href',
-    /\/tags\/scc\/$/,
-  );
-  await foot.getByRole('link', { name: 'Exchange Server', exact: true }).click();
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText(
-    'Articles in the Exchange Server category',
-  );
 });
 
 test('Following the "next" links visits every article of a series in order', async ({ page }) => {

@@ -14,7 +14,19 @@ test('The search results list is sized by its content', async ({ page }) => {
   await expect(list).toHaveCSS('flex-basis', 'auto');
 });
 
-test('Underlines of glossary terms and parameters use longhand CSS properties, which WebKit requires', async ({
+test('The CSS workarounds for WebKit are applied to fieldset legends and to punctuation after simulation links', async ({
+  page,
+}) => {
+  await page.goto('articles/votes/');
+  // WebKit draws a floated legend across the border above it.
+  const legends = page.locator('.votes .choice legend');
+  for (const legend of await legends.all()) await expect(legend).toHaveCSS('display', 'contents');
+  // WebKit can wrap a full stop that follows an action link, unless one element contains both.
+  const inlineAction = page.getByRole('button', { name: 'power off one node' }).first();
+  await expect(inlineAction.locator('..')).toHaveText('power off one node.');
+});
+
+test('Underlines use longhand CSS properties, and the empty timeline keeps its hatching', async ({
   page,
 }) => {
   const response = await page.goto('articles/single-copy-clusters/');
@@ -26,19 +38,7 @@ test('Underlines of glossary terms and parameters use longhand CSS properties, w
   // WebKit ignores the text-decoration shorthand if it also sets a style, colour or thickness.
   const shorthands = (await response?.text())?.match(/text-decoration:[^;}]+/g) ?? [];
   expect(shorthands.filter((declaration) => /\s\S/.test(declaration.slice(16).trim()))).toEqual([]);
-});
 
-test('The CSS workarounds for WebKit are applied to fieldset legends, punctuation after simulation links and the empty timeline', async ({
-  page,
-}) => {
-  await page.goto('articles/votes/');
-  // WebKit draws a floated legend across the border above it.
-  const legends = page.locator('.votes .choice legend');
-  for (const legend of await legends.all()) await expect(legend).toHaveCSS('display', 'contents');
-  // WebKit can wrap a full stop that follows an action link, unless one element contains both.
-  const inlineAction = page.getByRole('button', { name: 'power off one node' }).first();
-  await expect(inlineAction.locator('..')).toHaveText('power off one node.');
-  await page.goto('articles/single-copy-clusters/');
   await waitForSimulation(page, FIRST_SIMULATION_ID);
   const hatching = page.locator('.time-line[data-empty] .patterns path').first();
   await expect(hatching).toHaveCSS('visibility', 'visible');

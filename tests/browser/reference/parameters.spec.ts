@@ -1,34 +1,33 @@
 import { PARAMETER_NAMES, PARAMETER_REGISTRY } from '#model/parameters';
 import { expect, test } from '../support/test.ts';
 
-test('The parameter reference lists every parameter and links to the scenarios that override it', async ({
-  page,
-}) => {
-  await page.goto('parameters/');
-  const rows = await page
-    .locator('.number')
-    .evaluateAll((all) =>
-      all.map(({ id, textContent }) => [id, textContent?.replaceAll(/\s+/g, ' ')] as const),
-    );
-  expect(rows.map(([id]) => id).sort()).toEqual([...PARAMETER_NAMES].sort());
-  const texts = new Map(rows);
-  for (const name of PARAMETER_NAMES) {
-    const { label, confidence, note } = PARAMETER_REGISTRY[name];
-    for (const part of [label, confidence, note]) expect(texts.get(name), name).toContain(part);
-  }
-  const row = page.locator('#heartbeatPeriod');
-  await expect(row.locator('.value')).toHaveText('1.2 s');
-  await expect(row.locator('.name')).toHaveText('heartbeatPeriod 200 ms to 10 s');
+test('A reader looks up a parameter from an article', async ({ page }) => {
+  await test.step('the parameter links to its row in the parameter reference', async () => {
+    await page.goto('articles/single-copy-clusters/');
+    await page.locator('a.parameter').first().click();
+    await expect(page).toHaveURL(/\/parameters\/#heartbeatPeriod$/);
+    await expect(page.locator('#heartbeatPeriod')).toBeInViewport();
+  });
 
-  const change = page.locator('#restartThreshold .change', { hasText: 'scenario one-server' });
-  await expect(change).toContainText('Set to 0 in the scenario one-server, used in');
-  await change.getByRole('link').first().click();
-  await expect(page).toHaveURL(/\/articles\/high-availability-fundamentals\/#one-server$/);
-});
+  await test.step('the reference lists every parameter and links to the scenarios that override it', async () => {
+    const rows = await page
+      .locator('.number')
+      .evaluateAll((all) =>
+        all.map(({ id, textContent }) => [id, textContent?.replaceAll(/\s+/g, ' ')] as const),
+      );
+    expect(rows.map(([id]) => id).sort()).toEqual([...PARAMETER_NAMES].sort());
+    const texts = new Map(rows);
+    for (const name of PARAMETER_NAMES) {
+      const { label, confidence, note } = PARAMETER_REGISTRY[name];
+      for (const part of [label, confidence, note]) expect(texts.get(name), name).toContain(part);
+    }
+    const row = page.locator('#heartbeatPeriod');
+    await expect(row.locator('.value')).toHaveText('1.2 s');
+    await expect(row.locator('.name')).toHaveText('heartbeatPeriod 200 ms to 10 s');
 
-test('A parameter in an article links to its row in the parameter reference', async ({ page }) => {
-  await page.goto('articles/single-copy-clusters/');
-  await page.locator('a.parameter').first().click();
-  await expect(page).toHaveURL(/\/parameters\/#heartbeatPeriod$/);
-  await expect(page.locator('#heartbeatPeriod')).toBeInViewport();
+    const change = page.locator('#restartThreshold .change', { hasText: 'scenario one-server' });
+    await expect(change).toContainText('Set to 0 in the scenario one-server, used in');
+    await change.getByRole('link').first().click();
+    await expect(page).toHaveURL(/\/articles\/high-availability-fundamentals\/#one-server$/);
+  });
 });

@@ -1,0 +1,13 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { parseHtmlPage } from '#hosting';
+
+test('the caption of the first diagram explains quorum ownership', () => {
+  const page = parseHtmlPage(readFileSync('dist/articles/single-copy-clusters/index.html', 'utf8'));
+  const textOf = (selector: string): string | undefined =>
+    page.querySelector('figure')?.querySelector(selector)?.text.replaceAll(/\s+/g, ' ');
+  expect(textOf('.diagram')).toContain('Quorum owner');
+  expect(textOf('figcaption')).toMatch(
+    /owns the quorum disk, which decides which node stays online/,
+  );
+});
