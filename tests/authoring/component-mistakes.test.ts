@@ -130,3 +130,24 @@ describe.each(['a.mdx', 'a.md'])('footnotes in %s', (name) => {
     expect(problemsIn(text, name)).toEqual([]);
   });
 });
+
+describe('the ID of a quorum simulation', () => {
+  const votes = (id: string): string =>
+    `<Votes id="${id}" servers="2" witness="none" caption="Two nodes." />`;
+
+  test.each([
+    ['is not valid', votes('two words'), '"two words" is not a valid ID'],
+    ['is used twice', `${votes('sites')}\n\n${votes('sites')}`, 'already has the ID "sites"'],
+    [
+      'belongs to another simulation',
+      `${votes('scc-two-nodes')}\n\n${SIMULATION}`,
+      'already has the ID "scc-two-nodes"',
+    ],
+  ])('is reported if it %s', (_problem, text, message) => {
+    expect(problemsIn(text)).toEqual([expect.stringContaining(message)]);
+  });
+
+  test('is accepted if it is unique', () => {
+    expect(problemsIn(`${votes('first')}\n\n${votes('second')}`)).toEqual([]);
+  });
+});

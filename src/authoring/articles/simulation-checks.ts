@@ -1,5 +1,6 @@
 import type { Plan } from '#model';
 import { didYouMean } from '#model/schema';
+import type { MdxComponentDefinition } from '#widgets/widget.ts';
 import { unknownNameProblems } from '../problems.ts';
 import type { Problem } from '../problems.ts';
 import type { ScenarioLibrary } from '../scenarios/load.ts';
@@ -41,6 +42,34 @@ export function scenarioProblems(
   return [{ ...scenario.location, message }];
 }
 
+/** Reports an ID that is not valid or that another simulation already has. */
+function idProblems(
+  { value, location }: AttributeWithLocation,
+  takenIds: Pick<ReadonlySet<string>, 'has'>,
+): Problem[] {
+  if (!/^[A-Za-z0-9][A-Za-z0-9.-]*$/.test(value)) {
+    const message = `"${value}" is not a valid ID; use only letters, digits, dots and hyphens`;
+    return [{ ...location, message }];
+  }
+  const message = `another simulation in this article already has the ID "${value}"; set a unique id="…"`;
+  return takenIds.has(value) ? [{ ...location, message }] : [];
+}
+
+/** Checks the IDs of the interactive widgets that have no scenario, such as `<Votes>`. */
+function widgetIdProblems(
+  uses: readonly MdxComponentUsage[],
+  simulationIds: Iterable<string>,
+): Problem[] {
+  const takenIds = new Set(simulationIds);
+  return uses.flatMap(({ component, attributes: { id } }) => {
+    const { isInteractive }: MdxComponentDefinition = MDX_COMPONENTS[component];
+    if (!id || !isInteractive || SIMULATION_COMPONENTS.includes(component)) return [];
+    const problems = idProblems(id, takenIds);
+    takenIds.add(id.value);
+    return problems;
+  });
+}
+
 /** Collects the simulations of an article and checks their scenarios and IDs. */
 export function collectAndCheckSimulations(
   uses: readonly MdxComponentUsage[],
@@ -52,16 +81,11 @@ export function collectAndCheckSimulations(
     problems.push(...scenarioProblems(use, library));
     const id = idOfSimulation(use);
     if (!id) continue;
-    if (!/^[A-Za-z0-9][A-Za-z0-9.-]*$/.test(id.value)) {
-      const message = `"${id.value}" is not a valid ID; use only letters, digits, dots and hyphens`;
-      problems.push({ ...id.location, message });
-    } else if (plans.has(id.value)) {
-      const message = `another simulation in this article already has the ID "${id.value}"; set a unique id="…"`;
-      problems.push({ ...id.location, message });
-    }
+    problems.push(...idProblems(id, plans));
     const plan = library.plans.get(scenarioNameOf(use, library.ids) ?? '') ?? null;
     if (!plans.has(id.value)) plans.set(id.value, plan);
   }
+  problems.push(...widgetIdProblems(uses, plans.keys()));
   const isMisspelt = [...plans.keys()].some((id) => plans.get(id) === null);
   return { simulations: { plans, fallbackIds: isMisspelt ? library.ids : [] }, problems };
 }
