@@ -97,7 +97,7 @@ export class AddedLogStore {
     worker.addEventListener('error', () =>
       receive({
         problem:
-          'The file reader could not be loaded. Check your connection, and add the file again.',
+          'The log analyser did not finish loading. Check your connection, and add the file again.',
       }),
     );
     worker.postMessage({

@@ -32,7 +32,7 @@ function Recommendations({
     return (
       <p>
         {rows.some(isLasting)
-          ? 'There are no recommended changes. None of the simulated changes keeps the service available in more scenarios without making another scenario worse.'
+          ? 'No changes are recommended. Each simulated change either does not improve availability or improves it in some scenarios but makes others worse.'
           : 'The cluster already survives every simulated failure, so no changes are needed.'}
       </p>
     );

@@ -73,7 +73,7 @@ function combinedToneOf(disks: readonly DiskView[]): DisplayStatus {
 const DISK_STATES: Readonly<Record<DisplayStatus, string>> = {
   online: 'healthy',
   pending: 'checking disks',
-  failed: 'disk has failed',
+  failed: 'disk failed',
   offline: 'offline',
 };
 

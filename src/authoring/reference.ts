@@ -47,26 +47,25 @@ export const PROPERTY_DESCRIPTIONS: Readonly<Record<PropertyName, string>> = {
 /** Help text for each result that `<Reading>` can display. Durations are totals so far. */
 export const RUN_METRIC_DESCRIPTIONS: Readonly<Record<RunMetricName, string>> = {
   outage:
-    'The time during which one or more databases are unavailable to clients. The outage ends when the databases are mounted and clients can reach their mailbox server, even if they have not yet reconnected. If the service never recovers, a message appears instead of a duration.',
+    'The time during which one or more databases are unavailable to clients. The outage ends when the databases are mounted and the mailbox server is reachable, even if clients have not yet reconnected. If the outage never ends, a message appears instead of a duration.',
   detection:
     'The time from the fault until the cluster declares the node down, including the wait for missed heartbeats.',
   regroup: 'The time that the remaining nodes take to agree on the new cluster membership.',
   arbitration: 'The time spent on arbitration for the quorum disk.',
   disks:
-    'The time that disks, the IP address and the network name take to come online or go offline.',
+    'The time required to bring a disk, IP address or network name online or to take it offline.',
   services:
     'The time taken to start or stop the Information Store and System Attendant services. This includes the time to mount or dismount any database that needs no recovery.',
-  recovery:
-    'The time taken to recover and mount a database. Recovery means restoring the database or replaying its logs.',
+  recovery: 'The time taken to restore a database or replay its logs, and then mount it.',
   clients:
-    'The time that clients take to reconnect and mail delivery takes to resume after the service is restored.',
+    'The time needed for clients to reconnect and for mail delivery to resume after the service is restored.',
   'messages-lost':
     'The number of messages that were accepted for delivery but no longer exist in any database, log or queue.',
   'messages-late':
     'The number of messages that were delivered after waiting in the transport queue.',
   'messages-waiting': 'The number of messages currently in the transport queue.',
   owner:
-    'The node that owns the group. If the group is offline, the reading shows the last owner. If all nodes are down, it shows "none".',
+    'The node that owns the group. If the group is offline, the value is the last owner. If all nodes are down, the value is "none".',
   service:
     'The service status that clients see: "online", "degraded" (some databases are unavailable), "coming back" (resources are starting, but no database is available yet) or "down". If clients cannot reach the server, the status is "down" even if the group is online.',
   instant: 'The time since the first action, in the format m:ss or h:mm:ss.',

@@ -40,19 +40,19 @@ export const FAILURE_RATES = {
     name: 'Network cable failure',
     perYear: 0.25,
     confidence: 'assumption',
-    note: 'Each network connection fails once every 4 years, because of an unplugged cable or a faulty adapter or port.',
+    note: 'On average, each network connection fails once every 4 years, because of an unplugged cable or a faulty adapter or port.',
   },
   network: {
     name: 'Network failure',
     perYear: 0.125,
     confidence: 'assumption',
-    note: 'Each switch fails once every 8 years. If a scenario defines no switches for a network, the whole network fails at this rate.',
+    note: 'On average, each switch is assumed to fail once every 8 years. If a scenario defines no switches for a network, this rate applies to the whole network.',
   },
   link: {
     name: 'Inter-site link failure',
     perYear: 0.5,
     confidence: 'assumption',
-    note: 'The link between the sites is cut once every 2 years, for example by construction work.',
+    note: 'On average, the link between the sites is cut once every 2 years, for example by construction work.',
   },
   'storage-path': {
     name: 'Storage cable failure',
@@ -64,13 +64,13 @@ export const FAILURE_RATES = {
     name: 'Array controller failure',
     perYear: 0.1,
     confidence: 'assumption',
-    note: 'Each controller fails once every 10 years.',
+    note: 'On average, each controller fails once every 10 years.',
   },
   array: {
     name: 'Disk array failure',
     perYear: 0.1,
     confidence: 'assumption',
-    note: 'The whole array fails once every 10 years. The data on its disks is not lost.',
+    note: 'On average, the whole array fails once every 10 years. The data on its disks is not lost.',
   },
   disk: {
     name: 'Disk failure',
@@ -83,13 +83,13 @@ export const FAILURE_RATES = {
     name: 'Witness failure',
     perYear: 0.25,
     confidence: 'assumption',
-    note: 'The file share witness fails once every 4 years.',
+    note: 'On average, the file share witness fails once every 4 years.',
   },
   power: {
     name: 'Power feed failure',
     perYear: 0.25,
     confidence: 'assumption',
-    note: 'Each power feed fails once every 4 years. Power failures occur only in scenarios that define power feeds.',
+    note: 'On average, each power feed fails once every 4 years. Power failures occur only in scenarios that define power feeds.',
   },
 } as const satisfies Record<string, FailureRate>;
 

@@ -46,9 +46,15 @@ export function isEventIdDocumented(id: number, profile: Profile): boolean {
 }
 
 /** Returns a labelled list with a leading space, such as ` Windows event ID: 1135.` */
-function labelEventIds(label: (noun: string) => string, ids: readonly number[]): string {
+function labelEventIds(version: string, ids: readonly number[]): string {
   if (ids.length === 0) return '';
-  return ` ${label(ids.length > 1 ? 'event IDs' : 'event ID')}: ${describeList(ids.map(String))}.`;
+  return ` ${version} event ${ids.length > 1 ? 'IDs' : 'ID'}: ${describeList(ids.map(String))}.`;
+}
+
+/** Returns a sentence, with a leading space, for the IDs that are known only for a later version. */
+function describeLaterEventIds(ids: readonly number[]): string {
+  if (ids.length === 0) return '';
+  return ` Windows Server 2016 logs this as ${ids.length > 1 ? 'events' : 'event'} ${describeList(ids.map(String))}.`;
 }
 
 /** Lists an event's Windows event IDs. Names the version if an ID is known only for a later one. */
@@ -58,10 +64,7 @@ function describeLoggedEvents(event: SimulationEvent, plan: Plan): string {
   const ids = windowsEventIdsForEvent(event, profile, plan);
   const laterIds = ids.filter((id) => !isDocumented(id));
   const version = laterIds.length > 0 ? WINDOWS_VERSION_NAMES[profile] : 'Windows';
-  return (
-    labelEventIds((noun) => `${version} ${noun}`, ids.filter(isDocumented)) +
-    labelEventIds((noun) => `Equivalent ${noun} in Windows Server 2016`, laterIds)
-  );
+  return labelEventIds(version, ids.filter(isDocumented)) + describeLaterEventIds(laterIds);
 }
 
 /** Returns the headline and explanation of an event, without event IDs. */

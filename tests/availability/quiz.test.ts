@@ -20,7 +20,7 @@ test.each([
 test('the quiz answer closest to the median downtime gets different feedback from the other answers', () => {
   const { answers, explanation } = buildDowntimeQuiz({ minutesAYear: 82.1, medianMs: 222_000 });
   expect(answers.map(({ feedback }) => feedback)).toEqual([
-    'That is close to a typical year, but not to the average.',
+    'Your answer is close to the downtime in a typical year, but not to the average downtime over many years.',
     'Correct.',
     'Incorrect.',
   ]);

@@ -50,5 +50,5 @@ test('Share offers the link itself if the browser blocks the clipboard', async (
 });
 
 test('the Share button explains that a run cannot be shared after a parameter was changed', async () => {
-  expect((await share(null)).textContent).toContain('cannot record a changed parameter');
+  expect((await share(null)).textContent).toContain('because you changed a parameter');
 });

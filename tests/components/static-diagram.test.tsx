@@ -47,6 +47,6 @@ test('a static diagram of an availability group shows its timeouts', () => {
 test('a static diagram names the failed hardware in text', () => {
   const instant = { scenario: 'lcr', run: 'log-disk-dies', at: '5m' };
   const { container } = render(<StaticClusterDiagram {...staticDiagramFrameAt(instant)} />);
-  expect(container.querySelector('.disks')?.textContent).toBe('Active copy disk has failed');
+  expect(container.querySelector('.disks')?.textContent).toBe('Active copy disk failed');
   expect(container.querySelector('.state')?.textContent).toContain('Database failed');
 });

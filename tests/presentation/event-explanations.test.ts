@@ -112,7 +112,7 @@ describe('explanations of the restart policy', () => {
       'resource-failed',
     );
     expect(first).toContain(
-      'The cluster will try to restart information-store. The restart policy allows 1 restart within a period of 15 min.',
+      'The cluster will try to restart the failed resource. The restart policy allows 1 restart in any 15 min period.',
     );
     expect(second).toContain(
       'has reached its restart limit. In the simulation, reaching the limit does not trigger a failover.',

@@ -117,7 +117,7 @@ test('an explanation names the event ID and says if it is documented only for a 
   const down = ran.the('network-state-changed');
   expect(lost && sentenceFor(ran.plan, lost).why).toMatch(/\. Windows event ID: 1123\.$/);
   expect(sentenceFor(ran.plan, down).why).toMatch(
-    /\. Equivalent event ID in Windows Server 2016: 1130\.$/,
+    /\. Windows Server 2016 logs this as event 1130\.$/,
   );
 });
 
@@ -129,7 +129,7 @@ test('a network interface failure shows the documented event ID on Windows Serve
   };
   expect(explanationOn('windows-server-2003')).toMatch(/Windows event ID: 112\d\.$/);
   expect(explanationOn('windows-server-2008')).toMatch(
-    /Equivalent event ID in Windows Server 2016: 112\d\.$/,
+    /Windows Server 2016 logs this as event 112\d\.$/,
   );
 });
 

@@ -25,9 +25,9 @@ const TERM_DEFINITIONS: Readonly<Partial<Record<string, string>>> = {
   'copy step': 'The Replication service copies each log after the active copy has closed it.',
   'inspect step': 'Inspection checks that a copied log is not damaged before it is replayed.',
   'replay step': 'Replay applies the changes in an inspected log to the passive copy’s database.',
-  'copy queue': 'The copy queue holds the closed logs that are not yet copied and inspected.',
+  'copy queue': 'The copy queue holds the closed logs that are waiting to be copied or inspected.',
   'replay queue':
-    'The replay queue holds the logs that are copied and inspected, but not yet replayed.',
+    'The replay queue holds the logs that have been copied and inspected but not yet replayed.',
   'deletion log': 'Replaying this log deletes the mailbox from the passive copy too.',
   'usable log': 'These logs predate the mailbox deletion, so they are safe to replay.',
   'sample mailboxes': 'These sample mailboxes show what this copy of the database contains.',
@@ -40,7 +40,7 @@ const TERM_DEFINITIONS: Readonly<Partial<Record<string, string>>> = {
     'A replica disconnects from a partner that does not respond within this timeout.',
   'heartbeat timeout': 'The cluster removes a node that sends no heartbeat within this timeout.',
   'health timeout':
-    'If SQL Server sends no health data within this timeout, the cluster treats it as failed.',
+    'If the cluster receives no health data from SQL Server within this timeout, it considers SQL Server to have failed.',
 };
 
 /** Matches every element of a diagram that has a definition. */

@@ -94,7 +94,7 @@ export function RunComparison({ comparison, view }: CompareProps): VNode {
           <DifferenceItem key={row.text} row={row} at={at} />
         ))}
       </ul>
-      <div class="controls" role="group" aria-label="Playback for both runs">
+      <div class="controls" role="group" aria-label="Playback controls for both runs">
         <button
           type="button"
           class="button"

@@ -17,7 +17,9 @@ const COPIED: Notice = { text: 'Copied a link to this moment' };
 /** Copies a link if it can be opened, and returns the message that reports the result. */
 async function share(href: string | null): Promise<Notice> {
   if (href === null)
-    return { text: 'This run cannot be shared, because a link cannot record a changed parameter.' };
+    return {
+      text: 'You cannot share this run because you changed a parameter. Shared links do not include parameter changes.',
+    };
   if (href.length > MAX_LINK_LENGTH)
     return {
       text: `This run is too long to share. Its link would need ${href.length} characters, and the limit is ${MAX_LINK_LENGTH}. Select Reset and use fewer actions.`,

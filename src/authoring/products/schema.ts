@@ -144,7 +144,7 @@ const TOPIC_SIMULATION_SCHEMA = strictMappingSchema('a simulation', {
   ],
   product: [
     optional(nonEmptyTextSchema),
-    'The file name of the simulated product. Omit this key if the product has no file in content/products.',
+    'The name of the file in content/products that describes the simulated product. Omit this key if the product has no such file.',
   ],
 });
 

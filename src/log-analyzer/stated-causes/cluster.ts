@@ -40,7 +40,7 @@ export const CLUSTER_CAUSES: StatedCauses = {
     title: 'A cluster account lacks a user right',
     meaning:
       'An account that the cluster uses lacks a privilege or logon right. A security policy or Group Policy may have removed it.',
-    next: 'Run `sc.exe qprivs clussvc` to list the cluster service’s privileges. Also check the “Deny access to this computer from the network” policy. It must not apply to the cluster’s local account, `CLIUSR`, either by name or by including all local accounts.',
+    next: 'Run `sc.exe qprivs clussvc` to list the cluster service’s privileges. Also check the “Deny access to this computer from the network” policy. The policy must not list the cluster’s local account, `CLIUSR`, or a group that contains all local accounts.',
     source: CLUSTER_EVENTS,
   },
   versions: {
@@ -151,7 +151,7 @@ export const CLUSTER_CAUSES: StatedCauses = {
     evidenceKeys: ['1561', '5398'],
     title: 'The cluster cannot start with the available nodes',
     meaning:
-      'The cluster configuration changed while the available nodes were not active members of the cluster, so their copies may be out of date.',
+      'The nodes that are available now were not active cluster members when the cluster configuration changed. Their copies of the configuration may be out of date.',
     next: 'Start all nodes and check that they can reach each other. Force quorum only if the missing nodes have failed permanently, because you can lose the latest changes to the cluster configuration.',
     source: CLUSTER_EVENTS,
   },

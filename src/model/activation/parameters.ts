@@ -19,7 +19,7 @@ export const activationParameters = {
     range: [1, 10],
     confidence: 'documented',
     source: SOURCES.lostLogResilience,
-    note: 'Exchange delays writing the changes in this number of recent logs to the database file. If a failover loses no more logs than that, the previously active copy does not need a full reseed. The default applies to clusters that run Exchange 2007 Service Pack 1 or later.',
+    note: 'Exchange waits before it writes changes from the most recent logs to the database file. This value is the number of logs that it holds back. If a failover loses no more than this number of logs, the previously active copy does not need a full reseed. The default applies to clusters that run Exchange 2007 Service Pack 1 or later.',
   },
   copyRestoreDuration: defineAssumedDurationParameter(
     'Time to dismount the database and copy the remaining logs during activation',

@@ -94,7 +94,7 @@ export const exchangeParameters = {
     default: 1,
     range: [0, 1],
     confidence: 'assumption',
-    note: 'Turn this setting off to simulate a quiet night, when the database changes only in response to your actions.',
+    note: 'Turn this setting off to simulate a period with no user activity. The database then changes only in response to your actions.',
   },
   messagePeriod: {
     label: 'Interval between incoming messages',
@@ -118,7 +118,7 @@ export const exchangeParameters = {
     default: 0,
     range: [0, 1],
     confidence: 'assumption',
-    note: 'Turn this setting on to simulate a disaster, such as a fire, that also destroys the site’s Hub Transport server and its queued messages. Every site that has mailboxes also has a Hub Transport server (TechNet article bb693352).',
+    note: 'Turn this setting on to simulate a disaster, such as a fire, that destroys both the mailbox server and the site’s Hub Transport server, including its queued messages. Every site with mailboxes requires a Hub Transport server (TechNet article bb693352).',
   },
   damagedPageReadDelay: {
     label: 'Time until a corrupt database page is read',
@@ -166,7 +166,7 @@ export const exchangeParameters = {
     default: 0,
     range: [0, 1],
     confidence: 'assumption',
-    note: 'By default, a failed service is restarted on the same node, and the group does not fail over. This behaviour is an unconfirmed assumption about Exchange Server 2007.',
+    note: 'By default, a failed service is restarted on the same node, and the group does not fail over. The simulation assumes that Exchange Server 2007 behaves this way, but this has not been confirmed.',
   },
   databaseAffectsGroup: {
     label: 'A mailbox database failure causes a failover',
@@ -174,7 +174,7 @@ export const exchangeParameters = {
     default: 0,
     range: [0, 1],
     confidence: 'assumption',
-    note: 'By default, the other databases stay mounted when one database fails, and an administrator decides whether to move the group. This behaviour is an unconfirmed assumption about Exchange Server 2007.',
+    note: 'By default, the simulation keeps the other databases mounted when one database fails, and an administrator decides whether to move the group. Exchange Server 2007 is assumed to behave in the same way, but this has not been confirmed.',
   },
   informationStoreNeedsSystemAttendant: {
     label: 'The Information Store depends on the System Attendant',

@@ -21,7 +21,7 @@ export const replicationParameters = {
     note: 'The default matches the replay rate for crash recovery. It is based on Microsoft’s estimate of at least two logs per second for Exchange 2016 and 2019.',
   },
   otherChangePeriod: {
-    label: 'Interval between mailbox changes other than new mail',
+    label: 'Interval between changes to drafts, flags and appointments',
     unit: 'ms',
     default: 15_000,
     range: [100, 3_600_000],
@@ -61,7 +61,7 @@ export const replicationParameters = {
     default: 18_000_000,
     range: [1_000, 604_800_000],
     confidence: 'assumption',
-    note: 'The default of five hours represents a user who is travelling and does not notice the deletion immediately. In the simulation, the user reports the deletion only if a standby copy still contains the mailbox.',
+    note: 'The default assumes that the user is travelling and takes five hours to notice the deletion. In the simulation, the user reports the deletion only if a standby copy still contains the mailbox.',
   },
   replayLagTime: {
     label: 'Replay lag of the standby copy (ReplayLagTime)',
@@ -70,7 +70,7 @@ export const replicationParameters = {
     range: [0, 86_400_000],
     confidence: 'documented',
     source: SOURCES.standby,
-    note: 'The default is one day. Exchange allows up to seven days, but the simulation allows no more than one day. Regardless of this setting, replay always stays at least 50 logs behind.',
+    note: 'The default is one day. Exchange allows up to seven days, but the simulation allows no more than one day. Regardless of this setting, log replay stays at least 50 logs behind the active copy.',
   },
   exchangeServicePack: {
     label: 'Exchange Server 2007 service pack',

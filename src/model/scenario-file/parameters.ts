@@ -129,7 +129,7 @@ const ORDER_CONSTRAINTS: readonly {
   {
     more: 'retryPeriodOnFailure',
     less: 'restartPeriod',
-    why: 'RetryPeriodOnFailure must be at least RestartPeriod',
+    why: 'RetryPeriodOnFailure must be greater than or equal to RestartPeriod',
   },
   {
     more: 'defenceMargin',

@@ -284,7 +284,7 @@ export function forcedFailoverRefusal(replica: Replica<ReadContext>): Refusal | 
     ? null
     : createRefusal(
         'busy',
-        'The cluster might still bring a primary replica online automatically. Wait until the cluster has finished trying before you force a failover.',
+        'The cluster might still bring a primary replica online automatically. Before you force a failover, wait for the automatic attempts to end.',
       );
 }
 

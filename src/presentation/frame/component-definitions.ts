@@ -57,7 +57,7 @@ const RESOURCE_DEFINITIONS: Readonly<Record<ResourceType, string>> = {
   'ip-address': 'The IP address that clients connect to, whichever server runs the service.',
   'network-name': 'The network name is the computer name that clients use to find the service.',
   generic: 'A resource is a service or device that the cluster starts, monitors and fails over.',
-  'system-attendant': 'The System Attendant runs the maintenance and directory tasks of Exchange.',
+  'system-attendant': 'The System Attendant runs maintenance and directory tasks for Exchange.',
   'information-store':
     'The Information Store is the Exchange service that mounts databases and serves mailboxes.',
   'availability-group':

@@ -91,7 +91,7 @@ export function failureChoicesOf({
     ),
     // Power loss is not offered if a damaged transaction log would make crash recovery fail.
     choice(`power-off ${node.id}`, `${node.id} loses power`, node.hasPower && survivesPowerCut, {
-      costs: 'An outage, but no data loss',
+      costs: 'Outage, but no data loss',
       isDear: false,
     }),
   ];

@@ -73,7 +73,7 @@ function storageCaptionOf(plan: Plan, world: World): readonly [string, string] {
     const broken = plan.scenario.disks.find(
       ({ id }) => getById(world.disks, id).state.value !== 'working',
     );
-    if (broken) return [`Disk ${broken.letter}`, 'has failed'];
+    if (broken) return [`Disk ${broken.letter}`, 'failed'];
     const owners = new Set(world.disks.map(({ id }) => ownerOf(plan, world, id)));
     const [owner] = owners;
     return owners.size === 1 && owner ? ['Disk owner:', owner] : ['Single copy', ''];
@@ -118,7 +118,7 @@ const NO_ARRAY: StorageView = {
 };
 
 const FAULT_CAPTIONS = {
-  failed: ['Storage', 'has failed'],
+  failed: ['Storage', 'failed'],
   'no power': ['Storage', 'has no power'],
 } as const;
 

@@ -49,7 +49,8 @@ function systemStep(
     };
   }
   return {
-    label: 'For components in parallel, multiply their unavailabilities and subtract from 100%',
+    label:
+      'For components in parallel, multiply the unavailability values, then subtract the result from 100%',
     text: `100% − (${fractions.map(formatUnavailability).join(' × ')}) = ${total}`,
   };
 }

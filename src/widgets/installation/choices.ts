@@ -132,7 +132,7 @@ const CHOICE_DEFINITIONS = {
   'quorum-shared': {
     choice: 'Storing the databases on the quorum disk',
     verdict: 'bites later',
-    why: 'The quorum disk must stay in the default group (Cluster Group), so the databases cannot move with the mailbox server. In addition, heavy database activity can make the quorum disk unavailable to the cluster.',
+    why: 'The quorum disk must stay in the default group (Cluster Group), so databases stored on that disk cannot move with the mailbox server. In addition, heavy database activity can make the quorum disk unavailable to the cluster.',
     shownBy: 'you move the mailbox server to NODE2',
     sources: ['kb280345'],
     consequence: 'model',
@@ -168,7 +168,7 @@ const CHOICE_DEFINITIONS = {
     consequence: 'model',
   },
   'mount-one-root': {
-    choice: 'Creating the mount points for all the disks on a single disk',
+    choice: 'Using one disk to host the mount points for all the other disks',
     verdict: 'bites later',
     why: 'If the disk that holds the mount points fails, all the other disks go offline with it.',
     shownBy: 'the disk that holds the mount points fails',
@@ -179,7 +179,7 @@ const CHOICE_DEFINITIONS = {
   'account-local-system': {
     choice: 'Running the cluster service as Local System on Windows Server 2003',
     verdict: 'refused',
-    why: 'On Windows Server 2003, the cluster service requires a domain account that is a local administrator on every node. The service runs as Local System only on Windows Server 2008 and later.',
+    why: 'On Windows Server 2003, the cluster service requires a domain account that is a local administrator on every node. The service cannot run as Local System on versions earlier than Windows Server 2008.',
     sources: ['account'],
   },
   'account-expires': {

@@ -163,11 +163,11 @@ function describeZoneStart([earliest, latest]: SecondsRange): string {
   const [from, to] = [Math.ceil(earliest), Math.ceil(latest)];
   return from === to
     ? `${from} s or more`
-    : `More than ${from} s to ${to} s, depending on when the freeze starts`;
+    : `${to} s or more (${from} s can be enough, depending on when the freeze starts)`;
 }
 
 function describeOutage({ end, from, to, begins, outages: [first, last] }: Zone): string {
-  if (end === 'pause') return 'Same as the freeze duration';
+  if (end === 'pause') return 'As long as the freeze lasts';
   if (end === 'restart') {
     const more = Math.max(first - from * 1_000, last - to * 1_000);
     return `Up to ${Math.ceil(more / 1_000)} s longer than the freeze`;

@@ -33,7 +33,7 @@ function explainForcedQuorum(quorumState: QuorumState, forced: EvaluatedPartitio
     return 'Forcing quorum caused split-brain. Two groups of nodes are now accepting writes independently.';
   return others.some(({ verdict }) => verdict !== 'stops')
     ? 'Forcing quorum was risky, because the unreachable nodes may still be accepting writes.'
-    : 'Forcing quorum was safe, because the unreachable nodes have stopped serving clients. In a real outage, confirm that they have stopped before you force quorum. The cluster cannot check for you.';
+    : 'Forcing quorum was safe because the unreachable nodes had stopped serving clients. In a real outage, confirm that they have stopped before you force quorum. The cluster cannot verify this.';
 }
 
 function explainUndocumentedCase(

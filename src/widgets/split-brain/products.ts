@@ -113,7 +113,7 @@ const patroni: SplitBrainProduct = {
     'A network partition isolates NODE1 and some of its clients. Which node accepts writes 25 seconds later?',
   questionTime: 25,
   faults: {
-    cut: 'Disconnect NODE1 from etcd and NODE2',
+    cut: 'Disconnect NODE1 from both etcd and NODE2',
     hang: 'Freeze Patroni on NODE1',
     'stop-etcd': 'Stop etcd',
   },
@@ -191,7 +191,7 @@ const sentinel: SplitBrainProduct = {
       text: 'The Sentinels promote NODE2',
       why: requiresReplica
         ? 'NODE2 rejects writes because it has no replica. To accept writes after a failover, you need a third Redis server.'
-        : 'Two of the three Sentinels agree to promote NODE2, which is a majority. These two Sentinels cannot reach NODE1 to demote it, so both nodes are now masters.',
+        : 'A majority of the Sentinels (two of three) agree to promote NODE2. They cannot reach NODE1 to demote it, so both nodes are now masters.',
     },
     { isRepair: true, at: 1, if: four === 1, first: 'serves', text: 'NODE1 is still the master' },
     {

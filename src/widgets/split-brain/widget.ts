@@ -8,7 +8,7 @@ const settings = Object.values(SPLIT_BRAIN_PRODUCTS).flatMap(({ choices }) =>
 
 export const Fault = {
   description:
-    'Turns a phrase into a button that causes a failure in one of the article’s <TwoMasters> simulations. If JavaScript is off, the phrase links to a text version of the simulation. If you leave the element empty, there is no button, and the failure appears when the reader scrolls to the paragraph.',
+    'Turns a phrase into a button that triggers a simulated failure in one of the article’s <TwoMasters> simulations. If JavaScript is off, the phrase links to a text version of the simulation. If there is no text between the tags, no button is shown, and the failure is triggered when the reader scrolls to the paragraph.',
   required: {
     product:
       'Selects the <TwoMasters> simulation to control. The value must match the "product" attribute of that simulation.',

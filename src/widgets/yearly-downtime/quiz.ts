@@ -47,7 +47,7 @@ export function buildDowntimeQuiz({
   const feedbackFor = (label: string): string => {
     if (label === correct) return 'Correct.';
     return label === typical
-      ? 'That is close to a typical year, but not to the average.'
+      ? 'Your answer is close to the downtime in a typical year, but not to the average downtime over many years.'
       : 'Incorrect.';
   };
   const reason =

@@ -6,7 +6,7 @@ import { formatDowntime, simulateDefaultYears, buildDowntimeQuiz } from './index
 /** The yearly downtime plot. The Markdown export shows its statistics in a table. */
 export const Years = {
   description:
-    'Shows a chart of yearly downtime for each scenario. Each dot represents one simulated year. The chart starts with 1,000 years, and readers can simulate more in the browser.',
+    'Shows a chart of yearly downtime for each scenario. Each dot represents one simulated year. The chart initially shows 1,000 simulated years, and readers can simulate more in the browser.',
   required: {
     scenarios:
       'A comma-separated list of scenario names. Each scenario gets one row in the chart. The chart initially selects a year in the second row.',

@@ -20,8 +20,8 @@ test('an unreachable witness loses its vote and regains it when it returns', () 
   expect(voters(run)).toEqual(['NODE1', 'NODE2', 'witness']);
   expect(run.all('votes-counted-again').map((one) => sentenceFor(run.plan, one))).toEqual([
     {
-      text: 'Dynamic quorum makes NODE1 the only voting node',
-      why: "NODE2's vote is removed to prevent a tie. A real cluster might remove a different node’s vote.",
+      text: 'NODE1 is now the only voting node',
+      why: 'Dynamic quorum has removed the vote from NODE2 to prevent a tie. A real cluster might remove a different node’s vote.',
     },
     {
       text: 'Dynamic quorum assigns votes to NODE1, NODE2 and the file share witness',

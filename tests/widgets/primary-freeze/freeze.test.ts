@@ -89,14 +89,14 @@ test.each([
     scenario: 'ag-no-witness',
     done: ['0 power-off SQL2'],
     at: 60,
-    says: ['not in use', 'expired after 10 s', 'expired after 20 s', 'not in use'],
+    says: ['does not apply', 'expired after 10 s', 'expired after 20 s', 'does not apply'],
   },
   {
     so: 'after a second crash, heartbeats are healthy but there is no primary',
     scenario: 'ag-two-replicas',
     done: ['0 crash SQL1.sql', '600 start-service SQL1.sql', '7200 crash SQL2.sql'],
     at: 7_210,
-    says: ['not in use', 'connection closed', 'not triggered', 'not in use'],
+    says: ['does not apply', 'connection closed', 'not triggered', 'does not apply'],
   },
   {
     so: 'the session is healthy again once a replica has resynchronised',

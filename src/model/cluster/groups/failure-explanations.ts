@@ -39,10 +39,10 @@ function describeRestartLimit(
   periodMs: number,
 ): string {
   if (maxRestarts === 0) return `No restarts are allowed for ${name}`;
-  const limit = `The restart policy allows ${describeCount(maxRestarts, 'restart')} within a period of ${describeDuration(periodMs)}`;
+  const limit = `The restart policy allows ${describeCount(maxRestarts, 'restart')} in any ${describeDuration(periodMs)} period`;
   return failures > maxRestarts
     ? `${capitalised(name)} has reached its restart limit`
-    : `The cluster will try to restart ${name}. ${limit}`;
+    : `The cluster will try to restart the failed resource. ${limit}`;
 }
 
 /** Describes whether a failed resource is restarted, and what happens if it is not. */

@@ -16,7 +16,7 @@ export const groupParameters = {
     range: [100, 3_600_000],
     confidence: 'documented',
     source: SOURCES.looksAlive,
-    note: 'LooksAlive is the basic health check of a resource. The simulation assumes that this check detects a failed network interface or a stopped process. The same interval is assumed for checks of a file share witness.',
+    note: 'LooksAlive is the basic health check of a resource. The simulation assumes that this check detects a failed network interface or a stopped process. It also assumes that a file share witness is checked at the LooksAlive interval.',
   },
   isAlivePollPeriod: {
     label: 'Interval between thorough health checks (IsAlive)',
@@ -39,7 +39,7 @@ export const groupParameters = {
       default: 1,
       confidence: 'documented',
       source: SOURCES.kb947712,
-      note: 'By default, the cluster restarts a failed resource once. One page of the API reference still gives the earlier default of three restarts.',
+      note: 'By default, the cluster restarts a failed resource once. The earlier default was three restarts, which still appears in part of Microsoft’s cluster API reference.',
     },
   },
   restartPeriod: {
@@ -66,7 +66,7 @@ export const groupParameters = {
     default: RETRY_DISABLED,
     range: [1, RETRY_DISABLED],
     confidence: 'assumption',
-    note: 'After a resource reaches its restart and failover limits, the cluster tries to bring it online again at this interval. A value of 4294967295 turns off retries, which is the assumed behaviour on Windows Server 2003. The simulation does not show retries that cannot succeed.',
+    note: 'After a resource reaches its restart and failover limits, the cluster tries to bring it online again at this interval. A value of 4294967295 turns off retries. The simulation assumes that Windows Server 2003 does not retry. Retries that cannot succeed are not shown.',
     windowsServer2008: {
       default: 3_600_000,
       confidence: 'documented',
@@ -104,7 +104,7 @@ export const groupParameters = {
     range: [0, 600_000],
     confidence: 'reported',
     source: SOURCES.sharedMonitor,
-    note: 'The default is based on a report in which an availability group on Windows Server 2012 took 15 s to recover. The simulation allows 11 s for the process to restart and 4 s for the group to come online.',
+    note: 'The default is based on a reported recovery time of 15 s for an availability group on Windows Server 2012. In the simulation, the process takes 11 s to restart and the group takes 4 s to come online.',
   },
   groupFailoverThreshold: {
     label: 'Maximum failovers before a group is left in the failed state',
@@ -147,13 +147,13 @@ export const groupParameters = {
     },
   },
   publicNetworkLossFailsAddress: {
-    label: 'Fail an IP address resource when its network interface is disconnected',
+    label: 'Mark an IP address resource as failed when its network interface is disconnected',
     unit: 'switch',
     default: 1,
     range: [0, 1],
     confidence: 'reported',
     source: SOURCES.q257925,
-    note: 'Windows 2000 and later detect a disconnected network interface. When this setting is off, the IP address stays online, as it did on Windows NT 4.0. The simulation assumes that the setting also applies when the whole network fails.',
+    note: 'Windows 2000 and later detect a disconnected network interface. When this detection is off, the IP address stays online, as it did on Windows NT 4.0. The simulation treats a failure of the whole network in the same way as a disconnected interface.',
   },
   hourAtStart: {
     label: 'Hour of the day at which the scenario starts',
@@ -161,7 +161,7 @@ export const groupParameters = {
     default: 12,
     range: [0, 23],
     confidence: 'assumption',
-    note: 'The time of day affects only when a failback window opens. The simulation assumes that a window is specified in hours from 0 to 23, and that failback is immediate if no window is set.',
+    note: 'The time of day is used only to determine when a failback window opens. The simulation assumes that a window is specified in hours from 0 to 23, and that failback is immediate if no window is set.',
   },
   genericOnlineDuration: defineAssumedDurationParameter(
     'Time to bring a generic resource online',

@@ -188,7 +188,7 @@ function finishOfflineTransition(it: ResourceContext): void {
 }
 
 const UNCLEAN_STOP_REASONS = {
-  crashed: 'The process of this resource crashed.',
+  crashed: 'This resource’s process crashed.',
   stopped: 'An administrator had already stopped the process.',
   hung: 'The process was not responding, so it could not be stopped cleanly.',
 } as const;

@@ -18,13 +18,13 @@ export const membershipParameters = {
     },
   },
   missedHeartbeatsUntilContactLost: {
-    label: 'Missed heartbeats before contact is lost on one network',
+    label: 'Missed heartbeats before a node is considered unreachable on a network',
     unit: 'count',
     default: 2,
     range: [1, 20],
     confidence: 'documented',
     source: SOURCES.kb892422,
-    note: 'According to KB 892422, Windows logs event 1123 after two missed heartbeats on a network. The simulation uses this figure, although the property that controls the threshold might have a default of 3.',
+    note: 'According to KB 892422, Windows logs event 1123 after two missed heartbeats on a network. The simulation uses a threshold of two, although the default in Windows might be three.',
     windowsServer2008: {
       default: 2,
       confidence: 'assumption',
@@ -49,7 +49,7 @@ export const membershipParameters = {
       default: 10,
       confidence: 'documented',
       source: SOURCES.thresholds,
-      note: 'This is the SameSubnetThreshold property. The cluster waits one more heartbeat interval after the threshold is reached, so by default a node is declared down 11 s after its last heartbeat.',
+      note: 'This is the SameSubnetThreshold property. After the threshold is reached, the cluster waits one more heartbeat interval. With the default settings, a node is declared down 11 s after its last heartbeat.',
     },
     windowsServer2019: {
       default: 20,
@@ -135,17 +135,18 @@ export const membershipParameters = {
     },
   },
   lostConnectionIsSilence: {
-    label: 'Declare the other nodes down as soon as a node loses its last network connection',
+    label:
+      'When a node loses its last network connection, it immediately considers all other nodes down',
     unit: 'switch',
     default: 0,
     range: [0, 1],
     confidence: 'assumption',
-    note: 'On Windows Server 2003, a disconnected node declares the other nodes down only after it has missed the usual number of heartbeats.',
+    note: 'On Windows Server 2003, a disconnected node declares the other nodes down only after the number of heartbeats missed from those nodes reaches the standard threshold.',
     windowsServer2008: {
       default: 1,
       confidence: 'reported',
       source: SOURCES.patched,
-      note: 'In one reported case, a node declared the other nodes down when a driver update removed its network adapter for one second. The simulation assumes that Windows Server 2008 and later all behave in this way, and that a disconnected cable has the same effect.',
+      note: 'In one reported case, a driver update removed a node’s network adapter for one second, and that node declared the other nodes down. The simulation assumes that Windows Server 2008 and all later versions behave in this way, and that a disconnected cable has the same effect.',
     },
   },
   countedOutIsAvoided: {
@@ -209,7 +210,7 @@ export const membershipParameters = {
     range: [0, 1],
     confidence: 'assumption',
     source: SOURCES.q252974,
-    note: 'When this setting is off, a node shuts down without warning, and the other nodes detect the shutdown from missed heartbeats. Windows NT 4.0 and Windows 2000 are documented to shut down in this way.',
+    note: 'When this setting is off, a node does not notify the other nodes when it shuts down. They detect the shutdown from missed heartbeats. According to the documentation, Windows NT 4.0 and Windows 2000 behave this way.',
   },
   shutdownAllowance: {
     label: 'Time allowed for the cluster service to stop during a shutdown',

@@ -117,7 +117,7 @@ export function serviceStopEventIds(
 
 /** Messages for a node that shuts down without a running cluster service, by service state. */
 const SHUTDOWN_NOTES_BY_STATE = {
-  hung: 'The cluster service is hung, so it cannot notify the other nodes. They detect the shutdown from missed heartbeats.',
+  hung: 'The cluster service is hung, so it cannot notify the other nodes that this node is shutting down. They detect the shutdown from missed heartbeats.',
   joining: 'The node was still joining the cluster, so it has no resource groups to move.',
   forming: 'The node was still forming the cluster, so it has no resource groups to move.',
   stopped: 'The cluster service is not running, so the node has no resource groups to move.',

@@ -122,7 +122,7 @@ function describeVoteAssignment(
       without === plan.scenario.withoutVote
         ? ''
         : ' A real cluster might remove a different node’s vote.';
-    return `${without}'s vote is removed to prevent a tie.${choice}`;
+    return `Dynamic quorum has removed the vote from ${without} to prevent a tie.${choice}`;
   }
   const unweighted = plan.scenario.nodes.some(({ weight }) => weight === 0)
     ? ', except for those with NodeWeight 0'
@@ -145,7 +145,7 @@ function sayVoters({ nodes, voters }: EventPayloads['votes-counted-again'], plan
     text:
       ids.length > 1
         ? `Dynamic quorum assigns votes to ${list}`
-        : `Dynamic quorum makes ${list} the only voting node`,
+        : `${list} is now the only voting node`,
     why: describeVoteAssignment(nodes.split(' '), ids, plan),
   };
 }

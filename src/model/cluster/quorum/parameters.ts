@@ -58,7 +58,7 @@ export const quorumParameters = {
       default: 6_000,
       confidence: 'reported',
       source: SOURCES.arbitrationDelay2012,
-      note: 'This is the ArbitrationDelay property, which gives the node that owns the witness the first chance to lock it. The default is documented for Windows Server 2012, and the simulation assumes that it also applies to Windows Server 2008.',
+      note: 'This is the ArbitrationDelay property. The delay lets the witness’s owner node try to lock the witness first. The default is documented for Windows Server 2012, and the simulation assumes the same default for Windows Server 2008.',
     },
   },
   witnessIsLockedAtRest: {
@@ -67,7 +67,7 @@ export const quorumParameters = {
     default: 1,
     range: [0, 1],
     confidence: 'assumption',
-    note: 'On Windows Server 2003, one node holds the lock continuously.',
+    note: 'On Windows Server 2003, one node holds the lock on the witness continuously.',
     windowsServer2008: {
       default: 0,
       confidence: 'reported',

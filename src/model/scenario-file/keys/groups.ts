@@ -159,7 +159,7 @@ export const storageGroupSchema = strictMappingSchema('a storage group', {
   ],
   server: [
     optional(idSchema),
-    'The cluster node that stores the passive copy. The disks for the copy must not be shared with other nodes. If omitted, both copies are on the same server.',
+    'The cluster node that stores the passive copy. The disks for the copy must not be shared with other nodes. If you omit this key, both copies are on the same server.',
   ],
   disks: [
     nonEmptyListSchema('disk IDs', idSchema),

@@ -63,7 +63,7 @@ export const passiveCopyExpectationSchemaEntries = {
   ],
   purgeInCopyDatabase: [
     optional(booleanSchema),
-    'Whether the deletion of a purged mailbox has reached the passive copy.',
+    'Whether the mailbox purge has been replicated to the passive copy.',
   ],
 } as const;
 

@@ -52,7 +52,7 @@ export function timeoutCountdownView(
     rests: timeoutLocationLabel(timeout, node, other),
     runs: timeoutLocationLabel(timeout, node, other),
     goes: 'not triggered',
-    idle: 'not in use',
+    idle: 'does not apply',
     unheard: 'timer not running',
     rang: wasClosed ? 'connection closed' : expired,
     decides: `triggered after ${when}`,

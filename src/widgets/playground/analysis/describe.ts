@@ -89,7 +89,7 @@ export function rowAssumptionOf(cluster: Cluster, { fault, outcome, runs }: Anal
   if (runs[0].recovery?.commitsLost)
     return 'The amount of lost data depends on the simulated write rate and replication delay.';
   if (workload === 'dag' && runs[0].recovery)
-    return 'The passive database copies are up to date. In a real failure, you can lose any transaction logs that have not been copied yet.';
+    return 'In the simulation, the passive database copies are up to date. In a real failure, you can lose any transaction logs that have not been copied yet.';
   return '';
 }
 
@@ -113,7 +113,7 @@ export function assumptionsOf(cluster: Cluster): readonly string[] {
     [workload !== 'dag', `The workload initially runs on ${servers[0]?.id}.`],
     [
       workload === 'dag',
-      'Each server in the first site hosts the active copy of one database. All the other servers have up-to-date passive copies of that database, which Exchange can activate automatically.',
+      'Each server in the first site hosts the active copy of one database. Each database has an up-to-date passive copy on every other server. Exchange can activate these copies automatically.',
     ],
     [
       workload === 'ag' && automatic.length > 3,
@@ -125,7 +125,7 @@ export function assumptionsOf(cluster: Cluster): readonly string[] {
     ],
     [
       workload === 'hyperv',
-      'The virtual machine restarts on another node as soon as the cluster removes the failed node. On Windows Server 2016 and later, a real cluster can wait up to 4 minutes for an unreachable node to reconnect.',
+      'In the simulation, the virtual machine restarts on another node as soon as the failed node is removed from the cluster. On Windows Server 2016 and later, a real cluster can wait up to 4 minutes for an unreachable node to reconnect.',
     ],
     [
       true,
