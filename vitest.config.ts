@@ -10,11 +10,14 @@ const loadsNatively =
   process.argv.includes('run') && !process.argv.some((arg) => arg.startsWith('--coverage'));
 /** Most tests leave no global state, and reloading the model for each file is slower than the tests. */
 const withoutIsolation = { isolate: false };
+/** Component tests that only render, and so can share a DOM. The others replace globals or add listeners. */
+const renderingTests =
+  'tests/components/{diagram,diagram-parts,log-shipping,memo,static-diagram,timeline-scale}.test.{ts,tsx}';
 const excludedDeepTests = process.env['DEEP'] ? [] : ['tests/**/*.deep.test.{ts,tsx}'];
 
 /**
- * There are three projects: `unit` runs in Node, `components` runs in a simulated DOM, and
- * `budgets` (which includes every folder named `built`) reads dist and so runs after the build.
+ * There are four projects: `unit` runs in Node, `components` and `rendering` run in a simulated DOM,
+ * and `budgets` (which includes every folder named `built`) reads dist and so runs after the build.
  * Files named `*.deep.test.ts` run only with --deep.
  */
 export default defineConfig({
@@ -49,6 +52,17 @@ export default defineConfig({
           ...shared,
           name: 'components',
           include: ['tests/components/**/*.test.{ts,tsx}'],
+          exclude: [...excludedDeepTests, renderingTests],
+          environment: 'happy-dom',
+        },
+      },
+      {
+        extends: true,
+        test: {
+          ...shared,
+          ...withoutIsolation,
+          name: 'rendering',
+          include: [renderingTests],
           exclude: excludedDeepTests,
           environment: 'happy-dom',
         },

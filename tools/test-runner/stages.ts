@@ -96,7 +96,11 @@ export const stages: Readonly<Record<StageName, Stage>> = {
         // missing, that test reports it.
         await installPrograms('chromium', 'firefox');
       }
-      const result = await runVitest(['unit', 'components'], 'reports/unit.json', deep);
+      const result = await runVitest(
+        ['unit', 'components', 'rendering'],
+        'reports/unit.json',
+        deep,
+      );
       return withNotes(result, 'engines.txt', 'exhaustive.txt');
     },
   },

@@ -106,7 +106,31 @@ const CASE_PREFIX_BY_PARAMETER: Partial<Readonly<Record<ParameterName, string>>>
   autoDatabaseMountDial: 'active-copy-fails-and',
   commitsPerSecond: 'synchronous-secondary-stops-responding',
   catchUpSpeed: 'synchronous-secondary-stops-responding',
+  lostConnectionIsSilence: 'private-network-cut-public-for-clients-only',
+  reservationRenewalPeriod: 'private-network-cut-public-for-clients-only',
+  disconnectedOwnerGivesWay: 'all-networks-cut',
+  failedNetworkNameAttemptDuration: 'network-name-fails-without-a-network',
+  onlineModeClients: 'voting-node-fails-before-it-joins',
 };
+
+/** Cases that many parameters affect. They are searched early, which keeps the search short. */
+const LIKELY_CASE_NAMES = new Set([
+  'active-node-loses-power',
+  'move-to-a-node-that-dies',
+  'network-name-fails-without-a-network-2008',
+  'file-share-active-node-loses-power-2003',
+  'removed-node-starts-alone-with-the-file-share-witness-2003',
+  'information-store-crashes-again-and-again',
+  'information-store-crashes-twice-2008',
+  'resource-takes-longer-than-its-pending-timeout',
+  'poll-intervals-are-shortened',
+  'all-power-fails-and-returns-2008',
+  'active-node-loses-every-network-2008',
+  'database-disk-fails-2008',
+  'group-fails-again-after-its-failover-period',
+  'copy-is-activated-after-a-suspension-and-a-failed-log-disk-2008',
+  'mailbox-purge-is-reported-within-the-replay-lag-2008',
+]);
 
 /**
  * Test values for parameters on which a 50% change has no effect, for example because the default
@@ -180,7 +204,8 @@ function findAffectedCase(
   goldens: readonly GoldenCase[],
 ): GoldenCase | undefined {
   const first = goldens.filter((golden) => isNamedFor(name, golden));
-  return [...first, ...goldens].find((golden) => isAffectedBy(golden, name));
+  const likely = goldens.filter((golden) => LIKELY_CASE_NAMES.has(golden.name));
+  return [...first, ...likely, ...goldens].find((golden) => isAffectedBy(golden, name));
 }
 
 test.each(PARAMETER_NAMES)('changing %s affects a golden case', (name) => {

@@ -1,21 +1,18 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { execute, planOf, forEachStateChange, worldAt, replicaReportsAt } from '#model';
-import type { TimedAction } from '#model';
 import { loadScenario } from '#authoring';
 import { actionLists, everyAction } from '../support/random-runs.ts';
 import { firstInvariantViolation } from '../support/invariants.ts';
+import { memoise } from '../support/memoise.ts';
+
+const runsOn = memoise((id: string) => {
+  const plan = planOf(loadScenario(id));
+  return actionLists(plan, everyAction(plan), 7).map((actions) => ({ plan, actions }));
+});
 
 /** Generates random timed actions on an availability group. */
-const runs = fc
-  .constantFrom('ag-three-replicas', 'ag-two-replicas', 'ag-no-witness')
-  .chain((id) => {
-    const plan = planOf(loadScenario(id));
-    return actionLists(plan, everyAction(plan), 7).map((list: readonly TimedAction[]) => ({
-      plan,
-      actions: list,
-    }));
-  });
+const runs = fc.constantFrom('ag-three-replicas', 'ag-two-replicas', 'ag-no-witness').chain(runsOn);
 
 test('random actions break no invariant, and at most one replica accepts writes', () => {
   fc.assert(

@@ -14,12 +14,18 @@ export interface Import {
   readonly isDynamic: boolean;
 }
 
+const importCache = new WeakMap<SourceFile, Import[]>();
+
 /** Returns a code or MDX file's imports, including dynamic imports and re-exports. */
 export function importsOf(file: SourceFile): Import[] {
-  return specifiersOf(file).map((found) => ({
-    ...found,
-    target: resolve(file.path, found.specifier),
-  }));
+  const imports =
+    importCache.get(file) ??
+    specifiersOf(file).map((found) => ({
+      ...found,
+      target: resolve(file.path, found.specifier),
+    }));
+  importCache.set(file, imports);
+  return imports;
 }
 
 type Specifier = Omit<Import, 'target'>;
