@@ -101,7 +101,7 @@ test('The embed code displays the simulation on another site on a phone @phone @
   await expectPowerOffWorks(await openElsewhere(page, await embedCodeOf(page, ARTICLE_PATH)));
 });
 
-test('The iframe for the LCR simulation is as tall as its content at every width @desktop', async ({
+test('The iframe for the LCR simulation is as tall as its content at every width @desktop @deep', async ({
   page,
   openElsewhere,
 }) => {

@@ -5,14 +5,15 @@ const PROCEDURES = [
   ['etcd lost quorum', 'etcd lost quorum'],
 ] as const;
 
-test('A description of an outage leads from the home page to its procedure in two clicks @desktop', async ({
-  page,
-}) => {
-  for (const [problem, heading] of PROCEDURES) {
+for (const [index, [problem, heading]] of PROCEDURES.entries()) {
+  const deepTag = index === 0 ? '' : '@deep';
+  test(`“${problem}” leads from the home page to its procedure in two clicks @desktop ${deepTag}`, async ({
+    page,
+  }) => {
     await page.goto('./');
     await page.locator('.log-field input').fill(problem);
     await page.getByRole('button', { name: 'Look up' }).click();
     await page.locator('.searched').getByRole('link').first().click();
     await expect(page.getByRole('heading', { name: heading, exact: true })).toBeInViewport();
-  }
-});
+  });
+}

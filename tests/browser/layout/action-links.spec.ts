@@ -27,6 +27,12 @@ const ARTICLES = [
   'database-availability-groups',
 ];
 
+/** Without --deep, one article is tested at a desktop size and another at a phone size. */
+const DEFAULT_WIDTHS: Readonly<Record<string, number>> = {
+  'single-copy-clusters': 1440,
+  'local-continuous-replication': 390,
+};
+
 /** Returns the element's distance from the top of the viewport. */
 const topOf = (element: Locator): Promise<number> =>
   element.evaluate((one) => one.getBoundingClientRect().top);
@@ -72,9 +78,7 @@ async function* clickInlineActions(page: Page, article: string): AsyncGenerator<
 }
 
 for (const article of ARTICLES) {
-  // Without --deep, only the first article is tested, at one desktop size and one phone size.
-  const deepAt = (width: number): string =>
-    article === ARTICLES[0] && [1440, 390].includes(width) ? '' : ' @deep';
+  const deepAt = (width: number): string => (DEFAULT_WIDTHS[article] === width ? '' : ' @deep');
   for (const [width, height] of WIDE) {
     test(`${article} at ${width}×${height}: an action link keeps its screen position when clicked${deepAt(width)} @desktop`, async ({
       page,
@@ -92,14 +96,18 @@ for (const article of ARTICLES) {
       page,
     }) => {
       await page.setViewportSize({ width, height });
+      let returns = 0;
       for await (const { word, from, to, back } of clickInlineActions(page, article)) {
         if (isInView(to, page)) continue;
+        returns += 1;
         await skipClickGuard(page);
         await expect(async () => {
           if (await back.isVisible()) await back.click();
           expect(Math.abs((await topOf(word)) - from)).toBeLessThanOrEqual(24);
         }).toPass();
       }
+      // The default case must exercise the Back button.
+      if (!deepAt(width)) expect(returns).toBeGreaterThan(0);
     });
   }
 }

@@ -4,8 +4,11 @@ import { pagePaths, samplePagePaths } from './support/site.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
+/** These pages have only text and lists, like those on other sample pages. */
+const PLAIN_PAGES = /^\/(?:accessibility|categories|parameters|series)\//;
+
 for (const path of pagePaths) {
-  const deepTag = samplePagePaths.includes(path) ? '' : '@deep';
+  const deepTag = samplePagePaths.includes(path) && !PLAIN_PAGES.test(path) ? '' : '@deep';
 
   test(`${path} is accessible, fits 320 pixels and can be printed ${deepTag}`, async ({ page }) => {
     await page.goto(path);

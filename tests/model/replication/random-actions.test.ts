@@ -5,6 +5,7 @@ import type { Action } from '#model';
 import { sentenceFor } from '#presentation';
 import { replicationStateOf, logPositionOf } from '../../../src/model/replication/copy-progress.ts';
 import { everyAction } from '../support/random-runs.ts';
+import { runCount } from '../support/run-count.ts';
 import { firstInvariantViolation } from '../support/invariants.ts';
 import { lcrScenario } from '../support/lcr-scenario.ts';
 import { slowCcrScenario } from '../support/ccr-scenario.ts';
@@ -58,7 +59,7 @@ test.each(CLUSTERS)(
           expect(sentenceFor(plan, one).why, one.kind).toMatch(/[.!]$/);
         expect(execute({ plan, actions }).occurrences).toEqual(execution.occurrences);
       }),
-      { numRuns: 300, seed: 11 },
+      { numRuns: runCount(300), seed: 11 },
     );
   },
 );

@@ -3,6 +3,7 @@ import { expect, test, vi } from 'vitest';
 import { execute, worldAt } from '#model';
 import type { Action, Execution, Plan } from '#model';
 import { everyAction, randomRuns } from '../support/random-runs.ts';
+import { runCount } from '../support/run-count.ts';
 import { findStuckStates } from '../support/stuck-states.ts';
 import { firstInvariantViolation } from '../support/invariants.ts';
 import { clusterPlan, START } from '../support/scenario.ts';
@@ -26,7 +27,7 @@ test('every invariant holds after each time step of a random run', () => {
     fc.property(randomRuns(everyAction, 12), (run) => {
       expect(firstInvariantViolation(execute(run))).toBeNull();
     }),
-    { numRuns: 1_500 },
+    { numRuns: runCount(1_500) },
   );
 });
 
@@ -47,7 +48,7 @@ test.each([
       fc.pre(!whole.unfinished);
       expect(findStuckStates(run.plan, worldAt(whole, whole.steadyAt))).toEqual([]);
     }),
-    { numRuns: 1_000 },
+    { numRuns: runCount(1_000) },
   );
 });
 
@@ -74,7 +75,7 @@ test('event times never decrease', () => {
       const instants = execute(run).occurrences.map(({ at }) => at);
       expect(instants).toEqual(instants.toSorted((one, other) => one - other));
     }),
-    { numRuns: 500 },
+    { numRuns: runCount(500) },
   );
 });
 

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { execute, planOf, forEachStateChange, worldAt, replicaReportsAt } from '#model';
 import { loadScenario } from '#authoring';
 import { actionLists, everyAction } from '../support/random-runs.ts';
+import { runCount } from '../support/run-count.ts';
 import { firstInvariantViolation } from '../support/invariants.ts';
 import { memoise } from '../support/memoise.ts';
 
@@ -27,7 +28,7 @@ test('random actions break no invariant, and at most one replica accepts writes'
         expect(primaries.length).toBeLessThan(2);
       });
     }),
-    { numRuns: 400 },
+    { numRuns: runCount(400) },
   );
 });
 
