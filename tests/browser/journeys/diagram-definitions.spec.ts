@@ -38,7 +38,7 @@ test('Tapping a part outlines and defines it @phone', async ({ page }) => {
   const { area, tooltip } = await openDiagram(page, 'ccr');
   const queue = area.locator('[data-term="copy queue"]');
   await queue.tap();
-  await expect(tooltip).toContainText('closed logs that are not yet copied');
+  await expect(tooltip).toContainText('closed logs that are waiting to be copied');
   await expect(tooltip).toBeInViewport({ ratio: 1 });
   await expect(queue).toHaveCSS('outline-style', 'solid');
 });
