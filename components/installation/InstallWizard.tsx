@@ -163,7 +163,7 @@ function WizardStatus({ page, refused }: WizardState): VNode {
         </span>
       </p>
       <p class="counts">
-        <b>{refused.length}</b> {refused.length === 1 ? 'error' : 'errors'}
+        <b>{refused.length}</b> rejected {refused.length === 1 ? 'choice' : 'choices'}
         <span>
           {', '}
           <b>0</b> warnings

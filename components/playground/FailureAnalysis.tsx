@@ -32,15 +32,15 @@ function Recommendations({
     return (
       <p>
         {rows.some(isLasting)
-          ? 'No changes are recommended. Each simulated change either does not improve availability or improves it in some scenarios but makes others worse.'
+          ? 'No changes are recommended. Each simulated change either prevents no lasting outage or makes another failure worse.'
           : 'The cluster already survives every simulated failure, so no changes are needed.'}
       </p>
     );
   return (
     <>
       <p class="hint">
-        Each recommended change was simulated separately. In every failure scenario, the result was
-        at least as good as with your current settings.
+        Each recommended change was simulated separately. In the failures listed, none of the
+        changes causes a new outage or turns a temporary outage into a lasting one.
       </p>
       <ol class="recommendations">
         {recommendations.map((change) => (

@@ -39,7 +39,7 @@ export function ReportTools({ cluster, analysis }: ReportToolsProps): VNode {
       );
   };
   const copyLink = (): void =>
-    void copy(pageUrl() + formatPlaygroundLink({ cluster }), 'Copied a link to this cluster');
+    void copy(pageUrl() + formatPlaygroundLink({ cluster }), 'Link copied to the clipboard');
   return (
     <div class="report-tools">
       <button type="button" onClick={copyLink}>

@@ -11,7 +11,7 @@ replicas:
   - { node: SQL3, commits: asynchronous }
 try:
   - id: one-by-one
-    label: Shut down all nodes, start SQL2 and SQL3, then start SQL1 an hour later
+    label: Shut down the nodes one by one, then start SQL1 an hour after the others
     do:
       - 0s shut-down SQL3
       - 2m shut-down SQL2
@@ -21,7 +21,7 @@ try:
       - 70m power-on SQL1
     expect: [{ at: 69m, service: down }, { at: 80m, service: online, owner: SQL1 }]
   - id: minute-late
-    label: Shut down all nodes, start SQL2 and SQL3, then start SQL1 a minute later
+    label: Shut down the nodes one by one, then start SQL1 a minute after the others
     do:
       - 0s shut-down SQL3
       - 2m shut-down SQL2

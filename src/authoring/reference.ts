@@ -53,7 +53,7 @@ export const RUN_METRIC_DESCRIPTIONS: Readonly<Record<RunMetricName, string>> = 
   regroup: 'The time that the remaining nodes take to agree on the new cluster membership.',
   arbitration: 'The time spent on arbitration for the quorum disk.',
   disks:
-    'The time required to bring a disk, IP address or network name online or to take it offline.',
+    'The total time taken to bring the disks, IP address and network name online or to take them offline.',
   services:
     'The time taken to start or stop the Information Store and System Attendant services. This includes the time to mount or dismount any database that needs no recovery.',
   recovery: 'The time taken to restore a database or replay its logs, and then mount it.',
@@ -67,7 +67,7 @@ export const RUN_METRIC_DESCRIPTIONS: Readonly<Record<RunMetricName, string>> = 
   owner:
     'The node that owns the group. If the group is offline, the value is the last owner. If all nodes are down, the value is "none".',
   service:
-    'The service status that clients see: "online", "degraded" (some databases are unavailable), "coming back" (resources are starting, but no database is available yet) or "down". If clients cannot reach the server, the status is "down" even if the group is online.',
+    'The service status that clients see: "online", "degraded" (some databases are unavailable), "recovering" (resources are starting, but no database is available yet) or "down". If clients cannot reach the server, the status is "down" even if the group is online.',
   instant: 'The time since the first action, in the format m:ss or h:mm:ss.',
   'copy-status':
     'The status of the passive copy, as reported by Get-StorageGroupCopyStatus. If the scenario has several copies, the reading shows the first one.',

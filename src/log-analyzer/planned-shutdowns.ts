@@ -177,7 +177,7 @@ export function findPlannedShutdowns(
     );
   } else if (stops.length === 0 ? untimedStops.length > 0 && hasFailures : hasUntimedFailures) {
     statements.push(
-      'The log has no timestamps, so this page cannot tell whether the requested stop or failover caused the other events.',
+      'Some events have no timestamp, so this page cannot tell whether the requested stop or failover caused the other events.',
     );
   }
   return {

@@ -51,7 +51,7 @@ const PHASES_BY_READING: Partial<Readonly<Record<RunMetricName, readonly PhaseKe
 const SERVICE_LABELS = {
   online: 'online',
   degraded: 'degraded',
-  'coming-back': 'coming back',
+  'coming-back': 'recovering',
   down: 'down',
 } as const;
 

@@ -115,7 +115,7 @@ test('a changed parameter recalculates each reading for its own run, and other m
   await click(inlineButton('pull the plug'));
   expect(texts()).toEqual(['45 s', 'online', 'NODE2', '6']);
   await selectValue(find('select.parameter') as HTMLSelectElement, '10');
-  expect(texts()).toEqual(['45 s → 50 s', 'online → coming back', 'NODE2', '10']);
+  expect(texts()).toEqual(['45 s → 50 s', 'online → recovering', 'NODE2', '10']);
   await click(find('.parameter-undo'));
   expect(texts()).toEqual(['45 s', 'online', 'NODE2', '6']);
 });

@@ -115,7 +115,7 @@ describe('explanations of the restart policy', () => {
       'The cluster will try to restart the failed resource. The restart policy allows 1 restart in any 15 min period.',
     );
     expect(second).toContain(
-      'has reached its restart limit. In the simulation, reaching the limit does not trigger a failover.',
+      'has reached its restart limit. The simulation assumes that this failure does not trigger a failover.',
     );
     expect(second).toContain(
       'The cluster will wait 1 h before it tries to start the resource again',
@@ -297,7 +297,7 @@ describe('explanations that depend on which hardware and nodes are still working
       '1s restart NODE1',
     );
     expect(explanationsOf(allowed, 'node-joined')[0]).toContain(
-      'configured to move EXMBX back to NODE1 automatically',
+      'Automatic failback is enabled for EXMBX',
     );
     expect(explanationsOf(runCluster({}, '0s restart NODE1'), 'node-joined')[0]).toContain(
       'failback is off',

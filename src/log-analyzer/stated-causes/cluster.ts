@@ -30,7 +30,7 @@ export const CLUSTER_CAUSES: StatedCauses = {
     title: 'The cluster configuration on a node is missing or corrupt',
     meaning:
       'The cluster service cannot start without its copy of the cluster database. Event 1090 can also mean that the server is not a member of a cluster.',
-    next: 'Start the cluster service first on a node that has an intact cluster database, and then on the affected node. If no node with an intact database is available, restore the system state as a last resort. A restore discards all changes made since the backup.',
+    next: 'Start the cluster service first on a node that has an intact cluster database, and then on the affected node. If no node with an intact database is available, restore the system state as a last resort. The restore discards any changes made to the system state, including the cluster configuration, since the backup.',
     source: CLUSTER_EVENTS,
   },
   'cluster-rights': {
@@ -88,7 +88,7 @@ export const CLUSTER_CAUSES: StatedCauses = {
     level: 'failure',
     message:
       /node is not a possible owner of the (?:resource|group)|error_host_node_not_(?:resource|group)_owner/,
-    title: 'The node is not the current owner or a possible owner of the resource',
+    title: 'The node either does not own the resource or is not a possible owner',
     meaning:
       'An operation on a resource or group failed. Either the node is not the current owner, or it is not on the list of possible owners.',
     next: 'Check whether the resource logged an earlier error, and run `Get-ClusterOwnerNode` to list its possible owners. Do not change the owners of an availability group, because SQL Server sets them automatically.',

@@ -204,7 +204,7 @@ export const EXCHANGE_CAUSES: StatedCauses = {
     evidenceKeys: ['dag-quorum'],
     title: 'The DAG has no quorum',
     meaning:
-      'Either the cluster service is stopped on this server, or the server cannot reach a majority of the DAG’s voters. The voters are the DAG members and the witness.',
+      'Either the cluster service is stopped on this server, or the server cannot reach a majority of the DAG’s voters. The voters are the DAG members and, if the number of members is even, the witness.',
     next: 'Read the reason after “Error:” in the message. Run `Get-ClusterNode` to see the state of each DAG member, and check that the witness share is reachable.',
     source: DAG_OVERVIEW,
   },

@@ -136,7 +136,7 @@ export const HOST_CAUSES: StatedCauses = {
     title: 'Windows stopped because a critical process ended (stop error 0xEF or 0xF4)',
     meaning:
       'A process that Windows needs ended unexpectedly. On an Exchange server, this can be deliberate: Exchange forces a restart when storage hangs or a health check keeps failing.',
-    next: 'On an Exchange server, check the `ManagedAvailability` and `HighAvailability` event logs for entries from just before the restart. On other servers, analyse the memory dump.',
+    next: 'On an Exchange server, check the `ManagedAvailability` and `HighAvailability` event logs for entries from just before the restart. If those logs do not explain the restart, or the server does not run Exchange, analyse the memory dump.',
     source: EXCHANGE_BUGCHECKS,
     isLoggedLater: true,
   },

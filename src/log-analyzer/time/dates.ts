@@ -62,7 +62,7 @@ function decideOrder(dates: readonly UnresolvedLogDate[], known: readonly number
     Math.min(monthFirst, dayFirst) <= SHORT_INCIDENT &&
     Math.abs(monthFirst - dayFirst) >= CLEAR_DIFFERENCE;
   if (isClear && !hasDayFirst) {
-    const reason = 'because the opposite order would put the entries weeks apart';
+    const reason = 'which is inferred because the opposite order would put the entries weeks apart';
     return { isDayFirst: dayFirst < monthFirst, reason, isWarning: false };
   }
   const reason = hasDayFirst

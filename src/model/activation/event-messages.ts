@@ -94,7 +94,9 @@ function sayLoss({
         ]
       : []),
   ];
-  const notCopied = `${logs} ${logsLost > 0 ? 'were' : 'was'} not copied before the ${asked ? 'failure' : 'forced activation'}.`;
+  const notCopied = asked
+    ? `${logs} could not be read from the active copy.`
+    : `${logs} ${logsLost > 0 ? 'were' : 'was'} not copied before the forced activation.`;
   const cause =
     damaged === null
       ? notCopied
@@ -185,8 +187,8 @@ export const activationEventMessages = {
     };
   },
   'mailboxes-pointed': ({ values: { group, server } }, plan) => ({
-    text: `The mailboxes are reassigned from ${nameOf(plan, group)} to ${server}`,
-    why: `${describeAssumedDuration('updating them in Active Directory', plan.scenario.parameters.mailboxes * plan.scenario.parameters.mailboxPointDuration)} Instead of reassigning the mailboxes, you could rebuild the failed server with Setup /m:RecoverServer.`,
+    text: `The ${nameOf(plan, group)} mailboxes are now assigned to ${server}`,
+    why: `${describeAssumedDuration('updating them in Active Directory', plan.scenario.parameters.mailboxes * plan.scenario.parameters.mailboxPointDuration)} If a server is lost, you can instead rebuild it under its original name with Setup /m:RecoverServer.`,
   }),
   'mail-sent-again': ({ values }, plan) => ({
     text: `The transport dumpster redelivers ${describeCount(values.messages, 'missing message')}`,

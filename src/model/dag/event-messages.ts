@@ -152,7 +152,7 @@ export const dagEventMessages = {
         : `${node} does not know that ${database} is already mounted on ${also}. The database now has more than one active copy. This condition is called split-brain.`,
   }),
   'copy-dismounted': defineLogOnlyMessage(({ values, why }) => ({
-    text: `Exchange dismounts ${values.database} on ${values.node}`,
+    text: `${values.database} is no longer mounted on ${values.node}`,
     why,
   })),
   'database-copy-suspended': ({ values }) => ({
@@ -187,7 +187,7 @@ export const dagEventMessages = {
   }),
   'purged-by-mistake': defineUndetectedFaultMessage(({ values }) => ({
     text: `A script permanently deletes a mailbox from ${values.database}`,
-    why: 'The deletion reaches the passive copies within seconds. Only a lagged copy still contains the mailbox.',
+    why: 'The deletion reaches the passive copies within seconds. If the database has a lagged copy, that copy keeps the mailbox until it replays the deletion.',
   })),
   'late-copy-hurried': ({ values }, plan) => ({
     text: `The lagged copy of ${copyName(plan, values.copy)} starts to catch up`,

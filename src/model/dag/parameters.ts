@@ -26,7 +26,7 @@ export const dagParameters = {
   copyMountDuration: defineAssumedDurationParameter(
     'Time to mount the copy that Active Manager selects',
     10_000,
-    'The default is an estimate. Microsoft describes the outage as short but does not give a figure.',
+    'The default is an estimate. Microsoft describes the outage as short, but no published measurement was found.',
   ),
 } as const satisfies Record<string, Parameter>;
 

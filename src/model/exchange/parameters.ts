@@ -21,7 +21,7 @@ export const exchangeParameters = {
     default: 15_000,
     range: [100, 3_600_000],
     confidence: 'assumption',
-    note: 'This value determines how quickly a mounted database generates logs. The default represents 240 mailboxes during a working day. The simulation assumes that each log holds five messages of about 200 kB each.',
+    note: 'This value determines how quickly a mounted database generates logs. The default represents 240 mailboxes during a working day. With the default settings, each log holds five messages, so each message accounts for about 200 kB of log data.',
   },
   recoveryDurationPerLog: {
     label: 'Time to replay one log during database recovery',

@@ -103,7 +103,7 @@ export const workloadEventMessages = {
   }),
   'writing-started': () => ({
     text: 'Users start work',
-    why: 'Mail starts to arrive, and the database generates logs whenever it is mounted.',
+    why: 'Mail starts to arrive. While the database is mounted, it generates transaction logs.',
   }),
 } satisfies EventMessagesByKind<'writing-stopped' | 'writing-started'>;
 

@@ -74,7 +74,7 @@ export const hardwareEventMessages = {
     why:
       (rule === null ? '' : `${why || `${values.node} has no working power feed.`} `) +
       (plan.quorum
-        ? 'The other nodes get no warning. They will detect the failure when heartbeats stop arriving.'
+        ? 'The other nodes get no warning. They can detect the failure only after several missed heartbeats.'
         : 'Everything on the server stops immediately, without a clean shutdown.'),
   })),
   'node-powered-on': ({ values, rule }) => ({
@@ -182,7 +182,7 @@ export const hardwareEventMessages = {
       return {
         text,
         why: plan.quorum
-          ? `No node can access the disks, and there is no second copy of the data. The simulation assumes that the data is intact.${plan.mailboxServers.length > 0 ? ' If a restore were needed, Microsoft estimates that it would take about a day and that about 12 hours of mail would be lost.' : ''}`
+          ? `No node can access the disks, and there is no second copy of the data. The simulation assumes that the data is intact. If the data were lost, you would have to restore a backup.${plan.mailboxServers.length > 0 ? ' Microsoft estimates that this would mean about a day of downtime and about 12 hours of lost mail.' : ''}`
           : 'The server cannot access the disks, and there is no second copy of the data. The simulation assumes that the data is intact.',
       };
     },

@@ -73,7 +73,7 @@ export const replicationEventMessages = {
   }),
   'copying-stopped': ({ values, why }) => ({
     text: `The passive copy of ${values.group} stops receiving logs`,
-    why: `${why} ${values.status === 'Failed' ? 'In the simulation, the' : 'The'} copy status changes to “${values.status}”.`,
+    why: `${why} ${values.status === 'Failed' ? 'The simulation assumes that the' : 'The'} copy status changes to “${values.status}”.`,
   }),
   'copying-started': defineLogOnlyMessage(({ values }) => ({
     text: `The copy status of ${values.group} changes to Initializing`,

@@ -67,7 +67,7 @@ const RESOURCE_DEFINITIONS: Readonly<Record<ResourceType, string>> = {
 
 const DISK_DEFINITIONS: Readonly<Record<DiskDefinition['holds'], string>> = {
   quorum:
-    'The quorum disk holds the cluster configuration and decides which node runs the cluster.',
+    'The quorum disk stores the cluster configuration, and only its owner stays online if the nodes lose contact.',
   logs: 'The log disk holds the transaction logs, which record changes before they reach the database.',
   database: 'The database disk holds the database file, which contains the mailboxes.',
   data: 'A data disk holds the files of the service.',

@@ -41,7 +41,7 @@ function summarizeDatabaseDiskFailure({
   if (lossIfDatabaseDiskFails) return summarizeLoss(lossIfDatabaseDiskFails);
   return hasLogsSinceBackup
     ? { costs: 'Restoring a backup takes hours', isDear: false }
-    : { costs: 'You lose all data after the damaged log', isDear: true };
+    : { costs: 'You lose data from the damaged log onwards', isDear: true };
 }
 
 /**
@@ -85,7 +85,7 @@ export function failureChoicesOf({
       'Passive copy’s log disk fails',
       Boolean(lossIfLogDiskFails),
       {
-        costs: 'No outage, but replication stops',
+        costs: 'No outage, but no usable passive copy',
         isDear: false,
       },
     ),

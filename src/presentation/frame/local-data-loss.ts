@@ -24,7 +24,7 @@ export function localDataLossOf(
     return explain('Only the last backup remains.');
   if (!hasPassiveCopy)
     return copy.gone > 0
-      ? { caption: 'Result of the activation', loss: actualLoss, isLost: true }
+      ? { caption: 'Activated; no passive copy remains', loss: actualLoss, isLost: true }
       : explain('There is no passive copy, so all data is at risk.');
   return explain(
     areOnline(passiveDisks)

@@ -49,9 +49,9 @@ export const REQUIREMENT_QUESTIONS = {
         concession: 'can afford to lose everything since the last backup',
       },
       newest: {
-        label: 'A few minutes of data',
+        label: 'Only the most recent changes',
         relaxesTo: 'backup',
-        concession: 'can afford to lose a few minutes of data',
+        concession: 'can afford to lose the most recent changes',
       },
       nothing: {
         label: 'No data loss',
@@ -126,11 +126,11 @@ export const TYPICAL_REQUIREMENTS: readonly {
     answers: { alone: 'nothing', lost: 'backup' },
   },
   {
-    need: 'Manual recovery is acceptable. You can afford to lose only a few minutes of data.',
+    need: 'Manual recovery is acceptable. You can afford to lose only the most recent changes.',
     answers: { alone: 'nothing', lost: 'newest' },
   },
   {
-    need: 'Manual recovery is acceptable, but the service must survive the loss of a site. You can afford to lose only a few minutes of data.',
+    need: 'Manual recovery is acceptable, but the service must survive the loss of a site. You can afford to lose only the most recent changes.',
     answers: { alone: 'nothing', lost: 'newest', site: 'yes' },
   },
   {
@@ -138,11 +138,11 @@ export const TYPICAL_REQUIREMENTS: readonly {
     answers: { alone: 'server', lost: 'backup' },
   },
   {
-    need: 'You need automatic failover when a server fails. You can afford to lose only a few minutes of data.',
+    need: 'You need automatic failover when a server fails. You can afford to lose only the most recent changes.',
     answers: { alone: 'server', lost: 'newest' },
   },
   {
-    need: 'You need automatic failover when a server fails, and the service must survive the loss of a site. You can afford to lose only a few minutes of data.',
+    need: 'You need automatic failover when a server fails, and the service must survive the loss of a site. You can afford to lose only the most recent changes.',
     answers: { alone: 'server', lost: 'newest', site: 'yes' },
   },
   {

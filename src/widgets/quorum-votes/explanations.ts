@@ -106,7 +106,7 @@ function describeDynamicVoters({ cluster, assignment }: QuorumState): string {
   const count = assignment.servers.length;
   const isOdd = count % 2 === 1;
   if (cluster.witness !== null && !assignment.witness && count === 2)
-    return 'The simulation assumes that dynamic quorum removes the votes of the failed witness and one node. A real two-node cluster may keep all 3 votes.';
+    return 'The simulation assumes that dynamic quorum removes the votes of the failed witness and one node. Sources disagree, and a real two-node cluster may keep all 3 votes.';
   const removedNodesNote =
     count < cluster.servers.length ? ' A node that has left the cluster has no vote.' : '';
   if (assignment.witness)

@@ -63,7 +63,7 @@ export function quorumHeadline(quorumState: QuorumState): string {
     return `The ${name} ${withQuorum.isForced ? 'runs with forced quorum' : 'keeps quorum'}`;
   }
   const isAny = (wanted: QuorumVerdict): boolean => sides.some(({ verdict }) => verdict === wanted);
-  if (isAny('toss')) return 'Quorum is not guaranteed';
+  if (isAny('toss')) return 'The cluster may or may not stay online';
   return isAny('open') ? 'The cluster may lose quorum' : 'The cluster loses quorum';
 }
 

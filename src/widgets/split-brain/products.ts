@@ -176,7 +176,7 @@ const sentinel: SplitBrainProduct = {
     {
       at: 30,
       text: 'Two Sentinels agree that NODE1 is down',
-      why: 'The “quorum” setting is 2, so a failover can start.',
+      why: 'The “quorum” setting is 2, so two Sentinels are enough to declare the master down.',
     },
     {
       at: 32,

@@ -10,7 +10,7 @@ test('Choosing requirements filters the cluster designs and updates the URL, and
   await page.goto(`${PAGE}#needs=alone:server`);
   const answer = page.getByRole('status').filter({ hasText: 'SCC or CCR' });
   await expect(answer).toBeVisible();
-  await page.getByLabel('A few minutes of data').check();
+  await page.getByLabel('Only the most recent changes').check();
   await expect(page.getByText('This is the simplest design').first()).toBeVisible();
   await expect(page).toHaveURL(/#needs=alone:server,lost:newest$/);
   await expect(page.locator('#scc')).toContainText(

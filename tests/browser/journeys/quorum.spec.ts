@@ -84,7 +84,7 @@ test('A reader uses the quorum diagram on a phone @phone', async ({ page }) => {
     }).toPass();
     await expect(inlineAction).toHaveRole('button');
     await page.getByRole('button', { name: 'power off one node' }).first().press('Enter');
-    await expect(headline).toHaveText('Quorum is not guaranteed');
+    await expect(headline).toHaveText('The cluster may or may not stay online');
   });
 });
 

@@ -99,7 +99,7 @@ test('a scheduled WordPress post keeps its future date, and comments and pages a
   expect(read('hello.md')).not.toContain('draft');
   expect(report).toContain('Reader comments were not imported (1)\n');
   expect(report).toContain(
-    'Skipped because the entry is a WordPress page, not a post (1)\n    old/export.xml:1  About',
+    'Skipped because the entry is a page, not a post (1)\n    old/export.xml:1  About',
   );
 });
 
@@ -146,7 +146,7 @@ test('Ghost email-only posts become drafts, pages are reported and numeric dates
   expect(read('later.md')).toContain('draft: true');
   expect(read('old.md')).toMatch(/date: 2016-06-23\n[\s\S]*\n\nOld \*text\*\.\n$/);
   expect(report).toContain(
-    'Skipped because the entry is a WordPress page, not a post (1)\n    old/ghost.json:1  about',
+    'Skipped because the entry is a page, not a post (1)\n    old/ghost.json:1  about',
   );
 });
 

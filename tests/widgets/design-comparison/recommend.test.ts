@@ -139,7 +139,7 @@ test.each<[RequirementAnswers, string]>([
   ],
   [
     { alone: 'disks', lost: 'nothing' },
-    'If you can accept manual recovery from disk failures and can afford to lose a few minutes of data, you can use CCR.',
+    'If you can accept manual recovery from disk failures and can afford to lose the most recent changes, you can use CCR.',
   ],
 ])('the recommendation for the requirements %j has the expected explanation', (answers, reason) => {
   expect(describeRecommendation(recommendDesigns(answers, table), answers).rest).toBe(reason);

@@ -60,10 +60,10 @@ test('12 s into a server freeze, the session timeout has expired, but the frozen
   const run = simulateFreeze(plan, { what: 'machine', seconds: 25 });
   const { replicas } = run.frameAt((run.firstActionAt ?? 0) + 12_000);
   expect(replicas?.dials.map(({ name, look, says }) => `${name} ${look}: ${says}`)).toEqual([
-    'Lease unheard: timer not running',
+    'Lease unheard: not enforced',
     'Session rang: expired after 10\u00a0s',
     'Heartbeat runs: on every node',
-    'Health check unheard: timer not running',
+    'Health check unheard: not enforced',
   ]);
   expect(replicas?.replicas[0]).toEqual({ id: 'SQL1', look: 'still', word: 'frozen' });
   expect(replicas?.words).toEqual(['Writes are unavailable', 'commits are waiting']);
@@ -82,7 +82,7 @@ test.each([
     so: 'after a power failure, the lease and health check are unmonitored',
     done: ['0 power-off SQL1'],
     at: 12,
-    says: ['timer not running', 'expired after 10 s', 'on every node', 'timer not running'],
+    says: ['not enforced', 'expired after 10 s', 'on every node', 'not enforced'],
   },
   {
     so: 'when the only other voter is off, heartbeats expire and there is no primary to hold a lease',

@@ -338,7 +338,7 @@ test('the answer to the prediction question names the sites that lose quorum', (
 });
 
 test.each([
-  ['2 none windows-today lose-one-server', 'Quorum is not guaranteed'],
+  ['2 none windows-today lose-one-server', 'The cluster may or may not stay online'],
   ['2 third windows-today lose-one-server', 'The second site keeps quorum'],
   ['4 third windows-today lose-the-first-site', 'The second site keeps quorum'],
   ['4 first windows-today lose-the-first-site', 'The cluster loses quorum'],
@@ -371,6 +371,6 @@ test('the Markdown export uses the quorum rules of the product that the "product
   // With four votes and three needed, neither half has quorum. Dynamic quorum instead removes one
   // node's vote, and which node loses it cannot be predicted.
   expect(markdownFor('windows-2008')).toContain('The cluster loses quorum.');
-  expect(markdownFor()).toContain('Quorum is not guaranteed.');
+  expect(markdownFor()).toContain('The cluster may or may not stay online.');
   expect(markdownFor('windows-2008')).toContain('with Windows Server 2008.\n\n| Nodes |');
 });

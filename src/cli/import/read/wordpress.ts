@@ -186,7 +186,7 @@ export function isWordpressExport(text: string): boolean {
   return text.includes('<rss') && /<wp:\w|xmlns:wp=/.test(text);
 }
 
-export const SKIPPED_PAGE_MESSAGE = 'Skipped because the entry is a WordPress page, not a post';
+export const SKIPPED_PAGE_MESSAGE = 'Skipped because the entry is a page, not a post';
 const DAMAGED_ENTRY_MESSAGE = 'Skipped because the entry is damaged; export the blog again';
 const TRUNCATED_EXPORT_MESSAGE =
   'The export file appears to be truncated; export the blog again to get the remaining posts';

@@ -31,7 +31,7 @@ function hasDisk(plan: Plan, group: string): boolean {
 const OFFLINE_ORDER_NOTE = 'The resource group must go offline before it can move.';
 
 const EXCHANGE_TOOLS_NOTE =
-  'To move it in a real cluster, run Move-ClusteredMailboxServer, which first checks that the target node is ready.';
+  'To move it in a real cluster, run Move-ClusteredMailboxServer, which first checks that the target node is ready. The Windows cluster tools do not make this check.';
 
 const namesIn = (names: string): readonly string[] => (names === '' ? [] : names.split(' '));
 
@@ -93,7 +93,7 @@ export const groupEventMessages = {
           }
         : {
             text: `${values.from} starts to hand over ${groupName(plan, values.group)} to ${values.to}`,
-            why: 'Before a planned shutdown, a node moves its resource groups to another node.',
+            why: `${values.from} is leaving the cluster, so it first moves its resource groups to another node.`,
           },
   },
   'failover-started': {

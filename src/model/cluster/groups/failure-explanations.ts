@@ -78,7 +78,7 @@ export function describeFailureResponse(
     return `${limit}, so the cluster tries to fail over the whole resource group.`;
   const isAssumed = action.since === INITIAL_EVENT_ID && isNoFailoverAssumed(context, resource);
   const noFailover = isAssumed
-    ? 'In the simulation, reaching the limit does not trigger a failover'
+    ? 'The simulation assumes that this failure does not trigger a failover'
     : 'The resource is configured not to trigger a failover';
   const retry = describeRetry(context, resource);
   return `${limit}. ${noFailover}${retry === '' ? ', so an administrator must intervene' : `. ${retry}`}.`;
@@ -110,6 +110,8 @@ export function describeFailedGroup(
 ): string {
   const retry = describeRetry(context, resource);
   return `${describeFailoverObstacle(context, resource.group, obstacle)} ${
-    retry === '' ? 'An administrator must fix the problem and bring the group online.' : `${retry}.`
+    retry === ''
+      ? 'An administrator must fix the problem and bring the group online.'
+      : `${retry}. An administrator can bring the group online sooner.`
   }`;
 }

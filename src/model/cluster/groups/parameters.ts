@@ -94,7 +94,7 @@ export const groupParameters = {
       default: 300_000,
       confidence: 'documented',
       source: SOURCES.deadlockTimeout,
-      note: 'The default is five minutes. This timeout applies even if the PendingTimeout property is set to a longer time.',
+      note: 'The default is five minutes. This timeout takes precedence over a longer PendingTimeout value.',
     },
   },
   resourceHostRestart: {

@@ -235,7 +235,7 @@ export const membershipEventMessages = {
     logged: eventIdsForAllVersions(1135),
     tell: ({ values }) => ({
       text: `${values.by} removes ${values.node} from its list of cluster members`,
-      why: `${values.node} is no longer reachable.`,
+      why: `At least one cluster member can no longer communicate with ${values.node}.`,
     }),
   },
   'cluster-service-stopped': {

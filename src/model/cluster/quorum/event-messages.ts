@@ -128,7 +128,7 @@ function describeVoteAssignment(
     ? ', except for those with NodeWeight 0'
     : '';
   return voters.length > nodes.length
-    ? 'An even number of nodes are running, so the witness gets a vote to prevent a tie.'
+    ? 'An even number of cluster members have a vote, so the witness gets a vote to prevent a tie.'
     : `Each running cluster member gets one vote${unweighted}.`;
 }
 

@@ -63,7 +63,7 @@ export const passiveCopyExpectationSchemaEntries = {
   ],
   purgeInCopyDatabase: [
     optional(booleanSchema),
-    'Whether the mailbox purge has been replicated to the passive copy.',
+    'Whether the mailbox purge has been replayed into the database of the passive copy.',
   ],
 } as const;
 

@@ -53,7 +53,7 @@ export function timeoutCountdownView(
     runs: timeoutLocationLabel(timeout, node, other),
     goes: 'not triggered',
     idle: 'does not apply',
-    unheard: 'timer not running',
+    unheard: 'not enforced',
     rang: wasClosed ? 'connection closed' : expired,
     decides: `triggered after ${when}`,
   }[dialState];

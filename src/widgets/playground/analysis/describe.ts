@@ -85,7 +85,7 @@ export function rowAssumptionOf(cluster: Cluster, { fault, outcome, runs }: Anal
   )
     return 'The shared storage is replicated between the sites, so it stays available when one site fails.';
   if (fault === 'witness-server' && outcome === 'may-stay-down' && voters.length === 2)
-    return 'After the witness fails, dynamic quorum leaves only one of the two nodes with a vote. A real two-node cluster may behave differently, so plan for an outage.';
+    return 'After the witness fails, dynamic quorum leaves only one of the two nodes with a vote. Sources disagree on whether a real two-node cluster does this, so plan for an outage.';
   if (runs[0].recovery?.commitsLost)
     return 'The amount of lost data depends on the simulated write rate and replication delay.';
   if (workload === 'dag' && runs[0].recovery)
