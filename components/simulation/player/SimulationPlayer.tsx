@@ -2,6 +2,7 @@ import { useStore } from '@nanostores/preact';
 import type { VNode } from 'preact';
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import { unpackScenario } from '#model';
+import type { Scenario } from '#model';
 import { createRunComparisonStore, createSimulation } from '#stores';
 import type { SimulationStore, SimulationView } from '#stores';
 import actionStyles from './ActionList.css?inline';
@@ -83,6 +84,11 @@ function useSimulation(id: string, text: string) {
   return { ready, simulation, commands, comparison };
 }
 
+/** Adds the question to the title if the article may show the same scenario more than once. */
+function accessibleNameOf({ id, question }: SimulationPlayerProps, scenario: Scenario): string {
+  return id !== scenario.id && question ? `${scenario.title}. ${question}` : scenario.title;
+}
+
 const renderDefaultRunView = (props: RunViewProps): VNode => <RunView {...props} />;
 
 /** Plays one run or compares two. The root element exposes its state in `data-*` attributes. */
@@ -111,7 +117,7 @@ export function SimulationPlayer(props: CustomPlayerProps): VNode {
     <section
       ref={root}
       class="simulation"
-      aria-label={props.name ?? scenario.title}
+      aria-label={props.name ?? accessibleNameOf(props, scenario)}
       data-simulation={id}
       data-scenario={scenario.id}
       data-service={view.frame.service}
