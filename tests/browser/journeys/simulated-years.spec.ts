@@ -31,10 +31,13 @@ test('Another 1,000 years can be simulated, and the details of the worst year fi
 }) => {
   const years = await openYears(page);
   const news = years.getByText(/^Finished simulating 1,000 years/);
+  const progress = years.getByRole('button', { name: 'Simulating 1,000 years' });
+  // A click before hydration has no effect.
   await expect(async () => {
     await years.getByRole('button', { name: 'Simulate another 1,000 years' }).click();
-    await expect(news).toBeAttached({ timeout: 10_000 });
+    await expect(progress.or(news).first()).toBeAttached({ timeout: 5_000 });
   }).toPass();
+  await expect(news).toBeAttached({ timeout: 120_000 });
   const opened = years.locator('.open-year');
   const before = await opened.textContent();
   await years

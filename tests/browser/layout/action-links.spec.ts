@@ -51,6 +51,19 @@ interface InlineActionClick {
   readonly back: Locator;
 }
 
+/** Clicks an action link until its run has started. */
+async function startRunWith(word: Locator, player: Locator): Promise<void> {
+  const hasStarted = async (): Promise<boolean> => {
+    if ((await word.getAttribute('class'))?.includes('done')) return true;
+    // With reduced motion, a click advances one step, which is all of a one-step run.
+    return (await player.locator('.narration').textContent())?.includes('Step 1 of 1 ') ?? false;
+  };
+  await expect(async () => {
+    await word.click();
+    await expect.poll(hasStarted, { timeout: 2_000 }).toBe(true);
+  }).toPass();
+}
+
 /** Centres each action link of an article in the viewport and clicks it. */
 async function* clickInlineActions(page: Page, article: string): AsyncGenerator<InlineActionClick> {
   await installClock(page);
@@ -62,10 +75,7 @@ async function* clickInlineActions(page: Page, article: string): AsyncGenerator<
     if (id !== ids[index - 1]) await waitForSimulation(page, id);
     await skipClickGuard(page);
     const { y: from } = await scrollToAndMeasure(word);
-    await expect(async () => {
-      await word.click();
-      await expect(word).toHaveClass(/done/, { timeout: 2_000 });
-    }).toPass();
+    await startRunWith(word, locate(page, `[data-simulation="${id}"]`));
     const status = locate(page, `[data-simulation="${id}"] .status`).first();
     await expect.poll(async () => isInView(await topOf(status), page)).toBe(true);
     yield {

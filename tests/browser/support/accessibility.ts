@@ -24,6 +24,9 @@ export async function expectAccessible(page: Page, part?: string): Promise<void>
   const found = await page.evaluate(
     async ({ selector, tags }) => {
       if (!window.axe) throw new Error('axe did not load');
+      // Until the list of sources is laid out, its links appear to overlap the content after it.
+      const sources = document.querySelector<HTMLElement>('.sources ol');
+      if (sources && !selector) sources.style.contentVisibility = 'visible';
       // Reporting the checks that passed would double the time.
       const options: Axe.RunOptions = {
         runOnly: { type: 'tag', values: tags },
