@@ -120,6 +120,8 @@ test('The setup wizard is accessible while asking a question and after diagnosis
     player.button(/^After Setup/),
     player.root.getByText('Cause: a required step was skipped after Setup'),
   );
+  // axe cannot find the background of a label that has scrolled out of the stage.
+  await player.stage.scrollIntoViewIfNeeded();
   await expectAccessible(page);
 });
 
