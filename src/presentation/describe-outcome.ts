@@ -39,8 +39,8 @@ function withMessageCounts(
   ];
   if (clauses.length === 0) return `${outage}. No messages were delayed or lost.`;
   const noLoss = isRestored && lost === 0 ? ' No messages were lost.' : '';
-  const link = clauses.length === 1 ? ', and' : '. In total,';
-  return `${outage}${link} ${describeList(clauses)}.${noLoss}`;
+  const connective = clauses.length === 1 ? ', and' : '. In total,';
+  return `${outage}${connective} ${describeList(clauses)}.${noLoss}`;
 }
 
 /** Summarises the outcome of a run. An unresolved outage is described without a duration. */

@@ -97,7 +97,7 @@ export function failureChoicesOf({
   ];
 }
 
-/** Lists the faults that the reader can trigger at this instant, with the impact of each. */
+/** Lists only the faults that are available at this instant. The package exports this function. */
 export function failureImpactsOf(frame: Frame): readonly FailureImpact[] {
   return failureChoicesOf(frame).flatMap(({ impact, isAvailable }) => (isAvailable ? impact : []));
 }

@@ -17,9 +17,9 @@ export interface Design {
   /** A two- or three-word description of the design, shown below an abbreviated name. */
   readonly shortDescription?: string;
   readonly is: string;
-  /** Completes the sentence “Choose it when”. */
+  /** A sentence that is displayed under the label “Choose it when”. */
   readonly chooseWhen: string;
-  /** Completes the sentence “Avoid it when”. */
+  /** A sentence that is displayed under the label “Avoid it when”. */
   readonly avoidWhen: string;
   /** Why to prefer this design to an equally simple one. Displayed after “Choose <design>”. */
   readonly advantage?: string;

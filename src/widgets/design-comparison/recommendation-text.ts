@@ -22,8 +22,8 @@ export function formatDesignNameList(candidates: readonly DesignCandidate[]): st
   return listCandidates(candidates).replace(DESIGNS['one-server'].name, 'a single server');
 }
 
-/** Describes how a candidate recovers from the failures that the reader cares about. */
-function describeRecovery(
+/** Describes how a candidate recovers, with advice on sites if the reader needs site resilience. */
+function describeCandidate(
   [design, standby]: DesignCandidate,
   { site }: RequirementAnswers,
 ): string {
@@ -36,7 +36,7 @@ function describeRecovery(
 function describeReason({ simplest, others }: Recommendation, answers: RequirementAnswers): string {
   const [first] = simplest;
   if (first && simplest.length === 1)
-    return `This is the ${others.length === 0 ? 'only' : 'simplest'} design that meets your requirements. ${describeRecovery(first, answers)}`;
+    return `This is the ${others.length === 0 ? 'only' : 'simplest'} design that meets your requirements. ${describeCandidate(first, answers)}`;
   const advantages = simplest.flatMap((candidate) => {
     const { advantage } = DESIGNS[candidate[0]];
     return advantage ? `Choose ${candidateName(candidate)} ${advantage}.` : [];

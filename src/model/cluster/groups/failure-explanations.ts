@@ -31,7 +31,7 @@ function isNoFailoverAssumed({ parameters }: RunContext, { type }: ResolvedResou
   return isService && parameters.exchangeServicesAffectGroup === 0;
 }
 
-/** Gives the restart limit and says whether it has been reached, without a final full stop. */
+/** Says that the restart limit has been reached, or gives the limit. Omits the final full stop. */
 function describeRestartLimit(
   name: string,
   failures: number,
@@ -39,10 +39,10 @@ function describeRestartLimit(
   periodMs: number,
 ): string {
   if (maxRestarts === 0) return `No restarts are allowed for ${name}`;
-  const limit = `The restart policy allows ${describeCount(maxRestarts, 'restart')} in any ${describeDuration(periodMs)} period`;
+  const policy = `The restart policy allows ${describeCount(maxRestarts, 'restart')} in any ${describeDuration(periodMs)} period`;
   return failures > maxRestarts
     ? `${capitalised(name)} has reached its restart limit`
-    : `The cluster will try to restart the failed resource. ${limit}`;
+    : `The cluster will try to restart the failed resource. ${policy}`;
 }
 
 /** Describes whether a failed resource is restarted, and what happens if it is not. */
