@@ -61,7 +61,9 @@ async function checkFormatting(): Promise<StageResult> {
 }
 
 async function lint(): Promise<StageResult> {
-  return toStageResult(await runTool('oxlint', ['--type-check', ...lintedPaths]));
+  // The type checker is written in Go. Collecting garbage less often saves a quarter of its time.
+  const environment = { GOGC: '400' };
+  return toStageResult(await runTool('oxlint', ['--type-check', ...lintedPaths], { environment }));
 }
 
 /** The paths to lint. Without this list and a .gitignore, oxlint would scan node_modules. */
