@@ -39,7 +39,7 @@ function withMessageCounts(
   ];
   if (clauses.length === 0) return `${outage}. No messages were delayed or lost.`;
   const noLoss = isRestored && lost === 0 ? ' No messages were lost.' : '';
-  const connective = clauses.length === 1 ? ', and' : '. In total,';
+  const connective = clauses.length === 1 ? ', and' : isRestored ? '. In total,' : '. So far,';
   return `${outage}${connective} ${describeList(clauses)}.${noLoss}`;
 }
 

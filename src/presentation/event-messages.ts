@@ -46,10 +46,9 @@ export function isEventIdDocumented(id: number, profile: Profile): boolean {
 }
 
 /** Returns a labelled list with a leading space, such as ` Windows event ID: 1135.` */
-function labelEventIds(ids: readonly number[], version?: Profile): string {
+function labelEventIds(label: string, ids: readonly number[]): string {
   if (ids.length === 0) return '';
-  const product = version ? WINDOWS_VERSION_NAMES[version] : 'Windows';
-  return ` ${product} event ${ids.length > 1 ? 'IDs' : 'ID'}: ${describeList(ids.map(String))}.`;
+  return ` ${label} event ${ids.length > 1 ? 'IDs' : 'ID'}: ${describeList(ids.map(String))}.`;
 }
 
 /** Lists an event's Windows event IDs. Names the versions if an ID is known only for a later one. */
@@ -58,9 +57,12 @@ function describeLoggedEvents(event: SimulationEvent, plan: Plan): string {
   const ids = windowsEventIdsForEvent(event, profile, plan);
   const documentedIds = ids.filter((id) => isEventIdDocumented(id, profile));
   const laterIds = ids.filter((id) => !documentedIds.includes(id));
-  return laterIds.length === 0
-    ? labelEventIds(ids)
-    : labelEventIds(documentedIds, profile) + labelEventIds(laterIds, 'windows-server-2016');
+  const later = WINDOWS_VERSION_NAMES['windows-server-2016'];
+  if (laterIds.length === 0) return labelEventIds('Windows', ids);
+  if (documentedIds.length === 0) return labelEventIds(`Equivalent ${later}`, ids);
+  return (
+    labelEventIds(WINDOWS_VERSION_NAMES[profile], documentedIds) + labelEventIds(later, laterIds)
+  );
 }
 
 /** Returns the headline and explanation of an event, without event IDs. */

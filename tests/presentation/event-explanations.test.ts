@@ -112,7 +112,7 @@ describe('explanations of the restart policy', () => {
       'resource-failed',
     );
     expect(first).toContain(
-      'The cluster will try to restart the resource. The limit is 1 restart in any 15 min period.',
+      'The cluster will try to restart the resource. The restart policy allows 1 attempt within 15 min.',
     );
     expect(second).toContain(
       'has reached its restart limit. The simulation assumes that this failure does not trigger a failover.',
@@ -178,7 +178,7 @@ describe('explanations of quorum disk arbitration', () => {
   test('if the quorum disk’s owner defends the disk against another node, the explanation says that the owner was still running', () => {
     const ran = runCluster({ ...on2008, publicRole: 'client' }, '0s cut private');
     expect(explanationsOf(ran, 'quorum-reserve-refused')[0]).toContain(
-      'The owner of the disk was still running',
+      'The node that owns the disk was still running',
     );
   });
 
@@ -302,7 +302,7 @@ describe('explanations that depend on which hardware and nodes are still working
     );
     const unlisted = runCluster({}, '0s set EXMBX.AutoFailbackType allow', '1s restart NODE1');
     expect(explanationsOf(unlisted, 'node-joined')[0]).toContain(
-      'The groups that have failback enabled do not list NODE1 as a preferred owner',
+      'NODE1 is not a preferred owner of any group that has failback enabled',
     );
   });
 });

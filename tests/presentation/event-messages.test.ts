@@ -85,7 +85,7 @@ describe('messages match the cluster configuration', () => {
       return sentenceFor(ran.plan, ran.the('regroup-ended')).text;
     };
     expect(left(2)).toBe('NODE2 regroups and finds no other cluster members');
-    expect(left(4)).toBe('NODE2, NODE3 and NODE4 agree on the new membership');
+    expect(left(4)).toBe('NODE2, NODE3 and NODE4 regroup and agree on membership');
   });
 
   test('the same decision made by several nodes is narrated only once', () => {

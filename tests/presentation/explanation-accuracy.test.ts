@@ -36,7 +36,7 @@ describe('the startup time of a resource', () => {
   test('a resource’s startup time is described as an assumption if it comes from an assumed parameter value', () => {
     for (const why of explanationsOf({}, ['0s move EXMBX'], 'resource-online'))
       expect(why).toMatch(
-        / The simulation assumes that (?:this step|mounting) takes [\d.]+ m?s\.$/,
+        / The simulation assumes that (?:starting the resource|mounting) takes [\d.]+ m?s\.$/,
       );
   });
 
@@ -46,7 +46,7 @@ describe('the startup time of a resource', () => {
       ['0s shut-down NODE1', '1800ms hang NODE2', '30s wake NODE2'],
       'resource-online',
     );
-    expect(why).toMatch(/ This step took \d{2}(?:\.\d)? s\.$/);
+    expect(why).toMatch(/ Starting the resource took \d{2}(?:\.\d)? s\.$/);
   });
 
   test('a database’s mount time is not described as an assumption if most of it is log replay', () => {
@@ -128,7 +128,9 @@ describe('explanations claim only what is documented', () => {
   test('the message for an active node that loses its network says that the behaviour is documented only for Windows 2000 (Microsoft KB 286342)', () => {
     const apart = ['0s cut NODE1.private', '0s cut NODE1.public'];
     const [alone] = explanationsOf({}, apart, 'quorum-defence-started');
-    expect(alone).toMatch(/assumes that Windows Server 2003 behaves like Windows 2000/);
+    expect(alone).toMatch(
+      /Windows 2000 behaves, and the simulation assumes the same for Windows Server 2003/,
+    );
     const whole = explanationsOf(
       { publicRole: 'client' },
       ['0s cut private'],
@@ -142,7 +144,7 @@ describe('explanations claim only what is documented', () => {
   test('the /fixquorum message mentions cluster resources that the simulation omits (KB 258078)', () => {
     const [why] = explanationsOf({}, ['0s fail Q', '2m force-quorum NODE1'], 'quorum-forced');
     expect(why).toContain('the cluster IP address and cluster name');
-    expect(why).toContain('does not show those two resources');
+    expect(why).toContain('which the simulation does not show');
   });
 });
 

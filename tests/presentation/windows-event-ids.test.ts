@@ -118,7 +118,9 @@ test('an explanation names the event ID and says if it is documented only for a 
   const [lost] = ran.all('contact-lost');
   const down = ran.the('network-state-changed');
   expect(lost && sentenceFor(ran.plan, lost).why).toMatch(/\. Windows event ID: 1123\.$/);
-  expect(sentenceFor(ran.plan, down).why).toMatch(/\. Windows Server 2016 event ID: 1130\.$/);
+  expect(sentenceFor(ran.plan, down).why).toMatch(
+    /\. Equivalent Windows Server 2016 event ID: 1130\.$/,
+  );
 });
 
 test('a network interface failure shows the documented event ID on Windows Server 2003 (Microsoft KB 892422) and the Server 2016 event ID on Server 2008', () => {

@@ -128,7 +128,7 @@ export const activationEventMessages = {
     const keptBy = copyHostKindOf(plan, group);
     const copy = copyRoleOf(plan, group);
     const steps = asked
-      ? `This involves dismounting the active copy, transferring its remaining logs and mounting the ${copy} copy.`
+      ? `The active copy is dismounted, its remaining logs are copied, and the ${copy} copy is mounted.`
       : 'A forced activation skips any logs that have not been copied yet.';
     const takes = describeAssumedDuration('activation', takesMs);
     return {
@@ -147,7 +147,7 @@ export const activationEventMessages = {
     canReadLogs
       ? {
           text: `${node} copies the remaining logs`,
-          why: 'The active copy’s logs are still available. No data is lost if they are all copied and pass inspection.',
+          why: 'These logs are still readable. If all of them arrive and pass inspection, no data is lost.',
         }
       : {
           text: `${node} activates its passive copy automatically`,
@@ -167,11 +167,11 @@ export const activationEventMessages = {
   },
   'tail-discarded': ({ values: { node, logs } }) => ({
     text: `${node} discards its ${logs === 1 ? 'last log' : `last ${logs} logs`}`,
-    why: `The new active copy never received ${logs === 1 ? 'this log' : 'these logs'} and has written different data instead. A full reseed is not needed, because the discarded data was never written to the database file on ${node}.`,
+    why: `The new active copy never received ${logs === 1 ? 'this log' : 'these logs'} and has since generated its own. ${node} does not need a full reseed, because the discarded changes never reached its database file.`,
   }),
   'copy-diverged': ({ values: { node, logs, depth } }) => ({
     text: `The copy on ${node} has diverged and must be reseeded`,
-    why: `The last ${logs} logs on ${node} differ from the active copy’s logs. A difference of more than ${describeCount(depth, 'log')} requires a full reseed.`,
+    why: `The last ${logs} logs on ${node} do not match those of the active copy. A full reseed is required when the mismatch covers more than ${describeCount(depth, 'log')}.`,
   }),
   'copy-restored': ({ values }, plan) => ({
     text: `The ${copyRoleOf(plan, values.group)} copy is ${values.logsLost > 0 || values.openLogLost ? 'missing the latest data' : 'up to date'}`,
@@ -185,12 +185,12 @@ export const activationEventMessages = {
       why:
         keptBy === 'cluster'
           ? `The other copy is now passive. ${values.needsReseed ? `It must be reseeded before it can receive logs from ${values.node}` : `It will receive new logs from ${values.node} when replication resumes`}.`
-          : `${keptBy === 'standby' ? `Clients must now connect to ${values.node} instead of the original server. ` : ''}The database has no passive copy until an administrator seeds a new one.`,
+          : `${keptBy === 'standby' ? `Clients must connect to ${values.node} instead of the original server. ` : ''}The database has no passive copy until an administrator seeds a new one.`,
     };
   },
   'mailboxes-pointed': ({ values: { server } }, plan) => ({
     text: `The mailboxes are now assigned to ${server}`,
-    why: `${describeAssumedDuration('updating them in Active Directory', plan.scenario.parameters.mailboxes * plan.scenario.parameters.mailboxPointDuration)} Instead of reassigning the mailboxes, you can rebuild a lost server under its original name with Setup /m:RecoverServer.`,
+    why: `${describeAssumedDuration('updating them in Active Directory', plan.scenario.parameters.mailboxes * plan.scenario.parameters.mailboxPointDuration)} If the original server is lost, another option is to rebuild it with Setup /m:RecoverServer.`,
   }),
   'mail-sent-again': ({ values }, plan) => ({
     text: `The transport dumpster redelivers ${describeCount(values.messages, 'missing message')}`,

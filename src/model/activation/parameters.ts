@@ -4,7 +4,7 @@ import type { ParameterValuesOf, Parameter } from '../parameters/types.ts';
 
 export const activationParameters = {
   autoDatabaseMountDial: {
-    label: 'Maximum missing logs for an automatic mount (AutoDatabaseMountDial)',
+    label: 'Number of missing logs allowed for an automatic mount (AutoDatabaseMountDial)',
     unit: 'count',
     default: 6,
     range: [0, 12],
@@ -19,12 +19,12 @@ export const activationParameters = {
     range: [1, 10],
     confidence: 'documented',
     source: SOURCES.lostLogResilience,
-    note: 'Exchange delays writing the changes in its most recent logs to the database file. This parameter is the number of logs that it holds back. If a failover loses only those logs, the former active copy does not need a full reseed. The default of 10 applies only to cluster continuous replication (CCR) in Exchange 2007 Service Pack 1 or later. On single copy clusters and standalone servers, the value is 1.',
+    note: 'Changes in the most recent logs are not written to the database file straight away. This parameter sets the number of those logs. If a failover loses only those logs, the former active copy does not need a full reseed. The default of 10 applies only to cluster continuous replication (CCR) in Exchange 2007 Service Pack 1 or later. On single copy clusters and standalone servers, the value is 1.',
   },
   copyRestoreDuration: defineAssumedDurationParameter(
     'Time to dismount the database and copy the remaining logs during activation',
     60_000,
-    'To activate the passive copy, an administrator checks the copy status, dismounts the database and runs Restore-StorageGroupCopy. The value does not include the time that the administrator takes to respond to the failure.',
+    'This is the time that an administrator needs to check the copy status, dismount the database and run Restore-StorageGroupCopy. It does not include the time between the failure and the start of that work.',
   ),
   copyPathsDuration: defineAssumedDurationParameter(
     'Time to change the database paths during activation',

@@ -98,7 +98,7 @@ function whySelected({
   if (isApart)
     return 'Active Manager cannot reach the active copy, so it cannot tell how many logs are missing from the selected copy.';
   return missing === 0
-    ? `This copy is not missing any logs.${from === '' ? '' : ` ${from} is still reachable, so Exchange retrieved the most recent logs from it.`} ${describeSelectionOrder(accepted)}`
+    ? `This copy is not missing any logs.${from === '' ? '' : ` ${from} was still reachable, so Exchange copied the most recent logs from that server.`} ${describeSelectionOrder(accepted)}`
     : `This is the best copy that can be activated automatically. It is missing ${describeCount(missing, 'log')}, and ${describeAutoMountLogLossLimit(accepted)}.`;
 }
 
@@ -137,7 +137,7 @@ export const dagEventMessages = {
   },
   'copy-disk-emptied': defineLogOnlyMessage(({ values }, plan) => ({
     text: `The disk that holds ${copyName(plan, values.copy)} has free space again`,
-    why: 'No database copy needs the old logs any more, so Exchange deletes them.',
+    why: 'The database copies no longer need the old logs, so Exchange deletes them.',
   })),
   'copy-selected': ({ values }) => ({
     text: `Active Manager selects the copy of ${values.database} on ${values.node}`,
@@ -147,7 +147,7 @@ export const dagEventMessages = {
     explains: true,
     asks: true,
     tell: ({ values: { database, node, missing, accepted, isApart, isBlocked } }) => ({
-      text: `Active Manager does not mount ${database}`,
+      text: `Active Manager leaves ${database} dismounted`,
       why: isBlocked
         ? `An administrator has blocked automatic activation of the copy on ${node}, and no other copy can be activated automatically.`
         : `The copy on ${node} is missing ${isApart ? 'at least ' : ''}${describeCount(missing, 'log')}, but ${describeAutoMountLogLossLimit(accepted)}. No other copy can be activated automatically, so an administrator must decide whether to accept the data loss.`,
@@ -188,15 +188,15 @@ export const dagEventMessages = {
   }),
   'mount-permitted': ({ values }) => ({
     text: `DAC mode allows ${values.node} to mount databases`,
-    why: `${values.node} has confirmed that it can safely mount databases. A server usually gets this confirmation by contacting all other started DAG members, or one member that can already mount databases.`,
+    why: `${values.node} has confirmed that it can safely mount databases. To do this, a server usually contacts a member that is already allowed to mount databases, or all the members that are marked as started.`,
   }),
   'member-left-out': ({ values }) => ({
     text: `You exclude ${values.node} from the DAG`,
-    why: `The other members can continue without ${values.node}. To exclude a server in Exchange, run Stop-DatabaseAvailabilityGroup -ConfigurationOnly. Then stop the cluster service on the remaining members and run Restore-DatabaseAvailabilityGroup -UsePrimaryWitnessServer.`,
+    why: `The other members can continue without ${values.node}. To exclude a server from a real DAG, run Stop-DatabaseAvailabilityGroup -ConfigurationOnly. Next, stop the cluster service on each remaining member. Then run Restore-DatabaseAvailabilityGroup -UsePrimaryWitnessServer.`,
   }),
   'member-taken-back': ({ values }) => ({
     text: `You add ${values.node} back to the DAG`,
-    why: `${values.node} can now rejoin the other members. To add a server back in Exchange, run Start-DatabaseAvailabilityGroup.`,
+    why: `${values.node} can now rejoin the DAG. In a real DAG, the command for this step is Start-DatabaseAvailabilityGroup.`,
   }),
   'purged-by-mistake': defineUndetectedFaultMessage(({ values }) => ({
     text: `A script permanently deletes a mailbox from ${values.database}`,
@@ -208,6 +208,6 @@ export const dagEventMessages = {
   }),
   'purge-replayed-late': ({ values }, plan) => ({
     text: `The lagged copy of ${copyName(plan, values.copy)} replays the mailbox deletion`,
-    why: `You can no longer use this copy to recover the mailbox, which was deleted ${describeDuration(values.afterMs)} ago.`,
+    why: `The mailbox was deleted ${describeDuration(values.afterMs)} ago. It is now gone from this copy too, so you can no longer recover it from there.`,
   }),
 } satisfies EventMessagesByKind<keyof DagEvents>;

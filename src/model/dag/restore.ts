@@ -24,7 +24,7 @@ function rebuildRefusal(context: ReadContext, copy: DatabaseCopy): Refusal | nul
   if (hasData)
     return createRefusal(
       'has-copy',
-      `At least one copy of ${database} still has the data. This action is available only when all copies have been lost. The simulation does not include reseeding a DAG copy.`,
+      `A copy of ${database} still has the data. In a real DAG, you would reseed from that copy. In the simulation, you can replace the disk or restore a backup only when all copies have been lost.`,
     );
   return isActiveCopy(context.world, copy)
     ? null

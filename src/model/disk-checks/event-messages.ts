@@ -24,7 +24,7 @@ export const diskCheckEventMessages = {
     logged: eventIdsForAllVersions(1066),
     tell: ({ values }, plan) => ({
       text: `${values.node} runs Chkdsk on ${diskName(plan, values.disk)}`,
-      why: `The disk is marked as dirty. Resources that depend on it must wait ${describeDuration(values.takesMs)} for Chkdsk to finish. The check has no time limit.`,
+      why: `The disk is marked as dirty, so Chkdsk runs for ${describeDuration(values.takesMs)}. Resources that depend on the disk must wait. The cluster does not time out while Chkdsk is running.`,
     }),
   },
   'disk-check-ended': ({ values }, plan) => ({

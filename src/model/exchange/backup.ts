@@ -175,8 +175,8 @@ function survivingLogsOf({
     const ageMs = describeDuration(Math.max(0, stoppedAt - backupAt));
     const describeLogs = (logs: string): string =>
       copiedLogs
-        ? `The active copy’s logs were lost when its log disk failed. Exchange will replay ${logs} from the passive copy instead. Any data that had not reached the passive copy is lost.`
-        : `The logs written since the backup are not all available, so ${ageMs} of mail is lost.`;
+        ? `The active copy’s log disk failed, so Exchange will replay ${logs} from the passive copy instead. Any data that did not reach the passive copy is lost.`
+        : `Some or all of the logs written since the backup are unavailable, so ${ageMs} of mail is lost.`;
     return { until, isAll: false, tell: describeLogs, since: copiedLogs?.since ?? [] };
   }
   if (!damaged)

@@ -125,8 +125,7 @@ export const exchangeEventMessages = {
       text: `Log replay starts for ${databaseName(plan, resource)}`,
       why: `${REPLAY_REASONS[after](describeCount(logs, 'log'))} At the assumed replay speed, this takes ${describeDuration(takesMs)}.`,
       ...(after === 'checkpoint' && {
-        otherwise:
-          'After a clean shutdown, such as during a handoff, the database has no logs to replay.',
+        otherwise: 'If the database had been shut down cleanly, it would have no logs to replay.',
       }),
     };
   },
@@ -148,7 +147,7 @@ export const exchangeEventMessages = {
   }),
   'backup-aborted': ({ values }, plan) => ({
     text: `The backup of ${databaseName(plan, values.resource)} is interrupted`,
-    why: 'Either the database was dismounted or part of it could not be read. The backup must be started again.',
+    why: 'Either the database was dismounted or part of it could not be read. You must run the backup again from the beginning.',
   }),
   'restore-started': ({ values }, plan) => ({
     text: `You restore ${databaseName(plan, values.resource)} from the last backup`,

@@ -113,7 +113,7 @@ export const exchangeParameters = {
     note: 'A Hub Transport server queues messages that it cannot deliver, and tries again later. The default of 60 s is an assumption. For Exchange 2013 and later, Microsoft documents an interval of 5 minutes (MailboxDeliveryQueueRetryInterval). In the simulation, queued messages wait for the next retry, but new messages are delivered as soon as the mailboxes are available again.',
   },
   queueIsLostWithServer: {
-    label: 'Simulate a site failure when the mailbox server loses power',
+    label: 'Treat a power failure on the mailbox server as a site failure',
     unit: 'switch',
     default: 0,
     range: [0, 1],
@@ -182,7 +182,7 @@ export const exchangeParameters = {
     default: 0,
     range: [0, 1],
     confidence: 'assumption',
-    note: 'In Exchange Server 2003, the Information Store depends on the System Attendant. For Exchange Server 2007, the simulation assumes that both services depend only on the network name.',
+    note: 'In Exchange Server 2003, the Information Store service depends on the System Attendant service. For Exchange Server 2007, the simulation assumes that each of these services depends only on the network name resource.',
   },
   systemAttendantOnlineDuration: defineAssumedDurationParameter(
     'Time to bring the System Attendant online',

@@ -69,7 +69,7 @@ export const hardwareActions: Actions = {
     perform: (context, { part }) => setConnected(context, part, false),
   },
   mend: {
-    does: 'Reconnects a network, switch, network cable, storage path or link between sites. Also clears any traffic blocking, packet loss or delay on that connection.',
+    does: 'Repairs a network, switch, cable, storage path or link between sites. Also unblocks its traffic and removes any packet loss or delay.',
     example: 'mend private',
     takes: CONNECTION_KINDS,
     button: reconnectButton,

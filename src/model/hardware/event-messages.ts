@@ -20,7 +20,7 @@ function describeNextBootStep(
   { quorum }: Plan,
   { isDisabled }: EventPayloads['node-booted'],
 ): string {
-  if (!quorum) return 'Its services will start next.';
+  if (!quorum) return 'The server’s services will start next.';
   return isDisabled
     ? 'The cluster service is disabled, so it does not start.'
     : 'The cluster service will start next.';
@@ -74,7 +74,7 @@ export const hardwareEventMessages = {
     why:
       (rule === null ? '' : `${why || `${values.node} has no working power feed.`} `) +
       (plan.quorum
-        ? 'The server stops without warning. Any remaining nodes detect the failure only after several missed heartbeats.'
+        ? 'The server stops without warning. Other nodes cannot detect the failure until they have missed several of its heartbeats.'
         : 'Everything on the server stops immediately, without a clean shutdown.'),
   })),
   'node-powered-on': ({ values, rule }) => ({
@@ -108,11 +108,11 @@ export const hardwareEventMessages = {
   }),
   'feed-failed': defineUndetectedFaultMessage(({ values }, plan) => ({
     text: `You simulate a failure of ${nameForUseMidSentence(nameOf(plan, values.feed))}`,
-    why: 'Any equipment on this feed loses power, unless it has a second feed that still works.',
+    why: 'All equipment connected to this power feed stops, unless it has a second feed that still works.',
   })),
   'feed-repaired': ({ values }, plan) => ({
     text: `You repair ${nameForUseMidSentence(nameOf(plan, values.feed))}`,
-    why: 'The equipment on this feed has power again.',
+    why: 'The equipment connected to this power feed has power again.',
   }),
   'network-cut': defineUndetectedFaultMessage(({ values }, plan) => ({
     text: `You disconnect ${networkName(plan, values.network)}`,
@@ -181,8 +181,8 @@ export const hardwareEventMessages = {
       return {
         text,
         why: plan.quorum
-          ? `No node can access the disks, which hold the only copy of the data. The simulation assumes that the data is intact. If the data were lost, you would have to restore a backup.${plan.mailboxServers.length > 0 ? ' Microsoft estimates that the outage would then last about a day, and that about 12 hours of mail would be lost.' : ''}`
-          : 'The server cannot access the disks, which hold the only copy of the data. The simulation assumes that the data is intact.',
+          ? `No node can access the disks that hold the only copy of the data. The simulation assumes that the data is unavailable but not damaged. If the data were lost, you would have to restore a backup.${plan.mailboxServers.length > 0 ? ' Microsoft estimates that the outage would then last about a day, and that about 12 hours of mail would be lost.' : ''}`
+          : 'The server cannot access the disks that hold the only copy of the data. The simulation assumes that the data is unavailable but not damaged.',
       };
     },
   },

@@ -49,7 +49,7 @@ export const impairmentActions = {
       ]),
   },
   isolate: {
-    does: 'Blocks all traffic on a network, a cable or the link between two sites. Network adapters still show as connected.',
+    does: 'Blocks all traffic on a network, on one node’s connection to a network, or on the link between two sites. The affected network adapters still show as connected.',
     example: 'isolate NODE1.public',
     takes: BLOCKABLE_KINDS,
     button: impairmentButton(

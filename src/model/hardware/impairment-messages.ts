@@ -11,7 +11,7 @@ export const impairmentEventMessages = {
   })),
   'traffic-stopped': defineUndetectedFaultMessage(({ values }, plan) => ({
     text: `You block all traffic on ${connectionName(plan, values.part)}`,
-    why: 'The physical link stays up, so Windows still reports the network as connected.',
+    why: 'No traffic gets through. However, the physical link stays up, so Windows still reports the network as connected.',
   })),
   'traffic-lossy': defineUndetectedFaultMessage(({ values }, plan) => ({
     text: `You drop ${values.percent}% of heartbeats on ${connectionName(plan, values.part)}`,

@@ -68,7 +68,7 @@ function whyTruncated(
   const step = isStandby ? 'received and inspected' : 'replayed';
   if (keptForCopy > 0)
     return `Exchange cannot delete logs that ${copy} has not yet ${step}, so ${describeCount(keptForCopy, 'log')} must stay on the disk.`;
-  return `Before Exchange can delete a log, the logged changes must be in both the backup and the database file.${hasCopy ? ` In addition, ${copy} must have ${step} the log.` : ''}`;
+  return `Exchange can delete a log only after its changes have been backed up and written to the database file.${hasCopy ? ` In addition, ${copy} must have ${step} the log.` : ''}`;
 }
 
 export const replicationEventMessages = {
@@ -101,7 +101,7 @@ export const replicationEventMessages = {
       text: `The copy status of ${group} changes to Initializing`,
       why:
         logsToCopy > 0
-          ? `The status becomes Healthy only after Exchange has copied and inspected a log. ${sayWaiting(logsToCopy)}.`
+          ? `The status changes to Healthy only after Exchange has copied and inspected at least one log. ${sayWaiting(logsToCopy)}.`
           : 'The status becomes Healthy only after Exchange has copied and inspected a new log. On an idle server, this can take many hours.',
     };
   }),
@@ -129,14 +129,14 @@ export const replicationEventMessages = {
     asks: true,
     tell: ({ values }) => ({
       text: 'A user reports that their mailbox is missing',
-      why: `The deletion went unnoticed for ${describeDuration(values.afterMs)}. The standby copy still has the mailbox, but it will replay the deletion unless you suspend replication.`,
+      why: `The deletion went unnoticed for ${describeDuration(values.afterMs)}. The mailbox still exists in the standby copy. Unless you suspend replication, the deletion will be replayed there too.`,
     }),
   },
   'purge-replayed': ({ values: { group, afterMs } }, { copies }) => {
     const { lagLogs = 0, lagTime, keptBy } = copies.find(({ id }) => id === group)?.kind ?? {};
     const though =
       lagLogs > 0 && lagTime === 0
-        ? ` This is because replay always stays at least ${lagLogs} logs behind, even if ReplayLagTime is 0.`
+        ? ` Even if ReplayLagTime is 0, Exchange holds back the newest ${lagLogs} logs from replay.`
         : '';
     return {
       text: `The mailbox is deleted from the ${keptBy === 'standby' ? 'standby' : 'passive'} copy`,
@@ -144,8 +144,8 @@ export const replicationEventMessages = {
     };
   },
   'log-damaged': ({ values }) => ({
-    text: `You corrupt the current log (log ${values.log})`,
-    why: 'A mounted database does not read its own logs, so the corruption is not detected until the log is copied and inspected.',
+    text: `You corrupt log ${values.log}, the current transaction log`,
+    why: 'Exchange does not read back the logs of a mounted database. It detects the corruption only when the log is replicated and inspected.',
   }),
   'log-refused': ({ values }) => ({
     text: `Log ${values.log} fails inspection`,
@@ -153,7 +153,7 @@ export const replicationEventMessages = {
   }),
   'seeding-started': ({ values }) => ({
     text: `You reseed the passive copy of ${values.group}`,
-    why: `The database stays online while Exchange copies it in full. ${describeAssumedDuration('seeding', values.takesMs)} There is no usable passive copy until seeding finishes.`,
+    why: `Seeding copies the entire database, which stays online. ${describeAssumedDuration('seeding', values.takesMs)} There is no usable passive copy until seeding finishes.`,
   }),
   'seeding-ended': ({ values }) => ({
     text: `Seeding of ${values.group} is complete`,

@@ -21,7 +21,7 @@ export const replicationParameters = {
     note: 'Microsoft estimates that Exchange 2016 and 2019 replay at least two logs per second, so the simulation assumes 0.5 s per log. Crash recovery has a separate parameter with the same default.',
   },
   otherChangePeriod: {
-    label: 'Interval between mailbox changes other than new messages',
+    label: 'Interval between mailbox changes (excluding message delivery)',
     unit: 'ms',
     default: 15_000,
     range: [100, 3_600_000],
@@ -35,7 +35,7 @@ export const replicationParameters = {
     range: [1_000, 86_400_000],
     confidence: 'documented',
     source: SOURCES.lostLogResilience,
-    note: 'In Exchange 2007, this interval is 15 minutes divided by the “depth” setting of the lost log resilience feature. The result is 15 minutes on a standalone server (depth 1), and 90 s for cluster continuous replication with Service Pack 1 (depth 10). In the simulation, the interval and the depth are separate parameters. A log is closed only if it contains data, so a completely idle storage group generates no logs.',
+    note: 'In Exchange 2007, this interval is 15 minutes on a standalone server, and 90 s for cluster continuous replication with Service Pack 1. Exchange calculates it as 15 minutes divided by the lost log resilience depth (1 or 10 logs). In the simulation, changing the depth does not change the interval. Empty logs are not closed, so a storage group with no changes at all generates no logs.',
   },
   quietLogReading: {
     label: 'When the log roll timer starts',
@@ -44,7 +44,7 @@ export const replicationParameters = {
     range: [1, 3],
     confidence: 'documented',
     source: SOURCES.lostLogResilience,
-    note: 'Sources disagree about when the timer for closing an idle log starts. Option 1 starts it at the last write to the log, as Microsoft documents. Option 2 starts it at the first write, as T. McMichael of Microsoft described in 2009. Option 3 starts it when the log is created and checks the timer every 10 s, as the current Exchange database engine does.',
+    note: 'Exchange closes an idle log when a timer expires. Sources disagree about when the timer starts. Option 1 is the last write to the log, as Microsoft documents. Option 2 is the first write, as T. McMichael of Microsoft described in 2009. Option 3 is the creation of the log, as in the current Exchange database engine, which checks the timer every 10 s.',
   },
   damagedLogTries: {
     label: 'Number of attempts to copy a log that fails inspection',
@@ -61,7 +61,7 @@ export const replicationParameters = {
     default: 18_000_000,
     range: [1_000, 604_800_000],
     confidence: 'assumption',
-    note: 'The default assumes that the user takes five hours to notice the deletion. In the simulation, the user reports the deletion only if the mailbox can still be recovered from a standby copy.',
+    note: 'The default assumes that the user takes five hours to notice the deletion. The event log shows the user’s report only if the mailbox can still be recovered from a standby copy.',
   },
   replayLagTime: {
     label: 'Replay lag of the standby copy (ReplayLagTime)',

@@ -39,13 +39,13 @@ const clientOnlyNetwork: Advice = ({ profile, networks }) =>
         .filter(({ role }) => role === 'client')
         .map(
           ({ id }) =>
-            `Network ${id} has the client-only role, which is not supported in Windows Server 2008 and later (Failover Cluster API documentation, Role property)`,
+            `Network ${id} has the client-only role, which Windows Server 2008 and later do not support. Choose another role (see the Role property in the Failover Cluster API documentation)`,
         );
 
 const subnets: Advice = ({ profile, nodes }) =>
   isWindows2008OrLater(profile) || new Set(nodes.map(({ subnet }) => subnet)).size === 1
     ? []
-    : 'The nodes are in different subnets. Microsoft documents this configuration only for Windows Server 2008 and later (see TechNet article bb676571)';
+    : 'The nodes are in different subnets. According to Microsoft, this configuration requires Windows Server 2008 or later (see TechNet article bb676571)';
 
 const REDUNDANCY =
   'To avoid single points of failure, a single copy cluster usually has redundant power, networks and storage';
@@ -128,7 +128,7 @@ const databaseDisks: Advice = (scenario) => {
   const databases = allResources.filter(({ type }) => type === 'mailbox-database');
   return databases.flatMap(({ id, dependsOn, dependsOnAny, filesOn }) => {
     if (filesOn.length === 0) {
-      return `Database ${id} has no disk dependency. A database must depend on the disks that hold its files (${DISK_DEPENDENCY_SOURCE})`;
+      return `Database ${id} has no disk dependency. Add a dependency on each disk that holds its files (${DISK_DEPENDENCY_SOURCE})`;
     }
     return filesOn
       .map((number) => scenario.disks[number]?.id ?? '')
@@ -170,7 +170,7 @@ const quorumModel: Advice = ({ quorum, profile, nodes, arrays: [array] }) => {
   }
   if (isWindows2016OrLater(profile)) {
     return quorum === 'node-majority' && isEven
-      ? `The cluster has ${nodes.length} nodes and no witness. If the number of voting nodes is even, dynamic quorum removes one node’s vote. The cluster might keep or lose quorum, depending on which node fails (“Understanding quorum”, Microsoft Learn)`
+      ? `The cluster has ${nodes.length} nodes and no witness. With an even number of voting nodes, dynamic quorum removes one node’s vote. Whether the cluster survives a failure can then depend on which node fails (see “Understanding quorum”, Microsoft Learn)`
       : [];
   }
   if (quorum === 'node-majority' && nodes.length === 2) {
@@ -178,10 +178,10 @@ const quorumModel: Advice = ({ quorum, profile, nodes, arrays: [array] }) => {
   }
   const isShared = array && array.node === undefined;
   if (usesRemoteWitness(quorum) && isWindows2008OrLater(profile) && isEven && isShared) {
-    return `For a single copy cluster, "node-and-disk-majority" is recommended. A ${witnessTypeOf(quorum)?.name} is intended for clusters in which each node has its own copy of the data (see TechNet article bb676571)`;
+    return `Microsoft recommends a disk witness ("node-and-disk-majority") for a single copy cluster. A ${witnessTypeOf(quorum)?.name} is intended for clusters in which each node has its own copy of the data (see TechNet article bb676571)`;
   }
   return witnessTypeOf(quorum) && !isEven
-    ? `With ${nodes.length} nodes, a witness adds no fault tolerance, because the total number of votes becomes even. If the witness fails, the cluster survives fewer node failures than it would with no witness (based on TechNet article cc773510)`
+    ? `With ${nodes.length} nodes, a witness makes the total number of votes even, so it adds no fault tolerance. A failed witness then reduces the number of node failures that the cluster can survive (based on TechNet article cc773510)`
     : [];
 };
 

@@ -98,7 +98,7 @@ export const sqlServerEventMessages = {
     errors: ({ values }) => (values.leaseEnded ? SQL_SERVER_LATE_ERRORS : []),
     tell: ({ values: { node, stillMs, leaseEnded } }) => ({
       text: `SQL Server on ${node} responds again`,
-      why: `It was unavailable for ${describeDuration(stillMs)}.${leaseEnded ? ` It now detects that its lease has expired.${sayErrors(SQL_SERVER_LATE_ERRORS)}` : ''}`,
+      why: `SQL Server was unresponsive for ${describeDuration(stillMs)}.${leaseEnded ? ` It now detects that its lease with the cluster has expired.${sayErrors(SQL_SERVER_LATE_ERRORS)}` : ''}`,
     }),
   },
   'lease-expired': {
@@ -155,10 +155,10 @@ export const sqlServerEventMessages = {
   },
   'session-restored': defineLogOnlyMessage(({ values: { node, missing, takesMs, undone } }) => ({
     text: `${node} reconnects to the primary replica`,
-    why: `${undone === 0 ? '' : `${node} rolls back ${describeCount(undone, 'commit')} that the primary replica never received. `}${
+    why: `${undone === 0 ? '' : `${node} rolls back ${describeCount(undone, 'transaction')} that the primary replica never received. `}${
       missing === 0
         ? `${node} is not missing any commits.`
-        : `${node} must copy ${describeCount(missing, 'newer commit')} from the primary replica. ${describeAssumedDuration('catching up', takesMs)}`
+        : `${node} must copy ${describeCount(missing, 'newer transaction')} from the primary replica. ${describeAssumedDuration('catching up', takesMs)}`
     }`,
   })),
   'replica-left-behind': ({ values: { by, node } }) => ({
@@ -167,13 +167,13 @@ export const sqlServerEventMessages = {
   }),
   'replica-synchronized': ({ values: { node, by } }) => ({
     text: `${node} is synchronised again`,
-    why: `${node} has caught up with ${by}, so it can take over without losing data.`,
+    why: `${node} now has all the changes from ${by} and can take over without losing data.`,
   }),
   'became-primary': ({ values: { node, before, hadFailed, isForced } }, plan) =>
     isForced
       ? {
           text: `${node} becomes the primary replica`,
-          why: 'After a forced failover, SQL Server suspends replication to the other replicas. They cannot take over automatically until an administrator resumes replication.',
+          why: 'After a forced failover, SQL Server suspends replication to the other replicas. Those replicas cannot take over automatically until an administrator resumes replication.',
         }
       : before === ''
         ? {
@@ -191,7 +191,7 @@ export const sqlServerEventMessages = {
     why:
       gone === 0
         ? `${node} has every committed transaction, so no data is lost. The other replicas receive no updates until an administrator resumes replication.`
-        : `${node} never received the last ${gone === 1 ? 'committed transaction' : describeCount(gone, 'committed transaction')}. The other replicas receive no updates until an administrator resumes replication. To save the missing data, recover it from another replica before you resume replication.`,
+        : `${node} never received the last ${gone === 1 ? 'committed transaction' : describeCount(gone, 'committed transaction')}. Replication to the other replicas is suspended. Resuming it discards the missing data, so first recover that data from a replica that still has it.`,
   }),
   'takeover-refused': {
     explains: true,
@@ -209,7 +209,7 @@ export const sqlServerEventMessages = {
     why:
       own === 0
         ? `${node} receives the commits that it missed.`
-        : `${node} rolls back ${describeCount(own, 'commit')} that the primary replica does not have, and then receives the commits that it missed.`,
+        : `${node} rolls back ${describeCount(own, 'transaction')} that the primary replica does not have, and then receives the transactions that it missed.`,
   }),
   'service-lost': (event, plan) =>
     hasAvailabilityGroup(plan)

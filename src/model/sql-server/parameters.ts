@@ -36,10 +36,10 @@ export const sqlServerParameters = {
     range: [0, 8],
     confidence: 'documented',
     source: SOURCES.createAvailabilityGroup,
-    note: 'If fewer secondary replicas are synchronised, the primary replica cannot commit transactions. This is the REQUIRED_SYNCHRONIZED_SECONDARIES_TO_COMMIT setting in SQL Server 2017 and later.',
+    note: 'The primary replica can commit transactions only while at least this many secondary replicas are synchronised. In SQL Server 2017 and later, the setting is called REQUIRED_SYNCHRONIZED_SECONDARIES_TO_COMMIT.',
   },
   sqlServerAnswerTimeout: {
-    label: 'Timeout for SQL Server to respond during a restart',
+    label: 'Time that the cluster waits for SQL Server when restarting an availability group',
     unit: 'ms',
     default: 50_000,
     range: [1_000, 180_000],
@@ -68,7 +68,7 @@ export const sqlServerParameters = {
     default: 1_000,
     range: [0, 3_600_000],
     confidence: 'assumption',
-    note: 'The delay depends on the network and the write workload. A forced failover to an asynchronous replica loses the commits made during this delay.',
+    note: 'The delay depends on the network and the write workload. If you force a failover to an asynchronous replica, you lose any transactions that have not yet reached it.',
   },
   catchUpSpeed: {
     label: 'Catch-up speed of a replica, as a multiple of the write rate',
@@ -84,7 +84,7 @@ export const sqlServerParameters = {
     default: 1,
     range: [0, 1],
     confidence: 'assumption',
-    note: 'Before the primary replica can commit transactions without a secondary replica, the cluster must record that the secondary is no longer synchronised. Without this record, a failover to the secondary could lose committed transactions. This requirement is inferred from the documentation and has not been tested.',
+    note: 'Before the primary replica can commit transactions without waiting for a secondary replica, the cluster must record that the secondary is no longer synchronised. Without this record, a failover to the secondary could lose committed transactions. This requirement is inferred from the documentation and has not been tested.',
   },
 } as const satisfies Record<string, Parameter>;
 

@@ -81,7 +81,7 @@ function defaultReasonOf({ plan, part }: ButtonContext): StartFailureReason | un
 
 export const startFaultActions = {
   refuse: {
-    does: 'Simulates a startup or connection fault in a resource, the cluster service or a replica. You can apply the fault to one node or to all nodes.',
+    does: 'Prevents a resource or the cluster service from starting, or prevents a replica from connecting. You can apply the fault to one node or to all nodes.',
     example: 'refuse information-store hangs NODE2',
     takes: ['resource', 'node', 'sql-server'],
     options: START_FAULT_NAMES,

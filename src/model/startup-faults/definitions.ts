@@ -58,7 +58,7 @@ export const START_FAULT_DEFINITIONS = {
     done: (name) => `revoke the cluster’s permissions on ${computerObjectOf(name)}`,
     undone: (name) => `restore the cluster’s permissions on ${computerObjectOf(name)}`,
     waits:
-      'The simulation assumes that the network name fails the next time it is brought online on an affected node. Before then, the cluster might log errors because it cannot update the computer object’s password.',
+      'The simulation assumes that the network name resource fails the next time it is brought online on an affected node. Until it fails, the cluster might log errors because it cannot update the computer object’s password.',
     met: 'The cluster does not have the required permissions on the computer object for the network name.',
     logged: [1194],
   },
@@ -67,7 +67,7 @@ export const START_FAULT_DEFINITIONS = {
     done: (name) => `assign ${name} to another computer as well`,
     undone: (name) => `remove ${name} from the other computer`,
     waits:
-      'The IP address fails the next time it is brought online on an affected node. Windows might log an address conflict before then.',
+      'The IP address resource fails the next time it is brought online on an affected node. Windows might log an address conflict before then.',
     met: 'Another computer is already using the IP address.',
     logged: [1049],
   },

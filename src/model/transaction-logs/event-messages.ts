@@ -60,8 +60,8 @@ export const transactionLogEventMessages = {
     text: `You remove ${which === 'open' ? 'the current log' : 'the newest closed log'} of ${nameIn(plan, part)}`,
     why:
       which === 'open'
-        ? 'Antivirus software can remove a log by quarantining it. Exchange does not detect the missing file until it tries to close the current log.'
-        : 'The problem is not detected until the log is needed for crash recovery, a restore or replication.',
+        ? 'Antivirus software can remove a log by quarantining it. Exchange does not notice that the log is missing until it tries to close that log.'
+        : 'Exchange does not notice that the log is missing until it needs the log for crash recovery, a restore or replication.',
   })),
   'log-returned': ({ values }, plan) => ({
     text: `You restore the missing log of ${nameIn(plan, values.part)}`,

@@ -128,7 +128,7 @@ export function changeFreeSpace(
   if (!isFreeing && free <= amount)
     return createRefusal(
       'already-so',
-      `The free space on ${name} is already ${describeSize(amount)} or less.`,
+      `There is already no more than ${describeSize(amount)} of free space on ${name}.`,
     );
   const kind = isFreeing ? 'disk-freed' : 'disk-filled';
   const reason = eventReasonForUserAction(disk.room ?? []);

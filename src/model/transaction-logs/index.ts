@@ -92,7 +92,7 @@ const logActions = {
     perform: (context, action) => changeFreeSpace(context, action, true),
   } satisfies ActionDefinition<ActionWithNumericArgument>,
   'remove-log': {
-    does: 'Removes a log file, as antivirus software sometimes does. Specify "open" for the current log or "closed" for the most recent closed log.',
+    does: 'Removes a log file, as antivirus software sometimes does. To remove the log that is being written, specify "open". To remove the previous log, specify "closed".',
     example: 'remove-log mailbox-database open',
     takes: ['storage-group', 'resource'],
     options: ['open', 'closed'],

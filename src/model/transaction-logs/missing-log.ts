@@ -41,7 +41,7 @@ export function removeLog(
   if (missingLogsOf(files).some((one) => one.missing === missing))
     return createRefusal(
       'already-so',
-      `You have already removed ${missing === 'open' ? 'the current log' : 'a closed log'} of ${name}. Put that log back before you repeat this action.`,
+      `You have already removed ${missing === 'open' ? 'the current log' : 'a closed log'} of ${name}. You cannot remove another one until you put that log back.`,
     );
   startTrackingLogs(context, database);
   const stream = logStreamOf(context, database);

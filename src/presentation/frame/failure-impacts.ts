@@ -32,7 +32,8 @@ function summarizeLoss(loss: DataLoss): ImpactSummary {
       costs: `You lose ${describeLoss(loss)}`,
       isDear: true,
     };
-  const costs = loss.mailSentAgain > 0 ? 'No data loss; mail is redelivered' : 'No data loss';
+  const costs =
+    loss.mailSentAgain > 0 ? 'No data loss: missing mail is redelivered' : 'No data loss';
   return { costs, isDear: false };
 }
 

@@ -107,9 +107,9 @@ function laneFrom(
 
 /** Returns the status label for a network whose nodes no longer see each other as members. */
 function sayNoMembers({ nodes }: Plan, heard: readonly ReceivedHeartbeats[]): string {
-  if (heard.some(({ flows }) => flows)) return 'ignored';
+  if (heard.some(({ flows }) => flows)) return 'not monitored';
   const [sender, ...others] = new Set(heard.map((one) => nodes[one.sender]));
-  return others.length === 0 ? `${sender} is silent` : 'none received';
+  return others.length === 0 ? `none from ${sender}` : 'none received';
 }
 
 /** Returns the heartbeat status of one network, as the cluster members on it see it. */

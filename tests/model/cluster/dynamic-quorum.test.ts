@@ -25,7 +25,7 @@ test('an unreachable witness loses its vote and regains it when it returns', () 
     },
     {
       text: 'Dynamic quorum assigns votes to NODE1, NODE2 and the file share witness',
-      why: 'An even number of nodes could tie, so the witness also gets a vote.',
+      why: 'The number of voting nodes is even, so the witness gets a vote to prevent a tie.',
     },
   ]);
 });

@@ -103,7 +103,7 @@ describe('a group that no node can take over', () => {
     const [event] = run.all('group-left-offline', 'Jobs');
     expect(event && sentenceFor(run.plan, event)).toEqual({
       text: 'No node can take over Jobs',
-      why: 'NODE2 and NODE3 are paused. NODE4 is not a possible owner. The resource group stays offline until NODE1 rejoins the cluster or you resume NODE2 or NODE3.',
+      why: 'NODE2 and NODE3 are paused. NODE4 is not a possible owner. The resource group stays offline until NODE1 rejoins the cluster or until you resume NODE2 or NODE3.',
     });
     expect(run.all('group-left-offline')).toHaveLength(1);
   });

@@ -93,7 +93,7 @@ describe('network validation', () => {
   test('warns about nodes in different subnets before Windows Server 2008 (TechNet bb676571)', () => {
     expect(adviceOn(withValue(wellBuilt2008(), 'nodes.1.subnet', 'B'))).toEqual([]);
     expect(adviceOn(withValue(wellBuilt(), 'nodes.1.subnet', 'B'))).toEqual([
-      'The nodes are in different subnets. Microsoft documents this configuration only for Windows Server 2008 and later (see TechNet article bb676571)',
+      'The nodes are in different subnets. According to Microsoft, this configuration requires Windows Server 2008 or later (see TechNet article bb676571)',
     ]);
   });
 });
@@ -255,7 +255,7 @@ describe('quorum validation', () => {
   test('warns if a witness makes the total number of votes even', () => {
     const file = wellBuilt2008();
     expect(adviceOn({ ...file, nodes: [...file.nodes, third] })).toEqual([
-      expect.stringMatching(/^With 3 nodes, a witness adds no fault tolerance/),
+      expect.stringMatching(/^With 3 nodes, a witness .* adds no fault tolerance/),
     ]);
   });
 });

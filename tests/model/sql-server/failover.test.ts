@@ -22,7 +22,7 @@ describe('choosing a failover target (Microsoft: Failover and failover modes)', 
     const left = execution.occurrences.find(({ kind }) => kind === 'group-left-offline');
     expect(left && sentenceFor(planOf(loadScenario('ag-three-replicas')), left)).toEqual({
       text: 'No node can take over AG1',
-      why: 'SQL2 is paused. SQL3 is not a possible owner. The resource group stays offline until SQL1 rejoins the cluster or you resume SQL2.',
+      why: 'SQL2 is paused. SQL3 is not a possible owner. The resource group stays offline until SQL1 rejoins the cluster or until you resume SQL2.',
     });
   });
 

@@ -36,7 +36,7 @@ export const diskEventMessages = {
     text: `${values.node} renews its SCSI reservation on disk ${letterOf(plan, values.disk)}`,
     why: hasPersistentReservations(plan)
       ? `The simulation assumes that the disk’s owner confirms its reservation every ${describeReservationRenewalPeriod(plan)}.`
-      : `The bus reset cleared the reservation. The disk’s owner renews it every ${describeReservationRenewalPeriod(plan)}.`,
+      : `The bus reset cleared the reservation, but the node that owns the disk renews its reservation every ${describeReservationRenewalPeriod(plan)}.`,
   })),
   'reservation-lost': {
     weight: 'step',
@@ -48,6 +48,6 @@ export const diskEventMessages = {
   },
   'quorum-given-up': ({ values }, plan) => ({
     text: `${values.node} gives up its SCSI reservation on disk ${letterOf(plan, values.disk)}`,
-    why: `Clients cannot reach ${values.node}, so it lets another node take the quorum disk. This behaviour is an assumption for Windows Server 2003.`,
+    why: `Clients cannot reach ${values.node}, so the node releases the quorum disk. The simulation assumes that Windows Server 2003 behaves this way.`,
   }),
 } satisfies EventMessagesByKind<keyof DiskEvents>;

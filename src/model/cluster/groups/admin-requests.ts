@@ -174,7 +174,7 @@ export function bringOnline(context: RunContext, part: string): Refusal | null {
   if (resource && !here.includes(resource))
     return createRefusal(
       'belongs-elsewhere',
-      `${owner.id} is a standby server with a different computer name, so it cannot host the network name or services of ${group.name}. To recover those resources, run Setup /m:RecoverServer.`,
+      `${owner.id} is a standby server. The network name and services of ${group.name} are tied to the original server, so they cannot move. To recover them, rebuild that server with Setup /m:RecoverServer.`,
     );
   const chain = resource ? dependencyChainOf(hosted, resource) : group.resources;
   const down = failedOrTakenOffline(view, resource ? chain : here);

@@ -55,7 +55,7 @@ function describeLeftOffline(
       why: `At least one resource in the group does not list ${owner} as a possible owner. The group stays offline until a possible owner is available. Alternatively, an administrator can add ${owner} as a possible owner of each resource and bring the group online.`,
     };
   const [node = '', ...others] = [...namesIn(paused), ...namesIn(barred)];
-  const waits = `The resource group stays offline until ${owner} rejoins the cluster${paused === '' ? '' : ` or you resume ${namesIn(paused).join(' or ')}`}.`;
+  const waits = `The resource group stays offline until ${owner} rejoins the cluster${paused === '' ? '' : ` or until you resume ${namesIn(paused).join(' or ')}`}.`;
   if (others.length === 0)
     return {
       text: `${node} is ${paused === '' ? 'not a possible owner' : 'paused'}, so it does not take over ${group}`,

@@ -39,7 +39,7 @@ function describeRestartLimit(
   periodMs: number,
 ): string {
   if (maxRestarts === 0) return `The restart policy of ${name} does not allow automatic restarts`;
-  const policy = `The limit is ${describeCount(maxRestarts, 'restart')} in any ${describeDuration(periodMs)} period`;
+  const policy = `The restart policy allows ${describeCount(maxRestarts, 'attempt')} within ${describeDuration(periodMs)}`;
   return failures > maxRestarts
     ? 'The resource has reached its restart limit'
     : `The cluster will try to restart the resource. ${policy}`;
@@ -56,7 +56,7 @@ export function describeFailureResponse(
   if (!context.plan.quorum)
     return failures > maxRestarts || resource.disk !== undefined
       ? ''
-      : 'The simulation assumes that the resource is restarted automatically, as it would be in a cluster.';
+      : 'This server is not in a cluster, but the simulation assumes that the resource restarts automatically.';
   const action = restartActionOf(context, resource);
   if (action.value === 'leave')
     return 'The resource is configured not to restart, so it remains in the failed state.';

@@ -66,12 +66,12 @@ export const groupParameters = {
     default: RETRY_DISABLED,
     range: [1, RETRY_DISABLED],
     confidence: 'assumption',
-    note: 'After a resource reaches its restart and failover limits, the cluster tries to bring it online again at this interval. The maximum value, 4294967295 ms, turns off retries. The simulation assumes that Windows Server 2003 does not retry. If retries are turned on, the simulation skips those that cannot succeed.',
+    note: 'If a resource has reached its restart and failover limits, the cluster tries to bring the resource online at this interval. The simulation skips any retry that is certain to fail. The special value 4294967295 ms turns off retries, which the simulation assumes is the behaviour of Windows Server 2003.',
     windowsServer2008: {
       default: 3_600_000,
       confidence: 'documented',
       source: SOURCES.retryPeriod,
-      note: 'The default is one hour, and the interval cannot be shorter than the RestartPeriod property. To turn off retries, set the value to 4294967295 ms.',
+      note: 'The default is one hour. The interval cannot be shorter than the value of RestartPeriod. To turn off retries, use the special value 4294967295 ms.',
     },
   },
   pendingTimeout: {
@@ -94,7 +94,7 @@ export const groupParameters = {
       default: 300_000,
       confidence: 'documented',
       source: SOURCES.deadlockTimeout,
-      note: 'The default is five minutes. This timeout takes precedence over a longer PendingTimeout value.',
+      note: 'The default is five minutes. This timeout applies even if PendingTimeout is set to a longer time.',
     },
   },
   resourceHostRestart: {
@@ -113,7 +113,7 @@ export const groupParameters = {
     range: [0, ONE_FAILOVER_PER_OTHER_NODE],
     confidence: 'documented',
     source: SOURCES.failoverThreshold2003,
-    note: 'By default, the cluster fails over a group up to ten times within the failover period. This value is documented in an earlier edition of the API reference, but not in the current one.',
+    note: 'By default, the cluster fails over a group up to ten times within the failover period. This limit comes from an earlier edition of Microsoft’s cluster API reference. The current edition does not state it.',
     windowsServer2008: {
       default: ONE_FAILOVER_PER_OTHER_NODE,
       confidence: 'documented',
@@ -138,7 +138,7 @@ export const groupParameters = {
     range: [0, 1],
     confidence: 'documented',
     source: SOURCES.cc740098,
-    note: 'When this setting is on, the cluster takes all the resources in the group offline. When it is off, only the failed resource and its dependent resources go offline. The simulation assumes that the setting applies even if no other node can host the group. It also assumes that the quorum disk stays online.',
+    note: 'When this setting is on, the cluster takes the whole group offline. When it is off, only the failed resource and the resources that depend on it go offline. The simulation assumes that the setting also applies if no other node can host the group, and that it never takes the quorum disk offline.',
     windowsServer2008: {
       default: 1,
       confidence: 'reported',
@@ -153,7 +153,7 @@ export const groupParameters = {
     range: [0, 1],
     confidence: 'reported',
     source: SOURCES.q257925,
-    note: 'Windows 2000 and later detect a disconnected network interface and mark its IP address resource as failed. When this setting is off, the resource stays online, as it did on Windows NT 4.0. The simulation treats a failure of the whole network in the same way as a disconnected interface.',
+    note: 'When this setting is on, an IP address resource fails if its network interface is disconnected, as in Windows 2000 and later. When it is off, the resource stays online, as in Windows NT 4.0. In the simulation, a network failure disconnects every interface on that network.',
   },
   hourAtStart: {
     label: 'Hour of the day at which the scenario starts',
@@ -179,13 +179,13 @@ export const groupParameters = {
   ipAddressOnlineDuration: defineAssumedDurationParameter(
     'Time to bring an IP address online',
     1_000,
-    `According to KB Q171277, an IP address comes online quickly. ${NO_PUBLISHED_FIGURE_NOTE}`,
+    `According to Microsoft KB 171277, an IP address comes online quickly. ${NO_PUBLISHED_FIGURE_NOTE}`,
   ),
   networkNameOnlineDuration: {
     ...defineAssumedDurationParameter(
       'Time to bring a network name online',
       4_000,
-      `According to KB Q171277, a network name takes longer to come online than an IP address, because the name is registered and checked for duplicates. ${NO_PUBLISHED_FIGURE_NOTE}`,
+      `According to Microsoft KB 171277, a network name takes longer to come online than an IP address, because Windows registers the name and checks for duplicates. ${NO_PUBLISHED_FIGURE_NOTE}`,
     ),
     windowsServer2016: {
       default: 2_200,

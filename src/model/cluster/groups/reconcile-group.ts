@@ -260,7 +260,7 @@ function recoverFailedResource(it: ResourceContext, down: ConditionResult): void
     const because = causeIdsOf(its.state, action, agreement, failOver, restart);
     const why = open.holds
       ? ''
-      : `${from.id} is paused, so the cluster does not restart resources on it.`;
+      : `${from.id} is paused, so the cluster does not restart that node’s failed resources.`;
     const values = { ...what, from: from.id, to: target.value.id };
     const since = context.record('failover-started', group.id, values, { because, rule, why });
     state.movingTo = { value: target.value.id, since };

@@ -22,7 +22,8 @@ function describeDependencies(plan: Plan, id: string): string {
   const names = providers.map((provider) => resourceName(plan, provider));
   if (resource?.dependsOnAny)
     return `This resource can start as soon as ${names.join(' or ')} is online.`;
-  return `${resource?.type === 'mailbox-database' ? 'The database' : 'This resource'} depends on ${describeList(names)}, which ${names.length > 1 ? 'are' : 'is'} already online.`;
+  const dependent = resource?.type === 'mailbox-database' ? 'The database' : 'This resource';
+  return `${dependent} requires ${describeList(names)}, which ${names.length > 1 ? 'are' : 'is'} already online.`;
 }
 
 /** The parameter that gives each resource type's normal time to come online. */
@@ -47,10 +48,11 @@ function describeStartupTime(
     onlineDuration === undefined &&
     tookMs === scenario.parameters[ONLINE_DURATION_PARAMETERS[type]];
   const isDatabase = type === 'mailbox-database';
-  if (isAssumed) return describeAssumedDuration(isDatabase ? 'mounting' : 'this step', tookMs);
+  if (isAssumed)
+    return describeAssumedDuration(isDatabase ? 'mounting' : 'starting the resource', tookMs);
   return isDatabase
     ? `Recovery and mounting took ${describeDuration(tookMs)}.`
-    : `This step took ${describeDuration(tookMs)}.`;
+    : `Starting the resource took ${describeDuration(tookMs)}.`;
 }
 
 function attemptLogLevel({ values }: EventOf<'resource-going-online'>): LogLevel {
@@ -67,7 +69,7 @@ function describeHangDetection({ quorum, resources }: Plan, id: string): string 
 function describeCheckTimeout({ scenario }: Plan): string {
   return scenario.parameters.deadlockTimeout < RETRY_DISABLED
     ? `At the next check, the resource monitor waits up to ${describeDuration(scenario.parameters.deadlockTimeout)} for a response.`
-    : 'The simulation assumes that there is no timeout, so the cluster waits indefinitely for a response.';
+    : 'The simulation assumes that the health check never times out, so the cluster waits indefinitely.';
 }
 
 export const resourceEventMessages = {
@@ -142,7 +144,7 @@ export const resourceEventMessages = {
       why: `The health check of ${resourceName(plan, values.resource)} did not finish within the DeadlockTimeout of ${describeDuration(values.waitedMs)}. ${
         values.isAlone
           ? 'The resource has run in a separate process since its previous hang, so no other resource is terminated.'
-          : 'All resources in that process stop, and the cluster tries to bring them online again. From now on, the unresponsive resource runs in a separate process (the SeparateMonitor property).'
+          : 'All resources in that process stop, and the cluster tries to bring them online again. The cluster also sets the SeparateMonitor property, so that the unresponsive resource runs in its own process.'
       }`,
     }),
   },
@@ -150,12 +152,12 @@ export const resourceEventMessages = {
     text: plan.quorum
       ? `You stop ${resourceName(plan, values.resource)} without using the cluster tools`
       : `You stop ${resourceName(plan, values.resource)}`,
-    why: 'In the simulation, the process stops cleanly and immediately. The next health check treats this as a failure.',
+    why: 'In the simulation, the process stops immediately and without errors. However, the next health check finds it stopped and reports a failure.',
   })),
   'resource-started-outside': ({ values }, plan) => ({
     text: plan.quorum
       ? `You start ${resourceName(plan, values.resource)} without using the cluster tools`
       : `You start ${resourceName(plan, values.resource)}`,
-    why: 'A failure is recorded only if a health check ran while the process was stopped.',
+    why: 'The stop counts as a failure only if a health check ran before you restarted the process.',
   }),
 } satisfies EventMessagesByKind<keyof ResourceEvents>;

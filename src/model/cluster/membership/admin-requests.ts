@@ -19,9 +19,7 @@ export function noClusterRefusal({ quorum, nodes, copies: [copy] }: Plan, verb: 
   const who =
     nodes.length === 1 ? 'This is a standalone server' : 'These servers are not clustered';
   const isRemedy = verb === 'move' && nodes.length > 1 && copy !== undefined;
-  const remedy = isRemedy
-    ? ` Activate the passive copy instead: \`activate-copy ${copy.id}\`.`
-    : '';
+  const remedy = isRemedy ? ` To activate the passive copy, run \`activate-copy ${copy.id}\`.` : '';
   return createRefusal(
     'no-cluster',
     quorum

@@ -152,22 +152,23 @@ function describeRegroupResult(
   const check = isWindows2016OrLater(scenario.profile)
     ? `Regrouping took ${describeDuration(tookMs)}.`
     : describeAssumedDuration('regrouping', tookMs);
-  const requirement =
-    quorum?.model === 'disk' ? 'ownership of the quorum disk' : 'a majority of the votes';
-  const needs = quorum?.model === 'disk' ? 'one of these nodes needs' : 'these nodes need';
+  const [who, requirement] =
+    quorum?.model === 'disk'
+      ? ['one of these nodes', 'own the quorum disk']
+      : ['these nodes', 'have a majority of the votes'];
   return {
     text:
       nodes.length > 1
-        ? `${describeList(nodes)} agree on the new membership`
+        ? `${describeList(nodes)} regroup and agree on membership`
         : `${node} regroups and finds no other cluster members`,
-    why: `To keep the cluster running, ${nodes.length > 1 ? needs : `${node} needs`} ${requirement}. ${check}`,
+    why: `${check} To keep the cluster running, ${nodes.length > 1 ? who : node} must ${requirement}.`,
   };
 }
 
 export const membershipEventMessages = {
   'heartbeats-unanswered': ({ values }, plan) => ({
     text: `${values.inARow} consecutive heartbeats are lost`,
-    why: `Packets are being dropped at random on ${describeList(values.ways.split(' ').map((way) => connectionName(plan, way)))}. The number of consecutive lost heartbeats has reached the heartbeat threshold.${values.isLast ? ' The packet loss continues, but the simulation does not repeat this message.' : ''}`,
+    why: `Packets are being dropped at random on ${describeList(values.ways.split(' ').map((way) => connectionName(plan, way)))}. The number of consecutive lost heartbeats has reached the threshold.${values.isLast ? ' The packet loss continues, but the simulation does not report it again.' : ''}`,
   }),
   'heartbeat-missed': defineDetailLevelMessage(({ values }, plan) => ({
     text: `${values.by} misses a heartbeat from ${values.node}`,
@@ -215,7 +216,7 @@ export const membershipEventMessages = {
             why: `${values.by} detects that all its network connections to ${values.node} are down, so it does not wait for missed heartbeats.`,
           }
         : {
-            why: `No heartbeats from ${values.node} are arriving on any cluster network. A node is declared down after ${describeCount(values.missed, 'missed heartbeat')}.`,
+            why: `Heartbeats from ${values.node} have stopped on all cluster networks. A node is declared down after ${describeCount(values.missed, 'missed heartbeat')}.`,
             otherwise: `If one heartbeat had arrived in time on any cluster network, ${values.node} would have stayed in the cluster.`,
           }),
     }),

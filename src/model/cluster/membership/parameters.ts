@@ -18,13 +18,13 @@ export const membershipParameters = {
     },
   },
   missedHeartbeatsUntilContactLost: {
-    label: 'Missed heartbeats before a node is considered unreachable on a network',
+    label: 'Missed heartbeats before a node is considered unreachable (per network)',
     unit: 'count',
     default: 2,
     range: [1, 20],
     confidence: 'documented',
     source: SOURCES.kb892422,
-    note: 'According to KB 892422, Windows logs event 1123 after a node misses two heartbeats on a network. At that point, the simulation treats the node as unreachable on that network. A less reliable source gives three heartbeats instead of two.',
+    note: 'According to KB 892422, Windows logs event 1123 after a node misses two heartbeats on a network. At that point, the simulation treats the node as unreachable on that network. One less reliable source puts the threshold at three missed heartbeats.',
     windowsServer2008: {
       default: 2,
       confidence: 'assumption',
@@ -89,7 +89,7 @@ export const membershipParameters = {
       default: 20,
       confidence: 'reported',
       source: SOURCES.thresholds2016,
-      note: 'This is the CrossSubnetThreshold property. The simulation uses a default of 20, as reported in Windows IT Pro magazine. Microsoft’s guidance for Azure virtual machines lists a default of 10.',
+      note: 'This is the CrossSubnetThreshold property. Sources disagree about its default: Windows IT Pro magazine gives 20, and Microsoft’s guidance for Azure virtual machines gives 10. The simulation uses 20.',
     },
     windowsServer2019: {
       default: 20,
@@ -113,12 +113,12 @@ export const membershipParameters = {
     range: [100, 30_000],
     confidence: 'assumption',
     source: SOURCES.regroupTimeout,
-    note: 'The default is an estimate. For comparison, Windows Server 2012 limits one stage of regrouping to 5 s. The simulation assumes that the lowest-numbered node in each partition leads both regrouping and arbitration. The simulation’s tie-break rule for partitions of equal size is also an assumption.',
+    note: 'The default is an estimate. For comparison, regrouping in Windows Server 2012 has several stages, one of which is limited to 5 s. The simulation assumes that the lowest-numbered node in each partition leads regrouping and arbitration. The way that it breaks a tie between partitions of equal size is also an assumption.',
     windowsServer2016: {
       default: 600,
       confidence: 'reported',
       source: SOURCES.recorded,
-      note: 'The default was observed on Windows Server 2019. The simulation assumes that it also applies to Windows Server 2016.',
+      note: 'The default is based on behaviour observed on Windows Server 2019. The simulation assumes the same value for Windows Server 2016.',
     },
   },
   defenceMargin: {
@@ -127,11 +127,11 @@ export const membershipParameters = {
     default: 1_200,
     range: [200, 60_000],
     confidence: 'assumption',
-    note: 'Before a node takes over groups, it must give the other nodes time to release their disks. The documented minimum wait is 7 s (QuorumArbitrationTimeMin). The simulation adds this extra delay because nodes can detect a failure at different times. The delay lasts for at least one heartbeat interval (the longest one, if they differ).',
+    note: 'Before a node takes over groups, it must wait for the other nodes to release their disks. The documented minimum wait is 7 s (QuorumArbitrationTimeMin). Because nodes can detect a failure at different times, the simulation adds a safety margin to that wait. The margin is at least as long as the cluster’s longest heartbeat interval.',
     windowsServer2008: {
       default: 1_000,
       confidence: 'assumption',
-      note: 'The extra delay is one heartbeat interval. The simulation uses the same rule for Windows Server 2003.',
+      note: 'The simulation adds a safety margin of one heartbeat interval.',
     },
   },
   lostConnectionIsSilence: {
@@ -145,7 +145,7 @@ export const membershipParameters = {
       default: 1,
       confidence: 'reported',
       source: SOURCES.patched,
-      note: 'As soon as a node loses its last network connection, it treats the other nodes as down. An administrator reported this behaviour after a driver update removed a network adapter for one second. The simulation assumes that Windows Server 2008 and later behave this way, including when a cable is disconnected.',
+      note: 'On Windows Server 2008 and later, the simulation assumes that a node treats the other nodes as down as soon as it loses its last network connection. This is based on one administrator’s report of a driver update that took a network adapter offline for one second.',
     },
   },
   countedOutIsAvoided: {
@@ -154,27 +154,27 @@ export const membershipParameters = {
     default: 0,
     range: [0, 1],
     confidence: 'assumption',
-    note: 'On Windows Server 2003, a removed node still exchanges heartbeats with the remaining nodes. They then tell it to stop its cluster service (event 1118).',
+    note: 'On Windows Server 2003, a node that was removed from the cluster membership still exchanges heartbeats with the remaining nodes. Those nodes then tell it to stop its cluster service (event 1118).',
     windowsServer2008: {
       default: 1,
       confidence: 'assumption',
       source: SOURCES.patched,
-      note: 'The other nodes stop sending heartbeats to a removed node and do not notify it. This behaviour is inferred from published cluster logs. The simulation assumes that the cluster delays failover until the removed node has had time to detect that it is isolated. A frozen node is assumed to detect this when it unfreezes.',
+      note: 'The other nodes stop sending heartbeats to a removed node without telling it that it was removed. This behaviour is inferred from published cluster logs. The simulation assumes that failover waits until the removed node has had time to detect its isolation. It also assumes that a frozen node detects its isolation when it unfreezes.',
     },
   },
   disconnectedOwnerGivesWay: {
-    label: 'Withdraw a disconnected node from quorum arbitration',
+    label: 'Prevent a disconnected node from competing for the quorum disk',
     unit: 'switch',
     default: 0,
     range: [0, 1],
     confidence: 'assumption',
     source: SOURCES.kb286342,
-    note: 'When this setting is on, a node that clients cannot reach gives up the quorum disk during arbitration. When the setting is off, the node keeps the disk. The default follows Windows 2000, because the exact behaviour of Windows Server 2003 could not be confirmed.',
+    note: 'When this setting is on, a node that clients cannot reach gives up the quorum disk during arbitration. When the setting is off, the node keeps the disk. The default is based on Windows 2000, because the behaviour of Windows Server 2003 could not be confirmed.',
     windowsServer2008: {
       default: 1,
       confidence: 'reported',
       source: SOURCES.eventList,
-      note: 'A node stops its cluster service when it loses all its network connections. This behaviour is inferred from the text of events 1553 and 1554 in a recent version of Windows Server. The simulation assumes that the service stops only after the node has detected both the missed heartbeats and the failed network interfaces.',
+      note: 'A node stops its cluster service when it loses all its network connections. This behaviour is inferred from the text of events 1553 and 1554 in a recent version of Windows Server. The simulation assumes that the service stops only after the node detects that heartbeats are missing and that its network interfaces have failed.',
     },
   },
   clusterServiceRestartDelay: {
@@ -192,7 +192,7 @@ export const membershipParameters = {
     range: [6_000, 3_600_000],
     confidence: 'documented',
     source: SOURCES.hangTimeout,
-    note: 'This is the ClusSvcHangTimeout property, which sets how long Windows waits for a hung cluster service. The simulation assumes that Windows Server 2003 then terminates the service, and that later versions crash and restart the node. A crash is the documented default on Windows Server 2008 R2 (HangRecoveryAction = 3).',
+    note: 'This is the ClusSvcHangTimeout property, which sets how long Windows waits for a hung cluster service to respond. The simulation assumes that Windows Server 2003 then terminates the service, and that later versions restart the node with a stop error. A stop error is the documented default action on Windows Server 2008 R2 (HangRecoveryAction = 3).',
   },
   joinDuration: {
     label: 'Time for a node to join a running cluster',
@@ -200,7 +200,7 @@ export const membershipParameters = {
     default: 5_000,
     range: [100, 600_000],
     confidence: 'assumption',
-    note: 'The default is an estimate, because no published figure was found.',
+    note: 'The default is an estimate, not a published figure.',
   },
   shutdownIsAnnounced: {
     label: 'Notify the other nodes and move groups before a shutdown',
@@ -209,7 +209,7 @@ export const membershipParameters = {
     range: [0, 1],
     confidence: 'assumption',
     source: SOURCES.q252974,
-    note: 'When this setting is off, a node does not notify the other nodes when it shuts down. They detect the shutdown from missed heartbeats. According to the documentation, Windows NT 4.0 and Windows 2000 behave this way.',
+    note: 'When this setting is off, a node shuts down without notifying the other nodes, which detect the shutdown from missed heartbeats. According to Microsoft, Windows NT 4.0 and Windows 2000 behave this way.',
   },
   shutdownAllowance: {
     label: 'Time allowed for the cluster service to stop during a shutdown',
@@ -218,7 +218,7 @@ export const membershipParameters = {
     range: [0, 3_600_000],
     confidence: 'assumption',
     source: SOURCES.q252974,
-    note: 'The simulation terminates any resource that has not stopped within this time. The default of 15 s is documented for Windows 2000 Service Pack 2, and the simulation assumes it for every version. Windows Server 2008 R2 and later wait up to 20 minutes by default (the ShutdownTimeoutInMinutes property).',
+    note: 'The simulation terminates any resource that has not stopped within this time. For every Windows version, it uses the default of 15 s that is documented for Windows 2000 Service Pack 2. However, real clusters on Windows Server 2008 R2 and later wait up to 20 minutes by default (the ShutdownTimeoutInMinutes property).',
   },
   shutdownDuration: {
     label: 'Time for the operating system to shut down after the cluster service stops',
@@ -226,7 +226,7 @@ export const membershipParameters = {
     default: 20_000,
     range: [100, 3_600_000],
     confidence: 'assumption',
-    note: 'The default is an estimate, because no published figure was found.',
+    note: 'The default is an estimate, not a published figure.',
   },
 } as const satisfies Record<string, Parameter>;
 

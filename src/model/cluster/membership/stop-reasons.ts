@@ -75,13 +75,13 @@ export function describeStopReason(
     case 'counted-out':
       return `The other nodes removed ${node} from the cluster. Now that ${node} is reachable again, they tell it to stop its cluster service. ${RESOURCES_STOP_NOTE}`;
     case 'forced-elsewhere':
-      return `Another node was started with forced quorum. ${node} restarts its cluster service to join that node, and adopts its cluster configuration. If both partitions have written to their own copy of the data, one partition’s changes can be lost. The automatic restart is documented for Windows Server 2016, and assumed for Windows Server 2008 and later.`;
+      return `Another node was started with forced quorum, so ${node} restarts its cluster service and adopts that node’s cluster configuration. If separated nodes each changed their own copy of the data, one side’s changes can be lost. Microsoft documents this restart for Windows Server 2016. The simulation assumes that it happens on Windows Server 2008 and later.`;
     case 'stopped-by-administrator':
       return 'Windows does not restart a service that was stopped manually.';
     case 'node-shut-down':
       return 'Windows stops every service as part of a clean shutdown.';
     case 'no-connectivity':
-      return `${node} is disconnected from every network, so it cannot take part in the cluster. ${RESOURCES_STOP_NOTE} The simulation assumes a short delay before the cluster service stops.`;
+      return `${node} is disconnected from every network, so its cluster service stops. ${RESOURCES_STOP_NOTE} The simulation assumes that the service stops after a short delay.`;
     case 'hung':
       return `The cluster service was unresponsive for too long, so a watchdog timer terminated it. ${RESOURCES_STOP_NOTE}`;
   }
@@ -140,7 +140,7 @@ export function describeShutdown(
   if (plan.scenario.parameters.shutdownIsAnnounced === 0)
     return 'The cluster service stops immediately, without notifying the other nodes. They detect the shutdown from missed heartbeats.';
   return hosts === ''
-    ? `${node} has no resource groups to move. The simulation assumes that the node notifies the rest of the cluster before leaving.`
+    ? `${node} has no resource groups to move before it leaves the cluster. The simulation assumes that it notifies the other nodes first.`
     : `The simulation assumes that ${node} first moves its resource groups to another node, if one is available. ${node} then notifies the other nodes that it is leaving the cluster.`;
 }
 

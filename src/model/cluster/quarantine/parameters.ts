@@ -14,7 +14,7 @@ export const quarantineParameters = {
       default: 3,
       confidence: 'documented',
       source: SOURCES.quarantineThreshold,
-      note: 'This is the QuarantineThreshold property. A clean shutdown does not count as a failure. According to a March 2018 article on urtech.ca, at most 25% of the nodes can be quarantined at the same time. In a cluster of two or three nodes, the limit is one node.',
+      note: 'This is the QuarantineThreshold property. A clean shutdown does not count as a failure. According to a March 2018 article on urtech.ca, at most 25% of the nodes can be quarantined at the same time. As an exception, a cluster of two or three nodes can quarantine one node.',
     },
   },
   quarantinePeriod: {

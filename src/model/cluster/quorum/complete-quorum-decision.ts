@@ -147,7 +147,7 @@ function nextQuorumGroupOwner({ context, state }: GroupContext, node: Node): Gro
 
 function explainGroupLeftOffline(previousOwner: string, needsForcedFailover: boolean): string {
   const obstacle = needsForcedFailover
-    ? 'The group cannot come online until you force a failover.'
+    ? 'The availability group stays offline until you force a failover.'
     : 'None of the remaining nodes is currently allowed to run the group.';
   return `The previous owner, ${previousOwner}, is no longer in the cluster. ${obstacle}`;
 }

@@ -119,7 +119,7 @@ function describeDefence(context: RunContext, node: Node): string {
     return `${node.id} repeatedly renews its SCSI reservation on the disk.`;
   return context.parameters.disconnectedOwnerGivesWay === 1
     ? `Clients cannot reach ${node.id}, but it still owns the disk.`
-    : `Clients cannot reach ${node.id}, but the node keeps renewing its SCSI reservation on the disk. The simulation assumes that Windows Server 2003 behaves like Windows 2000 in this case.`;
+    : `Clients cannot reach ${node.id}, but the node keeps renewing its SCSI reservation on the disk. This is how Windows 2000 behaves, and the simulation assumes the same for Windows Server 2003.`;
 }
 
 function defend(
@@ -229,7 +229,7 @@ function describeLostChallenge(context: RunContext, node: Node): string {
   const holder = getQuorumDiskState(context).renewer.value ?? 'Another node';
   switch (node.key.value) {
     case 'removed-by-owner':
-      return `The owner of the disk was still running, and it removed ${node.id}’s reservation key.`;
+      return `The node that owns the disk was still running, so it removed ${node.id}’s reservation key.`;
     case 'removed-by-winner':
       return `${holder} reserved the disk first and removed the reservation keys of all other nodes.`;
     default:

@@ -128,7 +128,7 @@ function describeVoteAssignment(
     ? ', except for those with NodeWeight 0'
     : '';
   return voters.length > nodes.length
-    ? 'An even number of nodes could tie, so the witness also gets a vote.'
+    ? 'The number of voting nodes is even, so the witness gets a vote to prevent a tie.'
     : `Each running cluster member gets one vote${unweighted}.`;
 }
 
@@ -153,7 +153,7 @@ function sayVoters({ nodes, voters }: EventPayloads['votes-counted-again'], plan
 function sayMovedVote({ from, to }: EventPayloads['vote-moved'], plan: Plan): Sentence {
   return {
     text: `${from} loses its vote, and ${voterName(plan, to)} gains one`,
-    why: `${from} is leaving cleanly, so dynamic quorum can adjust the votes before the node stops.`,
+    why: `${from} is being stopped cleanly, so dynamic quorum can adjust the votes before the node leaves the cluster.`,
   };
 }
 
@@ -164,7 +164,7 @@ function isShare({ scenario }: Plan, decider: string): boolean {
 function describeVoteCount({ node, votes, of }: EventPayloads['votes-counted']): string {
   if (votes === 0) return `No node in ${node}’s partition has a vote`;
   return of === 1
-    ? `${node} has the only vote in the cluster`
+    ? `${node} is the only node that has a vote`
     : votes === 1
       ? `${node} has only 1 of the ${of} votes`
       : `${node}’s partition has ${votes} of the ${of} votes`;
@@ -187,11 +187,11 @@ function challengeReason(
   const wait = describeDuration(waitMs);
   switch (by) {
     case 'reset':
-      return `${node} resets the SCSI bus to clear the disk’s reservation, and then waits ${wait}. If the owner is still running, it reserves the disk again within ${describeReservationRenewalPeriod(plan)}.`;
+      return `${node} resets the SCSI bus to clear the disk’s reservation, and then waits ${wait}. If the node that owns the disk is still running, that node reserves the disk again within ${describeReservationRenewalPeriod(plan)}.`;
     case 'registration':
-      return `${node} claims the disk by registering a reservation key. If the owner is still running, it removes the key and keeps the disk. The simulation assumes that the owner checks for keys every ${describeReservationRenewalPeriod(plan)}, and that ${node} checks its key after ${wait}.`;
+      return `${node} tries to claim the disk by registering a reservation key. If the node that owns the disk is still running, that node removes the key and keeps the disk. The simulation assumes that the owner looks for new keys every ${describeReservationRenewalPeriod(plan)}, and that ${node} waits ${wait}.`;
     case 'lock':
-      return `The first node to lock the witness gets its vote. ${node} waits ${wait} so that the current owner of the witness can try first.`;
+      return `The witness’s vote goes to the first node that locks the witness. ${node} waits ${wait} to give the current owner a chance to lock it first.`;
   }
 }
 
@@ -215,7 +215,7 @@ function refusalReason(
   if (reason === 'failed')
     return `After marking the witness as failed, the cluster waits ${describeDuration(plan.scenario.parameters.witnessRetryPeriod)} before it tries to reconnect, even if the ${remoteWitnessTypeOf(plan.scenario).storeName} becomes available sooner.`;
   if (reason === 'outdated')
-    return `The cluster kept running without ${node}. The sequence number on the witness shows that the node’s cluster configuration is out of date. The cluster log records error 5925.`;
+    return `The cluster kept running without ${node}, so the cluster configuration on ${node} is out of date. The node detects this from the sequence number on the witness. The cluster log records error 5925.`;
   if (reason === 'unreachable')
     return `Without ${isShare(plan, disk) ? 'the witness’s vote' : 'this disk'}, ${node} does not have quorum, so its cluster service must stop.`;
   return why;
@@ -254,10 +254,10 @@ function forcedReason({ node, others }: EventPayloads['quorum-forced'], plan: Pl
       : `${starts}${joins}.`;
   }
   if (usesFixQuorumSwitch(plan))
-    return `${starts}. The cluster service starts with the /fixquorum switch, which prevents other nodes from joining. Only the cluster IP address and cluster name come online. The simulation does not show those two resources.`;
+    return `${starts}. The cluster service starts with the /fixquorum switch, which prevents other nodes from joining. All resources stay offline except the cluster IP address and cluster name, which the simulation does not show.`;
   return joining.length > 0
-    ? `${starts}. The /forcequorum switch lists the nodes that are allowed in the cluster. Only ${describeList(joining)} can join.`
-    : `${starts}. No other node can join, because the /forcequorum switch lists only ${node}.`;
+    ? `${starts}. Only the nodes specified with the /forcequorum switch can join: ${describeList(joining)}.`
+    : `${starts}. No other node can join, because ${node} is the only node specified with the /forcequorum switch.`;
 }
 
 export const quorumEventMessages = {
@@ -277,7 +277,7 @@ export const quorumEventMessages = {
   },
   'witness-brought-online': ({ values }, plan) => ({
     text: `You bring ${quorumResourceName(plan, values.witness)} online`,
-    why: 'The cluster tries to connect to the witness immediately, instead of waiting for the next automatic retry.',
+    why: 'The cluster tries to bring the witness online now, instead of waiting for the next automatic attempt.',
   }),
   'quorum-challenged': {
     logged: ({ values }) => (values.by === 'reset' ? [1209] : []),

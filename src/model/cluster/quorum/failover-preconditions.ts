@@ -24,7 +24,7 @@ const MEMBERSHIP_PRECONDITIONS: readonly FailoverPrecondition[] = [
   {
     during: ['regrouping'],
     words: 'Regrouping is complete',
-    short: 'regroup done',
+    short: 'regrouped',
     activity: 'regrouping',
   },
 ];

@@ -58,7 +58,7 @@ export function isShareLocked(plan: Plan, { nodes, witnessHolder }: World): bool
 function describeOwnerPriority(plan: Plan): string {
   return isLockedAtRest(plan)
     ? 'This node already holds the lock on the witness.'
-    : 'This node owns the witness resource, so it skips the arbitration delay.';
+    : 'This node already owns the witness resource, so it locks the witness without the usual arbitration delay.';
 }
 
 export function describeWitnessLockAvailability(plan: Plan): string {

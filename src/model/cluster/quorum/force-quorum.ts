@@ -55,7 +55,7 @@ export function forceQuorum(
   if (others.length > 0 && usesFixQuorumSwitch(plan))
     return createRefusal(
       'forced-alone',
-      'Specify only one node. This cluster uses a quorum disk, so forcing quorum (/fixquorum) starts the cluster on one node and prevents other nodes from joining.',
+      'You can force quorum on only one node, because this cluster uses a quorum disk. The /fixquorum switch starts the cluster on that node and prevents other nodes from joining.',
     );
   const isAlone = world.nodes.every((other) => other.service.value === 'stopped');
   const why = eventReasonForUserAction(

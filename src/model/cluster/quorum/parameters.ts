@@ -13,7 +13,7 @@ export const quorumParameters = {
     windowsServer2008: {
       default: 6_000,
       confidence: 'assumption',
-      note: 'On Windows Server 2008 and later, a node that wants to take over a disk first registers a reservation key on it. The node then waits for this delay before it tries to reserve the disk. The simulation assumes that the delay gives the current owner two chances to remove the key and keep the disk.',
+      note: 'On Windows Server 2008 and later, a node that wants to take over a disk first registers a reservation key on it. This parameter sets how long the node then waits before it tries to reserve the disk. The current owner keeps the disk if it removes the key in time. The simulation assumes that the owner checks for keys twice during the wait.',
     },
   },
   arbitrationOnlineDelay: {
@@ -28,7 +28,7 @@ export const quorumParameters = {
       default: 7_000,
       confidence: 'reported',
       source: SOURCES.arbitrate2012,
-      note: 'According to the documentation for Windows Server 2012, arbitration adds a delay of 7 s. The simulation assumes the same delay for Windows Server 2008.',
+      note: 'According to Microsoft, arbitration delays a failover by 7 s on Windows Server 2012. The simulation assumes the same delay for Windows Server 2008.',
     },
   },
   arbitrationTimeMax: {
@@ -58,7 +58,7 @@ export const quorumParameters = {
       default: 6_000,
       confidence: 'reported',
       source: SOURCES.arbitrationDelay2012,
-      note: 'This is the ArbitrationDelay property. The delay lets the owner of the witness try to lock it first. The default is documented for Windows Server 2012, and the simulation assumes the same default for Windows Server 2008.',
+      note: 'This is the ArbitrationDelay property. The delay gives the node that owns the witness the first chance to lock it. The default is documented for Windows Server 2012, and the simulation assumes the same default for Windows Server 2008.',
     },
   },
   witnessIsLockedAtRest: {
@@ -72,7 +72,7 @@ export const quorumParameters = {
       default: 0,
       confidence: 'reported',
       source: SOURCES.patched,
-      note: 'When this setting is off, a node locks the file share only when it needs the witness’s vote. The node then increments a sequence number on the share. If a node tries to lock the share and finds a higher sequence number than its own, it stops its cluster service (error 5925). This behaviour was observed on a recent version of Windows Server, and the simulation assumes that it applies to Windows Server 2008 and later.',
+      note: 'When this setting is off, a node locks the file share only when it needs the witness’s vote. The node then increments a sequence number on the share. Another node can use this number to detect that its cluster configuration is out of date, in which case it stops its cluster service (error 5925). This behaviour was observed on a recent version of Windows Server, and the simulation assumes that it applies to Windows Server 2008 and later.',
     },
   },
   witnessRestartAllowance: {

@@ -22,7 +22,7 @@ const stepDuration = optional(durationInRangeSchema(1, 86_400_000));
 const startFailureSchema = strictMappingSchema('a start failure', {
   reason: [
     oneOf(START_FAULT_NAMES),
-    'The reason that the resource fails to start. Use "object-deleted" or "no-rights" for a network name, "taken" for an IP address, and "fails" or "hangs" for a service.',
+    'Why the resource fails to start. The valid values depend on the resource type. A network name accepts "object-deleted" or "no-rights". An IP address accepts "taken" (already in use). A service accepts "fails" or "hangs".',
   ],
   on: [
     optionalIdListSchema('node'),
@@ -60,7 +60,7 @@ const resource = strictMappingSchema('a resource', {
   ],
   'affects-group': [
     optional(booleanSchema),
-    'Set to true to fail over the group if the resource cannot be restarted. For Exchange resources, the default comes from the "databaseAffectsGroup" or "exchangeServicesAffectGroup" parameter. For other resources, the default is true.',
+    'Set to true to fail over the group if the resource cannot be restarted. The default comes from the "databaseAffectsGroup" parameter for mailbox databases, and from "exchangeServicesAffectGroup" for Exchange services. For other resources, the default is true.',
   ],
   restart: [
     optional(booleanSchema),
@@ -145,7 +145,7 @@ export const groupSchema = strictMappingSchema('a group', {
   ],
   'failover-period': [
     failoverPolicySchema('failover-period'),
-    'How long each failover counts towards the group’s failover limit. Specify a duration, such as 6h.',
+    'The period during which failovers are counted towards the group’s failover limit. Specify a duration, such as 6h.',
   ],
   resources: [nonEmptyListSchema('resources', resource), 'The resources in the group.'],
 });

@@ -76,7 +76,7 @@ export const scenarioSchema = strictMappingSchema('a scenario', {
   ],
   start: [
     durationSchema,
-    'The start time of each run in the "try" list, such as 1m. Readers can choose a different start time.',
+    'How long the cluster runs normally before an entry in the "try" list starts, such as 1m. Readers can choose a different time.',
   ],
   parameters: [
     mapping('a mapping of parameter names to values'),
@@ -95,7 +95,7 @@ export const scenarioSchema = strictMappingSchema('a scenario', {
   ],
   'without-vote': [
     optional(idSchema),
-    'The ID of the node that loses its vote when dynamic quorum needs an odd number of votes. Defaults to the last node. Requires Windows Server 2016 or later.',
+    'The ID of the node whose vote dynamic quorum removes to keep the total number of votes odd. Defaults to the last node. Requires Windows Server 2016 or later.',
   ],
   feeds: [optional(nonEmptyListSchema('feeds', powerFeedSchema)), 'The list of power feeds.'],
   switches: [
@@ -141,7 +141,7 @@ export const scenarioSchema = strictMappingSchema('a scenario', {
   ],
   try: [
     optional(nonEmptyListSchema('"try" entries', scriptedRunSchema)),
-    'The runs that readers can play. Each run is a named sequence of actions. The first run in the list is the default.',
+    'A list of named action sequences, called runs, that readers can play back. The first one is the default.',
   ],
 });
 

@@ -61,7 +61,7 @@ export const passiveCopyExpectationSchemaEntries = {
   ],
   mailLost: [
     count,
-    'The number of messages that were permanently lost when the passive copy was activated.',
+    'The number of email messages that were permanently lost when the passive copy was activated.',
   ],
   editsLost: [
     count,
@@ -69,7 +69,7 @@ export const passiveCopyExpectationSchemaEntries = {
   ],
   purgeInCopyDatabase: [
     optional(booleanSchema),
-    'Whether the passive copy has replayed the permanent deletion of the mailbox.',
+    'Whether the passive copy has replayed the log that records the mailbox deletion.',
   ],
 } as const;
 
