@@ -110,7 +110,7 @@ export function FailureDiagnosis(props: FailureDiagnosisProps): VNode {
     if (found) return setSuspect(found);
     const text = settingsCausingAnyFailure(documented, answers).some(isOnPage)
       ? 'This step did not cause the failure that you are investigating. However, it contains a mistake that causes a different test to fail.'
-      : 'This step did not cause the failure, so you do not need to change it for this test.';
+      : 'This step did not cause the failure. You can pass this test without changing it.';
     setFeedback({ ...feedback, [page.id]: text });
   };
   return (

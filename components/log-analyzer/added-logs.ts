@@ -16,7 +16,7 @@ export interface AddedLog {
   readonly isRestored?: true;
 }
 
-export const LOG_TOO_LONG_MESSAGE = `You can paste at most ${MAX_LOG_LENGTH.toLocaleString('en-GB')} characters. Save the text as a file, and then add that file to this page.`;
+export const LOG_TOO_LONG_MESSAGE = `You can paste at most ${MAX_LOG_LENGTH.toLocaleString('en-GB')} characters. To analyse a longer log, save it as a file, and then add the file to this page.`;
 
 /** Keeps the added logs. Files are read one at a time in a worker, to limit memory use. */
 export class AddedLogStore {

@@ -50,7 +50,7 @@ function showMatchSummary(
 ): void {
   const more =
     missing.length > 0
-      ? ` Also look for ${describeEvidenceList(missing.slice(0, 4))}, which this cause produces in the simulation.`
+      ? ` To confirm it, search your logs for ${describeEvidenceList(missing.slice(0, 4))}, which the simulation also logs.`
       : '';
   element
     .querySelector('summary small')

@@ -17,7 +17,7 @@ import type { AnalysisProgress } from './use-analysis.ts';
 
 function describeProgress(progress: AnalysisProgress): string {
   if (progress === 'failed')
-    return 'The analysis stopped because of an error. Check your connection and reload the page.';
+    return 'The analysis could not be completed. Check your internet connection and reload the page.';
   return progress === 'starting' || progress.rows.length < progress.rowCount
     ? 'Simulating failures…'
     : describeTotals(progress.rows);
@@ -33,7 +33,7 @@ function Recommendations({
     return (
       <p>
         {rows.some(isLasting)
-          ? 'No changes are recommended. Each simulated change either did not prevent any outage that needs manual recovery, or made another failure worse.'
+          ? 'No changes are recommended. None of the simulated changes removed the need for a manual recovery without making another outage worse.'
           : 'The cluster already survives every simulated failure, so no changes are needed.'}
       </p>
     );

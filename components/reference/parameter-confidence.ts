@@ -17,14 +17,14 @@ export const CONFIDENCE_LEVELS: Readonly<Record<SourceConfidenceLevel, Confidenc
   },
   reported: {
     mark: '◐',
-    name: 'Reported',
+    name: 'Indirect source',
     meaning:
       'The value comes from a secondary source, or from documentation for a similar version.',
   },
   derived: {
     mark: '◇',
     name: 'Derived',
-    meaning: 'The value is calculated from other, documented figures.',
+    meaning: 'The value is calculated from documented figures.',
   },
   assumption: {
     mark: '○',

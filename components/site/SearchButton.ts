@@ -3,7 +3,7 @@ import { isSlashShortcutEnabled } from './SearchShortcut.ts';
 /** Button labels for a failed search load. `old` means that the site has since been redeployed. */
 const LOAD_FAILURE_LABELS = {
   old: 'Reload the page to search',
-  offline: 'Search is unavailable offline',
+  offline: 'Search needs an internet connection',
 } as const;
 
 async function diagnoseLoadFailure(index: URL): Promise<keyof typeof LOAD_FAILURE_LABELS> {

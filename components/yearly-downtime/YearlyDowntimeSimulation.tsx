@@ -179,7 +179,7 @@ const TABLE_ROWS: readonly (readonly [string, (row: ClusterPlotData) => string |
   ...AVAILABILITY_NINES_COLUMN_RANGES.map(
     ({ range, from, to }) =>
       [
-        `Simulated years with ${range} availability`,
+        `Simulated years in which availability was ${range}`,
         ({ heights }: ClusterPlotData) =>
           heights.slice(from, to).reduce((sum, height) => sum + height, 0),
       ] as const,

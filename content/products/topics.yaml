@@ -160,7 +160,7 @@
       subject: Exchange 2007 cluster continuous replication
 
 - id: write-stalls
-  title: Blocked writes when a replica fails
+  title: Effect of a replica failure on writes
   question: How long does the primary wait for a failed replica?
   description: >-
     A primary that waits for a replica to acknowledge each write stalls when that replica fails,
@@ -216,7 +216,7 @@
       product: exchange-dag
 
 - id: rejoining
-  title: Rejoining the old primary
+  title: How the old primary rejoins
   question: What happens when the old primary returns?
   description: >-
     The old primary may have writes that the new primary never received. Some products discard those

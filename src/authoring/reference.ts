@@ -16,7 +16,7 @@ export const PROPERTY_DESCRIPTIONS: Readonly<Record<PropertyName, string>> = {
   FailoverThreshold:
     'The maximum number of times that a group can fail over within FailoverPeriod. After this limit is reached, another failure leaves the group in the failed state. The special value 4294967295 sets the limit to the number of nodes minus one.',
   FailoverPeriod:
-    'How long each failover of a group counts towards FailoverThreshold. Specify a duration in whole hours, such as 6h.',
+    'The period during which a group’s failovers are counted towards FailoverThreshold. Specify a duration in whole hours, such as 6h.',
   AutoFailbackType:
     'Controls whether a group fails back to a preferred owner. Specify "prevent" or "allow".',
   FailbackWindowStart:
@@ -57,7 +57,7 @@ export const RUN_METRIC_DESCRIPTIONS: Readonly<Record<RunMetricName, string>> = 
   services:
     'The time taken to start or stop the Information Store and System Attendant services. This includes the time to mount or dismount a database. A mount that needs recovery is counted separately.',
   recovery:
-    'The time taken to recover and mount a database. Recovery means restoring a backup or replaying logs.',
+    'The time taken to recover a database (by restoring a backup or replaying logs) and mount it.',
   clients:
     'The time needed for clients to reconnect and for mail delivery to resume after the service is restored.',
   'messages-lost':
@@ -68,7 +68,7 @@ export const RUN_METRIC_DESCRIPTIONS: Readonly<Record<RunMetricName, string>> = 
   owner:
     'The node that owns the group. If the group is offline, the value is the last owner. If all nodes are down, the value is "none".',
   service:
-    'The service status that clients see: "online", "degraded" (some databases are unavailable), "recovering" (resources are starting, but no database is available yet) or "down". If clients cannot reach the server, the status is "down" even if the group is online.',
+    'The service status that clients see: "online", "degraded" (some databases are unavailable), "recovering" (resources are starting, but no database is available yet) or "down". If clients cannot reach the server, the status is always "down".',
   instant: 'The time since the first action, in the format m:ss or h:mm:ss.',
   'copy-status':
     'The status of the passive copy, as reported by Get-StorageGroupCopyStatus. If the scenario has several passive copies, the status of the first copy is shown.',
@@ -81,7 +81,7 @@ export const RUN_METRIC_DESCRIPTIONS: Readonly<Record<RunMetricName, string>> = 
   'mail-sent-again':
     'The number of missing messages that Hub Transport servers redelivered after the passive copy was activated.',
   'mail-lost':
-    'The number of messages that were permanently lost when the passive copy was activated.',
+    'The number of email messages that were permanently lost when the passive copy was activated.',
   'edits-lost':
     'The number of mailbox changes, such as saved drafts and new appointments, that were permanently lost when the passive copy was activated.',
   reseed:

@@ -34,7 +34,7 @@ export const FAILURE_RATES = {
     name: 'Information Store crash',
     perYear: 3,
     confidence: 'assumption',
-    note: 'The Information Store process crashes three times a year. In a cluster, the process is restarted automatically. On a standalone server, an administrator must restart it.',
+    note: 'The simulation assumes that the Information Store process crashes three times a year. A cluster restarts the process automatically. On a standalone server, an administrator must restart it.',
   },
   cable: {
     name: 'Network cable failure',
@@ -77,7 +77,7 @@ export const FAILURE_RATES = {
     perYear: 0.03,
     confidence: 'reported',
     source: schroeder,
-    note: 'The study found that annual disk replacement rates of 2% to 4% were common, and that some systems reached 13%. The simulation assumes that the disks are not mirrored. A mirrored volume would fail less often.',
+    note: 'In the cited study, 2% to 4% of disks were commonly replaced each year, and up to 13% in some systems. The simulation assumes that the disks are not mirrored. A mirrored volume would fail less often.',
   },
   witness: {
     name: 'Witness failure',

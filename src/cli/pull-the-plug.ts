@@ -6,7 +6,7 @@ import { simulateAndPrint } from './simulate/simulate-and-print.ts';
 import { parseStartOptions } from './start/options.mjs';
 
 const usage = `pull-the-plug [--port N] [--host ADDRESS]
-    Serves the site. The default address is 127.0.0.1:4321, or the next free port.
+    Serves the site, by default at 127.0.0.1:4321. If that port is in use, the next free port is used.
 pull-the-plug simulate SCENARIO|FILE [options]
     Runs a simulation in the terminal. Use --help to see the options or --list to see the scenarios.`;
 

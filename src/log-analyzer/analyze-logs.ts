@@ -155,7 +155,7 @@ function describeWeakRanking([best, next]: readonly RankedCause[]): string | und
 
 function describeNoEvents(logs: readonly ParsedLog[]): string {
   return logs.some(({ isAboutClusters }) => isAboutClusters)
-    ? 'The text appears to be about a cluster, but it contains no event that this page recognises.'
+    ? 'The text appears to come from a cluster, SQL Server or Exchange, but the log analyser did not recognise any events in it.'
     : 'The text contains no cluster event ID or error number, such as 1135 or 19407.';
 }
 

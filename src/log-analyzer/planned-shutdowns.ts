@@ -172,8 +172,8 @@ export function findPlannedShutdowns(
     );
     statements.push(
       canCompare
-        ? 'The log also contains errors that the log analyser cannot link to the deliberate shutdown or failover.'
-        : 'The logs show a deliberate shutdown or failover. The time zones of the logs are unknown, so the log analyser cannot tell whether the errors came before or after it.',
+        ? 'The log also contains errors that may be unrelated to the deliberate shutdown or failover.'
+        : 'The logs show a deliberate shutdown or failover. They also contain errors. The log analyser cannot tell which came first, because the time zones of the logs are unknown.',
     );
   } else if (stops.length === 0 ? untimedStops.length > 0 && hasFailures : hasUntimedFailures) {
     statements.push(

@@ -22,7 +22,7 @@ export const EVIDENCE_LEVEL_LABELS: Readonly<
   },
   'source-code': { label: 'From source code', meaning: 'Based on the product’s source code.' },
   reported: {
-    label: 'Reported',
+    label: 'Unofficial source',
     meaning:
       'Users or third-party articles report this behaviour, but the documentation does not confirm it.',
   },

@@ -94,7 +94,9 @@ describe('simulate options', () => {
   test('the output explains an --until time that is before the first action', () => {
     const { code, output } = runSimulate('scc-two-nodes --until 10s');
     expect(code).toBe(0);
-    expect(output).toContain('The run stopped at 10s, before the first action at 60.2s.');
+    expect(output).toContain(
+      'The simulation ended at 10s, so no actions ran. The first action is scheduled for 60.2s.',
+    );
     expect(output).toContain('Expected results (checked against the whole run');
   });
 

@@ -39,7 +39,7 @@ test('a share link is copied only if it can be opened, and a run too long to sha
   expect(copied.every((link) => parseShareLink(plan, link).actions !== null)).toBe(true);
   expect(notices[0]?.textContent).toBe('Link copied. It opens the simulation at this point.');
   expect(notices.at(-1)?.textContent).toMatch(
-    /^This run is too long to share\. Its link would need 2/,
+    /^This simulation has too many actions to share\. The link would be 2/,
   );
 });
 

@@ -65,7 +65,7 @@ test('an offset from before a daylight saving change is used only if a matching 
   const errorLog = adjustment('2026-09-14 01:00:00', '2:00') + lease('2026-11-20 04:05:12');
   const apart = analyze(errorLog + lost('2026/11/20-03:00:00'));
   expect(apart.times).toContain('1135 03:00:00 UTC N2');
-  expect(apart.warnings).toContain('these timestamps may use UTC+1');
+  expect(apart.warnings).toContain('may have changed the offset to UTC+1');
   expect(analyze(errorLog + lost('2026/11/20-03:05:11')).times[0]).toBe('1135 04:05:11 N2');
 });
 

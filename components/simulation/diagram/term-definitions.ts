@@ -5,7 +5,8 @@ const TERM_DEFINITIONS: Readonly<Partial<Record<string, string>>> = {
   'power plug': 'The plug icon shows whether the server has power.',
   heartbeat: 'A heartbeat is a message that each node sends regularly to show that it is running.',
   'all resources': 'Users can reach this service only while all of its resources are online.',
-  'failover conditions': 'This node takes over only when all of these conditions are met.',
+  'failover conditions':
+    'A failover to this node happens only when all the listed conditions are met.',
   site: 'A site is a location, such as a datacentre, that can fail or be disconnected as a whole.',
 
   'active copy': 'The active copy of a database is mounted and serves users.',
@@ -16,10 +17,11 @@ const TERM_DEFINITIONS: Readonly<Partial<Record<string, string>>> = {
     'A transaction log records new messages (●) and other changes to mailboxes (■), such as a saved draft.',
   'current log': 'The current log is still being written, and cannot be copied until it is closed.',
   'log at risk':
-    'This data is at risk because it has not reached the passive copy (messages marked ○ can be redelivered).',
+    'This data has not reached the passive copy, so if it is lost, only the messages marked ○ can be redelivered.',
   'lost log': 'This log was not copied before the failover, so the changes marked ✕ are lost.',
-  'damaged log': 'A damaged log fails inspection, which stops replication.',
-  'damaged page': 'A damaged page is a corrupt part of the database file, in this copy only.',
+  'damaged log':
+    'Replication stops when Exchange inspects a copied log and finds that it is damaged.',
+  'damaged page': 'Part of this database file is corrupt, but other copies are not affected.',
   'copy status':
     'The copy status shows whether replication is keeping the passive copy up to date.',
   'copy step': 'The Replication service copies each log after the active copy has closed it.',
@@ -35,11 +37,11 @@ const TERM_DEFINITIONS: Readonly<Partial<Record<string, string>>> = {
   commits:
     'The primary replica sends each commit to the secondaries, and each synchronous secondary acknowledges it.',
   'lease timeout':
-    'The primary replica stops accepting writes if its lease is not renewed within half of the LeaseTimeout value.',
+    'The primary replica stops accepting writes if its lease is not renewed in time (the limit is half of LeaseTimeout).',
   'session timeout':
     'A replica disconnects from a partner that does not respond within this timeout.',
   'heartbeat timeout':
-    'The cluster declares a node down when its missed heartbeats reach the threshold (Windows Server 2016 and later wait one extra interval).',
+    'The cluster declares a node down after a set number of missed heartbeats (plus one heartbeat interval on Windows Server 2016 and later).',
   'health timeout':
     'If the cluster receives no health data from SQL Server within this timeout, it considers SQL Server to have failed.',
 };

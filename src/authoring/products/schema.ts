@@ -36,7 +36,7 @@ const TIMING_SCHEMA = strictMappingSchema('a timing', {
   detection: [chartDuration, 'The product’s default failure detection time, such as 30s.'],
   measuredDetection: [
     optional(chartDuration),
-    'The detection time measured in a test. Omit this key if the measured time matches the "detection" key.',
+    'The detection time measured in a test. Omit this key if the measured time equals the value of "detection".',
   ],
   writesResume: [
     optional(chartDuration),
@@ -75,7 +75,7 @@ const ANSWER_SCHEMA = strictMappingSchema('an answer', {
   procedure: [optional(articleLink), 'A link to the full procedure in an article.'],
   evidence: [
     oneOf(EVIDENCE_KINDS),
-    `The type of evidence for the answer: ${EVIDENCE_KINDS.map((kind) => `"${kind}"`).join(', ')}.`,
+    `The type of evidence that supports the answer. Specify one of these values: ${EVIDENCE_KINDS.map((kind) => `"${kind}"`).join(', ')}.`,
   ],
   source: [sourceUrl, 'The URL of the main source.'],
   moreSources: [optionalListSchema('URLs', sourceUrl), 'The URLs of any other sources.'],
@@ -111,7 +111,10 @@ export const PRODUCT_SCHEMA = strictMappingSchema('a product', {
     ),
     'The product version that you checked the answers against.',
   ],
-  versionNote: [optional(nonEmptyTextSchema), 'A note about other versions or components.'],
+  versionNote: [
+    optional(nonEmptyTextSchema),
+    'A note about versions or components that the "version" key does not cover.',
+  ],
   also: [
     optionalListSchema('names', nonEmptyTextSchema),
     'Additional search terms for the product.',
@@ -125,7 +128,7 @@ export const PRODUCT_SCHEMA = strictMappingSchema('a product', {
   ],
   logMessages: [
     optionalListSchema('log messages', LOG_MESSAGE_SCHEMA),
-    'Common log and error messages.',
+    'Common error messages and log entries.',
   ],
 });
 
@@ -136,15 +139,15 @@ const TOPIC_SIMULATION_SCHEMA = strictMappingSchema('a simulation', {
   ],
   link: [
     articleLink,
-    'A link to the article or section that contains the simulation, or a share link that opens it.',
+    'A link to the article or section that contains the simulation, or a link copied with the simulation’s Share button.',
   ],
   subject: [
     nonEmptyTextSchema,
-    'The system that is simulated. This text completes the sentence "Simulates …".',
+    'The name of the simulated system. The page displays it after the word "Simulates".',
   ],
   product: [
     optional(nonEmptyTextSchema),
-    'The name of the file in content/products that describes the simulated product. Omit this key if the product has no such file.',
+    'The name of the simulated product’s file in content/products. Omit this key if the product has no file.',
   ],
   productPageOnly: [
     optional(booleanSchema),

@@ -205,7 +205,7 @@ interface ComparisonResult {
   readonly articleEntries: readonly ImportReportEntry[];
 }
 
-const MISSING_TEXT_MESSAGE = 'Text from the original post is missing from the article';
+const MISSING_TEXT_MESSAGE = 'The converted article is missing text from the original post';
 const UNCONVERTED_MESSAGE = 'Markup was not converted and will appear as plain text';
 
 /**

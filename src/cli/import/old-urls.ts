@@ -219,9 +219,9 @@ interface KnownMetadata {
 }
 
 const CANNOT_REDIRECT_MESSAGE =
-  'This site cannot redirect the old URL; set up a redirect on your web host';
+  'The built site cannot include a redirect for this URL. Set up the redirect on your web host';
 const UNKNOWN_URL_MESSAGE =
-  'The old URL could not be determined; import the post from its original location in the old site, or add the URL to "aliases" in the article';
+  'The post’s old URL could not be determined. Import the post from its original folder in the old site, or add the URL to "aliases" in the front matter';
 
 const textAt = ({ frontMatter }: Post, ...keys: readonly string[]): string | undefined =>
   keys

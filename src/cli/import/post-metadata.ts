@@ -182,9 +182,9 @@ function authorsOf(post: Post): string[] {
 
 const MESSAGES = {
   hidden: 'Imported as a draft because the original post is not public',
-  ends: 'The post has an expiry date, but imported articles do not expire; remove the article manually on that date',
+  ends: 'The original post has an expiry date, but the imported article will not expire. Remove the article manually on that date',
   ahead: 'The post has a future date and will not be published until that date',
-  undated: 'The post has no readable date, so today’s date was used',
+  undated: 'The post’s date is missing or invalid, so it was set to today’s date',
 } as const;
 
 /** Reads a post's metadata from the front matter keys that its generator uses. */

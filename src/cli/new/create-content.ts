@@ -80,12 +80,12 @@ interface NewContentContext extends Omit<ArticleTemplateValues, 'title'> {
 }
 
 function articleSteps(path: string, slug: string): string {
-  return `Created ${path} as a draft. To publish it, remove "draft: true".
+  return `Created ${path} as a draft. To publish it, remove "draft: true" from the file.
 
 Next steps:
   1. Write the article. For the syntax, see /authors/ on the site.
-  2. Preview it at /articles/${slug}/: npm run dev
-  3. Check it for errors: npm run check:content`;
+  2. To preview it, run "npm run dev" and open /articles/${slug}/.
+  3. To check it for errors, run "npm run check:content".`;
 }
 
 function scenarioSteps(path: string, slug: string): string {

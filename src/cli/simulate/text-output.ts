@@ -85,7 +85,7 @@ function formatEarlyStop({ run, hasTimeLimit }: SimulationResult): string[] {
   if (!hasTimeLimit || !first || run.end >= first.at) return [];
   const until = formatDuration(run.end);
   return [
-    `The run stopped at ${until}, before the first action at ${formatDuration(first.at)}.`,
+    `The simulation ended at ${until}, so no actions ran. The first action is scheduled for ${formatDuration(first.at)}.`,
     '--until is measured from the beginning of the scenario. To measure from the first action,',
     'put "+" before the time, such as --until +10s.',
     '',

@@ -51,7 +51,7 @@ export const AVAILABILITY_GROUP_EFFECTS: StatedCauses = {
     title: 'The group reached its failover limit',
     meaning:
       'The group exceeded its failure limit (the “Maximum failures in the specified period” setting), so the cluster left it in the failed state.',
-    next: 'Find out why the group kept failing, and then bring it online manually. Raising the limit allows more failovers but does not fix the underlying problem.',
+    next: 'Find out why the group kept failing, and then bring it online manually. Raising the group’s failure limit allows more failovers but does not fix the underlying problem.',
     source: SQL_NO_FAILOVER,
   },
   listener: {
@@ -93,7 +93,7 @@ export const AVAILABILITY_GROUP_EFFECTS: StatedCauses = {
     title: 'A forced failover was requested',
     meaning:
       'The log entry does not show whether the failover succeeded. A successful forced failover suspends data movement and can cause data loss.',
-    next: 'Check whether the statement returned an error, and which replica is now primary. If the failover succeeded, save any changes that did not reach the new primary replica. Resuming data movement discards those changes.',
+    next: 'Check whether the statement returned an error, and which replica is now primary. If the failover succeeded, the other replicas might have changes that the new primary replica lacks. Save those changes before you resume data movement, which discards them.',
     source: SQL_FORCED_FAILOVER,
   },
   suspended: {
@@ -102,7 +102,7 @@ export const AVAILABILITY_GROUP_EFFECTS: StatedCauses = {
     title: 'Data movement for a database was suspended',
     meaning:
       'While data movement is suspended, the secondary database falls behind and the primary database cannot truncate its log. The message gives the reason, such as `SUSPEND_FROM_USER` (an administrator’s request) or `SUSPEND_FROM_REDO` (a redo failure).',
-    next: 'If a failover was forced, first save any changes that did not reach the new primary replica, because resuming data movement discards them. Fix any error that was logged just before this message. Then run `ALTER DATABASE … SET HADR RESUME` on the replica where the database is suspended.',
+    next: 'Fix any error that was logged just before this message. After a forced failover, save any changes that exist only in the suspended database, because the next step discards them. Then run `ALTER DATABASE … SET HADR RESUME` on the replica where the database is suspended.',
     source: RESUME_DATABASE,
   },
   'replica-unreachable': {
@@ -123,7 +123,7 @@ export const AVAILABILITY_GROUP_EFFECTS: StatedCauses = {
     evidenceKeys: ['35206'],
     title: 'The connection between two replicas timed out',
     meaning:
-      'The other replica did not respond within the session timeout, which is 10 seconds by default. The replica may have been stopped, overloaded or in the resolving role. A network failure can also cause the timeout.',
+      'The other replica did not respond within the session timeout, which is 10 seconds by default. It may have been offline, overloaded or in the RESOLVING state. A network failure can also cause the timeout.',
     next: 'On the other replica, check the ERRORLOG, the processor load and the worker thread usage at the time of the timeout. Then check the network.',
     source: SQL_TIMEOUTS,
     followsStop: true,

@@ -132,7 +132,7 @@ export const CLUSTER_CAUSES: StatedCauses = {
     evidenceKeys: ['1557', '1558', '1562', '1563', '1564', '1573'],
     title: 'A node could not use the witness',
     meaning:
-      'The node cannot count the witness’s vote towards quorum. The witness was unreachable, was held by another node, or refused access.',
+      'The node cannot count the witness’s vote towards quorum. Either the node could not reach the witness, access was denied, or another node had locked the witness.',
     next: 'Check that each node can reach the witness. For a file share witness, also check that the cluster name object (CNO) has the required permissions on the share.',
     source: CLUSTER_EVENTS,
   },

@@ -44,7 +44,7 @@ export const EXCHANGE_CAUSES: StatedCauses = {
       /(?:jet_?err(?:or)?|mapiexception)(?:logfilecorrupt|logreadverifyfailure|logcorrupt|checkpointcorrupt)|(?:ec ?= ?|error:? \(?|err = )-(?:501|612|533)\b/,
     title: 'An Exchange log or checkpoint file is corrupt',
     meaning:
-      'The database engine could not read a transaction log or checkpoint file, so a recovery or backup can fail.',
+      'The database engine could not read a transaction log file or a checkpoint file. As a result, database recovery or a backup might fail.',
     next: 'Check the logs with `eseutil /ml` and the checkpoint file with `eseutil /mk`. Then check the storage and the antivirus exclusions. Do not delete any transaction logs.',
     source: ESE_ERRORS,
   },
@@ -85,7 +85,7 @@ export const EXCHANGE_CAUSES: StatedCauses = {
     evidenceKeys: ['witness-access'],
     title: 'Exchange cannot manage the witness server',
     meaning:
-      'Exchange could not create or reach the witness share, usually because of missing permissions or a firewall.',
+      'Exchange could not create or reach the witness share. The usual causes are a firewall rule and missing permissions.',
     next: 'Check that the witness server’s firewall allows file sharing and WMI. If the witness server does not run Exchange, also check that its local Administrators group contains the Exchange Trusted Subsystem group.',
     source: DAGS,
   },
@@ -124,7 +124,7 @@ export const EXCHANGE_CAUSES: StatedCauses = {
       /(?:responder|recovery ?action|actionid)…forcereboot|forcereboot…(?:responder|requester)/,
     title: 'Managed Availability tried to force a restart of the server',
     meaning:
-      'An Exchange health check kept failing, so a responder (an automatic recovery component) tried to restart the server by forcing a stop error. Exchange limits how often a responder can do this, so the restart may have been skipped.',
+      'A health check kept failing, so Exchange tried to restart the server by forcing a stop error (blue screen). Exchange limits how often it does this, so the restart may have been skipped.',
     next: 'Check the `ManagedAvailability/RecoveryActionResults` event log to see which responder requested the restart and whether the restart succeeded. Then find out why the health check failed.',
     source: MANAGED_AVAILABILITY,
     isLoggedLater: true,
@@ -184,7 +184,7 @@ export const EXCHANGE_CAUSES: StatedCauses = {
     message: /exchange replication service (?:may|does) not (?:appear to )?be running/,
     title: 'The Exchange Replication service could not be reached',
     meaning:
-      'Either the Replication service is stopped or unresponsive on the server named in the message, or RPC traffic to the service is blocked.',
+      'The Replication service did not respond on the server named in the message. The service may have stopped or hung, or RPC traffic to it may be blocked.',
     next: 'Run `Test-ReplicationHealth` for the server named in the message, and check its `MSExchangeRepl` service. Then check the firewall rules and DNS name resolution between the servers.',
     source: DAG_MONITORING,
     followsStop: true,

@@ -83,7 +83,7 @@ export const HOST_CAUSES: StatedCauses = {
     evidenceKeys: ['129', '153'],
     title: 'The storage responded too slowly',
     meaning:
-      'Disk requests took many seconds, timed out or had to be retried. Slow storage can also make health checks time out.',
+      'Disk requests were very slow, timed out or had to be retried. Slow storage can also make health checks time out.',
     next: 'Check the disk latency and the storage array’s log. Also check whether a backup or snapshot was in progress.',
     source: SQL_FAILOVER,
     symptom: 'health-report-missing',
@@ -146,7 +146,7 @@ export const HOST_CAUSES: StatedCauses = {
     message: /computer has rebooted from a bugcheck/,
     title: 'Windows crashed with a stop error',
     meaning: 'The server restarted after a stop error (blue screen).',
-    next: 'Look up the stop code in the message, and analyse the memory dump.',
+    next: 'Find the stop code in the message and look up its meaning. Then analyse the memory dump.',
     source: STOP_CODES,
     symptom: 'failed-over-by-itself',
     isLoggedLater: true,

@@ -41,7 +41,7 @@ export const SQL_SERVER_CAUSES: StatedCauses = {
     evidenceKeys: ['35217', '17884'],
     title: 'SQL Server’s worker threads were exhausted or deadlocked',
     meaning:
-      'SQL Server could not start new work, usually because all its worker threads were busy or blocked. Health checks and data movement can then stall.',
+      'SQL Server could not start new tasks. This usually means that all its worker threads were busy or blocked, which can stall health checks and replication.',
     next: 'Before you increase the `max worker threads` setting, look for blocked or long-running queries and check the processor load.',
     source: sqlErrorPage(17_884),
   },
@@ -62,7 +62,7 @@ export const SQL_SERVER_CAUSES: StatedCauses = {
       /(?:\[hadrag\]|failed to run diagnostics command)…(?:does not have permission to perform this action|permission was denied|login failed for user)|login failed for user .nt authority.system/,
     unless:
       /server is in (?:script upgrade|single.user) mode|explicitly specified database|failed to open the database/,
-    title: 'The cluster lacks permissions in SQL Server',
+    title: 'The cluster’s account is missing SQL Server permissions',
     meaning:
       'The cluster uses the `NT AUTHORITY\\SYSTEM` login to check SQL Server’s health. If that login is missing or lacks permissions, the cluster cannot bring an availability group online.',
     next: 'On every replica, check that `NT AUTHORITY\\SYSTEM` has the `CONNECT SQL`, `VIEW SERVER STATE` and `ALTER ANY AVAILABILITY GROUP` permissions.',
@@ -73,7 +73,7 @@ export const SQL_SERVER_CAUSES: StatedCauses = {
     message: /anonymous logon. does not have connect permission on the endpoint/,
     title: 'The endpoint refused an anonymous connection',
     meaning:
-      'Windows did not identify the account that connected to the database mirroring endpoint. This can happen if a replica does not run under a domain account.',
+      'A connection to the database mirroring endpoint was anonymous. This can happen if a replica does not run under a domain account.',
     next: 'Do not give `NT AUTHORITY\\ANONYMOUS LOGON` access to the endpoint, because that would allow unauthenticated connections. Check whether the client address in the message belongs to a replica. If it does, run that replica under a domain account, or use certificates for the endpoints.',
     source: GROUP_CONFIGURATION,
   },
@@ -84,7 +84,7 @@ export const SQL_SERVER_CAUSES: StatedCauses = {
     title: 'A login lacks permission to connect to the endpoint',
     meaning:
       'The login named in the message does not have the `CONNECT` permission on the database mirroring endpoint.',
-    next: 'First check that the login is the account that the other replica uses. If it is, create any missing login on the replica that logged the error. Then use `GRANT CONNECT ON ENDPOINT` to give the login access.',
+    next: 'Check that the login in the error is the account that the other replica uses. If so, make sure that the login exists on the replica that logged the error. Then use `GRANT CONNECT ON ENDPOINT` to allow it to connect.',
     source: GROUP_CONFIGURATION,
     symptom: 'replica-does-not-connect',
   },
@@ -153,7 +153,7 @@ export const SQL_SERVER_CAUSES: StatedCauses = {
     title: 'Always On availability groups are not enabled',
     meaning:
       'SQL Server reports that the Always On availability groups feature is disabled on this instance.',
-    next: 'If the error appeared when you added a database file, install the latest cumulative update. For any other operation, check whether this instance should host a replica. If so, enable Always On availability groups in SQL Server Configuration Manager and restart the instance.',
+    next: 'If the error appeared when you added a database file, install the latest cumulative update. Otherwise, if this instance is meant to host a replica, enable Always On availability groups in SQL Server Configuration Manager and restart the instance.',
     source: GROUP_CONFIGURATION,
   },
   'page-corrupt': {
@@ -298,7 +298,7 @@ export const SQL_SERVER_CAUSES: StatedCauses = {
     title: 'The connection handshake between two replicas failed',
     meaning:
       'A connection reached the database mirroring endpoint, but SQL Server could not complete the login.',
-    next: 'Read the reason in the message. Check that each replica’s service account has a login on the other replica and can reach a domain controller.',
+    next: 'The error message gives the cause. Check that each replica has a login for the other replica’s service account, and that both servers can reach a domain controller.',
     source: REPLICA_DISCONNECTED,
   },
 };

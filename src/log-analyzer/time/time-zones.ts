@@ -209,7 +209,7 @@ class TimeZoneResolver {
     const possible = possibleOffsets(clock, clock.times).map(formatUtcOffset);
     const why =
       possible.length > 0
-        ? `The log gives its time zone as ${possible[0]}, but these timestamps may use ${possible[1]} because of daylight saving time`
+        ? `The log’s time zone is ${possible[0]}, but daylight saving time may have changed the offset to ${possible[1]}`
         : 'The log does not state its time zone';
     const others = this.#clocks.filter((other) => other !== clock && other.times.length > 0);
     const hasUtc = this.#instants().length > 0;

@@ -79,7 +79,7 @@ function describeTimeline(
   const [first, last] = [entries[0]?.at ?? 0, entries.at(-1)?.at ?? 0];
   const texts = [
     ...[...new Set(stating)].map((file) => `Entries in ${file} include their offset from UTC.`),
-    offset !== undefined && `The timeline is shown in ${formatUtcOffset(offset)}.`,
+    offset !== undefined && `Times in the timeline use the time zone ${formatUtcOffset(offset)}.`,
     offset !== undefined &&
       possibleDaylightSavingOffsets(offset, last, first).length > 0 &&
       'Daylight saving time may have started or ended during the period that the logs cover. If so, some times in the timeline can differ from the server’s clock by one hour.',

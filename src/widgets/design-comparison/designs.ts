@@ -105,7 +105,7 @@ export const DESIGNS: Readonly<Record<DesignId, Design>> = {
     recovery:
       'If one node fails, the other takes over automatically with its own copy of the database.',
     siteAdvice:
-      'To survive the loss of a site, place the two nodes in different datacentres. Both nodes must belong to the same Active Directory site. On Windows Server 2003, they must also be in the same subnet.',
+      'To survive the loss of a site, place the two nodes in different datacentres. The nodes must still belong to the same Active Directory site. On Windows Server 2003, they must also be in the same subnet.',
     infrastructure: 'a cluster',
     sharesStorage: false,
     canHaveStandby: true,

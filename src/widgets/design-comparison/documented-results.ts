@@ -19,7 +19,7 @@ const SITE_LOST = documented('one-room', {
   back: 'never',
   text: 'No recovery',
   lost: 'backup',
-  loss: 'Only the mail in an off-site backup survives',
+  loss: 'Mail can be restored only from an off-site backup',
 });
 
 /** A permanent deletion is replicated to every up-to-date copy like any other change. */

@@ -35,7 +35,7 @@ export const REQUIREMENT_QUESTIONS = {
         label: 'Server and disk failures',
         relaxesTo: 'server',
         today: {
-          text: 'In current versions of Exchange, a database availability group (DAG) fails over an individual database automatically.',
+          text: 'In current versions of Exchange, a database availability group (DAG) recovers automatically from a disk failure by activating another copy of the database.',
           source: 'databaseGroup',
         },
       },
@@ -57,7 +57,7 @@ export const REQUIREMENT_QUESTIONS = {
         label: 'No data loss',
         relaxesTo: 'newest',
         today: {
-          text: 'For comparison, a SQL Server availability group (2017 or later) can guarantee no data loss. It needs synchronous commit, with REQUIRED_SYNCHRONIZED_SECONDARIES_TO_COMMIT set to at least 1. The trade-off is that writes stop if too few secondary replicas are available.',
+          text: 'For comparison, a SQL Server availability group (2017 or later) can guarantee no data loss. To achieve this, use synchronous commit and set REQUIRED_SYNCHRONIZED_SECONDARIES_TO_COMMIT to at least 1. Writes then stop if too few secondary replicas are available.',
           source: 'availabilityGroup',
         },
       },
@@ -126,7 +126,7 @@ export const TYPICAL_REQUIREMENTS: readonly {
     answers: { alone: 'nothing', lost: 'backup' },
   },
   {
-    need: 'Manual recovery is acceptable. Losing the most recent changes is acceptable, but losing older data is not.',
+    need: 'You can accept manual recovery and the loss of the last few changes, but no other data loss.',
     answers: { alone: 'nothing', lost: 'newest' },
   },
   {

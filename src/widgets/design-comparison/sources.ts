@@ -83,11 +83,11 @@ export const RESULT_NOTES = {
     sources: ['strategies', 'lcr', 'scc'],
   },
   'ccr-disks': {
-    text: 'The table assumes that an administrator moves the clustered mailbox server after a database failure. Sources disagree about whether CCR does this automatically. One source says that it does, but Microsoft’s description of the Partially Online state suggests that it does not.',
+    text: 'The table assumes that an administrator moves the clustered mailbox server after a database failure. One source says that CCR moves the server automatically, but Microsoft’s description of the Partially Online state suggests that the move is manual.',
     sources: ['movesForDatabase', 'partlyOnline', 'handoff'],
   },
   'ccr-two-sites': {
-    text: 'CCR survives the loss of a site only if its two nodes are at different sites. The surviving node takes over automatically if it can still reach the file share witness. Otherwise, an administrator must force quorum. This configuration is supported, but SCR was the recommended way to provide site resilience.',
+    text: 'CCR survives the loss of a site only if its two nodes are at different sites. The surviving node takes over automatically if it can still reach the file share witness. Otherwise, an administrator must force quorum. Placing the nodes at different sites was supported, but SCR was the recommended way to provide site resilience.',
     sources: ['ccr', 'twoSites'],
   },
   'purge-follows': {

@@ -16,7 +16,7 @@ export const FAULTS = {
   'array-away': 'Storage array outage (data intact)',
   'damaged-page': 'Corrupt database page',
   'site-lost': 'Loss of the whole site',
-  'mailbox-purged': 'Permanent mailbox deletion (noticed after 5 hours)',
+  'mailbox-purged': 'Mailbox permanently deleted (noticed after 5 hours)',
 } as const;
 
 export type FaultId = keyof typeof FAULTS;

@@ -132,7 +132,7 @@ const CHOICE_DEFINITIONS = {
   'quorum-shared': {
     choice: 'Storing the databases on the quorum disk',
     verdict: 'bites later',
-    why: 'The quorum disk must stay in the default group (Cluster Group), so databases stored on that disk cannot move with the mailbox server. In addition, heavy database activity can make the quorum disk unavailable to the cluster.',
+    why: 'The quorum disk must stay in the default group (Cluster Group). The mailbox server is in a different group, so databases on the quorum disk cannot move with it. Heavy database activity can also make the quorum disk unavailable to the cluster.',
     shownBy: 'you move the mailbox server to NODE2',
     sources: ['kb280345'],
     consequence: 'model',
@@ -168,7 +168,7 @@ const CHOICE_DEFINITIONS = {
     consequence: 'model',
   },
   'mount-one-root': {
-    choice: 'Using one disk to host the mount points for all the other disks',
+    choice: 'Putting the mount point folders for all the other disks on one disk',
     verdict: 'bites later',
     why: 'If the disk that holds the mount points fails, all the other disks go offline with it.',
     shownBy: 'the disk that holds the mount points fails',
@@ -193,7 +193,7 @@ const CHOICE_DEFINITIONS = {
   'group-in-advance': {
     choice: 'Creating the mailbox server’s group before you run Setup',
     verdict: 'bites later',
-    why: 'Unlike Exchange 2003, Exchange 2007 creates the mailbox server’s group during Setup. You do not need a group of your own. Leave the disks in the default group (Cluster Group) until Setup has finished.',
+    why: 'In Exchange 2007, Setup creates the resource group for the mailbox server. You do not need to create it first, as you did in Exchange 2003. Leave the disks in the default group (Cluster Group) until Setup has finished.',
     shownBy: 'you run Setup, or an administrator later looks for the disks',
     sources: ['changes'],
   },
@@ -214,7 +214,7 @@ const CHOICE_DEFINITIONS = {
   'path-share': {
     choice: 'Using a file share, such as \\\\FILES1\\EXMBX, as the database path',
     verdict: 'refused',
-    why: 'The cluster cannot move a file share between nodes. The database path must be on a shared disk and start with a drive letter.',
+    why: 'The database path cannot be a network share. The path must be on a shared disk and start with a drive letter.',
     sources: ['dataPath'],
   },
   'path-local': {
@@ -237,13 +237,13 @@ const CHOICE_DEFINITIONS = {
     sources: ['mailboxServers'],
   },
   'far-directory': {
-    choice: 'Rerunning Setup when it cannot find the mailbox server’s computer account',
+    choice: 'Rerunning Setup after it fails to find the computer account',
     verdict: 'fine',
-    why: 'Setup times out after about 60 s if the new computer account has not yet reached the domain controller that Setup uses. Wait for Active Directory to replicate the account, and then run “Setup.com /NewCms” again. You do not need to reinstall the Mailbox role.',
+    why: 'Setup times out after about 60 seconds if the new computer account has not yet replicated to the domain controller that Setup uses. Wait for Active Directory replication to finish, and then run “Setup.com /NewCms” again. You do not need to reinstall the Mailbox role.',
     sources: ['accounts'],
   },
   'active-twice': {
-    choice: 'Installing the active role on both nodes',
+    choice: 'Installing the Active Clustered Mailbox role on both nodes',
     verdict: 'unsupported',
     why: 'At least one node must be passive, so a two-node cluster can host only one clustered mailbox server.',
     sources: ['mailboxServers'],
@@ -282,7 +282,7 @@ const CHOICE_DEFINITIONS = {
   'test-both-ways': {
     choice: 'Moving the mailbox server to NODE2 and back as a test',
     verdict: 'fine',
-    why: 'The last step in Microsoft’s installation procedure is to test a handoff (a planned move). A handoff shows whether the disks are in the correct resource group. Powering off the node does not show this, because all groups fail over together.',
+    why: 'The last step in Microsoft’s installation procedure is to test a handoff (a planned move). A handoff moves only one resource group, so it shows whether the disks are in the correct group. Powering off the node moves all the groups, so a disk in the wrong group goes unnoticed.',
     sources: ['phases'],
   },
   'move-with-cluster-tool': {

@@ -52,7 +52,7 @@ export function installStepDiagrams(documented: Scenario): readonly InstallStepD
       text: 'Connect both nodes to two networks: a public network for clients and a private network for cluster traffic. Allow both networks to carry heartbeats, the messages that the nodes use to monitor each other.',
       other: [
         WHY,
-        `If NODE1’s public network cable is disconnected, clients cannot reach NODE1. Because the nodes can still communicate over the private network, NODE2 takes over, and ${describeOutage('network-cable')}.`,
+        `If NODE1’s public network cable is disconnected, clients cannot reach NODE1. The nodes can still communicate over the private network, so NODE2 takes over. As a result, ${describeOutage('network-cable')}.`,
       ],
       frame: frameAtStage('networks'),
     },
@@ -91,10 +91,10 @@ export function installStepDiagrams(documented: Scenario): readonly InstallStepD
     },
     {
       title: 'Add disk dependencies',
-      text: `Move the database disk and the log disk to the mailbox server’s resource group. Make the database depend on both disks. To test the cluster, move the mailbox server to NODE2 and back. During each move, ${describeOutage('planned-move')}.`,
+      text: `Move the database disk and the log disk to the mailbox server’s resource group. Make the database depend on both disks. To test the cluster, move the group to NODE2 and back. Each time the group moves, ${describeOutage('planned-move')}.`,
       other: [
         WHY,
-        `Exchange Setup does not move the disks out of the default resource group. If the mailbox server moves to NODE2 without them, ${describeOutage('planned-move', { disks: 'left' })}.`,
+        `Exchange Setup leaves the disks in the default resource group. If you move the mailbox server to NODE2 while the disks are still in that group, ${describeOutage('planned-move', { disks: 'left' })}.`,
       ],
       frame: initialDiagramFrame(documented),
     },

@@ -113,7 +113,7 @@ export const WIZARD_STEPS: readonly WizardStep[] = [
       },
     ],
     windows2008Note:
-      'A disk witness can replace the quorum disk. The witness and the nodes have one vote each.',
+      'You can use a disk witness instead of a quorum disk. Each node then has one vote, and so does the witness.',
   },
   {
     id: 'cluster',
@@ -214,7 +214,8 @@ export const WIZARD_STEPS: readonly WizardStep[] = [
         ],
       },
     ],
-    windows2008Note: 'You run Setup in the same way, but you need Exchange 2007 SP1 or later.',
+    windows2008Note:
+      'The Setup steps are the same as on Windows Server 2003, but you need Exchange 2007 SP1 or later.',
   },
   {
     id: 'second-server',

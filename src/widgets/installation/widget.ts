@@ -8,7 +8,7 @@ export const SetUp = {
     'Embeds a simulation in which readers install and test a cluster. If the page is printed or JavaScript is off, six static diagrams appear instead.',
   required: {
     scenario:
-      'The scenario name. The only valid value is "set-up", the scenario for a correctly installed cluster.',
+      'The scenario name. This must be "set-up", which represents a correctly installed cluster.',
     caption:
       'One or two sentences that tell the reader what the simulation shows and how to use it.',
   },

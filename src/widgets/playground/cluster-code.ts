@@ -89,7 +89,7 @@ export function parseClusterCode(code: string): Cluster {
     );
   if (sites.length > MAIN_SITES.length)
     throw new InputError(
-      `The playground simulates nodes in at most 2 sites, but this cluster has ${sites.length}. Hyphens in the URL separate the sites. If a node name contains a hyphen, replace that hyphen with “+”.`,
+      `The playground supports nodes in up to 2 sites, but this cluster uses ${sites.length} sites. Hyphens in the URL separate the sites. If a node name contains a hyphen, replace that hyphen with “+”.`,
     );
   const workload = keyFor('workload', WORKLOAD_IDS, workloadKey);
   const witness = keyFor('witness', WITNESS_CHOICE_IDS, witnessKey);

@@ -53,7 +53,7 @@ export const WORKLOADS: Readonly<Record<WorkloadId, Workload>> = {
     sharedDiskResources: [{ id: 'virtual-machine', name: 'Virtual machine', type: 'generic' }],
   },
   disks: {
-    label: 'Other workload on shared disks',
+    label: 'Other shared-disk application',
     nodePrefix: 'NODE',
     role: 'ROLE1',
     sharedDiskResources: [

@@ -50,7 +50,7 @@ function explainOutcome(
   const reason = decidingTimeout.id === 'heartbeat' ? why.replace(/(?<=\.) .*/, '') : why;
   const { name, owner } = plan.subject;
   return execution.occurrences.some(({ kind }) => kind === 'failover-started')
-    ? `${text}. SQL Server on ${owner} is not responding, so the cluster cannot restart ${name} there. The group fails over, and ${primary} becomes the primary replica.`
+    ? `${text}. The cluster cannot restart ${name} on ${owner}, because SQL Server is not responding. The availability group fails over, and ${primary} becomes the primary replica.`
     : `${text}. ${reason}`;
 }
 
@@ -71,7 +71,7 @@ export function freezeOutcomeOf(run: NarratedRun): FreezeOutcome {
       : 'No restart or failover occurs',
     why: decidingTimeout
       ? explainOutcome(run, decidingTimeout, primary)
-      : `${plan.subject.owner} responds again before a timeout can take the group offline.`,
+      : `${plan.subject.owner} starts responding again in time, so the availability group stays online.`,
   };
 }
 

@@ -154,7 +154,7 @@ export const OUTCOME_TABLE_HEADINGS = [
 
 export const OUTCOME_DESCRIPTIONS: Readonly<Record<Zone['end'], (primary: string) => string>> = {
   pause: () => 'Writes pause, then resume',
-  restart: (primary) => `The group restarts on ${primary}`,
+  restart: (primary) => `The availability group restarts on ${primary}`,
   moves: (primary) => `${primary} takes over`,
 };
 
@@ -163,14 +163,14 @@ function describeZoneStart([earliest, latest]: SecondsRange): string {
   const [from, to] = [Math.ceil(earliest), Math.ceil(latest)];
   return from === to
     ? `${from} s or more`
-    : `${to} s or more (sometimes as little as ${from} s, depending on when the freeze starts)`;
+    : `${to} s or more. A freeze of ${from} s can be enough, depending on when it starts.`;
 }
 
 function describeOutage({ end, from, to, begins, outages: [first, last] }: Zone): string {
   if (end === 'pause') return 'As long as the freeze lasts';
   if (end === 'restart') {
     const more = Math.max(first - from * 1_000, last - to * 1_000);
-    return `The length of the freeze, plus up to ${Math.ceil(more / 1_000)} s`;
+    return `Up to ${Math.ceil(more / 1_000)} s longer than the freeze`;
   }
   // Rounds to whole seconds, which is the precision of the model's assumptions.
   const [earliest, latest] = begins.map((begin) => Math.round(last / 1_000 + begin - from));

@@ -42,7 +42,7 @@ function explainForcedQuorum(quorumState: QuorumState, forced: EvaluatedPartitio
     return 'Forced quorum is unsafe while an unreachable node is powered on, because that node might still use shared storage. Power off every unreachable node first.';
   return others.some(({ verdict }) => verdict !== 'stops')
     ? 'Forcing quorum was risky, because the unreachable nodes may still be accepting writes.'
-    : 'Forcing quorum did not cause split-brain, because the unreachable nodes had stopped accepting writes. In a real outage, confirm that they have stopped before you force quorum. The cluster cannot check this for you.';
+    : 'Forcing quorum did not cause split-brain, because the unreachable nodes had stopped accepting writes. In a real outage, confirm that the unreachable nodes are stopped before you force quorum. The cluster cannot check this for you.';
 }
 
 function explainUndocumentedCase(
@@ -51,7 +51,7 @@ function explainUndocumentedCase(
 ): string {
   return servers.length === 1 && !cluster.isWitnessOn
     ? 'This node may lose quorum. Sources disagree about whether a two-node cluster still counts the witness’s vote after the witness fails.'
-    : 'The nodes in this site lost their votes when they left the cluster. These nodes might be unable to form the cluster again, even if they can reach the witness. Microsoft does not fully document this case.';
+    : 'The nodes in this site lost their votes when they left the cluster. They might be unable to restart the cluster, even if they can reach the witness. Microsoft does not fully document what happens in this situation.';
 }
 
 function explainChanceResult(
@@ -61,12 +61,12 @@ function explainChanceResult(
   if (side.isTwoNodeMode)
     return 'With Corosync’s “two_node” option, both nodes keep quorum, and each tries to fence (power off) the other. The faster node stays online.';
   if (side.servers.length * 2 !== assignment.servers.length)
-    return 'This partition might not have enough votes. The votes were tied earlier, and the result depends on which partition kept quorum at that time.';
+    return 'This partition might not have enough votes for quorum. That depends on which partition kept quorum when the votes were tied earlier.';
   const isLast = design.servers.length === 2 && cluster.servers.some(({ isOn }) => !isOn);
   const tie = isLast
-    ? 'Only one of the two nodes had a vote. This node keeps quorum only if it held that vote. If the other node had shut down cleanly, this node would have received the vote.'
-    : `This partition has ${describeCount(side.servers.length, 'running node')}, exactly half of the cluster. Dynamic quorum has removed one node’s vote to prevent a tie, so the partition that contains that node loses quorum.`;
-  return `${tie} By default, the cluster chooses which node has no vote. Get-ClusterNode shows a DynamicWeight of 0 for that node.`;
+    ? 'Only one of the two nodes had a vote, and only that node can keep quorum alone. A clean shutdown of the other node would have left the vote with this node.'
+    : `This partition has ${describeCount(side.servers.length, 'running node')}, exactly half of the cluster. To prevent a tie, dynamic quorum has removed the vote from one node. If that node is in this partition, the partition loses quorum.`;
+  return `${tie} By default, the cluster chooses which node loses its vote. To identify that node, run Get-ClusterNode and look for a DynamicWeight of 0.`;
 }
 
 /** Explains why the network partition that contains a site does or does not have quorum. */
@@ -83,25 +83,25 @@ function explainPartition(
   if (verdict === 'open') return explainUndocumentedCase(quorumState, side);
   const others = sitesWithRunningNodes(side).filter((one) => one !== place);
   const witness = describeVotingWitness(quorumState, side, place);
-  const membersText = `This site has ${describeCount(side.servers.length, 'running node')}${witness ? `, and ${witness} votes for it` : ''}`;
+  const membersText = `This site has ${describeCount(side.servers.length, 'running node')}${witness ? ` and the vote of ${witness}` : ''}`;
   if (others.length > 0) {
     const names = others.map((one) => SITE_NAMES[one].toLowerCase()).join(' and the ');
-    return `Together, this site and the ${names} have ${votes} of the ${of} votes.${witness ? ` This includes the vote from ${witness}.` : ''}`;
+    return `Together, this site and the ${names} have ${votes} of the ${of} votes${witness ? `, including the vote of ${witness}` : ''}.`;
   }
   if (side.isTwoNodeMode)
     return verdict === 'stops'
-      ? 'Both nodes were down, so this node does not start any resources until it can contact the other node.'
+      ? 'Both nodes were down. After restarting, this node does not start any resources until it can contact the other node.'
       : 'With Corosync’s “two_node” option, one node is enough for quorum. Before this node takes over, it fences (powers off) the other node.';
   if (verdict === 'stops')
-    return `${membersText}. It does not have a majority of the votes, so ${product.withoutQuorum}.`;
+    return `${membersText}. The site does not have a majority of the votes, so ${product.withoutQuorum}.`;
   const outcome = isSplitBrain(quorumState)
     ? 'stays online even though you forced quorum in another site'
     : 'stays online';
   const fencing =
     product.hasFencing && side.servers.length < cluster.servers.length
-      ? ' A real cluster would also fence (power off or restart) any unreachable node. The simulation does not show fencing.'
+      ? ' A real cluster would fence (power off or restart) any unreachable node, but the simulation does not show fencing.'
       : '';
-  return `${membersText}. It has a majority of the votes, so it ${outcome}.${fencing}`;
+  return `${membersText}. The site has a majority of the votes, so it ${outcome}.${fencing}`;
 }
 
 /** A number, such as a vote count, with its label and explanation. */
@@ -125,7 +125,7 @@ const isDisputed = (cluster: QuorumCluster, { servers, witness }: VoteAssignment
   cluster.witness !== null && !witness && servers.length === 2;
 
 const DISPUTED =
-  'Sources disagree about what happens when a two-node cluster loses its witness. The simulation assumes that only one node keeps its vote, but a real cluster may keep counting all 3 votes.';
+  'Sources disagree about what happens when a two-node cluster loses its witness. The simulation assumes that only one node keeps its vote. A real cluster might still count the votes of both nodes and the witness.';
 
 /** Describes which members have a vote under dynamic quorum. */
 function describeDynamicVoters({ cluster, assignment }: QuorumState): string {
@@ -212,7 +212,7 @@ function explainSite(quorumState: QuorumState, place: SiteLocation): NumberWithE
     return {
       text: `${name}: 0 votes`,
       why: isWitnessVoting
-        ? `${nodes}, but its ${witnessNameOf(quorumState)} is still available and votes for the nodes in another site.`
+        ? `${nodes}. The ${witnessNameOf(quorumState)} is still available, and its vote counts towards another site’s total.`
         : `${nodes}.`,
       tone: 'offline',
     };
@@ -245,7 +245,7 @@ export function explainVoteTotals(quorumState: QuorumState): readonly NumberWith
       : 'The cluster has an odd number of votes, so a tie is not possible.';
   const tie =
     product.isWitnessForLarger && quorumState.assignment.witness
-      ? 'The simulated quorum device uses the ffsplit algorithm, so it votes for the largest partition that can reach it. In a tie, it prefers the partition that already had quorum, and then the one with the lowest node ID.'
+      ? 'The simulated quorum device uses the ffsplit algorithm, so it votes for the largest partition that can reach it. In a tie, it prefers the partition that already had quorum, and then the partition that contains the node with the lowest ID.'
       : half;
   return [
     {

@@ -63,9 +63,9 @@ export function failureToleranceTable(
   });
   return {
     caption: [
-      `The table shows how many node failures a cluster can survive. It applies to ${QUORUM_PRODUCTS[product].name}.`,
+      `For ${QUORUM_PRODUCTS[product].name}, the table shows how many node failures a cluster can survive.`,
       product === 'windows-today' &&
-        'For Windows Server 2008, which has no dynamic quorum, use the columns for simultaneous failures.',
+        'Windows Server 2008 has no dynamic quorum, so only the columns for simultaneous failures apply to that version.',
       QUORUM_PRODUCTS[product].hasTwoNodeMode &&
         'Without a quorum device, a two-node cluster needs Corosync’s “two_node” option to survive a node failure.',
     ]

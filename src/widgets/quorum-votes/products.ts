@@ -25,7 +25,7 @@ export interface QuorumProduct extends QuorumRules {
   /** The status of a site that has quorum but not the primary, if the product has a primary. */
   readonly replicaStatus?: string;
   readonly stops: string;
-  /** Completes the sentence "It does not have a majority of the votes, so …". */
+  /** Completes the sentence "The site does not have a majority of the votes, so …". */
   readonly withoutQuorum: string;
   /** The status text when either side of a network partition could keep quorum. */
   readonly uncertainStatus: string;
@@ -108,7 +108,7 @@ export const QUORUM_PRODUCTS = {
     stops: 'Has no primary and rejects writes',
     withoutQuorum: 'it has no primary and rejects writes',
     uncertainStatus: '',
-    forced: 'Has a new primary; recent writes might be lost',
+    forced: 'New primary; recent writes might have been lost',
     reconfiguration: {
       whileForced:
         'The forced reconfiguration removed the unreachable members, so quorum now requires a majority of only the remaining members.',
@@ -134,9 +134,9 @@ export const QUORUM_PRODUCTS = {
     forced: 'Running with forced quorum',
     reconfiguration: {
       whileForced:
-        'Forcing quorum overrides the number of expected votes, so the remaining nodes can run without the missing ones.',
+        'Forcing quorum lowers the number of expected votes, so the remaining nodes can run without the unavailable nodes.',
       afterwards:
-        'Forcing quorum changed the number of expected votes. The simulation assumes that this number is now back to normal.',
+        'Forcing quorum changed the number of expected votes. The simulation assumes that the original number has since been restored.',
       reconnected:
         'Pacemaker does not merge the data that the partitions wrote. You must reconcile the data yourself or choose one copy to keep.',
     },

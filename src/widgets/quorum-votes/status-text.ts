@@ -57,7 +57,7 @@ export function quorumHeadline(quorumState: QuorumState): string {
   if (isSplitBrain(quorumState)) return 'Split-brain: both partitions are active';
   if (quorumState.cluster.overruled !== null)
     return reconfigurationOf(quorumState)
-      ? 'The partitions reconnect after split-brain'
+      ? 'The two sides of the split-brain reconnect'
       : `The service runs in the ${quorumState.cluster.activeSite} site because you forced quorum`;
   const withQuorum = sides.find(({ verdict }) => verdict === 'goes on');
   if (withQuorum?.servers.length === quorumState.cluster.servers.length)
@@ -66,7 +66,7 @@ export function quorumHeadline(quorumState: QuorumState): string {
     const [place, another] = sitesWithRunningNodes(withQuorum);
     const isOneSite = place && !another;
     const name = isOneSite ? SITE_NAMES[place].toLowerCase() : 'cluster';
-    return `The ${name} ${withQuorum.isForced ? 'runs with forced quorum' : 'keeps quorum'}`;
+    return `The ${name} ${withQuorum.isForced ? 'is running with forced quorum' : 'keeps quorum'}`;
   }
   const isAny = (wanted: QuorumVerdict): boolean => sides.some(({ verdict }) => verdict === wanted);
   if (isAny('toss')) return 'The outcome is unpredictable';

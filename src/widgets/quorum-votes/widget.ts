@@ -21,11 +21,11 @@ const productIds = Object.keys(QUORUM_PRODUCTS) as readonly QuorumProductId[];
 
 export const Vote = {
   description:
-    'Displays the enclosed text as a button. The button controls the article’s <Votes> simulation, and the "does" attribute specifies its action. Without JavaScript, the button links to a text version of the simulation. If the tag has no text, no button appears, and the action runs when the reader scrolls to the tag.',
+    'Displays the text inside this tag as a button that controls the article’s <Votes> simulation. Set the button’s action in the "does" attribute. If JavaScript is off, the button links to a text version of the simulation. If the tag is empty, no button appears, and the action runs when the reader scrolls to that point.',
   required: {
     servers: 'The number of nodes, from 1 to 8. The nodes are divided between the two sites.',
     witness: WITNESS,
-    does: 'The name of the action or sequence of actions to perform. To perform no action and show the cluster in its healthy state, specify "nothing".',
+    does: 'The name of the action or action sequence to run. Specify "nothing" to show the healthy cluster.',
   },
   optional: { product: PRODUCT },
   choices: {
@@ -52,7 +52,7 @@ export const Votes = {
     product: PRODUCT,
     controls:
       'The controls to show. With "full" (the default), readers can change the cluster. With "simple", the diagram updates as the reader scrolls, and only the playback, Reset and Share buttons appear.',
-    id: 'A unique ID. Set it only if the article has several quorum simulations. Omit it from the simulation that the <Vote> buttons should control.',
+    id: 'A unique ID, needed only if the article has several quorum simulations. The <Vote> buttons control the simulation that has no ID, so give an ID to each of the others.',
   },
   choices: {
     servers: COUNTS,

@@ -24,12 +24,12 @@ export const SETTING_LABELS: Readonly<Partial<Record<string, string>>> = {
   'and tells NODE1': 'Yes',
   'at once': 'None',
   '15 s later': '15 s',
-  answers: 'Working',
-  'is silent': 'Failed',
+  answers: 'Available',
+  'is silent': 'Unavailable',
   none: 'None',
   on: 'Enabled',
-  'go on writing': 'Accept',
-  stop: 'Reject',
+  'go on writing': 'Allowed',
+  stop: 'Rejected',
 };
 
 /** The colour and label of each node state. */

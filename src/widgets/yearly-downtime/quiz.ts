@@ -60,6 +60,6 @@ export function buildDowntimeQuiz({
       feedback: feedbackFor(label),
       isCorrect: label === correct,
     })),
-    explanation: `Across 1,000 simulated years, the average downtime is ${formatDowntime(averageMs)} per year, so the best answer is ${correct}. The median is ${formatDowntime(medianMs)}.${reason}`,
+    explanation: `Across 1,000 simulated years, the average downtime is ${formatDowntime(averageMs)} per year, so the closest answer is ${correct}. The median is ${formatDowntime(medianMs)}.${reason}`,
   };
 }

@@ -122,7 +122,7 @@ test.describe('when the search files fail to load', () => {
   // Offline, both the search script and the index fail to load. After a new deployment, only the
   // old script fails.
   for (const [message, blockedUrls] of [
-    ['Search is unavailable offline', /SearchDialog|search\.json/],
+    ['Search needs an internet connection', /SearchDialog|search\.json/],
     ['Reload the page to search', /SearchDialog/],
   ] as const) {
     test(`the search button shows the message: ${message}`, async ({ page }) => {

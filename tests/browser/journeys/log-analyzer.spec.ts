@@ -20,7 +20,9 @@ test('Looking up an event ID and answering a follow-up question leads to a simul
   await question.getByRole('button', { name: 'Yes' }).click();
   await expect(first.getByText('This cause would explain 1135 and 1153')).toBeVisible();
   await page.getByRole('button', { name: '1153: Yes' }).click();
-  await expect(first.getByText(/^This cause would explain 1135\. Also look for/)).toBeVisible();
+  await expect(
+    first.getByText(/^This cause would explain 1135\. To confirm it, search your logs for/),
+  ).toBeVisible();
 
   await first.getByRole('link', { name: 'Watch the simulation' }).click();
   await expect(page).toHaveURL(/\/articles\/[^/]+\/#run=/);

@@ -46,7 +46,7 @@ for (const deviceTag of ['@phone', '@desktop @deep'])
 
     await length.fill('15');
     await expect(told).toHaveText('The lease timeout determines the outcome');
-    await expect(status).toContainText('The group restarts on SQL1');
+    await expect(status).toContainText('The availability group restarts on SQL1');
     const outcome = freeze.root.locator('.zones [data-here="true"]');
     const range = await outcome.locator('rect').boundingBox();
     const label = await outcome.locator('text:visible').boundingBox();

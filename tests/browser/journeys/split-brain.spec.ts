@@ -17,7 +17,7 @@ test('A reader cuts the cluster link, replays the fault with other settings and 
   await expect(result).toHaveText('NODE1 is serving clients');
   const confirm = simulation.getByRole('button', { name: 'Tell Pacemaker that NODE1 is off' });
   await expect(confirm).toBeDisabled();
-  await simulation.getByRole('button', { name: 'Failed' }).click();
+  await simulation.getByRole('button', { name: 'Unavailable' }).click();
   const headHeight = (): Promise<number> =>
     simulation.locator('.votes-head').evaluate((head) => head.clientHeight);
   const heightBefore = await headHeight();

@@ -43,7 +43,7 @@ test('With a replay lag of 0, the standby copy still waits for 50 more logs befo
   await expect(stage).toContainText('13 min');
   await expectUsable(page, project);
   await player.step();
-  await expect(now).toContainText('even if ReplayLagTime is 0');
+  await expect(now).toContainText('Even if ReplayLagTime is 0');
   await expect(now).toContainText('at least 50 logs behind');
   await expect(stage.getByText('Kim')).toHaveCount(0);
 });

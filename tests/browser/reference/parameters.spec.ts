@@ -1,4 +1,5 @@
 import { PARAMETER_NAMES, PARAMETER_REGISTRY } from '#model/parameters';
+import { CONFIDENCE_LEVELS } from '#components/reference/parameter-confidence.ts';
 import { expect, test } from '../support/test.ts';
 
 test('A reader looks up a parameter from an article', async ({ page }) => {
@@ -20,7 +21,8 @@ test('A reader looks up a parameter from an article', async ({ page }) => {
     for (const name of PARAMETER_NAMES) {
       const { label, confidence, note } = PARAMETER_REGISTRY[name];
       for (const part of [label, note]) expect(texts.get(name), name).toContain(part);
-      expect(texts.get(name), name).toMatch(new RegExp(`[●◐◇○] ${confidence}`, 'i'));
+      const level = CONFIDENCE_LEVELS[confidence];
+      expect(texts.get(name), name).toContain(`${level.mark} ${level.name}`);
     }
     const row = page.locator('#heartbeatPeriod');
     await expect(row.locator('.value')).toHaveText('1.2 s');

@@ -78,7 +78,9 @@ test.each(['sometime in July', 'July 2009', '7/14/09', '31/02/2009', '2009-02-30
     const { days, report } = importPostsWithDates(date);
     expect(days).toEqual([today()]);
     expect(report).toContain(`${INVALID_DATE_MESSAGE}    old/posts/1.md:3  date: ${date}\n`);
-    expect(report).toContain('The post has no readable date, so today’s date was used (1)\n');
+    expect(report).toContain(
+      'The post’s date is missing or invalid, so it was set to today’s date (1)\n',
+    );
   },
 );
 
@@ -89,7 +91,9 @@ test('a post with an empty or placeholder date is imported with today’s date',
     'Mon, 30 Nov -0001 00:00:00 +0000',
   );
   expect(days).toEqual([today(), today(), today()]);
-  expect(report).toContain('The post has no readable date, so today’s date was used (3)\n');
+  expect(report).toContain(
+    'The post’s date is missing or invalid, so it was set to today’s date (3)\n',
+  );
   expect(report).not.toContain('The date could not');
 });
 

@@ -135,7 +135,7 @@ test('a Zola post without a path is reported as having an unknown URL', () => {
   });
   expect(read('x.md')).toContain("tags: ['Mail']\n");
   expect(read('x.md')).not.toContain('aliases');
-  expect(report).toContain('The old URL could not be determined');
+  expect(report).toContain('The post’s old URL could not be determined');
 });
 
 test('old URLs that cannot be redirected or are already in use are reported', () => {
@@ -144,7 +144,7 @@ test('old URLs that cannot be redirected or are already in use are reported', ()
     '_posts/2020-01-03-b.md': post('permalink: /archive/\n'),
   });
   expect(report).toContain(
-    'This site cannot redirect the old URL; set up a redirect on your web host (1)\n    old/_posts/2020-01-02-a.md:4  /?p=12',
+    'The built site cannot include a redirect for this URL. Set up the redirect on your web host (1)\n    old/_posts/2020-01-02-a.md:4  /?p=12',
   );
   expect(report).toContain(
     'The old URL is not redirected because another article or page already uses it (1)\n    old/_posts/2020-01-03-b.md:4  /archive/',

@@ -203,7 +203,7 @@ test('a damaged entry is reported and does not affect the other entries', () => 
   const { names, report } = importFixture({ 'export.xml': text });
   expect(names).toEqual(['one.md', 'three.md']);
   expect(report).toContain(
-    'Skipped because this entry in the export file is damaged; export the blog again (1)\n    old/export.xml:2  two\n',
+    'This entry was skipped because it is damaged. Export the blog again (1)\n    old/export.xml:2  two\n',
   );
 });
 
@@ -236,7 +236,7 @@ test('unsupported and oversized files are rejected with advice', () => {
   });
   const refused = (file: string): string => importPosts([join(root, file)], root).errorOutput;
   expect(refused('feed.xml')).toContain(
-    'a feed, which contains only the latest posts; export the blog',
+    'a feed, which contains only the latest posts. Export the whole blog',
   );
   expect(refused('x.json')).toContain(
     'the file has no front matter and is not in a supported export format',

@@ -131,7 +131,7 @@ test.each<[RequirementAnswers, string]>([
   ],
   [
     { alone: 'server', site: 'yes', storage: 'no' },
-    'This is the only design that meets your requirements. If one node fails, the other takes over automatically with its own copy of the database. To survive the loss of a site, place the two nodes in different datacentres. Both nodes must belong to the same Active Directory site. On Windows Server 2003, they must also be in the same subnet.',
+    'This is the only design that meets your requirements. If one node fails, the other takes over automatically with its own copy of the database. To survive the loss of a site, place the two nodes in different datacentres. The nodes must still belong to the same Active Directory site. On Windows Server 2003, they must also be in the same subnet.',
   ],
   [
     { alone: 'disks' },

@@ -43,7 +43,7 @@ describe('links to a cluster', () => {
     ['ag-5-4-third', /2 to 8 nodes, but this cluster has 9/],
     ['ag-99999999999-none', /2 to 8 nodes/],
     ['ag-1-none', /2 to 8 nodes/],
-    ['ag-1-1-1-third', /at most 2 sites/],
+    ['ag-1-1-1-third', /up to 2 sites/],
     ['ag-0-2-third', /first site needs at least one node/],
     ['ag-2', /not a complete cluster/],
     ['oracle-2-none', /“oracle” is not a known workload/],

@@ -190,7 +190,7 @@ test.each([
   [
     'three sites',
     sample(6).replace('NODE4     Node South', 'NODE4     Node West'),
-    /at most 2 sites.*North, South and West/,
+    /up to 2 sites.*North, South and West/,
   ],
   ['two clusters', `${sample(2)}\n\n${sample(7)}`, /more than one cluster/],
   ['a disk-only quorum', sample(3).replace('NodeAndDiskMajority', 'DiskOnly'), /disk-only quorum/],

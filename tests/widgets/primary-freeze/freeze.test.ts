@@ -30,7 +30,7 @@ test('when SQL Server freezes for a minute, the explanation mentions the failed 
   const outcome = freezeOutcomeOf(simulateFreeze(plan, { what: 'process', seconds: 60 }));
   expect(outcome).toMatchObject({ end: 'moves', decidingTimeout: 'lease' });
   expect(outcome.why).toContain(
-    'SQL Server on SQL1 is not responding, so the cluster cannot restart AG1 there.',
+    'The cluster cannot restart AG1 on SQL1, because SQL Server is not responding.',
   );
 });
 

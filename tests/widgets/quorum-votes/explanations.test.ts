@@ -48,7 +48,7 @@ test('a tie names the property that shows the vote, and only half of the nodes a
   expect(tied?.why).toMatch(/exactly half.*DynamicWeight/);
   const [later] = explainQuorumPerSite(stateAfter(4, null, [cut, off(1)]));
   expect(later?.why).toMatch(
-    /The votes were tied earlier, and the result depends on which partition kept quorum/,
+    /depends on which partition kept quorum when the votes were tied earlier/,
   );
 });
 
@@ -57,21 +57,21 @@ test('the explanation names the site of a witness that votes for nodes in anothe
     initialQuorumState({ servers: ['first', 'first'], witness: 'second', product: 'mongodb' }),
   );
   expect(first?.text).toBe('First site: 3 votes, has quorum');
-  expect(first?.why).toContain('2 running nodes, and the arbiter in the second site votes for it');
+  expect(first?.why).toContain('2 running nodes and the vote of the arbiter in the second site');
   expect(second?.why).toBe(
-    'This site has no nodes, but its arbiter is still available and votes for the nodes in another site.',
+    'This site has no nodes. The arbiter is still available, and its vote counts towards another site’s total.',
   );
 });
 
 test.each<[SiteLocation, QuorumAction[], RegExp]>([
-  ['third', [], /5 of the 5 votes\. This includes the vote from the witness in the third site\.$/],
-  ['third', [cut], /^This site has 2 running nodes, and the witness in the third site votes/],
+  ['third', [], /5 of the 5 votes, including the vote of the witness in the third site\.$/],
+  ['third', [cut], /^This site has 2 running nodes and the vote of the witness in the third site/],
   ['second', [cut, off(2)], /^This site has 1 running node\. /],
   ['first', [off(1), off(2)], /powered off\.$/],
   [
     'first',
     [off(1), off(2), off(3)],
-    /powered off, but its witness is still available and votes for the nodes in another/,
+    /powered off\. The witness is still available, and its vote counts towards another/,
   ],
   ['first', [{ kind: 'site', site: 'first', isOn: false }], /powered off\.$/],
 ])('the first site’s explanation matches the diagram: witness %s, %j', (witness, actions, why) => {

@@ -41,7 +41,9 @@ test.each(['windows-2008', 'windows-today'])(
   'forced quorum lasts until the majority returns: %s',
   (product) => {
     const forced = 'cut+link,power-off+first,force-quorum+second,mend+link';
-    expect(textOf(stateAfter(product, 4, 'first', forced))).toContain('runs with forced quorum');
+    expect(textOf(stateAfter(product, 4, 'first', forced))).toContain(
+      'is running with forced quorum',
+    );
     const regained = 'power-off+first,force-quorum+second,power-on+first,power-off+first';
     expect(quorumHeadline(stateAfter(product, 4, 'first', regained))).toBe(
       'The cluster loses quorum',
@@ -116,7 +118,7 @@ test.each(['cut+link', 'cut+link,force-quorum+first'])(
   (actions) => {
     const state = stateAfter('pacemaker', 4, 'second', actions);
     expect(siteStatusOf(state, 'second')).toBe('Keeps quorum');
-    expect(explainQuorumPerSite(state)[1]?.why).toMatch(/would also fence.*does not show/);
+    expect(explainQuorumPerSite(state)[1]?.why).toMatch(/would fence.*does not show/);
   },
 );
 

@@ -385,5 +385,7 @@ test('the Markdown export uses the quorum rules of the product that the "product
   // node's vote, and which node loses it cannot be predicted.
   expect(markdownFor('windows-2008')).toContain('The cluster loses quorum.');
   expect(markdownFor()).toContain('The outcome is unpredictable.');
-  expect(markdownFor('windows-2008')).toContain('It applies to Windows Server 2008.\n\n| Nodes |');
+  expect(markdownFor('windows-2008')).toContain(
+    'For Windows Server 2008, the table shows\n\n| Nodes |',
+  );
 });

@@ -26,7 +26,7 @@ export const OUTCOME_LABELS: Readonly<Record<Outcome, string>> = {
 
 const CAUSES: Readonly<Record<OutageCause, string>> = {
   'no-nodes': 'All nodes are down.',
-  storage: 'A failover cannot restore the service, because all nodes use the same disks.',
+  storage: 'All nodes depend on the unavailable disks, so a failover cannot restore the service.',
   quorum: 'The cluster loses quorum.',
   unreachable:
     'The second site keeps quorum, but users in the first site cannot connect to the service.',
@@ -70,7 +70,7 @@ function describeRecovery(recovery: ManualRecovery, isSwitchover: boolean): stri
 export function describeRow(cluster: Cluster, row: AnalysisRow): string {
   const [worst, best] = row.runs;
   const isSwitchover = procedureFor(cluster, row) === 'switchover';
-  const chance = `Dynamic quorum removes one node’s vote. If it removes the vote of ${worst.pick}, the service stays down. If it removes the vote of ${best?.pick}, the service ${best?.outcome === 'recovers' ? `recovers after ${describeDuration(best.downtime)}` : 'stays online'}.`;
+  const chance = `The result depends on which node loses its vote under dynamic quorum. If it is ${worst.pick}, the service stays down. If it is ${best?.pick}, the service ${best?.outcome === 'recovers' ? `recovers after ${describeDuration(best.downtime)}` : 'stays online'}.`;
   const recovery = worst.recovery ? ` ${describeRecovery(worst.recovery, isSwitchover)}` : '';
   return `${best ? chance : describeRun(worst)}${recovery}`;
 }
@@ -92,7 +92,7 @@ export function rowAssumptionOf(cluster: Cluster, { fault, outcome, runs }: Anal
   )
     return 'The shared storage is replicated between the sites, so it stays available when one site fails.';
   if (fault === 'witness-server' && outcome === 'may-stay-down' && voters.length === 2)
-    return 'In the simulation, dynamic quorum removes one node’s vote after the witness fails. If the node that still has a vote then fails, the cluster stops. Sources disagree on whether a real two-node cluster behaves this way, so plan for an outage.';
+    return 'In the simulation, only one of the two nodes keeps its vote after the witness fails. If that node then fails, the cluster stops. Sources disagree about whether a real cluster behaves this way, so assume that these two failures cause an outage.';
   if (runs[0].recovery?.commitsLost)
     return 'The amount of lost data depends on the simulated write rate and replication delay.';
   if (workload === 'dag' && runs[0].recovery)
@@ -143,7 +143,7 @@ export function assumptionsOf(cluster: Cluster): readonly string[] {
     ],
     [
       workload === 'hyperv',
-      'In the simulation, the virtual machine restarts on another node as soon as the failed node is removed from the cluster. On Windows Server 2016 and later, a real cluster can wait up to 4 minutes for an unreachable node to reconnect.',
+      'In the simulation, the virtual machine restarts on another node as soon as the failed node is removed from the cluster. In a real cluster on Windows Server 2016 or later, the restart can be delayed by up to 4 minutes while the cluster waits for the node to reconnect.',
     ],
     [
       true,

@@ -62,7 +62,7 @@ function findWitnesses(records: Records): readonly WitnessChoice[] {
   );
   if (quorumTexts.some((text) => /DiskOnly/i.test(text)))
     throw new InputError(
-      'This cluster uses a disk-only quorum. The playground analyses only clusters that use majority quorum.',
+      'The playground cannot analyse this cluster, because it uses a disk-only quorum. The playground requires a majority quorum.',
     );
   const texts = [...quorumTexts, ...records.filter(isResource).map(textOf)];
   const [type] =

@@ -42,7 +42,7 @@ function faultDomainSites(nodes: readonly string[], records: readonly OutputReco
   const sites = groupedBy(nodes, siteOf);
   if (sites && sites.size > 2)
     throw new InputError(
-      `The playground simulates nodes in at most 2 sites, but this cluster has ${sites.size}: ${describeList([...sites.keys()])}.`,
+      `The playground supports nodes in up to 2 sites, but this cluster uses ${sites.size} sites: ${describeList([...sites.keys()])}.`,
     );
   return sites;
 }
