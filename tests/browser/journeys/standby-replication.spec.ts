@@ -44,6 +44,6 @@ test('With a replay lag of 0, the standby copy still waits for 50 more logs befo
   await expectUsable(page, project);
   await player.step();
   await expect(now).toContainText('Even if ReplayLagTime is 0');
-  await expect(now).toContainText('at least 50 logs behind');
+  await expect(now).toContainText('holds back the newest 50 logs');
   await expect(stage.getByText('Kim')).toHaveCount(0);
 });

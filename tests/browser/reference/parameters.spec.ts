@@ -33,7 +33,7 @@ test('A reader looks up a parameter from an article', async ({ page }) => {
     await expect(page.locator('#retryPeriodOnFailure .value')).toHaveText('disabled');
 
     const change = page.locator('#restartThreshold .change', { hasText: 'fundamentals' });
-    await expect(change).toContainText('changes this value to 0.');
+    await expect(change).toContainText('This value is 0 in a simulation');
     await change.getByRole('link').first().click();
     await expect(page).toHaveURL(/\/articles\/high-availability-fundamentals\/#one-server$/);
   });

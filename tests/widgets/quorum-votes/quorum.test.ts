@@ -386,6 +386,6 @@ test('the Markdown export uses the quorum rules of the product that the "product
   expect(markdownFor('windows-2008')).toContain('The cluster loses quorum.');
   expect(markdownFor()).toContain('The outcome is unpredictable.');
   expect(markdownFor('windows-2008')).toContain(
-    'For Windows Server 2008, the table shows\n\n| Nodes |',
+    'For Windows Server 2008, the table shows how many node failures a cluster can survive.\n\n| Nodes |',
   );
 });
