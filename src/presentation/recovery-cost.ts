@@ -52,5 +52,5 @@ export function describeRecoveryCost({ takesMs, loss }: RecoveryTimeAndLoss): st
   const data =
     lost.length > 0 ? `and you permanently lose ${describeList(lost)}` : 'and no data is lost';
   const removed = loss.copies === 1 ? '1 database copy' : `${loss.copies} database copies`;
-  return `In the simulation, recovery takes ${time} ${data}.${loss.copies > 0 ? ` The recovery also removes ${removed}.` : ''}`;
+  return `In the simulation, the service is back ${time} later, ${data}.${loss.copies > 0 ? ` The recovery also removes ${removed}.` : ''}`;
 }

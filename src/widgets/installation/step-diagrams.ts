@@ -52,7 +52,7 @@ export function installStepDiagrams(documented: Scenario): readonly InstallStepD
       text: 'Connect both nodes to two networks: a public network for clients and a private network for cluster traffic. Allow both networks to carry heartbeats, the messages that the nodes use to monitor each other.',
       other: [
         WHY,
-        `If NODE1’s public network cable is disconnected, clients cannot reach NODE1. The nodes can still communicate over the private network, so NODE2 takes over. As a result, ${describeOutage('network-cable')}.`,
+        `If NODE1’s public network cable is disconnected, clients cannot reach NODE1. The nodes can still communicate over the private network, so NODE2 takes over. During the failover, ${describeOutage('network-cable')}.`,
       ],
       frame: frameAtStage('networks'),
     },

@@ -102,7 +102,7 @@ const INTERFACE_STATE_MESSAGES = {
   unreachable: {
     event: 1126,
     text: 'is unreachable on',
-    why: 'Its heartbeats have stopped arriving.',
+    why: 'The cluster updates the state of the node’s network adapter, because no heartbeats are arriving from it.',
   },
   failed: {
     event: 1127,
@@ -150,8 +150,8 @@ function describeRegroupResult(
 ): Sentence {
   const nodes = (members || node).split(' ');
   const check = isWindows2016OrLater(scenario.profile)
-    ? `Regrouping took ${describeDuration(tookMs)}.`
-    : describeAssumedDuration('regrouping', tookMs);
+    ? `It took ${describeDuration(tookMs)}.`
+    : describeAssumedDuration('it', tookMs);
   const [who, requirement] =
     quorum?.model === 'disk'
       ? ['one of these nodes', 'own the quorum disk']
@@ -161,7 +161,7 @@ function describeRegroupResult(
       nodes.length > 1
         ? `${describeList(nodes)} regroup and agree on membership`
         : `${node} regroups and finds no other cluster members`,
-    why: `${check} To keep the cluster running, ${nodes.length > 1 ? who : node} must ${requirement}.`,
+    why: `Regrouping establishes which nodes are still in the cluster. ${check} To keep the cluster running, ${nodes.length > 1 ? who : node} must ${requirement}.`,
   };
 }
 
@@ -216,7 +216,7 @@ export const membershipEventMessages = {
             why: `${values.by} detects that all its network connections to ${values.node} are down, so it does not wait for missed heartbeats.`,
           }
         : {
-            why: `Heartbeats from ${values.node} have stopped on all cluster networks. A node is declared down after ${describeCount(values.missed, 'missed heartbeat')}.`,
+            why: `Heartbeats from ${values.node} have stopped on every network that carries them. A node is declared down after ${describeCount(values.missed, 'missed heartbeat')}.`,
             otherwise: `If one heartbeat had arrived in time on any cluster network, ${values.node} would have stayed in the cluster.`,
           }),
     }),

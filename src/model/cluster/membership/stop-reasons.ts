@@ -62,7 +62,7 @@ export function describeStopReason(
   switch (reason) {
     case 'quorum-lost':
       return isDisk
-        ? `The node has lost the quorum disk. ${splitBrainNote}`
+        ? `The node can no longer use the quorum disk. ${splitBrainNote}`
         : `The node no longer has a majority of the votes, so it has lost quorum. ${splitBrainNote}`;
     case 'arbitration-lost':
       return `The node could not ${describeArbitrationGoal(plan)}, so it does not have quorum. ${splitBrainNote}`;

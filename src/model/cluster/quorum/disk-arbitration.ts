@@ -224,9 +224,9 @@ function hasArbitrationTimedOut(context: RunContext, node: Node): boolean {
 }
 
 function describeLostChallenge(context: RunContext, node: Node): string {
-  if (!hasPersistentReservations(context.plan))
-    return `Another node reserved the disk while ${node.id} was waiting.`;
   const holder = getQuorumDiskState(context).renewer.value ?? 'Another node';
+  if (!hasPersistentReservations(context.plan))
+    return `${holder} reserved the disk while ${node.id} was waiting.`;
   switch (node.key.value) {
     case 'removed-by-owner':
       return `The node that owns the disk was still running, so it removed ${node.id}’s reservation key.`;
