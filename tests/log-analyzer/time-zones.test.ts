@@ -143,3 +143,12 @@ test('in a newest-first export, a UTC adjustment also applies to the version ban
     undefined,
   ]);
 });
+
+test('the time zone selectors keep their order when the reader changes one', () => {
+  const text = lease('2026-09-14 04:05:12') + lost('2026/09/14-02:05:11');
+  const keysWith = (timeSettings: Record<string, number>) =>
+    analyze(text, { timeSettings }).timeline.notes.flatMap(({ setting }) => setting?.key ?? []);
+  const keys = keysWith({});
+  expect(keys).toHaveLength(2);
+  for (const key of keys) expect(keysWith({ [key]: 120 })).toEqual(keys);
+});

@@ -94,10 +94,10 @@ function possibleOffsets(
 class TimeZoneResolver {
   readonly offsets = new Map<TimestampsWithoutUtcOffset, number>();
   readonly asLocal = new Set<TimestampsWithoutUtcOffset>();
-  readonly notes: TimeInterpretationNote[] = [];
   shownOffset: number | undefined;
   readonly #clocks: readonly TimestampsWithoutUtcOffset[];
   readonly #stated: TimestampsWithUtcOffset;
+  readonly #notes = new Map<TimestampsWithoutUtcOffset, TimeInterpretationNote>();
 
   constructor(
     clocks: readonly TimestampsWithoutUtcOffset[],
@@ -119,9 +119,14 @@ class TimeZoneResolver {
     for (const clock of unknown) if (!this.offsets.has(clock)) this.#describeUnknown(clock);
   }
 
+  /** The notes in the order of the logs, so that a selector stays in place when it is changed. */
+  get notes(): TimeInterpretationNote[] {
+    return this.#clocks.flatMap((clock) => this.#notes.get(clock) ?? []);
+  }
+
   #note(clock: TimestampsWithoutUtcOffset, text: string, isWarning = false): void {
     const setting = { kind: 'offset', key: clock.key } as const;
-    this.notes.push({ text: `Times in ${clock.label} ${text}`, isWarning, setting });
+    this.#notes.set(clock, { text: `Times in ${clock.label} ${text}`, isWarning, setting });
   }
 
   #setLocal(clock: TimestampsWithoutUtcOffset, offset: number, reason: string): void {
