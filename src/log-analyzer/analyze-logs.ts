@@ -65,6 +65,7 @@ export interface LogAnalysis<Of extends KnownFailureCause> {
   readonly question?: FollowUpQuestion | undefined;
 }
 
+const QUORUM_LOST_ID = '1177';
 const NO_CAUSE_MESSAGE = 'These events do not identify a cause. Check the log for earlier events.';
 const evidenceOf = (
   entries: readonly { evidence: readonly LogEvidenceKey[] }[],
@@ -100,6 +101,18 @@ function listUnknownIds(
   );
 }
 
+/** Returns the simulated causes that show a stated cause, given what else the log contains. */
+function keepLinked<Of extends KnownFailureCause>(
+  ranked: readonly RankedCause<Of>[],
+  { symptom, symptomsOnQuorumLoss = [] }: StatedFinding['cause'],
+): RankedCause<Of>[] {
+  const onQuorumLoss = ranked.filter(
+    ({ cause, both }) => symptomsOnQuorumLoss.includes(cause.slug) && both.includes(QUORUM_LOST_ID),
+  );
+  if (onQuorumLoss.length > 0) return onQuorumLoss;
+  return ranked.filter(({ cause }) => cause.slug === symptom);
+}
+
 /**
  * Removes the simulated causes that the log does not support. A stated cause rules out all others,
  * and generic consequences support none. Nor does a node's removal, next to an unexplained error.
@@ -110,8 +123,7 @@ function keepSupported<Of extends KnownFailureCause>(
   hasUnexplained: boolean,
 ): RankedCause<Of>[] {
   const [first] = stated;
-  const isLinked = ({ cause }: RankedCause): boolean => cause.slug === first?.cause.symptom;
-  if (first?.isCause) return ranked.filter(isLinked);
+  if (first?.isCause) return keepLinked(ranked, first.cause);
   return ranked.filter((one) => !matchesOnlyGenericEvents(one, hasUnexplained ? ['1135'] : []));
 }
 

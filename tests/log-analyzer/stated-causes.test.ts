@@ -98,3 +98,12 @@ test('an excerpt without a recognised entry still has its times, and its error i
   ]);
   expect(notes[0]).toContain('“ERR [RCM] Something new”');
 });
+
+test('a crash that is followed by a loss of quorum is not reported as a normal failover', () => {
+  const event = (time: string, id: number, source = 'FailoverClustering'): string =>
+    `ProviderName : Microsoft-Windows-${source}\nTimeCreated : 9/14/2026 ${time} AM\nId : ${id}\n\n`;
+  const crash = event('4:05:11', 1135) + event('4:08:12', 41, 'Kernel-Power');
+  expect(analyze(crash).slugs).toEqual(['failed-over-by-itself']);
+  const { slugs } = analyze(crash + event('4:05:17', 1564) + event('4:05:19', 1177));
+  expect(slugs.toSorted()).toEqual(['other-machine-had-the-vote', 'witness-gone-then-a-node']);
+});

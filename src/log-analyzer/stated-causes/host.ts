@@ -16,6 +16,12 @@ import {
 } from './sources.ts';
 import type { StatedCauses } from './stated-cause.ts';
 
+/** A crash normally leads to a failover, unless the other nodes are left without quorum. */
+const NODE_CRASH_SYMPTOMS = {
+  symptom: 'failed-over-by-itself',
+  symptomsOnQuorumLoss: ['witness-gone-then-a-node', 'other-machine-had-the-vote'],
+};
+
 /** Faults of a server or its storage. */
 export const HOST_CAUSES: StatedCauses = {
   'disk-full': {
@@ -148,7 +154,7 @@ export const HOST_CAUSES: StatedCauses = {
     meaning: 'The server restarted after a stop error (blue screen).',
     next: 'Find the stop code in the message and look up its meaning. Then analyse the memory dump.',
     source: STOP_CODES,
-    symptom: 'failed-over-by-itself',
+    ...NODE_CRASH_SYMPTOMS,
     isLoggedLater: true,
   },
   'unclean-restart': {
@@ -159,7 +165,7 @@ export const HOST_CAUSES: StatedCauses = {
       'The server lost power, stopped responding, crashed or was reset. Windows logs this event during the next startup, so the outage began before the event’s timestamp.',
     next: 'Look for event 1001, which gives the stop code after a crash. Also check the log of the baseboard management controller (BMC) or, for a virtual machine, the log of the host.',
     source: RESTARTS,
-    symptom: 'failed-over-by-itself',
+    ...NODE_CRASH_SYMPTOMS,
     isLoggedLater: true,
   },
   'unresponsive-node': {

@@ -31,6 +31,8 @@ export interface StatedCause {
   readonly source: Source;
   /** The slug of the simulated symptom that shows this cause. */
   readonly symptom?: string;
+  /** The symptoms to suggest instead if the log also shows that the cluster lost quorum. */
+  readonly symptomsOnQuorumLoss?: readonly string[];
   /** True if a requested stop or restart also produces the message. */
   readonly followsStop?: boolean;
   /** True if the message is logged only after the server has restarted. */
