@@ -77,12 +77,15 @@ const RESOURCE_TYPE_QUESTION: FollowUpQuestion = {
   ],
 };
 
-/** Labels an answer that the reader has given, such as `1153: Yes`. */
+function subjectOf(choice: FollowUpChoice): string {
+  if (RESOURCE_TYPE_QUESTION.choices.includes(choice)) return 'Resource type';
+  const list = describeEvidenceList(choice.yes ?? choice.no ?? []);
+  return list === GROUP_MOVED_EVENT_ID ? `Group moved (${list})` : list;
+}
+
+/** Labels an answer that the reader has given, such as `1177: Yes`. */
 export function describeAnswer(choice: FollowUpChoice): string {
-  const subject = RESOURCE_TYPE_QUESTION.choices.includes(choice)
-    ? 'Resource type'
-    : describeEvidenceList(choice.yes ?? choice.no ?? []);
-  return `${subject}: ${choice.label}`;
+  return `${subjectOf(choice)}: ${choice.label}`;
 }
 
 const yesOrNo = (evidence: readonly LogEvidenceKey[]): readonly FollowUpChoice[] => [

@@ -19,8 +19,8 @@ export interface RankedCause<Of extends KnownFailureCause = KnownFailureCause> {
   readonly cause: Of;
   readonly both: readonly LogEvidenceKey[];
   /**
-   * Evidence from the simulated run that the reader's log lacks. This does not rule out the cause,
-   * because each node logs different IDs.
+   * Evidence from the simulated run that the reader's log lacks and the reader has not yet looked
+   * for. This does not rule out the cause, because each node logs different IDs.
    */
   readonly missing: readonly LogEvidenceKey[];
 }
@@ -108,7 +108,7 @@ export function rankCauses<Of extends KnownFailureCause>(
         Math.min(9, ...places),
         missing.length,
       ];
-      return { cause, both, missing, order };
+      return { cause, both, missing: missing.filter((signal) => !denied.includes(signal)), order };
     })
     .filter(({ both }) => both.length > 0)
     .sort(compareBySortKeys);

@@ -69,11 +69,15 @@ export interface ParsedLog {
 const GREP_PREFIX =
   /^((?:[A-Z]:)?[^\s:]{0,200}?(?:\.(?:log|txt|csv)|ERRORLOG(?:\.\d+)?))(?::\d+:|-\d+-|:|-(?=\S))/i;
 
+/** Matches a command after a PowerShell prompt. Its numbers are filters, not logged events. */
+const POWERSHELL_COMMAND = /^(?:\[\S{1,100}\]:? )?PS [^>]{1,260}> ?\(?[a-z]+-[a-z]/i;
+
 function cleanLine(line: string): string {
   const plain = /^[\t -~]*$/.test(line)
     ? line
     : line.normalize('NFKC').replaceAll(/[\p{Cf}\0]/gu, '');
-  return plain.replace(/^[ \t]{0,8}(?:> ?)+/, '').replaceAll('**', '');
+  const unquoted = plain.replace(/^[ \t]{0,8}(?:> ?)+/, '').replaceAll('**', '');
+  return POWERSHELL_COMMAND.test(unquoted) ? unquoted.replaceAll(/\b\d+\b/g, '') : unquoted;
 }
 
 /** Returns a place to cut an over-long line without separating a name from its value. */

@@ -19,7 +19,7 @@ test('Looking up an event ID and answering a follow-up question leads to a simul
   const question = page.getByRole('group', { name: 'Did a resource group move to another node?' });
   await question.getByRole('button', { name: 'Yes' }).click();
   await expect(first.getByText('This cause would explain 1135 and 1153')).toBeVisible();
-  await page.getByRole('button', { name: '1153: Yes' }).click();
+  await page.getByRole('button', { name: 'Group moved (1153): Yes' }).click();
   await expect(
     first.getByText(/^This cause would explain 1135\. To confirm it, search your logs for/),
   ).toBeVisible();
