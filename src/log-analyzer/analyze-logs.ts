@@ -106,11 +106,13 @@ function keepLinked<Of extends KnownFailureCause>(
   ranked: readonly RankedCause<Of>[],
   { symptom, symptomsOnQuorumLoss = [] }: StatedFinding['cause'],
 ): RankedCause<Of>[] {
-  const onQuorumLoss = ranked.filter(
-    ({ cause, both }) => symptomsOnQuorumLoss.includes(cause.slug) && both.includes(QUORUM_LOST_ID),
-  );
-  if (onQuorumLoss.length > 0) return onQuorumLoss;
-  return ranked.filter(({ cause }) => cause.slug === symptom);
+  const withSlug = (slug: string | undefined): RankedCause<Of>[] =>
+    ranked.filter(({ cause }) => cause.slug === slug);
+  const onQuorumLoss = symptomsOnQuorumLoss
+    .flatMap(withSlug)
+    .filter(({ both }) => both.includes(QUORUM_LOST_ID))
+    .toSorted((one, other) => other.both.length - one.both.length);
+  return onQuorumLoss.length > 0 ? onQuorumLoss : withSlug(symptom);
 }
 
 /**

@@ -104,6 +104,10 @@ test('a crash that is followed by a loss of quorum is not reported as a normal f
     `ProviderName : Microsoft-Windows-${source}\nTimeCreated : 9/14/2026 ${time} AM\nId : ${id}\n\n`;
   const crash = event('4:05:11', 1135) + event('4:08:12', 41, 'Kernel-Power');
   expect(analyze(crash).slugs).toEqual(['failed-over-by-itself']);
-  const { slugs } = analyze(crash + event('4:05:17', 1564) + event('4:05:19', 1177));
-  expect(slugs.toSorted()).toEqual(['other-machine-had-the-vote', 'witness-gone-then-a-node']);
+  const quorumLoss = event('4:05:17', 1564) + event('4:05:19', 1177);
+  const replicaTimeout = sql('04:05:08', 'Error: 35206, Severity: 16, State: 1.');
+  expect(analyze(crash + quorumLoss + replicaTimeout).slugs).toEqual([
+    'witness-gone-then-a-node',
+    'other-machine-had-the-vote',
+  ]);
 });
