@@ -90,8 +90,7 @@ export function FailureAnalysis({ cluster, site, defaultAnalysis }: FailureAnaly
       </p>
       {warning && <p class="replica-warning">{warning}</p>}
       <p class="hint needs-script">
-        Failures are grouped by outcome, worst first, and then by type of failure. Select a failure
-        to simulate it.
+        Failures that need manual recovery come first. Select a failure to simulate it.
       </p>
       <ReportTools key={formatPlaygroundLink({ cluster })} cluster={cluster} analysis={finished} />
       {analysis && (

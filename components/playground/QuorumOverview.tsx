@@ -19,6 +19,7 @@ export function QuorumOverview({
   const voters = votes.voters.map(({ name, state }) =>
     state === 'missing' ? `${name} (not counted)` : name,
   );
+  const requirement = votes.isForced ? 'quorum forced' : `${votes.needed} needed`;
   const items: readonly Item[] = [
     ...sites.map(({ name, nodes, hasWitness }): Item => [
       name,
@@ -27,7 +28,7 @@ export function QuorumOverview({
     ...(sites.length > 0 ? [['Link', isLinked ? 'connected' : 'down', !isLinked] as const] : []),
     ...(witness ? [[witness.name, witness.word, witness.tone === 'failed'] as const] : []),
     ...(world.disks.length > 0 ? [disk] : []),
-    [`Votes (${votes.needed} needed)`, voters.join(', '), votes.tone === 'failed'],
+    [`Votes (${requirement})`, voters.join(', '), votes.tone === 'failed'],
   ];
   return (
     <dl class="quorum-overview">

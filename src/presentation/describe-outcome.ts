@@ -5,6 +5,7 @@ import { hasReplicas } from './frame/replicas/index.ts';
 import { outcomeOf } from './outcome.ts';
 import type { NarratedRun } from './narrated-run.ts';
 import { describeRecovery, findLeastCostlyRecovery } from './recovery-actions.ts';
+import { describeLostTransactions } from './recovery-cost.ts';
 
 function describeDismountedTime(downtime: Milliseconds): string {
   return downtime === 0
@@ -50,7 +51,7 @@ export function describeOutcome({ plan, execution, chronicle }: NarratedRun): st
   const isRestored = last === 'online' || last === 'degraded';
   if (hasReplicas(plan))
     return isRestored
-      ? describeWriteOutage(downtimeMs)
+      ? describeWriteOutage(downtimeMs) + describeLostTransactions(execution.occurrences)
       : 'Writes are unavailable until an administrator restores service.';
   // A DAG is degraded while any of its databases is dismounted.
   if (hasDagDatabases(plan))

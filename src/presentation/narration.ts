@@ -22,6 +22,7 @@ import { causeChainOf } from './cause-chain.ts';
 import { diagramElementIdOf } from './diagram-elements.ts';
 import { describeActionEvents, lowercaseFirstWord } from './describe-actions.ts';
 import { eventMessageWithoutEventIds, logLevelOf } from './event-messages.ts';
+import { describeLostTransactions } from './recovery-cost.ts';
 import type { TimelineStep } from './timeline-steps.ts';
 
 /** A caption that describes a simulation event, displayed from `at` until the next caption. */
@@ -56,6 +57,13 @@ interface ExecutionWithParts extends Execution {
   readonly places: readonly string[];
 }
 
+/** For the end of an outage, returns a sentence about any transactions that were lost during it. */
+function describeLossInOutage(events: readonly SimulationEvent[], event: SimulationEvent): string {
+  if (event.kind !== 'service-restored') return '';
+  const start = event.at - event.values.outageMs;
+  return describeLostTransactions(events.filter(({ at }) => at >= start && at <= event.at));
+}
+
 function narrateEvent(
   { run, occurrences: events, places }: ExecutionWithParts,
   event: SimulationEvent,
@@ -70,6 +78,7 @@ function narrateEvent(
     at,
     happened: at,
     ...sentence,
+    why: sentence.why + describeLossInOutage(events, event),
     ...(asks && isOpen && { asks }),
     about: places[id] ?? '',
   };

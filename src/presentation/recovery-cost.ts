@@ -38,6 +38,14 @@ export function dataLostInEvents(
   return loss;
 }
 
+/** Returns a sentence, with a leading space, if a forced failover left transactions behind. */
+export function describeLostTransactions(events: readonly SimulationEvent[]): string {
+  const { commits } = dataLostInEvents(events, 0);
+  return commits === 0
+    ? ''
+    : ` Forcing the failover lost ${describeCount(commits, 'committed transaction')}.`;
+}
+
 /** States the time and data that a recovery would cost. */
 export function describeRecoveryCost({ takesMs, loss }: RecoveryTimeAndLoss): string {
   const counted = (count: number, noun: string): readonly string[] =>

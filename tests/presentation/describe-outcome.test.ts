@@ -34,3 +34,17 @@ test('a DAG that ends with one of its databases dismounted is not summarised as 
     'At least one database stays dismounted until an administrator recovers it.',
   );
 });
+
+test('the summary of a forced failover gives the transactions that the new primary lacks', () => {
+  const plan = planOf(loadScenario('ag-three-replicas'));
+  const run = runTimedActions(plan, [
+    '0s power-off SQL1',
+    '0s power-off SQL2',
+    '10m force-quorum SQL3',
+    '11m force-failover SQL3.sql',
+  ]);
+  expect(describeOutcome(run)).toMatch(
+    /^Writes were unavailable for .+\. Forcing the failover lost \d+ committed transactions\.$/,
+  );
+  expect(describeOutcome(runTimedActions(plan, ['0s power-off SQL1']))).not.toContain('lost');
+});
