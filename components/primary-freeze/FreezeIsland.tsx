@@ -108,7 +108,10 @@ function FreezeNarration({ view, outcome }: FreezeNarrationProps): VNode {
   return (
     <div class="freeze-narration">
       <p class="what">{withNonBreakingUnits(text)}</p>
-      <p class="why">{withNonBreakingUnits(why)}</p>
+      {/* The key makes a new explanation start at its first line. */}
+      <p class="why" key={why}>
+        {withNonBreakingUnits(why)}
+      </p>
       <ol class="so-far" aria-label="Events so far">
         {pastEvents.slice(-5).map(({ id, happened, text: eventText }) => (
           <li key={id}>

@@ -1,4 +1,4 @@
-import type { Page } from '@playwright/test';
+import type { Locator, Page } from '@playwright/test';
 import { expectAccessible } from '../support/accessibility.ts';
 import { advanceClock, installClock } from '../support/clock.ts';
 import { scrollToAndMeasure, scrollWithGesture } from '../support/scrolling.ts';
@@ -20,6 +20,17 @@ async function openFreeze(page: Page, fragment = '') {
     length: root.getByRole('slider', { name: 'Freeze duration' }),
     heightOf: async () => (await root.boundingBox())?.height ?? 0,
   };
+}
+
+/** Checks the outcome of a 15 s server freeze at a width of 320 px. */
+async function expectFitsSmallPhone(page: Page, root: Locator): Promise<void> {
+  const viewport = page.viewportSize();
+  await page.setViewportSize({ width: 320, height: 640 });
+  const overflowOf = (selector: string): Promise<number> =>
+    root.locator(selector).evaluate((box) => box.scrollHeight - box.clientHeight);
+  expect(await overflowOf('.why'), 'the explanation scrolls').toBeGreaterThan(1);
+  expect(await overflowOf('.freeze-narration'), 'its heading stays in view').toBeLessThanOrEqual(1);
+  if (viewport) await page.setViewportSize(viewport);
 }
 
 for (const deviceTag of ['@phone', '@desktop @deep'])
@@ -51,6 +62,7 @@ for (const deviceTag of ['@phone', '@desktop @deep'])
     const range = await outcome.locator('rect').boundingBox();
     const label = await outcome.locator('text:visible').boundingBox();
     expect(label?.x, 'the label is on its own range').toBeGreaterThan(range?.x ?? Infinity);
+    if (project.name === 'phone') await expectFitsSmallPhone(page, freeze.root);
     await length.press('End');
     await expect(status).toContainText('SQL2 takes over');
     await freeze.button('Health check').press('Enter');
