@@ -7,20 +7,18 @@ export const AXIS_END_SECONDS = 66;
 export const secondsToAxisPercent = (seconds: number): string =>
   `${Math.round((seconds / AXIS_END_SECONDS) * 10_000) / 100}%`;
 
-/** Approximate axis widths in pixels on a phone and a laptop, used to choose a label that fits. */
-const WIDTHS = { narrow: 340, wide: 1_100 } as const;
-const CHARACTER_WIDTH_PX = 6.6;
+/** The least width of the axis, in pixels, in each layout of `freeze-axis.css`. */
+const WIDTHS = { small: 292, narrow: 324, wide: 920 } as const;
 
-/** Returns the longest label that fits a segment, or an empty string if none fits. */
-function longestFittingLabel(labels: readonly string[], seconds: number, width: number): string {
-  const availableWidth = (seconds / AXIS_END_SECONDS) * width - 10;
-  return labels.find((one) => one.length * CHARACTER_WIDTH_PX < availableWidth) ?? '';
-}
+/** Estimates the width of a bold label in pixels, in a wide system font. */
+const boldWidthOf = (label: string): number =>
+  label.length * 5.3 + label.replaceAll(/[ .:ilrt]/g, '').length * 3.2;
 
 interface AxisSegmentProps {
   readonly from: number;
   readonly to: number;
   readonly kind: string;
+  /** Whether this is the selected outcome. Omitted in the row for writes, which is always bold. */
   readonly isCurrent?: boolean;
   /** Candidate labels, longest first. */
   readonly labels: readonly string[];
@@ -28,6 +26,11 @@ interface AxisSegmentProps {
 
 export function AxisSegment({ from, to, kind, isCurrent, labels }: AxisSegmentProps): VNode | null {
   if (to <= from) return null;
+  const weight = isCurrent === false ? 0.85 : 1;
+  const longestFittingLabel = (axisWidth: number): string | undefined =>
+    labels.find(
+      (one) => boldWidthOf(one) * weight + 6 < ((to - from) / AXIS_END_SECONDS) * axisWidth,
+    );
   return (
     <svg
       class="interval"
@@ -37,22 +40,11 @@ export function AxisSegment({ from, to, kind, isCurrent, labels }: AxisSegmentPr
       width={secondsToAxisPercent(to - from)}
     >
       <rect width="100%" height="100%" />
-      {(['narrow', 'wide'] as const).map((size) => {
-        const inside = longestFittingLabel(labels, to - from, WIDTHS[size]);
-        // The selected outcome is always labelled. If no label fits, the shortest is centred on it.
-        const isCentred = isCurrent === true && inside === '';
-        return (
-          <text
-            key={size}
-            class={`on-${size}`}
-            x={isCentred ? '50%' : 6}
-            y="1.25em"
-            data-centred={isCentred}
-          >
-            {isCentred ? labels.at(-1) : inside}
-          </text>
-        );
-      })}
+      {Object.entries(WIDTHS).map(([size, axisWidth]) => (
+        <text key={size} class={`on-${size}`} x="4" y="1.25em">
+          {longestFittingLabel(axisWidth)}
+        </text>
+      ))}
     </svg>
   );
 }

@@ -166,7 +166,7 @@ function TimeoutMarkers({ expiries }: Pick<FreezeThresholds, 'expiries'>): VNode
         const isLow = id === 'heartbeat' || id === 'health';
         const isBefore = id === 'lease' || id === 'heartbeat';
         return (
-          <svg key={id} x={secondsToAxisPercent(span[1])} overflow="visible">
+          <svg key={id} data-timeout={id} x={secondsToAxisPercent(span[1])} overflow="visible">
             <line y1={isLow ? '1.2em' : '0.1em'} y2="2.6em" />
             <text x={isBefore ? -4 : 4} y={isLow ? '2.2em' : '1em'} data-before={isBefore}>
               {id === 'heartbeat' ? 'beats' : id}
@@ -221,6 +221,7 @@ export function FreezeDurationAxis(props: FreezeAxisProps): VNode {
                     from={begins[0]}
                     to={begins[1]}
                     kind="either"
+                    isCurrent={false}
                     labels={['depends on timing', 'varies']}
                   />,
                   <AxisSegment

@@ -3,7 +3,7 @@ import { expectAccessible } from '../support/accessibility.ts';
 import { advanceClock, installClock } from '../support/clock.ts';
 import { scrollToAndMeasure, scrollWithGesture } from '../support/scrolling.ts';
 import { PlayerDriver } from '../support/player.ts';
-import { expectUsable } from '../support/layout.ts';
+import { expectReadable, expectUsable } from '../support/layout.ts';
 import { expect, test } from '../support/test.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
@@ -22,7 +22,7 @@ async function openFreeze(page: Page, fragment = '') {
   };
 }
 
-/** Checks the outcome of a 15 s server freeze at a width of 320 px. */
+/** Checks the outcome of a 15 s freeze at a width of 320 px. */
 async function expectFitsSmallPhone(page: Page, root: Locator): Promise<void> {
   const viewport = page.viewportSize();
   await page.setViewportSize({ width: 320, height: 640 });
@@ -30,6 +30,11 @@ async function expectFitsSmallPhone(page: Page, root: Locator): Promise<void> {
     root.locator(selector).evaluate((box) => box.scrollHeight - box.clientHeight);
   expect(await overflowOf('.why'), 'the explanation scrolls').toBeGreaterThan(1);
   expect(await overflowOf('.freeze-narration'), 'its heading stays in view').toBeLessThanOrEqual(1);
+  await expectReadable(page);
+  await root.getByRole('button', { name: 'Health check', exact: true }).click();
+  const selected = root.locator('.zones [data-here="true"]');
+  await expect(selected.locator('text:visible'), 'the longest label that fits').toHaveText('pause');
+  await root.getByRole('button', { name: 'Server', exact: true }).click();
   if (viewport) await page.setViewportSize(viewport);
 }
 
