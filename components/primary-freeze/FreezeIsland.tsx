@@ -123,10 +123,10 @@ function FreezeNarration({ view, outcome }: FreezeNarrationProps): VNode {
   );
 }
 
-const finalStatusOf = ({ end, primary }: FreezeOutcome): FinalReplicaStatus => ({
+const finalStatusOf = ({ end, primary }: FreezeOutcome, group: string): FinalReplicaStatus => ({
   tone: end === 'moves' ? 'online' : 'pending',
   label: [
-    OUTCOME_DESCRIPTIONS[end](primary).replace(/^./, (first) => first.toUpperCase()),
+    OUTCOME_DESCRIPTIONS[end](primary, group),
     end === 'pause' ? 'clients stayed connected' : 'all clients were disconnected',
   ],
 });
@@ -144,7 +144,7 @@ function FreezeRun({ simulation, ready, linkName, thresholds }: FreezeRunProps):
       <ReplicaStatus
         frame={frame}
         needsManualRecovery={false}
-        ended={outcome && finalStatusOf(outcome)}
+        ended={outcome && finalStatusOf(outcome, recording.plan.subject.name)}
       />
       <DiagramWithDefinitions frame={frame}>
         <ReplicaDiagram frame={frame} />

@@ -152,9 +152,11 @@ export const OUTCOME_TABLE_HEADINGS = [
   'Trigger',
 ] as const;
 
-export const OUTCOME_DESCRIPTIONS: Readonly<Record<Zone['end'], (primary: string) => string>> = {
+export const OUTCOME_DESCRIPTIONS: Readonly<
+  Record<Zone['end'], (primary: string, group: string) => string>
+> = {
   pause: () => 'Writes pause, then resume',
-  restart: (primary) => `The availability group restarts on ${primary}`,
+  restart: (primary, group) => `${group} restarts on ${primary}`,
   moves: (primary) => `${primary} takes over`,
 };
 
@@ -187,7 +189,7 @@ export function outcomeTableRows(
       index === 0
         ? `Less than ${Math.ceil(zones[1]?.begins[0] ?? zone.to)} s`
         : describeZoneStart(zone.begins),
-      OUTCOME_DESCRIPTIONS[zone.end](zone.primary),
+      OUTCOME_DESCRIPTIONS[zone.end](zone.primary, 'The availability group'),
       describeOutage(zone),
       zone.decidingTimeout ? TIMEOUT_NAMES[zone.decidingTimeout] : 'none',
     ]),

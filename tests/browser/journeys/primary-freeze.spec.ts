@@ -30,6 +30,7 @@ async function expectFitsSmallPhone(page: Page, root: Locator): Promise<void> {
     root.locator(selector).evaluate((box) => box.scrollHeight - box.clientHeight);
   expect(await overflowOf('.why'), 'the explanation scrolls').toBeGreaterThan(1);
   expect(await overflowOf('.freeze-narration'), 'its heading stays in view').toBeLessThanOrEqual(1);
+  await expect(root.getByText('all clients were disconnected')).toBeVisible();
   await expectReadable(page);
   await root.getByRole('button', { name: 'Health check', exact: true }).click();
   const selected = root.locator('.zones [data-here="true"]');
@@ -62,7 +63,7 @@ for (const deviceTag of ['@phone', '@desktop @deep'])
 
     await length.fill('15');
     await expect(told).toHaveText('The lease timeout determines the outcome');
-    await expect(status).toContainText('The availability group restarts on SQL1');
+    await expect(status).toContainText('AG1 restarts on SQL1');
     const outcome = freeze.root.locator('.zones [data-here="true"]');
     const range = await outcome.locator('rect').boundingBox();
     const label = await outcome.locator('text:visible').boundingBox();
