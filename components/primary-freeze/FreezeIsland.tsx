@@ -5,6 +5,7 @@ import type { Instant } from '#model';
 import type { SimulationStore, SimulationView } from '#stores';
 import { buildShareLinkFragment, describeElapsedTime } from '#presentation';
 import {
+  describeFreezeOutcome,
   freezeAndResumeActions,
   FREEZE_TARGETS,
   OUTCOME_DESCRIPTIONS,
@@ -90,13 +91,16 @@ const QUESTION = {
   why: 'Each dial shows the time left before a timeout expires. Freeze the primary replica to see which timeout triggers a restart or failover.',
 };
 
+type ThresholdsByTarget = Readonly<Record<FreezeTarget, FreezeThresholds>>;
+
 interface FreezeNarrationProps {
+  readonly thresholds: ThresholdsByTarget;
   readonly view: SimulationView;
   readonly outcome: FreezeOutcome | null;
 }
 
 /** Shows the question, then the current event, then the outcome. */
-function FreezeNarration({ view, outcome }: FreezeNarrationProps): VNode {
+function FreezeNarration({ thresholds, view, outcome }: FreezeNarrationProps): VNode {
   const { refusal, frame, recording, cursor } = view;
   // A finished run lists only the events that led to its outcome.
   const pastEvents = recording.chronicle.moments.filter(
@@ -104,7 +108,9 @@ function FreezeNarration({ view, outcome }: FreezeNarrationProps): VNode {
   );
   const { text, why } = refusal
     ? { text: refusal, why: '' }
-    : (outcome ?? frame.moment ?? QUESTION);
+    : ((outcome && describeFreezeOutcome(recording, outcome, thresholds)) ??
+      frame.moment ??
+      QUESTION);
   return (
     <div class="freeze-narration">
       <p class="what">{withNonBreakingUnits(text)}</p>
@@ -132,7 +138,7 @@ const finalStatusOf = ({ end, primary }: FreezeOutcome, group: string): FinalRep
 });
 
 interface FreezeRunProps extends Pick<RunViewProps, 'simulation' | 'ready' | 'linkName'> {
-  readonly thresholds: Readonly<Record<FreezeTarget, FreezeThresholds>>;
+  readonly thresholds: ThresholdsByTarget;
 }
 
 /** Lets the reader freeze the primary replica, and shows which timeout determines the outcome. */
@@ -150,7 +156,7 @@ function FreezeRun({ simulation, ready, linkName, thresholds }: FreezeRunProps):
         <ReplicaDiagram frame={frame} />
       </DiagramWithDefinitions>
       <span data-first-frame-end hidden />
-      <FreezeNarration view={view} outcome={outcome} />
+      <FreezeNarration thresholds={thresholds} view={view} outcome={outcome} />
       <FreezeDurationAxis
         ready={ready}
         freeze={freeze}
@@ -197,23 +203,25 @@ interface FreezeProps {
   readonly thresholds: string;
 }
 
-function outcomeAnnouncement({ recording, cursor }: SimulationView): string {
+function outcomeAnnouncement(
+  { recording, cursor }: SimulationView,
+  thresholds: ThresholdsByTarget,
+): string {
   const outcome = freezeOutcomeIfFinished(recording, cursor);
-  return outcome ? `${outcome.text}. ${outcome.why}` : '';
+  if (!outcome) return '';
+  const { text, why } = describeFreezeOutcome(recording, outcome, thresholds);
+  return `${text}. ${why}`;
 }
 
 export function FreezeIsland({ id, scenario, thresholds: text }: FreezeProps): VNode {
-  const thresholds = useMemo(
-    () => JSON.parse(text) as Readonly<Record<FreezeTarget, FreezeThresholds>>,
-    [text],
-  );
+  const thresholds = useMemo(() => JSON.parse(text) as ThresholdsByTarget, [text]);
   return (
     <ErrorBoundary id={id}>
       <SimulationPlayer
         id={id}
         scenario={scenario}
         name="Freeze the primary replica"
-        announcementFor={outcomeAnnouncement}
+        announcementFor={(view) => outcomeAnnouncement(view, thresholds)}
         run={({ simulation, ready, linkName }) => (
           <FreezeRun
             simulation={simulation}

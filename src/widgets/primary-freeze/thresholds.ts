@@ -5,6 +5,7 @@ import {
   FREEZE_TARGETS,
   FREEZE_TARGET_DEFINITIONS,
   MAX_FREEZE_SECONDS,
+  parseFreezeFromActions,
   simulateFreeze,
 } from './freeze.ts';
 import type { FreezeTarget } from './freeze.ts';
@@ -144,6 +145,26 @@ export const findFreezeThresholds = (
     FreezeTarget,
     FreezeThresholds
   >;
+
+/** Returns the outcome's text, qualified if an equally long freeze could end differently. */
+export function describeFreezeOutcome(
+  { plan, execution }: NarratedRun,
+  { text, why }: FreezeOutcome,
+  thresholds: Readonly<Record<FreezeTarget, FreezeThresholds>>,
+): Pick<FreezeOutcome, 'text' | 'why'> {
+  const freeze = parseFreezeFromActions(plan, execution.run.actions);
+  const varies =
+    freeze &&
+    thresholds[freeze.what].zones.some(
+      ({ begins }) => begins[0] <= freeze.seconds && freeze.seconds < begins[1],
+    );
+  return varies
+    ? {
+        text: 'The result depends on when the freeze starts',
+        why: `In this run, ${text.toLowerCase()}. ${why}`,
+      }
+    : { text, why };
+}
 
 export const OUTCOME_TABLE_HEADINGS = [
   'Freeze duration',

@@ -95,7 +95,7 @@ test('The freeze duration slider can be dragged repeatedly with a mouse @desktop
   await drag(25, 40);
   await expect(told).toHaveText('The heartbeat threshold determines the outcome');
   await drag(40, 7);
-  await expect(told).toHaveText('No restart or failover occurs');
+  await expect(told).toHaveText('The result depends on when the freeze starts');
   expect(await page.evaluate(() => getSelection()?.toString())).toBe('');
 });
 
@@ -127,7 +127,7 @@ test('A vertical swipe over the slider scrolls the page, and a horizontal swipe 
       await expect(told).toHaveText(words, { timeout: 2_000 });
     }).toPass();
   await swipeTo(140, 'The heartbeat threshold determines the outcome');
-  await swipeTo(-140, 'No restart or failover occurs');
+  await swipeTo(-140, 'The result depends on when the freeze starts');
 });
 
 test('Play runs through a 25 s freeze and stops at the outcome @deep', async ({ page }) => {

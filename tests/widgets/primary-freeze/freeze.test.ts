@@ -3,6 +3,7 @@ import { loadScenario } from '#authoring';
 import { parseAction, planOf } from '#model';
 import { narrateRun } from '#presentation';
 import {
+  describeFreezeOutcome,
   freezeOutcomeOf,
   simulateFreeze,
   findFreezeThresholds,
@@ -54,6 +55,21 @@ test('a longer freeze has a more severe outcome each time it exceeds another tim
   expect(machine.zones[1]?.begins).toEqual([5, 10]);
   expect(queries.zones[1]?.begins).toEqual([20, 30]);
   expect(machine.zones[2]?.from).toBeCloseTo(ringOf('heartbeat') ?? 0, 0);
+});
+
+test('the text says that the result depends on timing only for durations at which it can vary', () => {
+  const thresholds = findFreezeThresholds(plan);
+  const describe = (what: FreezeTarget, seconds: number) => {
+    const run = simulateFreeze(plan, { what, seconds });
+    return describeFreezeOutcome(run, freezeOutcomeOf(run), thresholds);
+  };
+  const varying = (what: FreezeTarget, durations: number[]): number[] =>
+    durations.filter((seconds) => describe(what, seconds).text.includes('depends on when'));
+  expect(varying('machine', [5, 9, 10, 21])).toEqual([5, 9]);
+  expect(varying('process', [55, 56, 60])).toEqual([56, 60]);
+  expect(varying('queries', [19, 20, 29, 30])).toEqual([20, 29]);
+  expect(describe('queries', 25).why).toMatch(/^In this run, no restart or failover occurs\. SQL1/);
+  expect(describe('queries', 26).why).toMatch(/^In this run, the health check timeout determines/);
 });
 
 test('12 s into a server freeze, the session timeout has expired, but the frozen server is not checking its lease or health check timeouts', () => {
