@@ -112,7 +112,7 @@ function keepLinked<Of extends KnownFailureCause>(
     .flatMap(withSlug)
     .filter(({ both }) => both.includes(QUORUM_LOST_ID))
     .toSorted((one, other) => other.both.length - one.both.length);
-  return onQuorumLoss.length > 0 ? onQuorumLoss : withSlug(symptom);
+  return [...onQuorumLoss, ...withSlug(symptom)];
 }
 
 /**

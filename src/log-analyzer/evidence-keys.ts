@@ -94,7 +94,7 @@ export function describeEvidenceList(
       (evidenceKey) =>
         NAMES[evidenceKey] ??
         describeFailedResource(evidenceKey) ??
-        (inferred.includes(evidenceKey) ? `${evidenceKey} (logged without its ID)` : evidenceKey),
+        (inferred.includes(evidenceKey) ? `${evidenceKey} (inferred from a message)` : evidenceKey),
     );
   const more = evidence.length - names.length;
   return asList.format(more > 0 ? [...names, `${more} more`] : names);

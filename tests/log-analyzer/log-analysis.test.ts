@@ -214,13 +214,16 @@ test('a failed lease renewal in the cluster log ranks the same causes as error 1
   expect(inferred).toEqual(['19407']);
 });
 
-test('the event IDs in a pasted PowerShell command are not taken for logged events', () => {
-  const { numbers, question } = answer(
-    `PS C:\\> Get-WinEvent -FilterHashtable @{LogName='System'; Id=1069,1135,1177}\n\n${removal('12/14/2025 3:12:04 AM', 'N1', 'N2')}`,
-  );
-  expect(numbers).toEqual(['1135']);
-  expect(question?.title).not.toContain('cluster event ID');
-});
+test.each(['PS C:\\> ', '[PS] C:\\>', '[N1]: PS C:\\Users> $events = '])(
+  'the event IDs in a command after %s are not taken for logged events',
+  (prompt) => {
+    const { numbers, question } = answer(
+      `${prompt}Get-WinEvent -FilterHashtable @{LogName='System'; Id=1069,1135,1177}\n\n${removal('12/14/2025 3:12:04 AM', 'N1', 'N2')}`,
+    );
+    expect(numbers).toEqual(['1135']);
+    expect(question?.title).not.toContain('cluster event ID');
+  },
+);
 
 test('the reader is not told to look for an event that they have ruled out', () => {
   const missingWith = (no: string[]) =>

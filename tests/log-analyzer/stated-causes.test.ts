@@ -99,7 +99,7 @@ test('an excerpt without a recognised entry still has its times, and its error i
   expect(notes[0]).toContain('“ERR [RCM] Something new”');
 });
 
-test('a crash that is followed by a loss of quorum is not reported as a normal failover', () => {
+test('after a crash and a loss of quorum, the causes of quorum loss rank above a normal failover', () => {
   const event = (time: string, id: number, source = 'FailoverClustering'): string =>
     `ProviderName : Microsoft-Windows-${source}\nTimeCreated : 9/14/2026 ${time} AM\nId : ${id}\n\n`;
   const crash = event('4:05:11', 1135) + event('4:08:12', 41, 'Kernel-Power');
@@ -109,5 +109,6 @@ test('a crash that is followed by a loss of quorum is not reported as a normal f
   expect(analyze(crash + quorumLoss + replicaTimeout).slugs).toEqual([
     'witness-gone-then-a-node',
     'other-machine-had-the-vote',
+    'failed-over-by-itself',
   ]);
 });

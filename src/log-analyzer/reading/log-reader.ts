@@ -70,7 +70,8 @@ const GREP_PREFIX =
   /^((?:[A-Z]:)?[^\s:]{0,200}?(?:\.(?:log|txt|csv)|ERRORLOG(?:\.\d+)?))(?::\d+:|-\d+-|:|-(?=\S))/i;
 
 /** Matches a command after a PowerShell prompt. Its numbers are filters, not logged events. */
-const POWERSHELL_COMMAND = /^(?:\[\S{1,100}\]:? )?PS [^>]{1,260}> ?\(?[a-z]+-[a-z]/i;
+const POWERSHELL_COMMAND =
+  /^(?:\[\S{1,100}\]: )?\[?PS\]? [^>]{1,260}> ?(?:\$\w+ ?= ?)?\(?[a-z]+-[a-z]/i;
 
 function cleanLine(line: string): string {
   const plain = /^[\t -~]*$/.test(line)

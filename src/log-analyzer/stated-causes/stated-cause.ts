@@ -31,7 +31,7 @@ export interface StatedCause {
   readonly source: Source;
   /** The slug of the simulated symptom that shows this cause. */
   readonly symptom?: string;
-  /** The symptoms to suggest instead if the cluster also lost quorum. The first wins a tie. */
+  /** The symptoms to list before `symptom` if a node also lost quorum. The first wins a tie. */
   readonly symptomsOnQuorumLoss?: readonly string[];
   /** True if a requested stop or restart also produces the message. */
   readonly followsStop?: boolean;
