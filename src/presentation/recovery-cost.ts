@@ -43,7 +43,7 @@ export function describeLostTransactions(events: readonly SimulationEvent[]): st
   const { commits } = dataLostInEvents(events, 0);
   return commits === 0
     ? ''
-    : ` Forcing the failover lost ${describeCount(commits, 'committed transaction')}.`;
+    : ` The new primary replica is missing ${describeCount(commits, 'committed transaction')}.`;
 }
 
 /** States the time and data that a recovery would cost. */
@@ -60,5 +60,5 @@ export function describeRecoveryCost({ takesMs, loss }: RecoveryTimeAndLoss): st
   const data =
     lost.length > 0 ? `and you permanently lose ${describeList(lost)}` : 'and no data is lost';
   const removed = loss.copies === 1 ? '1 database copy' : `${loss.copies} database copies`;
-  return `In the simulation, the service is back ${time} later, ${data}.${loss.copies > 0 ? ` The recovery also removes ${removed}.` : ''}`;
+  return `In the simulation, the service is back ${time} after recovery starts, ${data}.${loss.copies > 0 ? ` The recovery also removes ${removed}.` : ''}`;
 }

@@ -23,7 +23,7 @@ test('the summary of a failover gives the downtime and the delayed messages', ()
 
 test('the summary of an unresolved outage gives the recovery steps, the recovery time and the data loss', () => {
   expect(summaryOf(standaloneServer().do('0s fail E').run())).toMatch(
-    /^Mail is unavailable, and [1-9]\d* messages are waiting for delivery\. To recover, replace disk E and restore .+ from backup\. In the simulation, the service is back \d+ min \d+ s later, and no data is lost\.$/,
+    /^Mail is unavailable, and [1-9]\d* messages are waiting for delivery\. To recover, replace disk E and restore .+ from backup\. In the simulation, the service is back \d+ min \d+ s after recovery starts, and no data is lost\.$/,
   );
 });
 
@@ -44,7 +44,7 @@ test('the summary of a forced failover gives the transactions that the new prima
     '11m force-failover SQL3.sql',
   ]);
   expect(describeOutcome(run)).toMatch(
-    /^Writes were unavailable for .+\. Forcing the failover lost \d+ committed transactions\.$/,
+    /^Writes were unavailable for .+\. The new primary replica is missing \d+ committed transactions\.$/,
   );
-  expect(describeOutcome(runTimedActions(plan, ['0s power-off SQL1']))).not.toContain('lost');
+  expect(describeOutcome(runTimedActions(plan, ['0s power-off SQL1']))).not.toContain('missing');
 });

@@ -70,7 +70,7 @@ const CHOICE_DEFINITIONS = {
   'public-clients-only': {
     choice: 'Disabling heartbeats on the public network',
     verdict: 'bites later',
-    why: 'Microsoft’s guidance is to send heartbeats over two networks, but this configuration uses only the private network. If that network fails, the two nodes compete for the quorum disk. The node that does not get the disk stops its cluster service.',
+    why: 'Microsoft requires two networks for heartbeats, but this configuration uses only the private network. If that network fails, the two nodes compete for the quorum disk. The node that does not get the disk stops its cluster service.',
     shownBy: 'you move the mailbox server to NODE2 and the private network then fails',
     sources: ['kb258750', 'q176320', 'roles'],
     consequence: 'model',
@@ -84,7 +84,7 @@ const CHOICE_DEFINITIONS = {
   'private-not-for-cluster': {
     choice: 'Preventing the cluster from using the private network',
     verdict: 'bites later',
-    why: 'Microsoft’s guidance is to send heartbeats over two networks, but this configuration uses only the public network. That network is a single point of failure.',
+    why: 'Microsoft requires two networks for heartbeats, but this configuration uses only the public network. That network is a single point of failure.',
     shownBy: 'NODE1’s network cable is disconnected',
     sources: ['kb258750', 'roles'],
     consequence: 'model',

@@ -77,7 +77,7 @@ test('A pasted cluster shows what takes it down, and its link gives the same res
   await worst.getByRole('link', { name: 'Simulate the recovery' }).click();
   await player.slider.press('End');
   await player.expectState({ service: 'online', owner: 'SRV-DR' });
-  await expect(player.now).toContainText(/lost \d+ committed transactions/);
+  await expect(player.now).toContainText(/is missing \d+ committed transactions/);
   await expect(page.locator('.quorum-overview')).toContainText('Votes (quorum forced)');
 });
 
