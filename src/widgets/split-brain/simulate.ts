@@ -14,6 +14,7 @@ export interface SplitBrainRun extends SplitBrainSettings {
 /** An event in the timeline and the node states from then on. `number` is its formatted time. */
 export interface SplitBrainEvent extends Required<Pick<FaultResponseEvent, 'at' | 'text' | 'why'>> {
   readonly number: string;
+  /** Whether exactly one node serves clients after all the events at this time. */
   readonly tone: 'online' | 'failed';
   readonly nodes: NodePairState;
 }
@@ -63,9 +64,10 @@ function applyStep(
   const before = nodeStatesAtTime(events, at);
   const nodes = { first: step.first ?? before.first, second: step.second ?? before.second };
   const isOne = ['first', 'second'].includes(nodesServingClients(nodes));
+  const tone = isOne ? 'online' : 'failed';
   return [
-    ...events,
-    { at, number: `${at} s`, text, why, tone: isOne ? 'online' : 'failed', nodes },
+    ...events.map((event): SplitBrainEvent => (event.at === at ? { ...event, tone } : event)),
+    { at, number: `${at} s`, text, why, tone, nodes },
   ];
 }
 

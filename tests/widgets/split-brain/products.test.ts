@@ -172,3 +172,12 @@ test.each(Object.entries(CASES))(
     expect((end?.at ?? 0) - begun).toBeLessThanOrEqual(within);
   },
 );
+
+test.each([
+  ['cut', ['failed', 'failed']],
+  ['cut; 15 s later', ['online']],
+  ['power', ['online', 'online']],
+])('simultaneous Pacemaker events have the colour of their combined result: %s', (words, tones) => {
+  const events = simulateSplitBrain(parseSplitBrainRun('pacemaker', words));
+  expect(events.filter(({ at }) => at === 8.6).map(({ tone }) => tone)).toEqual(tones);
+});
