@@ -28,18 +28,20 @@ export function SplitBrainControls({ run, isOver, begin }: SplitBrainControlsPro
         {repair}
       </button>
       {choices.map(([legend, ...words], index) => (
-        <fieldset key={legend} class="choice">
+        <fieldset key={legend} class="labelled-choice">
           <legend>{legend}</legend>
-          {words.map((word, at) => (
-            <button
-              key={word}
-              type="button"
-              aria-pressed={run.choices[index] === at}
-              onClick={() => begin({ choices: run.choices.with(index, at) })}
-            >
-              {SETTING_LABELS[word] ?? word}
-            </button>
-          ))}
+          <div class="choice">
+            {words.map((word, at) => (
+              <button
+                key={word}
+                type="button"
+                aria-pressed={run.choices[index] === at}
+                onClick={() => begin({ choices: run.choices.with(index, at) })}
+              >
+                {SETTING_LABELS[word] ?? word}
+              </button>
+            ))}
+          </div>
         </fieldset>
       ))}
     </div>

@@ -56,4 +56,17 @@ test('A reader cuts the cluster link, replays the fault with other settings and 
     await expect(simulation.getByText('NODE1 is still running, so')).toBeInViewport();
     expect(await headHeight()).toBe(heightBefore);
   });
+
+  await test.step('the options of a setting stay on one row at 320 px', async () => {
+    await page.setViewportSize({ width: 320, height: 640 });
+    const rows = await page
+      .locator('.two-masters fieldset')
+      .evaluateAll((settings) =>
+        settings.map(
+          (setting) =>
+            new Set([...setting.querySelectorAll('button')].map((option) => option.offsetTop)).size,
+        ),
+      );
+    expect(new Set(rows)).toEqual(new Set([1]));
+  });
 });
