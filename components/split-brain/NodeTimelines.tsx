@@ -22,6 +22,17 @@ interface LaneProps extends Omit<NodeTimelinesProps, 'isLinked'> {
   readonly describe: (event: SplitBrainEvent) => readonly [DisplayStatus, string];
 }
 
+/**
+ * Returns the CSS distance of a time from the start of a row. The time after the last event is
+ * stretched if necessary, so that the final segment has room for its label.
+ */
+function offsetOf(time: number, lastEventAt: number, end: number): string {
+  const tail = `max(${(1 - lastEventAt / end) * 100}%, 4.75rem)`;
+  return time <= lastEventAt
+    ? `calc((100% - ${tail}) * ${time / lastEventAt})`
+    : `calc(100% - ${tail} * ${(end - time) / (end - lastEventAt)})`;
+}
+
 /** A timeline row with one segment per state, sized by its duration. */
 function Lane({ events, elapsed, end, describe }: LaneProps): VNode {
   const instants = events.filter(({ at }, index) => events[index + 1]?.at !== at);
@@ -29,14 +40,16 @@ function Lane({ events, elapsed, end, describe }: LaneProps): VNode {
     const before = instants[index - 1];
     return !before || describe(before)[1] !== describe(event)[1];
   });
+  const offset = (time: number): string => offsetOf(time, events.at(-1)?.at ?? 0, end);
   return (
     <div class="lane" aria-hidden="true">
       {changes.map((event, index) => {
-        const duration = Math.min(elapsed, changes[index + 1]?.at ?? end) - event.at;
+        const until = Math.min(elapsed, changes[index + 1]?.at ?? end);
         const [tone, word] = describe(event);
-        const style = { left: `${(event.at / end) * 100}%`, width: `${(duration / end) * 100}%` };
+        const left = offset(event.at);
+        const style = { left, width: `calc(${offset(until)} - ${left})` };
         return (
-          duration > 0 && (
+          until > event.at && (
             <p key={event.at} data-tone={tone} style={elapsed < Infinity ? style : undefined}>
               <b>{word}</b> {event.at > 0 && <small>{event.number}</small>}
             </p>

@@ -69,4 +69,13 @@ test('A reader cuts the cluster link, replays the fault with other settings and 
       );
     expect(new Set(rows)).toEqual(new Set([1]));
   });
+
+  await test.step('the timeline labels the final state at 320 px', async () => {
+    await simulation.getByRole('button', { name: 'Available', exact: true }).press('Enter');
+    const label = simulation.locator('.lane:last-child p:last-child b');
+    await expect(label).toHaveText('Neither');
+    // A label that does not fit wraps out of its box.
+    const overflow = await label.evaluate((box) => box.scrollHeight / box.clientHeight);
+    expect(overflow).toBeLessThan(1.5);
+  });
 });
