@@ -78,4 +78,22 @@ test('A reader cuts the cluster link, replays the fault with other settings and 
     const overflow = await label.evaluate((box) => box.scrollHeight / box.clientHeight);
     expect(overflow).toBeLessThan(1.5);
   });
+
+  await test.step('the controls do not move between the question and the longest event', async () => {
+    const keepalived = page.locator('[data-widget="keepalived"]');
+    const height = (): Promise<number> =>
+      keepalived.locator('.votes-why').evaluate((text) => text.clientHeight);
+    for (const width of [320, 360]) {
+      await page.setViewportSize({ width, height: 640 });
+      await keepalived.getByRole('button', { name: 'Freeze NODE1 for 6 s' }).press('Enter');
+      await expect(keepalived).toContainText('NODE1 did not detect the failover');
+      const longest = await height();
+      await keepalived.getByRole('button', { name: 'Previous step' }).press('Enter');
+      await expect(keepalived).toContainText('NODE2 misses three VRRP advertisements');
+      expect(await height()).toBe(longest);
+      await keepalived.getByRole('button', { name: 'Reset' }).press('Enter');
+      await expect(keepalived.locator('.predict')).toBeVisible();
+      expect(await height()).toBe(longest);
+    }
+  });
 });
