@@ -124,7 +124,7 @@ export const PRODUCT_SCHEMA = strictMappingSchema('a product', {
       v.custom<object>((input) => input instanceof Object && !Array.isArray(input), notAnswers),
       v.record(v.string(), ANSWER_SCHEMA),
     ),
-    'The answers for this product. Add an answer for each topic in topics.yaml, with the topic ID as the key.',
+    'How this product handles each topic. Add an answer for each topic in topics.yaml, with the topic ID as the key.',
   ],
   logMessages: [
     optionalListSchema('log messages', LOG_MESSAGE_SCHEMA),

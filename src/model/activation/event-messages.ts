@@ -147,7 +147,7 @@ export const activationEventMessages = {
     canReadLogs
       ? {
           text: `${node} copies the remaining logs`,
-          why: 'These logs are still readable. If all of them arrive and pass inspection, no data is lost.',
+          why: 'The logs of the active copy are still readable. If all of them arrive and pass inspection, no data is lost.',
         }
       : {
           text: `${node} activates its passive copy automatically`,

@@ -162,7 +162,7 @@ export const dagEventMessages = {
     why:
       also === ''
         ? 'Users can access their mailboxes in this database again.'
-        : `${database} is also mounted on ${also}, but ${node} has not detected this. The database now has more than one active copy, a condition called split-brain.`,
+        : `${node} has not detected that ${database} is also mounted on ${also}. The database now has more than one active copy, a condition called split-brain.`,
   }),
   'copy-dismounted': defineLogOnlyMessage(({ values, why }) => ({
     text: `${values.database} is no longer mounted on ${values.node}`,

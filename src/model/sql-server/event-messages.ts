@@ -191,7 +191,7 @@ export const sqlServerEventMessages = {
     why:
       gone === 0
         ? `${node} has every committed transaction, so no data is lost. The other replicas receive no updates until an administrator resumes replication.`
-        : `${node} never received the last ${gone === 1 ? 'committed transaction' : describeCount(gone, 'committed transaction')}. Replication to the other replicas is suspended. Resuming it discards the missing data, so first recover that data from a replica that still has it.`,
+        : `${node} never received the last ${gone === 1 ? 'committed transaction' : describeCount(gone, 'committed transaction')}. Replication to the other replicas is suspended. Before you resume it, recover the missing data from a replica that still has it. Resuming replication discards that data.`,
   }),
   'takeover-refused': {
     explains: true,

@@ -52,7 +52,7 @@ export function installStepDiagrams(documented: Scenario): readonly InstallStepD
       text: 'Connect both nodes to two networks: a public network for clients and a private network for cluster traffic. Allow both networks to carry heartbeats, the messages that the nodes use to monitor each other.',
       other: [
         WHY,
-        `If NODE1’s public network cable is disconnected, clients cannot reach NODE1. The nodes can still communicate over the private network, so NODE2 takes over. During the failover, ${describeOutage('network-cable')}.`,
+        `If NODE1’s public network cable is disconnected, clients cannot reach NODE1. The nodes can still communicate over the private network, so the cluster can move the mailbox server to NODE2. During the failover, ${describeOutage('network-cable')}.`,
       ],
       frame: frameAtStage('networks'),
     },
@@ -70,7 +70,7 @@ export function installStepDiagrams(documented: Scenario): readonly InstallStepD
       text: 'Create the cluster on NODE1, and then add NODE2. On Windows Server 2003, use a domain account for the cluster service.',
       other: [
         WHY,
-        'The cluster organises disks and services into groups and moves each group as a unit, so each disk must be in the right group. In this exercise, all the shared disks start in the default group, named Cluster Group.',
+        'The cluster organises disks and services into groups and moves each group as a unit, so a disk must be in the same group as the service that uses it. In this exercise, all the shared disks start in the default group, named Cluster Group.',
       ],
       frame: frameAtStage('member'),
     },

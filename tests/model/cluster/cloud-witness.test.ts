@@ -52,7 +52,9 @@ test('only one site keeps quorum when the link between the sites fails (Microsof
 test('a node with an outdated configuration cannot start with the cloud witness (Microsoft: Understanding quorum)', () => {
   const { running, log } = run('0s power-off SQL1', '10m power-off SQL2', '20m power-on SQL1');
   expect(running).toEqual([]);
-  expect(log).toContain('The cloud witness provides a vote but does not store the configuration');
+  expect(log).toContain(
+    'It cannot get a current copy from the cloud witness, which provides only a vote',
+  );
 });
 
 test('messages, event IDs and the diagram describe a cloud witness, not a file share', () => {

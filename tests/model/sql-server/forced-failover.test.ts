@@ -63,6 +63,6 @@ test('the message for a forced failover says that missing transactions remain un
   const { execution } = runAvailabilityGroup([...SITE_LOSS_ACTIONS, '6m force-failover SQL3.sql']);
   const forced = execution.occurrences.find(({ kind }) => kind === 'failover-forced');
   expect(forced && sentenceFor(execution.run.plan, forced).why).toMatch(
-    /last 50 committed transactions\. .* first recover that data from a replica that still has it/,
+    /last 50 committed transactions\. .* Before you resume it, recover the missing data from a replica/,
   );
 });

@@ -161,7 +161,7 @@ export const groupParameters = {
     default: 12,
     range: [0, 23],
     confidence: 'assumption',
-    note: 'The time of day matters only if a group has a failback window, which limits failback to certain hours. The simulation assumes that the window uses the hours 0 to 23, and that failback is immediate if no window is set.',
+    note: 'The time of day matters only if a group has a failback window, which limits failback to certain hours. The simulation assumes that the hours are numbered from 0 to 23, and that failback is immediate if no window is set.',
   },
   genericOnlineDuration: defineAssumedDurationParameter(
     'Time to bring a generic resource online',

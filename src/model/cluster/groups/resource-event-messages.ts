@@ -135,7 +135,7 @@ export const resourceEventMessages = {
   })),
   'check-hung': ({ values }, plan) => ({
     text: `You simulate a hung health check for ${resourceName(plan, values.resource)}`,
-    why: `The resource itself keeps working. ${describeCheckTimeout(plan)}`,
+    why: `Only the health check stops responding. The resource keeps working. ${describeCheckTimeout(plan)}`,
   }),
   'resource-host-ended': {
     logged: eventIdsForWindows2008(1230, 1146),
@@ -158,6 +158,6 @@ export const resourceEventMessages = {
     text: plan.quorum
       ? `You start ${resourceName(plan, values.resource)} without using the cluster tools`
       : `You start ${resourceName(plan, values.resource)}`,
-    why: 'The stop counts as a failure only if a health check ran before you restarted the process.',
+    why: 'The interruption counts as a failure only if a health check ran while the process was stopped.',
   }),
 } satisfies EventMessagesByKind<keyof ResourceEvents>;

@@ -102,7 +102,7 @@ const INTERFACE_STATE_MESSAGES = {
   unreachable: {
     event: 1126,
     text: 'is unreachable on',
-    why: 'The cluster updates the state of the node’s network adapter, because no heartbeats are arriving from it.',
+    why: 'No heartbeats are arriving from the node on this network, so the cluster marks its adapter as unreachable.',
   },
   failed: {
     event: 1127,

@@ -118,7 +118,7 @@ export const membershipParameters = {
       default: 600,
       confidence: 'reported',
       source: SOURCES.recorded,
-      note: 'The default is based on behaviour observed on Windows Server 2019. The simulation assumes the same value for Windows Server 2016.',
+      note: 'The simulation’s default is based on behaviour observed on Windows Server 2019. The same value is assumed for Windows Server 2016.',
     },
   },
   defenceMargin: {

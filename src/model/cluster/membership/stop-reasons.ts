@@ -58,7 +58,7 @@ export function describeStopReason(
   plan: Plan,
 ): string {
   const isDisk = plan.quorum?.model === 'disk';
-  const splitBrainNote = 'To prevent split-brain, all resources on the node go offline.';
+  const splitBrainNote = 'To prevent split-brain, the node takes all its resources offline.';
   switch (reason) {
     case 'quorum-lost':
       return isDisk
@@ -172,7 +172,7 @@ const OBSTACLES: Readonly<Record<Exclude<ServiceStartBlocker, 'old-configuration
 function describeObstacle(obstacle: ServiceStartBlocker, scenario: Plan['scenario']): string {
   if (obstacle !== 'old-configuration') return OBSTACLES[obstacle];
   const { name } = remoteWitnessTypeOf(scenario);
-  return `The node cannot form the cluster, because its copy of the cluster configuration is out of date. The ${name} provides a vote but does not store the configuration.`;
+  return `The node cannot form the cluster, because its copy of the cluster configuration is out of date. It cannot get a current copy from the ${name}, which provides only a vote.`;
 }
 
 /** Describes a failure to find a cluster, and how each version of Windows responds. */
