@@ -62,3 +62,12 @@ test('An article can be read without JavaScript', async ({ page, isMobile }) => 
     await expect(page.locator('.reading-fixed').first()).toHaveText(expected.reading('outage'));
   });
 });
+
+test('The table of freeze outcomes does not make the page scroll sideways @phone', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 320, height: 640 });
+  await page.goto('articles/why-did-my-availability-group-fail-over/');
+  await expect(page.getByRole('columnheader', { name: 'Freeze duration' })).toBeVisible();
+  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(320);
+});
