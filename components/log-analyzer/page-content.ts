@@ -84,11 +84,11 @@ export function showEventTimes({
   for (const number of numbers) {
     const when = document.createElement('span');
     when.className = 'when';
-    // Non-breaking spaces keep each entry on one line.
-    const entries = formatEventTimes(timeline, number).map((entry) =>
-      entry.replaceAll(' ', '\u00A0'),
-    );
-    when.textContent = entries.join(' · ');
+    for (const [index, text] of formatEventTimes(timeline, number).entries()) {
+      const entry = document.createElement('span');
+      entry.textContent = text;
+      when.append(index > 0 ? ' · ' : '', entry);
+    }
     findEventIdRow(number)?.querySelector('.says')?.after(when);
   }
 }
