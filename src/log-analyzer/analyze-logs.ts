@@ -101,8 +101,11 @@ function listUnknownIds(
   );
 }
 
-/** Returns the simulated causes that show a stated cause, given what else the log contains. */
-function keepLinked<Of extends KnownFailureCause>(
+/**
+ * Returns the simulated causes that illustrate a stated cause. If the log also shows a loss of
+ * quorum, the causes that explain it come first, starting with the best match.
+ */
+function simulatedCausesFor<Of extends KnownFailureCause>(
   ranked: readonly RankedCause<Of>[],
   { symptom, symptomsOnQuorumLoss = [] }: StatedFinding['cause'],
 ): RankedCause<Of>[] {
@@ -125,7 +128,7 @@ function keepSupported<Of extends KnownFailureCause>(
   hasUnexplained: boolean,
 ): RankedCause<Of>[] {
   const [first] = stated;
-  if (first?.isCause) return keepLinked(ranked, first.cause);
+  if (first?.isCause) return simulatedCausesFor(ranked, first.cause);
   return ranked.filter((one) => !matchesOnlyGenericEvents(one, hasUnexplained ? ['1135'] : []));
 }
 

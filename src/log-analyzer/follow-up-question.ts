@@ -77,7 +77,8 @@ const RESOURCE_TYPE_QUESTION: FollowUpQuestion = {
   ],
 };
 
-function subjectOf(choice: FollowUpChoice): string {
+/** Returns a short name for the question that a choice answers. */
+function questionTopicOf(choice: FollowUpChoice): string {
   if (RESOURCE_TYPE_QUESTION.choices.includes(choice)) return 'Resource type';
   const list = describeEvidenceList(choice.yes ?? choice.no ?? []);
   return list === GROUP_MOVED_EVENT_ID ? `Group moved (${list})` : list;
@@ -85,7 +86,7 @@ function subjectOf(choice: FollowUpChoice): string {
 
 /** Labels an answer that the reader has given, such as `1177: Yes`. */
 export function describeAnswer(choice: FollowUpChoice): string {
-  return `${subjectOf(choice)}: ${choice.label}`;
+  return `${questionTopicOf(choice)}: ${choice.label}`;
 }
 
 const yesOrNo = (evidence: readonly LogEvidenceKey[]): readonly FollowUpChoice[] => [
