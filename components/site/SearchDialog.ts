@@ -107,6 +107,8 @@ function resultItem({ address, heading, page, excerpt }: SearchResult): HTMLElem
 
 /** The arrow keys move between the field and the results. Enter opens the first result. */
 function onKey(event: KeyboardEvent): void {
+  // An input method editor (IME) uses these keys to choose and confirm characters.
+  if (event.isComposing) return;
   const stops = [field, ...list.querySelectorAll('a')];
   const at = stops.findIndex((stop) => stop === document.activeElement);
   if (event.key === 'Escape') dialog.close();

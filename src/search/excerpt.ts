@@ -8,6 +8,7 @@ export interface ExcerptSegment {
 
 const LEADING_CONTEXT = 60;
 const EXCERPT_LENGTH = 170;
+const LONGEST_WORD = 60;
 
 /**
  * Returns the text around the first match, split into segments for highlighting.
@@ -41,6 +42,8 @@ export function excerptOf(
   return pieces;
 }
 
+/** Moves a position back to the start of its word, unless the word is very long or has no spaces around it, as in Chinese. */
 function wordStart(text: string, at: number): number {
-  return text.lastIndexOf(' ', at) + 1;
+  const start = text.lastIndexOf(' ', at) + 1;
+  return at - start > LONGEST_WORD ? at : start;
 }

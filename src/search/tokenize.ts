@@ -14,13 +14,14 @@ export function tokenize(text: string): SearchToken[] {
   }));
 }
 
+/** Matches plurals that add "es". Others, such as "databases" and "caches", add only "s". */
+const ES_PLURAL = /(?:ss|x|sh|(?<!ca)ch|status|\bbus|alias)es$/;
+
 function normalizeWord(word: string): string {
   const plain = word.normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase();
   if (plain.length < 4 || !/^[a-z]+$/.test(plain)) return plain;
-  return plain
-    .replace(/ies$/, 'y')
-    .replace(/(s|x|ch|sh)es$/, '$1')
-    .replace(/([^su])s$/, '$1');
+  if (plain.endsWith('ies')) return `${plain.slice(0, -3)}y`;
+  return ES_PLURAL.test(plain) ? plain.slice(0, -2) : plain.replace(/([^su])s$/, '$1');
 }
 
 const KEYBOARD_ROWS = ['qwertyuiop', 'asdfghjkl', 'zxcvbnm'];
