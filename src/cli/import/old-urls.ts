@@ -140,7 +140,9 @@ const hugo: UrlBuilder = ({ post, parts, own }) => {
   const patterns = permalinks as Readonly<Record<string, unknown>> | undefined;
   const pages = (patterns?.['page'] ?? patterns) as Readonly<Record<string, unknown>> | undefined;
   const pattern = pages?.[section];
-  const isOther = post.language !== undefined && post.language !== defaultContentLanguage;
+  const isOther =
+    post.language !== undefined &&
+    post.language !== scalarToString(defaultContentLanguage).toLowerCase();
   const inFolder = parts.folders[0]?.toLowerCase() === post.language;
   const folders = inFolder ? parts.folders.slice(1) : parts.folders;
   const url =

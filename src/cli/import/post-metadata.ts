@@ -1,4 +1,4 @@
-import { parseDay, today } from '#authoring';
+import { maskCode, parseDay, today } from '#authoring';
 import { findOldUrls } from './old-urls.ts';
 import { scalarToString, decodeHtmlEntities } from './plain-text.ts';
 import type { PostFrontMatter, Post, ImportWarning } from './types.ts';
@@ -20,7 +20,9 @@ const isYes = (value: unknown): boolean =>
 
 /** True if a Hugo `build` setting, such as `{ render: never }`, hides the post. */
 const isNeverBuilt = (value: unknown): boolean =>
-  typeof value === 'object' && value !== null && Object.values(value).some(isNo);
+  typeof value === 'object' &&
+  value !== null &&
+  Object.entries(value).some(([key, setting]) => /^(?:render|list)$/i.test(key) && isNo(setting));
 
 function isHidden(name: string, value: unknown): boolean {
   const key = name.toLowerCase().replaceAll(/[-_. ]/g, '');
@@ -187,10 +189,17 @@ const MESSAGES = {
   undated: 'The post’s date is missing or invalid, so it was set to today’s date',
 } as const;
 
+/** Returns the text of the first level 1 heading. A comment in a code block is not a heading. */
+function firstHeadingOf(markdown: string): string | undefined {
+  const code = maskCode(markdown, false);
+  const heading = /^#[ \t]+(.+?)(?:[ \t]+#+)?[ \t]*$/m.exec(code.text)?.[1];
+  return heading && code.show(heading);
+}
+
 /** Reads a post's metadata from the front matter keys that its generator uses. */
 export function readPostMetadata(post: Post): PostMetadata {
   const { frontMatter, text, name } = post;
-  const heading = /^#[ \t]+(.+?)[ \t]*#*$/m.exec(text)?.[1];
+  const heading = firstHeadingOf(text);
   const { date, hour, updated } = datesOf(post);
   const hidden = whyHidden(post, today());
   const last = parseDay(expiryOf(frontMatter)?.[1] ?? '');

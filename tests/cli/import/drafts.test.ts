@@ -1,4 +1,4 @@
-// Unpublished posts from every site generator must be imported as drafts (see facts/importing.md).
+// Unpublished posts from every site generator must be imported as drafts.
 import { expect, test } from 'vitest';
 import { today } from '#authoring';
 import { importFixture } from '../support/import.ts';
@@ -31,12 +31,16 @@ test.each([
   expect(output).toContain('Imported 1 article into content/articles (all in draft status).');
 });
 
-test.each(['published: true', 'published: 2020-01-01', 'draft: false', 'draft: no', 'password:'])(
-  'a post with "%s" is not imported as a draft',
-  (line) => {
-    expect(importFixture({ 'posts/one.md': post(line) }).read('one.md')).not.toContain('draft');
-  },
-);
+test.each([
+  'published: true',
+  'published: 2020-01-01',
+  'draft: false',
+  'draft: no',
+  'password:',
+  'build: { publishResources: false }',
+])('a post with "%s" is not imported as a draft', (line) => {
+  expect(importFixture({ 'posts/one.md': post(line) }).read('one.md')).not.toContain('draft');
+});
 
 test('a post with a future Hugo publishDate gets that date and is not a draft', () => {
   const ahead = `${Number(today().slice(0, 4)) + 1}-03-04`;
@@ -64,4 +68,18 @@ test.each([
   expect(importFixture({ ...files, [path]: post('layout: post') }).read('one.md')).toContain(
     'draft: true',
   );
+});
+
+// Source: Jekyll documentation, "Front Matter Defaults".
+test.each([
+  ['{ type: posts }', true],
+  ['{ path: "", type: post }', true],
+  ['{ path: "", type: drafts }', false],
+  ['{ path: _posts/old }', false],
+])('Jekyll defaults with the scope %s apply to a post in _posts: %s', (scope, applies) => {
+  const { read } = importFixture({
+    '_config.yml': `defaults:\n  - scope: ${scope}\n    values: { published: false }\n`,
+    '_posts/2020-01-01-one.md': post('layout: post'),
+  });
+  expect(read('one.md').includes('draft: true')).toBe(applies);
 });

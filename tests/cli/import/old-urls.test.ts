@@ -1,4 +1,4 @@
-// Tests that old URLs redirect, using each site generator's URL scheme (see facts/importing.md).
+// Tests that old URLs redirect, using each site generator's URL scheme.
 import { expect, test } from 'vitest';
 import { importFixture } from '../support/import.ts';
 

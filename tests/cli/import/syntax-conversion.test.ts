@@ -1,4 +1,4 @@
-// Tests the conversion of other site generators' syntax to Markdown (see facts/importing.md).
+// Tests the conversion of other site generators' syntax to Markdown.
 import { expect, test } from 'vitest';
 import { importedBodyOf, importFixture } from '../support/import.ts';
 
@@ -13,6 +13,12 @@ test.each([
   ],
   ['a width attribute', 'Before.\n{: width="50%"}', 'Before.'],
   ['a custom heading anchor', '## Why {#reason}', '## <span id="reason"></span>Why'],
+  ['a custom anchor that the heading generates anyway', '## Why not {#why-not}', '## Why not'],
+  [
+    'a custom anchor that differs in punctuation',
+    '## V1.2 {#v1-2}',
+    '## <span id="v1-2"></span>V1.2',
+  ],
   ['bold punctuation next to a letter', '会**“吞掉”**了', '会<strong>“吞掉”</strong>了'],
   [
     'bold links',

@@ -1,4 +1,4 @@
-// Tests the import of WordPress and Ghost export files (see facts/importing.md).
+// Tests the import of WordPress and Ghost export files.
 import { readdirSync, readFileSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';

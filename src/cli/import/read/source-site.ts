@@ -1,5 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, dirname, join, relative } from 'node:path';
+import { scalarToString } from '../plain-text.ts';
 import type { SourceSite, PostFrontMatter, SiteGenerator } from '../types.ts';
 import {
   isPlainObject,
@@ -124,12 +125,17 @@ function eleventyFolderData(folder: string): PostFrontMatter[] {
 /** Returns the default front matter for a file from `defaults` in the Jekyll configuration. */
 function jekyllDefaults(file: string, { settings, folder }: SourceSite): PostFrontMatter[] {
   const path = relative(folder, file).replaceAll('\\', '/');
+  // A file's type is the name of its collection folder, such as "posts" for `_posts`.
+  const type = /(?:^|\/)_([^/]+)\//.exec(path)?.[1] ?? 'pages';
   return [settings['defaults']]
     .flat()
     .filter(isPlainObject)
     .flatMap(({ scope, values }) => {
-      const where = isPlainObject(scope) ? String(scope['path'] as string) : '';
-      return isPlainObject(values) && path.startsWith(where) ? [values] : [];
+      const { path: scopePath, type: scopeType = type } = isPlainObject(scope) ? scope : {};
+      // Jekyll also accepts the singular, such as "post".
+      const isOfType = [type, type.replace(/s$/, '')].includes(scalarToString(scopeType));
+      const applies = isOfType && path.startsWith(scalarToString(scopePath));
+      return applies && isPlainObject(values) ? [values] : [];
     });
 }
 

@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { nameToEmoji } from 'gemoji';
 import { slug } from 'github-slugger';
-import { parseHtmlAttributes, slugOf } from '#authoring';
+import { parseHtmlAttributes } from '#authoring';
 import { splitPostFrontMatter } from '../read/front-matter.ts';
 import type { ConversionResult, ImportWarning } from '../types.ts';
 
@@ -167,9 +167,7 @@ export function removeAttributeLists(text: string): string {
     .replace(COMMENT, '')
     .replace(HEADING, (_whole, mark: string, words: string, anchor: string) => {
       // Keep a custom anchor so that external links to it still work.
-      return anchor === slugOf(words, Infinity)
-        ? mark + words
-        : `${mark}<span id="${anchor}"></span>${words}`;
+      return anchor === slug(words) ? mark + words : `${mark}<span id="${anchor}"></span>${words}`;
     })
     .replace(ATTRIBUTES, '')
     .replace(ICONS, '')
