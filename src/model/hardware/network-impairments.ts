@@ -43,7 +43,8 @@ export function addImpairment<Name extends Kind>(
   event: readonly [Name, EventPayloads[Name]],
 ): Refusal | null {
   const before = trafficOf(context.world, part);
-  const now = { ...before, ...more };
+  // Blocking only heartbeats must not let other traffic through a connection that blocks everything.
+  const now = { ...before, ...more, ...(before.passes === 'nothing' && { passes: before.passes }) };
   if (JSON.stringify(now) === JSON.stringify(before))
     return createRefusal(
       'already-so',

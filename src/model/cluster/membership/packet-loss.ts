@@ -101,6 +101,7 @@ function beginBurst(context: RunContext, number: number, index: number): void {
   // If all networks now lose packets, a simultaneous burst on all of them replaces this burst.
   const isOvertaken =
     index === BURST_SCOPE.network &&
+    plan.internalNetworks.length > 1 &&
     plan.internalNetworks.every((way) => lossRateOn(context, way) > 0);
   if (isOvertaken || ways.some((way) => lossRateOn(context, way) === 0)) return;
   const [period, threshold] = [sameSubnetDelay(context), sameSubnetThreshold(context)];
