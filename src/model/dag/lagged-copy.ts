@@ -38,18 +38,19 @@ export function stillHasPurgedMailbox(
 /** Schedules a lagged copy's automatic play-down and its delayed replay of a mailbox deletion. */
 export function recheckLaggedCopy(context: RunContext, copy: DatabaseCopy): void {
   const { world, at } = context;
-  if (copy.lag === 0 || copy.state.value !== 'passive') return;
+  if (copy.lag === 0) return;
+  if (copy.state.value !== 'passive') return context.cancel('late-copy-hurries', copy);
   const others = databaseCopiesOf(world, copy.database).filter(({ lag }) => lag === 0);
   const hasTooFewCopies =
     others.filter((other) => logSourceOf(context, other)).length < MIN_HEALTHY_COPIES;
-  const isSuspended = copy.movement.value === 'suspended';
+  const isReplaying = copy.movement.value === 'on';
   copy.hurriesFrom =
-    hasTooFewCopies && !isSuspended ? (copy.hurriesFrom ?? at + PLAY_DOWN_DELAY) : null;
+    hasTooFewCopies && isReplaying ? (copy.hurriesFrom ?? at + PLAY_DOWN_DELAY) : null;
   if (copy.hurriesFrom !== null && copy.hurriesFrom > at)
     context.schedule(copy.hurriesFrom, 'late-copy-hurries', copy);
   else context.cancel('late-copy-hurries', copy);
   const purge = world.purges[copy.database];
-  if (purge && !isSuspended && copy.purged !== purge.since)
+  if (purge && isReplaying && copy.purged !== purge.since)
     context.schedule(
       Math.max(at, laggedReplayTimeOf(context, copy, purge.at)),
       'purge-is-replayed',

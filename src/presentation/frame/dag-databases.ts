@@ -3,6 +3,7 @@ import {
   stillHasPurgedMailbox,
   newestLogAtTime,
   describeCount,
+  describeDuration,
   describeList,
   serverHostingCopy,
   logSourceOf,
@@ -56,7 +57,8 @@ function copyCellOf(
   if (movement.value === 'suspended') return ['offline', 'suspended'];
   const hasIt = lag > 0 ? stillHasPurgedMailbox(context, copy, at) : null;
   if (hasIt !== null) return hasIt ? ['late', 'mailbox intact'] : ['pending', 'mailbox deleted'];
-  if (lag > 0) return ['late', `${Math.round(lag / DAY)}-day lag`];
+  if (lag > 0)
+    return ['late', lag % DAY === 0 ? `${lag / DAY}-day lag` : `${describeDuration(lag)} lag`];
   // A database copy cannot know about logs written on the other side of a network partition.
   const known = databaseCopiesOf(world, copy.database).filter(
     (other) => serverHostingCopy(world, other).partition === partition,
@@ -75,7 +77,8 @@ function describeMountState(
   const all = rows.length;
   const twice = rows.filter(({ owners }) => owners > 1).length;
   const dismounted = rows.filter(({ owners }) => owners === 0).map(({ id }) => id);
-  const subject = twice === all ? 'Every database is' : `${twice} of ${all} databases are`;
+  const verb = twice === 1 ? 'is' : 'are';
+  const subject = twice === all ? 'Every database is' : `${twice} of ${all} databases ${verb}`;
   if (twice > 0)
     return {
       tone: 'failed',

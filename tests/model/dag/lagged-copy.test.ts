@@ -37,6 +37,16 @@ test('a suspended lagged copy keeps a purged mailbox until it is resumed', () =>
   ]);
 });
 
+test('a removed lagged copy does not replay a mailbox purge', () => {
+  expect(hoursOf(PURGE_REPLAYED, ['0s remove-copy DB1.MBX4', '1h purge-mailbox DB1'])).toEqual([]);
+});
+
+test('a lagged copy that has been activated does not start automatic play-down', () => {
+  const failures = ['DB1.MBX1', 'DB1.MBX2', 'DB1.MBX3'].map((copy) => `0s fail ${copy}`);
+  expect(hoursOf('late-copy-hurried', failures)).toHaveLength(1);
+  expect(hoursOf('late-copy-hurried', [...failures, '1h resume-copy DB1.MBX4'])).toEqual([]);
+});
+
 test('a lagged copy that has caught up through automatic play-down replays a mailbox purge immediately', () => {
   const actionLines = ['0s suspend-copy DB1.MBX2', '48h purge-mailbox DB1'];
   expect(hoursOf(PURGE_REPLAYED, actionLines)).toEqual([[48, 'DB1.MBX4']]);
