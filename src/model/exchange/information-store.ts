@@ -195,8 +195,11 @@ export function scheduleCorruptPageReadAfterMount(
   resource: ResolvedResource,
 ): void {
   const files = context.world.databases[resource.databaseNumber];
-  if (files?.pages.value === 'damaged' && (files.pageReadAt ?? 0) <= context.at)
-    scheduleCorruptPageRead(context, resource);
+  if (files?.pages.value !== 'damaged') return;
+  const readAt = files.pageReadAt ?? 0;
+  // A read that is still due is scheduled again, because a hang of the previous owner cancels it.
+  if (readAt > context.at) context.schedule(readAt, 'damaged-page-read', resource);
+  else scheduleCorruptPageRead(context, resource);
 }
 
 /**

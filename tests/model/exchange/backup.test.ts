@@ -190,6 +190,13 @@ describe('a corrupt page', () => {
     expect(run.times('resource-failed', DATABASE)[0]).toBe(300_000);
   });
 
+  test('is read by the new owner if the previous owner hangs first', () => {
+    const run = cluster({ parameters: { damagedPageReadDelay: 3_600_000 } })
+      .do(`0s damage-page ${DATABASE}`, '1s hang NODE1')
+      .run();
+    expect(run.times('resource-failed', DATABASE)).toContain(3_600_000);
+  });
+
   test('aborts a backup, because a backup reads every page', () => {
     const run = cluster({ parameters: { damagedPageReadDelay: 86_400_000 } })
       .at('0s', `damage-page ${DATABASE}`)
