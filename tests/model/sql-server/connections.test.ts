@@ -19,6 +19,11 @@ describe.each(['port', 'certificate'])('a fault in the endpoint %s', (reason) =>
     expect(run.missingOn('SQL2', '2h')).toBe(0);
   });
 
+  test('is reported if it is limited to the node of the primary replica', () => {
+    const run = runAvailabilityGroup([`0s refuse SQL1.sql ${reason} SQL1`, '10m restart SQL2']);
+    expect(run.execution.occurrences.map(({ kind }) => kind)).toContain('start-refused');
+  });
+
   test('stops the old primary from catching up after a failover', () => {
     const run = runAvailabilityGroup([broken, '10m fail-over SQL2.sql']);
     expect(run.primaryAt('1h')).toBe('SQL2');
