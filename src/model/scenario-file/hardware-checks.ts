@@ -104,6 +104,8 @@ const controllers: ScenarioConsistencyCheck = (file) => {
   const paths = definedItemsWithIndex(file.nodes).map(([, node]) =>
     'paths' in node ? (node.paths ?? 2) : 1,
   );
+  // Invalid nodes are reported by another check.
+  if (paths.length === 0) return [];
   return list.slice(Math.max(...paths)).flatMap(([index, id]) => {
     const remedy =
       index === 1 ? 'set "paths: 2" on a node or remove the controller' : 'remove the controller';

@@ -93,7 +93,22 @@ const replicas: ScenarioConsistencyCheck = (file) => {
   });
 };
 
-export const replicaChecks: readonly ScenarioConsistencyCheck[] = [storage, group, replicas];
+/** Checks that each database copy in a database availability group is on a known node. */
+const databaseCopies: ScenarioConsistencyCheck = (file) => {
+  const nodes = idsIfAllValid(file.nodes);
+  return definedItemsWithIndex(file.databases).flatMap(([index, { copies }]) =>
+    definedItemsWithIndex(copies).flatMap(([position, { node }]) =>
+      checkReference(['databases', index, 'copies', position, 'node'], node, 'node', nodes),
+    ),
+  );
+};
+
+export const replicaChecks: readonly ScenarioConsistencyCheck[] = [
+  storage,
+  group,
+  replicas,
+  databaseCopies,
+];
 
 /** Returns the IDs of the mailbox databases in the client-facing group (`subject`). */
 function databasesIn({ groups, subject }: PartialScenarioFile): readonly string[] {

@@ -167,7 +167,7 @@ const mountPoints: ResourceCheck = ({ file, group, resource, path }) => {
 
 const startReason: ResourceCheck = ({ file, resource, path }) => {
   const { refuses, type } = resource;
-  if (refuses?.reason === undefined || type === undefined) return [];
+  if (refuses?.reason === undefined || type === undefined || file.profile === undefined) return [];
   const reasons: readonly string[] = startFaultReasonsFor(type, file.profile);
   const remedy = reasons.length > 0 ? `use one of: ${reasons.join(', ')}` : 'remove "refuses"';
   const message = `this reason does not apply to a resource of type ${type} on ${file.profile}; ${remedy}`;
