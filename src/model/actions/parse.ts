@@ -101,19 +101,21 @@ class ArgumentParser {
     );
   }
 
-  /** Parses the words after an action's target ID: an option, then the only node to affect. */
+  /** Parses the words after a target ID: an option and the only node to affect, in any order. */
   locally(part: string, words: readonly string[]): Action {
     const { kind } = this.#parts.find(({ id }) => id === part) as ClusterComponent;
     const options = actionOptionsFor(this.#verb, kind);
-    const [first = '', second] = words;
-    const option = find(options, first);
-    const node = option === undefined ? words[0] : second;
     const nodes = this.#parts.filter((one) => one.kind === 'node').map(({ id }) => id);
-    const on = node === undefined ? undefined : find(nodes, node);
-    if (node !== undefined && on === undefined)
+    const valid = [...options, ...nodes];
+    const unknown = words.find((word) => find(valid, word) === undefined);
+    if (unknown !== undefined)
       throw new ActionError(
-        `"${node}" is not a valid option or node; ${this.#hint(node, [...options, ...nodes])}`,
+        `"${unknown}" is not a valid option or node; ${this.#hint(unknown, valid)}`,
       );
+    const [option, secondOption] = words.flatMap((word) => find(options, word) ?? []);
+    const [on, secondNode] = words.flatMap((word) => find(nodes, word) ?? []);
+    if (secondOption ?? secondNode)
+      throw new ActionError(`\`${this.#verb}\` accepts at most one option and one node`);
     return { verb: this.#verb, part, ...(option && { option }), ...(on && { on }) };
   }
 

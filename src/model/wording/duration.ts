@@ -34,7 +34,8 @@ export function parseDuration(text: string): Milliseconds {
   const size = UNITS[unit] ?? 1;
   const thousandths = Number(whole) * 1_000 + Number(decimals.padEnd(3, '0'));
   const milliseconds = (thousandths * size) / 1_000;
-  if (!Number.isSafeInteger(milliseconds)) {
+  if (milliseconds > Number.MAX_SAFE_INTEGER) throw new DurationError(`"${text}" is too long`);
+  if (!Number.isInteger(milliseconds)) {
     throw new DurationError(`"${text}" is not a whole number of milliseconds`);
   }
   return milliseconds;

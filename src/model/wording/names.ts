@@ -25,6 +25,11 @@ function letteredName({ scenario, parts, homeOf }: Plan, { id, letter }: DiskDef
     : `disk ${withoutDriveLetterColon(letter)} on ${home.name}`;
 }
 
+function replicationServiceName({ scenario }: Plan, id: string): string {
+  const node = scenario.nodes.findLast((candidate) => id.startsWith(`${candidate.id}.`));
+  return node ? `the Replication service on ${node.id}` : 'the Replication service';
+}
+
 /** Returns a component's display name. Disks, cables and storage paths get a generated phrase. */
 export function nameOf(plan: Plan, id: string): string {
   const { nodes, networks, groups, feeds, switches, arrays, witness } = plan.scenario;
@@ -39,6 +44,7 @@ export function nameOf(plan: Plan, id: string): string {
   const replica = plan.scenario.replicas.find(({ node }) => id === sqlServerId(node));
   if (replica) return `SQL Server on ${replica.node}`;
   if (id === SITE_LINK_ID) return 'the link between the sites';
+  if (plan.parts[id]?.kind === 'service') return replicationServiceName(plan, id);
   const disk = plan.diskOf[id];
   return disk ? letteredName(plan, disk) : wireName(plan, id);
 }
@@ -106,6 +112,7 @@ export function resourceName(plan: Plan, id: string): string {
 
 /** Returns a disk's name for event messages, such as `the quorum disk` or `disk L`. */
 export function diskName(plan: Plan, id: string): string {
+  if (plan.parts[id]?.kind === 'service') return replicationServiceName(plan, id);
   const disk = plan.diskOf[id];
   if (disk?.holds === 'quorum') return 'the quorum disk';
   return disk ? withoutDriveLetterColon(letteredName(plan, disk)) : `disk ${id}`;

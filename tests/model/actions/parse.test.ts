@@ -93,6 +93,14 @@ describe('parsing actions', () => {
     ['cut NODE2.public-2', { verb: 'cut', part: 'NODE2.public-2' }],
     ['cut node1.PATH-2', { verb: 'cut', part: 'NODE1.path-2' }],
     ['cut switch-1', { verb: 'cut', part: 'switch-1' }],
+    [
+      'refuse store-1 hangs NODE2',
+      { verb: 'refuse', part: 'store-1', option: 'hangs', on: 'NODE2' },
+    ],
+    [
+      'refuse store-1 NODE2 hangs',
+      { verb: 'refuse', part: 'store-1', option: 'hangs', on: 'NODE2' },
+    ],
     ['fail feed-1', { verb: 'fail', part: 'feed-1' }],
     ['fail Controller-A', { verb: 'fail', part: 'controller-A' }],
     ['hang-service NODE1', { verb: 'hang-service', part: 'NODE1' }],
@@ -172,6 +180,8 @@ describe('invalid actions', () => {
 
   test.each([
     ['hang-servise NODE1', 'unknown action "hang-servise"; did you mean "hang-service"?'],
+    ['refuse store-1 NODE2 hang', '"hang" is not a valid option or node; did you mean "hangs"?'],
+    ['refuse store-1 NODE1 NODE2', '`refuse` accepts at most one option and one node'],
     ['Power-off NODE1', 'unknown action "Power-off"; did you mean "power-off"?'],
     [
       'shut-down MAIL1',

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { planOf } from '#model';
-import { loadScenarioFile } from '#authoring';
+import { loadBuiltInScenario, loadScenarioFile } from '#authoring';
 import type { ClusterOptions } from '../support/scenario.ts';
 import { cluster, Script } from '../support/cluster.ts';
 import { standaloneServer } from '../support/standalone-server.ts';
@@ -23,6 +23,11 @@ test.each<[string, readonly string[], string, ClusterOptions?]>([
     'freezing a node that is down',
     ['0s power-off NODE1', '1s hang NODE1'],
     'NODE1 is down. This action requires a running operating system.',
+  ],
+  [
+    'hanging a health check on a node whose cluster service is hung',
+    ['0s hang-service NODE1', '1s hang-check disk-E'],
+    'The cluster service on NODE1 is not responding, so it runs no health checks.',
   ],
   [
     'shutting down a node that is still booting',
@@ -108,5 +113,12 @@ test('the message for a refused action describes the witness if the scenario giv
   const script = new Script(planOf(loadScenarioFile(file, 'woken-primary.yaml')));
   expect(lastRefusalText(script.do('0s fail share', '1s fail share'))).toBe(
     'The file share witness has already failed.',
+  );
+});
+
+test('a refusal names the Replication service and its node', () => {
+  const script = new Script(planOf(loadBuiltInScenario('ccr')));
+  expect(lastRefusalText(script.do('0s start-service NODE1.replication'))).toBe(
+    'The Replication service on NODE1 is already running.',
   );
 });

@@ -101,7 +101,12 @@ export function hangHealthCheck(context: RunContext, part: string): Refusal | nu
   if (!it && value !== 'there')
     return notOnlineRefusal({ name: capitalised(witnessName(plan)) }, 'failed');
   if (!isServiceResponsive(node))
-    return refuseOperatingSystemNotRunning(node.id, node.system.value);
+    return node.system.value === 'hung'
+      ? refuseOperatingSystemNotRunning(node.id, node.system.value)
+      : createRefusal(
+          'not-a-member',
+          `The cluster service on ${node.id} is not responding, so it runs no health checks.`,
+        );
   if (node.hungCheck)
     return createRefusal(
       'check-hangs',

@@ -308,7 +308,7 @@ export const quorumEventMessages = {
   }),
   'quorum-defended': ({ values }, plan) => ({
     text: `${values.node} keeps ownership of ${quorumResourceName(plan, values.disk)}`,
-    why: `${values.node} has won the arbitration, so it still has quorum. ${describeAssumedDuration('defending the disk', values.tookMs)}`,
+    why: `${values.node} has won the arbitration, so it still has quorum. ${describeAssumedDuration(`defending the ${isShare(plan, values.disk) ? 'witness' : 'disk'}`, values.tookMs)}`,
   }),
   'quorum-forced': {
     logged: eventIdsForAllVersions(1061),
