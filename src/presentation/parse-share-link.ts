@@ -51,19 +51,15 @@ function delayOf({ scenario }: Plan, version: number, actions: readonly TimedAct
   return version < scenario.version && first < scenario.start ? scenario.start + 1 - first : 0;
 }
 
-/** True if the actions are in chronological order and within the time limits of a run. */
+/** True if the actions are in chronological order and none is before the scenario's start. */
 function isInOrder({ scenario }: Plan, actions: readonly TimedAction[]): boolean {
-  const instants = [
-    scenario.start,
-    ...actions.map(({ at }) => at),
-    scenario.start + LIMITS.longestRun,
-  ];
+  const instants = [scenario.start, ...actions.map(({ at }) => at)];
   return instants.every((at, index) => index === 0 || at >= (instants[index - 1] ?? 0));
 }
 
 /**
- * Parses a fragment written by `linkFor`, without its `name=` prefix. The text is untrusted, so its
- * length is limited to `most`.
+ * Parses a fragment written by `buildShareLinkFragment`, without its `name=` prefix. The text is
+ * untrusted, so its length is limited to `maxLength`.
  */
 export function parseShareLink(
   plan: Plan,
@@ -82,6 +78,8 @@ export function parseShareLink(
   if (typeof written === 'string') return refused(written);
   const delay = delayOf(plan, Number(version), written);
   const actions = written.map(({ at: when, action }) => ({ at: when + delay, action }));
+  if (actions.some((action) => action.at > LIMITS.longestRun))
+    return refused('An action in this link is later than the simulation can run.');
   if (!isInOrder(plan, actions))
     return refused('The actions in this link are not in chronological order.');
   const changed = Object.entries(scenario.changes)

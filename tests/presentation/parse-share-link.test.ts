@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { packScenario, unpackScenario } from '#model';
+import { LIMITS, packScenario, unpackScenario } from '#model';
 import { buildShareLinkFragment, parseShareLink } from '#presentation';
 import { randomRuns } from '../model/support/random-runs.ts';
 import { cluster } from '../model/support/cluster.ts';
@@ -38,6 +38,7 @@ test.each([
   ['two-nodes@1;at=5;do=60200:power-off+NODE9,70000:power-on+NODE1', /"power-off NODE9", which/],
   ['two-nodes@1;at=5;do=power-off+NODE1', /is incomplete/],
   ['two-nodes@1;at=5;do=70000:power-off+NODE1,60200:power-on+NODE1', /not in chronological order/],
+  [`two-nodes@1;at=5;do=${LIMITS.longestRun + 1}:power-off+NODE1`, /later than the simulation/],
   ['two-nodes@1;at=5;do=60200:power-off+%E0%A4', /is incomplete/],
   ['two-nodes@1', /is incomplete/],
   ['other@1;at=5', /a different simulation, "other"/],
