@@ -139,3 +139,9 @@ test('the Markdown report has the configuration, every row, the changes and a li
   expect(text.match(/^\|/gm)).toHaveLength(analysis.rows.length + 2);
   expect(text).toContain('- **Add a file share witness.**');
 });
+
+test('an outage that starts when the witness fails is not attributed to patching', () => {
+  const cluster = clusterOf('fci-SQL1,SQL2.novote-third;windows=2008');
+  const row = analyse(cluster, DEFAULTS).rows.find(({ fault }) => fault === 'witness-server');
+  expect(row && describeRow(cluster, row)).toContain('stops as soon as the witness fails');
+});

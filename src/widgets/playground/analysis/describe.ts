@@ -34,11 +34,14 @@ const CAUSES: Readonly<Record<OutageCause, string>> = {
     'The cluster keeps quorum, but no remaining node can take over automatically.',
 };
 
-function describeRun({ outcome, cause, wasDown, owners, downtime }: RunResult): string {
+function describeRun(
+  { outcome, cause, wasDown, owners, downtime }: RunResult,
+  { fault }: AnalysisRow,
+): string {
+  const firstEvent =
+    fault === 'witness-server' ? 'the witness fails' : 'the node is shut down for patching';
   if (cause !== null)
-    return wasDown
-      ? `The service stops as soon as the node is shut down for patching. ${CAUSES[cause]}`
-      : CAUSES[cause];
+    return wasDown ? `The service stops as soon as ${firstEvent}. ${CAUSES[cause]}` : CAUSES[cause];
   if (outcome === 'no-outage') return '';
   const [before, after] = owners;
   const duration = describeDuration(downtime);
@@ -72,7 +75,7 @@ export function describeRow(cluster: Cluster, row: AnalysisRow): string {
   const isSwitchover = procedureFor(cluster, row) === 'switchover';
   const chance = `The result depends on which node loses its vote under dynamic quorum. If it is ${worst.pick}, the service stays down. If it is ${best?.pick}, the service ${best?.outcome === 'recovers' ? `recovers after ${describeDuration(best.downtime)}` : 'stays online'}.`;
   const recovery = worst.recovery ? ` ${describeRecovery(worst.recovery, isSwitchover)}` : '';
-  return `${best ? chance : describeRun(worst)}${recovery}`;
+  return `${best ? chance : describeRun(worst, row)}${recovery}`;
 }
 
 /** Returns the assumption of the model that a row depends on, or an empty string. */
