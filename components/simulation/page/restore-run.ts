@@ -48,8 +48,12 @@ const isHistoryNavigation = (): boolean =>
     .getEntriesByType('navigation')
     .some((one) => 'type' in one && one.type === 'back_forward');
 
-/** Saves the run on leaving the page and restores it on going back. Returns a cleanup function. */
+/**
+ * Saves the run on leaving the page and restores it on going back. An embedded simulation stores
+ * nothing, because it runs on other people's sites. Returns a cleanup function.
+ */
 export function restoreRunOnBackNavigation(id: string, simulation: SimulationStore): () => void {
+  if (document.querySelector('[data-embedded]')) return () => {};
   const key = `run ${location.pathname}#${id}`;
   const saved = isHistoryNavigation()
     ? withSessionStorage((storage) => storage.getItem(key))

@@ -95,6 +95,14 @@ test('The embed code displays the simulation on another site, in an iframe as ta
   await expectFitsAtEveryWidth(page, frame);
   await expectPowerOffWorks(frame);
 
+  await test.step('The page stores nothing', async () => {
+    const storedItemCount = await frame.locator(':root').evaluate(() => {
+      dispatchEvent(new Event('pagehide'));
+      return sessionStorage.length + localStorage.length;
+    });
+    expect(storedItemCount).toBe(0);
+  });
+
   await test.step('Share copies the link', async () => {
     await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
     await frame.getByRole('button', { name: 'Share' }).press('Enter');
