@@ -63,6 +63,13 @@ describe('note callouts in an article', () => {
     );
   });
 
+  test.each(['- ```sh\n  ls\n  ```', '```x``` is code'])(
+    'a note callout is converted after %j',
+    (code) => {
+      expect(preprocessed(`${code}\n\n:::note\nText\n:::`)).toContain('> [!NOTE]');
+    },
+  );
+
   test('note callout syntax is not converted inside code blocks', () => {
     expect(preprocessed('```\n:::note\n```')).toBe('```\n:::note\n```');
   });
@@ -166,4 +173,8 @@ test('a broken link in raw HTML is a warning, so that an existing article still 
   expect(problemsForArticle(articleSource('See <a href="/nowhere/">this</a>.'), 'a.md')).toEqual([
     expect.stringMatching(/^a\.md:8:5: warning: there is no page "\/nowhere\/"/),
   ]);
+});
+
+test.each(['/glossary/?from=article', '/gl%6Fssary/'])('the link %s is valid', (url) => {
+  expect(problemsForArticle(articleSource(`See [this](${url}).`), 'a.md')).toEqual([]);
 });

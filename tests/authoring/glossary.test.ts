@@ -3,6 +3,8 @@ import { describe, expect, test } from 'vitest';
 import { indexArticleSimulations, findTerm, readGlossary, readSymptoms } from '#authoring';
 import { articleSlugs } from '../../src/authoring/articles/files.ts';
 import { locateProjectContent } from '../../src/authoring/content-files.ts';
+import { findTermMentions } from '../../src/authoring/glossary/mentions.ts';
+import { articleSource, createTempContent } from './support/content.ts';
 
 const { terms } = readGlossary();
 
@@ -94,4 +96,12 @@ test('every cause that the event ID table lists has a troubleshooting entry', ()
   const usual = [...rows].flatMap(([row]) => row.split('|')[5]?.match(/[\w-]+/g) ?? []);
   expect(usual.length).toBeGreaterThan(10);
   expect(usual.filter((slug) => !symptoms.some((symptom) => symptom.slug === slug))).toEqual([]);
+});
+
+test('a mention links to its own section, even after a heading inside a quotation', () => {
+  const content = createTempContent({
+    'content/articles/a.mdx': articleSource('> ### Aside\n\n## Voting\n\nA widget.'),
+  });
+  const term = { slug: 'widget', term: 'widget' } as Parameters<typeof findTermMentions>[1][number];
+  expect(findTermMentions('a', [term], content).get('widget')).toBe('voting');
 });

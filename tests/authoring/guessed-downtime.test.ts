@@ -5,6 +5,7 @@ test.each([
   ['45 seconds', 45_000],
   ['About 1.5 min', 90_000],
   ['After about 30 seconds, without the 11 logs', 30_000],
+  ['1 min 30 s', 90_000],
   ['8 hours', 28_800_000],
   ['3 messages', null],
   ['Not at all', null],

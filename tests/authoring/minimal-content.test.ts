@@ -55,3 +55,8 @@ test('a failed scenario expectation is reported as a warning on its line', () =>
     'content/scenarios/mine.yaml:6:52: warning: expected owner NODE1 5m after the first action, but the result was NODE2',
   ]);
 });
+
+test('tags that are taken from the articles get distinct URLs', () => {
+  const content = contentWithOnly({ 'content/articles/a.md': matter("tags: [C, C 2, 'C#']\n") });
+  expect(readTopics(content).tags.map(({ slug }) => slug)).toEqual(['c', 'c-2', 'c-3']);
+});

@@ -74,10 +74,12 @@ export function findExplicitAnchors(tree: MdxNode): string[] {
   });
 }
 
-/** Returns the heading anchors in order, using the same slugger as the site build. */
-export function headingAnchors(tree: MdxNode): string[] {
+/** Maps each heading to its anchor, using the same slugger as the site build. */
+export function anchorsByHeading(tree: MdxNode): ReadonlyMap<MdxNode, string> {
   const slugger = new Slugger();
-  return [...walk(tree)]
-    .filter(({ type }) => type === 'heading')
-    .map((heading) => slugger.slug(plainTextOfNode(heading)));
+  const headings = [...walk(tree)].filter(({ type }) => type === 'heading');
+  return new Map(headings.map((heading) => [heading, slugger.slug(plainTextOfNode(heading))]));
 }
+
+/** Returns the heading anchors in document order. */
+export const headingAnchors = (tree: MdxNode): string[] => [...anchorsByHeading(tree).values()];

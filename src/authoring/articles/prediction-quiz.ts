@@ -14,16 +14,22 @@ const wrongAnswers = (text: string): readonly string[] =>
 
 const SECONDS: Readonly<Record<string, number>> = { s: 1, m: 60, h: 3_600 };
 
+/** Matches each number and unit at the start of a text, such as "1 min" and "30 s" in "1 min 30 s". */
+const LEADING_DURATION_PART = /\s?(\d+(?:\.\d+)?)\s(s|seconds?|min|minutes?|h|hours?)\b/giy;
+
 /** Returns the duration in seconds that an answer starts with, or NaN if there is none. */
 function secondsIn(answer: string): number {
-  const [, count, unit = ''] = /^(\d+) ([smh])/.exec(answer) ?? [];
-  return Number(count) * (SECONDS[unit] ?? 0);
+  const parts = [...answer.matchAll(LEADING_DURATION_PART)].map(
+    ([, count, unit = '']) => Number(count) * (SECONDS[unit.charAt(0).toLowerCase()] ?? 0),
+  );
+  return parts.length > 0 ? parts.reduce((sum, seconds) => sum + seconds) : Number.NaN;
 }
 
 /** Sorts quiz choices by duration, then by text, so that the order does not reveal the answer. */
 export function sortedAnswers(right: string, wrong: string): readonly string[] {
   return [right.trim(), ...wrongAnswers(wrong)].toSorted(
-    (one, other) => secondsIn(one) - secondsIn(other) || one.localeCompare(other),
+    (one, other) =>
+      secondsIn(one) - secondsIn(other) || one.localeCompare(other, 'en', { numeric: true }),
   );
 }
 
@@ -32,11 +38,9 @@ export function sortedAnswers(right: string, wrong: string): readonly string[] {
  * the answer names no duration, or if the question's `expect` attribute is not about an outage.
  */
 export function parseDowntimeFromAnswer(answer: string, expect: string): number | null {
-  const [, count, unit = ''] =
-    /^(?:after )?(?:about )?(\d+(?:\.\d+)?)\s(s|seconds?|min|minutes?|h|hours?)\b/i.exec(answer) ??
-    [];
-  if (count === undefined || !/\b(?:outage|service):/.test(expect)) return null;
-  return Math.round(Number(count) * (SECONDS[unit.charAt(0).toLowerCase()] ?? 0) * 1_000);
+  const seconds = secondsIn(answer.replace(/^(?:after )?(?:about )?/i, ''));
+  if (Number.isNaN(seconds) || !/\b(?:outage|service):/.test(expect)) return null;
+  return Math.round(seconds * 1_000);
 }
 
 /** Parses an `expect` attribute, such as `at: 1m, owner: NODE2`. Returns null if invalid. */

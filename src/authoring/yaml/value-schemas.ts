@@ -32,7 +32,7 @@ export const dateSchema = v.pipe(
   v.rawTransform<string, string>(({ dataset: { value }, addIssue, NEVER }) => {
     const found = parseDay(value);
     if (found !== undefined) return found;
-    const isMissing = /^\d{4}-\d\d-\d\d/.test(value);
+    const isMissing = /^\d{4}-\d\d-\d\d/.test(value) && parseDay(value.slice(0, 10)) === undefined;
     const wrong = isMissing
       ? `the date ${value} does not exist`
       : `${describeValue(value)} is not a valid date`;

@@ -1,5 +1,5 @@
 import { createProcessor } from '@mdx-js/mdx';
-import { isJsxElement, rewriteNodes } from '#authoring';
+import { isJsxElement, rewriteNodes, transformOutsideCodeFences } from '#authoring';
 import type { MdxNode } from '#authoring';
 import type { WidgetUsage } from '#widgets/widget.ts';
 
@@ -32,8 +32,8 @@ const indentReplacement = ({ type, position }: MdxNode, text: string): string =>
     : text.replaceAll('\n', `\n${' '.repeat((position?.start.column ?? 1) - 1)}`);
 
 /**
- * Converts MDX to plain Markdown by replacing components and link URLs and removing comments. All
- * other text is kept exactly as written. Throws if the text is not valid MDX.
+ * Converts MDX to plain Markdown by replacing components and link URLs, and by removing comments and
+ * extra blank lines. All other text is kept exactly as written. Throws if the text is not valid MDX.
  */
 export function replaceComponents(
   text: string,
@@ -50,5 +50,5 @@ export function replaceComponents(
     const end = whole.indexOf(childrenMarkdown) + childrenMarkdown.length;
     return whole.slice(0, end) + whole.slice(end).replace(piece.url, link(piece.url));
   });
-  return `${written.replace(/\n{3,}/g, '\n\n').trim()}\n`;
+  return `${transformOutsideCodeFences(written, (prose) => prose.replace(/\n{3,}/g, '\n\n')).trim()}\n`;
 }

@@ -10,7 +10,13 @@ const withIds = satteriHeadingIdsPlugin();
 const isEmptyAnchor = (child: HastContent): boolean =>
   child.type === 'element' && child.children.length === 0 && 'id' in child.properties;
 
-/** Makes each heading a link to itself. Empty anchors stay outside the link. */
+const containsLink = (child: HastContent): boolean =>
+  child.type === 'element' && ('href' in child.properties || child.children.some(containsLink));
+
+/**
+ * Makes each heading a link to itself, unless it contains a link, because links cannot be nested.
+ * Empty anchors stay outside the link.
+ */
 const headings = defineHastPlugin({
   name: 'headings',
   element: {
@@ -19,7 +25,7 @@ const headings = defineHastPlugin({
       const { id } = node.properties;
       if (typeof id !== 'string') return;
       if (id === 'footnote-label') context.setProperty(node, 'className', null);
-      else {
+      else if (!node.children.some(containsLink)) {
         const words = node.children.filter((child) => !isEmptyAnchor(child));
         const link = hastElement('a', { href: `#${id}` }, words);
         context.replaceNode(node, {

@@ -22,6 +22,7 @@ describe('replaceComponents', () => {
       'After <Reading of="outage" />.',
       'After [Reading|of=outage|].',
     ],
+    ['blank lines in code', 'a\n\n\n```py\nb\n\n\nc\n```', 'a\n\n```py\nb\n\n\nc\n```'],
     ['nested components', 'A <Term>b <Reading of="c" /></Term> d', 'A [Term|b [Reading|of=c|]] d'],
     [
       'a block-level component',

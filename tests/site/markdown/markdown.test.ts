@@ -122,3 +122,9 @@ describe('a code block', () => {
     );
   });
 });
+
+test('a heading that contains a link is not wrapped in a second link', async () => {
+  expect(await htmlOf('## Using *[it](/it/)*')).toBe(
+    '<h2 id="using-it">Using <em><a href="/it/">it</a></em></h2>',
+  );
+});

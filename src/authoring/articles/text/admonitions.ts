@@ -38,7 +38,8 @@ interface OpenNote {
 const COLONS = /^(\s*):::+\s*([a-z]+)\s*(?:\[(.*)\]|(.*?))\s*(?:\{.*\})?\s*$/i;
 const MARKS = /^(\s*)(?:!!!|\?\?\?\+?)\s+([a-z]+)[a-z ]*(?:"(.*)")?\s*$/i;
 const END = /^\s*:::+\s*$/;
-const FENCE = /^[\s>]*(`{3,}|~{3,})/;
+/** Matches a code fence, which may follow a list marker. A second backtick run means inline code. */
+const FENCE = /^[\s>]*(?:[*+-] +|\d+[.)] +)?(`{3,}(?!.*`)|~{3,})/;
 
 const widthOf = (indent = ''): number => indent.replaceAll('\t', '    ').length;
 
