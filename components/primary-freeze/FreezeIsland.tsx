@@ -216,7 +216,7 @@ function outcomeAnnouncement(
 export function FreezeIsland({ id, scenario, thresholds: text }: FreezeProps): VNode {
   const thresholds = useMemo(() => JSON.parse(text) as ThresholdsByTarget, [text]);
   return (
-    <ErrorBoundary id={id}>
+    <ErrorBoundary id={id} fallbackId={`${id}-table`}>
       <SimulationPlayer
         id={id}
         scenario={scenario}

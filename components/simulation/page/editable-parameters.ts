@@ -13,7 +13,8 @@ function createParameterSelect(
   const choice = document.createElement('select');
   choice.className = link.className;
   choice.ariaLabel = 'Choose another value to rerun the simulation';
-  for (const offered of (link.dataset['choices'] ?? '').split(',')) {
+  // The choices are `value=label` pairs. A label can contain a comma, as in "1,000".
+  for (const offered of (link.dataset['choices'] ?? '').split(/,(?=[^,]+=)/)) {
     const [value = '', text = ''] = offered.split('=');
     choice.append(Object.assign(document.createElement('option'), { value, textContent: text }));
   }

@@ -4,6 +4,8 @@ import type { ComponentChildren } from 'preact';
 interface ErrorBoundaryProps {
   /** The simulation's id, used to link to its static fallback. */
   readonly id: string;
+  /** The ID of the static fallback, if it is not the summary of the first scripted run. */
+  readonly fallbackId?: string;
   readonly children: ComponentChildren;
 }
 
@@ -17,12 +19,12 @@ export class ErrorBoundary extends Component<ErrorBoundaryProps, { readonly brok
   }
 
   override render(): ComponentChildren {
-    const { id, children } = this.props;
+    const { id, fallbackId = `${id}-story`, children } = this.props;
     if (!this.state.broken) return children;
     return (
       <p class="simulation broken" role="alert">
         This simulation stopped because of an internal error.{' '}
-        <a href={`#${id}-story`}>Read a summary of the run instead.</a>
+        <a href={`#${fallbackId}`}>Read a summary instead.</a>
       </p>
     );
   }
