@@ -93,7 +93,7 @@ export function parseTableRow(row: string, header: TableHeader): TableRow | unde
   if (!time && (id === undefined || (times.length > 0 && !delimiter))) return undefined;
   if (!time && findTimestamp(row.slice(0, LONGEST_TIME))) return undefined;
   // Event Viewer has no heading for the message, and an unquoted message can contain the delimiter.
-  const text = [...cellsOf('message'), ...cells.slice(columns.length)].join(`${delimiter} `);
+  const text = [...cellsOf('message'), ...cells.slice(columns.length)].join(`${delimiter ?? ''} `);
   return { time, id, source: cellsOf('source')[0], computer: cellsOf('computer')[0], text };
 }
 

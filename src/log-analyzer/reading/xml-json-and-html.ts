@@ -12,25 +12,29 @@ const XML_LINE = /^[\s+-]{0,80}<[/?]?[A-Za-z][\w:]*(?:\s[^<>]*)?\/?>/;
 const XML_ELEMENT = /<([A-Za-z][\w:]*)(\s[^<>]*)?>([^<]*)/g;
 const JSON_LINE = /^[\s[\]{},]{0,200}"[^"]{1,60}"\s*:/;
 const JSON_PAIR = /"([^"\\]{1,60})"\s*:\s*(?:"((?:[^"\\]|\\.)*)"?|(\d+))/g;
-const ENTITIES: Readonly<Record<string, string>> = {
-  amp: '&',
-  apos: "'",
-  '#39': "'",
-  quot: '"',
-  lt: '<',
-  gt: '>',
-};
+const ENTITIES = new Map(
+  Object.entries({
+    amp: '&',
+    apos: "'",
+    '#39': "'",
+    quot: '"',
+    lt: '<',
+    gt: '>',
+  }),
+);
 /** Event data that is put into the words of the English message, so that one rule reads both. */
-const DATA_PHRASES: Readonly<Record<string, string>> = {
-  NodeName: 'node',
-  ResourceName: 'resource',
-  ResourceGroup: 'role',
-  ResTypeDll: 'of type',
-};
+const DATA_PHRASES = new Map(
+  Object.entries({
+    NodeName: 'node',
+    ResourceName: 'resource',
+    ResourceGroup: 'role',
+    ResTypeDll: 'of type',
+  }),
+);
 
 const decodeXml = (text: string): string =>
   text
-    .replaceAll(/&(#?\w+);/g, (all, name: string) => ENTITIES[name] ?? all)
+    .replaceAll(/&(#?\w+);/g, (all, name: string) => ENTITIES.get(name) ?? all)
     .replaceAll(/_x000[AD]_/g, ' ')
     .trim();
 
@@ -53,7 +57,7 @@ function readXmlElement(
   const value = decodeXml(content);
   if (value === '' || tag === 'Provider' || tag === 'ToString') return undefined;
   if (tag === 'Data') {
-    const phrase = DATA_PHRASES[attribute];
+    const phrase = DATA_PHRASES.get(attribute);
     return { role: 'data', value: phrase === undefined ? value : `${phrase} '${value}'` };
   }
   const field = createLogRecordField(attribute === '' ? tag : attribute, value);
