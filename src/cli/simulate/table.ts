@@ -1,5 +1,7 @@
 /** Wraps text at `width` characters. A longer word gets a line of its own. */
 function wrap(text: string, width: number): string[] {
+  // Text that fits keeps its leading spaces, which indent or right-align it.
+  if (text.length <= width) return [text];
   const lines = [''];
   for (const word of text.split(' ')) {
     const last = lines.at(-1) ?? '';
