@@ -44,14 +44,11 @@ describe('reference simulations give byte-identical results in every JavaScript 
     expect(compareWithNode('Chromium', answer)).toEqual([]);
   });
 
-  test('reference simulations give byte-identical results in Firefox (if installed) and Node', async () => {
+  test('reference simulations give byte-identical results in Firefox and Node', async () => {
     const firefox = findProgram('firefox');
-    const answer =
-      firefox.type === 'found'
-        ? await tracesInBrowser(firefoxLaunchConfig(firefox.path), script, text)
-        : undefined;
-    if (answer === undefined) recordResult('Firefox', 'not tried, none was found');
-    expect(answer === undefined ? [] : compareWithNode('Firefox', answer)).toEqual([]);
+    if (firefox.type === 'none') throw new Error(firefox.reason);
+    const answer = await tracesInBrowser(firefoxLaunchConfig(firefox.path), script, text);
+    expect(compareWithNode('Firefox', answer)).toEqual([]);
   });
 
   test('reference simulations give byte-identical results in QuickJS and Node', async () => {

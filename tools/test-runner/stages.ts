@@ -93,11 +93,6 @@ export const stages: Readonly<Record<StageName, Stage>> = {
   lint: { followsBuild: true, run: (context) => withAstroTypes(context, lint) },
   unit: {
     run: async ({ deep }) => {
-      if (deep) {
-        // The golden (reference) runs are also compared across browser engines. If Chromium is
-        // missing, that test reports it.
-        await installPrograms('chromium', 'firefox');
-      }
       const result = await runVitest(
         ['unit', 'components', 'rendering'],
         'reports/unit.json',
@@ -125,6 +120,8 @@ async function runVitest(
   report: string,
   deep: boolean,
 ): Promise<StageResult> {
+  // Some deep tests run in these browsers. If a browser cannot be installed, its test reports that.
+  if (deep) await installPrograms('chromium', 'firefox');
   const args = [
     'run',
     ...projects.flatMap((project) => ['--project', project]),

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { sweep } from './sweep.ts';
 
-test('in 300 runs with two or three faults, all invariants hold and service returns once the faults are fixed', () => {
+test('in 300 runs with two or three faults, all invariants hold, every node rejoins after the repairs and nothing stays pending', () => {
   expect(sweep(0, 300)).toEqual([]);
 });
