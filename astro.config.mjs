@@ -45,6 +45,22 @@ const omitPreactSignals = {
   },
 };
 
+/**
+ * Leaves the description of each action (its `does` text) out of the client bundle. Only the author
+ * guide shows these descriptions, and it is rendered at build time.
+ * @type {NonNullable<import('astro').ViteUserConfig['plugins']>[number]}
+ */
+const omitActionDescriptions = {
+  name: 'omit-action-descriptions',
+  apply: 'build',
+  enforce: 'pre',
+  applyToEnvironment: ({ name }) => name === 'client',
+  transform: {
+    filter: { id: /[\\/]src[\\/]model[\\/].*\.ts$/ },
+    handler: (code) => code.replaceAll(/^ +does: '.*',$/gm, ''),
+  },
+};
+
 export default defineConfig({
   output: 'static',
   trailingSlash: 'always',
@@ -73,7 +89,7 @@ export default defineConfig({
   build: { inlineStylesheets: 'always' },
   devToolbar: { enabled: false },
   vite: {
-    plugins: [omitPreactSignals],
+    plugins: [omitPreactSignals, omitActionDescriptions],
     environments: {
       client: {
         build: {
