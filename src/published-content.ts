@@ -58,9 +58,9 @@ export async function articleStaticPaths(): Promise<
   return articles.flatMap((article) => {
     const entry = entries.find(({ id }) => id === article.slug);
     if (!entry) return [];
-    const ofArticle = series.find(({ slug }) => slug === article.series);
-    const neighbours = articleNeighboursOf(article, articles, ofArticle);
-    const props = { entry, article, series: ofArticle, neighbours };
+    const articleSeries = series.find(({ slug }) => slug === article.series);
+    const neighbours = articleNeighboursOf(article, articles, articleSeries);
+    const props = { entry, article, series: articleSeries, neighbours };
     return { params: { slug: article.slug }, props };
   });
 }

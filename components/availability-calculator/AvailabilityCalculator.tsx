@@ -95,15 +95,15 @@ function ComponentFields({ name, entry, remove }: ComponentFieldsProps): VNode {
   );
 }
 
-function Lines({
+function ResultList({
   lines,
-  kind,
+  className,
 }: {
   readonly lines: readonly ResultLine[];
-  readonly kind: string;
+  readonly className: string;
 }): VNode {
   return (
-    <dl class={kind}>
+    <dl class={className}>
       {lines.map(({ label, text }) => (
         <div key={label}>
           <dt>{label}</dt>
@@ -119,12 +119,12 @@ function Output({ result }: { readonly result: CalculatorResult | null }): VNode
     <div class="calculator-output">
       <div role="status">
         {result ? (
-          <Lines kind="calculator-totals" lines={result.totals} />
+          <ResultList className="calculator-totals" lines={result.totals} />
         ) : (
           <p class="calculator-error">To see the result, correct the invalid values.</p>
         )}
       </div>
-      {result && <Lines kind="calculator-steps" lines={result.steps} />}
+      {result && <ResultList className="calculator-steps" lines={result.steps} />}
       <p>{INDEPENDENT_FAILURES_NOTE}</p>
     </div>
   );

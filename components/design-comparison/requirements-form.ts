@@ -27,7 +27,7 @@ function readTable(): ComparisonTable<FaultResult> {
       `[data-fault="${fault}"] [data-design="${design}"]`,
     );
     return {
-      back: cell?.dataset['back'] as RecoveryType,
+      recovery: cell?.dataset['back'] as RecoveryType,
       lost: cell?.dataset['lost'] as DataLossLevel,
       text: cell?.querySelector('b')?.textContent ?? '',
       loss: cell?.querySelector('a:first-child small')?.textContent ?? '',
@@ -36,10 +36,10 @@ function readTable(): ComparisonTable<FaultResult> {
 }
 
 function answersIn(form: HTMLFormElement): RequirementAnswers {
-  const given = new FormData(form);
+  const formData = new FormData(form);
   return Object.fromEntries(
     QUESTION_IDS.flatMap((question) => {
-      const answer = given.get(question);
+      const answer = formData.get(question);
       return typeof answer === 'string' ? [[question, answer]] : [];
     }),
   );
@@ -47,8 +47,8 @@ function answersIn(form: HTMLFormElement): RequirementAnswers {
 
 function fillForm(form: HTMLFormElement, answers: RequirementAnswers): void {
   for (const input of form.querySelectorAll('input')) {
-    const answer = QUESTION_IDS.find((question) => question === input.name);
-    input.checked = answer !== undefined && answers[answer] === input.value;
+    const questionId = QUESTION_IDS.find((question) => question === input.name);
+    input.checked = questionId !== undefined && answers[questionId] === input.value;
   }
 }
 
@@ -56,14 +56,17 @@ function fillForm(form: HTMLFormElement, answers: RequirementAnswers): void {
 function markExcludedDesigns({ exclusionReasons }: Recommendation): void {
   for (const design of DESIGN_IDS) {
     const exclusionReason = exclusionReasons[design];
-    for (const part of document.querySelectorAll(`[data-design="${design}"]`)) {
-      part.toggleAttribute('data-out', exclusionReason !== undefined);
-      const row = part.closest('[data-fault]')?.getAttribute('data-fault');
-      part.toggleAttribute('data-decides', row !== undefined && row === exclusionReason?.fault);
+    for (const element of document.querySelectorAll(`[data-design="${design}"]`)) {
+      element.toggleAttribute('data-out', exclusionReason !== undefined);
+      const rowFault = element.closest('[data-fault]')?.getAttribute('data-fault');
+      element.toggleAttribute(
+        'data-decides',
+        rowFault !== undefined && rowFault === exclusionReason?.fault,
+      );
     }
-    const reason = document.querySelector(`#${design} .ruled-out`);
-    if (reason)
-      reason.textContent = exclusionReason
+    const reasonElement = document.querySelector(`#${design} .ruled-out`);
+    if (reasonElement)
+      reasonElement.textContent = exclusionReason
         ? `Does not meet your requirements. ${exclusionReason.text}.`
         : '';
   }
@@ -78,29 +81,34 @@ function updateContent(selector: string, ...content: readonly (string | Node)[])
 }
 
 /** Shows the recommendation, its alternatives and the links to the recommended designs' articles. */
-function showRecommendation(choice: Recommendation, answers: RequirementAnswers): void {
-  const { head, rest, alternatives } = describeRecommendation(choice, answers);
-  const modern = findModernAlternatives(choice, answers).flatMap(({ text, source }) => {
-    const link = document.createElement('a');
-    link.href = SOURCES[source].address;
-    link.textContent = text;
-    return [link, ' '];
-  });
-  updateContent('.answer .head', head);
-  updateContent('.answer .rest', rest);
-  updateContent('.alternatives', alternatives, ...modern);
+function showRecommendation(recommendation: Recommendation, answers: RequirementAnswers): void {
+  const { headline, explanation, alternatives } = describeRecommendation(recommendation, answers);
+  const modernLinks = findModernAlternatives(recommendation, answers).flatMap(
+    ({ text, source }) => {
+      const link = document.createElement('a');
+      link.href = SOURCES[source].address;
+      link.textContent = text;
+      return [link, ' '];
+    },
+  );
+  updateContent('.answer .head', headline);
+  updateContent('.answer .rest', explanation);
+  updateContent('.alternatives', alternatives, ...modernLinks);
   const recommended: readonly string[] =
-    Object.keys(answers).length > 0 ? choice.simplest.flat() : [];
+    Object.keys(answers).length > 0 ? recommendation.simplest.flat() : [];
   for (const link of document.querySelectorAll<HTMLElement>('.answer [data-article]'))
     link.hidden = !recommended.includes(link.dataset['article'] ?? '');
 }
 
 /** Gives the stylesheet the recommendation's height, so that the column headers stick below it. */
-function trackHeightOf(answer: HTMLElement): void {
-  const layout = answer.closest<HTMLElement>('.choosing');
+function trackHeightOf(recommendationPanel: HTMLElement): void {
+  const layout = recommendationPanel.closest<HTMLElement>('.choosing');
   new ResizeObserver(() => {
-    layout?.style.setProperty('--answer-height', `${answer.getBoundingClientRect().height}px`);
-  }).observe(answer);
+    layout?.style.setProperty(
+      '--answer-height',
+      `${recommendationPanel.getBoundingClientRect().height}px`,
+    );
+  }).observe(recommendationPanel);
 }
 
 /** Marks the card that the URL points to. `:target` does not match if the URL also holds answers. */
@@ -112,36 +120,36 @@ function markLinkedCard(section: HTMLElement | null): void {
 /** Keeps the requirements form, the comparison table and the URL fragment in sync. */
 export function initRequirementsForm(): void {
   const form = document.querySelector<HTMLFormElement>('.needs');
-  const answer = document.querySelector<HTMLElement>('.answer');
-  const exclusionReason = document.querySelector<HTMLElement>('.objection');
+  const recommendationPanel = document.querySelector<HTMLElement>('.answer');
+  const linkError = document.querySelector<HTMLElement>('.objection');
   const table = readTable();
-  if (!form || !answer || !exclusionReason) return;
+  if (!form || !recommendationPanel || !linkError) return;
 
-  const show = (): void => {
+  const updateResults = (): void => {
     const answers = answersIn(form);
-    const choice = recommendDesigns(answers, table);
-    markExcludedDesigns(choice);
-    showRecommendation(choice, answers);
+    const recommendation = recommendDesigns(answers, table);
+    markExcludedDesigns(recommendation);
+    showRecommendation(recommendation, answers);
   };
   const toFragment = (): string => formatRequirementsFragment(answersIn(form));
   const restore = (fragment: string, section: HTMLElement | null): void => {
     const linked = parseRequirementsFragment(fragment);
     if (linked?.answers) fillForm(form, linked.answers);
-    exclusionReason.hidden = linked?.answers !== null;
+    linkError.hidden = linked?.answers !== null;
     if (linked?.answers === null)
-      exclusionReason.textContent = `The saved requirements could not be loaded from this link. ${linked.error}`;
+      linkError.textContent = `The saved requirements could not be loaded from this link. ${linked.error}`;
     markLinkedCard(section);
-    show();
+    updateResults();
   };
   const saveAnswers = (): void => {
-    exclusionReason.hidden = true;
+    linkError.hidden = true;
     replaceUrlFragment(toFragment());
-    show();
+    updateResults();
   };
   form.addEventListener('change', saveAnswers);
   // The browser clears the form only after the reset event has been handled.
   form.addEventListener('reset', () => setTimeout(saveAnswers));
   followFormInUrl({ prefix: REQUIREMENTS_FRAGMENT_PREFIX, toFragment, restore });
-  show();
-  trackHeightOf(answer);
+  updateResults();
+  trackHeightOf(recommendationPanel);
 }

@@ -15,7 +15,8 @@ const inlineStyles: Plugin = {
     const file = id.slice(0, -INLINE_SUFFIX.length);
     const styles = readFileSync(file, 'utf8');
     // Browsers silently ignore `@import` in a constructed stylesheet.
-    if (styles.includes('@import')) throw new Error(`${file}: a script cannot bring an @import.`);
+    if (styles.includes('@import'))
+      throw new Error(`${file}: a stylesheet imported with ?inline cannot contain @import.`);
     return `export default ${JSON.stringify(styles)}`;
   },
 };

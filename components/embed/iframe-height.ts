@@ -22,10 +22,12 @@ async function measureHeights(url: string): Promise<number[] | undefined> {
 /** Returns a CSS `calc()` that selects the measured height for the container's width. */
 function responsiveHeightCss(heights: readonly number[]): string {
   const steps = BREAKPOINT_WIDTHS.slice(1).flatMap((width, index) => {
-    const more = (heights[index] ?? 0) - (heights[index + 1] ?? 0);
-    const slope = `(${width}px - 100cqi)*${more > 0 ? 9999 : -9999}`;
-    if (more === 0) return [];
-    return more > 0 ? `clamp(0px,${slope},${more}px)` : `clamp(${more}px,${slope},0px)`;
+    const extraHeight = (heights[index] ?? 0) - (heights[index + 1] ?? 0);
+    const slope = `(${width}px - 100cqi)*${extraHeight > 0 ? 9999 : -9999}`;
+    if (extraHeight === 0) return [];
+    return extraHeight > 0
+      ? `clamp(0px,${slope},${extraHeight}px)`
+      : `clamp(${extraHeight}px,${slope},0px)`;
   });
   return `calc(${[`${heights.at(-1)}px`, ...steps].join(' + ')})`;
 }

@@ -24,9 +24,9 @@ function HomeDemoNarration({
   readonly view: SimulationView;
   readonly guess: string;
 }): VNode {
-  const { frame, recording, cursor, refusal } = view;
+  const { frame, narratedRun, cursor, refusal } = view;
   const { moment, clients, owner } = frame;
-  const breakdown = outageBreakdownOf(recording.chronicle, cursor);
+  const breakdown = outageBreakdownOf(narratedRun.chronicle, cursor);
   if (moment && breakdown && !refusal)
     return (
       <div class="narration">
@@ -54,7 +54,7 @@ function HomeDemoNarration({
 }
 
 /** Moves the focus off a button that becomes hidden. Returns a ref for the buttons' container. */
-function useFocusHandover(isAtRest: boolean) {
+function useFocusHandover(isBeforeFirstAction: boolean) {
   const container = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     const { activeElement } = document;
@@ -63,7 +63,7 @@ function useFocusHandover(isAtRest: boolean) {
       ':scope > :not([hidden]) :is(a, button)',
     );
     next?.focus({ preventScroll: true });
-  }, [isAtRest]);
+  }, [isBeforeFirstAction]);
   return container;
 }
 
@@ -80,9 +80,9 @@ export function HomeDemo(props: HomeDemoProps): VNode {
   const view = useStore(simulation.$view);
   // Subscribes so that the buttons re-render when playback starts or stops.
   useStore(simulation.$playing);
-  const { frame, cursor, recording } = view;
-  const isAtRest = recording.firstActionAt === null;
-  const container = useFocusHandover(isAtRest);
+  const { frame, cursor, narratedRun } = view;
+  const isBeforeFirstAction = narratedRun.firstActionAt === null;
+  const container = useFocusHandover(isBeforeFirstAction);
   const [guess, setGuess] = useState('');
   useEffect(() => {
     // Reads the downtime guess that the reader clicked before this component hydrated.
@@ -97,21 +97,21 @@ export function HomeDemo(props: HomeDemoProps): VNode {
       <StatusBar
         frame={frame}
         {...downtimeSoFar(view)}
-        needsManualRecovery={recording.isEndless && cursor >= recording.execution.steadyAt}
+        needsManualRecovery={narratedRun.isEndless && cursor >= narratedRun.execution.steadyAt}
         renderUsers={UserDots}
       />
       <InteractiveDiagram
         frame={frame}
         detail={detail}
-        part=""
-        choose={togglePower}
+        selectedId=""
+        onSelect={togglePower}
         act={commands.act}
       />
       <span data-first-frame-end hidden />
       <HomeDemoNarration view={view} guess={guess} />
       <div ref={container} class="in-hand">
         <div
-          hidden={!isAtRest}
+          hidden={!isBeforeFirstAction}
           class="guesses"
           role="group"
           aria-label="Guess the downtime"
@@ -124,7 +124,7 @@ export function HomeDemo(props: HomeDemoProps): VNode {
         <HomeDemoControls
           buttons={playbackButtonsFor(simulation, commands)}
           ready={ready}
-          isHidden={isAtRest}
+          isHidden={isBeforeFirstAction}
           startOver={simulation.startOver}
           nextPage={nextPage}
         />

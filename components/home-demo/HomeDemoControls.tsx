@@ -20,11 +20,11 @@ export function HomeDemoControls(props: HomeDemoControlsProps): VNode {
   const { buttons, ready, isHidden, startOver, nextPage } = props;
   return (
     <div class="controls" role="group" aria-label="Playback" hidden={isHidden}>
-      {(['middle', 'right'] as const).map((place) => {
-        const { label, icon, onClick } = buttons[place];
+      {(['middle', 'right'] as const).map((position) => {
+        const { label, icon, onClick } = buttons[position];
         return (
           <button
-            key={place}
+            key={position}
             type="button"
             class="button"
             title={label}

@@ -23,7 +23,7 @@ export function HomeDemoIsland(props: HomeDemoIslandProps): VNode {
         id={id}
         scenario={scenario}
         detail="first"
-        run={(run) => (
+        renderRun={(run) => (
           <HomeDemo {...run} nextPage={nextPage}>
             {children}
           </HomeDemo>

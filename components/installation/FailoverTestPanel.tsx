@@ -22,56 +22,58 @@ import { scrollToPlayer } from '../simulation/page/scroll-to-player.ts';
 import { RemainingRisksList, FailureDiagnosis, scrollToVerdict } from './FailureDiagnosis.tsx';
 
 /** True once the failover test has played to its end, or the cluster has rejected its action. */
-function isOver({ $view }: SimulationStore): boolean {
-  const { cursor, recording } = $view.get();
-  const { chronicle, execution, isEndless } = recording;
+function isTestFinished({ $view }: SimulationStore): boolean {
+  const { cursor, narratedRun } = $view.get();
+  const { chronicle, execution, isEndless } = narratedRun;
   if (execution.refusals.length > 0) return true;
-  const last = execution.run.actions.at(-1)?.at ?? 0;
-  const back = findOutages(chronicle.service).findLast(({ to }) => to > last)?.to;
-  return cursor >= (isEndless || back === undefined ? execution.steadyAt : back);
+  const lastActionAt = execution.run.actions.at(-1)?.at ?? 0;
+  const restoredAt = findOutages(chronicle.service).findLast(({ to }) => to > lastActionAt)?.to;
+  return cursor >= (isEndless || restoredAt === undefined ? execution.steadyAt : restoredAt);
 }
 
 /** Returns the IDs of the failover tests that the reader has watched to the end, latest last. */
 function useWatchedTests(simulation: SimulationStore): readonly string[] {
-  const [seen, setSeen] = useState<readonly string[]>([]);
+  const [watchedIds, setWatchedIds] = useState<readonly string[]>([]);
   useEffect(
     () =>
       simulation.$view.listen(() => {
-        if (!isOver(simulation)) return;
-        const done = simulation.plan.scenario.tries.find(({ id }) =>
+        if (!isTestFinished(simulation)) return;
+        const finishedTest = simulation.plan.scenario.tries.find(({ id }) =>
           matchesScriptedRun(simulation, id),
         );
-        if (!done) return;
-        setSeen((known) =>
-          known.at(-1) === done.id ? known : [...known.filter((id) => id !== done.id), done.id],
+        if (!finishedTest) return;
+        setWatchedIds((previousIds) =>
+          previousIds.at(-1) === finishedTest.id
+            ? previousIds
+            : [...previousIds.filter((id) => id !== finishedTest.id), finishedTest.id],
         );
       }),
     [simulation],
   );
-  return seen;
+  return watchedIds;
 }
 
-/** The cluster's configuration as installed (`first`) and after the reader's fixes (`now`). */
+/** The cluster's configuration as installed (`original`) and after any fixes (`current`). */
 export interface OriginalAndFixedConfigurations {
-  readonly first: InstallConfiguration;
-  readonly now: InstallConfiguration;
+  readonly original: InstallConfiguration;
+  readonly current: InstallConfiguration;
   /** True if the cluster came from the URL instead of the wizard. */
   readonly isLinked?: boolean;
 }
 
 interface TestPanelProps {
-  readonly documented: Scenario;
-  readonly built: OriginalAndFixedConfigurations;
+  readonly referenceScenario: Scenario;
+  readonly configurations: OriginalAndFixedConfigurations;
   readonly simulation: SimulationStore;
   readonly commands: PlayerCommands;
-  readonly fix: (question: InstallSetting) => void;
+  readonly fix: (setting: InstallSetting) => void;
   readonly startOver: () => void;
   /** Sets the button that the simulation player shows when playback ends. */
   readonly setSuggestedAction: (button: PlaybackButton | null) => void;
 }
 
 /** Shows `button` in the player. A ref holds its click handler, which changes on every frame. */
-function useNextStepButton(
+function useSuggestedAction(
   button: PlaybackButton | null,
   setSuggestedAction: TestPanelProps['setSuggestedAction'],
 ): void {
@@ -85,16 +87,18 @@ function useNextStepButton(
   }, [label, setSuggestedAction]);
 }
 
-interface TestsProps extends Pick<TestPanelProps, 'built' | 'simulation' | 'startOver'> {
+interface TestsProps extends Pick<TestPanelProps, 'configurations' | 'simulation' | 'startOver'> {
   readonly playScriptedRun: (id: string) => void;
 }
 
 /** Buttons to run each test, copy a link to the cluster or install another cluster. */
-function Tests({ built, simulation, playScriptedRun, startOver }: TestsProps): VNode {
+function Tests({ configurations, simulation, playScriptedRun, startOver }: TestsProps): VNode {
   return (
     <div>
       <p class="heading" tabIndex={-1}>
-        {built.first !== built.now ? 'Test the cluster again' : 'Test the cluster'}
+        {configurations.original !== configurations.current
+          ? 'Test the cluster again'
+          : 'Test the cluster'}
       </p>
       <p class="about">
         These tests reproduce everyday events: a power failure, planned maintenance and a
@@ -111,7 +115,7 @@ function Tests({ built, simulation, playScriptedRun, startOver }: TestsProps): V
       </ul>
       <p class="tests-end">
         <CopyLink
-          href={`#built=${encodeConfiguration(built.now)}`}
+          href={`#built=${encodeConfiguration(configurations.current)}`}
           linkDescription="link to your cluster"
         />
         <button type="button" class="small" onClick={startOver}>
@@ -129,11 +133,11 @@ interface ResultColumn {
 }
 
 interface ResultsProps {
-  readonly tries: readonly Try[];
+  readonly tests: readonly Try[];
   readonly columns: readonly ResultColumn[];
 }
 
-function Results({ tries, columns }: ResultsProps): VNode {
+function Results({ tests, columns }: ResultsProps): VNode {
   return (
     <table class="results">
       <thead>
@@ -147,7 +151,7 @@ function Results({ tries, columns }: ResultsProps): VNode {
         </tr>
       </thead>
       <tbody>
-        {tries.map(({ id, label }) => (
+        {tests.map(({ id, label }) => (
           <tr key={id}>
             <th scope="row">{label}</th>
             {columns.map(({ title, cells }) => {
@@ -168,70 +172,85 @@ function Results({ tries, columns }: ResultsProps): VNode {
 
 /** Finds the failed test that the reader watched last. */
 function useDiagnosis(
-  documented: Scenario,
-  { now }: OriginalAndFixedConfigurations,
-  seen: readonly string[],
+  referenceScenario: Scenario,
+  { current }: OriginalAndFixedConfigurations,
+  watchedIds: readonly string[],
 ) {
   return useMemo(() => {
-    const cluster = scenarioForConfiguration(documented, now);
+    const cluster = scenarioForConfiguration(referenceScenario, current);
     const failsIn = (id: string): boolean =>
-      isWorseTestResult(runFailoverTest(cluster, id), runFailoverTest(documented, id));
-    const failed = seen.findLast(failsIn);
+      isWorseTestResult(runFailoverTest(cluster, id), runFailoverTest(referenceScenario, id));
+    const failedId = watchedIds.findLast(failsIn);
     return {
       cluster,
-      lastFailed: cluster.tries.find(({ id }) => id === failed),
-      allTestsPass: seen.length > 0 && !cluster.tries.some(({ id }) => failsIn(id)),
+      lastFailed: cluster.tries.find(({ id }) => id === failedId),
+      allTestsPass: watchedIds.length > 0 && !cluster.tries.some(({ id }) => failsIn(id)),
     };
-  }, [documented, now, seen]);
+  }, [referenceScenario, current, watchedIds]);
 }
 
 /** Returns the results table's columns: the test results before and after fixing a mistake. */
 function useColumns(
-  documented: Scenario,
-  { first, now }: OriginalAndFixedConfigurations,
-  suspect: InstallSetting | null,
+  referenceScenario: Scenario,
+  { original, current }: OriginalAndFixedConfigurations,
+  faultySetting: InstallSetting | null,
 ): readonly ResultColumn[] {
   return useMemo(() => {
-    const better = suspect && withSettingFixed(now, suspect);
-    const second = first === now ? better : now;
-    const head =
-      suspect && first === now ? getMistakeForSetting(suspect, now)?.after : 'After your fixes';
-    const columnOf = (title: string, answers: typeof first): ResultColumn => {
-      const cluster = scenarioForConfiguration(documented, answers);
+    const withFix = faultySetting && withSettingFixed(current, faultySetting);
+    const fixedConfiguration = original === current ? withFix : current;
+    const fixedTitle =
+      faultySetting && original === current
+        ? getMistakeForSetting(faultySetting, current)?.fixedHeading
+        : 'After your fixes';
+    const columnOf = (title: string, configuration: typeof original): ResultColumn => {
+      const cluster = scenarioForConfiguration(referenceScenario, configuration);
       const cellOf = ({ id }: Try): readonly [string, ResultColumn['cells'][string]] => {
         const isApplicable = cluster.tries.some((one) => one.id === id);
         const isWorse =
           isApplicable &&
-          isWorseTestResult(runFailoverTest(cluster, id), runFailoverTest(documented, id));
+          isWorseTestResult(runFailoverTest(cluster, id), runFailoverTest(referenceScenario, id));
         return [id, { text: describeTestResult(cluster, id), isWorse }];
       };
-      return { title, cells: Object.fromEntries(documented.tries.map(cellOf)) };
+      return { title, cells: Object.fromEntries(referenceScenario.tries.map(cellOf)) };
     };
-    return [columnOf('As installed', first), ...(second ? [columnOf(head ?? '', second)] : [])];
-  }, [documented, first, now, suspect]);
+    return [
+      columnOf('As installed', original),
+      ...(fixedConfiguration ? [columnOf(fixedTitle ?? '', fixedConfiguration)] : []),
+    ];
+  }, [referenceScenario, original, current, faultySetting]);
+}
+
+/**
+ * Reveals the diagrams of the correct installation once the reader has identified the faulty step or
+ * passed the tests. Any earlier, they would give away the answer.
+ */
+function useRevealSolution(isSolved: boolean): void {
+  useEffect(() => {
+    if (isSolved)
+      document.querySelector('[data-tells-the-end]')?.setAttribute('data-tells-the-end', 'met');
+  }, [isSolved]);
 }
 
 /** Shows the failover tests, their results and the cause of any failure. */
 export function FailoverTestPanel(props: TestPanelProps): VNode {
-  const { documented, built, simulation, commands, fix, startOver, setSuggestedAction } = props;
+  const { referenceScenario, configurations, simulation, commands, fix, startOver } = props;
   const { tries } = simulation.plan.scenario;
-  const isFixed = built.first !== built.now;
-  const seen = useWatchedTests(simulation);
-  const { cluster, lastFailed, allTestsPass } = useDiagnosis(documented, built, seen);
+  const isFixed = configurations.original !== configurations.current;
+  const watchedIds = useWatchedTests(simulation);
+  const { cluster, lastFailed, allTestsPass } = useDiagnosis(
+    referenceScenario,
+    configurations,
+    watchedIds,
+  );
   // A cause stays with the test that it explains, even if the reader then runs another test.
   const [cause, setCause] = useState<{ failed: Try; suspect: InstallSetting } | null>(null);
   const { failed, suspect } = cause ?? { failed: lastFailed, suspect: null };
-  const columns = useColumns(documented, built, suspect);
+  const columns = useColumns(referenceScenario, configurations, suspect);
   // After a fix, only the tests that failed before need to be repeated.
-  const isOpen = ({ id }: Try): boolean =>
-    !seen.includes(id) && (!isFixed || columns[0]?.cells[id]?.isWorse === true);
-  const isPassed = allTestsPass && !tries.some(isOpen);
-  useEffect(() => {
-    // Reveals the diagrams of the correct installation once the reader has identified the faulty
-    // step or passed the tests. Any earlier, they would give away the answer.
-    if (suspect !== null || isPassed)
-      document.querySelector('[data-tells-the-end]')?.setAttribute('data-tells-the-end', 'met');
-  }, [suspect, isPassed]);
+  const needsRunning = ({ id }: Try): boolean =>
+    !watchedIds.includes(id) && (!isFixed || columns[0]?.cells[id]?.isWorse === true);
+  const isPassed = allTestsPass && !tries.some(needsRunning);
+  useRevealSolution(suspect !== null || isPassed);
   const root = useRef<HTMLDivElement>(null);
   const playScriptedRun = (id: string): void => {
     commands.playScriptedRun(id);
@@ -239,19 +258,21 @@ export function FailoverTestPanel(props: TestPanelProps): VNode {
     if (player) scrollToPlayer(player);
   };
   const showVerdict = (): void => scrollToVerdict(root.current?.querySelector('.which'), 'start');
-  const next = tries.find(isOpen);
-  let onward: PlaybackButton | null = next
-    ? { label: 'Run next test', onClick: () => playScriptedRun(next.id) }
+  const nextTest = tries.find(needsRunning);
+  let suggestedAction: PlaybackButton | null = nextTest
+    ? { label: 'Run next test', onClick: () => playScriptedRun(nextTest.id) }
     : null;
-  if (isPassed) onward = { label: 'Show results', onClick: showVerdict };
-  if (failed !== undefined) onward = { label: 'Find the cause', onClick: showVerdict };
-  if (suspect) onward = { label: 'Apply the fix', onClick: () => fix(suspect) };
-  useNextStepButton(onward, setSuggestedAction);
-  const shown = tries.filter(({ id }) => isFixed || suspect !== null || seen.includes(id));
+  if (isPassed) suggestedAction = { label: 'Show results', onClick: showVerdict };
+  if (failed !== undefined) suggestedAction = { label: 'Find the cause', onClick: showVerdict };
+  if (suspect) suggestedAction = { label: 'Apply the fix', onClick: () => fix(suspect) };
+  useSuggestedAction(suggestedAction, props.setSuggestedAction);
+  const shownTests = tries.filter(
+    ({ id }) => isFixed || suspect !== null || watchedIds.includes(id),
+  );
   return (
     <div ref={root} class="tests">
       <Tests
-        built={built}
+        configurations={configurations}
         simulation={simulation}
         playScriptedRun={playScriptedRun}
         startOver={startOver}
@@ -260,16 +281,16 @@ export function FailoverTestPanel(props: TestPanelProps): VNode {
         {failed !== undefined && (
           <FailureDiagnosis
             key={failed.id}
-            documented={documented}
-            answers={built.now}
-            failed={failed}
+            referenceScenario={referenceScenario}
+            answers={configurations.current}
+            failedTest={failed}
             suspect={suspect}
             setSuspect={(setting) => setCause({ failed, suspect: setting })}
             fix={fix}
           />
         )}
-        {isPassed && <RemainingRisksList cluster={cluster} answers={built.now} />}
-        {shown.length > 0 && <Results tries={shown} columns={columns} />}
+        {isPassed && <RemainingRisksList cluster={cluster} answers={configurations.current} />}
+        {shownTests.length > 0 && <Results tests={shownTests} columns={columns} />}
       </div>
     </div>
   );

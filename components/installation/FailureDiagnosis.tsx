@@ -21,18 +21,18 @@ import type {
 } from '#widgets/installation/index.ts';
 
 interface FailureDiagnosisProps {
-  readonly documented: Scenario;
+  readonly referenceScenario: Scenario;
   readonly answers: InstallConfiguration;
   /** The failover test to diagnose. */
-  readonly failed: Try;
+  readonly failedTest: Try;
   readonly suspect: InstallSetting | null;
-  readonly setSuspect: (question: InstallSetting) => void;
-  readonly fix: (question: InstallSetting) => void;
+  readonly setSuspect: (setting: InstallSetting) => void;
+  readonly fix: (setting: InstallSetting) => void;
 }
 
-function pageOf(question: InstallSetting): WizardStep {
+function stepOf(setting: InstallSetting): WizardStep {
   return (
-    ALL_WIZARD_STEPS.find(({ questions }) => questions.some((one) => one.question === question)) ??
+    ALL_WIZARD_STEPS.find(({ questions }) => questions.some((one) => one.question === setting)) ??
     REVIEW_STEP
   );
 }
@@ -54,36 +54,36 @@ interface CauseAndFixProps extends FailureDiagnosisProps {
 /** Explains the mistake and offers a button to fix it. */
 function CauseAndFix({
   answers,
-  failed,
+  failedTest,
   faultySettings,
   suspect,
   fix,
 }: CauseAndFixProps): VNode | null {
   const box = useRef<HTMLDivElement>(null);
   useEffect(() => scrollToVerdict(box.current, 'nearest'), []);
-  const found = suspect && getMistakeForSetting(suspect, answers);
-  const questions = pageOf(suspect ?? 'disks').questions.find(
+  const mistake = suspect && getMistakeForSetting(suspect, answers);
+  const wizardQuestion = stepOf(suspect ?? 'disks').questions.find(
     ({ question }) => question === suspect,
   );
-  if (!found || !questions) return null;
-  const isUnasked = suspect === 'disks' && answers.disks === 'left';
+  if (!mistake || !wizardQuestion) return null;
+  const isSkippedStep = suspect === 'disks' && answers.disks === 'left';
   return (
     <div ref={box} class="which">
       <p class="heading" tabIndex={-1}>
-        {isUnasked
+        {isSkippedStep
           ? 'Cause: a required step was skipped after Setup'
-          : `Cause: ${summarizeAnswer(questions, answers)}`}
+          : `Cause: ${summarizeAnswer(wizardQuestion, answers)}`}
       </p>
-      <p>{INSTALL_CHOICES[found.choice].why}</p>
+      <p>{INSTALL_CHOICES[mistake.choice].why}</p>
       {faultySettings.length > 1 && (
         <p>
-          This is one of {faultySettings.length} mistakes that make the “{failed.label}” test fail,
-          so this fix alone will not make the test pass. Apply the fix, and then run the test again
-          to find the next mistake.
+          This is one of {faultySettings.length} mistakes that make the “{failedTest.label}” test
+          fail, so this fix alone will not make the test pass. Apply the fix, and then run the test
+          again to find the next mistake.
         </p>
       )}
       <button type="button" class="button right" onClick={() => fix(suspect)}>
-        {found.fix}
+        {mistake.fixLabel}
       </button>
     </div>
   );
@@ -91,27 +91,27 @@ function CauseAndFix({
 
 /** Asks the reader which installation step caused the failure, and then reveals the cause. */
 export function FailureDiagnosis(props: FailureDiagnosisProps): VNode {
-  const { documented, answers, failed, suspect, setSuspect } = props;
+  const { referenceScenario, answers, failedTest, suspect, setSuspect } = props;
   // The feedback on each wrong guess, by step ID.
   const [feedback, setFeedback] = useState<Readonly<Record<string, string>>>({});
   const { faultySettings, results } = useMemo(
     () => ({
-      faultySettings: settingsCausingFailure(documented, answers, failed.id),
-      results: [scenarioForConfiguration(documented, answers), documented].map((cluster) =>
-        describeTestResult(cluster, failed.id),
+      faultySettings: settingsCausingFailure(referenceScenario, answers, failedTest.id),
+      results: [scenarioForConfiguration(referenceScenario, answers), referenceScenario].map(
+        (cluster) => describeTestResult(cluster, failedTest.id),
       ),
     }),
-    [documented, answers, failed],
+    [referenceScenario, answers, failedTest],
   );
   if (suspect) return <CauseAndFix {...props} faultySettings={faultySettings} />;
-  const guess = (page: WizardStep): void => {
-    const isOnPage = (question: InstallSetting): boolean => pageOf(question) === page;
-    const found = faultySettings.find(isOnPage);
-    if (found) return setSuspect(found);
-    const text = settingsCausingAnyFailure(documented, answers).some(isOnPage)
+  const guessStep = (step: WizardStep): void => {
+    const isInStep = (setting: InstallSetting): boolean => stepOf(setting) === step;
+    const faultySetting = faultySettings.find(isInStep);
+    if (faultySetting) return setSuspect(faultySetting);
+    const text = settingsCausingAnyFailure(referenceScenario, answers).some(isInStep)
       ? 'This step did not cause the failure that you are investigating. However, it contains a mistake that causes a different test to fail.'
       : 'This step did not cause the failure. You can pass this test without changing it.';
-    setFeedback({ ...feedback, [page.id]: text });
+    setFeedback({ ...feedback, [step.id]: text });
   };
   return (
     <div class="which">
@@ -119,21 +119,21 @@ export function FailureDiagnosis(props: FailureDiagnosisProps): VNode {
         Which installation step caused the problem?
       </p>
       <p>
-        The “{failed.label}” test failed. Downtime in your cluster: {results[0]}. Downtime in a
+        The “{failedTest.label}” test failed. Downtime in your cluster: {results[0]}. Downtime in a
         correctly configured cluster: {results[1]}.
       </p>
       <ol>
-        {ALL_WIZARD_STEPS.map((page) => (
-          <li key={page.id}>
+        {ALL_WIZARD_STEPS.map((step) => (
+          <li key={step.id}>
             <button
               type="button"
               class="small"
-              aria-disabled={page.id in feedback}
-              onClick={() => guess(page)}
+              aria-disabled={step.id in feedback}
+              onClick={() => guessStep(step)}
             >
-              <b>{page.title}</b> {summarizeStep(page, answers)}
+              <b>{step.title}</b> {summarizeStep(step, answers)}
             </button>
-            {page.id in feedback && <span role="status">{feedback[page.id]}</span>}
+            {step.id in feedback && <span role="status">{feedback[step.id]}</span>}
           </li>
         ))}
       </ol>
@@ -148,9 +148,9 @@ interface RemainingRisksProps {
 
 /** Lists the failures that can still affect a cluster that has passed every failover test. */
 export function RemainingRisksList({ cluster, answers }: RemainingRisksProps): VNode {
-  const account = getMistakeForSetting('password', answers);
+  const passwordMistake = getMistakeForSetting('password', answers);
   const notes = [
-    ...(account ? [INSTALL_CHOICES[account.choice].why] : []),
+    ...(passwordMistake ? [INSTALL_CHOICES[passwordMistake.choice].why] : []),
     ...configurationWarningsFor(cluster),
   ];
   return (

@@ -28,19 +28,22 @@ import type { WizardNavigationProps } from './WizardPage.tsx';
 /** The delay between installation stages in the diagram's animation. */
 const STAGE_DELAY_MS = 250;
 
-/** Returns the installation stage to draw, which advances towards `wanted` one stage at a time. */
-function useAnimatedStage(wanted: InstallStage): InstallStage {
-  const [stage, setStage] = useState(wanted);
+/** Returns the installation stage to draw, which advances towards `targetStage` one step at a time. */
+function useAnimatedStage(targetStage: InstallStage): InstallStage {
+  const [stage, setStage] = useState(targetStage);
   useEffect(() => {
-    if (stage === wanted) return undefined;
-    const next = INSTALL_STAGES[INSTALL_STAGES.indexOf(stage) + 1] ?? wanted;
-    if (prefersReducedMotion() || INSTALL_STAGES.indexOf(stage) > INSTALL_STAGES.indexOf(wanted)) {
-      setStage(wanted);
+    if (stage === targetStage) return undefined;
+    const next = INSTALL_STAGES[INSTALL_STAGES.indexOf(stage) + 1] ?? targetStage;
+    if (
+      prefersReducedMotion() ||
+      INSTALL_STAGES.indexOf(stage) > INSTALL_STAGES.indexOf(targetStage)
+    ) {
+      setStage(targetStage);
       return undefined;
     }
     const timer = setTimeout(() => setStage(next), STAGE_DELAY_MS);
     return () => clearTimeout(timer);
-  }, [stage, wanted]);
+  }, [stage, targetStage]);
   return stage;
 }
 
@@ -50,7 +53,7 @@ const lastInstalledNode = (wizardState: WizardState): string =>
   isSecondNodePostponed(wizardState) ? 'NODE1' : 'NODE2';
 
 /** The last page of Exchange Setup, which reports success even for a misconfigured cluster. */
-function CompletionPage({ wizardState, navigate, open }: WizardNavigationProps): VNode {
+function CompletionPage({ wizardState, navigate, goLive }: WizardNavigationProps): VNode {
   return (
     <div class="set-up-page">
       <p class="screen">
@@ -64,7 +67,7 @@ function CompletionPage({ wizardState, navigate, open }: WizardNavigationProps):
           Setup reports 0 errors and 0 warnings. Your 240 users are waiting for their mail.
         </p>
         <div class="finish">
-          <button type="button" class="button right" onClick={open}>
+          <button type="button" class="button right" onClick={goLive}>
             Go live
           </button>
           <button
@@ -92,11 +95,11 @@ function CompletionPage({ wizardState, navigate, open }: WizardNavigationProps):
 /** Shows the progress bar and the answers given in each completed step. */
 function WizardProgress({ wizardState }: { readonly wizardState: WizardState }): VNode {
   const { page, answers } = wizardState;
-  const done = Math.min(page, WIZARD_STEPS.length) / WIZARD_STEPS.length;
+  const progress = Math.min(page, WIZARD_STEPS.length) / WIZARD_STEPS.length;
   return (
     <div class="set-up-steps">
       <svg class="blocks" height="10" aria-hidden="true">
-        <rect width={`${done * 100}%`} height="10" />
+        <rect width={`${progress * 100}%`} height="10" />
       </svg>
       <ol>
         {WIZARD_STEPS.map((step, index) => (
@@ -124,7 +127,7 @@ const STAGE_BY_PAGE: readonly InstallStage[] = [
 ];
 
 interface InstallWizardProps extends WizardNavigationProps {
-  readonly documented: Scenario;
+  readonly referenceScenario: Scenario;
   /** The error message for an invalid cluster configuration in the URL. Empty if there is none. */
   readonly error: string;
 }
@@ -134,30 +137,33 @@ function installStageOf(wizardState: WizardState): InstallStage {
   return stage === 'passive role' && isSecondNodePostponed(wizardState) ? 'database' : stage;
 }
 
-function useInstallFrame(documented: Scenario, wizardState: WizardState) {
+function useInstallFrame(referenceScenario: Scenario, wizardState: WizardState) {
   const { answers } = wizardState;
   const stage = useAnimatedStage(installStageOf(wizardState));
-  const finished = useMemo(
-    () => initialDiagramFrame(scenarioForConfiguration(documented, configurationOf(wizardState))),
-    [documented, wizardState],
+  const finishedFrame = useMemo(
+    () =>
+      initialDiagramFrame(
+        scenarioForConfiguration(referenceScenario, configurationOf(wizardState)),
+      ),
+    [referenceScenario, wizardState],
   );
-  return partialInstallDiagramFrame(finished, {
+  return partialInstallDiagramFrame(finishedFrame, {
     stage,
-    screen: currentStepOf(wizardState)?.screen ?? lastInstalledNode(wizardState),
+    loggedOnNode: currentStepOf(wizardState)?.loggedOnNode ?? lastInstalledNode(wizardState),
     isSecondNodeOff: currentStepOf(wizardState)?.id === 'disks' && answers['power'] === 'one',
-    isPlanned: currentStepOf(wizardState)?.id === 'mailbox-server',
+    showsPlaceholders: currentStepOf(wizardState)?.id === 'mailbox-server',
   });
 }
 
 function WizardStatus({ page, refused }: WizardState): VNode {
-  const isAsking = page < WIZARD_STEPS.length;
+  const isInstalling = page < WIZARD_STEPS.length;
   return (
     <div class="status" data-tone="pending">
       <StateIcon tone="pending" />
       <p>
-        <b>{isAsking ? 'Installing' : 'Installed'}</b>
+        <b>{isInstalling ? 'Installing' : 'Installed'}</b>
         <span>
-          {isAsking
+          {isInstalling
             ? `Step ${page + 1} of ${WIZARD_STEPS.length}: ${WIZARD_STEPS[page]?.title}`
             : 'No users are connected yet'}
         </span>
@@ -176,9 +182,9 @@ function WizardStatus({ page, refused }: WizardState): VNode {
 /** Aligns the wizard with the site header, so that nothing sticky covers the page's first lines. */
 function showStartOfPage(panel: HTMLElement): void {
   const figure = panel.closest('figure') ?? panel;
-  const header = Number.parseFloat(getComputedStyle(figure).scrollMarginTop) || 0;
+  const headerHeight = Number.parseFloat(getComputedStyle(figure).scrollMarginTop) || 0;
   figure.scrollTo({ top: 0 });
-  window.scrollBy({ top: figure.getBoundingClientRect().top - header, behavior: 'instant' });
+  window.scrollBy({ top: figure.getBoundingClientRect().top - headerHeight, behavior: 'instant' });
   const heading = panel.querySelector<HTMLElement>('.heading');
   heading?.focus({ preventScroll: true });
   // In a short viewport, the diagram pushes the heading off the screen.
@@ -186,17 +192,17 @@ function showStartOfPage(panel: HTMLElement): void {
 }
 
 /** The installation wizard, beside a diagram that grows with each step. */
-export function InstallWizard({ documented, error, ...props }: InstallWizardProps): VNode {
+export function InstallWizard({ referenceScenario, error, ...props }: InstallWizardProps): VNode {
   const { wizardState, navigate } = props;
-  const frame = useInstallFrame(documented, wizardState);
+  const frame = useInstallFrame(referenceScenario, wizardState);
   const root = useRef<HTMLDivElement>(null);
   const { page } = wizardState;
-  const opened = useRef(page);
+  const previousPage = useRef(page);
   const step = currentStepOf(wizardState);
   useEffect(() => adoptStyles(styles), []);
   useEffect(() => {
-    if (opened.current === page) return;
-    opened.current = page;
+    if (previousPage.current === page) return;
+    previousPage.current = page;
     if (root.current) showStartOfPage(root.current);
   }, [page]);
   return (

@@ -27,14 +27,17 @@ import styles from './FailoverTestPanel.css?inline';
 import { FailoverTestPanel } from './FailoverTestPanel.tsx';
 import type { OriginalAndFixedConfigurations } from './FailoverTestPanel.tsx';
 
-const WANTED: SimulationDomEvent = 'simulation-wanted';
+const HYDRATION_REQUEST_EVENT: SimulationDomEvent = 'simulation-wanted';
 
 const NO_CLUSTER: { built: OriginalAndFixedConfigurations | null; error: string } = {
   built: null,
   error: '',
 };
 
-/** Reads the cluster configuration from the URL, defaulting to a correctly installed cluster. */
+/**
+ * Reads the cluster configuration from the URL. A link that has a run but no configuration gets a
+ * correctly installed cluster. With neither, `built` is null.
+ */
 function clusterFromUrl(id: string): {
   built: OriginalAndFixedConfigurations | null;
   error: string;
@@ -44,21 +47,21 @@ function clusterFromUrl(id: string): {
   if (linked && linked.answers === null) return { built: null, error: linked.error };
   const answers =
     linked?.answers ?? (runFromUrlFragment(id) === undefined ? null : DOCUMENTED_CONFIGURATION);
-  return { built: answers && { first: answers, now: answers, isLinked: true }, error: '' };
+  return { built: answers && { original: answers, current: answers, isLinked: true }, error: '' };
 }
 
 function useInstalledCluster(id: string) {
   const [{ built, error }, setState] = useState(NO_CLUSTER);
   const [ready, setReady] = useState(false);
   useEffect(() => {
-    const follow = (): void => {
+    const loadFromUrl = (): void => {
       if (installationAnswersInUrl() !== undefined || runFromUrlFragment(id) !== undefined)
         setState(clusterFromUrl(id));
     };
-    follow();
+    loadFromUrl();
     setReady(true);
-    window.addEventListener('hashchange', follow);
-    return () => window.removeEventListener('hashchange', follow);
+    window.addEventListener('hashchange', loadFromUrl);
+    return () => window.removeEventListener('hashchange', loadFromUrl);
   }, [id]);
   // Until a cluster is installed, reports the simulation as missing, so that action links in the
   // article open the static diagrams instead.
@@ -69,12 +72,12 @@ function useInstalledCluster(id: string) {
         dispatchSimulationEvent('simulation-missing', id);
     };
     if (!clusterFromUrl(id).built) dispatchSimulationEvent('simulation-missing', id);
-    document.addEventListener(WANTED, reportMissing);
-    return () => document.removeEventListener(WANTED, reportMissing);
+    document.addEventListener(HYDRATION_REQUEST_EVENT, reportMissing);
+    return () => document.removeEventListener(HYDRATION_REQUEST_EVENT, reportMissing);
   }, [id, built]);
   const build = (next: OriginalAndFixedConfigurations | null): void => {
     const { pathname, search } = location;
-    const url = next ? `#built=${encodeConfiguration(next.now)}` : pathname + search;
+    const url = next ? `#built=${encodeConfiguration(next.current)}` : pathname + search;
     saveInHistory('setUp', undefined);
     history.replaceState(history.state, '', url);
     setState({ built: next, error: '' });
@@ -84,26 +87,26 @@ function useInstalledCluster(id: string) {
 
 interface InstalledClusterPlayerProps {
   readonly id: string;
-  readonly documented: Scenario;
-  readonly built: OriginalAndFixedConfigurations;
-  readonly change: (answers: InstallConfiguration) => void;
+  readonly referenceScenario: Scenario;
+  readonly configurations: OriginalAndFixedConfigurations;
+  readonly onChange: (answers: InstallConfiguration) => void;
   readonly startOver: () => void;
 }
 
 /** Shows the installed cluster in the simulation player, with the failover tests below it. */
 function InstalledClusterPlayer({
   id,
-  documented,
-  built,
-  change,
+  referenceScenario,
+  configurations,
+  onChange,
   startOver,
 }: InstalledClusterPlayerProps): VNode {
-  const { now, isLinked = false } = built;
+  const { current, isLinked = false } = configurations;
   const [suggestedAction, setSuggestedAction] = useState<PlaybackButton | null>(null);
-  const name = encodeConfiguration(now);
+  const encodedConfiguration = encodeConfiguration(current);
   const scenario = useMemo(
-    () => packScenario(scenarioForConfiguration(documented, now)),
-    [documented, now],
+    () => packScenario(scenarioForConfiguration(referenceScenario, current)),
+    [referenceScenario, current],
   );
   useEffect(() => {
     adoptStyles(styles);
@@ -113,21 +116,21 @@ function InstalledClusterPlayer({
     // The clicked button has been removed, so the keyboard focus moves to the tests.
     if (!isLinked && document.activeElement === document.body)
       player.querySelector<HTMLElement>('.tests .heading')?.focus({ preventScroll: true });
-  }, [id, name, isLinked]);
+  }, [id, encodedConfiguration, isLinked]);
   return (
     <SimulationPlayer
-      key={name}
+      key={encodedConfiguration}
       id={id}
       scenario={scenario}
-      linkName={`built=${name};run`}
+      linkName={`built=${encodedConfiguration};run`}
       suggestedAction={suggestedAction}
-      below={(simulation, commands) => (
+      renderBelow={(simulation, commands) => (
         <FailoverTestPanel
-          documented={documented}
-          built={built}
+          referenceScenario={referenceScenario}
+          configurations={configurations}
           simulation={simulation}
           commands={commands}
-          fix={(question) => change(withSettingFixed(now, question))}
+          fix={(setting) => onChange(withSettingFixed(current, setting))}
           startOver={startOver}
           setSuggestedAction={setSuggestedAction}
         />
@@ -147,8 +150,8 @@ interface SetUpProps {
 function useWizardState(): [WizardState, (wizardState: WizardState) => void] {
   const [wizardState, setWizardState] = useState(INITIAL_WIZARD_STATE);
   useEffect(() => {
-    const setUp = readFromHistory('setUp');
-    if (setUp) setWizardState(restoreWizardState(setUp));
+    const savedState = readFromHistory('setUp');
+    if (savedState) setWizardState(restoreWizardState(savedState));
   }, []);
   const navigate = (next: WizardState): void => {
     saveInHistory('setUp', next);
@@ -159,16 +162,16 @@ function useWizardState(): [WizardState, (wizardState: WizardState) => void] {
 
 /** Shows the wizard until a cluster is installed, and then the simulation player. */
 function SetUp({ id, scenario }: SetUpProps): VNode {
-  const documented = useMemo(() => unpackScenario(scenario), [scenario]);
+  const referenceScenario = useMemo(() => unpackScenario(scenario), [scenario]);
   const [wizardState, navigate] = useWizardState();
   const { built, build, error, ready } = useInstalledCluster(id);
   if (built)
     return (
       <InstalledClusterPlayer
         id={id}
-        documented={documented}
-        built={built}
-        change={(now) => build({ first: built.first, now })}
+        referenceScenario={referenceScenario}
+        configurations={built}
+        onChange={(current) => build({ original: built.original, current })}
         startOver={() => {
           navigate(INITIAL_WIZARD_STATE);
           build(null);
@@ -180,21 +183,21 @@ function SetUp({ id, scenario }: SetUpProps): VNode {
       class="simulation set-up"
       aria-label="Simulated cluster installation"
       data-simulation={id}
-      data-scenario={documented.id}
+      data-scenario={referenceScenario.id}
       data-service="down"
       data-owner="none"
       data-phase="rest"
-      data-instant={documented.start}
+      data-instant={referenceScenario.start}
       data-playing="false"
       data-ready={String(ready)}
     >
       <InstallWizard
-        documented={documented}
+        referenceScenario={referenceScenario}
         wizardState={wizardState}
         navigate={navigate}
-        open={() => {
+        goLive={() => {
           const answers = configurationOf(wizardState);
-          build({ first: answers, now: answers });
+          build({ original: answers, current: answers });
         }}
         error={error}
       />

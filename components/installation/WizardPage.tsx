@@ -22,23 +22,23 @@ import type {
 } from '#widgets/installation/index.ts';
 
 const FIELDS = [
-  { field: 'name', label: 'Network name', objectionTo: networkNameError },
-  { field: 'address', label: 'IP address', objectionTo: ipAddressError },
+  { field: 'name', label: 'Network name', validate: networkNameError },
+  { field: 'address', label: 'IP address', validate: ipAddressError },
 ] as const;
 
 export interface WizardNavigationProps {
   readonly wizardState: WizardState;
   readonly navigate: (wizardState: WizardState) => void;
   /** Closes the wizard and starts the simulation of the installed cluster. */
-  readonly open: () => void;
+  readonly goLive: () => void;
 }
 
 function NameAndAddressFields({ wizardState, navigate }: WizardNavigationProps): VNode {
   return (
     <div class="names">
-      {FIELDS.map(({ field, label, objectionTo }) => {
+      {FIELDS.map(({ field, label, validate }) => {
         const text = wizardState.answers[field] ?? '';
-        const error = objectionTo(text);
+        const error = validate(text);
         return (
           <label key={field}>
             <b>{label}</b>
@@ -69,17 +69,22 @@ function rejectionPrefixOf({ error }: WizardOption): string {
 }
 
 interface QuestionFieldProps extends WizardNavigationProps {
-  readonly asked: WizardQuestion;
+  readonly wizardQuestion: WizardQuestion;
   /** True if the reader has tried to leave the page before completing it. */
   readonly showsErrors: boolean;
 }
 
 /** A question with its options. A rejected option shows the reason and is not selected. */
-function QuestionField({ asked, showsErrors, wizardState, navigate }: QuestionFieldProps): VNode {
+function QuestionField({
+  wizardQuestion,
+  showsErrors,
+  wizardState,
+  navigate,
+}: QuestionFieldProps): VNode {
   // The browser checks a clicked radio button even if the option is rejected, so every click forces
   // a render.
   const [, forceRender] = useState(0);
-  const { question, prompt } = asked;
+  const { question, prompt } = wizardQuestion;
   const { answers, refused } = wizardState;
   const isMissing = showsErrors && answers[question] === undefined;
   const messageId = useId();
@@ -88,13 +93,13 @@ function QuestionField({ asked, showsErrors, wizardState, navigate }: QuestionFi
       <legend>{prompt}</legend>
       {isMissing && (
         <p id={messageId} class="objection" role="alert">
-          <b>{missingAnswerMessage(wizardState, asked)}</b>
+          <b>{missingAnswerMessage(wizardState, wizardQuestion)}</b>
         </p>
       )}
-      {availableOptionsOf(asked, answers).map((option) => {
+      {availableOptionsOf(wizardQuestion, answers).map((option) => {
         const { value, label, detail } = option;
         const wasRejected = refused.includes(`${question}/${value}`);
-        const error = wasRejected ? rejectionReasonFor(wizardState, asked, option) : '';
+        const error = wasRejected ? rejectionReasonFor(wizardState, wizardQuestion, option) : '';
         return (
           <label key={value} class="answer" data-refused={error !== ''}>
             <input
@@ -105,7 +110,7 @@ function QuestionField({ asked, showsErrors, wizardState, navigate }: QuestionFi
               aria-describedby={isMissing ? messageId : undefined}
               checked={answers[question] === value}
               onChange={() => {
-                navigate(selectOption(wizardState, asked, option));
+                navigate(selectOption(wizardState, wizardQuestion, option));
                 forceRender((times) => times + 1);
               }}
             />
@@ -193,13 +198,13 @@ interface WizardPageProps extends WizardNavigationProps {
 }
 
 export function WizardPage({ step, ...props }: WizardPageProps): VNode {
-  const { wizardState, navigate, open } = props;
+  const { wizardState, navigate, goLive } = props;
   const isReviewStep = step.id === 'look';
   const [failedAttempts, setFailedAttempts] = useState(0);
   const submit = (event: Event): void => {
     event.preventDefault();
     if (!isPageComplete(wizardState)) setFailedAttempts(failedAttempts + 1);
-    else if (isReviewStep) open();
+    else if (isReviewStep) goLive();
     else navigate(changeWizardPage(wizardState, 1));
   };
   const form = useRef<HTMLFormElement>(null);
@@ -211,10 +216,11 @@ export function WizardPage({ step, ...props }: WizardPageProps): VNode {
   useEffect(() => {
     const { current } = form;
     const onKeyDown = (event: KeyboardEvent): void => {
-      const key = event.altKey && current?.querySelector<HTMLElement>(`[data-key=${event.code}]`);
-      if (!key) return;
+      const button =
+        event.altKey && current?.querySelector<HTMLElement>(`[data-key=${event.code}]`);
+      if (!button) return;
       event.preventDefault();
-      key.click();
+      button.click();
     };
     current?.addEventListener('keydown', onKeyDown);
     return () => current?.removeEventListener('keydown', onKeyDown);
@@ -222,18 +228,18 @@ export function WizardPage({ step, ...props }: WizardPageProps): VNode {
   return (
     <form ref={form} class="set-up-page" noValidate onSubmit={submit}>
       <p class="screen">
-        Logged on to <b>{step.screen}</b>
+        Logged on to <b>{step.loggedOnNode}</b>
       </p>
       <div class="set-up-text">
         <p class="heading" tabIndex={-1}>
           {step.heading}
         </p>
-        <p class="about">{step.about}</p>
+        <p class="about">{step.description}</p>
         {step.id === 'mailbox-server' && <NameAndAddressFields {...props} />}
-        {step.questions.map((asked) => (
+        {step.questions.map((wizardQuestion) => (
           <QuestionField
-            key={asked.question}
-            asked={asked}
+            key={wizardQuestion.question}
+            wizardQuestion={wizardQuestion}
             showsErrors={failedAttempts > 0}
             {...props}
           />

@@ -25,7 +25,7 @@ export function FollowUpQuestions(props: Props): VNode {
           <h2 id="log-question" tabIndex={-1}>
             {question.title}
           </h2>
-          {question.about && <p>{question.about}</p>}
+          {question.description && <p>{question.description}</p>}
           {question.choices.map((choice) => (
             <button key={choice.label} type="button" onClick={() => onAnswer(choice)}>
               {choice.label}
@@ -36,9 +36,9 @@ export function FollowUpQuestions(props: Props): VNode {
       {answerLabels.length > 0 && (
         <p class="given">
           Your answers:
-          {answerLabels.map((words, index) => (
-            <button key={words} type="button" onClick={() => onUndo(index)}>
-              {words} <span aria-hidden="true">×</span>
+          {answerLabels.map((label, index) => (
+            <button key={label} type="button" onClick={() => onUndo(index)}>
+              {label} <span aria-hidden="true">×</span>
               <span class="visually-hidden">, remove this answer</span>
             </button>
           ))}

@@ -11,8 +11,10 @@ interface Props {
 
 /** Shows which incident is diagnosed, and the stated causes and requested stops in it. */
 export function IncidentSummary({ analysis, onIncident }: Props): VNode {
-  const { incidents, incident, plannedStops, timeline, isStopFirst } = analysis;
-  const stated = <StatedCauses findings={analysis.stated} symptomTitle={symptomTitle} />;
+  const { incidents, incidentIndex, plannedStops, timeline, isStopFirst } = analysis;
+  const statedCauses = (
+    <StatedCauses findings={analysis.statedCauses} symptomTitle={symptomTitle} />
+  );
   return (
     <>
       {incidents.length > 1 && (
@@ -21,7 +23,7 @@ export function IncidentSummary({ analysis, onIncident }: Props): VNode {
           <label>
             Incident to diagnose:{' '}
             <select
-              value={incident}
+              value={incidentIndex}
               onChange={({ currentTarget }) => onIncident(Number(currentTarget.value))}
             >
               {incidents.map(([first], index) => (
@@ -33,7 +35,7 @@ export function IncidentSummary({ analysis, onIncident }: Props): VNode {
           </label>
         </p>
       )}
-      {!isStopFirst && stated}
+      {!isStopFirst && statedCauses}
       {plannedStops.length > 0 && (
         <section class="ask" aria-labelledby="planned-stops">
           <h2 id="planned-stops">Requested stop or failover</h2>
@@ -42,7 +44,7 @@ export function IncidentSummary({ analysis, onIncident }: Props): VNode {
           ))}
         </section>
       )}
-      {isStopFirst && stated}
+      {isStopFirst && statedCauses}
     </>
   );
 }

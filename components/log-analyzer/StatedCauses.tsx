@@ -26,7 +26,7 @@ function Explanation({
         </blockquote>
       )}
       <p>
-        <b>Check next:</b> <CodeSpans text={cause.next} />
+        <b>Check next:</b> <CodeSpans text={cause.nextStep} />
       </p>
       {symptom !== undefined && (
         <p>

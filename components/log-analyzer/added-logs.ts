@@ -24,7 +24,7 @@ export class AddedLogStore {
   readonly #productMessages: readonly ProductMessagePattern[];
   readonly #onChange: () => void;
   readonly #onProgress: () => void;
-  #reading: { readonly added: AddedLog; readonly worker: Worker } | undefined;
+  #activeRead: { readonly added: AddedLog; readonly worker: Worker } | undefined;
 
   constructor(
     productMessages: readonly ProductMessagePattern[],
@@ -36,12 +36,12 @@ export class AddedLogStore {
     this.#onProgress = onProgress;
   }
 
-  /** True if the only entry stands in for earlier logs that had no known event ID. */
+  /** True if there are no logs, or only a placeholder for earlier logs with no known event ID. */
   get hasNothingToAnalyse(): boolean {
     return this.all.every(({ isRestored, log }) => isRestored && log?.mentioned.length === 0);
   }
 
-  /** Stands in for the reader's earlier logs until another log is added. */
+  /** Adds a placeholder with the event IDs of earlier logs. The next added log replaces it. */
   restore(eventIds: readonly string[]): void {
     const log = { ...parseLog(''), isTyped: true, mentioned: eventIds, writtenIds: eventIds };
     this.all = [{ name: 'Earlier logs', size: 0, log, isRestored: true }];
@@ -62,15 +62,15 @@ export class AddedLogStore {
     for (const file of files) {
       // Each server's ERRORLOG has the same name. Renaming a File does not copy its content.
       const name = this.#uniqueName(file.name);
-      const named = name === file.name ? file : new File([file], name);
-      this.#add({ name, size: file.size, file: named, bytesRead: 0 });
+      const namedFile = name === file.name ? file : new File([file], name);
+      this.#add({ name, size: file.size, file: namedFile, bytesRead: 0 });
     }
     this.#readNext();
   }
 
   remove(removed: readonly AddedLog[]): void {
     this.all = this.all.filter((added) => !removed.includes(added));
-    if (this.#reading && removed.includes(this.#reading.added)) this.#stopWorker();
+    if (this.#activeRead && removed.includes(this.#activeRead.added)) this.#stopWorker();
     this.#readNext();
   }
 
@@ -78,21 +78,21 @@ export class AddedLogStore {
     this.all = [...this.all.filter(({ isRestored }) => !isRestored), added];
   }
 
-  #uniqueName(name: string, number = 1): string {
-    const unique = number === 1 ? name : `${name} (${number})`;
+  #uniqueName(name: string, copyNumber = 1): string {
+    const unique = copyNumber === 1 ? name : `${name} (${copyNumber})`;
     return this.all.some((added) => added.name === unique)
-      ? this.#uniqueName(name, number + 1)
+      ? this.#uniqueName(name, copyNumber + 1)
       : unique;
   }
 
   #stopWorker(): void {
-    this.#reading?.worker.terminate();
-    this.#reading = undefined;
+    this.#activeRead?.worker.terminate();
+    this.#activeRead = undefined;
   }
 
   #readNext(): void {
     const added = this.all.find(({ file }) => file);
-    if (added?.file && !this.#reading) this.#read(added, added.file);
+    if (added?.file && !this.#activeRead) this.#read(added, added.file);
     this.#onChange();
   }
 
@@ -100,9 +100,9 @@ export class AddedLogStore {
     const worker = new Worker(new URL('./read-file.worker.ts', import.meta.url), {
       type: 'module',
     });
-    this.#reading = { added, worker };
+    this.#activeRead = { added, worker };
     const receive = (reply: ReadFileWorkerResponse): void => {
-      if (this.#reading?.worker !== worker) return;
+      if (this.#activeRead?.worker !== worker) return;
       Object.assign(added, reply);
       if ('bytesRead' in reply) return this.#onProgress();
       added.file = undefined;

@@ -29,106 +29,107 @@ const DEBOUNCE_MS = 300;
 /** The maximum length of a site search query. Longer text is treated as a log excerpt. */
 const LONGEST_QUERY = 200;
 
-function requireElement<Found extends HTMLElement>(what: string): Found {
-  const found = document.querySelector<Found>(`.log ${what}`);
-  if (!found) throw new Error(`The page has no ${what}`);
+function requireElement<Found extends HTMLElement>(selector: string): Found {
+  const found = document.querySelector<Found>(`.log ${selector}`);
+  if (!found) throw new Error(`The page has no ${selector}`);
   return found;
 }
 
 /** Analyses the text in the field and the added files. Neither leaves the browser. */
 class LogAnalyzer {
-  readonly #known = readKnowledgeBaseFromPage();
+  readonly #knowledgeBase = readKnowledgeBaseFromPage();
   readonly #field = requireElement<HTMLTextAreaElement>('textarea');
-  readonly #answers = requireElement('.answers');
-  readonly #found = requireElement('.found');
-  readonly #searched = requireElement('.searched');
-  readonly #more = requireElement<HTMLButtonElement>('.found > button');
-  readonly #showNumbers = createElementReorderer(requireElement('.means'));
+  readonly #followUpPanel = requireElement('.answers');
+  readonly #causesPanel = requireElement('.found');
+  readonly #searchResults = requireElement('.searched');
+  readonly #showMoreButton = requireElement<HTMLButtonElement>('.found > button');
+  readonly #showEventIdRows = createElementReorderer(requireElement('.means'));
   readonly #showCauses = createElementReorderer(requireElement('.causes'));
   readonly #productMessages = readProductMessagesFromPage();
   readonly #patterns = this.#productMessages.map(({ pattern }) => pattern);
-  readonly #added = new AddedLogStore(
+  readonly #addedLogs = new AddedLogStore(
     this.#patterns,
-    () => this.#changeLogs(),
+    () => this.#onLogsChanged(),
     () => this.#showAddedLogs(),
   );
   #timeSettings: DateAndTimeZoneOverrides = {};
   #incident: number | undefined;
-  #given: readonly FollowUpChoice[] = [];
-  #digits = '';
-  #isAll = false;
-  #opened: HTMLDetailsElement | undefined;
-  #waiting = 0;
+  #followUpAnswers: readonly FollowUpChoice[] = [];
+  #fieldDigits = '';
+  #showsAllCauses = false;
+  #expandedCause: HTMLDetailsElement | undefined;
+  #debounceTimer = 0;
 
   constructor() {
-    this.#field.addEventListener('beforeinput', (event) => this.#take(event));
-    this.#field.addEventListener('input', () => this.#type());
-    this.#more.addEventListener('click', () => {
-      this.#isAll = true;
-      this.#show();
+    this.#field.addEventListener('beforeinput', (event) => this.#interceptLongText(event));
+    this.#field.addEventListener('input', () => this.#onInput());
+    this.#showMoreButton.addEventListener('click', () => {
+      this.#showsAllCauses = true;
+      this.#analyzeAndRender();
     });
     this.#listenForFiles();
     window.addEventListener('hashchange', () => this.#openHistoryEntry());
     this.#openHistoryEntry();
     // On back navigation, the browser restores the field's value after this constructor has run.
-    window.addEventListener('pageshow', () => this.#show());
+    window.addEventListener('pageshow', () => this.#analyzeAndRender());
   }
 
   #listenForFiles(): void {
     const picker = requireElement<HTMLInputElement>('input[type="file"]');
     requireElement('.add-files').addEventListener('click', () => picker.click());
     picker.addEventListener('change', () => {
-      this.#added.addFiles(picker.files ?? []);
+      this.#addedLogs.addFiles(picker.files ?? []);
       // Without this, choosing the same file again would not fire an event.
       picker.value = '';
     });
-    // The whole page accepts files, because the browser would otherwise open a file that misses.
+    // The whole page is a drop target. Otherwise the browser would navigate to a file that is
+    // dropped outside the field.
     for (const type of ['dragover', 'dragleave', 'drop'] as const) {
       document.addEventListener(type, (event) => {
         if (!event.dataTransfer?.types.includes('Files')) return;
         event.preventDefault();
         this.#field.toggleAttribute('data-drop', type === 'dragover');
-        if (type === 'drop') this.#added.addFiles(event.dataTransfer.files);
+        if (type === 'drop') this.#addedLogs.addFiles(event.dataTransfer.files);
       });
     }
   }
 
   /** Intercepts long pasted or dropped text before the browser lays it out. */
-  #take(event: InputEvent): void {
+  #interceptLongText(event: InputEvent): void {
     const text = event.data ?? event.dataTransfer?.getData('text/plain') ?? '';
     if (text.length < MAX_FIELD_LENGTH) return;
     event.preventDefault();
-    this.#added.addText(text);
+    this.#addedLogs.addText(text);
   }
 
-  #type(): void {
-    const before = this.#digits;
-    this.#digits = this.#field.value.replaceAll(/\D+/g, ' ').trim();
+  #onInput(): void {
+    const previousDigits = this.#fieldDigits;
+    this.#fieldDigits = this.#field.value.replaceAll(/\D+/g, ' ').trim();
     // Answers to follow-up questions and time corrections are kept if the reader appends text, and
     // cleared if the log is replaced.
-    if (!this.#digits.startsWith(before)) {
-      this.#given = [];
+    if (!this.#fieldDigits.startsWith(previousDigits)) {
+      this.#followUpAnswers = [];
       this.#timeSettings = {};
       this.#incident = undefined;
     }
-    this.#isAll = false;
-    window.clearTimeout(this.#waiting);
-    const pause = this.#added.all.length === 0 ? 0 : DEBOUNCE_MS;
-    this.#waiting = window.setTimeout(() => this.#show(), pause);
+    this.#showsAllCauses = false;
+    window.clearTimeout(this.#debounceTimer);
+    const delayMs = this.#addedLogs.all.length === 0 ? 0 : DEBOUNCE_MS;
+    this.#debounceTimer = window.setTimeout(() => this.#analyzeAndRender(), delayMs);
   }
 
   /** Follows the URL fragment, and restores the event IDs of any logs that the page no longer has. */
   #openHistoryEntry(): void {
     const saved = readSavedEventIds();
-    this.#follow();
-    if (this.#added.all.length > 0) this.#show();
-    else if (saved) this.#added.restore(saved);
+    this.#applyUrlFragment();
+    if (this.#addedLogs.all.length > 0) this.#analyzeAndRender();
+    else if (saved) this.#addedLogs.restore(saved);
   }
 
   /** Expands the cause that the URL fragment names, or analyses the text in the fragment. */
-  #follow(): void {
+  #applyUrlFragment(): void {
     const { hash } = location;
-    const cause = this.#known.causes.find(({ slug }) => `#${slug}` === hash)?.element;
+    const cause = this.#knowledgeBase.causes.find(({ slug }) => `#${slug}` === hash)?.element;
     if (cause) {
       cause.open = true;
       cause.scrollIntoView();
@@ -139,40 +140,43 @@ class LogAnalyzer {
     const text = parseLookupUrlFragment(hash);
     if (text === undefined) return;
     this.#field.value = text;
-    this.#added.remove(this.#added.all);
+    this.#addedLogs.remove(this.#addedLogs.all);
     window.scrollTo({ top: 0 });
   }
 
-  #changeLogs(): void {
-    this.#given = [];
+  #onLogsChanged(): void {
+    this.#followUpAnswers = [];
     this.#incident = undefined;
-    if (this.#added.all.length === 0) this.#timeSettings = {};
-    this.#show();
+    if (this.#addedLogs.all.length === 0) this.#timeSettings = {};
+    this.#analyzeAndRender();
   }
 
-  #show(): void {
+  #analyzeAndRender(): void {
     const text = this.#field.value;
     const isTooLong = text.length > MAX_LOG_LENGTH;
-    const added = this.#added.all.flatMap(({ log }) => log ?? []);
+    const parsedAddedLogs = this.#addedLogs.all.flatMap(({ log }) => log ?? []);
     const logs = [
-      ...(this.#added.hasNothingToAnalyse ? [] : added),
+      ...(this.#addedLogs.hasNothingToAnalyse ? [] : parsedAddedLogs),
       ...(isTooLong || text.trim() === '' ? [] : [parseLog(text, this.#patterns)]),
     ];
-    const analysis = analyzeLogs(logs, this.#known, {
-      yes: this.#given.flatMap((choice) => choice.yes ?? []),
-      no: this.#given.flatMap((choice) => choice.no ?? []),
+    const analysis = analyzeLogs(logs, this.#knowledgeBase, {
+      yes: this.#followUpAnswers.flatMap((choice) => choice.yes ?? []),
+      no: this.#followUpAnswers.flatMap((choice) => choice.no ?? []),
       timeSettings: this.#timeSettings,
-      incident: this.#incident,
+      incidentIndex: this.#incident,
     });
-    const { numbers, stated, ranked, notes, question } = analysis;
-    saveEventIds(added, numbers);
+    const { eventIds, statedCauses, rankedCauses, notes, question } = analysis;
+    saveEventIds(parsedAddedLogs, eventIds);
     this.#showAddedLogs();
-    this.#showNumbers(numbers.flatMap((number) => findEventIdRow(number) ?? []));
+    this.#showEventIdRows(eventIds.flatMap((eventId) => findEventIdRow(eventId) ?? []));
     showEventTimes(analysis);
     this.#showTimes(analysis);
     this.#showRanking(analysis);
-    this.#showAnswers({ ...analysis, notes: isTooLong ? [LOG_TOO_LONG_MESSAGE, ...notes] : notes });
-    this.#search(ranked.length + stated.length === 0 && !question ? text.trim() : '');
+    this.#showFindings({
+      ...analysis,
+      notes: isTooLong ? [LOG_TOO_LONG_MESSAGE, ...notes] : notes,
+    });
+    this.#search(rankedCauses.length + statedCauses.length === 0 && !question ? text.trim() : '');
     requireElement('.others').hidden = !analysis.isFromOtherProduct;
     this.#field.toggleAttribute('data-full', logs.length > 0);
     this.#field.toggleAttribute('data-long', text.includes('\n'));
@@ -182,97 +186,104 @@ class LogAnalyzer {
 
   #showAddedLogs(): void {
     const onRemove = (log: AddedLog): void => {
-      this.#added.remove([log]);
+      this.#addedLogs.remove([log]);
       requireElement('.add-files').focus({ preventScroll: true });
     };
-    render(h(AddedLogList, { logs: this.#added.all, onRemove }), requireElement('.added'));
+    render(h(AddedLogList, { logs: this.#addedLogs.all, onRemove }), requireElement('.added'));
   }
 
-  #showTimes({ timeline, inferred }: LogAnalysis<LogCauseWithElement>): void {
+  #showTimes({ timeline, inferredIds }: LogAnalysis<LogCauseWithElement>): void {
     const onSetting = (key: string, value: number | undefined): void => {
       this.#timeSettings = { ...this.#timeSettings, [key]: value };
       this.#incident = undefined;
-      this.#show();
+      this.#analyzeAndRender();
     };
     const notes = h(DateAndTimeZoneNotes, {
       notes: timeline.notes,
       settings: this.#timeSettings,
       onSetting,
     });
-    const entries = h(TimelineView, { timeline, inferred, meaning: this.#known.meaning });
+    const entries = h(TimelineView, {
+      timeline,
+      inferred: inferredIds,
+      meaning: this.#knowledgeBase.meaning,
+    });
     render(h(Fragment, {}, notes, entries), requireElement('.times'));
   }
 
   #showRanking({
-    ranked,
+    rankedCauses,
     rankingCaveat,
     notes,
-    numbers,
-    inferred,
+    eventIds,
+    inferredIds,
   }: LogAnalysis<LogCauseWithElement>): void {
-    const third = ranked[INITIAL_CAUSE_COUNT - 1]?.both.length ?? 0;
-    const alike = ranked.filter(
-      ({ both }, index) => index < INITIAL_CAUSE_COUNT || both.length >= third,
+    const minMatchCount = rankedCauses[INITIAL_CAUSE_COUNT - 1]?.matchedEvidence.length ?? 0;
+    const candidates = rankedCauses.filter(
+      ({ matchedEvidence }, index) =>
+        index < INITIAL_CAUSE_COUNT || matchedEvidence.length >= minMatchCount,
     );
-    const shown = this.#isAll ? alike : alike.slice(0, INITIAL_CAUSE_COUNT);
-    showCauseMatchSummaries(this.#known.causes, shown, inferred);
+    const shown = this.#showsAllCauses ? candidates : candidates.slice(0, INITIAL_CAUSE_COUNT);
+    showCauseMatchSummaries(this.#knowledgeBase.causes, shown, inferredIds);
     this.#showCauses(shown.map(({ cause }) => cause.element));
     requireElement('.caveat').textContent = rankingCaveat ?? '';
-    this.#openFirst(
+    this.#expandBestCause(
       notes.length === 0 && rankingCaveat === undefined ? shown[0]?.cause.element : undefined,
     );
-    this.#found.hidden = shown.length === 0;
-    this.#more.hidden = shown.length === alike.length;
-    this.#more.textContent = `Show more possible causes (${alike.length - shown.length})`;
+    this.#causesPanel.hidden = shown.length === 0;
+    this.#showMoreButton.hidden = shown.length === candidates.length;
+    this.#showMoreButton.textContent = `Show more possible causes (${candidates.length - shown.length})`;
     requireElement<HTMLAnchorElement>('.found > a').href =
-      `#events=${numbers.filter(isEventId).join(',')}`;
+      `#events=${eventIds.filter(isEventId).join(',')}`;
   }
 
-  #showAnswers(analysis: LogAnalysis<LogCauseWithElement>): void {
+  #showFindings(analysis: LogAnalysis<LogCauseWithElement>): void {
     const onIncident = (index: number): void => {
       this.#incident = index;
-      this.#given = [];
-      this.#show();
+      this.#followUpAnswers = [];
+      this.#analyzeAndRender();
     };
     const questions = h(FollowUpQuestions, {
       notes: analysis.notes,
       question: analysis.question,
-      answerLabels: this.#given.map(describeAnswer),
-      onAnswer: (choice) => this.#answer([...this.#given, choice]),
-      onUndo: (index) => this.#answer(this.#given.filter((_, at) => at !== index)),
+      answerLabels: this.#followUpAnswers.map(describeAnswer),
+      onAnswer: (choice) => this.#setFollowUpAnswers([...this.#followUpAnswers, choice]),
+      onUndo: (index) =>
+        this.#setFollowUpAnswers(this.#followUpAnswers.filter((_, at) => at !== index)),
     });
     render(h(IncidentSummary, { analysis, onIncident }), requireElement('.findings'));
     const products = h(ProductLogMessageList, {
       messages: analysis.productMessages.flatMap((index) => this.#productMessages[index] ?? []),
       isDiagnosed:
-        analysis.ranked.length + analysis.stated.length + analysis.plannedStops.length > 0,
+        analysis.rankedCauses.length + analysis.statedCauses.length + analysis.plannedStops.length >
+        0,
     });
-    render(h(Fragment, {}, questions, products), this.#answers);
+    render(h(Fragment, {}, questions, products), this.#followUpPanel);
   }
 
   /** Runs a site search for the text, unless it is too short or too long to be a query. */
   #search(query: string): void {
-    this.#searched.hidden = query.length > LONGEST_QUERY || !/\p{L}{2}|\d{4}/u.test(query);
-    if (this.#searched.hidden) return;
-    this.#searched.dataset['query'] = query;
+    this.#searchResults.hidden = query.length > LONGEST_QUERY || !/\p{L}{2}|\d{4}/u.test(query);
+    if (this.#searchResults.hidden) return;
+    this.#searchResults.dataset['query'] = query;
     import('./site-search.tsx')
-      .then(({ searchSite }) => searchSite(this.#searched))
-      .catch(() => (this.#searched.hidden = true));
+      .then(({ searchSite }) => searchSite(this.#searchResults))
+      .catch(() => (this.#searchResults.hidden = true));
   }
 
-  #openFirst(best: HTMLDetailsElement | undefined): void {
-    if (best === this.#opened) return;
-    if (this.#opened) this.#opened.open = false;
+  #expandBestCause(best: HTMLDetailsElement | undefined): void {
+    if (best === this.#expandedCause) return;
+    if (this.#expandedCause) this.#expandedCause.open = false;
     if (best) best.open = true;
-    this.#opened = best;
+    this.#expandedCause = best;
   }
 
-  #answer(given: readonly FollowUpChoice[]): void {
-    this.#given = given;
-    this.#show();
+  #setFollowUpAnswers(answers: readonly FollowUpChoice[]): void {
+    this.#followUpAnswers = answers;
+    this.#analyzeAndRender();
     // The clicked button may have been removed. Moving the focus makes a screen reader announce the
     // next question.
-    const next = this.#answers.querySelector<HTMLElement>('#log-question') ?? this.#field;
+    const next = this.#followUpPanel.querySelector<HTMLElement>('#log-question') ?? this.#field;
     next.focus({ preventScroll: true });
   }
 }

@@ -9,13 +9,13 @@ import type { ProductLogMessage } from './ProductLogMessageList.tsx';
 
 export interface LogCauseWithElement extends KnownFailureCause {
   readonly element: HTMLDetailsElement;
-  readonly cost: string;
+  readonly defaultSummary: string;
 }
 
-const words = (list = ''): string[] => list.split(' ').filter((word) => word !== '');
+const splitOnSpaces = (list = ''): string[] => list.split(' ').filter((word) => word !== '');
 
-export const findEventIdRow = (number: LogEvidenceKey): HTMLElement | null =>
-  document.getElementById(`event-${number}`);
+export const findEventIdRow = (eventId: LogEvidenceKey): HTMLElement | null =>
+  document.getElementById(`event-${eventId}`);
 
 export const symptomTitle = (slug: string): string | undefined =>
   document.getElementById(slug)?.querySelector('h3')?.textContent ?? undefined;
@@ -25,14 +25,14 @@ export function readKnowledgeBaseFromPage(): KnownCausesAndEventIds<LogCauseWith
   return {
     causes: [...document.querySelectorAll<HTMLDetailsElement>('.cause')].map((element) => ({
       element,
-      cost: element.querySelector('summary small')?.textContent ?? '',
+      defaultSummary: element.querySelector('summary small')?.textContent ?? '',
       slug: element.id,
-      expectedEvidence: words(element.dataset['has']),
+      expectedEvidence: splitOnSpaces(element.dataset['has']),
       isWindows2003: 'old' in element.dataset,
     })),
     meaning: (evidenceKey) =>
       findEventIdRow(evidenceKey)?.querySelector('.says')?.textContent ?? undefined,
-    usualCauses: (evidenceKey) => words(findEventIdRow(evidenceKey)?.dataset['usually']),
+    usualCauses: (evidenceKey) => splitOnSpaces(findEventIdRow(evidenceKey)?.dataset['usually']),
   };
 }
 
@@ -44,51 +44,53 @@ export const readProductMessagesFromPage = (): readonly ProductLogMessage[] =>
 /** Shows which of a cause's event IDs appear in the log and which are missing. */
 function showMatchSummary(
   element: HTMLElement,
-  both: readonly LogEvidenceKey[],
+  matched: readonly LogEvidenceKey[],
   missing: readonly LogEvidenceKey[],
   inferred: readonly LogEvidenceKey[],
 ): void {
-  const more =
+  const confirmationHint =
     missing.length > 0
       ? ` To confirm it, search your logs for ${describeEvidenceList(missing.slice(0, 4))}, which the simulation also logs.`
       : '';
   element
     .querySelector('summary small')
-    ?.replaceChildren(`This cause would explain ${describeEvidenceList(both, inferred)}.${more}`);
+    ?.replaceChildren(
+      `This cause would explain ${describeEvidenceList(matched, inferred)}.${confirmationHint}`,
+    );
 }
 
 /** Replaces the summary of each shown cause with how it matches, and restores the others. */
 export function showCauseMatchSummaries(
-  all: readonly LogCauseWithElement[],
-  shown: LogAnalysis<LogCauseWithElement>['ranked'],
+  causes: readonly LogCauseWithElement[],
+  shown: LogAnalysis<LogCauseWithElement>['rankedCauses'],
   inferred: readonly LogEvidenceKey[],
 ): void {
-  for (const { element, cost } of all)
-    element.querySelector('summary small')?.replaceChildren(cost);
-  for (const { cause, both, missing } of shown)
-    showMatchSummary(cause.element, both, missing, inferred);
+  for (const { element, defaultSummary } of causes)
+    element.querySelector('summary small')?.replaceChildren(defaultSummary);
+  for (const { cause, matchedEvidence, missing } of shown)
+    showMatchSummary(cause.element, matchedEvidence, missing, inferred);
 }
 
-/** Adds the logged times below each event ID, and hides the IDs that are not in the log. */
+/** Adds the logged times to each event's row, and shows "No ID" if the ID was only inferred. */
 export function showEventTimes({
   timeline,
-  numbers,
-  inferred,
+  eventIds,
+  inferredIds,
 }: LogAnalysis<KnownFailureCause>): void {
   for (const row of document.querySelectorAll('.log .row')) {
     const id = row.id.replace('event-', '');
-    const isShown = isEventId(id) && !(inferred.includes(id) && numbers.includes(id));
+    const isShown = isEventId(id) && !(inferredIds.includes(id) && eventIds.includes(id));
     row.querySelector('dt')?.replaceChildren(isShown ? id : 'No ID');
   }
   for (const old of document.querySelectorAll('.log .when')) old.remove();
-  for (const number of numbers) {
-    const when = document.createElement('span');
-    when.className = 'when';
-    for (const [index, text] of formatEventTimes(timeline, number).entries()) {
+  for (const eventId of eventIds) {
+    const timesElement = document.createElement('span');
+    timesElement.className = 'when';
+    for (const [index, text] of formatEventTimes(timeline, eventId).entries()) {
       const entry = document.createElement('span');
       entry.textContent = text;
-      when.append(index > 0 ? ' · ' : '', entry);
+      timesElement.append(index > 0 ? ' · ' : '', entry);
     }
-    findEventIdRow(number)?.querySelector('.says')?.after(when);
+    findEventIdRow(eventId)?.querySelector('.says')?.after(timesElement);
   }
 }

@@ -34,10 +34,10 @@ async function* readChunks(file: File): AsyncGenerator<Uint8Array> {
 const reply = (message: ReadFileWorkerResponse): void => self.postMessage(message);
 
 self.addEventListener('message', ({ data }: MessageEvent<ReadFileWorkerRequest>) => {
-  let reported = 0;
+  let reportedBytes = 0;
   const onProgress = (bytesRead: number): void => {
-    if (bytesRead - reported < data.file.size / PROGRESS_STEPS) return;
-    reported = bytesRead;
+    if (bytesRead - reportedBytes < data.file.size / PROGRESS_STEPS) return;
+    reportedBytes = bytesRead;
     reply({ bytesRead });
   };
   const { name, size } = data.file;

@@ -5,10 +5,10 @@ import type { PreparedSearchIndex, SearchResult, SearchIndex } from '#search';
 
 const RESULTS_SHOWN = 5;
 
-let library: Promise<PreparedSearchIndex> | undefined;
+let searchIndex: Promise<PreparedSearchIndex> | undefined;
 
-async function load(index: URL): Promise<PreparedSearchIndex> {
-  const response = await fetch(index);
+async function load(indexUrl: URL): Promise<PreparedSearchIndex> {
+  const response = await fetch(indexUrl);
   if (!response.ok) throw new Error(`The search index returned status ${response.status}`);
   return prepareSearchIndex((await response.json()) as SearchIndex);
 }
@@ -16,15 +16,15 @@ async function load(index: URL): Promise<PreparedSearchIndex> {
 interface ResultsProps {
   readonly results: readonly SearchResult[];
   /** The URL of the search index, which is in the site's root folder. */
-  readonly index: URL;
+  readonly indexUrl: URL;
 }
 
-function Results({ results, index }: ResultsProps): VNode {
+function Results({ results, indexUrl }: ResultsProps): VNode {
   return (
     <ol>
       {results.map(({ address, heading, page, excerpt }) => (
         <li key={address} dir="auto">
-          <a href={new URL(address, index).href}>{heading}</a> <small>{page}</small>
+          <a href={new URL(address, indexUrl).href}>{heading}</a> <small>{page}</small>
           <p>{excerpt.map(({ text }) => text).join('')}</p>
         </li>
       ))}
@@ -34,22 +34,24 @@ function Results({ results, index }: ResultsProps): VNode {
 
 /** Searches the site in the browser for the element's `data-query`, and renders results into it. */
 export async function searchSite(element: HTMLElement): Promise<void> {
-  const index = new URL(element.dataset['index'] ?? '', document.baseURI);
-  const loaded = await (library ??= load(index)).catch(() => (library = undefined));
+  const indexUrl = new URL(element.dataset['index'] ?? '', document.baseURI);
+  const loadedIndex = await (searchIndex ??= load(indexUrl)).catch(() => (searchIndex = undefined));
   // The query is read after the index has loaded, because the reader may have kept typing.
   const query = element.dataset['query'] ?? '';
-  const found = loaded ? search(loaded, query) : undefined;
-  const results = found?.results.slice(0, RESULTS_SHOWN) ?? [];
-  const unknown = found && describeUnknownNumbers(found);
+  const response = loadedIndex ? search(loadedIndex, query) : undefined;
+  const results = response?.results.slice(0, RESULTS_SHOWN) ?? [];
+  const unknownNumbersNote = response && describeUnknownNumbers(response);
   render(
     <>
-      <h2>Site search results for “{found?.correctedQuery ?? query}”</h2>
-      {unknown && results.length > 0 && <p>{unknown} These results are for your other words.</p>}
+      <h2>Site search results for “{response?.correctedQuery ?? query}”</h2>
+      {unknownNumbersNote && results.length > 0 && (
+        <p>{unknownNumbersNote} These results are for your other words.</p>
+      )}
       {results.length > 0 ? (
-        <Results results={results} index={index} />
+        <Results results={results} indexUrl={indexUrl} />
       ) : (
         <p>
-          {found
+          {response
             ? 'No pages match. Try different words, or browse the symptoms below.'
             : 'The search index could not be loaded. Check your connection and try again.'}
         </p>

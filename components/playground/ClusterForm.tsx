@@ -66,7 +66,7 @@ export function ReplicaField({ cluster, onChange, nodes, ...field }: NodeFieldPr
 /** Describes a cluster with a few choices. */
 export function ClusterForm(props: ClusterFormProps): VNode {
   const { cluster, onChange } = props;
-  const [first, second] = [nodesIn(cluster, 'first'), nodesIn(cluster, 'second')];
+  const [firstSiteNodes, secondSiteNodes] = [nodesIn(cluster, 'first'), nodesIn(cluster, 'second')];
   const witnesses = WITNESS_CHOICE_IDS.filter((id) => id !== 'second' || hasTwoSites(cluster));
   return (
     <div class="fields">
@@ -84,16 +84,16 @@ export function ClusterForm(props: ClusterFormProps): VNode {
       />
       <CountField
         label="Nodes in the first site"
-        value={first.length}
-        min={Math.max(1, MIN_NODES - second.length)}
-        max={MAX_NODES - second.length}
+        value={firstSiteNodes.length}
+        min={Math.max(1, MIN_NODES - secondSiteNodes.length)}
+        max={MAX_NODES - secondSiteNodes.length}
         onChange={(count) => onChange(withNodeCount(cluster, 'first', count))}
       />
       <CountField
         label="Nodes in the second site"
-        value={second.length}
-        min={Math.max(0, MIN_NODES - first.length)}
-        max={MAX_NODES - first.length}
+        value={secondSiteNodes.length}
+        min={Math.max(0, MIN_NODES - firstSiteNodes.length)}
+        max={MAX_NODES - firstSiteNodes.length}
         onChange={(count) => onChange(withNodeCount(cluster, 'second', count))}
       />
       <SelectField
@@ -102,11 +102,11 @@ export function ClusterForm(props: ClusterFormProps): VNode {
         options={witnesses.map((id) => [id, WITNESS_CHOICES[id].label])}
         onChange={(choice) => onChange(withWitness(cluster, choice))}
       />
-      {second.length > 0 && (
-        <VoteField {...props} label="Nodes in the second site can vote" nodes={second} />
+      {secondSiteNodes.length > 0 && (
+        <VoteField {...props} label="Nodes in the second site can vote" nodes={secondSiteNodes} />
       )}
-      {second.length > 0 && cluster.workload === 'ag' && (
-        <ReplicaField {...props} label="Replicas in the second site" nodes={second} />
+      {secondSiteNodes.length > 0 && cluster.workload === 'ag' && (
+        <ReplicaField {...props} label="Replicas in the second site" nodes={secondSiteNodes} />
       )}
     </div>
   );

@@ -24,7 +24,7 @@ interface LinkedRunProps {
   readonly simulation: SimulationStore;
   readonly run: string | undefined;
   /** Receives the player's store. */
-  readonly current: RefObject<SimulationStore>;
+  readonly simulationRef: RefObject<SimulationStore>;
 }
 
 function openRun(simulation: SimulationStore, run: string): void {
@@ -36,27 +36,27 @@ function openRun(simulation: SimulationStore, run: string): void {
 }
 
 /** Opens the run from the playground's link when the player starts. Renders nothing. */
-function LinkedRun({ simulation, run, current }: LinkedRunProps): null {
+function LinkedRun({ simulation, run, simulationRef }: LinkedRunProps): null {
   useEffect(() => {
-    current.current = simulation;
+    simulationRef.current = simulation;
     // Wait for the player's own effects, which can restore a run that belongs to another cluster.
     queueMicrotask(() => {
       if (run !== undefined) openRun(simulation, run);
-      else if (simulation.$view.get().recording.firstActionAt !== null) simulation.startOver();
+      else if (simulation.$view.get().narratedRun.firstActionAt !== null) simulation.startOver();
     });
     return simulation.pause;
-  }, [simulation, run, current]);
+  }, [simulation, run, simulationRef]);
   return null;
 }
 
-interface LiveClusterProps extends Pick<LinkedRunProps, 'current'> {
+interface LiveClusterProps extends Pick<LinkedRunProps, 'simulationRef'> {
   readonly view: PlaygroundView;
 }
 
 /** Shows the player for the current state. Its Share button links to the whole state. */
 export function LiveCluster({
   view: { state, scenario, revision },
-  current,
+  simulationRef,
 }: LiveClusterProps): VNode {
   const packed = useMemo(() => packScenario(scenario), [scenario]);
   const settings = formatPlaygroundLink({ ...state, run: undefined }).slice(1);
@@ -69,11 +69,11 @@ export function LiveCluster({
           id={SIMULATION_ID}
           scenario={packed}
           linkName={`${settings};run`}
-          run={(props) => <RunView {...props} initialPanel={opensLog ? 'events' : null} />}
-          below={(simulation) => (
+          renderRun={(props) => <RunView {...props} initialPanel={opensLog ? 'events' : null} />}
+          renderBelow={(simulation) => (
             <>
               {'cluster' in state && <QuorumOverview simulation={simulation} />}
-              <LinkedRun simulation={simulation} run={state.run} current={current} />
+              <LinkedRun simulation={simulation} run={state.run} simulationRef={simulationRef} />
             </>
           )}
         />

@@ -13,7 +13,7 @@ import type { Answers, Cluster, Findings } from '#widgets/playground/index.ts';
 import { SelectField } from './fields.tsx';
 
 /** Runs a task. Returns the message of the `InputError` that it throws, or an empty string. */
-function problemIn(task: () => void): string {
+function catchInputError(task: () => void): string {
   try {
     task();
     return '';
@@ -69,17 +69,21 @@ export function PasteForm({ onChange }: { readonly onChange: (cluster: Cluster) 
   const details = useRef<HTMLDetailsElement>(null);
   const read = (text: string): void => {
     setFindings(null);
-    setProblem(text.trim() === '' ? '' : problemIn(() => setFindings(readClusterOutput(text))));
+    setProblem(
+      text.trim() === '' ? '' : catchInputError(() => setFindings(readClusterOutput(text))),
+    );
   };
   // Laying out a huge text would freeze the page, so it is refused before it enters the field.
   const refuseHugePaste = (event: ClipboardEvent): void => {
-    const refusal = problemIn(() => checkPasteSize(event.clipboardData?.getData('text') ?? ''));
+    const refusal = catchInputError(() =>
+      checkPasteSize(event.clipboardData?.getData('text') ?? ''),
+    );
     if (refusal === '') return;
     event.preventDefault();
     setProblem(refusal);
   };
   const submit = (cluster: Cluster): void => {
-    const refusal = problemIn(() => onChange(validated(cluster)));
+    const refusal = catchInputError(() => onChange(validated(cluster)));
     setProblem(refusal);
     if (refusal !== '' || !details.current) return;
     details.current.open = false;

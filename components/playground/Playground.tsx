@@ -32,11 +32,11 @@ function ModeSwitch({
   readonly state: PlaygroundState;
   readonly site: SiteData;
 }): VNode {
-  const last = useRef({
+  const lastSettings = useRef({
     cluster: DEFAULT_CLUSTER,
     design: { scenario: site.firstDesign, parameters: {} } as DesignSettings,
   });
-  const { cluster, design } = (last.current = { ...last.current, ...state });
+  const { cluster, design } = (lastSettings.current = { ...lastSettings.current, ...state });
   return (
     <nav class="modes needs-script" aria-label="Starting point">
       <StateLink to={formatPlaygroundLink({ cluster })} aria-current={'cluster' in state}>
@@ -65,7 +65,7 @@ function SettingsSummary({ rows }: { readonly rows: readonly (readonly string[])
 
 /** Returns the player's current run as a link that replays it, or undefined if it has no actions. */
 function replayLinkOf(simulation: SimulationStore | null): string | undefined {
-  const run = simulation?.$view.get().recording.execution.run;
+  const run = simulation?.$view.get().narratedRun.execution.run;
   const [first] = run?.actions ?? [];
   return run && first && withAutoplay(buildShareLinkFragment(run, first.at)).replace('#run=', '');
 }
@@ -129,7 +129,7 @@ export function Playground({ site, defaultAnalysis }: PlaygroundProps): VNode {
         <p class="loading">Loading the design…</p>
       ) : (
         <div class="workbench">
-          <LiveCluster view={view} current={simulation} />
+          <LiveCluster view={view} simulationRef={simulation} />
           {'cluster' in state && (
             <FailureAnalysis
               cluster={state.cluster}

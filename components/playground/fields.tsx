@@ -44,8 +44,8 @@ export function SelectField<Value extends string>(props: SelectFieldProps<Value>
             {placeholder}
           </option>
         )}
-        {options.map(([one, text]) => (
-          <option key={one} value={one}>
+        {options.map(([optionValue, text]) => (
+          <option key={optionValue} value={optionValue}>
             {text}
           </option>
         ))}

@@ -55,7 +55,7 @@ export function createPlaygroundStore(site: SiteData): PlaygroundStore {
   const update = (change: Partial<PlaygroundView>): void =>
     $view.set({ ...$view.get(), ...change });
   const downloaded = new Map<string, Scenario>();
-  let requests = 0;
+  let latestRequest = 0;
 
   const designView = async (state: DesignState) => {
     const { scenario: name } = state.design;
@@ -68,12 +68,12 @@ export function createPlaygroundStore(site: SiteData): PlaygroundStore {
     read: () => PlaygroundState | null,
     source: 'page' | 'url',
   ): Promise<void> => {
-    const request = (requests += 1);
+    const request = (latestRequest += 1);
     try {
       const state = read();
       if (!state) return update({ isLoading: false });
       const view = 'design' in state ? await designView(state) : clusterView(state, site);
-      if (request !== requests) return;
+      if (request !== latestRequest) return;
       const link = formatPlaygroundLink(view.state);
       // The player would open a plain `#run=` link automatically, before its scenario has loaded.
       if (location.hash.startsWith('#run')) history.replaceState(null, '', link);
@@ -83,9 +83,10 @@ export function createPlaygroundStore(site: SiteData): PlaygroundStore {
       update({ ...view, state: shown, revision: request, problem: '', isLoading: false });
     } catch (error) {
       if (!(error instanceof InputError)) throw error;
-      const lead =
+      const messagePrefix =
         source === 'url' ? 'This link could not be opened.' : 'Your change could not be applied.';
-      if (request === requests) update({ problem: `${lead} ${error.message}`, isLoading: false });
+      if (request === latestRequest)
+        update({ problem: `${messagePrefix} ${error.message}`, isLoading: false });
     }
   };
   const readUrl = (): PlaygroundState | null =>

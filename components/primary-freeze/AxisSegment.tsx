@@ -26,10 +26,10 @@ interface AxisSegmentProps {
 
 export function AxisSegment({ from, to, kind, isCurrent, labels }: AxisSegmentProps): VNode | null {
   if (to <= from) return null;
-  const weight = isCurrent === false ? 0.85 : 1;
+  const widthFactor = isCurrent === false ? 0.85 : 1;
   const longestFittingLabel = (axisWidth: number): string | undefined =>
     labels.find(
-      (one) => boldWidthOf(one) * weight + 6 < ((to - from) / AXIS_END_SECONDS) * axisWidth,
+      (one) => boldWidthOf(one) * widthFactor + 6 < ((to - from) / AXIS_END_SECONDS) * axisWidth,
     );
   return (
     <svg

@@ -22,31 +22,32 @@ type Handlers = Pick<
 >;
 
 /** Returns handlers that stop the slider from jumping to a touch that only scrolls the page. */
-function useTouchSafeSlider(value: number, change: (value: number) => void): Handlers {
+function useTouchSafeSlider(value: number, onChange: (value: number) => void): Handlers {
   /** The start position of the current touch. Null once it is known to be a drag or a scroll. */
-  const down = useRef<{ readonly x: number } | null>(null);
-  const choose = (input: HTMLInputElement): void => {
-    if (Number(input.value) !== value) change(Number(input.value));
+  const touchStart = useRef<{ readonly x: number } | null>(null);
+  const commitValue = (input: HTMLInputElement): void => {
+    if (Number(input.value) !== value) onChange(Number(input.value));
   };
   return {
     onInput({ currentTarget }) {
-      if (!down.current) choose(currentTarget);
+      if (!touchStart.current) commitValue(currentTarget);
     },
     onPointerDown({ pointerType, clientX }) {
-      down.current = pointerType === 'touch' ? { x: clientX } : null;
+      touchStart.current = pointerType === 'touch' ? { x: clientX } : null;
     },
     onPointerMove({ currentTarget, clientX }) {
-      if (!down.current || Math.abs(clientX - down.current.x) < DRAG_THRESHOLD_PX) return;
-      down.current = null;
-      choose(currentTarget);
+      if (!touchStart.current || Math.abs(clientX - touchStart.current.x) < DRAG_THRESHOLD_PX)
+        return;
+      touchStart.current = null;
+      commitValue(currentTarget);
     },
     onPointerUp({ currentTarget }) {
-      down.current = null;
-      choose(currentTarget);
+      touchStart.current = null;
+      commitValue(currentTarget);
     },
     // The browser has treated the touch as a scroll.
     onPointerCancel({ currentTarget }) {
-      down.current = null;
+      touchStart.current = null;
       currentTarget.value = String(value);
     },
   };
@@ -55,14 +56,14 @@ function useTouchSafeSlider(value: number, change: (value: number) => void): Han
 interface DurationSliderProps {
   readonly seconds: number;
   /** A description of the outcome. Empty until the outcome is known. */
-  readonly upcoming: string;
+  readonly outcomeText: string;
   readonly ready: boolean;
-  readonly change: (seconds: number) => void;
+  readonly onChange: (seconds: number) => void;
 }
 
 /** The slider for the freeze duration, on the same scale as the rows below it. */
-function DurationSlider({ seconds, upcoming, ready, change }: DurationSliderProps): VNode {
-  const sliderHandlers = useTouchSafeSlider(seconds, change);
+function DurationSlider({ seconds, outcomeText, ready, onChange }: DurationSliderProps): VNode {
+  const sliderHandlers = useTouchSafeSlider(seconds, onChange);
   return (
     <label>
       <span>Freeze duration</span>
@@ -83,7 +84,7 @@ function DurationSlider({ seconds, upcoming, ready, change }: DurationSliderProp
         max={MAX_FREEZE_SECONDS}
         value={seconds}
         disabled={!ready}
-        aria-valuetext={`${seconds} seconds${upcoming && `: ${upcoming}`}`}
+        aria-valuetext={`${seconds} seconds${outcomeText && `: ${outcomeText}`}`}
         {...sliderHandlers}
       />
     </label>
@@ -99,10 +100,10 @@ function WriteAvailability({
   readonly until: number;
 }): VNode {
   const { chronicle, firstActionAt, plan } = run;
-  const since = (instant: Instant): number => (instant - (firstActionAt ?? 0)) / 1_000;
+  const secondsSinceFreeze = (instant: Instant): number => (instant - (firstActionAt ?? 0)) / 1_000;
   const outages = findOutages(chronicle.service).map(({ from, to }) => ({
-    from: since(from),
-    to: since(to),
+    from: secondsSinceFreeze(from),
+    to: secondsSinceFreeze(to),
     length: to - from,
   }));
   const outageLabels = (length: Milliseconds): string[] => [
@@ -118,7 +119,7 @@ function WriteAvailability({
         const end = Math.min(until, outages[index + 1]?.from ?? AXIS_END_SECONDS);
         const primary =
           intervalValueAtTime(chronicle.owner, (firstActionAt ?? 0) + to * 1_000) ?? '';
-        const isMoved = primary !== plan.subject.owner;
+        const hasFailedOver = primary !== plan.subject.owner;
         return [
           <AxisSegment
             key={from}
@@ -131,7 +132,7 @@ function WriteAvailability({
             key={to}
             from={to}
             to={end}
-            kind={isMoved ? 'other' : 'same'}
+            kind={hasFailedOver ? 'other' : 'same'}
             labels={[`${primary} accepts writes`, primary]}
           />,
         ];
@@ -163,12 +164,16 @@ function TimeoutMarkers({ expiries }: Pick<FreezeThresholds, 'expiries'>): VNode
         freeze duration
       </text>
       {expiries.map(({ id, span }) => {
-        const isLow = id === 'heartbeat' || id === 'health';
-        const isBefore = id === 'lease' || id === 'heartbeat';
+        const isOnLowerRow = id === 'heartbeat' || id === 'health';
+        const isLabelOnLeft = id === 'lease' || id === 'heartbeat';
         return (
           <svg key={id} data-timeout={id} x={secondsToAxisPercent(span[1])} overflow="visible">
-            <line y1={isLow ? '1.2em' : '0.1em'} y2="2.6em" />
-            <text x={isBefore ? -4 : 4} y={isLow ? '2.2em' : '1em'} data-before={isBefore}>
+            <line y1={isOnLowerRow ? '1.2em' : '0.1em'} y2="2.6em" />
+            <text
+              x={isLabelOnLeft ? -4 : 4}
+              y={isOnLowerRow ? '2.2em' : '1em'}
+              data-before={isLabelOnLeft}
+            >
               {id === 'heartbeat' ? 'beats' : id}
               <tspan {...(id === 'lease' && { x: -4, y: '2.2em' })}> {formatSpan(span)}</tspan>
             </text>
@@ -186,58 +191,58 @@ interface FreezeAxisProps {
   readonly run: NarratedRun;
   readonly cursor: Instant;
   readonly outcome: FreezeOutcome | null;
-  readonly change: (part: Partial<Freeze>) => void;
+  readonly onChange: (changes: Partial<Freeze>) => void;
 }
 
 /** Draws two rows on one time axis: the outcome of each freeze duration, and write availability. */
 export function FreezeDurationAxis(props: FreezeAxisProps): VNode {
-  const { ready, freeze, thresholds, run, cursor, outcome, change } = props;
-  const isFresh = run.firstActionAt === null;
-  const passed = isFresh
+  const { ready, freeze, thresholds, run, cursor, outcome, onChange } = props;
+  const isBeforeFreeze = run.firstActionAt === null;
+  const elapsedSeconds = isBeforeFreeze
     ? 0
     : Math.min(AXIS_END_SECONDS, (cursor - (run.firstActionAt ?? 0)) / 1_000);
-  const upcoming = outcome
-    ? `${OUTCOME_LABELS[outcome.end](outcome.primary)[0]}, ${formatDecimalSeconds(outcome.outage)} without writes`
+  const outcomeText = outcome
+    ? `${OUTCOME_LABELS[outcome.kind](outcome.primary)[0]}, ${formatDecimalSeconds(outcome.outage)} without writes`
     : '';
   return (
     <div class="freeze-axis">
       <DurationSlider
         seconds={freeze.seconds}
-        upcoming={upcoming}
+        outcomeText={outcomeText}
         ready={ready}
-        change={(seconds) => change({ seconds })}
+        onChange={(seconds) => onChange({ seconds })}
       />
       <div aria-hidden="true">
-        {isFresh ? (
+        {isBeforeFreeze ? (
           <p class="tips">Try different durations to see where the outcome changes.</p>
         ) : (
           <>
             <TimeoutMarkers expiries={thresholds.expiries} />
             <svg class="zones">
               {thresholds.zones.flatMap(
-                ({ end, primary, begins }, index, { [index + 1]: next }) => [
+                ({ kind, primary, startRange }, index, { [index + 1]: next }) => [
                   <AxisSegment
-                    key={`${end}-or-not`}
-                    from={begins[0]}
-                    to={begins[1]}
+                    key={`${kind}-or-not`}
+                    from={startRange[0]}
+                    to={startRange[1]}
                     kind="either"
                     isCurrent={false}
                     labels={['depends on timing', 'varies']}
                   />,
                   <AxisSegment
-                    key={end}
-                    from={index === 0 ? 0 : begins[1]}
-                    to={next?.begins[0] ?? AXIS_END_SECONDS}
-                    kind={end}
-                    isCurrent={outcome?.end === end}
-                    labels={OUTCOME_LABELS[end](primary)}
+                    key={kind}
+                    from={index === 0 ? 0 : startRange[1]}
+                    to={next?.startRange[0] ?? AXIS_END_SECONDS}
+                    kind={kind}
+                    isCurrent={outcome?.kind === kind}
+                    labels={OUTCOME_LABELS[kind](primary)}
                   />,
                 ],
               )}
             </svg>
           </>
         )}
-        <WriteAvailability run={run} until={outcome ? AXIS_END_SECONDS : passed} />
+        <WriteAvailability run={run} until={outcome ? AXIS_END_SECONDS : elapsedSeconds} />
       </div>
     </div>
   );

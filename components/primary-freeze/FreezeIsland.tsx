@@ -35,32 +35,35 @@ import { ReplicaStatus } from '../simulation/player/ReplicaStatus.tsx';
 import type { FinalReplicaStatus } from '../simulation/player/ReplicaStatus.tsx';
 
 /** The default freeze is long enough for both the lease and the heartbeat threshold to expire. */
-const DEFAULT_FREEZE: Freeze = { what: 'machine', seconds: 25 };
+const DEFAULT_FREEZE: Freeze = { target: 'machine', seconds: 25 };
 
 /** Holds the reader's choice of what to freeze and for how long, and the simulated outcome. */
 function useFreeze(simulation: SimulationStore) {
   const view = useStore(simulation.$view);
   const isPlaying = useStore(simulation.$playing);
-  const [chosen, choose] = useState(DEFAULT_FREEZE);
+  const [selectedFreeze, setSelectedFreeze] = useState(DEFAULT_FREEZE);
   const { plan } = simulation;
-  const { recording, cursor } = view;
-  const freeze = parseFreezeFromActions(plan, recording.execution.run.actions) ?? chosen;
-  const outcome = useMemo(() => freezeOutcomeIfFinished(recording, cursor), [recording, cursor]);
+  const { narratedRun, cursor } = view;
+  const freeze = parseFreezeFromActions(plan, narratedRun.execution.run.actions) ?? selectedFreeze;
+  const outcome = useMemo(
+    () => freezeOutcomeIfFinished(narratedRun, cursor),
+    [narratedRun, cursor],
+  );
   // Once the outcome is known, the timeout dials keep their final readings.
   const frame = useMemo(() => {
     const { replicas } = view.frame;
     // The cluster notices that a frozen node has resumed within one heartbeat period.
-    const detectedAt = (outcome?.since ?? 0) + plan.scenario.parameters.heartbeatPeriod;
-    const dials = outcome && recording.frameAt(detectedAt).replicas?.dials;
+    const detectedAt = (outcome?.finishedAt ?? 0) + plan.scenario.parameters.heartbeatPeriod;
+    const dials = outcome && narratedRun.frameAt(detectedAt).replicas?.dials;
     return replicas && dials ? { ...view.frame, replicas: { ...replicas, dials } } : view.frame;
-  }, [view.frame, plan, recording, outcome]);
+  }, [view.frame, plan, narratedRun, outcome]);
   // A layout effect skips uninformative playback steps before the browser can paint them.
   useLayoutEffect(() => {
-    const next = isPlaying ? nextKeyEventTime(recording, cursor) : cursor;
+    const next = isPlaying ? nextKeyEventTime(narratedRun, cursor) : cursor;
     if (next === cursor) return;
     simulation.seek(next);
-    if (next < recording.end) simulation.play();
-  }, [simulation, isPlaying, recording, cursor]);
+    if (next < narratedRun.end) simulation.play();
+  }, [simulation, isPlaying, narratedRun, cursor]);
   const show = (next: Freeze, at: Instant): void => {
     const actions = freezeAndResumeActions(plan, next);
     simulation.open({ actions, at, changed: '', isLater: false, plays: false });
@@ -71,16 +74,16 @@ function useFreeze(simulation: SimulationStore) {
     freeze,
     outcome,
     /** Changes the freeze target or duration, and moves playback to the new outcome. */
-    change: (part: Partial<Freeze>): void => {
-      const next = { ...freeze, ...part };
-      choose(next);
+    change: (changes: Partial<Freeze>): void => {
+      const next = { ...freeze, ...changes };
+      setSelectedFreeze(next);
       show(next, simulateFreeze(plan, next).end);
     },
     playback: createFreezePlaybackCommands(simulation, outcome !== null, () =>
       show(freeze, plan.scenario.start + 1),
     ),
     reset: (): void => {
-      choose(DEFAULT_FREEZE);
+      setSelectedFreeze(DEFAULT_FREEZE);
       simulation.startOver();
     },
   };
@@ -101,14 +104,14 @@ interface FreezeNarrationProps {
 
 /** Shows the question, then the current event, then the outcome. */
 function FreezeNarration({ thresholds, view, outcome }: FreezeNarrationProps): VNode {
-  const { refusal, frame, recording, cursor } = view;
+  const { refusal, frame, narratedRun, cursor } = view;
   // A finished run lists only the events that led to its outcome.
-  const pastEvents = recording.chronicle.moments.filter(
-    ({ at, id }) => at <= (outcome?.since ?? cursor) && (outcome || id !== frame.moment?.id),
+  const pastEvents = narratedRun.chronicle.moments.filter(
+    ({ at, id }) => at <= (outcome?.finishedAt ?? cursor) && (outcome || id !== frame.moment?.id),
   );
   const { text, why } = refusal
     ? { text: refusal, why: '' }
-    : ((outcome && describeFreezeOutcome(recording, outcome, thresholds)) ??
+    : ((outcome && describeFreezeOutcome(narratedRun, outcome, thresholds)) ??
       frame.moment ??
       QUESTION);
   return (
@@ -121,7 +124,7 @@ function FreezeNarration({ thresholds, view, outcome }: FreezeNarrationProps): V
       <ol class="so-far" aria-label="Events so far">
         {pastEvents.slice(-5).map(({ id, happened, text: eventText }) => (
           <li key={id}>
-            <span>{describeElapsedTime(happened, recording.firstActionAt ?? 0)}</span> {eventText}
+            <span>{describeElapsedTime(happened, narratedRun.firstActionAt ?? 0)}</span> {eventText}
           </li>
         ))}
       </ol>
@@ -129,11 +132,11 @@ function FreezeNarration({ thresholds, view, outcome }: FreezeNarrationProps): V
   );
 }
 
-const finalStatusOf = ({ end, primary }: FreezeOutcome, group: string): FinalReplicaStatus => ({
-  tone: end === 'moves' ? 'online' : 'pending',
+const finalStatusOf = ({ kind, primary }: FreezeOutcome, group: string): FinalReplicaStatus => ({
+  tone: kind === 'moves' ? 'online' : 'pending',
   label: [
-    OUTCOME_DESCRIPTIONS[end](primary, group),
-    end === 'pause' ? 'clients stayed connected' : 'all clients were disconnected',
+    OUTCOME_DESCRIPTIONS[kind](primary, group),
+    kind === 'pause' ? 'clients stayed connected' : 'all clients were disconnected',
   ],
 });
 
@@ -144,13 +147,13 @@ interface FreezeRunProps extends Pick<RunViewProps, 'simulation' | 'ready' | 'li
 /** Lets the reader freeze the primary replica, and shows which timeout determines the outcome. */
 function FreezeRun({ simulation, ready, linkName, thresholds }: FreezeRunProps): VNode {
   const { view, frame, freeze, outcome, change, playback, reset } = useFreeze(simulation);
-  const { recording, cursor } = view;
+  const { narratedRun, cursor } = view;
   return (
     <>
       <ReplicaStatus
         frame={frame}
         needsManualRecovery={false}
-        ended={outcome && finalStatusOf(outcome, recording.plan.subject.name)}
+        finalStatus={outcome && finalStatusOf(outcome, narratedRun.plan.subject.name)}
       />
       <DiagramWithDefinitions frame={frame}>
         <ReplicaDiagram frame={frame} />
@@ -160,24 +163,24 @@ function FreezeRun({ simulation, ready, linkName, thresholds }: FreezeRunProps):
       <FreezeDurationAxis
         ready={ready}
         freeze={freeze}
-        thresholds={thresholds[freeze.what]}
-        run={recording}
+        thresholds={thresholds[freeze.target]}
+        run={narratedRun}
         cursor={cursor}
         outcome={outcome}
-        change={change}
+        onChange={change}
       />
       <div class="freeze-controls">
         <fieldset>
           <legend>Freeze</legend>
-          {FREEZE_TARGETS.map((what) => (
+          {FREEZE_TARGETS.map((target) => (
             <button
-              key={what}
+              key={target}
               type="button"
-              aria-pressed={freeze.what === what}
+              aria-pressed={freeze.target === target}
               disabled={!ready}
-              onClick={() => change({ what })}
+              onClick={() => change({ target })}
             >
-              {FREEZE_TARGET_DEFINITIONS[what].word}
+              {FREEZE_TARGET_DEFINITIONS[target].label}
             </button>
           ))}
         </fieldset>
@@ -188,7 +191,7 @@ function FreezeRun({ simulation, ready, linkName, thresholds }: FreezeRunProps):
         link={() =>
           hasChangedParameters(simulation)
             ? null
-            : buildShareLinkFragment(recording.execution.run, cursor, linkName)
+            : buildShareLinkFragment(narratedRun.execution.run, cursor, linkName)
         }
       />
     </>
@@ -204,17 +207,20 @@ interface FreezeProps {
 }
 
 function outcomeAnnouncement(
-  { recording, cursor }: SimulationView,
+  { narratedRun, cursor }: SimulationView,
   thresholds: ThresholdsByTarget,
 ): string {
-  const outcome = freezeOutcomeIfFinished(recording, cursor);
+  const outcome = freezeOutcomeIfFinished(narratedRun, cursor);
   if (!outcome) return '';
-  const { text, why } = describeFreezeOutcome(recording, outcome, thresholds);
+  const { text, why } = describeFreezeOutcome(narratedRun, outcome, thresholds);
   return `${text}. ${why}`;
 }
 
-export function FreezeIsland({ id, scenario, thresholds: text }: FreezeProps): VNode {
-  const thresholds = useMemo(() => JSON.parse(text) as ThresholdsByTarget, [text]);
+export function FreezeIsland({ id, scenario, thresholds: thresholdsJson }: FreezeProps): VNode {
+  const thresholds = useMemo(
+    () => JSON.parse(thresholdsJson) as ThresholdsByTarget,
+    [thresholdsJson],
+  );
   return (
     <ErrorBoundary id={id} fallbackId={`${id}-table`}>
       <SimulationPlayer
@@ -222,7 +228,7 @@ export function FreezeIsland({ id, scenario, thresholds: text }: FreezeProps): V
         scenario={scenario}
         name="Freeze the primary replica"
         announcementFor={(view) => outcomeAnnouncement(view, thresholds)}
-        run={({ simulation, ready, linkName }) => (
+        renderRun={({ simulation, ready, linkName }) => (
           <FreezeRun
             simulation={simulation}
             ready={ready}

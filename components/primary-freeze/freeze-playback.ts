@@ -3,14 +3,14 @@ import { nextKeyEventTime } from '#widgets/primary-freeze/index.ts';
 import { prefersReducedMotion } from '../simulation/player/commands.ts';
 import type { WidgetPlayback } from '../widget-controls/WidgetControls.tsx';
 
-/** Takes one step, and skips any that say nothing about the timeouts, such as vote counts. */
+/** Takes one playback step, skipping events unrelated to the timeouts, such as vote counts. */
 function stepToKeyEvent({ $view }: SimulationStore, step: (isInstant: boolean) => void): void {
   let from: number;
   do {
     from = $view.get().cursor;
     step(true);
-    const { recording, cursor } = $view.get();
-    if (nextKeyEventTime(recording, cursor) <= cursor) return;
+    const { narratedRun, cursor } = $view.get();
+    if (nextKeyEventTime(narratedRun, cursor) <= cursor) return;
   } while ($view.get().cursor !== from);
 }
 
@@ -20,8 +20,8 @@ export function createFreezePlaybackCommands(
   isOver: boolean,
   restart: () => void,
 ): WidgetPlayback {
-  const { recording, cursor } = simulation.$view.get();
-  const { firstActionAt } = recording;
+  const { narratedRun, cursor } = simulation.$view.get();
+  const { firstActionAt } = narratedRun;
   const restartIfNeeded = (): void => {
     if (isOver || firstActionAt === null) restart();
   };

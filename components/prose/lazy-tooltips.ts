@@ -12,23 +12,23 @@ function targetTermOf({ target }: Event): HTMLAnchorElement | null {
  * keyboard focus, and then shows the requested tooltip.
  */
 export function loadTooltipsOnDemand(): void {
-  const started = new AbortController();
+  const listeners = new AbortController();
   let loading: Promise<TermTooltips> | undefined;
   let isTap = false;
   const load = (): Promise<TermTooltips> => {
-    loading ??= import('./term-tooltips.ts').then(({ initTermTooltips: explainTerms }) => {
-      started.abort();
-      return explainTerms();
+    loading ??= import('./term-tooltips.ts').then(({ initTermTooltips }) => {
+      listeners.abort();
+      return initTermTooltips();
     });
     return loading;
   };
-  const follow = (term: HTMLAnchorElement) => (): void => {
+  const followLink = (term: HTMLAnchorElement) => (): void => {
     location.href = term.href;
   };
   const on = <Type extends keyof DocumentEventMap>(
     type: Type,
     listener: (event: DocumentEventMap[Type]) => void,
-  ): void => document.addEventListener(type, listener, { signal: started.signal });
+  ): void => document.addEventListener(type, listener, { signal: listeners.signal });
   on('pointerover', (event) => {
     const term = event.pointerType === 'touch' ? null : targetTermOf(event);
     if (term) load().then((tips) => tips.showIfHoveredOrFocused(term), ignoreError);
@@ -45,6 +45,6 @@ export function loadTooltipsOnDemand(): void {
     const term = targetTermOf(event);
     if (!isTap || !term) return;
     event.preventDefault();
-    load().then((tips) => tips.show(term), follow(term));
+    load().then((tips) => tips.show(term), followLink(term));
   });
 }

@@ -6,11 +6,11 @@ import type { Plan, Try } from '#model';
 export interface StaticFallbackRun {
   readonly id: string;
   readonly title: string;
-  readonly timed: readonly string[];
+  readonly timedActions: readonly string[];
 }
 
-function canonicalRunKey(plan: Plan, timed: readonly string[]): string {
-  return timed
+function canonicalRunKey(plan: Plan, timedActions: readonly string[]): string {
+  return timedActions
     .map((text) => {
       const { after, action } = parseTimedAction(plan, text);
       return `${after} ${formatAction(action)}`;
@@ -18,8 +18,8 @@ function canonicalRunKey(plan: Plan, timed: readonly string[]): string {
     .join(', ');
 }
 
-function triesWithIds(tries: readonly Try[], ids: readonly string[]): readonly Try[] {
-  return ids.flatMap((id) => tries.find((one) => one.id === id) ?? []);
+function scriptedRunsWithIds(scriptedRuns: readonly Try[], ids: readonly string[]): readonly Try[] {
+  return ids.flatMap((id) => scriptedRuns.find((one) => one.id === id) ?? []);
 }
 
 /**
@@ -31,23 +31,28 @@ function triesWithIds(tries: readonly Try[], ids: readonly string[]): readonly T
  */
 export function staticFallbackRunsOf(
   plan: Plan,
-  { id, actions, runs: tryIds }: ArticleSimulation,
+  { id, actions, runs: scriptedRunIds }: ArticleSimulation,
 ): readonly StaticFallbackRun[] {
   const { tries } = plan.scenario;
-  const [first] = actions.length > 0 || tryIds.length === 0 ? tries : triesWithIds(tries, tryIds);
+  const [first] =
+    actions.length > 0 || scriptedRunIds.length === 0
+      ? tries
+      : scriptedRunsWithIds(tries, scriptedRunIds);
   const runs: StaticFallbackRun[] = first
-    ? [{ id: `${id}-story`, title: first.label, timed: first.do }]
+    ? [{ id: `${id}-story`, title: first.label, timedActions: first.do }]
     : [];
   const singleActions = actions.map((text) => [`0s ${formatAction(parseAction(plan, text))}`]);
-  const tryActions = triesWithIds(tries, tryIds).map((one) => one.do);
-  for (const timed of [...singleActions, ...tryActions]) {
-    const key = canonicalRunKey(plan, timed);
-    if (runs.some((run) => canonicalRunKey(plan, run.timed) === key)) continue;
-    const same = tries.find((candidate: Try) => canonicalRunKey(plan, candidate.do) === key);
+  const scriptedActions = scriptedRunsWithIds(tries, scriptedRunIds).map((one) => one.do);
+  for (const timedActions of [...singleActions, ...scriptedActions]) {
+    const key = canonicalRunKey(plan, timedActions);
+    if (runs.some((run) => canonicalRunKey(plan, run.timedActions) === key)) continue;
+    const identicalRun = tries.find(
+      (candidate: Try) => canonicalRunKey(plan, candidate.do) === key,
+    );
     runs.push({
       id: `${id}-story-${runs.length + 1}`,
-      title: same?.label ?? timed.join(', '),
-      timed,
+      title: identicalRun?.label ?? timedActions.join(', '),
+      timedActions,
     });
   }
   return runs;
@@ -57,11 +62,11 @@ export function staticFallbackRunsOf(
 export function staticFallbackElementId(
   plan: Plan,
   simulation: ArticleSimulation,
-  timed: readonly string[],
+  timedActions: readonly string[],
 ): string {
-  const key = canonicalRunKey(plan, timed);
+  const key = canonicalRunKey(plan, timedActions);
   const found = staticFallbackRunsOf(plan, simulation).find(
-    (run) => canonicalRunKey(plan, run.timed) === key,
+    (run) => canonicalRunKey(plan, run.timedActions) === key,
   );
   return found?.id ?? simulation.id;
 }

@@ -25,9 +25,9 @@ type DefinitionsBySlug = Readonly<Record<string, string>>;
 class Tooltip {
   readonly element = document.createElement('span');
   #term: HTMLAnchorElement | undefined;
-  #filling = Promise.resolve(true);
-  #tips: Promise<DefinitionsBySlug> | undefined;
-  #planned: ReturnType<typeof setTimeout> | undefined;
+  #showResult = Promise.resolve(true);
+  #definitions: Promise<DefinitionsBySlug> | undefined;
+  #timer: ReturnType<typeof setTimeout> | undefined;
 
   constructor() {
     adoptStyles(styles);
@@ -39,14 +39,14 @@ class Tooltip {
 
   /** Fetches all definitions from a file next to the glossary page. */
   load(term: HTMLAnchorElement): Promise<DefinitionsBySlug> {
-    this.#tips ??= fetch(new URL('tips.json', term.href))
+    this.#definitions ??= fetch(new URL('tips.json', term.href))
       .then((response): Promise<DefinitionsBySlug> => response.json())
       .catch(() => {
         // Clear the cached request so that a later call retries.
-        this.#tips = undefined;
+        this.#definitions = undefined;
         return {};
       });
-    return this.#tips;
+    return this.#definitions;
   }
 
   isShownFor(term: Element | null): boolean {
@@ -71,9 +71,9 @@ class Tooltip {
     if (this.#term !== term) {
       this.hide();
       this.#term = term;
-      this.#filling = this.#fill(term);
+      this.#showResult = this.#fill(term);
     }
-    return this.#filling;
+    return this.#showResult;
   }
 
   async #fill(term: HTMLAnchorElement): Promise<boolean> {
@@ -93,19 +93,19 @@ class Tooltip {
   showSoon(term: HTMLAnchorElement): void {
     this.cancelTimer();
     const wait = this.#term ? 0 : SHOW_DELAY_MS;
-    this.#planned = setTimeout(() => void this.show(term), wait);
+    this.#timer = setTimeout(() => void this.show(term), wait);
   }
 
   /** Hides the tooltip after a delay, unless its term has focus. */
   hideSoon(): void {
     this.cancelTimer();
     if (this.#term === document.activeElement) return;
-    this.#planned = setTimeout(() => this.hide(), HIDE_DELAY_MS);
+    this.#timer = setTimeout(() => this.hide(), HIDE_DELAY_MS);
   }
 
   /** Cancels any scheduled show or hide. */
   cancelTimer(): void {
-    clearTimeout(this.#planned);
+    clearTimeout(this.#timer);
   }
 }
 

@@ -57,14 +57,14 @@ export function QuorumControls({ controller }: QuorumControllerProps): VNode {
       <fieldset class="labelled-choice">
         <legend>Action when you select a node</legend>
         <div class="choice">
-          {CLICK_MODES.map(([clickMode, words]) => (
+          {CLICK_MODES.map(([clickMode, label]) => (
             <button
               key={clickMode}
               type="button"
               aria-pressed={controller.clickMode === clickMode}
               onClick={() => setClickMode(clickMode)}
             >
-              {words}
+              {label}
             </button>
           ))}
         </div>
@@ -72,31 +72,31 @@ export function QuorumControls({ controller }: QuorumControllerProps): VNode {
       <fieldset class="labelled-choice">
         <legend>{witnessName ?? 'Witness (etcd has none)'}</legend>
         <div class="choice">
-          {WITNESS_LOCATIONS.map(([place, words]) => (
+          {WITNESS_LOCATIONS.map(([site, label]) => (
             <button
-              key={words}
+              key={label}
               type="button"
-              aria-pressed={witness === place}
-              disabled={place !== null && witnessName === null}
-              onClick={() => changeDesign({ witness: place })}
+              aria-pressed={witness === site}
+              disabled={site !== null && witnessName === null}
+              onClick={() => changeDesign({ witness: site })}
             >
-              {words}
+              {label}
             </button>
           ))}
         </div>
       </fieldset>
       {MAIN_SITES.map((site) => {
         const siteServers = servers.filter(({ place }) => place === site);
-        const isLost = siteServers.length > 0 && !siteServers.some(({ isOn }) => isOn);
+        const isSiteDown = siteServers.length > 0 && !siteServers.some(({ isOn }) => isOn);
         return (
           <button
             key={site}
             type="button"
-            class={isLost ? '' : 'breaks'}
+            class={isSiteDown ? '' : 'breaks'}
             disabled={siteServers.length === 0}
-            onClick={() => act({ kind: 'site', site, isOn: isLost })}
+            onClick={() => act({ kind: 'site', site, isOn: isSiteDown })}
           >
-            {`${isLost ? 'Power on' : 'Power off'} the ${site} site`}
+            {`${isSiteDown ? 'Power on' : 'Power off'} the ${site} site`}
           </button>
         );
       })}
@@ -107,15 +107,15 @@ export function QuorumControls({ controller }: QuorumControllerProps): VNode {
 
 const withArticle = (noun: string): string => `${/^[aeiou]/.test(noun) ? 'an' : 'a'} ${noun}`;
 
-const COUNTS = [1, 2, 3, 4, 5, 6, 7, 8];
+const NODE_COUNTS = [1, 2, 3, 4, 5, 6, 7, 8];
 
-/** The height in pixels of one tolerated failure in a bar, and of the whole chart. */
+/** The heights in pixels of one bar segment (one tolerated failure) and of the whole chart. */
 const [STEP, HEIGHT] = [8, 56];
 
 interface FailureToleranceChartProps {
-  readonly servers: number;
+  readonly nodeCount: number;
   readonly product: QuorumProductId;
-  readonly choose: (servers: number) => void;
+  readonly onSelect: (nodeCount: number) => void;
 }
 
 interface FailureTolerance {
@@ -144,8 +144,12 @@ function ToleranceBars({ withoutWitness, withWitness }: FailureTolerance): VNode
 }
 
 /** Renders a phrase such as "1 failure without a witness, or 2 with a witness". */
-function survivedFailures(withoutWitness: number, withWitness: number, name?: string): VNode {
-  const witness = name && withArticle(name);
+function survivedFailures(
+  withoutWitness: number,
+  withWitness: number,
+  witnessName?: string,
+): VNode {
+  const witness = witnessName && withArticle(witnessName);
   return (
     <>
       <b>{withoutWitness}</b> {withoutWitness === 1 ? 'failure' : 'failures'}
@@ -164,43 +168,44 @@ function survivedFailures(withoutWitness: number, withWitness: number, name?: st
 
 /** Charts how many failures one to eight nodes survive, with and without a witness. */
 export function FailureToleranceChart({
-  servers,
+  nodeCount,
   product,
-  choose,
+  onSelect,
 }: FailureToleranceChartProps): VNode {
   const tolerances = useMemo(
     () =>
-      COUNTS.map((count) => ({
+      NODE_COUNTS.map((count) => ({
         count,
         withoutWitness: maxSequentialFailures({ servers: count, hasWitness: false, product }),
         withWitness: maxSequentialFailures({ servers: count, hasWitness: true, product }),
       })),
     [product],
   );
-  const { withoutWitness = 0, withWitness = 0 } = tolerances[servers - 1] ?? {};
+  const { withoutWitness = 0, withWitness = 0 } = tolerances[nodeCount - 1] ?? {};
   const isNoBetter =
-    withoutWitness > 0 && withoutWitness === tolerances[servers - 2]?.withoutWitness;
-  const atOnce = (hasWitness: boolean): number =>
-    maxSimultaneousFailures({ servers, hasWitness, product });
+    withoutWitness > 0 && withoutWitness === tolerances[nodeCount - 2]?.withoutWitness;
+  const simultaneousFailures = (hasWitness: boolean): number =>
+    maxSimultaneousFailures({ servers: nodeCount, hasWitness, product });
   const { hasDynamicQuorum, hasTwoNodeMode, witness } = QUORUM_PRODUCTS[product];
-  const name = witness?.toLowerCase();
+  const witnessName = witness?.toLowerCase();
   return (
     <div class="staircase" role="group" aria-label="Node failures that the cluster can survive">
       <p>
         <b>Node failures that the cluster can survive</b>
         <br />
         {hasDynamicQuorum ? 'If nodes fail one at a time, a' : 'A'} cluster with{' '}
-        {describeCount(servers, 'node')} survives{' '}
-        {survivedFailures(withoutWitness, withWitness, name)}
-        {!name && isNoBetter && `, the same as a cluster with ${servers - 1} nodes`}.
+        {describeCount(nodeCount, 'node')} survives{' '}
+        {survivedFailures(withoutWitness, withWitness, witnessName)}
+        {!witnessName && isNoBetter && `, the same as a cluster with ${nodeCount - 1} nodes`}.
         {hasTwoNodeMode &&
-          servers === 2 &&
+          nodeCount === 2 &&
           ' Without the device, it needs Corosync’s “two_node” option.'}
         {hasDynamicQuorum && (
           <>
             {' '}
             If they fail at the same time, it survives{' '}
-            {survivedFailures(atOnce(false), atOnce(true), name)}.
+            {survivedFailures(simultaneousFailures(false), simultaneousFailures(true), witnessName)}
+            .
           </>
         )}
       </p>
@@ -208,9 +213,9 @@ export function FailureToleranceChart({
         <button
           key={tolerance.count}
           type="button"
-          aria-pressed={tolerance.count === servers}
-          aria-label={`${tolerance.count}-node cluster: survives ${describeCount(tolerance.withoutWitness, 'failure')}${name ? `, or ${tolerance.withWitness} with ${withArticle(name)}` : ''}`}
-          onClick={() => choose(tolerance.count)}
+          aria-pressed={tolerance.count === nodeCount}
+          aria-label={`${tolerance.count}-node cluster: survives ${describeCount(tolerance.withoutWitness, 'failure')}${witnessName ? `, or ${tolerance.withWitness} with ${withArticle(witnessName)}` : ''}`}
+          onClick={() => onSelect(tolerance.count)}
         >
           <ToleranceBars {...tolerance} />
           {tolerance.count}

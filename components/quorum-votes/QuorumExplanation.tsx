@@ -21,10 +21,10 @@ interface QuorumExplanationProps {
   readonly quorumState: QuorumState;
   readonly isSimple: boolean;
   /** True if a healthy cluster shows the prediction question. */
-  readonly canAsk: boolean;
+  readonly allowsPrediction: boolean;
   readonly guess: QuorumPrediction | undefined;
   readonly onGuess: (guess: QuorumPrediction) => void;
-  readonly isFollowing: boolean | undefined;
+  readonly isFollowingText: boolean | undefined;
   readonly scenarioUrls: Readonly<Record<string, string>>;
 }
 
@@ -34,12 +34,14 @@ interface QuorumExplanationProps {
  * itself, so its explanation names only the product and the members that have a vote.
  */
 export function QuorumExplanation(props: QuorumExplanationProps): VNode {
-  const { quorumState, isSimple, canAsk, guess, onGuess, isFollowing, scenarioUrls } = props;
+  const { quorumState, isSimple, allowsPrediction, guess, onGuess, isFollowingText, scenarioUrls } =
+    props;
   const { actions, design } = quorumState;
   const result = useRef<HTMLParagraphElement>(null);
-  const isAsking = canAsk && actions.length === 0 && design.servers.includes('second');
+  const showsQuestion =
+    allowsPrediction && actions.length === 0 && design.servers.includes('second');
   const link = isSimple ? null : linkToFullSimulation(quorumState);
-  const fullTitle = isAsking ? 'Vote count' : 'Explanation';
+  const fullTitle = showsQuestion ? 'Vote count' : 'Explanation';
   const answer = (prediction: QuorumPrediction): void => {
     onGuess(prediction);
     // The clicked answer button is removed, so the focus moves to the result.
@@ -47,14 +49,14 @@ export function QuorumExplanation(props: QuorumExplanationProps): VNode {
   };
   return (
     <div class="votes-why">
-      {isAsking && (
+      {showsQuestion && (
         <PredictionQuestion
           question={QUESTION}
           answers={predictionAnswersFor(quorumState)}
           onAnswer={answer}
         />
       )}
-      <div role="status" aria-live={isFollowing ? 'off' : 'polite'}>
+      <div role="status" aria-live={isFollowingText ? 'off' : 'polite'}>
         <p class="heading" tabIndex={-1} ref={result}>
           {guess && (
             <PredictionFeedback
@@ -63,9 +65,9 @@ export function QuorumExplanation(props: QuorumExplanationProps): VNode {
             />
           )}
           {!guess && !isSimple && fullTitle}
-          {!guess && isSimple && !isAsking && QUORUM_PRODUCTS[design.product].name}
+          {!guess && isSimple && !showsQuestion && QUORUM_PRODUCTS[design.product].name}
         </p>
-        {isSimple && !isAsking && (
+        {isSimple && !showsQuestion && (
           <p>
             <span class="visually-hidden">{quorumHeadline(quorumState)}. </span>
             {describeVoters(quorumState)}
@@ -75,7 +77,7 @@ export function QuorumExplanation(props: QuorumExplanationProps): VNode {
           <ExplanationList
             reasons={[
               ...explainVoteTotals(quorumState),
-              ...(isAsking ? [] : explainQuorumPerSite(quorumState)),
+              ...(showsQuestion ? [] : explainQuorumPerSite(quorumState)),
             ]}
           />
         )}

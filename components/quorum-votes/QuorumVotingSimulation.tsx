@@ -28,7 +28,7 @@ function withVoterMoved(
 ): Partial<QuorumDesign> {
   return {
     witness: voter === 'witness' ? to : witness,
-    servers: servers.map((place, index) => (voter === `NODE${index + 1}` ? to : place)),
+    servers: servers.map((site, index) => (voter === `NODE${index + 1}` ? to : site)),
   };
 }
 
@@ -39,11 +39,11 @@ function useQuorumCommands(
   root: RefObject<HTMLElement>,
 ): Omit<QuorumController, 'quorumState'> {
   const [clickMode, setClickMode] = useState<NodeClickMode>('power');
-  const toFocus = useRef<string | null>(null);
+  const focusSelector = useRef<string | null>(null);
   useLayoutEffect(() => {
-    if (toFocus.current === null) return;
-    root.current?.querySelector<HTMLElement>(toFocus.current)?.focus({ preventScroll: true });
-    toFocus.current = null;
+    if (focusSelector.current === null) return;
+    root.current?.querySelector<HTMLElement>(focusSelector.current)?.focus({ preventScroll: true });
+    focusSelector.current = null;
   });
   const changeDesign = (change: Partial<QuorumDesign>): void =>
     show({ ...run, design: { ...run.design, ...change } });
@@ -52,14 +52,14 @@ function useQuorumCommands(
     setClickMode,
     act: (action) => show(withAction(run, action)),
     changeDesign,
-    moveVoter(voter, place) {
-      toFocus.current = `[data-voter="${voter}"]`;
-      changeDesign(withVoterMoved(run.design, voter, place));
+    moveVoter(voter, site) {
+      focusSelector.current = `[data-voter="${voter}"]`;
+      changeDesign(withVoterMoved(run.design, voter, site));
     },
   };
 }
 
-interface VotesProps {
+interface QuorumVotingSimulationProps {
   /** The widget's ID, unique on the page. */
   readonly id: string;
   /** The initial cluster. */
@@ -76,7 +76,7 @@ export function QuorumVotingSimulation({
   design: initial,
   isSimple,
   scenarioUrls,
-}: VotesProps): VNode {
+}: QuorumVotingSimulationProps): VNode {
   const root = useRef<HTMLElement>(null);
   const { run, quorumState, show, playback, linkError, ...flags } = useQuorumRun(id, initial, root);
   const controller = { quorumState, ...useQuorumCommands(run, show, root) };
@@ -111,7 +111,7 @@ export function QuorumVotingSimulation({
         {...flags}
         quorumState={quorumState}
         isSimple={isSimple}
-        canAsk={!isSimple || design === initial}
+        allowsPrediction={!isSimple || design === initial}
         onGuess={(guess) => show(withAction(run, { kind: 'link', isCut: true }), { guess })}
         scenarioUrls={scenarioUrls}
       />
@@ -123,9 +123,9 @@ export function QuorumVotingSimulation({
       />
       {!isSimple && (
         <FailureToleranceChart
-          servers={design.servers.length}
+          nodeCount={design.servers.length}
           product={design.product}
-          choose={setNodeCount}
+          onSelect={setNodeCount}
         />
       )}
     </section>

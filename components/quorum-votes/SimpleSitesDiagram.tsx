@@ -12,19 +12,19 @@ import { StateIcon } from '../simulation/diagram/StateIcon.tsx';
 
 /** Lists the nodes in a site, and the witness if the site hosts it. */
 function membersOf({ cluster, design }: QuorumState, site: SiteLocation): string {
-  const name = (text: string, isOn: boolean): string => (isOn ? text : `${text}\u00A0(off)`);
+  const memberLabel = (text: string, isOn: boolean): string => (isOn ? text : `${text}\u00A0(off)`);
   const nodes = cluster.servers.filter(({ place }) => place === site);
   const witness = QUORUM_PRODUCTS[design.product].witness ?? '';
   return [
-    ...nodes.map(({ id, isOn }) => name(id, isOn)),
-    ...(cluster.witness === site ? [name(witness, cluster.isWitnessOn)] : []),
+    ...nodes.map(({ id, isOn }) => memberLabel(id, isOn)),
+    ...(cluster.witness === site ? [memberLabel(witness, cluster.isWitnessOn)] : []),
   ].join(', ');
 }
 
 /** The simple diagram: the two main sites and their link, without any controls. */
 export function SimpleSitesDiagram({ quorumState }: { readonly quorumState: QuorumState }): VNode {
   const { cluster, design } = quorumState;
-  const third = membersOf(quorumState, 'third');
+  const thirdSiteMembers = membersOf(quorumState, 'third');
   return (
     <div class="places">
       {MAIN_SITES.map((site) => (
@@ -42,7 +42,7 @@ export function SimpleSitesDiagram({ quorumState }: { readonly quorumState: Quor
       <div class="link" data-cut={cluster.isCut}>
         <p>{cluster.isCut ? 'Link is down' : 'Link is up'}</p>
       </div>
-      <p class="third-summary">{third && `${SITE_NAMES.third}: ${third}`}</p>
+      <p class="third-summary">{thirdSiteMembers && `${SITE_NAMES.third}: ${thirdSiteMembers}`}</p>
     </div>
   );
 }

@@ -29,7 +29,7 @@ export interface QuorumController {
   readonly act: (action: QuorumAction) => void;
   readonly changeDesign: (change: Partial<QuorumDesign>) => void;
   /** Moves a node or the witness to another site. */
-  readonly moveVoter: (voter: string, place: SiteLocation) => void;
+  readonly moveVoter: (voter: string, site: SiteLocation) => void;
 }
 
 export interface QuorumControllerProps {
@@ -39,27 +39,27 @@ export interface QuorumControllerProps {
 /** A pointer that moves less than this still counts as a click. */
 const DRAG_THRESHOLD_PX = 8;
 
-function placeUnder({ clientX, clientY }: PointerEvent): HTMLElement | undefined {
+function siteElementUnder({ clientX, clientY }: PointerEvent): HTMLElement | undefined {
   const found = document.elementsFromPoint(clientX, clientY);
   return found.find((one): one is HTMLElement => 'place' in (one as HTMLElement).dataset);
 }
 
 /** Handles dragging a node or the witness to another site. A very short drag counts as a click. */
-function startDrag(start: PointerEvent, drop: (place: SiteLocation) => void): void {
+function startDrag(start: PointerEvent, onDrop: (site: SiteLocation) => void): void {
   const dragged = start.currentTarget as HTMLElement;
   if (start.button !== 0 || !start.isPrimary) return;
   // Without capture, a fast pointer would leave the button before the first move event.
   dragged.setPointerCapture(start.pointerId);
-  const ending = new AbortController();
-  const { signal } = ending;
-  let over: HTMLElement | undefined;
-  const highlight = (place: HTMLElement | undefined): void => {
-    over?.removeAttribute('data-over');
-    place?.setAttribute('data-over', '');
-    over = place;
+  const listeners = new AbortController();
+  const { signal } = listeners;
+  let dropTarget: HTMLElement | undefined;
+  const highlight = (siteElement: HTMLElement | undefined): void => {
+    dropTarget?.removeAttribute('data-over');
+    siteElement?.setAttribute('data-over', '');
+    dropTarget = siteElement;
   };
   const end = (): void => {
-    ending.abort();
+    listeners.abort();
     highlight(undefined);
     dragged.removeAttribute('data-carried');
     dragged.style.transform = '';
@@ -69,18 +69,18 @@ function startDrag(start: PointerEvent, drop: (place: SiteLocation) => void): vo
     if (!('carried' in dragged.dataset) && Math.hypot(x, y) < DRAG_THRESHOLD_PX) return;
     dragged.dataset['carried'] = '';
     dragged.style.transform = `translate(${x}px, ${y}px)`;
-    highlight(placeUnder(event));
+    highlight(siteElementUnder(event));
   };
   const release = (event: PointerEvent): void => {
     const isDragged = 'carried' in dragged.dataset;
-    const place = placeUnder(event)?.dataset['place'] as SiteLocation | undefined;
+    const site = siteElementUnder(event)?.dataset['place'] as SiteLocation | undefined;
     end();
     if (!isDragged) return;
     // The browser fires a click at the end of a drag.
-    const swallow = (click: Event): void => click.stopPropagation();
-    dragged.addEventListener('click', swallow, { capture: true, once: true });
-    setTimeout(() => dragged.removeEventListener('click', swallow, { capture: true }));
-    if (place) drop(place);
+    const suppressClick = (click: Event): void => click.stopPropagation();
+    dragged.addEventListener('click', suppressClick, { capture: true, once: true });
+    setTimeout(() => dragged.removeEventListener('click', suppressClick, { capture: true }));
+    if (site) onDrop(site);
   };
   dragged.addEventListener('pointermove', move, { signal });
   dragged.addEventListener('pointerup', release, { signal });
@@ -103,7 +103,7 @@ const MOVE_LABELS: Readonly<Record<SiteLocation, string>> = {
 interface VoterProps extends QuorumControllerProps {
   readonly id: string;
   readonly name: string;
-  readonly place: SiteLocation;
+  readonly site: SiteLocation;
   readonly tone: 'online' | 'failed' | 'pending' | 'offline';
   /** The button's label when a click toggles the power: "Power on" or "Power off". */
   readonly powerLabel: string;
@@ -111,9 +111,9 @@ interface VoterProps extends QuorumControllerProps {
 }
 
 /** A draggable button for a node or the witness. A click toggles its power or moves it. */
-function Voter({ controller, id, name, place, tone, powerLabel, onPower }: VoterProps): VNode {
+function Voter({ controller, id, name, site, tone, powerLabel, onPower }: VoterProps): VNode {
   const { clickMode, moveVoter } = controller;
-  const moveToNextSite = (): void => moveVoter(id, NEXT_SITE[place]);
+  const moveToNextSite = (): void => moveVoter(id, NEXT_SITE[site]);
   return (
     <button
       type="button"
@@ -122,49 +122,49 @@ function Voter({ controller, id, name, place, tone, powerLabel, onPower }: Voter
       data-tone={tone}
       aria-keyshortcuts="M"
       onClick={clickMode === 'move' ? moveToNextSite : onPower}
-      onPointerDown={(event) => startDrag(event, (to) => to !== place && moveVoter(id, to))}
+      onPointerDown={(event) => startDrag(event, (to) => to !== site && moveVoter(id, to))}
       onKeyDown={({ key, ctrlKey, metaKey, altKey }) => {
         if (key.toLowerCase() === 'm' && !ctrlKey && !metaKey && !altKey) moveToNextSite();
       }}
     >
       <StateIcon tone={tone} />
       {name}
-      <small>{clickMode === 'move' ? MOVE_LABELS[NEXT_SITE[place]] : powerLabel}</small>
+      <small>{clickMode === 'move' ? MOVE_LABELS[NEXT_SITE[site]] : powerLabel}</small>
     </button>
   );
 }
 
-interface PlaceProps extends QuorumControllerProps {
-  readonly place: SiteLocation;
+interface SiteProps extends QuorumControllerProps {
+  readonly site: SiteLocation;
 }
 
 /** The nodes in a site, and the witness if the site hosts it. */
-function Voters({ controller, place }: PlaceProps): VNode {
+function Voters({ controller, site }: SiteProps): VNode {
   const { quorumState, act } = controller;
   const { servers, witness, isWitnessOn } = quorumState.cluster;
-  const tone = partitionColourOf(partitionContainingSite(quorumState, place));
+  const tone = partitionColourOf(partitionContainingSite(quorumState, site));
   return (
     <div class="voters">
       {servers
-        .filter((server) => server.place === place)
+        .filter((server) => server.place === site)
         .map(({ id, isOn }) => (
           <Voter
             key={id}
             controller={controller}
             id={id}
             name={id}
-            place={place}
+            site={site}
             tone={isOn ? tone : 'offline'}
             powerLabel={isOn ? 'Power off' : 'Power on'}
             onPower={() => act({ kind: 'power', server: id, isOn: !isOn })}
           />
         ))}
-      {witness === place && (
+      {witness === site && (
         <Voter
           controller={controller}
           id="witness"
           name={QUORUM_PRODUCTS[quorumState.design.product].witness ?? ''}
-          place={place}
+          site={site}
           tone={isWitnessOn ? 'online' : 'offline'}
           powerLabel={isWitnessOn ? 'Power off' : 'Power on'}
           onPower={() => act({ kind: 'witness', isOn: !isWitnessOn })}
@@ -175,14 +175,14 @@ function Voters({ controller, place }: PlaceProps): VNode {
 }
 
 /** Shows whether the service runs in this site, or offers to force quorum. */
-function Service({ controller, place }: PlaceProps): VNode {
+function Service({ controller, site }: SiteProps): VNode {
   const { quorumState, act } = controller;
   const { serviceLabel } = QUORUM_PRODUCTS[quorumState.design.product];
   return (
     <p class="service">
-      {activeSitesOf(quorumState).includes(place) && <span class="served">{serviceLabel}</span>}
-      {canForceQuorum(quorumState, place) && (
-        <button type="button" class="breaks" onClick={() => act({ kind: 'force', place })}>
+      {activeSitesOf(quorumState).includes(site) && <span class="served">{serviceLabel}</span>}
+      {canForceQuorum(quorumState, site) && (
+        <button type="button" class="breaks" onClick={() => act({ kind: 'force', place: site })}>
           Force quorum
         </button>
       )}
@@ -190,14 +190,14 @@ function Service({ controller, place }: PlaceProps): VNode {
   );
 }
 
-function SiteBox({ controller, place }: PlaceProps & { readonly place: MainSite }): VNode {
+function SiteBox({ controller, site }: SiteProps & { readonly site: MainSite }): VNode {
   const { quorumState } = controller;
   return (
-    <fieldset class="votes-site" data-place={place} data-tone={siteColourOf(quorumState, place)}>
-      <legend>{SITE_NAMES[place]}</legend>
-      <p class="said">{siteStatusOf(quorumState, place)}</p>
-      <Voters controller={controller} place={place} />
-      <Service controller={controller} place={place} />
+    <fieldset class="votes-site" data-place={site} data-tone={siteColourOf(quorumState, site)}>
+      <legend>{SITE_NAMES[site]}</legend>
+      <p class="said">{siteStatusOf(quorumState, site)}</p>
+      <Voters controller={controller} site={site} />
+      <Service controller={controller} site={site} />
     </fieldset>
   );
 }
@@ -205,22 +205,22 @@ function SiteBox({ controller, place }: PlaceProps & { readonly place: MainSite 
 /** Draws the third site, which can host the witness or nodes and is linked to both main sites. */
 function ThirdSite({ controller }: QuorumControllerProps): VNode {
   const { quorumState, act } = controller;
-  const { servers, witness, isThirdCut } = quorumState.cluster;
+  const { servers, witness, isThirdSiteCut } = quorumState.cluster;
   const hasServers = servers.some(({ place }) => place === 'third');
   const isUsed = hasServers || witness === 'third';
   return (
     <fieldset class="votes-third" data-place="third">
       <legend>{SITE_NAMES.third}</legend>
       {hasServers && <p class="said">{siteStatusOf(quorumState, 'third')}</p>}
-      {isUsed ? <Voters controller={controller} place="third" /> : <p>No servers at this site</p>}
-      {hasServers && <Service controller={controller} place="third" />}
-      {(hasServers || isThirdCut) && (
+      {isUsed ? <Voters controller={controller} site="third" /> : <p>No servers at this site</p>}
+      {hasServers && <Service controller={controller} site="third" />}
+      {(hasServers || isThirdSiteCut) && (
         <button
           type="button"
-          class={isThirdCut ? '' : 'breaks'}
-          onClick={() => act({ kind: 'third-link', isCut: !isThirdCut })}
+          class={isThirdSiteCut ? '' : 'breaks'}
+          onClick={() => act({ kind: 'third-link', isCut: !isThirdSiteCut })}
         >
-          {isThirdCut ? 'Reconnect this site' : 'Disconnect this site'}
+          {isThirdSiteCut ? 'Reconnect this site' : 'Disconnect this site'}
         </button>
       )}
     </fieldset>
@@ -231,8 +231,8 @@ export function SitesDiagram({ controller }: QuorumControllerProps): VNode {
   const { isCut } = controller.quorumState.cluster;
   return (
     <div class="places">
-      <SiteBox controller={controller} place="first" />
-      <SiteBox controller={controller} place="second" />
+      <SiteBox controller={controller} site="first" />
+      <SiteBox controller={controller} site="second" />
       <div class="link" data-cut={isCut}>
         <button
           type="button"

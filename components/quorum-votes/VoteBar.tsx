@@ -9,20 +9,20 @@ import type { EvaluatedPartition, QuorumState } from '#widgets/quorum-votes/inde
 import { abbreviateVoterName } from '../simulation/diagram/abbreviate-voter-name.ts';
 
 /** Returns the site at which the vote bar shows a network partition's vote count. */
-function labelPositionOf(side: EvaluatedPartition): string {
-  const places = sitesWithRunningNodes(side);
-  return ['first', 'second'].find((site) => places.some((place) => place === site)) ?? 'third';
+function labelPositionOf(partition: EvaluatedPartition): string {
+  const sites = sitesWithRunningNodes(partition);
+  return ['first', 'second'].find((site) => sites.some((place) => place === site)) ?? 'third';
 }
 
 /** Shows all votes in a row. A network partition whose votes cross the centre line has quorum. */
 export function VoteBar({ quorumState }: { readonly quorumState: QuorumState }): VNode {
   const items = voteBarItemsOf(quorumState);
-  const sides = evaluatedPartitionsOf(quorumState).filter(({ servers }) => servers.length > 0);
-  const { of = 0, needed = 0 } = evaluatedPartitionsOf(quorumState)[0] ?? {};
+  const partitions = evaluatedPartitionsOf(quorumState).filter(({ servers }) => servers.length > 0);
+  const { total = 0, needed = 0 } = evaluatedPartitionsOf(quorumState)[0] ?? {};
   return (
     <div class="votes-row" data-odd={items.length % 2 === 1}>
       <p class="needed">
-        Quorum: {needed} of {of}
+        Quorum: {needed} of {total}
       </p>
       <ol>
         {items.map(({ id, name, tone, isLost }, index) => (
@@ -38,14 +38,14 @@ export function VoteBar({ quorumState }: { readonly quorumState: QuorumState }):
         ))}
       </ol>
       <p class="reach">
-        {sides.map((side) => (
+        {partitions.map((partition) => (
           <span
-            key={side.places.join()}
-            data-tone={partitionColourOf(side)}
-            data-end={labelPositionOf(side)}
+            key={partition.places.join()}
+            data-tone={partitionColourOf(partition)}
+            data-end={labelPositionOf(partition)}
           >
-            {side.minVotes < side.votes ? `${side.minVotes} or ` : ''}
-            {side.votes} of {of} votes
+            {partition.minVotes < partition.votes ? `${partition.minVotes} or ` : ''}
+            {partition.votes} of {total} votes
           </span>
         ))}
       </p>

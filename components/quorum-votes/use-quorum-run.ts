@@ -27,7 +27,7 @@ interface RunFlags {
   /** The reader's answer to the prediction question. */
   readonly guess?: QuorumPrediction;
   /** True if the run comes from the article text, which a screen reader is already reading. */
-  readonly isFollowing?: boolean;
+  readonly isFollowingText?: boolean;
   readonly isPlaying?: boolean;
 }
 
@@ -36,7 +36,7 @@ interface QuorumPlayer {
   /** The state at the playback position. */
   readonly quorumState: QuorumState;
   readonly guess: QuorumPrediction | undefined;
-  readonly isFollowing: boolean | undefined;
+  readonly isFollowingText: boolean | undefined;
   readonly show: (run: QuorumRun, flags?: RunFlags) => void;
   readonly playback: WidgetPlayback;
   readonly linkError: VNode | null;
@@ -48,14 +48,14 @@ export function useQuorumRun(
   design: QuorumDesign,
   root: RefObject<HTMLElement>,
 ): QuorumPlayer {
-  const [{ run, guess, isFollowing, isPlaying = false }, setShown] = useState<
+  const [{ run, guess, isFollowingText, isPlaying = false }, setShown] = useState<
     RunFlags & { readonly run: QuorumRun }
   >(() => ({ run: initialQuorumRun(design) }));
   const show = (next: QuorumRun, flags: RunFlags = {}): void => setShown({ run: next, ...flags });
-  const showNamed = (text: string | null, flags?: RunFlags): void =>
+  const showActionSequence = (text: string | null, flags?: RunFlags): void =>
     show(text ? runEndingInState(runQuorumActionSequence(text)) : initialQuorumRun(design), flags);
-  useActionLinks(root, { now: run, isAtRest: run.step === 0 }, showNamed);
-  useArticleScrollSync(id, (text) => showNamed(text, { isFollowing: true }));
+  useActionLinks(root, { state: run, isAtRest: run.step === 0 }, showActionSequence);
+  useArticleScrollSync(id, (text) => showActionSequence(text, { isFollowingText: true }));
   const linkError = useShareLink(id, parseQuorumRun, show);
 
   useEffect(() => {
@@ -77,5 +77,5 @@ export function useQuorumRun(
     next: isOver ? null : () => show({ ...run, step: run.step + 1 }),
   };
   const quorumState = useMemo(() => stateOfRun(run), [run]);
-  return { run, quorumState, guess, isFollowing, show, playback, linkError };
+  return { run, quorumState, guess, isFollowingText, show, playback, linkError };
 }

@@ -1,19 +1,19 @@
 import type { VNode } from 'preact';
 import type { Table } from '#widgets/widget.ts';
 
-interface RowsProps extends Table {
+interface DataTableProps extends Table {
   readonly caption?: string;
 }
 
-export function DataTable({ caption, heads, rows }: RowsProps): VNode {
+export function DataTable({ caption, headings, rows }: DataTableProps): VNode {
   return (
     <table>
       {caption && <caption>{caption}</caption>}
       <thead>
         <tr>
-          {heads.map((head, column) => (
+          {headings.map((heading, column) => (
             <th key={column} scope="col">
-              {head}
+              {heading}
             </th>
           ))}
         </tr>

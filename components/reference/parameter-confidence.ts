@@ -47,7 +47,7 @@ export const USED_CONFIDENCE_LEVELS = Object.entries(CONFIDENCE_LEVELS).filter((
 /** Counts the parameters at each confidence level, with one row for each Windows version. */
 export function countParametersByConfidence(): Table {
   return {
-    heads: ['Version', ...USED_CONFIDENCE_LEVELS.map(([, { name }]) => name)],
+    headings: ['Version', ...USED_CONFIDENCE_LEVELS.map(([, { name }]) => name)],
     rows: WINDOWS_VERSIONS.map(([profile, version]) => [
       version,
       ...USED_CONFIDENCE_LEVELS.map(([level]) => String(countAtLevel(profile, level))),

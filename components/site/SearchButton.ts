@@ -6,9 +6,9 @@ const LOAD_FAILURE_LABELS = {
   offline: 'Search needs an internet connection',
 } as const;
 
-async function diagnoseLoadFailure(index: URL): Promise<keyof typeof LOAD_FAILURE_LABELS> {
-  const answer = await fetch(index, { method: 'HEAD', cache: 'no-store' }).catch(() => null);
-  return answer?.ok ? 'old' : 'offline';
+async function diagnoseLoadFailure(indexUrl: URL): Promise<keyof typeof LOAD_FAILURE_LABELS> {
+  const response = await fetch(indexUrl, { method: 'HEAD', cache: 'no-store' }).catch(() => null);
+  return response?.ok ? 'old' : 'offline';
 }
 
 async function open(button: HTMLButtonElement): Promise<void> {
@@ -17,14 +17,14 @@ async function open(button: HTMLButtonElement): Promise<void> {
     return;
   }
   const label = button.querySelector('span') ?? button;
-  const index = new URL(button.dataset['index'] ?? '', document.baseURI);
+  const indexUrl = new URL(button.dataset['index'] ?? '', document.baseURI);
   try {
     const { openSearch } = await import('./SearchDialog.ts');
     label.textContent = 'Search';
     delete button.dataset['failed'];
-    openSearch(index);
+    openSearch(indexUrl);
   } catch {
-    const reason = await diagnoseLoadFailure(index);
+    const reason = await diagnoseLoadFailure(indexUrl);
     label.textContent = LOAD_FAILURE_LABELS[reason];
     // This attribute also reveals the label on narrow screens, where it is normally hidden.
     button.dataset['failed'] = reason;
@@ -40,8 +40,9 @@ function isTyping(target: EventTarget | null): boolean {
 export function initSearchButton(button: HTMLButtonElement): void {
   button.addEventListener('click', () => void open(button));
   document.addEventListener('keydown', (event) => {
-    const modified = event.ctrlKey || event.metaKey || event.altKey;
-    if (event.key !== '/' || modified || event.defaultPrevented || isTyping(event.target)) return;
+    const hasModifier = event.ctrlKey || event.metaKey || event.altKey;
+    if (event.key !== '/' || hasModifier || event.defaultPrevented || isTyping(event.target))
+      return;
     if (!isSlashShortcutEnabled()) return;
     event.preventDefault();
     void open(button);

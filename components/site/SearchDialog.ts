@@ -21,10 +21,10 @@ function element<Name extends keyof HTMLElementTagNameMap>(
 
 const field = element('input', { type: 'search', autocomplete: 'off', spellcheck: false });
 field.setAttribute('enterkeyhint', 'search');
-const close = element('button', { type: 'button' }, 'Close');
+const closeButton = element('button', { type: 'button' }, 'Close');
 const status = element('p', { role: 'status' });
 const list = element('ol', {});
-const slash = element('input', { type: 'checkbox', checked: isSlashShortcutEnabled() });
+const shortcutCheckbox = element('input', { type: 'checkbox', checked: isSlashShortcutEnabled() });
 const dialog = element(
   'dialog',
   { className: 'search-dialog', ariaLabel: 'Search' },
@@ -37,21 +37,21 @@ const dialog = element(
       element('span', {}, 'Search articles, symptoms, event IDs and the glossary'),
       field,
     ),
-    close,
+    closeButton,
   ),
   status,
   list,
-  element('label', { className: 'search-slash' }, slash, ' Open search with the / key'),
+  element('label', { className: 'search-slash' }, shortcutCheckbox, ' Open search with the / key'),
 );
 dialog.setAttribute('closedby', 'any');
 
-let root = new URL(document.baseURI);
-let library: PreparedSearchIndex | undefined;
+let siteRoot = new URL(document.baseURI);
+let searchIndex: PreparedSearchIndex | undefined;
 let announceTimer = 0;
 
 /** Opens the dialog and fetches the index on first use. The index is in the site's root. */
-export function openSearch(index: URL): void {
-  root = new URL('.', index);
+export function openSearch(indexUrl: URL): void {
+  siteRoot = new URL('.', indexUrl);
   if (!dialog.isConnected) {
     adoptStyles(styles);
     document.body.append(dialog);
@@ -59,33 +59,33 @@ export function openSearch(index: URL): void {
   dialog.showModal();
   field.focus();
   field.select();
-  if (!library) void load(index);
+  if (!searchIndex) void loadIndex(indexUrl);
 }
 
-async function load(index: URL): Promise<void> {
+async function loadIndex(indexUrl: URL): Promise<void> {
   try {
-    const answer = await fetch(index);
-    if (!answer.ok) throw new Error(`status ${answer.status}`);
-    library = prepareSearchIndex((await answer.json()) as SearchIndex);
-    show();
+    const response = await fetch(indexUrl);
+    if (!response.ok) throw new Error(`status ${response.status}`);
+    searchIndex = prepareSearchIndex((await response.json()) as SearchIndex);
+    showResults();
   } catch {
     status.textContent =
       'The search index could not be loaded. Check your connection, then open search again.';
   }
 }
 
-function show(): void {
-  if (!library) return;
-  const answer = search(library, field.value);
-  const hasNoResults = answer.count === 0 && field.value.trim() !== '';
+function showResults(): void {
+  if (!searchIndex) return;
+  const response = search(searchIndex, field.value);
+  const hasNoResults = response.count === 0 && field.value.trim() !== '';
   list.replaceChildren(
-    ...(hasNoResults ? fallbackSuggestions(library) : answer.results).map(resultItem),
+    ...(hasNoResults ? fallbackSuggestions(searchIndex) : response.results).map(resultItem),
   );
   list.scrollTop = 0;
   window.clearTimeout(announceTimer);
   announceTimer = window.setTimeout(() => {
     status.textContent =
-      field.value.trim() === '' ? '' : describeSearchResponse(answer, field.value);
+      field.value.trim() === '' ? '' : describeSearchResponse(response, field.value);
   }, ANNOUNCE_DELAY_MS);
 }
 
@@ -96,7 +96,7 @@ function resultItem({ address, heading, page, excerpt }: SearchResult): HTMLElem
     { dir: 'auto' },
     element(
       'a',
-      { href: new URL(address, root).href },
+      { href: new URL(address, siteRoot).href },
       element('strong', {}, heading),
       ...(page === '' ? [] : [' ', element('small', {}, page)]),
       ' ',
@@ -109,19 +109,22 @@ function resultItem({ address, heading, page, excerpt }: SearchResult): HTMLElem
 function onKey(event: KeyboardEvent): void {
   // An input method editor (IME) uses these keys to choose and confirm characters.
   if (event.isComposing) return;
-  const stops = [field, ...list.querySelectorAll('a')];
-  const at = stops.findIndex((stop) => stop === document.activeElement);
+  const focusTargets = [field, ...list.querySelectorAll('a')];
+  const focusedIndex = focusTargets.findIndex((target) => target === document.activeElement);
   if (event.key === 'Escape') dialog.close();
-  else if (event.key === 'Enter' && document.activeElement === field) stops[1]?.click();
-  else if (event.key === 'ArrowDown' && at >= 0) stops[Math.min(at + 1, stops.length - 1)]?.focus();
-  else if (event.key === 'ArrowUp' && at > 0) stops[at - 1]?.focus();
+  else if (event.key === 'Enter' && document.activeElement === field) focusTargets[1]?.click();
+  else if (event.key === 'ArrowDown' && focusedIndex >= 0)
+    focusTargets[Math.min(focusedIndex + 1, focusTargets.length - 1)]?.focus();
+  else if (event.key === 'ArrowUp' && focusedIndex > 0) focusTargets[focusedIndex - 1]?.focus();
   else return;
   event.preventDefault();
 }
 
-field.addEventListener('input', show);
-close.addEventListener('click', () => dialog.close());
-slash.addEventListener('change', () => setSlashShortcutEnabled(slash.checked));
+field.addEventListener('input', showResults);
+closeButton.addEventListener('click', () => dialog.close());
+shortcutCheckbox.addEventListener('change', () =>
+  setSlashShortcutEnabled(shortcutCheckbox.checked),
+);
 dialog.addEventListener('keydown', onKey);
 // Close the dialog when a result is clicked. Otherwise it would cover a result on the current page.
 list.addEventListener('click', (event) => {

@@ -1,4 +1,4 @@
-const KEY = 'pull-the-plug:slash';
+const STORAGE_KEY = 'pull-the-plug:slash';
 
 /**
  * True if the / key opens the search. Readers who use voice control or have a tremor must be able
@@ -6,7 +6,7 @@ const KEY = 'pull-the-plug:slash';
  */
 export function isSlashShortcutEnabled(): boolean {
   try {
-    return localStorage.getItem(KEY) !== 'off';
+    return localStorage.getItem(STORAGE_KEY) !== 'off';
   } catch {
     return true;
   }
@@ -15,8 +15,8 @@ export function isSlashShortcutEnabled(): boolean {
 /** Saves the preference, if local storage is available. */
 export function setSlashShortcutEnabled(on: boolean): void {
   try {
-    if (on) localStorage.removeItem(KEY);
-    else localStorage.setItem(KEY, 'off');
+    if (on) localStorage.removeItem(STORAGE_KEY);
+    else localStorage.setItem(STORAGE_KEY, 'off');
   } catch {
     // Without storage, the shortcut stays enabled.
   }

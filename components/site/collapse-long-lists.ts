@@ -1,16 +1,16 @@
 /** Collapses long lists, such as the sources, on a phone. They expand when linked to. */
 export function collapseLongLists(): void {
-  const long = [
+  const longLists = [
     ...document.querySelectorAll<HTMLDetailsElement>('.prose > details, .sources > details'),
   ];
   const expandTarget = (): void => {
-    const place = document.querySelector(':target');
-    const around = place?.closest('details');
-    if (!around || around.open) return;
-    around.open = true;
-    place?.scrollIntoView();
+    const target = document.querySelector(':target');
+    const details = target?.closest('details');
+    if (!details || details.open) return;
+    details.open = true;
+    target?.scrollIntoView();
   };
-  if (matchMedia('(width < 40em)').matches) for (const list of long) list.open = false;
+  if (matchMedia('(width < 40em)').matches) for (const list of longLists) list.open = false;
   expandTarget();
   window.addEventListener('hashchange', expandTarget);
 }

@@ -1,11 +1,11 @@
 /** Stops WebKit from wrapping the punctuation after an action link to the next line. */
 export function keepPunctuationWithLinks(): void {
-  for (const words of document.querySelectorAll('.do')) {
-    const stop = words.nextSibling;
-    if (!(stop instanceof Text) || !/^[.,:;!?)]/.test(stop.data)) continue;
-    stop.splitText(1);
-    const whole = Object.assign(document.createElement('span'), { className: 'whole' });
-    words.before(whole);
-    whole.append(words, stop);
+  for (const link of document.querySelectorAll('.do')) {
+    const punctuation = link.nextSibling;
+    if (!(punctuation instanceof Text) || !/^[.,:;!?)]/.test(punctuation.data)) continue;
+    punctuation.splitText(1);
+    const wrapper = Object.assign(document.createElement('span'), { className: 'whole' });
+    link.before(wrapper);
+    wrapper.append(link, punctuation);
   }
 }

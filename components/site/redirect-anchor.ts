@@ -4,8 +4,8 @@ const FOOTNOTES_ANCHOR = '#footnote-label';
 /** Returns an anchor and its fallbacks, such as `#two-sites-story`, `#two-sites`, `#two`. */
 export function fallbackAnchors(anchor: string): readonly string[] {
   const words = anchor.split('-');
-  const places = words.map((_, index) => words.slice(0, words.length - index).join('-'));
-  return anchor.startsWith('#user-content-fn') ? [anchor, FOOTNOTES_ANCHOR] : places;
+  const prefixes = words.map((_, index) => words.slice(0, words.length - index).join('-'));
+  return anchor.startsWith('#user-content-fn') ? [anchor, FOOTNOTES_ANCHOR] : prefixes;
 }
 
 /**
@@ -17,20 +17,22 @@ export function redirectOutdatedAnchor(): void {
   // The fragment selects a simulation by ID (`#two-sites=two-sites@1;…`) or by scenario
   // (`#run=two-sites@1;…`). Messaging apps may have percent-encoded the separators.
   const [, name, scenario] = /^#(.+?)(?:=|%3D)([^@;%]*)/i.exec(location.hash) ?? [];
-  const isRun = name !== undefined;
-  const wanted = isRun ? [`#${name === 'run' ? scenario : name}`] : fallbackAnchors(location.hash);
-  const here = [...document.querySelectorAll('[id]')];
-  for (const anchor of wanted) {
-    const found = here.find(({ id }) => new URL(`#${id}`, location.href).hash === anchor);
+  const isShareLink = name !== undefined;
+  const candidateAnchors = isShareLink
+    ? [`#${name === 'run' ? scenario : name}`]
+    : fallbackAnchors(location.hash);
+  const elementsWithId = [...document.querySelectorAll('[id]')];
+  for (const anchor of candidateAnchors) {
+    const found = elementsWithId.find(({ id }) => new URL(`#${id}`, location.href).hash === anchor);
     if (!found) continue;
     const link = found.matches('.moved-section')
       ? found.querySelector('a')
       : found.closest<HTMLAnchorElement>('.prose a[href]');
     if (link && link.pathname !== location.pathname) {
-      const onward = new URL(link.href);
-      if (isRun) onward.hash = location.hash;
-      location.replace(onward);
-    } else if (!isRun && anchor !== location.hash) location.replace(anchor);
+      const redirectUrl = new URL(link.href);
+      if (isShareLink) redirectUrl.hash = location.hash;
+      location.replace(redirectUrl);
+    } else if (!isShareLink && anchor !== location.hash) location.replace(anchor);
     return;
   }
 }

@@ -22,7 +22,7 @@ function addJumpButton(figure: HTMLElement): () => () => void {
   let goBack: (() => void) | null = null;
   // The elements are looked up each time, because the player replaces the installation wizard once
   // a cluster is installed.
-  const find = (what: string): HTMLElement | null => figure.querySelector(what);
+  const find = (selector: string): HTMLElement | null => figure.querySelector(selector);
   button.addEventListener('click', () => {
     const player = find('.simulation, .votes');
     // `data-visited` stops the simulation from following the scroll position until the reader goes
@@ -38,22 +38,22 @@ function addJumpButton(figure: HTMLElement): () => () => void {
   figure.prepend(button);
   return () => {
     const wrapper = closestStickyFigure(figure) ?? figure;
-    const isOnTheSide = isSideBySideLayout(wrapper);
-    if (isOnTheSide && !isFigureDisplayed(wrapper)) return () => undefined;
+    const isSideBySide = isSideBySideLayout(wrapper);
+    if (isSideBySide && !isFigureDisplayed(wrapper)) return () => undefined;
     const height = find('.simulation, .votes')?.getBoundingClientRect().height ?? 0;
-    const line = find('.status, .votes-head')?.getBoundingClientRect().height ?? 0;
+    const statusHeight = find('.status, .votes-head')?.getBoundingClientRect().height ?? 0;
     const { top } = figure.getBoundingClientRect();
-    const isPassed = top + height < window.innerHeight / 4;
-    if (isPassed || top > window.innerHeight) goBack = null;
+    const isScrolledPast = top + height < window.innerHeight / 4;
+    if (isScrolledPast || top > window.innerHeight) goBack = null;
     // The figure's scroll margin is the height of the site header.
-    const header = Number.parseFloat(getComputedStyle(figure).scrollMarginTop) || 0;
-    const words = goBack ? 'Back' : 'Show';
+    const headerHeight = Number.parseFloat(getComputedStyle(figure).scrollMarginTop) || 0;
+    const label = goBack ? 'Back' : 'Show';
     return () => {
-      if (!isOnTheSide) figure.style.setProperty('--above', `${line - height}px`);
-      figure.toggleAttribute('data-tall', header + height + 2 * GAP_PX > window.innerHeight);
+      if (!isSideBySide) figure.style.setProperty('--above', `${statusHeight - height}px`);
+      figure.toggleAttribute('data-tall', headerHeight + height + 2 * GAP_PX > window.innerHeight);
       if (!goBack) figure.removeAttribute('data-visited');
-      if (button.textContent !== words) button.textContent = words;
-      button.hidden = !isPassed && !goBack;
+      if (button.textContent !== label) button.textContent = label;
+      button.hidden = !isScrolledPast && !goBack;
     };
   };
 }
@@ -62,24 +62,25 @@ function addJumpButton(figure: HTMLElement): () => () => void {
 export function initStickySimulations(figures: readonly HTMLElement[]): void {
   const measurements = figures.map(addJumpButton);
   // All measurements precede all changes, so that the page is laid out only once.
-  const follow = (): void => measurements.map((measure) => measure()).forEach((change) => change());
-  document.addEventListener('scroll', follow, { passive: true });
-  const sizes = new ResizeObserver(follow);
-  figures.forEach((figure) => sizes.observe(figure));
+  const updateAll = (): void =>
+    measurements.map((measure) => measure()).forEach((change) => change());
+  document.addEventListener('scroll', updateAll, { passive: true });
+  const resizeObserver = new ResizeObserver(updateAll);
+  figures.forEach((figure) => resizeObserver.observe(figure));
 }
 
 /** Preserves the reading position when the window width changes, for example on rotation. */
 export function preserveReadingPosition(): void {
   let width = window.innerWidth;
-  let stay = (): void => undefined;
-  const mark = (): void => {
-    stay = saveReadingPosition();
+  let restorePosition = (): void => undefined;
+  const savePosition = (): void => {
+    restorePosition = saveReadingPosition();
   };
   // The observer fires after layout. Measuring here instead would force an extra layout.
-  new ResizeObserver(mark).observe(document.body);
-  document.addEventListener('scrollend', mark);
+  new ResizeObserver(savePosition).observe(document.body);
+  document.addEventListener('scrollend', savePosition);
   window.addEventListener('resize', () => {
-    if (width !== window.innerWidth) stay();
+    if (width !== window.innerWidth) restorePosition();
     width = window.innerWidth;
   });
 }

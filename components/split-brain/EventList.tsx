@@ -2,13 +2,17 @@ import type { VNode } from 'preact';
 import type { SplitBrainEvent } from '#widgets/split-brain/index.ts';
 import { ExplanationList } from '../quorum-votes/ExplanationList.tsx';
 
-interface EventsButtonProps {
+interface EventListToggleButtonProps {
   readonly count: number;
   readonly isOpen: boolean;
   readonly setOpen: (isOpen: boolean) => void;
 }
 
-export function EventListToggleButton({ count, isOpen, setOpen }: EventsButtonProps): VNode {
+export function EventListToggleButton({
+  count,
+  isOpen,
+  setOpen,
+}: EventListToggleButtonProps): VNode {
   return (
     <button
       type="button"

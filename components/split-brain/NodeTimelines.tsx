@@ -35,23 +35,23 @@ function offsetOf(time: number, lastEventAt: number, end: number): string {
 
 /** A timeline row with one segment per state, sized by its duration. */
 function Lane({ events, elapsed, end, describe }: LaneProps): VNode {
-  const instants = events.filter(({ at }, index) => events[index + 1]?.at !== at);
-  const changes = instants.filter((event, index) => {
-    const before = instants[index - 1];
-    return !before || describe(before)[1] !== describe(event)[1];
+  const lastEventPerInstant = events.filter(({ at }, index) => events[index + 1]?.at !== at);
+  const changes = lastEventPerInstant.filter((event, index) => {
+    const previous = lastEventPerInstant[index - 1];
+    return !previous || describe(previous)[1] !== describe(event)[1];
   });
   const offset = (time: number): string => offsetOf(time, events.at(-1)?.at ?? 0, end);
   return (
     <div class="lane" aria-hidden="true">
       {changes.map((event, index) => {
         const until = Math.min(elapsed, changes[index + 1]?.at ?? end);
-        const [tone, word] = describe(event);
+        const [tone, label] = describe(event);
         const left = offset(event.at);
         const style = { left, width: `calc(${offset(until)} - ${left})` };
         return (
           until > event.at && (
             <p key={event.at} data-tone={tone} style={elapsed < Infinity ? style : undefined}>
-              <b>{word}</b> {event.at > 0 && <small>{event.number}</small>}
+              <b>{label}</b> {event.at > 0 && <small>{event.number}</small>}
             </p>
           )
         );
@@ -62,14 +62,14 @@ function Lane({ events, elapsed, end, describe }: LaneProps): VNode {
 
 /** Shows each node's state over time, and which node served clients. */
 export function NodeTimelines({ isLinked, ...run }: NodeTimelinesProps): VNode {
-  const now = nodeStatesAtTime(run.events, run.elapsed);
+  const nodeStates = nodeStatesAtTime(run.events, run.elapsed);
   return (
     <div class="race" data-cut={!isLinked}>
       {(['first', 'second'] as const).map((node) => (
         <>
-          <p class="rival" data-tone={NODE_STATE_DISPLAY[now[node]][0]}>
-            <StateIcon tone={NODE_STATE_DISPLAY[now[node]][0]} /> <b>{SERVING_NODE_LABELS[node]}</b>{' '}
-            {NODE_STATE_DISPLAY[now[node]][1]}
+          <p class="rival" data-tone={NODE_STATE_DISPLAY[nodeStates[node]][0]}>
+            <StateIcon tone={NODE_STATE_DISPLAY[nodeStates[node]][0]} />{' '}
+            <b>{SERVING_NODE_LABELS[node]}</b> {NODE_STATE_DISPLAY[nodeStates[node]][1]}
           </p>
           <Lane {...run} describe={({ nodes }) => NODE_STATE_DISPLAY[nodes[node]]} />
         </>

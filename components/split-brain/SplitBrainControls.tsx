@@ -5,40 +5,44 @@ import type { SplitBrainFault, SplitBrainRun } from '#widgets/split-brain/index.
 interface SplitBrainControlsProps {
   readonly run: SplitBrainRun;
   readonly isOver: boolean;
-  readonly begin: (change: Partial<SplitBrainRun>) => void;
+  readonly startRun: (change: Partial<SplitBrainRun>) => void;
 }
 
 /** Buttons to cause a fault, repair it, or change a setting and replay the run. */
-export function SplitBrainControls({ run, isOver, begin }: SplitBrainControlsProps): VNode {
-  const { faults, repair, canRepair, choices } = SPLIT_BRAIN_PRODUCTS[run.product];
-  const isIdle = !run.fault || run.isRepaired || !isOver || !canRepair(run);
+export function SplitBrainControls({ run, isOver, startRun }: SplitBrainControlsProps): VNode {
+  const { faults, repairLabel, canRepair, choices } = SPLIT_BRAIN_PRODUCTS[run.product];
+  const isRepairDisabled = !run.fault || run.isRepaired || !isOver || !canRepair(run);
   return (
     <div class="votes-controls">
-      {Object.entries(faults).map(([fault, words]) => (
+      {Object.entries(faults).map(([fault, label]) => (
         <button
           key={fault}
           type="button"
           class="breaks"
-          onClick={() => begin({ fault: fault as SplitBrainFault })}
+          onClick={() => startRun({ fault: fault as SplitBrainFault })}
         >
-          {words}
+          {label}
         </button>
       ))}
-      <button type="button" disabled={isIdle} onClick={() => begin({ isRepaired: true })}>
-        {repair}
+      <button
+        type="button"
+        disabled={isRepairDisabled}
+        onClick={() => startRun({ isRepaired: true })}
+      >
+        {repairLabel}
       </button>
-      {choices.map(([legend, ...words], index) => (
+      {choices.map(([legend, ...options], index) => (
         <fieldset key={legend} class="labelled-choice">
           <legend>{legend}</legend>
           <div class="choice">
-            {words.map((word, at) => (
+            {options.map((option, optionIndex) => (
               <button
-                key={word}
+                key={option}
                 type="button"
-                aria-pressed={run.choices[index] === at}
-                onClick={() => begin({ choices: run.choices.with(index, at) })}
+                aria-pressed={run.choices[index] === optionIndex}
+                onClick={() => startRun({ choices: run.choices.with(index, optionIndex) })}
               >
-                {SETTING_LABELS[word] ?? word}
+                {SETTING_LABELS[option] ?? option}
               </button>
             ))}
           </div>

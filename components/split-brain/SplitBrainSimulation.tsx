@@ -27,16 +27,16 @@ export function SplitBrainSimulation({
   const root = useRef<HTMLElement>(null);
   const result = useRef<HTMLParagraphElement>(null);
   const [isLogOpen, setLogOpen] = useState(false);
-  const { run, events, elapsed, end, guess, begin, ...player } = useSplitBrainRun(product, root);
-  const answer = (prediction: NodesServingClients): void => {
+  const { run, events, elapsed, end, guess, startRun, ...player } = useSplitBrainRun(product, root);
+  const onAnswer = (prediction: NodesServingClients): void => {
     // The clicked answer button is removed, so the focus moves to the result.
     result.current?.focus({ preventScroll: true });
-    begin({ fault: 'cut' }, prediction);
+    startRun({ fault: 'cut' }, prediction);
   };
   const servingAt = (at: number): NodesServingClients =>
     nodesServingClients(nodeStatesAtTime(events, at));
-  const past = run.fault ? events.filter(({ at }) => at <= elapsed) : [];
-  const live = player.isFollowing ? 'off' : 'polite';
+  const pastEvents = run.fault ? events.filter(({ at }) => at <= elapsed) : [];
+  const ariaLive = player.isFromArticleText ? 'off' : 'polite';
   return (
     <section
       class="votes two-masters"
@@ -45,10 +45,10 @@ export function SplitBrainSimulation({
       ref={root}
     >
       <div class="votes-head" data-split={servingAt(elapsed) === 'both'}>
-        <p class="heading" role="status" aria-live={live} tabIndex={-1} ref={result}>
+        <p class="heading" role="status" aria-live={ariaLive} tabIndex={-1} ref={result}>
           {describeServingNodes(servingAt(elapsed))}
         </p>
-        <p aria-live={live}>
+        <p aria-live={ariaLive}>
           {guess && elapsed >= questionTime ? `After ${questionTime} s: ` : name}
           {guess && elapsed >= questionTime && (
             <PredictionFeedback
@@ -66,21 +66,25 @@ export function SplitBrainSimulation({
       />
       <div class="votes-why">
         {run.fault ? (
-          <ExplanationList reasons={past.filter(({ at }) => at === past.at(-1)?.at)} />
+          <ExplanationList reasons={pastEvents.filter(({ at }) => at === pastEvents.at(-1)?.at)} />
         ) : (
-          <PredictionQuestion question={question} answers={SERVING_NODE_LABELS} onAnswer={answer} />
+          <PredictionQuestion
+            question={question}
+            answers={SERVING_NODE_LABELS}
+            onAnswer={onAnswer}
+          />
         )}
       </div>
-      <SplitBrainControls run={run} isOver={elapsed >= end} begin={begin} />
+      <SplitBrainControls run={run} isOver={elapsed >= end} startRun={startRun} />
       {player.linkError}
       <WidgetControls
         playback={player.playback}
         reset={player.reset}
         link={() => `#${product}=${formatSplitBrainShareLink({ run, elapsed })}`}
       >
-        <EventListToggleButton count={past.length} isOpen={isLogOpen} setOpen={setLogOpen} />
+        <EventListToggleButton count={pastEvents.length} isOpen={isLogOpen} setOpen={setLogOpen} />
       </WidgetControls>
-      {isLogOpen && <EventList events={past} />}
+      {isLogOpen && <EventList events={pastEvents} />}
     </section>
   );
 }

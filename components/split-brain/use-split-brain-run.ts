@@ -27,8 +27,8 @@ interface DisplayedRun extends SplitBrainPlaybackState {
   readonly isPlaying?: boolean;
   /** The reader's answer to the prediction question. */
   readonly guess?: NodesServingClients | undefined;
-  /** True if the run comes from the article text, which a screen reader is already reading. */
-  readonly isFollowing?: boolean;
+  /** True if scrolling the article selected the run. Screen reader announcements are then off. */
+  readonly isFromArticleText?: boolean;
 }
 
 interface SplitBrainPlayer extends SplitBrainPlaybackState {
@@ -36,9 +36,9 @@ interface SplitBrainPlayer extends SplitBrainPlaybackState {
   /** The length of the run in seconds. */
   readonly end: number;
   readonly guess: NodesServingClients | undefined;
-  readonly isFollowing: boolean | undefined;
+  readonly isFromArticleText: boolean | undefined;
   /** Changes the run and plays it. A repair continues from the playback position. */
-  readonly begin: (change: Partial<SplitBrainRun>, guess?: NodesServingClients) => void;
+  readonly startRun: (change: Partial<SplitBrainRun>, guess?: NodesServingClients) => void;
   readonly playback: WidgetPlayback;
   readonly reset: () => void;
   readonly linkError: VNode | null;
@@ -59,37 +59,52 @@ export function useSplitBrainRun(
   product: SplitBrainProductId,
   root: RefObject<HTMLElement>,
 ): SplitBrainPlayer {
-  const reset = (): DisplayedRun => ({ run: parseSplitBrainRun(product), elapsed: 0 });
-  const [shown, show] = useState(reset);
-  const { run, guess, isFollowing } = shown;
+  const initialState = (): DisplayedRun => ({ run: parseSplitBrainRun(product), elapsed: 0 });
+  const [displayed, setDisplayed] = useState(initialState);
+  const { run, guess, isFromArticleText } = displayed;
   const { events, end, stops } = timelineOf(run);
-  const elapsed = run.fault ? Math.min(shown.elapsed, end) : Infinity;
-  const isPlaying = shown.isPlaying === true && elapsed < end;
+  const elapsed = run.fault ? Math.min(displayed.elapsed, end) : Infinity;
+  const isPlaying = displayed.isPlaying === true && elapsed < end;
   useEffect(() => {
     if (!isPlaying) return undefined;
     const advance = (): void =>
-      show((now) => (now.isPlaying ? { ...now, elapsed: now.elapsed + end / FRAMES } : now));
+      setDisplayed((current) =>
+        current.isPlaying ? { ...current, elapsed: current.elapsed + end / FRAMES } : current,
+      );
     const timer = setInterval(advance, FRAME_MS);
     return () => clearInterval(timer);
   }, [isPlaying, end]);
 
-  const begin = (change: Partial<SplitBrainRun>, answer?: NodesServingClients): void => {
+  const startRun = (change: Partial<SplitBrainRun>, answer?: NodesServingClients): void => {
     const from = change.fault || change.choices ? 0 : elapsed;
     const next = { ...run, isRepaired: false, ...change };
     const start = prefersReducedMotion() ? Infinity : from;
-    show({ run: next, elapsed: start, isPlaying: true, guess: answer });
+    setDisplayed({ run: next, elapsed: start, isPlaying: true, guess: answer });
   };
-  useActionLinks(root, { now: run, isAtRest: !run.fault }, (text) =>
-    begin(parseSplitBrainRun(product, text)),
+  useActionLinks(root, { state: run, isAtRest: !run.fault }, (text) =>
+    startRun(parseSplitBrainRun(product, text)),
   );
   useArticleScrollSync(product, (text) =>
-    show({ run: parseSplitBrainRun(product, text ?? ''), elapsed: Infinity, isFollowing: true }),
+    setDisplayed({
+      run: parseSplitBrainRun(product, text ?? ''),
+      elapsed: Infinity,
+      isFromArticleText: true,
+    }),
   );
-  const linkError = useShareLink(product, (text) => parseSplitBrainShareLink(product, text), show);
+  const linkError = useShareLink(
+    product,
+    (text) => parseSplitBrainShareLink(product, text),
+    setDisplayed,
+  );
 
   // Before the reader has chosen a fault, the playback buttons start a link failure.
-  const seek = (to: number, plays = false): void =>
-    show({ run: run.fault ? run : { ...run, fault: 'cut' }, elapsed: to, guess, isPlaying: plays });
+  const seek = (to: number, shouldPlay = false): void =>
+    setDisplayed({
+      run: run.fault ? run : { ...run, fault: 'cut' },
+      elapsed: to,
+      guess,
+      isPlaying: shouldPlay,
+    });
   const previous = run.fault ? stops.findLast((at) => at < elapsed) : undefined;
   const next = run.fault ? stops.find((at) => at > elapsed) : 0;
   const playback: WidgetPlayback = {
@@ -100,6 +115,6 @@ export function useSplitBrainRun(
     previous: previous === undefined ? null : () => seek(previous),
     next: next === undefined ? null : () => seek(next),
   };
-  const commands = { begin, playback, reset: () => show(reset) };
-  return { run, events, elapsed, end, guess, isFollowing, linkError, ...commands };
+  const commands = { startRun, playback, reset: () => setDisplayed(initialState) };
+  return { run, events, elapsed, end, guess, isFromArticleText, linkError, ...commands };
 }

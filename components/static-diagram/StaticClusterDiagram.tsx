@@ -178,7 +178,7 @@ const REPLICA_TONES: Readonly<Record<ReplicaView['look'], DisplayStatus>> = {
   still: 'failed',
 };
 
-interface StillNodeProps {
+interface StaticNodeProps {
   readonly node: NodeView;
   /** The node's availability group replica, if it has one. */
   readonly replica: ReplicaView | undefined;
@@ -187,15 +187,15 @@ interface StillNodeProps {
 }
 
 /** Draws a node with its name and state, greyed out if it is powered off. */
-function StillNode({ node, replica, x, width }: StillNodeProps): VNode {
-  const [tone, label] = replica
+function StaticNode({ node, replica, x, width }: StaticNodeProps): VNode {
+  const [tone, labels] = replica
     ? [
         node.tone === 'offline' ? node.tone : REPLICA_TONES[replica.look],
         [replica.word, node.short],
       ]
     : stateOf(node);
-  const { wide, narrow } = chooseLabelsThatFitNode(label, width);
-  const part = 90 / Math.max(1, node.parts.length);
+  const { wide, narrow } = chooseLabelsThatFitNode(labels, width);
+  const partWidthPercent = 90 / Math.max(1, node.parts.length);
   return (
     <svg role="none" x={percentOfWidth(x)} y="54" width={percentOfWidth(width)}>
       <rect class={node.hasPower ? 'machine' : 'machine dark'} width="100%" height="68" rx="8" />
@@ -207,12 +207,12 @@ function StillNode({ node, replica, x, width }: StillNodeProps): VNode {
         {wide !== narrow && <tspan class="narrow">{narrow}</tspan>}
       </text>
       {node.hasPower &&
-        node.parts.map(({ id, tone: nodeReplica }, index) => (
+        node.parts.map(({ id, tone: partTone }, index) => (
           <line
             key={id}
-            class={nodeReplica}
-            x1={`${Math.round(5 + index * part)}%`}
-            x2={`${Math.round(3 + (index + 1) * part)}%`}
+            class={partTone}
+            x1={`${Math.round(5 + index * partWidthPercent)}%`}
+            x2={`${Math.round(3 + (index + 1) * partWidthPercent)}%`}
             y1="54"
             y2="54"
           />
@@ -221,19 +221,19 @@ function StillNode({ node, replica, x, width }: StillNodeProps): VNode {
   );
 }
 
-interface StillResourceGroupProps {
+interface StaticResourceGroupProps {
   readonly identity: Frame['identity'];
   readonly x: number;
   readonly width: number;
 }
 
 /** Draws the mailbox server's name, a box around the owner node and a line to the disks. */
-function StillResourceGroup({
+function StaticResourceGroup({
   identity: { name, isHeld, reach },
   x,
   width,
-}: StillResourceGroupProps): VNode {
-  const tag = 24 + name.length * CHARACTER_WIDTH;
+}: StaticResourceGroupProps): VNode {
+  const nameTagWidth = 24 + name.length * CHARACTER_WIDTH;
   return (
     <svg
       role="none"
@@ -248,10 +248,10 @@ function StillResourceGroup({
         class="name"
         x="50%"
         y="25"
-        width={tag}
+        width={nameTagWidth}
         height="22"
         rx="11"
-        transform={`translate(${-tag / 2})`}
+        transform={`translate(${-nameTagWidth / 2})`}
       />
       <text x="50%" y="40">
         {name}
@@ -260,14 +260,14 @@ function StillResourceGroup({
   );
 }
 
-interface StillProps {
+interface StaticClusterDiagramProps {
   readonly frame: Frame;
   /** The formatted time since the first action. */
   readonly time: string;
 }
 
 /** Draws a small static diagram of the cluster at one instant, with a text alternative. */
-export function StaticClusterDiagram({ frame, time }: StillProps): VNode {
+export function StaticClusterDiagram({ frame, time }: StaticClusterDiagramProps): VNode {
   const { nodes, identity, clients, service, publicNetwork, heartbeats, replicas } = frame;
   if (frame.databases)
     return (
@@ -308,7 +308,7 @@ export function StaticClusterDiagram({ frame, time }: StillProps): VNode {
           );
         })}
         {nodes.map((node, index) => (
-          <StillNode
+          <StaticNode
             key={node.id}
             node={node}
             replica={replicas?.replicas[index]}
@@ -316,7 +316,7 @@ export function StaticClusterDiagram({ frame, time }: StillProps): VNode {
             width={width}
           />
         ))}
-        <StillResourceGroup identity={identity} x={left[identity.place] ?? 0} width={width} />
+        <StaticResourceGroup identity={identity} x={left[identity.place] ?? 0} width={width} />
         {replicas ? <TimeoutDials dials={replicas.dials} /> : <StorageRow frame={frame} />}
       </svg>
     </div>

@@ -2,25 +2,28 @@
 export const STATIC_DIAGRAM_WIDTH = 400;
 
 /** The diagram's width on the smallest phone. */
-const MIN_STILL_WIDTH = 286;
+const MIN_DIAGRAM_WIDTH = 286;
 
 /** The side margin that keeps the outline around a node from being clipped. */
 export const SIDE_MARGIN = 7;
 const MAX_NODE_WIDTH = 168;
 
 /** Returns the width of a node and the left edge of each node. */
-export function layOutNodes(machines: number): { readonly width: number; readonly left: number[] } {
-  const minGap = machines > 4 ? 6 : 12;
+export function layOutNodes(nodeCount: number): {
+  readonly width: number;
+  readonly left: number[];
+} {
+  const minGap = nodeCount > 4 ? 6 : 12;
   const availableWidth = STATIC_DIAGRAM_WIDTH - 2 * SIDE_MARGIN;
   const width = Math.min(
     MAX_NODE_WIDTH,
-    Math.floor((availableWidth - (machines - 1) * minGap) / machines),
+    Math.floor((availableWidth - (nodeCount - 1) * minGap) / nodeCount),
   );
-  const step = machines > 1 ? (availableWidth - width) / (machines - 1) : 0;
-  const first = machines > 1 ? SIDE_MARGIN : (STATIC_DIAGRAM_WIDTH - width) / 2;
+  const step = nodeCount > 1 ? (availableWidth - width) / (nodeCount - 1) : 0;
+  const firstLeft = nodeCount > 1 ? SIDE_MARGIN : (STATIC_DIAGRAM_WIDTH - width) / 2;
   return {
     width,
-    left: Array.from({ length: machines }, (_, index) => Math.round(first + index * step)),
+    left: Array.from({ length: nodeCount }, (_, index) => Math.round(firstLeft + index * step)),
   };
 }
 
@@ -34,10 +37,13 @@ export const CHARACTER_WIDTH = 8;
 
 /** Returns the first label that fits in a node box on a laptop (`wide`) and a phone (`narrow`). */
 export function chooseLabelsThatFitNode(
-  words: readonly string[],
+  labels: readonly string[],
   width: number,
 ): { wide: string; narrow: string } {
-  const within = (availableWidth: number): string =>
-    words.find(({ length }) => 30 + length * CHARACTER_WIDTH <= availableWidth) ?? '';
-  return { wide: within(width), narrow: within((width * MIN_STILL_WIDTH) / STATIC_DIAGRAM_WIDTH) };
+  const firstThatFits = (availableWidth: number): string =>
+    labels.find(({ length }) => 30 + length * CHARACTER_WIDTH <= availableWidth) ?? '';
+  return {
+    wide: firstThatFits(width),
+    narrow: firstThatFits((width * MIN_DIAGRAM_WIDTH) / STATIC_DIAGRAM_WIDTH),
+  };
 }

@@ -16,7 +16,7 @@ export function useShareLink<State>(
   const latest = useRef({ parse, open });
   latest.current = { parse, open };
   useEffect(() => {
-    const read = (): void => {
+    const openLinkFromUrl = (): void => {
       const text = runFromUrlFragment(id);
       if (text === undefined) return;
       const state = latest.current.parse(text);
@@ -25,9 +25,9 @@ export function useShareLink<State>(
       const widget = document.querySelector(`[data-widget="${CSS.escape(id)}"]`);
       if (widget) scrollToPlayer(widget);
     };
-    read();
-    window.addEventListener('hashchange', read);
-    return () => window.removeEventListener('hashchange', read);
+    openLinkFromUrl();
+    window.addEventListener('hashchange', openLinkFromUrl);
+    return () => window.removeEventListener('hashchange', openLinkFromUrl);
   }, [id]);
   if (!isInvalid) return null;
   return (

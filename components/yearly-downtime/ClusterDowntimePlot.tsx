@@ -19,7 +19,7 @@ const columnToPercent = (column: number): string =>
   `${Math.round((column / PLOT_COLUMNS) * 1_000) / 10}%`;
 
 /** Labels each band of the plot with its number of nines. */
-function Nines(): VNode {
+function NinesLabels(): VNode {
   return (
     <svg class="nines" width="100%" aria-hidden="true">
       {AVAILABILITY_NINES_COLUMN_RANGES.map(({ name, from, to }) => (
@@ -73,10 +73,10 @@ interface DotsProps {
   readonly title: string;
   readonly heights: ColumnHeights;
   /** The column heights from the previous simulation, if there was one. */
-  readonly before: ColumnHeights;
+  readonly previousHeights: ColumnHeights;
   readonly averageMs: Milliseconds;
-  readonly chosen: PlotDot | null;
-  readonly open: (dot: PlotDot) => void;
+  readonly selectedDot: PlotDot | null;
+  readonly onSelect: (dot: PlotDot) => void;
 }
 
 /** Returns an SVG path with one vertical line per column, which a dash pattern turns into dots. */
@@ -93,13 +93,26 @@ function outlineOf(heights: ColumnHeights, baseline: number): string {
 }
 
 /** Plots one dot per year by its downtime. A hidden slider lets keyboard users select a year. */
-function Dots({ title, heights, before, averageMs, chosen, open }: DotsProps): VNode {
-  const baseline = Math.max(...heights, ...before) + 1;
-  const years = heights.reduce((sum, height) => sum + height, 0);
+function Dots({
+  title,
+  heights,
+  previousHeights,
+  averageMs,
+  selectedDot,
+  onSelect,
+}: DotsProps): VNode {
+  const baseline = Math.max(...heights, ...previousHeights) + 1;
+  const yearCount = heights.reduce((sum, height) => sum + height, 0);
   const onPlotClick = (event: MouseEvent): void => {
     const { left, bottom, width } = (event.currentTarget as Element).getBoundingClientRect();
-    const size = width / PLOT_COLUMNS;
-    open(nearestDot(heights, (event.clientX - left) / size, (bottom - event.clientY) / size));
+    const columnWidth = width / PLOT_COLUMNS;
+    onSelect(
+      nearestDot(
+        heights,
+        (event.clientX - left) / columnWidth,
+        (bottom - event.clientY) / columnWidth,
+      ),
+    );
   };
   return (
     <div class="dots">
@@ -111,7 +124,9 @@ function Dots({ title, heights, before, averageMs, chosen, open }: DotsProps): V
             .join('')}
         />
         <path class="average" d={`M${columnPositionOf(averageMs)} 0V${baseline}`} />
-        {before.length > 0 && <path class="before" d={outlineOf(before, baseline)} />}
+        {previousHeights.length > 0 && (
+          <path class="before" d={outlineOf(previousHeights, baseline)} />
+        )}
         {AVAILABILITY_NINES_COLUMN_RANGES.map(({ name, tone, from, to }) => (
           <path
             key={name}
@@ -119,33 +134,39 @@ function Dots({ title, heights, before, averageMs, chosen, open }: DotsProps): V
             d={`M${from + 0.5} ${baseline}${linesOf(heights, from, to)}`}
           />
         ))}
-        {chosen && <circle cx={chosen.column + 0.5} cy={baseline - chosen.place - 0.5} r="2" />}
+        {selectedDot && (
+          <circle
+            cx={selectedDot.column + 0.5}
+            cy={baseline - selectedDot.indexInColumn - 0.5}
+            r="2"
+          />
+        )}
       </svg>
       <input
         type="range"
         min="0"
-        max={Math.max(0, years - 1)}
-        value={chosen ? sortedIndexOfDot(heights, chosen) : 0}
+        max={Math.max(0, yearCount - 1)}
+        value={selectedDot ? sortedIndexOfDot(heights, selectedDot) : 0}
         aria-label={`${title}: select a year, from least to most downtime`}
         aria-valuetext={
-          chosen
-            ? `About ${formatPlotDowntime(downtimeAtColumn(chosen.column + 0.5))} of downtime`
+          selectedDot
+            ? `About ${formatPlotDowntime(downtimeAtColumn(selectedDot.column + 0.5))} of downtime`
             : 'No year selected'
         }
         onInput={({ currentTarget }) =>
-          open(dotAtSortedIndex(heights, Number(currentTarget.value)))
+          onSelect(dotAtSortedIndex(heights, Number(currentTarget.value)))
         }
       />
     </div>
   );
 }
 
-interface ClusterYearsProps {
+interface ClusterDowntimePlotProps {
   readonly title: string;
   readonly row: ClusterPlotData;
-  readonly before: ClusterPlotData | undefined;
-  readonly chosen: PlotDot | null;
-  readonly open: (dot: PlotDot) => void;
+  readonly previousRow: ClusterPlotData | undefined;
+  readonly selectedDot: PlotDot | null;
+  readonly onSelect: (dot: PlotDot) => void;
   /** The downtime that a full-width bar represents in the chart of causes. */
   readonly maxMs: Milliseconds;
   /** Moves to the details of the selected year. */
@@ -156,12 +177,12 @@ interface ClusterYearsProps {
 export function ClusterDowntimePlot({
   title,
   row,
-  before,
-  chosen,
-  open,
+  previousRow,
+  selectedDot,
+  onSelect,
   maxMs,
   showYear,
-}: ClusterYearsProps): VNode {
+}: ClusterDowntimePlotProps): VNode {
   return (
     <div class="cluster-years">
       <div class="cluster-sum">
@@ -170,19 +191,19 @@ export function ClusterDowntimePlot({
         <p>{formatPlotDowntime(row.averageMs)} of downtime per year, on average</p>
       </div>
       <div class="plot">
-        <Nines />
+        <NinesLabels />
         <Dots
           title={title}
           heights={row.heights}
-          before={before?.heights ?? []}
+          previousHeights={previousRow?.heights ?? []}
           averageMs={row.averageMs}
-          chosen={chosen}
-          open={open}
+          selectedDot={selectedDot}
+          onSelect={onSelect}
         />
         <Axis {...row} />
-        {before && <p class="plot-key">The grey outline shows the previous simulation.</p>}
+        {previousRow && <p class="plot-key">The grey outline shows the previous simulation.</p>}
         <p class="year-prompt">
-          {chosen ? (
+          {selectedDot ? (
             <button type="button" onClick={showYear}>
               Show the selected year’s failures
             </button>

@@ -33,20 +33,20 @@ interface SteppedSliderProps {
 function SteppedSlider({ label, stops, value, onChange }: SteppedSliderProps): VNode {
   const index = stops.findIndex(([one]) => one === value);
   // The slider moves ahead of `value` during a drag, and follows it after a reset.
-  const [at, setAt] = useState(index);
-  useEffect(() => setAt(index), [index]);
-  const [chosen = value, words = ''] = stops[at] ?? [];
+  const [sliderIndex, setSliderIndex] = useState(index);
+  useEffect(() => setSliderIndex(index), [index]);
+  const [sliderValue = value, valueLabel = ''] = stops[sliderIndex] ?? [];
   return (
     <label>
-      {label} <b>{words}</b>
+      {label} <b>{valueLabel}</b>
       <input
         type="range"
         min="0"
         max={stops.length - 1}
-        value={at}
-        aria-valuetext={words}
-        onInput={({ currentTarget }) => setAt(Number(currentTarget.value))}
-        onChange={() => onChange(chosen)}
+        value={sliderIndex}
+        aria-valuetext={valueLabel}
+        onInput={({ currentTarget }) => setSliderIndex(Number(currentTarget.value))}
+        onChange={() => onChange(sliderValue)}
       />
     </label>
   );
@@ -65,13 +65,13 @@ function SettingSliders({ operatingConditions, onChange }: SettingSlidersProps):
         label="Each server crashes"
         stops={CRASH_RATE_OPTIONS}
         value={crashesAYear}
-        onChange={(chosen) => onChange({ comesAfterMs, crashesAYear: chosen })}
+        onChange={(value) => onChange({ comesAfterMs, crashesAYear: value })}
       />
       <SteppedSlider
         label="Average repair time:"
         stops={REPAIR_TIME_OPTIONS}
         value={comesAfterMs}
-        onChange={(chosen) => onChange({ crashesAYear, comesAfterMs: chosen })}
+        onChange={(value) => onChange({ crashesAYear, comesAfterMs: value })}
       />
     </>
   );
@@ -158,10 +158,10 @@ function YearDetails({
         ))}
       </svg>
       <ol>
-        {faults.map(({ at, day, what, downtimeMs, link }) => (
+        {faults.map(({ at, day, cause, downtimeMs, link }) => (
           <li key={`${at} ${link}`} data-tone={toneOf(downtimeMs)}>
             <a href={scenarioUrl + link} onClick={onLeave}>
-              <StateIcon tone={toneOf(downtimeMs)} /> {day}: {what}
+              <StateIcon tone={toneOf(downtimeMs)} /> {day}: {cause}
               <b>
                 {downtimeMs > 0 && 'Down for '}
                 {formatOutage(downtimeMs)}
@@ -202,7 +202,7 @@ function ResultsTable({ titles, rows }: ResultsTableProps): VNode {
     <details>
       <summary>Show the results as a table</summary>
       <DataTable
-        heads={['Results of 1,000 simulated years', ...titles]}
+        headings={['Results of 1,000 simulated years', ...titles]}
         rows={TABLE_ROWS.map(([name, format]) => [name, ...rows.map(format)])}
       />
     </details>
@@ -211,27 +211,31 @@ function ResultsTable({ titles, rows }: ResultsTableProps): VNode {
 
 /** Summarises the results for screen readers. */
 function resultsAnnouncement(titles: readonly string[], rows: readonly ClusterPlotData[]): string {
-  const sums = rows.map(
+  const summaries = rows.map(
     ({ averageMs }, index) =>
       `${titles[index]}: average downtime of ${formatPlotDowntime(averageMs)} per year`,
   );
-  return `Finished simulating 1,000 years. ${sums.join('. ')}.`;
+  return `Finished simulating 1,000 years. ${summaries.join('. ')}.`;
 }
 
-interface YearsProps extends InitialPlotData {
+interface YearlyDowntimeSimulationProps extends InitialPlotData {
   readonly titles: readonly string[];
   /** The URL of the simulator page for each cluster. */
   readonly scenarioUrls: readonly string[];
 }
 
 /** An interactive dot plot of 1,000 simulated years for each cluster. */
-export function YearlyDowntimeSimulation({ titles, scenarioUrls, ...first }: YearsProps): VNode {
-  const { shown, simulate, open, openLink, reset } = useSimulatedYears(first);
+export function YearlyDowntimeSimulation({
+  titles,
+  scenarioUrls,
+  ...initialData
+}: YearlyDowntimeSimulationProps): VNode {
+  const { plot, simulate, selectYear, openLink, reset } = useSimulatedYears(initialData);
   const linkError = useShareLink(ID, parseDowntimePlotLink, openLink);
-  const plotLink = formatDowntimePlotLink(shown);
+  const plotLink = formatDowntimePlotLink(plot);
   // The saved state is newer than a share link in the URL, so it is restored second.
   const save = useSavedPlot(plotLink, openLink);
-  const { conditions, rows, before, yearCount, chosen, opened } = shown;
+  const { conditions, rows, previousRows, yearCount, selectedDot, opened } = plot;
   const yearHeading = useRef<HTMLParagraphElement>(null);
   const showYear = (): void => {
     yearHeading.current?.focus({ preventScroll: true });
@@ -254,9 +258,9 @@ export function YearlyDowntimeSimulation({ titles, scenarioUrls, ...first }: Yea
           key={titles[index]}
           title={titles[index] ?? ''}
           row={row}
-          before={before[index]}
-          chosen={chosen?.cluster === index ? chosen : null}
-          open={(dot) => open({ ...dot, cluster: index })}
+          previousRow={previousRows[index]}
+          selectedDot={selectedDot?.cluster === index ? selectedDot : null}
+          onSelect={(dot) => selectYear({ ...dot, cluster: index })}
           maxMs={maxMs}
           showYear={showYear}
         />
@@ -265,7 +269,7 @@ export function YearlyDowntimeSimulation({ titles, scenarioUrls, ...first }: Yea
         headingRef={yearHeading}
         title={titles[opened.dot.cluster] ?? ''}
         year={opened}
-        isLoading={chosen !== null && !isSamePlotPosition(chosen, opened.dot)}
+        isLoading={selectedDot !== null && !isSamePlotPosition(selectedDot, opened.dot)}
         scenarioUrl={scenarioUrls[opened.dot.cluster] ?? ''}
         onLeave={save}
       />
@@ -273,7 +277,7 @@ export function YearlyDowntimeSimulation({ titles, scenarioUrls, ...first }: Yea
       {linkError}
       <WidgetControls reset={reset} link={() => `#${ID}=${plotLink}`} />
       <p class="visually-hidden" role="status">
-        {!isSimulating && before.length > 0 && resultsAnnouncement(titles, rows)}
+        {!isSimulating && previousRows.length > 0 && resultsAnnouncement(titles, rows)}
       </p>
     </section>
   );

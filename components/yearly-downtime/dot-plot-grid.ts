@@ -39,10 +39,10 @@ export const AVAILABILITY_NINES_COLUMN_RANGES = [
   },
 ] as const;
 
-/** A simulated year's position in the plot. `place` is its index from the column's bottom. */
+/** A simulated year's position in the plot. `indexInColumn` counts from the column's bottom. */
 export interface PlotDot {
   readonly column: number;
-  readonly place: number;
+  readonly indexInColumn: number;
 }
 
 /** The number of years in each column, from the left. Trailing empty columns may be omitted. */
@@ -50,15 +50,19 @@ export type ColumnHeights = readonly number[];
 
 /** Returns the plot position of the year at `rank`, with years sorted by increasing downtime. */
 export function dotAtSortedIndex(heights: ColumnHeights, rank: number): PlotDot {
-  let place = rank;
+  let indexInColumn = rank;
   let column = 0;
-  for (; place >= (heights[column] ?? Infinity); column += 1) place -= heights[column] ?? 0;
-  return { column, place };
+  for (; indexInColumn >= (heights[column] ?? Infinity); column += 1)
+    indexInColumn -= heights[column] ?? 0;
+  return { column, indexInColumn };
 }
 
 /** Returns the index of a dot's year, with years sorted by increasing downtime. */
-export function sortedIndexOfDot(heights: ColumnHeights, { column, place }: PlotDot): number {
-  return heights.slice(0, column).reduce((sum, height) => sum + height, place);
+export function sortedIndexOfDot(
+  heights: ColumnHeights,
+  { column, indexInColumn }: PlotDot,
+): number {
+  return heights.slice(0, column).reduce((sum, height) => sum + height, indexInColumn);
 }
 
 /** Returns the dot nearest to (x, y), given in column widths from the plot's lower left corner. */
@@ -69,5 +73,5 @@ export function nearestDot(heights: ColumnHeights, x: number, y: number): PlotDo
     .filter((one) => heights[one] !== 0)
     .sort((one, other) => distance(one) - distance(other));
   const highest = (heights[column] ?? 1) - 1;
-  return { column, place: Math.min(highest, Math.max(0, Math.floor(y))) };
+  return { column, indexInColumn: Math.min(highest, Math.max(0, Math.floor(y))) };
 }

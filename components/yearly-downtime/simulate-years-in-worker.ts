@@ -28,12 +28,12 @@ export type WorkerResponse =
   | { readonly rows: readonly ClusterPlotData[]; readonly yearCount: number };
 
 /** Yields to the event loop, so that a newer request can cancel the current one. */
-const pause = (): Promise<void> => new Promise((resolve) => setTimeout(resolve));
+const yieldToEventLoop = (): Promise<void> => new Promise((resolve) => setTimeout(resolve));
 
 export function createWorkerHandler(
-  respond: (answer: WorkerResponse) => void,
+  respond: (response: WorkerResponse) => void,
 ): (request: WorkerRequest) => Promise<void> {
-  let known: { readonly key: string; readonly history: SimulatedYears } | undefined;
+  let cached: { readonly key: string; readonly simulatedYears: SimulatedYears } | undefined;
   // Fault results are cached per scenario object, so the objects are reused between requests.
   const scenarios = new Map<string, Scenario>();
 
@@ -42,33 +42,39 @@ export function createWorkerHandler(
     scenarios.set(packed, scenario);
     return scenario;
   };
-  const historyFor = ({ clusters, conditions, columnEnds }: WorkerRequest): SimulatedYears => {
+  const simulatedYearsFor = ({
+    clusters,
+    conditions,
+    columnEnds,
+  }: WorkerRequest): SimulatedYears => {
     const key = JSON.stringify([clusters, conditions]);
-    if (known?.key !== key)
-      known = {
+    if (cached?.key !== key)
+      cached = {
         key,
-        history: new SimulatedYears(clusters.map(scenarioOf), conditions, columnEnds),
+        simulatedYears: new SimulatedYears(clusters.map(scenarioOf), conditions, columnEnds),
       };
-    return known.history;
+    return cached.simulatedYears;
   };
-  const respondWithYear = (opened: SelectedYear | null): void => {
-    if (opened) respond({ opened });
+  const respondWithYear = (year: SelectedYear | null): void => {
+    if (year) respond({ opened: year });
   };
 
   return async (request) => {
-    const history = historyFor(request);
-    if (request.dot) return respondWithYear(history.open(request.dot));
-    // Selecting a year also simulates years, so the loop ends only when it has reported all of them.
-    let reported = 0;
-    while (reported < YEARS_PER_PLOT && known?.history === history) {
-      const end = performance.now() + PROGRESS_INTERVAL_MS;
-      while (history.yearCount < YEARS_PER_PLOT && performance.now() < end)
-        history.simulateNextYear();
-      reported = history.yearCount;
-      respond({ rows: history.rows, yearCount: reported });
-      await pause();
+    const simulatedYears = simulatedYearsFor(request);
+    if (request.dot) return respondWithYear(simulatedYears.yearAt(request.dot));
+    // A request for one year can advance `simulatedYears.yearCount` between reports, so the loop
+    // tests the reported count.
+    let reportedCount = 0;
+    while (reportedCount < YEARS_PER_PLOT && cached?.simulatedYears === simulatedYears) {
+      const deadline = performance.now() + PROGRESS_INTERVAL_MS;
+      while (simulatedYears.yearCount < YEARS_PER_PLOT && performance.now() < deadline)
+        simulatedYears.simulateNextYear();
+      reportedCount = simulatedYears.yearCount;
+      respond({ rows: simulatedYears.rows, yearCount: reportedCount });
+      await yieldToEventLoop();
     }
-    if (known?.history === history) respondWithYear(history.openAboveAverageYear());
+    if (cached?.simulatedYears === simulatedYears)
+      respondWithYear(simulatedYears.aboveAverageYear());
     return undefined;
   };
 }

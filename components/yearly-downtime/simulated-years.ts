@@ -51,7 +51,7 @@ function heightsOf(
 }
 
 /** True if the fault affects a single point of failure that both servers depend on. */
-function isShared({ nodes, networks, arrays }: Scenario, kind: FaultKind): boolean {
+function isSharedFault({ nodes, networks, arrays }: Scenario, kind: FaultKind): boolean {
   if (nodes.length < 2) return false;
   if (kind === 'network')
     return networks.some(({ role, switches }) => role !== 'internal' && switches.length < 2);
@@ -61,7 +61,7 @@ function isShared({ nodes, networks, arrays }: Scenario, kind: FaultKind): boole
 
 const MAX_CAUSES = 5;
 
-const rounded = (value: number, digits: number): number => Number(value.toFixed(digits));
+const roundTo = (value: number, digits: number): number => Number(value.toFixed(digits));
 
 function causesOf(
   scenario: Scenario,
@@ -70,9 +70,9 @@ function causesOf(
   const causes = minutesByKind.map(([kind, minutes]) => ({
     name: FAILURE_RATES[kind].name,
     downtimeMs: Math.round(minutes * 60) * 1_000,
-    isShared: isShared(scenario, kind),
+    isShared: isSharedFault(scenario, kind),
   }));
-  // A single remaining cause needs no more space than a total does.
+  // Do not replace a single remaining cause with an "Other causes" row, which would save no space.
   if (causes.length <= MAX_CAUSES + 1) return causes;
   const others = causes.slice(MAX_CAUSES);
   const total = {
@@ -92,8 +92,8 @@ function plotDataOf(
   const averageMs = Math.round(minutesAYear * 60_000);
   return {
     heights: heightsOf(years, columnEnds),
-    availability: rounded(availability, 6),
-    interval: interval.map((end) => rounded(end, 6)),
+    availability: roundTo(availability, 6),
+    interval: interval.map((end) => roundTo(end, 6)),
     averageMs,
     medianMs,
     causes: causesOf(scenario, Object.entries(byKind) as [FaultKind, number][]),
@@ -110,7 +110,7 @@ export interface FaultDetails {
   /** The time of the fault, as a percentage of the year. */
   readonly at: number;
   readonly day: string;
-  readonly what: string;
+  readonly cause: string;
   readonly downtimeMs: Milliseconds;
   /** Null if the year's timeline does not label this fault with its downtime. */
   readonly labelAnchor: LabelAnchor | null;
@@ -141,8 +141,8 @@ function placeLabel(at: number): { readonly anchor: LabelAnchor; readonly left: 
 function faultsToLabel(faults: readonly Fault[]): ReadonlyMap<Fault, LabelAnchor> {
   const anchors = new Map<Fault, LabelAnchor>();
   const leftEdges: number[] = [];
-  const long = faults.filter(({ outageMs }) => outageMs >= MINUTE);
-  for (const fault of long.toSorted((one, other) => other.outageMs - one.outageMs)) {
+  const longOutages = faults.filter(({ outageMs }) => outageMs >= MINUTE);
+  for (const fault of longOutages.toSorted((one, other) => other.outageMs - one.outageMs)) {
     const { anchor, left } = placeLabel(percentOfYear(fault));
     if (leftEdges.some((other) => Math.abs(other - left) < LABEL_WIDTH_PERCENT)) continue;
     leftEdges.push(left);
@@ -161,20 +161,24 @@ function linkTo(plan: Plan, { run, atInRunMs }: Fault): string {
 }
 
 function summaryOf(faults: readonly Fault[]): string {
-  const long = faults.filter(({ outageMs }) => outageMs >= MINUTE);
-  const unnoticed = faults.filter(({ outageMs }) => outageMs === 0).length;
-  const short = faults.length - long.length - unnoticed;
-  const longMs = long.reduce((sum, { outageMs }) => sum + outageMs, 0);
+  const longOutages = faults.filter(({ outageMs }) => outageMs >= MINUTE);
+  const noOutageCount = faults.filter(({ outageMs }) => outageMs === 0).length;
+  const shortOutageCount = faults.length - longOutages.length - noOutageCount;
+  const longMs = longOutages.reduce((sum, { outageMs }) => sum + outageMs, 0);
   const parts = [
-    ...(unnoticed > 0 ? [`${unnoticed} caused no outage`] : []),
-    ...(short > 0
-      ? [`${short} caused ${short === 1 ? 'an outage' : 'outages'} of under a minute`]
+    ...(noOutageCount > 0 ? [`${noOutageCount} caused no outage`] : []),
+    ...(shortOutageCount > 0
+      ? [
+          `${shortOutageCount} caused ${shortOutageCount === 1 ? 'an outage' : 'outages'} of under a minute`,
+        ]
       : []),
-    ...(long.length > 0 ? [`${long.length} caused ${formatPlotDowntime(longMs)} of downtime`] : []),
+    ...(longOutages.length > 0
+      ? [`${longOutages.length} caused ${formatPlotDowntime(longMs)} of downtime`]
+      : []),
   ];
   if (parts.length === 0) return 'No failures.';
-  if (long.length === faults.length)
-    return `${describeCount(long.length, 'failure')} caused ${formatPlotDowntime(longMs)} of downtime.`;
+  if (longOutages.length === faults.length)
+    return `${describeCount(longOutages.length, 'failure')} caused ${formatPlotDowntime(longMs)} of downtime.`;
   return `Of ${describeCount(faults.length, 'failure')}, ${describeList(parts)}.`;
 }
 
@@ -189,7 +193,7 @@ function summarizeYear(scenario: Scenario, { number, faults }: SimulatedYear): Y
       return {
         at: percentOfYear(fault),
         day: `${day.getUTCDate()} ${MONTHS[day.getUTCMonth()]}`,
-        what: FAILURE_RATES[fault.kind].name,
+        cause: FAILURE_RATES[fault.kind].name,
         downtimeMs: fault.outageMs,
         labelAnchor: labelledFaults.get(fault) ?? null,
         link: linkTo(plan, fault),
@@ -270,28 +274,30 @@ export class SimulatedYears {
   }
 
   /** Returns the details of the year plotted at `dot`, simulating more years if necessary. */
-  open(dot: YearPlotPosition): SelectedYear | null {
-    const { cluster, column, place } = dot;
+  yearAt(dot: YearPlotPosition): SelectedYear | null {
+    const { cluster, column, indexInColumn } = dot;
     const isInColumn = ({ downtimeMs }: SimulatedYear): boolean =>
       this.#columnOf(downtimeMs) === column;
-    const found = (this.#years[cluster] ?? []).filter(isInColumn);
-    while (found.length <= place) {
+    const yearsInColumn = (this.#years[cluster] ?? []).filter(isInColumn);
+    while (yearsInColumn.length <= indexInColumn) {
       const year = this.#simulateNextYear(cluster);
       if (!year) return null;
-      if (isInColumn(year)) found.push(year);
+      if (isInColumn(year)) yearsInColumn.push(year);
     }
-    const [scenario, year] = [this.#scenarios[cluster], found[place]];
+    const [scenario, year] = [this.#scenarios[cluster], yearsInColumn[indexInColumn]];
     return scenario && year ? { dot, ...summarizeYear(scenario, year) } : null;
   }
 
   /** Returns the year to show initially: one with above-average downtime in the second cluster. */
-  openAboveAverageYear(): SelectedYear | null {
+  aboveAverageYear(): SelectedYear | null {
     const cluster = Math.min(1, this.#scenarios.length - 1);
-    const average = this.#columnOf(this.rows[cluster]?.averageMs ?? 0);
+    const averageColumn = this.#columnOf(this.rows[cluster]?.averageMs ?? 0);
     const columns = (this.#years[cluster] ?? []).map(({ downtimeMs }) =>
       this.#columnOf(downtimeMs),
     );
-    const worse = columns.find((column) => column > average) ?? columns[0];
-    return worse === undefined ? null : this.open({ cluster, column: worse, place: 0 });
+    const aboveAverageColumn = columns.find((column) => column > averageColumn) ?? columns[0];
+    return aboveAverageColumn === undefined
+      ? null
+      : this.yearAt({ cluster, column: aboveAverageColumn, indexInColumn: 0 });
   }
 }

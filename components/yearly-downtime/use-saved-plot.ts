@@ -17,8 +17,8 @@ export function useSavedPlot(
   const previous = useRef(link);
   const restore = useRef(open);
   useEffect(() => {
-    const years = readFromHistory('years');
-    const saved = typeof years === 'string' && parseDowntimePlotLink(years);
+    const savedLink = readFromHistory('years');
+    const saved = typeof savedLink === 'string' && parseDowntimePlotLink(savedLink);
     if (saved) restore.current(saved);
   }, []);
   useEffect(() => {

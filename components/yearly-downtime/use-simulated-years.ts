@@ -24,12 +24,12 @@ interface PlotState extends InitialPlotData {
   /** The number of years simulated so far. */
   readonly yearCount: number;
   /** The results of the previous simulation. */
-  readonly before: readonly ClusterPlotData[];
+  readonly previousRows: readonly ClusterPlotData[];
   /** The plot position of the year that the reader selected, whose details may still be loading. */
-  readonly chosen: YearPlotPosition | null;
+  readonly selectedDot: YearPlotPosition | null;
 }
 
-function startWorker(onResponse: (answer: WorkerResponse) => void): Worker {
+function startWorker(onResponse: (response: WorkerResponse) => void): Worker {
   // The bundler recognises a web worker only if it is created with this exact expression.
   const worker = new Worker(new URL('./years.worker.ts', import.meta.url), { type: 'module' });
   worker.addEventListener('message', ({ data }: MessageEvent<WorkerResponse>) => onResponse(data));
@@ -37,85 +37,89 @@ function startWorker(onResponse: (answer: WorkerResponse) => void): Worker {
 }
 
 export const isSamePlotPosition = (one: YearPlotPosition, other: YearPlotPosition): boolean =>
-  one.cluster === other.cluster && one.column === other.column && one.place === other.place;
+  one.cluster === other.cluster &&
+  one.column === other.column &&
+  one.indexInColumn === other.indexInColumn;
 
 /** Applies a response from the worker. A year that the reader has selected stays selected. */
 function withResponse(state: PlotState, response: WorkerResponse): PlotState {
-  const { chosen } = state;
+  const { selectedDot } = state;
   if ('opened' in response) {
     const { dot } = response.opened;
-    return !chosen || isSamePlotPosition(chosen, dot)
-      ? { ...state, ...response, chosen: dot }
+    return !selectedDot || isSamePlotPosition(selectedDot, dot)
+      ? { ...state, ...response, selectedDot: dot }
       : state;
   }
   // A share link can select a dot that the finished plot does not have.
   const isMissing =
-    chosen !== null &&
+    selectedDot !== null &&
     response.yearCount === YEARS_PER_PLOT &&
-    (response.rows[chosen.cluster]?.heights[chosen.column] ?? 0) <= chosen.place;
-  return { ...state, ...response, chosen: isMissing ? null : chosen };
+    (response.rows[selectedDot.cluster]?.heights[selectedDot.column] ?? 0) <=
+      selectedDot.indexInColumn;
+  return { ...state, ...response, selectedDot: isMissing ? null : selectedDot };
 }
 
 interface YearsPlot {
-  readonly shown: PlotState;
+  readonly plot: PlotState;
   /** Simulates another 1,000 years. Changed settings restart the simulation from year 1. */
   readonly simulate: (operatingConditions: CrashRateAndRepairTime) => void;
   /** Selects a year. */
-  readonly open: (dot: YearPlotPosition) => void;
+  readonly selectYear: (dot: YearPlotPosition) => void;
   readonly openLink: (shared: DowntimePlotLinkState) => void;
   readonly reset: () => void;
 }
 
 /** Holds the plot's state. Further years are simulated in a worker, which starts on first use. */
-export function useSimulatedYears(first: InitialPlotData): YearsPlot {
+export function useSimulatedYears(initialData: InitialPlotData): YearsPlot {
   const initial: PlotState = {
-    ...first,
+    ...initialData,
     yearCount: YEARS_PER_PLOT,
-    before: [],
-    chosen: first.opened.dot,
+    previousRows: [],
+    selectedDot: initialData.opened.dot,
   };
-  const [shown, setShown] = useState(initial);
+  const [plot, setPlot] = useState(initial);
   const worker = useRef<Worker>();
   useEffect(() => () => worker.current?.terminate(), []);
 
   const onResponse = (response: WorkerResponse): void => {
     // With reduced motion, partial results are skipped so that the dots do not animate.
     const isPartial = 'yearCount' in response && response.yearCount < YEARS_PER_PLOT;
-    if (!isPartial || !prefersReducedMotion()) setShown((now) => withResponse(now, response));
+    if (!isPartial || !prefersReducedMotion())
+      setPlot((current) => withResponse(current, response));
   };
   const request = (conditions: YearSimulationInputs, dot: YearPlotPosition | null): void => {
     worker.current ??= startWorker(onResponse);
     worker.current.postMessage({
-      clusters: first.clusters,
+      clusters: initialData.clusters,
       conditions,
       columnEnds: COLUMN_BOUNDARIES,
       dot,
     } satisfies WorkerRequest);
   };
   return {
-    shown,
+    plot,
     simulate: (operatingConditions: CrashRateAndRepairTime): void => {
-      const { conditions, rows, yearCount } = shown;
-      const isSame = operatingConditions === conditions.operatingConditions;
-      const from = isSame ? conditions.from + YEARS_PER_PLOT : 0;
+      const { conditions, rows, yearCount } = plot;
+      const hasSameSettings = operatingConditions === conditions.operatingConditions;
+      const from = hasSameSettings ? conditions.from + YEARS_PER_PLOT : 0;
       const next = { ...conditions, operatingConditions, from };
-      const before = yearCount === YEARS_PER_PLOT ? rows : shown.before;
-      setShown({ ...shown, conditions: next, before, yearCount: 0, chosen: null });
+      const previousRows = yearCount === YEARS_PER_PLOT ? rows : plot.previousRows;
+      setPlot({ ...plot, conditions: next, previousRows, yearCount: 0, selectedDot: null });
       request(next, null);
     },
-    open: (dot: YearPlotPosition): void => {
-      setShown({ ...shown, chosen: dot });
-      request(shown.conditions, dot);
+    selectYear: (dot: YearPlotPosition): void => {
+      setPlot({ ...plot, selectedDot: dot });
+      request(plot.conditions, dot);
     },
-    openLink: ({ conditions, chosen }: DowntimePlotLinkState): void => {
-      setShown({ ...shown, conditions, before: [], yearCount: 0, chosen });
+    openLink: ({ conditions, selectedDot }: DowntimePlotLinkState): void => {
+      setPlot({ ...plot, conditions, previousRows: [], yearCount: 0, selectedDot });
       request(conditions, null);
-      if (chosen) request(conditions, chosen);
+      if (selectedDot) request(conditions, selectedDot);
     },
     reset: (): void => {
       worker.current?.terminate();
       worker.current = undefined;
-      setShown(initial);
+      setPlot(initial);
     },
   };
 }

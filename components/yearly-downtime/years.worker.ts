@@ -2,6 +2,6 @@
 import { createWorkerHandler } from './simulate-years-in-worker.ts';
 import type { WorkerRequest } from './simulate-years-in-worker.ts';
 
-const answer = createWorkerHandler((found) => postMessage(found));
+const handleRequest = createWorkerHandler((response) => postMessage(response));
 
-addEventListener('message', ({ data }: MessageEvent<WorkerRequest>) => void answer(data));
+addEventListener('message', ({ data }: MessageEvent<WorkerRequest>) => void handleRequest(data));

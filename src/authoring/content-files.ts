@@ -16,10 +16,10 @@ const BYTE_ORDER_MARKS: readonly (readonly [encoding: string, first: number, sec
  * so it is reported as a problem instead of being guessed.
  */
 export function decodeText(bytes: Uint8Array): Decoded {
-  const marked = BYTE_ORDER_MARKS.find(([, ...mark]) =>
+  const byteOrderMark = BYTE_ORDER_MARKS.find(([, ...mark]) =>
     mark.every((byte, index) => bytes[index] === byte),
   );
-  if (marked) return new TextDecoder(marked[0]).decode(bytes);
+  if (byteOrderMark) return new TextDecoder(byteOrderMark[0]).decode(bytes);
   if (bytes.includes(0)) {
     const message =
       'this file cannot be read as text (it is binary, or it is UTF-16 without a byte order mark); save it as UTF-8';
@@ -27,10 +27,10 @@ export function decodeText(bytes: Uint8Array): Decoded {
   }
   const text = new TextDecoder().decode(bytes);
   if (isUtf8(bytes)) return text;
-  const before = text.slice(0, text.indexOf('\uFFFD')).split('\n');
+  const linesBefore = text.slice(0, text.indexOf('\uFFFD')).split('\n');
   const message =
     'this file is not valid UTF-8 and is probably Windows-1252 ("ANSI"); save it as UTF-8';
-  return { line: before.length, column: (before.at(-1) ?? '').length + 1, message };
+  return { line: linesBefore.length, column: (linesBefore.at(-1) ?? '').length + 1, message };
 }
 
 export interface SourceFile {
@@ -58,8 +58,8 @@ function findProjectRoot(folder: string): string | undefined {
 
 /** Finds the project root by searching upwards, because a build may bundle this module elsewhere. */
 export function locateProjectContent(): ContentFolder {
-  const here: string | undefined = import.meta.dirname;
-  const root = (here && findProjectRoot(here)) ?? findProjectRoot(process.cwd());
+  const moduleFolder: string | undefined = import.meta.dirname;
+  const root = (moduleFolder && findProjectRoot(moduleFolder)) ?? findProjectRoot(process.cwd());
   if (root === undefined)
     throw new Error(
       `Cannot find ${ROOT_MARKER} in ${process.cwd()} or its parent folders. Run the command from the project folder.`,
@@ -88,8 +88,8 @@ export function listFolder(folder: string): string[] {
 export function findPathIgnoringUnicodeForm(root: string, path: string): string | undefined {
   if (existsSync(join(root, path))) return path;
   const name = normalizeUnicode(posix.basename(path));
-  const hasOneSpelling = normalizeUnicode(path) === path.normalize('NFD');
-  const folder = hasOneSpelling
+  const hasOneUnicodeForm = normalizeUnicode(path) === path.normalize('NFD');
+  const folder = hasOneUnicodeForm
     ? undefined
     : findPathIgnoringUnicodeForm(root, posix.dirname(path));
   if (folder === undefined) return undefined;

@@ -7,10 +7,10 @@ const DAY = new RegExp(`^(\\d{4})([-/])(\\d{1,2})\\2(\\d{1,2})(?:${TIME.source})
  */
 export function parseDay(text: string): string | undefined {
   const [, year = '', , month = '', day = ''] = DAY.exec(text.trim()) ?? [];
-  const written = `${year}-${month.padStart(2, '0')}-${day.padStart(2, '0')}`;
-  const date = new Date(`${written}T00:00:00Z`);
-  const isValidDate = !Number.isNaN(date.getTime()) && date.toISOString().startsWith(written);
-  return year !== '' && isValidDate ? written : undefined;
+  const isoDate = `${year}-${month.padStart(2, '0')}-${day.padStart(2, '0')}`;
+  const date = new Date(`${isoDate}T00:00:00Z`);
+  const isValidDate = !Number.isNaN(date.getTime()) && date.toISOString().startsWith(isoDate);
+  return year !== '' && isValidDate ? isoDate : undefined;
 }
 
 /** Returns the local date, such as 2026-12-01. */

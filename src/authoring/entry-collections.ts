@@ -13,12 +13,12 @@ interface EntryCollection<Data> {
   /** The main front matter keys, listed in the error message if the front matter is missing. */
   readonly expectedKeys: string;
   readonly schema: v.GenericSchema<unknown, Data>;
-  readonly text: readonly [what: string, wanted: string];
+  readonly bodyDescription: readonly [what: string, wanted: string];
   /** Runs additional checks on an entry. `location` is the start of the body text. */
   readonly check: (
     frontMatter: ValidatedYaml<Data>,
     text: string,
-    place: SourceLocation,
+    location: SourceLocation,
   ) => readonly Problem[];
 }
 
@@ -31,41 +31,50 @@ interface Entry<Data> {
 
 const MAX_TEXT_LENGTH = 420;
 
-function bodyTextErrors(text: string, [what, wanted]: EntryCollection<unknown>['text']): string[] {
-  if (text === '') return [`the ${what} is missing; write ${wanted} below the front matter`];
-  const isMarkedUp = /[*_`<>{}[\]]/.test(text);
+function bodyTextErrors(
+  text: string,
+  [noun, expectedLength]: EntryCollection<unknown>['bodyDescription'],
+): string[] {
+  if (text === '')
+    return [`the ${noun} is missing; write ${expectedLength} below the front matter`];
+  const hasMarkup = /[*_`<>{}[\]]/.test(text);
   return [
-    ...(isMarkedUp ? [`the ${what} must be plain text; remove the markup`] : []),
+    ...(hasMarkup ? [`the ${noun} must be plain text; remove the markup`] : []),
     ...(text.length > MAX_TEXT_LENGTH
-      ? [`the ${what} has ${text.length} characters; shorten it to ${MAX_TEXT_LENGTH} or fewer`]
+      ? [`the ${noun} has ${text.length} characters; shorten it to ${MAX_TEXT_LENGTH} or fewer`]
       : []),
   ];
 }
 
 export function readCollectionEntries<Data>(
   content: ContentFolder,
-  kind: EntryCollection<Data>,
+  collection: EntryCollection<Data>,
 ): { readonly entries: readonly Entry<Data>[]; readonly problems: readonly Problem[] } {
   const problems: Problem[] = [];
-  const entries = listBaseNames(content, kind.folder, '.md').flatMap((slug): Entry<Data>[] => {
-    const file = readContentFile(content, `${kind.folder}/${slug}.md`);
-    if (!file) return [];
-    const parsed = readFrontMatter(file, kind.expectedKeys);
-    if (!parsed.tree) {
-      problems.push(...parsed.problems);
-      return [];
-    }
-    const frontMatter = validateYaml(parsed, kind.schema);
-    const body = stripFrontMatter(file.text);
-    const text = body.replaceAll(/\s+/g, ' ').trim();
-    const before = body.split('\n').findIndex((line) => line.trim() !== '');
-    const place = { ...parsed.location, line: Math.max(0, before) + 1 };
-    problems.push(
-      ...frontMatter.problems,
-      ...kind.check(frontMatter, text, place),
-      ...bodyTextErrors(text, kind.text).map((message) => ({ ...place, message })),
-    );
-    return frontMatter.completeData ? [{ slug, data: frontMatter.completeData, text }] : [];
-  });
+  const entries = listBaseNames(content, collection.folder, '.md').flatMap(
+    (slug): Entry<Data>[] => {
+      const file = readContentFile(content, `${collection.folder}/${slug}.md`);
+      if (!file) return [];
+      const parsed = readFrontMatter(file, collection.expectedKeys);
+      if (!parsed.tree) {
+        problems.push(...parsed.problems);
+        return [];
+      }
+      const frontMatter = validateYaml(parsed, collection.schema);
+      const body = stripFrontMatter(file.text);
+      const text = body.replaceAll(/\s+/g, ' ').trim();
+      const firstTextLineIndex = body.split('\n').findIndex((line) => line.trim() !== '');
+      const location = { ...parsed.location, line: Math.max(0, firstTextLineIndex) + 1 };
+      problems.push(
+        ...frontMatter.problems,
+        ...collection.check(frontMatter, text, location),
+        ...bodyTextErrors(text, collection.bodyDescription).map((message) => ({
+          ...location,
+          message,
+        })),
+      );
+      return frontMatter.completeData ? [{ slug, data: frontMatter.completeData, text }] : [];
+    },
+  );
   return { entries, problems };
 }

@@ -49,10 +49,10 @@ const checkStateAt: ExpectationCheck = ({ at, service, owner, ...rest }, { execu
   const { plan } = execution.run;
   const world = worldAt(execution, from + at);
   const when = `${formatDuration(at)} after the first action`;
-  const compare = (what: string, expected: string | undefined, found: string) =>
+  const compare = (name: string, expected: string | undefined, found: string) =>
     expected === undefined
       ? []
-      : [{ holds: expected === found, expected: `${what} ${expected} ${when}`, found }];
+      : [{ holds: expected === found, expected: `${name} ${expected} ${when}`, found }];
   const state = new Map(Object.entries(runSnapshotAt(execution, from + at)));
   return [
     ...Object.entries(rest).flatMap(([name, value]) =>
@@ -65,17 +65,21 @@ const checkStateAt: ExpectationCheck = ({ at, service, owner, ...rest }, { execu
   ];
 };
 
-const outage: ExpectationCheck = ({ outage: expected }, { execution, until }) => {
+const checkOutage: ExpectationCheck = ({ outage: expected }, { execution, until }) => {
   if (!expected) return [];
   const { downtimeMs } = outcomeOf(execution, until);
   const found = formatDuration(downtimeMs);
-  const bound = (limit: number | undefined, words: string, holds: (limit: number) => boolean) =>
+  const checkBound = (
+    limit: number | undefined,
+    comparison: string,
+    holds: (limit: number) => boolean,
+  ) =>
     limit === undefined
       ? []
-      : [{ holds: holds(limit), expected: `outage ${words} ${formatDuration(limit)}`, found }];
+      : [{ holds: holds(limit), expected: `outage ${comparison} ${formatDuration(limit)}`, found }];
   return [
-    ...bound(expected.atLeast, 'at least', (limit) => downtimeMs >= limit),
-    ...bound(expected.atMost, 'at most', (limit) => downtimeMs <= limit),
+    ...checkBound(expected.atLeast, 'at least', (limit) => downtimeMs >= limit),
+    ...checkBound(expected.atMost, 'at most', (limit) => downtimeMs <= limit),
   ];
 };
 
@@ -86,36 +90,41 @@ const checkMessagesLost: ExpectationCheck = ({ messagesLost }, { execution, unti
   return [{ holds: found === messagesLost, expected, found: String(found) }];
 };
 
-const never: ExpectationCheck = ({ never: what }, { execution, from, until }) => {
-  if (what === undefined) return [];
-  const first = firstSplitBrainAt(execution, until);
+const checkNoSplitBrain: ExpectationCheck = (
+  { never: forbiddenState },
+  { execution, from, until },
+) => {
+  if (forbiddenState === undefined) return [];
+  const splitBrainAt = firstSplitBrainAt(execution, until);
   const found =
-    first === undefined
+    splitBrainAt === undefined
       ? 'never'
-      : `two owners ${formatDuration(Math.max(0, first - from))} after the first action`;
-  return [{ holds: first === undefined, expected: 'never two owners', found }];
+      : `two owners ${formatDuration(Math.max(0, splitBrainAt - from))} after the first action`;
+  return [{ holds: splitBrainAt === undefined, expected: 'never two owners', found }];
 };
 
 /**
  * Checks a scripted run against the expected results in its scenario file. Downtime and lost
  * messages are counted until the run ends or the last expectation is due, whichever is later.
  */
-export function checkExpectations(execution: Execution, attempt: Try): ExpectationResult[] {
+export function checkExpectations(execution: Execution, scriptedRun: Try): ExpectationResult[] {
   const from = execution.run.actions[0]?.at ?? execution.run.plan.scenario.start;
-  const asked = attempt.expect.map(({ at }) => from + (at ?? 0));
-  const run = { execution, from, until: Math.max(endOf(execution), ...asked) };
-  return attempt.expect.flatMap((expected) =>
-    [checkStateAt, outage, checkMessagesLost, never].flatMap((measure) => measure(expected, run)),
+  const checkTimes = scriptedRun.expect.map(({ at }) => from + (at ?? 0));
+  const run = { execution, from, until: Math.max(endOf(execution), ...checkTimes) };
+  return scriptedRun.expect.flatMap((expected) =>
+    [checkStateAt, checkOutage, checkMessagesLost, checkNoSplitBrain].flatMap((check) =>
+      check(expected, run),
+    ),
   );
 }
 
 /** Returns a message for each expectation of a scripted run that fails. */
 export function describeFailedExpectations(
   plan: Plan,
-  attempt: Try,
-  execution: Execution = runTry(plan, attempt),
+  scriptedRun: Try,
+  execution: Execution = runTry(plan, scriptedRun),
 ): string[] {
-  return checkExpectations(execution, attempt)
+  return checkExpectations(execution, scriptedRun)
     .filter(({ holds }) => !holds)
     .map(({ expected, found }) => `expected ${expected}, but the result was ${found}`);
 }

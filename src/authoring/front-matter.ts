@@ -5,7 +5,7 @@ import { startOfFile } from './yaml/tree.ts';
 
 const FRONT_MATTER = /^---[^\S\r\n]*\r?\n([\s\S]*?)^---[^\S\r\n]*(?=\r?\n|$)/m;
 
-const blank = (text: string): string => text.replace(/[^\n]/g, '');
+const keepOnlyNewlines = (text: string): string => text.replace(/[^\n]/g, '');
 
 function matchFrontMatter(text: string): RegExpExecArray | null {
   const match = text.startsWith('---') ? FRONT_MATTER.exec(text) : null;
@@ -14,8 +14,8 @@ function matchFrontMatter(text: string): RegExpExecArray | null {
 
 /** Replaces the front matter with blank lines, so that line numbers are preserved. */
 export function stripFrontMatter(text: string): string {
-  const [whole = ''] = matchFrontMatter(text) ?? [];
-  return blank(whole) + text.slice(whole.length);
+  const [frontMatter = ''] = matchFrontMatter(text) ?? [];
+  return keepOnlyNewlines(frontMatter) + text.slice(frontMatter.length);
 }
 
 /** Returns the YAML of the front matter with its line numbers preserved, if there is any. */

@@ -11,47 +11,53 @@ interface NamingRule {
   readonly isValidPath: (path: string) => boolean;
 }
 
-const inMarkdown = (path: string): boolean => /^[^/]+\.md$/.test(path);
-const inYaml = (path: string): boolean => /^[^/]+\.ya?ml$/.test(path);
+const isMarkdownFileName = (path: string): boolean => /^[^/]+\.md$/.test(path);
+const isYamlFileName = (path: string): boolean => /^[^/]+\.ya?ml$/.test(path);
 
 /** Matches files that were probably meant as articles. Other files, such as images, are allowed. */
-const LIKE_ARTICLE = /\.(?:mdx?|markdown)(?:\.txt)?$|^[^/]+\.(?:docx?|html?|odt|rtf|txt)$/i;
+const ARTICLE_LIKE_PATH = /\.(?:mdx?|markdown)(?:\.txt)?$|^[^/]+\.(?:docx?|html?|odt|rtf|txt)$/i;
 
 const FOLDER_RULES: ReadonlyMap<string, NamingRule> = new Map([
   [
     'articles',
     {
       namingAdvice: 'an article must be saved as name.md, name.mdx or name/index.md',
-      isValidPath: (path) => slugOfPath(path) !== undefined || !LIKE_ARTICLE.test(path),
+      isValidPath: (path) => slugOfPath(path) !== undefined || !ARTICLE_LIKE_PATH.test(path),
     },
   ],
   [
     'glossary',
     {
       namingAdvice: 'a glossary entry must be saved as content/glossary/name.md',
-      isValidPath: inMarkdown,
+      isValidPath: isMarkdownFileName,
     },
   ],
   [
     'products',
-    { namingAdvice: 'a product must be saved as content/products/name.yaml', isValidPath: inYaml },
+    {
+      namingAdvice: 'a product must be saved as content/products/name.yaml',
+      isValidPath: isYamlFileName,
+    },
   ],
   [
     'scenarios',
     {
       namingAdvice: 'a scenario must be saved as content/scenarios/name.yaml',
-      isValidPath: inYaml,
+      isValidPath: isYamlFileName,
     },
   ],
   [
     'series',
-    { namingAdvice: 'a series must be saved as content/series/name.yaml', isValidPath: inYaml },
+    {
+      namingAdvice: 'a series must be saved as content/series/name.yaml',
+      isValidPath: isYamlFileName,
+    },
   ],
   [
     'symptoms',
     {
       namingAdvice: 'a symptom must be saved as content/symptoms/name.md',
-      isValidPath: inMarkdown,
+      isValidPath: isMarkdownFileName,
     },
   ],
 ]);
@@ -70,13 +76,13 @@ function adviceFor(path: string): string | undefined {
 
 /** Returns a warning if the file is ignored in favour of a duplicate, as `a.yml` is for `a.yaml`. */
 function explainShadowedFile(content: ContentFolder, file: string): string | undefined {
-  const read = findContentFile(content, normalizeUnicode(file).replace(/\.yml$/, '.yaml'));
-  if (read === undefined || read === file) return undefined;
-  const isSame = normalizeUnicode(read) === normalizeUnicode(file);
-  const other = isSame
+  const usedFile = findContentFile(content, normalizeUnicode(file).replace(/\.yml$/, '.yaml'));
+  if (usedFile === undefined || usedFile === file) return undefined;
+  const hasSameName = normalizeUnicode(usedFile) === normalizeUnicode(file);
+  const usedFileDescription = hasSameName
     ? 'a file with the same name but differently encoded accents'
-    : posix.basename(read);
-  return `this file is ignored because ${other} is used instead; keep only one of them`;
+    : posix.basename(usedFile);
+  return `this file is ignored because ${usedFileDescription} is used instead; keep only one of them`;
 }
 
 /** Reports files that look like content but are ignored because of their name or location. */
@@ -86,18 +92,18 @@ export function ignoredFileProblems(content: ContentFolder): Problem[] {
   const unknownFolders = new Set<string>();
   return listFilesRecursively(content, 'content').flatMap((path): Problem[] => {
     const file = `content/${path}`;
-    const [, folder, below = path] = /^([^/]+)\/(.+)$/.exec(path) ?? [];
+    const [, folder, pathInFolder = path] = /^([^/]+)\/(.+)$/.exec(path) ?? [];
     const rule = folder === undefined ? TOP_LEVEL_RULE : FOLDER_RULES.get(folder);
-    if (rule?.isValidPath(below)) {
+    if (rule?.isValidPath(pathInFolder)) {
       const message = folder === 'articles' ? undefined : explainShadowedFile(content, file);
       return message === undefined ? [] : [{ ...startOfFile(file), message, isWarning: true }];
     }
     if (!isFile(file)) return [];
     if (rule) {
-      const advice = adviceFor(below);
+      const advice = adviceFor(pathInFolder);
       const message = `${rule.namingAdvice}; ${advice ?? 'this file is ignored'}`;
       // Stray files only cause a warning, but a misplaced article is an error.
-      const isWarning = folder !== 'articles' || !/\.mdx?$/.test(below);
+      const isWarning = folder !== 'articles' || !/\.mdx?$/.test(pathInFolder);
       return [{ ...startOfFile(file), message, isWarning }];
     }
     if (folder === undefined || unknownFolders.has(folder)) return [];

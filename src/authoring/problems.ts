@@ -11,7 +11,7 @@ export interface Problem {
   readonly message: string;
   /** True for a warning, which does not stop the build. */
   readonly isWarning?: boolean;
-  /** True for a warning about a broken link, which the importer repairs as it does an error. */
+  /** True for a warning about a broken link. The importer repairs these as well as link errors. */
   readonly isBrokenLink?: boolean;
 }
 
@@ -22,25 +22,25 @@ export function formatProblem({ file, line, column, message, isWarning }: Proble
 
 /** Reports a name that is not in `names`, and suggests the closest match. */
 export function unknownNameProblems(
-  place: SourceLocation,
+  location: SourceLocation,
   name: string | undefined,
-  what: string,
+  noun: string,
   names: readonly string[],
 ): Problem[] {
   if (name === undefined || names.includes(name)) return [];
-  return [{ ...place, message: `there is no ${what} "${name}"; ${didYouMean(name, names)}` }];
+  return [{ ...location, message: `there is no ${noun} "${name}"; ${didYouMean(name, names)}` }];
 }
 
-/** Calls `read` and returns the message of any `kind` error it throws. Rethrows other errors. */
+/** Calls `operation` and returns the message of any `errorClass` it throws. Rethrows the rest. */
 export function catchErrorMessage(
-  read: () => unknown,
-  kind: new (...parts: never) => Error,
+  operation: () => unknown,
+  errorClass: new (...args: never) => Error,
 ): string | undefined {
   try {
-    read();
+    operation();
     return undefined;
   } catch (error) {
-    if (error instanceof kind) return error.message;
+    if (error instanceof errorClass) return error.message;
     throw error;
   }
 }

@@ -26,7 +26,7 @@ import {
   sourcesSchema,
 } from './yaml/value-schemas.ts';
 
-const advice = optional(shortTextSchema(240));
+const adviceSchema = optional(shortTextSchema(240));
 
 /** The schema of a symptom's front matter, with a description of each key for authors. */
 const SYMPTOM_SCHEMA = strictMappingSchema('a symptom', {
@@ -40,11 +40,11 @@ const SYMPTOM_SCHEMA = strictMappingSchema('a symptom', {
     'Additional search terms for the symptom',
   ],
   check: [
-    advice,
+    adviceSchema,
     'A question or command that confirms the cause of the symptom and rules out other causes',
   ],
-  now: [advice, 'The steps that an administrator should take immediately'],
-  later: [advice, 'The change that prevents the problem from happening again'],
+  now: [adviceSchema, 'The steps that an administrator should take immediately'],
+  later: [adviceSchema, 'The change that prevents the problem from happening again'],
   scenario: [
     nonEmptyTextSchema,
     'The name of the scenario that reproduces the symptom. The scenario must appear in an article',
@@ -81,9 +81,9 @@ export function readSymptoms(
     folder: 'content/symptoms',
     expectedKeys: 'symptom, scenario, do …',
     schema: SYMPTOM_SCHEMA,
-    text: ['explanation', 'one to three sentences'],
+    bodyDescription: ['explanation', 'one to three sentences'],
     check({ data, locationOf }, explanation) {
-      const { scenario, do: actions, sources: named } = data;
+      const { scenario, do: actions, sources } = data;
       const plan = plans.get(scenario ?? '');
       return [
         ...unknownNameProblems(locationOf(['scenario']), scenario, 'scenario', ids),
@@ -92,7 +92,7 @@ export function readSymptoms(
             plan && catchErrorMessage(() => parseTimedActionWithHints(plan, action), ActionError);
           return message === undefined ? [] : [{ ...locationOf(['do', index]), message }];
         }),
-        ...(named?.length === 0 && !/assum/i.test(explanation)
+        ...(sources?.length === 0 && !/assum/i.test(explanation)
           ? [{ ...locationOf([]), message: NO_SOURCES_MESSAGE }]
           : []),
       ];

@@ -27,59 +27,59 @@ export class ClusterStateTracker {
   readonly #failureCountPeriodMs: Milliseconds;
   /** The last state in which the cluster's failure counters were zero. Cache misses start here. */
   #origin: SteadyState;
-  #done: PerformedAction[] = [];
-  #before = 0;
+  #actionsSinceOrigin: PerformedAction[] = [];
+  #changeCountAtOrigin = 0;
 
-  constructor({ first, failureCountPeriodMs }: SteadyStateCache) {
+  constructor({ initialState, failureCountPeriodMs }: SteadyStateCache) {
     this.#failureCountPeriodMs = failureCountPeriodMs;
-    this.state = this.#origin = first;
+    this.state = this.#origin = initialState;
   }
 
   /** Performs an action. Returns false if it is refused. */
-  do(labelledAction: LabelledAction, at: Milliseconds): boolean {
-    if (at >= this.steadyAt + this.#failureCountPeriodMs) this.#forget();
-    const isDone =
+  perform(labelledAction: LabelledAction, at: Milliseconds): boolean {
+    if (at >= this.steadyAt + this.#failureCountPeriodMs) this.#resetOrigin();
+    const isAccepted =
       this.#performFromCache(labelledAction, at) ?? this.#performUncached(labelledAction, at);
-    if (isDone) this.#done.push({ labelledAction, at });
-    return isDone;
+    if (isAccepted) this.#actionsSinceOrigin.push({ labelledAction, at });
+    return isAccepted;
   }
 
-  #forget(): void {
+  #resetOrigin(): void {
     this.#origin = this.state;
-    this.#done = [];
-    this.#before = this.changes.length;
+    this.#actionsSinceOrigin = [];
+    this.#changeCountAtOrigin = this.changes.length;
   }
 
   /** Performs an action using cached transitions. Returns null on a cache miss. */
   #performFromCache(labelledAction: LabelledAction, at: Milliseconds): boolean | null {
     if (at < this.steadyAt) return null;
-    const kept = this.state.after(labelledAction, timeSlotOf(at));
-    if (!kept) return false;
-    if (kept.dependsOnFailureCounts && this.#done.length > 0) return null;
-    for (const change of kept.changes)
+    const transition = this.state.transitionFor(labelledAction, timeSlotOf(at));
+    if (!transition) return false;
+    if (transition.dependsOnFailureCounts && this.#actionsSinceOrigin.length > 0) return null;
+    for (const change of transition.changes)
       this.changes.push({ at: at + change.at, isOnline: change.isOnline });
-    this.state = kept.next;
-    this.steadyAt = at + kept.takesMs;
+    this.state = transition.next;
+    this.steadyAt = at + transition.durationMs;
     return true;
   }
 
   #performUncached(labelledAction: LabelledAction, at: Milliseconds): boolean {
-    const { incrementalRun: rest, minute } = this.#origin.rest;
-    const incrementalRun = rest.copy();
-    const first = this.#done[0]?.at ?? at;
-    const shift = minute - (first - (first % MS_PER_MINUTE));
-    const { length } = incrementalRun.occurrences;
-    for (const done of this.#done)
-      incrementalRun.perform(done.labelledAction.action, done.at + shift);
-    const found = performUntilSteadyState(incrementalRun, labelledAction, at + shift);
-    if (!found) return false;
+    const { incrementalRun: originRun, readyAt } = this.#origin.settledRun;
+    const incrementalRun = originRun.copy();
+    const firstActionAt = this.#actionsSinceOrigin[0]?.at ?? at;
+    const timeOffset = readyAt - (firstActionAt - (firstActionAt % MS_PER_MINUTE));
+    const { length: eventCount } = incrementalRun.occurrences;
+    for (const performed of this.#actionsSinceOrigin)
+      incrementalRun.perform(performed.labelledAction.action, performed.at + timeOffset);
+    const transition = performUntilSteadyState(incrementalRun, labelledAction, at + timeOffset);
+    if (!transition) return false;
     this.changes.splice(
-      this.#before,
+      this.#changeCountAtOrigin,
       Infinity,
-      ...findAvailabilityChanges(incrementalRun, length, shift),
+      ...findAvailabilityChanges(incrementalRun, eventCount, timeOffset),
     );
-    this.steadyAt = at + found.takesMs;
-    if (found.takesMs < Infinity) this.state = this.#origin.next(incrementalRun);
+    this.steadyAt = at + transition.durationMs;
+    if (transition.durationMs < Infinity) this.state = this.#origin.stateReachedBy(incrementalRun);
     return true;
   }
 }

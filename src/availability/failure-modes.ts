@@ -62,23 +62,25 @@ export function failureModesOf(
   // If a network has switches, the switches fail individually instead of the whole network.
   const failsAsOneUnit = (id: string): boolean =>
     scenario.networks.every((network) => network.id !== id || network.switches.length === 0);
-  const parts = listClusterComponents(scenario).flatMap(({ id, kind: partKind }): FailureMode[] => {
-    const verbs = FAULT_VERBS[partKind];
-    if (!verbs || !failsAsOneUnit(id)) return [];
-    const [kind, breaks, mends] = verbs;
-    return [
-      {
-        kind,
-        part: id,
-        stream: id,
-        perYear: FAILURE_RATES[kind].perYear ?? 0,
-        failureAction: labelledActionOf(breaks, id),
-        repairAction: labelledActionOf(mends, id),
-        meanRepairMs: comesAfterMs,
-      },
-    ];
-  });
-  const stores = subject.resources
+  const componentFailures = listClusterComponents(scenario).flatMap(
+    ({ id, kind: partKind }): FailureMode[] => {
+      const verbs = FAULT_VERBS[partKind];
+      if (!verbs || !failsAsOneUnit(id)) return [];
+      const [kind, failureVerb, repairVerb] = verbs;
+      return [
+        {
+          kind,
+          part: id,
+          stream: id,
+          perYear: FAILURE_RATES[kind].perYear ?? 0,
+          failureAction: labelledActionOf(failureVerb, id),
+          repairAction: labelledActionOf(repairVerb, id),
+          meanRepairMs: comesAfterMs,
+        },
+      ];
+    },
+  );
+  const storeCrashes = subject.resources
     .filter(({ type }) => type === 'information-store')
     .map(({ id }) => ({
       kind: 'mail-store' as const,
@@ -89,5 +91,5 @@ export function failureModesOf(
       repairAction: null,
       meanRepairMs: 0,
     }));
-  return [...crashes, ...parts, ...stores];
+  return [...crashes, ...componentFailures, ...storeCrashes];
 }

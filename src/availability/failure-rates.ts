@@ -11,7 +11,7 @@ export interface FailureRate {
   readonly note: string;
 }
 
-const schroeder: Source = {
+const DISK_FAILURE_STUDY: Source = {
   title: 'Schroeder and Gibson, Disk failures in the real world (FAST 2007)',
   address: 'https://www.usenix.org/legacy/event/fast07/tech/schroeder/schroeder_html/index.html',
 };
@@ -76,7 +76,7 @@ export const FAILURE_RATES = {
     name: 'Disk failure',
     perYear: 0.03,
     confidence: 'reported',
-    source: schroeder,
+    source: DISK_FAILURE_STUDY,
     note: 'In the cited study, 2% to 4% of disks were commonly replaced each year, and up to 13% in some systems. The simulation assumes that the disks are not mirrored. A mirrored volume would fail less often.',
   },
   witness: {

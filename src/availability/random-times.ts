@@ -7,23 +7,23 @@ export const MS_PER_MINUTE: Milliseconds = 60_000;
 export const MS_PER_YEAR: Milliseconds = 365 * 24 * 60 * MS_PER_MINUTE;
 
 /**
- * The number of time slots (phases) into which each minute is divided. Actions happen only at the
- * start of a slot, so that their results can be cached.
+ * The number of time slots into which each minute is divided. Actions happen only at the start of a
+ * slot, so that their results can be cached.
  *
  * Heartbeats, reservation renewals and health checks all repeat within a minute. The slot length is
  * not a multiple of any of their intervals, so the slots sample the whole of each cycle.
  */
-const PHASES = 13;
-const PHASE_SPACING: Milliseconds = 4_600;
+const SLOTS_PER_MINUTE = 13;
+const SLOT_LENGTH_MS: Milliseconds = 4_600;
 
 /** Returns the index of the slot that a time falls in. Each minute is divided into 13 slots. */
 export function timeSlotOf(at: Milliseconds): number {
-  return Math.min(PHASES - 1, Math.floor((at % MS_PER_MINUTE) / PHASE_SPACING));
+  return Math.min(SLOTS_PER_MINUTE - 1, Math.floor((at % MS_PER_MINUTE) / SLOT_LENGTH_MS));
 }
 
 /** Returns the offset of a time slot from the start of its minute. */
-export function timeSlotOffsetInMinute(phase: number): Milliseconds {
-  return phase * PHASE_SPACING;
+export function timeSlotOffsetInMinute(slot: number): Milliseconds {
+  return slot * SLOT_LENGTH_MS;
 }
 
 /** Rounds a time down to the start of its 4.6 s slot, so that action results can be cached. */
@@ -38,13 +38,13 @@ function poissonCount(perYear: number, seed: number, stream: string): number {
   // Sum the series for e^perYear, because JavaScript engines differ in the last digit of Math.exp.
   let [term, series] = [1, 1];
   for (let k = 1; term > series * 1e-17; k += 1) series += term *= perYear / k;
-  let left = ((seededRandom(seed, stream, 0) + 0.5) / RANDOM_RANGE) * series;
-  let times = 0;
-  for (term = 1; left > term; term *= perYear / times) {
-    left -= term;
-    times += 1;
+  let remaining = ((seededRandom(seed, stream, 0) + 0.5) / RANDOM_RANGE) * series;
+  let count = 0;
+  for (term = 1; remaining > term; term *= perYear / count) {
+    remaining -= term;
+    count += 1;
   }
-  return times;
+  return count;
 }
 
 /** Returns the unsorted random times of an event that averages `perYear` times a year. */
@@ -52,13 +52,16 @@ export function randomTimesInYear(perYear: number, seed: number, stream: string)
   const count = poissonCount(perYear, seed, stream);
   const times: Milliseconds[] = [];
   for (let index = 1; index <= count; index += 1) {
-    const one = seededRandomIntegerBelow(
-      (MS_PER_YEAR / MS_PER_MINUTE) * PHASES,
+    const slotInYear = seededRandomIntegerBelow(
+      (MS_PER_YEAR / MS_PER_MINUTE) * SLOTS_PER_MINUTE,
       seed,
       stream,
       index,
     );
-    times.push(Math.floor(one / PHASES) * MS_PER_MINUTE + timeSlotOffsetInMinute(one % PHASES));
+    times.push(
+      Math.floor(slotInYear / SLOTS_PER_MINUTE) * MS_PER_MINUTE +
+        timeSlotOffsetInMinute(slotInYear % SLOTS_PER_MINUTE),
+    );
   }
   return times;
 }

@@ -20,8 +20,9 @@ export function findFirstEffectiveRecoveryAction(
   state: SteadyState,
   recoveryActions: readonly LabelledAction[],
 ): LabelledAction | undefined {
-  if (state.answers === 2) return undefined;
+  if (state.serviceLevel === 2) return undefined;
   return recoveryActions.find(
-    (labelledAction) => (state.after(labelledAction, 0)?.next.answers ?? 0) > state.answers,
+    (labelledAction) =>
+      (state.transitionFor(labelledAction, 0)?.next.serviceLevel ?? 0) > state.serviceLevel,
   );
 }

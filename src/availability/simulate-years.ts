@@ -8,57 +8,57 @@ import type { CrashRateAndRepairTime, Fault, YearSimulator } from './types.ts';
 import { YearSimulation } from './year-simulation.ts';
 import type { ComponentFailure } from './year-simulation.ts';
 
-/** The downtime caused by a failure. `steps` is the year's action count when the outage ended. */
+/** The downtime caused by a failure. `stepCount` is the year's action count at the outage's end. */
 interface Outage {
   outageMs: Milliseconds;
-  steps: number;
+  stepCount: number;
 }
 
 /** Returns the outages of a simulated year, keyed by the component failure that caused each. */
 function outagesIn({ steps, changes }: YearSimulation): ReadonlyMap<ComponentFailure, Outage> {
   const outages = new Map<ComponentFailure, Outage>();
-  let done = 0;
-  let lost: { readonly at: Milliseconds; readonly failure: ComponentFailure } | null = null;
+  let stepCount = 0;
+  let outageStart: { readonly at: Milliseconds; readonly failure: ComponentFailure } | null = null;
   // An outage that never ends counts until the end of the year.
   const end = { at: Math.max(MS_PER_YEAR, changes.at(-1)?.at ?? 0), isOnline: true };
   for (const { at, isOnline } of [...changes, end]) {
-    while ((steps[done]?.at ?? Infinity) <= at) done += 1;
-    const failure = steps[done - 1]?.failure;
-    if (!isOnline && failure) lost = { at, failure };
-    if (!isOnline || !lost) continue;
-    const outageMs = (outages.get(lost.failure)?.outageMs ?? 0) + at - lost.at;
-    outages.set(lost.failure, { outageMs, steps: done });
-    lost = null;
+    while ((steps[stepCount]?.at ?? Infinity) <= at) stepCount += 1;
+    const failure = steps[stepCount - 1]?.failure;
+    if (!isOnline && failure) outageStart = { at, failure };
+    if (!isOnline || !outageStart) continue;
+    const outageMs = (outages.get(outageStart.failure)?.outageMs ?? 0) + at - outageStart.at;
+    outages.set(outageStart.failure, { outageMs, stepCount });
+    outageStart = null;
   }
   return outages;
 }
 
 /** Returns a script of timed actions that reproduces one outage from the start of the scenario. */
 function scriptReproducing(
-  cluster: SteadyStateCache,
+  cache: SteadyStateCache,
   { steps }: YearSimulation,
   failure: ComponentFailure,
   end: number,
 ): Pick<Fault, 'run' | 'atInRunMs'> {
-  const { incrementalRun, minute } = failure.origin.rest;
-  const done = steps.slice(failure.firstStep, end);
-  const first = done[0]?.at ?? 0;
-  const shift = minute - (first - (first % MS_PER_MINUTE));
+  const { incrementalRun, readyAt } = failure.origin.settledRun;
+  const replayedSteps = steps.slice(failure.firstStep, end);
+  const firstStepAt = replayedSteps[0]?.at ?? 0;
+  const timeOffset = readyAt - (firstStepAt - (firstStepAt % MS_PER_MINUTE));
   const run = [
-    ...cluster
+    ...cache
       .groupMovesToReach(incrementalRun.world)
-      .map((move) => ({ at: cluster.plan.scenario.start, labelledAction: move })),
-    ...done.map(({ at, labelledAction }) => ({ at: at + shift, labelledAction })),
+      .map((move) => ({ at: cache.plan.scenario.start, labelledAction: move })),
+    ...replayedSteps.map(({ at, labelledAction }) => ({ at: at + timeOffset, labelledAction })),
   ].map(({ at, labelledAction }) => `${formatDuration(at)} ${labelledAction.text}`);
-  return { run, atInRunMs: failure.at + shift };
+  return { run, atInRunMs: failure.at + timeOffset };
 }
 
 /** Returns every fault of a year with the downtime that it caused. */
-function faultsOf(cluster: SteadyStateCache, simulatedYear: YearSimulation): Fault[] {
+function faultsOf(cache: SteadyStateCache, simulatedYear: YearSimulation): Fault[] {
   const outages = outagesIn(simulatedYear);
   return simulatedYear.failures.map((failure) => {
-    const { outageMs = 0, steps = failure.step + 1 } = outages.get(failure) ?? {};
-    const script = scriptReproducing(cluster, simulatedYear, failure, steps);
+    const { outageMs = 0, stepCount = failure.step + 1 } = outages.get(failure) ?? {};
+    const script = scriptReproducing(cache, simulatedYear, failure, stepCount);
     return { atMs: failure.at, kind: failure.failureMode.kind, outageMs, ...script };
   });
 }
@@ -68,19 +68,16 @@ const clusterCaches = new WeakMap<Scenario, SteadyStateCache>();
 
 /** Returns a scenario's cache of cluster states, starting a new cache if the old one is full. */
 function clusterCacheOf(scenario: Scenario): SteadyStateCache {
-  let cluster = clusterCaches.get(scenario);
-  if (!cluster || cluster.isFull)
-    clusterCaches.set(
-      scenario,
-      (cluster = new SteadyStateCache(cluster?.plan ?? planOf(scenario))),
-    );
-  return cluster;
+  let cache = clusterCaches.get(scenario);
+  if (!cache || cache.isFull)
+    clusterCaches.set(scenario, (cache = new SteadyStateCache(cache?.plan ?? planOf(scenario))));
+  return cache;
 }
 
 /**
  * Creates a simulator that gives the faults and downtime of each year. The same scenario,
  * conditions and seed give the same years. The first thousand years are the slowest, because the
- * outcome of each fault is computed on first use and cached for the lifetime of the scenario.
+ * outcome of each fault is computed on first use and cached per scenario until the cache is full.
  */
 export function createYearSimulator(
   scenario: Scenario,
@@ -91,15 +88,15 @@ export function createYearSimulator(
   const failureModes = failureModesOf(plan, operatingConditions);
   const recoveryActions = remoteRecoveryActionsOf(plan);
   return {
-    year(number) {
-      const cluster = clusterCacheOf(scenario);
+    year(yearIndex) {
+      const cache = clusterCacheOf(scenario);
       const simulatedYear = new YearSimulation(
-        { cluster, failureModes, recoveryActions },
-        seededRandom(seed, 'year', number),
+        { cache, failureModes, recoveryActions },
+        seededRandom(seed, 'year', yearIndex),
       );
-      const faults = faultsOf(cluster, simulatedYear);
+      const faults = faultsOf(cache, simulatedYear);
       const downtimeMs = faults.reduce((sum, { outageMs }) => sum + outageMs, 0);
-      return { number, downtimeMs, faults };
+      return { number: yearIndex, downtimeMs, faults };
     },
   };
 }

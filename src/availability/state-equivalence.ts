@@ -1,6 +1,9 @@
 import type { IncrementalRun } from '#model';
 
-/** Keys that are ignored when cluster states are compared: they hold history or unfinished work. */
+/**
+ * Keys that hold history or unfinished work. Their values are not compared, except that both or
+ * neither must be a number or null.
+ */
 const TRANSIENT_KEYS: ReadonlySet<string> = new Set([
   'brokenBy',
   'copying',

@@ -16,12 +16,13 @@ export function availabilityStatsOf(years: readonly SimulatedYear[]): Availabili
   const count = years.length;
   const downtimes = years.map(({ downtimeMs }) => downtimeMs).sort((one, other) => one - other);
   const mean = downtimes.reduce((sum, downtime) => sum + downtime, 0) / count;
-  const squares = downtimes.reduce(
+  const sumOfSquares = downtimes.reduce(
     (sum, downtime) => sum + (downtime - mean) * (downtime - mean),
     0,
   );
   // The variance cannot be estimated from a single year.
-  const error = count > 1 ? Math.sqrt(squares / (count - 1) / count) * Z_SCORE_95 : Infinity;
+  const marginOfError =
+    count > 1 ? Math.sqrt(sumOfSquares / (count - 1) / count) * Z_SCORE_95 : Infinity;
   const availabilityOf = (downtime: number): number =>
     Math.min(1, Math.max(0, 1 - downtime / MS_PER_YEAR));
   const totals = new Map<FaultKind, number>();
@@ -29,7 +30,7 @@ export function availabilityStatsOf(years: readonly SimulatedYear[]): Availabili
     if (outageMs > 0) totals.set(kind, (totals.get(kind) ?? 0) + outageMs);
   return {
     availability: availabilityOf(mean),
-    interval: [availabilityOf(mean + error), availabilityOf(mean - error)],
+    interval: [availabilityOf(mean + marginOfError), availabilityOf(mean - marginOfError)],
     minutesAYear: mean / MS_PER_MINUTE,
     medianMs: medianOf(downtimes),
     byKind: Object.fromEntries(

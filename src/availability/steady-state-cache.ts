@@ -6,59 +6,59 @@ import { SteadyState } from './steady-state.ts';
 import type { SteadyStateRun } from './steady-state.ts';
 
 /** The cache size limit (about 50 MB), as cached states × the number of cluster components. */
-const MAX_KEPT = 200_000;
+const MAX_CACHE_SIZE = 200_000;
 
 /** Caches the states in which a simulated cluster settles after failures and repairs. */
 export class SteadyStateCache {
   readonly plan: Plan;
   /** The state at the start of the scenario. */
-  readonly first: SteadyState;
+  readonly initialState: SteadyState;
   /** The period for which the cluster counts past failures and failovers towards its thresholds. */
   readonly failureCountPeriodMs: Milliseconds;
   /** Healthy states, keyed by the owner nodes of the groups. */
-  readonly #healthyState = new Map<string, SteadyState>();
+  readonly #healthyStates = new Map<string, SteadyState>();
   readonly #stateSize: number;
-  #kept = 0;
+  #size = 0;
 
   constructor(plan: Plan) {
     const { groupFailoverPeriod, restartPeriod } = plan.scenario.parameters;
     this.plan = plan;
     this.failureCountPeriodMs = Math.max(groupFailoverPeriod, restartPeriod);
     this.#stateSize = Object.keys(plan.parts).length + plan.heartbeatLinks.length;
-    this.first = this.healthyStateWithSameOwners(IncrementalRun.of(plan));
+    this.initialState = this.healthyStateWithSameOwners(IncrementalRun.of(plan));
   }
 
   /** True if the cache is so large that the next year should start with a new one. */
   get isFull(): boolean {
-    return this.#kept > MAX_KEPT;
+    return this.#size > MAX_CACHE_SIZE;
   }
 
   /** Counts a newly cached state towards the cache size. */
   countCachedState(): void {
-    this.#kept += this.#stateSize;
+    this.#size += this.#stateSize;
   }
 
   /** Returns the fault-free state that has each resource group on the same node as the run. */
   healthyStateWithSameOwners({ world }: IncrementalRun): SteadyState {
     const key = world.groups.map(({ owner }) => owner.value).join(' ');
-    let state = this.#healthyState.get(key);
+    let state = this.#healthyStates.get(key);
     if (!state) {
-      state = new SteadyState(this, this.#afterMoves(this.groupMovesToReach(world)), null);
-      this.#healthyState.set(key, state);
+      state = new SteadyState(this, this.#runAfterMoves(this.groupMovesToReach(world)), null);
+      this.#healthyStates.set(key, state);
     }
     return state;
   }
 
   /** Returns the move actions that take each group from its initial owner to its current owner. */
   groupMovesToReach({ groups }: IncrementalRun['world']): LabelledAction[] {
-    return this.plan.allGroups.flatMap(({ id, owner }, number) => {
-      const to = groups[number]?.owner.value ?? owner;
+    return this.plan.allGroups.flatMap(({ id, owner }, index) => {
+      const to = groups[index]?.owner.value ?? owner;
       const action = { verb: 'move', part: id, to };
       return to === owner ? [] : { text: `move ${id} ${to}`, action };
     });
   }
 
-  #afterMoves(moves: readonly LabelledAction[]): SteadyStateRun {
+  #runAfterMoves(moves: readonly LabelledAction[]): SteadyStateRun {
     const { start, parameters } = this.plan.scenario;
     const incrementalRun = IncrementalRun.of(this.plan);
     for (const { action } of moves) incrementalRun.perform(action, start);
@@ -66,9 +66,9 @@ export class SteadyStateCache {
     const { checkpointDepthLogs, logGenerationPeriod } = parameters;
     const sinceMount =
       moves.length === 0 ? 0 : MS_PER_MINUTE + checkpointDepthLogs * logGenerationPeriod;
-    const minute = Math.ceil((start + sinceMount) / MS_PER_MINUTE) * MS_PER_MINUTE;
-    incrementalRun.goOn(minute - 1);
-    return { incrementalRun, minute };
+    const readyAt = Math.ceil((start + sinceMount) / MS_PER_MINUTE) * MS_PER_MINUTE;
+    incrementalRun.goOn(readyAt - 1);
+    return { incrementalRun, readyAt };
   }
 
   /**
@@ -78,12 +78,12 @@ export class SteadyStateCache {
   expireFailureCounts(incrementalRun: IncrementalRun): SteadyStateRun {
     const { backupAge, backupDuration } = this.plan.scenario.parameters;
     const sinceBackup = backupDuration + backupAge;
-    const minute =
+    const readyAt =
       Math.ceil((incrementalRun.at + this.failureCountPeriodMs + sinceBackup) / MS_PER_MINUTE) *
       MS_PER_MINUTE;
     for (const { id: part } of this.plan.allDatabases)
-      incrementalRun.perform({ verb: 'back-up', part }, minute - sinceBackup);
-    incrementalRun.goOn(minute - 1);
-    return { incrementalRun, minute };
+      incrementalRun.perform({ verb: 'back-up', part }, readyAt - sinceBackup);
+    incrementalRun.goOn(readyAt - 1);
+    return { incrementalRun, readyAt };
   }
 }

@@ -15,7 +15,7 @@ export interface SteadyStateTransition {
   /** The losses and restorations of service, with times relative to the action. */
   readonly changes: readonly AvailabilityChange[];
   /** The time until the cluster stops changing. Infinity if it never does. */
-  readonly takesMs: Milliseconds;
+  readonly durationMs: Milliseconds;
   /** True if the result can depend on recent failure counts. */
   readonly dependsOnFailureCounts: boolean;
 }
@@ -23,16 +23,16 @@ export interface SteadyStateTransition {
 /** The handling of these events depends on counts of earlier failures, failovers and retries. */
 const HISTORY_DEPENDENT_EVENTS: readonly EventKind[] = ['resource-failed', 'resource-retried'];
 
-/** Lists when service was lost or restored, from event index `since`, timed relative to `from`. */
+/** Lists losses and restorations of service from `firstEventIndex`, relative to `startTime`. */
 export function findAvailabilityChanges(
   incrementalRun: IncrementalRun,
-  since: number,
-  from: Milliseconds,
+  firstEventIndex: number,
+  startTime: Milliseconds,
 ): AvailabilityChange[] {
   return incrementalRun.occurrences
-    .slice(since)
+    .slice(firstEventIndex)
     .filter(({ kind }) => kind === 'service-lost' || kind === 'service-restored')
-    .map(({ kind, at }) => ({ at: at - from, isOnline: kind === 'service-restored' }));
+    .map(({ kind, at }) => ({ at: at - startTime, isOnline: kind === 'service-restored' }));
 }
 
 /** Performs an action and simulates until the cluster settles. Null if the action is refused. */
@@ -44,10 +44,10 @@ export function performUntilSteadyState(
   const { length } = incrementalRun.occurrences;
   if (incrementalRun.perform(action, at)) return null;
   incrementalRun.goOn(at + DAY);
-  const takesMs = incrementalRun.next === undefined ? incrementalRun.at - at : Infinity;
+  const durationMs = incrementalRun.next === undefined ? incrementalRun.at - at : Infinity;
   return {
     changes: findAvailabilityChanges(incrementalRun, length, at),
-    takesMs,
+    durationMs,
     dependsOnFailureCounts: incrementalRun.occurrences
       .slice(length)
       .some(({ kind }) => HISTORY_DEPENDENT_EVENTS.includes(kind)),

@@ -14,7 +14,7 @@ import type { AvailabilityChange } from './transition.ts';
 
 /** The inputs that all simulated years of a cluster share. */
 export interface YearSimulationInputs {
-  readonly cluster: SteadyStateCache;
+  readonly cache: SteadyStateCache;
   readonly failureModes: readonly FailureMode[];
   readonly recoveryActions: readonly LabelledAction[];
 }
@@ -45,17 +45,17 @@ export class YearSimulation {
   readonly #inputs: YearSimulationInputs;
   readonly #seed: number;
   /** Pending repairs, keyed by component. */
-  readonly #broken = new Map<string, FailureOrRepairAction>();
+  readonly #pendingRepairs = new Map<string, FailureOrRepairAction>();
   /** The administrator's pending recovery action. */
-  #recovery: FailureOrRepairAction | null = null;
+  #pendingRecovery: FailureOrRepairAction | null = null;
   #healthyState: Pick<ComponentFailure, 'firstStep' | 'origin'>;
 
   constructor(inputs: YearSimulationInputs, seed: number) {
     this.#inputs = inputs;
     this.#seed = seed;
-    this.#tracker = new ClusterStateTracker(inputs.cluster);
-    this.#healthyState = { firstStep: 0, origin: inputs.cluster.first };
-    for (const { at, failureMode } of this.#pendingFailures()) {
+    this.#tracker = new ClusterStateTracker(inputs.cache);
+    this.#healthyState = { firstStep: 0, origin: inputs.cache.initialState };
+    for (const { at, failureMode } of this.#generateFailures()) {
       this.#advance(at);
       this.#fail(failureMode, at);
     }
@@ -66,7 +66,7 @@ export class YearSimulation {
     return this.#tracker.changes;
   }
 
-  #pendingFailures(): { readonly at: Milliseconds; readonly failureMode: FailureMode }[] {
+  #generateFailures(): { readonly at: Milliseconds; readonly failureMode: FailureMode }[] {
     const failures = [];
     for (const failureMode of this.#inputs.failureModes)
       for (const at of randomTimesInYear(failureMode.perYear, this.#seed, failureMode.stream))
@@ -77,9 +77,9 @@ export class YearSimulation {
   /** Performs all repairs and recovery actions that are due before the given time. */
   #advance(until: Milliseconds): void {
     for (let due = this.#nextDue(); due && due.at < until; due = this.#nextDue()) {
-      if (due === this.#recovery) {
-        this.#recovery = null;
-        this.#do(due);
+      if (due === this.#pendingRecovery) {
+        this.#pendingRecovery = null;
+        this.#perform(due);
       } else this.#repair(due);
     }
   }
@@ -87,38 +87,38 @@ export class YearSimulation {
   /** Performs a repair. If it is not possible yet, postpones it until other repairs finish. */
   #repair(due: FailureOrRepairAction): void {
     const { part } = due.failure.failureMode;
-    this.#broken.delete(part);
-    if (this.#do(due) || this.#broken.size === 0) return;
-    const others = Array.from(this.#broken.values(), ({ at }) => at);
-    this.#broken.set(part, { ...due, at: Math.max(...others) + 1 });
+    this.#pendingRepairs.delete(part);
+    if (this.#perform(due) || this.#pendingRepairs.size === 0) return;
+    const otherRepairTimes = Array.from(this.#pendingRepairs.values(), ({ at }) => at);
+    this.#pendingRepairs.set(part, { ...due, at: Math.max(...otherRepairTimes) + 1 });
   }
 
   #nextDue(): FailureOrRepairAction | null {
-    let next = this.#recovery;
-    for (const due of this.#broken.values()) if (!next || due.at < next.at) next = due;
+    let next = this.#pendingRecovery;
+    for (const due of this.#pendingRepairs.values()) if (!next || due.at < next.at) next = due;
     return next;
   }
 
   /** Injects a failure, unless the affected cluster component has already failed. */
   #fail(failureMode: FailureMode, at: Milliseconds): void {
     const { part, failureAction, repairAction, meanRepairMs } = failureMode;
-    if (this.#broken.has(part)) return;
+    if (this.#pendingRepairs.has(part)) return;
     const { state, steadyAt } = this.#tracker;
     if (state.isHealthy && steadyAt <= at)
       this.#healthyState = { firstStep: this.steps.length, origin: state };
     const failure = { at, failureMode, step: this.steps.length, ...this.#healthyState };
-    if (!this.#do({ at, labelledAction: failureAction, failure })) return;
+    if (!this.#perform({ at, labelledAction: failureAction, failure })) return;
     this.failures.push(failure);
     if (repairAction)
-      this.#broken.set(part, {
-        at: this.#later(at, meanRepairMs),
+      this.#pendingRepairs.set(part, {
+        at: this.#randomEndTime(at, meanRepairMs),
         labelledAction: repairAction,
         failure,
       });
   }
 
-  #do(step: FailureOrRepairAction): boolean {
-    if (!this.#tracker.do(step.labelledAction, step.at)) return false;
+  #perform(step: FailureOrRepairAction): boolean {
+    if (!this.#tracker.perform(step.labelledAction, step.at)) return false;
     this.steps.push(step);
     this.#scheduleRecovery(step);
     return true;
@@ -133,18 +133,18 @@ export class YearSimulation {
         : undefined;
     if (
       labelledAction &&
-      labelledAction === this.#recovery?.labelledAction &&
-      this.#recovery.at >= steadyAt
+      labelledAction === this.#pendingRecovery?.labelledAction &&
+      this.#pendingRecovery.at >= steadyAt
     )
       return;
     const from = Math.max(at, steadyAt);
-    this.#recovery = labelledAction
-      ? { at: this.#later(from, RECOVERY_DELAYS.noticedAfterMs), labelledAction, failure }
+    this.#pendingRecovery = labelledAction
+      ? { at: this.#randomEndTime(from, RECOVERY_DELAYS.noticedAfterMs), labelledAction, failure }
       : null;
   }
 
   /** Returns the end time of a task with a random duration around `average`. */
-  #later(from: Milliseconds, average: Milliseconds): Milliseconds {
+  #randomEndTime(from: Milliseconds, average: Milliseconds): Milliseconds {
     return Math.max(
       from,
       roundDownToTimeSlot(from + randomDurationNearAverage(average, this.#seed, 'later', from)),

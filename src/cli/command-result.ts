@@ -22,12 +22,12 @@ export function catchInputErrors(command: () => CommandResult): CommandResult {
   try {
     return command();
   } catch (error) {
-    const isInput =
+    const isInputError =
       error instanceof UsageError ||
       error instanceof UnknownNameError ||
       error instanceof ContentError ||
       error instanceof RunLimitError;
-    if (!isInput) throw error;
+    if (!isInputError) throw error;
     return invalidInputResult(error.message);
   }
 }

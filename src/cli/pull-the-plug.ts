@@ -13,7 +13,7 @@ pull-the-plug simulate SCENARIO|FILE [options]
 const PORTS_TO_TRY = 100;
 
 /** The `dist` folder with the built site, which is included in the npm package. */
-const site = join(import.meta.dirname, '..', 'dist');
+const siteFolder = join(import.meta.dirname, '..', 'dist');
 
 async function serve(args: readonly string[]): Promise<void> {
   const options = parseStartOptions(args);
@@ -24,7 +24,7 @@ async function serve(args: readonly string[]): Promise<void> {
     process.exitCode = 2;
   } else {
     const { host, port } = options;
-    const url = await startStaticServer({ folder: site, host, port, attempts: PORTS_TO_TRY });
+    const url = await startStaticServer({ folder: siteFolder, host, port, attempts: PORTS_TO_TRY });
     console.log(`Pull the Plug is at ${url} (press Ctrl+C to stop).`);
   }
 }

@@ -7,12 +7,19 @@ import type { HtmlPage } from './html-page.ts';
  * scripts and styles. Those are identified by hash, so call this after the last change to them.
  */
 export function contentSecurityPolicyOf(page: HtmlPage): string {
-  /** Builds one directive. `files` and `inline` are selectors for external and inline content. */
-  const allow = (name: string, files: string, inline: string): string => {
+  /** Builds one directive from the selectors for its external and inline content. */
+  const buildDirective = (
+    name: string,
+    externalSelector: string,
+    inlineSelector: string,
+  ): string => {
     const hashes = page
-      .querySelectorAll(inline)
+      .querySelectorAll(inlineSelector)
       .map(({ rawText }) => `'sha256-${createHash('sha256').update(rawText).digest('base64')}'`);
-    const sources = [...(page.querySelector(files) ? ["'self'"] : []), ...new Set(hashes)];
+    const sources = [
+      ...(page.querySelector(externalSelector) ? ["'self'"] : []),
+      ...new Set(hashes),
+    ];
     return sources.length > 0 ? `${name} ${sources.join(' ')}` : '';
   };
   const hasDataUrls = page
@@ -23,8 +30,12 @@ export function contentSecurityPolicyOf(page: HtmlPage): string {
   return [
     "default-src 'none'",
     // JSON blocks are never executed, so they need no hash.
-    allow('script-src', 'astro-island, script[src], [data-src]', 'script:not([src], [type$=json])'),
-    allow('style-src', 'link[rel=stylesheet]', 'style'),
+    buildDirective(
+      'script-src',
+      'astro-island, script[src], [data-src]',
+      'script:not([src], [type$=json])',
+    ),
+    buildDirective('style-src', 'link[rel=stylesheet]', 'style'),
     `img-src 'self'${hasDataUrls ? ' data:' : ''}`,
     "font-src 'self'",
     "connect-src 'self'",

@@ -9,9 +9,9 @@ export const EMBED_FOLDER = '/embed/';
 /** The Cache-Control values for immutable files and for all others. */
 export const cacheRules = {
   /** For files with a content hash in their name, which can be cached for a year. */
-  unchanging: 'public, max-age=31536000, immutable',
+  immutable: 'public, max-age=31536000, immutable',
   /** For all other files, which must be revalidated on every request. */
-  otherwise: 'no-cache',
+  revalidate: 'no-cache',
 } as const;
 
 /**
@@ -35,5 +35,5 @@ export const TEXT_CONTENT_TYPES: Readonly<Record<string, string>> = {
 
 /** Returns the Cache-Control value for a path from the site root, with a leading slash. */
 export function cacheControlHeaderFor(path: string): string {
-  return path.startsWith(HASHED_ASSETS_FOLDER) ? cacheRules.unchanging : cacheRules.otherwise;
+  return path.startsWith(HASHED_ASSETS_FOLDER) ? cacheRules.immutable : cacheRules.revalidate;
 }

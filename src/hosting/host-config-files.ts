@@ -13,12 +13,14 @@ import {
  * each header is set by only one rule. Files without a hash use the host's default caching.
  */
 export function renderHeadersFile(): string {
-  const all = Object.entries(SECURITY_HEADERS).map(([name, value]) => `  ${name}: ${value}`);
+  const securityHeaderLines = Object.entries(SECURITY_HEADERS).map(
+    ([name, value]) => `  ${name}: ${value}`,
+  );
   return [
     '/*',
-    ...all,
+    ...securityHeaderLines,
     `${HASHED_ASSETS_FOLDER}*`,
-    `  Cache-Control: ${cacheRules.unchanging}`,
+    `  Cache-Control: ${cacheRules.immutable}`,
     ...Object.entries(TEXT_CONTENT_TYPES).flatMap(([extension, type]) => [
       `/*.${extension}`,
       `  Content-Type: ${type}`,
@@ -37,7 +39,7 @@ export interface Redirect {
  * Returns the redirect that a meta refresh page performs. Such pages exist for hosts that have no
  * redirect rules. Deriving the rules from them keeps the two consistent.
  * @param page the page before its URLs are made relative
- * @param address the page's path from the site root
+ * @param url the page's path from the site root
  */
 export function parseMetaRefreshRedirect(page: HtmlPage, url: string): Redirect | undefined {
   const refresh = page.querySelector('meta[http-equiv=refresh]');

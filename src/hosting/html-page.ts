@@ -25,10 +25,10 @@ export function parseHtmlPage(html: string): HtmlPage {
 
 /** Inserts markup at the start of the head, directly after the charset declaration. */
 export function prependToHead(page: HtmlPage, markup: string): void {
-  const encoding = page.querySelector('meta[charset]');
+  const charsetMeta = page.querySelector('meta[charset]');
   // A redirect page has no head.
   const first = page.querySelector('head > *') ?? page.firstElementChild;
-  if (encoding) encoding.insertAdjacentHTML('afterend', markup);
+  if (charsetMeta) charsetMeta.insertAdjacentHTML('afterend', markup);
   else first?.insertAdjacentHTML('beforebegin', markup);
 }
 

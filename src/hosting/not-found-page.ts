@@ -7,20 +7,20 @@ import { rewriteRootRelativeUrls } from './relative-urls.ts';
  * path, so this probes each ancestor folder for the search index, outermost first. The function is
  * serialised into the page, so it must not use anything else in this module.
  */
-async function resolveSiteRoot(expected: string, marker: string): Promise<void> {
-  const named = ['href', 'data-index', 'data-src'].flatMap((name) =>
+async function resolveSiteRoot(basePath: string, markerFile: string): Promise<void> {
+  const urlAttributes = ['href', 'data-index', 'data-src'].flatMap((name) =>
     [...document.querySelectorAll(`[${name}^="/"]`)].map((element) => ({
       element,
       name,
-      target: element.getAttribute(name)?.slice(expected.length) ?? '',
+      target: element.getAttribute(name)?.slice(basePath.length) ?? '',
     })),
   );
   const folders = location.pathname.split('/').slice(0, -1);
   for (let depth = 1; depth <= folders.length; depth += 1) {
     const root = `${folders.slice(0, depth).join('/')}/`;
-    const response = await fetch(root + marker, { method: 'HEAD' }).catch(() => undefined);
+    const response = await fetch(root + markerFile, { method: 'HEAD' }).catch(() => undefined);
     if (!response?.ok || !/json/.test(response.headers.get('content-type') ?? '')) continue;
-    for (const { element, name, target } of named) {
+    for (const { element, name, target } of urlAttributes) {
       element.setAttribute(name, root + target);
       if (name === 'data-src') void import(root + target);
     }
@@ -34,16 +34,16 @@ export const SITE_ROOT_MARKER_FILE = 'search.json';
 /**
  * Makes the 404 page work at any depth. Without JavaScript, its links use the expected base path:
  * the root of the host, or the path of the site URL that the build was given.
- * @param expected the base path, with a slash at both ends
+ * @param basePath the expected base path, with a slash at both ends
  */
-export function prepareNotFoundPage(page: HtmlPage, expected: string): void {
-  rewriteRootRelativeUrls(page, (url) => expected + url.slice(1));
+export function prepareNotFoundPage(page: HtmlPage, basePath: string): void {
+  rewriteRootRelativeUrls(page, (url) => basePath + url.slice(1));
   for (const script of page.querySelectorAll('script[src]')) {
     script.setAttribute('data-src', script.getAttribute('src') ?? '');
     script.removeAttribute('src');
   }
   appendInlineScript(
     page,
-    `(${resolveSiteRoot.toString()})(${JSON.stringify(expected)},${JSON.stringify(SITE_ROOT_MARKER_FILE)})`,
+    `(${resolveSiteRoot.toString()})(${JSON.stringify(basePath)},${JSON.stringify(SITE_ROOT_MARKER_FILE)})`,
   );
 }

@@ -9,16 +9,21 @@ import type { HtmlPage } from './html-page.ts';
  */
 export function toPageRelativeUrl(page: string, target: string): string {
   const end = target.search(/[?#]|$/);
-  const [path, rest] = [target.slice(0, end), target.slice(end)];
-  if (path === page && rest.startsWith('#')) return rest;
+  const [path, queryAndFragment] = [target.slice(0, end), target.slice(end)];
+  if (path === page && queryAndFragment.startsWith('#')) return queryAndFragment;
   const from = page.split('/').slice(1, -1);
   const to = path.split('/').slice(1);
   const file = to.pop() ?? '';
-  let shared = 0;
-  while (shared < from.length && shared < to.length && from[shared] === to[shared]) shared += 1;
-  const up = '../'.repeat(from.length - shared) || './';
-  const down = to.slice(shared).map((folder) => `${folder}/`);
-  return `${up}${down.join('')}${file}${rest}`;
+  let commonDepth = 0;
+  while (
+    commonDepth < from.length &&
+    commonDepth < to.length &&
+    from[commonDepth] === to[commonDepth]
+  )
+    commonDepth += 1;
+  const up = '../'.repeat(from.length - commonDepth) || './';
+  const down = to.slice(commonDepth).map((folder) => `${folder}/`);
+  return `${up}${down.join('')}${file}${queryAndFragment}`;
 }
 
 // A URL that starts with two slashes points to another host.
@@ -42,23 +47,23 @@ const META_REFRESH_URL = /(?<=url=)\/(?!\/).*/i;
 const CSS_URLS = /(?<=url\(["']?)\/(?!\/)[^)"']*/g;
 
 /** Rewrites every root-relative URL in a page's links, assets, islands, redirects and styles. */
-export function rewriteRootRelativeUrls(page: HtmlPage, change: (url: string) => string): void {
-  const changed = (text: string, urlPattern: RegExp): string =>
-    text.replace(urlPattern, (url) => change(url));
+export function rewriteRootRelativeUrls(page: HtmlPage, rewriteUrl: (url: string) => string): void {
+  const rewriteMatches = (text: string, urlPattern: RegExp): string =>
+    text.replace(urlPattern, (url) => rewriteUrl(url));
   for (const element of page.getElementsByTagName('*')) {
     for (const [name, value] of Object.entries(element.rawAttributes)) {
       const urlPattern = value && URL_ATTRIBUTES[name.toLowerCase()];
-      if (urlPattern) element.setAttribute(name, changed(value, urlPattern));
+      if (urlPattern) element.setAttribute(name, rewriteMatches(value, urlPattern));
     }
   }
   for (const refresh of page.querySelectorAll('meta[http-equiv=refresh]')) {
     refresh.setAttribute(
       'content',
-      changed(refresh.rawAttributes['content'] ?? '', META_REFRESH_URL),
+      rewriteMatches(refresh.rawAttributes['content'] ?? '', META_REFRESH_URL),
     );
   }
   for (const style of page.querySelectorAll('style')) {
-    style.textContent = changed(style.rawText, CSS_URLS);
+    style.textContent = rewriteMatches(style.rawText, CSS_URLS);
   }
 }
 

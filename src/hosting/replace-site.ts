@@ -24,23 +24,22 @@ function move(from: string, to: string): void {
  * Replaces the previous site with a completed build. Keeps `.git`, for authors who publish from it.
  * @throws before deleting anything, if the build is missing or one folder contains the other
  */
-export function replaceSiteWithNewBuild(built: string, site: string): void {
-  if (!existsSync(join(built, 'index.html'))) {
-    throw new Error(`There is no site in ${built}, so ${site} stays as it is.`);
+export function replaceSiteWithNewBuild(buildFolder: string, siteFolder: string): void {
+  if (!existsSync(join(buildFolder, 'index.html'))) {
+    throw new Error(`${buildFolder} has no index.html, so ${siteFolder} was not replaced.`);
   }
-  mkdirSync(site, { recursive: true });
-  const [one, other] = [built, site].map((folder) => join(realpathSync(folder), sep)) as [
-    string,
-    string,
-  ];
-  if (one.startsWith(other) || other.startsWith(one)) {
-    throw new Error(`${site} cannot be emptied for the new site, which is in ${built}.`);
+  mkdirSync(siteFolder, { recursive: true });
+  const [realBuildPath, realSitePath] = [buildFolder, siteFolder].map((folder) =>
+    join(realpathSync(folder), sep),
+  ) as [string, string];
+  if (realBuildPath.startsWith(realSitePath) || realSitePath.startsWith(realBuildPath)) {
+    throw new Error(`Cannot replace ${siteFolder} with ${buildFolder}: one contains the other.`);
   }
-  for (const name of readdirSync(site)) {
-    if (name !== '.git') rmSync(join(site, name), { recursive: true, force: true });
+  for (const name of readdirSync(siteFolder)) {
+    if (name !== '.git') rmSync(join(siteFolder, name), { recursive: true, force: true });
   }
-  for (const name of readdirSync(built)) {
-    move(join(built, name), join(site, name));
+  for (const name of readdirSync(buildFolder)) {
+    move(join(buildFolder, name), join(siteFolder, name));
   }
-  rmSync(built, { recursive: true, force: true });
+  rmSync(buildFolder, { recursive: true, force: true });
 }

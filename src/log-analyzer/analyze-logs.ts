@@ -21,8 +21,8 @@ import { buildTimeline } from './time/timeline.ts';
 import type { Timeline } from './time/timeline.ts';
 
 /** The causes and event IDs that the page documents. */
-export interface KnownCausesAndEventIds<Of extends KnownFailureCause> {
-  readonly causes: readonly Of[];
+export interface KnownCausesAndEventIds<Cause extends KnownFailureCause> {
+  readonly causes: readonly Cause[];
   /** Returns the meaning of an event ID, or undefined if it is not in the table. */
   readonly meaning: (evidenceKey: LogEvidenceKey) => string | undefined;
   readonly usualCauses: (evidenceKey: LogEvidenceKey) => readonly string[];
@@ -36,25 +36,25 @@ export interface UserAnswersAndSettings {
   readonly no?: readonly LogEvidenceKey[];
   readonly timeSettings?: DateAndTimeZoneOverrides;
   /** The index of the incident to diagnose. */
-  readonly incident?: number | undefined;
+  readonly incidentIndex?: number | undefined;
 }
 
-export interface LogAnalysis<Of extends KnownFailureCause> {
+export interface LogAnalysis<Cause extends KnownFailureCause> {
   /** The recognised event IDs in time order. Those without a timestamp come last. */
-  readonly numbers: readonly LogEvidenceKey[];
+  readonly eventIds: readonly LogEvidenceKey[];
   /** The event IDs that were recognised from a message and are not in the logs. */
-  readonly inferred: readonly LogEvidenceKey[];
+  readonly inferredIds: readonly LogEvidenceKey[];
   readonly timeline: Timeline;
   readonly incidents: readonly Incident[];
-  /** The index of the incident that `ranked` and `plannedStops` are about. */
-  readonly incident: number;
+  /** The index of the incident that `rankedCauses` and `plannedStops` are about. */
+  readonly incidentIndex: number;
   readonly plannedStops: readonly string[];
   /** The causes that the log states outright, with a root cause before its consequences. */
-  readonly stated: readonly StatedFinding[];
-  /** True if the requested stop explains more than the stated causes do. */
+  readonly statedCauses: readonly StatedFinding[];
+  /** True if a requested stop may have started the incident and the log states no root cause. */
   readonly isStopFirst: boolean;
-  readonly ranked: readonly RankedCause<Of>[];
-  /** Set if the log does not single out the first cause. */
+  readonly rankedCauses: readonly RankedCause<Cause>[];
+  /** A warning that is set if the log does not clearly favour the top-ranked cause. */
   readonly rankingCaveat: string | undefined;
   /** Messages shown above the list of possible causes, such as a warning about unknown event IDs. */
   readonly notes: readonly string[];
@@ -105,28 +105,29 @@ function listUnknownIds(
  * Returns the simulated causes that illustrate a stated cause. If the log also shows a loss of
  * quorum, the causes that explain it come first, starting with the best match.
  */
-function simulatedCausesFor<Of extends KnownFailureCause>(
-  ranked: readonly RankedCause<Of>[],
+function simulatedCausesFor<Cause extends KnownFailureCause>(
+  ranked: readonly RankedCause<Cause>[],
   { symptom, symptomsOnQuorumLoss = [] }: StatedFinding['cause'],
-): RankedCause<Of>[] {
-  const withSlug = (slug: string | undefined): RankedCause<Of>[] =>
+): RankedCause<Cause>[] {
+  const withSlug = (slug: string | undefined): RankedCause<Cause>[] =>
     ranked.filter(({ cause }) => cause.slug === slug);
   const onQuorumLoss = symptomsOnQuorumLoss
     .flatMap(withSlug)
-    .filter(({ both }) => both.includes(QUORUM_LOST_ID))
-    .toSorted((one, other) => other.both.length - one.both.length);
+    .filter(({ matchedEvidence }) => matchedEvidence.includes(QUORUM_LOST_ID))
+    .toSorted((one, other) => other.matchedEvidence.length - one.matchedEvidence.length);
   return [...onQuorumLoss, ...withSlug(symptom)];
 }
 
 /**
- * Removes the simulated causes that the log does not support. A stated cause rules out all others,
- * and generic consequences support none. Nor does a node's removal, next to an unexplained error.
+ * Removes the simulated causes that the log does not support. If the log states a cause, keeps only
+ * the simulations of that cause. Otherwise, drops causes that match only generic events. Event 1135
+ * (node removed) counts as generic if the log has an unrecognised error or event ID.
  */
-function keepSupported<Of extends KnownFailureCause>(
-  ranked: readonly RankedCause<Of>[],
+function keepSupported<Cause extends KnownFailureCause>(
+  ranked: readonly RankedCause<Cause>[],
   stated: readonly StatedFinding[],
   hasUnexplained: boolean,
-): RankedCause<Of>[] {
+): RankedCause<Cause>[] {
   const [first] = stated;
   if (first?.isCause) return simulatedCausesFor(ranked, first.cause);
   return ranked.filter((one) => !matchesOnlyGenericEvents(one, hasUnexplained ? ['1135'] : []));
@@ -154,18 +155,18 @@ function listInferredIds(
 const describeUnrecognised = (error: string): string =>
   `The following error is not recognised, but it may indicate the cause: “${error}”`;
 
-function describeUnseen(unseen: string, hasCauses: boolean): string {
+function describeUnsimulated(unsimulated: string, hasCauses: boolean): string {
   const effect = hasCauses
     ? 'the actual cause might be missing from this list'
     : 'no cause is suggested';
-  return `The simulations on this page do not cover ${unseen}, so ${effect}.`;
+  return `The simulations on this page do not cover ${unsimulated}, so ${effect}.`;
 }
 
 function describeWeakRanking([best, next]: readonly RankedCause[]): string | undefined {
   if (best && matchesOnlyGenericEvents(best)) {
     return 'These events show that a resource failed, but not why. The list below might not include the actual cause, so check the log for earlier events.';
   }
-  return best && next && best.both.join() === next.both.join()
+  return best && next && best.matchedEvidence.join() === next.matchedEvidence.join()
     ? 'The log matches more than one possible cause. To find out which cause applies, follow the “How to confirm” advice for each.'
     : undefined;
 }
@@ -176,7 +177,7 @@ function describeNoEvents(logs: readonly ParsedLog[]): string {
     : 'The text contains no cluster event ID or error number, such as 1135 or 19407.';
 }
 
-/** Returns the evidence without a timestamp. An event that also has one is judged by that entry. */
+/** Returns the evidence without a timestamp, except any that is also in a timestamped entry. */
 function listUntimedEvidence(
   logs: readonly ParsedLog[],
   timed: readonly LogEvidenceKey[],
@@ -199,83 +200,113 @@ function createEvidenceChecks({
   meaning,
   usualCauses,
 }: KnownCausesAndEventIds<KnownFailureCause>) {
-  const inRuns = new Set(causes.flatMap(({ expectedEvidence }) => expectedEvidence));
+  const simulatedEvidence = new Set(causes.flatMap(({ expectedEvidence }) => expectedEvidence));
   const isKnown = (evidenceKey: LogEvidenceKey): boolean =>
-    meaning(evidenceKey) !== undefined || inRuns.has(evidenceKey);
+    meaning(evidenceKey) !== undefined || simulatedEvidence.has(evidenceKey);
   const hasCause = (evidenceKey: LogEvidenceKey): boolean =>
-    inRuns.has(evidenceKey) || usualCauses(evidenceKey).length > 0;
+    simulatedEvidence.has(evidenceKey) || usualCauses(evidenceKey).length > 0;
   const isListed = (evidenceKey: LogEvidenceKey): boolean =>
     isKnown(evidenceKey) || !isEventId(evidenceKey);
   return { isKnown, hasCause, isListed };
 }
 
-/** Analyses one or more logs. It lists the causes that they state, and ranks other possible ones. */
-export function analyzeLogs<Of extends KnownFailureCause>(
+/** Collects the evidence for one incident from the logs and the reader's answers. */
+function collectEvidence(
   logs: readonly ParsedLog[],
-  known: KnownCausesAndEventIds<Of>,
-  { yes = [], no = [], timeSettings = {}, incident: chosen = -1 }: UserAnswersAndSettings = {},
-): LogAnalysis<Of> {
-  const { causes, meaning, usualCauses } = known;
-  const { isKnown, hasCause, isListed } = createEvidenceChecks(known);
+  { isKnown, hasCause }: ReturnType<typeof createEvidenceChecks>,
+  { yes = [], no = [], timeSettings = {}, incidentIndex: chosenIndex = -1 }: UserAnswersAndSettings,
+) {
   const timeline = buildTimeline(logs, timeSettings);
   const incidents = splitIntoIncidents(timeline);
-  const incident = incidents[chosen] ? chosen : chooseIncident(incidents, hasCause);
+  const incidentIndex = incidents[chosenIndex] ? chosenIndex : chooseIncident(incidents, hasCause);
   const timed = evidenceOf(timeline.entries);
   const untimed = listUntimedEvidence(logs, timed, isKnown);
-  const stops = findPlannedShutdowns(incidents[incident] ?? [], untimed, timeline);
+  const stops = findPlannedShutdowns(incidents[incidentIndex] ?? [], untimed, timeline);
   const derived = deriveEvidence(stops, timeline);
   const evidence = evidenceOf([
     ...stops.unexplained,
     ...untimed,
     { evidence: [...derived, ...yes] },
   ]);
-  const all = [...new Set([...timed, ...evidence])];
-  const productMessages = [...new Set(logs.flatMap((log) => log.productMessages))];
-  const open = [...new Set(logs.flatMap(({ doubtful }) => doubtful))].filter(
+  const allEvidence = [...new Set([...timed, ...evidence])];
+  const unconfirmedIds = [...new Set(logs.flatMap(({ doubtful }) => doubtful))].filter(
     (evidenceKey) =>
-      isKnown(evidenceKey) && !all.includes(evidenceKey) && !no.includes(evidenceKey),
+      isKnown(evidenceKey) && !allEvidence.includes(evidenceKey) && !no.includes(evidenceKey),
   );
-  const isEventless = all.length + open.length + productMessages.length === 0;
+  return {
+    timeline,
+    incidents,
+    incidentIndex,
+    untimed,
+    stops,
+    evidence,
+    allEvidence,
+    unconfirmedIds,
+  };
+}
+
+/** Analyses one or more logs. It lists the causes that they state, and ranks other possible ones. */
+export function analyzeLogs<Cause extends KnownFailureCause>(
+  logs: readonly ParsedLog[],
+  known: KnownCausesAndEventIds<Cause>,
+  answers: UserAnswersAndSettings = {},
+): LogAnalysis<Cause> {
+  const { causes, meaning, usualCauses } = known;
+  const { yes = [], no = [] } = answers;
+  const checks = createEvidenceChecks(known);
+  const { isKnown, hasCause, isListed } = checks;
+  const { untimed, stops, evidence, allEvidence, unconfirmedIds, ...incidentsAndTimeline } =
+    collectEvidence(logs, checks, answers);
+  const { timeline } = incidentsAndTimeline;
+  const productMessages = [...new Set(logs.flatMap((log) => log.productMessages))];
+  const hasNoEvents = allEvidence.length + unconfirmedIds.length + productMessages.length === 0;
   const hasEntries = logs.some(({ events }) => events.length > 0);
-  const isFromOtherProduct = isEventless && !hasEntries && logs.some((log) => log.hasOtherPrograms);
-  const numbers = all.filter((evidenceKey) => meaning(evidenceKey) !== undefined);
-  const inferred = listInferredIds(all, logs, yes);
-  const stated = orderStatedCauses(stops.unexplained, untimed, timeline);
+  const isFromOtherProduct = hasNoEvents && !hasEntries && logs.some((log) => log.hasOtherPrograms);
+  const eventIds = allEvidence.filter((evidenceKey) => meaning(evidenceKey) !== undefined);
+  const inferredIds = listInferredIds(allEvidence, logs, yes);
+  const statedCauses = orderStatedCauses(stops.unexplained, untimed, timeline);
   const diagnostic = evidence.filter(isDiagnosticEvidence);
   const unknownIds = listUnknownIds(diagnostic, [...timeline.entries, ...untimed], isKnown);
   const error = logs.find((log) => log.unrecognisedError !== undefined)?.unrecognisedError;
   const isLookup = logs.every(({ isTyped }) => isTyped);
   const matching = rankCauses(causes, evidence, no, usualCauses);
   const hasUnexplained = unknownIds.length > 0 || error !== undefined;
-  const ranked =
-    isLookup || yes.length > 0 ? matching : keepSupported(matching, stated, hasUnexplained);
-  const hasStatedCause = stated[0]?.isCause === true;
-  const isAnswered = hasStatedCause || (stated.length > 0 && ranked.length === 0);
-  const unseen = isAnswered ? [] : diagnostic.filter((id) => !hasCause(id) && isListed(id));
-  const hasFindings = unseen.length + ranked.length + stated.length + stops.statements.length > 0;
+  const rankedCauses =
+    isLookup || yes.length > 0 ? matching : keepSupported(matching, statedCauses, hasUnexplained);
+  const hasStatedCause = statedCauses[0]?.isCause === true;
+  const isAnswered = hasStatedCause || (statedCauses.length > 0 && rankedCauses.length === 0);
+  const unsimulated = isAnswered ? [] : diagnostic.filter((id) => !hasCause(id) && isListed(id));
+  const hasFindings = [unsimulated, rankedCauses, statedCauses, stops.statements].some(
+    (list) => list.length > 0,
+  );
   const notes = [
     unknownIds.length > 0 &&
       `The log analyser does not recognise ${describeEvidenceList(unknownIds)}.`,
-    error !== undefined && !hasStatedCause && ranked.length === 0 && describeUnrecognised(error),
-    unseen.length > 0 && describeUnseen(describeEvidenceList(unseen, inferred), ranked.length > 0),
-    numbers.length > 0 && !hasFindings && NO_CAUSE_MESSAGE,
-    isEventless && !hasFindings && !isFromOtherProduct && logs.length > 0 && describeNoEvents(logs),
+    error !== undefined &&
+      !hasStatedCause &&
+      rankedCauses.length === 0 &&
+      describeUnrecognised(error),
+    unsimulated.length > 0 &&
+      describeUnsimulated(describeEvidenceList(unsimulated, inferredIds), rankedCauses.length > 0),
+    eventIds.length > 0 && !hasFindings && NO_CAUSE_MESSAGE,
+    hasNoEvents && !hasFindings && !isFromOtherProduct && logs.length > 0 && describeNoEvents(logs),
   ].filter((note) => note !== false);
-  const question = chooseFollowUpQuestion({ open, evidence, no, ranked }, known);
+  const question = chooseFollowUpQuestion(
+    { unconfirmedIds, evidence, no, ranked: rankedCauses },
+    known,
+  );
   return {
-    numbers,
-    inferred,
-    timeline,
-    incidents,
-    incident,
+    eventIds,
+    inferredIds,
+    ...incidentsAndTimeline,
     plannedStops: stops.statements,
-    stated,
+    statedCauses,
     isStopFirst: stops.isUnprompted && !hasStatedCause,
-    ranked,
-    rankingCaveat: isLookup ? undefined : describeWeakRanking(ranked),
+    rankedCauses,
+    rankingCaveat: isLookup ? undefined : describeWeakRanking(rankedCauses),
     notes,
     productMessages,
     isFromOtherProduct,
-    question: unseen.length > 0 || hasStatedCause ? undefined : question,
+    question: unsimulated.length > 0 || hasStatedCause ? undefined : question,
   };
 }

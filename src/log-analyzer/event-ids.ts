@@ -4,7 +4,7 @@ import type { LogEvidenceKey } from './evidence-keys.ts';
 export interface EventIdInfo {
   readonly meaning: string;
   readonly cause: string;
-  readonly next: string;
+  readonly nextStep: string;
   /** The slugs of the troubleshooting entries that usually explain the event, likeliest first. */
   readonly usualCauses: readonly string[];
   /** The evidence grade (D documented, R reported, I inferred) and a letter for the source. */
@@ -32,16 +32,26 @@ export function parseEventIdTable(table: string): ReadonlyMap<LogEvidenceKey, Ev
   return new Map(
     rows
       // Some rows have a lower-case keyword instead of an ID. The header row is capitalised.
-      .filter(([, number = '']) => /^[\da-z][\da-z-]*$/.test(number))
-      .map(([, number = '', meaning = '', cause = '', next = '', usually = '', source = '']) => [
-        number,
-        {
-          meaning,
-          cause,
-          next,
-          usualCauses: usually.split(', ').filter((slug) => slug !== ''),
-          source,
-        },
-      ]),
+      .filter(([, evidenceKey = '']) => /^[\da-z][\da-z-]*$/.test(evidenceKey))
+      .map(
+        ([
+          ,
+          evidenceKey = '',
+          meaning = '',
+          cause = '',
+          nextStep = '',
+          usualCauseList = '',
+          source = '',
+        ]) => [
+          evidenceKey,
+          {
+            meaning,
+            cause,
+            nextStep,
+            usualCauses: usualCauseList.split(', ').filter((slug) => slug !== ''),
+            source,
+          },
+        ],
+      ),
   );
 }

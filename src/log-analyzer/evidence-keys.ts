@@ -27,7 +27,7 @@ export const PLANNED_ACTIONS_BY_EVIDENCE: Readonly<Record<LogEvidenceKey, string
 };
 
 /** These events occur in any failover or in normal operation, so they indicate no cause. */
-const NEUTRAL_SIGNALS = new Set([
+const NEUTRAL_EVIDENCE = new Set([
   ...[
     983, 1061, 1062, 1122, 1125, 1153, 1200, 1201, 1203, 1204, 1209, 1480, 4114, 5925, 19406, 35202,
     35264, 35265, 35273, 41074, 41075, 41091, 41093,
@@ -38,18 +38,18 @@ const NEUTRAL_SIGNALS = new Set([
 ]);
 /** The event ID for a resource group move. Users usually know of a move even without a log. */
 export const GROUP_MOVED_EVENT_ID = '1153';
-export const isDiagnosticEvidence = (signal: LogEvidenceKey): boolean =>
-  !NEUTRAL_SIGNALS.has(signal);
+export const isDiagnosticEvidence = (evidenceKey: LogEvidenceKey): boolean =>
+  !NEUTRAL_EVIDENCE.has(evidenceKey);
 
-export const isEventId = (signal: LogEvidenceKey): boolean => /^\d+$/.test(signal);
+export const isEventId = (evidenceKey: LogEvidenceKey): boolean => /^\d+$/.test(evidenceKey);
 
 /** True if a piece of log evidence says what failed, such as a cluster resource type. */
-export const isResourceType = (signal: LogEvidenceKey): boolean =>
-  signal in RESOURCE_TYPE_NAMES ||
-  ['health-silent', 'sql-server-missed'].includes(signal) ||
-  signal.startsWith('type ');
+export const isResourceType = (evidenceKey: LogEvidenceKey): boolean =>
+  evidenceKey in RESOURCE_TYPE_NAMES ||
+  ['health-silent', 'sql-server-missed'].includes(evidenceKey) ||
+  evidenceKey.startsWith('type ');
 
-const NAMES: Readonly<Record<LogEvidenceKey, string>> = {
+const EVIDENCE_DESCRIPTIONS: Readonly<Record<LogEvidenceKey, string>> = {
   'mailbox-database': 'a failed database resource',
   'information-store': 'a failed Information Store resource',
   'system-attendant': 'a failed System Attendant resource',
@@ -72,7 +72,7 @@ const NAMES: Readonly<Record<LogEvidenceKey, string>> = {
   'witness-access': 'an inaccessible witness server',
   'witness-then-quorum-loss': 'quorum loss after an earlier witness failure',
 };
-const asList = new Intl.ListFormat('en-GB');
+const listFormat = new Intl.ListFormat('en-GB');
 const MAX_LISTED = 8;
 
 function describeFailedResource(evidenceKey: LogEvidenceKey): string | undefined {
@@ -92,10 +92,10 @@ export function describeEvidenceList(
     .slice(0, MAX_LISTED)
     .map(
       (evidenceKey) =>
-        NAMES[evidenceKey] ??
+        EVIDENCE_DESCRIPTIONS[evidenceKey] ??
         describeFailedResource(evidenceKey) ??
         (inferred.includes(evidenceKey) ? `${evidenceKey} (inferred from a message)` : evidenceKey),
     );
-  const more = evidence.length - names.length;
-  return asList.format(more > 0 ? [...names, `${more} more`] : names);
+  const omittedCount = evidence.length - names.length;
+  return listFormat.format(omittedCount > 0 ? [...names, `${omittedCount} more`] : names);
 }

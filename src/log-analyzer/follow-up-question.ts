@@ -15,7 +15,7 @@ import type { LogEvidenceKey } from './evidence-keys.ts';
  */
 const NEVER_ASKED = ['1069', '1126', '1009', '1122', '1123', '1209', '35206', '35267'];
 const TOP_CAUSE_COUNT = 4;
-const isSqlServerId = (signal: LogEvidenceKey): boolean => Number(signal) > 17_000;
+const isSqlServerId = (evidenceKey: LogEvidenceKey): boolean => Number(evidenceKey) > 17_000;
 
 /**
  * Chooses the next event ID that the reader is asked to look for in their log. It prefers:
@@ -30,20 +30,25 @@ function chooseFollowUpEventId(
   causes: readonly KnownFailureCause[],
   asked: readonly LogEvidenceKey[],
 ): LogEvidenceKey | undefined {
-  const best = ranked.slice(0, TOP_CAUSE_COUNT).map(({ cause }) => cause);
-  const logging = (signal: LogEvidenceKey, matchingCauses: readonly KnownFailureCause[]): number =>
-    matchingCauses.filter(({ expectedEvidence }) => expectedEvidence.includes(signal)).length;
-  const orderOf = (signal: LogEvidenceKey): number[] => [
-    Number(signal !== GROUP_MOVED_EVENT_ID),
-    Number(isSqlServerId(signal) === asked.some(isSqlServerId)),
-    Math.abs(logging(signal, best) - best.length / 2),
-    -logging(signal, causes),
+  const topCauses = ranked.slice(0, TOP_CAUSE_COUNT).map(({ cause }) => cause);
+  const countCausesLogging = (
+    evidenceKey: LogEvidenceKey,
+    matchingCauses: readonly KnownFailureCause[],
+  ): number =>
+    matchingCauses.filter(({ expectedEvidence }) => expectedEvidence.includes(evidenceKey)).length;
+  const orderOf = (evidenceKey: LogEvidenceKey): number[] => [
+    Number(evidenceKey !== GROUP_MOVED_EVENT_ID),
+    Number(isSqlServerId(evidenceKey) === asked.some(isSqlServerId)),
+    Math.abs(countCausesLogging(evidenceKey, topCauses) - topCauses.length / 2),
+    -countCausesLogging(evidenceKey, causes),
   ];
   return [...new Set(ranked.slice(0, TOP_CAUSE_COUNT).flatMap(({ missing }) => missing))]
-    .filter((signal) => isEventId(signal) && ![...asked, ...NEVER_ASKED].includes(signal))
-    .map((signal) => ({ sign: signal, order: orderOf(signal) }))
-    .filter(({ order: [, , split = 0] }) => split < best.length / 2)
-    .sort(compareBySortKeys)[0]?.sign;
+    .filter(
+      (evidenceKey) => isEventId(evidenceKey) && ![...asked, ...NEVER_ASKED].includes(evidenceKey),
+    )
+    .map((evidenceKey) => ({ eventId: evidenceKey, order: orderOf(evidenceKey) }))
+    .filter(({ order: [, , distanceFromHalf = 0] }) => distanceFromHalf < topCauses.length / 2)
+    .sort(compareBySortKeys)[0]?.eventId;
 }
 
 export interface FollowUpChoice {
@@ -54,13 +59,13 @@ export interface FollowUpChoice {
 
 export interface FollowUpQuestion {
   readonly title: string;
-  readonly about?: string | undefined;
+  readonly description?: string | undefined;
   readonly choices: readonly FollowUpChoice[];
 }
 
 interface QuestionContext {
   /** Numbers in the log that may or may not be event IDs. */
-  readonly open: readonly LogEvidenceKey[];
+  readonly unconfirmedIds: readonly LogEvidenceKey[];
   readonly evidence: readonly LogEvidenceKey[];
   /** Events that the reader says are not in the log. */
   readonly no: readonly LogEvidenceKey[];
@@ -96,7 +101,7 @@ const yesOrNo = (evidence: readonly LogEvidenceKey[]): readonly FollowUpChoice[]
 
 /** Returns the question whose answer would narrow down the causes most. */
 export function chooseFollowUpQuestion(
-  { open, evidence, no, ranked }: QuestionContext,
+  { unconfirmedIds, evidence, no, ranked }: QuestionContext,
   {
     causes,
     meaning,
@@ -105,21 +110,23 @@ export function chooseFollowUpQuestion(
     meaning: (evidenceKey: LogEvidenceKey) => string | undefined;
   },
 ): FollowUpQuestion | undefined {
-  if (open.length > 0) {
-    const list = describeEvidenceList(open);
+  if (unconfirmedIds.length > 0) {
+    const list = describeEvidenceList(unconfirmedIds);
     const title =
-      open.length > 1 ? `Are ${list} cluster event IDs?` : `Is ${list} a cluster event ID?`;
-    return { title, choices: yesOrNo(open) };
+      unconfirmedIds.length > 1
+        ? `Are ${list} cluster event IDs?`
+        : `Is ${list} a cluster event ID?`;
+    return { title, choices: yesOrNo(unconfirmedIds) };
   }
   const hasType = evidence.some(isResourceType) || no.includes(UNKNOWN_TYPE);
   if (evidence.includes('1069') && !hasType) return RESOURCE_TYPE_QUESTION;
-  const next = chooseFollowUpEventId(ranked, causes, [...evidence, ...no]);
-  if (next === undefined) return undefined;
-  return next === GROUP_MOVED_EVENT_ID
-    ? { title: 'Did a resource group move to another node?', choices: yesOrNo([next]) }
+  const nextId = chooseFollowUpEventId(ranked, causes, [...evidence, ...no]);
+  if (nextId === undefined) return undefined;
+  return nextId === GROUP_MOVED_EVENT_ID
+    ? { title: 'Did a resource group move to another node?', choices: yesOrNo([nextId]) }
     : {
-        title: `Does your log also contain ${next}?`,
-        about: meaning(next),
-        choices: yesOrNo([next]),
+        title: `Does your log also contain ${nextId}?`,
+        description: meaning(nextId),
+        choices: yesOrNo([nextId]),
       };
 }

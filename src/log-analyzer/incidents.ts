@@ -36,12 +36,12 @@ export function splitIntoIncidents({ entries, offset }: Timeline): Incident[] {
 /** True if two nodes removed each other from the cluster within a minute (a network partition). */
 export function nodesRemovedEachOther(incident: Incident): boolean {
   const removals = new Map<string, number>();
-  for (const { at, evidence, names, by } of incident) {
-    if (!evidence.includes('1135') || by === undefined) continue;
-    for (const name of names.filter((one) => one.toLowerCase() !== by.toLowerCase())) {
-      const other = removals.get(`${name} ${by}`.toLowerCase());
-      if (other !== undefined && at - other <= MS_PER_MINUTE) return true;
-      removals.set(`${by} ${name}`.toLowerCase(), at);
+  for (const { at, evidence, names, loggedBy } of incident) {
+    if (!evidence.includes('1135') || loggedBy === undefined) continue;
+    for (const name of names.filter((one) => one.toLowerCase() !== loggedBy.toLowerCase())) {
+      const reverseRemovalAt = removals.get(`${name} ${loggedBy}`.toLowerCase());
+      if (reverseRemovalAt !== undefined && at - reverseRemovalAt <= MS_PER_MINUTE) return true;
+      removals.set(`${loggedBy} ${name}`.toLowerCase(), at);
     }
   }
   return false;

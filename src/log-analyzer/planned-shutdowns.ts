@@ -9,7 +9,7 @@ import { haveComparableTimestamps } from './time/timeline.ts';
 import type { Timeline, TimelineEntry } from './time/timeline.ts';
 
 /** The maximum time between a shutdown request and the events that it causes. */
-const LONGEST_SHUTDOWN = 10 * MS_PER_MINUTE;
+const MAX_SHUTDOWN_DURATION = 10 * MS_PER_MINUTE;
 /** Allows for effects that are logged just before the stop, or by a node whose clock is behind. */
 const CLOCK_TOLERANCE = 5_000;
 const MAX_STOPS_DESCRIBED = 3;
@@ -42,7 +42,7 @@ const isFailure = ({ evidence, causes }: LogEntryEvidence): boolean =>
 const actionOf = ({ evidence }: LogEntryEvidence): LogEvidenceKey | undefined =>
   evidence.find((evidenceKey) => evidenceKey in PLANNED_ACTIONS_BY_EVIDENCE);
 const nodeOf = (stop: TimelineEntry): string | undefined =>
-  actionOf(stop) === '1063' ? (stop.names[0] ?? stop.by) : stop.by;
+  actionOf(stop) === '1063' ? (stop.names[0] ?? stop.loggedBy) : stop.loggedBy;
 
 function effectsOf(action: LogEvidenceKey | undefined): readonly LogEvidenceKey[] {
   if (MOVES.includes(action ?? '')) return EFFECTS_ON_REPLICAS;
@@ -56,7 +56,7 @@ function follows(entry: TimelineEntry, stop: TimelineEntry, timeline: Timeline):
   return (
     haveComparableTimestamps(entry, stop, timeline) &&
     delay >= -CLOCK_TOLERANCE &&
-    delay <= LONGEST_SHUTDOWN
+    delay <= MAX_SHUTDOWN_DURATION
   );
 }
 
@@ -67,8 +67,9 @@ function explains(stop: TimelineEntry, entry: TimelineEntry, timeline: Timeline)
   const removed = entry.evidence.includes('1135') ? entry.names[0]?.toLowerCase() : undefined;
   // A node that shuts down loses quorum itself. On any other node, that is a failure.
   const isSameNode =
-    node === undefined ? actionOf(stop) === '17147' : node === entry.by?.toLowerCase();
-  // Without other evidence, a stated cause is an effect only of a stop that can produce it.
+    node === undefined ? actionOf(stop) === '17147' : node === entry.loggedBy?.toLowerCase();
+  // An entry with no diagnostic evidence is expected only if all its stated causes can follow a
+  // stop. Any other entry is expected unless it states a cause that is more than an effect.
   const isExpected = entry.evidence.some(isDiagnosticEvidence)
     ? entry.causes?.every(({ slug }) => STATED_CAUSES[slug]?.level === 'effect') !== false
     : effects !== EFFECTS_ON_REPLICAS &&
@@ -92,10 +93,10 @@ function describeStop(stop: LogEntryEvidence, where = ''): string {
 function describeMissingRequester(stops: readonly LogEntryEvidence[]): string[] {
   if (stops.length === 0 || stops.some(({ requester }) => requester !== undefined)) return [];
   const isShutdown = stops.some((stop) => effectsOf(actionOf(stop)) === EFFECTS_OF_NODE_STOP);
-  const next = isShutdown
+  const hint = isShutdown
     ? ' If Windows was restarted, event 1074 in the node’s System log identifies the user and the program that requested the restart.'
     : '';
-  return [`The log entries do not show who requested the shutdown or failover.${next}`];
+  return [`The log entries do not show who requested the shutdown or failover.${hint}`];
 }
 
 /** Returns the stops that did not follow a failure, and the failures that those stops account for. */
@@ -146,15 +147,15 @@ export function findPlannedShutdowns(
   const failures = incident.filter(isFailure);
   const stops = incident.filter((entry) => actionOf(entry) !== undefined);
   const { unprompted, explained } = attributeFailures(stops, failures, timeline);
-  const remaining = failures.length - explained.size;
+  const unexplainedCount = failures.length - explained.size;
   const untimedStops = untimed.filter((entry) => actionOf(entry) !== undefined);
   const hasUntimedFailures = untimed.some(isFailure);
   const hasFailures = failures.length > 0 || hasUntimedFailures;
-  const distinct = [
+  const distinctStops = [
     ...Map.groupBy(stops, (stop) => `${actionOf(stop)} ${nodeOf(stop)} ${stop.requester}`).values(),
-  ].flatMap((alike) => alike.slice(0, 1));
+  ].flatMap((duplicates) => duplicates.slice(0, 1));
   const statements = [
-    ...distinct.slice(0, MAX_STOPS_DESCRIBED).map((stop) => {
+    ...distinctStops.slice(0, MAX_STOPS_DESCRIBED).map((stop) => {
       const node = nodeOf(stop) === undefined ? '' : ` on ${nodeOf(stop)}`;
       return describeStop(stop, `${node} (${formatEntryDateAndTime(stop, timeline)})`);
     }),
@@ -166,9 +167,9 @@ export function findPlannedShutdowns(
       'Some errors are normal within ten minutes of a deliberate shutdown or failover. The log analyser does not report those errors as failures.',
     );
   }
-  if (stops.length > 0 && remaining > 0) {
-    const canCompare = failures.every((one) =>
-      stops.every((stop) => haveComparableTimestamps(one, stop, timeline)),
+  if (stops.length > 0 && unexplainedCount > 0) {
+    const canCompare = failures.every((failure) =>
+      stops.every((stop) => haveComparableTimestamps(failure, stop, timeline)),
     );
     statements.push(
       canCompare

@@ -15,20 +15,20 @@ type CollectionGetter<Item> = (context: RunContext) => readonly Item[];
 
 /** Creates a task handler that first looks up the task's target, such as a node, by index. */
 export const taskHandlerFactory =
-  <Item>(itemsIn: CollectionGetter<Item>) =>
+  <Item>(getItems: CollectionGetter<Item>) =>
   (handle: (context: RunContext, item: Item, index: number) => void): TaskHandler =>
-  (context, number, index) =>
-    handle(context, itemsIn(context)[number] as Item, index);
+  (context, itemIndex, index) =>
+    handle(context, getItems(context)[itemIndex] as Item, index);
 
 /** Creates an action handler that first looks up the action's target, such as a node, by ID. */
 export const actionHandlerFactory =
-  <Item>(itemsIn: CollectionGetter<Item>) =>
-  <Done extends SingleTargetAction>(
-    perform: (context: RunContext, item: Item, action: Done) => Refusal | null,
+  <Item>(getItems: CollectionGetter<Item>) =>
+  <HandledAction extends SingleTargetAction>(
+    perform: (context: RunContext, item: Item, action: HandledAction) => Refusal | null,
   ) =>
-  (context: RunContext, action: Done): Refusal | null => {
+  (context: RunContext, action: HandledAction): Refusal | null => {
     const { number } = getOrThrow(context.plan.parts, action.part);
-    return perform(context, itemsIn(context)[number] as Item, action);
+    return perform(context, getItems(context)[number] as Item, action);
   };
 
 const nodes = ({ world }: RunContext): readonly Node[] => world.nodes;
@@ -46,21 +46,21 @@ export const resourceActionHandler = actionHandlerFactory(resources);
 export function normalizeMessage<Kind extends EventKind>(
   spec: EventMessageFunctionOrDefinition<Kind>,
 ): MessageDefinition<Kind> {
-  const row = typeof spec === 'function' ? { tell: spec } : spec;
-  return { weight: 'decision', ...row };
+  const definition = typeof spec === 'function' ? { tell: spec } : spec;
+  return { weight: 'decision', ...definition };
 }
 
 /** Defines an event message that appears in the event log but is not announced to the reader. */
 export const defineLogOnlyMessage = <Kind extends EventKind>(
-  tell: MessageDefinition<Kind>['tell'],
-): EventMessageFunctionOrDefinition<Kind> => ({ weight: 'step', tell });
+  describe: MessageDefinition<Kind>['tell'],
+): EventMessageFunctionOrDefinition<Kind> => ({ weight: 'step', tell: describe });
 
 /** Defines a message that appears only in the detailed log. */
 export const defineDetailLevelMessage = <Kind extends EventKind>(
-  tell: MessageDefinition<Kind>['tell'],
-): EventMessageFunctionOrDefinition<Kind> => ({ weight: 'detail', tell });
+  describe: MessageDefinition<Kind>['tell'],
+): EventMessageFunctionOrDefinition<Kind> => ({ weight: 'detail', tell: describe });
 
 /** Defines a message for a fault that has not been detected yet. */
 export const defineUndetectedFaultMessage = <Kind extends EventKind>(
-  tell: MessageDefinition<Kind>['tell'],
-): EventMessageFunctionOrDefinition<Kind> => ({ breaks: true, tell });
+  describe: MessageDefinition<Kind>['tell'],
+): EventMessageFunctionOrDefinition<Kind> => ({ breaks: true, tell: describe });

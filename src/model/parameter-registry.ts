@@ -28,10 +28,10 @@ export const PARAMETER_NAMES: readonly ParameterName[] = names;
 export const PARAMETER_SECTIONS: readonly Readonly<(typeof sections)[number]>[] = sections;
 
 for (const { id, title, parameters } of allParameterSections()) {
-  const own = Object.keys(parameters) as ParameterName[];
+  const sectionNames = Object.keys(parameters) as ParameterName[];
   Object.assign(registry, parameters);
-  names.push(...own);
-  sections.push({ id, title, names: own });
+  names.push(...sectionNames);
+  sections.push({ id, title, names: sectionNames });
 }
 
 export function isParameterName(name: string): name is ParameterName {

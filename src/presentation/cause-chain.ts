@@ -5,9 +5,9 @@ export function causeChainOf(
   events: readonly SimulationEvent[],
   id: EventId,
 ): readonly SimulationEvent[] {
-  const wanted = new Set<EventId>([id]);
+  const chainIds = new Set<EventId>([id]);
   for (let index = id; index >= 0; index -= 1) {
-    if (wanted.has(index)) events[index]?.because.forEach((cause) => wanted.add(cause));
+    if (chainIds.has(index)) events[index]?.because.forEach((cause) => chainIds.add(cause));
   }
-  return events.filter((event) => wanted.has(event.id));
+  return events.filter((event) => chainIds.has(event.id));
 }

@@ -1,5 +1,5 @@
 /** Matches percent-encoded ASCII characters. Some messaging apps encode a URL more than once. */
-const ENCODED = /%([0-7][0-9a-f])/gi;
+const ENCODED_ASCII = /%([0-7][0-9a-f])/gi;
 const MAX_DECODE_PASSES = 3;
 
 /**
@@ -8,7 +8,9 @@ const MAX_DECODE_PASSES = 3;
  */
 export function cleanUrlFragment(fragment: string): string {
   let text = fragment;
-  for (let time = 0; time < MAX_DECODE_PASSES; time += 1)
-    text = text.replaceAll(ENCODED, (_, code: string) => String.fromCharCode(parseInt(code, 16)));
+  for (let pass = 0; pass < MAX_DECODE_PASSES; pass += 1)
+    text = text.replaceAll(ENCODED_ASCII, (_, code: string) =>
+      String.fromCharCode(parseInt(code, 16)),
+    );
   return text.replace(/(?:[^\w\s.%+,:;=@-]|%[89a-f][0-9a-f]).*$/is, '').replace(/[.\s]+$/, '');
 }

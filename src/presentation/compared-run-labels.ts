@@ -8,47 +8,47 @@ import type { NarratedRun } from './narrated-run.ts';
 /** The labels of the two compared runs. */
 export const RUN_LABELS = ['A', 'B'] as const;
 
-/** Describes the reader's actions. With `timed`, adds the delay since the first action. */
+/** Describes the reader's actions. `withDelays` adds the delay since the first action. */
 function actionTextsOf(
   { execution, firstActionAt }: NarratedRun,
-  timed = false,
+  withDelays = false,
 ): readonly string[] {
-  const { occurrences, run } = execution;
-  return occurrences
+  const { occurrences: events, run } = execution;
+  return events
     .filter(({ rule }) => rule === null)
     .map((event) => {
       const { text } = eventMessageWithoutEventIds(run.plan, event);
-      const after = event.at - (firstActionAt ?? 0);
-      return timed && after > 0 ? `${text} after ${describeDuration(after)}` : text;
+      const delay = event.at - (firstActionAt ?? 0);
+      return withDelays && delay > 0 ? `${text} after ${describeDuration(delay)}` : text;
     });
 }
 
 /** Labels two compared runs by their first action, plus the first action in which they differ. */
 export function nameComparedRuns(
   runs: readonly [NarratedRun, NarratedRun],
-  written: Plan,
+  originalPlan: Plan,
 ): readonly [string, string] {
-  const [one, other] = [actionTextsOf(runs[0]), actionTextsOf(runs[1])];
-  const isTimed = one.join() === other.join();
-  const [first, second] = isTimed
+  const [firstUntimed, secondUntimed] = [actionTextsOf(runs[0]), actionTextsOf(runs[1])];
+  const needsDelays = firstUntimed.join() === secondUntimed.join();
+  const [first, second] = needsDelays
     ? [actionTextsOf(runs[0], true), actionTextsOf(runs[1], true)]
-    : [one, other];
-  const apart = Array.from({ length: Math.max(first.length, second.length) }).findIndex(
-    (_, index) => first[index] !== second[index],
-  );
-  const name = (actionTexts: readonly string[]): string => {
-    const [begin = 'No actions'] = actionTexts;
-    if (apart <= 0) return begin;
-    const differingAction = actionTexts[apart];
+    : [firstUntimed, secondUntimed];
+  const firstDifferenceIndex = Array.from({
+    length: Math.max(first.length, second.length),
+  }).findIndex((_, index) => first[index] !== second[index]);
+  const labelOf = (actionTexts: readonly string[]): string => {
+    const [firstAction = 'No actions'] = actionTexts;
+    if (firstDifferenceIndex <= 0) return firstAction;
+    const differingAction = actionTexts[firstDifferenceIndex];
     return differingAction
-      ? `${begin}, then ${differingAction.replace(/^You /, 'you ')}`
-      : `${begin}, with no further action`;
+      ? `${firstAction}, then ${differingAction.replace(/^You /, 'you ')}`
+      : `${firstAction}, with no further action`;
   };
   const parametersKeyOf = ({ scenario }: Plan): string => JSON.stringify(scenario.parameters);
-  const [inOne, inOther] = runs.map(({ plan }) =>
-    parametersKeyOf(plan) === parametersKeyOf(written) ? '' : ', with a changed parameter',
+  const [firstSuffix, secondSuffix] = runs.map(({ plan }) =>
+    parametersKeyOf(plan) === parametersKeyOf(originalPlan) ? '' : ', with a changed parameter',
   );
-  return [name(first) + inOne, name(second) + inOther];
+  return [labelOf(first) + firstSuffix, labelOf(second) + secondSuffix];
 }
 
 /** Returns the name of the affected service, such as `mail` or `database`. */
@@ -71,10 +71,10 @@ export function countReplayedLogs({ execution }: NarratedRun): number {
 
 /** Explains that log replay slowed the database mount in one of two runs, or else returns ''. */
 export function describeLogReplayDifference(
-  longer: number,
-  shorter: number,
-  letters: readonly string[],
+  slowerRunLogs: number,
+  fasterRunLogs: number,
+  runLabels: readonly string[],
 ): string {
-  if (longer <= shorter) return '';
-  return `Exchange replayed ${describeCount(longer, 'log')} in run ${letters[0]} and ${shorter > 0 ? describeCount(shorter, 'log') : 'none'} in run ${letters[1]}.`;
+  if (slowerRunLogs <= fasterRunLogs) return '';
+  return `Exchange replayed ${describeCount(slowerRunLogs, 'log')} in run ${runLabels[0]} and ${fasterRunLogs > 0 ? describeCount(fasterRunLogs, 'log') : 'none'} in run ${runLabels[1]}.`;
 }

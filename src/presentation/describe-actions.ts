@@ -32,23 +32,25 @@ function joinActionSentences(texts: readonly string[]): string {
 }
 
 /** Returns the name of a data centre site if these actions together take the whole site down. */
-function lostSite(
+function failedSiteName(
   { scenario }: Plan,
   actionEvents: readonly SimulationEvent[],
 ): string | undefined {
-  const lost = actionEvents
+  const failedParts = actionEvents
     .filter(({ kind }) => kind === 'node-powered-off' || kind === 'witness-failed')
     .map(({ subject }) => subject);
-  const inSites = actionEvents.filter(({ kind }) => kind !== 'link-cut');
+  const eventsWithinSites = actionEvents.filter(({ kind }) => kind !== 'link-cut');
   const site = scenario.sites.find(
-    ({ parts }) => parts.length === inSites.length && parts.every((part) => lost.includes(part)),
+    ({ parts }) =>
+      parts.length === eventsWithinSites.length &&
+      parts.every((part) => failedParts.includes(part)),
   );
   return site?.name.replace(/^\w+ site$/, (name) => `the ${name.toLowerCase()}`);
 }
 
 /** Describes the actions that the reader performed at one instant. */
 export function describeActionEvents(plan: Plan, actionEvents: readonly SimulationEvent[]): string {
-  const site = lostSite(plan, actionEvents);
+  const site = failedSiteName(plan, actionEvents);
   if (site !== undefined) return `You simulate a failure of ${site}`;
   return joinActionSentences(
     actionEvents.map((event) => eventMessageWithoutEventIds(plan, event).text),

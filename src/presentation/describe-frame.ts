@@ -9,10 +9,12 @@ function describeLostLogs(
   { activeIndex, lostLogs, hasDiverged }: LogShippingView,
   nodes: readonly NodeView[],
 ): string {
-  const [now, old] = [nodes[activeIndex]?.id, nodes[1 - activeIndex]?.id];
+  const [activeNode, formerActiveNode] = [nodes[activeIndex]?.id, nodes[1 - activeIndex]?.id];
   if (lostLogs === 0) return '';
-  const has = ` ${old} has ${describeCount(lostLogs, 'log')} that ${now} never received`;
-  return hasDiverged ? `${has}, and ${now} has reused those log numbers.` : `${has}.`;
+  const lostLogsClause = ` ${formerActiveNode} has ${describeCount(lostLogs, 'log')} that ${activeNode} never received`;
+  return hasDiverged
+    ? `${lostLogsClause}, and ${activeNode} has reused those log numbers.`
+    : `${lostLogsClause}.`;
 }
 
 /** Returns the text alternative of the replication diagram. */
@@ -60,19 +62,21 @@ function describeHost({ isHeld, name }: ClusteredServerView, host: string): stri
 export function describeFrame(frame: Frame): string {
   const { nodes, identity, storage, clients, copy, moment, replicas, databases } = frame;
   const host = nodes[identity.place];
-  const isAlone = nodes.length === 1;
+  const isStandalone = nodes.length === 1;
   const narration = moment ? [moment.text] : [];
-  const machines = nodes.map(({ id, word }) => `${id}: ${word}`).join(', ');
-  const shown = [
-    machines,
-    ...(isAlone || !host ? [] : [describeHost(identity, host.id)]),
+  const nodeStatuses = nodes.map(({ id, word }) => `${id}: ${word}`).join(', ');
+  const defaultSentences = [
+    nodeStatuses,
+    ...(isStandalone || !host ? [] : [describeHost(identity, host.id)]),
     ...(copy
       ? [describeReplicationDiagram(frame, copy).slice(0, -1)]
       : [storage.words.join(' ').trim()]),
     `${clients.connected} of ${clients.count} users are connected`,
   ];
-  const own = databases
-    ? describeDatabases(databases, machines)
+  const designSentences = databases
+    ? describeDatabases(databases, nodeStatuses)
     : replicas && describeReplicas(replicas);
-  return [...narration, ...(own ?? shown)].map((sentence) => `${sentence}.`).join(' ');
+  return [...narration, ...(designSentences ?? defaultSentences)]
+    .map((sentence) => `${sentence}.`)
+    .join(' ');
 }

@@ -25,14 +25,14 @@ function describeDowntime(service: string, downtime: Milliseconds): string {
     : `${service} was unavailable for ${describeDuration(downtime)}`;
 }
 
-/** Adds to an outage how many messages were delayed, are queued or were lost, omitting zero counts. */
+/** Appends the non-zero counts of delayed, queued and lost messages to an outage description. */
 function withMessageCounts(
   outage: string,
   { late, waiting, lost }: MailCount,
   isRestored: boolean,
 ): string {
-  const clause = (count: number, one: string, plural: string): readonly string[] =>
-    count === 0 ? [] : [`${describeCount(count, 'message')} ${count === 1 ? one : plural}`];
+  const clause = (count: number, singular: string, plural: string): readonly string[] =>
+    count === 0 ? [] : [`${describeCount(count, 'message')} ${count === 1 ? singular : plural}`];
   const clauses = [
     ...clause(late, 'was delivered late', 'were delivered late'),
     ...clause(waiting, 'is waiting for delivery', 'are waiting for delivery'),
@@ -45,17 +45,17 @@ function withMessageCounts(
 }
 
 /** Summarises the outcome of a run. An unresolved outage is described without a duration. */
-export function describeOutcome({ plan, execution, chronicle }: NarratedRun): string {
+export function describeOutcome({ plan, execution, chronicle: timeline }: NarratedRun): string {
   const { downtimeMs, messages } = outcomeOf(execution);
-  const last = chronicle.service.at(-1)?.value;
-  const isRestored = last === 'online' || last === 'degraded';
+  const finalStatus = timeline.service.at(-1)?.value;
+  const isRestored = finalStatus === 'online' || finalStatus === 'degraded';
   if (hasReplicas(plan))
     return isRestored
       ? describeWriteOutage(downtimeMs) + describeLostTransactions(execution.occurrences)
       : 'Writes are unavailable until an administrator restores service.';
   // A DAG is degraded while any of its databases is dismounted.
   if (hasDagDatabases(plan))
-    return last === 'online'
+    return finalStatus === 'online'
       ? describeDismountedTime(downtimeMs)
       : 'At least one database stays dismounted until an administrator recovers it.';
   const hasMail = plan.mailboxServers.includes(plan.subject);

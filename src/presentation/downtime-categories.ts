@@ -4,7 +4,7 @@ import type { TimelineStepKind } from './timeline-steps.ts';
 
 /** A category of recovery steps, shown as one row when the downtime of two runs is compared. */
 export interface DowntimeCategory {
-  readonly keys: readonly TimelineStepKind[];
+  readonly stepKinds: readonly TimelineStepKind[];
   /** The phrase that follows a duration, such as `to start Windows`. */
   readonly purpose: string;
   /** Nouns that name this category in the list of steps that took equally long in both runs. */
@@ -26,30 +26,34 @@ function baseResourceNamesOf({ subject }: Plan): readonly string[] {
 export function listDowntimeCategories(plan: Plan): readonly DowntimeCategory[] {
   const baseResources = baseResourceNamesOf(plan);
   return [
-    { keys: ['idle'], purpose: 'with no recovery in progress', nouns: ['idle time'] },
-    { keys: ['unnoticed'], purpose: 'until the fault was noticed', nouns: ['noticing the fault'] },
+    { stepKinds: ['idle'], purpose: 'with no recovery in progress', nouns: ['idle time'] },
     {
-      keys: ['silence', 'regroup', 'quorum'],
+      stepKinds: ['unnoticed'],
+      purpose: 'until the fault was noticed',
+      nouns: ['noticing the fault'],
+    },
+    {
+      stepKinds: ['silence', 'regroup', 'quorum'],
       purpose: 'to detect the failure and confirm quorum',
       nouns: ['failure detection', 'quorum'],
     },
-    { keys: ['closing'], purpose: 'to stop resources cleanly', nouns: ['stopping resources'] },
-    { keys: ['booting'], purpose: 'to start Windows', nouns: ['starting Windows'] },
-    { keys: ['restore'], purpose: 'to restore the backup', nouns: ['restoring the backup'] },
+    { stepKinds: ['closing'], purpose: 'to stop resources cleanly', nouns: ['stopping resources'] },
+    { stepKinds: ['booting'], purpose: 'to start Windows', nouns: ['starting Windows'] },
+    { stepKinds: ['restore'], purpose: 'to restore the backup', nouns: ['restoring the backup'] },
     {
-      keys: ['activation'],
+      stepKinds: ['activation'],
       purpose: 'to activate the passive copy',
       nouns: ['activating the passive copy'],
     },
     {
-      keys: ['disks'],
+      stepKinds: ['disks'],
       purpose: `to bring the ${describeList(baseResources)} online`,
       nouns: baseResources,
     },
-    { keys: ['services'], purpose: 'to start services', nouns: ['services'] },
-    { keys: ['database'], purpose: 'to mount the database', nouns: ['the database'] },
+    { stepKinds: ['services'], purpose: 'to start services', nouns: ['services'] },
+    { stepKinds: ['database'], purpose: 'to mount the database', nouns: ['the database'] },
     {
-      keys: ['people', 'rest'],
+      stepKinds: ['people', 'rest'],
       purpose: 'until clients could connect',
       nouns: ['client reconnection'],
     },

@@ -14,22 +14,22 @@ export interface DowntimeStep {
 }
 
 export function downtimeStepsOf({
-  chronicle,
+  chronicle: timeline,
   firstActionAt,
 }: NarratedRun): readonly DowntimeStep[] {
-  const zero = firstActionAt ?? 0;
-  return findOutages(chronicle.service).flatMap((outage) =>
-    chronicle.steps
+  const origin = firstActionAt ?? 0;
+  return findOutages(timeline.service).flatMap((outage) =>
+    timeline.steps
       .filter(({ from, to }) => from < outage.to && to > outage.from)
       .map(({ key, from, to }) => ({
         key,
-        service: intervalValueAtTime(chronicle.service, Math.max(from, outage.from)) ?? 'down',
-        from: Math.max(from, outage.from) - zero,
-        to: Math.min(to, outage.to) - zero,
+        service: intervalValueAtTime(timeline.service, Math.max(from, outage.from)) ?? 'down',
+        from: Math.max(from, outage.from) - origin,
+        to: Math.min(to, outage.to) - origin,
       })),
   );
 }
 
-export function totalDowntimeOf(waits: readonly DowntimeStep[]): Milliseconds {
-  return waits.reduce((sum, { from, to }) => sum + to - from, 0);
+export function totalDowntimeOf(steps: readonly DowntimeStep[]): Milliseconds {
+  return steps.reduce((sum, { from, to }) => sum + to - from, 0);
 }

@@ -40,9 +40,9 @@ export function sqlErrorNumbersForEvent(event: SimulationEvent): readonly number
 
 /** True if Microsoft documents an event ID for this Windows version and not only for a later one. */
 export function isEventIdDocumented(id: number, profile: Profile): boolean {
-  const isDocumentedLater = profile === 'windows-server-2003' && id in DOCUMENTED_EVENT_IDS_2003;
+  const isDocumentedFor2003 = profile === 'windows-server-2003' && id in DOCUMENTED_EVENT_IDS_2003;
   // IDs in neither table come from the Windows Server 2016 event list, so apply from 2016 on.
-  return id in DOCUMENTED_EVENT_IDS || isDocumentedLater || isWindows2016OrLater(profile);
+  return id in DOCUMENTED_EVENT_IDS || isDocumentedFor2003 || isWindows2016OrLater(profile);
 }
 
 /** Returns a labelled list with a leading space, such as ` Windows event ID: 1135.` */
@@ -57,11 +57,12 @@ function describeLoggedEvents(event: SimulationEvent, plan: Plan): string {
   const ids = windowsEventIdsForEvent(event, profile, plan);
   const documentedIds = ids.filter((id) => isEventIdDocumented(id, profile));
   const laterIds = ids.filter((id) => !documentedIds.includes(id));
-  const later = WINDOWS_VERSION_NAMES['windows-server-2016'];
+  const laterVersionName = WINDOWS_VERSION_NAMES['windows-server-2016'];
   if (laterIds.length === 0) return labelEventIds('Windows', ids);
-  if (documentedIds.length === 0) return labelEventIds(`Equivalent ${later}`, ids);
+  if (documentedIds.length === 0) return labelEventIds(`Equivalent ${laterVersionName}`, ids);
   return (
-    labelEventIds(WINDOWS_VERSION_NAMES[profile], documentedIds) + labelEventIds(later, laterIds)
+    labelEventIds(WINDOWS_VERSION_NAMES[profile], documentedIds) +
+    labelEventIds(laterVersionName, laterIds)
   );
 }
 

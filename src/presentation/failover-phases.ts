@@ -34,28 +34,28 @@ function resourcePhase(
   world: World,
   events: readonly SimulationEvent[],
 ): PhaseKey | null {
-  const part = partitionHostingGroup(plan, world);
+  const partition = partitionHostingGroup(plan, world);
   const pending = plan.subject.resources.filter((resource) =>
-    getResourceState(part, resource).state.value.endsWith('-pending'),
+    getResourceState(partition, resource).state.value.endsWith('-pending'),
   );
   const restoring = world.databases.some(({ restoringSince }) => restoringSince !== null);
   if (restoring) return 'recovery';
   const database = pending.find(({ type }) => type === 'mailbox-database');
   if (database) {
-    const { preparing } = getResourceState(part, database);
+    const { preparing } = getResourceState(partition, database);
     const lastEventKind = events[databaseFilesOf(world, database).state.since]?.kind;
     return preparing || lastEventKind === 'recovery-ended' ? 'recovery' : 'services';
   }
-  const windows = ['physical-disk', 'ip-address', 'network-name'];
-  if (pending.some(({ type }) => windows.includes(type))) return 'disks';
+  const baseResourceTypes = ['physical-disk', 'ip-address', 'network-name'];
+  if (pending.some(({ type }) => baseResourceTypes.includes(type))) return 'disks';
   return pending.length > 0 ? 'services' : null;
 }
 
 /** Returns the failover phase if it is missed heartbeats, regroup or arbitration, or else null. */
 function membershipPhase(plan: Plan, world: World): PhaseKey | null {
-  const steps = world.nodes.map(({ agreement }) => agreement.value);
-  if (steps.some((step) => step !== 'settled' && step !== 'regrouping')) return 'arbitration';
-  if (steps.includes('regrouping')) return 'regroup';
+  const stages = world.nodes.map(({ agreement }) => agreement.value);
+  if (stages.some((stage) => stage !== 'settled' && stage !== 'regrouping')) return 'arbitration';
+  if (stages.includes('regrouping')) return 'regroup';
   const levels = heartbeatLevelsOf(plan, world);
   if (levels.includes('lost')) return 'detection';
   return levels.includes('missed') ? 'silence' : null;
@@ -63,12 +63,12 @@ function membershipPhase(plan: Plan, world: World): PhaseKey | null {
 
 /** True if the client-facing group is online but routers still send its traffic to another node. */
 function waitsForRouters(plan: Plan, world: World): boolean {
-  const part = partitionHostingGroup(plan, world);
+  const partition = partitionHostingGroup(plan, world);
   return (
     plan.subject.resources.some(({ type }) => type === 'ip-address') &&
     world.addressKnownAt.value !== hostNodeOf(plan, world) &&
     plan.subject.resources.every(
-      (resource) => getResourceState(part, resource).state.value === 'online',
+      (resource) => getResourceState(partition, resource).state.value === 'online',
     )
   );
 }
@@ -84,15 +84,15 @@ export function failoverPhaseOf(
   const first = events[0];
   if (!first || at < first.at) return 'rest';
   if (at >= steadyAt) return 'done';
-  const busy = resourcePhase(plan, world, events) ?? membershipPhase(plan, world);
-  if (busy) return busy;
+  const activePhase = resourcePhase(plan, world, events) ?? membershipPhase(plan, world);
+  if (activePhase) return activePhase;
   if (world.clientsBackAt !== null) return 'clients';
   // After forced quorum, clients may still be using the original cluster, which is not an outage.
   if (waitsForRouters(plan, world))
     return world.service.value === 'online' ? 'services' : 'clients';
   if (isUnnoticed(events, at)) return 'fault';
-  const starting = world.nodes.some(({ system }) => system.value === 'booting');
-  return starting && world.service.value !== 'online' ? 'services' : 'done';
+  const isBooting = world.nodes.some(({ system }) => system.value === 'booting');
+  return isBooting && world.service.value !== 'online' ? 'services' : 'done';
 }
 
 /** Events that follow directly from a fault and do not imply that it was detected. */

@@ -19,7 +19,8 @@ export class NarratedRun {
   /** True if the service is not online at the end and will not recover automatically. */
   readonly isEndless: boolean;
   /** Caches the last simulation state requested, with the interval for which it is valid. */
-  #known: { readonly world: World; readonly from: Instant; readonly to: Instant } | null = null;
+  #cachedWorld: { readonly world: World; readonly from: Instant; readonly to: Instant } | null =
+    null;
 
   constructor(execution: Execution, end: Instant) {
     this.plan = execution.run.plan;
@@ -33,11 +34,15 @@ export class NarratedRun {
 
   /** Returns the simulation state after all events at the given time. */
   worldAt(at: Instant): World {
-    if (!this.#known || at < this.#known.from || at >= this.#known.to) {
+    if (!this.#cachedWorld || at < this.#cachedWorld.from || at >= this.#cachedWorld.to) {
       const next = this.execution.occurrences.find((one) => one.at > at);
-      this.#known = { world: worldAt(this.execution, at), from: at, to: next?.at ?? Infinity };
+      this.#cachedWorld = {
+        world: worldAt(this.execution, at),
+        from: at,
+        to: next?.at ?? Infinity,
+      };
     }
-    return this.#known.world;
+    return this.#cachedWorld.world;
   }
 
   frameAt(at: Instant): Frame {
@@ -57,14 +62,14 @@ const EXTRA_LOGS_SHOWN = 12;
 
 /** Builds the timeline and captions of a run, ending shortly after the cluster stops changing. */
 function narrateUntilSteady(execution: Execution): NarratedRun {
-  const { run, occurrences, steadyAt } = execution;
+  const { run, occurrences: events, steadyAt } = execution;
   const { scenario, storageGroups } = run.plan;
-  const logs =
+  const extraLogsDuration =
     storageGroups.length > 0 ? EXTRA_LOGS_SHOWN * scenario.parameters.logGenerationPeriod : 0;
   const end =
-    occurrences.length === 0
-      ? scenario.start + Math.max(IDLE_RUN_DURATION, logs)
-      : steadyAt + Math.max(TIME_AFTER_STEADY, logs);
+    events.length === 0
+      ? scenario.start + Math.max(IDLE_RUN_DURATION, extraLogsDuration)
+      : steadyAt + Math.max(TIME_AFTER_STEADY, extraLogsDuration);
   return new NarratedRun(execution, end);
 }
 
@@ -75,13 +80,13 @@ const MAX_CACHED_RUNS = 4;
 
 /** Executes and narrates a run, or returns it from the cache. */
 export function narrateRun({ plan, actions }: Run): NarratedRun {
-  const known = runCache.get(plan) ?? new Map<string, NarratedRun>();
-  runCache.set(plan, known);
+  const planRuns = runCache.get(plan) ?? new Map<string, NarratedRun>();
+  runCache.set(plan, planRuns);
   const key = JSON.stringify(actions);
-  const run = known.get(key) ?? narrateUntilSteady(execute({ plan, actions }));
-  known.delete(key);
-  known.set(key, run);
-  const [oldest] = known.keys();
-  if (known.size > MAX_CACHED_RUNS && oldest !== undefined) known.delete(oldest);
+  const run = planRuns.get(key) ?? narrateUntilSteady(execute({ plan, actions }));
+  planRuns.delete(key);
+  planRuns.set(key, run);
+  const [oldest] = planRuns.keys();
+  if (planRuns.size > MAX_CACHED_RUNS && oldest !== undefined) planRuns.delete(oldest);
   return run;
 }

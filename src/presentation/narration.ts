@@ -53,7 +53,7 @@ export function diagramElementOfEvent(
 }
 
 /** An executed run with the diagram element of each event, indexed by event ID. */
-interface ExecutionWithParts extends Execution {
+interface ExecutionWithDiagramElements extends Execution {
   readonly places: readonly string[];
 }
 
@@ -65,13 +65,15 @@ function describeLossInOutage(events: readonly SimulationEvent[], event: Simulat
 }
 
 function narrateEvent(
-  { run, occurrences: events, places }: ExecutionWithParts,
+  { run, occurrences: events, places: elementIds }: ExecutionWithDiagramElements,
   event: SimulationEvent,
 ): NarratedEvent {
   const { id, at, subject } = event;
   const sentence = eventMessageWithoutEventIds(run.plan, event);
   // Stop prompting for a decision if the reader later acted on the same cluster object.
-  const isOpen = !events.some((one) => one.at > at && one.rule === null && one.subject === subject);
+  const isUnanswered = !events.some(
+    (one) => one.at > at && one.rule === null && one.subject === subject,
+  );
   const { asks } = EVENT_MESSAGES[event.kind];
   return {
     id,
@@ -79,8 +81,8 @@ function narrateEvent(
     happened: at,
     ...sentence,
     why: sentence.why + describeLossInOutage(events, event),
-    ...(asks && isOpen && { asks }),
-    about: places[id] ?? '',
+    ...(asks && isUnanswered && { asks }),
+    about: elementIds[id] ?? '',
   };
 }
 
@@ -90,19 +92,19 @@ function narrateEvent(
  */
 function mostSignificantEvent(
   plan: Plan,
-  together: readonly SimulationEvent[],
+  simultaneousEvents: readonly SimulationEvent[],
 ): SimulationEvent | undefined {
   return (
-    together.find(({ rule }) => rule === null) ??
-    together.find(({ kind }) => EVENT_MESSAGES[kind].explains) ??
-    together.findLast(({ subject }) => subject === plan.subject.id) ??
-    together.at(-1)
+    simultaneousEvents.find(({ rule }) => rule === null) ??
+    simultaneousEvents.find(({ kind }) => EVENT_MESSAGES[kind].explains) ??
+    simultaneousEvents.findLast(({ subject }) => subject === plan.subject.id) ??
+    simultaneousEvents.at(-1)
   );
 }
 
 /** Narrates an event. For a reader's action, the text includes all simultaneous actions. */
 function narrateWithSimultaneousActions(
-  execution: ExecutionWithParts,
+  execution: ExecutionWithDiagramElements,
   mainEvent: SimulationEvent,
 ): NarratedEvent {
   const narratedEvent = narrateEvent(execution, mainEvent);
@@ -155,23 +157,23 @@ function narrateResourceStarts(
   );
   const [first] = starts;
   if (!first) return [];
-  const together = starts.filter(({ at }) => at === first.at).map(({ subject }) => subject);
-  const times = together.map((id) => timeToStart(events, id, first.at) ?? 0);
-  const longest = Math.max(...times);
-  const slowest = together[times.indexOf(longest)] ?? first.subject;
-  const names = together.map((id) => resourceName(plan, id));
+  const resourceIds = starts.filter(({ at }) => at === first.at).map(({ subject }) => subject);
+  const startDurations = resourceIds.map((id) => timeToStart(events, id, first.at) ?? 0);
+  const longest = Math.max(...startDurations);
+  const slowest = resourceIds[startDurations.indexOf(longest)] ?? first.subject;
+  const names = resourceIds.map((id) => resourceName(plan, id));
   const subject =
     names.length > 1
       ? `The slowest resource to start is ${resourceName(plan, slowest)}, which`
       : 'This step';
-  const long = longest > 0 ? ` ${subject} takes ${describeDuration(longest)}.` : '';
+  const durationSentence = longest > 0 ? ` ${subject} takes ${describeDuration(longest)}.` : '';
   return [
     {
       id: first.id,
       at: from,
       happened: first.at,
       text: `${first.values.node} brings ${describeList(names)} online`,
-      why: explainStartOrder(plan, together) + long,
+      why: explainStartOrder(plan, resourceIds) + durationSentence,
       about: first.values.node,
     },
   ];
@@ -179,15 +181,15 @@ function narrateResourceStarts(
 
 /** Returns the caption for a timeline step that starts no resource, based on its first event. */
 function narrateStepStart(
-  execution: ExecutionWithParts,
+  execution: ExecutionWithDiagramElements,
   { from }: TimelineStep,
   since: Instant,
 ): NarratedEvent[] {
   const { occurrences: events, run } = execution;
-  const noticed = events.filter(
+  const stepEvents = events.filter(
     (one) => one.at > since && one.at <= from && logLevelOf(run.plan, one) === 'step',
   );
-  const mainEvent = noticed.find(({ at }) => at === from) ?? noticed.at(-1);
+  const mainEvent = stepEvents.find(({ at }) => at === from) ?? stepEvents.at(-1);
   return mainEvent ? [{ ...narrateEvent(execution, mainEvent), at: from }] : [];
 }
 
@@ -206,15 +208,15 @@ function causingActionsOf(
   { occurrences: events, run }: Execution,
   last: NarratedEvent,
 ): readonly [faults: readonly SimulationEvent[], repairs: readonly SimulationEvent[]] {
-  const lost = events.findLast(({ kind }) => kind === 'service-lost')?.id ?? last.id;
-  const causes = [lost, last.id].flatMap((id) => causeChainOf(events, id));
+  const outageEventId = events.findLast(({ kind }) => kind === 'service-lost')?.id ?? last.id;
+  const causes = [outageEventId, last.id].flatMap((id) => causeChainOf(events, id));
   const instants = new Set(causes.filter(({ rule }) => rule === null).map(({ at }) => at));
   const actionEvents = events.filter(({ at, rule }) => rule === null && instants.has(at));
-  const broken = actionEvents.filter(
+  const nonRepairs = actionEvents.filter(
     ({ at, subject }) =>
       !run.actions.some((one) => one.at === at && one.action.part === subject && isRepair(one)),
   );
-  const faults = broken.length > 0 ? broken : actionEvents;
+  const faults = nonRepairs.length > 0 ? nonRepairs : actionEvents;
   return [faults, actionEvents.filter(({ at }) => faults.every((fault) => at > fault.at))];
 }
 
@@ -236,17 +238,17 @@ function narrateUnresolvedOutage(execution: Execution, last: NarratedEvent): Nar
     .map((text, index) => (index === 0 ? text : lowercaseFirstWord(text)))
     .join('. Later, ');
   const repair = describeEachInstant(run.plan, repairs).at(-1);
-  const when = repair ? `After ${lowercaseFirstWord(repair)}` : 'As a result';
+  const resultPrefix = repair ? `After ${lowercaseFirstWord(repair)}` : 'As a result';
   // Name the last event as the result, unless it was the reader's own action.
-  const isMore = events[last.id]?.rule !== null;
+  const endsWithClusterEvent = events[last.id]?.rule !== null;
 
   return {
     id: last.id,
     at: steadyAt + FINAL_MESSAGE_DELAY,
     happened: steadyAt,
     text: 'Manual recovery is required',
-    why: isMore
-      ? `${cause}. ${when}, ${lowercaseFirstWord(last.text)}.`
+    why: endsWithClusterEvent
+      ? `${cause}. ${resultPrefix}, ${lowercaseFirstWord(last.text)}.`
       : `${cause}. The service cannot recover automatically.`,
     about: last.about,
   };
@@ -266,37 +268,43 @@ function withoutRepeats(narratedEvents: readonly NarratedEvent[]): readonly Narr
  * recover.
  */
 export function narratedEventsOf(
-  execution: ExecutionWithParts,
+  execution: ExecutionWithDiagramElements,
   steps: readonly TimelineStep[],
   endsOnline: boolean,
 ): readonly NarratedEvent[] {
   const { occurrences: events, run } = execution;
   const decisions = events.filter((one) => logLevelOf(run.plan, one) === 'decision');
   const instants = [...new Set(decisions.map(({ at }) => at))];
-  const decided = instants.flatMap((at) => {
+  const decisionMoments = instants.flatMap((at) => {
     const mainEvent = mostSignificantEvent(
       run.plan,
       decisions.filter((one) => one.at === at),
     );
     if (!mainEvent) return [];
-    const answer = decisions.find((one) => one.at === at && RESPONSE_EVENTS.includes(one.kind));
-    const isApart = mainEvent.rule === null && answer !== undefined;
+    const responseEvent = decisions.find(
+      (one) => one.at === at && RESPONSE_EVENTS.includes(one.kind),
+    );
+    const hasSeparateResponse = mainEvent.rule === null && responseEvent !== undefined;
     return [
       narrateWithSimultaneousActions(execution, mainEvent),
-      ...(isApart ? [{ ...narrateEvent(execution, answer), at: at + RESPONSE_DELAY }] : []),
+      ...(hasSeparateResponse
+        ? [{ ...narrateEvent(execution, responseEvent), at: at + RESPONSE_DELAY }]
+        : []),
     ];
   });
-  const started = steps
+  const stepMoments = steps
     .filter(({ from }) => !instants.includes(from))
     .flatMap((step) => {
-      const starting = narrateResourceStarts(execution, step);
+      const resourceStartMoments = narrateResourceStarts(execution, step);
       const since = instants.findLast((at) => at < step.from) ?? step.from;
-      return starting.length > 0 ? starting : narrateStepStart(execution, step, since);
+      return resourceStartMoments.length > 0
+        ? resourceStartMoments
+        : narrateStepStart(execution, step, since);
     });
   const narratedEvents = withoutRepeats(
-    [...decided, ...started].toSorted((one, other) => one.at - other.at),
+    [...decisionMoments, ...stepMoments].toSorted((one, other) => one.at - other.at),
   );
-  const last = decided.at(-1);
+  const last = decisionMoments.at(-1);
   return last && !endsOnline && !execution.unfinished
     ? [...narratedEvents, narrateUnresolvedOutage(execution, last)]
     : narratedEvents;
@@ -308,6 +316,6 @@ const BASE_READING_TIME: Milliseconds = 800;
 const READING_TIME_PER_WORD: Milliseconds = 160;
 
 export function captionReadingTimeMs({ text, why }: NarratedEvent): Milliseconds {
-  const words = `${text} ${why}`.split(' ').length;
-  return Math.max(MIN_READING_TIME, BASE_READING_TIME + READING_TIME_PER_WORD * words);
+  const wordCount = `${text} ${why}`.split(' ').length;
+  return Math.max(MIN_READING_TIME, BASE_READING_TIME + READING_TIME_PER_WORD * wordCount);
 }

@@ -30,12 +30,12 @@ export function outageBreakdownOf(
   const [outage] = outages;
   if (!outage || outages.length > 1 || outage.to > at || outage.to === to) return null;
   return mergeStartupSteps(steps).flatMap(({ key, ...step }) => {
-    const [first, last] = [Math.max(step.from, outage.from), Math.min(step.to, outage.to)];
-    const seconds = toSeconds(last - outage.from) - toSeconds(first - outage.from);
+    const [stepStart, stepEnd] = [Math.max(step.from, outage.from), Math.min(step.to, outage.to)];
+    const seconds = toSeconds(stepEnd - outage.from) - toSeconds(stepStart - outage.from);
     // A step includes any very short step after it, so it can end just after the action.
     const isAutomatic =
       key === 'idle' &&
-      !actionTimes.some((time) => time <= last && last - time < MIN_STEP_DURATION);
+      !actionTimes.some((time) => time <= stepEnd && stepEnd - time < MIN_STEP_DURATION);
     return seconds > 0 ? [{ key: isAutomatic ? 'automatic-wait' : key, seconds }] : [];
   });
 }

@@ -26,15 +26,15 @@ export function totalDurationOf<Value extends string>(
 }
 
 export function finalOutcomeOfRun(run: NarratedRun): Outcome {
-  const { plan, chronicle, end } = run;
-  const outages = findOutages(chronicle.service);
+  const { plan, chronicle: timeline, end } = run;
+  const outages = findOutages(timeline.service);
   const messages = countMail(plan, run.worldAt(end), end);
   return {
     downtimeMs: outages.reduce((sum, { from, to }) => sum + to - from, 0),
     outages,
     messages,
     messagesLost: messages.lost,
-    phases: chronicle.phases.map(({ value, from, to }) => ({ key: value, fromMs: from, toMs: to })),
+    phases: timeline.phases.map(({ value, from, to }) => ({ key: value, fromMs: from, toMs: to })),
   };
 }
 

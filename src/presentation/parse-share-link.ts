@@ -22,7 +22,7 @@ const TIMED_ACTION_PATTERN = /^(\d{1,15}):(.+)$/s;
 /** Matches a comma between two actions, but not a comma inside an action. */
 const ACTION_SEPARATOR = /,(?=\d+:)/;
 
-const refused = (reason: string): ParsedShareLink => ({ actions: null, objection: reason });
+const invalidLink = (reason: string): ParsedShareLink => ({ actions: null, objection: reason });
 
 const INCOMPLETE_LINK_MESSAGE = 'This link is incomplete. Copy the whole link and try again.';
 
@@ -31,15 +31,15 @@ function parseLinkActions(plan: Plan, text: string): readonly TimedAction[] | st
   const entries = text === '' ? [] : text.split(ACTION_SEPARATOR);
   const actions: TimedAction[] = [];
   for (const entry of entries) {
-    const [, at = '', written = ''] = TIMED_ACTION_PATTERN.exec(entry) ?? [];
-    const action = written.replaceAll('+', ' ');
+    const [, at = '', encodedAction = ''] = TIMED_ACTION_PATTERN.exec(entry) ?? [];
+    const actionText = encodedAction.replaceAll('+', ' ');
     try {
-      actions.push({ at: Number(at), action: parseAction(plan, action) });
+      actions.push({ at: Number(at), action: parseAction(plan, actionText) });
     } catch (error) {
       if (!(error instanceof ActionError)) throw error;
       return entry === entries.at(-1)
         ? INCOMPLETE_LINK_MESSAGE
-        : `This link contains the action "${action}", which this simulation does not support.`;
+        : `This link contains the action "${actionText}", which this simulation does not support.`;
     }
   }
   return actions;
@@ -67,28 +67,30 @@ export function parseShareLink(
   maxLength = MAX_LINK_LENGTH,
 ): ParsedShareLink {
   if (text.length > maxLength)
-    return refused(`This link has ${text.length} characters. The limit is 2,000.`);
-  const [, id, version = '', play, at = '', done = ''] =
+    return invalidLink(`This link has ${text.length} characters. The limit is 2,000.`);
+  const [, id, version = '', play, at = '', actionsText = ''] =
     LINK_PATTERN.exec(cleanUrlFragment(text)) ?? [];
-  if (id === undefined) return refused(INCOMPLETE_LINK_MESSAGE);
+  if (id === undefined) return invalidLink(INCOMPLETE_LINK_MESSAGE);
   const { scenario } = plan;
   if (id !== scenario.id)
-    return refused(`This link is for a different simulation, "${id}", which is not on this page.`);
-  const written = parseLinkActions(plan, done);
-  if (typeof written === 'string') return refused(written);
-  const delay = delayOf(plan, Number(version), written);
-  const actions = written.map(({ at: when, action }) => ({ at: when + delay, action }));
+    return invalidLink(
+      `This link is for a different simulation, "${id}", which is not on this page.`,
+    );
+  const parsedActions = parseLinkActions(plan, actionsText);
+  if (typeof parsedActions === 'string') return invalidLink(parsedActions);
+  const delay = delayOf(plan, Number(version), parsedActions);
+  const actions = parsedActions.map(({ at: when, action }) => ({ at: when + delay, action }));
   if (actions.some((action) => action.at > LIMITS.longestRun))
-    return refused('An action in this link is later than the simulation can run.');
+    return invalidLink('An action in this link is later than the simulation can run.');
   if (!isInOrder(plan, actions))
-    return refused('The actions in this link are not in chronological order.');
-  const changed = Object.entries(scenario.changes)
-    .filter(([since, what]) => Number(since) > Number(version) && what !== '')
-    .map(([, what]) => what);
+    return invalidLink('The actions in this link are not in chronological order.');
+  const changeNotes = Object.entries(scenario.changes)
+    .filter(([changeVersion, note]) => Number(changeVersion) > Number(version) && note !== '')
+    .map(([, note]) => note);
   return {
     actions,
     at: Math.min(Number(at) + delay, LIMITS.longestRun),
-    changed: changed.join(' '),
+    changed: changeNotes.join(' '),
     isLater: Number(version) > scenario.version,
     plays: play !== undefined,
   };

@@ -8,7 +8,7 @@ export interface QueueSample {
   readonly toReplay: number;
 }
 
-/** Samples the first passive copy's log queues at `many` evenly spaced times. Empty if no copy. */
+/** Samples the first passive copy's queues at `sampleCount` evenly spaced times, if it exists. */
 export function sampleQueueLengths(
   execution: Execution,
   from: Instant,
@@ -18,20 +18,20 @@ export function sampleQueueLengths(
   const { plan } = execution.run;
   const [copy] = plan.copies;
   if (!copy) return [];
-  const changes: { from: Instant; following: ReplicationState }[] = [];
+  const changes: { from: Instant; replication: ReplicationState }[] = [];
   forEachStateChange(execution, (at, world) => {
-    const following = replicationStateOf({ plan, world, copy });
+    const replication = replicationStateOf({ plan, world, copy });
     // Shallow copies are enough because the nested values read here are never mutated.
-    const kept = { group: { ...following.group }, copy: { ...following.copy } };
-    changes.push({ from: at, following: { ...following, ...kept } });
+    const snapshot = { group: { ...replication.group }, copy: { ...replication.copy } };
+    changes.push({ from: at, replication: { ...replication, ...snapshot } });
   });
   const [first] = changes;
   if (!first) return [];
   return Array.from({ length: sampleCount }, (_, index) => {
     const at = Math.round(from + ((to - from) * index) / (sampleCount - 1));
-    const { following } = changes.findLast((one) => one.from <= at) ?? first;
-    const { open, inspected, replayed } = logPositionOf(following, at);
-    const isMountable = isCopyMountable(following.copy);
+    const { replication } = changes.findLast((one) => one.from <= at) ?? first;
+    const { open, inspected, replayed } = logPositionOf(replication, at);
+    const isMountable = isCopyMountable(replication.copy);
     return {
       at,
       toCopy: isMountable ? open - 1 - inspected : 0,

@@ -37,8 +37,8 @@ interface Trial {
   /** The time at which the service recovered or the run became idle. */
   readonly at: Instant;
   readonly isRestored: boolean;
-  /** The number of commits, logs and messages lost permanently. */
-  readonly lost: number;
+  /** The number of messages, logs, commits and database copies lost permanently. */
+  readonly lossCount: number;
 }
 
 /** Advances a run until the service has recovered for good or a limit is reached. */
@@ -51,8 +51,8 @@ function advanceUntilRecovered(
     const { next = Infinity, world } = incrementalRun;
     if (world.service.value === 'online' && next > world.serviceSince + MIN_UPTIME)
       return { at: world.serviceSince, isRestored: true };
-    const isOver = next > until && world.service.value !== 'online';
-    if (isOver || incrementalRun.occurrences.length > maxEventCount)
+    const hasTimedOut = next > until && world.service.value !== 'online';
+    if (hasTimedOut || incrementalRun.occurrences.length > maxEventCount)
       return { at: incrementalRun.at, isRestored: false };
     incrementalRun.goOn(next);
   }
@@ -71,18 +71,20 @@ class RecoverySearch {
   #effort = 0;
 
   constructor(execution: Execution) {
-    const { run, steadyAt, occurrences } = execution;
+    const { run, steadyAt, occurrences: events } = execution;
     this.#plan = run.plan;
     const at = Math.max(steadyAt, run.plan.scenario.start);
     this.#start = this.#evaluate(IncrementalRun.from(execution, at), [], { at, isRestored: false });
-    const lost = occurrences.findLast(({ kind }) => kind === 'service-lost');
-    const actionEvents = lost
-      ? causeChainOf(occurrences, lost.id).filter(({ rule }) => rule === null)
+    const outageEvent = events.findLast(({ kind }) => kind === 'service-lost');
+    const actionEvents = outageEvent
+      ? causeChainOf(events, outageEvent.id).filter(({ rule }) => rule === null)
       : [];
-    const firstGroup = Math.min(...run.plan.allGroups.map(({ place }) => place));
-    const order = ({ id, place }: ClusterComponent): number =>
-      place < firstGroup && actionEvents.some(({ subject }) => subject === id) ? -1 : place;
-    this.#parts = Object.values(run.plan.parts).toSorted((one, other) => order(one) - order(other));
+    const firstGroupPosition = Math.min(...run.plan.allGroups.map(({ place }) => place));
+    const repairOrderOf = ({ id, place }: ClusterComponent): number =>
+      place < firstGroupPosition && actionEvents.some(({ subject }) => subject === id) ? -1 : place;
+    this.#parts = Object.values(run.plan.parts).toSorted(
+      (one, other) => repairOrderOf(one) - repairOrderOf(other),
+    );
   }
 
   #evaluate(
@@ -95,8 +97,8 @@ class RecoverySearch {
       incrementalRun.occurrences,
       mail.lost,
     );
-    const lost = messages + logs + commits + copies;
-    return { incrementalRun, buttons, ...end, lost };
+    const lossCount = messages + logs + commits + copies;
+    return { incrementalRun, buttons, ...end, lossCount };
   }
 
   /** Applies another action to a recovery attempt. A refused action leaves it unchanged. */
@@ -111,7 +113,7 @@ class RecoverySearch {
   }
 
   /** Returns the available repair actions, except for the one just performed. */
-  #offered({ incrementalRun, at, buttons }: Trial): readonly ActionButton[] {
+  #availableRepairs({ incrementalRun, at, buttons }: Trial): readonly ActionButton[] {
     const plan = this.#plan;
     return this.#parts
       .flatMap(({ id }) => availableActions({ plan, world: incrementalRun.world, at }, id))
@@ -129,39 +131,41 @@ class RecoverySearch {
   }
 
   /** Removes unnecessary actions one at a time, starting with the one that loses the most data. */
-  #shorten(found: Trial): Trial {
+  #shorten(successfulTrial: Trial): Trial {
     const shorter: Trial[] = [];
     let before = this.#start;
-    for (const [index, button] of found.buttons.entries()) {
-      const trial = this.#replay(before, found.buttons.slice(index + 1));
-      if (trial.isRestored && trial.lost <= found.lost) shorter.push(trial);
+    for (const [index, button] of successfulTrial.buttons.entries()) {
+      const trial = this.#replay(before, successfulTrial.buttons.slice(index + 1));
+      if (trial.isRestored && trial.lossCount <= successfulTrial.lossCount) shorter.push(trial);
       // Once the search has reached its effort limit, accept the first shorter sequence found.
       if (shorter.length > 0 && this.#effort >= MAX_EFFORT) break;
-      if (index < found.buttons.length - 1) before = this.#perform(before, button);
+      if (index < successfulTrial.buttons.length - 1) before = this.#perform(before, button);
     }
-    const [best] = shorter.toSorted((one, other) => one.lost - other.lost);
-    return best ? this.#shorten(best) : found;
+    const [best] = shorter.toSorted((one, other) => one.lossCount - other.lossCount);
+    return best ? this.#shorten(best) : successfulTrial;
   }
 
   /** Picks the attempt with the least data loss, then fewest actions, then earliest recovery. */
-  #cheapest(found: readonly Trial[]): Trial | undefined {
-    const minLoss = Math.min(...found.map(({ lost }) => lost));
-    const kept = found.filter(({ lost }) => lost === minLoss);
-    const fewest = Math.min(...kept.map(({ buttons }) => buttons.length));
-    return kept
-      .filter(({ buttons }) => buttons.length === fewest)
+  #cheapest(trials: readonly Trial[]): Trial | undefined {
+    const minLoss = Math.min(...trials.map(({ lossCount }) => lossCount));
+    const leastLossTrials = trials.filter(({ lossCount }) => lossCount === minLoss);
+    const minActionCount = Math.min(...leastLossTrials.map(({ buttons }) => buttons.length));
+    return leastLossTrials
+      .filter(({ buttons }) => buttons.length === minActionCount)
       .map((one, index) => (index === 0 || this.#effort < MAX_EFFORT ? this.#shorten(one) : one))
       .toSorted((one, other) => one.buttons.length - other.buttons.length || one.at - other.at)[0];
   }
 
   /** Retries a recovery with the shortest wait between actions that gives as good a result. */
-  #speedUp(found: Trial): Trial {
-    for (const wait of found.buttons.length > 1 ? SHORT_WAITS : []) {
-      const trial = this.#replay(this.#start, found.buttons, wait);
-      const isSame = trial.buttons.length === found.buttons.length && trial.lost <= found.lost;
-      if (trial.isRestored && isSame && trial.at <= found.at) return trial;
+  #speedUp(successfulTrial: Trial): Trial {
+    for (const wait of successfulTrial.buttons.length > 1 ? SHORT_WAITS : []) {
+      const trial = this.#replay(this.#start, successfulTrial.buttons, wait);
+      const isAsGood =
+        trial.buttons.length === successfulTrial.buttons.length &&
+        trial.lossCount <= successfulTrial.lossCount;
+      if (trial.isRestored && isAsGood && trial.at <= successfulTrial.at) return trial;
     }
-    return found;
+    return successfulTrial;
   }
 
   /** Builds a `Recovery` from a successful attempt, excluding earlier downtime and data loss. */
@@ -181,20 +185,24 @@ class RecoverySearch {
 
   /** Adds actions greedily until one restores the service without further data loss. */
   find(): Recovery | null {
-    const found: Trial[] = [];
-    let now: Trial | undefined = this.#start;
-    while (now && this.#effort < MAX_EFFORT) {
-      const before: Trial = now;
-      const trials = this.#offered(before).map((candidate) => this.#perform(before, candidate));
-      found.push(...trials.filter(({ isRestored }) => isRestored));
-      if (found.some(({ lost }) => lost <= this.#start.lost)) break;
-      const others = trials.filter((trial) => !trial.isRestored && trial !== before);
+    const successfulTrials: Trial[] = [];
+    let current: Trial | undefined = this.#start;
+    while (current && this.#effort < MAX_EFFORT) {
+      const before: Trial = current;
+      const trials = this.#availableRepairs(before).map((candidate) =>
+        this.#perform(before, candidate),
+      );
+      successfulTrials.push(...trials.filter(({ isRestored }) => isRestored));
+      if (successfulTrials.some(({ lossCount }) => lossCount <= this.#start.lossCount)) break;
+      const unrestoredTrials = trials.filter((trial) => !trial.isRestored && trial !== before);
       // An earlier action is repeated only if nothing else helps.
       const isNew = ({ buttons }: Trial): boolean =>
         !before.buttons.some(hasSameAction(buttons.at(-1)));
-      now = others.find(isNew) ?? (found.length === 0 ? others[0] : undefined);
+      current =
+        unrestoredTrials.find(isNew) ??
+        (successfulTrials.length === 0 ? unrestoredTrials[0] : undefined);
     }
-    const best = this.#cheapest(found);
+    const best = this.#cheapest(successfulTrials);
     return best ? this.#recoveryFrom(this.#speedUp(best)) : null;
   }
 }

@@ -48,17 +48,17 @@ export function describeLostTransactions(events: readonly SimulationEvent[]): st
 
 /** States the time and data that a recovery would cost. */
 export function describeRecoveryCost({ takesMs, loss }: RecoveryTimeAndLoss): string {
-  const counted = (count: number, noun: string): readonly string[] =>
+  const describeIfAny = (count: number, noun: string): readonly string[] =>
     count > 0 ? [describeCount(count, noun)] : [];
   const lost = [
-    ...counted(loss.messages, 'message'),
-    ...counted(loss.edits, 'mailbox change'),
-    ...counted(loss.logs, 'log'),
-    ...counted(loss.commits, 'commit'),
+    ...describeIfAny(loss.messages, 'message'),
+    ...describeIfAny(loss.edits, 'mailbox change'),
+    ...describeIfAny(loss.logs, 'log'),
+    ...describeIfAny(loss.commits, 'commit'),
   ];
   const time = takesMs < 1_000 ? 'less than 1 s' : describeDuration(takesMs);
-  const data =
+  const lossClause =
     lost.length > 0 ? `and you permanently lose ${describeList(lost)}` : 'and no data is lost';
   const removed = loss.copies === 1 ? '1 database copy' : `${loss.copies} database copies`;
-  return `In the simulation, the service is back ${time} after recovery starts, ${data}.${loss.copies > 0 ? ` The recovery also removes ${removed}.` : ''}`;
+  return `In the simulation, the service is back ${time} after recovery starts, ${lossClause}.${loss.copies > 0 ? ` The recovery also removes ${removed}.` : ''}`;
 }

@@ -5,23 +5,23 @@ import { describeLoss } from './describe-loss.ts';
 import type { NarratedRun } from './narrated-run.ts';
 
 /** Describes whether an availability group failed over, returned or stayed on its primary. */
-function describePrimary({ plan, execution, chronicle }: NarratedRun): string {
+function describePrimary({ plan, execution, chronicle: timeline }: NarratedRun): string {
   const owner = ownerOf(plan, worldAt(execution, execution.steadyAt));
   if (owner !== plan.subject.owner) return `fails over to ${owner}`;
-  const hasFailedOver = chronicle.owner.some(({ value }) => value !== owner && value !== 'none');
+  const hasFailedOver = timeline.owner.some(({ value }) => value !== owner && value !== 'none');
   return `${hasFailedOver ? 'returns to' : 'stays on'} ${owner}`;
 }
 
 /** Summarises the downtime and data loss of a run in a few words, for a table cell. */
 export function describeResultBriefly(run: NarratedRun): string {
-  const { plan, execution, isBack } = run;
+  const { plan, execution, isBack: isRestored } = run;
   const { downtimeMs, messagesLost } = outcomeOf(execution);
   const outage = downtimeMs === 0 ? 'no outage' : describeDuration(downtimeMs);
   if (plan.scenario.replicas.length > 0)
-    return isBack ? `${outage}; ${describePrimary(run)}` : 'no automatic recovery';
+    return isRestored ? `${outage}; ${describePrimary(run)}` : 'no automatic recovery';
   const { copies } = worldAt(execution, execution.steadyAt);
   const editsLost = copies[0]?.loss?.editsLost ?? 0;
-  const downtimeText = isBack || downtimeMs === 0 ? outage : 'no automatic recovery';
+  const downtimeText = isRestored || downtimeMs === 0 ? outage : 'no automatic recovery';
   const lost = describeLoss({ mailLost: messagesLost, editsLost });
   return `${downtimeText}; ${lost ? `${lost} lost` : 'no data loss'}`;
 }

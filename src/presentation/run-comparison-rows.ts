@@ -23,13 +23,13 @@ function roundSecondsToSum(times: readonly Milliseconds[], sum: number): readonl
     index,
     rest: time / 1_000 - (floors[index] ?? 0),
   }));
-  const raised = new Set(
+  const roundedUpIndexes = new Set(
     remainders
       .toSorted((one, other) => other.rest - one.rest)
       .slice(0, Math.max(0, missing))
       .map(({ index }) => index),
   );
-  return floors.map((seconds, index) => seconds + (raised.has(index) ? 1 : 0));
+  return floors.map((seconds, index) => seconds + (roundedUpIndexes.has(index) ? 1 : 0));
 }
 
 /** A row of the table that compares the downtime of two runs. */
@@ -64,37 +64,48 @@ export function toComparedRun(run: NarratedRun, index: number): ComparedRun {
 }
 
 /** Compares the time that two runs spent on one category of step, such as starting Windows. */
-function compareCategory(reason: DowntimeCategory, longer: ComparedRun, shorter: ComparedRun) {
-  const within = ({ downtimeSteps }: ComparedRun): readonly DowntimeStep[] =>
-    downtimeSteps.filter(({ key }) => reason.keys.includes(key));
-  const [here, there] = [within(longer), within(shorter)];
-  return { reason, here, there, apart: totalDowntimeOf(here) - totalDowntimeOf(there) };
+function compareCategory(category: DowntimeCategory, longer: ComparedRun, shorter: ComparedRun) {
+  const stepsInCategory = ({ downtimeSteps }: ComparedRun): readonly DowntimeStep[] =>
+    downtimeSteps.filter(({ key }) => category.stepKinds.includes(key));
+  const [longerSteps, shorterSteps] = [stepsInCategory(longer), stepsInCategory(shorter)];
+  return {
+    category,
+    longerSteps,
+    shorterSteps,
+    differenceMs: totalDowntimeOf(longerSteps) - totalDowntimeOf(shorterSteps),
+  };
 }
 
 type CategoryComparison = ReturnType<typeof compareCategory>;
 
 function rowOf(
-  { reason, here, there, apart }: CategoryComparison,
+  { category, longerSteps, shorterSteps, differenceMs }: CategoryComparison,
   seconds: number,
   [longer, shorter]: readonly [ComparedRun, ComparedRun],
 ): DifferenceRow {
-  const isHere = apart > 0;
-  const [more, less] = isHere ? [longer, shorter] : [shorter, longer];
-  const [downtimeSteps, others] = isHere ? [here, there] : [there, here];
-  const letters = [more.letter, less.letter];
-  const logs = reason.keys.includes('database')
-    ? describeLogReplayDifference(countReplayedLogs(more.run), countReplayedLogs(less.run), letters)
+  const isLongerRunSlower = differenceMs > 0;
+  const [slowerRun, fasterRun] = isLongerRunSlower ? [longer, shorter] : [shorter, longer];
+  const [slowerSteps, fasterSteps] = isLongerRunSlower
+    ? [longerSteps, shorterSteps]
+    : [shorterSteps, longerSteps];
+  const letters = [slowerRun.letter, fasterRun.letter];
+  const logReplayNote = category.stepKinds.includes('database')
+    ? describeLogReplayDifference(
+        countReplayedLogs(slowerRun.run),
+        countReplayedLogs(fasterRun.run),
+        letters,
+      )
     : '';
   const shorterStepNote =
-    others.length > 0
-      ? `This step was shorter in run ${less.letter}.`
-      : `This step was not needed in run ${less.letter}.`;
+    fasterSteps.length > 0
+      ? `This step was shorter in run ${fasterRun.letter}.`
+      : `This step was not needed in run ${fasterRun.letter}.`;
   return {
     seconds,
     amount: `${seconds < 0 ? '−' : '+'}${describeSeconds(Math.abs(seconds))}`,
-    text: reason.purpose,
-    more: logs || shorterStepNote,
-    seen: { from: downtimeSteps[0]?.from ?? 0, to: downtimeSteps.at(-1)?.to ?? 0 },
+    text: category.purpose,
+    more: logReplayNote || shorterStepNote,
+    seen: { from: slowerSteps[0]?.from ?? 0, to: slowerSteps.at(-1)?.to ?? 0 },
   };
 }
 
@@ -104,18 +115,18 @@ export function differenceRowsOf(
   shorter: ComparedRun,
 ): readonly DifferenceRow[] {
   const compared = listDowntimeCategories(longer.run.plan)
-    .map((reason) => compareCategory(reason, longer, shorter))
-    .filter(({ here, there }) => here.length + there.length > 0);
+    .map((category) => compareCategory(category, longer, shorter))
+    .filter(({ longerSteps, shorterSteps }) => longerSteps.length + shorterSteps.length > 0);
   const seconds = roundSecondsToSum(
-    compared.map(({ apart }) => apart),
+    compared.map(({ differenceMs }) => differenceMs),
     longer.seconds - shorter.seconds,
   );
-  const equal = compared.filter((_, index) => seconds[index] === 0);
-  return compared.flatMap((one, index) => {
+  const equalCategories = compared.filter((_, index) => seconds[index] === 0);
+  return compared.flatMap((comparison, index) => {
     const difference = seconds[index] ?? 0;
-    if (difference !== 0) return [rowOf(one, difference, [longer, shorter])];
-    if (one !== equal[0]) return [];
-    const nouns = equal.flatMap(({ reason }) => reason.nouns);
+    if (difference !== 0) return [rowOf(comparison, difference, [longer, shorter])];
+    if (comparison !== equalCategories[0]) return [];
+    const nouns = equalCategories.flatMap(({ category }) => category.nouns);
     const text = `for ${describeList(nouns)}`;
     return [
       {

@@ -8,7 +8,7 @@ import type { NarratedRun } from './narrated-run.ts';
 import type { DowntimeStep } from './downtime-steps.ts';
 
 /** A recovery step that takes equally long in both runs, with its start time in each. */
-interface SharedWait {
+interface SharedStep {
   readonly length: Milliseconds;
   readonly from: readonly [Milliseconds, Milliseconds];
 }
@@ -17,23 +17,29 @@ interface SharedWait {
 const TOLERANCE: Milliseconds = 500;
 
 /** Finds the recovery steps that take equally long in both runs, merging consecutive ones. */
-function sharedWaits(
+function findSharedSteps(
   first: readonly DowntimeStep[],
   second: readonly DowntimeStep[],
-): readonly SharedWait[] {
-  const shared: SharedWait[] = [];
-  for (const wait of first) {
-    const length = wait.to - wait.from;
-    const alike = second.filter(({ key }) => key === wait.key);
-    const [other] = alike;
-    const isOnce = alike.length === 1 && first.filter(({ key }) => key === wait.key).length === 1;
-    if (!other || !isOnce || Math.abs(other.to - other.from - length) >= TOLERANCE) continue;
+): readonly SharedStep[] {
+  const shared: SharedStep[] = [];
+  for (const step of first) {
+    const length = step.to - step.from;
+    const sameKindSteps = second.filter(({ key }) => key === step.key);
+    const [counterpart] = sameKindSteps;
+    const occursOnceInEach =
+      sameKindSteps.length === 1 && first.filter(({ key }) => key === step.key).length === 1;
+    if (
+      !counterpart ||
+      !occursOnceInEach ||
+      Math.abs(counterpart.to - counterpart.from - length) >= TOLERANCE
+    )
+      continue;
     const last = shared.at(-1);
-    const isNext = (from: Milliseconds, before = 0): boolean =>
-      last !== undefined && Math.abs(from - before - last.length) < TOLERANCE;
-    if (last && isNext(wait.from, last.from[0]) && isNext(other.from, last.from[1]))
+    const followsLast = (from: Milliseconds, lastFrom = 0): boolean =>
+      last !== undefined && Math.abs(from - lastFrom - last.length) < TOLERANCE;
+    if (last && followsLast(step.from, last.from[0]) && followsLast(counterpart.from, last.from[1]))
       shared[shared.length - 1] = { ...last, length: last.length + length };
-    else shared.push({ length, from: [wait.from, other.from] });
+    else shared.push({ length, from: [step.from, counterpart.from] });
   }
   return shared;
 }
@@ -45,7 +51,7 @@ export interface RunDifference {
   readonly waits: readonly [readonly DowntimeStep[], readonly DowntimeStep[]];
   /** The downtime of each run. Null if the service is still down at the end. */
   readonly seconds: readonly [number | null, number | null];
-  readonly shared: readonly SharedWait[];
+  readonly shared: readonly SharedStep[];
   readonly rows: readonly DifferenceRow[];
   /** The total row. Null if the rows cannot be summed. */
   readonly sum: DifferenceRow | null;
@@ -53,83 +59,89 @@ export interface RunDifference {
 
 const formatWholeSeconds = (seconds: number): string => describeDuration(seconds * 1_000);
 
-/** Summarises the difference in one sentence. `lost` names the outage, such as `mail downtime`. */
-function headlineOf(longer: ComparedRun, shorter: ComparedRun, lost: string): string {
-  const [many, few] = [longer, shorter].map(({ letter }) => `run ${letter}`);
+/** Summarises the difference in one sentence. `downtimeLabel` is text such as `mail downtime`. */
+function headlineOf(longer: ComparedRun, shorter: ComparedRun, downtimeLabel: string): string {
+  const [longerRun, shorterRun] = [longer, shorter].map(({ letter }) => `run ${letter}`);
   if (!longer.isRestored && !shorter.isRestored)
     return 'The service does not fully recover in either run';
-  if (!longer.isRestored) return `The service is fully online after ${few}, but not after ${many}`;
+  if (!longer.isRestored)
+    return `The service is fully online after ${shorterRun}, but not after ${longerRun}`;
   if (longer.seconds === 0) return 'Neither run had an outage';
   if (shorter.seconds === 0)
-    return `Only ${many} had ${lost} (${formatWholeSeconds(longer.seconds)})`;
-  const apart = longer.seconds - shorter.seconds;
-  if (apart === 0) return `Both runs had ${formatWholeSeconds(longer.seconds)} of ${lost}`;
-  return `Run ${longer.letter} had ${formatWholeSeconds(apart)} more ${lost}`;
+    return `Only ${longerRun} had ${downtimeLabel} (${formatWholeSeconds(longer.seconds)})`;
+  const differenceSeconds = longer.seconds - shorter.seconds;
+  if (differenceSeconds === 0)
+    return `Both runs had ${formatWholeSeconds(longer.seconds)} of ${downtimeLabel}`;
+  return `Run ${longer.letter} had ${formatWholeSeconds(differenceSeconds)} more ${downtimeLabel}`;
 }
 
 /** Returns a table row for one run alone, used when an outage never ends and so has no total. */
 function singleRunRow(
   { letter, downtimeSteps, seconds, isRestored, run }: ComparedRun,
-  lost: string,
+  downtimeLabel: string,
 ): DifferenceRow {
-  const seen = { from: downtimeSteps[0]?.from ?? 0, to: downtimeSteps.at(-1)?.to ?? 0 };
-  const alone = { seconds: null, seen: downtimeSteps.length > 0 ? seen : null };
+  const interval = { from: downtimeSteps[0]?.from ?? 0, to: downtimeSteps.at(-1)?.to ?? 0 };
+  const baseRow = { seconds: null, seen: downtimeSteps.length > 0 ? interval : null };
   if (isRestored)
     return {
-      ...alone,
+      ...baseRow,
       amount: describeSeconds(seconds),
-      text: `of ${lost} in run ${letter}`,
+      text: `of ${downtimeLabel} in run ${letter}`,
       more: '',
     };
-  const text = `${lost} in run ${letter}`;
+  const text = `${downtimeLabel} in run ${letter}`;
   return run.execution.unfinished
     ? {
-        ...alone,
+        ...baseRow,
         amount: `At least ${describeSeconds(seconds)}`,
         text: `of ${text}`,
         more: 'The simulation stops here.',
       }
-    : { ...alone, amount: 'Ongoing', text, more: 'The service does not recover automatically.' };
+    : { ...baseRow, amount: 'Ongoing', text, more: 'The service does not recover automatically.' };
 }
 
-function sumRow(longer: ComparedRun, shorter: ComparedRun, lost: string): DifferenceRow {
-  const apart = longer.seconds - shorter.seconds;
+function sumRow(longer: ComparedRun, shorter: ComparedRun, downtimeLabel: string): DifferenceRow {
+  const differenceSeconds = longer.seconds - shorter.seconds;
   return {
-    seconds: apart,
-    amount: `= ${describeSeconds(apart)}`,
-    text: apart === 0 ? 'difference between the runs' : `more ${lost} in run ${longer.letter}`,
+    seconds: differenceSeconds,
+    amount: `= ${describeSeconds(differenceSeconds)}`,
+    text:
+      differenceSeconds === 0
+        ? 'difference between the runs'
+        : `more ${downtimeLabel} in run ${longer.letter}`,
     more: `Run ${longer.letter} took ${describeSeconds(longer.seconds)}; run ${shorter.letter} took ${describeSeconds(shorter.seconds)}.`,
     seen: null,
   };
 }
 
 /**
- * Compares two runs step by step, relative to the run with the longer outage. `written` is the
- * scenario with its original parameters, used to detect which parameters the reader changed.
+ * Compares two runs step by step, relative to the run with the longer outage. `originalPlan` has
+ * the scenario's own parameters, and is used to detect whether the reader changed any.
  */
 export function compareRunOutages(
   runs: readonly [NarratedRun, NarratedRun],
-  written: Plan,
+  originalPlan: Plan,
 ): RunDifference {
   const [first, second] = [toComparedRun(runs[0], 0), toComparedRun(runs[1], 1)];
-  const weight = ({ isRestored, seconds }: ComparedRun): number =>
+  const effectiveDowntime = ({ isRestored, seconds }: ComparedRun): number =>
     isRestored ? seconds : Infinity;
-  const [longer, shorter] = weight(second) > weight(first) ? [second, first] : [first, second];
-  const subject = serviceNameOf(runs[0]);
-  const isPartial = runs.some(({ chronicle }) =>
-    chronicle.service.some(({ value }) => value === 'degraded'),
+  const [longer, shorter] =
+    effectiveDowntime(second) > effectiveDowntime(first) ? [second, first] : [first, second];
+  const serviceName = serviceNameOf(runs[0]);
+  const isPartial = runs.some(({ chronicle: timeline }) =>
+    timeline.service.some(({ value }) => value === 'degraded'),
   );
-  const lost = `${isPartial ? 'full or partial ' : ''}${subject} downtime`;
-  const canAdd = longer.isRestored && shorter.isRestored;
+  const downtimeLabel = `${isPartial ? 'full or partial ' : ''}${serviceName} downtime`;
+  const areBothRestored = longer.isRestored && shorter.isRestored;
   return {
-    headline: headlineOf(longer, shorter, lost),
-    names: nameComparedRuns(runs, written),
+    headline: headlineOf(longer, shorter, downtimeLabel),
+    names: nameComparedRuns(runs, originalPlan),
     waits: [first.downtimeSteps, second.downtimeSteps],
     seconds: [first.isRestored ? first.seconds : null, second.isRestored ? second.seconds : null],
-    shared: sharedWaits(first.downtimeSteps, second.downtimeSteps),
-    rows: canAdd
+    shared: findSharedSteps(first.downtimeSteps, second.downtimeSteps),
+    rows: areBothRestored
       ? differenceRowsOf(longer, shorter)
-      : [first, second].map((side) => singleRunRow(side, lost)),
-    sum: canAdd ? sumRow(longer, shorter, lost) : null,
+      : [first, second].map((side) => singleRunRow(side, downtimeLabel)),
+    sum: areBothRestored ? sumRow(longer, shorter, downtimeLabel) : null,
   };
 }

@@ -38,7 +38,7 @@ export const RUN_METRIC_NAMES = [
 export type RunMetricName = (typeof RUN_METRIC_NAMES)[number];
 
 /** Maps each duration that an article can display to the failover phases that it sums. */
-const PHASES_BY_READING: Partial<Readonly<Record<RunMetricName, readonly PhaseKey[]>>> = {
+const PHASES_BY_METRIC: Partial<Readonly<Record<RunMetricName, readonly PhaseKey[]>>> = {
   detection: ['fault', 'silence', 'detection'],
   regroup: ['regroup'],
   arbitration: ['arbitration'],
@@ -79,7 +79,7 @@ export const isPointInTimeMetric = (name: RunMetricName): boolean =>
 export function formatRunMetric(name: RunMetricName, run: NarratedRun, at: Instant): string {
   const { plan, execution, chronicle: timeline } = run;
   const world = run.worldAt(at);
-  const phases = PHASES_BY_READING[name];
+  const phases = PHASES_BY_METRIC[name];
   if (phases) return describeDuration(totalDurationOf(timeline.phases, phases, at));
   const copyMetric = PASSIVE_COPY_METRICS[name];
   const [copy] = plan.copies;
@@ -117,13 +117,13 @@ export function formatRunMetric(name: RunMetricName, run: NarratedRun, at: Insta
  */
 export function runMetricForDisplay(
   name: RunMetricName,
-  whole: NarratedRun,
+  narratedRun: NarratedRun,
   after?: Milliseconds,
 ): { readonly run: NarratedRun; readonly instant: Instant; readonly text: string } {
-  const start = whole.firstActionAt ?? whole.plan.scenario.start;
-  const wanted = after === undefined ? whole.end : start + after;
-  const run = whole.isEndless ? whole.watchedUntil(wanted) : whole;
-  const instant = Math.min(wanted, run.end);
+  const start = narratedRun.firstActionAt ?? narratedRun.plan.scenario.start;
+  const requestedAt = after === undefined ? narratedRun.end : start + after;
+  const run = narratedRun.isEndless ? narratedRun.watchedUntil(requestedAt) : narratedRun;
+  const instant = Math.min(requestedAt, run.end);
   const isAtGivenTime = after !== undefined && isPointInTimeMetric(name);
   return {
     run,

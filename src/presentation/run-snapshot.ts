@@ -19,7 +19,10 @@ export function runSnapshotAt(execution: Execution, at: Instant): RunSnapshot {
   const [copy] = plan.copies;
   if (!copy) return state;
   const report = passiveCopyReportOf({ plan, world, copy }, at);
-  const first = execution.occurrences[0]?.at ?? at;
-  const before = passiveCopyReportOf({ plan, world: worldAt(execution, first), copy }, first);
-  return { ...state, ...report, logsClosed: Math.max(0, report.openLog - before.openLog) };
+  const firstActionAt = execution.occurrences[0]?.at ?? at;
+  const initialReport = passiveCopyReportOf(
+    { plan, world: worldAt(execution, firstActionAt), copy },
+    firstActionAt,
+  );
+  return { ...state, ...report, logsClosed: Math.max(0, report.openLog - initialReport.openLog) };
 }

@@ -43,8 +43,8 @@ export function serviceOf(plan: Plan, world: World): ServiceStatus {
   const partition = partitionHostingGroup(plan, world);
   const pending = plan.subject.resources.some((resource) => {
     const { state, health, preparing } = getResourceState(partition, resource);
-    const isChecked = preparing && resource.type === 'physical-disk';
-    return state.value === 'online-pending' && health.value !== 'hung' && !isChecked;
+    const isDiskCheckRunning = preparing && resource.type === 'physical-disk';
+    return state.value === 'online-pending' && health.value !== 'hung' && !isDiskCheckRunning;
   });
   return pending && isNodeRunning(world, hostNodeOf(plan, world)) ? 'coming-back' : 'down';
 }
@@ -82,11 +82,11 @@ export function nodesClaimingOwnership(
   group: ResolvedResourceGroup = subject,
 ): readonly string[] {
   return nodes.filter((node) => {
-    const self = getById(world.nodes, node);
-    const { service, claims } = self;
+    const nodeState = getById(world.nodes, node);
+    const { service, claims } = nodeState;
     const owns =
       service.value === 'running' &&
-      getGroupState(partitionOf(world, self.partition), group).owner.value === node;
+      getGroupState(partitionOf(world, nodeState.partition), group).owner.value === node;
     return (
       isNodeRunning(world, node) && (owns || group.resources.some(({ id }) => claims.includes(id)))
     );

@@ -41,11 +41,11 @@ export function buildSimulateShellCommand({ plan, actions }: Run): string {
  */
 export function buildShareLinkFragment({ plan, actions }: Run, at: Instant, name = 'run'): string {
   const { id, version } = plan.scenario;
-  const done = actions.map(
+  const encodedActions = actions.map(
     ({ at: when, action }) =>
       `${when}:${formatAction(action).replaceAll('%', '%25').replaceAll(' ', '+').replaceAll(',', '%2C')}`,
   );
-  const actionsField = done.length > 0 ? `;do=${done.join(',')}` : '';
+  const actionsField = encodedActions.length > 0 ? `;do=${encodedActions.join(',')}` : '';
   return `#${name}=${id}@${version};at=${at}${actionsField}`;
 }
 

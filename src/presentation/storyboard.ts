@@ -31,33 +31,33 @@ const DECIDING_EVENTS: readonly EventKind[] = [
 /** Returns the time, headline and explanation of each event, omitting the `detail` log level. */
 export function transcriptOf(execution: Execution): readonly TranscriptLine[] {
   const { plan } = execution.run;
-  const zero = execution.occurrences[0]?.at ?? 0;
+  const origin = execution.occurrences[0]?.at ?? 0;
   return execution.occurrences
     .filter((event) => logLevelOf(plan, event) !== 'detail')
     .map((event) => ({
-      time: describeElapsedTime(event.at, zero),
+      time: describeElapsedTime(event.at, origin),
       ...sentenceFor(plan, event),
     }));
 }
 
 /** Returns up to four key events: the action, the detection, the deciding event and the result. */
 function keyEventsOf(run: NarratedRun): readonly NarratedEvent[] {
-  const { execution, chronicle, isBack, end } = run;
-  const [done, ...later] = chronicle.moments;
-  if (!done) return [];
-  const { occurrences } = execution;
-  const isOne = (...kinds: readonly EventKind[]) => {
-    const ids = new Set(occurrences.filter(({ kind }) => kinds.includes(kind)).map(({ id }) => id));
+  const { execution, chronicle: timeline, isBack: isRestored, end } = run;
+  const [action, ...later] = timeline.moments;
+  if (!action) return [];
+  const { occurrences: events } = execution;
+  const hasKind = (...kinds: readonly EventKind[]) => {
+    const ids = new Set(events.filter(({ kind }) => kinds.includes(kind)).map(({ id }) => id));
     return ({ id }: NarratedEvent): boolean => ids.has(id);
   };
   // A database mounted on two servers (split-brain) is readable, but does not count as recovered.
-  const isHealthy = isBack && run.frameAt(end).databases?.tone !== 'failed';
-  const result = (isHealthy && later.findLast(isOne('service-restored'))) || later.at(-1);
+  const isHealthy = isRestored && run.frameAt(end).databases?.tone !== 'failed';
+  const result = (isHealthy && later.findLast(hasKind('service-restored'))) || later.at(-1);
   const between = later.filter(({ at }) => result !== undefined && at < result.at);
-  const settled = between.find(isOne(...DECIDING_EVENTS)) ?? between.at(-1);
-  const before = between.filter(({ at }) => settled !== undefined && at < settled.at);
-  const verdict = before.find(isOne('node-declared-down')) ?? before[0];
-  return [done, verdict, settled, result].filter((event) => event !== undefined);
+  const decision = between.find(hasKind(...DECIDING_EVENTS)) ?? between.at(-1);
+  const beforeDecision = between.filter(({ at }) => decision !== undefined && at < decision.at);
+  const detection = beforeDecision.find(hasKind('node-declared-down')) ?? beforeDecision[0];
+  return [action, detection, decision, result].filter((event) => event !== undefined);
 }
 
 /** Returns the event that decided a run, or else its last key event. */
@@ -68,9 +68,9 @@ export function eventThatDecidedOutcome(run: NarratedRun): NarratedEvent | undef
 
 /** Returns up to four frames that summarise a run, or none if the run has no events. */
 export function storyboardOf(run: NarratedRun): readonly StoryboardFrame[] {
-  const { execution, chronicle, firstActionAt } = run;
+  const { execution, chronicle: timeline, firstActionAt } = run;
   return keyEventsOf(run).map((event) => {
-    const next = chronicle.moments.find(({ at }) => at > event.at);
+    const next = timeline.moments.find(({ at }) => at > event.at);
     return {
       time: describeElapsedTime(event.happened, firstActionAt ?? 0),
       text: event.text,

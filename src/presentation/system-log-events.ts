@@ -22,17 +22,17 @@ export interface SystemLogEvent {
 
 /** Returns the first entry for each event ID or error number in a run, in order. */
 export function systemLogEventsOf({
-  occurrences,
+  occurrences: events,
   run: { plan },
 }: Execution): readonly SystemLogEvent[] {
   const { profile } = plan.scenario;
-  const found = new Map<number, SystemLogEvent>();
+  const entriesById = new Map<number, SystemLogEvent>();
   if (!plan.quorum) return [];
-  for (const event of occurrences) {
+  for (const event of events) {
     const errors = sqlErrorNumbersForEvent(event);
     for (const id of [...windowsEventIdsForEvent(event, profile, plan), ...errors]) {
-      if (found.has(id)) continue;
-      found.set(id, {
+      if (entriesById.has(id)) continue;
+      entriesById.set(id, {
         id,
         by: errors.includes(id) ? 'SQL Server' : 'Windows',
         isDocumented: errors.includes(id) || isEventIdDocumented(id, profile),
@@ -42,13 +42,16 @@ export function systemLogEventsOf({
       });
     }
   }
-  return [...found.values()];
+  return [...entriesById.values()];
 }
 
 /** Returns search keywords for a run's failures that have no event ID of their own. */
-export function systemLogKeywordsOf({ occurrences, run: { plan } }: Execution): readonly string[] {
+export function systemLogKeywordsOf({
+  occurrences: events,
+  run: { plan },
+}: Execution): readonly string[] {
   const resources = plan.scenario.groups.flatMap((group) => group.resources);
-  const keywords = occurrences.flatMap(({ kind, subject }) => {
+  const keywords = events.flatMap(({ kind, subject }) => {
     if (kind === 'health-silent' || kind === 'sql-server-missed') return [kind];
     if (kind !== 'resource-failed') return [];
     return resources.find(({ id }) => id === subject)?.type ?? [];

@@ -3,7 +3,11 @@ import type { Instant, Milliseconds, Plan, World } from '#model';
 import { isNodeRunning, partitionHostingGroup } from './service-state.ts';
 import type { PhaseKey } from './failover-phases.ts';
 
-/** The kinds of step shown on the timeline. */
+/**
+ * The kinds of step shown on the timeline. `rest`: before the first action. `silence`: missed
+ * heartbeats or health checks. `closing`: stopping resources. `people`: clients reconnecting.
+ * `apart`: replication is suspended or interrupted.
+ */
 export type TimelineStepKind =
   | 'rest'
   | 'unnoticed'
@@ -32,7 +36,7 @@ export interface TimelineStep {
   readonly to: Instant;
 }
 
-const BY_PHASE: Readonly<Record<PhaseKey, TimelineStepKind>> = {
+const STEP_KIND_BY_PHASE: Readonly<Record<PhaseKey, TimelineStepKind>> = {
   rest: 'rest',
   fault: 'unnoticed',
   silence: 'silence',
@@ -79,22 +83,22 @@ function replicaStep(
 
 /** Returns the timeline step to show for a failover phase, given the state of the cluster. */
 export function timelineStepOfPhase(plan: Plan, world: World, phase: PhaseKey): TimelineStepKind {
-  const own = copyStep(world) ?? replicaStep(plan, world, phase);
-  if (own) return own;
-  const part = partitionHostingGroup(plan, world);
-  const isClosing = plan.subject.resources.some(
-    (resource) => getResourceState(part, resource).state.value === 'offline-pending',
+  const replicationStep = copyStep(world) ?? replicaStep(plan, world, phase);
+  if (replicationStep) return replicationStep;
+  const partition = partitionHostingGroup(plan, world);
+  const isStopping = plan.subject.resources.some(
+    (resource) => getResourceState(partition, resource).state.value === 'offline-pending',
   );
-  if (isClosing) return 'closing';
+  if (isStopping) return 'closing';
   if (world.databases.some(({ restoringSince }) => restoringSince !== null)) return 'restore';
   const isBooting = world.nodes.some(({ system }) => system.value === 'booting');
   if (phase === 'services' && isBooting) return 'booting';
   const isMounting = plan.subject.resources.some(
     (resource) =>
       resource.type === 'mailbox-database' &&
-      getResourceState(part, resource).state.value === 'online-pending',
+      getResourceState(partition, resource).state.value === 'online-pending',
   );
-  return phase === 'services' && isMounting ? 'database' : BY_PHASE[phase];
+  return phase === 'services' && isMounting ? 'database' : STEP_KIND_BY_PHASE[phase];
 }
 
 /** Shorter steps are merged into the previous step. */
@@ -109,8 +113,10 @@ function splitAtActions(
 ): readonly TimelineStep[] {
   if (step.key !== 'unnoticed') return [step];
   const within = actionTimes.filter((at) => at > step.from && at < step.to);
-  const borders = [step.from, ...new Set(within), step.to];
-  return borders.slice(1).map((to, index) => ({ ...step, from: borders[index] ?? step.from, to }));
+  const boundaries = [step.from, ...new Set(within), step.to];
+  return boundaries
+    .slice(1)
+    .map((to, index) => ({ ...step, from: boundaries[index] ?? step.from, to }));
 }
 
 /**
@@ -131,7 +137,7 @@ export function mergeIntervalsIntoSteps(
   for (const [index, { key, from, to }] of intervals.entries()) {
     const last = steps.at(-1);
     const isLast = index === intervals.length - 1;
-    const waits = key === 'idle' || key === 'unnoticed';
+    const isIdleOrUnnoticed = key === 'idle' || key === 'unnoticed';
     const precedesSilence = key === 'unnoticed' && intervals[index + 1]?.key === 'silence';
     const isShort = to - from < MIN_STEP_DURATION && !precedesSilence;
     // True if the passive copy has caught up only briefly and is about to fall behind again.
@@ -142,7 +148,7 @@ export function mergeIntervalsIntoSteps(
       add({ key, from: last.from, to });
     } else if ((isShort || isBriefPause) && last && last.key !== 'rest' && !isLast) {
       add({ key: last.key, from, to });
-    } else if (waits && !isLast) {
+    } else if (isIdleOrUnnoticed && !isLast) {
       const precedesAction = key === 'idle' && actionTimes.includes(to);
       const isIdle = precedesAction || to - from > MAX_UNNOTICED_DURATION;
       add({ key: isIdle ? 'idle' : 'unnoticed', from, to });
@@ -151,19 +157,19 @@ export function mergeIntervalsIntoSteps(
   return steps;
 }
 
-const STARTING: readonly TimelineStepKind[] = ['disks', 'services', 'database'];
+const STARTUP_STEP_KINDS: readonly TimelineStepKind[] = ['disks', 'services', 'database'];
 
-/** The longest step merged into "startup". A longer mount is mostly log replay, so stays apart. */
+/** The longest database mount that counts as startup. A longer one is mostly log replay. */
 const MAX_STARTUP_DURATION: Milliseconds = 60_000;
 
 const isStarting = ({ key, from, to }: TimelineStep): boolean =>
-  STARTING.includes(key) && (key !== 'database' || to - from <= MAX_STARTUP_DURATION);
+  STARTUP_STEP_KINDS.includes(key) && (key !== 'database' || to - from <= MAX_STARTUP_DURATION);
 
 /** Merges consecutive startup steps into one, for the simplified timeline. */
 export function mergeStartupSteps(steps: readonly TimelineStep[]): readonly TimelineStep[] {
   return steps.reduce<readonly TimelineStep[]>((merged, step) => {
     const last = merged.at(-1);
-    const isSame = last && isStarting(last) && isStarting(step);
-    return isSame ? [...merged.slice(0, -1), { ...last, to: step.to }] : [...merged, step];
+    const canMerge = last && isStarting(last) && isStarting(step);
+    return canMerge ? [...merged.slice(0, -1), { ...last, to: step.to }] : [...merged, step];
   }, []);
 }

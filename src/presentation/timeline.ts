@@ -54,26 +54,26 @@ export interface Timeline {
 
 /** Returns the state of a node. It is `hung` even if only the cluster service is frozen. */
 export function nodeActivityOf(plan: Plan, world: World, node: string): NodeActivity {
-  const self = getById(world.nodes, node);
-  const { power, system, service, agreement, leaving, paused } = self;
+  const nodeState = getById(world.nodes, node);
+  const { power, system, service, agreement, leaving, paused } = nodeState;
   if (power.value === 'off') return 'off';
   if (system.value === 'hung' || system.value === 'shutting-down') return system.value;
-  if (system.value !== 'up' || isReportedAsJoining(plan, self)) return 'starting';
+  if (system.value !== 'up' || isReportedAsJoining(plan, nodeState)) return 'starting';
   if (service.value === 'hung' || service.value === 'stopped') return service.value;
   if (agreement.value === 'regrouping') return 'regrouping';
   if (agreement.value !== 'settled') return 'arbitrating';
   if (leaving.value !== 'no') return 'leaving';
   if (paused.value) return 'paused';
-  const view = partitionOf(world, self.partition);
+  const partition = partitionOf(world, nodeState.partition);
   const hosts = (group: ResolvedResourceGroup): boolean =>
-    getGroupState(view, group).owner.value === node;
+    getGroupState(partition, group).owner.value === node;
   return [plan.subject, ...plan.mailboxServers].some(hosts) ? 'active' : 'passive';
 }
 
 /** True if a node's server is running, but its cluster service has not joined a cluster. */
 export function isTryingToJoin(plan: Plan, world: World, node: string): boolean {
-  const self = getById(world.nodes, node);
-  return self.system.value === 'up' && nodeActivityOf(plan, world, node) === 'starting';
+  const nodeState = getById(world.nodes, node);
+  return nodeState.system.value === 'up' && nodeActivityOf(plan, world, node) === 'starting';
 }
 
 /** Builds a list of intervals from successive value changes. */
@@ -102,12 +102,12 @@ class IntervalBuilder<Value extends string> {
 
 /** Builds the timeline of a run from time 0, when the cluster is already running, until `to`. */
 export function buildTimeline(execution: Execution, to: Instant): Timeline {
-  const { occurrences, run } = execution;
+  const { occurrences: events, run } = execution;
   const { plan } = run;
   const { owner } = plan.subject;
-  const places: string[] = [];
+  const elementIds: string[] = [];
   const phases = new IntervalBuilder<PhaseKey>('rest', 0);
-  const waits = new IntervalBuilder<TimelineStepKind>('rest', 0);
+  const stepKinds = new IntervalBuilder<TimelineStepKind>('rest', 0);
   const service = new IntervalBuilder<ServiceStatus>('online', 0);
   const owners = new IntervalBuilder<string>(owner, 0);
   const hosts = [plan.subject, ...plan.mailboxServers].map((group) => group.owner);
@@ -117,29 +117,33 @@ export function buildTimeline(execution: Execution, to: Instant): Timeline {
   }));
   const steadyAt = execution.unfinished ? Number.POSITIVE_INFINITY : execution.steadyAt;
   forEachStateChange(execution, (at, world) => {
-    let next = occurrences[places.length];
+    let next = events[elementIds.length];
     while (next && next.at <= at) {
-      places.push(diagramElementOfEvent(plan, world, next));
-      next = occurrences[places.length];
+      elementIds.push(diagramElementOfEvent(plan, world, next));
+      next = events[elementIds.length];
     }
     if (at > to) return;
-    const phase = failoverPhaseOf(plan, world, occurrences, at, steadyAt);
+    const phase = failoverPhaseOf(plan, world, events, at, steadyAt);
     phases.change(phase, at);
-    waits.change(timelineStepOfPhase(plan, world, phase), at);
+    stepKinds.change(timelineStepOfPhase(plan, world, phase), at);
     service.change(serviceOf(plan, world), at);
     owners.change(ownerOf(plan, world), at);
     for (const { id, lane } of lanes) lane.change(nodeActivityOf(plan, world, id), at);
   });
-  const actionTimes = occurrences.filter(({ rule }) => rule === null).map(({ at }) => at);
-  const intervals = waits.end(to).map(({ value, ...when }) => ({ key: value, ...when }));
+  const actionTimes = events.filter(({ rule }) => rule === null).map(({ at }) => at);
+  const intervals = stepKinds.end(to).map(({ value, ...when }) => ({ key: value, ...when }));
   const steps = mergeIntervalsIntoSteps(intervals, actionTimes);
-  const services = service.end(to);
+  const serviceIntervals = service.end(to);
   return {
     steps,
     actionTimes,
-    moments: narratedEventsOf({ ...execution, places }, steps, services.at(-1)?.value === 'online'),
+    moments: narratedEventsOf(
+      { ...execution, places: elementIds },
+      steps,
+      serviceIntervals.at(-1)?.value === 'online',
+    ),
     phases: phases.end(to),
-    service: services,
+    service: serviceIntervals,
     owner: owners.end(to),
     nodes: Object.fromEntries(lanes.map(({ id, lane }) => [id, lane.end(to)])),
     from: 0,

@@ -6,13 +6,13 @@ import type { NarratedRun } from './narrated-run.ts';
 
 /** Returns the steps from the first action onwards, without the idle time after a recovery. */
 export function timelineStepsAfterFirstAction({
-  chronicle,
+  chronicle: timeline,
   end,
-  isEndless,
+  isEndless: needsIntervention,
 }: NarratedRun): readonly TimelineStep[] {
   const isTrailingIdleStep = ({ key, to }: TimelineStep): boolean =>
-    key === 'idle' && to === end && !isEndless;
-  return chronicle.steps.filter((step) => step.key !== 'rest' && !isTrailingIdleStep(step));
+    key === 'idle' && to === end && !needsIntervention;
+  return timeline.steps.filter((step) => step.key !== 'rest' && !isTrailingIdleStep(step));
 }
 
 /** A bar of the waterfall chart. Times are measured from the first action. */
@@ -25,10 +25,10 @@ export interface WaterfallBar {
 }
 
 export function buildWaterfallChartBars(run: NarratedRun): readonly WaterfallBar[] {
-  const zero = run.firstActionAt ?? 0;
+  const origin = run.firstActionAt ?? 0;
   return timelineStepsAfterFirstAction(run).map(({ from, to }) => {
     const middle = Math.round((from + to) / 2);
     const service = intervalValueAtTime(run.chronicle.service, middle) ?? 'online';
-    return { from: from - zero, to: to - zero, service, middle };
+    return { from: from - origin, to: to - origin, service, middle };
   });
 }

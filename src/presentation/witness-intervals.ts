@@ -8,7 +8,7 @@ export interface WitnessInterval extends WitnessView {
   readonly from: Instant;
 }
 
-/** Returns the witness states since the first event. Empty if there is no file share witness. */
+/** Returns the witness states since the first event. Empty if there is no remote witness. */
 export function witnessIntervalsOf(execution: Execution): readonly WitnessInterval[] {
   const { plan } = execution.run;
   const start = execution.occurrences[0]?.at ?? 0;

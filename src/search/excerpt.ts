@@ -12,22 +12,23 @@ const LONGEST_WORD = 60;
 
 /**
  * Returns the text around the first match, split into segments for highlighting.
- * @param isAbout True if the whole section is about the query, so the excerpt starts at the top.
+ * @param headingMatches True if the heading has every keyword, so the excerpt starts at the top.
  */
 export function excerptOf(
   text: string,
-  wanted: readonly string[],
-  isAbout: boolean,
+  keywords: readonly string[],
+  headingMatches: boolean,
 ): ExcerptSegment[] {
   const words = tokenize(text);
-  const hits = words.filter(({ form }) => wanted.some((word) => form.startsWith(word)));
-  const first = isAbout ? 0 : (hits[0]?.start ?? 0);
-  const from = first <= LEADING_CONTEXT ? 0 : wordStart(text, first - LEADING_CONTEXT);
+  const hits = words.filter(({ form }) => keywords.some((word) => form.startsWith(word)));
+  const firstHitStart = headingMatches ? 0 : (hits[0]?.start ?? 0);
+  const from =
+    firstHitStart <= LEADING_CONTEXT ? 0 : wordStart(text, firstHitStart - LEADING_CONTEXT);
   const to =
     from + EXCERPT_LENGTH >= text.length ? text.length : wordStart(text, from + EXCERPT_LENGTH);
-  const pieces: ExcerptSegment[] = [];
+  const segments: ExcerptSegment[] = [];
   const add = (start: number, end: number, marked: boolean): void => {
-    if (end > start) pieces.push({ text: text.slice(start, end), marked });
+    if (end > start) segments.push({ text: text.slice(start, end), marked });
   };
   let position = from;
   for (const { start, end } of hits) {
@@ -37,9 +38,9 @@ export function excerptOf(
     position = end;
   }
   add(position, to, false);
-  if (from > 0) pieces.unshift({ text: '… ', marked: false });
-  if (to < text.length) pieces.push({ text: ' …', marked: false });
-  return pieces;
+  if (from > 0) segments.unshift({ text: '… ', marked: false });
+  if (to < text.length) segments.push({ text: ' …', marked: false });
+  return segments;
 }
 
 /** Moves a position back to the start of its word, unless the word is very long or has no spaces around it, as in Chinese. */

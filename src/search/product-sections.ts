@@ -32,18 +32,18 @@ export function queryWordsInProductName(
 export function limitResultsPerProduct<
   Match extends { readonly section: ProductSection; readonly hasAll: boolean },
 >(matches: readonly Match[], words: readonly string[]): Match[] {
-  const isSection = ({ section }: Match): boolean =>
+  const isProductSubsection = ({ section }: Match): boolean =>
     section.productNames !== undefined && section.page !== '';
   const isNamed = ({ section }: Match): boolean =>
     queryWordsInProductName(section, words).length > 0;
-  const sections = matches.filter(isSection);
+  const sections = matches.filter(isProductSubsection);
   const named = sections.filter(isNamed);
   const bestOf = (page: string): Match[] =>
     named.filter(({ section }) => section.page === page).slice(0, SECTIONS_PER_PRODUCT);
-  const complete = sections.filter(({ hasAll }) => hasAll);
+  const fullMatches = sections.filter(({ hasAll }) => hasAll);
   const kept = new Set([
     ...named.flatMap(({ section }) => bestOf(section.page)),
-    ...(complete.length <= MAX_SPECIFIC_MATCHES ? complete : []),
+    ...(fullMatches.length <= MAX_SPECIFIC_MATCHES ? fullMatches : []),
   ]);
-  return matches.filter((match) => !isSection(match) || kept.has(match));
+  return matches.filter((match) => !isProductSubsection(match) || kept.has(match));
 }

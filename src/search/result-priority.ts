@@ -2,7 +2,7 @@
 import type { ProductNames } from './product-sections.ts';
 import { tokenize } from './tokenize.ts';
 
-interface Located {
+interface SearchableSection {
   readonly address: string;
   readonly heading: string;
   readonly productNames?: ProductNames | undefined;
@@ -17,82 +17,89 @@ const NUMBER = /^(?:\d+|0x[\da-f]+)$/i;
 /** A shorter number is usually a quantity, unless it follows a label such as "error". */
 const MIN_UNLABELLED_DIGITS = 4;
 
-interface NumberLookup<Place> {
+interface NumberLookup<Section> {
   /** The event IDs and error numbers in the query that no section mentions. */
   readonly unknownNumbers: readonly string[];
   /** The query without those numbers and their labels. */
-  readonly rest: string;
+  readonly remainingQuery: string;
   /** A section that mentions one of the other numbers. */
-  readonly mention: Place | undefined;
+  readonly mention: Section | undefined;
 }
 
 /** Looks up the numbers that a query labels as event IDs or error numbers. */
-export function lookUpNumbers<Place extends Located & { readonly text: string }>(
-  places: readonly Place[],
+export function lookUpNumbers<Section extends SearchableSection & { readonly text: string }>(
+  sections: readonly Section[],
   query: string,
-): NumberLookup<Place> {
+): NumberLookup<Section> {
   const unknown = new Set<string>();
-  let mention: Place | undefined;
-  const rest = separateLabels(query).replace(LABELLED_ID, (whole, id: string) => {
+  let mention: Section | undefined;
+  const remainingQuery = separateLabels(query).replace(LABELLED_ID, (whole, id: string) => {
     if (!NUMBER.test(id)) return whole;
-    const place = findMention(places, id);
-    mention ??= place;
-    if (!place) unknown.add(id);
-    return place ? whole : ' ';
+    const section = findMention(sections, id);
+    mention ??= section;
+    if (!section) unknown.add(id);
+    return section ? whole : ' ';
   });
-  return { unknownNumbers: [...unknown], rest: unknown.size > 0 ? rest : query, mention };
+  return {
+    unknownNumbers: [...unknown],
+    remainingQuery: unknown.size > 0 ? remainingQuery : query,
+    mention,
+  };
 }
 
-function findMention<Place extends Located & { readonly text: string }>(
-  places: readonly Place[],
+function findMention<Section extends SearchableSection & { readonly text: string }>(
+  sections: readonly Section[],
   id: string,
-): Place | undefined {
+): Section | undefined {
   // The digits must be a whole number, so that 9999 does not match 99.9999%.
-  const number = String.raw`(?<!\w|\d[.,])${id}(?!\w|[.,]\d)`;
-  const find = (source: string): Place | undefined => {
+  const numberPattern = String.raw`(?<!\w|\d[.,])${id}(?!\w|[.,]\d)`;
+  const find = (source: string): Section | undefined => {
     const pattern = new RegExp(source, 'i');
-    return places.find(({ heading, text }) => pattern.test(heading) || pattern.test(text));
+    return sections.find(({ heading, text }) => pattern.test(heading) || pattern.test(text));
   };
   return (
-    places.find(({ address }) => address.endsWith(`#event-${id}`)) ??
-    find(String.raw`\b(?:event|error|msg|id|code|status)s?\W+${number}`) ??
-    (id.length >= MIN_UNLABELLED_DIGITS ? find(number) : undefined)
+    sections.find(({ address }) => address.endsWith(`#event-${id}`)) ??
+    find(String.raw`\b(?:event|error|msg|id|code|status)s?\W+${numberPattern}`) ??
+    (id.length >= MIN_UNLABELLED_DIGITS ? find(numberPattern) : undefined)
   );
 }
 
 /** Finds the section that a query names exactly: an event ID, title acronym, term or product. */
-export function findExactMatchSection<Place extends Located>(
-  places: readonly Place[],
+export function findExactMatchSection<Section extends SearchableSection>(
+  sections: readonly Section[],
   query: string,
-): Place | undefined {
+): Section | undefined {
   const labelled = [...separateLabels(query).matchAll(LABELLED_ID)];
   // A hyphen can be part of an ID, as in "mount-failed", or follow one, as in "1135-1177".
   const ids = [query.trim(), ...labelled.flatMap(([, id = '']) => [id, id.replace(/-.*/, '')])];
   const entries = ids.flatMap((id) =>
-    places.filter(({ address }) => address.endsWith(`#event-${id.toLowerCase()}`)),
+    sections.filter(({ address }) => address.endsWith(`#event-${id.toLowerCase()}`)),
   );
   if (entries.length > 0) return entries[0];
-  const term = formsOf(query);
-  const article = places.find(
+  const term = normalizePhrase(query);
+  const article = sections.find(
     ({ address, heading }) =>
       /^articles\/[^#]+$/.test(address) &&
-      [...heading.matchAll(/\((\p{Lu}{2,}s?)\)/gu)].some(([, name = '']) => formsOf(name) === term),
+      [...heading.matchAll(/\((\p{Lu}{2,}s?)\)/gu)].some(
+        ([, name = '']) => normalizePhrase(name) === term,
+      ),
   );
   return (
     article ??
-    places.find(
-      ({ address, heading }) => address.startsWith('glossary/#') && formsOf(heading) === term,
+    sections.find(
+      ({ address, heading }) =>
+        address.startsWith('glossary/#') && normalizePhrase(heading) === term,
     ) ??
-    places.find(({ productNames }) => productNames?.some((name) => name.join(' ') === term))
+    sections.find(({ productNames }) => productNames?.some((name) => name.join(' ') === term))
   );
 }
 
-const formsOf = (text: string): string =>
+const normalizePhrase = (text: string): string =>
   tokenize(text)
     .map(({ form }) => form)
     .join(' ');
 
 /** True for footnotes and parameter reference entries, which rank below all other results. */
-export function isFootnoteOrParameter({ address }: Located): boolean {
+export function isFootnoteOrParameter({ address }: SearchableSection): boolean {
   return address.startsWith('parameters/#') || address.endsWith('#footnote-label');
 }

@@ -17,10 +17,10 @@ export function buildDictionary(words: readonly string[], headings: readonly str
   for (const heading of headings) {
     let previous = '';
     for (const { form, start, end } of tokenize(heading)) {
-      const written = heading.slice(start, end).toLowerCase();
+      const originalWord = heading.slice(start, end).toLowerCase();
       headingWords.add(form);
-      if (previous) wordPairs.set(previous + form, `${previous} ${written}`);
-      previous = written;
+      if (previous) wordPairs.set(previous + form, `${previous} ${originalWord}`);
+      previous = originalWord;
     }
   }
   return { vocabulary: [...new Set(words)].sort(), headingWords: [...headingWords], wordPairs };

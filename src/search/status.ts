@@ -8,18 +8,23 @@ export function describeUnknownNumbers({ unknownNumbers }: SearchResponse): stri
 /** Returns the status line above the results, or above the suggested pages if there are none. */
 export function describeSearchResponse(response: SearchResponse, query: string): string {
   const { count, results, correctedQuery, isPartial } = response;
-  const unknown = describeUnknownNumbers(response);
+  const unknownNumbersNote = describeUnknownNumbers(response);
   if (count === 0) {
-    if (unknown)
-      return `${unknown} Search for words from the message, or start from one of these pages:`;
+    if (unknownNumbersNote)
+      return `${unknownNumbersNote} Search for words from the message, or start from one of these pages:`;
     const advice = /\s/.test(query.trim()) ? 'Try fewer words' : 'Try a different word';
     return `No results. ${advice}, or start from one of these pages:`;
   }
-  const number = count === 1 ? '1 result' : `${count} results`;
+  const resultCount = count === 1 ? '1 result' : `${count} results`;
   const corrected = correctedQuery === undefined ? '' : `“${correctedQuery}”`;
-  const words = unknown ? 'your other words' : 'your words';
-  const some = corrected ? `some of the words in ${corrected}` : `some of ${words}`;
-  const subject = isPartial ? some : corrected || (unknown ? words : '');
-  const shown = count > results.length ? ` (showing the first ${results.length})` : '';
-  return (unknown ? `${unknown} ` : '') + number + (subject && ` for ${subject}`) + shown;
+  const words = unknownNumbersNote ? 'your other words' : 'your words';
+  const partialMatchPhrase = corrected ? `some of the words in ${corrected}` : `some of ${words}`;
+  const subject = isPartial ? partialMatchPhrase : corrected || (unknownNumbersNote ? words : '');
+  const truncationNote = count > results.length ? ` (showing the first ${results.length})` : '';
+  return (
+    (unknownNumbersNote ? `${unknownNumbersNote} ` : '') +
+    resultCount +
+    (subject && ` for ${subject}`) +
+    truncationNote
+  );
 }

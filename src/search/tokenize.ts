@@ -30,11 +30,11 @@ const LONG_WORD_LENGTH = 8;
 
 /** True if two letters are easily confused: adjacent keys, or vowels in a long word. */
 function areConfusable(one: string, other: string, length: number): boolean {
-  const place = (letter: string): readonly [row: number, column: number] => {
+  const keyPosition = (letter: string): readonly [row: number, column: number] => {
     const row = KEYBOARD_ROWS.findIndex((keys) => keys.includes(letter));
     return [row, (KEYBOARD_ROWS[row]?.indexOf(letter) ?? 0) + row / 2];
   };
-  const [[row, column], [otherRow, otherColumn]] = [place(one), place(other)];
+  const [[row, column], [otherRow, otherColumn]] = [keyPosition(one), keyPosition(other)];
   if (length >= LONG_WORD_LENGTH && /^[aeiou]{2}$/.test(one + other)) return true;
   return Math.abs(row - otherRow) <= 1 && Math.abs(column - otherColumn) <= 1;
 }
@@ -46,15 +46,16 @@ function areConfusable(one: string, other: string, length: number): boolean {
 export function differsByTypo(one: string, other: string): boolean {
   const [short, long] = one.length <= other.length ? [one, other] : [other, one];
   if (long.length - short.length > 1) return false;
-  let same = 0;
-  while (same < short.length && short[same] === long[same]) same += 1;
-  const rest = (word: string, from: number): string => word.slice(same + from);
+  let prefixLength = 0;
+  while (prefixLength < short.length && short[prefixLength] === long[prefixLength])
+    prefixLength += 1;
+  const rest = (word: string, from: number): string => word.slice(prefixLength + from);
   if (short.length < long.length) return rest(short, 0) === rest(long, 1);
   return (
     (rest(short, 1) === rest(long, 1) &&
-      areConfusable(short[same] ?? '', long[same] ?? '', short.length)) ||
-    (short[same] === long[same + 1] &&
-      short[same + 1] === long[same] &&
+      areConfusable(short[prefixLength] ?? '', long[prefixLength] ?? '', short.length)) ||
+    (short[prefixLength] === long[prefixLength + 1] &&
+      short[prefixLength + 1] === long[prefixLength] &&
       rest(short, 2) === rest(long, 2))
   );
 }

@@ -32,14 +32,18 @@ export function xmlElement(
   attributes: Readonly<Record<string, string>>,
   content: string | readonly (Xml | undefined)[] = [],
 ): Xml {
-  const start = Object.entries(attributes).map(([key, value]) => ` ${key}="${escape(value)}"`);
-  const inside =
+  const attributeMarkup = Object.entries(attributes).map(
+    ([key, value]) => ` ${key}="${escape(value)}"`,
+  );
+  const innerMarkup =
     typeof content === 'string'
       ? escape(content)
       : content.flatMap((child) => (child ? `\n${child.markup}` : [])).join('');
-  if (inside === '') return { markup: `<${name}${start.join('')}/>` };
-  const end = typeof content === 'string' ? '' : '\n';
-  return { markup: `<${name}${start.join('')}>${inside}${end}</${name}>` };
+  if (innerMarkup === '') return { markup: `<${name}${attributeMarkup.join('')}/>` };
+  const closingNewline = typeof content === 'string' ? '' : '\n';
+  return {
+    markup: `<${name}${attributeMarkup.join('')}>${innerMarkup}${closingNewline}</${name}>`,
+  };
 }
 
 export function xmlDocument(root: Xml): string {
@@ -108,7 +112,7 @@ function atomEntry(article: ArticleSummary, resolveUrl: (path: string) => string
 export function renderAtomFeed(feed: Feed, home: URL | undefined): string {
   const { title, description, page } = feed;
   const self = feedPath(page);
-  const from = createLinkResolver('/', home);
+  const resolveUrl = createLinkResolver('/', home);
   const base = home?.href ?? relativeUrl(self, '/');
   return xmlDocument(
     xmlElement(
@@ -122,21 +126,21 @@ export function renderAtomFeed(feed: Feed, home: URL | undefined): string {
         xmlElement('id', {}, tagUri(self)),
         xmlElement('title', {}, title),
         xmlElement('subtitle', {}, description),
-        xmlElement('link', { rel: 'self', type: 'application/atom+xml', href: from(self) }),
-        xmlElement('link', { rel: 'alternate', type: 'text/html', href: from(page) }),
+        xmlElement('link', { rel: 'self', type: 'application/atom+xml', href: resolveUrl(self) }),
+        xmlElement('link', { rel: 'alternate', type: 'text/html', href: resolveUrl(page) }),
         xmlElement('updated', {}, toIsoSeconds(feedLastModified(feed))),
         xmlElement('author', {}, [xmlElement('name', {}, siteConfiguration.author)]),
-        ...includedArticles(feed).map((article) => atomEntry(article, from)),
+        ...includedArticles(feed).map((article) => atomEntry(article, resolveUrl)),
       ],
     ),
   );
 }
 
-function rssItem(article: ArticleSummary, link: (path: string) => string): Xml {
+function rssItem(article: ArticleSummary, resolveUrl: (path: string) => string): Xml {
   const { path, title, authors, date, description, tags, category } = article;
   return xmlElement('item', {}, [
     xmlElement('title', {}, title),
-    xmlElement('link', {}, link(path)),
+    xmlElement('link', {}, resolveUrl(path)),
     xmlElement('guid', { isPermaLink: 'false' }, tagUri(path)),
     xmlElement('pubDate', {}, date.toUTCString()),
     ...authors.map((name) => xmlElement('dc:creator', {}, name)),
@@ -147,15 +151,15 @@ function rssItem(article: ArticleSummary, link: (path: string) => string): Xml {
 
 /** Renders an RSS 2.0 feed. RSS requires absolute URLs, so the home page URL must be known. */
 export function renderRssFeed(feed: Feed, path: string, home: URL): string {
-  const link = (target: string): string => new URL(target.slice(1), home).href;
+  const resolveUrl = (target: string): string => new URL(target.slice(1), home).href;
   const channel = xmlElement('channel', {}, [
     xmlElement('title', {}, feed.title),
-    xmlElement('link', {}, link(feed.page)),
+    xmlElement('link', {}, resolveUrl(feed.page)),
     xmlElement('description', {}, feed.description),
     xmlElement('language', {}, siteConfiguration.language),
     xmlElement('lastBuildDate', {}, feedLastModified(feed).toUTCString()),
-    xmlElement('atom:link', { rel: 'self', type: 'application/rss+xml', href: link(path) }),
-    ...includedArticles(feed).map((article) => rssItem(article, link)),
+    xmlElement('atom:link', { rel: 'self', type: 'application/rss+xml', href: resolveUrl(path) }),
+    ...includedArticles(feed).map((article) => rssItem(article, resolveUrl)),
   ]);
   const namespaces = {
     'xmlns:atom': 'http://www.w3.org/2005/Atom',
@@ -172,8 +176,9 @@ export function exampleFeedDomainWarning(
   site: string | undefined,
   authority: string,
 ): string | undefined {
-  const [name = ''] = authority.split(',');
-  if (site === undefined || !/(?:^|\.)example(?:\.(?:com|net|org))?$/.test(name)) return undefined;
+  const [domain = ''] = authority.split(',');
+  if (site === undefined || !/(?:^|\.)example(?:\.(?:com|net|org))?$/.test(domain))
+    return undefined;
   return (
     `feedAuthority is still the example value "${authority}". Feed readers use it to identify articles, ` +
     'so change it in src/site/configuration.ts before you publish the feeds. Use your domain name and the current year, such as "your-domain.org,2026".'

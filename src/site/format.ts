@@ -2,14 +2,14 @@ import { describeDuration, describeSize, RETRY_DISABLED } from '#model';
 import type { Unit } from '#model/parameters';
 import { siteConfiguration } from './configuration.ts';
 
-const list = new Intl.ListFormat(siteConfiguration.language, { type: 'conjunction' });
+const listFormat = new Intl.ListFormat(siteConfiguration.language, { type: 'conjunction' });
 
 /** Formats names as a list, such as "Ann, Ben and Cem". */
 export function formatNameList(names: readonly string[]): string {
-  return list.format(names);
+  return listFormat.format(names);
 }
 
-/** Formats a parameter value without rounding: `1.2 s`, `15 min`, `18 MB`, `6`, `on`. */
+/** Formats a parameter value with its unit: `1.2 s`, `15 min`, `18 MB`, `6`, `on`. */
 export function formatParameterWithUnit(unit: Unit, value: number): string {
   if (unit === 'switch') return value === 1 ? 'on' : 'off';
   if (unit === 'count') return value.toLocaleString('en-GB');
@@ -19,7 +19,7 @@ export function formatParameterWithUnit(unit: Unit, value: number): string {
   return value < 60_000 ? `${value / 1_000} s` : describeDuration(value);
 }
 
-const day = new Intl.DateTimeFormat(siteConfiguration.language, {
+const longDateFormat = new Intl.DateTimeFormat(siteConfiguration.language, {
   day: 'numeric',
   month: 'long',
   year: 'numeric',
@@ -28,7 +28,7 @@ const day = new Intl.DateTimeFormat(siteConfiguration.language, {
 
 /** Formats a date as "22 November 2026". */
 export function formatLongDate(date: Date): string {
-  return day.format(date);
+  return longDateFormat.format(date);
 }
 
 /** Formats a date as "2026-11-22". */

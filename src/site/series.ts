@@ -22,11 +22,11 @@ export interface Series {
 
 export function seriesPartsOf(
   slug: string,
-  announced: readonly DeclaredPart[],
+  declaredParts: readonly DeclaredPart[],
   articles: readonly ArticleSummary[],
 ): SeriesPart[] {
   const seriesArticles = articles.filter(({ series }) => series === slug);
-  return announced.map((part, index) => {
+  return declaredParts.map((part, index) => {
     const number = index + 1;
     const partArticles = seriesArticles.filter((article) => article.part === number);
     return {
@@ -121,15 +121,15 @@ export function articleNeighboursOf(
   articles: readonly ArticleSummary[],
   series: Series | undefined,
 ): ArticleNeighbours {
-  const steps = series ? seriesEntriesOf(series.parts) : [];
-  const [previous, next] = adjacentItems(steps, ({ article }) => article?.slug === slug);
+  const entries = series ? seriesEntriesOf(series.parts) : [];
+  const [previous, next] = adjacentItems(entries, ({ article }) => article?.slug === slug);
   const byDate = next?.article ? [] : adjacentItems(articles, (article) => article.slug === slug);
   const [newer, older] = byDate.map((one) => (one === previous?.article ? undefined : one));
   return { previous, next, older, newer };
 }
 
 /** Returns the items before and after the matching item, or an empty array if none matches. */
-function adjacentItems<Item>(items: readonly Item[], isHere: (item: Item) => boolean) {
-  const place = items.findIndex(isHere);
-  return place === -1 ? [] : [items[place - 1], items[place + 1]];
+function adjacentItems<Item>(items: readonly Item[], matches: (item: Item) => boolean) {
+  const index = items.findIndex(matches);
+  return index === -1 ? [] : [items[index - 1], items[index + 1]];
 }

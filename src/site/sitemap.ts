@@ -31,10 +31,10 @@ export function sitemapIntegration(): AstroIntegration {
       'astro:build:done'({ pages, dir, assets }) {
         if (!home) return;
         const paths = pages.map(({ pathname }) => `/${pathname}`);
-        const moved = (assets.get('/[...moved]') ?? []).map(({ href }) =>
+        const redirectPaths = (assets.get('/[...moved]') ?? []).map(({ href }) =>
           decodeURI(href.slice(dir.href.length - 1)).replace(/index\.html$/, ''),
         );
-        writeFileSync(new URL('sitemap.xml', dir), renderSitemap(paths, home, moved));
+        writeFileSync(new URL('sitemap.xml', dir), renderSitemap(paths, home, redirectPaths));
       },
     },
   };

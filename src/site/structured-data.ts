@@ -12,7 +12,7 @@ export interface SchemaOrgObject {
 }
 
 /** Turns a site path into an absolute or relative URL. */
-type Link = (path: string) => string;
+type UrlResolver = (path: string) => string;
 
 export interface Breadcrumb {
   readonly name: string;
@@ -21,7 +21,10 @@ export interface Breadcrumb {
 }
 
 /** Returns the breadcrumb trail from the home page to the current page, inclusive. */
-export function breadcrumbListJsonLd(crumbs: readonly Breadcrumb[], link: Link): SchemaOrgObject {
+export function breadcrumbListJsonLd(
+  crumbs: readonly Breadcrumb[],
+  resolveUrl: UrlResolver,
+): SchemaOrgObject {
   const trail = [{ name: siteConfiguration.name, path: '/' }, ...crumbs];
   return {
     '@type': 'BreadcrumbList',
@@ -29,7 +32,7 @@ export function breadcrumbListJsonLd(crumbs: readonly Breadcrumb[], link: Link):
       '@type': 'ListItem',
       position: index + 1,
       name,
-      item: link(path),
+      item: resolveUrl(path),
     })),
   };
 }
@@ -41,7 +44,7 @@ function authorOf(name: string): SchemaOrgObject {
 export function blogPostingJsonLd(
   article: ArticleSummary,
   series: Series | undefined,
-  link: Link,
+  resolveUrl: UrlResolver,
 ): SchemaOrgObject {
   const { slug, title, description, authors, date, tags, category } = article;
   return {
@@ -54,11 +57,11 @@ export function blogPostingJsonLd(
     author: authors.length === 1 ? authorOf(authors[0] ?? '') : authors.map(authorOf),
     ...(category && { articleSection: category.title }),
     keywords: tags.map((tag) => tag.title),
-    image: link(shareImagePath(slug)),
-    url: link(articlePath(slug)),
+    image: resolveUrl(shareImagePath(slug)),
+    url: resolveUrl(articlePath(slug)),
     ...(series && {
       position: Number.parseInt(seriesPositionOf(series, article), 10),
-      isPartOf: { '@type': 'CreativeWorkSeries', name: series.title, url: link(series.path) },
+      isPartOf: { '@type': 'CreativeWorkSeries', name: series.title, url: resolveUrl(series.path) },
     }),
   };
 }
@@ -67,21 +70,21 @@ export function blogPostingJsonLd(
 export function collectionPageJsonLd(
   { name, description, path }: Breadcrumb & { readonly description: string },
   articles: readonly ArticleSummary[],
-  link: Link,
+  resolveUrl: UrlResolver,
 ): SchemaOrgObject {
   return {
     '@type': 'CollectionPage',
     name,
     description,
     inLanguage: siteConfiguration.language,
-    url: link(path),
+    url: resolveUrl(path),
     mainEntity: {
       '@type': 'ItemList',
       itemListElement: articles.map((article, index) => ({
         '@type': 'ListItem',
         position: index + 1,
         name: article.title,
-        url: link(article.path),
+        url: resolveUrl(article.path),
       })),
     },
   };

@@ -26,8 +26,8 @@ export function seriesPath(slug: string): string {
 }
 
 /** Returns the path of a page in a paginated list. Page 1 has the path of the list itself. */
-export function pagePath(list: string, number: number): string {
-  return number === 1 ? list : `${list}${number}/`;
+export function pagePath(listPath: string, pageNumber: number): string {
+  return pageNumber === 1 ? listPath : `${listPath}${pageNumber}/`;
 }
 
 /**
@@ -35,12 +35,18 @@ export function pagePath(list: string, number: number): string {
  * the last slash of `from` is treated as a file name.
  */
 export function relativeUrl(from: string, to: string): string {
-  const [here, there] = [from, to].map((path) => joinBasePath('', path).split('/').slice(1));
-  const folders = (here ?? []).slice(0, -1);
-  const target = there ?? [];
-  const shared = folders.findIndex((folder, index) => folder !== target[index]);
-  const common = Math.min(shared === -1 ? folders.length : shared, target.length - 1);
-  const relativePath = '../'.repeat(folders.length - common) + target.slice(common).join('/');
+  const [fromSegments, toSegments] = [from, to].map((path) =>
+    joinBasePath('', path).split('/').slice(1),
+  );
+  const folders = (fromSegments ?? []).slice(0, -1);
+  const target = toSegments ?? [];
+  const firstDifference = folders.findIndex((folder, index) => folder !== target[index]);
+  const commonDepth = Math.min(
+    firstDifference === -1 ? folders.length : firstDifference,
+    target.length - 1,
+  );
+  const relativePath =
+    '../'.repeat(folders.length - commonDepth) + target.slice(commonDepth).join('/');
   return relativePath === '' ? './' : relativePath;
 }
 

@@ -4,9 +4,9 @@ import type { ViewUpdater, ViewStore } from './view.ts';
 /** Commands that move the playback position within a run. */
 export interface RunNavigation {
   readonly seek: (at: Instant) => void;
-  /** Jumps to the start of the next narrated event, or to its end with `still` (reduced motion). */
-  readonly nextStep: (still?: boolean) => void;
-  readonly previousStep: (still?: boolean) => void;
+  /** Jumps to the start of the next narrated event, or to its end with `reducedMotion`. */
+  readonly nextStep: (reducedMotion?: boolean) => void;
+  readonly previousStep: (reducedMotion?: boolean) => void;
   /** Skips ahead in an ongoing outage: first to one day after the first action, then one week. */
   readonly waitLonger: () => void;
 }
@@ -21,29 +21,31 @@ export function createNavigation({ $view }: ViewStore, jump: ViewUpdater): RunNa
   const seek = (at: Instant): void => jump(Math.round(at));
   /**
    * Returns the times at which stepping stops, normally the start of each narrated event. With
-   * `still` (reduced motion), it stops at each event's end, so that progress indicators appear
+   * `reducedMotion`, it stops at each event's end, so that progress indicators appear
    * nearly full. An event that asks the reader for a decision always stops at its start.
    */
-  const stops = (still: boolean): readonly Instant[] => {
-    const { moments } = $view.get().recording.chronicle;
-    const { end } = $view.get().recording;
-    if (!still) return [...moments.map(({ at }) => at), end];
-    const ends = moments.map(({ at, asks }, index) =>
+  const stepTimes = (reducedMotion: boolean): readonly Instant[] => {
+    const { moments } = $view.get().narratedRun.chronicle;
+    const { end } = $view.get().narratedRun;
+    if (!reducedMotion) return [...moments.map(({ at }) => at), end];
+    const eventEnds = moments.map(({ at, asks }, index) =>
       asks ? at : (moments[index + 1]?.at ?? end + 1) - 1,
     );
-    return [...new Set([...ends, end])];
+    return [...new Set([...eventEnds, end])];
   };
   return {
     seek,
-    nextStep: (still = false) =>
-      seek(stops(still).find((at) => at > $view.get().cursor) ?? Number.MAX_SAFE_INTEGER),
-    previousStep: (still = false) =>
-      seek(stops(still).findLast((at) => at < $view.get().cursor) ?? 0),
+    nextStep: (reducedMotion = false) =>
+      seek(
+        stepTimes(reducedMotion).find((at) => at > $view.get().cursor) ?? Number.MAX_SAFE_INTEGER,
+      ),
+    previousStep: (reducedMotion = false) =>
+      seek(stepTimes(reducedMotion).findLast((at) => at < $view.get().cursor) ?? 0),
     waitLonger() {
-      const { cursor, recording } = $view.get();
-      const from = recording.firstActionAt ?? cursor;
+      const { cursor, narratedRun } = $view.get();
+      const from = narratedRun.firstActionAt ?? cursor;
       const until = from + (cursor < from + DAY ? DAY : 7 * DAY);
-      jump(until, { recording: recording.watchedUntil(until) });
+      jump(until, { narratedRun: narratedRun.watchedUntil(until) });
     },
   };
 }

@@ -47,37 +47,44 @@ function resultTimesOf(run: NarratedRun, questionTime = Number.POSITIVE_INFINITY
   const { chronicle, execution, isBack, end, firstActionAt } = run;
   const { moments, service } = chronicle;
   const restoredAt = (isBack && findOutages(service).at(-1)?.to) || 0;
-  const isFinal = restoredAt > (execution.run.actions.at(-1)?.at ?? end);
-  const lastPlayed = moments.find(({ asks }) => asks)?.at ?? end;
-  const resultAt = Math.min(isFinal ? restoredAt : (moments.at(-1)?.at ?? end), lastPlayed);
+  const isRestoredAfterLastAction = restoredAt > (execution.run.actions.at(-1)?.at ?? end);
+  const playbackStopsAt = moments.find(({ asks }) => asks)?.at ?? end;
+  const resultAt = Math.min(
+    isRestoredAfterLastAction ? restoredAt : (moments.at(-1)?.at ?? end),
+    playbackStopsAt,
+  );
   const askedAt = (firstActionAt ?? 0) + questionTime;
   if (askedAt < resultAt) return { resultAt: askedAt, pausesAtResult: true, skipTo: askedAt };
   // At the instant when service is restored, no client has reconnected yet.
-  return { resultAt, pausesAtResult: false, skipTo: isFinal ? lastPlayed : resultAt };
+  return {
+    resultAt,
+    pausesAtResult: false,
+    skipTo: isRestoredAfterLastAction ? playbackStopsAt : resultAt,
+  };
 }
 
 /** Creates the store that holds a guess until playback reaches the result. */
 export function createQuizAnswerStore({ $view }: ViewStore): QuizAnswerStore {
   const $guess = atom<QuizAnswer | null>(null);
-  let guessedRun: NarratedRun['execution'] | null = null;
+  let guessedExecution: NarratedRun['execution'] | null = null;
   const revealResult: QuizAnswerStore['revealResult'] = (label) => {
     const guess = $guess.get();
     if (guess) $guess.set({ ...guess, label: label ?? guess.label, isPending: false });
   };
-  $view.listen(({ recording, cursor }) => {
+  $view.listen(({ narratedRun, cursor }) => {
     const guess = $guess.get();
-    if (recording.execution !== guessedRun) $guess.set(null);
+    if (narratedRun.execution !== guessedExecution) $guess.set(null);
     else if (guess?.isPending && cursor >= guess.resultAt) revealResult();
   });
   return {
     $guess,
     revealResult,
     pinGuess(label, { downtime, questionTime } = {}) {
-      const { recording, cursor } = $view.get();
-      const [outage, second] = findOutages(recording.chronicle.service);
-      const at = downtime !== undefined && outage && !second ? outage.from + downtime : null;
-      const times = resultTimesOf(recording, questionTime);
-      guessedRun = recording.execution;
+      const { narratedRun, cursor } = $view.get();
+      const [outage, secondOutage] = findOutages(narratedRun.chronicle.service);
+      const at = downtime !== undefined && outage && !secondOutage ? outage.from + downtime : null;
+      const times = resultTimesOf(narratedRun, questionTime);
+      guessedExecution = narratedRun.execution;
       $guess.set({ label, at, ...times, isPending: cursor < times.resultAt });
     },
   };

@@ -24,13 +24,16 @@ export interface RunCommands {
   /** Starts over and performs the actions of a scripted run. */
   readonly playScriptedRun: (id: string) => void;
   /** Adds the actions of a scripted run to the current run, so existing faults remain. */
-  readonly addTry: (id: string) => void;
+  readonly addScriptedRun: (id: string) => void;
   /**
-   * Opens a link as a new run, or reports why the link is invalid. `numbers` overrides parameters.
-   * `isTold` is true if a button in the article text started the run; the next run then replaces it
-   * in the history.
+   * Opens a link as a new run, or reports why the link is invalid. `isFromArticleText` is true if a
+   * button in the article text started the run; the next run then replaces it in the history.
    */
-  readonly open: (run: ParsedShareLink, numbers?: Partial<Parameters>, isTold?: boolean) => void;
+  readonly open: (
+    run: ParsedShareLink,
+    parameterOverrides?: Partial<Parameters>,
+    isFromArticleText?: boolean,
+  ) => void;
   /** Repeats the current run with a different parameter value. */
   readonly changeParameter: (name: keyof Parameters, value: number) => void;
   /** Repeats the current run with the scenario's original parameters. */
@@ -51,16 +54,16 @@ function actionsOf(plan: Plan, { do: texts }: Try, cursor: Instant): readonly Ti
 }
 
 /** Converts a scripted run to a `Run`, with times measured from the start of the scenario. */
-const runOf = (plan: Plan, wanted: Try): Run => ({
+const runOf = (plan: Plan, scriptedRun: Try): Run => ({
   plan,
-  actions: actionsOf(plan, wanted, plan.scenario.start),
+  actions: actionsOf(plan, scriptedRun, plan.scenario.start),
 });
 
 /** Applies parameters to a prepared scenario. Returns the same object if nothing changes. */
 function withParameters(plan: Plan, parameters: Parameters): Plan {
   const { scenario } = plan;
-  const isAsWritten = JSON.stringify(parameters) === JSON.stringify(scenario.parameters);
-  return isAsWritten ? plan : planOf({ ...scenario, parameters });
+  const isUnchanged = JSON.stringify(parameters) === JSON.stringify(scenario.parameters);
+  return isUnchanged ? plan : planOf({ ...scenario, parameters });
 }
 
 /** Returns a notice if the link was created with another scenario version, or an empty string. */
@@ -88,18 +91,21 @@ function refusalMessageFor(error: unknown): string {
 
 /** Adds actions at the playback position. Returns the new history, or why they were refused. */
 function withActions(
-  before: RunHistory,
+  previousHistory: RunHistory,
   cursor: Instant,
   actionsFrom: (cursor: Instant) => readonly TimedAction[],
 ): { readonly history: RunHistory } | { readonly refusal: string } {
   try {
-    const history = addActions(before, cursor, ...actionsFrom(cursor));
+    const history = addActions(previousHistory, cursor, ...actionsFrom(cursor));
     const refusal = refusalAt(history, cursor + 1);
     return refusal ? { refusal } : { history };
   } catch (error) {
     return { refusal: refusalMessageFor(error) };
   }
 }
+
+const isSameRun = (one: Run, other: Run): boolean =>
+  one.plan === other.plan && JSON.stringify(one.actions) === JSON.stringify(other.actions);
 
 /**
  * Creates the commands that change a run's actions. `jump` must pause playback before it updates
@@ -111,64 +117,64 @@ export function createRunCommands(
   jump: ViewUpdater,
 ): RunCommands {
   const { start, tries } = plan.scenario;
-  const [first] = tries;
-  /** Returns the current run's scenario, so that changed parameters carry over to later runs. */
-  const current = (): Plan => $view.get().recording.plan;
+  const [firstScriptedRun] = tries;
+  /** Returns the current run's plan, so that changed parameters carry over to later runs. */
+  const currentPlan = (): Plan => $view.get().narratedRun.plan;
   // Pause playback, or the next frame would clear the error before the user could read it.
   const refuse = (refusal: string): void => jump($view.get().cursor, { refusal });
-  const startWith = (run: Run, isTold = false): RunHistory =>
-    startAlternativeRun($view.get().history, run, isTold);
-  const addAt = (actionsFrom: (cursor: Instant) => readonly TimedAction[]): void => {
+  const startWith = (run: Run, isFromArticleText = false): RunHistory =>
+    startAlternativeRun($view.get().history, run, isFromArticleText);
+  const addAtCursor = (actionsFrom: (cursor: Instant) => readonly TimedAction[]): void => {
     const { cursor, history } = $view.get();
     const next = withActions(history, cursor, actionsFrom);
     if ('refusal' in next) refuse(next.refusal);
     else show(cursor + 1, next);
   };
-  const findTry = (id: string): Try | undefined => tries.find((one) => one.id === id);
+  const findScriptedRun = (id: string): Try | undefined => tries.find((one) => one.id === id);
   return {
-    act: (text) => addAt((cursor) => [{ at: cursor + 1, action: parseAction(plan, text) }]),
-    addTry(id) {
-      const wanted = findTry(id);
-      if (wanted) addAt((cursor) => actionsOf(plan, wanted, cursor));
+    act: (text) => addAtCursor((cursor) => [{ at: cursor + 1, action: parseAction(plan, text) }]),
+    addScriptedRun(id) {
+      const scriptedRun = findScriptedRun(id);
+      if (scriptedRun) addAtCursor((cursor) => actionsOf(plan, scriptedRun, cursor));
     },
     precomputeFirstRun() {
-      if (first) narrateRun(runOf(plan, first));
+      if (firstScriptedRun) narrateRun(runOf(plan, firstScriptedRun));
     },
     playScriptedRun(id) {
-      const wanted = findTry(id);
-      if (!wanted) return;
-      const run = runOf(current(), wanted);
+      const scriptedRun = findScriptedRun(id);
+      if (!scriptedRun) return;
+      const run = runOf(currentPlan(), scriptedRun);
       const history = startWith(run);
       jump(start + 1, { history, refusal: refusalAt(history, run.actions[0]?.at) });
     },
-    open(linked, numbers, isTold) {
-      if (linked.actions === null) return refuse(linked.objection);
-      const { actions } = linked;
-      const wanted = withParameters(plan, { ...plan.scenario.parameters, ...numbers });
-      const { history: before, recording: shown } = $view.get();
-      const isShown =
-        shown.plan === wanted &&
-        JSON.stringify(shown.execution.run.actions) === JSON.stringify(actions);
-      const history = isShown ? before : startWith({ plan: wanted, actions }, isTold);
+    open(link, parameterOverrides, isFromArticleText) {
+      if (link.actions === null) return refuse(link.objection);
+      const parameters = { ...plan.scenario.parameters, ...parameterOverrides };
+      const linkedRun = { plan: withParameters(plan, parameters), actions: link.actions };
+      const { history: previousHistory, narratedRun } = $view.get();
+      const history = isSameRun(narratedRun.execution.run, linkedRun)
+        ? previousHistory
+        : startWith(linkedRun, isFromArticleText);
       const run = narrateRun(currentAlternativeRun(history));
-      jump(linked.at, {
+      jump(link.at, {
         history,
-        recording: run.isEndless ? run.watchedUntil(linked.at) : run,
-        refusal: versionNoticeFor(linked),
+        narratedRun: run.isEndless ? run.watchedUntil(link.at) : run,
+        refusal: versionNoticeFor(link),
       });
     },
     changeParameter(name, value) {
-      const { run: shown } = $view.get().recording.execution;
-      const { actions } = shown.actions.length === 0 && first ? runOf(plan, first) : shown;
-      const parameters = { ...shown.plan.scenario.parameters, [name]: value };
+      const { run: shownRun } = $view.get().narratedRun.execution;
+      const isIdle = shownRun.actions.length === 0;
+      const { actions } = isIdle && firstScriptedRun ? runOf(plan, firstScriptedRun) : shownRun;
+      const parameters = { ...shownRun.plan.scenario.parameters, [name]: value };
       const run = { plan: withParameters(plan, parameters), actions };
       jump(actions[0]?.at ?? start, { history: startWith(run) });
     },
     restoreParameters() {
-      const { actions } = $view.get().recording.execution.run;
+      const { actions } = $view.get().narratedRun.execution.run;
       jump(actions[0]?.at ?? start, { history: startWith({ plan, actions }) });
     },
-    startOver: () => jump(start, { history: startWith({ plan: current(), actions: [] }) }),
+    startOver: () => jump(start, { history: startWith({ plan: currentPlan(), actions: [] }) }),
     showBranch(branch) {
       const { cursor, history } = $view.get();
       jump(cursor, { history: selectAlternativeRun(history, branch) });

@@ -20,8 +20,8 @@ export interface SimulationStore extends Playback, RunNavigation, RunCommands, Q
   /** The prepared scenario with its original parameters. The displayed run may use changed ones. */
   readonly plan: Plan;
   readonly $view: ReadableAtom<SimulationView>;
-  readonly $pace: ReadableAtom<PlaybackSpeed>;
-  readonly setPace: (pace: PlaybackSpeed) => void;
+  readonly $speed: ReadableAtom<PlaybackSpeed>;
+  readonly setSpeed: (speed: PlaybackSpeed) => void;
   /** Formats a simulation result, such as the downtime, as of the playback position. */
   readonly formatMetric: (name: RunMetricName) => string;
 }
@@ -29,27 +29,29 @@ export interface SimulationStore extends Playback, RunNavigation, RunCommands, Q
 /** Creates the store for a scenario. Playback does not start until the reader acts. */
 export function createSimulation(scenario: Scenario, frames?: FrameScheduler): SimulationStore {
   const plan = planOf(scenario);
-  const views = createViewStore(plan);
-  const { $view, show } = views;
-  const $pace = atom<PlaybackSpeed>('reading');
-  const guesses = createQuizAnswerStore(views);
+  const viewStore = createViewStore(plan);
+  const { $view, show } = viewStore;
+  const $speed = atom<PlaybackSpeed>('reading');
+  const quizAnswerStore = createQuizAnswerStore(viewStore);
   /** The unrounded playback position, so that fractions of a millisecond are not lost. */
-  let exact: Instant | null = null;
-  const playback = createPlayback((passed) => {
-    const { cursor, recording } = $view.get();
-    const from = exact !== null && Math.floor(exact) === cursor ? exact : cursor;
-    const asked = recording.chronicle.moments.find(({ at, asks }) => asks && at > cursor);
-    const guess = guesses.$guess.get();
+  let exactCursor: Instant | null = null;
+  const playback = createPlayback((elapsedMs) => {
+    const { cursor, narratedRun } = $view.get();
+    const from = exactCursor !== null && Math.floor(exactCursor) === cursor ? exactCursor : cursor;
+    const nextDecision = narratedRun.chronicle.moments.find(({ at, asks }) => asks && at > cursor);
+    const guess = quizAnswerStore.$guess.get();
     const end =
-      guess?.isPending && guess.pausesAtResult ? guess.resultAt : (asked?.at ?? recording.end);
-    const pace = $pace.get();
+      guess?.isPending && guess.pausesAtResult
+        ? guess.resultAt
+        : (nextDecision?.at ?? narratedRun.end);
+    const speed = $speed.get();
     // A quiz plays faster until its result, unless the reader has chosen a speed.
-    const isQuiz = guess?.isPending && pace === 'reading';
-    const factor = isQuiz ? playbackSpeedFactorForQuiz(recording, guess.resultAt) : 1;
-    const next = from + passed * factor * playbackSpeedAtTime(pace, recording, cursor);
-    exact = Math.min(next, isQuiz ? guess.resultAt : end);
-    if (Math.floor(exact) !== cursor) show(exact);
-    return exact < end;
+    const isQuiz = guess?.isPending && speed === 'reading';
+    const factor = isQuiz ? playbackSpeedFactorForQuiz(narratedRun, guess.resultAt) : 1;
+    const next = from + elapsedMs * factor * playbackSpeedAtTime(speed, narratedRun, cursor);
+    exactCursor = Math.min(next, isQuiz ? guess.resultAt : end);
+    if (Math.floor(exactCursor) !== cursor) show(exactCursor);
+    return exactCursor < end;
   }, frames);
   const jump: ViewUpdater = (at, change) => {
     playback.pause();
@@ -57,21 +59,21 @@ export function createSimulation(scenario: Scenario, frames?: FrameScheduler): S
   };
   return {
     ...playback,
-    ...guesses,
-    ...createNavigation(views, jump),
-    ...createRunCommands(plan, views, jump),
+    ...quizAnswerStore,
+    ...createNavigation(viewStore, jump),
+    ...createRunCommands(plan, viewStore, jump),
     plan,
     $view,
-    $pace,
-    setPace: (pace) => $pace.set(pace),
+    $speed,
+    setSpeed: (speed) => $speed.set(speed),
     play() {
-      const { cursor, recording } = $view.get();
-      if (cursor >= recording.end) show(recording.firstActionAt ?? scenario.start);
+      const { cursor, narratedRun } = $view.get();
+      if (cursor >= narratedRun.end) show(narratedRun.firstActionAt ?? scenario.start);
       playback.play();
     },
     formatMetric(name) {
-      const { recording, cursor } = $view.get();
-      return formatRunMetric(name, recording, cursor);
+      const { narratedRun, cursor } = $view.get();
+      return formatRunMetric(name, narratedRun, cursor);
     },
   };
 }

@@ -9,19 +9,22 @@ import { reuseUnchanged } from './structural-sharing.ts';
 /** The state needed to render a simulation at the playback position. */
 export interface SimulationView {
   readonly cursor: Instant;
-  readonly recording: NarratedRun;
+  readonly narratedRun: NarratedRun;
   readonly frame: Frame;
   /** The simulation state from which the diagram data was built. */
   readonly world: World;
   readonly history: RunHistory;
   /** The furthest time that the reader has viewed in this run. */
   readonly seenUntil: Instant;
-  /** The reason why the last action was refused, or an empty string. */
+  /**
+   * The message to show: why an action or link was refused, or a notice that the link is from
+   * another scenario version. Empty if there is none.
+   */
   readonly refusal: string;
 }
 
-/** The fields to change in the next view. `recording` defaults to the current run of `history`. */
-export type ViewUpdate = Partial<Pick<SimulationView, 'history' | 'recording' | 'refusal'>>;
+/** The fields to change in the view. `narratedRun` defaults to the current run of `history`. */
+export type ViewUpdate = Partial<Pick<SimulationView, 'history' | 'narratedRun' | 'refusal'>>;
 
 /** Moves the playback position to a time within the run, and optionally changes other fields. */
 export type ViewUpdater = (at: Instant, change?: ViewUpdate) => void;
@@ -32,19 +35,19 @@ export interface ViewStore {
 }
 
 function viewOf(
-  recording: NarratedRun,
-  before: RunHistory,
+  narratedRun: NarratedRun,
+  previousHistory: RunHistory,
   at: Instant,
   refusal = '',
 ): SimulationView {
-  const { start } = recording.plan.scenario;
-  const cursor = Math.floor(Math.min(Math.max(at, start), recording.end));
-  const history = markViewedUpToTime(before, cursor);
+  const { start } = narratedRun.plan.scenario;
+  const cursor = Math.floor(Math.min(Math.max(at, start), narratedRun.end));
+  const history = markViewedUpToTime(previousHistory, cursor);
   return {
     cursor,
-    recording,
-    frame: recording.frameAt(cursor),
-    world: recording.worldAt(cursor),
+    narratedRun,
+    frame: narratedRun.frameAt(cursor),
+    world: narratedRun.worldAt(cursor),
     history,
     seenUntil: currentAlternativeRun(history).seenUntil,
     refusal,
@@ -53,18 +56,19 @@ function viewOf(
 
 /** Creates a view store at the start of a scenario, with no actions. */
 export function createViewStore(plan: Plan): ViewStore {
-  const untouched = createRunHistory(plan);
+  const initialHistory = createRunHistory(plan);
   const $view = atom(
-    viewOf(narrateRun(currentAlternativeRun(untouched)), untouched, plan.scenario.start),
+    viewOf(narrateRun(currentAlternativeRun(initialHistory)), initialHistory, plan.scenario.start),
   );
   return {
     $view,
-    show(at, { history, recording, refusal } = {}) {
-      const before = $view.get();
+    show(at, { history, narratedRun, refusal } = {}) {
+      const previousView = $view.get();
       const run =
-        recording ?? (history ? narrateRun(currentAlternativeRun(history)) : before.recording);
-      const view = viewOf(run, history ?? before.history, at, refusal);
-      $view.set({ ...view, frame: reuseUnchanged(before.frame, view.frame) });
+        narratedRun ??
+        (history ? narrateRun(currentAlternativeRun(history)) : previousView.narratedRun);
+      const view = viewOf(run, history ?? previousView.history, at, refusal);
+      $view.set({ ...view, frame: reuseUnchanged(previousView.frame, view.frame) });
     },
   };
 }

@@ -15,7 +15,7 @@ export interface MdxComponentDefinition {
   readonly isCluster?: true;
   /** True if the MDX component appears on the stage and counts as a simulation in listings. */
   readonly isInteractive?: true;
-  /** True if the MDX component names a state of a simulation, so that the stage stays beside it. */
+  /** True if the MDX component selects a simulation state, so the stage stays visible beside it. */
   readonly namesState?: true;
   /** True if the MDX component spans the page, so that no text is placed beside it. */
   readonly isWide?: true;
@@ -45,19 +45,19 @@ export interface WidgetScenarioLoader {
  */
 export interface Widget extends MdxComponentDefinition {
   /** Returns the text that replaces the widget in the Markdown export. */
-  readonly toMarkdown: (use: WidgetUsage, scenarios: WidgetScenarioLoader) => string;
+  readonly toMarkdown: (usage: WidgetUsage, scenarios: WidgetScenarioLoader) => string;
 }
 
 /** Table data shared by pages and the Markdown export. Each row's first cell is its header. */
 export interface Table {
-  readonly heads: readonly string[];
+  readonly headings: readonly string[];
   readonly rows: readonly (readonly (number | string)[])[];
 }
 
 /** A pipe would end the cell, and two backslashes would be shown as one. */
 const escapeCell = (cell: number | string): string => String(cell).replace(/[\\|]/g, '\\$&');
 
-export function tableToMarkdown({ heads, rows }: Table): string {
-  const lines = [heads, heads.map(() => '---'), ...rows];
+export function tableToMarkdown({ headings, rows }: Table): string {
+  const lines = [headings, headings.map(() => '---'), ...rows];
   return lines.map((cells) => `| ${cells.map(escapeCell).join(' | ')} |`).join('\n');
 }

@@ -56,7 +56,7 @@ function downtimeMinutesIn(
     const isFailure = nextRandom() * (failures + repairs) < failures;
     const nodes = isFailure ? [...up] : down;
     const node = nodes[Math.floor(nextRandom() * nodes.length)] as string;
-    trajectory.do(
+    trajectory.perform(
       labelledActionOf(isFailure ? 'power-off' : 'power-on', node),
       roundDownToTimeSlot(Math.floor(at)),
     );

@@ -117,8 +117,8 @@ describe('simulate exit codes', () => {
 
   test('a violated invariant is reported with a command and a link that reproduce it', () => {
     const simulation = simulationOf('scc-two-nodes --do "60.2s power-off NODE1"');
-    const broken = [{ at: 97_200, what: 'two nodes write to one disk' }];
-    const [what, command, link] = describeRunFailures({ ...simulation, broken });
+    const invariantViolations = [{ at: 97_200, what: 'two nodes write to one disk' }];
+    const [what, command, link] = describeRunFailures({ ...simulation, invariantViolations });
     expect(what).toBe(
       'scc-two-nodes: invariant violated at 97200 ms (seed 1): two nodes write to one disk',
     );

@@ -54,7 +54,7 @@ const history = new SimulatedYears([scenario], DEFAULT_YEAR_INPUTS, COLUMN_BOUND
 ]);
 
 function renderWidget(): void {
-  const opened = history.openAboveAverageYear();
+  const opened = history.aboveAverageYear();
   if (!opened) throw new Error('no year was worse than the average');
   render(
     <YearlyDowntimeSimulation
@@ -110,7 +110,7 @@ test('shortening the repair time reruns the 1,000 years and raises availability'
 
 test('a share link keeps its year selected after the plot has been simulated', async () => {
   const column = history.rows[0]?.heights.findIndex((height) => height > 0) ?? 0;
-  const linked = history.open({ cluster: 0, column, place: 0 });
+  const linked = history.yearAt({ cluster: 0, column, indexInColumn: 0 });
   location.hash = `years=crashes=2;repair=240m;seed=1;from=0;dot=0,${column},0`;
   renderWidget();
   await waitForResponse();
@@ -147,7 +147,7 @@ test('a year’s dot in the plot can be found by its sorted index or by its coor
       const rank = any % count;
       const dot = dotAtSortedIndex(heights, rank);
       expect(sortedIndexOfDot(heights, dot)).toBe(rank);
-      expect(nearestDot(heights, dot.column + 0.5, dot.place + 0.5)).toEqual(dot);
+      expect(nearestDot(heights, dot.column + 0.5, dot.indexInColumn + 0.5)).toEqual(dot);
     }),
   );
 });
@@ -155,7 +155,7 @@ test('a year’s dot in the plot can be found by its sorted index or by its coor
 test('a year is selected by default even if no year is worse than the average', () => {
   const oneYear = simulateDefaultYears(scenario).slice(0, 1);
   const years = new SimulatedYears([scenario], DEFAULT_YEAR_INPUTS, COLUMN_BOUNDARIES, [oneYear]);
-  expect(years.openAboveAverageYear()?.dot).toMatchObject({ cluster: 0, place: 0 });
+  expect(years.aboveAverageYear()?.dot).toMatchObject({ cluster: 0, indexInColumn: 0 });
 });
 
 test('returning from a failure restores the settings and the year, even after a share link', async () => {
@@ -186,7 +186,7 @@ test('the labels of a year’s outages stay inside a narrow timeline and do not 
   const offsets = { start: 0, middle: width / 2, end: width };
   const heights = history.rows[0]?.heights ?? [];
   for (let rank = 900; rank < 1_000; rank += 1) {
-    const faults = history.open({ cluster: 0, ...dotAtSortedIndex(heights, rank) })?.faults ?? [];
+    const faults = history.yearAt({ cluster: 0, ...dotAtSortedIndex(heights, rank) })?.faults ?? [];
     const leftEdges = faults.flatMap(({ at, labelAnchor }) =>
       labelAnchor ? at - offsets[labelAnchor] : [],
     );

@@ -10,9 +10,9 @@ const types = Object.values(TEXT_CONTENT_TYPES);
 const read = (name: string): string => readFileSync(`hosting/${name}`, 'utf8');
 
 test.each([
-  ['nginx.conf', [...sent, cacheRules.unchanging, cacheRules.otherwise]],
-  ['vercel.json', [...sent, ...types, cacheRules.unchanging]],
-  ['s3.sh', [...types, cacheRules.unchanging, cacheRules.otherwise]],
+  ['nginx.conf', [...sent, cacheRules.immutable, cacheRules.revalidate]],
+  ['vercel.json', [...sent, ...types, cacheRules.immutable]],
+  ['s3.sh', [...types, cacheRules.immutable, cacheRules.revalidate]],
 ])('%s contains the expected header values', (name, values) => {
   for (const value of values) expect(read(name)).toContain(value);
 });

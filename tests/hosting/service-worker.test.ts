@@ -90,7 +90,7 @@ test('a page whose revision hash does not match the manifest fails the service w
   const { network } = next;
   next.network = (url) =>
     url.endsWith('/one/') ? Promise.resolve(new Response('two')) : network(url);
-  await expect(next.install()).rejects.toThrow('/articles/one/: 200, another page');
+  await expect(next.install()).rejects.toThrow('/articles/one/: 200, wrong revision');
   expect((await worker.caches.keys()).filter(hasFiles)).toEqual(before);
 });
 
@@ -102,7 +102,7 @@ test('a failed install is not retried until a day has passed', async () => {
 
   const again = new FakeWorker('1', files, worker.caches);
   again.now = 23 * 60 * 60 * 1000;
-  await expect(again.install()).rejects.toThrow('failed lately');
+  await expect(again.install()).rejects.toThrow('failed less than a day ago');
   expect(again.asked.size).toBe(0);
   await new FakeWorker('2', files, worker.caches).install();
 
@@ -127,7 +127,7 @@ test('visited pages are cached with their images and links, evicting the oldest 
 test('in data saver mode, the worker prefetches nothing and caches only visited pages', async () => {
   worker = new FakeWorker('1', series);
   worker.savesData = true;
-  await expect(worker.install()).rejects.toThrow('saves data');
+  await expect(worker.install()).rejects.toThrow('data saver mode');
   expect(worker.asked.size).toBe(0);
 
   worker.savesData = false;

@@ -4,12 +4,12 @@ import given from './log-time-cases.json' with { type: 'json' };
 import { analyze } from './support/analyze.ts';
 
 test.each(given.cases)('the events have the expected times and nodes: $form', (expected) => {
-  const { numbers, timeline, warnings } = analyze(expected.paste);
-  const events = numbers.filter(isEventId).map((id) => ({
+  const { eventIds, timeline, warnings } = analyze(expected.paste);
+  const events = eventIds.filter(isEventId).map((id) => ({
     id,
     entries: formatEventTimes(timeline, id).map((entry) => entry.replace('logged by', 'by')),
   }));
   expect(events).toEqual(expected.events);
   expect(warnings).toMatch(expected.mustWarn ?? /^$/);
-  expect(numbers.includes('split')).toBe(expected.diagnosis !== undefined);
+  expect(eventIds.includes('split')).toBe(expected.diagnosis !== undefined);
 });

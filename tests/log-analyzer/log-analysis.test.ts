@@ -26,7 +26,7 @@ const numbersIn = (evidence: readonly LogEvidenceKey[]) =>
 test.each(cases.given.filter(({ numbers: expected }) => expected))(
   'the event IDs are extracted from: $form',
   ({ paste, numbers: expected = [] }) => {
-    expect(numbersIn(answer(paste).numbers)).toEqual(numbersIn(expected.map(String)));
+    expect(numbersIn(answer(paste).eventIds)).toEqual(numbersIn(expected.map(String)));
   },
 );
 
@@ -42,12 +42,12 @@ test.each(cases.given)(
 test.each(cases.given.filter(({ inOrder }) => inOrder))(
   'the timeline has the expected times and order: $form',
   ({ paste, inOrder = [] }) => {
-    const { numbers, timeline } = answer(paste);
+    const { eventIds, timeline } = answer(paste);
     for (const [number = '', time = '', name = ''] of inOrder) {
       expect(formatEventTimes(timeline, number).join(' ')).toContain(time);
       expect(formatEventTimes(timeline, number).join(' ')).toContain(name);
     }
-    const times = numbers.flatMap(
+    const times = eventIds.flatMap(
       (evidenceKey) => inOrder.find(([number]) => number === evidenceKey)?.[1] ?? [],
     );
     expect(times).toEqual(times.toSorted());
@@ -60,11 +60,11 @@ const removal = (time: string, by: string, node: string): string =>
 test('two nodes that remove each other within a minute indicate a network partition', () => {
   const both = ['12/14/2025 3:12:04 AM', '12/14/2025 3:12:05 AM'] as const;
   const cut = answer(`${removal(both[0], 'N1', 'N2')}\n\n${removal(both[1], 'N2', 'n1')}`);
-  expect(cut.numbers).toEqual(['1135', 'split']);
-  expect(cut.ranked[0]?.cause.slug).toBe('cluster-service-stopped');
+  expect(cut.eventIds).toEqual(['1135', 'split']);
+  expect(cut.rankedCauses[0]?.cause.slug).toBe('cluster-service-stopped');
   // Node removals that are far apart in time indicate two restarts, not a network partition.
   const apart = `${removal(both[0], 'N1', 'N2')}\n\n${removal('12/14/2025 4:00:00 AM', 'N2', 'N1')}`;
-  expect(answer(apart).numbers).toEqual(['1135']);
+  expect(answer(apart).eventIds).toEqual(['1135']);
 });
 
 test('the time of a witness failure distinguishes an unavailable witness from a network partition', () => {
@@ -77,7 +77,7 @@ test('the time of a witness failure distinguishes an unavailable witness from a 
   const inUtc = '0a.0b::2025/12/14-07:14:25.000 WARN  [QUORUM] Node 1: Lost quorum (1)';
   expect(slugs(event('2:10:00', 1564) + loss + inUtc)[0]).toBe('witness-gone-then-a-node');
   for (const unproven of [event('2:14:20', 1135), inUtc])
-    expect(answer(event('2:10:00', 1564) + unproven).numbers).not.toContain(
+    expect(answer(event('2:10:00', 1564) + unproven).eventIds).not.toContain(
       'witness-then-quorum-loss',
     );
 });
@@ -94,10 +94,10 @@ test('at most one of 20 log lines from healthy systems suggests a cause', () => 
 
 test('log lines from unrelated programs are ignored, even when mixed with cluster events', () => {
   const other = 'corosync[2112]:   [QUORUM] Members[3]: 1 2 3';
-  expect(answer(other)).toMatchObject({ isFromOtherProduct: true, notes: [], numbers: [] });
+  expect(answer(other)).toMatchObject({ isFromOtherProduct: true, notes: [], eventIds: [] });
   expect(answer(`${other}\nEvent ID: 1135`)).toMatchObject({
     isFromOtherProduct: false,
-    numbers: ['1135'],
+    eventIds: ['1135'],
   });
 });
 
@@ -127,7 +127,7 @@ test.each([
   ['N1 Microsoft-Windows-FailoverClustering[1177]: Event 1135', '1135'],
   ["Cluster node 'N' was removed from the active …\n… because quorum was lost", '1177 1135'],
 ])('the event IDs are extracted from %s', (text, expected) => {
-  expect(answer(text).numbers.filter(isEventId).join(' ')).toBe(expected);
+  expect(answer(text).eventIds.filter(isEventId).join(' ')).toBe(expected);
 });
 
 test.each([
@@ -145,7 +145,7 @@ test.each([
 
 test('numbers in text that does not mention a cluster are marked as uncertain event IDs', () => {
   expect(answer('Tonight again, first 1135,\nand later 1177.')).toMatchObject({
-    numbers: [],
+    eventIds: [],
     question: { title: 'Are 1135 and 1177 cluster event IDs?' },
   });
 });
@@ -161,7 +161,7 @@ Event ID: 1069: Cluster resource ‘N’ of type ‘Network Name’ in clustered
 });
 
 test('generic events that appear after every kind of failure do not suggest a cause', () => {
-  const { notes, ranked: found } = answer('… its replica role is RESOLVING …');
+  const { notes, rankedCauses: found } = answer('… its replica role is RESOLVING …');
   expect(found).toEqual([]);
   expect(notes).toEqual([expect.stringMatching(/^These events do not identify a cause/)]);
 });
@@ -169,9 +169,9 @@ test('generic events that appear after every kind of failure do not suggest a ca
 test('answering the follow-up question changes the ranking of the likeliest causes', () => {
   const [question = ''] = answer('1135').question?.choices[0]?.yes ?? [];
   expect(isEventId(question)).toBe(true);
-  const yes = answer('1135', { yes: [question] }).ranked;
-  const no = answer('1135', { no: [question] }).ranked;
-  expect(yes[0]?.both).toContain(question);
+  const yes = answer('1135', { yes: [question] }).rankedCauses;
+  const no = answer('1135', { no: [question] }).rankedCauses;
+  expect(yes[0]?.matchedEvidence).toContain(question);
   expect(no[0]?.missing).not.toContain(question);
 });
 
@@ -179,7 +179,7 @@ test('a 4 MB mix of cluster.log and ERRORLOG is parsed', () => {
   const line = '00000a2c.00001f48::2026/11/01-10:54:13.783 INFO  [RES] Physical Disk: 1135 bytes\n';
   const error = '2026-11-01 02:54:02.78 spid69s     Error: 35206, Severity: 16, State: 1.\n';
   const text = `${line.repeat(25_000)}${error.repeat(25_000)}WARN  [QUORUM] Node 1: Lost quorum (1)`;
-  expect(answer(text).numbers).toContain('1177');
+  expect(answer(text).eventIds).toContain('1177');
 });
 
 test('evidence grades are spelt out, each with its own sources', () => {
@@ -205,29 +205,29 @@ test('a failed lease renewal in the cluster log ranks the same causes as error 1
   const {
     statedSlugs,
     slugs: ranked,
-    inferred,
+    inferredIds,
   } = answer(
     '00000a1c.00001b30::2026/12/20-03:14:11.000 ERR   [RES] SQL Server Availability Group <AG1>: [hadrag] Lease renewal failed with timeout error',
   );
   expect(statedSlugs).toEqual(['lease']);
   expect(ranked).toEqual(slugs('19407'));
-  expect(inferred).toEqual(['19407']);
+  expect(inferredIds).toEqual(['19407']);
 });
 
 test.each(['PS C:\\> ', '[PS] C:\\>', '[N1]: PS C:\\Users> $events = '])(
   'the event IDs in a command after %s are not taken for logged events',
   (prompt) => {
-    const { numbers, question } = answer(
+    const { eventIds, question } = answer(
       `${prompt}Get-WinEvent -FilterHashtable @{LogName='System'; Id=1069,1135,1177}\n\n${removal('12/14/2025 3:12:04 AM', 'N1', 'N2')}`,
     );
-    expect(numbers).toEqual(['1135']);
+    expect(eventIds).toEqual(['1135']);
     expect(question?.title).not.toContain('cluster event ID');
   },
 );
 
 test('the reader is not told to look for an event that they have ruled out', () => {
   const missingWith = (no: string[]) =>
-    answer('1135', { no }).ranked.flatMap(({ missing }) => missing);
+    answer('1135', { no }).rankedCauses.flatMap(({ missing }) => missing);
   expect(missingWith([])).toContain('1153');
   expect(missingWith(['1153'])).not.toContain('1153');
 });

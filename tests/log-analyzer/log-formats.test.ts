@@ -132,12 +132,12 @@ test('cluster.log gives the type of a failed resource in the error line before t
 });
 
 test('an event ID from another source is not taken for a cluster event', () => {
-  const { numbers } = analyze(`Level,Date and Time,Source,Event ID,Task Category
+  const { eventIds } = analyze(`Level,Date and Time,Source,Event ID,Task Category
 Information,9/14/2026 4:05:11 AM,Microsoft-Windows-Kernel-Boot,153,None
 Error,9/14/2026 4:05:12 AM,Microsoft-Windows-GroupPolicy,1129,None
 Error,9/14/2026 4:05:13 AM,Service Control Manager,7034,None,The Print Spooler service terminated unexpectedly.
 Warning,9/14/2026 4:05:14 AM,storahci,129,None`);
-  expect(numbers).toEqual(['129']);
+  expect(eventIds).toEqual(['129']);
 });
 
 test.each([

@@ -53,5 +53,5 @@ test('quorum loss after a planned restart is still diagnosed', () => {
 test('incidents on different days are diagnosed separately, the latest first', () => {
   const text = `2026-09-01 04:05:21.00 Server      Error: 19407, Severity: 16, State: 1.\n\n${removal}`;
   expect(analyze(text).slugs[0]).toBe('failed-over-by-itself');
-  expect(analyze(text, { incident: 0 }).slugs[0]).toBe('lease-expired');
+  expect(analyze(text, { incidentIndex: 0 }).slugs[0]).toBe('lease-expired');
 });

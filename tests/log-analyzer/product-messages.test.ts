@@ -14,9 +14,9 @@ const read = (text: string) => analyze([parseLog(text, patterns)]);
 test('each product message is recognised, and only Windows products get a Windows diagnosis', () => {
   for (const [index, { slug, message }] of messages.entries()) {
     const line = `2026-12-14 03:12:00 1135 warning ${message.replaceAll(/<[^>]+>/g, '1177')}`;
-    const { productMessages, slugs, numbers } = read(`${line}\n\nThe cluster logged 1069.`);
+    const { productMessages, slugs, eventIds } = read(`${line}\n\nThe cluster logged 1069.`);
     expect(productMessages, message).toContain(index);
-    expect(WINDOWS_PRODUCTS.includes(slug) ? [] : [...slugs, ...numbers], message).toEqual([]);
+    expect(WINDOWS_PRODUCTS.includes(slug) ? [] : [...slugs, ...eventIds], message).toEqual([]);
   }
 });
 
@@ -32,6 +32,6 @@ test.each([
 ])(
   'a phrase that Windows also uses is not diagnosed in an unknown product’s log: %s',
   (message) => {
-    expect(read(`2026-12-14 03:12:00,113 WARN ${message}`).numbers).toEqual([]);
+    expect(read(`2026-12-14 03:12:00,113 WARN ${message}`).eventIds).toEqual([]);
   },
 );

@@ -30,7 +30,7 @@ test.each(ESE_MESSAGES)('%s is stated only for Exchange’s database engine', (s
     `svchost (1234,R,98) ${message}`,
     `lsass (500) ${message}`,
   ])
-    expect(analyze(text)).toMatchObject({ statedSlugs: [], numbers: [], slugs: [] });
+    expect(analyze(text)).toMatchObject({ statedSlugs: [], eventIds: [], slugs: [] });
   const own = event('ESE', 454, `Information Store - DB1 (1234) ${message}`);
   expect(analyze(own).statedSlugs).toContain(slug);
   expect(causesOf(`Microsoft.Isam.Esent.Interop: ${message}`)).toContain(slug);
@@ -76,7 +76,7 @@ test.each([
 });
 
 test.each(['1568', '1569', '1658', '1659'])('event %s can be looked up', (id) => {
-  expect(analyze(id).numbers).toEqual([id]);
+  expect(analyze(id).eventIds).toEqual([id]);
 });
 
 test.each([665, 1450])('operating system error %i suggests fragmentation (KB 2002606)', (error) => {
@@ -85,10 +85,10 @@ test.each([665, 1450])('operating system error %i suggests fragmentation (KB 200
 });
 
 test('a forced failover that was refused is not reported as having happened', () => {
-  const { stated } = analyze(
+  const { statedCauses } = analyze(
     `${messages['forced-failover-requested']};\nMsg 41122, Level 16, State 12, Line 1`,
   );
-  expect(stated).toMatchObject([{ slug: 'forced-failover-requested', isCause: false }]);
+  expect(statedCauses).toMatchObject([{ slug: 'forced-failover-requested', isCause: false }]);
 });
 
 test.each([

@@ -46,13 +46,16 @@ test.each([
 });
 
 test('a root cause comes before its consequences, and rules out other causes', () => {
-  const { stated, statedSlugs, slugs } = analyze(
+  const { statedCauses, statedSlugs, slugs } = analyze(
     sql('04:05:10', 'Error: 9001, Severity: 21, State: 4.') +
       sql('04:05:10', messages['disk-gone']) +
       sql('04:05:11', DISCONNECTED),
   );
   expect(statedSlugs).toEqual(['disk-gone', 'io-error', 'database-offline']);
-  expect(stated[0]).toMatchObject({ quote: messages['disk-gone'], time: '14 Sept 2026, 04:05:10' });
+  expect(statedCauses[0]).toMatchObject({
+    quote: messages['disk-gone'],
+    time: '14 Sept 2026, 04:05:10',
+  });
   expect(slugs).toEqual([]);
 });
 
@@ -60,8 +63,8 @@ test.each([
   ['hours before', '01:00:00'],
   ['after', '04:06:00'],
 ])('a fault %s the loss of a node is not given as its cause', (_when, time) => {
-  const { stated } = analyze(sql(time, messages['slow-storage']) + sql('04:05:10', REMOVAL));
-  expect(stated.map(({ slug, isCause }) => [slug, isCause])).toEqual([
+  const { statedCauses } = analyze(sql(time, messages['slow-storage']) + sql('04:05:10', REMOVAL));
+  expect(statedCauses.map(({ slug, isCause }) => [slug, isCause])).toEqual([
     ['node-removed', false],
     ['slow-storage', false],
   ]);
@@ -77,12 +80,12 @@ test.each([
 });
 
 test('an event ID that is not in the log is not shown as if it were', () => {
-  const { inferred, timeline } = analyze(sql('04:05:10', REMOVAL));
+  const { inferredIds, timeline } = analyze(sql('04:05:10', REMOVAL));
   const rows = timeline.entries.map((entry) =>
-    describeEntry(entry, knowledgeBase.meaning, inferred),
+    describeEntry(entry, knowledgeBase.meaning, inferredIds),
   );
   expect(rows).toEqual(['A node was removed from the active cluster membership']);
-  expect(analyze(`Event ID: 1135\n${REMOVAL}`).inferred).toEqual([]);
+  expect(analyze(`Event ID: 1135\n${REMOVAL}`).inferredIds).toEqual([]);
 });
 
 test('an event whose message is recognised is not reported as unknown', () => {

@@ -87,8 +87,8 @@ test('showOnly closes the comparison and continues one run from the same playbac
   comparison.seek(15_000);
   comparison.showOnly(0);
   expect(comparison.$view.get()).toBeNull();
-  const { cursor, recording, frame } = simulation.$view.get();
-  expect(cursor - (recording.firstActionAt ?? 0)).toBe(15_000);
+  const { cursor, narratedRun, frame } = simulation.$view.get();
+  expect(cursor - (narratedRun.firstActionAt ?? 0)).toBe(15_000);
   expect(frame.service).toBe('down');
 });
 

@@ -35,15 +35,15 @@ test('a quiz about a given time pauses at that time, before later events change 
     questionTime: 1_000,
   });
   for (let elapsed = 0; elapsed < 20_000; elapsed += 50) frames.paint(50);
-  const { cursor, recording, frame } = $view.get();
+  const { cursor, narratedRun, frame } = $view.get();
   expect([$guess.get()?.isPending, $playing.get()]).toEqual([false, false]);
-  expect(cursor - (recording.firstActionAt ?? 0)).toBe(1_000);
+  expect(cursor - (narratedRun.firstActionAt ?? 0)).toBe(1_000);
   expect(frame.copy).toMatchObject({ toCopy: 0, atRisk: 1 });
 });
 
 test('skipping to the result of a failover shows the end of the run', () => {
   const { $guess, $view } = startQuiz('scc-two-nodes', 'pull-the-plug');
-  expect($guess.get()?.skipTo).toBe($view.get().recording.end);
+  expect($guess.get()?.skipTo).toBe($view.get().narratedRun.end);
 });
 
 test('pausing keeps a guess pending, and Reset clears it', () => {
@@ -57,10 +57,10 @@ test('pausing keeps a guess pending, and Reset clears it', () => {
 test('restoring the parameters repeats the same actions with the original values', () => {
   const simulation = createTestSimulation();
   simulation.playScriptedRun('planned-move');
-  const { actions } = simulation.$view.get().recording.execution.run;
+  const { actions } = simulation.$view.get().narratedRun.execution.run;
   simulation.changeParameter('missedHeartbeatsUntilNodeDown', 20);
   simulation.restoreParameters();
-  const { run } = simulation.$view.get().recording.execution;
+  const { run } = simulation.$view.get().narratedRun.execution;
   expect(run.plan).toBe(simulation.plan);
   expect(run.actions).toEqual(actions);
 });

@@ -69,13 +69,13 @@ test('calling play twice requests only one frame', () => {
 test('playbackSpeedAt allows time to read each caption, unless a fixed speed is selected', () => {
   const { $view, act } = createTestSimulation();
   act('power-off NODE1');
-  const { recording } = $view.get();
-  const { moments } = recording.chronicle;
+  const { narratedRun } = $view.get();
+  const { moments } = narratedRun.chronicle;
   for (const [index, moment] of moments.slice(1, -1).entries()) {
     const lasts = (moments[index + 2]?.at ?? 0) - moment.at;
-    const shown = lasts / playbackSpeedAtTime('reading', recording, moment.at);
+    const shown = lasts / playbackSpeedAtTime('reading', narratedRun, moment.at);
     expect(shown).toBeLessThanOrEqual(captionReadingTimeMs(moment) + 1);
     expect(shown).toBeGreaterThanOrEqual(Math.min(lasts, captionReadingTimeMs(moment)) - 1);
   }
-  expect(playbackSpeedAtTime(30, recording, moments[1]?.at ?? 0)).toBe(30);
+  expect(playbackSpeedAtTime(30, narratedRun, moments[1]?.at ?? 0)).toBe(30);
 });

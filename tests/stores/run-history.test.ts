@@ -46,10 +46,10 @@ test('startOver adds one empty run to the history, even when it is called twice'
   simulation.act('power-off NODE1');
   simulation.startOver();
   simulation.startOver();
-  const { history, frame, recording } = simulation.$view.get();
+  const { history, frame, narratedRun } = simulation.$view.get();
   expect(history.branches).toHaveLength(2);
   expect(frame.phase).toBe('rest');
-  expect(recording.firstActionAt).toBeNull();
+  expect(narratedRun.firstActionAt).toBeNull();
   simulation.showBranch(0);
   expect(displayedEventKinds(simulation)).toContain('node-powered-off');
 });

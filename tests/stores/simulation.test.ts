@@ -7,10 +7,10 @@ import { displayedEventKinds, createTestSimulation } from './support/simulation.
 
 test('a new simulation has no events and requests no animation frame', () => {
   const { $view, frames, plan } = createTestSimulation();
-  const { cursor, frame, recording } = $view.get();
+  const { cursor, frame, narratedRun } = $view.get();
   expect(cursor).toBe(plan.scenario.start);
   expect(frame).toMatchObject({ phase: 'rest', service: 'online', owner: 'NODE1' });
-  expect(recording.firstActionAt).toBeNull();
+  expect(narratedRun.firstActionAt).toBeNull();
   expect(frames.asked).toBe(0);
 });
 
@@ -18,8 +18,8 @@ test('a new action is scheduled 1 ms after the playback position, and playback m
   const simulation = createTestSimulation();
   const { start } = simulation.plan.scenario;
   simulation.act('power-off NODE1');
-  const { cursor, recording, frame } = simulation.$view.get();
-  expect(recording.firstActionAt).toBe(start + 1);
+  const { cursor, narratedRun, frame } = simulation.$view.get();
+  expect(narratedRun.firstActionAt).toBe(start + 1);
   expect(cursor).toBe(start + 1);
   expect(frame.service).toBe('down');
 });
@@ -29,22 +29,22 @@ test('playback stops at the end of the run and restarts from the first action', 
   simulation.act('power-off NODE1');
   simulation.play();
   simulation.frames.paintOut();
-  const { cursor, recording } = simulation.$view.get();
-  expect(cursor).toBe(recording.end);
+  const { cursor, narratedRun } = simulation.$view.get();
+  expect(cursor).toBe(narratedRun.end);
   expect(simulation.$playing.get()).toBe(false);
   expect(simulation.$view.get().frame).toMatchObject({ phase: 'done', owner: 'NODE2' });
 
   simulation.play();
-  expect(simulation.$view.get().cursor).toBe(recording.firstActionAt);
+  expect(simulation.$view.get().cursor).toBe(narratedRun.firstActionAt);
 });
 
 test('an inapplicable action is refused with a reason and changes nothing', () => {
   const simulation = createTestSimulation();
   simulation.act('mend private');
-  const { refusal, cursor, recording, history } = simulation.$view.get();
+  const { refusal, cursor, narratedRun, history } = simulation.$view.get();
   expect(refusal).toMatch(/^Private network is already running\.$/);
   expect(cursor).toBe(simulation.plan.scenario.start);
-  expect(recording.execution.occurrences).toEqual([]);
+  expect(narratedRun.execution.occurrences).toEqual([]);
   expect(history.branches).toHaveLength(1);
 
   simulation.act('cut private');
@@ -86,7 +86,7 @@ test('an action beyond the run’s action limit shows a message instead of throw
 test('nextStep and previousStep move between narrated events', () => {
   const simulation = createTestSimulation();
   simulation.act('power-off NODE1');
-  const { moments } = simulation.$view.get().recording.chronicle;
+  const { moments } = simulation.$view.get().narratedRun.chronicle;
   const texts = moments.slice(1).map(({ at }) => {
     simulation.nextStep();
     expect(simulation.$view.get().cursor).toBe(at);
@@ -100,7 +100,7 @@ test('nextStep and previousStep move between narrated events', () => {
 test('with reduced motion, nextStep stops at the end of each narrated event', () => {
   const simulation = createTestSimulation();
   simulation.act('power-off NODE1');
-  const [first, second] = simulation.$view.get().recording.chronicle.moments;
+  const [first, second] = simulation.$view.get().narratedRun.chronicle.moments;
   simulation.nextStep(true);
   expect(simulation.$view.get().cursor).toBe((second?.at ?? 0) - 1);
   expect(simulation.$view.get().frame.moment?.text).toBe(first?.text);
@@ -110,7 +110,7 @@ test('waitLonger advances an unresolved outage to one day and then one week', ()
   const simulation = createTestSimulation();
   simulation.act('fail array');
   const from = simulation.$view.get().cursor;
-  expect(simulation.$view.get().recording.isEndless).toBe(true);
+  expect(simulation.$view.get().narratedRun.isEndless).toBe(true);
   const DAY = 86_400_000;
   simulation.waitLonger();
   expect(simulation.$view.get().cursor).toBe(from + DAY);
@@ -125,7 +125,7 @@ test('the playback position stays between the start and the end of the run', () 
   simulation.seek(-5);
   expect(simulation.$view.get().cursor).toBe(simulation.plan.scenario.start);
   simulation.seek(Number.MAX_SAFE_INTEGER);
-  expect(simulation.$view.get().cursor).toBe(simulation.$view.get().recording.end);
+  expect(simulation.$view.get().cursor).toBe(simulation.$view.get().narratedRun.end);
 });
 
 test('values displayed in an article are calculated at the playback position', () => {
@@ -154,11 +154,11 @@ test('attempt() resets the simulation and performs a predefined action sequence'
 test('addTry() adds a predefined action sequence without clearing existing faults', () => {
   const simulation = createTestSimulation();
   simulation.act('cut private');
-  simulation.addTry('pull-the-plug');
+  simulation.addScriptedRun('pull-the-plug');
   expect(displayedEventKinds(simulation)).toEqual(
     expect.arrayContaining(['network-cut', 'node-powered-off']),
   );
-  simulation.addTry('nothing-of-this-name');
+  simulation.addScriptedRun('nothing-of-this-name');
   expect(displayedEventKinds(simulation)).toContain('node-powered-off');
 });
 
@@ -166,7 +166,7 @@ test('changing a parameter adds a new run to the history, and the new value pers
   const simulation = createTestSimulation();
   simulation.act('power-off NODE1');
   const declaredAfter = () => {
-    const { execution, firstActionAt } = simulation.$view.get().recording;
+    const { execution, firstActionAt } = simulation.$view.get().narratedRun;
     const declared = execution.occurrences.find(({ kind }) => kind === 'node-declared-down');
     return (declared?.at ?? 0) - (firstActionAt ?? 0);
   };
@@ -188,7 +188,7 @@ test('changing a parameter adds a new run to the history, and the new value pers
   simulation.playScriptedRun('pull-the-plug');
   expect(declaredAfter()).toBe(longer);
   simulation.changeParameter('missedHeartbeatsUntilNodeDown', 6);
-  expect(simulation.$view.get().recording.plan).toBe(simulation.plan);
+  expect(simulation.$view.get().narratedRun.plan).toBe(simulation.plan);
 });
 
 test('changing a parameter before any action starts the scenario’s first predefined action sequence', () => {
@@ -203,9 +203,9 @@ test('opening a run that has a changed parameter but no actions applies the para
   const nothing = { actions: [], at: 70_000, changed: '', isLater: false, plays: false };
   simulation.open(nothing, { missedHeartbeatsUntilNodeDown: 2 });
   expect(displayedEventKinds(simulation)).toEqual([]);
-  const { cursor, recording } = simulation.$view.get();
+  const { cursor, narratedRun } = simulation.$view.get();
   expect(cursor).toBe(70_000);
-  expect(recording.plan.scenario.parameters.missedHeartbeatsUntilNodeDown).toBe(2);
+  expect(narratedRun.plan.scenario.parameters.missedHeartbeatsUntilNodeDown).toBe(2);
 });
 
 test('precomputing the first scripted run does not change its result', () => {

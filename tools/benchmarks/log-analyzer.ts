@@ -39,7 +39,7 @@ function analyze(log: ParsedLog): void {
   analyzeLogs([log], { causes: [], meaning: () => undefined, usualCauses: () => [] });
 }
 
-/** Reads a UTF-16 file that repeats one block, so that only the reader uses memory. */
+/** Reads a UTF-16 file that repeats one block, so that only the log parser's memory is measured. */
 async function measureFile(megabytes: number): Promise<void> {
   const block = Buffer.from(textOf(WORKLOADS['cluster.log'], MEGABYTE), 'utf16le');
   const size = megabytes * MEGABYTE;
@@ -48,7 +48,7 @@ async function measureFile(megabytes: number): Promise<void> {
     return block.subarray(start, start + CHUNK_BYTES);
   });
   const file = { name: 'cluster.log', size, chunks };
-  const from = cpuMs();
+  const startMs = cpuMs();
   let peak = 0;
   const result = await readLogFile(
     file,
@@ -57,7 +57,7 @@ async function measureFile(megabytes: number): Promise<void> {
   );
   if ('problem' in result) throw new Error(result.problem);
   analyze(result.log);
-  printMeasurement(`UTF-16 cluster.log file, ${megabytes} MB`, cpuMs() - from, 'ms');
+  printMeasurement(`UTF-16 cluster.log file, ${megabytes} MB`, cpuMs() - startMs, 'ms');
   printMeasurement('  peak memory of the process', peak / MEGABYTE, 'MB', 'under 300');
 }
 
@@ -66,9 +66,9 @@ await measureFile(100);
 for (const [name, entry] of Object.entries(WORKLOADS)) {
   for (const megabytes of [1, 5]) {
     const text = textOf(entry, megabytes * MEGABYTE);
-    const from = cpuMs();
+    const startMs = cpuMs();
     analyze(parseLog(text, productMessages));
     const target = megabytes === 5 ? 'under 2,000' : '';
-    printMeasurement(`${name}, ${megabytes} MB`, cpuMs() - from, 'ms', target);
+    printMeasurement(`${name}, ${megabytes} MB`, cpuMs() - startMs, 'ms', target);
   }
 }

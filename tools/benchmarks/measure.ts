@@ -4,37 +4,37 @@ export function cpuMs(): number {
   return (user + system) / 1_000;
 }
 
-export function medianOf(figures: readonly number[]): number {
-  return figures.toSorted((one, other) => one - other)[figures.length >> 1] ?? Number.NaN;
+export function medianOf(values: readonly number[]): number {
+  return values.toSorted((one, other) => one - other)[values.length >> 1] ?? Number.NaN;
 }
 
 const ROUNDS = 11;
 const ROUND_MS = 120;
-const CALLS = 4;
+const CALLS_PER_BATCH = 4;
 
 const WARM_UP_MS = 6_000;
 
 /** Runs `call` repeatedly, so that JIT compilation is not charged to the first measurement. */
 export function warmUp(call: () => void): void {
-  const from = cpuMs();
-  while (cpuMs() - from < WARM_UP_MS) call();
+  const startMs = cpuMs();
+  while (cpuMs() - startMs < WARM_UP_MS) call();
 }
 
 /** CPU time per call, in milliseconds. */
 export interface CallTimings {
   readonly median: number;
   /** The CPU time per call in the fastest measurement round. */
-  readonly least: number;
+  readonly fastest: number;
 }
 
 function measureRound(call: () => void): number {
-  const from = cpuMs();
+  const startMs = cpuMs();
   let calls = 0;
-  while (cpuMs() - from < ROUND_MS) {
-    for (let index = 0; index < CALLS; index += 1) call();
-    calls += CALLS;
+  while (cpuMs() - startMs < ROUND_MS) {
+    for (let index = 0; index < CALLS_PER_BATCH; index += 1) call();
+    calls += CALLS_PER_BATCH;
   }
-  return (cpuMs() - from) / calls;
+  return (cpuMs() - startMs) / calls;
 }
 
 /** Times the calls in interleaved rounds, after an equal number of warm-up rounds. */
@@ -42,10 +42,10 @@ export function measureInterleaved(calls: readonly (() => void)[]): readonly Cal
   const rounds = calls.map((): number[] => []);
   for (let round = -ROUNDS; round < ROUNDS; round += 1)
     for (const [index, call] of calls.entries()) {
-      const taken = measureRound(call);
-      if (round >= 0) rounds[index]?.push(taken);
+      const msPerCall = measureRound(call);
+      if (round >= 0) rounds[index]?.push(msPerCall);
     }
-  return rounds.map((figures) => ({ median: medianOf(figures), least: Math.min(...figures) }));
+  return rounds.map((timings) => ({ median: medianOf(timings), fastest: Math.min(...timings) }));
 }
 
 export function medianCpuMsOf(call: () => void): number {

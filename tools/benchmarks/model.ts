@@ -17,27 +17,27 @@ import { printHeading, printMeasurement } from './print.ts';
 
 const YEARS = 10;
 
-const first = performance.now();
+const coldStartedAt = performance.now();
 execute(failoverRun);
-const cold = performance.now() - first;
+const coldStartMs = performance.now() - coldStartedAt;
 
 printHeading('Single run');
-printMeasurement('failover, cold start', cold, 'ms');
-const one = medianCpuMsOf(() => execute(failoverRun));
-printMeasurement('failover, median', one, 'ms');
-const whole = execute(failoverRun);
+printMeasurement('failover, cold start', coldStartMs, 'ms');
+const failoverMs = medianCpuMsOf(() => execute(failoverRun));
+printMeasurement('failover, median', failoverMs, 'ms');
+const execution = execute(failoverRun);
 const { start } = failoverRun.plan.scenario;
-const span = whole.steadyAt - start;
-let step = 0;
+const span = execution.steadyAt - start;
+let offset = 0;
 const worldLookupMs = medianCpuMsOf(() => {
-  step = (step + 7_919) % span;
-  worldAt(whole, start + step);
+  offset = (offset + 7_919) % span;
+  worldAt(execution, start + offset);
 });
 printMeasurement('state lookup at a given time', worldLookupMs, 'ms');
-printMeasurement('  as a fraction of the run time', worldLookupMs / one);
+printMeasurement('  as a fraction of the run time', worldLookupMs / failoverMs);
 
 printHeading('Event throughput on mixed faults, including cause tracking');
-const parts = workloads.map(({ name, runs }) => ({
+const benchmarks = workloads.map(({ name, runs }) => ({
   name,
   eventCount: countEvents(runs),
   call: () => {
@@ -45,15 +45,15 @@ const parts = workloads.map(({ name, runs }) => ({
   },
 }));
 warmUp(() => {
-  for (const { call } of parts) call();
+  for (const { call } of benchmarks) call();
 });
-const times = measureInterleaved(parts.map(({ call }) => call));
+const times = measureInterleaved(benchmarks.map(({ call }) => call));
 const sum = (numbers: readonly number[]): number => numbers.reduce((all, next) => all + next, 0);
-const eventCount = sum(parts.map((part) => part.eventCount));
-for (const [index, part] of parts.entries())
+const eventCount = sum(benchmarks.map((benchmark) => benchmark.eventCount));
+for (const [index, benchmark] of benchmarks.entries())
   printMeasurement(
-    part.name,
-    (part.eventCount * 1_000) / (times[index]?.median ?? Number.NaN),
+    benchmark.name,
+    (benchmark.eventCount * 1_000) / (times[index]?.median ?? Number.NaN),
     'events/s',
   );
 printMeasurement(
@@ -61,30 +61,35 @@ printMeasurement(
   (eventCount * 1_000) / sum(times.map(({ median }) => median)),
   'events/s',
 );
-const undisturbed = sum(times.map(({ least }) => least));
+const fastestTotalMs = sum(times.map(({ fastest }) => fastest));
 printMeasurement(
   '  using the fastest round of each',
-  (eventCount * 1_000) / undisturbed,
+  (eventCount * 1_000) / fastestTotalMs,
   'events/s',
 );
 
 printHeading('Long runs of a two-node cluster');
 const yearRun = oneYearRun();
-const oneYear = medianCpuMsOf(() => execute(yearRun));
-printMeasurement('1 year with 40 faults', 1_000 / oneYear, 'years/s');
+const oneYearMs = medianCpuMsOf(() => execute(yearRun));
+printMeasurement('1 year with 40 faults', 1_000 / oneYearMs, 'years/s');
 printMeasurement('  number of events', countEvents([yearRun]));
 const decadeRun = tenYearRun();
-const tenYears = medianCpuMsOf(() => execute(decadeRun));
-printMeasurement('10 years with 12 faults per year', tenYears, 'ms');
+const tenYearsMs = medianCpuMsOf(() => execute(decadeRun));
+printMeasurement('10 years with 12 faults per year', tenYearsMs, 'ms');
 printMeasurement('  number of events', countEvents([decadeRun]));
-printMeasurement('  simulation speed', (YEARS * 1_000) / tenYears, 'years/s');
+printMeasurement('  simulation speed', (YEARS * 1_000) / tenYearsMs, 'years/s');
 
 printHeading('Memory used by a run with 24 faults');
-const day = heapBytesOf(runWithFaultsInOneDay());
-const years = heapBytesOf(runWithFaultsOverTenYears());
-printMeasurement('faults spread over 1 day', day / 1_000, 'kB');
-printMeasurement('faults spread over 10 years', years / 1_000, 'kB');
-printMeasurement('  ratio', years / day, '', 'target: about 1 (idle time uses no memory)');
+const oneDayBytes = heapBytesOf(runWithFaultsInOneDay());
+const tenYearsBytes = heapBytesOf(runWithFaultsOverTenYears());
+printMeasurement('faults spread over 1 day', oneDayBytes / 1_000, 'kB');
+printMeasurement('faults spread over 10 years', tenYearsBytes / 1_000, 'kB');
+printMeasurement(
+  '  ratio',
+  tenYearsBytes / oneDayBytes,
+  '',
+  'target: about 1 (idle time uses no memory)',
+);
 
 printHeading('Availability simulation of a two-node cluster, composed from single faults');
 const simulator = createYearSimulator(

@@ -32,7 +32,7 @@ function sampleInNewProcess(code: string): Sample {
   return JSON.parse(output) as Sample;
 }
 
-function report(code: string): void {
+function reportCluster(code: string): void {
   const samples = Array.from({ length: SAMPLES }, () => sampleInNewProcess(code));
   const median = (key: keyof Sample): number => medianOf(samples.map((one) => one[key]));
   printHeading(`Failure analysis of ${code}, from a cold start`);
@@ -47,5 +47,5 @@ function report(code: string): void {
 }
 
 const code = process.argv[2];
-if (code === undefined) CLUSTERS.forEach(report);
+if (code === undefined) CLUSTERS.forEach(reportCluster);
 else console.log(JSON.stringify(sample(code)));

@@ -1,4 +1,4 @@
-const WIDTH = 52;
+const LABEL_WIDTH = 52;
 
 /** Formats a value to three significant digits, or from 1,000 as an integer with separators. */
 function formatValue(value: number): string {
@@ -11,6 +11,6 @@ export function printHeading(text: string): void {
 
 export function printMeasurement(label: string, value: number, unit = '', target = ''): void {
   console.log(
-    `  ${label.padEnd(WIDTH)} ${formatValue(value).padStart(11)} ${unit.padEnd(15)} ${target}`.trimEnd(),
+    `  ${label.padEnd(LABEL_WIDTH)} ${formatValue(value).padStart(11)} ${unit.padEnd(15)} ${target}`.trimEnd(),
   );
 }

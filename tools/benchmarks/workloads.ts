@@ -11,9 +11,9 @@ const YEAR = 365 * DAY;
 
 type ScriptStep = readonly [at: number, action: string];
 
-function runOf(difference: ClusterOptions, lines: readonly ScriptStep[]): Run {
-  const plan = clusterPlan(difference);
-  const actions = lines.map(([at, action]): TimedAction => ({
+function runOf(options: ClusterOptions, steps: readonly ScriptStep[]): Run {
+  const plan = clusterPlan(options);
+  const actions = steps.map(([at, action]): TimedAction => ({
     at: START + at,
     action: parseAction(plan, action),
   }));
@@ -98,8 +98,8 @@ const FAULTS: readonly (readonly ScriptStep[])[] = [
   ],
 ];
 
-const faultRunsFor = (difference: ClusterOptions): readonly Run[] =>
-  FAULTS.map((lines) => runOf(difference, lines));
+const faultRunsFor = (options: ClusterOptions): readonly Run[] =>
+  FAULTS.map((steps) => runOf(options, steps));
 
 const on2008: ClusterOptions = { profile: 'windows-server-2008' };
 
@@ -141,7 +141,7 @@ const FAULTS_AND_REPAIRS = [
 
 /** Returns a two-node run with `count` evenly spaced faults, each lasting `untilRepair` ms. */
 function runWithFaults(count: number, span: number, untilRepair: number): Run {
-  const lines = Array.from({ length: count }, (_, index): readonly ScriptStep[] => {
+  const steps = Array.from({ length: count }, (_, index): readonly ScriptStep[] => {
     const [fault, repair] =
       FAULTS_AND_REPAIRS[index % FAULTS_AND_REPAIRS.length] ?? FAULTS_AND_REPAIRS[0];
     const at = Math.floor((index * span) / count);
@@ -150,7 +150,7 @@ function runWithFaults(count: number, span: number, untilRepair: number): Run {
       [at + untilRepair, repair],
     ];
   });
-  return runOf({}, lines.flat());
+  return runOf({}, steps.flat());
 }
 
 // The following runs are created lazily, so that they do not slow down other benchmarks. A time

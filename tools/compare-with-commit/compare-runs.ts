@@ -69,10 +69,10 @@ function executeScript({ product }: Checkout, { scenario, start, actions }: RunS
 }
 
 /** Returns one line per event and rejected action, or the error if the run throws. */
-function transcriptOf(tree: Checkout, script: RunScript): readonly string[] {
+function transcriptOf(checkout: Checkout, script: RunScript): readonly string[] {
   try {
-    const { run, occurrences, refusals, steadyAt } = executeScript(tree, script);
-    const { sentenceFor } = tree.product;
+    const { run, occurrences, refusals, steadyAt } = executeScript(checkout, script);
+    const { sentenceFor } = checkout.product;
     return [
       ...occurrences.map((one) => JSON.stringify({ ...one, ...sentenceFor(run.plan, one) })),
       ...refusals.map(({ at, reason }) => JSON.stringify({ at, ...reason })),
@@ -84,26 +84,29 @@ function transcriptOf(tree: Checkout, script: RunScript): readonly string[] {
 }
 
 /** Executes every run in both checkouts and reports the first differing line of each. */
-export async function compareRuns(earlier: string, randomRunCount: number): Promise<Comparison> {
-  const [now, inCommit] = [await loadCheckout(projectRoot), await loadCheckout(earlier)];
+export async function compareRuns(
+  earlierTree: string,
+  randomRunCount: number,
+): Promise<Comparison> {
+  const [current, baseline] = [await loadCheckout(projectRoot), await loadCheckout(earlierTree)];
   const differences: string[] = [];
   let count = 0;
   const compare = (name: string, currentScript: RunScript, previousScript: RunScript): void => {
     count += 1;
     const difference = firstDifference(
-      transcriptOf(inCommit, previousScript),
-      transcriptOf(now, currentScript),
+      transcriptOf(baseline, previousScript),
+      transcriptOf(current, currentScript),
     );
     if (difference) differences.push(`${name}\n${difference}`);
   };
   for (const [name, script] of goldenAndRandomRuns(randomRunCount)) compare(name, script, script);
-  const before = scenarioRunsOf(inCommit);
-  for (const [name, script] of scenarioRunsOf(now)) {
-    const earlierScript = before.get(name);
+  const baselineScripts = scenarioRunsOf(baseline);
+  for (const [name, script] of scenarioRunsOf(current)) {
+    const earlierScript = baselineScripts.get(name);
     if (earlierScript) compare(name, script, earlierScript);
     else differences.push(`${name}: added`);
-    before.delete(name);
+    baselineScripts.delete(name);
   }
-  differences.push(...[...before.keys()].map((name) => `${name}: removed`));
+  differences.push(...[...baselineScripts.keys()].map((name) => `${name}: removed`));
   return { summary: `${count} runs compared, ${differences.length} differ.`, differences };
 }

@@ -17,9 +17,9 @@ async function build(tree: string): Promise<Site> {
     .toSorted();
   const files = names.map((name) => [maskHashes(name), readFileSync(join(dist, name))] as const);
   return new Map(
-    [...Map.groupBy(files, ([name]) => name)].map(([name, same]) => [
+    [...Map.groupBy(files, ([name]) => name)].map(([name, group]) => [
       name,
-      same.map(([, content]) => content),
+      group.map(([, content]) => content),
     ]),
   );
 }
@@ -49,32 +49,34 @@ function linesOf(content: Buffer): readonly string[] {
     .split(/\n|(?<=>)(?=<)/);
 }
 
-function differenceIn(name: string, inCommit: Buffer, now: Buffer): string | null {
-  if (inCommit.equals(now)) return null;
+function differenceIn(name: string, baseline: Buffer, current: Buffer): string | null {
+  if (baseline.equals(current)) return null;
   if (/\.(?:html|xml|md|json|txt|svg|webmanifest)$/.test(name))
-    return firstDifference(linesOf(inCommit), linesOf(now));
+    return firstDifference(linesOf(baseline), linesOf(current));
   const digest = (content: Buffer): string => createHash('sha256').update(content).digest('hex');
-  return firstDifference([digest(inCommit)], [digest(now)]);
+  return firstDifference([digest(baseline)], [digest(current)]);
 }
 
 /**
  * Builds both sites and reports the first differing line of each file.
  * Changed scripts and styles are only counted.
  */
-export async function compareSites(earlier: string): Promise<Comparison> {
-  const [inCommit, now] = [await build(earlier), await build(projectRoot)];
-  const names = [...new Set([...inCommit.keys(), ...now.keys()])];
+export async function compareSites(earlierTree: string): Promise<Comparison> {
+  const [baseline, current] = [await build(earlierTree), await build(projectRoot)];
+  const names = [...new Set([...baseline.keys(), ...current.keys()])];
   const differences: string[] = [];
   let changedCodeFiles = 0;
   for (const name of names) {
-    const [before = [], after = []] = [inCommit.get(name), now.get(name)];
+    const [before = [], after = []] = [baseline.get(name), current.get(name)];
     if (isCode(name)) {
       if (!Buffer.concat(before).equals(Buffer.concat(after))) changedCodeFiles += 1;
     } else if (before.length !== after.length)
       differences.push(`${name}: ${after.length > before.length ? 'added' : 'removed'}`);
     else {
-      const found = before.map((one, index) => differenceIn(name, one, after[index] ?? one));
-      const [first] = found.filter((one) => one !== null);
+      const fileDifferences = before.map((one, index) =>
+        differenceIn(name, one, after[index] ?? one),
+      );
+      const [first] = fileDifferences.filter((one) => one !== null);
       if (first !== undefined) differences.push(`${name}\n${first}`);
     }
   }

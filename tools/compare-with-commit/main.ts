@@ -24,8 +24,8 @@ Exit code: 0 if nothing differs, 1 if something differs, 2 if the arguments are 
 try {
   await run(process.argv.slice(2));
 } catch (error) {
-  const isMistyped = error instanceof TypeError && 'code' in error;
-  if (!isMistyped) throw error;
+  const isArgumentError = error instanceof TypeError && 'code' in error;
+  if (!isArgumentError) throw error;
   reportUsageError(String(error.message).split('. ')[0] ?? '');
 }
 
@@ -41,18 +41,18 @@ async function run(args: string[]): Promise<void> {
   });
   const [commit, ...others] = positionals;
   const { only, help } = values;
-  const more = Number(values.more);
+  const randomRunCount = Number(values.more);
   if (help) return console.log(usage);
   if (!commit || others.length > 0)
     return reportUsageError('Specify one commit, such as HEAD or main~3');
   if (only !== undefined && !['runs', 'site'].includes(only))
     return reportUsageError(`--only ${only}: expected runs or site`);
-  if (!Number.isInteger(more) || more < 0)
+  if (!Number.isInteger(randomRunCount) || randomRunCount < 0)
     return reportUsageError(`--more ${values.more}: expected a whole number`);
-  const earlier = extractCommit(commit);
-  if (earlier === undefined) return reportUsageError(`Commit "${commit}" was not found`);
-  if (only !== 'site') printComparison(await compareRuns(earlier, more));
-  if (only !== 'runs') printComparison(await compareSites(earlier));
+  const earlierTree = extractCommit(commit);
+  if (earlierTree === undefined) return reportUsageError(`Commit "${commit}" was not found`);
+  if (only !== 'site') printComparison(await compareRuns(earlierTree, randomRunCount));
+  if (only !== 'runs') printComparison(await compareSites(earlierTree));
 }
 
 function reportUsageError(reason: string): void {

@@ -42,9 +42,9 @@ const usesBuild = (name: StageName): boolean =>
 const build = options.stages.includes('build') ? runStage('build') : undefined;
 const sequences = [otherStages.filter(usesBuild), otherStages.filter((name) => !usesBuild(name))];
 const finished = [
-  ...(await Promise.all(sequences.map(runInTurn))).flat(),
+  ...(await Promise.all(sequences.map(runSequentially))).flat(),
   ...(build ? [await build] : []),
-  ...(await runInTurn(options.stages.filter((name) => name === 'browser'))),
+  ...(await runSequentially(options.stages.filter((name) => name === 'browser'))),
 ].toSorted((one, other) => options.stages.indexOf(one.name) - options.stages.indexOf(other.name));
 
 const passed = finished.reduce((sum, { result }) => sum + result.passed, 0);
@@ -54,7 +54,7 @@ if (passed + failed === 0) console.log('\nNo tests ran, so the run has failed.')
 console.log(`\n${passed} passed, ${failed} failed`);
 process.exitCode = failed > 0 || passed === 0 ? 1 : 0;
 
-async function runInTurn(names: readonly StageName[]): Promise<FinishedStage[]> {
+async function runSequentially(names: readonly StageName[]): Promise<FinishedStage[]> {
   const results: FinishedStage[] = [];
   for (const name of names) results.push(await runStage(name));
   return results;

@@ -47,9 +47,9 @@ export function parseTestOptions(args) {
       },
     }));
   } catch (error) {
-    const first = String(error instanceof Error ? error.message : error).split(/\n|\. /)[0];
-    const known = '--only STAGE,STAGE…, --deep and --help';
-    return { type: 'bad', reason: `${first}. Valid options: ${known}.` };
+    const firstSentence = String(error instanceof Error ? error.message : error).split(/\n|\. /)[0];
+    const validOptions = '--only STAGE,STAGE…, --deep and --help';
+    return { type: 'bad', reason: `${firstSentence}. Valid options: ${validOptions}.` };
   }
   if (values.help) return { type: 'help' };
   const { deep } = values;

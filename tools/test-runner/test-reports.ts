@@ -12,7 +12,7 @@ export function countVitestResults(path: string, code: number): TestCounts {
   const report = readReport(path) as
     | { numPassedTests?: number; numFailedTests?: number }
     | undefined;
-  return count(report?.numPassedTests, report?.numFailedTests, code);
+  return toTestCounts(report?.numPassedTests, report?.numFailedTests, code);
 }
 
 /**
@@ -24,10 +24,10 @@ export function countPlaywrightResults(path: string, code: number): TestCounts {
     | { stats?: { expected?: number; unexpected?: number; flaky?: number } }
     | undefined;
   const { expected, unexpected = 0, flaky = 0 } = report?.stats ?? {};
-  return count(expected, unexpected + flaky, code);
+  return toTestCounts(expected, unexpected + flaky, code);
 }
 
-function count(passed = 0, failed = 0, code: number): TestCounts {
+function toTestCounts(passed = 0, failed = 0, code: number): TestCounts {
   return { passed, failed: failed === 0 && code !== 0 ? 1 : failed };
 }
 
@@ -48,8 +48,8 @@ interface Suite {
 }
 
 function durationOf({ suites = [], specs }: Suite): number {
-  const tries = specs.flatMap(({ tests }) => tests.flatMap(({ results }) => results));
-  return [...tries.map(({ duration }) => duration), ...suites.map(durationOf)].reduce(
+  const attempts = specs.flatMap(({ tests }) => tests.flatMap(({ results }) => results));
+  return [...attempts.map(({ duration }) => duration), ...suites.map(durationOf)].reduce(
     (sum, one) => sum + one,
     0,
   );
@@ -60,7 +60,7 @@ export function slowestTestFiles(
   paths: readonly string[],
   limit: number,
 ): readonly TestFileDuration[] {
-  const taken = paths.flatMap((path): TestFileDuration[] => {
+  const durations = paths.flatMap((path): TestFileDuration[] => {
     const { testResults = [], suites = [] } = (readReport(path) ?? {}) as ReportTimings;
     return [
       ...testResults.map((one) => ({
@@ -73,7 +73,7 @@ export function slowestTestFiles(
       })),
     ];
   });
-  return taken.toSorted((one, other) => other.seconds - one.seconds).slice(0, limit);
+  return durations.toSorted((one, other) => other.seconds - one.seconds).slice(0, limit);
 }
 
 function readReport(path: string): unknown {

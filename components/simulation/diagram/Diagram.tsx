@@ -26,7 +26,7 @@ export function Diagram(props: DiagramProps): VNode {
   const { frame, detail, isLive = false, isSmall = false, selectedId = '' } = props;
   const { nodes, moment, identity } = frame;
   const [first] = nodes;
-  const shown = { frame, detail, isLive, isSmall };
+  const layoutProps = { frame, detail, isLive, isSmall };
   const rootRef = useFailoverAnimation(frame);
   if (frame.databases) return <DagDatabases frame={frame} />;
   if (frame.replicas) return <ReplicaDiagram frame={frame} />;
@@ -35,34 +35,36 @@ export function Diagram(props: DiagramProps): VNode {
     const { logStream, logShipping } = copy;
     const label = `${moment ? `${moment.text}. ` : ''}${describeReplicationDiagram(frame, copy)}`;
     const isLocal = nodes.length === 1;
-    const kind = isLocal ? 'local-copy' : `pair-of-copies${logStream ? ' with-log-stream' : ''}`;
+    const layoutClass = isLocal
+      ? 'local-copy'
+      : `pair-of-copies${logStream ? ' with-log-stream' : ''}`;
     return (
-      <div ref={rootRef} class={`diagram ${kind}`} role="img" aria-label={label}>
-        {logStream && <LogStreamDiagram {...shown} logStream={logStream} />}
+      <div ref={rootRef} class={`diagram ${layoutClass}`} role="img" aria-label={label}>
+        {logStream && <LogStreamDiagram {...layoutProps} logStream={logStream} />}
         {logShipping &&
           (isLocal ? (
             <LocalCopyDiagram copy={copy} logs={logShipping} node={first} />
           ) : (
-            <ReplicatedPairDiagram {...shown} copy={copy} logs={logShipping} />
+            <ReplicatedPairDiagram {...layoutProps} copy={copy} logs={logShipping} />
           ))}
       </div>
     );
   }
-  const isRow = needsRowLayout(frame);
+  const isRowLayout = needsRowLayout(frame);
   return (
     <div
       ref={rootRef}
-      class={isRow ? 'diagram node-cards' : 'diagram'}
+      class={isRowLayout ? 'diagram node-cards' : 'diagram'}
       role="img"
       aria-label={moment ? `${moment.text}.` : `${identity.name} is running on ${frame.owner}.`}
       data-nodes={nodes.length}
       data-tells={moment !== null}
       data-detail={detail}
     >
-      {isRow ? (
-        <NodeRowDiagram {...shown} selectedId={selectedId} />
+      {isRowLayout ? (
+        <NodeRowDiagram {...layoutProps} selectedId={selectedId} />
       ) : (
-        <SharedStorageDiagram {...shown} />
+        <SharedStorageDiagram {...layoutProps} />
       )}
     </div>
   );

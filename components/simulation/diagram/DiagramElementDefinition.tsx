@@ -75,30 +75,33 @@ function placeTooltip(tooltip: HTMLElement, part: Element): void {
   const area = (tooltip.parentElement as HTMLElement).getBoundingClientRect();
   const { left, width, top, bottom } = part.getBoundingClientRect();
   const { offsetWidth, offsetHeight } = tooltip;
-  const within = (position: number, limit: number): string =>
+  const clampToPx = (position: number, limit: number): string =>
     `${Math.max(GAP, Math.min(position, limit - GAP))}px`;
   const fitsAbove = top - offsetHeight - GAP >= area.top;
   const fitsBelow = bottom + offsetHeight + GAP <= area.bottom;
   const y = fitsBelow || !fitsAbove ? bottom + GAP : top - offsetHeight - GAP;
-  tooltip.style.top = within(y - area.top, area.height - offsetHeight);
-  tooltip.style.left = within(
+  tooltip.style.top = clampToPx(y - area.top, area.height - offsetHeight);
+  tooltip.style.left = clampToPx(
     left + (width - offsetWidth) / 2 - area.left,
     area.width - offsetWidth,
   );
 }
 
-interface PartDefinitionProps {
+interface DiagramElementDefinitionProps {
   readonly frame: Frame;
   /** The ID of the component whose menu is open. The menu already shows its definition. */
   readonly selected: string;
 }
 
 /** Outlines and defines one part of the diagram. Render it in the diagram's focusable container. */
-export function DiagramElementDefinition({ frame, selected }: PartDefinitionProps): VNode {
+export function DiagramElementDefinition({
+  frame,
+  selected,
+}: DiagramElementDefinitionProps): VNode {
   const tooltip = useRef<HTMLParagraphElement>(null);
   const [part, setPart] = useState<Element | null>(null);
   useEffect(() => trackPart(tooltip.current?.parentElement as HTMLElement, setPart), []);
-  // A new event uncovers the diagram, so that the reader sees what changed.
+  // Hides the tooltip on each new event, so that it does not cover what changed.
   useEffect(() => setPart(null), [frame.moment?.id]);
   useLayoutEffect(() => {
     part?.toggleAttribute('data-defined', true);

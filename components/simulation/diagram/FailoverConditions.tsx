@@ -10,9 +10,9 @@ const TONES: Readonly<Record<FailoverConditionView['state'], DisplayStatus | 'do
 
 /** Lists the conditions that a node must meet before it can take over, with the state of each. */
 export function FailoverConditions({
-  all,
+  conditions,
 }: {
-  readonly all: readonly FailoverConditionView[];
+  readonly conditions: readonly FailoverConditionView[];
 }): VNode {
   return (
     <div class="inside conditions" data-term="failover conditions">
@@ -20,7 +20,7 @@ export function FailoverConditions({
         <span class="wide">Failover conditions</span>
         <span class="narrow">Conditions:</span>
       </b>
-      {all.map(({ words, short, state }) => (
+      {conditions.map(({ words, short, state }) => (
         <span key={short} data-state={state}>
           <StateIcon tone={TONES[state]} />
           <span class="wide">{words}</span>

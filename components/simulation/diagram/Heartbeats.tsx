@@ -31,13 +31,13 @@ function HeartbeatLane({
   to: 0 | 100;
 }): VNode {
   const { flows, beat, arrives, misses } = lane;
-  const at = beat === null ? 0 : to === 100 ? 8 + beat * 84 : 92 - beat * 84;
+  const xPercent = beat === null ? 0 : to === 100 ? 8 + beat * 84 : 92 - beat * 84;
   const opacity = beat === null || arrives ? undefined : Math.max(0, 1 - 2 * beat);
   return (
     <>
       <line class="lane" data-flows={flows} x2="100%" y1={y} y2={y} />
       {beat !== null && (
-        <circle class="beat" cx={`${Math.round(at)}%`} cy={y} r="5.5" opacity={opacity} />
+        <circle class="beat" cx={`${Math.round(xPercent)}%`} cy={y} r="5.5" opacity={opacity} />
       )}
       {misses && <MissedHeartbeatIcon x={`${to === 100 ? 86 : 14}%`} y={y} />}
     </>
@@ -84,7 +84,7 @@ export function MissedHeartbeatCounter({
 interface HeartbeatsProps {
   readonly heartbeat: HeartbeatView;
   /** True if there are several networks, so that each needs a label. */
-  readonly isNamed: boolean;
+  readonly showsNetworkName: boolean;
   /** True if the heartbeats travel over the public network. */
   readonly isPublic: boolean;
   readonly isHighlighted: boolean;
@@ -92,11 +92,11 @@ interface HeartbeatsProps {
 
 /** Draws the heartbeats on one network between two nodes, including missed ones. */
 export const Heartbeats = memo(
-  ({ heartbeat, isNamed, isPublic, isHighlighted }: HeartbeatsProps): VNode => {
+  ({ heartbeat, showsNetworkName, isPublic, isHighlighted }: HeartbeatsProps): VNode => {
     const { network, name, tone, word, whole, lanes, missed, limit } = heartbeat;
     const [forward, back] = lanes;
     // The missed heartbeat counter is drawn only for thresholds up to nine, to stay legible.
-    const isDrawn = forward !== undefined && missed > 0 && limit <= 9 && !isNamed;
+    const showsCounter = forward !== undefined && missed > 0 && limit <= 9 && !showsNetworkName;
     return (
       <div
         class="heartbeats"
@@ -105,7 +105,7 @@ export const Heartbeats = memo(
         data-lit={isHighlighted || undefined}
       >
         <span class="heartbeats-name">
-          {isNamed ? name : isPublic ? 'heartbeats (public)' : 'heartbeats'}
+          {showsNetworkName ? name : isPublic ? 'heartbeats (public)' : 'heartbeats'}
         </span>
         {forward && back && (
           <svg class="lanes" data-term="heartbeat" height="26">
@@ -113,7 +113,7 @@ export const Heartbeats = memo(
             <HeartbeatLane lane={back} y={20} to={0} />
           </svg>
         )}
-        {isDrawn && <MissedHeartbeatCounter missed={missed} limit={limit} perRow={3} />}
+        {showsCounter && <MissedHeartbeatCounter missed={missed} limit={limit} perRow={3} />}
         <span class="heartbeat-state">{whole ? withNonBreakingUnits(word) : 'network down'}</span>
       </div>
     );

@@ -12,7 +12,7 @@ const ABSENT_LOG_LABELS: Partial<Readonly<Record<LogFileState, string>>> = {
   'never-copied': 'never copied',
 };
 
-/** The term that defines a log in each state. Other states are defined as a log at risk. */
+/** The tooltip term for a log in each state. Any other state uses the term "log at risk". */
 const TERMS: Partial<Readonly<Record<LogFileState, string>>> = {
   safe: 'transaction log',
   inspected: 'replay queue',

@@ -26,10 +26,12 @@ interface CopyDisksProps {
 
 /** Names the disks of one database copy, and reports a damaged page or a disk that is filling. */
 function CopyDisks({ disks: { array, database, logs }, ...props }: CopyDisksProps): VNode {
-  const filling = [logs, database].find(({ room }) => room?.left);
-  const left = filling?.room?.left;
-  const space = filling && `${filling.letter} ${left === 'full' ? left : `full in ${left}`}`;
-  const note = [space, props.note].filter(Boolean).join(', ');
+  const fillingDisk = [logs, database].find(({ room }) => room?.left);
+  const timeUntilFull = fillingDisk?.room?.left;
+  const spaceWarning =
+    fillingDisk &&
+    `${fillingDisk.letter} ${timeUntilFull === 'full' ? timeUntilFull : `full in ${timeUntilFull}`}`;
+  const note = [spaceWarning, props.note].filter(Boolean).join(', ');
   return (
     <span class="own-disks" data-part={array}>
       {[database, logs].map(({ id, letter, holds, tone }) => (

@@ -19,15 +19,15 @@ function LogBatches({ batches }: { readonly batches: readonly LogBatchView[] }):
 
 interface StreamLabelProps {
   readonly kind: 'deletion' | 'usable';
-  readonly place: number;
+  readonly position: number;
   readonly text: string;
 }
 
 /** Draws a label on the log stream, offset so that it never overhangs either end. */
-function StreamLabel({ kind, place, text }: StreamLabelProps): VNode {
-  const top = -1.3 * place;
+function StreamLabel({ kind, position, text }: StreamLabelProps): VNode {
+  const top = -1.3 * position;
   return (
-    <svg class={kind} data-term={`${kind} log`} y={percent(place)}>
+    <svg class={kind} data-term={`${kind} log`} y={percent(position)}>
       <rect y={`${top}em`} width="100%" height="1.3em" rx="4" />
       <text x="50%" y={`${top + 1}em`}>
         {kind === 'deletion' && <tspan class="wide">mailbox </tspan>}
@@ -54,11 +54,11 @@ function ReplayQueue({ logStream }: { readonly logStream: LogStreamView }): VNod
         {marksUsable && (
           <g class="usable">
             <LogBatches batches={batches.filter(({ from }) => from >= (purges[0] ?? 0))} />
-            <StreamLabel kind="usable" place={1} text={`✓ ${describeCount(usable, 'log')}`} />
+            <StreamLabel kind="usable" position={1} text={`✓ ${describeCount(usable, 'log')}`} />
           </g>
         )}
-        {purges.map((place, index) => (
-          <StreamLabel key={index} kind="deletion" place={place} text="deletion" />
+        {purges.map((position, index) => (
+          <StreamLabel key={index} kind="deletion" position={position} text="deletion" />
         ))}
       </svg>
     </div>

@@ -62,7 +62,9 @@ export function NodeContents({ node, detail, isSmall, isInSite }: NodeContentsPr
   if (conditions.length > 0)
     return (
       <FailoverConditions
-        all={detail === 'first' ? conditions.filter((_, index) => index % 2 === 0) : conditions}
+        conditions={
+          detail === 'first' ? conditions.filter((_, index) => index % 2 === 0) : conditions
+        }
       />
     );
   return <div class="inside empty">{note}</div>;
@@ -87,21 +89,21 @@ interface NodeBoxProps extends NodeContentsProps {
   readonly index: number;
   readonly isHighlighted: boolean;
   /** `here` if this node hosts the mailbox server; `coming` if the server is moving to it. */
-  readonly group: 'here' | 'coming' | undefined;
+  readonly groupStatus: 'here' | 'coming' | undefined;
   /** The node's vote, if the cluster counts votes. */
   readonly vote?: VoteView['state'] | undefined;
 }
 
 /** Draws a node's name, state and contents. */
 export const NodeBox = memo((props: NodeBoxProps): VNode => {
-  const { node, index, detail, isHighlighted, isSmall, isInSite, group, vote } = props;
+  const { node, index, detail, isHighlighted, isSmall, isInSite, groupStatus, vote } = props;
   return (
     <div
       class="machine"
       data-part={node.id}
       data-cabinet={index}
       data-activity={node.activity}
-      data-group={group}
+      data-group={groupStatus}
       data-lit={isHighlighted || undefined}
     >
       <div class="machine-head" data-tone={node.tone}>

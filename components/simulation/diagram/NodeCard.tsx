@@ -12,10 +12,10 @@ import type { DetailLevel } from './diagram-props.ts';
 function HeartbeatConnection({ connection }: { readonly connection: NodeConnectionView }): VNode {
   const { isHeard, beat } = connection;
   // The heartbeat dot's position on its way from the node to the network line.
-  const at = `${100 - (beat ?? 0) * 100}%`;
+  const beatPosition = `${100 - (beat ?? 0) * 100}%`;
   return (
     <svg class="tap" data-heard={isHeard}>
-      {beat !== null && <circle class="beat" cx={at} cy={at} r="4.5" />}
+      {beat !== null && <circle class="beat" cx={beatPosition} cy={beatPosition} r="4.5" />}
       {!isHeard && <MissedHeartbeatIcon x="50%" y="50%" />}
     </svg>
   );
@@ -28,12 +28,12 @@ interface NodeCardProps {
   readonly node: NodeView;
   readonly index: number;
   readonly detail: DetailLevel;
-  readonly isOpen: boolean;
+  readonly isExpanded: boolean;
   readonly isHighlighted: boolean;
   readonly isSmall: boolean;
   readonly isInSite: boolean;
   /** `here` if this node hosts the mailbox server; `coming` if the server is moving to it. */
-  readonly group: 'here' | 'coming' | undefined;
+  readonly groupStatus: 'here' | 'coming' | undefined;
   readonly failoverPosition: NodePositionOnFailoverPath | undefined;
   readonly connection: NodeConnectionView | undefined;
   readonly vote: VoteView['state'] | undefined;
@@ -45,9 +45,9 @@ interface NodeCardProps {
 
 /** Draws a node and its connections, either expanded or collapsed to its name, state and vote. */
 export const NodeCard = memo((props: NodeCardProps): VNode => {
-  const { node, isOpen, connection, failoverPosition, identity, isSuggested, ...rest } = props;
+  const { node, isExpanded, connection, failoverPosition, identity, isSuggested, ...rest } = props;
   return (
-    <div class="node-card" data-open={isOpen}>
+    <div class="node-card" data-open={isExpanded}>
       <i class="cable" data-state={node.cable} />
       {failoverPosition && (
         <i class="trail-part" data-trail={failoverPosition} data-from={identity === null} />
@@ -59,13 +59,13 @@ export const NodeCard = memo((props: NodeCardProps): VNode => {
         <ResourceGroupOutline
           identity={identity}
           node={node}
-          isTravelling={rest.group === 'coming'}
+          isMoving={rest.groupStatus === 'coming'}
           detail={rest.detail}
           isSmall={rest.isSmall}
           isInSite={rest.isInSite}
         />
       )}
-      {isSuggested && isOpen && <PowerPlug node={node.id} plug={1} isSuggested />}
+      {isSuggested && isExpanded && <PowerPlug node={node.id} insertion={1} isSuggested />}
     </div>
   );
 });

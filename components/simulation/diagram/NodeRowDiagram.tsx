@@ -56,7 +56,7 @@ function NetworkLines({ publicNetwork, privateNetwork }: NetworkLinesProps): VNo
 }
 
 /** Returns a node's position along the line from the old owner to the new one, if it is on it. */
-function trailAt(
+function failoverPositionOf(
   { identity, handover }: Frame,
   index: number,
 ): NodePositionOnFailoverPath | undefined {
@@ -77,7 +77,7 @@ export function NodeRowDiagram(props: NodeRowDiagramProps): VNode {
   const { frame, detail, selectedId, isLive, isSmall } = props;
   const { nodes, sites, heartbeats, publicNetwork, storage } = frame;
   const { witness, votes, identity } = frame;
-  const isChosen = nodes.some(({ id }) => id === selectedId);
+  const hasSelectedNode = nodes.some(({ id }) => id === selectedId);
   const privateNetwork = heartbeats.find(({ network }) => network !== publicNetwork.id);
   const highlighted = highlightedDiagramElementId(frame, isLive);
   const voteOf = (id: string): VoteView['state'] | undefined =>
@@ -95,10 +95,12 @@ export function NodeRowDiagram(props: NodeRowDiagramProps): VNode {
       node={node}
       index={index}
       detail={detail}
-      isOpen={nodes.length < 3 || (isChosen ? node.id === selectedId : node.bricks.length > 0)}
+      isExpanded={
+        nodes.length < 3 || (hasSelectedNode ? node.id === selectedId : node.bricks.length > 0)
+      }
       isHighlighted={highlighted === node.id}
-      group={resourceGroupStatusOnNode(frame, index)}
-      failoverPosition={trailAt(frame, index)}
+      groupStatus={resourceGroupStatusOnNode(frame, index)}
+      failoverPosition={failoverPositionOf(frame, index)}
       isSmall={isSmall}
       isInSite={sites.length > 0}
       connection={privateNetwork?.taps[index]}
@@ -107,7 +109,7 @@ export function NodeRowDiagram(props: NodeRowDiagramProps): VNode {
       isSuggested={isLive && node.id === frame.beginning?.unplugs}
     />
   ));
-  const [first, second] = sites.map(({ id, name, nodes: siteNodes, hasWitness }) => (
+  const [firstSite, secondSite] = sites.map(({ id, name, nodes: siteNodes, hasWitness }) => (
     <SiteOutline key={id} name={name}>
       {nodeCards.filter((_, index) => siteNodes.includes(nodes[index]?.id ?? ''))}
       {hasWitness && witnessCard}
@@ -117,11 +119,11 @@ export function NodeRowDiagram(props: NodeRowDiagramProps): VNode {
     <>
       <NetworkLines publicNetwork={publicNetwork} privateNetwork={privateNetwork} />
       <div class="row">
-        {first ? (
+        {firstSite ? (
           <>
-            {first}
+            {firstSite}
             <InterSiteNetworkLink isConnected={frame.isLinked} isLive={isLive} />
-            {second}
+            {secondSite}
           </>
         ) : (
           nodeCards

@@ -65,29 +65,30 @@ type Point = readonly [x: number, y: number];
 const lineGapFor = (count: number): number => 20 / Math.max(2, count - 1);
 
 /** Returns the y position (in %) of a replica's centre in the right-hand column. */
-const heightOf = (replica: number, count: number): number => ((replica - 0.5) / (count - 1)) * 100;
+const centreYOf = (replicaIndex: number, count: number): number =>
+  ((replicaIndex - 0.5) / (count - 1)) * 100;
 
 /** Returns the y position (in %) at which the line to `replica` leaves the left-hand replica. */
-const exitFor = (replica: number, count: number): number =>
-  50 + (replica - count / 2) * (60 / count);
+const exitYOf = (replicaIndex: number, count: number): number =>
+  50 + (replicaIndex - count / 2) * (60 / count);
 
 /** Returns the points of the line that connects two replicas. */
 function connectionPathOf({ from, to }: ReplicationLinkView, count: number): readonly Point[] {
   if (from === 0)
     return [
-      [0, exitFor(to, count)],
-      [100, heightOf(to, count)],
+      [0, exitYOf(to, count)],
+      [100, centreYOf(to, count)],
     ];
   if (to === 0)
     return [
-      [100, heightOf(from, count)],
-      [0, exitFor(from, count)],
+      [100, centreYOf(from, count)],
+      [0, exitYOf(from, count)],
     ];
   return [
-    [0, heightOf(from, count)],
-    [65, heightOf(from, count)],
-    [65, heightOf(to, count)],
-    [0, heightOf(to, count)],
+    [0, centreYOf(from, count)],
+    [65, centreYOf(from, count)],
+    [65, centreYOf(to, count)],
+    [0, centreYOf(to, count)],
   ];
 }
 
@@ -106,17 +107,17 @@ interface LineProps {
   readonly path: readonly Point[];
   readonly kind: 'commit' | 'answer' | 'waiting';
   /** The positions of the moving dots that represent messages, from 0 to 1 along the line. */
-  readonly at: readonly number[];
+  readonly dotPositions: readonly number[];
 }
 
-function Line({ path, kind, at }: LineProps): VNode {
+function Line({ path, kind, dotPositions }: LineProps): VNode {
   return (
     <>
       {path.slice(1).map(([x, y], index) => {
         const [fromX, fromY] = path[index] as Point;
         return <line key={index} x1={`${fromX}%`} y1={`${fromY}%`} x2={`${x}%`} y2={`${y}%`} />;
       })}
-      {at.map((fraction, index) => {
+      {dotPositions.map((fraction, index) => {
         const [x, y] = pointOn(path, fraction);
         return <circle key={index} class={kind} cx={`${x}%`} cy={`${y}%`} r="5" />;
       })}
@@ -125,33 +126,35 @@ function Line({ path, kind, at }: LineProps): VNode {
 }
 
 interface CommitsProps {
-  readonly wires: readonly ReplicationLinkView[];
-  readonly count: number;
-  readonly beat: number;
+  readonly links: readonly ReplicationLinkView[];
+  readonly replicaCount: number;
+  readonly animationPhase: number;
 }
 
 /** Draws commits from the primary and acknowledgements from the secondaries. */
-function Commits({ wires, count, beat }: CommitsProps): VNode {
+function Commits({ links, replicaCount, animationPhase }: CommitsProps): VNode {
   return (
     <svg class="commits" data-term="commits" aria-hidden="true">
-      {wires.map((wire) => {
-        const { to, state, isAnswered } = wire;
-        const path = connectionPathOf(wire, count);
-        const commitPath = isAnswered ? shiftVertically(path, -lineGapFor(count) / 2) : path;
-        const flows = state === 'flows';
+      {links.map((link) => {
+        const { to, state, isAnswered } = link;
+        const path = connectionPathOf(link, replicaCount);
+        const commitPath = isAnswered ? shiftVertically(path, -lineGapFor(replicaCount) / 2) : path;
+        const isFlowing = state === 'flows';
         return (
           <g key={to} data-state={state}>
             {isAnswered && (
               <Line
-                path={shiftVertically(path, lineGapFor(count) / 2).toReversed()}
+                path={shiftVertically(path, lineGapFor(replicaCount) / 2).toReversed()}
                 kind="answer"
-                at={flows ? [beat + 0.25, beat + 0.75] : []}
+                dotPositions={isFlowing ? [animationPhase + 0.25, animationPhase + 0.75] : []}
               />
             )}
             <Line
               path={commitPath}
-              kind={flows ? 'commit' : 'waiting'}
-              at={flows ? [beat, beat + 0.5] : state === 'waits' ? [0.07] : []}
+              kind={isFlowing ? 'commit' : 'waiting'}
+              dotPositions={
+                isFlowing ? [animationPhase, animationPhase + 0.5] : state === 'waits' ? [0.07] : []
+              }
             />
           </g>
         );
@@ -192,14 +195,23 @@ function Replicas({ view, nodes }: { readonly view: ReplicasView } & Pick<Frame,
       group={index === on ? view : null}
     />
   ));
-  const isAcross = ({ from, to }: ReplicasView['wires'][number]): boolean => from === 0 || to === 0;
+  const touchesFirstReplica = ({ from, to }: ReplicasView['wires'][number]): boolean =>
+    from === 0 || to === 0;
   const count = replicas.length;
   return (
     <div class="replicas">
       {first}
-      <Commits wires={wires.filter(isAcross)} count={count} beat={beat} />
+      <Commits
+        links={wires.filter(touchesFirstReplica)}
+        replicaCount={count}
+        animationPhase={beat}
+      />
       <div class="other-replicas">{others}</div>
-      <Commits wires={wires.filter((wire) => !isAcross(wire))} count={count} beat={beat} />
+      <Commits
+        links={wires.filter((wire) => !touchesFirstReplica(wire))}
+        replicaCount={count}
+        animationPhase={beat}
+      />
     </div>
   );
 }

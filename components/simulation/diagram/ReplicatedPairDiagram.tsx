@@ -10,14 +10,14 @@ import { highlightedDiagramElementId } from './highlighted-component.ts';
 interface WitnessFolderProps {
   readonly witness: WitnessView;
   /** The index of the node that holds or is requesting the lock on the file share witness. */
-  readonly by: number;
+  readonly lockNodeIndex: number;
 }
 
 /** Draws the witness as a small icon, because it has a vote but runs no resources. */
-function WitnessFolder({ witness, by }: WitnessFolderProps): VNode {
+function WitnessFolder({ witness, lockNodeIndex }: WitnessFolderProps): VNode {
   const { id, icon, tone } = witness;
   return (
-    <span class="between-share" data-part={id} data-tone={tone} data-by={by}>
+    <span class="between-share" data-part={id} data-tone={tone} data-by={lockNodeIndex}>
       <svg viewBox="0 0 28 22" aria-hidden="true">
         <path d={icon} />
       </svg>
@@ -40,7 +40,7 @@ export function ReplicatedPairDiagram(props: ReplicatedPairDiagramProps): VNode 
         {heartbeat && (
           <Heartbeats
             heartbeat={heartbeat}
-            isNamed={false}
+            showsNetworkName={false}
             isPublic={heartbeat.network === publicNetwork.id}
             isHighlighted={highlighted === heartbeat.network}
           />
@@ -48,7 +48,10 @@ export function ReplicatedPairDiagram(props: ReplicatedPairDiagramProps): VNode 
       </div>
       <LogShipping copy={copy} logs={logs}>
         {witness && (
-          <WitnessFolder witness={witness} by={nodes.findIndex(({ id }) => id === witness.by)} />
+          <WitnessFolder
+            witness={witness}
+            lockNodeIndex={nodes.findIndex(({ id }) => id === witness.by)}
+          />
         )}
       </LogShipping>
     </TwoNodeLayout>

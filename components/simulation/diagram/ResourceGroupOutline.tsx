@@ -16,7 +16,7 @@ interface ResourceGroupOutlineProps {
   readonly identity: ClusteredServerView;
   /** The node that owns, or last owned, the resource group. */
   readonly node: NodeView;
-  readonly isTravelling: boolean;
+  readonly isMoving: boolean;
   readonly detail: NodeDetailLevel;
   readonly isSmall: boolean;
   readonly isInSite?: boolean;
@@ -24,11 +24,11 @@ interface ResourceGroupOutlineProps {
 
 /** Draws a resource group's name, a box around its owner node and a line to the disks. */
 export function ResourceGroupOutline(props: ResourceGroupOutlineProps): VNode | null {
-  const { identity, isTravelling, ...rest } = props;
+  const { identity, isMoving, ...rest } = props;
   const { place, isHeld, reach, callers, group, name, address } = identity;
   if (!name) return null;
   return (
-    <div class="group" data-cabinet={place} data-held={isHeld} data-travels={isTravelling}>
+    <div class="group" data-cabinet={place} data-held={isHeld} data-travels={isMoving}>
       {callers > 0 && (
         <svg class="clients">
           <line y2={`${callers * 100}%`} />
@@ -39,7 +39,7 @@ export function ResourceGroupOutline(props: ResourceGroupOutlineProps): VNode | 
         <b>{name}</b>
         {address && <span class="wide"> · {address}</span>}
       </span>
-      {isTravelling && <NodeContents {...rest} />}
+      {isMoving && <NodeContents {...rest} />}
       <svg class="hold" aria-hidden="true">
         {reach > 0 && rest.node.path !== 'cut' && (
           <>

@@ -6,8 +6,8 @@ import { STATE_ICON_PATHS } from './StateIcon.tsx';
 const RISE_PX = 2;
 
 /** Converts a number of grid tracks to a percentage of the stack's size. */
-function gridPercent(line: number, lines: number): string {
-  return `${Math.round((line * 10_000) / lines) / 100}%`;
+function gridPercent(tracks: number, totalTracks: number): string {
+  return `${Math.round((tracks * 10_000) / totalTracks) / 100}%`;
 }
 
 const PADLOCK_PATH = 'M2 5h1V4a3 3 0 0 1 6 0v1h1v6H2zm2.500 0h3V4a1.500 1.500 0 0 0-3 0z';

@@ -33,11 +33,11 @@ function DiskIcon({ disk }: { readonly disk: DiskView }): VNode {
 }
 
 /** Draws a ring that fills while a node waits for a response. */
-function ProgressRing({ share }: { readonly share: number }): VNode {
+function ProgressRing({ progress }: { readonly progress: number }): VNode {
   return (
     <>
       <circle class="due" r="11" />
-      <circle class="waited" r="11" pathLength="1" stroke-dasharray={`${share} 1`} />
+      <circle class="waited" r="11" pathLength="1" stroke-dasharray={`${progress} 1`} />
     </>
   );
 }
@@ -56,7 +56,7 @@ export function StoragePath({ node, index }: StoragePathProps): VNode {
       <line x1="10" x2="10" y2="100%" />
       {signal && (
         <svg x="10" y={`${signal.at * 100}%`} class={`signal ${signal.kind}`}>
-          {signal.waited !== null && <ProgressRing share={signal.waited} />}
+          {signal.waited !== null && <ProgressRing progress={signal.waited} />}
           <rect x="-6" y="-6" width="12" height="12" rx="2" transform="rotate(45)" />
         </svg>
       )}
@@ -76,19 +76,22 @@ interface SharedDisksProps {
 /** Reduces the shared storage to one disk with one owner, for the simplest diagram. */
 function simplifyStorage({ storage, nodes, ...rest }: SharedDisksProps): SharedDisksProps {
   const { disks, mailHolder } = storage;
-  const filling = disks.find(({ room }) => room !== null);
-  const isLeftOut = ({ id, path }: NodeView): boolean => path === 'used' && id !== mailHolder;
+  const fillingDisk = disks.find(({ room }) => room !== null);
+  const usesOnlyHiddenDisks = ({ id, path }: NodeView): boolean =>
+    path === 'used' && id !== mailHolder;
   return {
     ...rest,
     storage: {
       ...storage,
       words:
-        storage.tone === 'failed' || filling?.room?.left
+        storage.tone === 'failed' || fillingDisk?.room?.left
           ? storage.words
           : ['Disk owner:', mailHolder ?? 'none'],
-      disks: disks.slice(0, 1).map((disk) => ({ ...(filling ?? disk), letter: '' })),
+      disks: disks.slice(0, 1).map((disk) => ({ ...(fillingDisk ?? disk), letter: '' })),
     },
-    nodes: nodes.map((node) => (isLeftOut(node) ? { ...node, path: 'idle', signal: null } : node)),
+    nodes: nodes.map((node) =>
+      usesOnlyHiddenDisks(node) ? { ...node, path: 'idle', signal: null } : node,
+    ),
   };
 }
 

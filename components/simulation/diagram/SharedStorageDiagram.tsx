@@ -24,7 +24,7 @@ export function SharedStorageDiagram({
             <Heartbeats
               key={heartbeat.network}
               heartbeat={heartbeat}
-              isNamed={networks.length > 1}
+              showsNetworkName={networks.length > 1}
               isPublic={heartbeat.network === publicNetwork.id}
               isHighlighted={highlighted === heartbeat.network}
             />
@@ -36,7 +36,7 @@ export function SharedStorageDiagram({
           <PowerPlug
             key={id}
             node={id}
-            plug={plug}
+            insertion={plug}
             isFailed={tone === 'failed'}
             isSuggested={isLive && id === frame.beginning?.unplugs}
           />

@@ -1,12 +1,12 @@
 import type { ComponentChildren, VNode } from 'preact';
 
-interface SiteFrameProps {
+interface SiteOutlineProps {
   readonly name: string;
   readonly children: ComponentChildren;
 }
 
 /** Draws a labelled frame around the nodes and witness in one site. */
-export function SiteOutline({ name, children }: SiteFrameProps): VNode {
+export function SiteOutline({ name, children }: SiteOutlineProps): VNode {
   return (
     <div class="site-frame">
       <span class="site-name" data-term="site">

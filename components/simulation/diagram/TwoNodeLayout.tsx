@@ -35,7 +35,7 @@ export function TwoNodeLayout({
           index={index}
           detail={detail}
           isHighlighted={highlightedId === node.id}
-          group={resourceGroupStatusOnNode(frame, index)}
+          groupStatus={resourceGroupStatusOnNode(frame, index)}
           isSmall={isSmall}
         />
       ))}
@@ -44,7 +44,7 @@ export function TwoNodeLayout({
         <ResourceGroupOutline
           identity={identity}
           node={host}
-          isTravelling={resourceGroupStatusOnNode(frame, identity.place) === 'coming'}
+          isMoving={resourceGroupStatusOnNode(frame, identity.place) === 'coming'}
           detail={detail}
           isSmall={isSmall}
         />

@@ -27,10 +27,10 @@ function replaceLinkWithButton(
   return button;
 }
 
-interface InlineActions {
+interface ActionLinks {
   readonly buttons: readonly HTMLButtonElement[];
   /** Signals that the simulation is ready, which replays any click made before hydration. */
-  readonly begin: () => void;
+  readonly signalReady: () => void;
   readonly disconnect: () => void;
 }
 
@@ -38,23 +38,23 @@ interface InlineActions {
 export function connectActionLinks(
   id: string,
   onClick: (button: HTMLButtonElement) => void,
-): InlineActions {
+): ActionLinks {
   ignoreAccidentalClicks();
   syncFiguresWithScrollPosition();
-  const own = `a[data-do][data-in="${CSS.escape(id)}"]`;
-  const links = [...document.querySelectorAll<HTMLAnchorElement>(own)];
+  const linkSelector = `a[data-do][data-in="${CSS.escape(id)}"]`;
+  const links = [...document.querySelectorAll<HTMLAnchorElement>(linkSelector)];
   const buttons = links.map((link) => replaceLinkWithButton(link, onClick));
-  const act = (event: Event): void => {
+  const replayClick = (event: Event): void => {
     const { detail } = event as CustomEvent<{ id: string }>;
     const button = buttons[links.findIndex((link) => link.hasAttribute('aria-busy'))];
     if (detail.id === id && button) onClick(button);
   };
-  document.addEventListener(REPLAY_CLICK_EVENT, act);
+  document.addEventListener(REPLAY_CLICK_EVENT, replayClick);
   return {
     buttons,
-    begin: () => dispatchSimulationEvent('simulation-ready', id),
+    signalReady: () => dispatchSimulationEvent('simulation-ready', id),
     disconnect() {
-      document.removeEventListener(REPLAY_CLICK_EVENT, act);
+      document.removeEventListener(REPLAY_CLICK_EVENT, replayClick);
       // Restore the links, because another simulation may be mounted with the same id.
       buttons.forEach((button, index) => replace(button, links[index] as HTMLAnchorElement));
     },

@@ -9,12 +9,14 @@ import { connectEditableParameters } from './editable-parameters.ts';
 import { connectQuizzes } from './quizzes.ts';
 import { syncInlineValuesWithSimulation } from './inline-values.ts';
 
-/** Returns the ID of the scenario's first scripted run if that run begins with `action`. */
-function tryStartingWith({ plan }: SimulationStore, action: string): string | undefined {
-  const [connection] = plan.scenario.tries;
-  const [first, second] = connection?.do ?? [];
-  if (!connection || !first || !second) return undefined;
-  return formatAction(parseTimedAction(plan, first).action) === action ? connection.id : undefined;
+/** Returns the first scripted run's ID if that run begins with `action` and has more actions. */
+function scriptedRunStartingWith({ plan }: SimulationStore, action: string): string | undefined {
+  const [firstScriptedRun] = plan.scenario.tries;
+  const [first, second] = firstScriptedRun?.do ?? [];
+  if (!firstScriptedRun || !first || !second) return undefined;
+  return formatAction(parseTimedAction(plan, first).action) === action
+    ? firstScriptedRun.id
+    : undefined;
 }
 
 /** The data attributes of a link in an article: an action (`do`) or a scripted run's ID (`try`). */
@@ -23,13 +25,13 @@ type InlineActionData = Readonly<Partial<Record<'do' | 'try', string>>>;
 /** True if the simulation is still playing the run that the given article link started. */
 function isRunInProgress(
   simulation: SimulationStore,
-  { do: action = '', try: whole }: InlineActionData,
+  { do: action = '', try: scriptedRunId }: InlineActionData,
 ): boolean {
-  const { cursor, recording } = simulation.$view.get();
-  if (firstUserActionOf(simulation) === '' || cursor >= recording.end) return false;
-  return whole === undefined
+  const { cursor, narratedRun } = simulation.$view.get();
+  if (firstUserActionOf(simulation) === '' || cursor >= narratedRun.end) return false;
+  return scriptedRunId === undefined
     ? firstUserActionOf(simulation) === action
-    : matchesScriptedRun(simulation, whole);
+    : matchesScriptedRun(simulation, scriptedRunId);
 }
 
 /**
@@ -39,23 +41,24 @@ function isRunInProgress(
 function runInlineAction(
   simulation: SimulationStore,
   { act, playScriptedRun }: PlayerCommands,
-  connection: InlineActionData,
+  linkData: InlineActionData,
 ): void {
-  if (isRunInProgress(simulation, connection)) {
+  if (isRunInProgress(simulation, linkData)) {
     if (!prefersReducedMotion()) simulation.play();
     return;
   }
-  const { do: action = '', try: whole = tryStartingWith(simulation, action) } = connection;
-  if (whole !== undefined) return playScriptedRun(whole);
-  if (simulation.$view.get().recording.firstActionAt !== null) simulation.startOver();
+  const { do: action = '', try: scriptedRunId = scriptedRunStartingWith(simulation, action) } =
+    linkData;
+  if (scriptedRunId !== undefined) return playScriptedRun(scriptedRunId);
+  if (simulation.$view.get().narratedRun.firstActionAt !== null) simulation.startOver();
   act(action);
 }
 
 /** Styles an action button to show that its run is playing, or that a click restarts the simulation. */
 function updateInlineButton(button: HTMLElement, simulation: SimulationStore): void {
-  const isDone = isRunInProgress(simulation, button.dataset);
-  const startsOver = !isDone && firstUserActionOf(simulation) !== '';
-  button.classList.toggle('done', isDone);
+  const isInProgress = isRunInProgress(simulation, button.dataset);
+  const startsOver = !isInProgress && firstUserActionOf(simulation) !== '';
+  button.classList.toggle('done', isInProgress);
   if (button.classList.toggle('restart', startsOver))
     button.title ||= 'Resets the simulation and then performs this action';
   else button.removeAttribute('title');
@@ -84,10 +87,10 @@ export function connectArticleTextToSimulation(
     if (player) scrollToPlayer(player);
   });
   const unsubscribe = simulation.$view.listen(() => {
-    editableParameters.write();
+    editableParameters.update();
     for (const button of inlineActions.buttons) updateInlineButton(button, simulation);
   });
-  inlineActions.begin();
+  inlineActions.signalReady();
   return () => {
     unsubscribe();
     inlineActions.disconnect();

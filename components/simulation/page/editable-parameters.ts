@@ -10,21 +10,24 @@ function createParameterSelect(
   link: HTMLAnchorElement,
   setParameter: PlayerCommands['changeParameter'],
 ): HTMLSelectElement {
-  const choice = document.createElement('select');
-  choice.className = link.className;
-  choice.ariaLabel = 'Choose another value to rerun the simulation';
+  const select = document.createElement('select');
+  select.className = link.className;
+  select.ariaLabel = 'Choose another value to rerun the simulation';
   // The choices are `value=label` pairs. A label can contain a comma, as in "1,000".
   for (const offered of (link.dataset['choices'] ?? '').split(/,(?=[^,]+=)/)) {
     const [value = '', text = ''] = offered.split('=');
-    choice.append(Object.assign(document.createElement('option'), { value, textContent: text }));
+    select.append(Object.assign(document.createElement('option'), { value, textContent: text }));
   }
-  choice.addEventListener('change', () =>
-    setParameter(link.dataset['turns'] as EditableParameterName, Number(choice.value)),
+  select.addEventListener('change', () =>
+    setParameter(link.dataset['turns'] as EditableParameterName, Number(select.value)),
   );
-  return choice;
+  return select;
 }
 
-/** Creates a link to the value's source. As an `<option>`, arrow keys would trigger it. */
+/**
+ * Creates a link to the value's source. It is not an `<option>` in the dropdown, because moving
+ * through the options with the arrow keys would open it.
+ */
 function createSourceLink({ href }: HTMLAnchorElement): HTMLAnchorElement {
   const source = document.createElement('a');
   source.className = 'number-source';
@@ -47,7 +50,7 @@ function createUndoButton(undo: () => void): HTMLButtonElement {
 
 interface EditableParameters {
   /** Updates each `<select>`, and each other mention of its parameter, to the value in the current run. */
-  readonly write: () => void;
+  readonly update: () => void;
   readonly disconnect: () => void;
 }
 
@@ -57,31 +60,31 @@ export function connectEditableParameters(
   { $view, plan }: SimulationStore,
   setParameter: PlayerCommands['changeParameter'],
 ): EditableParameters {
-  const own = `[data-in="${CSS.escape(id)}"]`;
-  const links = document.querySelectorAll<HTMLAnchorElement>(`a[data-turns]${own}`);
+  const simulationSelector = `[data-in="${CSS.escape(id)}"]`;
+  const links = document.querySelectorAll<HTMLAnchorElement>(`a[data-turns]${simulationSelector}`);
   if (links.length > 0) adoptStyles(styles);
-  const choices = [...links].map((link) => {
+  const controls = [...links].map((link) => {
     const name = link.dataset['turns'] as EditableParameterName;
-    const choice = createParameterSelect(link, setParameter);
+    const select = createParameterSelect(link, setParameter);
     const undo = createUndoButton(() => {
-      choice.focus({ preventScroll: true });
+      select.focus({ preventScroll: true });
       setParameter(name, plan.scenario.parameters[name]);
     });
-    const both = document.createElement('span');
-    both.className = 'editable-parameter';
-    both.append(choice, createSourceLink(link), undo);
-    link.replaceWith(both);
+    const wrapper = document.createElement('span');
+    wrapper.className = 'editable-parameter';
+    wrapper.append(select, createSourceLink(link), undo);
+    link.replaceWith(wrapper);
     const mentions = document.querySelectorAll(
-      `a.parameter[href$="#${name}"]:not([data-turns])${own}`,
+      `a.parameter[href$="#${name}"]:not([data-turns])${simulationSelector}`,
     );
-    return { link, name, choice, undo, both, mentions };
+    return { link, name, choice: select, undo, both: wrapper, mentions };
   });
   let shownPlan: typeof plan | null = null;
-  const write = (): void => {
-    const { plan: current } = $view.get().recording;
+  const update = (): void => {
+    const { plan: current } = $view.get().narratedRun;
     if (current === shownPlan) return;
     shownPlan = current;
-    for (const { name, choice, undo, mentions } of choices) {
+    for (const { name, choice, undo, mentions } of controls) {
       const value = current.scenario.parameters[name];
       choice.value = String(value);
       undo.hidden = value === plan.scenario.parameters[name];
@@ -89,9 +92,9 @@ export function connectEditableParameters(
         mention.textContent = choice.options[choice.selectedIndex]?.text ?? String(value);
     }
   };
-  write();
+  update();
   const disconnect = (): void => {
-    for (const { link, both } of choices) both.replaceWith(link);
+    for (const { link, both } of controls) both.replaceWith(link);
   };
-  return { write, disconnect };
+  return { update, disconnect };
 }

@@ -31,14 +31,14 @@ const hydrateOnDemand: ClientDirective = (load, _options, element) => {
     { rootMargin: '300px' },
   );
   for (const child of element.children) observer.observe(child);
-  let isMissing = false;
+  let hasLoadFailed = false;
   const reportLoadFailure = (): void => {
-    isMissing = true;
+    hasLoadFailed = true;
     dispatchSimulationEvent('simulation-missing', id);
   };
   document.addEventListener(HYDRATION_REQUEST_EVENT, (event) => {
     if ((event as CustomEvent<{ id: string }>).detail.id !== id) return;
-    if (isMissing) reportLoadFailure();
+    if (hasLoadFailed) reportLoadFailure();
     else void start();
   });
   const startIfLinked = (): void => {

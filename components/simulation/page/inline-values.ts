@@ -19,7 +19,7 @@ function showValue(element: Element, original: string, value: string): void {
   element.toggleAttribute('data-changed', isChanged);
 }
 
-const nameOf = ({ dataset }: HTMLElement): RunMetricName =>
+const metricNameOf = ({ dataset }: HTMLElement): RunMetricName =>
   (dataset['reading'] ?? dataset['value']) as RunMetricName;
 
 /** Returns a function that recalculates a `<Reading>` for its own run, with a plan's parameters. */
@@ -29,32 +29,38 @@ function readingUpdater(element: HTMLElement): (plan: Plan) => void {
   return (plan) => {
     const scripted = plan.scenario.tries.find((one) => id === undefined || one.id === id);
     if (!scripted) return;
-    const whole = narrateRun({ plan, actions: actionsOfScriptedRun(plan, scripted) });
+    const narratedRun = narrateRun({ plan, actions: actionsOfScriptedRun(plan, scripted) });
     const delay = after === undefined ? undefined : Number(after);
-    showValue(element, original, runMetricForDisplay(nameOf(element), whole, delay).text);
+    showValue(
+      element,
+      original,
+      runMetricForDisplay(metricNameOf(element), narratedRun, delay).text,
+    );
   };
 }
 
 /** Returns a function that recalculates the durations and bars of a `<Waterfall>`. */
 function waterfallUpdater(chart: HTMLElement, originalPlan: Plan): (plan: Plan) => void {
-  const lengths = [...chart.querySelectorAll('.length')];
-  const originals = lengths.map(({ textContent }) => textContent);
+  const durationLabels = [...chart.querySelectorAll('.length')];
+  const originalTexts = durationLabels.map(({ textContent }) => textContent);
   const link = chart.firstElementChild?.getAttribute('data-moment') ?? '';
   return (plan) => {
     const { actions } = parseShareLink(plan, link.replace('#run=', ''));
     if (!actions) return;
     const phases = buildWaterfallChartBars(narrateRun({ plan, actions }));
     // The descriptions fit only a run with the same number of phases.
-    const isMatching = phases.length === lengths.length;
+    const isMatching = phases.length === durationLabels.length;
     chart.toggleAttribute('data-changed', plan !== originalPlan);
     chart.toggleAttribute('data-outdated', !isMatching);
-    const shown = isMatching
+    const shownPhases = isMatching
       ? phases
       : buildWaterfallChartBars(narrateRun({ plan: originalPlan, actions }));
-    const toPercent = (length: number): string => `${(100 * length) / (shown.at(-1)?.to ?? 1)}%`;
-    shown.forEach(({ from, to }, index) => {
-      const length = lengths[index];
-      if (length) showValue(length, originals[index] ?? '', describeDuration(to - from));
+    const toPercent = (length: number): string =>
+      `${(100 * length) / (shownPhases.at(-1)?.to ?? 1)}%`;
+    shownPhases.forEach(({ from, to }, index) => {
+      const durationLabel = durationLabels[index];
+      if (durationLabel)
+        showValue(durationLabel, originalTexts[index] ?? '', describeDuration(to - from));
       for (const bar of chart.querySelectorAll(`.bars > :nth-child(${index + 1})`)) {
         bar.setAttribute('x', toPercent(from));
         bar.setAttribute('width', toPercent(to - from));
@@ -71,12 +77,14 @@ export function syncInlineValuesWithSimulation(
   id: string,
   simulation: SimulationStore,
 ): () => void {
-  const own = `[data-in="${CSS.escape(id)}"]`;
+  const simulationSelector = `[data-in="${CSS.escape(id)}"]`;
   const readings = [
-    ...document.querySelectorAll<HTMLElement>(`:is([data-reading], .reading-fixed)${own}`),
+    ...document.querySelectorAll<HTMLElement>(
+      `:is([data-reading], .reading-fixed)${simulationSelector}`,
+    ),
   ].map((element) => ({ element, update: readingUpdater(element) }));
-  const charts = [...document.querySelectorAll<HTMLElement>('.waterfall')]
-    .filter((chart) => chart.firstElementChild?.matches(own))
+  const chartUpdaters = [...document.querySelectorAll<HTMLElement>('.waterfall')]
+    .filter((chart) => chart.firstElementChild?.matches(simulationSelector))
     .map((chart) => waterfallUpdater(chart, simulation.plan));
   let shownPlan = simulation.plan;
 
@@ -84,11 +92,11 @@ export function syncInlineValuesWithSimulation(
   const show = (plan: Plan, firstAction: string): void => {
     const isNewPlan = plan !== shownPlan;
     shownPlan = plan;
-    if (isNewPlan) for (const update of charts) update(plan);
+    if (isNewPlan) for (const update of chartUpdaters) update(plan);
     for (const { element, update } of readings) {
       const { dataset } = element;
-      if (dataset['begins'] === firstAction && isPointInTimeMetric(nameOf(element))) {
-        const value = simulation.formatMetric(nameOf(element));
+      if (dataset['begins'] === firstAction && isPointInTimeMetric(metricNameOf(element))) {
+        const value = simulation.formatMetric(metricNameOf(element));
         showValue(element, value, value);
         dataset['live'] = 'true';
       } else if (isNewPlan || dataset['live']) {
@@ -97,8 +105,8 @@ export function syncInlineValuesWithSimulation(
       }
     }
   };
-  const unsubscribe = simulation.$view.listen(({ recording }) =>
-    show(recording.plan, firstUserActionOf(simulation)),
+  const unsubscribe = simulation.$view.listen(({ narratedRun }) =>
+    show(narratedRun.plan, firstUserActionOf(simulation)),
   );
   return () => {
     unsubscribe();

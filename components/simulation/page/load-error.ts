@@ -1,11 +1,11 @@
 /** Adds an error message below a simulation that failed to load. */
 export function showLoadError(island: Element): void {
-  const why = document.createElement('p');
-  why.className = 'simulation broken';
-  why.role = 'alert';
-  why.textContent =
+  const message = document.createElement('p');
+  message.className = 'simulation broken';
+  message.role = 'alert';
+  message.textContent =
     location.protocol === 'file:'
       ? 'This simulation cannot run when the page is opened as a local file. Start a web server in the site’s folder, for example with “npx serve”, and open the URL that it displays.'
       : 'This simulation could not be loaded. Reload the page to try again.';
-  island.after(why);
+  island.after(message);
 }

@@ -8,16 +8,16 @@ import { setScrollSyncPaused } from './sticky-figures.ts';
 /** Loads the shared run from the URL fragment whenever it changes. Returns a cleanup function. */
 export function openRunOnUrlChange(id: string, simulation: SimulationStore): () => void {
   const open = (): void => {
-    const wanted = runFromUrlFragment(id);
-    if (wanted === undefined) return;
-    const linked = parseShareLink(simulation.plan, wanted);
+    const encodedRun = runFromUrlFragment(id);
+    if (encodedRun === undefined) return;
+    const linked = parseShareLink(simulation.plan, encodedRun);
     simulation.open(linked);
     if (linked.actions && linked.plays) continuePlayback(simulation);
     const player = document.querySelector(`[data-simulation="${CSS.escape(id)}"]`);
     if (!player) return;
-    // A link in the current paragraph opens the state that the text describes, so following continues.
-    const current = document.querySelector<HTMLElement>('.scene-text [data-now]');
-    if (current?.dataset['moment'] !== location.hash) setScrollSyncPaused(player, true);
+    // Pauses scroll sync, unless the link opens the state that the current paragraph describes.
+    const currentBlock = document.querySelector<HTMLElement>('.scene-text [data-now]');
+    if (currentBlock?.dataset['moment'] !== location.hash) setScrollSyncPaused(player, true);
     scrollToPlayer(player);
   };
   open();

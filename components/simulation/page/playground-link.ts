@@ -7,8 +7,8 @@ const LINK_EVENTS = ['pointerdown', 'focus', 'click'] as const;
 
 /** Returns the link fields for the changed parameters and the run at the playback position. */
 function runFieldsOf({ plan, $view }: SimulationStore): readonly string[] {
-  const { recording, cursor } = $view.get();
-  const { run } = recording.execution;
+  const { narratedRun, cursor } = $view.get();
+  const { run } = narratedRun.execution;
   const changed = Object.entries(run.plan.scenario.parameters)
     .filter(([name, value]) => value !== plan.scenario.parameters[name as ParameterName])
     .map(([name, value]) => `${name}=${value}`);

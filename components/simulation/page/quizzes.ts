@@ -19,18 +19,19 @@ const textOf = (button: Element): string => button.textContent.trim();
  * both cases, so that revealing it moves nothing. Returns true if the guess is correct.
  */
 function showGuess(question: HTMLElement, guess: HTMLElement, isRevealed: boolean): boolean {
-  const [right, feedback] = question.querySelectorAll('details :is(b, .said)');
-  const isCorrect = (button: Element): boolean => right?.textContent === `${textOf(button)}.`;
-  for (const one of question.querySelectorAll<HTMLElement>('.guess'))
-    markQuizAnswer(one, one === guess, isRevealed && isCorrect(one));
+  const [correctAnswer, feedback] = question.querySelectorAll('details :is(b, .said)');
+  const isCorrect = (button: Element): boolean =>
+    correctAnswer?.textContent === `${textOf(button)}.`;
+  for (const answerButton of question.querySelectorAll<HTMLElement>('.guess'))
+    markQuizAnswer(answerButton, answerButton === guess, isRevealed && isCorrect(answerButton));
   question.dataset['answered'] = 'true';
   if (isRevealed) question.dataset['revealed'] = 'true';
   question.querySelector('details')?.toggleAttribute('open', true);
   question.querySelector('.ask-on')?.removeAttribute('hidden');
-  const wait = question.querySelector('.quiz-wait');
-  if (isRevealed && wait?.contains(document.activeElement))
+  const waitNotice = question.querySelector('.quiz-wait');
+  if (isRevealed && waitNotice?.contains(document.activeElement))
     question.querySelector<HTMLElement>('[aria-live]')?.focus({ preventScroll: true });
-  wait?.toggleAttribute('hidden', isRevealed);
+  waitNotice?.toggleAttribute('hidden', isRevealed);
   // Writing the text again when it becomes visible makes screen readers announce the result.
   feedback?.replaceChildren(
     isCorrect(guess) ? 'Your answer is correct.' : `You answered: ${textOf(guess)}.`,
@@ -67,16 +68,18 @@ interface Quizzes {
  */
 export function connectQuizzes(id: string, simulation: SimulationStore): Quizzes {
   const { $view, $guess, $playing } = simulation;
-  const own = `[data-explains][data-in="${CSS.escape(id)}"]`;
-  const asWritten = document.querySelectorAll<HTMLElement>(`${own} .as-written`);
+  const explanationSelector = `[data-explains][data-in="${CSS.escape(id)}"]`;
+  const originalValueNotes = document.querySelectorAll<HTMLElement>(
+    `${explanationSelector} .as-written`,
+  );
   const listeners = new AbortController();
   const { signal } = listeners;
-  let waiting: { readonly question: HTMLElement; readonly guess: HTMLElement } | null = null;
+  let pendingGuess: { readonly question: HTMLElement; readonly guess: HTMLElement } | null = null;
 
   const reveal = (): void => {
-    if (!waiting) return;
-    const { question, guess } = waiting;
-    waiting = null;
+    if (!pendingGuess) return;
+    const { question, guess } = pendingGuess;
+    pendingGuess = null;
     const verdict = showGuess(question, guess, true) ? 'Correct' : 'Incorrect';
     // The correct answer applies only to the original parameter values.
     simulation.revealResult(
@@ -86,34 +89,34 @@ export function connectQuizzes(id: string, simulation: SimulationStore): Quizzes
   const answer = (guess: HTMLElement): void => {
     const question = guess.closest<HTMLElement>('.predict');
     if (!question) return;
-    if (waiting?.question !== question) reveal();
-    const isKnown = !waiting && question.querySelector('details[open]') !== null;
-    waiting = { question, guess };
+    if (pendingGuess?.question !== question) reveal();
+    const isAnswerVisible = !pendingGuess && question.querySelector('details[open]') !== null;
+    pendingGuess = { question, guess };
     const { questionTime } = question.dataset;
     simulation.pinGuess(`Your guess: ${textOf(guess)}`, {
       downtime: downtimeOf(guess),
       questionTime: questionTime ? Number(questionTime) : undefined,
     });
-    if (isKnown || question.dataset['revealed'] || prefersReducedMotion()) reveal();
-    else if (waiting) showGuess(question, guess, false);
+    if (isAnswerVisible || question.dataset['revealed'] || prefersReducedMotion()) reveal();
+    else if (pendingGuess) showGuess(question, guess, false);
   };
   const revealIfStopped = (): void => {
     if (!$playing.get()) reveal();
   };
   const skip = (): void => simulation.seek($guess.get()?.skipTo ?? 0);
 
-  for (const link of document.querySelectorAll<HTMLAnchorElement>(`${own} .ask-on`))
+  for (const link of document.querySelectorAll<HTMLAnchorElement>(`${explanationSelector} .ask-on`))
     enableQuestionLinkCopy(link);
-  for (const button of document.querySelectorAll(`${own} .quiz-wait button`))
+  for (const button of document.querySelectorAll(`${explanationSelector} .quiz-wait button`))
     button.addEventListener('click', skip, { signal });
-  // A reader who pauses keeps waiting for the result, but not one who also scrolls on.
+  // Pausing does not reveal the result, but scrolling while paused does.
   document.addEventListener('scroll', revealIfStopped, { passive: true, signal });
   const subscriptions = [
     $guess.listen((guess) => guess?.isPending || reveal()),
     $view.listen(() => {
-      for (const one of asWritten) one.hidden = !hasChangedParameters(simulation);
+      for (const note of originalValueNotes) note.hidden = !hasChangedParameters(simulation);
       // If the focus is outside the player, the page has moved the playback position.
-      if (waiting && !document.activeElement?.closest('.simulation')) revealIfStopped();
+      if (pendingGuess && !document.activeElement?.closest('.simulation')) revealIfStopped();
     }),
   ];
   return {

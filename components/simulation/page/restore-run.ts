@@ -12,11 +12,11 @@ interface SavedRun {
 
 function savedRunOf(simulation: SimulationStore): SavedRun | null {
   const { plan, $view } = simulation;
-  const { cursor, recording } = $view.get();
-  const { run } = recording.execution;
-  const written = plan.scenario.parameters;
+  const { cursor, narratedRun } = $view.get();
+  const { run } = narratedRun.execution;
+  const originalParameters = plan.scenario.parameters;
   const changedParameters = Object.entries(run.plan.scenario.parameters).filter(
-    ([name, value]) => value !== written[name as keyof Parameters],
+    ([name, value]) => value !== originalParameters[name as keyof Parameters],
   );
   if (firstUserActionOf(simulation) === '' && changedParameters.length === 0) return null;
   return {

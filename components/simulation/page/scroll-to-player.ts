@@ -17,18 +17,18 @@ const DOUBLE_CLICK_MS = 400;
 const LINE_PX = 48;
 
 let settledAt = 0;
-let isGuarded = false;
+let isClickFilterInstalled = false;
 
 /** Records the reading position. Returns a function that restores it, even after a layout shift. */
 export function saveReadingPosition(): () => void {
   const middle = window.innerHeight / 2;
   // Track the paragraph, because hydration may replace the clicked link.
-  const line =
+  const anchorBlock =
     [...document.querySelectorAll('.scene-text > *, .prose > :not(.with-stage)')].find(
       (block) => block.getBoundingClientRect().bottom > middle,
     ) ?? document.body;
-  const { top } = line.getBoundingClientRect();
-  return () => window.scrollBy({ top: line.getBoundingClientRect().top - top });
+  const { top } = anchorBlock.getBoundingClientRect();
+  return () => window.scrollBy({ top: anchorBlock.getBoundingClientRect().top - top });
 }
 
 /** True if only the player's status bar is visible, stuck to the top of the viewport. */
@@ -58,14 +58,14 @@ export function scrollToPlayer(player: Element): void {
   // Measure the figure, which stays in place even while the player is sticky.
   const figure = player.closest('figure') ?? player;
   figure.scrollTo({ top: 0 });
-  const { top: edge } = figure.getBoundingClientRect();
-  const header = Number.parseFloat(getComputedStyle(figure).scrollMarginTop) || 0;
-  const top = edge - header;
-  const bottom = edge + Math.min(player.clientHeight, figure.clientHeight);
+  const { top: figureTop } = figure.getBoundingClientRect();
+  const headerHeight = Number.parseFloat(getComputedStyle(figure).scrollMarginTop) || 0;
+  const top = figureTop - headerHeight;
+  const bottom = figureTop + Math.min(player.clientHeight, figure.clientHeight);
   const distance = top < 0 ? top : Math.min(bottom - window.innerHeight, top);
   if (top >= 0 && distance <= 0) return;
   // Before a long scroll, tells the figure to show a button that returns to the reading position.
-  if (Math.abs(distance) + header + LINE_PX > window.innerHeight / 2)
+  if (Math.abs(distance) + headerHeight + LINE_PX > window.innerHeight / 2)
     figure.dispatchEvent(new Event('leave-line'));
   const isNear = bottom > window.innerHeight / 4 && top < window.innerHeight;
   const isInstant = !isNear || window.matchMedia('(prefers-reduced-motion: reduce)').matches;
@@ -75,9 +75,15 @@ export function scrollToPlayer(player: Element): void {
 
 /** Ignores clicks that hit the wrong element because the page scrolled or changed under the pointer. */
 export function ignoreAccidentalClicks(): void {
-  if (isGuarded) return;
-  isGuarded = true;
-  let last = { x: 0, y: 0, at: Number.NEGATIVE_INFINITY, on: null as Element | null, words: '' };
+  if (isClickFilterInstalled) return;
+  isClickFilterInstalled = true;
+  let lastClick = {
+    x: 0,
+    y: 0,
+    at: Number.NEGATIVE_INFINITY,
+    control: null as Element | null,
+    label: '',
+  };
   const onScroll = (): void => {
     if (isScrollingAutomatically()) settledAt = performance.now() + SCROLL_SETTLE_MS;
   };
@@ -85,17 +91,18 @@ export function ignoreAccidentalClicks(): void {
     // A click with a `detail` of 0 comes from the keyboard.
     if (event.detail === 0) return;
     const now = performance.now();
-    const on = (event.target as Element).closest('button, a, summary, [data-part]');
-    const words = on?.textContent ?? '';
+    const control = (event.target as Element).closest('button, a, summary, [data-part]');
+    const label = control?.textContent ?? '';
     const isSameSpot =
-      Math.hypot(event.clientX - last.x, event.clientY - last.y) < SAME_SPOT_PX &&
-      now - last.at < REPEAT_CLICK_MS;
+      Math.hypot(event.clientX - lastClick.x, event.clientY - lastClick.y) < SAME_SPOT_PX &&
+      now - lastClick.at < REPEAT_CLICK_MS;
     // Treat any diagram element as changed, because it may re-render only after the second click.
-    const isChanged = words !== last.words || on?.hasAttribute('data-part');
-    const isOther = on !== last.on || (now - last.at < DOUBLE_CLICK_MS && isChanged);
-    const isDropped = now < settledAt || (isSameSpot && isOther);
-    if (!isDropped) {
-      last = { x: event.clientX, y: event.clientY, at: now, on, words };
+    const isChanged = label !== lastClick.label || control?.hasAttribute('data-part');
+    const isDifferentControl =
+      control !== lastClick.control || (now - lastClick.at < DOUBLE_CLICK_MS && isChanged);
+    const isAccidental = now < settledAt || (isSameSpot && isDifferentControl);
+    if (!isAccidental) {
+      lastClick = { x: event.clientX, y: event.clientY, at: now, control, label };
       return;
     }
     event.preventDefault();

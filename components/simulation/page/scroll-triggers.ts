@@ -11,7 +11,7 @@ const SECTION_START = '.scene, .scene-text > :is(h2, h3)';
 export interface ScrollTrigger {
   /** The element whose top edge has to pass the reading line. */
   readonly start: Element;
-  /** The paragraph, list item, quiz or heading that the cue belongs to. */
+  /** The paragraph, list item, quiz or heading that the trigger belongs to. */
   readonly block: Element;
   /** The element that names the state, or null for the figure's initial state. */
   readonly marker: HTMLElement | null;
@@ -32,7 +32,7 @@ export const figureTargetedByMarker = (marker: HTMLElement): HTMLElement | null 
 export const textBlockOfMarker = (marker: Element): Element =>
   marker.closest('.predict, li, tr, p') ?? marker.nextElementSibling ?? marker;
 
-/** True for a displayed result whose paragraph names a state explicitly, which takes precedence. */
+/** True for a `<Reading>` whose paragraph has another state marker, which takes precedence. */
 const isOverridden = (marker: Element): boolean =>
   marker.matches('.reading-fixed') &&
   (textBlockOfMarker(marker).matches(MARKER) ||
@@ -50,19 +50,19 @@ function startOf(marker: Element, previous: ScrollTrigger | undefined): Element 
     : block;
 }
 
-/** Lists the cues of a `.with-stage` element in document order. */
-export function listScrollTriggers(sections: Element): ScrollTrigger[] {
-  const cues: ScrollTrigger[] = [];
-  for (const element of sections.querySelectorAll<HTMLElement>(`${SECTION_START}, ${MARKER}`)) {
+/** Lists the triggers of a `.with-stage` element in document order. */
+export function listScrollTriggers(stageElement: Element): ScrollTrigger[] {
+  const triggers: ScrollTrigger[] = [];
+  for (const element of stageElement.querySelectorAll<HTMLElement>(`${SECTION_START}, ${MARKER}`)) {
     const isMarker = element.matches(MARKER);
     const figure = isMarker
       ? figureTargetedByMarker(element)
       : element.closest('.scene')?.querySelector<HTMLElement>('.scene-figure');
-    if (!figure || !sections.contains(figure) || isOverridden(element)) continue;
-    cues.push(
+    if (!figure || !stageElement.contains(figure) || isOverridden(element)) continue;
+    triggers.push(
       isMarker
         ? {
-            start: startOf(element, cues.at(-1)),
+            start: startOf(element, triggers.at(-1)),
             block: textBlockOfMarker(element),
             marker: element,
             figure,
@@ -70,15 +70,15 @@ export function listScrollTriggers(sections: Element): ScrollTrigger[] {
         : { start: element, block: element, marker: null, figure },
     );
   }
-  return cues;
+  return triggers;
 }
 
-/** Returns the index of the last cue above the reading line, or 0 if there is none. */
-export function activeScrollTriggerIndex(cues: readonly ScrollTrigger[]): number {
+/** Returns the index of the last trigger above the reading line, or 0 if there is none. */
+export function activeScrollTriggerIndex(triggers: readonly ScrollTrigger[]): number {
   const line = window.innerHeight * READING_LINE;
   return Math.max(
     0,
-    cues.findLastIndex(({ start }) => start.getBoundingClientRect().top <= line),
+    triggers.findLastIndex(({ start }) => start.getBoundingClientRect().top <= line),
   );
 }
 
@@ -86,23 +86,25 @@ export function activeScrollTriggerIndex(cues: readonly ScrollTrigger[]): number
 const runOf = ({ marker }: ScrollTrigger): string | undefined =>
   marker?.dataset['moment']?.split(';do=')[1];
 
-/** True if the cue is an unanswered quiz that the reader has not yet scrolled past. */
+/** True if the trigger is an unanswered quiz that the reader has not yet scrolled past. */
 const isOpenQuiz = ({ block }: ScrollTrigger): boolean =>
   block.matches(UNANSWERED_QUIZ) &&
   block.getBoundingClientRect().bottom > window.innerHeight * QUIZ_PASSED_LINE;
 
 /**
- * Returns the marker of the cue at `index`. Returns null, which means the initial state, if that
- * marker would reveal the answer to a quiz at or before the cue.
+ * Returns the marker of the trigger at `index`. Returns null, which means the initial state, if
+ * that marker would reveal the answer to a quiz at or before the trigger.
  */
 export function markerForScrollTrigger(
-  cues: readonly ScrollTrigger[],
+  triggers: readonly ScrollTrigger[],
   index: number,
 ): HTMLElement | null {
-  const cue = cues[index];
-  if (!cue) return null;
-  const isSpoiler = cues
+  const trigger = triggers[index];
+  if (!trigger) return null;
+  const isSpoiler = triggers
     .slice(0, index + 1)
-    .some((one) => one.figure === cue.figure && runOf(one) === runOf(cue) && isOpenQuiz(one));
-  return isSpoiler || cue.block.matches(UNANSWERED_QUIZ) ? null : cue.marker;
+    .some(
+      (one) => one.figure === trigger.figure && runOf(one) === runOf(trigger) && isOpenQuiz(one),
+    );
+  return isSpoiler || trigger.block.matches(UNANSWERED_QUIZ) ? null : trigger.marker;
 }

@@ -14,7 +14,7 @@ function initialStateOf({ plan }: SimulationStore): ParsedShareLink {
 }
 
 function isCurrentRun(simulation: SimulationStore, { actions }: ParsedShareLink): boolean {
-  const { run } = simulation.$view.get().recording.execution;
+  const { run } = simulation.$view.get().narratedRun.execution;
   return (
     !hasChangedParameters(simulation) && JSON.stringify(run.actions) === JSON.stringify(actions)
   );
@@ -65,11 +65,11 @@ export function showSimulationStatesOnScroll(id: string, simulation: SimulationS
 
   // A run that was opened from the URL or restored from storage takes precedence over the text.
   const current = document.querySelector(`${ownMarker}[data-current]`);
-  const isUntouched = simulation.$view.get().recording.firstActionAt === null;
+  const isUntouched = simulation.$view.get().narratedRun.firstActionAt === null;
   if (current && isUntouched && !hasChangedParameters(simulation)) show(current, false);
 
   document.addEventListener(SHOW_STATE_EVENT, onShowState);
-  // The states in the text use the original parameters, so following would undo the reader's change.
+  // Scroll sync restores the original parameters, so it is paused once the reader changes one.
   const unsubscribe = simulation.$view.listen(() => {
     if (hasChangedParameters(simulation)) setScrollSyncPaused(player, true);
   });

@@ -39,8 +39,8 @@ function isBeingWatched(figure: Element): boolean {
 }
 
 /** Sets an attribute on one element and removes it from the other text elements of the stage. */
-function moveAttribute(sections: Element, name: string, element: Element | null): void {
-  for (const other of sections.querySelectorAll(`.scene-text [${name}]`))
+function moveAttribute(stageElement: Element, name: string, element: Element | null): void {
+  for (const other of stageElement.querySelectorAll(`.scene-text [${name}]`))
     if (other !== element) other.removeAttribute(name);
   element?.toggleAttribute(name, true);
 }
@@ -53,45 +53,45 @@ function setAnnouncing(figure: Element, isAnnouncing: boolean): void {
 
 /** Keeps the stage of one `.with-stage` element in step with the text beside it. */
 export class StickyFigureScrollSync {
-  readonly sections: Element;
-  /** The index of the cue at the reading line when the page last scrolled. */
-  #index = 0;
-  /** The state on display: the cue's index, and whether a quiz is holding its state back. */
-  #shown = '0 false';
+  readonly stageElement: Element;
+  /** The index of the trigger at the reading line when the page last scrolled. */
+  #triggerIndex = 0;
+  /** Identifies the state on display: the trigger's index, and whether its marker is applied. */
+  #shownStateKey = '0 false';
   /** The text whose inline action or quiz answer started the run on display. */
   #clicked: Pick<ScrollTrigger, 'block' | 'figure'> | null = null;
-  /** True if the text has moved on while the reader was in control of the figure. */
+  /** True if the reader has scrolled to a new trigger while scroll sync was paused. */
   isBehind = false;
 
-  constructor(sections: Element) {
-    this.sections = sections;
+  constructor(stageElement: Element) {
+    this.stageElement = stageElement;
   }
 
   /** Shows the state that the text describes, unless the reader is using the stage. */
   follow(): void {
-    if (!isOnScreen(this.sections)) {
+    if (!isOnScreen(this.stageElement)) {
       this.isBehind = false;
       return;
     }
-    const cues = listScrollTriggers(this.sections);
-    const index = activeScrollTriggerIndex(cues);
-    const hasMoved = index !== this.#index;
-    this.#index = index;
-    const cue = cues[index];
-    if (!cue || this.#keepsClickedRun(cue, hasMoved)) return;
-    const marker = markerForScrollTrigger(cues, index);
-    const state = `${index} ${marker !== null}`;
-    if (state === this.#shown) return;
-    this.#shown = state;
-    this.#show(cue, marker);
+    const triggers = listScrollTriggers(this.stageElement);
+    const index = activeScrollTriggerIndex(triggers);
+    const hasMoved = index !== this.#triggerIndex;
+    this.#triggerIndex = index;
+    const trigger = triggers[index];
+    if (!trigger || this.#keepsClickedRun(trigger, hasMoved)) return;
+    const marker = markerForScrollTrigger(triggers, index);
+    const stateKey = `${index} ${marker !== null}`;
+    if (stateKey === this.#shownStateKey) return;
+    this.#shownStateKey = stateKey;
+    this.#show(trigger, marker);
   }
 
   /** Gives control of every figure back to the text. */
   resume(): void {
-    for (const figure of this.sections.querySelectorAll('.scene-figure'))
+    for (const figure of this.stageElement.querySelectorAll('.scene-figure'))
       setScrollSyncPaused(figure, false);
     this.#clicked = null;
-    this.#shown = '';
+    this.#shownStateKey = '';
     this.follow();
   }
 
@@ -101,10 +101,10 @@ export class StickyFigureScrollSync {
     setScrollSyncPaused(figure, false);
     this.#release(figure);
     this.#clicked = { block: textBlockOfMarker(marker), figure };
-    this.#index = activeScrollTriggerIndex(listScrollTriggers(this.sections));
-    this.#shown = '';
+    this.#triggerIndex = activeScrollTriggerIndex(listScrollTriggers(this.stageElement));
+    this.#shownStateKey = '';
     this.isBehind = false;
-    moveAttribute(this.sections, 'data-now', this.#clicked.block);
+    moveAttribute(this.stageElement, 'data-now', this.#clicked.block);
   }
 
   /** Stops following the text in a figure that the reader has started to use. */
@@ -115,8 +115,8 @@ export class StickyFigureScrollSync {
 
   #release(figure: HTMLElement): void {
     setAnnouncing(figure, true);
-    moveAttribute(this.sections, 'data-current', null);
-    moveAttribute(this.sections, 'data-now', null);
+    moveAttribute(this.stageElement, 'data-current', null);
+    moveAttribute(this.stageElement, 'data-now', null);
   }
 
   /** True until the reader scrolls to text after the clicked text, or scrolls it off the screen. */
@@ -124,14 +124,14 @@ export class StickyFigureScrollSync {
     const clicked = this.#clicked;
     if (!clicked) return false;
     const isLater = block.getBoundingClientRect().top > clicked.block.getBoundingClientRect().top;
-    const isLeft = hasMoved && (isLater || !isOnScreen(clicked.block));
-    if (isLeft && !isScrollingAutomatically() && !isBeingWatched(clicked.figure))
+    const hasScrolledAway = hasMoved && (isLater || !isOnScreen(clicked.block));
+    if (hasScrolledAway && !isScrollingAutomatically() && !isBeingWatched(clicked.figure))
       this.#clicked = null;
     return this.#clicked !== null;
   }
 
   #show({ block, figure }: ScrollTrigger, marker: HTMLElement | null): void {
-    const displayed = getDisplayedFigure(this.sections) ?? figure;
+    const displayed = getDisplayedFigure(this.stageElement) ?? figure;
     const isInUse =
       isSideBySideLayout(displayed) &&
       isScrollSyncPaused(displayed) &&
@@ -139,9 +139,9 @@ export class StickyFigureScrollSync {
     if (!isInUse) displayFigure(figure);
     this.isBehind = isInUse || isScrollSyncPaused(figure);
     // `data-visited` marks a figure that the reader has jumped to with its Show button.
-    const isFollowing = !this.isBehind && !this.sections.querySelector('[data-visited]');
-    moveAttribute(this.sections, 'data-current', isFollowing ? marker : null);
-    moveAttribute(this.sections, 'data-now', isFollowing && marker ? block : null);
+    const isFollowing = !this.isBehind && !this.stageElement.querySelector('[data-visited]');
+    moveAttribute(this.stageElement, 'data-current', isFollowing ? marker : null);
+    moveAttribute(this.stageElement, 'data-now', isFollowing && marker ? block : null);
     if (!isFollowing) return;
     setAnnouncing(figure, false);
     (marker ?? rootOf(figure))?.dispatchEvent(new CustomEvent(SHOW_STATE_EVENT, { bubbles: true }));

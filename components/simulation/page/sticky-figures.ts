@@ -19,16 +19,16 @@ export const isSideBySideLayout = (figure: Element): boolean =>
   getComputedStyle(figure).position === 'absolute';
 
 /** Returns the figure that a `.with-stage` element is displaying. */
-export const getDisplayedFigure = (sections: Element): HTMLElement | null =>
-  sections.querySelector(`[${ON_STAGE}]`);
+export const getDisplayedFigure = (stageElement: Element): HTMLElement | null =>
+  stageElement.querySelector(`[${ON_STAGE}]`);
 
 export const isFigureDisplayed = (figure: Element): boolean => figure.hasAttribute(ON_STAGE);
 
 /** Displays the figure in place of the other figures of its stage. */
 export function displayFigure(figure: Element): void {
   if (isFigureDisplayed(figure)) return;
-  const sections = figure.closest('.with-stage');
-  if (sections) getDisplayedFigure(sections)?.removeAttribute(ON_STAGE);
+  const stageElement = figure.closest('.with-stage');
+  if (stageElement) getDisplayedFigure(stageElement)?.removeAttribute(ON_STAGE);
   figure.setAttribute(ON_STAGE, '');
 }
 

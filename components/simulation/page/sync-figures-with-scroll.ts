@@ -5,7 +5,7 @@ import { figureTargetedByMarker } from './scroll-triggers.ts';
 /** Matches the keys that move focus or scroll the page, and so do not operate a figure. */
 const NAVIGATION_KEY = /^(?:Tab|Shift|Page|Arrow(?:Up|Down))/;
 
-let isFollowing = false;
+let isStarted = false;
 
 /** Creates the "Follow the text" button. Returns a function that shows or hides it. */
 function createFollowButton(followers: readonly StickyFigureScrollSync[]): () => void {
@@ -18,7 +18,7 @@ function createFollowButton(followers: readonly StickyFigureScrollSync[]): () =>
   const update = (): void => {
     const follower = followerBehind();
     // The button comes directly after the figure in the tab order.
-    const figure = follower && getDisplayedFigure(follower.sections);
+    const figure = follower && getDisplayedFigure(follower.stageElement);
     if (!figure) button.remove();
     else if (button.parentElement !== figure) figure.append(button);
   };
@@ -27,7 +27,7 @@ function createFollowButton(followers: readonly StickyFigureScrollSync[]): () =>
     follower?.resume();
     update();
     // The button is gone now, so its focus moves to the stage.
-    const figure = follower && getDisplayedFigure(follower.sections)?.querySelector('figure');
+    const figure = follower && getDisplayedFigure(follower.stageElement)?.querySelector('figure');
     if (!figure) return;
     figure.tabIndex = -1;
     figure.focus({ preventScroll: true });
@@ -48,15 +48,15 @@ function showFigureOfFocusedText(target: Element): void {
  */
 export function syncFiguresWithScrollPosition(): void {
   const stages = [...document.querySelectorAll('.with-stage')];
-  if (isFollowing || stages.length === 0) return;
+  if (isStarted || stages.length === 0) return;
   // A figure can hydrate while the rest of the article is still being parsed.
   if (document.readyState === 'loading')
     return document.addEventListener('DOMContentLoaded', syncFiguresWithScrollPosition);
-  isFollowing = true;
-  const followers = stages.map((sections) => new StickyFigureScrollSync(sections));
+  isStarted = true;
+  const followers = stages.map((stageElement) => new StickyFigureScrollSync(stageElement));
   const updateButton = createFollowButton(followers);
   const followerOf = (figure: Element): StickyFigureScrollSync | undefined =>
-    followers.find(({ sections }) => sections.contains(figure));
+    followers.find(({ stageElement }) => stageElement.contains(figure));
   const follow = (): void => {
     for (const follower of followers) follower.follow();
     updateButton();

@@ -18,18 +18,18 @@ const isInstallationWidget = (id: string): boolean =>
  * simulation by ID. `#run=…` selects one by scenario, falling back to the first on the page.
  */
 export function runFromUrlFragment(id: string): string | undefined {
-  const wanted = fragment();
-  const built = INSTALLATION_FRAGMENT.exec(wanted);
-  if (built) return isInstallationWidget(id) ? built[2] : undefined;
-  const [name, ...text] = wanted.split('=');
-  const [scenario = ''] = text.join('=').split('@');
-  const isFirst = (): boolean => {
-    const shows = document.querySelector(`[data-scenario="${CSS.escape(scenario)}"]`);
-    const first = shows ?? document.querySelector('[data-simulation]');
+  const currentFragment = fragment();
+  const installationMatch = INSTALLATION_FRAGMENT.exec(currentFragment);
+  if (installationMatch) return isInstallationWidget(id) ? installationMatch[2] : undefined;
+  const [name, ...valueParts] = currentFragment.split('=');
+  const [scenario = ''] = valueParts.join('=').split('@');
+  const isDefaultTarget = (): boolean => {
+    const playerOfScenario = document.querySelector(`[data-scenario="${CSS.escape(scenario)}"]`);
+    const first = playerOfScenario ?? document.querySelector('[data-simulation]');
     return first?.getAttribute('data-simulation') === id;
   };
-  return text.length > 0 && (name === id || (name === 'run' && isFirst()))
-    ? text.join('=')
+  return valueParts.length > 0 && (name === id || (name === 'run' && isDefaultTarget()))
+    ? valueParts.join('=')
     : undefined;
 }
 

@@ -33,14 +33,14 @@ function ActionButtonList({ buttons, act }: PartActionsProps): VNode {
 
 /** Lists the actions for one diagram element. Faults with no immediate symptom are collapsed. */
 function PartActions({ buttons, act }: PartActionsProps): VNode {
-  const quiet = buttons.filter(({ isQuiet }) => isQuiet);
+  const latentFaults = buttons.filter(({ isQuiet }) => isQuiet);
   return (
     <div class="of-part">
       <ActionButtonList buttons={buttons.filter(({ isQuiet }) => !isQuiet)} act={act} />
-      {quiet.length > 0 && (
+      {latentFaults.length > 0 && (
         <details class="quiet">
           <summary>Faults with no immediate symptoms</summary>
-          <ActionButtonList buttons={quiet} act={act} />
+          <ActionButtonList buttons={latentFaults} act={act} />
         </details>
       )}
     </div>
@@ -94,7 +94,11 @@ export function ActionList({ simulation, view, menus, commands }: ActionListProp
       <ul class="action-buttons tries">
         {tries.map(({ id, label }) => (
           <li key={id}>
-            <button type="button" class="small" onClick={() => withScroll(commands.addTry)(id)}>
+            <button
+              type="button"
+              class="small"
+              onClick={() => withScroll(commands.addScriptedRun)(id)}
+            >
               {label}
             </button>
           </li>

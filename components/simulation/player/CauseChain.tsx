@@ -5,17 +5,19 @@ import { memo } from '../diagram/memo.ts';
 import { withNonBreakingUnits } from '../diagram/non-breaking-units.ts';
 
 interface CauseChainProps {
-  readonly recording: NarratedRun;
+  readonly narratedRun: NarratedRun;
   readonly narratedEvent: NarratedEvent;
 }
 
 /** Lists the causes of the current event, and what would have changed the outcome. */
-export const CauseChain = memo(({ recording, narratedEvent }: CauseChainProps): VNode => {
-  const { chronicle, execution, firstActionAt } = recording;
-  const causes = new Set(causeChainOf(execution.occurrences, narratedEvent.id).map(({ id }) => id));
+export const CauseChain = memo(({ narratedRun, narratedEvent }: CauseChainProps): VNode => {
+  const { chronicle, execution, firstActionAt } = narratedRun;
+  const causeIds = new Set(
+    causeChainOf(execution.occurrences, narratedEvent.id).map(({ id }) => id),
+  );
   const causeEvents = chronicle.moments
     .filter(
-      (one) => one.id !== narratedEvent.id && one.at <= narratedEvent.at && causes.has(one.id),
+      (one) => one.id !== narratedEvent.id && one.at <= narratedEvent.at && causeIds.has(one.id),
     )
     .toReversed();
   // A long chain is shortened to the two latest causes and the reader's action.

@@ -19,7 +19,7 @@ interface OutageBarProps {
 
 /** Draws one run's outage as a bar, labelled with its duration. */
 function OutageBar({ letter, downtimeSteps, seconds, scale }: OutageBarProps): VNode {
-  const last = scale.toPercent(downtimeSteps.at(-1)?.to ?? 0);
+  const endPercent = scale.toPercent(downtimeSteps.at(-1)?.to ?? 0);
   return (
     <svg class="attempt-line" aria-hidden="true">
       {downtimeSteps.map(({ key, service, from, to }) => (
@@ -31,7 +31,7 @@ function OutageBar({ letter, downtimeSteps, seconds, scale }: OutageBarProps): V
           to={scale.toPercent(to)}
         />
       ))}
-      <svg x={`${last}%`} class="attempt-end">
+      <svg x={`${endPercent}%`} class="attempt-end">
         <text x="8" y="16">
           {letter} {seconds === null ? 'ongoing' : describeSeconds(seconds)}
         </text>
@@ -69,7 +69,7 @@ function SharedPhases({
   );
 }
 
-interface CompareLinesProps {
+interface ComparisonTimelinesProps {
   readonly difference: RunDifference;
   readonly at: Milliseconds;
   readonly end: Milliseconds;
@@ -77,7 +77,12 @@ interface CompareLinesProps {
 }
 
 /** Draws both outages on one scale, with a slider that seeks in both runs. */
-export function ComparisonTimelines({ difference, at, end, seek }: CompareLinesProps): VNode {
+export function ComparisonTimelines({
+  difference,
+  at,
+  end,
+  seek,
+}: ComparisonTimelinesProps): VNode {
   const { waits: downtimeSteps, seconds, shared } = difference;
   const scale = linearScaleOf(0, end);
   const [first, second] = RUN_LABELS.map((letter, index) => (

@@ -10,35 +10,37 @@ const HEIGHT = 24;
 /** The shortest copy queue that counts as a backlog. A queue of one log is normal. */
 const MIN_BACKLOG_LOGS = 2;
 
-interface QueueLineProps {
-  readonly recording: NarratedRun;
+interface CopyQueueChartProps {
+  readonly narratedRun: NarratedRun;
   readonly scale: TimelineScale;
   readonly until: Instant;
 }
 
 /** Charts the copy queue length along the timeline. */
-export function CopyQueueChart({ recording, scale, until }: QueueLineProps): VNode {
+export function CopyQueueChart({ narratedRun, scale, until }: CopyQueueChartProps): VNode {
   const { from, to } = scale;
-  const queues = useMemo(
-    () => sampleQueueLengths(recording.execution, from, to, SAMPLE_COUNT),
-    [recording, from, to],
+  const samples = useMemo(
+    () => sampleQueueLengths(narratedRun.execution, from, to, SAMPLE_COUNT),
+    [narratedRun, from, to],
   );
-  const maxQueueLength = Math.max(0, ...queues.map(({ toCopy }) => toCopy));
-  const seen = queues.filter(({ at }) => at <= until);
+  const maxQueueLength = Math.max(0, ...samples.map(({ toCopy }) => toCopy));
+  const visibleSamples = samples.filter(({ at }) => at <= until);
   const heightOf = (logs: number): number =>
     logs < MIN_BACKLOG_LOGS ? 0 : (logs * HEIGHT) / maxQueueLength;
-  const points = seen.map(
+  const points = visibleSamples.map(
     ({ at, toCopy }) => `${scale.toPercent(at)},${HEIGHT - heightOf(toCopy)}`,
   );
   // The label goes on the side away from the chart's peak, so that it does not cover the peak.
-  const peak = scale.toPercent(queues.find(({ toCopy }) => toCopy === maxQueueLength)?.at ?? from);
-  const last = scale.toPercent(seen.at(-1)?.at ?? from);
+  const peakPercent = scale.toPercent(
+    samples.find(({ toCopy }) => toCopy === maxQueueLength)?.at ?? from,
+  );
+  const endPercent = scale.toPercent(visibleSamples.at(-1)?.at ?? from);
   return (
     <div class="queue-line" aria-hidden="true">
       <svg viewBox={`0 0 100 ${HEIGHT}`} preserveAspectRatio="none">
-        <polygon points={`0,${HEIGHT} ${points.join(' ')} ${last},${HEIGHT}`} />
+        <polygon points={`0,${HEIGHT} ${points.join(' ')} ${endPercent},${HEIGHT}`} />
       </svg>
-      <span data-right={maxQueueLength >= MIN_BACKLOG_LOGS && peak < 50}>
+      <span data-right={maxQueueLength >= MIN_BACKLOG_LOGS && peakPercent < 50}>
         {maxQueueLength < MIN_BACKLOG_LOGS
           ? 'Copy queue: no backlog'
           : `Peak copy queue length: ${maxQueueLength.toLocaleString('en-GB')}`}

@@ -7,9 +7,9 @@ import type { SimulationView } from '#stores';
 const MIN_ANNOUNCEMENT_GAP_MS = 2_000;
 
 /** Describes the current event, or the reason why an action was refused. */
-function announcementFor({ refusal, frame: { moment }, recording }: SimulationView): string {
+function announcementFor({ refusal, frame: { moment }, narratedRun }: SimulationView): string {
   if (refusal || !moment) return refusal;
-  return `${describeElapsedTime(moment.happened, recording.firstActionAt ?? 0)}. ${moment.text}. ${moment.why}`;
+  return `${describeElapsedTime(moment.happened, narratedRun.firstActionAt ?? 0)}. ${moment.text}. ${moment.why}`;
 }
 
 interface AnnouncerProps {

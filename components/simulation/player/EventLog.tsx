@@ -8,17 +8,17 @@ import { EventLogEntry } from './EventLogEntry.tsx';
 import { revealPanel } from './reveal-panel.ts';
 import { memo } from '../diagram/memo.ts';
 
-interface EventRowsProps extends Pick<EventCounts, 'occurred' | 'reached'> {
-  readonly recording: NarratedRun;
+interface EventRowsProps extends Pick<EventCounts, 'occurred' | 'seen'> {
+  readonly narratedRun: NarratedRun;
   readonly seek: (at: Instant) => void;
   /** True to include minor events. */
   readonly all: boolean;
 }
 
 /** The props hold event counts, not the playback time, so the rows re-render only on new events. */
-const EventRows = memo(({ recording, occurred, reached, seek, all }: EventRowsProps): VNode => {
-  const { occurrences } = recording.execution;
-  const shown = all ? occurrences.slice(0, reached) : withoutMinorEvents(recording, reached);
+const EventRows = memo(({ narratedRun, occurred, seen, seek, all }: EventRowsProps): VNode => {
+  const { occurrences } = narratedRun.execution;
+  const shown = all ? occurrences.slice(0, seen) : withoutMinorEvents(narratedRun, seen);
   const now = occurrences[occurred - 1]?.at ?? Number.NEGATIVE_INFINITY;
   const latest = shown.findLast(({ at }) => at <= now);
   return shown.length === 0 ? (
@@ -30,9 +30,9 @@ const EventRows = memo(({ recording, occurred, reached, seek, all }: EventRowsPr
       {shown.map((event) => (
         <EventLogEntry
           key={event.id}
-          recording={recording}
+          narratedRun={narratedRun}
           event={event}
-          current={event.at === latest?.at}
+          isCurrent={event.at === latest?.at}
           seek={seek}
         />
       ))}
@@ -47,15 +47,20 @@ interface EventLogProps extends Omit<EventRowsProps, 'all'> {
 
 /** Lists the events that playback has reached, each with its explanation and chain of causes. */
 export function EventLog({ children, ...rows }: EventLogProps): VNode {
-  const [all, setAll] = useState(false);
+  const [showsMinorEvents, setShowsMinorEvents] = useState(false);
   const log = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => (log.current ? revealPanel(log.current) : undefined), []);
   return (
     <div ref={log} class="log" role="group" aria-label="Event log">
-      <EventRows {...rows} all={all} />
+      <EventRows {...rows} all={showsMinorEvents} />
       <div class="log-foot">
         <label class="log-all">
-          <input type="checkbox" checked={all} onChange={() => setAll(!all)} /> Show minor events
+          <input
+            type="checkbox"
+            checked={showsMinorEvents}
+            onChange={() => setShowsMinorEvents(!showsMinorEvents)}
+          />{' '}
+          Show minor events
         </label>
         {children}
       </div>

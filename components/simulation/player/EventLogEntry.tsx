@@ -6,12 +6,12 @@ import type { NarratedRun } from '#presentation';
 import { withNonBreakingUnits } from '../diagram/non-breaking-units.ts';
 
 interface EventCausesProps {
-  readonly recording: NarratedRun;
+  readonly narratedRun: NarratedRun;
   readonly event: SimulationEvent;
 }
 
-function EventCauses({ recording, event }: EventCausesProps): VNode {
-  const { plan, execution, firstActionAt } = recording;
+function EventCauses({ narratedRun, event }: EventCausesProps): VNode {
+  const { plan, execution, firstActionAt } = narratedRun;
   const chain = causeChainOf(execution.occurrences, event.id).slice(0, -1);
   if (chain.length === 0) {
     return <p class="chain-note">This event is your own action, so it has no earlier cause.</p>;
@@ -30,18 +30,23 @@ function EventCauses({ recording, event }: EventCausesProps): VNode {
 
 interface EventLogEntryProps extends EventCausesProps {
   /** True for the most recent events at the playback position. */
-  readonly current: boolean;
+  readonly isCurrent: boolean;
   readonly seek: (at: Instant) => void;
 }
 
 /** Shows one event, with buttons that explain it and move the playback position to it. */
-export function EventLogEntry({ recording, event, current, seek }: EventLogEntryProps): VNode {
+export function EventLogEntry({ narratedRun, event, isCurrent, seek }: EventLogEntryProps): VNode {
   const [open, setOpen] = useState(false);
-  const { plan, firstActionAt } = recording;
+  const { plan, firstActionAt } = narratedRun;
   const { text, why } = sentenceFor(plan, event);
-  const action = event.rule === null;
+  const isUserAction = event.rule === null;
   return (
-    <li class="log-entry" data-kind={event.kind} data-action={action} data-current={current}>
+    <li
+      class="log-entry"
+      data-kind={event.kind}
+      data-action={isUserAction}
+      data-current={isCurrent}
+    >
       <span class="log-time">{describeElapsedTime(event.at, firstActionAt ?? 0)}</span>
       <span class="log-text">{text}</span>
       <button type="button" class="tool" aria-expanded={open} onClick={() => setOpen(!open)}>
@@ -58,7 +63,7 @@ export function EventLogEntry({ recording, event, current, seek }: EventLogEntry
       {open && (
         <div class="log-more">
           <p>{withNonBreakingUnits(why)}</p>
-          <EventCauses recording={recording} event={event} />
+          <EventCauses narratedRun={narratedRun} event={event} />
         </div>
       )}
     </li>

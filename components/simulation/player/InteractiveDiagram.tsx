@@ -9,8 +9,8 @@ interface InteractiveDiagramProps {
   readonly frame: Frame;
   readonly detail: DetailLevel;
   /** The ID of the selected node, disk or other diagram element, or an empty string. */
-  readonly part: string;
-  readonly choose: (part: string) => void;
+  readonly selectedId: string;
+  readonly onSelect: (part: string) => void;
   /** Performs an action that the diagram offers directly, such as pulling a node's power plug. */
   readonly act: (action: string) => void;
 }
@@ -19,8 +19,8 @@ interface InteractiveDiagramProps {
 export function InteractiveDiagram({
   frame,
   detail,
-  part,
-  choose,
+  selectedId,
+  onSelect,
   act,
 }: InteractiveDiagramProps): VNode {
   const container = useRef<HTMLDivElement>(null);
@@ -31,15 +31,15 @@ export function InteractiveDiagram({
       if (id === undefined) return;
       if (plug === 'invites') act(`power-off ${id}`);
       else if (action) act(action);
-      else choose(id);
+      else onSelect(id);
     };
     const { current } = container;
     current?.addEventListener('click', onClick);
     return () => current?.removeEventListener('click', onClick);
-  }, [choose, act]);
+  }, [onSelect, act]);
   return (
-    <DiagramWithDefinitions frame={frame} selected={part} areaRef={container}>
-      <Diagram frame={frame} detail={detail} selectedId={part} isLive />
+    <DiagramWithDefinitions frame={frame} selected={selectedId} areaRef={container}>
+      <Diagram frame={frame} detail={detail} selectedId={selectedId} isLive />
     </DiagramWithDefinitions>
   );
 }

@@ -25,7 +25,7 @@ interface NarrationProps {
 }
 
 /** Returns the area of the diagram that the narration box's arrow points at. */
-function notchTargetOf({ frame }: SimulationView): string {
+function arrowTargetOf({ frame }: SimulationView): string {
   if (needsRowLayout(frame)) return 'between';
   const index = frame.nodes.findIndex(({ id }) => id === frame.moment?.about);
   if (index >= 0) return String(index);
@@ -35,21 +35,21 @@ function notchTargetOf({ frame }: SimulationView): string {
 /** Shows the current event, a rejected action's error, an action menu or the start prompt. */
 export function Narration(props: NarrationProps): VNode {
   const { view, question, ready, step, suggestions, menu, act, playScriptedRun, close } = props;
-  const { frame, cursor, recording, refusal } = view;
+  const { frame, cursor, narratedRun, refusal } = view;
   const { moment } = frame;
   // Searching for a recovery action is slow, so it is done only after the last event has played.
-  const isStuck = recording.isEndless && cursor >= recording.execution.steadyAt;
-  const recovery = isStuck ? findLeastCostlyRecovery(recording.execution) : null;
+  const needsManualRecovery = narratedRun.isEndless && cursor >= narratedRun.execution.steadyAt;
+  const recovery = needsManualRecovery ? findLeastCostlyRecovery(narratedRun.execution) : null;
   return (
     <CurrentEvent
       narratedEvent={moment}
       step={step}
       wait={frame.wait}
-      breakdown={outageBreakdownOf(recording.chronicle, cursor)}
+      breakdown={outageBreakdownOf(narratedRun.chronicle, cursor)}
       recovery={recovery && describeRecovery(recovery)}
-      arrowTarget={notchTargetOf(view)}
+      arrowTarget={arrowTargetOf(view)}
       suggestions={!menu && suggestions}
-      causeChain={moment && <CauseChain recording={recording} narratedEvent={moment} />}
+      causeChain={moment && <CauseChain narratedRun={narratedRun} narratedEvent={moment} />}
     >
       {menu ? (
         <ComponentMenuPanel menu={menu} act={act} close={close} />
@@ -59,7 +59,7 @@ export function Narration(props: NarrationProps): VNode {
         moment === null && (
           <StartPrompt
             question={question}
-            firstScriptedRun={recording.plan.scenario.tries[0]}
+            firstScriptedRun={narratedRun.plan.scenario.tries[0]}
             hasLocalCopy={frame.copy !== null && frame.nodes.length === 1}
             frame={frame}
             ready={ready}

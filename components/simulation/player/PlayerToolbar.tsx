@@ -7,7 +7,7 @@ import { ShareButton } from './ShareButton.tsx';
 /** The panel that is open, or null if none is. */
 export type PanelName = 'events' | 'actions' | null;
 
-interface PlayerToolsProps {
+interface PlayerToolbarProps {
   readonly simulation: SimulationStore;
   readonly ready: boolean;
   /** The number of rows that the event log lists by default. */
@@ -15,16 +15,16 @@ interface PlayerToolsProps {
   /** The name that identifies this simulation in a URL fragment. */
   readonly linkName: string;
   readonly panel: PanelName;
-  readonly open: (panel: PanelName) => void;
+  readonly setPanel: (panel: PanelName) => void;
 }
 
 /** Renders the buttons that are always available: Events, Break something, Reset and Share. */
-export function PlayerToolbar(props: PlayerToolsProps): VNode {
-  const { simulation, ready, eventCount, linkName, panel, open } = props;
+export function PlayerToolbar(props: PlayerToolbarProps): VNode {
+  const { simulation, ready, eventCount, linkName, panel, setPanel } = props;
   const link = (): string | null => {
-    const { recording, cursor } = simulation.$view.get();
+    const { narratedRun, cursor } = simulation.$view.get();
     if (hasChangedParameters(simulation)) return null;
-    return buildShareLinkFragment(recording.execution.run, cursor, linkName);
+    return buildShareLinkFragment(narratedRun.execution.run, cursor, linkName);
   };
   const panelButton = (name: NonNullable<PanelName>, label: string): VNode => (
     <button
@@ -33,7 +33,7 @@ export function PlayerToolbar(props: PlayerToolsProps): VNode {
       data-opens={name}
       aria-expanded={panel === name}
       disabled={!ready}
-      onClick={() => open(panel === name ? null : name)}
+      onClick={() => setPanel(panel === name ? null : name)}
     >
       {label}
     </button>

@@ -13,15 +13,19 @@ interface StatusProps {
   /** True if writes are unavailable and will not recover automatically. */
   readonly needsManualRecovery: boolean;
   /** The outcome of a finished run, shown instead of the live status. */
-  readonly ended?: FinalReplicaStatus | null;
+  readonly finalStatus?: FinalReplicaStatus | null;
 }
 
 /** Shows whether the databases accept writes and how long the outage has lasted. */
-export function ReplicaStatus({ frame, needsManualRecovery, ended }: StatusProps): VNode | null {
+export function ReplicaStatus({
+  frame,
+  needsManualRecovery,
+  finalStatus,
+}: StatusProps): VNode | null {
   const { replicas } = frame;
   if (!replicas) return null;
   const { takesWrites, outage } = replicas;
-  const { tone, label } = ended ?? {
+  const { tone, label } = finalStatus ?? {
     tone: takesWrites ? 'online' : 'failed',
     label: replicas.words,
   };

@@ -19,39 +19,39 @@ const RUN_INDEXES: readonly RunIndex[] = [0, 1];
 interface ComparedDiagramsProps {
   readonly view: ComparisonView;
   /** The run that is visible when only one diagram fits. */
-  readonly shown: RunIndex;
-  readonly show: (which: RunIndex) => void;
+  readonly shownRun: RunIndex;
+  readonly setShownRun: (runIndex: RunIndex) => void;
 }
 
 /** Shows both diagrams at the same instant. On a phone, buttons switch between them. */
-function ComparedDiagrams({ view, shown, show }: ComparedDiagramsProps): VNode {
+function ComparedDiagrams({ view, shownRun, setShownRun }: ComparedDiagramsProps): VNode {
   const { frames, difference } = view;
   return (
     <>
       <div class="attempt-names" role="group" aria-label="Choose the run to show in the diagram">
-        {RUN_INDEXES.map((which) => (
+        {RUN_INDEXES.map((runIndex) => (
           <button
-            key={which}
+            key={runIndex}
             type="button"
             class="small"
-            aria-pressed={which === shown}
-            onClick={() => show(which)}
+            aria-pressed={runIndex === shownRun}
+            onClick={() => setShownRun(runIndex)}
           >
-            <b>{RUN_LABELS[which]}</b> {difference.names[which]}
+            <b>{RUN_LABELS[runIndex]}</b> {difference.names[runIndex]}
           </button>
         ))}
       </div>
-      {RUN_INDEXES.map((which) => {
-        const { tone, label } = SERVICE_STATUS_LABELS[frames[which].service];
+      {RUN_INDEXES.map((runIndex) => {
+        const { tone, label } = SERVICE_STATUS_LABELS[frames[runIndex].service];
         return (
-          <div key={which} class="diagram-area attempt" data-shown={which === shown}>
+          <div key={runIndex} class="diagram-area attempt" data-shown={runIndex === shownRun}>
             <p class="attempt-name">
-              <b>{RUN_LABELS[which]}</b> {difference.names[which]}
+              <b>{RUN_LABELS[runIndex]}</b> {difference.names[runIndex]}
               <span data-tone={tone}>
                 <StateIcon tone={tone} /> {label}
               </span>
             </p>
-            <Diagram frame={frames[which]} detail="first" />
+            <Diagram frame={frames[runIndex]} detail="first" />
           </div>
         );
       })}
@@ -77,7 +77,7 @@ interface CompareProps {
 
 /** Shows two runs on one timeline, with a breakdown of the difference in downtime. */
 export function RunComparison({ comparison, view }: CompareProps): VNode {
-  const [shown, show] = useState<RunIndex>(0);
+  const [shownRun, setShownRun] = useState<RunIndex>(0);
   const playing = useStore(comparison.$playing);
   const { at, end, difference } = view;
   const { headline, rows, sum } = difference;
@@ -87,7 +87,7 @@ export function RunComparison({ comparison, view }: CompareProps): VNode {
         <b>{withNonBreakingUnits(headline)}</b>{' '}
         <span>Both runs at {formatElapsedClockTime(Math.round(at / 1_000) * 1_000, 0)}</span>
       </p>
-      <ComparedDiagrams view={view} shown={shown} show={show} />
+      <ComparedDiagrams view={view} shownRun={shownRun} setShownRun={setShownRun} />
       <ComparisonTimelines difference={difference} at={at} end={end} seek={comparison.seek} />
       <ul class="difference">
         {[...rows, ...(sum ? [sum] : [])].map((row) => (
@@ -116,15 +116,15 @@ export function RunComparison({ comparison, view }: CompareProps): VNode {
           <Icon name="next" />
         </button>
         <i />
-        {RUN_INDEXES.map((which) => (
+        {RUN_INDEXES.map((runIndex) => (
           <button
-            key={which}
+            key={runIndex}
             type="button"
             class="button only"
-            data-shown={which === shown}
-            onClick={() => comparison.showOnly(which)}
+            data-shown={runIndex === shownRun}
+            onClick={() => comparison.showOnly(runIndex)}
           >
-            Open {RUN_LABELS[which]}
+            Open {RUN_LABELS[runIndex]}
           </button>
         ))}
       </div>

@@ -57,15 +57,15 @@ export function RunView(props: RunViewProps): VNode {
   const { part, choose, act, close } = useSelectedPart(simulation, commands);
   const { panel, open, marker } = usePanel(part, props.initialPanel);
   useCloseOnEscape(marker, part === '' ? () => open(null) : close);
-  const { occurred, reached, listed } = useEventCounts(view);
+  const { occurred, seen, seenWithoutMinor } = useEventCounts(view);
 
-  const { frame, cursor, recording, world } = view;
-  const isEndless = recording.isEndless && cursor >= recording.execution.steadyAt;
-  const isListed = part !== '' || panel === 'actions';
-  const partMenus = isListed ? componentMenusOf(recording.plan, world, cursor) : [];
+  const { frame, cursor, narratedRun, world } = view;
+  const needsManualRecovery = narratedRun.isEndless && cursor >= narratedRun.execution.steadyAt;
+  const needsMenus = part !== '' || panel === 'actions';
+  const partMenus = needsMenus ? componentMenusOf(narratedRun.plan, world, cursor) : [];
   const menu = partMenus.find(({ id }) => id === part);
-  const steps = timelineStepsOf(recording, detail);
-  const step = isEndless
+  const steps = timelineStepsOf(narratedRun, detail);
+  const stepLabel = needsManualRecovery
     ? 'Waiting for an administrator'
     : formatStepLabel(steps, cursor, frame.service);
   const buttons = playbackButtonsFor(simulation, commands, () => open('actions'));
@@ -73,34 +73,34 @@ export function RunView(props: RunViewProps): VNode {
   const suggestions = suggested.length > 0 && <SuggestedActions buttons={suggested} />;
   return (
     <>
-      <StatusBar frame={frame} {...downtimeSoFar(view)} needsManualRecovery={isEndless} />
-      <InteractiveDiagram frame={frame} detail={detail} part={part} choose={choose} act={act} />
+      <StatusBar frame={frame} {...downtimeSoFar(view)} needsManualRecovery={needsManualRecovery} />
+      <InteractiveDiagram {...{ frame, detail, act }} selectedId={part} onSelect={choose} />
       <span ref={marker} data-first-frame-end hidden />
       <MenuAnnouncer menu={menu} />
       <Narration
         view={view}
         question={question}
         ready={ready}
-        step={step}
+        step={stepLabel}
         suggestions={panel !== 'events' && suggestions}
         menu={menu}
         act={act}
         playScriptedRun={commands.playScriptedRun}
         close={close}
       />
-      <Timeline {...{ simulation, view, steps, step, detail, guess, ready }} />
+      <Timeline {...{ simulation, view, steps, stepLabel, detail, guess, ready }} />
       <PlaybackControls simulation={simulation} ready={ready} buttons={buttons}>
         <PlayerToolbar
           simulation={simulation}
           ready={ready}
-          eventCount={listed}
+          eventCount={seenWithoutMinor}
           linkName={linkName}
           panel={panel}
-          open={open}
+          setPanel={open}
         />
       </PlaybackControls>
       {panel === 'events' && (
-        <EventLog {...{ recording, occurred, reached }} seek={simulation.seek}>
+        <EventLog {...{ narratedRun, occurred, seen }} seek={simulation.seek}>
           {suggestions}
         </EventLog>
       )}

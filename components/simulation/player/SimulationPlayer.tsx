@@ -46,11 +46,11 @@ interface CustomPlayerProps extends SimulationPlayerProps {
   /** An action to suggest before a run starts and after it ends. */
   readonly suggestedAction?: PlaybackButton | null;
   /** Renders the run in place of the default view. */
-  readonly run?: (props: RunViewProps) => VNode;
+  readonly renderRun?: (props: RunViewProps) => VNode;
   /** Overrides the screen reader announcement. An empty string keeps the default. */
   readonly announcementFor?: (view: SimulationView) => string;
   /** Renders extra content below the playback controls. */
-  readonly below?: (simulation: SimulationStore, commands: PlayerCommands) => VNode;
+  readonly renderBelow?: (simulation: SimulationStore, commands: PlayerCommands) => VNode;
 }
 
 /** Runs a task when the browser is idle. Safari lacks `requestIdleCallback`, so it uses a timer. */
@@ -60,9 +60,12 @@ function whenIdle(task: () => void): void {
 }
 
 /** Creates the simulation and connects it to the article text and the page URL. */
-function useSimulation(id: string, text: string) {
+function useSimulation(id: string, packedScenario: string) {
   const [ready, setReady] = useState(false);
-  const simulation = useMemo(() => createSimulation(unpackScenario(text)), [text]);
+  const simulation = useMemo(
+    () => createSimulation(unpackScenario(packedScenario)),
+    [packedScenario],
+  );
   const commands = useMemo(() => createPlayerCommands(simulation), [simulation]);
   const comparison = useMemo(() => createRunComparisonStore(simulation), [simulation]);
   // Enables the playback controls and the article's action links together, after hydration.
@@ -80,7 +83,7 @@ function useSimulation(id: string, text: string) {
     setReady(true);
     // Simulate the suggested fault in advance, so that the first click is fast on a slow phone.
     whenIdle(simulation.precomputeFirstRun);
-    return () => cleanups.forEach((end) => end());
+    return () => cleanups.forEach((cleanup) => cleanup());
   }, [id, simulation, commands]);
   return { ready, simulation, commands, comparison };
 }
@@ -96,24 +99,24 @@ const renderDefaultRunView = (props: RunViewProps): VNode => <RunView {...props}
 export function SimulationPlayer(props: CustomPlayerProps): VNode {
   const {
     id,
-    scenario: text,
+    scenario: packedScenario,
     detail = 'parts',
-    run = renderDefaultRunView,
-    below,
+    renderRun = renderDefaultRunView,
+    renderBelow,
     announcementFor,
   } = props;
-  const { ready, simulation, commands, comparison } = useSimulation(id, text);
+  const { ready, simulation, commands, comparison } = useSimulation(id, packedScenario);
   const root = useFocusRecovery();
   const { scenario } = simulation.plan;
   const view = useStore(simulation.$view);
   const playing = useStore(simulation.$playing);
-  const compared = useStore(comparison.$view);
-  const isCompared = compared !== null;
+  const comparisonView = useStore(comparison.$view);
+  const isComparing = comparisonView !== null;
   // The comparison view is shorter than the single-run view, so after a switch it could end up
   // above the viewport.
   useEffect(() => {
-    if (isCompared && root.current) scrollToPlayer(root.current);
-  }, [isCompared, root]);
+    if (isComparing && root.current) scrollToPlayer(root.current);
+  }, [isComparing, root]);
   return (
     <section
       ref={root}
@@ -128,10 +131,10 @@ export function SimulationPlayer(props: CustomPlayerProps): VNode {
       data-playing={String(playing)}
       data-ready={String(ready)}
     >
-      {compared ? (
-        <RunComparison comparison={comparison} view={compared} />
+      {comparisonView ? (
+        <RunComparison comparison={comparison} view={comparisonView} />
       ) : (
-        run({
+        renderRun({
           simulation,
           comparison,
           commands,
@@ -142,10 +145,10 @@ export function SimulationPlayer(props: CustomPlayerProps): VNode {
           linkName: props.linkName ?? (id === scenario.id ? 'run' : id),
         })
       )}
-      {below?.(simulation, commands)}
+      {renderBelow?.(simulation, commands)}
       <EventAnnouncer
         view={view}
-        overrideText={compared?.difference.headline ?? announcementFor?.(view) ?? ''}
+        overrideText={comparisonView?.difference.headline ?? announcementFor?.(view) ?? ''}
       />
     </section>
   );

@@ -3,25 +3,25 @@ import type { VNode } from 'preact';
 import { PLAYBACK_SPEEDS } from '#stores';
 import type { PlaybackSpeed, SimulationStore } from '#stores';
 
-function speedLabel(pace: PlaybackSpeed): string {
-  return pace === 'reading' ? 'Auto' : `${pace}×`;
+function speedLabel(speed: PlaybackSpeed): string {
+  return speed === 'reading' ? 'Auto' : `${speed}×`;
 }
 
 export function SpeedSelect({ simulation }: { readonly simulation: SimulationStore }): VNode {
-  const pace = useStore(simulation.$pace);
+  const speed = useStore(simulation.$speed);
   return (
     <label class="pace">
       <span>Speed</span>
       <select
         class="button"
         aria-label="Playback speed"
-        value={pace}
+        value={speed}
         onChange={({ currentTarget: { value } }) =>
-          simulation.setPace(PLAYBACK_SPEEDS.find((one) => String(one) === value) ?? 'reading')
+          simulation.setSpeed(PLAYBACK_SPEEDS.find((one) => String(one) === value) ?? 'reading')
         }
       >
         {PLAYBACK_SPEEDS.map((one) => (
-          <option key={one} value={one} selected={one === pace}>
+          <option key={one} value={one} selected={one === speed}>
             {speedLabel(one)}
           </option>
         ))}

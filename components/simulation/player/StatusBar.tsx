@@ -6,7 +6,7 @@ import type { StorageGroupCopyView, Frame } from '#presentation';
 import type { SimulationView } from '#stores';
 import { StateIcon } from '../diagram/StateIcon.tsx';
 import { memo } from '../diagram/memo.ts';
-import { ReplicaStatus as ReplicasStatus } from './ReplicaStatus.tsx';
+import { ReplicaStatus } from './ReplicaStatus.tsx';
 import { SERVICE_STATUS_LABELS } from './service-status-labels.ts';
 import { VoteRow } from './VoteRow.tsx';
 
@@ -21,15 +21,15 @@ interface Downtime {
 }
 
 /** Returns the total downtime up to the playback position, rounded to whole seconds. */
-export function downtimeSoFar({ recording, cursor }: SimulationView): Downtime {
-  const outages = findOutages(recording.chronicle.service).filter(({ from }) => from <= cursor);
+export function downtimeSoFar({ narratedRun, cursor }: SimulationView): Downtime {
+  const outages = findOutages(narratedRun.chronicle.service).filter(({ from }) => from <= cursor);
   const total = outages.reduce((sum, { from, to }) => sum + Math.min(to, cursor) - from, 0);
   return { outage: Math.round(total / 1_000) * 1_000, isTotal: outages.length > 1 };
 }
 
 /** Shows the proportion of connected users as a row of twelve squares. */
 function UserSquares({ connected, count }: Frame['clients']): VNode {
-  const whole = Math.floor((connected / count) * SQUARE_COUNT);
+  const filledSquares = Math.floor((connected / count) * SQUARE_COUNT);
   return (
     <svg class="users" width={SQUARE_COUNT * SQUARE_SPACING} height="16" aria-hidden="true">
       {Array.from({ length: SQUARE_COUNT }, (_, index) => (
@@ -40,7 +40,7 @@ function UserSquares({ connected, count }: Frame['clients']): VNode {
           width="12"
           height="12"
           rx="3"
-          data-connected={index < whole}
+          data-connected={index < filledSquares}
         />
       ))}
     </svg>
@@ -114,10 +114,10 @@ export const StatusBar = memo(
     outage,
     isTotal = false,
     needsManualRecovery,
-    renderUsers: People = UserSquares,
+    renderUsers: Users = UserSquares,
   }: StatusBarProps): VNode => {
     if (frame.replicas)
-      return <ReplicasStatus frame={frame} needsManualRecovery={needsManualRecovery} />;
+      return <ReplicaStatus frame={frame} needsManualRecovery={needsManualRecovery} />;
     const { service, clients, databases } = frame;
     const isUnavailable = service === 'down' || service === 'coming-back';
     const isSplit = frame.isSplit && !isUnavailable;
@@ -139,7 +139,7 @@ export const StatusBar = memo(
         {frame.copy ? (
           <PassiveCopyStatus {...frame} copy={frame.copy} />
         ) : (
-          clients.count > 0 && <People {...clients} />
+          clients.count > 0 && <Users {...clients} />
         )}
         {frame.votes && <VoteRow votes={frame.votes} />}
         {hasOutage && (

@@ -46,8 +46,8 @@ function outageEnd({ chronicle: { service }, isEndless }: NarratedRun): Instant 
 }
 
 /** Formats an axis label. Runs that last hours use durations, such as `0 s` and `6 h`. */
-function formatTick(at: Instant, { from, to }: TimelineScale, isWaiting: boolean): string {
-  const isLong = !isWaiting && to - from >= HOUR_MS;
+function formatTick(at: Instant, { from, to }: TimelineScale, isLongWait: boolean): string {
+  const isLong = !isLongWait && to - from >= HOUR_MS;
   const days = (at - from) / DAY_MS;
   // At the start of a day, omitting the time leaves room for the next label.
   if (days >= 1) return Number.isInteger(days) ? `Day ${days + 1}` : describeElapsedTime(at, from);
@@ -64,7 +64,7 @@ interface DrawnRun {
 
 /** Returns the current run as it would be with the original parameters, if the reader changed any. */
 function useOriginalRun({ simulation: { plan }, view, detail }: TimelineProps): DrawnRun | null {
-  const { execution, firstActionAt } = view.recording;
+  const { execution, firstActionAt } = view.narratedRun;
   return useMemo(() => {
     if (execution.run.plan === plan || firstActionAt === null) return null;
     const run = narrateRun({ plan, actions: execution.run.actions });
@@ -75,16 +75,16 @@ function useOriginalRun({ simulation: { plan }, view, detail }: TimelineProps): 
 /** Returns the time scale and its labels. Both runs fit on it if there are two. */
 function axisOf(current: DrawnRun, original: DrawnRun | null, from: Instant) {
   const { isEndless, end, execution } = current.run;
-  const isWaiting = isEndless && end > execution.steadyAt + LONG_WAIT_MS;
+  const isLongWait = isEndless && end > execution.steadyAt + LONG_WAIT_MS;
   const runs = original ? [current, original] : [current];
-  const scale = isWaiting
+  const scale = isLongWait
     ? longOutageTimeScaleOf(from, execution.steadyAt, end)
     : scaleZoomedToOutage(
         from,
         Math.max(...runs.map(({ run }) => outageEnd(run))),
         Math.max(...runs.map(({ run, steps }) => timelineEndOf(run, steps, from))),
       );
-  return { scale, labelOf: (at: Instant) => formatTick(at, scale, isWaiting) };
+  return { scale, labelOf: (at: Instant) => formatTick(at, scale, isLongWait) };
 }
 
 /** Splits an idle step wherever the service state changes, so that an outage is never drawn green. */
@@ -129,7 +129,7 @@ interface TimelineProps {
   readonly simulation: SimulationStore;
   readonly view: SimulationView;
   readonly steps: readonly TimelineStep[];
-  readonly step: string;
+  readonly stepLabel: string;
   readonly detail: DetailLevel;
   readonly guess: QuizAnswer | null;
   readonly ready: boolean;
@@ -137,11 +137,11 @@ interface TimelineProps {
 
 /** Draws the failover phases of a run on a timeline, with a slider for seeking. */
 export function Timeline(props: TimelineProps): VNode {
-  const { simulation, view, steps, step, guess, ready } = props;
-  const { recording, cursor, seenUntil } = view;
-  const { firstActionAt, end } = recording;
+  const { simulation, view, steps, stepLabel, guess, ready } = props;
+  const { narratedRun, cursor, seenUntil } = view;
+  const { firstActionAt, end } = narratedRun;
   const from = firstActionAt ?? cursor;
-  const current = { run: recording, steps };
+  const current = { run: narratedRun, steps };
   const original = useOriginalRun(props);
   const { scale, labelOf } = axisOf(current, original, from);
   const pin = guess ?? (original && originalRunPin(original));
@@ -149,15 +149,15 @@ export function Timeline(props: TimelineProps): VNode {
   const ticks = (pin ? axisTicksNotCoveredByPin(pin, scale) : scale.ticks).filter(
     (at) => !guess?.isPending || at <= seenUntil,
   );
-  const { storageGroups, scenario } = recording.plan;
+  const { storageGroups, scenario } = narratedRun.plan;
   // Two-server diagrams already show the replication lag, so they need no copy queue chart.
-  const isCopied = storageGroups.length > 0 && scenario.nodes.length === 1;
-  const since = Math.round((cursor - from) / 1_000) * 1_000;
+  const hasLocalCopy = storageGroups.length > 0 && scenario.nodes.length === 1;
+  const elapsedMs = Math.round((cursor - from) / 1_000) * 1_000;
   return (
     <div
       class="time-line"
       data-empty={firstActionAt === null || undefined}
-      data-queues={isCopied || undefined}
+      data-queues={hasLocalCopy || undefined}
     >
       <FillPatterns />
       <svg class="track" aria-hidden="true">
@@ -170,7 +170,7 @@ export function Timeline(props: TimelineProps): VNode {
       )}
       {scenario.witness && !view.frame.databases && (
         <WitnessLockTimeline
-          recording={recording}
+          narratedRun={narratedRun}
           scale={scale}
           until={firstActionAt === null ? from : seenUntil}
         />
@@ -183,7 +183,7 @@ export function Timeline(props: TimelineProps): VNode {
           </text>
         ))}
       </svg>
-      {isCopied && <CopyQueueChart recording={recording} scale={scale} until={seenUntil} />}
+      {hasLocalCopy && <CopyQueueChart narratedRun={narratedRun} scale={scale} until={seenUntil} />}
       {firstActionAt !== null && (
         <svg class="knob" aria-hidden="true">
           <circle cx={`${scale.toPercent(cursor)}%`} cy="50%" r="9" />
@@ -198,7 +198,7 @@ export function Timeline(props: TimelineProps): VNode {
         step={ARROW_KEY_STEP}
         value={scale.toPercent(cursor)}
         disabled={!ready || firstActionAt === null}
-        aria-valuetext={`${formatElapsedClockTime(since, 0)}, ${step}`}
+        aria-valuetext={`${formatElapsedClockTime(elapsedMs, 0)}, ${stepLabel}`}
         onInput={({ currentTarget: { value } }) =>
           simulation.seek(Number(value) < 100 ? scale.at(Number(value)) : end)
         }

@@ -11,7 +11,7 @@ const AXIS_LABEL_PERCENT = 5;
 
 export type TimelinePinData = Pick<QuizAnswer, 'label' | 'at'>;
 
-const placeOf = ({ at }: TimelinePinData, scale: TimelineScale): number =>
+const pinPercentOf = ({ at }: TimelinePinData, scale: TimelineScale): number =>
   at === null ? 100 : scale.toPercent(at);
 
 function shortLabelOf({ label }: TimelinePinData): string {
@@ -25,7 +25,7 @@ export function axisTicksNotCoveredByPin(
   scale: TimelineScale,
 ): TimelineScale['ticks'] {
   const width = (shortLabelOf(pin).length + 3) * CHARACTER_PERCENT;
-  const left = placeOf(pin, scale) * (1 - width / 100);
+  const left = pinPercentOf(pin, scale) * (1 - width / 100);
   return scale.ticks.filter(
     (at) => Math.abs(scale.toPercent(at) - left - width / 2) > width / 2 + AXIS_LABEL_PERCENT,
   );
@@ -39,16 +39,16 @@ interface TimelinePinProps {
 /** Shows a label on the time axis. It has a marker only if its time is within the timeline. */
 export function TimelinePin({ pin, scale }: TimelinePinProps): VNode {
   const { at } = pin;
-  const isBeyond = at !== null && at > scale.to;
+  const isPastEnd = at !== null && at > scale.to;
   return (
     <p
       class="timeline-pin"
-      data-marked={at !== null && !isBeyond}
-      style={{ '--at': `${placeOf(pin, scale)}%` }}
+      data-marked={at !== null && !isPastEnd}
+      style={{ '--at': `${pinPercentOf(pin, scale)}%` }}
     >
       <span>
         {shortLabelOf(pin)}
-        {isBeyond && ' →'}
+        {isPastEnd && ' →'}
       </span>
     </p>
   );

@@ -6,15 +6,19 @@ import type { NarratedRun } from '#presentation';
 import type { TimelineScale } from './timeline-scale.ts';
 import { LabelledInterval } from './TimelineSegment.tsx';
 
-interface WitnessLineProps {
-  readonly recording: NarratedRun;
+interface WitnessLockTimelineProps {
+  readonly narratedRun: NarratedRun;
   readonly scale: TimelineScale;
   readonly until: Instant;
 }
 
 /** Shows, along the timeline, which node requested or held the lock on the file share witness. */
-export function WitnessLockTimeline({ recording, scale, until }: WitnessLineProps): VNode {
-  const intervals = useMemo(() => witnessIntervalsOf(recording.execution), [recording]);
+export function WitnessLockTimeline({
+  narratedRun,
+  scale,
+  until,
+}: WitnessLockTimelineProps): VNode {
+  const intervals = useMemo(() => witnessIntervalsOf(narratedRun.execution), [narratedRun]);
   return (
     <svg class="witness-line" aria-hidden="true">
       {intervals.map(({ word, tone, from }, index) => {

@@ -7,7 +7,7 @@ export function prefersReducedMotion(): boolean {
 /** The commands that a reader can issue from the text, the diagram or the action list. */
 export type PlayerCommands = Pick<
   SimulationStore,
-  'act' | 'addTry' | 'playScriptedRun' | 'changeParameter'
+  'act' | 'addScriptedRun' | 'playScriptedRun' | 'changeParameter'
 >;
 
 /** Starts playback after an accepted action. With reduced motion, it advances one step instead. */
@@ -24,8 +24,8 @@ export function createPlayerCommands(simulation: SimulationStore): PlayerCommand
       simulation.act(action);
       continuePlayback(simulation);
     },
-    addTry(id) {
-      simulation.addTry(id);
+    addScriptedRun(id) {
+      simulation.addScriptedRun(id);
       continuePlayback(simulation);
     },
     playScriptedRun(id) {

@@ -7,16 +7,16 @@ export function firstUserActionOf({ $view }: SimulationStore): string {
   return actions[0] && !isTold ? formatAction(actions[0].action) : '';
 }
 
-/** True if the current run consists of exactly the actions of the given scripted run. */
+/** True if the current run has the scripted run's actions in the same order. Times are ignored. */
 export function matchesScriptedRun({ plan, $view }: SimulationStore, id: string): boolean {
-  const wanted = plan.scenario.tries.find((one) => one.id === id);
-  const { actions } = $view.get().recording.execution.run;
-  const expectedActions = wanted?.do.map((text) =>
+  const scriptedRun = plan.scenario.tries.find((one) => one.id === id);
+  const { actions } = $view.get().narratedRun.execution.run;
+  const expectedActions = scriptedRun?.do.map((text) =>
     formatAction(parseTimedAction(plan, text).action),
   );
   return expectedActions?.join() === actions.map(({ action }) => formatAction(action)).join();
 }
 
 export function hasChangedParameters({ plan, $view }: SimulationStore): boolean {
-  return $view.get().recording.plan !== plan;
+  return $view.get().narratedRun.plan !== plan;
 }

@@ -8,9 +8,9 @@ export interface EventCounts {
   /** The number of events up to the playback position. */
   readonly occurred: number;
   /** The number of events that the reader has seen. Rewinding does not reduce it. */
-  readonly reached: number;
+  readonly seen: number;
   /** The number of events that the reader has seen, excluding minor events. */
-  readonly listed: number;
+  readonly seenWithoutMinor: number;
 }
 
 /** Returns the first `count` events of a run, leaving out the minor ones. */
@@ -22,14 +22,17 @@ export function withoutMinorEvents(
 }
 
 /** Counts the events that the reader has seen in the current run. */
-export function useEventCounts({ recording, cursor }: SimulationView): EventCounts {
-  const { execution } = recording;
-  const next = execution.occurrences.findIndex(({ at }) => at > cursor);
-  const occurred = next < 0 ? execution.occurrences.length : next;
+export function useEventCounts({ narratedRun, cursor }: SimulationView): EventCounts {
+  const { execution } = narratedRun;
+  const nextIndex = execution.occurrences.findIndex(({ at }) => at > cursor);
+  const occurred = nextIndex < 0 ? execution.occurrences.length : nextIndex;
   const furthest = useRef({ execution, reached: 0 });
-  const before = furthest.current.execution === execution ? furthest.current.reached : 0;
-  const reached = Math.max(before, occurred);
-  furthest.current = { execution, reached };
-  const listed = useMemo(() => withoutMinorEvents(recording, reached).length, [recording, reached]);
-  return { occurred, reached, listed };
+  const previouslySeen = furthest.current.execution === execution ? furthest.current.reached : 0;
+  const seen = Math.max(previouslySeen, occurred);
+  furthest.current = { execution, reached: seen };
+  const seenWithoutMinor = useMemo(
+    () => withoutMinorEvents(narratedRun, seen).length,
+    [narratedRun, seen],
+  );
+  return { occurred, seen, seenWithoutMinor };
 }

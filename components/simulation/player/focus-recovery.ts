@@ -6,12 +6,12 @@ export function useFocusRecovery(): RefObject<HTMLElement> {
   const root = useRef<HTMLElement>(null);
   const lastClicked = useRef<Element | null>(null);
   useEffect(() => {
-    const note = ({ target }: Event): void => {
+    const rememberClick = ({ target }: Event): void => {
       lastClicked.current = target as Element;
     };
     const { current } = root;
-    current?.addEventListener('click', note, { capture: true });
-    return () => current?.removeEventListener('click', note, { capture: true });
+    current?.addEventListener('click', rememberClick, { capture: true });
+    return () => current?.removeEventListener('click', rememberClick, { capture: true });
   }, []);
   useEffect(() => {
     const wasRemoved = lastClicked.current?.isConnected === false;

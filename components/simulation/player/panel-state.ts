@@ -25,27 +25,27 @@ export function useSelectedPart(
   simulation: SimulationStore,
   commands: PlayerCommands,
 ): SelectedPart {
-  const [{ id, at }, setChosen] = useState({ id: '', at: 0 });
-  const choosePart = useCallback(
-    (chosen: string) => setChosen({ id: chosen, at: simulation.$view.get().cursor }),
+  const [{ id, at }, setSelection] = useState({ id: '', at: 0 });
+  const setSelectedPart = useCallback(
+    (partId: string) => setSelection({ id: partId, at: simulation.$view.get().cursor }),
     [simulation],
   );
   const part = at === simulation.$view.get().cursor ? id : '';
   const choose = useCallback(
-    (chosen: string) => {
+    (partId: string) => {
       simulation.pause();
-      choosePart(chosen);
+      setSelectedPart(partId);
     },
-    [simulation, choosePart],
+    [simulation, setSelectedPart],
   );
   const act = useCallback<PlayerCommands['act']>(
     (action) => {
-      choosePart('');
+      setSelectedPart('');
       commands.act(action);
     },
-    [commands, choosePart],
+    [commands, setSelectedPart],
   );
-  return { part, choose, act, close: () => choosePart('') };
+  return { part, choose, act, close: () => setSelectedPart('') };
 }
 
 /**
@@ -79,11 +79,12 @@ export function useCloseOnEscape(marker: RefObject<HTMLElement>, close: () => vo
     const player = marker.current?.closest<HTMLElement>('.simulation');
     const onKeyDown = ({ key, target }: KeyboardEvent): void => {
       if (key !== 'Escape') return;
-      const opened = (target as Element).closest('.log, .panel, .part-menu');
-      const opener = opened?.matches('.part-menu')
+      const openPanel = (target as Element).closest('.log, .panel, .part-menu');
+      const openerSelector = openPanel?.matches('.part-menu')
         ? '.diagram-area'
         : '[data-opens][aria-expanded="true"]';
-      if (opened) player?.querySelector<HTMLElement>(opener)?.focus({ preventScroll: true });
+      if (openPanel)
+        player?.querySelector<HTMLElement>(openerSelector)?.focus({ preventScroll: true });
       latestClose.current();
     };
     player?.addEventListener('keydown', onKeyDown);

@@ -4,8 +4,8 @@ import { continuePlayback, prefersReducedMotion } from './commands.ts';
 import type { PlayerCommands } from './commands.ts';
 
 /**
- * Returns the three playback buttons: previous step, play or pause, and next step. Each keeps its
- * job throughout a run. `openActions` is called if there is no scripted run to start.
+ * Returns the three playback buttons: previous step, play or pause, and next step. Their roles do
+ * not change during a run. `openActions` is called if there is no scripted run to start.
  */
 export function playbackButtonsFor(
   simulation: SimulationStore,
@@ -13,25 +13,25 @@ export function playbackButtonsFor(
   openActions?: () => void,
 ): Readonly<Record<'back' | 'middle' | 'right', PlaybackButton>> {
   const { plan, $view, $playing } = simulation;
-  const { cursor, recording } = $view.get();
-  const { firstActionAt, end } = recording;
-  const isAtRest = firstActionAt === null && !$playing.get();
+  const { cursor, narratedRun } = $view.get();
+  const { firstActionAt, end } = narratedRun;
+  const isNotStarted = firstActionAt === null && !$playing.get();
   const isAtEnd = firstActionAt !== null && cursor >= end;
-  const begin = (): void => {
+  const startFirstRun = (): void => {
     const [first] = plan.scenario.tries;
     if (first) commands.playScriptedRun(first.id);
     else openActions?.();
   };
   const play = (): void => {
     // If the scenario has log shipping, Play shows it running instead of starting a scripted run.
-    if (isAtRest) return plan.storageGroups.length > 0 ? simulation.play() : begin();
+    if (isNotStarted) return plan.storageGroups.length > 0 ? simulation.play() : startFirstRun();
     // Seeking also clears the message about a refused action, which would prevent playback.
     simulation.seek(isAtEnd ? firstActionAt : cursor);
     continuePlayback(simulation);
   };
   const step = (): void => {
-    if (!isAtRest) return simulation.nextStep(prefersReducedMotion());
-    begin();
+    if (!isNotStarted) return simulation.nextStep(prefersReducedMotion());
+    startFirstRun();
     simulation.pause();
   };
   return {

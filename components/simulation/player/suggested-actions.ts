@@ -46,8 +46,8 @@ function recoveryButton({ action, label }: ActionButton, { act }: PlayerCommands
 
 /** Returns the button that skips ahead in an unresolved outage, until a week has passed. */
 function waitButton({ $view, waitLonger }: SimulationStore): PlaybackButton | null {
-  const { cursor, recording } = $view.get();
-  const waited = cursor - (recording.firstActionAt ?? cursor);
+  const { cursor, narratedRun } = $view.get();
+  const waited = cursor - (narratedRun.firstActionAt ?? cursor);
   if (waited >= 7 * DAY_MS) return null;
   return { label: waited < DAY_MS ? 'Wait a day' : 'Wait a week', onClick: waitLonger };
 }
@@ -55,8 +55,8 @@ function waitButton({ $view, waitLonger }: SimulationStore): PlaybackButton | nu
 /** Returns the actions that apply at the playback position, the most important one first. */
 function actionsAtPlaybackPosition(context: SuggestionContext): readonly (PlaybackButton | null)[] {
   const { simulation, commands, comparison, suggestedAction } = context;
-  const { cursor, frame, recording } = simulation.$view.get();
-  const { execution, firstActionAt, isEndless, end } = recording;
+  const { cursor, frame, narratedRun } = simulation.$view.get();
+  const { execution, firstActionAt, isEndless, end } = narratedRun;
   const event = frame.moment?.asks && execution.occurrences[frame.moment.id];
   if (event && event.kind === 'purge-noticed')
     return [
@@ -82,7 +82,7 @@ export function suggestedActionsFor(context: SuggestionContext): readonly Playba
   const { simulation } = context;
   const undo = (): void => {
     simulation.restoreParameters();
-    if (simulation.$view.get().recording.firstActionAt !== null) continuePlayback(simulation);
+    if (simulation.$view.get().narratedRun.firstActionAt !== null) continuePlayback(simulation);
   };
   return [
     hasChangedParameters(simulation) ? { label: 'Undo change', onClick: undo } : null,

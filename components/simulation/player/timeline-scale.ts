@@ -18,14 +18,14 @@ export interface TimelineScale {
   /** Converts an instant to a percentage of the width, rounded to two decimal places. */
   readonly toPercent: (at: Instant) => number;
   /** Converts a percentage of the width to an instant. */
-  readonly at: (place: number) => Instant;
+  readonly at: (percent: number) => Instant;
   /** The instants that are labelled on the axis. */
   readonly ticks: readonly Instant[];
 }
 
-const rounded = (fraction: number): number => Math.round(fraction * 100) / 100;
-const clamp = (number: number, from: number, to: number): number =>
-  Math.min(Math.max(number, from), to);
+const roundToHundredths = (value: number): number => Math.round(value * 100) / 100;
+const clamp = (value: number, min: number, max: number): number =>
+  Math.min(Math.max(value, min), max);
 
 /** An instant and its position as a percentage of the width. */
 type Stop = readonly [at: Instant, place: number];
@@ -38,23 +38,23 @@ function piecewiseScale(
   const [[from]] = stops;
   const [to] = stops.at(-1) ?? stops[0];
   /** Interpolates from instant to position (side 0) or from position to instant (side 1). */
-  const interpolate = (number: number, side: 0 | 1): number => {
+  const interpolate = (value: number, side: 0 | 1): number => {
     const next = Math.max(
       1,
-      stops.findIndex((stop) => stop[side] >= number),
+      stops.findIndex((stop) => stop[side] >= value),
     );
     const [start, end] = [stops[next - 1] ?? stops[0], stops[next] ?? stops[0]];
     const span = end[side] - start[side];
-    const fraction = span > 0 ? (number - start[side]) / span : 0;
-    const other = side === 0 ? 1 : 0;
-    return start[other] + fraction * (end[other] - start[other]);
+    const fraction = span > 0 ? (value - start[side]) / span : 0;
+    const otherSide = side === 0 ? 1 : 0;
+    return start[otherSide] + fraction * (end[otherSide] - start[otherSide]);
   };
   return {
     from,
     to,
     ticks,
-    toPercent: (at) => rounded(interpolate(clamp(at, from, to), 0)),
-    at: (place) => Math.round(interpolate(clamp(place, 0, 100), 1)),
+    toPercent: (at) => roundToHundredths(interpolate(clamp(at, from, to), 0)),
+    at: (percent) => Math.round(interpolate(clamp(percent, 0, 100), 1)),
   };
 }
 
@@ -81,19 +81,26 @@ export function linearScaleOf(from: Instant, to: Instant): TimelineScale {
 const MIN_OUTAGE_PERCENT = 75;
 
 /** Returns a time scale that stretches a short outage to fill most of the timeline. */
-export function scaleZoomedToOutage(from: Instant, back: Instant, to: Instant): TimelineScale {
-  if (back <= from || (back - from) / (to - from) >= MIN_OUTAGE_PERCENT / 100)
+export function scaleZoomedToOutage(
+  from: Instant,
+  restoredAt: Instant,
+  to: Instant,
+): TimelineScale {
+  if (restoredAt <= from || (restoredAt - from) / (to - from) >= MIN_OUTAGE_PERCENT / 100)
     return linearScaleOf(from, to);
-  const later = TICK_INTERVALS.findLast(
-    (step) => back < from + step && from + step < to - (to - back) / 4,
+  const laterTickOffset = TICK_INTERVALS.findLast(
+    (step) => restoredAt < from + step && from + step < to - (to - restoredAt) / 4,
   );
   return piecewiseScale(
     [
       [from, 0],
-      [back, MIN_OUTAGE_PERCENT],
+      [restoredAt, MIN_OUTAGE_PERCENT],
       [to, 100],
     ],
-    [...ticksOf(from, back), ...(later === undefined ? [] : [from + later])],
+    [
+      ...ticksOf(from, restoredAt),
+      ...(laterTickOffset === undefined ? [] : [from + laterTickOffset]),
+    ],
   );
 }
 
@@ -103,13 +110,13 @@ const TRAILING_GAP = 1 / 3;
 /** Returns a time scale for very long outages, with 1 minute, 1 hour and 1 day evenly spaced. */
 export function longOutageTimeScaleOf(
   from: Instant,
-  happened: Instant,
+  steadyAt: Instant,
   to: Instant,
 ): TimelineScale {
-  const later = LONG_WAIT_TICKS.map((time) => from + time).filter((at) => at > happened);
-  const ticks = [...new Set([from, happened, ...later])].filter((at) => at <= to);
+  const laterTicks = LONG_WAIT_TICKS.map((time) => from + time).filter((at) => at > steadyAt);
+  const ticks = [...new Set([from, steadyAt, ...laterTicks])].filter((at) => at <= to);
   // Leave some space on the right to show that the outage continues.
-  const width = 100 / (ticks.length - 1 + TRAILING_GAP);
-  const stops = ticks.map((at, index): Stop => [at, index * width]);
+  const tickSpacing = 100 / (ticks.length - 1 + TRAILING_GAP);
+  const stops = ticks.map((at, index): Stop => [at, index * tickSpacing]);
   return piecewiseScale([stops[0] ?? [from, 0], ...stops.slice(1), [to, 100]], ticks);
 }

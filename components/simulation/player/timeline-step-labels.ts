@@ -28,8 +28,8 @@ export const TIMELINE_STEP_LABELS: Readonly<
 };
 
 /** Returns the name of a step. An idle step counts as waiting only while the service is impaired. */
-export function stepName(key: TimelineStepKind, service: ServiceStatus | undefined): string {
-  return key === 'idle' && service === 'online' ? 'Service online' : TIMELINE_STEP_LABELS[key][0];
+export function stepName(kind: TimelineStepKind, service: ServiceStatus | undefined): string {
+  return kind === 'idle' && service === 'online' ? 'Service online' : TIMELINE_STEP_LABELS[kind][0];
 }
 
 /** `isUnfinished` is true if the step is still in progress at the end of the run. */

@@ -18,10 +18,10 @@ export function changedDefaultRunWarnings(
 ): Problem[] {
   if (!scenario || !question || run) return [];
   const name = scenario.value;
-  const former = PREVIOUS_DEFAULT_RUN_BY_SCENARIO.get(name);
-  const current = plans.get(name)?.scenario.tries[0]?.id;
+  const previousRunId = PREVIOUS_DEFAULT_RUN_BY_SCENARIO.get(name);
+  const currentRunId = plans.get(name)?.scenario.tries[0]?.id;
   const isOverridden = builtInScenarioName(name, ids) !== name;
-  if (former === undefined || current === undefined || isOverridden) return [];
-  const message = `the default run of ${name} is "${current}", but in an earlier release it was "${former}"; add run="${former}" or run="${current}" to specify which run this question is about`;
+  if (previousRunId === undefined || currentRunId === undefined || isOverridden) return [];
+  const message = `the default run of ${name} is "${currentRunId}", but in an earlier release it was "${previousRunId}"; add run="${previousRunId}" or run="${currentRunId}" to specify which run this question is about`;
   return [{ ...question.location, message, isWarning: true }];
 }

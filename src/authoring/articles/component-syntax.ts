@@ -46,17 +46,17 @@ function explainTagEnd(
 
 /** Finds the first syntax mistake in the MDX component tag at the start of `text`, if any. */
 export function findTagSyntaxError(text: string): TagSyntaxError | undefined {
-  const written = /^<(\w+)/.exec(text)?.[1];
-  const component = MDX_COMPONENT_NAMES.find((name) => name === written);
+  const tagName = /^<(\w+)/.exec(text)?.[1];
+  const component = MDX_COMPONENT_NAMES.find((name) => name === tagName);
   if (!component) return undefined;
   let offset = component.length + 1;
   for (;;) {
-    const [start, space = '', name = ''] = ATTRIBUTE_NAME.exec(text.slice(offset)) ?? [];
-    if (start === undefined) break;
-    const rest = text.slice(offset + start.length);
+    const [attributePrefix, space = '', name = ''] = ATTRIBUTE_NAME.exec(text.slice(offset)) ?? [];
+    if (attributePrefix === undefined) break;
+    const rest = text.slice(offset + attributePrefix.length);
     const message = explainQuotes(name, rest);
     if (message !== undefined) return { offset: offset + space.length, message };
-    offset += start.length + (ATTRIBUTE_VALUE.exec(rest)?.[0].length ?? 0);
+    offset += attributePrefix.length + (ATTRIBUTE_VALUE.exec(rest)?.[0].length ?? 0);
   }
   const message = explainTagEnd(component, MDX_COMPONENTS[component], text.slice(offset));
   return message === undefined ? undefined : { offset, message };

@@ -21,7 +21,7 @@ import { validateYaml } from '../yaml/validate.ts';
 import type { ValidatedYaml } from '../yaml/validate.ts';
 import { MOVED_ANCHORS_SCHEMA } from './moved-anchors.ts';
 
-const names = nonEmptyListSchema('authors', nonEmptyTextSchema);
+const authorListSchema = nonEmptyListSchema('authors', nonEmptyTextSchema);
 
 /** The schema of an article's front matter, with a description of each key for authors. */
 const ARTICLE_SCHEMA = strictMappingSchema('an article', {
@@ -35,7 +35,7 @@ const ARTICLE_SCHEMA = strictMappingSchema('an article', {
     'A short question that the article answers. It appears below the title on the home page',
   ],
   author: [
-    optional(v.lazy((input) => (Array.isArray(input) ? names : nonEmptyTextSchema))),
+    optional(v.lazy((input) => (Array.isArray(input) ? authorListSchema : nonEmptyTextSchema))),
     'The name of the author, or a list of names. Defaults to the site author',
   ],
   date: [

@@ -7,7 +7,7 @@ interface Tag {
   readonly name: string;
   /** The tag name in its original case. */
   readonly writtenName: string;
-  readonly isEnd: boolean;
+  readonly isClosing: boolean;
   readonly attributes: ReadonlyMap<string, string>;
   readonly position: MdxNode['position'];
 }
@@ -30,16 +30,16 @@ function parseHtmlTags({ value = '', position }: MdxNode): Tag[] {
   const { line = 1, column = 1 } = position?.start ?? {};
   const text = value.replace(/<!--[\s\S]*?(?:-->|$)/g, (comment) => comment.replace(/[^\n]/g, ' '));
   return [...text.matchAll(TAG)].map(({ index, 1: slash, 2: name = '', 3: rest = '' }) => {
-    const before = text.slice(0, index).split('\n');
-    const within = (before.at(-1) ?? '').length;
+    const linesBefore = text.slice(0, index).split('\n');
+    const offsetInLine = (linesBefore.at(-1) ?? '').length;
     const start = {
-      line: line + before.length - 1,
-      column: before.length === 1 ? column + within : within + 1,
+      line: line + linesBefore.length - 1,
+      column: linesBefore.length === 1 ? column + offsetInLine : offsetInLine + 1,
     };
     return {
       name: name.toLowerCase(),
       writtenName: name,
-      isEnd: slash !== '',
+      isClosing: slash !== '',
       attributes: parseHtmlAttributes(rest),
       position: { start },
     };
@@ -48,21 +48,21 @@ function parseHtmlTags({ value = '', position }: MdxNode): Tag[] {
 
 /** Returns the opening tags of a node, which can be raw HTML or an MDX element. */
 export function findOpeningTags(node: MdxNode): Tag[] {
-  if (node.type === 'html') return parseHtmlTags(node).filter(({ isEnd }) => !isEnd);
+  if (node.type === 'html') return parseHtmlTags(node).filter(({ isClosing }) => !isClosing);
   if (!isJsxElement(node)) return [];
   const attributes = (node.attributes ?? []).map(
     ({ name = '', value }) => [name, typeof value === 'string' ? value : ''] as const,
   );
   const name = node.name ?? '';
   const { position } = node;
-  return [{ name, writtenName: name, isEnd: false, attributes: new Map(attributes), position }];
+  return [{ name, writtenName: name, isClosing: false, attributes: new Map(attributes), position }];
 }
 
 /** Returns the first opening tag with this name that is never closed. */
 export function findUnclosedTag(tree: MdxNode, name: string): Tag | undefined {
-  const texts = [...walk(tree)].filter(({ type }) => type === 'html');
-  const tags = texts.flatMap(parseHtmlTags).filter((tag) => tag.name === name);
-  return tags.slice(tags.findLastIndex(({ isEnd }) => isEnd) + 1)[0];
+  const htmlNodes = [...walk(tree)].filter(({ type }) => type === 'html');
+  const tags = htmlNodes.flatMap(parseHtmlTags).filter((tag) => tag.name === name);
+  return tags.slice(tags.findLastIndex(({ isClosing }) => isClosing) + 1)[0];
 }
 
 /** Returns the anchors that the author defined in HTML, such as `<span id="…">`. */

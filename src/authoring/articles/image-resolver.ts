@@ -17,33 +17,33 @@ const EDITOR_ATTRIBUTE = /\s[\w:-]+=(?:"[^"]{200,}"|'[^']{200,}')/g;
  * with a long comment.
  */
 export function shortenSvgHeader(svg: string): string {
-  const found = SVG_TAG.exec(svg);
-  if (!found || SVG_TAG.test(svg.slice(0, 1000)) || /<!ENTITY/.test(svg.slice(0, found.index)))
+  const match = SVG_TAG.exec(svg);
+  if (!match || SVG_TAG.test(svg.slice(0, 1000)) || /<!ENTITY/.test(svg.slice(0, match.index)))
     return svg;
-  return found[0].replace(EDITOR_ATTRIBUTE, '') + svg.slice(found.index + found[0].length);
+  return match[0].replace(EDITOR_ATTRIBUTE, '') + svg.slice(match.index + match[0].length);
 }
 
 /** Writes a shortened copy of an SVG file and returns its path, or undefined if none is needed. */
 function writeShortenedCopy(file: string, root: string): string | undefined {
   const text = readFileSync(file, 'utf8');
-  const readable = shortenSvgHeader(text);
-  if (readable === text) return undefined;
-  const name = createHash('sha256').update(readable).digest('hex').slice(0, 16);
-  const copy = join(root, 'node_modules/.cache/diagrams', name, basename(file));
+  const shortened = shortenSvgHeader(text);
+  if (shortened === text) return undefined;
+  const hash = createHash('sha256').update(shortened).digest('hex').slice(0, 16);
+  const copy = join(root, 'node_modules/.cache/diagrams', hash, basename(file));
   mkdirSync(dirname(copy), { recursive: true });
-  writeFileSync(copy, readable);
+  writeFileSync(copy, shortened);
   return copy;
 }
 
 /** Returns a Vite plugin that finds article images by either Unicode form (NFC or NFD) of a name. */
 export function imageResolverPlugin({ root }: ContentFolder): VitePlugins {
-  const articles = join(root, 'content/articles');
+  const articlesFolder = join(root, 'content/articles');
   return [
     {
       name: 'picture-files',
       enforce: 'pre',
       resolveId(id, importer) {
-        if (!importer || !resolve(importer).startsWith(articles)) return null;
+        if (!importer || !resolve(importer).startsWith(articlesFolder)) return null;
         const path = relative(root, resolve(dirname(importer), id)).replaceAll('\\', '/');
         const found = findPathIgnoringUnicodeForm(root, path);
         if (found === undefined) return null;

@@ -8,22 +8,22 @@ import { isJsxElement, parseMdx, locationOfNode, walk, plainTextOfNode } from '.
 import type { MdxAttribute, MdxNode, ParsedMdx } from './mdx.ts';
 import type { ArticleFile } from './types.ts';
 
-type Place = Omit<Problem, 'message'>;
+type ProblemLocation = Omit<Problem, 'message'>;
 
 export interface AttributeWithLocation {
   readonly value: string;
-  readonly location: Place;
+  readonly location: ProblemLocation;
 }
 
 /** One occurrence of an MDX component in an article, with its valid attributes. */
 export interface MdxComponentUsage {
   readonly component: MdxComponentName;
-  readonly location: Place;
+  readonly location: ProblemLocation;
   readonly attributes: Readonly<Partial<Record<string, AttributeWithLocation>>>;
   /** The plain text between the tags. */
   readonly text: string;
   /** The number of Markdown list items inside the component, such as `<Waterfall>` phases. */
-  readonly items: number;
+  readonly listItemCount: number;
 }
 
 /** The MDX components in an article, in document order, and their syntax errors. */
@@ -38,8 +38,10 @@ function componentOf(name: string): MdxComponentName | undefined {
 
 /** True if a tag is probably meant as a component, including a lower-case one like `<reading>`. */
 function looksLikeComponent(name: string): boolean {
-  const known = MDX_COMPONENT_NAMES.some((component) => component.toLowerCase() === name);
-  return known || /^[A-Z]|[.:]/.test(name);
+  const isLowerCaseComponent = MDX_COMPONENT_NAMES.some(
+    (component) => component.toLowerCase() === name,
+  );
+  return isLowerCaseComponent || /^[A-Z]|[.:]/.test(name);
 }
 
 const isComment = (value: string): boolean => value.replace(/\/\*[\s\S]*?\*\//g, '').trim() === '';
@@ -58,18 +60,18 @@ function explainForbiddenSyntax(node: MdxNode): string | undefined {
 
 function explainInvalidAttribute(
   component: string,
-  rule: MdxComponentDefinition,
+  definition: MdxComponentDefinition,
   { name, value }: MdxAttribute,
 ): string | undefined {
   if (name === undefined)
     return `<${component}> does not support spread attributes; write each attribute as name="…"`;
-  const known = attributeNamesOf(rule);
-  if (!known.includes(name)) {
-    return `<${component}> has no attribute "${name}"; ${didYouMean(name, known)}`;
+  const attributeNames = attributeNamesOf(definition);
+  if (!attributeNames.includes(name)) {
+    return `<${component}> has no attribute "${name}"; ${didYouMean(name, attributeNames)}`;
   }
   if (typeof value === 'string') {
     if (value.trim() === '') return `"${name}" is empty; write a value between the quotes`;
-    const choices = rule.choices?.[name];
+    const choices = definition.choices?.[name];
     return choices === undefined || choices.includes(value)
       ? undefined
       : `there is no ${name} "${value}"; ${didYouMean(value, choices)}`;
@@ -88,19 +90,19 @@ class ComponentCollector {
 
   visit(node: MdxNode): void {
     const errorMessage = explainForbiddenSyntax(node);
-    if (errorMessage !== undefined) this.#refuse(node, errorMessage);
+    if (errorMessage !== undefined) this.#reportError(node, errorMessage);
     if (node.type === 'html') this.#warnOfComponentsInHtml(node);
     if (!isJsxElement(node)) return;
     for (const attribute of node.attributes ?? []) {
       if (!attribute.name?.startsWith('client:')) continue;
       const message = `${attribute.name} is not allowed in articles; remove it, because components load automatically`;
-      this.#refuse(attribute, message);
+      this.#reportError(attribute, message);
     }
     const name = node.name ?? '';
     const component = componentOf(name);
-    if (component) this.#use(node, component);
+    if (component) this.#recordUsage(node, component);
     else if (looksLikeComponent(name)) {
-      this.#refuse(
+      this.#reportError(
         node,
         `there is no component <${name}>; ${didYouMean(name, MDX_COMPONENT_NAMES, Infinity)}`,
       );
@@ -117,47 +119,49 @@ class ComponentCollector {
     }
   }
 
-  #use(node: MdxNode, component: MdxComponentName): void {
-    const rule: MdxComponentDefinition = MDX_COMPONENTS[component];
+  #recordUsage(node: MdxNode, component: MdxComponentName): void {
+    const definition: MdxComponentDefinition = MDX_COMPONENTS[component];
     const attributes: Record<string, AttributeWithLocation> = {};
-    const written = (node.attributes ?? []).filter(({ name }) => !name?.startsWith('client:'));
-    for (const attribute of written) {
+    const givenAttributes = (node.attributes ?? []).filter(
+      ({ name }) => !name?.startsWith('client:'),
+    );
+    for (const attribute of givenAttributes) {
       const { name, value } = attribute;
-      const errorMessage = explainInvalidAttribute(component, rule, attribute);
-      if (errorMessage !== undefined) this.#refuse(attribute, errorMessage);
+      const errorMessage = explainInvalidAttribute(component, definition, attribute);
+      if (errorMessage !== undefined) this.#reportError(attribute, errorMessage);
       else if (name !== undefined && name in attributes) {
-        this.#refuse(attribute, `the attribute "${name}" appears twice; remove the duplicate`);
+        this.#reportError(attribute, `the attribute "${name}" appears twice; remove the duplicate`);
       } else if (name !== undefined && typeof value === 'string') {
         attributes[name] = { value, location: locationOfNode(this.#file, attribute) };
       }
     }
-    for (const name of Object.keys(rule.required)) {
-      if (written.some((attribute) => attribute.name === name)) continue;
-      this.#refuse(node, `<${component}> is missing the required attribute ${name}="…"`);
+    for (const name of Object.keys(definition.required)) {
+      if (givenAttributes.some((attribute) => attribute.name === name)) continue;
+      this.#reportError(node, `<${component}> is missing the required attribute ${name}="…"`);
     }
     const text = plainTextOfNode(node);
-    if (rule.allowedChildren === 'words' && text === '') {
-      this.#refuse(node, `<${component}> is empty; put the link text between its tags`);
+    if (definition.allowedChildren === 'words' && text === '') {
+      this.#reportError(node, `<${component}> is empty; put the link text between its tags`);
     }
-    if (rule.allowedChildren === 'nothing' && (node.children ?? []).length > 0) {
-      this.#refuse(
+    if (definition.allowedChildren === 'nothing' && (node.children ?? []).length > 0) {
+      this.#reportError(
         node,
         `<${component}> cannot have content; remove the content and close the tag with "/>"`,
       );
     }
     const list = node.children?.find(({ type }) => type === 'list');
-    const items = list?.children?.length ?? 0;
+    const listItemCount = list?.children?.length ?? 0;
     this.uses.push({
       component,
       location: locationOfNode(this.#file, node),
       attributes,
       text,
-      items,
+      listItemCount,
     });
   }
 
-  #refuse(at: MdxNode | MdxAttribute, message: string): void {
-    this.problems.push({ ...locationOfNode(this.#file, at), message });
+  #reportError(node: MdxNode | MdxAttribute, message: string): void {
+    this.problems.push({ ...locationOfNode(this.#file, node), message });
   }
 }
 

@@ -10,15 +10,15 @@ const withoutHash = (anchor: string): string => anchor.replace(/^#/, '');
 const toLink = (target: string): string =>
   /^(?:\/|#|https?:)/.test(target) ? target : `#${target}`;
 
-const NO_TARGET =
+const NO_TARGET_MESSAGE =
   'this anchor has no target; write the new anchor without "#" (YAML reads "#" as a comment), or a path such as /articles/other/#setup';
 
-const notAMap = ({ input }: { readonly input: unknown }): string =>
+const notAMappingMessage = ({ input }: { readonly input: unknown }): string =>
   `${describeValue(input)} is not a mapping of anchors; write one "old-anchor: new-anchor" per line`;
 
 /** Schema of the `movedAnchors` front matter key. Its output maps each old anchor to a link. */
 export const MOVED_ANCHORS_SCHEMA = v.pipe(
-  v.custom<object>((input) => input instanceof Object && !Array.isArray(input), notAMap),
+  v.custom<object>((input) => input instanceof Object && !Array.isArray(input), notAMappingMessage),
   v.record(
     v.pipe(
       v.string(),
@@ -28,7 +28,7 @@ export const MOVED_ANCHORS_SCHEMA = v.pipe(
       ),
       v.transform(withoutHash),
     ),
-    v.pipe(v.string(NO_TARGET), v.regex(/[^#\s]/, NO_TARGET), v.transform(toLink)),
+    v.pipe(v.string(NO_TARGET_MESSAGE), v.regex(/[^#\s]/, NO_TARGET_MESSAGE), v.transform(toLink)),
   ),
 );
 

@@ -39,30 +39,30 @@ export function outcomesTableProblems(
   const { scenarios } = use.attributes;
   if (!scenarios) return [];
   const names = parseScenarioList(scenarios.value);
-  const triesOf = (name: string): readonly string[] | null =>
+  const runIdsOf = (name: string): readonly string[] | null =>
     plans.get(name)?.scenario.tries.map(({ id }) => id) ?? null;
-  const wanted = triesOf(names[0] ?? '');
-  const incomplete = names.flatMap((name) => {
-    const missing = (wanted ?? []).filter((id) => triesOf(name)?.includes(id) === false);
+  const requiredRunIds = runIdsOf(names[0] ?? '');
+  const missingRunProblems = names.flatMap((name) => {
+    const missing = (requiredRunIds ?? []).filter((id) => runIdsOf(name)?.includes(id) === false);
     if (missing.length === 0) return [];
     const message = `scenario "${name}" is missing "try" entries that are defined in "${names[0]}"; add ${missing.join(', ')}`;
     return [{ ...scenarios.location, message }];
   });
-  return [...scenarioListProblems(use, ids), ...incomplete];
+  return [...scenarioListProblems(use, ids), ...missingRunProblems];
 }
 
 /** Builds the `<Outcomes>` table, with a column per scenario and a row per scripted run. */
 export function buildOutcomesTable(scenarios: string): Table {
   const plans = parseScenarioList(scenarios).map((name) => planOf(loadScenario(name)));
-  const costOf = (plan: (typeof plans)[number], id: string): string => {
-    const attempt = plan.scenario.tries.find((one) => one.id === id);
-    return attempt ? describeResultBriefly(runTimedActions(plan, attempt.do)) : '';
+  const describeOutcome = (plan: (typeof plans)[number], id: string): string => {
+    const scriptedRun = plan.scenario.tries.find((one) => one.id === id);
+    return scriptedRun ? describeResultBriefly(runTimedActions(plan, scriptedRun.do)) : '';
   };
   return {
-    heads: ['Event', ...plans.map(({ scenario }) => scenario.title)],
+    headings: ['Event', ...plans.map(({ scenario }) => scenario.title)],
     rows: (plans[0]?.scenario.tries ?? []).map(({ id, label }) => [
       label,
-      ...plans.map((plan) => costOf(plan, id)),
+      ...plans.map((plan) => describeOutcome(plan, id)),
     ]),
   };
 }

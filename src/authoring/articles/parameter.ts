@@ -18,9 +18,11 @@ export function articleParameterValue(
   id?: string,
   content?: ContentFolder,
 ): number {
-  const shown = article?.simulations.find((simulation) => id === undefined || simulation.id === id);
-  if (!shown) return PARAMETER_REGISTRY[name].default;
-  const { parameters, profile } = loadScenario(shown.scenario, content);
+  const embedded = article?.simulations.find(
+    (simulation) => id === undefined || simulation.id === id,
+  );
+  if (!embedded) return PARAMETER_REGISTRY[name].default;
+  const { parameters, profile } = loadScenario(embedded.scenario, content);
   return parametersWith(parameters, profile)[name];
 }
 

@@ -12,7 +12,7 @@ const wrongAnswers = (text: string): readonly string[] =>
     .map((answer) => answer.trim())
     .filter((answer) => answer !== '');
 
-const SECONDS: Readonly<Record<string, number>> = { s: 1, m: 60, h: 3_600 };
+const SECONDS_PER_UNIT: Readonly<Record<string, number>> = { s: 1, m: 60, h: 3_600 };
 
 /** Matches each number and unit at the start of a text, such as "1 min" and "30 s" in "1 min 30 s". */
 const LEADING_DURATION_PART = /\s?(\d+(?:\.\d+)?)\s(s|seconds?|min|minutes?|h|hours?)\b/giy;
@@ -20,7 +20,7 @@ const LEADING_DURATION_PART = /\s?(\d+(?:\.\d+)?)\s(s|seconds?|min|minutes?|h|ho
 /** Returns the duration in seconds that an answer starts with, or NaN if there is none. */
 function secondsIn(answer: string): number {
   const parts = [...answer.matchAll(LEADING_DURATION_PART)].map(
-    ([, count, unit = '']) => Number(count) * (SECONDS[unit.charAt(0).toLowerCase()] ?? 0),
+    ([, count, unit = '']) => Number(count) * (SECONDS_PER_UNIT[unit.charAt(0).toLowerCase()] ?? 0),
   );
   return parts.length > 0 ? parts.reduce((sum, seconds) => sum + seconds) : Number.NaN;
 }
@@ -74,21 +74,24 @@ function withExample(message: string, expect: string): string {
  */
 function expectationProblems(
   plan: Plan,
-  run: string,
+  runId: string,
   { value, location }: AttributeWithLocation,
 ): Problem[] {
-  const attempt = plan.scenario.tries.find(({ id }) => id === run);
-  if (!attempt) return [];
+  const scriptedRun = plan.scenario.tries.find(({ id }) => id === runId);
+  if (!scriptedRun) return [];
   const data = parseExpectAttribute(value);
   if (data === null)
     return [{ ...location, message: withExample('"expect" is not valid YAML', value) }];
-  const read = readExpectation(plan, data);
-  if (read.expected === null) return [{ ...location, message: withExample(read.objection, value) }];
-  return describeFailedExpectations(plan, { ...attempt, expect: [read.expected] }).map((why) => ({
-    ...location,
-    message: `"expect" does not match the simulation, so check the quiz’s answer: ${why}`,
-    isWarning: true,
-  }));
+  const parsed = readExpectation(plan, data);
+  if (parsed.expected === null)
+    return [{ ...location, message: withExample(parsed.objection, value) }];
+  return describeFailedExpectations(plan, { ...scriptedRun, expect: [parsed.expected] }).map(
+    (failure) => ({
+      ...location,
+      message: `"expect" does not match the simulation, so check the quiz’s answer: ${failure}`,
+      isWarning: true,
+    }),
+  );
 }
 
 /** Reports each incorrect answer that repeats an earlier answer, ignoring case and spacing. */

@@ -24,9 +24,9 @@ function getOrCompute<Value>(
 }
 
 /** Simulates actions such as `0s power-off NODE1`, and returns the run with its events described. */
-export function runTimedActions(plan: Plan, timed: readonly string[]): NarratedRun {
-  return getOrCompute(runCache, plan.scenario, JSON.stringify(timed), () =>
-    narrateRun({ plan, actions: actionsOfScriptedRun(plan, { do: timed }) }),
+export function runTimedActions(plan: Plan, timedActions: readonly string[]): NarratedRun {
+  return getOrCompute(runCache, plan.scenario, JSON.stringify(timedActions), () =>
+    narrateRun({ plan, actions: actionsOfScriptedRun(plan, { do: timedActions }) }),
   );
 }
 
@@ -48,21 +48,21 @@ export function loadReferencedScenario({
   first,
 }: ScenarioNameAndFirstRun): Scenario {
   const scenario = loadScenario(name);
-  const asked = scenario.tries.find(({ id }) => id === first);
-  if (!asked || asked === scenario.tries[0]) return scenario;
-  return getOrCompute(reorderedScenarioCache, scenario, asked.id, () => ({
+  const firstRun = scenario.tries.find(({ id }) => id === first);
+  if (!firstRun || firstRun === scenario.tries[0]) return scenario;
+  return getOrCompute(reorderedScenarioCache, scenario, firstRun.id, () => ({
     ...scenario,
-    tries: [asked, ...scenario.tries.filter((other) => other !== asked)],
+    tries: [firstRun, ...scenario.tries.filter((other) => other !== firstRun)],
   }));
 }
 
 /** Finds a scripted run and executes it, so that a page can show the result without playing it. */
-export function executeReferencedRun({ run, ...shown }: ScriptedRunReference): {
+export function executeReferencedRun({ run, ...reference }: ScriptedRunReference): {
   readonly scriptedRun: Try;
   readonly run: NarratedRun;
 } {
-  const plan = planOf(loadReferencedScenario(shown));
+  const plan = planOf(loadReferencedScenario(reference));
   const scriptedRun = plan.scenario.tries.find(({ id }) => run === undefined || id === run);
-  if (!scriptedRun) throw new Error(`${shown.scenario} has no "try" entry ${run ?? ''}`);
+  if (!scriptedRun) throw new Error(`${reference.scenario} has no "try" entry ${run ?? ''}`);
   return { scriptedRun, run: runTimedActions(plan, scriptedRun.do) };
 }

@@ -86,11 +86,11 @@ export function collectAndCheckSimulations(
     if (!plans.has(id.value)) plans.set(id.value, plan);
   }
   problems.push(...widgetIdProblems(uses, plans.keys()));
-  const isMisspelt = [...plans.keys()].some((id) => plans.get(id) === null);
-  return { simulations: { plans, fallbackIds: isMisspelt ? library.ids : [] }, problems };
+  const hasUnloadedScenario = [...plans.keys()].some((id) => plans.get(id) === null);
+  return { simulations: { plans, fallbackIds: hasUnloadedScenario ? library.ids : [] }, problems };
 }
 
-/** Finds the scenario of the simulation that an MDX tag refers to (default: the first one). */
+/** Finds the plan of the simulation that an MDX tag refers to (default: the first one). */
 export function findReferencedSimulation(
   use: MdxComponentUsage,
   { plans, fallbackIds }: ArticleSimulations,
@@ -108,7 +108,7 @@ export function findReferencedSimulation(
   }
   const first = [...plans.values()][0];
   if (first !== undefined) return { plan: first, problems: [] };
-  const isFree = attributeNamesOf(MDX_COMPONENTS[use.component]).includes('scenario');
-  const message = `<${use.component}> needs a simulation, but this article has none; add a <Simulation>${isFree ? ' or set scenario="…"' : ''}`;
+  const acceptsScenario = attributeNamesOf(MDX_COMPONENTS[use.component]).includes('scenario');
+  const message = `<${use.component}> needs a simulation, but this article has none; add a <Simulation>${acceptsScenario ? ' or set scenario="…"' : ''}`;
   return { plan: null, problems: [{ ...use.location, message }] };
 }

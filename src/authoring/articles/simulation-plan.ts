@@ -49,9 +49,9 @@ export function scenarioNameOf(
   return name !== undefined && component === 'SetUp' ? builtInScenarioName(name, names) : name;
 }
 
-const planCache = new Map<
+const indexCache = new Map<
   string,
-  { readonly text: string; readonly plan: ArticleSimulationIndex }
+  { readonly text: string; readonly simulationIndex: ArticleSimulationIndex }
 >();
 
 /**
@@ -68,31 +68,31 @@ export function indexArticleSimulations(
     throw new UnknownNameError(`there is no article "${slug}"; ${hint}`);
   }
   const key = `${content.root} ${slug}`;
-  const known = planCache.get(key);
-  if (known?.text === file.text) return known.plan;
+  const cached = indexCache.get(key);
+  if (cached?.text === file.text) return cached.simulationIndex;
   const { uses } = findMdxComponentUsages(file);
   const names = scenarioNames(content);
-  const found = uses.flatMap((use) => {
+  const embedded = uses.flatMap((use) => {
     const scenario = scenarioNameOf(use, names);
     const id = idOfSimulation(use)?.value;
-    const isWhole =
+    const isValidSimulation =
       SIMULATION_COMPONENTS.includes(use.component) && scenario !== undefined && id !== undefined;
-    return isWhole ? [{ id, scenario, first: use.attributes['run']?.value }] : [];
+    return isValidSimulation ? [{ id, scenario, first: use.attributes['run']?.value }] : [];
   });
   const attributesTargeting = (id: string): MdxComponentUsage['attributes'][] =>
     uses
       .filter(({ component }) => component === 'Do')
       .map(({ attributes }) => attributes)
-      .filter(({ simulation }) => (simulation?.value ?? found[0]?.id) === id);
-  const simulations = found.map(({ id, ...shown }) => ({
+      .filter(({ simulation }) => (simulation?.value ?? embedded[0]?.id) === id);
+  const simulations = embedded.map(({ id, ...reference }) => ({
     id,
-    ...shown,
+    ...reference,
     actions: attributesTargeting(id).flatMap(({ run, action }) =>
       run ? [] : (action?.value ?? []),
     ),
     runs: attributesTargeting(id).flatMap(({ run }) => run?.value ?? []),
   }));
-  const plan = { simulations };
-  planCache.set(key, { text: file.text, plan });
-  return plan;
+  const simulationIndex = { simulations };
+  indexCache.set(key, { text: file.text, simulationIndex });
+  return simulationIndex;
 }

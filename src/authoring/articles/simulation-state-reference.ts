@@ -38,7 +38,7 @@ function instantOf(run: NarratedRun, at: string | undefined): Instant {
   return run.firstActionAt === null ? start : (eventThatDecidedOutcome(run)?.at ?? start);
 }
 
-/** Returns the URL fragment that opens the simulation in the named state. */
+/** Returns the URL fragment that opens the simulation in the given state. */
 export function linkToSimulationState(state: SimulationStateReference): string {
   const run = runOf(state);
   return buildShareLinkFragment(run.execution.run, instantOf(run, state.at));
@@ -70,14 +70,18 @@ export function stateReferenceProblems(use: MdxComponentUsage, plan: Plan | null
 /** Warns about refused actions in a valid `<Do>` or `<Show>` that does not name a scripted run. */
 export function refusedActionWarnings({ attributes }: MdxComponentUsage, plan: Plan): Problem[] {
   const { action, do: actions, run } = attributes;
-  const written = action ?? actions;
-  if (run || !written) return [];
-  const timed = action
+  const attribute = action ?? actions;
+  if (run || !attribute) return [];
+  const timedActions = action
     ? [`0s ${formatAction(parseAction(plan, action.value))}`]
-    : timedActionsOf(written.value);
-  const warning = (message: string): Problem => ({ ...written.location, message, isWarning: true });
+    : timedActionsOf(attribute.value);
+  const warning = (message: string): Problem => ({
+    ...attribute.location,
+    message,
+    isWarning: true,
+  });
   try {
-    const { execution } = runTimedActions(plan, timed);
+    const { execution } = runTimedActions(plan, timedActions);
     return describeRefusedActions(execution).map(({ message }) => warning(message));
   } catch (error) {
     if (!(error instanceof RunLimitError)) throw error;

@@ -33,18 +33,18 @@ const startOf = (run: NarratedRun): Instant => run.firstActionAt ?? run.plan.sce
 /** Calculates the value that a `<Reading>` shows at the time `at` (default: the end of the run). */
 export function calculateInlineRunValue(
   name: RunMetricName,
-  { at, ...named }: ScriptedRunReference & { readonly at?: string | undefined },
+  { at, ...reference }: ScriptedRunReference & { readonly at?: string | undefined },
 ): ReturnType<typeof runMetricForDisplay> & { readonly after: Milliseconds | undefined } {
   const after = at === undefined ? undefined : parseTimeAfterFirstAction(at);
-  return { ...runMetricForDisplay(name, executeReferencedRun(named).run, after), after };
+  return { ...runMetricForDisplay(name, executeReferencedRun(reference).run, after), after };
 }
 
 /** Returns the cluster diagram's data at a time in a simulation run, and the formatted time. */
-export function staticDiagramFrameAt({ at, ...named }: ScriptedRunTimeReference): {
+export function staticDiagramFrameAt({ at, ...reference }: ScriptedRunTimeReference): {
   frame: Frame;
   time: string;
 } {
-  const { run } = executeReferencedRun(named);
+  const { run } = executeReferencedRun(reference);
   const from = startOf(run);
   const instant = from + parseTimeAfterFirstAction(at);
   return { frame: run.frameAt(instant), time: describeElapsedTime(instant, from) };
@@ -108,12 +108,13 @@ export function waterfallChartProblems(
 ): Problem[] {
   const { run } = use.attributes;
   const { plan, problems } = resolveFigureScenario(use, simulations, library);
-  const found = [...problems, ...unknownRunProblems(plan, run)];
-  const attempt = plan?.scenario.tries.find(({ id }) => run === undefined || id === run.value);
-  if (found.length > 0 || !plan || !attempt || use.items === 0) return found;
-  const phases = buildWaterfallChartBars(runTimedActions(plan, attempt.do));
-  if (phases.length === use.items) return [];
+  const allProblems = [...problems, ...unknownRunProblems(plan, run)];
+  const scriptedRun = plan?.scenario.tries.find(({ id }) => run === undefined || id === run.value);
+  if (allProblems.length > 0 || !plan || !scriptedRun || use.listItemCount === 0)
+    return allProblems;
+  const phases = buildWaterfallChartBars(runTimedActions(plan, scriptedRun.do));
+  if (phases.length === use.listItemCount) return [];
   const times = phases.map(({ from }) => describeElapsedTime(from, 0)).join(', ');
-  const message = `the list has ${describeCount(use.items, 'item')}, but the run "${attempt.id}" has ${describeCount(phases.length, 'phase')}; write one item for each phase (the phases start at ${times})`;
+  const message = `the list has ${describeCount(use.listItemCount, 'item')}, but the run "${scriptedRun.id}" has ${describeCount(phases.length, 'phase')}; write one item for each phase (the phases start at ${times})`;
   return [{ ...use.location, message }];
 }

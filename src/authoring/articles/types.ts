@@ -15,7 +15,7 @@ export interface ArticlePath {
 export interface ArticleFile extends SourceFile, ArticlePath {
   readonly format: ArticleFormat;
   /** The number of characters that preprocessing prepended to each line. */
-  readonly added: readonly number[];
+  readonly prefixLengths: readonly number[];
   /** The line numbers at which unclosed callouts (`:::note`) start. */
-  readonly unclosed: readonly number[];
+  readonly unclosedNoteLines: readonly number[];
 }

@@ -45,7 +45,7 @@ export function duplicateUrlOrPositionProblems(
   articles: ReadonlyMap<string, { readonly uniqueValues: readonly UniqueUrlOrSeriesPosition[] }>,
   reservedPaths: readonly string[],
 ): Problem[] {
-  const taken = new Map<string, string>([
+  const ownerByValue = new Map<string, string>([
     ...reservedPaths.map((url) => [`uses the URL ${url}`, 'the site'] as const),
     ...[...articles.keys()].map((slug) => [`uses the URL /articles/${slug}/`, slug] as const),
   ]);
@@ -63,11 +63,11 @@ export function duplicateUrlOrPositionProblems(
   };
   return [...articles].flatMap(([slug, { uniqueValues }]) =>
     uniqueValues.flatMap(({ description, location, part }) => {
-      const other = taken.get(description);
-      taken.set(description, other ?? slug);
-      return other === undefined
+      const owner = ownerByValue.get(description);
+      ownerByValue.set(description, owner ?? slug);
+      return owner === undefined
         ? []
-        : [{ ...location, message: `${other} already ${description}; ${adviceFor(part)}` }];
+        : [{ ...location, message: `${owner} already ${description}; ${adviceFor(part)}` }];
     }),
   );
 }

@@ -45,20 +45,20 @@ function topicProblems(
   productSlugs: readonly string[],
   termSlugs: readonly string[],
 ): Problem[] {
-  const taken = new Set(SECTION_ANCHORS);
+  const takenIds = new Set(SECTION_ANCHORS);
   // The data is an empty object if the file does not contain a list.
   const topics: typeof data = Array.isArray(data) ? data : [];
   return definedItemsWithIndex(topics).flatMap(([index, topic]) => {
-    const isTaken = topic.id !== undefined && taken.has(topic.id);
-    taken.add(topic.id ?? '');
+    const isTaken = topic.id !== undefined && takenIds.has(topic.id);
+    takenIds.add(topic.id ?? '');
     const message = `another topic or section already has the ID "${topic.id}"; choose a different ID`;
-    const unknownTerms = definedItemsWithIndex(topic.terms).flatMap(([item, term]) =>
-      unknownNameProblems(locationOf([index, 'terms', item]), term, 'term', termSlugs),
+    const unknownTerms = definedItemsWithIndex(topic.terms).flatMap(([termIndex, term]) =>
+      unknownNameProblems(locationOf([index, 'terms', termIndex]), term, 'term', termSlugs),
     );
     const unknownProducts = definedItemsWithIndex(topic.simulations).flatMap(
-      ([item, { product }]) => {
-        const place = locationOf([index, 'simulations', item, 'product']);
-        return unknownNameProblems(place, product, 'product', productSlugs);
+      ([simulationIndex, { product }]) => {
+        const location = locationOf([index, 'simulations', simulationIndex, 'product']);
+        return unknownNameProblems(location, product, 'product', productSlugs);
       },
     );
     return [
@@ -83,14 +83,14 @@ function answerProblems(
     ...locationOf(['answers'], 'key'),
     message: `these topics have no answer and will appear as "Not checked": ${missing.join(', ')}; add an answer for each`,
   });
-  const [charted, ...extraTimings] = answered.filter((id) => answers[id]?.timing);
+  const [chartedTopicId, ...extraTimings] = answered.filter((id) => answers[id]?.timing);
   return [
     ...unknown,
     // A misspelt topic is also a missing one, and is reported only once.
     ...(missing.length > unknown.length ? [incomplete] : []),
     ...extraTimings.map((id) => ({
       ...locationOf(['answers', id, 'timing'], 'key'),
-      message: `the chart already uses the timing in "${charted}"; remove "timing" from one of the two answers`,
+      message: `the chart already uses the timing in "${chartedTopicId}"; remove "timing" from one of the two answers`,
     })),
   ];
 }
@@ -120,14 +120,14 @@ function productProblems(
     ...locationOf([]),
     message: `the file name becomes part of a URL; rename the file to ${slugOf(slug) || 'product'}.yaml`,
   };
-  const own = [
+  const fileProblems = [
     ...problems,
     ...(SLUG_PATTERN.test(slug) ? [] : [misnamed]),
     ...shortMessageProblems(file),
   ];
-  if (!topicIds) return own;
+  if (!topicIds) return fileProblems;
   return [
-    ...own,
+    ...fileProblems,
     ...answerProblems(file, topicIds),
     ...definedItemsWithIndex(data.logMessages).flatMap(([index, { topic }]) =>
       unknownNameProblems(locationOf(['logMessages', index, 'topic']), topic, 'topic', topicIds),
@@ -140,9 +140,9 @@ function simulationLinks({
   locationOf,
 }: ValidatedYaml<ProductTopic[]>): ArticleLink[] {
   return (completeData ?? []).flatMap(({ simulations }, index) =>
-    simulations.map(({ link }, item) => ({
+    simulations.map(({ link }, simulationIndex) => ({
       url: link,
-      location: locationOf([index, 'simulations', item, 'link']),
+      location: locationOf([index, 'simulations', simulationIndex, 'link']),
     })),
   );
 }

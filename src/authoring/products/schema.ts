@@ -95,7 +95,7 @@ const LOG_MESSAGE_SCHEMA = strictMappingSchema('a log message', {
   source: [sourceUrl, 'The URL of the source.'],
 });
 
-const notAnswers = ({ input }: { readonly input: unknown }): string =>
+const notAnswersMessage = ({ input }: { readonly input: unknown }): string =>
   `expected answers but found ${describeValue(input)}; write each topic ID as a key, with its answer indented below it`;
 
 export const PRODUCT_SCHEMA = strictMappingSchema('a product', {
@@ -121,7 +121,10 @@ export const PRODUCT_SCHEMA = strictMappingSchema('a product', {
   ],
   answers: [
     v.pipe(
-      v.custom<object>((input) => input instanceof Object && !Array.isArray(input), notAnswers),
+      v.custom<object>(
+        (input) => input instanceof Object && !Array.isArray(input),
+        notAnswersMessage,
+      ),
       v.record(v.string(), ANSWER_SCHEMA),
     ),
     'How this product handles each topic. Add an answer for each topic in topics.yaml, with the topic ID as the key.',

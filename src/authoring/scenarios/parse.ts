@@ -20,19 +20,19 @@ function causeOf(
   { own, base }: { readonly own: YamlMapping; readonly base: YamlMapping },
   check: (data: YamlTree) => Pick<CheckedScenario, 'problems'>,
 ): SourceLocation | undefined {
-  const isWrong = (entries: YamlMapping['entries']): boolean =>
+  const hasProblem = (entries: YamlMapping['entries']): boolean =>
     check(mergeWithBaseScenario(base, { ...own, entries })).problems.some(
-      (one) => one.message === message,
+      (problem) => problem.message === message,
     );
-  const cluster = [...own.entries].filter(([key]) => key !== 'extends');
-  const cause = cluster.find(([key]) => {
+  const ownEntries = [...own.entries].filter(([key]) => key !== 'extends');
+  const cause = ownEntries.find(([key]) => {
     const others = new Map(own.entries);
     others.delete(key);
-    return !isWrong(others);
+    return !hasProblem(others);
   });
   if (cause) return cause[1].keyLocation;
   // If several keys each cause the problem, report it at the first key.
-  return isWrong(new Map()) ? undefined : cluster[0]?.[1].keyLocation;
+  return hasProblem(new Map()) ? undefined : ownEntries[0]?.[1].keyLocation;
 }
 
 /** Looks up the scenarios that a file can extend. */
@@ -65,8 +65,8 @@ function usableBaseOf(
   file: SourceFile,
 ): string | undefined {
   const id = baseOf(derived)?.id;
-  const found = id === undefined ? undefined : bases.file(id);
-  const tree = found && found.path !== file.path ? parseYaml(found).tree : null;
+  const baseFile = id === undefined ? undefined : bases.file(id);
+  const tree = baseFile && baseFile.path !== file.path ? parseYaml(baseFile).tree : null;
   return tree?.kind === 'mapping' && !tree.entries.has('extends') ? id : undefined;
 }
 
@@ -76,18 +76,19 @@ export function parseWithBaseScenario(
   bases: BaseScenarioLookup,
 ): MergedScenarioFile {
   const { tree, problems } = parseYaml(file);
-  const named = tree && baseOf(tree);
-  if (tree?.kind !== 'mapping' || !named) return { tree, problems };
-  const { id, location } = named;
-  const wrong = (message: string): MergedScenarioFile => ({
+  const baseReference = tree && baseOf(tree);
+  if (tree?.kind !== 'mapping' || !baseReference) return { tree, problems };
+  const { id, location } = baseReference;
+  const failWith = (message: string): MergedScenarioFile => ({
     tree: null,
     problems: [...problems, { ...location, message }],
   });
-  const found = bases.file(id);
-  if (!found) return wrong(`there is no scenario "${id}" to extend; ${didYouMean(id, bases.ids)}`);
-  if (found.path === file.path)
-    return wrong('a scenario cannot extend itself; choose another base scenario');
-  const base = parseYaml(found);
+  const baseFile = bases.file(id);
+  if (!baseFile)
+    return failWith(`there is no scenario "${id}" to extend; ${didYouMean(id, bases.ids)}`);
+  if (baseFile.path === file.path)
+    return failWith('a scenario cannot extend itself; choose another base scenario');
+  const base = parseYaml(baseFile);
   if (base.tree?.kind !== 'mapping') {
     return { tree: null, problems: [...problems, ...base.problems] };
   }
@@ -97,7 +98,7 @@ export function parseWithBaseScenario(
       root === undefined
         ? 'choose a base scenario that has no "extends" key'
         : `write "extends: ${root}" instead, and copy any settings that you need from "${id}"`;
-    return wrong(`"${id}" already extends another scenario; ${advice}`);
+    return failWith(`"${id}" already extends another scenario; ${advice}`);
   }
   return {
     tree: mergeWithBaseScenario(base.tree, tree),
@@ -108,7 +109,10 @@ export function parseWithBaseScenario(
 
 const STARTER_BASE = 'scc-base';
 
-/** If a file neither describes nor inherits a cluster, replaces its missing keys with one problem. */
+/**
+ * If a file neither describes nor inherits a cluster, replaces the errors about missing keys with
+ * one that suggests `extends`.
+ */
 function withBaseSuggestion(
   problems: readonly ScenarioProblem[],
   tree: YamlTree,
@@ -132,25 +136,25 @@ function idOfFile(path: string): string {
 
 /**
  * Parses and validates a scenario file. `path` appears in messages and determines the scenario ID.
- * `changes` are applied as if they were in the file. Throws `ScenarioFileError` with all problems
+ * `overrides` are applied as if they were in the file. Throws `ScenarioFileError` with all problems
  * in the file and its base.
  */
 export function parseScenarioFile(
   text: string,
   path: string,
   bases: BaseScenarioLookup = NO_BASES,
-  changes: ScenarioOverrides = {},
+  overrides: ScenarioOverrides = {},
 ): Scenario {
   const { tree, layers, problems } = parseWithBaseScenario({ text, path }, bases);
   if (!tree) throw new ScenarioFileError(problems);
-  const check = (data: YamlTree) => checkScenario(idOfFile(path), toPlainData(data), changes);
+  const check = (data: YamlTree) => checkScenario(idOfFile(path), toPlainData(data), overrides);
   const checked = check(tree);
-  const found = withBaseSuggestion(checked.problems, tree, bases).map((problem) => {
+  const scenarioProblems = withBaseSuggestion(checked.problems, tree, bases).map((problem) => {
     const location = locationAtPath(tree, problem.path, problem.of);
     const isInherited = layers !== undefined && location.file !== path;
     const cause = isInherited ? causeOf(problem.message, layers, check) : undefined;
     return { ...(cause ?? location), message: problem.message };
   });
   if (checked.scenario && problems.length === 0) return checked.scenario;
-  throw new ScenarioFileError([...problems, ...found]);
+  throw new ScenarioFileError([...problems, ...scenarioProblems]);
 }

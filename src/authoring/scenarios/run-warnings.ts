@@ -15,19 +15,21 @@ const resultCache = new WeakMap<Scenario, readonly ScenarioProblem[]>();
 
 function runProblemsIn(scenario: Scenario): ScenarioProblem[] {
   const plan = planOf(scenario);
-  return scenario.tries.flatMap((attempt, position) => {
-    const execution = runTry(plan, attempt);
+  return scenario.tries.flatMap((scriptedRun, runIndex) => {
+    const execution = runTry(plan, scriptedRun);
     return [
       ...describeRefusedActions(execution).map(({ index, message }): ScenarioProblem => ({
-        path: ['try', position, 'do', index],
+        path: ['try', runIndex, 'do', index],
         of: 'value',
         message,
       })),
-      ...describeFailedExpectations(plan, attempt, execution).map((message): ScenarioProblem => ({
-        path: ['try', position, 'expect'],
-        of: 'key',
-        message,
-      })),
+      ...describeFailedExpectations(plan, scriptedRun, execution).map(
+        (message): ScenarioProblem => ({
+          path: ['try', runIndex, 'expect'],
+          of: 'key',
+          message,
+        }),
+      ),
     ];
   });
 }
@@ -45,8 +47,8 @@ export function scriptedRunWarnings(content: ContentFolder, { plans }: ScenarioL
     resultCache.set(scenario, problems);
     return problems.map(({ path, of, message }) => {
       const { tree } = parseYaml(file);
-      const place = tree ? locationAtPath(tree, path, of) : startOfFile(file.path);
-      return { ...place, message, isWarning: true };
+      const location = tree ? locationAtPath(tree, path, of) : startOfFile(file.path);
+      return { ...location, message, isWarning: true };
     });
   });
 }

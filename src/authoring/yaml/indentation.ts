@@ -17,9 +17,9 @@ function targetOn(
   line: number,
   isItem: boolean,
 ): IndentationSuggestion[] {
-  const [, before, key] = (isItem ? LIST_ITEM : KEY).exec(lines[line - 1] ?? '') ?? [];
-  if (before === undefined) return [];
-  return [{ indent: before.length, description: `"${key ?? '-'}" on line ${line}` }];
+  const [, prefix, key] = (isItem ? LIST_ITEM : KEY).exec(lines[line - 1] ?? '') ?? [];
+  if (prefix === undefined) return [];
+  return [{ indent: prefix.length, description: `"${key ?? '-'}" on line ${line}` }];
 }
 
 /** Keeps only the keys and list items that are indented less than all earlier ones. */
@@ -39,9 +39,9 @@ export function suggestIndentationsForLine(
   lines: readonly string[],
   line: number,
 ): IndentationSuggestion[] {
-  const written = lines[line - 1] ?? '';
-  const isItem = LIST_ITEM.test(written);
-  if (!isItem && !KEY.test(written)) return [];
+  const lineText = lines[line - 1] ?? '';
+  const isItem = LIST_ITEM.test(lineText);
+  if (!isItem && !KEY.test(lineText)) return [];
   const targets = lines.map((_, index) => targetOn(lines, index + 1, isItem));
   const above = targets
     .slice(0, line - 1)
@@ -49,7 +49,7 @@ export function suggestIndentationsForLine(
     .reverse();
   const below = targets.slice(line).flat();
   const distance = ({ indent }: IndentationSuggestion): number =>
-    Math.abs(indent - indentOf(written));
+    Math.abs(indent - indentOf(lineText));
   return [...firstAtEachLevel(above), ...firstAtEachLevel(below)]
     .filter((target) => distance(target) > 0)
     .sort((one, other) => distance(one) - distance(other));

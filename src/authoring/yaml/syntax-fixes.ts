@@ -26,7 +26,7 @@ export function findDecimalCommas(text: string): DecimalComma[] {
 /** Replaces decimal commas with points so that the rest of the file can be parsed. */
 export function replaceDecimalCommas(text: string, commas: readonly DecimalComma[]): string {
   return commas.reduce(
-    (read, { offset }) => `${read.slice(0, offset)}.${read.slice(offset + 1)}`,
+    (result, { offset }) => `${result.slice(0, offset)}.${result.slice(offset + 1)}`,
     text,
   );
 }
@@ -38,7 +38,7 @@ const INVISIBLE_CHARACTER = `[${UNICODE_SPACES}\u00AD\u200B\u2060\uFEFF]`;
 const LEADING_INVISIBLE = new RegExp(`^[ \\t]*(?:- )?(-|[\\w.-]+:)?(${INVISIBLE_CHARACTER})(.*)$`);
 const TRAILING_INVISIBLE = new RegExp(`${INVISIBLE_CHARACTER}+(?=\\s*$)`, 'gm');
 
-const NAMES: Readonly<Record<string, string>> = {
+const CHARACTER_NAMES: Readonly<Record<string, string>> = {
   '\u00A0': 'a no-break space',
   '\u00AD': 'a soft hyphen',
   '\u2009': 'a thin space',
@@ -56,16 +56,16 @@ export function replaceTrailingInvisibleCharacters(text: string): string {
 export function findInvisibleCharacters(
   lines: readonly string[],
 ): readonly { readonly line: number; readonly column: number; readonly message: string }[] {
-  return lines.flatMap((written, index) => {
-    const [, before, character = '', rest = ''] = LEADING_INVISIBLE.exec(written) ?? [];
+  return lines.flatMap((lineText, index) => {
+    const [, before, character = '', rest = ''] = LEADING_INVISIBLE.exec(lineText) ?? [];
     if (character === '') return [];
     const where = before === undefined ? `before "${rest.trim()}"` : `after "${before}"`;
-    const isSpare =
+    const canBeRemoved =
       !new RegExp(`[${UNICODE_SPACES}]`).test(character) &&
       (before === undefined || /^\s/.test(rest));
-    const advice = isSpare ? 'remove it' : 'replace it with an ordinary space';
-    const message = `found ${NAMES[character] ?? 'an invisible character'} ${where}; ${advice}`;
-    return [{ line: index + 1, column: written.indexOf(character) + 1, message }];
+    const advice = canBeRemoved ? 'remove it' : 'replace it with an ordinary space';
+    const message = `found ${CHARACTER_NAMES[character] ?? 'an invisible character'} ${where}; ${advice}`;
+    return [{ line: index + 1, column: lineText.indexOf(character) + 1, message }];
   });
 }
 
@@ -85,63 +85,66 @@ function parsesUpTo(lines: readonly string[], line: number): boolean {
 
 /** Fixes a key that lacks its colon or the space after the colon. */
 function fixKeySeparator(lines: readonly string[], line: number): LineFix | undefined {
-  const [, before = '', key = '', colon, value = ''] =
+  const [, prefix = '', key = '', colon, value = ''] =
     /^(\s*(?:- )?)([A-Za-z][\w-]*)(?:(:)(?=\S)|\s+|$)(.*)$/.exec(lines[line - 1] ?? '') ?? [];
   if (key === '') return undefined;
-  const shown = `${key}: ${value}`.trim();
+  const correctedEntry = `${key}: ${value}`.trim();
   const missing = colon === undefined ? 'colon' : 'space';
-  const isText = /\s/.test(value) && /:\s+\w+\s+\w/.test(lines[line - 2] ?? '');
-  const or = isText ? ', or indent the line by two spaces if it continues the text above' : '';
-  const advice = `a ${missing} is missing after "${key}${colon ?? ''}"; write ${shown}${or}`;
-  return { line, correctedLine: before + shown, advice };
+  const mayContinueText = /\s/.test(value) && /:\s+\w+\s+\w/.test(lines[line - 2] ?? '');
+  const alternative = mayContinueText
+    ? ', or indent the line by two spaces if it continues the text above'
+    : '';
+  const advice = `a ${missing} is missing after "${key}${colon ?? ''}"; write ${correctedEntry}${alternative}`;
+  return { line, correctedLine: prefix + correctedEntry, advice };
 }
 
 /** Suggests replacing indentation tabs with spaces, and tests that fix on the whole file. */
 function fixTab(lines: readonly string[], line: number): LineFix | undefined {
-  const written = lines[line - 1] ?? '';
-  if (!/^ *\t/.test(written)) return undefined;
-  const spaced = (spaces: string): string[] =>
+  const lineText = lines[line - 1] ?? '';
+  if (!/^ *\t/.test(lineText)) return undefined;
+  const withTabsReplaced = (spaces: string): string[] =>
     lines.map((each) => each.replace(/^\s+/, (indent) => indent.replaceAll('\t', spaces)));
-  const isTooMuch = parsesUpTo(spaced(''), line) && !parsesUpTo(spaced('  '), line);
-  const correctedLine = spaced(isTooMuch ? '' : '  ')[line - 1] ?? '';
-  const change = isTooMuch ? 'remove it' : 'replace it with two spaces';
-  return { line, correctedLine, advice: `found a tab before "${written.trim()}"; ${change}` };
+  const shouldRemoveTab =
+    parsesUpTo(withTabsReplaced(''), line) && !parsesUpTo(withTabsReplaced('  '), line);
+  const correctedLine = withTabsReplaced(shouldRemoveTab ? '' : '  ')[line - 1] ?? '';
+  const change = shouldRemoveTab ? 'remove it' : 'replace it with two spaces';
+  return { line, correctedLine, advice: `found a tab before "${lineText.trim()}"; ${change}` };
 }
 
 /** Removes a Markdown code fence that was pasted along with the YAML. */
 function fixCodeFence(lines: readonly string[], line: number): LineFix | undefined {
-  const written = (lines[line - 1] ?? '').trim();
-  if (!/^(?:```|~~~)/.test(written)) return undefined;
+  const lineText = (lines[line - 1] ?? '').trim();
+  if (!/^(?:```|~~~)/.test(lineText)) return undefined;
   return {
     line,
     correctedLine: '',
-    advice: `"${written}" is a Markdown code fence, not YAML; remove this line`,
+    advice: `"${lineText}" is a Markdown code fence, not YAML; remove this line`,
   };
 }
 
 /** Lists the ways to align a line with a key or list item near it. */
 function indentationFixes(lines: readonly string[], line: number): LineFix[] {
-  const written = lines[line - 1] ?? '';
+  const lineText = lines[line - 1] ?? '';
   return suggestIndentationsForLine(lines, line).map(({ indent, description }) => {
-    const excess = indentOf(written) - indent;
+    const excess = indentOf(lineText) - indent;
     const spaces = Math.abs(excess) === 1 ? 'one space' : `${Math.abs(excess)} spaces`;
     const change = excess > 0 ? 'is indented too far; remove' : 'is not indented enough; add';
-    const advice = `"${written.trim()}" ${change} ${spaces} to align it with ${description}`;
-    return { line, correctedLine: ' '.repeat(indent) + written.trimStart(), advice };
+    const advice = `"${lineText.trim()}" ${change} ${spaces} to align it with ${description}`;
+    return { line, correctedLine: ' '.repeat(indent) + lineText.trimStart(), advice };
   });
 }
 
 /** Quotes a value that YAML would not read as text. */
 function fixMissingQuotes(lines: readonly string[], line: number): LineFix | undefined {
-  const [, before = '', value = ''] =
+  const [, prefix = '', value = ''] =
     /^(\s*(?:- )?[\w.-]+:\s+)(\S.*?)\s*$/.exec(lines[line - 1] ?? '') ?? [];
   const isOpenList = /^[[{]/.test(value) && !/[\]}]/.test(value);
   if (value === '' || isOpenList) return undefined;
   const text = /^(['"])(.*)\1$/.exec(value)?.[2] ?? withoutCurlyQuotes(value);
-  const correctedLine = before + quoteYamlString(text);
+  const correctedLine = prefix + quoteYamlString(text);
   const reason = text.includes(': ') ? 'contains a colon' : 'contains a special YAML character';
-  const shown = correctedLine.trim().replace(/^- /, '');
-  return { line, correctedLine, advice: `the text ${reason}; put it in quotes: ${shown}` };
+  const correctedEntry = correctedLine.trim().replace(/^- /, '');
+  return { line, correctedLine, advice: `the text ${reason}; put it in quotes: ${correctedEntry}` };
 }
 
 function parsesWith(lines: readonly string[], fix: LineFix, line: number): boolean {
@@ -154,22 +157,22 @@ export function fixesAllSyntaxErrors(lines: readonly string[], fix: LineFix): bo
 }
 
 /**
- * Suggests a fix for a YAML syntax error on line `at` or next to it, because the parser can be off
+ * Suggests a fix for a YAML syntax error on or next to `errorLine`, because the parser can be off
  * by one. Tabs and code fences are always reported; other fixes only if the result parses.
  */
-export function suggestYamlFix(lines: readonly string[], at: number): LineFix | undefined {
-  const near = [at, at + 1, at - 1];
-  const certainFixes = near.flatMap(
+export function suggestYamlFix(lines: readonly string[], errorLine: number): LineFix | undefined {
+  const nearbyLines = [errorLine, errorLine + 1, errorLine - 1];
+  const certainFixes = nearbyLines.flatMap(
     (line) => fixTab(lines, line) ?? fixCodeFence(lines, line) ?? [],
   );
   if (certainFixes[0]) return certainFixes[0];
-  const tried = [
-    ...near.map((line) => fixKeySeparator(lines, line)),
-    ...near.flatMap((line) => indentationFixes(lines, line)),
-    fixMissingQuotes(lines, at),
+  const candidateFixes = [
+    ...nearbyLines.map((line) => fixKeySeparator(lines, line)),
+    ...nearbyLines.flatMap((line) => indentationFixes(lines, line)),
+    fixMissingQuotes(lines, errorLine),
   ].filter((fix) => fix !== undefined);
   return (
-    tried.find((fix) => fixesAllSyntaxErrors(lines, fix)) ??
-    tried.find((fix) => parsesWith(lines, fix, Math.max(at, fix.line)))
+    candidateFixes.find((fix) => fixesAllSyntaxErrors(lines, fix)) ??
+    candidateFixes.find((fix) => parsesWith(lines, fix, Math.max(errorLine, fix.line)))
   );
 }

@@ -13,16 +13,16 @@ export interface ValidatedYaml<Data> {
   readonly completeData: Data | null;
   readonly problems: readonly Problem[];
   /** Returns the source location of a key or its value. */
-  readonly locationOf: (path: KeyPath, of?: 'key' | 'value') => SourceLocation;
+  readonly locationOf: (path: KeyPath, keyOrValue?: 'key' | 'value') => SourceLocation;
 }
 
 /** Removes invalid values: a single item from a list, or otherwise the whole key. */
-function withoutInvalidValues(data: unknown, places: readonly KeyPath[]): object {
+function withoutInvalidValues(data: unknown, invalidPaths: readonly KeyPath[]): object {
   const entries = Object.entries(data ?? {}).flatMap(([key, value]: [string, unknown]) => {
-    const wrong = places.flatMap(([first, item]) => (first === key ? [item] : []));
-    if (wrong.length === 0) return [[key, value]];
-    const isList = Array.isArray(value) && !wrong.includes(undefined);
-    const items = isList ? value.filter((_, index) => !wrong.includes(index)) : [];
+    const invalidItems = invalidPaths.flatMap(([first, item]) => (first === key ? [item] : []));
+    if (invalidItems.length === 0) return [[key, value]];
+    const isList = Array.isArray(value) && !invalidItems.includes(undefined);
+    const items = isList ? value.filter((_, index) => !invalidItems.includes(index)) : [];
     return items.length > 0 ? [[key, items]] : [];
   });
   return Object.fromEntries(entries) as object;
@@ -31,23 +31,22 @@ function withoutInvalidValues(data: unknown, places: readonly KeyPath[]): object
 /** Validates parsed YAML against a schema and reports every problem with its location. */
 export function validateYaml<Data>(
   { tree, location, problems }: ParsedYaml,
-  shape: v.GenericSchema<unknown, Data>,
+  schema: v.GenericSchema<unknown, Data>,
 ): ValidatedYaml<Data> {
-  const at = (path: KeyPath, of: 'key' | 'value' = 'value'): SourceLocation =>
-    tree && path.length > 0 ? locationAtPath(tree, path, of) : location;
-  if (!tree)
-    return { data: {} as PartiallyValid<Data>, completeData: null, problems, locationOf: at };
-  const written = toPlainData(tree);
-  const { loose, file, problems: found } = validateAgainstSchema(shape, written);
-  const places = found.map(({ path }) => path);
-  const rest = v.safeParse(shape, withoutInvalidValues(written, places));
+  const locationOf = (path: KeyPath, keyOrValue: 'key' | 'value' = 'value'): SourceLocation =>
+    tree && path.length > 0 ? locationAtPath(tree, path, keyOrValue) : location;
+  if (!tree) return { data: {} as PartiallyValid<Data>, completeData: null, problems, locationOf };
+  const plainData = toPlainData(tree);
+  const { partial, file, problems: schemaProblems } = validateAgainstSchema(schema, plainData);
+  const invalidPaths = schemaProblems.map(({ path }) => path);
+  const validRemainder = v.safeParse(schema, withoutInvalidValues(plainData, invalidPaths));
   return {
-    data: loose,
-    completeData: file ?? (rest.success ? rest.output : null),
+    data: partial,
+    completeData: file ?? (validRemainder.success ? validRemainder.output : null),
     problems: [
       ...problems,
-      ...found.map(({ path, of, message }) => ({ ...at(path, of), message })),
+      ...schemaProblems.map(({ path, of, message }) => ({ ...locationOf(path, of), message })),
     ],
-    locationOf: at,
+    locationOf,
   };
 }

@@ -17,10 +17,10 @@ export function shortTextSchema(maxLength: number): v.GenericSchema<string> {
   return v.pipe(nonEmptyTextSchema, v.maxLength(maxLength, message));
 }
 
-/** Returns a schema for text that matches a pattern. `wanted` describes the format in errors. */
-export function patternSchema(pattern: RegExp, wanted: string): v.GenericSchema<string> {
+/** Returns a schema for text that matches a pattern. `formatDescription` appears in errors. */
+export function patternSchema(pattern: RegExp, formatDescription: string): v.GenericSchema<string> {
   const message = ({ input }: { readonly input: unknown }): string =>
-    `${describeValue(input)} is not ${wanted}`;
+    `${describeValue(input)} is not ${formatDescription}`;
   return v.pipe(v.string(message), v.regex(pattern, message));
 }
 
@@ -30,13 +30,14 @@ const DATE_FORMAT_HINT = 'use the format YYYY-MM-DD, such as 2026-12-01';
 export const dateSchema = v.pipe(
   v.string(({ input }) => `${describeValue(input)} is not a valid date; ${DATE_FORMAT_HINT}`),
   v.rawTransform<string, string>(({ dataset: { value }, addIssue, NEVER }) => {
-    const found = parseDay(value);
-    if (found !== undefined) return found;
-    const isMissing = /^\d{4}-\d\d-\d\d/.test(value) && parseDay(value.slice(0, 10)) === undefined;
-    const wrong = isMissing
+    const day = parseDay(value);
+    if (day !== undefined) return day;
+    const hasDateFormat =
+      /^\d{4}-\d\d-\d\d/.test(value) && parseDay(value.slice(0, 10)) === undefined;
+    const problem = hasDateFormat
       ? `the date ${value} does not exist`
       : `${describeValue(value)} is not a valid date`;
-    addIssue({ message: `${wrong}; ${DATE_FORMAT_HINT}` });
+    addIssue({ message: `${problem}; ${DATE_FORMAT_HINT}` });
     return NEVER;
   }),
 );
@@ -46,11 +47,11 @@ export const dateSchema = v.pipe(
  * comes after validation, because `[]` as a schema default would fail the non-empty check.
  */
 export function optionalListSchema<Item extends v.GenericSchema>(
-  what: string,
+  pluralNoun: string,
   item: Item,
 ): v.GenericSchema<unknown, readonly v.InferOutput<Item>[]> {
   return v.pipe(
-    optional(nonEmptyListSchema(what, item), () => undefined),
+    optional(nonEmptyListSchema(pluralNoun, item), () => undefined),
     v.transform((items = []) => items),
   );
 }

@@ -30,50 +30,51 @@ const normaliseTopicName = (name: string): string =>
 
 /** The site's tags or categories, extended with those that imported posts use. */
 class TopicList {
-  readonly #known = new Map<string, Topic>();
+  readonly #topicsByName = new Map<string, Topic>();
   readonly #slugs = new Set<string>();
   /** Tags or categories that are in use but not yet declared. A new list file includes them. */
   readonly #undeclared: readonly Topic[];
-  readonly #new: Topic[] = [];
+  readonly #newTopics: Topic[] = [];
   readonly #file: string;
 
   constructor(root: string, path: string, topics: readonly Topic[]) {
     this.#file = join(root, path);
     this.#undeclared = existsSync(this.#file) ? [] : topics;
     for (const topic of topics) {
-      this.#known.set(normaliseTopicName(topic.id), topic);
+      this.#topicsByName.set(normaliseTopicName(topic.id), topic);
       this.#slugs.add(topic.slug);
     }
   }
 
   /** Returns the ID of a topic, and declares the topic if it is new. */
   idOf({ name, slug }: PostTagOrCategory): string {
-    const known = this.#known.get(normaliseTopicName(name));
+    const known = this.#topicsByName.get(normaliseTopicName(name));
     if (known) return known.id;
-    const wanted =
+    const preferredSlug =
       slug !== undefined && SLUG_PATTERN.test(slug) ? slug : slugOf(name, Infinity) || 'other';
-    let free = wanted;
-    for (let number = 2; this.#slugs.has(free); number += 1) free = `${wanted}-${number}`;
-    const topic = { id: name, slug: free };
-    this.#known.set(normaliseTopicName(name), topic);
-    this.#slugs.add(free);
-    this.#new.push(topic);
+    let uniqueSlug = preferredSlug;
+    for (let suffix = 2; this.#slugs.has(uniqueSlug); suffix += 1)
+      uniqueSlug = `${preferredSlug}-${suffix}`;
+    const topic = { id: name, slug: uniqueSlug };
+    this.#topicsByName.set(normaliseTopicName(name), topic);
+    this.#slugs.add(uniqueSlug);
+    this.#newTopics.push(topic);
     return name;
   }
 
   /** Appends the new topics to the file and returns their number. */
   write(): number {
-    if (this.#new.length === 0) return 0;
-    const lines = [...this.#undeclared, ...this.#new].map(({ id, slug }) => {
+    if (this.#newTopics.length === 0) return 0;
+    const lines = [...this.#undeclared, ...this.#newTopics].map(({ id, slug }) => {
       const description = quoteYamlString(`Posts about ${id}.`);
       return `- id: ${quoteYamlString(id)}\n  slug: ${quoteYamlString(slug)}\n  title: ${quoteYamlString(id)}\n  description: ${description}\n`;
     });
-    const before = existsSync(this.#file) ? readFileSync(this.#file, 'utf8') : '';
+    const existingText = existsSync(this.#file) ? readFileSync(this.#file, 'utf8') : '';
     appendFileSync(
       this.#file,
-      (before === '' || before.endsWith('\n') ? '' : '\n') + lines.join(''),
+      (existingText === '' || existingText.endsWith('\n') ? '' : '\n') + lines.join(''),
     );
-    return this.#new.length;
+    return this.#newTopics.length;
   }
 }
 
@@ -108,72 +109,79 @@ const MERGED_TOPIC_MESSAGE = 'Two spellings of the same tag or category were mer
 
 /** Writes articles into the project and collects their report entries. */
 export class ArticleWriter {
-  readonly findings: ImportReportEntry[] = [];
+  readonly reportEntries: ImportReportEntry[] = [];
   /** Maps article paths to their posts. */
   readonly written = new Map<string, PostToImport>();
   readonly #root: string;
-  readonly #nameOf: (file: string) => string;
+  readonly #displayPathOf: (file: string) => string;
   readonly #tags: TopicList;
   readonly #categories: TopicList;
-  readonly #fallback: string;
+  readonly #defaultCategory: string;
   /** Tag and category spellings already reported as duplicates, so that each is reported once. */
-  readonly #together = new Set<string>();
+  readonly #reportedSpellings = new Set<string>();
 
-  constructor(root: string, nameOf: (file: string) => string) {
+  constructor(root: string, displayPathOf: (file: string) => string) {
     const topics = readTopics({ root });
     this.#root = root;
-    this.#nameOf = nameOf;
+    this.#displayPathOf = displayPathOf;
     this.#tags = new TopicList(root, 'content/tags.yaml', topics.tags);
     this.#categories = new TopicList(root, 'content/categories.yaml', topics.categories);
-    this.#fallback = topics.categories[0]?.id ?? 'Posts';
+    this.#defaultCategory = topics.categories[0]?.id ?? 'Posts';
   }
 
-  write(arrival: PostToImport, findArticle: ReturnType<typeof createLinkToArticleResolver>): void {
-    const { post, metadata, slug } = arrival;
+  write(
+    postToImport: PostToImport,
+    findArticle: ReturnType<typeof createLinkToArticleResolver>,
+  ): void {
+    const { post, metadata, slug } = postToImport;
     const { text, images, warnings: postWarnings } = convertPostBody(post, findArticle);
-    const [first, ...others] = metadata.categories;
-    const category = this.#categories.idOf(first ?? { name: this.#fallback });
-    const own = [...metadata.tags, ...others].map(
+    const [firstCategory, ...otherCategories] = metadata.categories;
+    const category = this.#categories.idOf(firstCategory ?? { name: this.#defaultCategory });
+    const tagNamesAndIds = [...metadata.tags, ...otherCategories].map(
       (tag) => [tag.name, this.#tags.idOf(tag)] as const,
     );
     const path = `content/articles/${slug}${images.size > 0 ? '/index' : ''}.md`;
     const folder = dirname(join(this.#root, path));
     mkdirSync(folder, { recursive: true });
     for (const [file, name] of images) cpSync(file, join(folder, name));
-    const tags = [...new Set(own.map(([, id]) => id))];
+    const tags = [...new Set(tagNamesAndIds.map(([, id]) => id))];
     writeFileSync(
       join(this.#root, path),
-      `${formatFrontMatter(arrival, text, tags, category)}\n${text}\n`,
+      `${formatFrontMatter(postToImport, text, tags, category)}\n${text}\n`,
     );
-    this.written.set(path, arrival);
-    const renamed = [...own, ...(first ? [[first.name, category] as const] : [])]
-      .filter(([name, id]) => name !== id && !this.#together.has(name))
+    this.written.set(path, postToImport);
+    const mergeWarnings = [
+      ...tagNamesAndIds,
+      ...(firstCategory ? [[firstCategory.name, category] as const] : []),
+    ]
+      .filter(([name, id]) => name !== id && !this.#reportedSpellings.has(name))
       .map(([name, id]): ImportWarning => ({
         message: MERGED_TOPIC_MESSAGE,
         detail: `${name}: ${id}`,
       }));
-    for (const { detail } of renamed) this.#together.add(detail?.split(': ')[0] ?? '');
+    for (const { detail } of mergeWarnings)
+      this.#reportedSpellings.add(detail?.split(': ')[0] ?? '');
     const warnings = [
       ...metadata.warnings,
       ...post.warnings,
-      ...renamed,
-      ...(first === undefined ? [{ message: NO_CATEGORY_MESSAGE, detail: category }] : []),
+      ...mergeWarnings,
+      ...(firstCategory === undefined ? [{ message: NO_CATEGORY_MESSAGE, detail: category }] : []),
       ...(text === '' ? [{ message: EMPTY_ARTICLE_MESSAGE }] : []),
       ...postWarnings,
     ];
-    this.findings.push(...toReportEntries(post, warnings, this.#nameOf));
+    this.reportEntries.push(...toReportEntries(post, warnings, this.#displayPathOf));
   }
 
   /** Adds new tags and categories to their lists. */
   finish(): void {
-    for (const [number, what, place] of [
+    for (const [addedCount, topicKind, place] of [
       [this.#tags.write(), 'tags', 'content/tags.yaml'],
       [this.#categories.write(), 'categories', 'content/categories.yaml'],
     ] as const) {
-      if (number === 0) continue;
-      this.findings.push({
-        message: `The import added new ${what} to this file; write a description for each one`,
-        detail: String(number),
+      if (addedCount === 0) continue;
+      this.reportEntries.push({
+        message: `The import added new ${topicKind} to this file; write a description for each one`,
+        detail: String(addedCount),
         place,
       });
     }
@@ -182,6 +190,6 @@ export class ArticleWriter {
   compare(path: string, { post }: PostToImport): ImportReportEntry[] {
     const article = readFileSync(join(this.#root, path), 'utf8');
     const { postWarnings, articleEntries } = compareWithOriginal(post, article, path);
-    return [...toReportEntries(post, postWarnings, this.#nameOf), ...articleEntries];
+    return [...toReportEntries(post, postWarnings, this.#displayPathOf), ...articleEntries];
   }
 }

@@ -55,32 +55,34 @@ const lineBreaksOf = (text: string): string => text.replace(/[^\n]/g, '');
 
 /** Returns the text that readers see, preserving line numbers. */
 function visibleText(text: string): string {
-  let left = text.replace(/:([\w+-]+):/g, (whole, name: string) =>
-    name in nameToEmoji ? ' ' : whole,
+  let remaining = text.replace(/:([\w+-]+):/g, (match, name: string) =>
+    name in nameToEmoji ? ' ' : match,
   );
   for (const pattern of INVISIBLE_MARKUP)
-    left = left.replace(pattern, (found) => ` ${lineBreaksOf(found)}`);
+    remaining = remaining.replace(pattern, (match) => ` ${lineBreaksOf(match)}`);
   for (const tag of TAGS) {
-    left = left.replace(tag, (whole: string, inside: string) => {
+    remaining = remaining.replace(tag, (match: string, attributeText: string) => {
       // Ignore an image's title, which most generators fill with the file name.
-      const attributes = /^<img\b/i.test(whole)
-        ? inside.replaceAll(/\stitle=/gi, ' data-')
-        : inside;
-      const read = [...attributes.matchAll(VISIBLE_ATTRIBUTES)].map(
-        ([, one, other]) => one ?? other ?? '',
+      const attributes = /^<img\b/i.test(match)
+        ? attributeText.replaceAll(/\stitle=/gi, ' data-')
+        : attributeText;
+      const visibleValues = [...attributes.matchAll(VISIBLE_ATTRIBUTES)].map(
+        ([, doubleQuoted, singleQuoted]) => doubleQuoted ?? singleQuoted ?? '',
       );
-      return ` ${read.join(' ').replaceAll('\n', ' ')} ${lineBreaksOf(whole)}`;
+      return ` ${visibleValues.join(' ').replaceAll('\n', ' ')} ${lineBreaksOf(match)}`;
     });
   }
-  return decodeHtmlEntities(left);
+  return decodeHtmlEntities(remaining);
 }
 
 /** Returns the visible words of Markdown or HTML with their line numbers. Code counts as text. */
 function wordsOf(text: string, firstLine = 1): { word: string; line: number }[] {
-  const marked = text.replace(CODE, (_whole, _fence, block?: string, _mark?: string, short = '') =>
-    (block ?? short).replaceAll(/[^\p{L}\p{M}\p{N}\n]/gu, ' '),
+  const withPlainCode = text.replace(
+    CODE,
+    (_whole, _fence, block?: string, _mark?: string, inlineCode = '') =>
+      (block ?? inlineCode).replaceAll(/[^\p{L}\p{M}\p{N}\n]/gu, ' '),
   );
-  return visibleText(marked)
+  return visibleText(withPlainCode)
     .split('\n')
     .flatMap((line, index) =>
       (line.normalize('NFKC').toLowerCase().match(WORD) ?? []).map((word) => ({
@@ -102,18 +104,24 @@ const MAX_QUOTED_WORDS = 12;
 /** Returns the words of the original that appear nowhere in the converted text. */
 export function findWordsLostInConversion(
   source: string,
-  copy: string,
+  converted: string,
   firstLine = 1,
 ): MissingWords[] {
   // In Markdown, `\<` is a literal "<" and does not start a tag.
-  const [from, to] = [wordsOf(source, firstLine), wordsOf(copy.replaceAll('\\<', ' '))];
+  const [sourceWords, convertedWords] = [
+    wordsOf(source, firstLine),
+    wordsOf(converted.replaceAll('\\<', ' ')),
+  ];
   const missingCounts = new Map<string, number>();
-  for (const { word } of from) missingCounts.set(word, (missingCounts.get(word) ?? 0) + 1);
-  for (const { word } of to) missingCounts.set(word, (missingCounts.get(word) ?? 0) - 1);
+  for (const { word } of sourceWords) missingCounts.set(word, (missingCounts.get(word) ?? 0) + 1);
+  for (const { word } of convertedWords)
+    missingCounts.set(word, (missingCounts.get(word) ?? 0) - 1);
   // Most posts lose no words, so skip the expensive diff for them.
   if ([...missingCounts.values()].every((count) => count <= 0)) return [];
-  const pieces = diffArrays(from, to, { comparator: (one, other) => one.word === other.word });
-  return pieces.flatMap(({ value, removed }) => {
+  const changes = diffArrays(sourceWords, convertedWords, {
+    comparator: (one, other) => one.word === other.word,
+  });
+  return changes.flatMap(({ value, removed }) => {
     const missing = value.filter(({ word }) => {
       const count = missingCounts.get(word) ?? 0;
       if (removed) missingCounts.set(word, count - 1);
@@ -128,7 +136,7 @@ export function findWordsLostInConversion(
 /** Unconverted markup that readers would see, with its line number. */
 interface UnconvertedMarkup {
   readonly line: number;
-  readonly signs: string;
+  readonly markup: string;
 }
 
 /** Patterns for other generators' syntax that would appear as plain text. */
@@ -155,8 +163,8 @@ const UNCONVERTED_IN_HTML =
 const MDX_COMMENT = /\{\/\*/g;
 
 /** True if the markup is a supported note delimiter, such as `:::tip`, `!!! tip` or `[!TIP]`. */
-function isNote(signs: string): boolean {
-  const [, name] = /^(?::::+|\[!|!!!|\?\?\?\+?)[ \t]*([\w-]*)/.exec(signs) ?? [];
+function isNote(markup: string): boolean {
+  const [, name] = /^(?::::+|\[!|!!!|\?\?\?\+?)[ \t]*([\w-]*)/.exec(markup) ?? [];
   return name === '' || (name !== undefined && admonitionStyleOf(name) !== undefined);
 }
 
@@ -176,20 +184,20 @@ function unconvertedMarkupInNode(
     // Prefixing U+2060 (word joiner) stops `^` from matching text that follows a link or emphasis.
     const text = `${isFirst ? '' : '\u2060'}${node.value}`.replace(
       /<(pre|script|style)\b[\s\S]*?<\/\1>|<!--[\s\S]*?-->/gi,
-      (all) => all.replace(/[^\n]/g, ''),
+      (match) => match.replace(/[^\n]/g, ''),
     );
     return patterns
       .flatMap((pattern) => [...text.matchAll(pattern)])
-      .filter(({ 0: signs }) => !isNote(signs.trim()))
-      .map(({ 0: signs, index }) => ({
+      .filter(({ 0: markup }) => !isNote(markup.trim()))
+      .map(({ 0: markup, index }) => ({
         line: start + text.slice(0, index).split('\n').length - 1,
-        signs: signs.trim(),
+        markup: markup.trim(),
       }));
   }
   const isInline = /^(?:paragraph|heading|tableCell)$/.test(node.type);
   return 'children' in node
-    ? node.children.flatMap((child, at) =>
-        unconvertedMarkupInNode(child, isBlock && !isInline, at === 0 || !isInline),
+    ? node.children.flatMap((child, index) =>
+        unconvertedMarkupInNode(child, isBlock && !isInline, index === 0 || !isInline),
       )
     : [];
 }
@@ -219,7 +227,7 @@ export function compareWithOriginal(
 ): ComparisonResult {
   const literals = findLiteralText(source.text);
   const unconverted = findUnconvertedMarkup(article).filter(
-    ({ signs }) => !literals.some((literal) => literal.includes(signs)),
+    ({ markup }) => !literals.some((literal) => literal.includes(markup)),
   );
   return {
     postWarnings: findWordsLostInConversion(source.text, article, source.line).map(
@@ -229,9 +237,9 @@ export function compareWithOriginal(
         line,
       }),
     ),
-    articleEntries: unconverted.map(({ line, signs }) => ({
+    articleEntries: unconverted.map(({ line, markup }) => ({
       message: UNCONVERTED_MESSAGE,
-      detail: signs,
+      detail: markup,
       place: `${path}:${line}`,
     })),
   };

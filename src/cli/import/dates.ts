@@ -19,8 +19,8 @@ function namesOfMonths(): ReadonlyMap<string, number> {
   const names = new Map<string, number>();
   for (const language of LANGUAGES) {
     for (const month of ['long', 'short'] as const) {
-      for (const more of [{}, { day: 'numeric' }] as const) {
-        const format = new Intl.DateTimeFormat(language, { month, ...more, timeZone: 'UTC' });
+      for (const dayOption of [{}, { day: 'numeric' }] as const) {
+        const format = new Intl.DateTimeFormat(language, { month, ...dayOption, timeZone: 'UTC' });
         for (let number = 1; number <= 12; number += 1) {
           const parts = format.formatToParts(Date.UTC(2009, number - 1, 14));
           const name = parts.find(({ type }) => type === 'month')?.value ?? '';
@@ -40,14 +40,14 @@ const TIME_AND_ZONE = new RegExp(`${TIME.source}(?:${ZONE.source})?`, 'gi');
 
 /** Returns the time in 24-hour form (21:30 for 9:30 pm), or an empty string if there is none. */
 function timeIn(text: string): string {
-  const [, hour = '', more = '', half] = TIME.exec(text) ?? [];
+  const [, hour = '', minutesAndSeconds = '', meridiem] = TIME.exec(text) ?? [];
   if (hour === '') return '';
-  const inHalf = (Number(hour) % 12) + (half?.toLowerCase() === 'p' ? 12 : 0);
-  return String(half === undefined ? hour : inHalf).padStart(2, '0') + more;
+  const hour24 = (Number(hour) % 12) + (meridiem?.toLowerCase() === 'p' ? 12 : 0);
+  return String(meridiem === undefined ? hour : hour24).padStart(2, '0') + minutesAndSeconds;
 }
 
 /** Parses a date with a month name, such as "14 July 2009" or "Tue, 14 Jul 2009 10:22:00 GMT". */
-function dayWithName(text: string): string | undefined {
+function dayWithMonthName(text: string): string | undefined {
   const date = text.replaceAll(TIME_AND_ZONE, '').normalize('NFC').toLowerCase();
   const words = date.match(/\p{L}+/gu) ?? [];
   const months = new Set(words.flatMap((word) => MONTHS.get(word) ?? []));
@@ -71,15 +71,18 @@ function dayWithYearFirst(text: string): string | undefined {
 }
 
 function readDate(text: string): DateCandidates {
-  const [, one, separator, other, year] = YEAR_LAST.exec(text) ?? [];
+  const [, firstNumber, separator, secondNumber, year] = YEAR_LAST.exec(text) ?? [];
   if (year === undefined) {
-    const day = dayWithYearFirst(text) ?? dayWithName(text);
+    const day = dayWithYearFirst(text) ?? dayWithMonthName(text);
     return { dayFirst: day, monthFirst: day };
   }
-  const dayFirst = parseDay(`${year}-${other}-${one}`);
+  const dayFirst = parseDay(`${year}-${secondNumber}-${firstNumber}`);
   // Dates written with dots put the day first.
   const isUnambiguous = separator === '.' && dayFirst !== undefined;
-  return { dayFirst, monthFirst: isUnambiguous ? undefined : parseDay(`${year}-${one}-${other}`) };
+  return {
+    dayFirst,
+    monthFirst: isUnambiguous ? undefined : parseDay(`${year}-${firstNumber}-${secondNumber}`),
+  };
 }
 
 const INVALID_DATE_MESSAGE =
@@ -100,8 +103,8 @@ function changeDates(
   frontMatter: PostFrontMatter,
   change: (key: string, text: string) => string,
 ): PostFrontMatter {
-  const changed = (key: string, value: unknown): unknown => {
-    if (Array.isArray(value)) return value.map((each) => changed(key, each));
+  const changeValue = (key: string, value: unknown): unknown => {
+    if (Array.isArray(value)) return value.map((each) => changeValue(key, each));
     if (typeof value === 'object' && value !== null)
       return changeDates(value as PostFrontMatter, change);
     const text = scalarToString(value).trim();
@@ -112,7 +115,7 @@ function changeDates(
   return Object.fromEntries(
     Object.entries(frontMatter).map(([key, value]) => [
       key,
-      isDate(key) ? changed(key, value) : value,
+      isDate(key) ? changeValue(key, value) : value,
     ]),
   );
 }
@@ -126,15 +129,15 @@ const enclosingPathsOf = ({ file, sourceSite }: Post): string[] => [
 type DateOrdersByPath = ReadonlyMap<string, ReadonlySet<DateOrder>>;
 
 /** Detects whether each folder or export uses day-first dates (13/12/2009) or month-first dates. */
-function ordersOf(posts: readonly Post[]): DateOrdersByPath {
+function detectDateOrders(posts: readonly Post[]): DateOrdersByPath {
   const orders = new Map<string, Set<DateOrder>>();
   for (const post of posts) {
     changeDates(post.frontMatter, (_key, text) => {
       const { dayFirst, monthFirst } = readDate(text);
       if ((dayFirst === undefined) === (monthFirst === undefined)) return text;
       const order = dayFirst === undefined ? 'monthFirst' : 'dayFirst';
-      for (const place of enclosingPathsOf(post)) {
-        orders.set(place, (orders.get(place) ?? new Set()).add(order));
+      for (const path of enclosingPathsOf(post)) {
+        orders.set(path, (orders.get(path) ?? new Set()).add(order));
       }
       return text;
     });
@@ -143,9 +146,9 @@ function ordersOf(posts: readonly Post[]): DateOrdersByPath {
 }
 
 /** Returns the date order of neighbouring posts, or undefined if it is unknown or inconsistent. */
-function orderAround(post: Post, orders: DateOrdersByPath): DateOrder | undefined {
-  const place = enclosingPathsOf(post).find((each) => orders.has(each));
-  const [order, ...others] = place === undefined ? [] : (orders.get(place) ?? []);
+function neighbouringDateOrder(post: Post, orders: DateOrdersByPath): DateOrder | undefined {
+  const path = enclosingPathsOf(post).find((each) => orders.has(each));
+  const [order, ...others] = path === undefined ? [] : (orders.get(path) ?? []);
   return others.length === 0 ? order : undefined;
 }
 
@@ -157,9 +160,9 @@ const longDateFormat = new Intl.DateTimeFormat('en-GB', { dateStyle: 'long', tim
  * warning is added.
  */
 export function normalisePostDates(posts: readonly Post[]): Post[] {
-  const orders = ordersOf(posts);
+  const orders = detectDateOrders(posts);
   return posts.map((post) => {
-    const around = orderAround(post, orders);
+    const neighbouringOrder = neighbouringDateOrder(post, orders);
     // A map removes duplicates, because a key can appear in two spellings.
     const warnings = new Map<string, ImportWarning>();
     const isInExport = post.sourceSite.folder === post.file;
@@ -171,19 +174,19 @@ export function normalisePostDates(posts: readonly Post[]): Post[] {
       if (PLACEHOLDER_DATE.test(text)) return '';
       const { dayFirst, monthFirst } = readDate(text);
       // Microsoft Learn always puts the month first.
-      const order = key === 'ms.date' ? 'monthFirst' : around;
-      const read = (order === 'monthFirst' ? monthFirst : dayFirst) ?? dayFirst ?? monthFirst;
-      if (read === undefined) {
+      const order = key === 'ms.date' ? 'monthFirst' : neighbouringOrder;
+      const parsedDate = (order === 'monthFirst' ? monthFirst : dayFirst) ?? dayFirst ?? monthFirst;
+      if (parsedDate === undefined) {
         warn(INVALID_DATE_MESSAGE, `${key}: ${text}`);
         return text;
       }
-      if (order === undefined && monthFirst !== undefined && monthFirst !== read) {
+      if (order === undefined && monthFirst !== undefined && monthFirst !== parsedDate) {
         warn(
           AMBIGUOUS_DATE_MESSAGE,
-          `${key}: ${text}, read as ${longDateFormat.format(new Date(read))}`,
+          `${key}: ${text}, read as ${longDateFormat.format(new Date(parsedDate))}`,
         );
       }
-      return `${read} ${timeIn(text)}`.trim();
+      return `${parsedDate} ${timeIn(text)}`.trim();
     });
     return { ...post, frontMatter, warnings: [...post.warnings, ...warnings.values()] };
   });

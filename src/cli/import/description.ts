@@ -33,8 +33,8 @@ function firstParagraphOf(markdown: string): string {
 /** Shortens a long text to whole sentences or, failing that, to whole words. */
 function shorten(text: string): string {
   if (text.length <= MAX_DESCRIPTION_LENGTH) return text;
-  const cut = text.slice(0, MAX_DESCRIPTION_LENGTH - 1);
-  return /^.*[.!?](?= )/.exec(cut)?.[0] ?? `${cut.replace(/\s+\S*$/, '')}…`;
+  const truncated = text.slice(0, MAX_DESCRIPTION_LENGTH - 1);
+  return /^.*[.!?](?= )/.exec(truncated)?.[0] ?? `${truncated.replace(/\s+\S*$/, '')}…`;
 }
 
 /** Returns the post's summary as Markdown. Only a WordPress summary is already escaped. */

@@ -19,8 +19,8 @@ const MISSING_ANCHOR_MESSAGE =
 
 /** Removes `<a>` tags that have no URL or anchor name, because they would still look like links. */
 function unwrapEmptyLinks(markdown: string): string {
-  const { text, show } = maskCode(markdown, false);
-  return show(
+  const { text, restore } = maskCode(markdown, false);
+  return restore(
     text.replaceAll(/<a(?![^>]*\s(?:href|id|name)=)(?:\s[^>]*)?>([\s\S]*?)<\/a>/gi, '$1'),
   );
 }
@@ -29,21 +29,21 @@ function unwrapEmptyLinks(markdown: string): string {
 function removeBrokenLinks(
   root: string,
   path: string,
-  mistakes: readonly Problem[],
+  errors: readonly Problem[],
 ): ImportReportEntry[] {
-  const found: ImportReportEntry[] = [];
-  const places = new Set(mistakes.map(({ line, column }) => `${line}:${column}`));
+  const entries: ImportReportEntry[] = [];
+  const unhandledPositions = new Set(errors.map(({ line, column }) => `${line}:${column}`));
   const missingAnchors = new Set(
-    mistakes
+    errors
       .filter(({ message }) => message.includes(' has no anchor '))
       .map(({ line, column }) => `${line}:${column}`),
   );
   const before = readFileSync(join(root, path), 'utf8');
   const after = rewriteLinksAndImages(before, ({ kind, url, place }) => {
-    if (kind !== 'link' || !places.delete(place)) return undefined;
+    if (kind !== 'link' || !unhandledPositions.delete(place)) return undefined;
     const page = missingAnchors.has(place) ? /^(\/articles\/[^/#]+\/)#/.exec(url)?.[1] : undefined;
     const [line = ''] = place.split(':');
-    found.push({
+    entries.push({
       message: page ? MISSING_ANCHOR_MESSAGE : BROKEN_LINK_MESSAGE,
       detail: url,
       place: `${path}:${line}`,
@@ -51,8 +51,10 @@ function removeBrokenLinks(
     return page ?? null;
   });
   if (after !== before) writeFileSync(join(root, path), unwrapEmptyLinks(after));
-  const others = mistakes.filter(({ line, column }) => places.has(`${line}:${column}`));
-  return [...found, ...others.map(toReportEntry)];
+  const remainingErrors = errors.filter(({ line, column }) =>
+    unhandledPositions.has(`${line}:${column}`),
+  );
+  return [...entries, ...remainingErrors.map(toReportEntry)];
 }
 
 function toReportEntry({ file, line, message }: Problem): ImportReportEntry {
@@ -68,10 +70,10 @@ function toReportEntry({ file, line, message }: Problem): ImportReportEntry {
 function checkImportedArticles(root: string, paths: ReadonlySet<string>): ImportReportEntry[] {
   const problems = checkContent({ root }).filter(({ file }) => paths.has(file));
   const byFile = Map.groupBy(problems, ({ file }) => file);
-  return [...byFile].flatMap(([path, all]) => {
-    const mistakes = all.filter(({ isWarning, isBrokenLink }) => isBrokenLink ?? !isWarning);
-    const warnings = all.filter((problem) => !mistakes.includes(problem)).map(toReportEntry);
-    return [...(mistakes.length > 0 ? removeBrokenLinks(root, path, mistakes) : []), ...warnings];
+  return [...byFile].flatMap(([path, fileProblems]) => {
+    const errors = fileProblems.filter(({ isWarning, isBrokenLink }) => isBrokenLink ?? !isWarning);
+    const warnings = fileProblems.filter((problem) => !errors.includes(problem)).map(toReportEntry);
+    return [...(errors.length > 0 ? removeBrokenLinks(root, path, errors) : []), ...warnings];
   });
 }
 
@@ -79,10 +81,14 @@ function checkImportedArticles(root: string, paths: ReadonlySet<string>): Import
 const REPORT_FILE = 'import-report.txt';
 
 /** Adds a section to the report. Earlier sections stay, because they cannot be generated again. */
-function appendToReport(root: string, from: string, findings: readonly ImportReportEntry[]): void {
+function appendToReport(
+  root: string,
+  sourcePath: string,
+  reportEntries: readonly ImportReportEntry[],
+): void {
   const file = join(root, REPORT_FILE);
-  const heading = `Items to review from the import of ${from} on ${today()}:`;
-  const lines = [...(existsSync(file) ? [''] : []), heading, ...formatReportEntries(findings)];
+  const heading = `Items to review from the import of ${sourcePath} on ${today()}:`;
+  const lines = [...(existsSync(file) ? [''] : []), heading, ...formatReportEntries(reportEntries)];
   appendFileSync(file, `${lines.join('\n')}\n`);
 }
 
@@ -95,53 +101,63 @@ export function importPosts(
   root: string,
   reportProgress: ProgressCallback = () => undefined,
 ): CommandResult {
-  const [from = '', ...more] = args;
-  if (from === '' || from.startsWith('-') || more.length > 0) {
+  const [sourcePath = '', ...extraArgs] = args;
+  if (sourcePath === '' || sourcePath.startsWith('-') || extraArgs.length > 0) {
     return invalidInputResult(
       'expected one folder or file, such as: npm run import -- ../old-blog/_posts',
     );
   }
-  if (!existsSync(from))
-    return invalidInputResult(`cannot find the file or folder "${from}"; check the path`);
-  return catchInputErrors(() => importFrom(from, root, reportProgress));
+  if (!existsSync(sourcePath))
+    return invalidInputResult(`cannot find the file or folder "${sourcePath}"; check the path`);
+  return catchInputErrors(() => importFrom(sourcePath, root, reportProgress));
 }
 
-function importFrom(from: string, root: string, reportProgress: ProgressCallback): CommandResult {
-  const nameOf = (file: string): string => join(from, relative(resolve(from), file));
-  const found = readPosts(resolve(from), reportProgress);
+function importFrom(
+  sourcePath: string,
+  root: string,
+  reportProgress: ProgressCallback,
+): CommandResult {
+  const displayPathOf = (file: string): string =>
+    join(sourcePath, relative(resolve(sourcePath), file));
+  const found = readPosts(resolve(sourcePath), reportProgress);
   const posts = normalisePostDates(found.posts);
-  const { postsToImport, skipped } = assignSlugs(posts, new Set(articleSlugs({ root })));
-  const others = [...found.skipped, ...skipped].map((each) => ({
+  const { postsToImport, reportEntries } = assignSlugs(posts, new Set(articleSlugs({ root })));
+  const skippedOrRenamed = [...found.skipped, ...reportEntries].map((each) => ({
     ...each,
-    place: nameOf(each.place),
+    place: displayPathOf(each.place),
   }));
   if (postsToImport.length === 0) {
     return invalidInputResult(
-      others.length > 0
-        ? ['No posts were imported:', ...formatReportEntries(others)].join('\n')
+      skippedOrRenamed.length > 0
+        ? ['No posts were imported:', ...formatReportEntries(skippedOrRenamed)].join('\n')
         : NO_POSTS_MESSAGE,
     );
   }
-  const writer = new ArticleWriter(root, nameOf);
+  const writer = new ArticleWriter(root, displayPathOf);
   const findArticle = createLinkToArticleResolver(postsToImport);
-  for (const [at, arrival] of postsToImport.entries()) {
-    writer.write(arrival, findArticle);
-    reportProgress('Importing posts', at + 1, postsToImport.length);
+  for (const [index, postToImport] of postsToImport.entries()) {
+    writer.write(postToImport, findArticle);
+    reportProgress('Importing posts', index + 1, postsToImport.length);
   }
   writer.finish();
   reportProgress('Checking links', 0, postsToImport.length);
-  const mistakes = checkImportedArticles(root, new Set(writer.written.keys()));
-  const differences = [...writer.written].flatMap(([path, arrival], at) => {
-    reportProgress('Comparing articles with the original posts', at + 1, postsToImport.length);
-    return writer.compare(path, arrival);
+  const contentProblemEntries = checkImportedArticles(root, new Set(writer.written.keys()));
+  const differences = [...writer.written].flatMap(([path, postToImport], index) => {
+    reportProgress('Comparing articles with the original posts', index + 1, postsToImport.length);
+    return writer.compare(path, postToImport);
   });
   // List differences from the original posts first, because they are easiest to overlook.
-  const findings = [...differences, ...others, ...writer.findings, ...mistakes];
-  if (findings.length > 0) appendToReport(root, from, findings);
-  const drafts = postsToImport.filter(({ metadata }) => metadata.draft).length;
+  const allEntries = [
+    ...differences,
+    ...skippedOrRenamed,
+    ...writer.reportEntries,
+    ...contentProblemEntries,
+  ];
+  if (allEntries.length > 0) appendToReport(root, sourcePath, allEntries);
+  const draftCount = postsToImport.filter(({ metadata }) => metadata.draft).length;
   return {
     code: 0,
-    output: formatImportSummary(postsToImport.length, drafts, findings, REPORT_FILE),
+    output: formatImportSummary(postsToImport.length, draftCount, allEntries, REPORT_FILE),
     errorOutput: '',
   };
 }

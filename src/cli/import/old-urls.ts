@@ -23,7 +23,7 @@ interface PermalinkValues {
 const MONTHS = 'jan feb mar apr may jun jul aug sep oct nov dec'.split(' ');
 
 /** Returns the value of a permalink placeholder, ignoring case, hyphens and underscores. */
-function placeholderValue(word: string, parts: PermalinkValues): string | undefined {
+function placeholderValue(placeholder: string, parts: PermalinkValues): string | undefined {
   const [year = '', month = '', day = ''] = (parts.date ?? '').split('-');
   const values: Readonly<Record<string, string | undefined>> = {
     year,
@@ -52,8 +52,8 @@ function placeholderValue(word: string, parts: PermalinkValues): string | undefi
     outputext: '.html',
   };
   return (
-    values[word.toLowerCase().replaceAll(/[_-]/g, '')] ??
-    (scalarToString(parts.frontMatter[word]) || undefined)
+    values[placeholder.toLowerCase().replaceAll(/[_-]/g, '')] ??
+    (scalarToString(parts.frontMatter[placeholder]) || undefined)
   );
 }
 
@@ -63,29 +63,29 @@ function placeholderValue(word: string, parts: PermalinkValues): string | undefi
  */
 function expandPermalink(pattern: string, parts: PermalinkValues): string | undefined {
   let isKnown = true;
-  const filled = (whole: string, word: string): string => {
-    const value = placeholderValue(word, parts);
-    const needsDate = /year|month|day|date|^[ymd]+$/i.test(word) && parts.date === undefined;
+  const fillPlaceholder = (match: string, placeholder: string): string => {
+    const value = placeholderValue(placeholder, parts);
+    const needsDate = /year|month|day|date|^[ymd]+$/i.test(placeholder) && parts.date === undefined;
     if (value === undefined || needsDate) isKnown = false;
-    return value ?? whole;
+    return value ?? match;
   };
   const url = pattern
     .replace(/\{date:([^}]*)\}/g, (_whole, format: string) =>
       format.replaceAll('%Y', ':year').replaceAll('%m', ':month').replaceAll('%d', ':day'),
     )
-    .replace(/:([a-z][a-z_]*)/gi, filled)
-    .replace(/\{([a-z]+)\}/gi, filled);
+    .replace(/:([a-z][a-z_]*)/gi, fillPlaceholder)
+    .replace(/\{([a-z]+)\}/gi, fillPlaceholder);
   return isKnown && !/[{}:%]/.test(url) ? `/${url}`.replaceAll(/\/{2,}/g, '/') : undefined;
 }
 
 interface PermalinkContext {
   readonly post: Post;
   readonly parts: PermalinkValues;
-  /** The URL or slug that the post sets for itself. */
-  readonly own: string | undefined;
+  /** The `slug` in the post's front matter, if it has one. */
+  readonly ownSlug: string | undefined;
 }
 
-type UrlBuilder = (addressed: PermalinkContext) => string | undefined;
+type UrlBuilder = (context: PermalinkContext) => string | undefined;
 
 const setting = ({ sourceSite }: Post, key: string): string | undefined => {
   const value = sourceSite.settings[key];
@@ -117,16 +117,18 @@ function jekyllCollectionUrl({ post, parts }: PermalinkContext): string | undefi
   const [, name, path] =
     /^_(?!posts|drafts)([^/]+)\/(.*)\.\w+$/.exec(relative(post.sourceSite.folder, post.file)) ?? [];
   if (name === undefined || path === undefined) return undefined;
-  const all = post.sourceSite.settings['collections'] as
+  const collections = post.sourceSite.settings['collections'] as
     | Readonly<Record<string, unknown>>
     | undefined;
-  const { permalink = '/:collection/:path/' } = (all?.[name] ?? {}) as { permalink?: string };
+  const { permalink = '/:collection/:path/' } = (collections?.[name] ?? {}) as {
+    permalink?: string;
+  };
   return expandPermalink(permalink.replace(':collection', name).replace(':path', path), parts);
 }
 
-const jekyll: UrlBuilder = ({ post, parts, own }) => {
-  const collected = jekyllCollectionUrl({ post, parts, own });
-  if (collected !== undefined) return collected;
+const jekyll: UrlBuilder = ({ post, parts, ownSlug }) => {
+  const collectionUrl = jekyllCollectionUrl({ post, parts, ownSlug });
+  if (collectionUrl !== undefined) return collectionUrl;
   const style = setting(post, 'permalink') ?? 'date';
   return expandPermalink(JEKYLL_STYLES[style] ?? style, parts);
 };
@@ -134,53 +136,55 @@ const jekyll: UrlBuilder = ({ post, parts, own }) => {
 /** Hugo uses lower case in paths and replaces spaces with hyphens. */
 const toHugoPath = (path: string): string => path.toLowerCase().replaceAll(/\s+/g, '-');
 
-const hugo: UrlBuilder = ({ post, parts, own }) => {
+const hugo: UrlBuilder = ({ post, parts, ownSlug }) => {
   const { permalinks, defaultContentLanguage = 'en' } = post.sourceSite.settings;
   const [section = ''] = parts.folders;
   const patterns = permalinks as Readonly<Record<string, unknown>> | undefined;
-  const pages = (patterns?.['page'] ?? patterns) as Readonly<Record<string, unknown>> | undefined;
-  const pattern = pages?.[section];
-  const isOther =
+  const pagePatterns = (patterns?.['page'] ?? patterns) as
+    | Readonly<Record<string, unknown>>
+    | undefined;
+  const pattern = pagePatterns?.[section];
+  const isTranslation =
     post.language !== undefined &&
     post.language !== scalarToString(defaultContentLanguage).toLowerCase();
-  const inFolder = parts.folders[0]?.toLowerCase() === post.language;
-  const folders = inFolder ? parts.folders.slice(1) : parts.folders;
+  const isInLanguageFolder = parts.folders[0]?.toLowerCase() === post.language;
+  const folders = isInLanguageFolder ? parts.folders.slice(1) : parts.folders;
   const url =
     typeof pattern === 'string'
       ? expandPermalink(pattern, parts)
-      : joinUrlPath(...folders, own ?? parts.name);
-  return url && toHugoPath(joinUrlPath(isOther ? (post.language ?? '') : '', url));
+      : joinUrlPath(...folders, ownSlug ?? parts.name);
+  return url && toHugoPath(joinUrlPath(isTranslation ? (post.language ?? '') : '', url));
 };
 
 /** Builds a Docusaurus URL, which includes a date only if the post's file path has one. */
-const docusaurus: UrlBuilder = ({ post, parts, own }) => {
+const docusaurus: UrlBuilder = ({ post, parts, ownSlug }) => {
   const path = relative(post.sourceSite.folder, post.file).replaceAll('\\', '/');
-  const [, docs] = /^docs\/(.*?)(?:\/index)?\.mdx?$/.exec(path) ?? [];
-  if (docs !== undefined) {
-    const folders = docs.replaceAll(/(^|\/)\d+[-_. ]+/g, '$1').split('/');
-    if (own?.startsWith('/')) return joinUrlPath('docs', own);
-    return joinUrlPath('docs', ...folders.slice(0, -1), own ?? folders.at(-1) ?? '');
+  const [, docsPath] = /^docs\/(.*?)(?:\/index)?\.mdx?$/.exec(path) ?? [];
+  if (docsPath !== undefined) {
+    const folders = docsPath.replaceAll(/(^|\/)\d+[-_. ]+/g, '$1').split('/');
+    if (ownSlug?.startsWith('/')) return joinUrlPath('docs', ownSlug);
+    return joinUrlPath('docs', ...folders.slice(0, -1), ownSlug ?? folders.at(-1) ?? '');
   }
   const base = setting(post, 'routeBasePath') ?? 'blog';
-  if (own !== undefined) return joinUrlPath(base, own);
+  if (ownSlug !== undefined) return joinUrlPath(base, ownSlug);
   const [, date = '', rest] =
     /^blog\/(.*?\d{4}[-/]\d\d?[-/]\d\d?)[-/](.*?)(?:\/index)?\.mdx?$/.exec(path) ?? [];
   if (rest !== undefined) return joinUrlPath(base, date.replaceAll('-', '/'), rest);
   return joinUrlPath(base, ...parts.folders, parts.name);
 };
 
-const mkdocs: UrlBuilder = ({ parts, own }) => {
+const mkdocs: UrlBuilder = ({ parts, ownSlug }) => {
   const [blog, posts, ...rest] = parts.folders;
   if (posts !== 'posts') return joinUrlPath(...parts.folders, parts.name);
-  const slug = own ?? parts.slug;
+  const slug = ownSlug ?? parts.slug;
   return blog && expandPermalink(`/${blog}/{date}/{slug}`, { ...parts, slug, folders: rest });
 };
 
 /** Builds URLs from the pattern under a configuration key, or from the default pattern. */
 const byPattern =
-  (key: string, standard: string): UrlBuilder =>
+  (key: string, defaultPattern: string): UrlBuilder =>
   ({ post, parts }) =>
-    expandPermalink(setting(post, key) ?? standard, parts);
+    expandPermalink(setting(post, key) ?? defaultPattern, parts);
 
 /** Builds the URL for an unidentified generator from the commonly used `path` front matter key. */
 const unknown: UrlBuilder = ({ post }) => {
@@ -201,14 +205,14 @@ const URL_SCHEMES: Readonly<Record<SiteGenerator, UrlScheme>> = {
     buildUrl: ({ parts }) => joinUrlPath(...parts.folders, parts.name),
     roots: ['src/content', 'src', 'content'],
   },
-  ghost: { buildUrl: ({ own }) => own && joinUrlPath(own) },
+  ghost: { buildUrl: ({ ownSlug }) => ownSlug && joinUrlPath(ownSlug) },
   hexo: { buildUrl: byPattern('permalink', ':year/:month/:day/:title/'), roots: ['source/_posts'] },
   hugo: { buildUrl: hugo, roots: ['content'] },
   jekyll: { buildUrl: jekyll },
   microsoft: { buildUrl: () => undefined },
   mkdocs: { buildUrl: mkdocs, roots: ['docs'] },
   pelican: { buildUrl: byPattern('ARTICLE_URL', '{slug}.html'), roots: ['content'] },
-  wordpress: { buildUrl: ({ own }) => own },
+  wordpress: { buildUrl: ({ ownSlug }) => ownSlug },
   unknown: { buildUrl: unknown },
 };
 
@@ -217,7 +221,7 @@ interface KnownMetadata {
   readonly date: string | undefined;
   readonly categories: readonly string[];
   /** Earlier URLs that the post's front matter lists. */
-  readonly listed: readonly string[];
+  readonly listedUrls: readonly string[];
 }
 
 const CANNOT_REDIRECT_MESSAGE =
@@ -225,7 +229,10 @@ const CANNOT_REDIRECT_MESSAGE =
 const UNKNOWN_URL_MESSAGE =
   'The post’s old URL could not be determined. Import the post from its original folder in the old site, or add the URL to "aliases" in the front matter';
 
-const textAt = ({ frontMatter }: Post, ...keys: readonly string[]): string | undefined =>
+const firstFrontMatterText = (
+  { frontMatter }: Post,
+  ...keys: readonly string[]
+): string | undefined =>
   keys
     .map((key) => (typeof frontMatter[key] === 'boolean' ? '' : scalarToString(frontMatter[key])))
     .find((text) => text !== '');
@@ -235,29 +242,29 @@ function asAlias(url: string): string | undefined {
   const { pathname, search } = new URL(url, 'https://old.example/');
   // A malformed path is left undecoded and fails the check below.
   const path = safeDecodeUrl(pathname).normalize('NFC');
-  const whole = `${path}/`.replaceAll(/\/{2,}/g, '/').replace(/\/index\.html?\/$/, '/');
-  return search === '' && ALIAS_PATH_PATTERN.test(whole) ? whole : undefined;
+  const aliasPath = `${path}/`.replaceAll(/\/{2,}/g, '/').replace(/\/index\.html?\/$/, '/');
+  return search === '' && ALIAS_PATH_PATTERN.test(aliasPath) ? aliasPath : undefined;
 }
 
 function oldUrlOf(post: Post, { title, date, categories }: KnownMetadata): string | undefined {
   const { sourceSite, name } = post;
-  const whole = textAt(post, 'permalink', 'url');
-  const slug = textAt(post, 'slug');
-  const isTitled = sourceSite.generator === 'hugo';
+  const permalink = firstFrontMatterText(post, 'permalink', 'url');
+  const slug = firstFrontMatterText(post, 'slug');
+  const derivesSlugFromTitle = sourceSite.generator === 'hugo';
   const parts = {
     date,
     name,
     slug:
       slug ??
       (/^(?:hugo|mkdocs|pelican)$/.test(sourceSite.generator) ? slugOf(title, Infinity) : name),
-    title: isTitled ? slugOf(title, Infinity) : (slug ?? name),
+    title: derivesSlugFromTitle ? slugOf(title, Infinity) : (slug ?? name),
     categories: categories.map((category) => category.toLowerCase()),
     folders: foldersBelow(post, URL_SCHEMES[sourceSite.generator].roots ?? []),
     frontMatter: post.frontMatter,
   };
-  if (whole !== undefined)
-    return /^https?:|^[^:{]+$/.test(whole) ? whole : expandPermalink(whole, parts);
-  return URL_SCHEMES[sourceSite.generator].buildUrl({ post, parts, own: slug });
+  if (permalink !== undefined)
+    return /^https?:|^[^:{]+$/.test(permalink) ? permalink : expandPermalink(permalink, parts);
+  return URL_SCHEMES[sourceSite.generator].buildUrl({ post, parts, ownSlug: slug });
 }
 
 /** Returns the post's old URLs as aliases, with a warning for each that cannot be redirected. */
@@ -267,20 +274,20 @@ export function findOldUrls(
 ): { aliases: string[]; warnings: ImportWarning[] } {
   const url = oldUrlOf(post, known);
   // An alias without a leading slash is relative to the page.
-  const beside = new URL((url ?? '').replace(/\/$/, ''), 'https://old.example/');
-  const listed = known.listed.map((each) => new URL(each, beside).href);
+  const baseUrl = new URL((url ?? '').replace(/\/$/, ''), 'https://old.example/');
+  const listedUrls = known.listedUrls.map((each) => new URL(each, baseUrl).href);
   // The post's own URL comes first because its relative links are resolved against it.
-  const all = [...(url === undefined ? [] : [url]), ...listed];
-  const aliases = all.flatMap((each) => asAlias(each) ?? []);
-  const lost = all.filter((each) => asAlias(each) === undefined);
+  const oldUrls = [...(url === undefined ? [] : [url]), ...listedUrls];
+  const aliases = oldUrls.flatMap((each) => asAlias(each) ?? []);
+  const unsupportedUrls = oldUrls.filter((each) => asAlias(each) === undefined);
   return {
     aliases: [...new Set(aliases)],
     warnings: [
-      ...lost.map((detail) => ({
+      ...unsupportedUrls.map((detail) => ({
         message: CANNOT_REDIRECT_MESSAGE,
         detail: detail.replace('https://old.example', ''),
       })),
-      ...(all.length === 0 ? [{ message: UNKNOWN_URL_MESSAGE }] : []),
+      ...(oldUrls.length === 0 ? [{ message: UNKNOWN_URL_MESSAGE }] : []),
     ],
   };
 }

@@ -16,12 +16,12 @@ export function htmlToPlainText(html: string): string {
   return /[&<]/.test(html) ? textContentOf(htmlToHast(html, { fragment: true })) : html;
 }
 
-const characters = new Map<string, string>();
+const decodedEntities = new Map<string, string>();
 
 function decodeEntity(reference: string): string {
-  const known = characters.get(reference) ?? htmlToPlainText(reference);
-  characters.set(reference, known);
-  return known;
+  const decoded = decodedEntities.get(reference) ?? htmlToPlainText(reference);
+  decodedEntities.set(reference, decoded);
+  return decoded;
 }
 
 /** Decodes the HTML character references in a string, such as `Q&amp;A`. */

@@ -56,12 +56,12 @@ function whyHidden({ frontMatter, file }: Post, day: string): string | undefined
     if (/password/i.test(name)) return 'a password';
     return `${name}: ${typeof value === 'object' ? JSON.stringify(value) : scalarToString(value)}`;
   }
-  const end = expiryOf(frontMatter);
-  if (end === undefined) return undefined;
-  const last = parseDay(end[1]);
+  const expiry = expiryOf(frontMatter);
+  if (expiry === undefined) return undefined;
+  const expiryDay = parseDay(expiry[1]);
   // An unreadable expiry date may have passed, so treat the post as hidden.
-  if (last === undefined) return end.join(': ');
-  return last <= day ? `public until ${last}` : undefined;
+  if (expiryDay === undefined) return expiry.join(': ');
+  return expiryDay <= day ? `public until ${expiryDay}` : undefined;
 }
 
 /** A tag or category of a post, with its slug on the old site if that is known. */
@@ -78,7 +78,7 @@ export interface PostMetadata {
   readonly authors: readonly string[];
   readonly date: string | undefined;
   /** The time of day, such as 09:30; empty if unknown. */
-  readonly hour: string;
+  readonly timeOfDay: string;
   readonly updated: string | undefined;
   /** The sort position among articles that have the same date. */
   readonly order?: number;
@@ -129,31 +129,33 @@ const DATE_KEYS = [
 ];
 
 /** Reads a key from a nested mapping such as `date: { created: …, updated: … }`. */
-function textInGroup(group: unknown, key: string): string {
-  return typeof group === 'object' && group !== null
-    ? scalarToString((group as PostFrontMatter)[key])
+function nestedText(mapping: unknown, key: string): string {
+  return typeof mapping === 'object' && mapping !== null
+    ? scalarToString((mapping as PostFrontMatter)[key])
     : '';
 }
 
 /** Reads the dates of a post. MkDocs and Docusaurus nest some of them in mappings. */
-function datesOf(post: Post): Pick<PostMetadata, 'date' | 'hour' | 'updated'> {
+function datesOf(post: Post): Pick<PostMetadata, 'date' | 'timeOfDay' | 'updated'> {
   const { frontMatter, file } = post;
-  const day = (...keys: readonly string[]) => dayIn(...keys.flatMap((key) => textsOf(post, key)));
-  const written = dayIn(textInGroup(frontMatter['date'], 'created')) ?? day(...DATE_KEYS);
+  const dayFromKeys = (...keys: readonly string[]) =>
+    dayIn(...keys.flatMap((key) => textsOf(post, key)));
+  const frontMatterDate =
+    dayIn(nestedText(frontMatter['date'], 'created')) ?? dayFromKeys(...DATE_KEYS);
   // Hugo publishes a post on this date, regardless of its `date`.
-  const start = day('publishDate', 'publishdate');
+  const publishDate = dayFromKeys('publishDate', 'publishdate');
   const date =
-    start !== undefined && start > today()
-      ? start
-      : (written ?? dayIn(file, ...textsOf(post, 'path')));
+    publishDate !== undefined && publishDate > today()
+      ? publishDate
+      : (frontMatterDate ?? dayIn(file, ...textsOf(post, 'path')));
   const updated =
     dayIn(
-      textInGroup(frontMatter['date'], 'updated'),
-      textInGroup(frontMatter['last_update'], 'date'),
-    ) ?? day('updated', 'lastmod', 'last_modified_at', 'last_update', 'modified');
+      nestedText(frontMatter['date'], 'updated'),
+      nestedText(frontMatter['last_update'], 'date'),
+    ) ?? dayFromKeys('updated', 'lastmod', 'last_modified_at', 'last_update', 'modified');
   return {
     date,
-    hour: /\d\d:\d\d(?::\d\d)?/.exec(textsOf(post, ...DATE_KEYS)[0] ?? '')?.[0] ?? '',
+    timeOfDay: /\d\d:\d\d(?::\d\d)?/.exec(textsOf(post, ...DATE_KEYS)[0] ?? '')?.[0] ?? '',
     updated: updated && date && updated > date ? updated : undefined,
   };
 }
@@ -164,12 +166,14 @@ function splitLabels(
   labels: readonly PostTagOrCategory[],
   key: string,
 ): PostTagOrCategory[] {
-  const isInWords =
+  const isSpaceSeparated =
     post.sourceSite.generator === 'jekyll' && typeof post.frontMatter[key] === 'string';
   return labels.flatMap((label) => {
     if (label.slug !== undefined) return [label];
     const hasSemicolons = post.sourceSite.generator === 'pelican' && label.name.includes(';');
-    const names = label.name.split(isInWords ? /[\s,]+/ : hasSemicolons ? /\s*;\s*/ : /\s*,\s*/);
+    const names = label.name.split(
+      isSpaceSeparated ? /[\s,]+/ : hasSemicolons ? /\s*;\s*/ : /\s*,\s*/,
+    );
     return names.filter((name) => name !== '').map((name) => ({ name }));
   });
 }
@@ -184,8 +188,9 @@ function authorsOf(post: Post): string[] {
 
 const MESSAGES = {
   hidden: 'Imported as a draft because the original post is not public',
-  ends: 'The original post has an expiry date, but the imported article will not expire. Remove the article manually on that date',
-  ahead: 'The post has a future date and will not be published until that date',
+  expires:
+    'The original post has an expiry date, but the imported article will not expire. Remove the article manually on that date',
+  futureDate: 'The post has a future date and will not be published until that date',
   undated: 'The post’s date is missing or invalid, so it was set to today’s date',
 } as const;
 
@@ -193,47 +198,49 @@ const MESSAGES = {
 function firstHeadingOf(markdown: string): string | undefined {
   const code = maskCode(markdown, false);
   const heading = /^#[ \t]+(.+?)(?:[ \t]+#+)?[ \t]*$/m.exec(code.text)?.[1];
-  return heading && code.show(heading);
+  return heading && code.restore(heading);
 }
 
 /** Reads a post's metadata from the front matter keys that its generator uses. */
 export function readPostMetadata(post: Post): PostMetadata {
   const { frontMatter, text, name } = post;
   const heading = firstHeadingOf(text);
-  const { date, hour, updated } = datesOf(post);
-  const hidden = whyHidden(post, today());
-  const last = parseDay(expiryOf(frontMatter)?.[1] ?? '');
+  const { date, timeOfDay, updated } = datesOf(post);
+  const hiddenReason = whyHidden(post, today());
+  const expiryDay = parseDay(expiryOf(frontMatter)?.[1] ?? '');
   const categories = splitLabels(
     post,
     labelsOf(post, 'categories', 'category', 'topics'),
     'categories',
   );
   const title = textsOf(post, 'title')[0] ?? heading ?? name.replaceAll(/[-_]+/g, ' ');
-  const listed = ['aliases', 'redirect_from', 'alias'].flatMap((key) => textsOf(post, key));
-  const old = findOldUrls(post, {
+  const listedUrls = ['aliases', 'redirect_from', 'alias'].flatMap((key) => textsOf(post, key));
+  const oldUrls = findOldUrls(post, {
     title,
     date,
     categories: categories.map((category) => category.name),
-    listed,
+    listedUrls,
   });
   return {
     title: title.replaceAll(/\s+/g, ' '),
     description: textsOf(post, 'description', 'excerpt', 'summary')[0] ?? '',
     authors: authorsOf(post),
     date,
-    hour,
+    timeOfDay,
     updated,
     tags: splitLabels(post, labelsOf(post, 'tags', 'keywords'), 'tags'),
     categories,
-    aliases: old.aliases,
-    draft: hidden !== undefined,
+    aliases: oldUrls.aliases,
+    draft: hiddenReason !== undefined,
     warnings: [
-      ...(hidden === undefined ? old.warnings : [{ message: MESSAGES.hidden, detail: hidden }]),
-      ...(hidden === undefined && last !== undefined
-        ? [{ message: MESSAGES.ends, detail: last }]
+      ...(hiddenReason === undefined
+        ? oldUrls.warnings
+        : [{ message: MESSAGES.hidden, detail: hiddenReason }]),
+      ...(hiddenReason === undefined && expiryDay !== undefined
+        ? [{ message: MESSAGES.expires, detail: expiryDay }]
         : []),
-      ...(hidden === undefined && date !== undefined && date > today()
-        ? [{ message: MESSAGES.ahead, detail: date }]
+      ...(hiddenReason === undefined && date !== undefined && date > today()
+        ? [{ message: MESSAGES.futureDate, detail: date }]
         : []),
       ...(date === undefined ? [{ message: MESSAGES.undated }] : []),
     ],

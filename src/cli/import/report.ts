@@ -6,28 +6,30 @@ const linesBefore = (text: string, index: number): number =>
 
 /** Returns the line number in the post's file of the text that a warning quotes. */
 function lineOf({ source, rawFrontMatter }: Post, detail = ''): number {
-  const inText = detail === '' ? -1 : source.text.indexOf(detail);
-  if (inText !== -1) return source.line + linesBefore(source.text, inText);
+  const bodyIndex = detail === '' ? -1 : source.text.indexOf(detail);
+  if (bodyIndex !== -1) return source.line + linesBefore(source.text, bodyIndex);
   if (rawFrontMatter === '') return source.line;
-  const inHead = detail === '' ? -1 : rawFrontMatter.indexOf(detail);
-  if (inHead !== -1) return 1 + linesBefore(rawFrontMatter, inHead);
+  const frontMatterIndex = detail === '' ? -1 : rawFrontMatter.indexOf(detail);
+  if (frontMatterIndex !== -1) return 1 + linesBefore(rawFrontMatter, frontMatterIndex);
   // The warning quotes `key: value`, but the post may use TOML or JSON, so find only the key.
   const [key = ''] = detail.split(':');
   const lines = rawFrontMatter.split('\n');
-  const at = lines.findIndex((line) => key !== '' && line.replace(/^[\s"]*/, '').startsWith(key));
-  return at === -1 ? 1 : at + 1;
+  const lineIndex = lines.findIndex(
+    (line) => key !== '' && line.replace(/^[\s"]*/, '').startsWith(key),
+  );
+  return lineIndex === -1 ? 1 : lineIndex + 1;
 }
 
 /** Converts a post's warnings to report entries with a file name and a line number. */
 export function toReportEntries(
   post: Post,
   warnings: readonly ImportWarning[],
-  nameOf: (file: string) => string,
+  displayPathOf: (file: string) => string,
 ): ImportReportEntry[] {
   return warnings.map(({ message, detail, line }) => ({
     message,
     ...(detail === undefined ? {} : { detail }),
-    place: `${nameOf(post.file)}:${line ?? lineOf(post, detail)}`,
+    place: `${displayPathOf(post.file)}:${line ?? lineOf(post, detail)}`,
   }));
 }
 
@@ -37,40 +39,40 @@ const MAX_LOCATIONS_SHOWN = 3;
 const formatLocation = ({ place, detail }: ImportReportEntry): string =>
   `    ${place}${detail === undefined ? '' : `  ${detail.replaceAll(/\s+/g, ' ').slice(0, 120)}`}`;
 
-/** Groups the entries by message, with a count and up to `most` locations for each. */
+/** Groups the entries by message, with a count and up to `maxLocations` locations for each. */
 export function formatReportEntries(
-  findings: readonly ImportReportEntry[],
+  entries: readonly ImportReportEntry[],
   maxLocations = Infinity,
 ): string[] {
-  const kinds = Map.groupBy(findings, ({ message }) => message);
-  return [...kinds].flatMap(([message, all]) => {
-    const more = all.length - maxLocations;
+  const entriesByMessage = Map.groupBy(entries, ({ message }) => message);
+  return [...entriesByMessage].flatMap(([message, group]) => {
+    const omittedCount = group.length - maxLocations;
     return [
-      `  ${message} (${all.length.toLocaleString('en')})`,
+      `  ${message} (${group.length.toLocaleString('en')})`,
       // If only one location would be omitted, print it instead of "and 1 more".
-      ...all.slice(0, more === 1 ? all.length : maxLocations).map(formatLocation),
-      ...(more > 1 ? [`    … and ${more.toLocaleString('en')} more`] : []),
+      ...group.slice(0, omittedCount === 1 ? group.length : maxLocations).map(formatLocation),
+      ...(omittedCount > 1 ? [`    … and ${omittedCount.toLocaleString('en')} more`] : []),
     ];
   });
 }
 
 /** Returns the text that is printed when an import finishes. */
 export function formatImportSummary(
-  articles: number,
-  drafts: number,
-  findings: readonly ImportReportEntry[],
+  articleCount: number,
+  draftCount: number,
+  entries: readonly ImportReportEntry[],
   file: string,
 ): string {
-  const asDrafts =
-    drafts === 0
+  const draftsNote =
+    draftCount === 0
       ? ''
-      : ` (${drafts === articles ? 'all' : drafts.toLocaleString('en')} in draft status)`;
-  const decisions = formatReportEntries(findings, MAX_LOCATIONS_SHOWN);
+      : ` (${draftCount === articleCount ? 'all' : draftCount.toLocaleString('en')} in draft status)`;
+  const entryLines = formatReportEntries(entries, MAX_LOCATIONS_SHOWN);
   return [
-    `Imported ${describeCount(articles, 'article')} into content/articles${asDrafts}.`,
-    ...(findings.length === 0
+    `Imported ${describeCount(articleCount, 'article')} into content/articles${draftsNote}.`,
+    ...(entries.length === 0
       ? []
-      : ['', `Items to review (see ${file} for the full list):`, ...decisions]),
+      : ['', `Items to review (see ${file} for the full list):`, ...entryLines]),
     '',
     'Next, run "npm run check:content" to check for errors and "npm run dev" to preview the site.',
   ].join('\n');

@@ -28,7 +28,7 @@ function oldHost({ sourceSite }: Post): string | undefined {
 const normalisePath = (url: string): string => safeDecodeUrl(url).normalize('NFC');
 
 /** Returns the file name without its extension, in lower case because links often ignore case. */
-const nameOf = (path: string): string =>
+const lowerCaseStemOf = (path: string): string =>
   basename(path)
     .replace(/\.\w+$/, '')
     .toLowerCase();
@@ -48,20 +48,23 @@ function hugoRefTargets(path: string, { file, language = '', sourceSite }: Post)
 }
 
 /** Returns a function that resolves a link in a post to an article, by file path or by old URL. */
-export function createLinkToArticleResolver(arrivals: readonly PostToImport[]): ArticleUrlResolver {
+export function createLinkToArticleResolver(
+  postsToImport: readonly PostToImport[],
+): ArticleUrlResolver {
   const slugs = new Map<string, string>();
   const oldUrls = new Map(
-    arrivals.map(({ post, metadata }) => [post, metadata.aliases[0]] as const),
+    postsToImport.map(({ post, metadata }) => [post, metadata.aliases[0]] as const),
   );
-  for (const { post, metadata, slug } of arrivals) {
+  for (const { post, metadata, slug } of postsToImport) {
     const isOwnFile = post.sourceSite.folder !== post.file;
     const path = normalisePath(resolve(post.file));
     const names = [
-      ...(isOwnFile ? [path, nameOf(path), path.replace(/\/index\.\w+$/, '')] : []),
+      ...(isOwnFile ? [path, lowerCaseStemOf(path), path.replace(/\/index\.\w+$/, '')] : []),
       ...metadata.aliases,
     ];
     // A page bundle is also known by the name of its folder.
-    if (isOwnFile && nameOf(path) === 'index') names.push(basename(dirname(path)).toLowerCase());
+    if (isOwnFile && lowerCaseStemOf(path) === 'index')
+      names.push(basename(dirname(path)).toLowerCase());
     for (const name of names) if (!slugs.has(name)) slugs.set(name, slug);
   }
   const slugOfFirst = (files: readonly string[]): string | undefined =>
@@ -74,20 +77,24 @@ export function createLinkToArticleResolver(arrivals: readonly PostToImport[]): 
     if (path === '') return undefined;
     // Note-taking apps resolve a file path against any ancestor folder, so try them all.
     const hasExtension = /\.\w+$/.test(path);
-    const around = hasExtension ? folderAndAncestors(dirname(from.file)) : [dirname(from.file)];
-    const isElsewhere = isAbsolute || (!hasExtension && path.startsWith('/'));
-    const files = isElsewhere ? [] : around.map((folder) => join(folder, path).replace(/\/$/, ''));
+    const baseFolders = hasExtension
+      ? folderAndAncestors(dirname(from.file))
+      : [dirname(from.file)];
+    const isUrlOnly = isAbsolute || (!hasExtension && path.startsWith('/'));
+    const files = isUrlOnly
+      ? []
+      : baseFolders.map((folder) => join(folder, path).replace(/\/$/, ''));
     const isFile = /\.(?:mdx?|markdown)$/.test(path) || !path.includes('/');
     // A link that matches no file, such as "../two/", is relative to the post's old URL.
-    const own = new URL(oldUrls.get(from) ?? '/', 'https://old.example/');
-    const pathname = URL.canParse(path, own) ? new URL(path, own).pathname : path;
-    const whole = normalisePath(`${pathname}/`).replace(/\/{2,}$/, '/');
+    const oldPostUrl = new URL(oldUrls.get(from) ?? '/', 'https://old.example/');
+    const pathname = URL.canParse(path, oldPostUrl) ? new URL(path, oldPostUrl).pathname : path;
+    const aliasPath = normalisePath(`${pathname}/`).replace(/\/{2,}$/, '/');
     const slug =
       slugOfFirst(files) ??
-      slugs.get(whole) ??
-      slugs.get(whole.replace(/\/index\.html?\/$/, '/')) ??
+      slugs.get(aliasPath) ??
+      slugs.get(aliasPath.replace(/\/index\.html?\/$/, '/')) ??
       (isAbsolute ? undefined : slugOfFirst(hugoRefTargets(path, from))) ??
-      (isFile && !isAbsolute ? slugs.get(nameOf(normalisePath(path))) : undefined);
+      (isFile && !isAbsolute ? slugs.get(lowerCaseStemOf(normalisePath(path))) : undefined);
     return slug && `/articles/${slug}/${anchor === undefined ? '' : `#${anchor}`}`;
   };
 }
@@ -100,29 +107,32 @@ const RENAMED_MESSAGE =
 
 /** Sorts translations last, so that posts in the site's main language get the plain slug. */
 function sortTranslationsLast(posts: readonly Post[]): Post[] {
-  const isForeign = ({ language, sourceSite }: Post): boolean => {
+  const isTranslation = ({ language, sourceSite }: Post): boolean => {
     const { settings } = sourceSite;
-    const own =
+    const siteLanguage =
       settings['defaultContentLanguage'] ?? settings['lang'] ?? settings['language'] ?? 'en';
-    return language !== undefined && language !== scalarToString(own).toLowerCase();
+    return language !== undefined && language !== scalarToString(siteLanguage).toLowerCase();
   };
-  return [...posts.filter((post) => !isForeign(post)), ...posts.filter(isForeign)];
+  return [...posts.filter((post) => !isTranslation(post)), ...posts.filter(isTranslation)];
 }
 
 /** Numbers posts that share a date by their time of day, because articles do not store a time. */
-function withOrderWithinDay(arrivals: readonly PostToImport[]): PostToImport[] {
-  const days = Map.groupBy(arrivals, ({ metadata }) => metadata.date);
-  const hours = new Map(
-    [...days].map(([day, all]) => [
+function withOrderWithinDay(postsToImport: readonly PostToImport[]): PostToImport[] {
+  const postsByDay = Map.groupBy(postsToImport, ({ metadata }) => metadata.date);
+  const timesByDay = new Map(
+    [...postsByDay].map(([day, dayPosts]) => [
       day,
-      [...new Set(all.map(({ metadata }) => metadata.hour))].sort(),
+      [...new Set(dayPosts.map(({ metadata }) => metadata.timeOfDay))].sort(),
     ]),
   );
-  return arrivals.map((arrival) => {
-    const { metadata } = arrival;
-    const ofDay = hours.get(metadata.date) ?? [];
-    if (metadata.date === undefined || ofDay.length === 1) return arrival;
-    return { ...arrival, metadata: { ...metadata, order: ofDay.indexOf(metadata.hour) + 1 } };
+  return postsToImport.map((postToImport) => {
+    const { metadata } = postToImport;
+    const times = timesByDay.get(metadata.date) ?? [];
+    if (metadata.date === undefined || times.length === 1) return postToImport;
+    return {
+      ...postToImport,
+      metadata: { ...metadata, order: times.indexOf(metadata.timeOfDay) + 1 },
+    };
   });
 }
 
@@ -132,40 +142,42 @@ export function assignSlugs(
   existing: ReadonlySet<string>,
 ): {
   readonly postsToImport: readonly PostToImport[];
-  readonly skipped: readonly ImportReportEntry[];
+  readonly reportEntries: readonly ImportReportEntry[];
 } {
-  const [arrivals, skipped]: [PostToImport[], ImportReportEntry[]] = [[], []];
+  const [postsToImport, reportEntries]: [PostToImport[], ImportReportEntry[]] = [[], []];
   const taken = new Set(existing);
   const oldUrls = new Set<string>([...staticPagePaths(), ...ARCHIVE_REDIRECT_PATHS]);
   for (const post of sortTranslationsLast(posts)) {
     const metadata = readPostMetadata(post);
     const name = slugOf(post.name, Infinity) || slugOf(metadata.title) || 'post';
     if (existing.has(name)) {
-      skipped.push({ message: ALREADY_EXISTS_MESSAGE, detail: name, place: post.file });
+      reportEntries.push({ message: ALREADY_EXISTS_MESSAGE, detail: name, place: post.file });
       continue;
     }
     const { language, file } = post;
-    // Translations and yearly posts can share a name, so try adding the language or the date.
-    const more = [language, metadata.date?.slice(0, 4), metadata.date].filter(
+    // Translations and annual posts can share a name, so try adding the language, year or date.
+    const suffixes = [language, metadata.date?.slice(0, 4), metadata.date].filter(
       (each) => each !== undefined,
     );
-    const names = [name, ...more.map((each) => `${name}-${each}`)];
-    let slug = names.find((each) => !taken.has(each));
+    const candidateSlugs = [name, ...suffixes.map((each) => `${name}-${each}`)];
+    let slug = candidateSlugs.find((each) => !taken.has(each));
     for (let number = 2; slug === undefined; number += 1) {
       if (!taken.has(`${name}-${number}`)) slug = `${name}-${number}`;
     }
     taken.add(slug);
     if (slug !== name)
-      skipped.push({ message: RENAMED_MESSAGE, detail: `/articles/${slug}/`, place: file });
-    const isOwn = (alias: string): boolean => alias === `/articles/${slug}/`;
-    const aliases = metadata.aliases.filter((alias) => !oldUrls.has(alias) && !isOwn(alias));
-    const lost = metadata.aliases.filter((alias) => !aliases.includes(alias) && !isOwn(alias));
+      reportEntries.push({ message: RENAMED_MESSAGE, detail: `/articles/${slug}/`, place: file });
+    const isArticleUrl = (alias: string): boolean => alias === `/articles/${slug}/`;
+    const aliases = metadata.aliases.filter((alias) => !oldUrls.has(alias) && !isArticleUrl(alias));
+    const takenAliases = metadata.aliases.filter(
+      (alias) => !aliases.includes(alias) && !isArticleUrl(alias),
+    );
     for (const alias of aliases) oldUrls.add(alias);
     const warnings = [
       ...metadata.warnings,
-      ...lost.map((detail) => ({ message: URL_TAKEN_MESSAGE, detail })),
+      ...takenAliases.map((detail) => ({ message: URL_TAKEN_MESSAGE, detail })),
     ];
-    arrivals.push({ post, metadata: { ...metadata, aliases, warnings }, slug });
+    postsToImport.push({ post, metadata: { ...metadata, aliases, warnings }, slug });
   }
-  return { postsToImport: withOrderWithinDay(arrivals), skipped };
+  return { postsToImport: withOrderWithinDay(postsToImport), reportEntries };
 }

@@ -26,7 +26,7 @@ export function articleTemplate({
     ...(tag === undefined ? [] : [`tags: [${quoteYamlString(tag)}]\n`]),
     ...(category === undefined ? [] : [`category: ${quoteYamlString(category)}\n`]),
   ].join('');
-  const explained =
+  const glossaryHint =
     term === undefined ? '' : ` Link a term to its glossary entry like this: <Term>${term}</Term>.`;
   return `---
 title: ${quoteYamlString(title)}
@@ -50,7 +50,7 @@ lasts <Reading of="outage" run="pull-the-plug" />.
 
 Insert simulation results instead of typing them. For example, the cluster detects the failure
 after <Reading of="detection" run="pull-the-plug" />. You can also show a setting with its
-source: each node sends a heartbeat every <Parameter of="heartbeatPeriod" />.${explained}
+source: each node sends a heartbeat every <Parameter of="heartbeatPeriod" />.${glossaryHint}
 Cite the source of any other fact in a footnote.[^source]
 
 [^source]: Author, title, year.
@@ -119,16 +119,16 @@ export function createContentFile(
   args: readonly string[],
   context: NewContentContext,
 ): CommandResult {
-  const [title = '', ...more] = args;
+  const [title = '', ...extraArgs] = args;
   const usage = `npm run new:${kind} -- "Title"`;
-  if (title.startsWith('-') || more.length > 0) {
+  if (title.startsWith('-') || extraArgs.length > 0) {
     return invalidInputResult(`expected one title in quotes; usage: ${usage}`);
   }
   const slug = slugOf(title);
   if (slug === '')
     return invalidInputResult(`the title must contain a letter or digit; usage: ${usage}`);
-  const taken = explainTakenName(kind, slug, context.root);
-  if (taken !== undefined) return invalidInputResult(taken);
+  const takenMessage = explainTakenName(kind, slug, context.root);
+  if (takenMessage !== undefined) return invalidInputResult(takenMessage);
   const path =
     kind === 'article' ? `content/articles/${slug}.mdx` : `content/scenarios/${slug}.yaml`;
   const text =

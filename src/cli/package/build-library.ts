@@ -3,8 +3,8 @@ import { join } from 'node:path';
 import { rolldown } from 'rolldown';
 import { projectRoot, runTool } from '../tools/run-tool.ts';
 
-const library = join(projectRoot, 'lib');
-const types = join(library, 'types');
+const libraryFolder = join(projectRoot, 'lib');
+const typesFolder = join(libraryFolder, 'types');
 
 /** Rebuilds the lib folder: dependency-free Node modules and their type declarations. */
 export async function buildLibrary(): Promise<void> {
@@ -25,7 +25,7 @@ async function writeModules(): Promise<void> {
     resolve: { mainFields: ['module', 'main'] },
     logLevel: 'silent',
   });
-  await bundle.write({ dir: library, cleanDir: true, chunkFileNames: '[name].js' });
+  await bundle.write({ dir: libraryFolder, cleanDir: true, chunkFileNames: '[name].js' });
   await bundle.close();
 }
 
@@ -33,7 +33,7 @@ async function writeTypes(): Promise<void> {
   const { code, output } = await runTool('tsc', ['--project', 'tsconfig.package.json']);
   if (code !== 0) throw new Error(output);
   writeFileSync(
-    join(types, 'package.json'),
+    join(typesFolder, 'package.json'),
     JSON.stringify({ type: 'module', imports: declarationImports() }),
   );
   referenceModuleAugmentations();
@@ -44,11 +44,11 @@ async function writeTypes(): Promise<void> {
  * Nothing imports those files, so TypeScript would not load them otherwise.
  */
 function referenceModuleAugmentations(): void {
-  const model = join(types, 'model');
-  const entryPoint = join(model, 'index.d.ts');
-  const references = readdirSync(model, { recursive: true, encoding: 'utf8' })
+  const modelFolder = join(typesFolder, 'model');
+  const entryPoint = join(modelFolder, 'index.d.ts');
+  const references = readdirSync(modelFolder, { recursive: true, encoding: 'utf8' })
     .filter((name) => name.endsWith('.d.ts'))
-    .filter((name) => readFileSync(join(model, name), 'utf8').includes('\ndeclare module '))
+    .filter((name) => readFileSync(join(modelFolder, name), 'utf8').includes('\ndeclare module '))
     .map((name) => `/// <reference path="${name.replaceAll('\\', '/')}" />\n`);
   writeFileSync(entryPoint, references.join('') + readFileSync(entryPoint, 'utf8'));
 }

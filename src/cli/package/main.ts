@@ -6,10 +6,12 @@ import { buildLibrary } from './build-library.ts';
 
 exitWithParent();
 
-const site = await runTool('astro', ['build']);
-if (site.code === 0) {
+const siteBuild = await runTool('astro', ['build']);
+if (siteBuild.code === 0) {
   await buildLibrary();
 } else {
-  console.error(`${site.output}\nThe site could not be built. Fix the errors above and try again.`);
+  console.error(
+    `${siteBuild.output}\nThe site could not be built. Fix the errors above and try again.`,
+  );
   process.exitCode = 1;
 }

@@ -6,8 +6,8 @@ import { cacheControlHeaderFor, SECURITY_HEADERS } from '#hosting';
 
 /** True if the file is inside the folder after symbolic links are resolved. */
 async function isInside(folder: string, path: string): Promise<boolean> {
-  const [outer, inner] = await Promise.all([realpath(folder), realpath(path)]);
-  return inner === outer || inner.startsWith(outer + sep);
+  const [realFolder, realFile] = await Promise.all([realpath(folder), realpath(path)]);
+  return realFile === realFolder || realFile.startsWith(realFolder + sep);
 }
 
 /**
@@ -23,7 +23,7 @@ export async function handleStaticRequest(
     response.writeHead(405, { Allow: 'GET, HEAD' }).end();
     return;
   }
-  const [encoded = '', ...query] = (request.url ?? '/').split(/(?=\?)/);
+  const [encodedPath = '', ...query] = (request.url ?? '/').split(/(?=\?)/);
   const sendFile = (path: string, onError: () => void): void => {
     send(request, path, { root: folder, cacheControl: false, etag: false, lastModified: false })
       .on('error', onError)
@@ -35,8 +35,8 @@ export async function handleStaticRequest(
       })
       // Collapse repeated slashes, because a leading "//" would redirect to another site.
       .on('directory', () => {
-        const to = `/${path.split('/').filter(Boolean).join('/')}/${query.join('')}`;
-        response.writeHead(301, { Location: to }).end();
+        const redirectUrl = `/${path.split('/').filter(Boolean).join('/')}/${query.join('')}`;
+        response.writeHead(301, { Location: redirectUrl }).end();
       })
       .pipe(response);
   };
@@ -44,12 +44,14 @@ export async function handleStaticRequest(
     response.statusCode = 404;
     sendFile('/404.html', () => response.end('Not found\n'));
   };
-  const isInsideSite = await isInside(folder, join(folder, decoded(encoded))).catch(() => false);
-  if (isInsideSite) sendFile(encoded, sendNotFound);
+  const isInsideSite = await isInside(folder, join(folder, decodePath(encodedPath))).catch(
+    () => false,
+  );
+  if (isInsideSite) sendFile(encodedPath, sendNotFound);
   else sendNotFound();
 }
 
-function decoded(path: string): string {
+function decodePath(path: string): string {
   try {
     return decodeURIComponent(path);
   } catch {

@@ -17,8 +17,8 @@ export interface ListenOptions {
  */
 export async function startStaticServer(options: ListenOptions): Promise<string> {
   const { folder, host, attempts } = options;
-  const last = Math.min(options.port + attempts - 1, 65535);
-  for (let port = options.port; port <= last; port += 1) {
+  const lastPort = Math.min(options.port + attempts - 1, 65535);
+  for (let port = options.port; port <= lastPort; port += 1) {
     const server = createServer(
       (request, response) => void handleStaticRequest(folder, request, response),
     );
@@ -27,7 +27,7 @@ export async function startStaticServer(options: ListenOptions): Promise<string>
   throw new Error(
     attempts === 1
       ? `Port ${options.port} on ${host} is in use. Choose another port with --port.`
-      : `Ports ${options.port} to ${last} on ${host} are all in use. Choose another port with --port.`,
+      : `Ports ${options.port} to ${lastPort} on ${host} are all in use. Choose another port with --port.`,
   );
 }
 

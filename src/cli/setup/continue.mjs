@@ -47,14 +47,14 @@ export function installAndRunScript(script, args) {
 }
 
 /**
- * Calls `end` when the npm process that started this one exits. npm signals only the shell in
+ * Calls `callback` when the npm process that started this one exits. npm signals only the shell in
  * between, so the server would otherwise keep its port after `npm start` is killed.
- * @param {() => void} end
+ * @param {() => void} callback
  */
-function onNpmExit(end) {
+function onNpmExit(callback) {
   const parent = process.ppid;
   if (process.env['npm_lifecycle_event'] === undefined) return;
   setInterval(() => {
-    if (process.ppid !== parent) end();
+    if (process.ppid !== parent) callback();
   }, 500).unref();
 }

@@ -67,13 +67,13 @@ function readLock(path) {
  */
 export function runNpm(folder, args, options = {}) {
   const script = (options.env ?? process.env)['npm_execpath'];
-  const byScript = script !== undefined && /\.c?js$/.test(script);
-  const [command, first] = byScript ? [process.execPath, [script]] : ['npm', []];
-  const result = spawnSync(command, [...first, ...args], {
+  const isNodeScript = script !== undefined && /\.c?js$/.test(script);
+  const [command, leadingArgs] = isNodeScript ? [process.execPath, [script]] : ['npm', []];
+  const result = spawnSync(command, [...leadingArgs, ...args], {
     cwd: folder,
     stdio: 'inherit',
     // npm is a .cmd file on Windows, which only a shell can start.
-    shell: !byScript && process.platform === 'win32',
+    shell: !isNodeScript && process.platform === 'win32',
     ...options,
   });
   if (result.error) console.error(`npm could not be started: ${result.error.message}`);

@@ -58,8 +58,8 @@ function installFromNpm({ root, folder, env }) {
   for (const name of ['package.json', 'package-lock.json']) {
     copyFileSync(new URL(`node-for-linux/${name}`, import.meta.url), join(folder, name));
   }
-  const settings = join(root, '.npmrc');
-  if (existsSync(settings)) copyFileSync(settings, join(folder, '.npmrc'));
+  const npmrcPath = join(root, '.npmrc');
+  if (existsSync(npmrcPath)) copyFileSync(npmrcPath, join(folder, '.npmrc'));
   // These flags override options that an outer npm command passes down through the environment.
   const flags = ['--prefix', folder, '--global=false', '--include=optional', '--ignore-scripts'];
   const status = runNpm(folder, ['ci', '--loglevel=error', ...flags], { env, stdio });

@@ -32,10 +32,10 @@ export function readOption<Value>(option: string, read: () => Value): Value {
   try {
     return read();
   } catch (error) {
-    const isInput = [ActionError, DurationError, ParameterError].some(
+    const isInputError = [ActionError, DurationError, ParameterError].some(
       (kind) => error instanceof kind,
     );
-    throw isInput ? new UsageError(`${option}: ${(error as Error).message}`) : error;
+    throw isInputError ? new UsageError(`${option}: ${(error as Error).message}`) : error;
   }
 }
 
@@ -44,10 +44,10 @@ export function readDurationOption(option: string, text: string): Milliseconds {
 }
 
 /** Parses a whole number in an inclusive range. */
-export function readIntegerOption(option: string, text: string, from: number, to: number): number {
+export function readIntegerOption(option: string, text: string, min: number, max: number): number {
   const value = /^\d{1,10}$/.test(text) ? Number(text) : Number.NaN;
-  if (value >= from && value <= to) return value;
-  throw new UsageError(`${option} ${text}: expected a whole number from ${from} to ${to}`);
+  if (value >= min && value <= max) return value;
+  throw new UsageError(`${option} ${text}: expected a whole number from ${min} to ${max}`);
 }
 
 export function readSeed(text: string): number {

@@ -41,11 +41,12 @@ function groupState(states: readonly ResourceState[]): GroupState {
 }
 
 function groupAt(plan: Plan, world: World, group: ResolvedResourceGroup) {
-  const part = partitionHostingGroup(plan, world, group);
+  const partition = partitionHostingGroup(plan, world, group);
   const states = group.resources.map(
-    (resource) => [resource.id, getResourceState(part, resource).state.value] as const,
+    (resource) => [resource.id, getResourceState(partition, resource).state.value] as const,
   );
-  const owner = ownerOf(plan, world) === 'none' ? 'none' : getGroupState(part, group).owner.value;
+  const owner =
+    ownerOf(plan, world) === 'none' ? 'none' : getGroupState(partition, group).owner.value;
   return {
     state: groupState(states.map(([, state]) => state)),
     owner,

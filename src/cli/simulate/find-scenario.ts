@@ -17,10 +17,10 @@ export function scenarioSearchFolders(): readonly string[] {
 export function findScenario(
   name: string,
   folders: readonly string[],
-  changes: ScenarioOverrides = {},
+  overrides: ScenarioOverrides = {},
 ): Scenario {
   const isFile = /[\\/]|\.ya?ml$/.test(name) && !scenarioNames().includes(name);
-  if (!isFile) return loadScenario(name, changes);
+  if (!isFile) return loadScenario(name, overrides);
   const paths = folders.map((folder) => resolve(folder, name));
-  return loadScenarioFile(paths.find((path) => existsSync(path)) ?? name, name, changes);
+  return loadScenarioFile(paths.find((path) => existsSync(path)) ?? name, name, overrides);
 }

@@ -13,7 +13,7 @@ import {
 /** A time given with --at or --until, measured from the start of the scenario or from the first action. */
 export interface TimeOption {
   readonly at: Instant;
-  readonly sinceFirst: boolean;
+  readonly isRelativeToFirstAction: boolean;
 }
 
 /** The command-line options, before they are checked against the scenario. */
@@ -85,8 +85,11 @@ function readInstant(option: string, text: string): Instant {
 }
 
 function readTime(option: string, text: string): TimeOption {
-  const sinceFirst = text.startsWith('+');
-  return { at: readInstant(option, sinceFirst ? text.slice(1) : text), sinceFirst };
+  const isRelativeToFirstAction = text.startsWith('+');
+  return {
+    at: readInstant(option, isRelativeToFirstAction ? text.slice(1) : text),
+    isRelativeToFirstAction,
+  };
 }
 
 function readProfile(text: string | undefined): Profile | undefined {
@@ -97,11 +100,13 @@ function readProfile(text: string | undefined): Profile | undefined {
 function readParameters(settings: readonly string[]): Partial<Parameters> {
   return Object.fromEntries(
     settings.map((setting) => {
-      const [, given = setting, text] = /^([^=]*)=(.*)$/.exec(setting) ?? [];
+      const [, parameterName = setting, text] = /^([^=]*)=(.*)$/.exec(setting) ?? [];
       if (text === undefined) {
         throw new UsageError(`--set ${setting}: expected NAME=VALUE, such as regroupDuration=5s`);
       }
-      const { name, value } = readOption('--set', () => parseParameter(given.trim(), text.trim()));
+      const { name, value } = readOption('--set', () =>
+        parseParameter(parameterName.trim(), text.trim()),
+      );
       return [name, value];
     }),
   );

@@ -18,21 +18,24 @@ export interface SimulationResult {
   /** The scripted run (the scenario's `try` entry) that was executed, if any. */
   readonly scriptedRun: Try | undefined;
   readonly expectations: readonly ExpectationResult[];
-  readonly broken: readonly { readonly at: Instant; readonly what: string }[];
+  readonly invariantViolations: readonly { readonly at: Instant; readonly what: string }[];
 }
 
 function loadWithOverrides(options: SimulateOptions, folders: readonly string[]): Scenario {
   const { profile, parameters, seed } = options;
-  const found = findScenario(options.scenario, folders, { profile });
-  const given = Object.keys(parameters) as ParameterName[];
-  if (given.length === 0) return { ...found, seed: seed ?? found.seed };
-  const [wrong] = findParameterConflicts({ ...found.parameters, ...parameters }, given);
-  if (wrong) throw new UsageError(`--set: ${wrong.message}`);
-  const changed = findScenario(options.scenario, folders, { profile, parameters });
-  return { ...changed, seed: seed ?? changed.seed };
+  const baseScenario = findScenario(options.scenario, folders, { profile });
+  const overriddenNames = Object.keys(parameters) as ParameterName[];
+  if (overriddenNames.length === 0) return { ...baseScenario, seed: seed ?? baseScenario.seed };
+  const [conflict] = findParameterConflicts(
+    { ...baseScenario.parameters, ...parameters },
+    overriddenNames,
+  );
+  if (conflict) throw new UsageError(`--set: ${conflict.message}`);
+  const overridden = findScenario(options.scenario, folders, { profile, parameters });
+  return { ...overridden, seed: seed ?? overridden.seed };
 }
 
-function findTry(
+function findScriptedRun(
   { id, tries }: Scenario,
   { scriptedRun, actions }: SimulateOptions,
 ): Try | undefined {
@@ -58,24 +61,25 @@ export function runRequestedSimulation(
 ): SimulationResult {
   const scenario = loadWithOverrides(options, folders);
   const plan = planOf(scenario);
-  const scriptedRun = findTry(scenario, options);
-  const added = options.actions.map((text) => readAction(plan, text));
-  const actions = [...(scriptedRun ? actionsOfScriptedRun(plan, scriptedRun) : []), ...added].sort(
-    (one, other) => one.at - other.at,
-  );
-  const instantOf = ({ at, sinceFirst }: TimeOption): Instant =>
-    sinceFirst ? at + (actions[0]?.at ?? scenario.start) : at;
+  const scriptedRun = findScriptedRun(scenario, options);
+  const extraActions = options.actions.map((text) => readAction(plan, text));
+  const actions = [
+    ...(scriptedRun ? actionsOfScriptedRun(plan, scriptedRun) : []),
+    ...extraActions,
+  ].sort((one, other) => one.at - other.at);
+  const instantOf = ({ at, isRelativeToFirstAction }: TimeOption): Instant =>
+    isRelativeToFirstAction ? at + (actions[0]?.at ?? scenario.start) : at;
   const until = options.until && instantOf(options.until);
   const execution = execute({ plan, actions }, until);
-  const shouldCheckExpectations = scriptedRun !== undefined && added.length === 0;
+  const shouldCheckExpectations = scriptedRun !== undefined && extraActions.length === 0;
   // Check expected results against the full run, even if --until shortens the printed output.
-  const whole = until === undefined ? execution : execute({ plan, actions });
+  const fullExecution = until === undefined ? execution : execute({ plan, actions });
   return {
     run: new NarratedRun(execution, until ?? endOf(execution)),
     snapshotTimes: options.snapshotTimes.map(instantOf),
     hasTimeLimit: until !== undefined,
     scriptedRun,
-    expectations: shouldCheckExpectations ? checkExpectations(whole, scriptedRun) : [],
-    broken: brokenInvariants(execution),
+    expectations: shouldCheckExpectations ? checkExpectations(fullExecution, scriptedRun) : [],
+    invariantViolations: brokenInvariants(execution),
   };
 }

@@ -62,12 +62,12 @@ interface CommandContext {
 
 function formatScenarioList(): string {
   const scenarios = loadScenarios();
-  const tries = scenarios.flatMap((scenario) => scenario.tries);
-  const ids = [...scenarios, ...tries].map(({ id }) => id.length + 2);
-  const width = Math.max(...ids);
-  const rows = scenarios.flatMap(({ id, title, tries: attempts }) => [
+  const allScriptedRuns = scenarios.flatMap((scenario) => scenario.tries);
+  const idWidths = [...scenarios, ...allScriptedRuns].map(({ id }) => id.length + 2);
+  const width = Math.max(...idWidths);
+  const rows = scenarios.flatMap(({ id, title, tries: scriptedRuns }) => [
     [id, title],
-    ...attempts.map((attempt) => [`  ${attempt.id}`, `  ${attempt.label}`]),
+    ...scriptedRuns.map((scriptedRun) => [`  ${scriptedRun.id}`, `  ${scriptedRun.label}`]),
   ]);
   return rows.map(([id = '', title = '']) => `${id.padEnd(width)}  ${title}`).join('\n');
 }
@@ -75,16 +75,16 @@ function formatScenarioList(): string {
 /** Describes failed expectations and violated invariants, with a way to reproduce each violation. */
 export function describeRunFailures({
   expectations,
-  broken,
-  run: narrated,
+  invariantViolations,
+  run: narratedRun,
 }: SimulationResult): string[] {
-  const { id, seed } = narrated.plan.scenario;
-  const { run } = narrated.execution;
+  const { id, seed } = narratedRun.plan.scenario;
+  const { run } = narratedRun.execution;
   return [
     ...expectations
       .filter(({ holds }) => !holds)
       .map(({ expected, found }) => `${id}: expected ${expected}, but the result was ${found}`),
-    ...broken.flatMap(({ at, what }) => [
+    ...invariantViolations.flatMap(({ at, what }) => [
       `${id}: invariant violated at ${at} ms (seed ${seed}): ${what}`,
       `  ${buildSimulateShellCommand(run)}`,
       `  ${buildShareLinkFragment(run, at)}`,

@@ -4,9 +4,9 @@ function wrap(text: string, width: number): string[] {
   if (text.length <= width) return [text];
   const lines = [''];
   for (const word of text.split(' ')) {
-    const last = lines.at(-1) ?? '';
-    const longer = last === '' ? word : `${last} ${word}`;
-    if (longer.length <= width || last === '') lines[lines.length - 1] = longer;
+    const currentLine = lines.at(-1) ?? '';
+    const extendedLine = currentLine === '' ? word : `${currentLine} ${word}`;
+    if (extendedLine.length <= width || currentLine === '') lines[lines.length - 1] = extendedLine;
     else lines.push(word);
   }
   return lines;

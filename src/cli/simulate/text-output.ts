@@ -16,29 +16,32 @@ import type { FinalClusterState, NodeState } from './final-state.ts';
 import type { SimulationResult } from './run-simulation.ts';
 import { formatTextTable } from './table.ts';
 
-const DOWN: readonly NodeState[] = ['off', 'starting', 'stopped', 'hung'];
+const DOWN_STATES: readonly NodeState[] = ['off', 'starting', 'stopped', 'hung'];
 
 /** Returns the cluster's numeric state code for a node: up, paused, joining or down. */
 function nodeCode(state: NodeState): number {
   const { up, down, paused, joining } = STATE_CODES.node;
   if (state === 'joining') return joining;
   if (state === 'paused') return paused;
-  return DOWN.includes(state) ? down : up;
+  return DOWN_STATES.includes(state) ? down : up;
 }
 
 /** Formats a cluster's final group, node and network states as numeric codes (KB 286052). */
-function codesAtEnd({ run }: SimulationResult, end: FinalClusterState): string {
+function formatFinalStateCodes({ run }: SimulationResult, finalState: FinalClusterState): string {
   const { plan } = run;
   if (!plan.quorum) return '';
   const world = run.worldAt(run.end);
   const formatCodes = (codes: readonly (readonly [string, number])[]): string =>
     codes.map(([id, code]) => `${id} ${code}`).join(', ');
-  const groups = Object.entries(end.groups).map(
+  const groups = Object.entries(finalState.groups).map(
     ([id, { state }]) => [id, STATE_CODES.group[state]] as const,
   );
-  const nodes = Object.entries(end.nodes).map(([id, { state }]) => [id, nodeCode(state)] as const);
+  const nodes = Object.entries(finalState.nodes).map(
+    ([id, { state }]) => [id, nodeCode(state)] as const,
+  );
   const networks = world.networkStates.map(
-    ({ value }, line) => [plan.internalNetworks[line] ?? '', STATE_CODES.network[value]] as const,
+    ({ value }, networkIndex) =>
+      [plan.internalNetworks[networkIndex] ?? '', STATE_CODES.network[value]] as const,
   );
   return `groups ${formatCodes(groups)}; nodes ${formatCodes(nodes)}; networks ${formatCodes(networks)}`;
 }
@@ -60,7 +63,7 @@ function timeWidth({ run, snapshotTimes }: SimulationResult, from: Instant): num
 
 function formatHeader({ run, scriptedRun }: SimulationResult): string[] {
   const { id, version, title, profile, seed, parameters } = run.plan.scenario;
-  const changed = PARAMETER_NAMES.filter(
+  const nonDefaultParameters = PARAMETER_NAMES.filter(
     (name) => name in parameters && parameters[name] !== parameterDefaultOf(name, profile).default,
   );
   const actions = run.execution.run.actions.map(
@@ -70,7 +73,7 @@ function formatHeader({ run, scriptedRun }: SimulationResult): string[] {
     `${id}@${version}: ${title}`,
     [
       `${profile}, seed ${seed}`,
-      ...changed.map((name) => `${name} ${formatParameter(name, parameters[name])}`),
+      ...nonDefaultParameters.map((name) => `${name} ${formatParameter(name, parameters[name])}`),
     ].join(', '),
     '',
     scriptedRun ? `Try ${scriptedRun.id}: ${scriptedRun.label}` : 'Actions',
@@ -81,11 +84,11 @@ function formatHeader({ run, scriptedRun }: SimulationResult): string[] {
 
 /** Explains a run that --until stopped before its first action. */
 function formatEarlyStop({ run, hasTimeLimit }: SimulationResult): string[] {
-  const [first] = run.execution.run.actions;
-  if (!hasTimeLimit || !first || run.end >= first.at) return [];
+  const [firstAction] = run.execution.run.actions;
+  if (!hasTimeLimit || !firstAction || run.end >= firstAction.at) return [];
   const until = formatDuration(run.end);
   return [
-    `The simulation ended at ${until}, so no actions ran. The first action is scheduled for ${formatDuration(first.at)}.`,
+    `The simulation ended at ${until}, so no actions ran. The first action is scheduled for ${formatDuration(firstAction.at)}.`,
     '--until is measured from the beginning of the scenario. To measure from the first action,',
     'put "+" before the time, such as --until +10s.',
     '',
@@ -119,18 +122,18 @@ function phaseName(key: PhaseKey): string {
   return key === 'disks' ? 'disks/address/name' : key;
 }
 
-function phasesIn({ phases }: Outcome): string {
-  const lengths = new Map<PhaseKey, Milliseconds>();
+function formatPhases({ phases }: Outcome): string {
+  const durations = new Map<PhaseKey, Milliseconds>();
   for (const { key, fromMs, toMs } of phases) {
-    lengths.set(key, (lengths.get(key) ?? 0) + toMs - fromMs);
+    durations.set(key, (durations.get(key) ?? 0) + toMs - fromMs);
   }
-  return [...lengths]
+  return [...durations]
     .filter(([key]) => key !== 'rest' && key !== 'done')
     .map(([key, length]) => `${phaseName(key)} ${formatDuration(length)}`)
     .join(', ');
 }
 
-function groupsAtEnd(
+function formatFinalGroupStates(
   scenario: Scenario,
   groups: ReturnType<typeof finalClusterStateOf>['groups'],
 ): string {
@@ -139,9 +142,9 @@ function groupsAtEnd(
     .map(({ id, name }) => {
       const { state = '', owner = 'none', believedBy = [] } = groups[id] ?? {};
       const where = owner === 'none' ? `, and ${noOwnerReason}` : ` on ${owner}`;
-      const split =
+      const splitBrainNote =
         believedBy.length > 1 ? ` (${believedBy.join(' and ')} each claim to own it)` : '';
-      return `${name} ${state}${where}${split}`;
+      return `${name} ${state}${where}${splitBrainNote}`;
     })
     .join(', ');
 }
@@ -152,14 +155,16 @@ function formatSummary(simulation: SimulationResult, from: Instant, columns: num
   const outcome = finalOutcomeOfRun(run);
   const { delivered, late, waiting, lost, duplicated } = outcome.messages;
   // Resubmitted mail can arrive twice, and the number of duplicates is unknown.
-  const isSentAgain = run.execution.occurrences.some(({ kind }) => kind === 'mail-sent-again');
+  const hasResubmittedMail = run.execution.occurrences.some(
+    ({ kind }) => kind === 'mail-sent-again',
+  );
   const outages = outcome.outages.map((outage) => {
     const isOver = outage.to < run.end;
     return `${formatElapsed(from, outage.from)} ${isOver ? `to ${formatElapsed(from, outage.to)}` : 'onwards (still down when the run ends)'}`;
   });
-  const end = finalClusterStateOf(simulation);
-  const { nodes, groups } = end;
-  const codes = codesAtEnd(simulation, end);
+  const finalState = finalClusterStateOf(simulation);
+  const { nodes, groups } = finalState;
+  const codes = formatFinalStateCodes(simulation, finalState);
   const isStillDown = outcome.outages.some(({ to }) => to >= run.end) && !run.execution.unfinished;
   const recovery = isStillDown ? findLeastCostlyRecovery(run.execution) : null;
   const rows = [
@@ -169,16 +174,16 @@ function formatSummary(simulation: SimulationResult, from: Instant, columns: num
       `${label}: ${action}`,
     ]),
     ...(recovery ? [['Cost', describeRecoveryCost(recovery)]] : []),
-    ['Phases', phasesIn(outcome) || 'none'],
+    ['Phases', formatPhases(outcome) || 'none'],
     [
       'Messages',
-      `${delivered} delivered (${late} late), ${waiting} queued, ${lost} lost, ${isSentAgain ? 'duplicates not counted' : `${duplicated} duplicated`}`,
+      `${delivered} delivered (${late} late), ${waiting} queued, ${lost} lost, ${hasResubmittedMail ? 'duplicates not counted' : `${duplicated} duplicated`}`,
     ],
     [
       'End',
       `${formatElapsed(from, run.end)}${run.execution.unfinished ? ' (events are still pending)' : ''}`,
     ],
-    ['Groups', groupsAtEnd(scenario, groups)],
+    ['Groups', formatFinalGroupStates(scenario, groups)],
     ['Nodes', scenario.nodes.map(({ id }) => `${id} ${nodes[id]?.state ?? ''}`).join(', ')],
     ...(codes === '' ? [] : [['Codes', `${codes} (KB 286052; networks: GetClusterNetworkState)`]]),
   ];

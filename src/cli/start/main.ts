@@ -17,10 +17,10 @@ async function start(): Promise<void> {
     throw new Error('Internal error: the options should already have been validated.');
 
   console.log('Building the site …');
-  const built = await runTool('astro', ['build']);
-  if (built.code !== 0) {
+  const buildResult = await runTool('astro', ['build']);
+  if (buildResult.code !== 0) {
     console.error(
-      `${built.output}\nThe site could not be built. Fix the errors above and try again.`,
+      `${buildResult.output}\nThe site could not be built. Fix the errors above and try again.`,
     );
     process.exit(1);
   }

@@ -31,8 +31,11 @@ export function parseStartOptions(args) {
       },
     }));
   } catch (error) {
-    const first = String(error instanceof Error ? error.message : error).split(/\n|\. /)[0];
-    return { type: 'bad', reason: `${first}; the options are --port N, --host ADDRESS, --help.` };
+    const firstSentence = String(error instanceof Error ? error.message : error).split(/\n|\. /)[0];
+    return {
+      type: 'bad',
+      reason: `${firstSentence}; the options are --port N, --host ADDRESS, --help.`,
+    };
   }
   if (values.help) return { type: 'help' };
   const port = Number(values.port);

@@ -7,9 +7,9 @@ export interface CachePolicy {
    * Fills a new cache with the files that all pages share, the open pages and the entries of the
    * previous cache. Throws on failure.
    */
-  begin(): Promise<void>;
+  precache(): Promise<void>;
   /** Caches a page that the reader has just opened, and the pages and files that it links to. */
-  read(page: string, response: Response): Promise<void>;
+  cacheVisitedPage(page: string, response: Response): Promise<void>;
 }
 
 /**
@@ -25,7 +25,7 @@ export async function cachedPageReferences(
   const html = (await (await store.getFromCurrentCache(page))?.text()) ?? '';
   // Every URL within the site is relative and starts with "./" or "../".
   const urls = html.match(/\.{1,2}\/[^\s"',#?]*/g) ?? [];
-  return urls.flatMap((url) => store.nameOf(new URL(url, root + page).href) ?? []);
+  return urls.flatMap((url) => store.cacheKeyOf(new URL(url, root + page).href) ?? []);
 }
 
 /**
@@ -40,18 +40,18 @@ export function createCachePolicy(
   deployment: DeploymentManifest,
   store: OfflineStore,
 ): CachePolicy {
-  const { pages, files, sizes, limit } = deployment;
+  const { pages, files, sizes, cacheLimitBytes } = deployment;
   const root = scope.registration.scope;
   const freeSpaceAfter = (names: readonly string[]): number =>
-    names.reduce((freeSpace, name) => freeSpace - (sizes[name] ?? 0), limit);
+    names.reduce((freeSpace, name) => freeSpace - (sizes[name] ?? 0), cacheLimitBytes);
 
   /** @returns the paths of the pages and files that were added to the cache */
   const cacheIfSpaceAllows = async (wanted: readonly string[]): Promise<string[]> => {
-    const before = await store.names('own');
+    const alreadyCached = await store.cachedPaths('own');
     const added: string[] = [];
     for (const name of wanted) {
-      const kept = [...before, ...added];
-      if (kept.includes(name) || freeSpaceAfter([...kept, name]) < 0) continue;
+      const cached = [...alreadyCached, ...added];
+      if (cached.includes(name) || freeSpaceAfter([...cached, name]) < 0) continue;
       await store.put(name);
       added.push(name);
     }
@@ -59,9 +59,9 @@ export function createCachePolicy(
   };
 
   const evictOldest = async (page: string): Promise<void> => {
-    const kept = await store.names('own');
-    let freeSpace = freeSpaceAfter(kept);
-    for (const name of kept) {
+    const cached = await store.cachedPaths('own');
+    let freeSpace = freeSpaceAfter(cached);
+    for (const name of cached) {
       const size = sizes[name] ?? 0;
       if (freeSpace >= 0) return;
       if (size === 0 || name === page) continue;
@@ -72,24 +72,26 @@ export function createCachePolicy(
 
   const prefetchLinks = async (page: string): Promise<void> => {
     const added = await cacheIfSpaceAllows(await cachedPageReferences(store, root, page));
-    for (const next of added.filter((name) => pages[name])) {
-      const references = await cachedPageReferences(store, root, next);
+    for (const linkedPage of added.filter((name) => pages[name])) {
+      const references = await cachedPageReferences(store, root, linkedPage);
       await cacheIfSpaceAllows(references.filter((name) => files[name]));
     }
   };
 
   return {
-    async begin() {
+    async precache() {
       const windows = await scope.clients.matchAll({ includeUncontrolled: true });
-      const open = windows.flatMap(({ url }) => store.nameOf(url) ?? []);
-      const always = Object.keys({ ...pages, ...files }).filter((name) => !sizes[name]);
-      const ends = await Promise.allSettled([...always, ...open].map((name) => store.put(name)));
-      const failed = ends.find((end) => end.status === 'rejected');
+      const openPages = windows.flatMap(({ url }) => store.cacheKeyOf(url) ?? []);
+      const sharedFiles = Object.keys({ ...pages, ...files }).filter((name) => !sizes[name]);
+      const results = await Promise.allSettled(
+        [...sharedFiles, ...openPages].map((name) => store.put(name)),
+      );
+      const failed = results.find((result) => result.status === 'rejected');
       if (failed) throw failed.reason;
-      await cacheIfSpaceAllows((await store.names('older')).reverse());
-      for (const page of open) await prefetchLinks(page);
+      await cacheIfSpaceAllows((await store.cachedPaths('older')).reverse());
+      for (const page of openPages) await prefetchLinks(page);
     },
-    async read(page, response) {
+    async cacheVisitedPage(page, response) {
       const html = await response.text();
       const revision = pages[page];
       // A page from another deployment may need files that are not cached.

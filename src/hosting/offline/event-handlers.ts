@@ -23,11 +23,11 @@ export function addWorkerEventHandlers(
 
   const networkFirst = async (request: Request, name: string): Promise<Response> => {
     const pending = scope.fetch(request);
-    const tooLong = new Promise<undefined>((resolve) => {
+    const timeout = new Promise<undefined>((resolve) => {
       scope.setTimeout(() => resolve(undefined), networkTimeoutMs);
     });
     try {
-      const response = await Promise.race([pending, tooLong]);
+      const response = await Promise.race([pending, timeout]);
       if (response && response.status < 500) return response;
     } catch {
       // The network is unavailable, so fall back to the cache.
@@ -43,7 +43,7 @@ export function addWorkerEventHandlers(
     try {
       return await pending;
     } catch {
-      const page = await store.getFromCurrentCache(deployment.missing);
+      const page = await store.getFromCurrentCache(deployment.notFoundPage);
       return page ? new Response(page.body, { status: 404, headers: page.headers }) : pending;
     }
   };
@@ -57,14 +57,14 @@ export function addWorkerEventHandlers(
     const [url = ''] = request.url.split(/[?#]/);
     if (!/^(?:GET|HEAD)$/.test(request.method) || !url.startsWith(root)) return;
     const file = url.slice(root.length);
-    const name = store.nameOf(url);
+    const name = store.cacheKeyOf(url);
     if (file.startsWith(deployment.immutableFolder)) event.respondWith(cacheFirst(request, file));
     else if (name !== undefined) {
       const response = networkFirst(request, name);
       if (request.mode === 'navigate') {
         // Clone the response before the browser reads it. If caching fails, the next visit retries.
-        const reading = response.then((page) => policy.read(name, page.clone()));
-        event.waitUntil(reading.catch(() => undefined));
+        const caching = response.then((page) => policy.cacheVisitedPage(name, page.clone()));
+        event.waitUntil(caching.catch(() => undefined));
       }
       event.respondWith(response);
     } else if (request.mode === 'navigate' && !/\.[^/]*$/.test(file)) {

@@ -15,21 +15,21 @@ export async function install(
   store: OfflineStore,
   policy: CachePolicy,
 ): Promise<void> {
-  const day = 24 * 60 * 60 * 1000;
+  const retryDelayMs = 24 * 60 * 60 * 1000;
   const root = scope.registration.scope;
-  const failures = `pull-the-plug ${root} failed`;
-  const failure = root + deployment.version;
-  if (scope.navigator.connection?.saveData) throw new Error(`${failure}: the reader saves data`);
-  const last = await scope.caches.match(failure, { cacheName: failures });
-  if (last && scope.Date.now() - Number(await last.text()) < day) {
-    throw new Error(`${failure}: failed lately`);
+  const failureCacheName = `pull-the-plug ${root} failed`;
+  const failureKey = root + deployment.version;
+  if (scope.navigator.connection?.saveData) throw new Error(`${failureKey}: data saver mode is on`);
+  const lastFailure = await scope.caches.match(failureKey, { cacheName: failureCacheName });
+  if (lastFailure && scope.Date.now() - Number(await lastFailure.text()) < retryDelayMs) {
+    throw new Error(`${failureKey}: installation failed less than a day ago`);
   }
   try {
-    await policy.begin();
+    await policy.precache();
   } catch (error) {
     await store.removeAll('own');
-    const notes = await scope.caches.open(failures);
-    await notes.put(failure, new Response(String(scope.Date.now())));
+    const failureCache = await scope.caches.open(failureCacheName);
+    await failureCache.put(failureKey, new Response(String(scope.Date.now())));
     throw error;
   }
 }

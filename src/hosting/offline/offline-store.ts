@@ -7,7 +7,7 @@ type CacheGeneration = 'own' | 'older';
 /** The cached pages and files, keyed by their paths from the site root. */
 export interface OfflineStore {
   /** Returns the cache key for a URL, or undefined if the URL is not part of this deployment. */
-  nameOf(url: string): string | undefined;
+  cacheKeyOf(url: string): string | undefined;
   /**
    * Caches a page or file. Uses the given response if there is one, then an unchanged copy from an
    * older cache, then the network.
@@ -18,7 +18,7 @@ export interface OfflineStore {
   /** Returns a copy from any deployment's cache. Use it only for immutable files. */
   getFromAnyCache(name: string): Promise<Response | undefined>;
   /** Returns the cached paths, oldest first. */
-  names(generation: CacheGeneration): Promise<string[]>;
+  cachedPaths(generation: CacheGeneration): Promise<string[]>;
   /** Removes an entry from this deployment's cache. */
   remove(name: string): Promise<void>;
   removeAll(generation: CacheGeneration): Promise<void>;
@@ -33,40 +33,42 @@ export interface OfflineStore {
 export function createOfflineStore(
   scope: WorkerScope,
   deployment: DeploymentManifest,
-  fetchBuilt: VerifiedFetch,
+  verifiedFetch: VerifiedFetch,
 ): OfflineStore {
   const { pages, files, immutableFolder } = deployment;
   const root = scope.registration.scope;
   // Include the site root in the cache name, because several sites may share one origin.
   const prefix = `pull-the-plug ${root} `;
-  const own = prefix + deployment.version;
+  const currentCacheName = prefix + deployment.version;
 
-  const cachesOf = async (generation: CacheGeneration): Promise<string[]> => {
-    const all = (await scope.caches.keys()).filter((key) => key.startsWith(prefix));
-    return generation === 'own' ? [own] : all.filter((key) => key !== own);
-  };
+  const isOlderCache = (key: string): boolean => key.startsWith(prefix) && key !== currentCacheName;
+  const cacheNamesOf = async (generation: CacheGeneration): Promise<string[]> =>
+    generation === 'own' ? [currentCacheName] : (await scope.caches.keys()).filter(isOlderCache);
 
-  const nameOf = (url: string): string | undefined => {
-    const [plain = ''] = url.split(/[?#]/);
-    return [plain, `${plain}/`]
+  const cacheKeyOf = (url: string): string | undefined => {
+    const [bareUrl = ''] = url.split(/[?#]/);
+    return [bareUrl, `${bareUrl}/`]
       .filter((one) => one.startsWith(root))
       .map((one) => one.slice(root.length))
       .find((name) => Object.hasOwn(pages, name) || Object.hasOwn(files, name));
   };
 
-  const copyIn = async (keys: readonly string[], name: string): Promise<Response | undefined> => {
-    for (const key of keys) {
-      const found = await (await scope.caches.open(key)).match(root + name);
+  const findInCaches = async (
+    cacheNames: readonly string[],
+    name: string,
+  ): Promise<Response | undefined> => {
+    for (const cacheName of cacheNames) {
+      const found = await (await scope.caches.open(cacheName)).match(root + name);
       if (found) return found;
     }
     return undefined;
   };
 
   const getFromCurrentCache = async (name: string): Promise<Response | undefined> =>
-    copyIn([own], name);
+    findInCaches([currentCacheName], name);
 
   const getFromAnyCache = async (name: string): Promise<Response | undefined> =>
-    copyIn([own, ...(await cachesOf('older'))], name);
+    findInCaches([currentCacheName, ...(await cacheNamesOf('older'))], name);
 
   const unchangedCopy = async (name: string): Promise<Response | undefined> => {
     const copy = await getFromAnyCache(name);
@@ -76,25 +78,25 @@ export function createOfflineStore(
   };
 
   return {
-    nameOf,
+    cacheKeyOf,
     getFromCurrentCache,
     getFromAnyCache,
     async put(name, response) {
-      const kept = response ?? (await unchangedCopy(name)) ?? (await fetchBuilt(name));
-      await (await scope.caches.open(own)).put(root + name, kept);
+      const responseToCache =
+        response ?? (await unchangedCopy(name)) ?? (await verifiedFetch(name));
+      await (await scope.caches.open(currentCacheName)).put(root + name, responseToCache);
     },
-    async names(generation) {
-      const caches = await Promise.all(
-        (await cachesOf(generation)).map((key) => scope.caches.open(key)),
-      );
+    async cachedPaths(generation) {
+      const cacheNames = await cacheNamesOf(generation);
+      const caches = await Promise.all(cacheNames.map((key) => scope.caches.open(key)));
       const requests = (await Promise.all(caches.map((cache) => cache.keys()))).flat();
-      return requests.flatMap(({ url }) => nameOf(url) ?? []);
+      return requests.flatMap(({ url }) => cacheKeyOf(url) ?? []);
     },
     async remove(name) {
-      await (await scope.caches.open(own)).delete(root + name);
+      await (await scope.caches.open(currentCacheName)).delete(root + name);
     },
     async removeAll(generation) {
-      await Promise.all((await cachesOf(generation)).map((key) => scope.caches.delete(key)));
+      await Promise.all((await cacheNamesOf(generation)).map((key) => scope.caches.delete(key)));
     },
   };
 }

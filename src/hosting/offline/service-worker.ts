@@ -14,10 +14,10 @@ import { addWorkerEventHandlers } from './event-handlers.ts';
 /** The service worker is at the site root because its folder determines its scope. */
 export const SERVICE_WORKER_FILE = 'sw.js';
 
-const missing = '404.html';
+const notFoundPage = '404.html';
 
 /** The source code of the service worker's functions. */
-const code = [
+const workerCode = [
   createVerifiedFetch,
   createOfflineStore,
   cachedPageReferences,
@@ -27,31 +27,31 @@ const code = [
 ].join('\n');
 
 /** The cache limit in bytes for pages, images and the search index. Shared files do not count. */
-const limit = 5_000_000;
+const cacheLimitBytes = 5_000_000;
 
 /** Builds the manifest of the files that are needed to read and run the site offline. */
 export function buildDeploymentManifest(files: readonly SiteFile[]): DeploymentManifest {
   const pages: Record<string, string> = {};
-  const others: Record<string, string> = {};
+  const fileHashes: Record<string, string> = {};
   const sizes: Record<string, number> = {};
   // The version covers the worker's code, so that two different workers never share a cache.
-  const version = createHash('sha256').update(code);
+  const version = createHash('sha256').update(workerCode);
   for (const { path, bytes } of files.filter((file) => isNeededOffline(file.path))) {
     const urlPath = encodeURI(path.replace(/(^|\/)index\.html$/, '$1'));
     const hash = createHash('sha256').update(bytes).digest('base64');
     const revision = path.endsWith('.html') ? readContentHashFromPage(bytes.toString()) : undefined;
-    if (revision === undefined) others[urlPath] = hash;
+    if (revision === undefined) fileHashes[urlPath] = hash;
     else pages[urlPath] = revision;
-    if (!isAlwaysKept(path)) sizes[urlPath] = bytes.length;
+    if (!isAlwaysCached(path)) sizes[urlPath] = bytes.length;
     version.update(`${urlPath} ${hash}\n`);
   }
   return {
     version: version.digest('hex').slice(0, 12),
     pages,
-    files: others,
+    files: fileHashes,
     sizes,
-    limit,
-    missing,
+    cacheLimitBytes,
+    notFoundPage,
     immutableFolder: HASHED_ASSETS_FOLDER.slice(1),
   };
 }
@@ -60,7 +60,7 @@ export function buildDeploymentManifest(files: readonly SiteFile[]): DeploymentM
 export function serviceWorkerSource(deployment: DeploymentManifest): string {
   return `'use strict';
 const deployment = ${JSON.stringify(deployment)};
-${code}
+${workerCode}
 const store = createOfflineStore(self, deployment, createVerifiedFetch(self, deployment));
 const policy = createCachePolicy(self, deployment, store);
 addWorkerEventHandlers(self, deployment, store, policy, () => install(self, deployment, store, policy));
@@ -87,6 +87,6 @@ function isNeededOffline(path: string): boolean {
 }
 
 /** True for the files that every page needs. */
-function isAlwaysKept(path: string): boolean {
-  return path === missing || /\.(?:js|css|woff2)$|^favicon|tips\.json$/.test(path);
+function isAlwaysCached(path: string): boolean {
+  return path === notFoundPage || /\.(?:js|css|woff2)$|^favicon|tips\.json$/.test(path);
 }

@@ -21,7 +21,7 @@ export interface WorkerScope {
     type: 'fetch',
     listener: (event: {
       readonly request: Request;
-      respondWith(answer: Promise<Response>): void;
+      respondWith(response: Promise<Response>): void;
       waitUntil(work: Promise<unknown>): void;
     }) => void,
   ): void;
@@ -41,9 +41,9 @@ export interface DeploymentManifest {
   /** The size in bytes of each page and file that is cached only when visited or linked to. */
   readonly sizes: Readonly<Record<string, number>>;
   /** The maximum total size in bytes of the cached entries listed in `sizes`. */
-  readonly limit: number;
+  readonly cacheLimitBytes: number;
   /** The path of the 404 page. */
-  readonly missing: string;
+  readonly notFoundPage: string;
   /** The folder of immutable files with hashed names, such as `assets/`. */
   readonly immutableFolder: string;
 }

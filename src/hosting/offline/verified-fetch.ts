@@ -14,15 +14,15 @@ export function createVerifiedFetch(
 ): VerifiedFetch {
   const root = scope.registration.scope;
 
-  const page = async (url: string, revision: string): Promise<Response> => {
+  const fetchPage = async (url: string, revision: string): Promise<Response> => {
     const response = await scope.fetch(url, { cache: 'no-cache' });
     const html = await response.text();
-    if (!html.includes(revision)) throw new Error(`${url}: ${response.status}, another page`);
+    if (!html.includes(revision)) throw new Error(`${url}: ${response.status}, wrong revision`);
     // Create a new response, because browsers reject a redirected one for a navigation.
     return new Response(html, { headers: response.headers });
   };
 
-  const file = async (name: string, hash: string): Promise<Response> => {
+  const fetchFile = async (name: string, hash: string): Promise<Response> => {
     const response = await scope.fetch(root + name, {
       integrity: `sha256-${hash}`,
       cache: name.startsWith(deployment.immutableFolder) ? 'default' : 'no-cache',
@@ -34,7 +34,7 @@ export function createVerifiedFetch(
   return (name) => {
     const revision = deployment.pages[name];
     return revision === undefined
-      ? file(name, deployment.files[name] ?? '')
-      : page(root + name, revision);
+      ? fetchFile(name, deployment.files[name] ?? '')
+      : fetchPage(root + name, revision);
   };
 }

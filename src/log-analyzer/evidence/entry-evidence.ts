@@ -35,18 +35,18 @@ const LABELLED_ID =
 /** Matches `Error: 19407, Severity: 16` in several languages, and `Msg 19407, Level 16`. */
 const SQL_ERROR =
   /(?:error|fehler|erreur|errore?|erro|エラー|错误|ошибка|\bmsg) ?:? ?(\d{3,5})\b/gi;
-const NAMES =
+const CLUSTER_OBJECT_NAME =
   /(?:\b(?:node|replica|group|role|resource|interface|nœud|nodo de clúster)|knoten|ノード)\s+['‘"«„] ?([^'’"»“\n]{1,63}?) ?['’"»“]|(?:connection to|reported by|heart beats with) node ([\w-]+)|cluster node ([\w-]+) was removed/gi;
 const MAX_NAMES = 4;
 /** A shorter text is too short to show which program logged an event ID. */
-const SHORTEST_MESSAGE = 80;
+const MIN_MESSAGE_LENGTH = 80;
 
 /** Finds the account and program in event 1074 by their form, which is the same in any language. */
 function findRequester(text: string): string | undefined {
   const program = /[\w.-]{1,60}\.exe\b/i.exec(text)?.[0];
-  const account =
+  const accountPattern =
     /(?<![\w\\:.-])(?:NT[ -]AUT\p{L}+|AUTORITE NT|[\p{L}\d.-]{1,40})\\[\p{L}\d._$-]{0,40}[\p{L}\d$](?![\w\\]|\.exe)/iu;
-  const user = account.exec(text.replaceAll(/[a-z]:\\[^\n]{0,200}?\.exe/gi, ' '))?.[0];
+  const user = accountPattern.exec(text.replaceAll(/[a-z]:\\[^\n]{0,200}?\.exe/gi, ' '))?.[0];
   return user !== undefined && program !== undefined
     ? `${user} with ${program}`
     : (user ?? program);
@@ -57,7 +57,9 @@ function toEvidence(
   text: string,
 ): LogEntryEvidence | undefined {
   if (evidence.length === 0) return undefined;
-  const names = [...text.matchAll(NAMES)].map(([, ...forms]) => forms.find(Boolean) ?? '');
+  const names = [...text.matchAll(CLUSTER_OBJECT_NAME)].map(
+    ([, ...forms]) => forms.find(Boolean) ?? '',
+  );
   const requester = evidence.includes('1074') ? findRequester(text) : undefined;
   const types = evidence.includes('1069') ? extractResourceTypes(text) : [];
   const isDenied = evidence.includes('1207') && /access is denied|zugriff verweigert/i.test(text);
@@ -93,8 +95,8 @@ function findEvidenceKeys(entry: RawEntry, isTyped: boolean): EntryEvidence {
   );
   const labelled = findLabelledIds(entry);
   // Get-EventLog's InstanceId has the event ID in its lower 16 bits.
-  const stated = entry.id === undefined ? undefined : String(Number(entry.id) % 65_536);
-  const id = stated ?? (kind === 'prose' ? undefined : labelled[0]);
+  const idFromField = entry.id === undefined ? undefined : String(Number(entry.id) % 65_536);
+  const id = idFromField ?? (kind === 'prose' ? undefined : labelled[0]);
   if (id === undefined) {
     const ids = labelled.filter(
       (one) => checkEventIdMatchesSource(Number(one), source, '') === 'relevant',
@@ -102,16 +104,19 @@ function findEvidenceKeys(entry: RawEntry, isTyped: boolean): EntryEvidence {
     return { timed: toEvidence([...ids, ...messages], text) };
   }
   const isConfirmed =
-    messages.includes(id) || (stated === undefined && isSqlServerError(Number(id)));
+    messages.includes(id) || (idFromField === undefined && isSqlServerError(Number(id)));
   const verdict = isConfirmed ? 'relevant' : checkEventIdMatchesSource(Number(id), source, text);
-  const isOwn = (evidenceKey: LogEvidenceKey): boolean =>
+  const belongsToEntry = (evidenceKey: LogEvidenceKey): boolean =>
     verdict !== 'relevant' || !isEventId(evidenceKey);
-  const others = [...labelled, ...messages].filter(
-    (evidenceKey) => evidenceKey !== id && !isOwn(evidenceKey),
+  const mentionedIds = [...labelled, ...messages].filter(
+    (evidenceKey) => evidenceKey !== id && !belongsToEntry(evidenceKey),
   );
   return {
-    timed: toEvidence([...(verdict === 'relevant' ? [id] : []), ...messages.filter(isOwn)], text),
-    untimed: toEvidence(others, ''),
+    timed: toEvidence(
+      [...(verdict === 'relevant' ? [id] : []), ...messages.filter(belongsToEntry)],
+      text,
+    ),
+    untimed: toEvidence(mentionedIds, ''),
     doubtful: verdict === 'doubtful' ? id : undefined,
   };
 }
@@ -121,15 +126,15 @@ export function findEvidence(entry: RawEntry, isTyped: boolean): EntryEvidence {
   const found = findEvidenceKeys(entry, isTyped);
   const { text, source } = entry;
   const evidence = found.timed?.evidence ?? [];
-  const isLikely = (): boolean =>
+  const isLikelyRelevant = (): boolean =>
     source !== undefined ||
-    text.length < SHORTEST_MESSAGE ||
+    text.length < MIN_MESSAGE_LENGTH ||
     isAboutClusters(text) ||
     isWindowsEntry(entry);
-  // The table of event IDs already answers a search for an ID.
+  // A typed search for an ID is answered from the event ID table, so match only its wording here.
   const causes = matchCauses(
     text,
-    evidence.length > 0 && !isTyped && isLikely() ? evidence : [],
+    evidence.length > 0 && !isTyped && isLikelyRelevant() ? evidence : [],
   ).filter(({ slug }) => !isFromOtherComponent(entry, slug));
   if (causes.length === 0) return found;
   return { ...found, timed: { evidence, names: [], ...found.timed, causes }, doubtful: undefined };

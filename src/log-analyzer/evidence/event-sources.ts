@@ -61,7 +61,7 @@ const FAMILIES: readonly EventFamily[] = [
   },
 ];
 /** A shorter text is a task category or a remark, which says nothing about the source. */
-const SHORTEST_MESSAGE = 40;
+const MIN_MESSAGE_LENGTH = 40;
 const CLUSTERED_SERVICE = /sql ?server|mssql|exchange|cl[uú]ster|クラスタ/i;
 
 /** Decides whether an event ID has the meaning that this site documents. */
@@ -71,7 +71,7 @@ export function checkEventIdMatchesSource(
   message: string,
 ): 'relevant' | 'doubtful' | 'unrelated' {
   const family = FAMILIES.find(({ has }) => has(id)) ?? CLUSTER;
-  const hasMessage = message.trim().length >= SHORTEST_MESSAGE;
+  const hasMessage = message.trim().length >= MIN_MESSAGE_LENGTH;
   // Any service can crash, and most have nothing to do with the cluster.
   if ((id === 7031 || id === 7034) && hasMessage && !CLUSTERED_SERVICE.test(message)) {
     return 'unrelated';

@@ -49,14 +49,14 @@ export function findUnlabelledEventIds(
   isTyped: boolean,
   isClusterText: boolean,
 ): { likely: LogEvidenceKey[]; doubtful: LogEvidenceKey[] } {
-  const own = without(text, DATES_AND_TIMES);
-  const rest = isTyped ? own : without(own, OTHER_NUMBERS);
-  const shortest = isTyped || /kernel-power/i.test(own) ? 2 : 3;
-  const numbers = [...new Set(rest.match(/(?<![\w.%+-])\d{2,5}(?![\w%+-]|\.\d)/g))].filter(
-    (number) => number.length >= shortest && !/^20[0-3]\d$/.test(number),
+  const withoutDates = without(text, DATES_AND_TIMES);
+  const searchedText = isTyped ? withoutDates : without(withoutDates, OTHER_NUMBERS);
+  const minDigits = isTyped || /kernel-power/i.test(withoutDates) ? 2 : 3;
+  const numbers = [...new Set(searchedText.match(/(?<![\w.%+-])\d{2,5}(?![\w%+-]|\.\d)/g))].filter(
+    (number) => number.length >= minDigits && !/^20[0-3]\d$/.test(number),
   );
-  const isLikely = isTyped || mentionsWindowsProduct(own) || BARE_ROW.test(own);
-  const inSentence = new Set<string>(isClusterText ? rest.match(ID_IN_SENTENCE) : []);
+  const isLikely = isTyped || mentionsWindowsProduct(withoutDates) || BARE_ROW.test(withoutDates);
+  const inSentence = new Set<string>(isClusterText ? searchedText.match(ID_IN_SENTENCE) : []);
   return {
     likely: numbers.filter((number) => isLikely || inSentence.has(number)),
     doubtful: numbers.filter((number) => !isLikely && !inSentence.has(number)),

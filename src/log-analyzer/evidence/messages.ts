@@ -116,10 +116,10 @@ const EXCHANGE_MESSAGES: MessagePatterns = [
   [/has not replicated to the desired domain controller/, 'account-not-replicated'],
 ];
 
-const DISTINCTIVE = [...CLUSTER_MESSAGES, ...SQL_SERVER_MESSAGES, ...EXCHANGE_MESSAGES];
-const ALL = [...COMMON_PHRASES, ...DISTINCTIVE];
+const DISTINCTIVE_MESSAGES = [...CLUSTER_MESSAGES, ...SQL_SERVER_MESSAGES, ...EXCHANGE_MESSAGES];
+const ALL_MESSAGES = [...COMMON_PHRASES, ...DISTINCTIVE_MESSAGES];
 /** Most entries match no pattern, and one combined search shows that much faster. */
-const ANY_MESSAGE = new RegExp(ALL.map(([pattern]) => pattern.source).join('|'));
+const ANY_MESSAGE = new RegExp(ALL_MESSAGES.map(([pattern]) => pattern.source).join('|'));
 
 /** Returns the evidence that is recognised from the text of a message. */
 export function extractEvidenceFromMessage(
@@ -129,7 +129,7 @@ export function extractEvidenceFromMessage(
   // Mail clients wrap lines, and the patterns are in lower case.
   const flat = text.replaceAll(/\s{2,}|[\t\n]/g, ' ').toLowerCase();
   if (!ANY_MESSAGE.test(flat)) return [];
-  const patterns = isFromWindows() ? ALL : DISTINCTIVE;
+  const patterns = isFromWindows() ? ALL_MESSAGES : DISTINCTIVE_MESSAGES;
   return [
     ...new Set(
       patterns.filter(([pattern]) => pattern.test(flat)).map(([, evidenceKey]) => evidenceKey),

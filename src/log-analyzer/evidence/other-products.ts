@@ -20,7 +20,7 @@ const WINDOWS_KEYWORDS =
 export const isFromUnrelatedProgram = (line: string): boolean =>
   OTHER_PROGRAM.test(line) && !WINDOWS_KEYWORDS.test(line);
 
-/** The literal parts of a product's log message, between which any short text can stand. */
+/** The literal parts of a product's log message. Up to 120 characters can separate the parts. */
 export type ProductMessagePattern = readonly string[];
 
 /** Returns the indices of the product messages that a text contains. */
@@ -37,7 +37,9 @@ export function createProductMessageMatcher(
     (parts) => new RegExp(parts.map(escapePart).join('[^]{1,120}?'), 'i'),
   );
   // Most entries match no message, and one combined search shows that much faster.
-  const any = new RegExp(patterns.map(({ source }) => source).join('|'), 'i');
+  const anyMessage = new RegExp(patterns.map(({ source }) => source).join('|'), 'i');
   return (text) =>
-    any.test(text) ? patterns.flatMap((pattern, index) => (pattern.test(text) ? [index] : [])) : [];
+    anyMessage.test(text)
+      ? patterns.flatMap((pattern, index) => (pattern.test(text) ? [index] : []))
+      : [];
 }

@@ -23,10 +23,10 @@ const STATED_TYPE =
 /** Returns the type of the resource that a message names. A stated type wins over its name. */
 export function extractResourceTypes(text: string): LogEvidenceKey[] {
   const flat = text.replaceAll(/\s+/g, ' ');
-  const stated = STATED_TYPE.exec(flat)?.[1];
-  const searched = (stated ?? flat).toLowerCase();
-  const known = TYPE_NAMES.filter(([, names]) => names.test(searched)).map(([type]) => type);
-  return known.length > 0 || stated === undefined ? known : [`type ${stated}`];
+  const statedType = STATED_TYPE.exec(flat)?.[1];
+  const searched = (statedType ?? flat).toLowerCase();
+  const knownTypes = TYPE_NAMES.filter(([, names]) => names.test(searched)).map(([type]) => type);
+  return knownTypes.length > 0 || statedType === undefined ? knownTypes : [`type ${statedType}`];
 }
 
 /** Returns the resource type that a line of cluster.log reports an error for. */

@@ -38,7 +38,7 @@ interface OpenEntry extends RawEntry {
   ignoresZone?: boolean;
 }
 
-const LONGEST_TEXT = 8_000;
+const MAX_TEXT_LENGTH = 8_000;
 const MAX_LINES_PER_ROW = 200;
 const PREPOSITION =
   /(?:^|[\s(])(?:at|on|until|since|from|to|of|is|was|around|about|after|before|am|um|seit|bis|le|à|el|desde|hasta)(?: \p{L}{2,10}\.?,?)? ['‘"(]?$/iu;
@@ -63,10 +63,10 @@ function isInRunningText(line: string, { start, end, time }: TimestampMatch): bo
 /** Groups the lines of a log into entries, holding only the current entry in memory. */
 export class EntrySplitter {
   readonly #emit: (entry: RawEntry) => void;
-  #open: OpenEntry | undefined;
+  #currentEntry: OpenEntry | undefined;
   #header: TableHeader | undefined;
   /** The lines of a CSV row whose quoted cell has not ended yet. */
-  #row: string[] = [];
+  #pendingRowLines: string[] = [];
   /** The source that Format-Table prints above a group of rows. */
   #groupSource: string | undefined;
   #isAfterBlank = false;
@@ -82,34 +82,36 @@ export class EntrySplitter {
 
   /** Ends the current entry. */
   flush(): void {
-    if (this.#row.length > 0) this.#endRow();
-    const open = this.#open;
-    this.#open = undefined;
-    if (!open) return;
-    if (open.fields?.size === 1 && open.fields.has('providername')) this.#groupSource = open.source;
+    if (this.#pendingRowLines.length > 0) this.#endRow();
+    const current = this.#currentEntry;
+    this.#currentEntry = undefined;
+    if (!current) return;
+    if (current.fields?.size === 1 && current.fields.has('providername'))
+      this.#groupSource = current.source;
     // Any list can have a field named "id".
-    if (open.fields?.size === 1 && open.fields.has('id')) {
-      this.#emit({ kind: 'prose', text: `${open.id} ${open.text}` });
-    } else this.#emit(open.isMail ? { kind: 'prose', text: open.text } : open);
-    if (open.tail) this.#emit({ kind: 'prose', text: open.tail, source: open.source });
+    if (current.fields?.size === 1 && current.fields.has('id')) {
+      this.#emit({ kind: 'prose', text: `${current.id} ${current.text}` });
+    } else this.#emit(current.isMail ? { kind: 'prose', text: current.text } : current);
+    if (current.tail) this.#emit({ kind: 'prose', text: current.tail, source: current.source });
   }
 
   #start(entry: OpenEntry): OpenEntry {
     this.flush();
-    this.#open = entry;
+    this.#currentEntry = entry;
     return entry;
   }
 
   #addTableLine(line: string): boolean {
     const delimiter = this.#header?.delimiter;
-    if (this.#header && delimiter && this.#row.length > 0) {
+    if (this.#header && delimiter && this.#pendingRowLines.length > 0) {
       // A complete row shows that the previous one was cut off inside its quotes.
-      if (parseTableRow(line, this.#header)?.time && this.#parseRow(this.#row)?.time) {
+      if (parseTableRow(line, this.#header)?.time && this.#parseRow(this.#pendingRowLines)?.time) {
         this.#endRow();
       } else {
-        this.#row.push(line);
-        const isOpen = !line.includes('"') || splitCells(this.#row.join('\n'), delimiter).isOpen;
-        if (!isOpen || this.#row.length >= MAX_LINES_PER_ROW) this.#endRow();
+        this.#pendingRowLines.push(line);
+        const isOpen =
+          !line.includes('"') || splitCells(this.#pendingRowLines.join('\n'), delimiter).isOpen;
+        if (!isOpen || this.#pendingRowLines.length >= MAX_LINES_PER_ROW) this.#endRow();
         return true;
       }
     }
@@ -120,7 +122,7 @@ export class EntrySplitter {
       return true;
     }
     if (delimiter && line.includes('"') && splitCells(line, delimiter).isOpen) {
-      this.#row = [line];
+      this.#pendingRowLines = [line];
       return true;
     }
     return this.#startRow([line]);
@@ -134,14 +136,14 @@ export class EntrySplitter {
     const row = this.#parseRow(lines);
     if (!row) return false;
     this.flush();
-    this.#open = { ...row, kind: 'line', source: row.source ?? this.#groupSource };
+    this.#currentEntry = { ...row, kind: 'line', source: row.source ?? this.#groupSource };
     this.#isAfterBlank = false;
     return true;
   }
 
   #endRow(): void {
-    const lines = this.#row;
-    this.#row = [];
+    const lines = this.#pendingRowLines;
+    this.#pendingRowLines = [];
     if (!this.#startRow(lines)) for (const line of lines) this.#addOtherLine(line);
   }
 
@@ -164,10 +166,10 @@ export class EntrySplitter {
   /** Tells a field from a table row or message line that happens to start with a field name. */
   #isFieldOfRecord({ role }: LogRecordField, line: string): boolean {
     if (role === 'time') return true;
-    const open = this.#open;
+    const current = this.#currentEntry;
     if (role === 'mail')
-      return open?.kind !== 'record' || open.isMail === true || this.#isAfterBlank;
-    return !(/^\s/.test(line) && open?.fields?.has('message') && !/ :|ProviderName/.test(line));
+      return current?.kind !== 'record' || current.isMail === true || this.#isAfterBlank;
+    return !(/^\s/.test(line) && current?.fields?.has('message') && !/ :|ProviderName/.test(line));
   }
 
   #addMarkup(items: readonly XmlOrJsonItem[], line: string): void {
@@ -179,42 +181,46 @@ export class EntrySplitter {
     }
     this.#isAfterBlank = false;
     for (const item of items) {
-      const open = this.#open;
+      const current = this.#currentEntry;
       if ('name' in item) this.#addField(item);
       else if (item.role === 'data') {
-        if (open && open.text.length < LONGEST_TEXT) open.text += `\n${item.value}`;
-      } else if (open?.fields && /xml[^\n]{0,20}:\s*$/i.test((open.tail ?? open.text).slice(-40))) {
+        if (current && current.text.length < MAX_TEXT_LENGTH) current.text += `\n${item.value}`;
+      } else if (
+        current?.fields &&
+        /xml[^\n]{0,20}:\s*$/i.test((current.tail ?? current.text).slice(-40))
+      ) {
         // The XML repeats the event that precedes it, so all the text so far was its message.
-        open.text += open.tail ?? '';
-        Object.assign(open, { tail: '', fields: new Set(), hasLooseText: false });
+        current.text += current.tail ?? '';
+        Object.assign(current, { tail: '', fields: new Set(), hasLooseText: false });
       } else this.#start({ kind: 'record', text: '', fields: new Set() });
     }
   }
 
   #addField({ name, role, value }: LogRecordField): void {
-    let open = this.#open;
-    const isComplete = open?.isMail || (open?.text.trim() && (open.id ?? open.time) !== undefined);
-    const isOtherKind = role === 'mail' && !open?.isMail && open?.id !== undefined;
+    let current = this.#currentEntry;
+    const isComplete =
+      current?.isMail || (current?.text.trim() && (current.id ?? current.time) !== undefined);
+    const isOtherKind = role === 'mail' && !current?.isMail && current?.id !== undefined;
     if (
-      !open?.fields ||
-      open.fields.has(name) ||
+      !current?.fields ||
+      current.fields.has(name) ||
       isOtherKind ||
-      (isComplete && (this.#isAfterBlank || (role === 'time' && open.hasLooseText)))
+      (isComplete && (this.#isAfterBlank || (role === 'time' && current.hasLooseText)))
     ) {
-      open = this.#start({ kind: 'record', text: '', fields: new Set() });
+      current = this.#start({ kind: 'record', text: '', fields: new Set() });
     }
-    if (open.isMail && role !== 'mail' && role !== 'time') {
-      open = this.#start({ kind: 'record', text: '', fields: new Set() });
+    if (current.isMail && role !== 'mail' && role !== 'time') {
+      current = this.#start({ kind: 'record', text: '', fields: new Set() });
     }
-    open.fields?.add(name);
-    if (role === 'time') setTime(open, value);
-    else if (role === 'source' || role === 'computer') open[role] ??= value;
+    current.fields?.add(name);
+    if (role === 'time') setTime(current, value);
+    else if (role === 'source' || role === 'computer') current[role] ??= value;
     else if (role === 'id') {
       const [, id, rest = ''] = /^(\d+)(.*)/s.exec(value) ?? [];
-      open.id ??= id;
-      open.text += rest;
-    } else if (role !== 'detail') open.text += `\n${value}`;
-    if (role === 'mail') open.isMail = true;
+      current.id ??= id;
+      current.text += rest;
+    } else if (role !== 'detail') current.text += `\n${value}`;
+    if (role === 'mail') current.isMail = true;
   }
 
   #addTimestampedLine(line: string): boolean {
@@ -225,7 +231,7 @@ export class EntrySplitter {
     if (!found.time.hasSeconds && !row) return false;
     if (!/[\p{L}\d]/u.test(line.slice(0, found.start) + line.slice(found.end))) {
       const value = line.slice(found.start, found.end);
-      if (this.#open?.time) this.flush();
+      if (this.#currentEntry?.time) this.flush();
       this.#addField({ name: 'timestamp', role: 'time', value });
       return true;
     }
@@ -236,38 +242,41 @@ export class EntrySplitter {
         from === 0 ? row : parseTableRowWithoutHeader(line.slice(0, next?.start), found);
       this.flush();
       const source = cells && (cells.source ?? this.#groupSource);
-      this.#open = { kind: 'line', text, time: found.time, id: cells?.id, source };
+      this.#currentEntry = { kind: 'line', text, time: found.time, id: cells?.id, source };
       [from, found] = [next?.start ?? 0, next];
     }
     return true;
   }
 
   #addText(line: string): void {
-    const open = this.#open;
+    const current = this.#currentEntry;
     const isIndented = /^\s{4}/.test(line);
-    const isUndated = UNDATED_ENTRY.test(line) && open?.kind !== 'record' && !isIndented;
-    const isFull = (open?.text.length ?? 0) + (open?.tail?.length ?? 0) > LONGEST_TEXT;
-    const isNewParagraph = this.#isAfterBlank && (open?.kind !== 'record' || open.isMail === true);
-    if (!open || isUndated || isFull || (isNewParagraph && open.source === undefined)) {
-      this.#start({ kind: 'prose', text: line, source: isFull ? open?.source : undefined });
+    const isUndated = UNDATED_ENTRY.test(line) && current?.kind !== 'record' && !isIndented;
+    const isFull = (current?.text.length ?? 0) + (current?.tail?.length ?? 0) > MAX_TEXT_LENGTH;
+    const isNewParagraph =
+      this.#isAfterBlank && (current?.kind !== 'record' || current.isMail === true);
+    if (!current || isUndated || isFull || (isNewParagraph && current.source === undefined)) {
+      this.#start({ kind: 'prose', text: line, source: isFull ? current?.source : undefined });
       return;
     }
     const hasEnded =
-      open.kind === 'line'
-        ? this.#isAfterBlank || /[.!?]\s*$/.test(open.text.slice(-20))
-        : this.#isAfterBlank && open.text.trim() !== '';
-    open.hasLooseText ||= !open.fields?.has('message') && !/^\s|^[^.]{1,40}[:=]/.test(line);
-    if (open.tail || (hasEnded && !isIndented)) open.tail = `${open.tail ?? ''}\n${line}`;
-    else open.text += `\n${line}`;
+      current.kind === 'line'
+        ? this.#isAfterBlank || /[.!?]\s*$/.test(current.text.slice(-20))
+        : this.#isAfterBlank && current.text.trim() !== '';
+    current.hasLooseText ||= !current.fields?.has('message') && !/^\s|^[^.]{1,40}[:=]/.test(line);
+    if (current.tail || (hasEnded && !isIndented)) current.tail = `${current.tail ?? ''}\n${line}`;
+    else current.text += `\n${line}`;
   }
 }
 
 /** Finds the next entry in a line, for logs whose line breaks were lost. */
 function findNextEntry(line: string, found: TimestampMatch): TimestampMatch | undefined {
   for (let next = findTimestamp(line, found.end); next; next = findTimestamp(line, next.end)) {
-    const isAlike = next.time.format === found.time.format && next.time.style === found.time.style;
+    const isSameFormat =
+      next.time.format === found.time.format && next.time.style === found.time.style;
     const hasText = next.start - found.end > 12 && line.length - next.end > 12;
-    if (isAlike && hasText && next.time.hasSeconds && !isInRunningText(line, next)) return next;
+    if (isSameFormat && hasText && next.time.hasSeconds && !isInRunningText(line, next))
+      return next;
   }
   return undefined;
 }

@@ -5,7 +5,7 @@ export type LogFieldKind = 'time' | 'id' | 'source' | 'computer' | 'message' | '
  * The field names of Event Viewer, PowerShell, SQL Server Management Studio and log collectors, in
  * English, German, French, Spanish, Japanese and a few other languages.
  */
-const NAMES: Readonly<Record<LogFieldKind, string>> = {
+const FIELD_NAMES: Readonly<Record<LogFieldKind, string>> = {
   time: `TimeCreated, TimeGenerated, SystemTime, Date and Time, Date, Time, Logged, LogDate, DateTime,
     Timestamp, EventTime, Last modified time, Datum und Uhrzeit, Datum, Zeit, Uhrzeit, Protokolliert,
     Date et heure, Heure, Connecté, Fecha y hora, Fecha, Hora, Registrado, 日付と時刻, 日付, 時刻,
@@ -33,8 +33,8 @@ const normaliseFieldName = (name: string): string =>
   (/^[\w ]*$/.test(name) ? name : name.normalize('NFD')).toLowerCase().replaceAll(/\P{L}/gu, '');
 
 const ROLES = new Map(
-  (Object.keys(NAMES) as LogFieldKind[]).flatMap((role) =>
-    NAMES[role].split(',').map((name) => [normaliseFieldName(name), role] as const),
+  (Object.keys(FIELD_NAMES) as LogFieldKind[]).flatMap((role) =>
+    FIELD_NAMES[role].split(',').map((name) => [normaliseFieldName(name), role] as const),
   ),
 );
 
@@ -60,10 +60,10 @@ const FIELD_LINE =
   /^[\s•*+-]{0,40}(\p{L}[\p{L}'’._-]*(?: [\p{L}'’._-]+){0,3})(?:\s*[:=]|\t| {2}|$)/u;
 
 export function parseFieldLine(line: string): LogRecordField | undefined {
-  const [start, name = ''] = FIELD_LINE.exec(line.slice(0, 100)) ?? [];
-  return start === undefined
+  const [prefix, name = ''] = FIELD_LINE.exec(line.slice(0, 100)) ?? [];
+  return prefix === undefined
     ? undefined
-    : createLogRecordField(name, line.slice(start.length).trim());
+    : createLogRecordField(name, line.slice(prefix.length).trim());
 }
 
 /** Matches the place before a field name in a record that has lost its line breaks. */

@@ -21,7 +21,7 @@ import type { UnresolvedLogDate, UnresolvedLogTimestamp } from './timestamps.ts'
 export const MAX_LOG_LENGTH = 5_000_000;
 /** The number of occurrences of an event to keep from each end of a log, to limit memory use. */
 export const MAX_STORED_EVENT_OCCURRENCES = 500;
-const LONGEST_LINE = 32_000;
+const MAX_LINE_LENGTH = 32_000;
 /** With more timestamps than this, the text is a log and not a person's description of one. */
 const MAX_TIMESTAMPS_IN_DESCRIPTION = 50;
 /** The maximum number of entries between a resource's error and the report of its failure. */
@@ -59,7 +59,7 @@ export interface ParsedLog {
   /** The indices of the product messages that occur in the log. */
   readonly productMessages: readonly number[];
   /** The number of repeated events that were left out. */
-  readonly omitted: number;
+  readonly omittedCount: number;
   readonly isTyped: boolean;
   readonly isAboutClusters: boolean;
   readonly hasOtherPrograms: boolean;
@@ -83,9 +83,11 @@ function cleanLine(line: string): string {
 
 /** Returns a place to cut an over-long line without separating a name from its value. */
 function findCut(line: string): number {
-  const start = line.slice(0, LONGEST_LINE);
-  const cuts = ['<Event ', '<Event>', ',{"', ',"', '<', ' '].map((mark) => start.lastIndexOf(mark));
-  return cuts.find((cut) => cut > 0) ?? LONGEST_LINE;
+  const start = line.slice(0, MAX_LINE_LENGTH);
+  const cuts = ['<Event ', '<Event>', ',{"', ',"', '<', ' '].map((separator) =>
+    start.lastIndexOf(separator),
+  );
+  return cuts.find((cut) => cut > 0) ?? MAX_LINE_LENGTH;
 }
 
 /** Copies a value, because a substring would keep the whole chunk that it came from in memory. */
@@ -111,7 +113,7 @@ export class LogReader {
   #grepFile = '';
   #entryCount = 0;
   #timestampCount = 0;
-  #omitted = 0;
+  #omittedCount = 0;
   #isAboutClusters = false;
   #hasOtherPrograms = false;
 
@@ -128,8 +130,8 @@ export class LogReader {
     // A final carriage return may be the first half of a line break.
     const lines = text.split(/\r*\n|\r(?!\r?$)/);
     const last = lines.pop() ?? '';
-    for (const line of lines) this.#addLine(this.#shorten(line));
-    this.#unfinishedLine = this.#shorten(last);
+    for (const line of lines) this.#addLine(this.#consumeLongLine(line));
+    this.#unfinishedLine = this.#consumeLongLine(last);
   }
 
   finish(): ParsedLog {
@@ -137,21 +139,24 @@ export class LogReader {
     this.#splitter.flush();
     // The numbers in another product's log are not event IDs.
     const isOtherProduct = this.#productMessages.size > 0 && this.#events.size === 0;
-    const hasNumbers = this.#timestampCount <= MAX_TIMESTAMPS_IN_DESCRIPTION && !isOtherProduct;
+    const isExcerpt = this.#timestampCount <= MAX_TIMESTAMPS_IN_DESCRIPTION && !isOtherProduct;
     const events = [...this.#events.values()].flatMap(({ kept }) => kept);
     // An excerpt has a timeline even if none of its timestamped entries is recognised.
-    const others = hasNumbers && !events.some(({ time }) => time) ? this.#unrecognised : [];
+    const unrecognisedEntries =
+      isExcerpt && !events.some(({ time }) => time) ? this.#unrecognised : [];
     return {
       name: this.#name,
-      events: [...events, ...others].sort((one, other) => one.position - other.position),
-      sections: this.#sections.all,
+      events: [...events, ...unrecognisedEntries].sort(
+        (one, other) => one.position - other.position,
+      ),
+      sections: this.#sections.sections,
       dates: [...this.#dates.values()],
-      mentioned: hasNumbers ? [...this.#mentioned] : [],
-      doubtful: hasNumbers ? [...this.#doubtful] : [],
+      mentioned: isExcerpt ? [...this.#mentioned] : [],
+      doubtful: isExcerpt ? [...this.#doubtful] : [],
       writtenIds: [...this.#writtenIds, ...this.#mentioned],
-      unrecognisedError: hasNumbers ? this.#unrecognisedError : undefined,
+      unrecognisedError: isExcerpt ? this.#unrecognisedError : undefined,
       productMessages: [...this.#productMessages],
-      omitted: this.#omitted,
+      omittedCount: this.#omittedCount,
       isTyped: this.#isTyped,
       isAboutClusters: this.#isAboutClusters,
       hasOtherPrograms: this.#hasOtherPrograms,
@@ -159,9 +164,9 @@ export class LogReader {
   }
 
   /** Reads the start of an over-long line, such as a whole XML export, and returns the rest. */
-  #shorten(line: string): string {
+  #consumeLongLine(line: string): string {
     let rest = line;
-    while (rest.length > LONGEST_LINE) {
+    while (rest.length > MAX_LINE_LENGTH) {
       const cut = findCut(rest);
       this.#addLine(rest.slice(0, cut));
       rest = rest.slice(cut);
@@ -169,8 +174,8 @@ export class LogReader {
     return rest;
   }
 
-  #addLine(written: string): void {
-    const clean = cleanLine(written);
+  #addLine(rawLine: string): void {
+    const clean = cleanLine(rawLine);
     const [prefix = '', file = ''] = GREP_PREFIX.exec(clean) ?? [];
     const line = clean.slice(prefix.length);
     if (file !== this.#grepFile || LogSectionTracker.isHeaderLine(line)) this.#splitter.flush();
@@ -183,28 +188,39 @@ export class LogReader {
     this.#entryCount += 1;
     if (time) this.#addDate(time);
     if (entry.utcTime) this.#addDate(entry.utcTime);
-    const section = time && this.#sections.place(time, text, this.#grepFile);
+    const section = time && this.#sections.assignSection(time, text, this.#grepFile);
     const products = this.#matchProducts(text);
     for (const index of products) this.#productMessages.add(index);
     if (products.length > 0 && !isWindowsEntry(entry)) return;
-    const own = this.#withoutOtherPrograms(entry);
-    if (!own) return;
-    this.#isAboutClusters ||= time?.format === 'cluster-log' || isAboutClusters(own.text);
-    const { timed, untimed, doubtful } = findEvidence(own, this.#isTyped);
+    const filteredEntry = this.#withoutOtherPrograms(entry);
+    if (!filteredEntry) return;
+    this.#isAboutClusters ||= time?.format === 'cluster-log' || isAboutClusters(filteredEntry.text);
+    const { timed, untimed, doubtful } = findEvidence(filteredEntry, this.#isTyped);
     const { computer, utcTime } = entry;
     const position = this.#entryCount;
     const type = extractFailedResourceType(text);
     if (type !== undefined) this.#lastError = { type, position };
     if (timed)
-      this.#keep({ ...this.#withResourceType(timed), time, utcTime, computer, section, position });
-    const nowhere = { time: undefined, utcTime: undefined, section: undefined };
-    if (untimed) this.#keep({ ...untimed, ...nowhere, computer: undefined, position });
+      this.#storeEvent({
+        ...this.#withResourceType(timed),
+        time,
+        utcTime,
+        computer,
+        section,
+        position,
+      });
+    const noTimestamp = { time: undefined, utcTime: undefined, section: undefined };
+    if (untimed) this.#storeEvent({ ...untimed, ...noTimestamp, computer: undefined, position });
     if (doubtful !== undefined) this.#doubtful.add(doubtful);
     const isDescription = this.#timestampCount <= MAX_TIMESTAMPS_IN_DESCRIPTION;
-    this.#addWrittenIds(own, [...(timed?.evidence ?? []), ...(untimed?.evidence ?? [])]);
-    if (!timed && isDescription) this.#addUnrecognised(own, section);
-    if (own.kind !== 'prose' || !isDescription) return;
-    const numbers = findUnlabelledEventIds(own.text, this.#isTyped, this.#isAboutClusters);
+    this.#addWrittenIds(filteredEntry, [...(timed?.evidence ?? []), ...(untimed?.evidence ?? [])]);
+    if (!timed && isDescription) this.#addUnrecognised(filteredEntry, section);
+    if (filteredEntry.kind !== 'prose' || !isDescription) return;
+    const numbers = findUnlabelledEventIds(
+      filteredEntry.text,
+      this.#isTyped,
+      this.#isAboutClusters,
+    );
     for (const number of numbers.likely) this.#mentioned.add(number);
     for (const number of numbers.doubtful) this.#doubtful.add(number);
   }
@@ -225,8 +241,8 @@ export class LogReader {
     const { time, utcTime, computer, text } = entry;
     if (ERROR_LINE.test(text)) this.#unrecognisedError ??= quoteEntry(text);
     if (!time || !isWindowsEntry(entry)) return;
-    const place = { time, utcTime, computer, section, position: this.#entryCount };
-    this.#unrecognised.push({ evidence: [], names: [], quote: quoteEntry(text), ...place });
+    const location = { time, utcTime, computer, section, position: this.#entryCount };
+    this.#unrecognised.push({ evidence: [], names: [], quote: quoteEntry(text), ...location });
   }
 
   /** In cluster.log, the type of a failed resource is only in the error lines before the failure. */
@@ -243,10 +259,10 @@ export class LogReader {
     if (entry.kind === 'record' || entry.time?.format === 'cluster-log') return entry;
     if (entry.source !== undefined) return entry;
     const lines = entry.kind === 'prose' ? entry.text.split('\n') : [entry.text];
-    const own = lines.filter((line) => !isFromUnrelatedProgram(line));
-    if (own.length === lines.length) return entry;
+    const relevantLines = lines.filter((line) => !isFromUnrelatedProgram(line));
+    if (relevantLines.length === lines.length) return entry;
     this.#hasOtherPrograms = true;
-    return own.length > 0 ? { ...entry, text: own.join('\n') } : undefined;
+    return relevantLines.length > 0 ? { ...entry, text: relevantLines.join('\n') } : undefined;
   }
 
   #addDate({ year, first, second, style }: UnresolvedLogTimestamp): void {
@@ -256,25 +272,25 @@ export class LogReader {
     this.#dates.set(key, { year, first, second, ...(style !== undefined && { style }) });
   }
 
-  #keep(event: LogEvent): void {
+  #storeEvent(event: LogEvent): void {
     const causes = event.causes?.map(({ slug }) => slug) ?? [];
     const key = [...event.evidence, ...causes, event.time !== undefined].join(' ');
-    const kind = this.#events.get(key) ?? { kept: [], count: 0 };
-    if (kind.count === 0 && this.#events.size >= MAX_EVENT_KINDS) {
-      this.#omitted += 1;
+    const bucket = this.#events.get(key) ?? { kept: [], count: 0 };
+    if (bucket.count === 0 && this.#events.size >= MAX_EVENT_KINDS) {
+      this.#omittedCount += 1;
       return;
     }
-    if (kind.count === 0) this.#events.set(detach(key), kind);
-    // An event without a time says nothing new when it is repeated.
+    if (bucket.count === 0) this.#events.set(detach(key), bucket);
+    // A repeated event without a timestamp adds no information, unless it names a requester.
     else if (!event.time && !event.requester) return;
-    const isFull = kind.count >= 2 * MAX_STORED_EVENT_OCCURRENCES;
-    kind.kept[
+    const isFull = bucket.count >= 2 * MAX_STORED_EVENT_OCCURRENCES;
+    bucket.kept[
       isFull
-        ? MAX_STORED_EVENT_OCCURRENCES + (kind.count % MAX_STORED_EVENT_OCCURRENCES)
-        : kind.count
+        ? MAX_STORED_EVENT_OCCURRENCES + (bucket.count % MAX_STORED_EVENT_OCCURRENCES)
+        : bucket.count
     ] = detach(event);
-    kind.count += 1;
-    if (isFull) this.#omitted += 1;
+    bucket.count += 1;
+    if (isFull) this.#omittedCount += 1;
   }
 }
 

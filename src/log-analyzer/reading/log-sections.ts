@@ -49,9 +49,9 @@ const isSameHeader = (one: UnresolvedLogTimestamp, other: UnresolvedLogTimestamp
 
 /** Tracks the sections of a log, which can be several servers' logs pasted one after the other. */
 export class LogSectionTracker {
-  readonly all: LogSection[] = [];
+  readonly sections: LogSection[] = [];
   readonly #name: string;
-  readonly #open = new Map<string, OpenSection>();
+  readonly #openSections = new Map<string, OpenSection>();
 
   constructor(name: string) {
     this.#name = name;
@@ -63,12 +63,12 @@ export class LogSectionTracker {
 
   /** Reads a line of the header that Get-ClusterLog writes. Returns false for any other line. */
   readHeaderLine(line: string, grepFile: string): boolean {
-    const [all, title, bias, zone, node] = CLUSTER_HEADER.exec(line) ?? [];
-    if (all === undefined) return false;
+    const [header, title, bias, zone, node] = CLUSTER_HEADER.exec(line) ?? [];
+    if (header === undefined) return false;
     const key = `${grepFile} cluster-log`;
-    const open = this.#open.get(key);
+    const open = this.#openSections.get(key);
     const isNew = !open || open.last !== undefined || title !== undefined;
-    const { section } = isNew ? this.#begin(key, grepFile, 'cluster-log') : open;
+    const { section } = isNew ? this.#startSection(key, grepFile, 'cluster-log') : open;
     // The header gives the minutes to add to local time, which is the opposite of an offset.
     if (bias !== undefined) section.serverOffset = 0 - Number(bias);
     if (zone !== undefined) section.writtenIn = zone === 'local' ? 'local' : 'utc';
@@ -77,11 +77,12 @@ export class LogSectionTracker {
   }
 
   /** Returns the index of the section that an entry belongs to. */
-  place(time: UnresolvedLogTimestamp, text: string, grepFile: string): number {
+  assignSection(time: UnresolvedLogTimestamp, text: string, grepFile: string): number {
     const { format } = time;
     const key = `${grepFile} ${format}${time.style ?? ''}`;
-    let open = this.#open.get(key) ?? this.#begin(key, grepFile, format);
-    if (open.endsAt && !isSameHeader(open.endsAt, time)) open = this.#begin(key, grepFile, format);
+    let open = this.#openSections.get(key) ?? this.#startSection(key, grepFile, format);
+    if (open.endsAt && !isSameHeader(open.endsAt, time))
+      open = this.#startSection(key, grepFile, format);
     const { last, section } = open;
     open.last = time;
     if (format === 'cluster-log') {
@@ -95,7 +96,7 @@ export class LogSectionTracker {
     const stepBack = last && format === 'errorlog' ? sortKeyOf(last) - sortKeyOf(time) : 0;
     if (section.computer !== undefined && stepBack > MAX_BACKWARD_STEP) {
       // An ERRORLOG is in time order, so this entry is probably from another server.
-      open = this.#begin(key, grepFile, format);
+      open = this.#startSection(key, grepFile, format);
     }
     const mayStateOffset =
       text.includes('UTC') && (format === 'errorlog' || ADJUSTMENT_WORD.test(text));
@@ -104,7 +105,7 @@ export class LogSectionTracker {
       const isNewestFirst = format === 'other' && open.trend < 0;
       const startsSection =
         open.section.serverOffset === undefined && isSameHeader(open.first ?? time, time);
-      if (!isNewestFirst && !startsSection) open = this.#begin(key, grepFile, format);
+      if (!isNewestFirst && !startsSection) open = this.#startSection(key, grepFile, format);
       const offset = Number(hours) * 60 + Number(minutes);
       Object.assign(open.section, { serverOffset: sign === '-' ? 0 - offset : offset });
       open.section.statedAt = time;
@@ -117,12 +118,12 @@ export class LogSectionTracker {
     return open.index;
   }
 
-  #begin(key: string, grepFile: string, format: TimestampFormat): OpenSection {
+  #startSection(key: string, grepFile: string, format: TimestampFormat): OpenSection {
     const node = format === 'cluster-log' ? NODE_IN_FILE_NAME.exec(this.#name)?.[1] : undefined;
     const file = grepFile === '' ? this.#name : grepFile;
     const section = { file, format, ...(node !== undefined && { computer: node }) };
-    const open = { index: this.all.push(section) - 1, section, trend: 0 };
-    this.#open.set(key, open);
+    const open = { index: this.sections.push(section) - 1, section, trend: 0 };
+    this.#openSections.set(key, open);
     return open;
   }
 }

@@ -10,7 +10,7 @@ let months: ReadonlyMap<string, number | undefined> | undefined;
 
 /** Maps every month name and abbreviation to its number, or to undefined if it is ambiguous. */
 function listMonths(): ReadonlyMap<string, number | undefined> {
-  const found = new Map<string, number | undefined>(IRREGULAR);
+  const monthsByName = new Map<string, number | undefined>(IRREGULAR);
   for (const language of LANGUAGES) {
     const options = { day: 'numeric', month: 'long', timeZone: 'UTC' } as const;
     const format = new Intl.DateTimeFormat(language, options);
@@ -18,12 +18,15 @@ function listMonths(): ReadonlyMap<string, number | undefined> {
       const parts = format.formatToParts(Date.UTC(2000, month - 1, 15));
       const name = parts.find(({ type }) => type === 'month')?.value.toLowerCase() ?? '';
       for (let length = SHORTEST_ABBREVIATION; length <= name.length; length += 1) {
-        const start = name.slice(0, length);
-        found.set(start, found.has(start) && found.get(start) !== month ? undefined : month);
+        const prefix = name.slice(0, length);
+        monthsByName.set(
+          prefix,
+          monthsByName.has(prefix) && monthsByName.get(prefix) !== month ? undefined : month,
+        );
       }
     }
   }
-  return found;
+  return monthsByName;
 }
 
 /** Returns the number of a month (1 to 12) from its name or abbreviation in a common language. */

@@ -24,8 +24,8 @@ export interface TableRow {
 }
 
 const DELIMITERS = ['\t', ',', ';', '|'];
-const LONGEST_HEADER = 1_000;
-const LONGEST_TIME = 48;
+const MAX_HEADER_LENGTH = 1_000;
+const MAX_TIME_LENGTH = 48;
 
 /** Splits a CSV row. `isOpen` is true if its last cell is quoted and continues on the next line. */
 export function splitCells(row: string, delimiter: string): { cells: string[]; isOpen: boolean } {
@@ -54,7 +54,7 @@ function isEventTable(columns: readonly Column[]): boolean {
 
 /** Recognises a row of column names, in any order and any of the known languages. */
 export function parseTableHeader(line: string): TableHeader | undefined {
-  if (line.length > LONGEST_HEADER || /[\d:]/.test(line)) return undefined;
+  if (line.length > MAX_HEADER_LENGTH || /[\d:]/.test(line)) return undefined;
   for (const delimiter of DELIMITERS.filter((one) => line.includes(one))) {
     const { cells } = splitCells(line, delimiter);
     const columns = cells.map((name) => ({ role: fieldKindFromName(name), start: 0, end: 0 }));
@@ -87,11 +87,11 @@ export function parseTableRow(row: string, header: TableHeader): TableRow | unde
   const id = cellsOf('id')[0]?.replace(/[.,]0$/, '');
   if (id !== undefined && !/^\d+$/.test(id)) return undefined;
   // A line of another log also fits in the time column if it has no delimiter.
-  if (times.some((cell) => cell.length > LONGEST_TIME)) return undefined;
+  if (times.some((cell) => cell.length > MAX_TIME_LENGTH)) return undefined;
   const time = parseTimeValue(times.join(' '));
   // A row with an unreadable time still counts if its other cells are in the right places.
   if (!time && (id === undefined || (times.length > 0 && !delimiter))) return undefined;
-  if (!time && findTimestamp(row.slice(0, LONGEST_TIME))) return undefined;
+  if (!time && findTimestamp(row.slice(0, MAX_TIME_LENGTH))) return undefined;
   // Event Viewer has no heading for the message, and an unquoted message can contain the delimiter.
   const text = [...cellsOf('message'), ...cells.slice(columns.length)].join(`${delimiter ?? ''} `);
   return { time, id, source: cellsOf('source')[0], computer: cellsOf('computer')[0], text };
@@ -109,17 +109,18 @@ export function parseTableRowWithoutHeader(
   { start, end }: TimestampMatch,
 ): Pick<TableRow, 'id' | 'source'> | undefined {
   const [before, after] = [line.slice(0, start), line.slice(end)];
-  const [all = '', between = '', id] = FIRST_NUMBER.exec(after) ?? [];
+  const [throughId = '', between = '', id] = FIRST_NUMBER.exec(after) ?? [];
   const cells = between.split(/[\t,;|"]| {2}/).map((cell) => cell.trim());
-  const words = cells.filter((cell) => cell !== '' && !LEVEL.test(cell));
+  const textCells = cells.filter((cell) => cell !== '' && !LEVEL.test(cell));
   // A number after several words is part of the message.
   if (id === undefined || cells.some((cell) => cell.split(' ').length > 3)) return undefined;
   // The source is in a cell before the ID or directly after it, never in the message.
-  const nearby = `${before} ${all} ${/^\W*[\w$-]*/.exec(after.slice(all.length))?.[0]}`;
+  const nearby = `${before} ${throughId} ${/^\W*[\w$-]*/.exec(after.slice(throughId.length))?.[0]}`;
   const provider = PROVIDER.exec(nearby)?.[0];
-  const isInColumn = cells.at(-1) === '' && /^(?:$|[\t,;|"]| {2})/.test(after.slice(all.length));
-  const isRow = words.length === 0 || isInColumn || LEVEL.test(before);
-  const hasLevel = LEVEL.test(`${before} ${after.slice(0, all.length + 16)}`);
-  if (!(provider !== undefined && words.length <= 3) && !(isRow && hasLevel)) return undefined;
-  return { id, source: provider ?? words[0] };
+  const isInColumn =
+    cells.at(-1) === '' && /^(?:$|[\t,;|"]| {2})/.test(after.slice(throughId.length));
+  const isRow = textCells.length === 0 || isInColumn || LEVEL.test(before);
+  const hasLevel = LEVEL.test(`${before} ${after.slice(0, throughId.length + 16)}`);
+  if (!(provider !== undefined && textCells.length <= 3) && !(isRow && hasLevel)) return undefined;
+  return { id, source: provider ?? textCells[0] };
 }

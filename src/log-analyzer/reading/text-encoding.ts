@@ -102,10 +102,10 @@ export class LogDecoder {
     this.#mayBeInCharacter = (bytes.at(-1) ?? 0) >= 0x80;
     if (isAscii) return fromCodeUnits(bytes);
     const text = this.#decoder.decode(bytes, { stream: true });
-    const others = this.#isDecided ? null : text.match(/[^\p{ASCII}]/gu);
-    if (!others) return text;
+    const nonAscii = this.#isDecided ? null : text.match(/[^\p{ASCII}]/gu);
+    if (!nonAscii) return text;
     this.#isDecided = true;
-    if (others.filter((character) => character === '\uFFFD').length < others.length / 3)
+    if (nonAscii.filter((character) => character === '\uFFFD').length < nonAscii.length / 3)
       return text;
     [this.#decoder, this.guessedCodePage] = guessCodePage(bytes);
     return this.#decoder.decode(bytes, { stream: true });

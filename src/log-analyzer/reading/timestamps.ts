@@ -53,7 +53,7 @@ const YEAR_AFTER_CLOCK = /^ (20[0-3]\d)(?!\S)/;
 const JSON_DATE = /^\\?\/Date\((\d{12,13})(?:[+-]\d{4})?\)/;
 const ERRORLOG_PROCESS = /^[\s|]+(?:spid\d|Serve(?:u?r)\b|Servidor\b|Logon\b|Backup\b|サーバー)/;
 const CUT_OFF = /^:?\d? ?[AP]?(?:\.\.\.|…)/;
-const LONGEST_DATE = 48;
+const MAX_DATE_LENGTH = 48;
 const MAX_CLOCKS_TRIED = 6;
 const DAY = 86_400_000;
 const monthDayYear = new Intl.DateTimeFormat('en-US', { timeZone: 'UTC' });
@@ -70,10 +70,10 @@ function parseDateAtEnd(text: string, clockStyle: string): [UnresolvedLogDate, n
   }
   const numeric = YEAR_LAST.exec(text);
   if (numeric) {
-    const [all, first, mark, second, year = ''] = numeric;
-    const style = `${mark}${year.length}${clockStyle}`;
+    const [dateText, first, separator, second, year = ''] = numeric;
+    const style = `${separator}${year.length}${clockStyle}`;
     const date = { year: fullYear(year), first: Number(first), second: Number(second), style };
-    return [date, all.length];
+    return [date, dateText.length];
   }
   const dayFirst = DAY_THEN_NAME.exec(text);
   const named = dayFirst ?? NAME_THEN_DAY.exec(text);
@@ -108,13 +108,15 @@ function parseOffset(clock: RegExpExecArray): number | undefined {
 }
 
 function parseAtClock(line: string, clock: RegExpExecArray): TimestampMatch | undefined {
-  const before = line.slice(Math.max(0, clock.index - LONGEST_DATE), clock.index);
+  const before = line.slice(Math.max(0, clock.index - MAX_DATE_LENGTH), clock.index);
   const gap = BEFORE_CLOCK.exec(before);
   if (!gap) return undefined;
-  const half = clock[7]?.toLowerCase() ?? (gap[1] && 'a') ?? (gap[2] && 'p');
-  const [date, length = 0] = parseDateAtEnd(before.slice(0, gap.index), half ? 'h12' : 'h24') ?? [];
-  const written = Number(clock[1]);
-  const hour = half && written <= 12 ? (written % 12) + (half === 'p' ? 12 : 0) : written;
+  const meridiem = clock[7]?.toLowerCase() ?? (gap[1] && 'a') ?? (gap[2] && 'p');
+  const [date, length = 0] =
+    parseDateAtEnd(before.slice(0, gap.index), meridiem ? 'h12' : 'h24') ?? [];
+  const writtenHour = Number(clock[1]);
+  const hour =
+    meridiem && writtenHour <= 12 ? (writtenHour % 12) + (meridiem === 'p' ? 12 : 0) : writtenHour;
   const minute = Number(clock[2] ?? clock[4]);
   const seconds = clock[3] ?? clock[5];
   if (!date || !isPlausible(date) || hour > 23 || minute > 59 || Number(seconds) > 59) {
@@ -123,14 +125,14 @@ function parseAtClock(line: string, clock: RegExpExecArray): TimestampMatch | un
   const clockEnd = clock.index + clock[0].length;
   const after = line.slice(clockEnd, clockEnd + 16);
   // Format-Table can cut off the AM or PM.
-  if (date.style && !half && hour <= 12 && CUT_OFF.test(after)) return undefined;
-  const lateYear = date.year === undefined ? YEAR_AFTER_CLOCK.exec(after) : null;
+  if (date.style && !meridiem && hour <= 12 && CUT_OFF.test(after)) return undefined;
+  const trailingYear = date.year === undefined ? YEAR_AFTER_CLOCK.exec(after) : null;
   const isYearFirst = date.style === undefined && date.year !== undefined;
   const isClusterLog = isYearFirst && gap[0] === '-' && before.at(-4) === '/';
   const isErrorLog = isYearFirst && (clock[6]?.length === 2 || ERRORLOG_PROCESS.test(after));
   const milliseconds = Math.floor(Number(`0.${clock[6] ?? 0}`) * 1000);
   const time: UnresolvedLogTimestamp = {
-    year: date.year ?? fullYear(lateYear?.[1]),
+    year: date.year ?? fullYear(trailingYear?.[1]),
     first: date.first,
     second: date.second,
     ...(date.style !== undefined && { style: date.style }),
@@ -140,7 +142,7 @@ function parseAtClock(line: string, clock: RegExpExecArray): TimestampMatch | un
     format: isClusterLog ? 'cluster-log' : isErrorLog ? 'errorlog' : 'other',
   };
   const start = clock.index - gap[0].length - length;
-  return { time, start, end: clockEnd + (lateYear?.[0].length ?? 0) };
+  return { time, start, end: clockEnd + (trailingYear?.[0].length ?? 0) };
 }
 
 /** Finds the first date with a time of day in a line, starting at the given index. */
@@ -157,9 +159,9 @@ export function findTimestamp(line: string, from = 0): TimestampMatch | undefine
 
 /** Parses the value of a field or table cell that holds a time. */
 export function parseTimeValue(value: string): UnresolvedLogTimestamp | undefined {
-  const since1970 = JSON_DATE.exec(value)?.[1];
-  if (since1970 === undefined) return findTimestamp(value)?.time;
-  const at = Number(since1970);
+  const epochMs = JSON_DATE.exec(value)?.[1];
+  if (epochMs === undefined) return findTimestamp(value)?.time;
+  const at = Number(epochMs);
   const [first = 0, second = 0, year] = monthDayYear.format(at).split('/').map(Number);
   return { year, first, second, msOfDay: at % DAY, hasSeconds: true, offset: 0, format: 'other' };
 }

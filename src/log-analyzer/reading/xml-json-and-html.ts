@@ -22,7 +22,10 @@ const ENTITIES = new Map(
     gt: '>',
   }),
 );
-/** Event data that is put into the words of the English message, so that one rule reads both. */
+/**
+ * The phrase that precedes each event data field in the English message. Adding it to the value
+ * lets one pattern match both the XML and the message.
+ */
 const DATA_PHRASES = new Map(
   Object.entries({
     NodeName: 'node',
@@ -34,7 +37,7 @@ const DATA_PHRASES = new Map(
 
 const decodeXml = (text: string): string =>
   text
-    .replaceAll(/&(#?\w+);/g, (all, name: string) => ENTITIES.get(name) ?? all)
+    .replaceAll(/&(#?\w+);/g, (entity, name: string) => ENTITIES.get(name) ?? entity)
     .replaceAll(/_x000[AD]_/g, ' ')
     .trim();
 
@@ -68,8 +71,8 @@ function readXmlElement(
 /** Returns the items in a line of XML or JSON, or undefined if the line is neither. */
 export function parseXmlOrJsonLine(line: string): XmlOrJsonItem[] | undefined {
   if (JSON_LINE.test(line)) {
-    return [...line.matchAll(JSON_PAIR)].flatMap(([, name = '', text, number = '']) => {
-      const value = text === undefined ? number : decodeJson(text);
+    return [...line.matchAll(JSON_PAIR)].flatMap(([, name = '', text, digits = '']) => {
+      const value = text === undefined ? digits : decodeJson(text);
       const field = createLogRecordField(name, value);
       return field && field.role !== 'mail' ? field : [];
     });

@@ -18,7 +18,8 @@ export const AVAILABILITY_GROUP_EFFECTS: StatedCauses = {
     title: 'SQL Server’s health check timed out',
     meaning:
       'The cluster received no result from `sp_server_diagnostics` within the health check timeout, which is 30 seconds by default for an availability group.',
-    next: 'Check the ERRORLOG for non-yielding schedulers, slow I/O and a lack of worker threads.',
+    nextStep:
+      'Check the ERRORLOG for non-yielding schedulers, slow I/O and a lack of worker threads.',
     source: SQL_FAILOVER,
     symptom: 'health-report-missing',
   },
@@ -27,7 +28,8 @@ export const AVAILABILITY_GROUP_EFFECTS: StatedCauses = {
     evidenceKeys: ['sql-server-missed'],
     title: 'The SQL Server service was not running',
     meaning: 'The cluster detected that the SQL Server service had stopped or crashed.',
-    next: 'Read the last entries in ERRORLOG, or in ERRORLOG.1 if SQL Server has started again. Then look for event 7034 in the System log.',
+    nextStep:
+      'Read the last entries in ERRORLOG, or in ERRORLOG.1 if SQL Server has started again. Then look for event 7034 in the System log.',
     source: SQL_FAILOVER,
     symptom: 'sql-server-stopped',
     followsStop: true,
@@ -39,7 +41,8 @@ export const AVAILABILITY_GROUP_EFFECTS: StatedCauses = {
     title: 'The availability group’s lease expired',
     meaning:
       'SQL Server and the cluster did not renew the lease in time, so the primary replica went offline. The usual causes are a memory dump, an overloaded or frozen server, and quorum loss.',
-    next: 'In the cluster log, check the performance counter values listed after “Lease timeout detected”. Also look for memory dump files.',
+    nextStep:
+      'In the cluster log, check the performance counter values listed after “Lease timeout detected”. Also look for memory dump files.',
     source: SQL_FAILOVER,
     symptom: 'lease-expired',
     followsStop: true,
@@ -51,7 +54,8 @@ export const AVAILABILITY_GROUP_EFFECTS: StatedCauses = {
     title: 'The group reached its failover limit',
     meaning:
       'The group exceeded its failure limit (the “Maximum failures in the specified period” setting), so the cluster left it in the failed state.',
-    next: 'Find out why the group kept failing, and then bring it online manually. Raising the group’s failure limit allows more failovers but does not fix the underlying problem.',
+    nextStep:
+      'Find out why the group kept failing, and then bring it online manually. Raising the group’s failure limit allows more failovers but does not fix the underlying problem.',
     source: SQL_NO_FAILOVER,
   },
   listener: {
@@ -62,7 +66,8 @@ export const AVAILABILITY_GROUP_EFFECTS: StatedCauses = {
     title: 'A newly created network name could not be brought online',
     meaning:
       'The usual cause is that the cluster name object (CNO) lacks permission to create the computer object in Active Directory. Another possible cause is that the network name or IP address is already in use.',
-    next: 'Check the System log. Events 1194 and 1207 indicate a problem with the computer object, and event 1049 indicates a duplicate IP address.',
+    nextStep:
+      'Check the System log. Events 1194 and 1207 indicate a problem with the computer object, and event 1049 indicates a duplicate IP address.',
     source: ALWAYS_ON_ISSUES,
     symptom: 'no-rights-to-the-name',
   },
@@ -73,7 +78,8 @@ export const AVAILABILITY_GROUP_EFFECTS: StatedCauses = {
     title: 'SQL Server was accepting only administrator connections',
     meaning:
       'SQL Server refuses other logins while it runs upgrade scripts after an update. In single-user mode, it accepts only one connection.',
-    next: 'If upgrade scripts are running, follow their progress in the ERRORLOG and wait for them to finish. If SQL Server is in single-user mode and no administrator is working on it, remove the `-m` or `-f` startup parameter and restart SQL Server.',
+    nextStep:
+      'If upgrade scripts are running, follow their progress in the ERRORLOG and wait for them to finish. If SQL Server is in single-user mode and no administrator is working on it, remove the `-m` or `-f` startup parameter and restart SQL Server.',
     source: SQL_ERRORS,
   },
   'group-not-online': {
@@ -83,7 +89,8 @@ export const AVAILABILITY_GROUP_EFFECTS: StatedCauses = {
     title: 'The cluster could not bring the availability group online',
     meaning:
       'The cluster must connect to SQL Server before it brings the availability group online. The connection fails if the `NT AUTHORITY\\SYSTEM` login does not have the required permissions, or if the instance is stopped or overloaded.',
-    next: 'Check the permissions of the `NT AUTHORITY\\SYSTEM` login, and read the entries marked `[hadrag]` in the cluster log.',
+    nextStep:
+      'Check the permissions of the `NT AUTHORITY\\SYSTEM` login, and read the entries marked `[hadrag]` in the cluster log.',
     source: SQL_NO_FAILOVER,
     followsStop: true,
   },
@@ -93,7 +100,8 @@ export const AVAILABILITY_GROUP_EFFECTS: StatedCauses = {
     title: 'A forced failover was requested',
     meaning:
       'The log entry does not show whether the failover succeeded. A successful forced failover suspends data movement and can cause data loss.',
-    next: 'Check whether the statement returned an error, and which replica is now primary. If the failover succeeded, the other replicas might have changes that the new primary replica lacks. Save those changes before you resume data movement, which discards them.',
+    nextStep:
+      'Check whether the statement returned an error, and which replica is now primary. If the failover succeeded, the other replicas might have changes that the new primary replica lacks. Save those changes before you resume data movement, which discards them.',
     source: SQL_FORCED_FAILOVER,
   },
   suspended: {
@@ -102,7 +110,8 @@ export const AVAILABILITY_GROUP_EFFECTS: StatedCauses = {
     title: 'Data movement for a database was suspended',
     meaning:
       'While data movement is suspended, the secondary database falls behind and the primary database cannot truncate its log. The message gives the reason, such as `SUSPEND_FROM_USER` (an administrator’s request) or `SUSPEND_FROM_REDO` (a redo failure).',
-    next: 'Fix any error that was logged just before this message. After a forced failover, save any changes that exist only in the suspended database, because the next step discards them. Then run `ALTER DATABASE … SET HADR RESUME` on the replica where the database is suspended.',
+    nextStep:
+      'Fix any error that was logged just before this message. After a forced failover, save any changes that exist only in the suspended database, because the next step discards them. Then run `ALTER DATABASE … SET HADR RESUME` on the replica where the database is suspended.',
     source: RESUME_DATABASE,
   },
   'replica-unreachable': {
@@ -113,7 +122,8 @@ export const AVAILABILITY_GROUP_EFFECTS: StatedCauses = {
     title: 'A replica cannot connect to another replica’s endpoint',
     meaning:
       'Possible causes include a firewall that blocks the port, a stopped endpoint, an incorrect endpoint URL and a server that is powered off.',
-    next: 'Use `Test-NetConnection` to test the endpoint’s port (usually 5022) in both directions. Also read the other replica’s ERRORLOG.',
+    nextStep:
+      'Use `Test-NetConnection` to test the endpoint’s port (usually 5022) in both directions. Also read the other replica’s ERRORLOG.',
     source: GROUP_CONFIGURATION,
     symptom: 'replica-does-not-connect',
     followsStop: true,
@@ -124,7 +134,8 @@ export const AVAILABILITY_GROUP_EFFECTS: StatedCauses = {
     title: 'The connection between two replicas timed out',
     meaning:
       'The other replica did not respond within the session timeout, which is 10 seconds by default. It may have been offline, overloaded or in the RESOLVING state. A network failure can also cause the timeout.',
-    next: 'On the other replica, check the ERRORLOG, the processor load and the worker thread usage at the time of the timeout. Then check the network.',
+    nextStep:
+      'On the other replica, check the ERRORLOG, the processor load and the worker thread usage at the time of the timeout. Then check the network.',
     source: SQL_TIMEOUTS,
     followsStop: true,
   },
@@ -134,7 +145,8 @@ export const AVAILABILITY_GROUP_EFFECTS: StatedCauses = {
     title: 'A secondary database is reverting after a failover',
     meaning:
       'The database is undoing changes that the new primary replica does not have. This process takes a long time if the failover interrupted a large transaction.',
-    next: 'Do not restart this replica or fail over to it, because the database could become unusable. To monitor progress, use the “Log remaining for undo” performance counter.',
+    nextStep:
+      'Do not restart this replica or fail over to it, because the database could become unusable. To monitor progress, use the “Log remaining for undo” performance counter.',
     source: SQL_REVERTING,
   },
 };

@@ -10,7 +10,8 @@ export const CLUSTER_CAUSES: StatedCauses = {
     title: 'The cluster is denied access to the file share witness',
     meaning:
       'The file server denied access to the cluster’s account (error 5). This account is the cluster name object (CNO), unless the witness was configured with a local account on the file server.',
-    next: 'Check that the account has the Full Control permission on both the share and its folder.',
+    nextStep:
+      'Check that the account has the Full Control permission on both the share and its folder.',
     source: WITNESS,
   },
   'witness-password': {
@@ -20,7 +21,8 @@ export const CLUSTER_CAUSES: StatedCauses = {
     title: 'The file share witness rejected the cluster’s user name or password',
     meaning:
       'The cluster could not log on to the file server (error 1326). It normally logs on as the cluster name object (CNO). In Windows Server 2019 and later, it can use a local account on the file server instead.',
-    next: 'If the witness uses a local account, run `Set-ClusterQuorum` with `-FileShareWitness` and `-Credential` to supply the current password. Otherwise, check that the CNO is enabled. To reset the CNO’s password, take the cluster’s “Name” resource offline in Failover Cluster Manager, and select More Actions > Repair Active Directory Object.',
+    nextStep:
+      'If the witness uses a local account, run `Set-ClusterQuorum` with `-FileShareWitness` and `-Credential` to supply the current password. Otherwise, check that the CNO is enabled. To reset the CNO’s password, take the cluster’s “Name” resource offline in Failover Cluster Manager, and select More Actions > Repair Active Directory Object.',
     source: WITNESS,
   },
   'cloud-witness-key': {
@@ -30,7 +32,8 @@ export const CLUSTER_CAUSES: StatedCauses = {
     title: 'Azure denied access to the cloud witness',
     meaning:
       'The cluster may be using an access key that is no longer valid for the storage account.',
-    next: 'If the access key has changed, run `Set-ClusterQuorum -CloudWitness -AccountName NAME -AccessKey KEY`, where `NAME` is the storage account and `KEY` is its current access key.',
+    nextStep:
+      'If the access key has changed, run `Set-ClusterQuorum -CloudWitness -AccountName NAME -AccessKey KEY`, where `NAME` is the storage account and `KEY` is its current access key.',
     source: CLUSTER_EVENTS,
   },
   'cluster-database': {
@@ -41,7 +44,8 @@ export const CLUSTER_CAUSES: StatedCauses = {
     title: 'The cluster configuration on a node is missing or corrupt',
     meaning:
       'The cluster service cannot start without its copy of the cluster database. Event 1090 can also mean that the server is not a member of a cluster.',
-    next: 'Start the cluster service on a node with an intact cluster database. Then start it on the affected node. If no intact database is available, restore the system state from a backup as a last resort. The restore undoes all later changes to the system state, including the cluster configuration.',
+    nextStep:
+      'Start the cluster service on a node with an intact cluster database. Then start it on the affected node. If no intact database is available, restore the system state from a backup as a last resort. The restore undoes all later changes to the system state, including the cluster configuration.',
     source: CLUSTER_EVENTS,
   },
   'cluster-rights': {
@@ -51,7 +55,8 @@ export const CLUSTER_CAUSES: StatedCauses = {
     title: 'A cluster account is missing a required user right',
     meaning:
       'An account that the cluster uses lacks a privilege or logon right. A security policy or Group Policy may have removed it.',
-    next: 'Run `sc.exe qprivs clussvc` to list the cluster service’s privileges. Also check the “Deny access to this computer from the network” policy. The policy must not list the cluster’s local account, `CLIUSR`, or a group that contains all local accounts.',
+    nextStep:
+      'Run `sc.exe qprivs clussvc` to list the cluster service’s privileges. Also check the “Deny access to this computer from the network” policy. The policy must not list the cluster’s local account, `CLIUSR`, or a group that contains all local accounts.',
     source: CLUSTER_EVENTS,
   },
   versions: {
@@ -62,7 +67,7 @@ export const CLUSTER_CAUSES: StatedCauses = {
     title: 'The nodes run incompatible versions of the cluster service',
     meaning:
       'A node cannot form or join a cluster with nodes that run an incompatible version of the cluster service.',
-    next: 'Compare the Windows version and the installed updates on each node.',
+    nextStep: 'Compare the Windows version and the installed updates on each node.',
     source: CLUSTER_EVENTS,
   },
   'witness-unreachable': {
@@ -72,7 +77,8 @@ export const CLUSTER_CAUSES: StatedCauses = {
     title: 'The file share witness could not be reached',
     meaning:
       'Errors 53 and 67 mean that the file server or share was not found. Errors 64 and 121 mean that the connection was lost or timed out.',
-    next: 'Check that the file server was running and that the share exists. From each node, run `Test-NetConnection SERVER -Port 445`, where `SERVER` is the file server.',
+    nextStep:
+      'Check that the file server was running and that the share exists. From each node, run `Test-NetConnection SERVER -Port 445`, where `SERVER` is the file server.',
     source: WITNESS,
   },
   'cloud-witness': {
@@ -81,7 +87,8 @@ export const CLUSTER_CAUSES: StatedCauses = {
     evidenceKeys: ['1658'],
     title: 'The cloud witness could not be reached',
     meaning: 'The node could not connect to the Azure storage account.',
-    next: 'Check that the storage account exists and that the node uses TLS 1.2. Also check that the proxy and firewall allow connections from the node to the storage account on TCP port 443.',
+    nextStep:
+      'Check that the storage account exists and that the node uses TLS 1.2. Also check that the proxy and firewall allow connections from the node to the storage account on TCP port 443.',
     source: WITNESS,
   },
   'resource-hung': {
@@ -91,7 +98,8 @@ export const CLUSTER_CAUSES: StatedCauses = {
     title: 'A cluster resource stopped responding',
     meaning:
       'A call to the resource timed out, so the cluster restarts the Resource Hosting Subsystem (RHS) process. The restart can also affect other resources in that process.',
-    next: 'Find the resource name in the message, and then check the storage, network or service that the resource depends on.',
+    nextStep:
+      'Find the resource name in the message, and then check the storage, network or service that the resource depends on.',
     source: CLUSTER_EVENTS,
     symptom: 'resource-does-not-answer',
   },
@@ -102,7 +110,8 @@ export const CLUSTER_CAUSES: StatedCauses = {
     title: 'The node either does not own the resource or is not allowed to own it',
     meaning:
       'An operation on a resource or group failed. Either the node is not the current owner, or it is not on the list of possible owners.',
-    next: 'Check whether the resource logged an earlier error, and run `Get-ClusterOwnerNode` to list its possible owners. Do not change the owners of an availability group, because SQL Server sets them automatically.',
+    nextStep:
+      'Check whether the resource logged an earlier error, and run `Get-ClusterOwnerNode` to list its possible owners. Do not change the owners of an availability group, because SQL Server sets them automatically.',
     source: SYSTEM_ERRORS,
   },
   'already-joined': {
@@ -112,7 +121,8 @@ export const CLUSTER_CAUSES: StatedCauses = {
     title: 'The server already has a cluster configuration',
     meaning:
       'Either the server is already a member of a cluster, or it kept its cluster configuration after it was evicted.',
-    next: 'Run `Get-ClusterNode` on another node to check whether the server is still a member. `Clear-ClusterNode` deletes a server’s cluster configuration, so run it only for a server that has been evicted.',
+    nextStep:
+      'Run `Get-ClusterNode` on another node to check whether the server is still a member. `Clear-ClusterNode` deletes a server’s cluster configuration, so run it only for a server that has been evicted.',
     source: CLEAR_NODE,
   },
   'node-removed': {
@@ -121,7 +131,8 @@ export const CLUSTER_CAUSES: StatedCauses = {
     title: 'A node was removed from the cluster',
     meaning:
       'The nodes lost contact with each other. Either the network between them failed, or the removed node was frozen or stopped.',
-    next: 'Check the System log of the removed node to see whether it restarted. If the node kept running, check for packet loss, a virtual machine snapshot or a live migration.',
+    nextStep:
+      'Check the System log of the removed node to see whether it restarted. If the node kept running, check for packet loss, a virtual machine snapshot or a live migration.',
     source: NODE_REMOVAL,
     followsStop: true,
   },
@@ -133,7 +144,8 @@ export const CLUSTER_CAUSES: StatedCauses = {
     title: 'A node could not use the witness',
     meaning:
       'The node cannot count the witness’s vote towards quorum. Either the node could not reach the witness, access was denied, or another node had locked the witness.',
-    next: 'Check that each node can reach the witness. For a file share witness, also check that the cluster name object (CNO) has the required permissions on the share.',
+    nextStep:
+      'Check that each node can reach the witness. For a file share witness, also check that the cluster name object (CNO) has the required permissions on the share.',
     source: CLUSTER_EVENTS,
   },
   'quorum-lost': {
@@ -144,7 +156,8 @@ export const CLUSTER_CAUSES: StatedCauses = {
     title: 'A node lost quorum',
     meaning:
       'The node could no longer communicate with a majority of the cluster’s voters, so it took its resource groups offline.',
-    next: 'Check which nodes were unreachable just before the event, and whether the witness was reachable. Then find out what interrupted the connections.',
+    nextStep:
+      'Check which nodes were unreachable just before the event, and whether the witness was reachable. Then find out what interrupted the connections.',
     source: CLUSTER_EVENTS,
   },
   quarantine: {
@@ -153,7 +166,8 @@ export const CLUSTER_CAUSES: StatedCauses = {
     title: 'A node was quarantined',
     meaning:
       'The node left the cluster several times in a short period, so the cluster has quarantined it. The message says when the node can rejoin.',
-    next: 'Find out why the node kept leaving the cluster. After you fix the cause, run `Start-ClusterNode -ClearQuarantine` on that node.',
+    nextStep:
+      'Find out why the node kept leaving the cluster. After you fix the cause, run `Start-ClusterNode -ClearQuarantine` on that node.',
     source: CLUSTER_EVENTS,
   },
   'old-configuration': {
@@ -163,7 +177,8 @@ export const CLUSTER_CAUSES: StatedCauses = {
     title: 'The cluster cannot start with the available nodes',
     meaning:
       'The running nodes may have an outdated cluster configuration, because they were offline or disconnected when it last changed.',
-    next: 'Start all nodes and check that they can reach each other. Force quorum only if the missing nodes have failed permanently. Forcing quorum can discard recent changes to the cluster configuration.',
+    nextStep:
+      'Start all nodes and check that they can reach each other. Force quorum only if the missing nodes have failed permanently. Forcing quorum can discard recent changes to the cluster configuration.',
     source: CLUSTER_EVENTS,
   },
   'host-process-ended': {
@@ -174,7 +189,8 @@ export const CLUSTER_CAUSES: StatedCauses = {
     title: 'The process that hosts cluster resources was terminated',
     meaning:
       'The Resource Hosting Subsystem (RHS) process was terminated, typically because a resource crashed or stopped responding.',
-    next: 'To identify the resource or its DLL, look for event 1230 or an application crash that was logged just before the process was terminated.',
+    nextStep:
+      'To identify the resource or its DLL, look for event 1230 or an application crash that was logged just before the process was terminated.',
     source: CLUSTER_EVENTS,
   },
   'service-halted': {
@@ -185,7 +201,8 @@ export const CLUSTER_CAUSES: StatedCauses = {
     title: 'The cluster service stopped itself',
     meaning:
       'The cluster service stops when it cannot keep its state consistent with the other nodes, or when an internal operation takes too long.',
-    next: 'Check whether the node had network problems or was under heavy load just before the service stopped.',
+    nextStep:
+      'Check whether the node had network problems or was under heavy load just before the service stopped.',
     source: CLUSTER_EVENTS,
   },
   'drain-failed': {
@@ -194,7 +211,7 @@ export const CLUSTER_CAUSES: StatedCauses = {
     evidenceKeys: ['1137', '1677'],
     title: 'A node drain failed',
     meaning: 'At least one group could not be moved off the node.',
-    next: 'Check which groups are still on the node, and why the other nodes cannot host them.',
+    nextStep: 'Check which groups are still on the node, and why the other nodes cannot host them.',
     source: CLUSTER_EVENTS,
   },
 };

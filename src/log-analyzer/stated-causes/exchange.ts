@@ -22,7 +22,8 @@ export const EXCHANGE_CAUSES: StatedCauses = {
     title: 'An Exchange log or database disk is full',
     meaning:
       'Exchange dismounts a database when it cannot write to the disk. Transaction logs accumulate when backups fail or a passive copy falls behind.',
-    next: 'Check the free disk space, the date of the last full backup and the copy queue lengths. Do not delete any transaction logs.',
+    nextStep:
+      'Check the free disk space, the date of the last full backup and the copy queue lengths. Do not delete any transaction logs.',
     source: ESE_ERRORS,
     symptom: 'log-disk-full',
   },
@@ -34,7 +35,8 @@ export const EXCHANGE_CAUSES: StatedCauses = {
     title: 'An Exchange database is corrupt',
     meaning:
       'A database page is damaged or is not the version that Exchange expected. A storage fault is a common cause.',
-    next: 'Check the storage, and activate a healthy database copy. If you have no healthy copy, save the database and log files in a safe place, and then restore a backup. Use `eseutil /p` only as a last resort, because a repair can cause data loss.',
+    nextStep:
+      'Check the storage, and activate a healthy database copy. If you have no healthy copy, save the database and log files in a safe place, and then restore a backup. Use `eseutil /p` only as a last resort, because a repair can cause data loss.',
     source: ESE_ERRORS,
     symptom: 'database-is-corrupt',
   },
@@ -45,7 +47,8 @@ export const EXCHANGE_CAUSES: StatedCauses = {
     title: 'An Exchange log or checkpoint file is corrupt',
     meaning:
       'The database engine could not read a transaction log file or a checkpoint file. As a result, database recovery or a backup might fail.',
-    next: 'Check the logs with `eseutil /ml` and the checkpoint file with `eseutil /mk`. Then check the storage and the antivirus exclusions. Do not delete any transaction logs.',
+    nextStep:
+      'Check the logs with `eseutil /ml` and the checkpoint file with `eseutil /mk`. Then check the storage and the antivirus exclusions. Do not delete any transaction logs.',
     source: ESE_ERRORS,
   },
   'log-missing': {
@@ -55,7 +58,8 @@ export const EXCHANGE_CAUSES: StatedCauses = {
     title: 'An Exchange transaction log is missing',
     meaning:
       'The database needs a log file that is not in the log folder. An administrator may have deleted the file, or antivirus software may have quarantined it.',
-    next: 'Run `eseutil /mh` on the dismounted database, and compare the “Log Required” range with the log files on the disk. Look for the missing files in the antivirus quarantine and in your backups.',
+    nextStep:
+      'Run `eseutil /mh` on the dismounted database, and compare the “Log Required” range with the log files on the disk. Look for the missing files in the antivirus quarantine and in your backups.',
     source: ESE_ERRORS,
   },
   'log-mismatch': {
@@ -65,7 +69,8 @@ export const EXCHANGE_CAUSES: StatedCauses = {
     title: 'An Exchange database does not match its transaction logs',
     meaning:
       'A database file is missing, or the database and log files do not belong together. As a result, the database engine cannot replay the logs into this database copy.',
-    next: 'Check that the database file is in its original location, and read its header with `eseutil /mh`. If you reseed from a healthy copy, save the existing database and log files first, because reseeding replaces them.',
+    nextStep:
+      'Check that the database file is in its original location, and read its header with `eseutil /mh`. If you reseed from a healthy copy, save the existing database and log files first, because reseeding replaces them.',
     source: ESE_ERRORS,
   },
   'file-locked': {
@@ -75,7 +80,8 @@ export const EXCHANGE_CAUSES: StatedCauses = {
     title: 'Exchange cannot access a database or log file',
     meaning:
       'Another process has locked the file, or Exchange does not have permission to access it.',
-    next: 'Check the antivirus exclusions and the folder’s permissions. Also check whether a backup is running.',
+    nextStep:
+      'Check the antivirus exclusions and the folder’s permissions. Also check whether a backup is running.',
     source: ESE_ERRORS,
   },
   'witness-server': {
@@ -86,7 +92,8 @@ export const EXCHANGE_CAUSES: StatedCauses = {
     title: 'Exchange cannot manage the witness server',
     meaning:
       'Exchange could not create or reach the witness share. The usual causes are a firewall rule and missing permissions.',
-    next: 'Check that the witness server’s firewall allows file sharing and WMI. If the witness server does not run Exchange, also check that its local Administrators group contains the Exchange Trusted Subsystem group.',
+    nextStep:
+      'Check that the witness server’s firewall allows file sharing and WMI. If the witness server does not run Exchange, also check that its local Administrators group contains the Exchange Trusted Subsystem group.',
     source: DAGS,
   },
   'exchange-io': {
@@ -95,7 +102,7 @@ export const EXCHANGE_CAUSES: StatedCauses = {
       /(?:jet_?err(?:or)?|mapiexception)(?:diskio|logwritefail)|(?:ec ?= ?|error:? \(?|err = )-(?:1022|510)\b/,
     title: 'Exchange could not read or write a file',
     meaning: 'A request to read or write a database or log file failed.',
-    next: 'Check the System log for disk events, and check the free space on the disk.',
+    nextStep: 'Check the System log for disk events, and check the free space on the disk.',
     source: ESE_ERRORS,
   },
   'exchange-memory': {
@@ -105,7 +112,8 @@ export const EXCHANGE_CAUSES: StatedCauses = {
     title: 'The Exchange database engine ran out of memory',
     meaning:
       'Either the server is short of memory, or a long-running transaction has filled the database engine’s version store.',
-    next: 'Check the server’s free memory. Look in the Application log for ESE event 623, which reports a long-running transaction.',
+    nextStep:
+      'Check the server’s free memory. Look in the Application log for ESE event 623, which reports a long-running transaction.',
     source: ESE_ERRORS,
   },
   'dirty-shutdown': {
@@ -115,7 +123,8 @@ export const EXCHANGE_CAUSES: StatedCauses = {
     title: 'An Exchange database is in the “Dirty Shutdown” state',
     meaning:
       'The database is inconsistent until its transaction logs are replayed. This state is normal for a passive or lagged copy, and after a restore. It does not mean that the database is corrupt.',
-    next: 'Do not run `eseutil /r` on a passive or lagged copy that is still used for replication. For any other database, run `eseutil /mh` and check that the logs in the “Log Required” range exist. Copy the database and its logs to a safe place before you replay the logs with `eseutil /r`.',
+    nextStep:
+      'Do not run `eseutil /r` on a passive or lagged copy that is still used for replication. For any other database, run `eseutil /mh` and check that the logs in the “Log Required” range exist. Copy the database and its logs to a safe place before you replay the logs with `eseutil /r`.',
     source: ESE_ERRORS,
   },
   'forced-restart': {
@@ -125,9 +134,10 @@ export const EXCHANGE_CAUSES: StatedCauses = {
     title: 'Managed Availability tried to force a restart of the server',
     meaning:
       'A health check kept failing, so Exchange tried to restart the server by forcing a stop error (blue screen). Exchange limits how often it does this, so the restart may have been skipped.',
-    next: 'Check the `ManagedAvailability/RecoveryActionResults` event log to see which responder requested the restart and whether the restart succeeded. Then find out why the health check failed.',
+    nextStep:
+      'Check the `ManagedAvailability/RecoveryActionResults` event log to see which responder requested the restart and whether the restart succeeded. Then find out why the health check failed.',
     source: MANAGED_AVAILABILITY,
-    isLoggedLater: true,
+    isLoggedAfterRestart: true,
   },
   'content-index': {
     level: 'failure',
@@ -136,7 +146,8 @@ export const EXCHANGE_CAUSES: StatedCauses = {
     title: 'The content index of a database copy is not healthy',
     meaning:
       'By default, Exchange blocks a switchover to a copy whose content index (search catalogue) is unhealthy or out of date.',
-    next: 'Check the Exchange search services. In Exchange 2010 to 2016, you can run `Update-MailboxDatabaseCopy -CatalogOnly` to reseed the content index of a passive copy from a healthy copy.',
+    nextStep:
+      'Check the Exchange search services. In Exchange 2010 to 2016, you can run `Update-MailboxDatabaseCopy -CatalogOnly` to reseed the content index of a passive copy from a healthy copy.',
     source: DATABASE_COPIES,
   },
   'mount-dial': {
@@ -145,7 +156,8 @@ export const EXCHANGE_CAUSES: StatedCauses = {
     title: 'A database copy is missing too many logs to be activated',
     meaning:
       'The copy queue length exceeds the limit for activation. If you mount the database without the missing logs, you can lose mail.',
-    next: 'Check the copy queue length. Then check whether the missing logs are available on the server that previously hosted the active copy.',
+    nextStep:
+      'Check the copy queue length. Then check whether the missing logs are available on the server that previously hosted the active copy.',
     source: ACTIVE_MANAGER,
     symptom: 'moved-and-not-mounted',
   },
@@ -155,7 +167,8 @@ export const EXCHANGE_CAUSES: StatedCauses = {
     evidenceKeys: ['diverged'],
     title: 'A database copy is inconsistent with the active copy',
     meaning: 'The passive copy is corrupt or has diverged from the active copy.',
-    next: 'Save the files of the affected copy before you reseed it. They may contain mail that was lost in a failover, and reseeding overwrites them. Confirm that another copy is active and healthy. Then suspend and reseed the affected copy.',
+    nextStep:
+      'Save the files of the affected copy before you reseed it. They may contain mail that was lost in a failover, and reseeding overwrites them. Confirm that another copy is active and healthy. Then suspend and reseed the affected copy.',
     source: RESEED_COPY,
     symptom: 'copy-failed-after-failover',
   },
@@ -165,7 +178,8 @@ export const EXCHANGE_CAUSES: StatedCauses = {
     title: 'DAC mode is preventing databases from mounting',
     meaning:
       'In Datacenter Activation Coordination (DAC) mode, a DAG member cannot mount databases immediately after a restart. It must first contact one member that can already mount databases, or every member in the `StartedMailboxServers` list.',
-    next: 'Run `Get-DatabaseAvailabilityGroup`, and compare the `StartedMailboxServers` and `StoppedMailboxServers` lists with the DAG members that are actually running.',
+    nextStep:
+      'Run `Get-DatabaseAvailabilityGroup`, and compare the `StartedMailboxServers` and `StoppedMailboxServers` lists with the DAG members that are actually running.',
     source: DAC_MODE,
     symptom: 'databases-do-not-mount',
   },
@@ -176,7 +190,8 @@ export const EXCHANGE_CAUSES: StatedCauses = {
     title: 'A setting blocks the activation of a database copy',
     meaning:
       'Automatic activation may be blocked for the server or for the database copy. Alternatively, the server may have reached its maximum number of active databases.',
-    next: 'Run `Get-MailboxServer`, and check `DatabaseCopyAutoActivationPolicy` and `MaximumActiveDatabases`. Also check whether the server is still in maintenance mode and whether activation is suspended for the database copy.',
+    nextStep:
+      'Run `Get-MailboxServer`, and check `DatabaseCopyAutoActivationPolicy` and `MaximumActiveDatabases`. Also check whether the server is still in maintenance mode and whether activation is suspended for the database copy.',
     source: DAGS,
   },
   'replication-service': {
@@ -185,7 +200,8 @@ export const EXCHANGE_CAUSES: StatedCauses = {
     title: 'The Exchange Replication service could not be reached',
     meaning:
       'The Replication service did not respond on the server named in the message. The service may have stopped or hung, or RPC traffic to it may be blocked.',
-    next: 'Run `Test-ReplicationHealth` for the server named in the message, and check its `MSExchangeRepl` service. Then check the firewall rules and DNS name resolution between the servers.',
+    nextStep:
+      'Run `Test-ReplicationHealth` for the server named in the message, and check its `MSExchangeRepl` service. Then check the firewall rules and DNS name resolution between the servers.',
     source: DAG_MONITORING,
     followsStop: true,
   },
@@ -196,7 +212,8 @@ export const EXCHANGE_CAUSES: StatedCauses = {
     title: 'A new Active Directory object may not be visible to Exchange yet',
     meaning:
       'If you have just created the database or a computer account, its Active Directory object has probably not yet replicated to the domain controller that Exchange uses.',
-    next: 'Wait for Active Directory replication, and then try again. In Exchange 2010 and later, you can run `Set-ADServerSettings -PreferredServer` so that all your commands use the same domain controller.',
+    nextStep:
+      'Wait for Active Directory replication, and then try again. In Exchange 2010 and later, you can run `Set-ADServerSettings -PreferredServer` so that all your commands use the same domain controller.',
     source: NEW_DATABASE_NOT_FOUND,
   },
   'dag-quorum': {
@@ -205,7 +222,8 @@ export const EXCHANGE_CAUSES: StatedCauses = {
     title: 'The DAG has no quorum',
     meaning:
       'Either the cluster service is stopped on this server, or the server cannot reach a majority of the DAG’s voters. The voters are the DAG members and, if the number of members is even, the witness.',
-    next: 'Read the reason after “Error:” in the message. Run `Get-ClusterNode` to see the state of each DAG member, and check that the witness share is reachable.',
+    nextStep:
+      'Read the reason after “Error:” in the message. Run `Get-ClusterNode` to see the state of each DAG member, and check that the witness share is reachable.',
     source: DAG_OVERVIEW,
   },
   'log-copy': {
@@ -214,7 +232,8 @@ export const EXCHANGE_CAUSES: StatedCauses = {
       /log copier was unable to (?:communicate|continue)|communication was terminated by server/,
     title: 'Log shipping between DAG members was interrupted',
     meaning: 'The passive copy could not get logs from the active server.',
-    next: 'Check that the active server is running. Then test the replication network and the replication port (TCP 64327 by default).',
+    nextStep:
+      'Check that the active server is running. Then test the replication network and the replication port (TCP 64327 by default).',
     source: DAG_MONITORING,
     followsStop: true,
   },
@@ -224,7 +243,8 @@ export const EXCHANGE_CAUSES: StatedCauses = {
     title: 'Seeding a database copy failed',
     meaning:
       'Exchange could not copy the database to the target server. The text after the last “Error:” in the message usually gives the reason.',
-    next: 'On the target server, check the database and log paths and the free disk space, and look for existing database or log files. Then check the network between the servers.',
+    nextStep:
+      'On the target server, check the database and log paths and the free disk space, and look for existing database or log files. Then check the network between the servers.',
     source: DATABASE_COPIES,
   },
 };

@@ -30,7 +30,8 @@ export const HOST_CAUSES: StatedCauses = {
       /(?:operating system|system|os) error:? \(?112\b|there is not enough space on the disk|status_disk_full/,
     title: 'A disk is full',
     meaning: 'A write operation failed because the volume has no free space.',
-    next: 'Check the free space on the volume named in the message. Do not delete database or transaction log files.',
+    nextStep:
+      'Check the free space on the volume named in the message. Do not delete database or transaction log files.',
     source: SYSTEM_ERRORS,
   },
   'low-memory': {
@@ -40,7 +41,8 @@ export const HOST_CAUSES: StatedCauses = {
     title: 'The server ran low on memory or other system resources',
     meaning:
       'When Windows runs low on memory or another system resource, services can respond slowly, crash or fail to start.',
-    next: 'Find out which processes used the most memory. Also check the amount of installed memory and the size of the paging file.',
+    nextStep:
+      'Find out which processes used the most memory. Also check the amount of installed memory and the size of the paging file.',
     source: SYSTEM_ERRORS,
   },
   'iscsi-lost': {
@@ -49,7 +51,7 @@ export const HOST_CAUSES: StatedCauses = {
       /connection to the target was lost|initiator failed to connect to the target|target did not respond in time for a scsi request|initiator could not send an iscsi pdu|target failed to respond in time (?:to|for) a/,
     title: 'The iSCSI connection to the storage failed',
     meaning: 'The iSCSI initiator lost its connection to the target or received no reply in time.',
-    next: 'Check the storage network, its MTU settings and the storage array’s log.',
+    nextStep: 'Check the storage network, its MTU settings and the storage array’s log.',
     source: ISCSI,
   },
   'storage-path': {
@@ -59,7 +61,8 @@ export const HOST_CAUSES: StatedCauses = {
     title: 'A path to the storage failed',
     meaning:
       'Multipath I/O (MPIO) lost one or more paths to a disk. The disk is unavailable if no path remains.',
-    next: 'Run `mpclaim -s -d` to check the storage paths. Then check the adapters, switches and storage controllers.',
+    nextStep:
+      'Run `mpclaim -s -d` to check the storage paths. Then check the adapters, switches and storage controllers.',
     source: MPIO,
   },
   'disk-gone': {
@@ -69,7 +72,8 @@ export const HOST_CAUSES: StatedCauses = {
     title: 'A disk became unavailable',
     meaning:
       'The server could no longer reach a disk. The cause is a storage failure, a failed storage path or a disk that was taken offline.',
-    next: 'Check the System log for disk events from the time of the failure. Run `Get-Disk` to see the state of the disk.',
+    nextStep:
+      'Check the System log for disk events from the time of the failure. Run `Get-Disk` to see the state of the disk.',
     source: DISK_ERRORS,
   },
   'disk-error': {
@@ -78,7 +82,8 @@ export const HOST_CAUSES: StatedCauses = {
       /harddisk\d…has a bad block|detected a controller error on|because of an i\/o device error|failed due to a (?:fatal device )?hardware error|(?:operating system|system|os) error:? \(?(?:23|483|1117)\b|error was detected on device…during a paging operation/,
     title: 'The storage reported an I/O error',
     meaning: 'A disk or its controller could not complete a read or write request.',
-    next: 'Check the storage hardware, its driver and its firmware. Then check whether any database on the disk is corrupt. Back up the data before you attempt a repair.',
+    nextStep:
+      'Check the storage hardware, its driver and its firmware. Then check whether any database on the disk is corrupt. Back up the data before you attempt a repair.',
     source: DISK_ERRORS,
   },
   'slow-storage': {
@@ -90,7 +95,8 @@ export const HOST_CAUSES: StatedCauses = {
     title: 'The storage responded too slowly',
     meaning:
       'Disk requests were very slow, timed out or had to be retried. Slow storage can also make health checks time out.',
-    next: 'Check the disk latency and the storage array’s log. Also check whether a backup or snapshot was in progress.',
+    nextStep:
+      'Check the disk latency and the storage array’s log. Also check whether a backup or snapshot was in progress.',
     source: SQL_FAILOVER,
     symptom: 'health-report-missing',
   },
@@ -102,7 +108,8 @@ export const HOST_CAUSES: StatedCauses = {
     title: 'A file system may be corrupt',
     meaning:
       'Windows detected corruption, or signs of possible corruption, on a volume. A cluster disk is unavailable while Chkdsk repairs it.',
-    next: 'Check for earlier disk errors. If Chkdsk has run, read its output. Back up the volume before you start a repair.',
+    nextStep:
+      'Check for earlier disk errors. If Chkdsk has run, read its output. Back up the volume before you start a repair.',
     source: DISK_ERRORS,
   },
   'clock-skew': {
@@ -112,7 +119,8 @@ export const HOST_CAUSES: StatedCauses = {
     title: 'The servers’ clocks differ too much',
     meaning:
       'Kerberos authentication fails when clocks differ by more than the allowed limit, which is five minutes by default.',
-    next: 'Compare the time and time zone on each node and domain controller. Run `w32tm /query /status` to see each server’s time source.',
+    nextStep:
+      'Compare the time and time zone on each node and domain controller. Run `w32tm /query /status` to see each server’s time source.',
     source: KERBEROS,
   },
   'service-logon': {
@@ -122,7 +130,8 @@ export const HOST_CAUSES: StatedCauses = {
     title: 'A service account could not log on',
     meaning:
       'The service did not start because it could not log on with the account that is configured for it.',
-    next: 'Check that the service is configured with the correct password. Also check that the account is enabled, is not locked out and has the “Log on as a service” right.',
+    nextStep:
+      'Check that the service is configured with the correct password. Also check that the account is enabled, is not locked out and has the “Log on as a service” right.',
     source: SERVICE_LOGON,
   },
   'cluster-bugcheck': {
@@ -132,9 +141,10 @@ export const HOST_CAUSES: StatedCauses = {
     title: 'The cluster restarted an unresponsive node (stop error 0x9E)',
     meaning:
       'A cluster process or resource did not respond in time, so the cluster’s health monitoring deliberately triggered a stop error (blue screen).',
-    next: 'Look for events 1230 and 4870 before the restart. Check whether the storage stopped responding or a snapshot was in progress. To identify the blocked component, analyse the memory dump.',
+    nextStep:
+      'Look for events 1230 and 4870 before the restart. Check whether the storage stopped responding or a snapshot was in progress. To identify the blocked component, analyse the memory dump.',
     source: STOP_CODE_9E,
-    isLoggedLater: true,
+    isLoggedAfterRestart: true,
   },
   'critical-process': {
     level: 'failure',
@@ -143,19 +153,21 @@ export const HOST_CAUSES: StatedCauses = {
     title: 'Windows stopped because a critical process ended (stop error 0xEF or 0xF4)',
     meaning:
       'A critical Windows process ended unexpectedly. On an Exchange server, this can be deliberate: Exchange forces a restart when storage hangs or a health check keeps failing.',
-    next: 'On an Exchange server, check the `ManagedAvailability` and `HighAvailability` event logs for entries from just before the restart. If those logs do not explain the restart, or the server does not run Exchange, analyse the memory dump.',
+    nextStep:
+      'On an Exchange server, check the `ManagedAvailability` and `HighAvailability` event logs for entries from just before the restart. If those logs do not explain the restart, or the server does not run Exchange, analyse the memory dump.',
     source: EXCHANGE_BUGCHECKS,
-    isLoggedLater: true,
+    isLoggedAfterRestart: true,
   },
   bugcheck: {
     level: 'failure',
     message: /computer has rebooted from a bugcheck/,
     title: 'Windows crashed with a stop error',
     meaning: 'The server restarted after a stop error (blue screen).',
-    next: 'Find the stop code in the message and look up its meaning. Then analyse the memory dump.',
+    nextStep:
+      'Find the stop code in the message and look up its meaning. Then analyse the memory dump.',
     source: STOP_CODES,
     ...NODE_CRASH_SYMPTOMS,
-    isLoggedLater: true,
+    isLoggedAfterRestart: true,
   },
   'unclean-restart': {
     level: 'failure',
@@ -163,10 +175,11 @@ export const HOST_CAUSES: StatedCauses = {
     title: 'The server restarted without a clean shutdown',
     meaning:
       'The server lost power, stopped responding, crashed or was reset. Windows logs this event during the next startup, so the outage began before the event’s timestamp.',
-    next: 'Look for event 1001, which gives the stop code after a crash. Also check the log of the baseboard management controller (BMC) or, for a virtual machine, the log of the host.',
+    nextStep:
+      'Look for event 1001, which gives the stop code after a crash. Also check the log of the baseboard management controller (BMC) or, for a virtual machine, the log of the host.',
     source: RESTARTS,
     ...NODE_CRASH_SYMPTOMS,
-    isLoggedLater: true,
+    isLoggedAfterRestart: true,
   },
   'unresponsive-node': {
     level: 'failure',
@@ -175,7 +188,8 @@ export const HOST_CAUSES: StatedCauses = {
     title: 'A node stopped responding',
     meaning:
       'A cluster process on this node stopped responding to the cluster’s health monitoring.',
-    next: 'Check for heavy paging, 100% processor use or a virtual machine snapshot at the time of the event.',
+    nextStep:
+      'Check for heavy paging, 100% processor use or a virtual machine snapshot at the time of the event.',
     source: CLUSTER_EVENTS,
     symptom: 'removed-while-running',
   },
@@ -187,7 +201,8 @@ export const HOST_CAUSES: StatedCauses = {
     title: 'A node could not obtain or keep its reservation on a cluster disk',
     meaning:
       'A node must hold a SCSI reservation to use a cluster disk. A reservation can fail because the storage or its path has failed, because another node holds the reservation, or because the storage does not support persistent reservations.',
-    next: 'Check the System log for disk and Multipath I/O (MPIO) events from the time of the failure. Also check which node owns the disk.',
+    nextStep:
+      'Check the System log for disk and Multipath I/O (MPIO) events from the time of the failure. Also check which node owns the disk.',
     source: CLUSTER_DISK,
   },
   'disk-missing': {
@@ -198,7 +213,8 @@ export const HOST_CAUSES: StatedCauses = {
     title: 'A cluster disk could not be found',
     meaning:
       'None of the node’s disks has the identifier that the cluster expects. Either the disk is not presented to the node, or the disk signature has changed.',
-    next: 'Run `Get-Disk` on each node to check that the disk is visible. Use the disk resource’s “Repair” action in Failover Cluster Manager only if the disk was replaced or restored.',
+    nextStep:
+      'Run `Get-Disk` on each node to check that the disk is visible. Use the disk resource’s “Repair” action in Failover Cluster Manager only if the disk was replaced or restored.',
     source: CLUSTER_EVENTS,
   },
   'volume-timeout': {
@@ -207,7 +223,8 @@ export const HOST_CAUSES: StatedCauses = {
     title: 'I/O to a Cluster Shared Volume timed out',
     meaning:
       'A request to the volume took too long, so the node’s access to the volume was paused or lost.',
-    next: 'Check the storage latency and the network connection to the node that owns the volume. Also check whether a backup was running.',
+    nextStep:
+      'Check the storage latency and the network connection to the node that owns the volume. Also check whether a backup was running.',
     source: SHARED_VOLUME,
   },
   'volume-network': {
@@ -217,7 +234,8 @@ export const HOST_CAUSES: StatedCauses = {
     title: 'A node lost its connection to a Cluster Shared Volume',
     meaning:
       'This node could not connect to the volume, or lost its connection. Nodes use SMB to communicate with the volume’s owner node.',
-    next: 'Check whether the node that owns the volume was running. In the System log, look for errors from the network, the host bus adapter or the disks.',
+    nextStep:
+      'Check whether the node that owns the volume was running. In the System log, look for errors from the network, the host bus adapter or the disks.',
     source: SHARED_VOLUME,
     followsStop: true,
   },
@@ -229,7 +247,8 @@ export const HOST_CAUSES: StatedCauses = {
     title: 'Access to a Cluster Shared Volume was interrupted',
     meaning:
       'A node lost access to the volume. If the node lost only its direct connection to the storage, it redirects I/O through the volume’s owner node. Redirected I/O can be slower.',
-    next: 'Look up the status code in the message, and check the node’s storage and network connections.',
+    nextStep:
+      'Look up the status code in the message, and check the node’s storage and network connections.',
     source: SHARED_VOLUME,
   },
 };

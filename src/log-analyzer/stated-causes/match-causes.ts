@@ -7,7 +7,7 @@ export interface CauseMatch {
   readonly quote: string;
 }
 
-const LONGEST_QUOTE = 280;
+const MAX_QUOTE_LENGTH = 280;
 const CONTEXT_BEFORE_MATCH = 120;
 /** Matches `Error: 823, Severity: 24` in several languages, and `Msg 823, Level 24`. */
 const SQL_ERROR =
@@ -17,7 +17,7 @@ const ROUTINE_LINE = /^[\s\da-f.:]{0,40}(?:INFO|DBG) (?!.*(?:unreachable|[Mm]iss
 /** Matches the line number, process ID and thread ID before a cluster.log or ERRORLOG message. */
 const LINE_PREFIX = /^(?:\d+ )?[\da-f]{8}\.[\da-f]{8}:: ?|^[|\s]*spid\d+\w?[|\s]+/;
 
-/** A bundler may escape the character. */
+/** Matches an ellipsis in the source of a pattern, including the escape that a bundler may emit. */
 const ELLIPSIS = /…|\\u2026/g;
 const CAUSES = Object.entries(STATED_CAUSES).map(
   ([slug, { message, unless, errors, evidenceKeys }]) => ({
@@ -28,10 +28,10 @@ const CAUSES = Object.entries(STATED_CAUSES).map(
     evidenceKeys: evidenceKeys ?? [],
   }),
 );
-/** Most entries match no pattern, and one combined search shows that much faster. */
+/** All patterns combined. One search quickly rules out the many entries that match none of them. */
 const ANY_MESSAGE = new RegExp(CAUSES.flatMap(({ pattern }) => pattern?.source ?? []).join('|'));
 
-const flatten = (text: string): string =>
+const toSingleLine = (text: string): string =>
   text
     .replaceAll(/\s{2,}|[\t\n]/g, ' ')
     .trim()
@@ -40,25 +40,25 @@ const flatten = (text: string): string =>
 function quoteAround(flat: string, index: number): string {
   const start =
     index > CONTEXT_BEFORE_MATCH ? flat.indexOf(' ', index - CONTEXT_BEFORE_MATCH) + 1 : 0;
-  const end = start + LONGEST_QUOTE;
+  const end = start + MAX_QUOTE_LENGTH;
   return `${start > 0 ? '… ' : ''}${flat.slice(start, end)}${end < flat.length ? '…' : ''}`;
 }
 
 /** Returns the start of an entry's message on one line. */
-export const quoteEntry = (text: string): string => quoteAround(flatten(text), 0);
+export const quoteEntry = (text: string): string => quoteAround(toSingleLine(text), 0);
 
 /** Returns the causes that an entry states by its wording, its error number or its evidence. */
 export function matchCauses(text: string, evidence: readonly LogEvidenceKey[]): CauseMatch[] {
   if (evidence.length === 0 && ROUTINE_LINE.test(text)) return [];
-  const flat = flatten(text);
+  const flat = toSingleLine(text);
   const lower = flat.toLowerCase();
-  const numbers = [...lower.matchAll(SQL_ERROR)].map(([, number]) => Number(number));
+  const errorNumbers = [...lower.matchAll(SQL_ERROR)].map(([, number]) => Number(number));
   const hasMessage = ANY_MESSAGE.test(lower);
-  if (!hasMessage && numbers.length + evidence.length === 0) return [];
+  if (!hasMessage && errorNumbers.length + evidence.length === 0) return [];
   return CAUSES.filter(
     ({ pattern, errors, evidenceKeys }) =>
       (hasMessage && pattern?.test(lower) === true) ||
-      numbers.some((number) => errors.includes(number)) ||
+      errorNumbers.some((number) => errors.includes(number)) ||
       evidence.some((evidenceKey) => evidenceKeys.includes(evidenceKey)),
   )
     .filter(({ unless }) => !unless?.test(lower))

@@ -18,7 +18,8 @@ export const NETWORK_CAUSES: StatedCauses = {
     title: 'Another device is using the IP address',
     meaning:
       'Windows detected the same IP address elsewhere on the network. A cluster IP address resource cannot come online while another device uses its address.',
-    next: 'To find the other device’s MAC address, read the message or run `arp -a`. Then assign a different IP address to either the device or the cluster resource.',
+    nextStep:
+      'To find the other device’s MAC address, read the message or run `arp -a`. Then assign a different IP address to either the device or the cluster resource.',
     source: CLUSTER_EVENTS,
     symptom: 'address-taken',
   },
@@ -29,7 +30,8 @@ export const NETWORK_CAUSES: StatedCauses = {
     evidenceKeys: ['1127', '1130', '1553', '1554'],
     title: 'A network connection failed',
     meaning: 'A network adapter lost its link, or a node could no longer use a network.',
-    next: 'Run `Get-NetAdapter` to see the adapter’s status. Check the cable, the switch port and any recent changes to drivers or virtual switches.',
+    nextStep:
+      'Run `Get-NetAdapter` to see the adapter’s status. Check the cable, the switch port and any recent changes to drivers or virtual switches.',
     source: CLUSTER_EVENTS,
   },
   'object-missing': {
@@ -40,7 +42,8 @@ export const NETWORK_CAUSES: StatedCauses = {
     title: 'The computer object for a network name cannot be found',
     meaning:
       'The cluster could not find the network name’s computer object in Active Directory. The object may have been deleted.',
-    next: 'Restore the computer object from the Active Directory Recycle Bin, and check that the object is enabled.',
+    nextStep:
+      'Restore the computer object from the Active Directory Recycle Bin, and check that the object is enabled.',
     source: DELETED_OBJECT,
     symptom: 'name-does-not-start',
   },
@@ -52,7 +55,8 @@ export const NETWORK_CAUSES: StatedCauses = {
     title: 'The computer object for a network name is disabled',
     meaning:
       'While the computer object is disabled in Active Directory, authentication that uses the network name can fail.',
-    next: 'Enable the computer object in Active Directory, and find out who or what disabled it.',
+    nextStep:
+      'Enable the computer object in Active Directory, and find out who or what disabled it.',
     source: CLUSTER_EVENTS,
   },
   'object-quota': {
@@ -61,7 +65,8 @@ export const NETWORK_CAUSES: StatedCauses = {
     title: 'The quota for computer objects has been reached',
     meaning:
       'The account has already created the maximum number of computer objects that the domain allows. The default limit is 10.',
-    next: 'Ask a domain administrator to give the cluster name object (CNO) the “Create Computer Objects” permission. If the error continues, ask them to raise the domain’s quota for computer objects, or to prestage the object (create it in advance).',
+    nextStep:
+      'Ask a domain administrator to give the cluster name object (CNO) the “Create Computer Objects” permission. If the error continues, ask them to raise the domain’s quota for computer objects, or to prestage the object (create it in advance).',
     source: CLUSTER_ACCOUNTS,
     symptom: 'no-rights-to-the-name',
   },
@@ -73,7 +78,8 @@ export const NETWORK_CAUSES: StatedCauses = {
     title: 'The cluster lacks permissions in Active Directory',
     meaning:
       'Active Directory denied the cluster’s request to create or change the computer object for a network name.',
-    next: 'Check that the cluster name object (CNO) has two permissions: “Create Computer Objects” on the container that holds the CNO, and “Full Control” on the computer object for the network name.',
+    nextStep:
+      'Check that the cluster name object (CNO) has two permissions: “Create Computer Objects” on the container that holds the CNO, and “Full Control” on the computer object for the network name.',
     source: CLUSTER_ACCOUNTS,
     symptom: 'no-rights-to-the-name',
   },
@@ -84,7 +90,8 @@ export const NETWORK_CAUSES: StatedCauses = {
     title: 'The password of a cluster computer object was rejected',
     meaning:
       'The password that the cluster stores for the computer object does not match the password in Active Directory.',
-    next: 'If the error refers to the cluster name object (CNO), take the cluster’s “Name” resource offline in Failover Cluster Manager. Then select More Actions > Repair Active Directory Object. You need the “Reset Password” permission on the computer object.',
+    nextStep:
+      'If the error refers to the cluster name object (CNO), take the cluster’s “Name” resource offline in Failover Cluster Manager. Then select More Actions > Repair Active Directory Object. You need the “Reset Password” permission on the computer object.',
     source: CLUSTER_ACCOUNTS,
   },
   'no-domain-controller': {
@@ -95,7 +102,8 @@ export const NETWORK_CAUSES: StatedCauses = {
     title: 'No domain controller could be reached',
     meaning:
       'The node could not contact a suitable domain controller. The cluster needs a writable domain controller to create or update the computer object for a network name.',
-    next: 'Check the node’s DNS servers, and run `nltest /dsgetdc:DOMAIN /writable`, where `DOMAIN` is the name of your domain.',
+    nextStep:
+      'Check the node’s DNS servers, and run `nltest /dsgetdc:DOMAIN /writable`, where `DOMAIN` is the name of your domain.',
     source: CLUSTER_EVENTS,
   },
   'object-not-created': {
@@ -104,7 +112,8 @@ export const NETWORK_CAUSES: StatedCauses = {
     title: 'The computer object for a network name could not be created',
     meaning:
       'The cluster name object (CNO) may lack the “Create Computer Objects” permission. If the computer object already exists, the CNO may lack “Full Control” on it. Another possible cause is that the CNO has reached its quota of computer objects.',
-    next: 'Read the error text in the event. In Active Directory, find the container that holds the CNO, and check the CNO’s permissions on that container. If a computer object for the network name already exists, also check the CNO’s permissions on that object.',
+    nextStep:
+      'Read the error text in the event. In Active Directory, find the container that holds the CNO, and check the CNO’s permissions on that container. If a computer object for the network name already exists, also check the CNO’s permissions on that object.',
     source: CLUSTER_EVENTS,
     symptom: 'no-rights-to-the-name',
   },
@@ -114,7 +123,8 @@ export const NETWORK_CAUSES: StatedCauses = {
       /duplicate name exists on the network|matches this cluster node name|cannot be registered with netbios/,
     title: 'A network name could not be registered',
     meaning: 'A cluster node or another computer may already be using the name.',
-    next: 'Use `nbtstat` and `Resolve-DnsName` to check whether another computer has registered the name.',
+    nextStep:
+      'Use `nbtstat` and `Resolve-DnsName` to check whether another computer has registered the name.',
     source: CLUSTER_EVENTS,
   },
   'address-network': {
@@ -126,7 +136,8 @@ export const NETWORK_CAUSES: StatedCauses = {
     title: 'An IP address is not on a cluster network that allows client access',
     meaning:
       'Either the IP address does not belong to any cluster network on this node, or it belongs to a network that does not allow client access.',
-    next: 'Run `Get-ClusterNetwork | Format-Table Name, Address, AddressMask, Role`, and check whether the IP address is in one of the listed subnets. In a multi-subnet cluster, a network name needs an IP address in each subnet.',
+    nextStep:
+      'Run `Get-ClusterNetwork | Format-Table Name, Address, AddressMask, Role`, and check whether the IP address is in one of the listed subnets. In a multi-subnet cluster, a network name needs an IP address in each subnet.',
     source: CLUSTER_EVENTS,
   },
   'virtual-adapter': {
@@ -137,7 +148,8 @@ export const NETWORK_CAUSES: StatedCauses = {
     title: 'The cluster’s virtual network adapter did not start',
     meaning:
       'The cluster service cannot run without the Microsoft Failover Cluster Virtual Adapter.',
-    next: 'In Device Manager, select View > Show hidden devices, and then check the virtual adapter for errors.',
+    nextStep:
+      'In Device Manager, select View > Show hidden devices, and then check the virtual adapter for errors.',
     source: CLUSTER_EVENTS,
   },
   'join-network': {
@@ -147,7 +159,8 @@ export const NETWORK_CAUSES: StatedCauses = {
     evidenceKeys: ['1572', '1652', '1653'],
     title: 'A node cannot reach the other nodes over the network',
     meaning: 'The node could not join the cluster because its connections to other nodes failed.',
-    next: 'Check that the other nodes are running. Also check that the routing and firewall rules allow UDP and TCP traffic on port 3343 in both directions.',
+    nextStep:
+      'Check that the other nodes are running. Also check that the routing and firewall rules allow UDP and TCP traffic on port 3343 in both directions.',
     source: CLUSTER_EVENTS,
   },
   partition: {
@@ -156,7 +169,8 @@ export const NETWORK_CAUSES: StatedCauses = {
     evidenceKeys: ['1129'],
     title: 'A cluster network is partitioned',
     meaning: 'Some nodes cannot communicate with each other over this network.',
-    next: 'Find out which nodes can still reach each other. Then check the switches and links between the nodes.',
+    nextStep:
+      'Find out which nodes can still reach each other. Then check the switches and links between the nodes.',
     source: CLUSTER_EVENTS,
   },
   'join-authentication': {
@@ -167,7 +181,8 @@ export const NETWORK_CAUSES: StatedCauses = {
     title: 'Nodes could not authenticate each other',
     meaning:
       'Authentication or authorisation between two nodes failed or timed out, so a node could not join the cluster.',
-    next: 'Check that the nodes run compatible versions of the cluster service. Also check their clocks and any recent changes to security policies.',
+    nextStep:
+      'Check that the nodes run compatible versions of the cluster service. Also check their clocks and any recent changes to security policies.',
     source: CLUSTER_EVENTS,
   },
   heartbeats: {
@@ -178,7 +193,8 @@ export const NETWORK_CAUSES: StatedCauses = {
     title: 'Heartbeats between nodes were lost',
     meaning:
       'A node missed heartbeats from another node on at least one network. Either the heartbeats were dropped or delayed in transit, or the sending node was frozen or powered off. The cluster removes a node only if all routes to that node are down.',
-    next: 'If the node that stopped responding was still running, check for packet loss. Also check whether a snapshot, backup or live migration was in progress.',
+    nextStep:
+      'If the node that stopped responding was still running, check for packet loss. Also check whether a snapshot, backup or live migration was in progress.',
     source: HEARTBEATS,
     followsStop: true,
   },
@@ -189,7 +205,8 @@ export const NETWORK_CAUSES: StatedCauses = {
     title: 'The computer object for a network name could not be updated',
     meaning:
       'The cluster could not change the computer object in Active Directory, possibly because the cluster name object (CNO) lacks the required permissions.',
-    next: 'Read the error text in the event. Check that the computer object exists and that the cluster name object (CNO) has the “Full Control” permission on it.',
+    nextStep:
+      'Read the error text in the event. Check that the computer object exists and that the cluster name object (CNO) has the “Full Control” permission on it.',
     source: NETWORK_NAME,
   },
   'dns-denied': {
@@ -200,7 +217,8 @@ export const NETWORK_CAUSES: StatedCauses = {
     title: 'The DNS server refused to update the record for a network name',
     meaning:
       'The cluster may lack permission to update the DNS zone or an existing record. Until the record is updated, clients may receive an outdated IP address.',
-    next: 'Check that the cluster name object (CNO) has permission to update the record, and that the zone accepts dynamic updates.',
+    nextStep:
+      'Check that the cluster name object (CNO) has permission to update the record, and that the zone accepts dynamic updates.',
     source: CLUSTER_EVENTS,
   },
   'dns-failed': {
@@ -210,7 +228,8 @@ export const NETWORK_CAUSES: StatedCauses = {
     evidenceKeys: ['1195', '1196'],
     title: 'A network name could not be registered in DNS',
     meaning: 'The cluster could not update the DNS record. The log message gives the reason.',
-    next: 'Check the DNS server settings of each network adapter. Also check the permissions on the DNS record.',
+    nextStep:
+      'Check the DNS server settings of each network adapter. Also check the permissions on the DNS record.',
     source: CLUSTER_EVENTS,
   },
   kerberos: {
@@ -219,7 +238,8 @@ export const NETWORK_CAUSES: StatedCauses = {
     title: 'Kerberos authentication to a server failed',
     meaning:
       'The service principal name (SPN) may be duplicated or registered to the wrong account. Alternatively, the server’s account password may differ from the password stored in Active Directory.',
-    next: 'Run `setspn -X` to find duplicate SPNs. To see which account an SPN is registered to, run `setspn -Q` followed by the SPN.',
+    nextStep:
+      'Run `setspn -X` to find duplicate SPNs. To see which account an SPN is registered to, run `setspn -Q` followed by the SPN.',
     source: KERBEROS,
   },
 };

@@ -20,19 +20,19 @@ export interface StatedFinding {
 }
 
 /** The evidence that a node left the cluster. Faults that start afterwards are its effects. */
-const NODE_LOSS = ['1135', '1177', '41092'];
-const OUTAGE = [...NODE_LOSS, '1069', '19407', 'health-silent'];
-const LONGEST_DELAY = 15 * MS_PER_MINUTE;
-const CLOCK_TOLERANCE = 5_000;
+const NODE_LOSS_EVIDENCE = ['1135', '1177', '41092'];
+const OUTAGE_EVIDENCE = [...NODE_LOSS_EVIDENCE, '1069', '19407', 'health-silent'];
+const MAX_DELAY_MS = 15 * MS_PER_MINUTE;
+const CLOCK_TOLERANCE_MS = 5_000;
 /** Matches a line that gives only an error number or event ID, before the line with the message. */
 const NUMBER_ONLY = /^.{0,60}\d\W*$/;
 
 /** Returns the first entry of each series of entries that have some of the given evidence. */
-function findStarts(incident: Incident, evidenceKeys: readonly string[]): TimelineEntry[] {
+function findSeriesStarts(incident: Incident, evidenceKeys: readonly string[]): TimelineEntry[] {
   const starts: TimelineEntry[] = [];
   for (const entry of incident) {
-    const isNew = entry.at - (starts.at(-1)?.at ?? -Infinity) > LONGEST_DELAY;
-    if (isNew && entry.evidence.some((evidenceKey) => evidenceKeys.includes(evidenceKey)))
+    const startsNewSeries = entry.at - (starts.at(-1)?.at ?? -Infinity) > MAX_DELAY_MS;
+    if (startsNewSeries && entry.evidence.some((evidenceKey) => evidenceKeys.includes(evidenceKey)))
       starts.push(entry);
   }
   return starts;
@@ -40,16 +40,17 @@ function findStarts(incident: Incident, evidenceKeys: readonly string[]): Timeli
 
 /** Returns a test of whether an entry was logged at a time at which it can explain an outage. */
 function createTimeCheck(incident: Incident, timeline: Timeline) {
-  const outages = findStarts(incident, OUTAGE);
-  return (entry: TimelineEntry, { isLoggedLater }: StatedCause): boolean =>
+  const outages = findSeriesStarts(incident, OUTAGE_EVIDENCE);
+  return (entry: TimelineEntry, { isLoggedAfterRestart }: StatedCause): boolean =>
     outages.length === 0 ||
     outages.some((outage) => {
-      const isFinal =
-        !isLoggedLater && outage.evidence.some((evidenceKey) => NODE_LOSS.includes(evidenceKey));
+      const mustPrecedeOutage =
+        !isLoggedAfterRestart &&
+        outage.evidence.some((evidenceKey) => NODE_LOSS_EVIDENCE.includes(evidenceKey));
       const delay = entry.at - outage.at;
       return (
         !haveComparableTimestamps(entry, outage, timeline) ||
-        (delay >= -LONGEST_DELAY && delay <= (isFinal ? CLOCK_TOLERANCE : LONGEST_DELAY))
+        (delay >= -MAX_DELAY_MS && delay <= (mustPrecedeOutage ? CLOCK_TOLERANCE_MS : MAX_DELAY_MS))
       );
     });
 }
@@ -61,7 +62,7 @@ export function orderStatedCauses(
   timeline: Timeline,
 ): StatedFinding[] {
   const fitsOutage = createTimeCheck(incident, timeline);
-  const matches = Map.groupBy(
+  const matchesBySlug = Map.groupBy(
     [
       ...incident.flatMap((entry) => (entry.causes ?? []).map((match) => ({ ...match, entry }))),
       ...untimed.flatMap(({ causes = [] }) => causes.map((one) => ({ ...one, entry: undefined }))),
@@ -70,9 +71,9 @@ export function orderStatedCauses(
   );
   return Object.entries(STATED_CAUSES)
     .flatMap(([slug, cause]) => {
-      const all = matches.get(slug) ?? [];
-      const fitting = all.filter(({ entry }) => !entry || fitsOutage(entry, cause));
-      const candidates = fitting.length > 0 ? fitting : all;
+      const causeMatches = matchesBySlug.get(slug) ?? [];
+      const fitting = causeMatches.filter(({ entry }) => !entry || fitsOutage(entry, cause));
+      const candidates = fitting.length > 0 ? fitting : causeMatches;
       const match = candidates.find(({ quote }) => !NUMBER_ONLY.test(quote)) ?? candidates[0];
       if (!match) return [];
       const level = fitting.length > 0 ? LEVELS.indexOf(cause.level) : LEVELS.length;

@@ -21,7 +21,8 @@ export const SQL_SERVER_CAUSES: StatedCauses = {
     title: 'Windows paged out SQL Server’s memory',
     meaning:
       'Windows moved much of SQL Server’s memory to the paging file, usually because the server was short of memory. Heavy paging can stall SQL Server for long enough that an availability group’s lease expires.',
-    next: 'Check the `max server memory` setting and the memory use of other processes. On a virtual machine, also check whether the host’s memory is overcommitted.',
+    nextStep:
+      'Check the `max server memory` setting and the memory use of other processes. On a virtual machine, also check whether the host’s memory is overcommitted.',
     source: sqlErrorPage(17_890),
   },
   'sql-memory': {
@@ -31,7 +32,7 @@ export const SQL_SERVER_CAUSES: StatedCauses = {
     errors: [701, 802],
     title: 'SQL Server ran out of memory',
     meaning: 'SQL Server could not allocate the memory that it needed.',
-    next: 'Read the memory report in the ERRORLOG, and check the `max server memory` setting.',
+    nextStep: 'Read the memory report in the ERRORLOG, and check the `max server memory` setting.',
     source: sqlErrorPage(701),
   },
   workers: {
@@ -42,7 +43,8 @@ export const SQL_SERVER_CAUSES: StatedCauses = {
     title: 'SQL Server’s worker threads were exhausted or deadlocked',
     meaning:
       'SQL Server could not start new tasks. This usually means that all its worker threads were busy or blocked, which can stall health checks and replication.',
-    next: 'Before you increase the `max worker threads` setting, look for blocked or long-running queries and check the processor load.',
+    nextStep:
+      'Before you increase the `max worker threads` setting, look for blocked or long-running queries and check the processor load.',
     source: sqlErrorPage(17_884),
   },
   'non-yielding': {
@@ -52,7 +54,8 @@ export const SQL_SERVER_CAUSES: StatedCauses = {
     title: 'A SQL Server thread did not yield',
     meaning:
       'A SQL Server thread did not release its scheduler, so other tasks could not run. This can cause the health check to time out. If SQL Server also writes a memory dump, the availability group’s lease can expire.',
-    next: 'If SQL Server’s `LOG` folder contains a dump file, keep the file for Microsoft Support. Check whether a cumulative update fixes the problem.',
+    nextStep:
+      'If SQL Server’s `LOG` folder contains a dump file, keep the file for Microsoft Support. Check whether a cumulative update fixes the problem.',
     source: SQL_FAILOVER,
     symptom: 'health-report-missing',
   },
@@ -65,7 +68,8 @@ export const SQL_SERVER_CAUSES: StatedCauses = {
     title: 'The cluster’s account is missing SQL Server permissions',
     meaning:
       'The cluster uses the `NT AUTHORITY\\SYSTEM` login to check SQL Server’s health. If that login is missing or lacks permissions, the cluster cannot bring an availability group online.',
-    next: 'On every replica, check that `NT AUTHORITY\\SYSTEM` has the `CONNECT SQL`, `VIEW SERVER STATE` and `ALTER ANY AVAILABILITY GROUP` permissions.',
+    nextStep:
+      'On every replica, check that `NT AUTHORITY\\SYSTEM` has the `CONNECT SQL`, `VIEW SERVER STATE` and `ALTER ANY AVAILABILITY GROUP` permissions.',
     source: SQL_NO_FAILOVER,
   },
   'endpoint-anonymous': {
@@ -74,7 +78,8 @@ export const SQL_SERVER_CAUSES: StatedCauses = {
     title: 'The endpoint refused an anonymous connection',
     meaning:
       'A connection to the database mirroring endpoint was anonymous. This can happen if a replica does not run under a domain account.',
-    next: 'Do not give `NT AUTHORITY\\ANONYMOUS LOGON` access to the endpoint, because that would allow unauthenticated connections. Check whether the client address in the message belongs to a replica. If it does, run that replica under a domain account, or use certificates for the endpoints.',
+    nextStep:
+      'Do not give `NT AUTHORITY\\ANONYMOUS LOGON` access to the endpoint, because that would allow unauthenticated connections. Check whether the client address in the message belongs to a replica. If it does, run that replica under a domain account, or use certificates for the endpoints.',
     source: GROUP_CONFIGURATION,
   },
   'endpoint-permission': {
@@ -84,7 +89,8 @@ export const SQL_SERVER_CAUSES: StatedCauses = {
     title: 'A login lacks permission to connect to the endpoint',
     meaning:
       'The login named in the message does not have the `CONNECT` permission on the database mirroring endpoint.',
-    next: 'Check that the login in the error is the account that the other replica uses. If so, make sure that the login exists on the replica that logged the error. Then use `GRANT CONNECT ON ENDPOINT` to allow it to connect.',
+    nextStep:
+      'Check that the login in the error is the account that the other replica uses. If so, make sure that the login exists on the replica that logged the error. Then use `GRANT CONNECT ON ENDPOINT` to allow it to connect.',
     source: GROUP_CONFIGURATION,
     symptom: 'replica-does-not-connect',
   },
@@ -93,7 +99,8 @@ export const SQL_SERVER_CAUSES: StatedCauses = {
     evidenceKeys: ['28035', '28036'],
     title: 'An endpoint certificate is missing or not valid',
     meaning: 'The replicas cannot authenticate each other with their certificates.',
-    next: 'On both replicas, query `sys.certificates` in the `master` database. Compare the certificates and their expiry dates.',
+    nextStep:
+      'On both replicas, query `sys.certificates` in the `master` database. Compare the certificates and their expiry dates.',
     source: ENDPOINT_CERTIFICATES,
     symptom: 'replica-does-not-connect',
   },
@@ -102,7 +109,8 @@ export const SQL_SERVER_CAUSES: StatedCauses = {
     message: /no compatible (?:encryption algorithm|authentication protocol)/,
     title: 'The endpoints’ security settings do not match',
     meaning: 'The replicas have no encryption algorithm or authentication method in common.',
-    next: 'Compare the encryption and authentication settings in `sys.database_mirroring_endpoints` on both replicas.',
+    nextStep:
+      'Compare the encryption and authentication settings in `sys.database_mirroring_endpoints` on both replicas.',
     source: REPLICA_DISCONNECTED,
   },
   'port-in-use': {
@@ -113,7 +121,8 @@ export const SQL_SERVER_CAUSES: StatedCauses = {
     title: 'SQL Server cannot listen on a port',
     meaning:
       'SQL Server could not open the port that is configured for the instance, an endpoint or a listener. Another process may already be using that port.',
-    next: 'Read the reason in the message. If the port is in use, run `Get-NetTCPConnection -LocalPort` with the port number. In the output, `OwningProcess` is the ID of the process that is using the port.',
+    nextStep:
+      'Read the reason in the message. If the port is in use, run `Get-NetTCPConnection -LocalPort` with the port number. In the output, `OwningProcess` is the ID of the process that is using the port.',
     source: REPLICA_DISCONNECTED,
   },
   'encryption-key': {
@@ -124,7 +133,8 @@ export const SQL_SERVER_CAUSES: StatedCauses = {
     title: 'A certificate or encryption key is unavailable',
     meaning:
       'SQL Server cannot find or open a certificate or key. Errors 33111 and 15581 usually relate to an encrypted database or backup, and error 26014 relates to the TLS certificate for client connections.',
-    next: 'For an encrypted database, check that the certificate and its private key are on every replica, and that every replica can open the master key. For a TLS error, check that the certificate is installed correctly on this server.',
+    nextStep:
+      'For an encrypted database, check that the certificate and its private key are on every replica, and that every replica can open the master key. For a TLS error, check that the certificate is installed correctly on this server.',
     source: SQL_ERRORS,
   },
   'upgrade-script': {
@@ -134,7 +144,8 @@ export const SQL_SERVER_CAUSES: StatedCauses = {
     title: 'A database upgrade script failed after SQL Server was updated',
     meaning:
       'The database named in the message stays offline until its upgrade scripts succeed. If that database is `master`, SQL Server cannot start.',
-    next: 'In the ERRORLOG, read the error that was logged just before the upgrade script failed.',
+    nextStep:
+      'In the ERRORLOG, read the error that was logged just before the upgrade script failed.',
     source: sqlErrorPage(912),
   },
   'log-held': {
@@ -143,7 +154,8 @@ export const SQL_SERVER_CAUSES: StatedCauses = {
     title: 'A secondary replica is preventing log truncation',
     meaning:
       'The transaction log filled up because a secondary replica has not yet received or redone the log records.',
-    next: 'Query `sys.dm_hadr_database_replica_states` to find a replica that is disconnected, suspended or slow.',
+    nextStep:
+      'Query `sys.dm_hadr_database_replica_states` to find a replica that is disconnected, suspended or slow.',
     source: LOG_HELD_BY_REPLICA,
   },
   'always-on-disabled': {
@@ -153,7 +165,8 @@ export const SQL_SERVER_CAUSES: StatedCauses = {
     title: 'Always On availability groups are not enabled',
     meaning:
       'SQL Server reports that the Always On availability groups feature is disabled on this instance.',
-    next: 'If the error appeared when you added a database file, install the latest cumulative update. Otherwise, if this instance is meant to host a replica, enable Always On availability groups in SQL Server Configuration Manager and restart the instance.',
+    nextStep:
+      'If the error appeared when you added a database file, install the latest cumulative update. Otherwise, if this instance is meant to host a replica, enable Always On availability groups in SQL Server Configuration Manager and restart the instance.',
     source: GROUP_CONFIGURATION,
   },
   'page-corrupt': {
@@ -164,7 +177,8 @@ export const SQL_SERVER_CAUSES: StatedCauses = {
     title: 'A database page or transaction log failed a consistency check',
     meaning:
       'A damaged page (error 824) usually indicates a storage fault. Errors 9003 and 9004 mean that the transaction log may be damaged or may not match the data file.',
-    next: 'Check the System log for disk errors, and confirm that you have a good backup. For error 824, run `DBCC CHECKDB` without a repair option, because a repair can cause data loss. If a transaction log error prevents the database from starting, copy the database files to a safe place, and then restore a backup.',
+    nextStep:
+      'Check the System log for disk errors, and confirm that you have a good backup. For error 824, run `DBCC CHECKDB` without a repair option, because a repair can cause data loss. If a transaction log error prevents the database from starting, copy the database files to a safe place, and then restore a backup.',
     source: sqlErrorPage(824),
   },
   'file-access': {
@@ -175,7 +189,8 @@ export const SQL_SERVER_CAUSES: StatedCauses = {
     title: 'SQL Server cannot open a file',
     meaning:
       'A file or folder on this server is missing, inaccessible to the service account, or locked by another process.',
-    next: 'Read the operating system error in the message. Check that the path exists on every node, and that the service account has permission to use it.',
+    nextStep:
+      'Read the operating system error in the message. Check that the path exists on every node, and that the service account has permission to use it.',
     source: sqlErrorPage(17_207),
   },
   'file-fragmented': {
@@ -184,7 +199,8 @@ export const SQL_SERVER_CAUSES: StatedCauses = {
     title: 'A SQL Server file may be too fragmented',
     meaning:
       'Errors 665 and 1450 can occur when a heavily fragmented file reaches an NTFS limit. The file is often a database snapshot, such as the one that `DBCC CHECKDB` creates. Error 1450 can also mean that Windows is low on system resources.',
-    next: 'If the file name contains `MSSQL_DBCC`, run `DBCC CHECKDB` at a quieter time or on a restored copy. For other files, check the fragmentation, and consider moving them to an ReFS volume.',
+    nextStep:
+      'If the file name contains `MSSQL_DBCC`, run `DBCC CHECKDB` at a quieter time or on a restored copy. For other files, check the fragmentation, and consider moving them to an ReFS volume.',
     source: FRAGMENTED_FILES,
   },
   'io-error': {
@@ -196,7 +212,8 @@ export const SQL_SERVER_CAUSES: StatedCauses = {
     title: 'SQL Server could not read or write a database file',
     meaning:
       'Windows returned an error when SQL Server tried to read or write a data file or log file.',
-    next: 'Read the operating system error in the message, and check the System log for disk events. Unless the error is 665 or 1450, also check the database with `DBCC CHECKDB`.',
+    nextStep:
+      'Read the operating system error in the message, and check the System log for disk events. Unless the error is 665 or 1450, also check the database with `DBCC CHECKDB`.',
     source: sqlErrorPage(823),
   },
   'log-full': {
@@ -206,7 +223,8 @@ export const SQL_SERVER_CAUSES: StatedCauses = {
     title: 'A transaction log is full',
     meaning:
       'The database cannot accept changes until the transaction log is truncated or has room to grow.',
-    next: 'Check the `log_reuse_wait_desc` column in `sys.databases`. Also check the free space on the disk.',
+    nextStep:
+      'Check the `log_reuse_wait_desc` column in `sys.databases`. Also check the free space on the disk.',
     source: SQL_LOG_FULL,
   },
   dump: {
@@ -217,7 +235,8 @@ export const SQL_SERVER_CAUSES: StatedCauses = {
     title: 'SQL Server wrote a memory dump',
     meaning:
       'SQL Server writes a dump when it detects an internal problem, such as an access violation. The SQL Server process is frozen until the dump is complete, so an availability group’s lease can expire.',
-    next: 'In the ERRORLOG, read the reason that follows “BEGIN STACK DUMP”. Keep the dump file for Microsoft Support.',
+    nextStep:
+      'In the ERRORLOG, read the reason that follows “BEGIN STACK DUMP”. Keep the dump file for Microsoft Support.',
     source: SQL_FAILOVER,
     symptom: 'lease-expired',
   },
@@ -229,7 +248,8 @@ export const SQL_SERVER_CAUSES: StatedCauses = {
     title: 'A database went offline after an error',
     meaning:
       'SQL Server shut the database down, for example because it could not write to the transaction log. This triggers a failover only if the availability group has database-level health detection enabled.',
-    next: 'Read the errors that were logged just before the database went offline, and check the disk that holds the transaction log.',
+    nextStep:
+      'Read the errors that were logged just before the database went offline, and check the disk that holds the transaction log.',
     source: DATABASE_HEALTH,
   },
   'sql-busy': {
@@ -238,7 +258,8 @@ export const SQL_SERVER_CAUSES: StatedCauses = {
     title: 'SQL Server was too slow to accept a connection',
     meaning:
       'The login timed out, usually because the instance was overloaded. A replica cannot become primary until the cluster can connect to it.',
-    next: 'On the affected replica, check the processor load and the worker thread usage at the time of the error.',
+    nextStep:
+      'On the affected replica, check the processor load and the worker thread usage at the time of the error.',
     source: SQL_NO_FAILOVER,
   },
   'sql-crashed': {
@@ -247,7 +268,8 @@ export const SQL_SERVER_CAUSES: StatedCauses = {
       /the sql server \([^)]{1,40}\) service terminated (?:unexpectedly|with)|sql server is terminating because of (?:a )?fatal exception/,
     title: 'The SQL Server service ended unexpectedly',
     meaning: 'The SQL Server process crashed, was forcibly terminated or exited with an error.',
-    next: 'Read the last entries in ERRORLOG, or in ERRORLOG.1 if SQL Server has started again. Then look for dump files in the same folder.',
+    nextStep:
+      'Read the last entries in ERRORLOG, or in ERRORLOG.1 if SQL Server has started again. Then look for dump files in the same folder.',
     source: SQL_FAILOVER,
     symptom: 'sql-server-stopped',
   },
@@ -257,7 +279,8 @@ export const SQL_SERVER_CAUSES: StatedCauses = {
     title: 'SQL Server reported itself as unhealthy',
     meaning:
       '`sp_server_diagnostics` reported an error that counts as a failure at the configured failure condition level. One possible cause is an excessive number of memory dumps.',
-    next: 'In SQL Server’s `LOG` folder, open the `SQLDIAG` extended event files. Read the diagnostic data for the component that reported the error.',
+    nextStep:
+      'In SQL Server’s `LOG` folder, open the `SQLDIAG` extended event files. Read the diagnostic data for the component that reported the error.',
     source: SQL_FAILOVER,
   },
   'not-synchronised': {
@@ -267,7 +290,8 @@ export const SQL_SERVER_CAUSES: StatedCauses = {
     title: 'The replica was not synchronised, so it could not become primary',
     meaning:
       'To fail over without data loss, the replica must use synchronous commit and all its databases must be synchronised.',
-    next: 'Check the `is_failover_ready` column in `sys.dm_hadr_database_replica_cluster_states`. If the value is 0 for any database, a forced failover to this replica can cause data loss.',
+    nextStep:
+      'Check the `is_failover_ready` column in `sys.dm_hadr_database_replica_cluster_states`. If the value is 0 for any database, a forced failover to this replica can cause data loss.',
     source: SQL_NO_FAILOVER,
     symptom: 'availability-group-stays-resolving',
   },
@@ -277,7 +301,8 @@ export const SQL_SERVER_CAUSES: StatedCauses = {
     title: 'A failover was forced',
     meaning:
       'A forced failover suspends data movement to the secondary databases and can cause data loss.',
-    next: 'Resuming a suspended database discards any changes that did not reach the new primary replica. To keep those changes, create a database snapshot and copy the data from the snapshot before you resume data movement.',
+    nextStep:
+      'Resuming a suspended database discards any changes that did not reach the new primary replica. To keep those changes, create a database snapshot and copy the data from the snapshot before you resume data movement.',
     source: SQL_FORCED_FAILOVER,
   },
   'log-gap': {
@@ -288,7 +313,8 @@ export const SQL_SERVER_CAUSES: StatedCauses = {
     title: 'The secondary database is missing log backups',
     meaning:
       'The restored secondary database cannot join the availability group because it is too far behind the primary database.',
-    next: 'Back up the log of the primary database. Restore all missing log backups to the secondary database with the `NORECOVERY` option. Then try to join the secondary database again.',
+    nextStep:
+      'Back up the log of the primary database. Restore all missing log backups to the secondary database with the `NORECOVERY` option. Then try to join the secondary database again.',
     source: PREPARE_SECONDARY,
   },
   'endpoint-handshake': {
@@ -298,7 +324,8 @@ export const SQL_SERVER_CAUSES: StatedCauses = {
     title: 'The connection handshake between two replicas failed',
     meaning:
       'A connection reached the database mirroring endpoint, but SQL Server could not complete the login.',
-    next: 'The error message gives the cause. Check that each replica has a login for the other replica’s service account, and that both servers can reach a domain controller.',
+    nextStep:
+      'The error message gives the cause. Check that each replica has a login for the other replica’s service account, and that both servers can reach a domain controller.',
     source: REPLICA_DISCONNECTED,
   },
 };

@@ -27,16 +27,19 @@ export interface StatedCause {
   readonly evidenceKeys?: readonly LogEvidenceKey[];
   readonly title: string;
   readonly meaning: string;
-  readonly next: string;
+  readonly nextStep: string;
   readonly source: Source;
   /** The slug of the simulated symptom that shows this cause. */
   readonly symptom?: string;
-  /** The symptoms to list before `symptom` if a node also lost quorum. The first wins a tie. */
+  /**
+   * The symptoms to list before `symptom` if a node also lost quorum. If they match the log equally
+   * well, the earlier one ranks higher.
+   */
   readonly symptomsOnQuorumLoss?: readonly string[];
   /** True if a requested stop or restart also produces the message. */
   readonly followsStop?: boolean;
   /** True if the message is logged only after the server has restarted. */
-  readonly isLoggedLater?: boolean;
+  readonly isLoggedAfterRestart?: boolean;
 }
 
 /** Causes by their slug. Within a level, an earlier cause outranks a later one. */

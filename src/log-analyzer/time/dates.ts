@@ -1,13 +1,16 @@
-// Decides the order of day and month, and missing years, once for all dates that are written alike.
+// Resolves the day/month order and missing years, once for each date format in a log.
 import type { ParsedLog } from '../reading/log-reader.ts';
 import { isValidCalendarDate } from '../reading/timestamps.ts';
 import type { UnresolvedLogDate } from '../reading/timestamps.ts';
 import { MS_PER_DAY, formatDate } from './format.ts';
 import type { TimeInterpretationNote, DateAndTimeZoneOverrides } from './explain-inferences.ts';
 
-/** A reading is inferred only if it puts the dates this close together and the other does not. */
-const SHORT_INCIDENT = 14 * MS_PER_DAY;
-const CLEAR_DIFFERENCE = 20 * MS_PER_DAY;
+/**
+ * A day/month order is inferred only if the dates then span no more than this time, and the two
+ * orders give spans that differ by at least `MIN_SPAN_DIFFERENCE_MS`.
+ */
+const MAX_INCIDENT_SPAN_MS = 14 * MS_PER_DAY;
+const MIN_SPAN_DIFFERENCE_MS = 20 * MS_PER_DAY;
 /** A leap year that stands in when no log gives the year. It is never shown. */
 const PLACEHOLDER_YEAR = 2000;
 
@@ -28,13 +31,16 @@ function toDay(
   return swap ? Date.UTC(year, second - 1, first) : Date.UTC(year, first - 1, second);
 }
 
-const isCertain = ({ style, first, second }: UnresolvedLogDate): boolean =>
+const isUnambiguous = ({ style, first, second }: UnresolvedLogDate): boolean =>
   style === undefined || first === second || first > 12 || second > 12;
 
 const distanceTo = (day: number, others: readonly number[]): number =>
   others.reduce((least, other) => Math.min(least, Math.abs(other - day)), Infinity);
 
-function decideOrder(dates: readonly UnresolvedLogDate[], known: readonly number[]): OrderDecision {
+function decideOrder(
+  dates: readonly UnresolvedLogDate[],
+  knownDays: readonly number[],
+): OrderDecision {
   const style = dates[0]?.style ?? '';
   const hasDayFirst = dates.some(({ first }) => first > 12);
   const hasMonthFirst = dates.some(({ second }) => second > 12);
@@ -52,18 +58,18 @@ function decideOrder(dates: readonly UnresolvedLogDate[], known: readonly number
       isWarning: false,
     };
   }
-  const [monthFirst = 0, dayFirst = 0] = [false, true].map((isDayFirst) => {
+  const [monthFirstSpan = 0, dayFirstSpan = 0] = [false, true].map((isDayFirst) => {
     const days = dates.map((date) => toDay(date, isDayFirst));
     const [earliest, latest] = [Math.min(...days), Math.max(...days)];
-    const gap = Math.min(distanceTo(earliest, known), distanceTo(latest, known));
-    return latest - earliest + (known.length > 0 ? gap : 0);
+    const gap = Math.min(distanceTo(earliest, knownDays), distanceTo(latest, knownDays));
+    return latest - earliest + (knownDays.length > 0 ? gap : 0);
   });
   const isClear =
-    Math.min(monthFirst, dayFirst) <= SHORT_INCIDENT &&
-    Math.abs(monthFirst - dayFirst) >= CLEAR_DIFFERENCE;
+    Math.min(monthFirstSpan, dayFirstSpan) <= MAX_INCIDENT_SPAN_MS &&
+    Math.abs(monthFirstSpan - dayFirstSpan) >= MIN_SPAN_DIFFERENCE_MS;
   if (isClear && !hasDayFirst) {
     const reason = 'which is inferred because the opposite order would put the entries weeks apart';
-    return { isDayFirst: dayFirst < monthFirst, reason, isWarning: false };
+    return { isDayFirst: dayFirstSpan < monthFirstSpan, reason, isWarning: false };
   }
   const reason = hasDayFirst
     ? 'but the order is ambiguous because the log has both day-first and month-first dates'
@@ -74,10 +80,10 @@ function decideOrder(dates: readonly UnresolvedLogDate[], known: readonly number
 /** Returns the day for a date without a year that is nearest to the known days. */
 function toNearestDay(
   date: UnresolvedLogDate,
-  known: readonly number[],
+  knownDays: readonly number[],
   isAroundNewYear: boolean,
 ): number {
-  const [reference] = known;
+  const [reference] = knownDays;
   if (reference === undefined) {
     const year = PLACEHOLDER_YEAR - Number(isAroundNewYear && date.first > 6);
     return toDay({ ...date, year }, false);
@@ -90,33 +96,33 @@ function toNearestDay(
 
 export interface LogDateResolver {
   /** Returns midnight of a date in the log with the given index, read as if it were UTC. */
-  readonly dayOf: (log: number, date: UnresolvedLogDate) => number;
+  readonly dayOf: (logIndex: number, date: UnresolvedLogDate) => number;
   readonly hasYears: boolean;
   readonly notes: readonly TimeInterpretationNote[];
 }
 
 export function resolveAmbiguousDates(
   logs: readonly ParsedLog[],
-  settings: DateAndTimeZoneOverrides,
+  overrides: DateAndTimeZoneOverrides,
 ): LogDateResolver {
-  const all = logs.flatMap(({ dates }) => dates);
-  const dated = all.filter(({ year }) => year !== undefined);
-  const known = dated.filter(isCertain).map((date) => toDay(date, false));
-  const orders = new Map<string, boolean>();
+  const allDates = logs.flatMap(({ dates }) => dates);
+  const datesWithYear = allDates.filter(({ year }) => year !== undefined);
+  const knownDays = datesWithYear.filter(isUnambiguous).map((date) => toDay(date, false));
+  const isDayFirstByStyle = new Map<string, boolean>();
   const notes: TimeInterpretationNote[] = [];
   for (const [index, { name, dates, events }] of logs.entries()) {
-    for (const [style, alike] of Map.groupBy(dates, (date) => date.style)) {
+    for (const [style, sameStyleDates] of Map.groupBy(dates, (date) => date.style)) {
       if (style === undefined) continue;
       const key = `order ${name} ${style}`;
-      const chosen = settings[key];
+      const override = overrides[key];
       const { isDayFirst, reason, isWarning } =
-        chosen === undefined
-          ? decideOrder(alike, known)
-          : { isDayFirst: chosen === 1, reason: 'as you selected', isWarning: false };
-      orders.set(`${index} ${style}`, isDayFirst);
-      const used = events.flatMap(({ time }) => (time?.style === style ? [time] : []));
-      const example = used.find((time) => !isCertain(time));
-      if (style[1] === '2' && used.length > 0) {
+        override === undefined
+          ? decideOrder(sameStyleDates, knownDays)
+          : { isDayFirst: override === 1, reason: 'as you selected', isWarning: false };
+      isDayFirstByStyle.set(`${index} ${style}`, isDayFirst);
+      const eventTimes = events.flatMap(({ time }) => (time?.style === style ? [time] : []));
+      const example = eventTimes.find((time) => !isUnambiguous(time));
+      if (style[1] === '2' && eventTimes.length > 0) {
         const text = `Dates in ${name} have a two-digit year. The last number in each date is assumed to be the year.`;
         notes.push({ text, isWarning: false });
       }
@@ -125,22 +131,23 @@ export function resolveAmbiguousDates(
       notes.push({ text, isWarning, setting: { kind: 'date-order', key } });
     }
     if (events.some(({ time }) => time && time.year === undefined)) {
-      const taken = dated.length > 0 ? ', so the year is taken from the other entries' : '';
-      notes.push({ text: `Some dates in ${name} have no year${taken}.`, isWarning: false });
+      const yearSource =
+        datesWithYear.length > 0 ? ', so the year is taken from the other entries' : '';
+      notes.push({ text: `Some dates in ${name} have no year${yearSource}.`, isWarning: false });
     }
   }
-  const dayOfDated = (log: number, date: UnresolvedLogDate): number =>
-    toDay(date, orders.get(`${log} ${date.style}`) ?? false);
-  const references = logs.flatMap(({ dates }, log) =>
-    dates.filter(({ year }) => year !== undefined).map((date) => dayOfDated(log, date)),
+  const dayOfDateWithYear = (logIndex: number, date: UnresolvedLogDate): number =>
+    toDay(date, isDayFirstByStyle.get(`${logIndex} ${date.style}`) ?? false);
+  const referenceDays = logs.flatMap(({ dates }, logIndex) =>
+    dates.filter(({ year }) => year !== undefined).map((date) => dayOfDateWithYear(logIndex, date)),
   );
-  const isAroundNewYear = [1, 12].every((month) => all.some(({ first }) => first === month));
+  const isAroundNewYear = [1, 12].every((month) => allDates.some(({ first }) => first === month));
   return {
-    dayOf: (log, date) =>
+    dayOf: (logIndex, date) =>
       date.year === undefined
-        ? toNearestDay(date, references, isAroundNewYear)
-        : dayOfDated(log, date),
-    hasYears: dated.length > 0,
+        ? toNearestDay(date, referenceDays, isAroundNewYear)
+        : dayOfDateWithYear(logIndex, date),
+    hasYears: datesWithYear.length > 0,
     notes,
   };
 }

@@ -50,7 +50,8 @@ export function possibleDaylightSavingOffsets(
   at: number,
 ): number[] {
   if (Math.abs(at - statedAt) < MS_PER_DAY / 24) return [];
-  // The clocks change during the night, so the days on either side are included.
+  // Offsets are sampled at noon UTC, which can be after that day's clock change, so the earlier of
+  // the two times is moved back by a day.
   const [from, to] = statedAt < at ? [statedAt - MS_PER_DAY, at] : [statedAt, at - MS_PER_DAY];
   const [before, after] = [offsetsOn(from), offsetsOn(to)];
   return [...new Set(after.filter((other, zone) => before[zone] === offset && other !== offset))];

@@ -12,15 +12,15 @@ export const formatEntryDateAndTime = (entry: TimelineEntry, { hasYears }: Timel
   `${formatDate(entry.at, hasYears)}, ${formatEntryTime(entry)}`;
 
 /** Names what an entry is about and who logged it, in the form `N2 (logged by N1)`. */
-export const describeAffectedAndLoggingNode = ({ names, by }: TimelineEntry): string =>
-  `${names.join(', ')}${by === undefined ? '' : ` (logged by ${by})`}`.trim();
+export const describeAffectedAndLoggingNode = ({ names, loggedBy }: TimelineEntry): string =>
+  `${names.join(', ')}${loggedBy === undefined ? '' : ` (logged by ${loggedBy})`}`.trim();
 
 /** Leaves out repeats. An event's ID and its message are often two entries in the same second. */
 export function withoutDuplicateEntries(entries: readonly TimelineEntry[]): TimelineEntry[] {
   const groups = Map.groupBy(
     entries,
-    ({ at, zone, evidence, causes, quote, by }) =>
-      `${Math.floor(at / 1000)} ${zone} ${evidence[0] ?? causes?.[0]?.slug ?? quote} ${by}`,
+    ({ at, zone, evidence, causes, quote, loggedBy }) =>
+      `${Math.floor(at / 1000)} ${zone} ${evidence[0] ?? causes?.[0]?.slug ?? quote} ${loggedBy}`,
   );
   return [...groups.values()].flatMap((group) => {
     const named = group.filter(({ names }) => names.length > 0);
@@ -39,13 +39,13 @@ export function formatEventTimes(
   const [first, last] = [entries[0]?.at ?? 0, entries.at(-1)?.at ?? 0];
   const hasSeveralDays = Math.floor(first / MS_PER_DAY) !== Math.floor(last / MS_PER_DAY);
   const needsYear = hasYears && last - first > 300 * MS_PER_DAY;
-  const own = withoutDuplicateEntries(
+  const matchingEntries = withoutDuplicateEntries(
     entries.filter(({ evidence }) => evidence.includes(evidenceKey)),
   );
-  const shown = own.slice(0, MAX_ENTRIES_SHOWN).map((entry) => {
+  const shown = matchingEntries.slice(0, MAX_ENTRIES_SHOWN).map((entry) => {
     const date = hasSeveralDays ? `${formatDate(entry.at, needsYear)}, ` : '';
     return `${date}${formatEntryTime(entry)} ${describeAffectedAndLoggingNode(entry)}`.trim();
   });
-  const more = own.length - shown.length;
-  return [...new Set(shown), ...(more > 0 ? [`${more} more`] : [])];
+  const hiddenCount = matchingEntries.length - shown.length;
+  return [...new Set(shown), ...(hiddenCount > 0 ? [`${hiddenCount} more`] : [])];
 }

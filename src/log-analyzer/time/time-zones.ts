@@ -1,4 +1,5 @@
-// Decides the time zone of each clock, from what the logs state or else from matching events.
+// Determines the time zone of each clock: the timestamps in one log section that have no UTC
+// offset. The zone comes from what the logs state, or else from events that coincide across logs.
 import type { LogSection } from '../reading/log-sections.ts';
 import { possibleDaylightSavingOffsets } from './daylight-saving.ts';
 import { formatUtcOffset, MS_PER_MINUTE } from './format.ts';
@@ -22,7 +23,7 @@ export interface ResolvedTimeZones {
   /** The offset in which the timeline is shown. Undefined if no local time zone is known. */
   readonly shownOffset: number | undefined;
   /** Cluster logs that may be in UTC or in local time, but that agree with the local logs. */
-  readonly asLocal: ReadonlySet<TimestampsWithoutUtcOffset>;
+  readonly clocksShownAsWritten: ReadonlySet<TimestampsWithoutUtcOffset>;
   readonly notes: readonly TimeInterpretationNote[];
 }
 
@@ -42,21 +43,24 @@ const MATCH_TOLERANCE_SECONDS = 3;
 const toSeconds = (times: readonly number[]): number[] =>
   [...new Set(times.map((at) => Math.floor(at / 1000)))].sort((one, other) => one - other);
 
-/** Counts the local times that coincide with a different UTC time each, for every given offset. */
+/**
+ * For each offset, counts the local times that match a UTC time. Each UTC time is matched at most
+ * once. The offset with the most matches comes first.
+ */
 function countMatches(
-  local: readonly number[],
+  localTimes: readonly number[],
   instants: readonly number[],
   offsets: readonly number[],
 ): { offset: number; count: number }[] {
-  const [ownTime, otherTime] = [toSeconds(local), toSeconds(instants)];
+  const [localSeconds, utcSeconds] = [toSeconds(localTimes), toSeconds(instants)];
   const counts = offsets.map((offset) => {
-    let [count, next] = [0, 0];
-    for (const second of ownTime) {
+    let [count, utcIndex] = [0, 0];
+    for (const second of localSeconds) {
       const utc = second - offset * 60;
-      while ((otherTime[next] ?? Infinity) < utc - MATCH_TOLERANCE_SECONDS) next += 1;
-      if ((otherTime[next] ?? Infinity) > utc + MATCH_TOLERANCE_SECONDS) continue;
+      while ((utcSeconds[utcIndex] ?? Infinity) < utc - MATCH_TOLERANCE_SECONDS) utcIndex += 1;
+      if ((utcSeconds[utcIndex] ?? Infinity) > utc + MATCH_TOLERANCE_SECONDS) continue;
       count += 1;
-      next += 1;
+      utcIndex += 1;
     }
     return { offset, count };
   });
@@ -65,19 +69,20 @@ function countMatches(
 
 /** Returns the offset that aligns clearly more events than any other. */
 function inferOffset(
-  local: readonly number[],
+  localTimes: readonly number[],
   instants: readonly number[],
   candidates: readonly number[],
 ): { offset: number; count: number } | undefined {
-  const [best, next] = countMatches(local, instants, candidates);
-  // Among all offsets, one match can be chance. It is enough if nothing has to be shifted.
-  const needed = candidates === ALL_UTC_OFFSETS && best?.offset !== 0 ? 2 : 1;
-  return best && best.count >= Math.max(needed, 2 * (next?.count ?? 0)) ? best : undefined;
+  const [best, runnerUp] = countMatches(localTimes, instants, candidates);
+  // When every offset is a candidate, one match can be a coincidence, so require two unless the
+  // best offset is 0.
+  const minMatches = candidates === ALL_UTC_OFFSETS && best?.offset !== 0 ? 2 : 1;
+  return best && best.count >= Math.max(minMatches, 2 * (runnerUp?.count ?? 0)) ? best : undefined;
 }
 
 const isUtcClusterLog = ({ section }: TimestampsWithoutUtcOffset): boolean =>
   section.format === 'cluster-log' && section.writtenIn !== 'local';
-const matches = (count: number): string =>
+const describeMatchCount = (count: number): string =>
   count === 1 ? 'one event that coincides' : `${count} events that coincide`;
 
 /** Returns the stated offset, followed by any that daylight saving time may have changed it to. */
@@ -93,121 +98,130 @@ function possibleOffsets(
 
 class TimeZoneResolver {
   readonly offsets = new Map<TimestampsWithoutUtcOffset, number>();
-  readonly asLocal = new Set<TimestampsWithoutUtcOffset>();
+  readonly clocksShownAsWritten = new Set<TimestampsWithoutUtcOffset>();
   shownOffset: number | undefined;
   readonly #clocks: readonly TimestampsWithoutUtcOffset[];
-  readonly #stated: TimestampsWithUtcOffset;
+  readonly #timesWithOffset: TimestampsWithUtcOffset;
   readonly #notes = new Map<TimestampsWithoutUtcOffset, TimeInterpretationNote>();
 
   constructor(
     clocks: readonly TimestampsWithoutUtcOffset[],
-    stated: TimestampsWithUtcOffset,
-    settings: DateAndTimeZoneOverrides,
+    timesWithOffset: TimestampsWithUtcOffset,
+    overrides: DateAndTimeZoneOverrides,
   ) {
     this.#clocks = clocks;
-    this.#stated = stated;
-    for (const clock of clocks) this.#readStatement(clock, settings[clock.key]);
-    this.shownOffset ??= stated.localOffset;
-    const open = (): TimestampsWithoutUtcOffset[] =>
+    this.#timesWithOffset = timesWithOffset;
+    for (const clock of clocks) this.#applyStatedOffset(clock, overrides[clock.key]);
+    this.shownOffset ??= timesWithOffset.localOffset;
+    const unresolvedClocks = (): TimestampsWithoutUtcOffset[] =>
       clocks.filter((one) => !this.offsets.has(one) && one.times.length > 0);
-    const headerless = open().filter(isUtcClusterLog);
-    for (const clock of headerless) this.#placeHeaderlessClusterLog(clock);
-    for (const clock of open()) this.#infer(clock);
+    const headerless = unresolvedClocks().filter(isUtcClusterLog);
+    for (const clock of headerless) this.#resolveHeaderlessClusterLog(clock);
+    for (const clock of unresolvedClocks()) this.#inferFromMatchingEvents(clock);
     for (const clock of headerless) this.#describeHeaderlessClusterLog(clock);
-    const unknown = open().filter((clock) => !this.asLocal.has(clock));
+    const unknown = unresolvedClocks().filter((clock) => !this.clocksShownAsWritten.has(clock));
     for (const clock of unknown) this.#useClusterLogHeader(clock);
     for (const clock of unknown) if (!this.offsets.has(clock)) this.#describeUnknown(clock);
   }
 
-  /** The notes in the order of the logs, so that a selector stays in place when it is changed. */
+  /**
+   * The notes in log order, so that a time zone selector does not move when the user changes it.
+   */
   get notes(): TimeInterpretationNote[] {
     return this.#clocks.flatMap((clock) => this.#notes.get(clock) ?? []);
   }
 
-  #note(clock: TimestampsWithoutUtcOffset, text: string, isWarning = false): void {
+  #setNote(clock: TimestampsWithoutUtcOffset, text: string, isWarning = false): void {
     const setting = { kind: 'offset', key: clock.key } as const;
     this.#notes.set(clock, { text: `Times in ${clock.label} ${text}`, isWarning, setting });
   }
 
-  #setLocal(clock: TimestampsWithoutUtcOffset, offset: number, reason: string): void {
+  #setLocalOffset(clock: TimestampsWithoutUtcOffset, offset: number, reason: string): void {
     this.offsets.set(clock, offset);
     // A log without events matters only if it gives the timeline its time zone.
     if (clock.times.length === 0 && this.shownOffset !== undefined) return;
     this.shownOffset ??= offset;
-    this.#note(clock, `are in ${formatUtcOffset(offset)}, ${reason}.`);
+    this.#setNote(clock, `are in ${formatUtcOffset(offset)}, ${reason}.`);
   }
 
-  #instants(): number[] {
+  #knownUtcTimes(): number[] {
     const known = [...this.offsets].flatMap(([{ times }, offset]) =>
       times.map((at) => at - offset * MS_PER_MINUTE),
     );
-    return [...this.#stated.instants, ...known];
+    return [...this.#timesWithOffset.instants, ...known];
   }
 
-  #readStatement(clock: TimestampsWithoutUtcOffset, chosen: number | undefined): void {
+  #applyStatedOffset(clock: TimestampsWithoutUtcOffset, override: number | undefined): void {
     const [offset, ...others] = possibleOffsets(clock, clock.times);
-    if (chosen === 0 || (chosen === undefined && clock.section.writtenIn === 'utc')) {
+    if (override === 0 || (override === undefined && clock.section.writtenIn === 'utc')) {
       this.offsets.set(clock, 0);
-      this.#note(clock, `are in UTC, as ${chosen === 0 ? 'you selected' : 'its header states'}.`);
-    } else if (chosen !== undefined) this.#setLocal(clock, chosen, 'as you selected');
+      this.#setNote(
+        clock,
+        `are in UTC, as ${override === 0 ? 'you selected' : 'its header states'}.`,
+      );
+    } else if (override !== undefined) this.#setLocalOffset(clock, override, 'as you selected');
     else if (offset !== undefined && others.length === 0 && !isUtcClusterLog(clock)) {
-      const where = clock.section.format === 'cluster-log' ? 'header' : '“UTC adjustment” entry';
-      this.#setLocal(clock, offset, `as its ${where} states`);
+      const offsetSource =
+        clock.section.format === 'cluster-log' ? 'header' : '“UTC adjustment” entry';
+      this.#setLocalOffset(clock, offset, `as its ${offsetSource} states`);
     }
   }
 
   /** A cluster log is in UTC by default, but -UseLocalTime leaves no trace in an excerpt. */
-  #placeHeaderlessClusterLog(clock: TimestampsWithoutUtcOffset): void {
-    const local = this.shownOffset;
-    const found = local ? inferOffset(clock.times, this.#instants(), [0, local]) : undefined;
-    if (found?.offset) {
-      const reason = `as inferred from ${matches(found.count)} with the other logs. The cluster log was probably generated with the -UseLocalTime parameter`;
-      this.#setLocal(clock, found.offset, reason);
+  #resolveHeaderlessClusterLog(clock: TimestampsWithoutUtcOffset): void {
+    const localOffset = this.shownOffset;
+    const inferred = localOffset
+      ? inferOffset(clock.times, this.#knownUtcTimes(), [0, localOffset])
+      : undefined;
+    if (inferred?.offset) {
+      const reason = `as inferred from ${describeMatchCount(inferred.count)} with the other logs. The cluster log was probably generated with the -UseLocalTime parameter`;
+      this.#setLocalOffset(clock, inferred.offset, reason);
     } else this.offsets.set(clock, 0);
   }
 
-  #infer(clock: TimestampsWithoutUtcOffset): void {
+  #inferFromMatchingEvents(clock: TimestampsWithoutUtcOffset): void {
     const possible = possibleOffsets(clock, clock.times);
     const candidates = possible.length > 0 ? possible : ALL_UTC_OFFSETS;
-    const found = inferOffset(clock.times, this.#instants(), candidates);
-    if (!found) return;
-    const assumed = [...this.offsets.keys()].filter(
+    const inferred = inferOffset(clock.times, this.#knownUtcTimes(), candidates);
+    if (!inferred) return;
+    const assumedUtcClocks = [...this.offsets.keys()].filter(
       (other) => isUtcClusterLog(other) && !other.section.writtenIn,
     );
-    const hasOnlyAssumed = assumed.length === this.offsets.size && !this.#stated.instants.length;
-    if (found.offset === 0 && hasOnlyAssumed) {
-      for (const other of assumed) this.asLocal.add(other);
-      for (const other of assumed) this.offsets.delete(other);
+    const hasOnlyAssumedUtc =
+      assumedUtcClocks.length === this.offsets.size && !this.#timesWithOffset.instants.length;
+    if (inferred.offset === 0 && hasOnlyAssumedUtc) {
+      for (const other of assumedUtcClocks) this.clocksShownAsWritten.add(other);
+      for (const other of assumedUtcClocks) this.offsets.delete(other);
       return;
     }
-    const reason = `as inferred from ${matches(found.count)} with the other logs at that offset`;
-    this.#setLocal(clock, found.offset, reason);
+    const reason = `as inferred from ${describeMatchCount(inferred.count)} with the other logs at that offset`;
+    this.#setLocalOffset(clock, inferred.offset, reason);
   }
 
   #describeHeaderlessClusterLog(clock: TimestampsWithoutUtcOffset): void {
-    if (this.asLocal.has(clock)) {
+    if (this.clocksShownAsWritten.has(clock)) {
       const text =
         'coincide with the other logs and are shown as written. Either the cluster log was generated with the -UseLocalTime parameter, or the server uses UTC.';
-      this.#note(clock, text);
+      this.#setNote(clock, text);
     } else if (this.offsets.get(clock) === 0) {
       const text =
         'are assumed to be in UTC, which is the default. The header is missing, so this page cannot tell whether the log was generated with the -UseLocalTime parameter.';
-      this.#note(clock, text);
+      this.#setNote(clock, text);
     }
   }
 
   /** The header of a cluster log also states the time zone of the server's other logs. */
   #useClusterLogHeader(clock: TimestampsWithoutUtcOffset): void {
     if (clock.section.serverOffset !== undefined) return;
-    const headers = this.#clocks.filter(({ section }) => section.format === 'cluster-log');
+    const clusterLogClocks = this.#clocks.filter(({ section }) => section.format === 'cluster-log');
     const [offset, ...others] = new Set(
-      headers.flatMap((one) => possibleOffsets(one, clock.times)),
+      clusterLogClocks.flatMap((one) => possibleOffsets(one, clock.times)),
     );
     if (offset === undefined || others.length > 0) return;
     this.offsets.set(clock, offset);
     this.shownOffset ??= offset;
     const text = `are assumed to be in ${formatUtcOffset(offset)}, which is the node’s time zone according to the cluster log’s header.`;
-    this.#note(clock, text);
+    this.#setNote(clock, text);
   }
 
   #describeUnknown(clock: TimestampsWithoutUtcOffset): void {
@@ -217,24 +231,24 @@ class TimeZoneResolver {
         ? `The log’s time zone is ${possible[0]}, but daylight saving time may have changed the offset to ${possible[1]}`
         : 'The log does not state its time zone';
     const others = this.#clocks.filter((other) => other !== clock && other.times.length > 0);
-    const hasUtc = this.#instants().length > 0;
+    const hasUtc = this.#knownUtcTimes().length > 0;
     let effect = '';
     if (hasUtc && this.shownOffset === undefined) {
       effect = ', so these entries cannot be reliably ordered relative to the UTC entries';
     } else if (hasUtc) {
       effect = `, so the order of the timeline is correct only if these times are in ${formatUtcOffset(this.shownOffset ?? 0)}`;
-    } else if (others.some((other) => !this.asLocal.has(other))) {
+    } else if (others.some((other) => !this.clocksShownAsWritten.has(other))) {
       effect =
         ', so the order of the timeline is correct only if all the logs use the same time zone';
     }
-    this.#note(clock, `are shown as written. ${why}${effect}.`, hasUtc);
+    this.#setNote(clock, `are shown as written. ${why}${effect}.`, hasUtc);
   }
 }
 
 export function resolveTimeZones(
   clocks: readonly TimestampsWithoutUtcOffset[],
-  stated: TimestampsWithUtcOffset,
-  settings: DateAndTimeZoneOverrides,
+  timesWithOffset: TimestampsWithUtcOffset,
+  overrides: DateAndTimeZoneOverrides,
 ): ResolvedTimeZones {
-  return new TimeZoneResolver(clocks, stated, settings);
+  return new TimeZoneResolver(clocks, timesWithOffset, overrides);
 }

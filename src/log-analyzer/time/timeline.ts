@@ -17,7 +17,7 @@ export interface TimelineEntry extends LogEntryEvidence {
   readonly zone: 'utc' | 'local' | 'unknown';
   readonly hasSeconds: boolean;
   /** The computer that logged the entry. */
-  readonly by: string | undefined;
+  readonly loggedBy: string | undefined;
   readonly file: string;
 }
 
@@ -48,10 +48,11 @@ const FORMAT_NAMES = {
 function labelOf(section: LogSection, siblings: readonly LogSection[]): string {
   const others = siblings.filter((other) => other !== section && other.file === section.file);
   if (others.length === 0) return section.file;
-  const alike = siblings.filter(({ format }) => format === section.format);
-  const number = alike.length > 1 ? ` (part ${alike.indexOf(section) + 1})` : '';
-  const owner = section.computer === undefined ? number : ` of ${section.computer}`;
-  return `${FORMAT_NAMES[section.format]}${owner} in ${section.file}`;
+  const sameFormatSections = siblings.filter(({ format }) => format === section.format);
+  const partSuffix =
+    sameFormatSections.length > 1 ? ` (part ${sameFormatSections.indexOf(section) + 1})` : '';
+  const qualifier = section.computer === undefined ? partSuffix : ` of ${section.computer}`;
+  return `${FORMAT_NAMES[section.format]}${qualifier} in ${section.file}`;
 }
 
 /** Returns the offset of an entry that gives its time both in local time and in UTC. */
@@ -63,22 +64,24 @@ function offsetBetween(written: number, utc: number): number | undefined {
 
 function describeTimeline(
   logs: readonly ParsedLog[],
-  dated: readonly DatedEvent[],
+  datedEvents: readonly DatedEvent[],
   { entries, offset }: Pick<Timeline, 'entries' | 'offset'>,
 ): TimeInterpretationNote[] {
-  const stating = dated
+  const filesWithOffsets = datedEvents
     .filter((one) => one.offset !== undefined)
     .map(({ section }) => section.file);
-  const timed = new Set(entries.flatMap(({ evidence }) => evidence));
+  const timedEvidence = new Set(entries.flatMap(({ evidence }) => evidence));
   const hasUntimed = logs.some(({ events }) =>
     events.some(({ evidence }) =>
-      evidence.some((evidenceKey) => /^\d/.test(evidenceKey) && !timed.has(evidenceKey)),
+      evidence.some((evidenceKey) => /^\d/.test(evidenceKey) && !timedEvidence.has(evidenceKey)),
     ),
   );
-  const omitted = logs.reduce((sum, log) => sum + log.omitted, 0);
+  const omitted = logs.reduce((sum, log) => sum + log.omittedCount, 0);
   const [first, last] = [entries[0]?.at ?? 0, entries.at(-1)?.at ?? 0];
   const texts = [
-    ...[...new Set(stating)].map((file) => `Entries in ${file} include their offset from UTC.`),
+    ...[...new Set(filesWithOffsets)].map(
+      (file) => `Entries in ${file} include their offset from UTC.`,
+    ),
     offset !== undefined && `Times in the timeline use the time zone ${formatUtcOffset(offset)}.`,
     offset !== undefined &&
       possibleDaylightSavingOffsets(offset, last, first).length > 0 &&
@@ -94,31 +97,32 @@ function describeTimeline(
   return texts.flatMap((text) => (text ? [{ text, isWarning: false }] : []));
 }
 
-/** Merges the events of several logs in chronological order, and states how times were read. */
-export function buildTimeline(
+/** Lists the events that have a timestamp, and groups the times without a UTC offset by section. */
+function dateEvents(
   logs: readonly ParsedLog[],
-  settings: DateAndTimeZoneOverrides,
-): Timeline {
-  const calendar = resolveAmbiguousDates(logs, settings);
-  const dated: DatedEvent[] = [];
+  dateResolver: ReturnType<typeof resolveAmbiguousDates>,
+) {
+  const datedEvents: DatedEvent[] = [];
   const clocks = new Map<LogSection, TimestampsWithoutUtcOffset>();
   for (const [index, { name, events, sections }] of logs.entries()) {
     const toMs = (time: UnresolvedLogTimestamp): number =>
-      calendar.dayOf(index, time) + time.msOfDay;
-    const own = events.flatMap((event) => {
+      dateResolver.dayOf(index, time) + time.msOfDay;
+    const logEvents = events.flatMap((event) => {
       const section = sections[event.section ?? -1];
       if (!event.time || !section) return [];
       const written = toMs(event.time);
-      const implied = event.utcTime && offsetBetween(written, toMs(event.utcTime));
-      return [{ event, section, written, offset: event.time.offset ?? implied }];
+      const impliedOffset = event.utcTime && offsetBetween(written, toMs(event.utcTime));
+      return [{ event, section, written, offset: event.time.offset ?? impliedOffset }];
     });
-    for (const one of own) dated.push(one);
-    const bySection = Map.groupBy(own, ({ section }) => section);
-    const used = sections.filter((one) => bySection.has(one) || one.serverOffset !== undefined);
-    for (const [number, section] of used.entries()) {
+    for (const one of logEvents) datedEvents.push(one);
+    const bySection = Map.groupBy(logEvents, ({ section }) => section);
+    const usedSections = sections.filter(
+      (one) => bySection.has(one) || one.serverOffset !== undefined,
+    );
+    for (const [sectionIndex, section] of usedSections.entries()) {
       clocks.set(section, {
-        key: `offset ${name} ${number}`,
-        label: labelOf(section, used),
+        key: `offset ${name} ${sectionIndex}`,
+        label: labelOf(section, usedSections),
         section,
         times: (bySection.get(section) ?? []).flatMap((one) =>
           one.offset === undefined ? [one.written] : [],
@@ -127,17 +131,27 @@ export function buildTimeline(
       });
     }
   }
-  const stated = {
-    instants: dated.flatMap(({ written, offset }) =>
+  return { datedEvents, clocks };
+}
+
+/** Merges the events of several logs in chronological order, and states how times were read. */
+export function buildTimeline(
+  logs: readonly ParsedLog[],
+  overrides: DateAndTimeZoneOverrides,
+): Timeline {
+  const dateResolver = resolveAmbiguousDates(logs, overrides);
+  const { datedEvents, clocks } = dateEvents(logs, dateResolver);
+  const timesWithOffset = {
+    instants: datedEvents.flatMap(({ written, offset }) =>
       offset === undefined ? [] : [written - offset * MS_PER_MINUTE],
     ),
-    localOffset: dated.find(({ offset }) => offset)?.offset,
+    localOffset: datedEvents.find(({ offset }) => offset)?.offset,
   };
-  const zones = resolveTimeZones([...clocks.values()], stated, settings);
-  const entries = dated
-    .map(({ event, section, written, offset: own }): TimelineEntry => {
+  const zones = resolveTimeZones([...clocks.values()], timesWithOffset, overrides);
+  const entries = datedEvents
+    .map(({ event, section, written, offset: entryOffset }): TimelineEntry => {
       const clock = clocks.get(section);
-      const offset = own ?? (clock && zones.offsets.get(clock));
+      const offset = entryOffset ?? (clock && zones.offsets.get(clock));
       const { evidence, names, requester, causes, quote, time, computer } = event;
       return {
         evidence,
@@ -151,21 +165,29 @@ export function buildTimeline(
             : written + ((zones.shownOffset ?? 0) - offset) * MS_PER_MINUTE,
         zone: offset === undefined ? 'unknown' : zones.shownOffset ? 'local' : 'utc',
         hasSeconds: time?.hasSeconds ?? true,
-        by: (computer || section.computer)?.replace(/^(\d*[a-z][\w-]*)\..*/i, '$1'),
+        loggedBy: (computer || section.computer)?.replace(/^(\d*[a-z][\w-]*)\..*/i, '$1'),
         file: section.file,
       };
     })
     .sort((one, other) => one.at - other.at);
   const offset = zones.shownOffset;
   const notes = [
-    ...calendar.notes,
+    ...dateResolver.notes,
     ...zones.notes,
-    ...describeTimeline(logs, dated, { entries, offset }),
+    ...describeTimeline(logs, datedEvents, { entries, offset }),
   ];
-  return { entries, offset, hasYears: calendar.hasYears, notes: entries.length > 0 ? notes : [] };
+  return {
+    entries,
+    offset,
+    hasYears: dateResolver.hasYears,
+    notes: entries.length > 0 ? notes : [],
+  };
 }
 
-/** True if the distance between two entries is known, because their time zones agree. */
+/**
+ * True if the time between two entries is meaningful: the timeline has a known time zone, or both
+ * entries have the same `zone`.
+ */
 export const haveComparableTimestamps = (
   one: TimelineEntry,
   other: TimelineEntry,

@@ -6,17 +6,20 @@ import { numericArgumentFormatOf } from './numeric-arguments.ts';
 import type { NumericArgumentUnit } from './numeric-arguments.ts';
 import { subsystems } from '../subsystems.ts';
 
-type Kind = ActionDefinition<Action>;
+type AnyActionDefinition = ActionDefinition<Action>;
 
 /** Action definitions by verb, with one entry for each subsystem that supports the verb. */
-const definitionsByVerb = new Map<string, Kind[]>();
+const definitionsByVerb = new Map<string, AnyActionDefinition[]>();
 for (const { actions = {} } of subsystems)
-  for (const [verb, kind] of Object.entries(actions))
-    definitionsByVerb.set(verb, [...(definitionsByVerb.get(verb) ?? []), kind as Kind]);
+  for (const [verb, definition] of Object.entries(actions))
+    definitionsByVerb.set(verb, [
+      ...(definitionsByVerb.get(verb) ?? []),
+      definition as AnyActionDefinition,
+    ]);
 
 export const actionVerbs = (): readonly string[] => [...definitionsByVerb.keys()];
 
-export function actionDefinitionsOf(verb: string): readonly Kind[] {
+export function actionDefinitionsOf(verb: string): readonly AnyActionDefinition[] {
   return definitionsByVerb.get(verb) ?? [];
 }
 
@@ -48,9 +51,9 @@ export function takesMultipleTargets(verb: string): boolean {
 export function maxArgumentCount(verb: string): number {
   if (takesMultipleTargets(verb)) return Infinity;
   if (takesNodeArgument(verb)) return 3;
-  const takesWord =
+  const takesOptionOrAmount =
     numericArgumentUnitOf(verb) ?? actionDefinitionsOf(verb).some(({ options }) => options);
-  return verb === 'move' || verb === 'set' || takesWord ? 2 : 1;
+  return verb === 'move' || verb === 'set' || takesOptionOrAmount ? 2 : 1;
 }
 
 /** Returns the syntax of a verb, such as `power-off NODE` or `move GROUP [NODE]`. */
@@ -59,11 +62,11 @@ export function actionSyntaxOf(verb: string): string {
   if (verb === 'set') return 'set PROPERTY VALUE';
   const options = actionDefinitionsOf(verb).flatMap((definition) => definition.options ?? []);
   const unit = numericArgumentUnitOf(verb);
-  const after = options.length > 0 ? ` [${options.join('|')}]` : '';
-  const parts = targetKindsForVerb(verb).join('|').toUpperCase();
-  if (unit) return `${verb} ${parts} ${numericArgumentFormatOf(unit).name}`;
-  const where = takesNodeArgument(verb) ? ' [NODE]' : '';
-  return `${verb} ${parts}${takesMultipleTargets(verb) ? ` [${parts}] …` : after}${where}`;
+  const optionSyntax = options.length > 0 ? ` [${options.join('|')}]` : '';
+  const targetSyntax = targetKindsForVerb(verb).join('|').toUpperCase();
+  if (unit) return `${verb} ${targetSyntax} ${numericArgumentFormatOf(unit).placeholder}`;
+  const nodeSyntax = takesNodeArgument(verb) ? ' [NODE]' : '';
+  return `${verb} ${targetSyntax}${takesMultipleTargets(verb) ? ` [${targetSyntax}] …` : optionSyntax}${nodeSyntax}`;
 }
 
 export function targetKindsForVerb(verb: string): readonly ClusterComponentKind[] {
@@ -73,8 +76,11 @@ export function targetKindsForVerb(verb: string): readonly ClusterComponentKind[
 /** Performs an action and returns null, or returns a refusal and changes nothing. */
 export function performAction(context: RunContext, action: Action): Refusal | null {
   const [first, ...others] = actionDefinitionsOf(action.verb);
-  if (others.length === 0 || action.part === null) return (first as Kind).perform(context, action);
+  if (others.length === 0 || action.part === null)
+    return (first as AnyActionDefinition).perform(context, action);
   const { kind } = getOrThrow(context.plan.parts, action.part);
-  const definition = [first as Kind, ...others].find(({ takes }) => takes.includes(kind));
-  return (definition as Kind).perform(context, action);
+  const definition = [first as AnyActionDefinition, ...others].find(({ takes }) =>
+    takes.includes(kind),
+  );
+  return (definition as AnyActionDefinition).perform(context, action);
 }

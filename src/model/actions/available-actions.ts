@@ -24,12 +24,12 @@ export function availableActions(
   part: string,
 ): readonly ActionButton[] {
   const { kind } = getOrThrow(context.plan.parts, part);
-  const now = { ...context, part, kind };
+  const buttonContext = { ...context, part, kind };
   return actionEntries.flatMap(([verb, { takes, button }]) => {
-    if (!button || !takes.includes(kind) || !button.isThere(now)) return [];
-    return (button.words?.(now) ?? ['']).map((word) => ({
-      action: `${verb} ${part} ${word}`.trimEnd(),
-      label: button.label(now, word),
+    if (!button || !takes.includes(kind) || !button.isThere(buttonContext)) return [];
+    return (button.words?.(buttonContext) ?? ['']).map((argument) => ({
+      action: `${verb} ${part} ${argument}`.trimEnd(),
+      label: button.label(buttonContext, argument),
       breaks: button.breaks ?? false,
       ...(button.isQuiet && { isQuiet: true }),
       ...(button.repairs && { repairs: true }),

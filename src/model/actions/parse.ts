@@ -50,11 +50,15 @@ const PROPERTY_KEYWORDS = {
   restart: ['leave', 'restart', 'fail-over'],
 };
 
-function find<Name extends string>(names: readonly Name[], text: string): Name | undefined {
+function findIgnoringCase<Name extends string>(
+  names: readonly Name[],
+  text: string,
+): Name | undefined {
   return names.find((name) => name.toLowerCase() === text.toLowerCase());
 }
 
-const one = (kind: ClusterComponentKind): string => (kind === 'array' ? 'the array' : `a ${kind}`);
+const kindWithArticle = (kind: ClusterComponentKind): string =>
+  kind === 'array' ? 'the array' : `a ${kind}`;
 
 class ArgumentParser {
   readonly #parts: readonly ClusterComponent[];
@@ -69,30 +73,33 @@ class ArgumentParser {
     this.#hint = hint;
   }
 
-  part(text: string, kinds: readonly ClusterComponentKind[]): string {
+  parsePartId(text: string, kinds: readonly ClusterComponentKind[]): string {
     const ids = this.#parts.filter(({ kind }) => kinds.includes(kind)).map(({ id }) => id);
-    const id = find(ids, text);
+    const id = findIgnoringCase(ids, text);
     if (id !== undefined) return id;
-    const other = this.#parts.find((part) => part.id.toLowerCase() === text.toLowerCase());
-    const there = kinds.filter((wanted) => this.#parts.some(({ kind }) => kind === wanted));
-    const wrong = other
-      ? `"${other.id}" is ${one(other.kind)}, but \`${this.#verb}\` applies to ${describeList(there.map(one)).replace(' and ', ' or ') || 'nothing in this scenario'}`
+    const wrongKindPart = this.#parts.find((part) => part.id.toLowerCase() === text.toLowerCase());
+    const kindsInScenario = kinds.filter((wanted) =>
+      this.#parts.some(({ kind }) => kind === wanted),
+    );
+    const problem = wrongKindPart
+      ? `"${wrongKindPart.id}" is ${kindWithArticle(wrongKindPart.kind)}, but \`${this.#verb}\` applies to ${describeList(kindsInScenario.map(kindWithArticle)).replace(' and ', ' or ') || 'nothing in this scenario'}`
       : `"${text}" is not a valid target for \`${this.#verb}\``;
-    throw new ActionError(`${wrong}; ${this.#hint(text, ids)}`);
+    throw new ActionError(`${problem}; ${this.#hint(text, ids)}`);
   }
 
   /** Parses a list of component IDs and rejects duplicates. */
-  several(texts: readonly string[], kinds: readonly ClusterComponentKind[]): readonly string[] {
-    const ids = texts.map((text) => this.part(text, kinds));
+  parseIdList(texts: readonly string[], kinds: readonly ClusterComponentKind[]): readonly string[] {
+    const ids = texts.map((text) => this.parsePartId(text, kinds));
     if (new Set(ids).size === ids.length) return ids;
     throw new ActionError(`"${texts.join()}" lists the same node twice`);
   }
 
   /** Parses the optional word after an action's target ID. Most targets accept no option. */
-  withOption(part: string, text: string | undefined): Action {
+  parseOption(part: string, text: string | undefined): Action {
     const { kind } = this.#parts.find(({ id }) => id === part) as ClusterComponent;
     const options = actionOptionsFor(this.#verb, kind);
-    const option = text === undefined ? defaultActionOption(this.#verb, kind) : find(options, text);
+    const option =
+      text === undefined ? defaultActionOption(this.#verb, kind) : findIgnoringCase(options, text);
     if (option !== undefined) return { verb: this.#verb, part, option };
     if (text === undefined) return { verb: this.#verb, part };
     const remedy = options.length > 0 ? this.#hint(text, options) : 'remove it';
@@ -102,57 +109,57 @@ class ArgumentParser {
   }
 
   /** Parses the words after a target ID: an option and the only node to affect, in any order. */
-  locally(part: string, words: readonly string[]): Action {
+  parseOptionAndNode(part: string, words: readonly string[]): Action {
     const { kind } = this.#parts.find(({ id }) => id === part) as ClusterComponent;
     const options = actionOptionsFor(this.#verb, kind);
-    const nodes = this.#parts.filter((one) => one.kind === 'node').map(({ id }) => id);
-    const valid = [...options, ...nodes];
-    const unknown = words.find((word) => find(valid, word) === undefined);
+    const nodeIds = this.#parts.filter((one) => one.kind === 'node').map(({ id }) => id);
+    const valid = [...options, ...nodeIds];
+    const unknown = words.find((word) => findIgnoringCase(valid, word) === undefined);
     if (unknown !== undefined)
       throw new ActionError(
         `"${unknown}" is not a valid option or node; ${this.#hint(unknown, valid)}`,
       );
-    const [option, secondOption] = words.flatMap((word) => find(options, word) ?? []);
-    const [on, secondNode] = words.flatMap((word) => find(nodes, word) ?? []);
+    const [option, secondOption] = words.flatMap((word) => findIgnoringCase(options, word) ?? []);
+    const [on, secondNode] = words.flatMap((word) => findIgnoringCase(nodeIds, word) ?? []);
     if (secondOption ?? secondNode)
       throw new ActionError(`\`${this.#verb}\` accepts at most one option and one node`);
     return { verb: this.#verb, part, ...(option && { option }), ...(on && { on }) };
   }
 
-  setting(name: string, text: string): Action {
-    const dot = name.lastIndexOf('.');
-    const property = find(PROPERTY_NAMES, name.slice(dot + 1));
+  parseSetAction(name: string, text: string): Action {
+    const dotIndex = name.lastIndexOf('.');
+    const property = findIgnoringCase(PROPERTY_NAMES, name.slice(dotIndex + 1));
     if (!property) {
-      const given = name.slice(dot + 1);
+      const given = name.slice(dotIndex + 1);
       throw new ActionError(`unknown property "${given}"; ${this.#hint(given, PROPERTY_NAMES)}`);
     }
     const { of } = CLUSTER_PROPERTIES[property];
     const isClusterProperty = of === 'cluster';
-    if (isClusterProperty !== dot < 0) {
+    if (isClusterProperty !== dotIndex < 0) {
       const form = isClusterProperty ? property : `${of.toUpperCase()}.${property}`;
       throw new ActionError(
-        `${property} is a property of ${isClusterProperty ? 'the cluster' : one(of)}; write it as ${form}`,
+        `${property} is a property of ${isClusterProperty ? 'the cluster' : kindWithArticle(of)}; write it as ${form}`,
       );
     }
-    const part = isClusterProperty ? null : this.part(name.slice(0, dot), [of]);
-    return { verb: 'set', part, property, value: this.#value(property, text) };
+    const part = isClusterProperty ? null : this.parsePartId(name.slice(0, dotIndex), [of]);
+    return { verb: 'set', part, property, value: this.#parsePropertyValue(property, text) };
   }
 
-  #value(property: PropertyName, text: string): number | string {
+  #parsePropertyValue(property: PropertyName, text: string): number | string {
     const {
       takes,
       from,
-      to: before,
-      since2016 = before,
+      to: maxBefore2016,
+      since2016 = maxBefore2016,
       inHours,
     }: PropertyRange = CLUSTER_PROPERTIES[property];
-    const to = isWindows2016OrLater(this.#profile) ? since2016 : before;
+    const max = isWindows2016OrLater(this.#profile) ? since2016 : maxBefore2016;
     if (takes === 'nodes')
       return from === 0 && /^none$/i.test(text)
         ? 'none'
-        : this.several(text.split(','), ['node']).join();
+        : this.parseIdList(text.split(','), ['node']).join();
     if (takes === 'failback' || takes === 'restart') {
-      const word = find(PROPERTY_KEYWORDS[takes], text);
+      const word = findIgnoringCase(PROPERTY_KEYWORDS[takes], text);
       if (word !== undefined) return word;
       throw new ActionError(
         `${property} cannot be "${text}"; ${this.#hint(text, PROPERTY_KEYWORDS[takes])}`,
@@ -163,11 +170,11 @@ class ArgumentParser {
       throw new ActionError(`${property} must be a whole number, not "${text}"`);
     }
     const value = isDuration ? parseActionDuration(text) : Number(text);
-    const [least, most] = [from, to].map(isDuration ? formatDuration : String);
-    const isWithin = value >= from && value <= to;
-    const remedy = isWithin
+    const [minText, maxText] = [from, max].map(isDuration ? formatDuration : String);
+    const isInRange = value >= from && value <= max;
+    const remedy = isInRange
       ? inHours && validateWholeHours(value)
-      : `use a value from ${least} to ${most}`;
+      : `use a value from ${minText} to ${maxText}`;
     if (!remedy) return value;
     throw new ActionError(`${property} cannot be ${text}; ${remedy}`);
   }
@@ -197,31 +204,35 @@ export function parseAction(
   if (!verb)
     throw new ActionError(`unknown action "${verbText}"; ${hint(verbText, actionVerbs())}`);
   const [first, second] = words;
-  const takesWord = actionDefinitionsOf(verb).some(({ options }) => options);
+  const takesOption = actionDefinitionsOf(verb).some(({ options }) => options);
   const unit = numericArgumentUnitOf(verb);
-  const isShort =
+  const hasTooFewArguments =
     first === undefined || ((verb === 'set' || unit !== undefined) && second === undefined);
-  if (isShort || words.length > maxArgumentCount(verb)) {
+  if (hasTooFewArguments || words.length > maxArgumentCount(verb)) {
     throw new ActionError(`"${text}" does not match the syntax \`${actionSyntaxOf(verb)}\``);
   }
-  const reader = new ArgumentParser(plan, verb, hint);
-  if (verb === 'set') return reader.setting(first, second ?? '');
+  const parser = new ArgumentParser(plan, verb, hint);
+  if (verb === 'set') return parser.parseSetAction(first, second ?? '');
   if (unit)
     return {
       verb,
-      part: reader.part(first, targetKindsForVerb(verb)),
+      part: parser.parsePartId(first, targetKindsForVerb(verb)),
       amount: parseNumericArgument(unit, second ?? ''),
     };
   if (takesNodeArgument(verb))
-    return reader.locally(reader.part(first, targetKindsForVerb(verb)), words.slice(1));
-  if (takesWord) return reader.withOption(reader.part(first, targetKindsForVerb(verb)), second);
+    return parser.parseOptionAndNode(
+      parser.parsePartId(first, targetKindsForVerb(verb)),
+      words.slice(1),
+    );
+  if (takesOption)
+    return parser.parseOption(parser.parsePartId(first, targetKindsForVerb(verb)), second);
   if (takesMultipleTargets(verb) && second !== undefined) {
-    const [part = '', ...others] = reader.several(words, targetKindsForVerb(verb));
+    const [part = '', ...others] = parser.parseIdList(words, targetKindsForVerb(verb));
     return { verb, part, others };
   }
-  if (verb !== 'move') return { verb, part: reader.part(first, targetKindsForVerb(verb)) };
-  const part = reader.part(first, ['group']);
-  return { verb, part, to: second === undefined ? null : reader.part(second, ['node']) };
+  if (verb !== 'move') return { verb, part: parser.parsePartId(first, targetKindsForVerb(verb)) };
+  const part = parser.parsePartId(first, ['group']);
+  return { verb, part, to: second === undefined ? null : parser.parsePartId(second, ['node']) };
 }
 
 /** Parses `DURATION ACTION`, such as `0s power-off NODE1`. Throws `ActionError`. */
@@ -249,7 +260,7 @@ export function formatAction(action: Action): string {
   if ('others' in action) return [action.verb, action.part, ...action.others].join(' ');
   const unit = numericArgumentUnitOf(action.verb);
   if ('amount' in action && unit)
-    return `${action.verb} ${action.part} ${numericArgumentFormatOf(unit).write(action.amount)}`;
+    return `${action.verb} ${action.part} ${numericArgumentFormatOf(unit).format(action.amount)}`;
   const words: readonly (string | null | undefined)[] = [
     'option' in action ? action.option : null,
     'on' in action ? action.on : null,

@@ -25,14 +25,14 @@ import { discardLaterLogs, currentLogAtTime } from '../replication/log-stream.ts
 import type { ResolvedResource } from '../scenario/group-plan.ts';
 import type { Node, EventOf, RunContext } from '../subsystem.ts';
 
-function addLosses(one: DataLoss | null, other: DataLoss): DataLoss {
-  if (!one) return other;
+function addLosses(total: DataLoss | null, loss: DataLoss): DataLoss {
+  if (!total) return loss;
   return {
-    logsLost: one.logsLost + other.logsLost,
-    openLogLost: one.openLogLost || other.openLogLost,
-    mailSentAgain: one.mailSentAgain + other.mailSentAgain,
-    mailLost: one.mailLost + other.mailLost,
-    editsLost: one.editsLost + other.editsLost,
+    logsLost: total.logsLost + loss.logsLost,
+    openLogLost: total.openLogLost || loss.openLogLost,
+    mailSentAgain: total.mailSentAgain + loss.mailSentAgain,
+    mailLost: total.mailLost + loss.mailLost,
+    editsLost: total.editsLost + loss.editsLost,
   };
 }
 
@@ -43,7 +43,7 @@ const areFilesIntact = ({ file, logs, pages }: DatabaseFiles): boolean =>
   file.value === 'kept' && logs.value === 'kept' && pages.value === 'sound';
 
 /** The maximum number of diverged logs whose contents are stored. The diagram shows fewer. */
-const MAX_LOGS = 12;
+const MAX_STORED_DIVERGED_LOGS = 12;
 
 /** Returns the logs on the old active node that follow the last log of the activated copy. */
 function divergedLogsAfter(
@@ -52,13 +52,19 @@ function divergedLogsAfter(
   since: EventId,
 ): DivergedLogs | null {
   const { plan, world, copy, context } = copyContext;
-  const many = countLostLogs(loss);
-  if (many === 0) return null;
-  const { messages: kept } = transportDumpsterContents(plan, world, copy.kind, context.at);
-  const logs = Array.from({ length: Math.min(many, MAX_LOGS) }, (_, index) =>
-    logContentOf(copyContext, log + 1 + index, kept, context.at),
+  const lostLogCount = countLostLogs(loss);
+  if (lostLogCount === 0) return null;
+  const { messages: dumpsterMessages } = transportDumpsterContents(
+    plan,
+    world,
+    copy.kind,
+    context.at,
   );
-  return { since, many, logs, loss };
+  const logs = Array.from(
+    { length: Math.min(lostLogCount, MAX_STORED_DIVERGED_LOGS) },
+    (_, index) => logContentOf(copyContext, log + 1 + index, dumpsterMessages, context.at),
+  );
+  return { since, many: lostLogCount, logs, loss };
 }
 
 /** Returns the state of the database files once the passive copy has become active. */
@@ -88,15 +94,15 @@ function activeFilesFrom(
 function passiveCopyFrom(
   files: DatabaseFiles,
   { log, logsToReplay }: ActivationOutcome,
-  isKept: boolean,
+  keepsOldCopy: boolean,
   since: EventId,
 ): Partial<PassiveCopy> {
-  const kept = areFilesIntact(files) ? 'whole' : 'unusable';
+  const oldFilesState = areFilesIntact(files) ? 'whole' : 'unusable';
   return {
     disks: files.disks,
-    files: { value: isKept ? kept : 'none', since },
+    files: { value: keepsOldCopy ? oldFilesState : 'none', since },
     copying: { from: null, next: log + 1 },
-    replaying: { from: null, next: log + 1 - (isKept ? 0 : logsToReplay) },
+    replaying: { from: null, next: log + 1 - (keepsOldCopy ? 0 : logsToReplay) },
     hasHealed: false,
     activation: null,
     awaited: null,
@@ -107,44 +113,46 @@ function passiveCopyFrom(
 
 /** Makes the passive copy active. In a cluster, the old active copy becomes the passive copy. */
 export function completeActivation(copyContext: PassiveCopyRunContext): void {
-  const { context, plan, copy, own, group, database, files } = copyContext;
+  const { context, plan, copy, copyState, group, database, files } = copyContext;
   const { at } = context;
-  const { activation, fetched } = own;
+  const { activation, fetched } = copyState;
   if (!activation || !fetched) return;
   const { log, loss, logsToReplay, lostFrom, owedFrom } = fetched;
-  const letters = own.disks.map((disk) => plan.scenario.disks[disk]?.letter ?? '').join(' and ');
+  const driveLetters = copyState.disks
+    .map((disk) => plan.scenario.disks[disk]?.letter ?? '')
+    .join(' and ');
   const reason = { because: causeIdsOf(activation, fetched), rule: 'activate-copy' };
   const node = passiveCopyHostOf(copyContext);
-  const isKept = copy.kind.keptBy === 'cluster';
+  const keepsOldCopy = copy.kind.keptBy === 'cluster';
   const needsReseed =
-    !isKept ||
+    !keepsOldCopy ||
     !areFilesIntact(files) ||
     countLostLogs(loss) > context.parameters.lostLogResilienceDepth;
-  const values = { group: copy.id, disks: letters, node: node.id, needsReseed };
+  const values = { group: copy.id, disks: driveLetters, node: node.id, needsReseed };
   const since = context.record('copy-activated', copy.id, values, reason);
-  own.tail = isKept ? divergedLogsAfter(copyContext, fetched, since) : null;
+  copyState.tail = keepsOldCopy ? divergedLogsAfter(copyContext, fetched, since) : null;
   if (database.group === plan.subject && lostFrom.at <= at) {
     if (loss.mailSentAgain > 0) markMailLostAfterPosition(context, owedFrom, 'owed');
     markMailLostAfterPosition(context, lostFrom);
   }
-  const hasLogsSinceBackup = own.oldest <= currentLogAtTime(group.stream, files.backupAt);
+  const hasLogsSinceBackup = copyState.oldest <= currentLogAtTime(group.stream, files.backupAt);
   group.stream = discardLaterLogs(group.stream, log, at);
   group.deeds = group.deeds.filter((change) => change.log <= log);
   group.deliveries = group.deliveries.filter(({ first }) => first <= log);
-  const newFiles = activeFilesFrom(own, fetched, hasLogsSinceBackup, since);
-  Object.assign(own, passiveCopyFrom(files, fetched, isKept, since));
+  const newFiles = activeFilesFrom(copyState, fetched, hasLogsSinceBackup, since);
+  Object.assign(copyState, passiveCopyFrom(files, fetched, keepsOldCopy, since));
   Object.assign(files, newFiles);
   context.cancel('damaged-page-read', database);
-  own.activatedBy = activation.by;
-  own.loss = addLosses(own.loss, loss);
-  own.leftToReplay = logsToReplay;
-  own.owed += loss.mailSentAgain;
+  copyState.activatedBy = activation.by;
+  copyState.loss = addLosses(copyState.loss, loss);
+  copyState.leftToReplay = logsToReplay;
+  copyState.owed += loss.mailSentAgain;
   if (copy.kind.keptBy === 'standby') moveDatabaseToStandby(context, database, node, since);
-  const hosted = getGroupContext(context, database.group, node.partition);
-  getResourceState(hosted.view, database).desiredState = { value: 'online', since };
+  const groupContext = getGroupContext(context, database.group, node.partition);
+  getResourceState(groupContext.view, database).desiredState = { value: 'online', since };
   // In a cluster, the cluster service decides whether the rest of the group comes online.
-  if (isKept) scheduleGroupReconcile(hosted);
-  else retryFailedResources(hosted, since);
+  if (keepsOldCopy) scheduleGroupReconcile(groupContext);
+  else retryFailedResources(groupContext, since);
 }
 
 /** Empties the replay queue once an activated copy has finished recovery. */
@@ -152,8 +160,8 @@ export function finishActivationReplay(
   context: RunContext,
   { subject }: EventOf<'recovery-ended'>,
 ): void {
-  for (const { own, files } of listPassiveCopyContexts(context, subject))
-    if (files.countedFrom === 'copy') own.replaying = own.copying;
+  for (const { copyState, files } of listPassiveCopyContexts(context, subject))
+    if (files.countedFrom === 'copy') copyState.replaying = copyState.copying;
 }
 
 /** Requests redelivery from the transport dumpster once the database is mounted again. */
@@ -184,17 +192,17 @@ function moveDatabaseToStandby(
 ): void {
   const { group } = database;
   const state = getGroupState(world, group);
-  const isItsOwn = node.id === group.owner;
+  const isOriginalServer = node.id === group.owner;
   if (state.owner.value !== node.id)
-    for (const one of group.resources) {
-      const resource = getResourceState(world, one);
-      resource.state = { value: 'offline', since };
-      resource.failures = [];
-      resource.desiredState = { value: isItsOwn ? 'online' : 'offline', since };
-      resource.aloneSince = null;
+    for (const groupResource of group.resources) {
+      const resourceState = getResourceState(world, groupResource);
+      resourceState.state = { value: 'offline', since };
+      resourceState.failures = [];
+      resourceState.desiredState = { value: isOriginalServer ? 'online' : 'offline', since };
+      resourceState.aloneSince = null;
     }
   setGroupOwner(state, node.id, since);
-  getResourceState(world, database).aloneSince = isItsOwn ? null : since;
+  getResourceState(world, database).aloneSince = isOriginalServer ? null : since;
 }
 
 /** Returns the server that mailboxes should point to: a standby, or null for the original. */
@@ -209,21 +217,24 @@ export function startRehomingMailboxes(
   { subject }: EventOf<'resource-online'>,
 ): void {
   const { mailboxes, mailboxPointDuration } = context.parameters;
-  const pointedAt = context.at + mailboxes * mailboxPointDuration;
+  const rehomedAt = context.at + mailboxes * mailboxPointDuration;
   for (const copyContext of listPassiveCopyContexts(context, subject))
     if (
       copyContext.copy.kind.keptBy === 'standby' &&
       copyContext.files.home.value !== mailboxHomeFor(copyContext)
     )
-      context.schedule(pointedAt, 'mailboxes-are-pointed', copyContext.copy);
+      context.schedule(rehomedAt, 'mailboxes-are-pointed', copyContext.copy);
 }
 
 /** Records the new server of the mailboxes in Active Directory. */
 export function finishRehomingMailboxes(copyContext: PassiveCopyRunContext): void {
   const { context, copy, files } = copyContext;
   const { group } = copyContext.database;
-  const value = mailboxHomeFor(copyContext);
-  const values = { group: group.id, server: value ?? group.owner };
+  const newHome = mailboxHomeFor(copyContext);
+  const values = { group: group.id, server: newHome ?? group.owner };
   const reason = { because: causeIdsOf(files.mountedSince, files.home), rule: 'point-mailboxes' };
-  files.home = { value, since: context.record('mailboxes-pointed', copy.id, values, reason) };
+  files.home = {
+    value: newHome,
+    since: context.record('mailboxes-pointed', copy.id, values, reason),
+  };
 }

@@ -67,7 +67,7 @@ declare module '../subsystem.ts' {
   interface EventPayloads extends ActivationEvents {}
 }
 
-function sayLoss({
+function describeDataLoss({
   logsLost,
   openLogLost,
   mailSentAgain,
@@ -86,7 +86,7 @@ function sayLoss({
     logsLost > 0
       ? `The current log and ${describeCount(logsLost, 'closed log')}`
       : 'The current log';
-  const lost = [
+  const lostItems = [
     ...(mailLost > 0
       ? [describeCount(mailLost, mailSentAgain > 0 ? 'older message' : 'message')]
       : []),
@@ -104,8 +104,8 @@ function sayLoss({
       ? notCopied
       : `Log ${damaged} is ${isLogMissing ? 'missing' : 'corrupt'}, and later logs cannot be replayed without it.`;
   const redelivery = `The transport dumpster will redeliver ${describeCount(mailSentAgain, 'message')}`;
-  if (lost.length === 0) return mailSentAgain > 0 ? `${cause} ${redelivery}.` : cause;
-  const loss = `${describeList(lost)} ${mailLost + editsLost === 1 ? 'is' : 'are'} permanently lost`;
+  if (lostItems.length === 0) return mailSentAgain > 0 ? `${cause} ${redelivery}.` : cause;
+  const loss = `${describeList(lostItems)} ${mailLost + editsLost === 1 ? 'is' : 'are'} permanently lost`;
   return `${cause} ${mailSentAgain > 0 ? `${redelivery}. However,` : 'As a result,'} ${loss}.`;
 }
 
@@ -120,23 +120,23 @@ const copyRoleOf = (plan: Plan, group: string): string =>
 export const describeAutoMountLogLossLimit = (accepted: number): string =>
   `the AutoDatabaseMountDial setting allows ${accepted === 0 ? 'no missing logs' : `no more than ${describeCount(accepted, 'missing log')}`}`;
 
-const sayMissing = (missing: number, accepted: number): string =>
+const describeMissingLogs = (missing: number, accepted: number): string =>
   `The passive copy is missing ${describeCount(missing, 'log')}, ${missing > accepted ? 'but' : 'and'} ${describeAutoMountLogLossLimit(accepted)}.`;
 
 export const activationEventMessages = {
   'activation-started': ({ values: { group, takesMs, asked } }, plan) => {
     const keptBy = copyHostKindOf(plan, group);
-    const copy = copyRoleOf(plan, group);
+    const copyRole = copyRoleOf(plan, group);
     const steps = asked
-      ? `The active copy is dismounted, its remaining logs are copied, and the ${copy} copy is mounted.`
+      ? `The active copy is dismounted, its remaining logs are copied, and the ${copyRole} copy is mounted.`
       : 'A forced activation skips any logs that have not been copied yet.';
-    const takes = describeAssumedDuration('activation', takesMs);
+    const durationNote = describeAssumedDuration('activation', takesMs);
     return {
-      text: `You activate the ${copy} copy of ${group}`,
+      text: `You activate the ${copyRole} copy of ${group}`,
       why:
         keptBy === 'cluster'
-          ? `Data in any logs that ${asked ? 'cannot be' : 'have not been'} copied will be lost. ${takes}`
-          : `${steps} ${takes}`,
+          ? `Data in any logs that ${asked ? 'cannot be' : 'have not been'} copied will be lost. ${durationNote}`
+          : `${steps} ${durationNote}`,
     };
   },
   'activation-interrupted': ({ values, why }) => ({
@@ -154,7 +154,7 @@ export const activationEventMessages = {
           why:
             missing === 0
               ? 'No administrator is needed, because the passive copy has received every closed log.'
-              : sayMissing(missing, accepted),
+              : describeMissingLogs(missing, accepted),
         },
   'database-waits': {
     explains: true,
@@ -162,7 +162,7 @@ export const activationEventMessages = {
       text: `${node} cannot mount the database`,
       why:
         why ||
-        `${sayMissing(missing, accepted)} The database stays dismounted until those logs are copied or an administrator accepts the data loss.`,
+        `${describeMissingLogs(missing, accepted)} The database stays dismounted until those logs are copied or an administrator accepts the data loss.`,
     }),
   },
   'tail-discarded': ({ values: { node, logs } }) => ({
@@ -175,7 +175,7 @@ export const activationEventMessages = {
   }),
   'copy-restored': ({ values }, plan) => ({
     text: `The ${copyRoleOf(plan, values.group)} copy is ${values.logsLost > 0 || values.openLogLost ? 'missing the latest data' : 'up to date'}`,
-    why: sayLoss(values),
+    why: describeDataLoss(values),
   }),
   'copy-activated': ({ values }, plan) => {
     const keptBy = copyHostKindOf(plan, values.group);

@@ -15,10 +15,10 @@ import type {
   ClusterMemberState,
 } from './state.ts';
 
-function initialMember(plan: Plan, machine: NodeHardware): ClusterMemberState {
+function initialMember(plan: Plan, node: NodeHardware): ClusterMemberState {
   const { nodes, internalNetworks, heartbeatOffsets } = plan;
-  const bases = internalNetworks.map((network) =>
-    getOrThrow(heartbeatOffsets, cableId(machine.id, network)),
+  const heartbeatBases = internalNetworks.map((network) =>
+    getOrThrow(heartbeatOffsets, cableId(node.id, network)),
   );
   return {
     service: initialValueWithoutCause('running'),
@@ -26,15 +26,15 @@ function initialMember(plan: Plan, machine: NodeHardware): ClusterMemberState {
     agreementSince: 0,
     step: 'regroup-ends',
     stepEndsAt: 0,
-    leader: machine.id,
+    leader: node.id,
     paused: initialValueWithoutCause(false),
     leaving: initialValueWithoutCause('no'),
     missing: [],
     peers: nodes.map(() => initialValueWithoutCause('up')),
     peersSince: INITIAL_EVENT_ID,
     interfaces: internalNetworks.map(() => initialValueWithoutCause('up')),
-    heartbeatBases: bases,
-    acrossBases: bases,
+    heartbeatBases,
+    acrossBases: heartbeatBases,
     restartBase: 0,
     startsItself: initialValueWithoutCause(true),
     isDisabled: false,

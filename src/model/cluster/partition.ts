@@ -31,13 +31,15 @@ export function getResourceState(
   return resources[number] as ClusterResource;
 }
 
-/** Returns the resources on a group's owner node. If only the databases moved, returns those. */
+/** Returns the group's resources on its owner: all of them, or only those moved to a standby. */
 export function resourcesRunByOwner(
   view: Partition,
   { resources }: ResolvedResourceGroup,
 ): readonly ResolvedResource[] {
-  const alone = resources.filter((one) => getResourceState(view, one).aloneSince !== null);
-  return alone.length > 0 ? alone : resources;
+  const standbyResources = resources.filter(
+    (one) => getResourceState(view, one).aloneSince !== null,
+  );
+  return standbyResources.length > 0 ? standbyResources : resources;
 }
 
 /** True if the node believes that it has the resource online, possibly from before it hung. */

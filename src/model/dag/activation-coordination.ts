@@ -28,26 +28,26 @@ export function grantMountPermissionManually(
   { id: since, values }: EventOf<'quorum-forced'>,
 ): void {
   if (world.databaseCopies.length === 0) return;
-  const forced = getById(world.nodes, values.node);
-  const named = [forced.id, ...(values.others?.split(' ') ?? [])];
-  for (const id of named) getById(world.nodes, id).mayMount = { value: true, since };
-  const away = world.nodes.filter(
+  const forcedNode = getById(world.nodes, values.node);
+  const namedIds = [forcedNode.id, ...(values.others?.split(' ') ?? [])];
+  for (const id of namedIds) getById(world.nodes, id).mayMount = { value: true, since };
+  const unreachableNodes = world.nodes.filter(
     (node) =>
-      !named.includes(node.id) &&
-      (node.system.value !== 'up' || !canReachNode(plan, world, forced, node).holds),
+      !namedIds.includes(node.id) &&
+      (node.system.value !== 'up' || !canReachNode(plan, world, forcedNode, node).holds),
   );
-  forced.evicted = { value: away.map(({ id }) => id), since };
+  forcedNode.evicted = { value: unreachableNodes.map(({ id }) => id), since };
 }
 
-function isPermitted(context: RunContext, node: Node): boolean {
+function qualifiesToMount(context: RunContext, node: Node): boolean {
   const members = getResponsiveMembers(context, node.partition);
   const { nodes, witness } = context.world;
   // In a two-member DAG, a lone server may mount databases if the witness has stayed up since the
   // server was last allowed to mount.
-  const isVouchedFor =
+  const hasWitnessStayedUp =
     nodes.length === 2 && witness !== null && witness.since <= node.lastPermitted;
   return (
-    isVouchedFor ||
+    hasWitnessStayedUp ||
     members.some(({ mayMount }) => mayMount.value) ||
     nodes.every(
       (other) =>
@@ -58,12 +58,12 @@ function isPermitted(context: RunContext, node: Node): boolean {
 
 export function recheckMountPermission(context: RunContext): void {
   for (const node of context.world.nodes)
-    if (!node.mayMount.value && isServiceResponsive(node) && isPermitted(context, node))
+    if (!node.mayMount.value && isServiceResponsive(node) && qualifiesToMount(context, node))
       context.schedule(context.at, 'mount-permitted', node);
 }
 
 export function grantMountPermission(context: RunContext, node: Node): void {
-  if (node.mayMount.value || !isPermitted(context, node)) return;
+  if (node.mayMount.value || !qualifiesToMount(context, node)) return;
   const because = causeIdsOf(node.mayMount, node.peersSince, node.evicted);
   const reason = { because, rule: 'ask-permission' };
   const since = context.record('mount-permitted', node.id, { node: node.id }, reason);

@@ -32,8 +32,8 @@ function activeCopy(context: RunContext, members: readonly Node[], database: num
       disk.value === 'works' &&
       members.some(({ number }) => number === node),
   );
-  const active = getActiveServerIndex(members, database);
-  return mounted ?? (copies.find(({ node }) => node === active) as DatabaseCopy);
+  const activeServerIndex = getActiveServerIndex(members, database);
+  return mounted ?? (copies.find(({ node }) => node === activeServerIndex) as DatabaseCopy);
 }
 
 /** The replay and copy queue lengths, in logs, at which a copy gets a lower failover priority. */
@@ -66,16 +66,16 @@ function inActivationOrder(
   lastLog: number,
 ): readonly DatabaseCopy[] {
   const { at, parameters } = context;
-  const longReplay = LONG_REPLAY_QUEUE * parameters.replayDurationPerLog;
+  const longReplayMs = LONG_REPLAY_QUEUE * parameters.replayDurationPerLog;
   const ranked = copies.map((copy) => {
     const copyQueue = lastLog - newestLogAtTime(context, copy, at);
-    const order = [
-      Number(remainingReplayTime(context, copy, at) >= longReplay),
+    const sortKey = [
+      Number(remainingReplayTime(context, copy, at) >= longReplayMs),
       Number(copyQueue >= LONG_COPY_QUEUE),
       parameters.autoDatabaseMountDial === 0 ? 0 : copyQueue,
       copy.preference,
     ];
-    return { copy, order };
+    return { copy, order: sortKey };
   });
   const compare = (one: readonly number[], other: readonly number[]): number =>
     one.map((value, index) => value - (other[index] ?? 0)).find((difference) => difference !== 0) ??
@@ -86,18 +86,18 @@ function inActivationOrder(
 export interface BestCopySelectionResult {
   readonly copy: DatabaseCopy;
   /** The number of logs that mounting this copy would lose. Null if it was already active. */
-  readonly missing: number | null;
+  readonly missingLogs: number | null;
   /** True if the active copy is mounted but unreachable, so more logs may be missing. */
-  readonly isApart: boolean;
+  readonly isActiveUnreachable: boolean;
 }
 
 /** True if Active Manager can mount the copy without an administrator's approval. */
 export function canMountAutomatically(
   { parameters }: RunContext,
-  { copy, missing }: BestCopySelectionResult,
+  { copy, missingLogs }: BestCopySelectionResult,
 ): boolean {
-  if (missing === null) return true;
-  return copy.activation.value === 'allowed' && missing <= parameters.autoDatabaseMountDial;
+  if (missingLogs === null) return true;
+  return copy.activation.value === 'allowed' && missingLogs <= parameters.autoDatabaseMountDial;
 }
 
 /**
@@ -113,25 +113,25 @@ export function selectBestCopy(
   const { world, at } = context;
   const active = activeCopy(context, members, database);
   const host = serverHostingCopy(world, active);
-  const isMember = members.some((member) => peerStateOf(member, host).value === 'up');
+  const isHostMember = members.some((member) => peerStateOf(member, host).value === 'up');
   // No copy is activated until the active server has been removed from the cluster.
-  if (isMember && !members.includes(host)) return undefined;
-  if (isMember && active.disk.value === 'works')
+  if (isHostMember && !members.includes(host)) return undefined;
+  if (isHostMember && active.disk.value === 'works')
     return active.state.value === 'passive'
-      ? { copy: active, missing: null, isApart: false }
+      ? { copy: active, missingLogs: null, isActiveUnreachable: false }
       : undefined;
   // Across a network partition, these servers cannot know which logs the active copy has written.
-  const isApart = !isMember && active.state.value === 'mounted';
-  const lastLog = isApart ? active.mountedAt : newestLogAtTime(context, active, at);
+  const isActiveUnreachable = !isHostMember && active.state.value === 'mounted';
+  const lastLog = isActiveUnreachable ? active.mountedAt : newestLogAtTime(context, active, at);
   const usable = databaseCopiesOf(world, database).filter(
     (copy) => !getCopyActivationBlocker(members, copy),
   );
   const choices = inActivationOrder(context, usable, lastLog).map((copy) => ({
     copy,
-    missing: Math.max(0, lastLog - newestLogAfterFinalCopy(context, copy)),
-    isApart,
+    missingLogs: Math.max(0, lastLog - newestLogAfterFinalCopy(context, copy)),
+    isActiveUnreachable,
   }));
-  const byLoss = choices.toSorted((one, other) => one.missing - other.missing);
+  const byLoss = choices.toSorted((one, other) => one.missingLogs - other.missingLogs);
   return (
     choices.find((choice) => canMountAutomatically(context, choice)) ??
     byLoss.find(({ copy }) => copy.activation.value === 'allowed') ??

@@ -70,23 +70,25 @@ const OBSTACLE_PHRASES: Readonly<Record<string, readonly [one: string, several: 
 /** Explains why none of the copies can be mounted. */
 function describeObstacles(obstacles: string): string {
   const entries = obstacles.split(' ').map((entry) => entry.split(':'));
-  const clauses = Object.entries(OBSTACLE_PHRASES).flatMap(([obstacle, [one, several]]) => {
-    const nodes = entries.flatMap(([node = '', found]) => (found === obstacle ? node : []));
+  const clauses = Object.entries(OBSTACLE_PHRASES).flatMap(([obstacle, [singular, plural]]) => {
+    const nodes = entries.flatMap(([node = '', nodeObstacle]) =>
+      nodeObstacle === obstacle ? node : [],
+    );
     if (nodes.length === 0) return [];
     return nodes.length === 1
-      ? `the copy on ${describeList(nodes)} ${one}`
-      : `the copies on ${describeList(nodes)} ${several}`;
+      ? `the copy on ${describeList(nodes)} ${singular}`
+      : `the copies on ${describeList(nodes)} ${plural}`;
   });
   return clauses.map((clause) => `${capitalised(clause)}.`).join(' ');
 }
 
-function describeSelectionOrder(accepted: number): string {
-  return accepted === 0
+function describeSelectionOrder(maxMissingLogs: number): string {
+  return maxMissingLogs === 0
     ? 'The AutoDatabaseMountDial setting is Lossless, so Active Manager ranks the copies by activation preference.'
     : 'If several copies are equally up to date, Active Manager selects the one with the lowest activation preference number.';
 }
 
-function whySelected({
+function describeSelection({
   missing,
   accepted,
   isApart,
@@ -141,7 +143,7 @@ export const dagEventMessages = {
   })),
   'copy-selected': ({ values }) => ({
     text: `Active Manager selects the copy of ${values.database} on ${values.node}`,
-    why: whySelected(values),
+    why: describeSelection(values),
   }),
   'copy-refused': {
     explains: true,

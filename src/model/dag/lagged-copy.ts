@@ -12,12 +12,16 @@ const MIN_HEALTHY_COPIES = 3;
 const PLAY_DOWN_DELAY: Milliseconds = 86_400_000;
 
 /** Returns the time at which a lagged copy replays a change written at the given time. */
-function laggedReplayTimeOf({ plan }: ReadContext, copy: DatabaseCopy, written: Instant): Instant {
+function laggedReplayTimeOf(
+  { plan }: ReadContext,
+  copy: DatabaseCopy,
+  writtenAt: Instant,
+): Instant {
   const { lag, hurriesFrom } = copy;
   const { logGenerationPeriod, replayDurationPerLog } = plan.scenario.parameters;
-  if (hurriesFrom === null) return written + lag;
-  const waiting = Math.ceil(Math.max(0, written - hurriesFrom + lag) / logGenerationPeriod);
-  return Math.min(written + lag, hurriesFrom + waiting * replayDurationPerLog);
+  if (hurriesFrom === null) return writtenAt + lag;
+  const queuedLogs = Math.ceil(Math.max(0, writtenAt - hurriesFrom + lag) / logGenerationPeriod);
+  return Math.min(writtenAt + lag, hurriesFrom + queuedLogs * replayDurationPerLog);
 }
 
 /** True if a copy has not yet replayed a mailbox deletion. Null if no mailbox was deleted. */
@@ -40,9 +44,9 @@ export function recheckLaggedCopy(context: RunContext, copy: DatabaseCopy): void
   const { world, at } = context;
   if (copy.lag === 0) return;
   if (copy.state.value !== 'passive') return context.cancel('late-copy-hurries', copy);
-  const others = databaseCopiesOf(world, copy.database).filter(({ lag }) => lag === 0);
+  const nonLaggedCopies = databaseCopiesOf(world, copy.database).filter(({ lag }) => lag === 0);
   const hasTooFewCopies =
-    others.filter((other) => logSourceOf(context, other)).length < MIN_HEALTHY_COPIES;
+    nonLaggedCopies.filter((other) => logSourceOf(context, other)).length < MIN_HEALTHY_COPIES;
   const isReplaying = copy.movement.value === 'on';
   copy.hurriesFrom =
     hasTooFewCopies && isReplaying ? (copy.hurriesFrom ?? at + PLAY_DOWN_DELAY) : null;

@@ -45,14 +45,14 @@ export function fetchLastLogs(context: RunContext, copy: DatabaseCopy): void {
 export function updateCopyLogPosition(context: RunContext, copy: DatabaseCopy): void {
   const { at } = context;
   const source = logSourceOf(context, copy);
-  const isWritten = source !== undefined && isMounted(source);
-  const own = newestLogAtTime(context, copy, at);
-  if (isWritten !== (copy.logsSince !== null)) {
-    setNewestLog(context, copy, isWritten ? newestLogAtTime(context, source, at) : own);
-    copy.logsSince = isWritten ? at : null;
+  const isSourceMounted = source !== undefined && isMounted(source);
+  const newestLog = newestLogAtTime(context, copy, at);
+  if (isSourceMounted !== (copy.logsSince !== null)) {
+    setNewestLog(context, copy, isSourceMounted ? newestLogAtTime(context, source, at) : newestLog);
+    copy.logsSince = isSourceMounted ? at : null;
   }
   if (copy.needs !== null) fetchLastLogs(context, copy);
-  if (!source) copy.needs ??= own;
+  if (!source) copy.needs ??= newestLog;
   else if (copy.replaysUntil <= at) copy.needs = null;
 }
 
@@ -64,12 +64,12 @@ export function remainingReplayTime(
 ): Milliseconds {
   const { logGenerationPeriod, replayDurationPerLog } = plan.scenario.parameters;
   const { lag, hurriesFrom, replaysUntil } = copy;
-  const until =
+  const replayEndsAt =
     lag === 0
       ? replaysUntil
       : Math.min(hurriesFrom ?? at, at) +
         Math.floor(lag / logGenerationPeriod) * replayDurationPerLog;
-  return Math.max(0, until - at);
+  return Math.max(0, replayEndsAt - at);
 }
 
 /** Returns the other database copies that block log truncation because they still need logs. */
@@ -98,8 +98,11 @@ export function recheckCopyDiskSpace(context: RunContext, copy: DatabaseCopy): v
   const stragglers = copiesBlockingTruncation(context, copy);
   const isFull = copy.disk.value === 'full';
   const isFilling = copyDiskRoom > 0 && copy.disk.value === 'works' && copy.logsSince !== null;
-  const keptFrom = Math.min(...stragglers.map(({ needs }) => needs ?? Infinity));
-  const logsUntilFull = Math.max(0, keptFrom + copyDiskRoom - newestLogAtTime(context, copy, at));
+  const oldestNeededLog = Math.min(...stragglers.map(({ needs }) => needs ?? Infinity));
+  const logsUntilFull = Math.max(
+    0,
+    oldestNeededLog + copyDiskRoom - newestLogAtTime(context, copy, at),
+  );
   const fullAt = isFilling ? at + logsUntilFull * logGenerationPeriod : Infinity;
   const freeAt = caughtUpAt(context, stragglers);
   scheduleOrCancel(context, 'copy-disk-fills', copy, fullAt < freeAt ? fullAt : Infinity);
@@ -132,10 +135,10 @@ export function truncateFullCopyDisk(context: RunContext, copy: DatabaseCopy): v
   const { world, at } = context;
   if (copy.disk.value !== 'full') return;
   if (caughtUpAt(context, copiesBlockingTruncation(context, copy)) > at) return;
-  const others = world.databaseCopies.filter(({ database }) => database === copy.database);
+  const copies = world.databaseCopies.filter(({ database }) => database === copy.database);
   const because = causeIdsOf(
     copy.disk,
-    others.flatMap((other) => [other.movement, serverHostingCopy(world, other).service]),
+    copies.flatMap((other) => [other.movement, serverHostingCopy(world, other).service]),
   );
   const reason = { because, rule: 'delete-logs' };
   const since = context.record('copy-disk-emptied', copy.id, { copy: copy.id }, reason);

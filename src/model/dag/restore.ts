@@ -16,7 +16,7 @@ import type { DatabaseCopy } from './state.ts';
  */
 
 /** Returns a refusal unless this is the active copy and every copy of the database is lost. */
-function rebuildRefusal(context: ReadContext, copy: DatabaseCopy): Refusal | null {
+function recoveryRefusal(context: ReadContext, copy: DatabaseCopy): Refusal | null {
   const { database, node } = copyNamesOf(context, copy);
   const hasData = databaseCopiesOf(context.world, copy.database).some(
     ({ disk }) => disk.value === 'works' || disk.value === 'full',
@@ -37,7 +37,7 @@ function rebuildRefusal(context: ReadContext, copy: DatabaseCopy): Refusal | nul
 /** Returns the reason why the disk of a copy cannot be replaced, or null if it can. */
 export function replaceDiskRefusal(context: ReadContext, copy: DatabaseCopy): Refusal | null {
   return copy.disk.value === 'failed'
-    ? rebuildRefusal(context, copy)
+    ? recoveryRefusal(context, copy)
     : refuseAlreadyInState(context.plan, copy.id, 'not on a failed disk');
 }
 
@@ -58,7 +58,7 @@ export function replaceCopyDisk(context: RunContext, copy: DatabaseCopy): Refusa
 /** Returns the reason why a backup cannot be restored to a copy, or null if it can. */
 export function restoreRefusal(context: ReadContext, copy: DatabaseCopy): Refusal | null {
   const { id, system } = serverHostingCopy(context.world, copy);
-  const refusal = rebuildRefusal(context, copy);
+  const refusal = recoveryRefusal(context, copy);
   if (refusal) return refusal;
   if (copy.disk.value === 'restoring')
     return refuseAlreadyInState(context.plan, copy.id, 'being restored');

@@ -68,13 +68,14 @@ export function performBackup(
 }
 
 /** The name of the restore condition that requires the database to be dismounted. */
-const IN_USE = 'the database is not in use';
+const NOT_IN_USE_CONDITION = 'the database is not in use';
 
-function cannotRestore(
+function restoreRefusal(
   { id, name }: ResolvedResource,
   { condition, finding }: Extract<RuleResult, { holds: false }>,
 ): Refusal {
-  const remedy = condition === IN_USE ? ` Take it offline first: \`take-offline ${id}\`.` : '';
+  const remedy =
+    condition === NOT_IN_USE_CONDITION ? ` Take it offline first: \`take-offline ${id}\`.` : '';
   const text = `${name} cannot be restored. ${finding.why}${remedy}`;
   return createRefusal('cannot-restore', text);
 }
@@ -85,10 +86,10 @@ export function performRestore(context: RunContext, database: ResolvedResource):
   if (database.type !== 'mailbox-database') return notADatabaseRefusal(database);
   if (databaseFilesOf(context.world, database).restoringSince !== null)
     return refuseAlreadyInState(context.plan, resource, 'being restored');
-  const restorer = restoreContextOf(context, database);
-  const verdict = evaluateRule(restoreRule, restorer);
-  if (!verdict.holds) return cannotRestore(database, verdict);
-  beginRestore(restorer, verdict.because);
+  const restoreContext = restoreContextOf(context, database);
+  const verdict = evaluateRule(restoreRule, restoreContext);
+  if (!verdict.holds) return restoreRefusal(database, verdict);
+  beginRestore(restoreContext, verdict.because);
   return null;
 }
 
@@ -155,9 +156,9 @@ export function endBackup(context: RunContext, database: ResolvedResource): void
 /** The logs written since the backup that are still available. */
 interface SurvivingLogs {
   readonly until: Instant;
-  readonly isAll: boolean;
+  readonly isComplete: boolean;
   /** Returns a message about these logs, given their formatted count, such as "3 logs". */
-  readonly tell: (logs: string) => string;
+  readonly describe: (logs: string) => string;
   readonly since: readonly EventId[];
 }
 
@@ -172,25 +173,25 @@ function survivingLogsOf({
   const damaged = damagedLogs.find(({ at }) => at >= backupAt);
   if (logsSinceBackup.value === 'gone') {
     const until = copiedLogs?.until ?? backupAt;
-    const ageMs = describeDuration(Math.max(0, stoppedAt - backupAt));
+    const backupAge = describeDuration(Math.max(0, stoppedAt - backupAt));
     const describeLogs = (logs: string): string =>
       copiedLogs
         ? `The active copy’s log disk failed, so Exchange will replay ${logs} from the passive copy instead. Any data that did not reach the passive copy is lost.`
-        : `Some or all of the logs written since the backup are unavailable, so ${ageMs} of mail is lost.`;
-    return { until, isAll: false, tell: describeLogs, since: copiedLogs?.since ?? [] };
+        : `Some or all of the logs written since the backup are unavailable, so ${backupAge} of mail is lost.`;
+    return { until, isComplete: false, describe: describeLogs, since: copiedLogs?.since ?? [] };
   }
   if (!damaged)
     return {
       until: stoppedAt,
-      isAll: true,
-      tell: (logs) =>
+      isComplete: true,
+      describe: (logs) =>
         `The logs written since the backup are intact. Replaying ${logs} will bring the database up to date.`,
       since: [],
     };
   return {
     until: damaged.at,
-    isAll: false,
-    tell: (logs) =>
+    isComplete: false,
+    describe: (logs) =>
       `The database will replay ${logs} and then stop, because the next log is ${damaged.missing ? 'missing' : 'corrupt'}. The data in that log and all later logs is lost.`,
     since: [damaged.since],
   };
@@ -202,9 +203,9 @@ interface RestoreContext extends GroupContext {
 
 /** Picks the server for a restore: an owner of the database's group, preferably a running one. */
 function restoreContextOf(context: RunContext, database: ResolvedResource): RestoreContext {
-  const hosts = groupContextsPerOwner(context, database.group);
-  const running = hosts.find(({ owner }) => owner.service.value !== 'stopped');
-  return { database, ...copyGroupContext(running ?? (hosts[0] as GroupContext)) };
+  const groupContexts = groupContextsPerOwner(context, database.group);
+  const running = groupContexts.find(({ owner }) => owner.service.value !== 'stopped');
+  return { database, ...copyGroupContext(running ?? (groupContexts[0] as GroupContext)) };
 }
 
 /** A node can write to a disk that it can reach and that no other node has reserved. */
@@ -285,23 +286,28 @@ export function endRestore(context: RunContext, database: ResolvedResource): voi
   const { restoringSince: started, backupAt, stoppedAt, logsSinceBackup } = files;
   if (started === null) return;
   const owner = getById(world.nodes, files.jobNode);
-  const hosted = {
+  const groupContext = {
     ...copyGroupContext(getGroupContext(context, database.group, owner.partition)),
     owner,
   };
-  const verdict = evaluateRule(restoreRule, { ...hosted, database });
+  const verdict = evaluateRule(restoreRule, { ...groupContext, database });
   if (!verdict.holds) {
     interruptRestore(context, database, verdict.finding.since);
     return;
   }
   files.restoringSince = null;
-  const { until, isAll: hasLogs, tell: describeLogs, since: keptSince } = survivingLogsOf(files);
+  const {
+    until,
+    isComplete: hasLogs,
+    describe: describeLogs,
+    since: logCauses,
+  } = survivingLogsOf(files);
   const logs = countLogsFilled(context, backupAt, until);
   const backupAgeMs = Math.max(0, stoppedAt - backupAt);
   const values = { resource: database.id, logs, backupAgeMs, hasLogs };
   const since = context.record('restore-ended', database.id, values, {
     ...eventReasonFromRule(restoreRule, verdict),
-    because: causeIdsOf(started, logsSinceBackup, verdict.because, keptSince),
+    because: causeIdsOf(started, logsSinceBackup, verdict.because, logCauses),
     why:
       hasLogs && logs === 0
         ? 'There are no logs to replay, because no log has been closed since the backup.'
@@ -320,20 +326,20 @@ export function endRestore(context: RunContext, database: ResolvedResource): voi
   files.copiedLogs = null;
   if (!hasLogs && database.group === plan.subject)
     markMailLostAfterPosition(context, { at: until, after: 0 });
-  retryFailedResources(hosted, since);
+  retryFailedResources(groupContext, since);
 }
 
 /** Retries the failed resources of a group, unless an administrator has taken the group offline. */
-export function retryFailedResources(hosted: GroupContext, since: EventId): void {
-  const { group, state, view } = hosted;
-  for (const one of group.resources) {
-    const resource = getResourceState(view, one);
+export function retryFailedResources(groupContext: GroupContext, since: EventId): void {
+  const { group, state, view } = groupContext;
+  for (const definition of group.resources) {
+    const resource = getResourceState(view, definition);
     resource.failures = [];
     // Keep the failure's event ID (`since`), so that the next start lists it as a cause.
     if (resource.state.value === 'failed') resource.state = { ...resource.state, value: 'offline' };
   }
   if (state.desiredState.value !== 'offline') state.desiredState = { value: 'online', since };
-  scheduleGroupReconcile(hosted);
+  scheduleGroupReconcile(groupContext);
 }
 
 /** True if only a restore can recover the database, because its files are lost or unusable. */
@@ -343,12 +349,13 @@ export function needsRestoreFromBackup(
 ): boolean {
   const files = databaseFilesOf(readContext.world, database);
   const { view } = groupContextInRunningPartition(readContext, database.group);
-  const isAway = files.file.value === 'gone' || isResourceDown(getResourceState(view, database));
-  const mayReturn = files.damagedLogs.some(({ missing }) => missing !== undefined);
+  const isUnavailable =
+    files.file.value === 'gone' || isResourceDown(getResourceState(view, database));
+  const hasMissingLogs = files.damagedLogs.some(({ missing }) => missing !== undefined);
   return (
     files.restoringSince === null &&
-    isAway &&
-    !mayReturn &&
+    isUnavailable &&
+    !hasMissingLogs &&
     !areDatabaseFilesMountable(readContext.plan, files).holds
   );
 }
@@ -402,9 +409,9 @@ export function postponeDatabaseTasks(
   for (const database of context.plan.allDatabases) {
     const files = databaseFilesOf(context.world, database);
     const { restoringSince, backingUpSince, jobNode, state, pageReadAt, mountedBy } = files;
-    const has = { restore: restoringSince !== null, backup: backingUpSince !== null };
-    if (jobNode === node && (has.restore || has.backup)) {
-      const task = has.restore ? 'restore-ends' : 'backup-ends';
+    const running = { restore: restoringSince !== null, backup: backingUpSince !== null };
+    if (jobNode === node && (running.restore || running.backup)) {
+      const task = running.restore ? 'restore-ends' : 'backup-ends';
       context.cancel(task, database);
       files.jobEndsAt += hungMs ?? 0;
       if (hungMs !== null) context.schedule(files.jobEndsAt, task, database);

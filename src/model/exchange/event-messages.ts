@@ -28,7 +28,7 @@ interface ExchangeEvents {
   'database-damaged': { resource: string };
   'backup-started': { resource: string; takesMs: number; isIncremental: boolean };
   'backup-ended': { resource: string };
-  /** The database went offline before the backup was complete. */
+  /** The database went offline or had a corrupt page, so the backup did not complete. */
   'backup-aborted': { resource: string };
   'restore-started': { resource: string; takesMs: number };
   'restore-interrupted': { resource: string };
@@ -91,16 +91,16 @@ const REPLAY_REASONS = {
 const databaseName = (plan: Plan, id: string): string => nameForUseMidSentence(nameOf(plan, id));
 
 /** Describes how much of the service is available during an outage. */
-function sayServiceLevel(
+function describeServiceLevel(
   { values }: { readonly values: ExchangeEvents['service-lost'] },
   plan: Plan,
 ): Sentence {
-  const { length: all } = plan.movingDatabases;
-  if (all > 0)
+  const { length: databaseCount } = plan.movingDatabases;
+  if (databaseCount > 0)
     return values.databasesLeft === null
       ? { text: 'All databases are dismounted', why: 'No users can access their mail.' }
       : {
-          text: `Only ${values.databasesLeft} of ${all} databases ${values.databasesLeft === 1 ? 'is' : 'are'} available`,
+          text: `Only ${values.databasesLeft} of ${databaseCount} databases ${values.databasesLeft === 1 ? 'is' : 'are'} available`,
           why: 'Users whose mailboxes are in a dismounted database cannot access their mail.',
         };
   if (values.databasesLeft !== null)
@@ -165,8 +165,8 @@ export const exchangeEventMessages = {
     text: `Routers now send traffic for ${groupName(plan, values.group)} to ${values.node}`,
     why: 'The routers ignored the new node’s gratuitous ARP broadcast. They kept sending traffic to the previous node until their ARP cache entry expired.',
   })),
-  'service-lost': sayServiceLevel,
-  'service-level-changed': sayServiceLevel,
+  'service-lost': describeServiceLevel,
+  'service-level-changed': describeServiceLevel,
   'service-restored': ({ values: { group, outageMs, server } }, plan) => {
     const outage = `The outage lasted ${describeDuration(outageMs)}.`;
     if (plan.movingDatabases.length > 0)

@@ -26,8 +26,11 @@ import { mailboxDatabaseBehaviour, isInformationStoreWorking, markDismounted } f
 import { databaseDisksOf, databaseFilesOf } from './state.ts';
 import type { DatabaseFiles } from './state.ts';
 
-/** Fails if the resource is a running Exchange service, since a node can host only one server. */
-function leavesNodeFree(view: Partition, service: ResolvedResource): ConditionResult {
+/**
+ * Holds unless the resource is a System Attendant or Information Store that is online or going
+ * offline, which would block another mailbox server on the same node.
+ */
+function allowsAnotherMailboxServer(view: Partition, service: ResolvedResource): ConditionResult {
   const { type } = service;
   if (type !== 'system-attendant' && type !== 'information-store') return CONDITION_MET;
   return checkStateHasValue(
@@ -44,7 +47,7 @@ function leavesNodeFree(view: Partition, service: ResolvedResource): ConditionRe
  */
 function isOnlyMailboxServerOnNode(
   context: RunContext,
-  { group: own }: ResolvedResource,
+  { group: ownGroup }: ResolvedResource,
   node: Node,
   partition: number,
 ): ConditionResult {
@@ -52,15 +55,17 @@ function isOnlyMailboxServerOnNode(
   if (plan.mailboxServers.length < 2) return CONDITION_MET;
   const view = partitionOf(world, partition);
   return checkConditionForEveryItem(plan.mailboxServers, (group) => {
-    if (group === own) return CONDITION_MET;
+    if (group === ownGroup) return CONDITION_MET;
     const { owner } = getGroupState(view, group);
     if (owner.value !== node.id) return conditionResultFromEvent(true, owner.since);
-    const free = checkConditionForEveryItem(group.resources, (service) =>
-      leavesNodeFree(view, service),
+    const servicesStopped = checkConditionForEveryItem(group.resources, (service) =>
+      allowsAnotherMailboxServer(view, service),
     );
-    const only = free.holds ? free : conditionResult(false, [...free.since, owner.since]);
+    const result = servicesStopped.holds
+      ? servicesStopped
+      : conditionResult(false, [...servicesStopped.since, owner.since]);
     return withFailureReason(
-      only,
+      result,
       'Another clustered mailbox server is already running on this node.',
     );
   });
@@ -97,10 +102,10 @@ function databasesOf({ type, group }: ResolvedResource): readonly ResolvedResour
 export function handleInformationStoreExit(
   context: RunContext,
   { id, values }: EventOf<'resource-crashed' | 'resource-stopped-outside'>,
-  how: 'clean' | 'dirty',
+  shutdownKind: 'clean' | 'dirty',
 ): void {
   for (const database of databasesOf(getOrThrow(context.plan.resources, values.resource)))
-    markDismounted(context, database, values.node, how, id);
+    markDismounted(context, database, values.node, shutdownKind, id);
 }
 
 /**
@@ -149,7 +154,7 @@ interface MountedDatabase extends ResourceContext {
   readonly node: Node;
 }
 
-function mountedIn(context: RunContext, database: ResolvedResource): MountedDatabase {
+function mountedDatabaseOf(context: RunContext, database: ResolvedResource): MountedDatabase {
   const files = databaseFilesOf(context.world, database);
   const node = getById(context.world.nodes, files.mountedBy);
   return { ...getResourceContext(context, database, node.partition), files, node };
@@ -161,18 +166,24 @@ const readPageRule: Rule<MountedDatabase> = {
   conditions: {
     'a page is damaged': ({ files }) => checkStateHasValue(files.pages, 'damaged'),
     'the database is mounted': ({ files }) => checkStateHasValue(files.state, 'mounted'),
-    'the store that has it mounted works': ({ context, resource, its, node, partition }) =>
+    'the store that has it mounted works': ({
+      context,
+      resource,
+      resourceState,
+      node,
+      partition,
+    }) =>
       every(
         checkStateHasValue(node.system, 'up', 'shutting-down'),
         isInformationStoreWorking(context, resource, partition),
-        checkStateHasValue(its.state, 'online'),
+        checkStateHasValue(resourceState.state, 'online'),
       ),
   },
 };
 
 /** Reads the corrupt page, which makes the Information Store dismount the database. */
 export function readCorruptPage(context: RunContext, database: ResolvedResource): void {
-  const mounted = mountedIn(context, database);
+  const mounted = mountedDatabaseOf(context, database);
   const verdict = evaluateRule(readPageRule, mounted);
   if (!verdict.holds) return;
   mounted.files.pageReadAt = null;
@@ -221,7 +232,7 @@ export function loseFilesOnReplacedDisk(
       files.logs = gone;
       files.logsSinceBackup = gone;
     }
-    failMounted(
+    failMountedDatabase(
       context,
       database,
       [since],
@@ -262,13 +273,18 @@ function diskAccessFailureOf(
 
 /** Dismounts a database after a failed write. */
 export function dismountAfterWriteFailure(context: RunContext, database: ResolvedResource): void {
-  const lost = diskAccessFailureOf(context, database);
-  if (lost)
-    failMounted(context, database, lost.since, 'A disk that the database uses is unavailable.');
+  const accessFailure = diskAccessFailureOf(context, database);
+  if (accessFailure)
+    failMountedDatabase(
+      context,
+      database,
+      accessFailure.since,
+      'A disk that the database uses is unavailable.',
+    );
 }
 
 /** Fails a database on the node that has it mounted, because it can no longer write. */
-function failMounted(
+function failMountedDatabase(
   context: RunContext,
   database: ResolvedResource,
   because: readonly EventId[],
@@ -276,9 +292,13 @@ function failMounted(
 ): void {
   const { world } = context;
   const { state, mountedBy } = databaseFilesOf(world, database);
-  const held = getResourceContext(context, database, getById(world.nodes, mountedBy).partition);
-  if (state.value === 'mounted' && held.its.state.value === 'online')
-    failResource(held, { how: 'access', why, because });
+  const resourceContext = getResourceContext(
+    context,
+    database,
+    getById(world.nodes, mountedBy).partition,
+  );
+  if (state.value === 'mounted' && resourceContext.resourceState.state.value === 'online')
+    failResource(resourceContext, { how: 'access', why, because });
 }
 
 /** Fails a mounted database when it loses a disk that is missing from its resource dependencies. */
@@ -292,8 +312,13 @@ export function failDatabasesOnLostDisk(
   const { number } = getOrThrow(plan.parts, disk);
   for (const database of plan.allDatabases) {
     const { disks, mountedBy } = databaseFilesOf(world, database);
-    const uses = disks.includes(number) && mountedBy === node;
-    if (uses && !database.dependsOn.includes(subject))
-      failMounted(context, database, [since], 'A disk that the database uses is no longer online.');
+    const usesDisk = disks.includes(number) && mountedBy === node;
+    if (usesDisk && !database.dependsOn.includes(subject))
+      failMountedDatabase(
+        context,
+        database,
+        [since],
+        'A disk that the database uses is no longer online.',
+      );
   }
 }

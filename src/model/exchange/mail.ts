@@ -29,53 +29,54 @@ export interface MailCount {
 }
 
 /** Returns the schedule on which messages arrive while users are active. */
-function arrivals({ messageOffset, scenario }: Plan): PeriodicSchedule {
+function arrivalSchedule({ messageOffset, scenario }: Plan): PeriodicSchedule {
   return { base: messageOffset, period: scenario.parameters.messagePeriod };
 }
 
 /** Counts the workload's messages that arrive in `[from, to)`. */
-function arrivedIn(plan: Plan, world: MailWorld, from: Instant, to: Instant): number {
+function countArrivals(plan: Plan, world: MailWorld, from: Instant, to: Instant): number {
   return userActivityIntervals(world, from, to).reduce(
-    (sum, span) => sum + countTicksInInterval(arrivals(plan), span.from, span.to),
+    (sum, span) => sum + countTicksInInterval(arrivalSchedule(plan), span.from, span.to),
     0,
   );
 }
 
-/** Returns the arrival time of an upcoming email: the first after `from`, skipping `messages`. */
-function arrivalAfter(plan: Plan, world: MailWorld, from: Instant, messages: number): Instant {
-  const every = arrivals(plan);
-  let left = messages;
+/** Returns the arrival time of the next message at or after `from`, skipping `skipCount`. */
+function arrivalAfter(plan: Plan, world: MailWorld, from: Instant, skipCount: number): Instant {
+  const schedule = arrivalSchedule(plan);
+  let remaining = skipCount;
   for (const span of userActivityIntervals(world, from, Number.POSITIVE_INFINITY)) {
-    const many = countTicksInInterval(every, span.from, span.to);
-    if (left < many) return firstTickAtOrAfter(every, span.from) + left * every.period;
-    left -= many;
+    const count = countTicksInInterval(schedule, span.from, span.to);
+    if (remaining < count)
+      return firstTickAtOrAfter(schedule, span.from) + remaining * schedule.period;
+    remaining -= count;
   }
   return Number.POSITIVE_INFINITY;
 }
 
 /** Counts the messages in a batch that arrived in `[from, to)`. */
-function cohortSizeIn(
+function countBatchMessages(
   plan: Plan,
   world: MailWorld,
-  cohort: MessageBatch,
+  batch: MessageBatch,
   from: Instant,
   to: Instant,
 ): number {
-  if (cohort.isSingle) return cohort.from >= from && cohort.from < to ? 1 : 0;
-  return arrivedIn(plan, world, Math.max(cohort.from, from), Math.min(cohort.to ?? to, to));
+  if (batch.isSingle) return batch.from >= from && batch.from < to ? 1 : 0;
+  return countArrivals(plan, world, Math.max(batch.from, from), Math.min(batch.to ?? to, to));
 }
 
 /** Splits a batch of messages in two, after the given number of messages. */
-function splitCohortAfter(
+function splitBatchAfter(
   plan: Plan,
   world: MailWorld,
-  cohort: MessageBatch,
+  batch: MessageBatch,
   messages: number,
 ): readonly [MessageBatch, MessageBatch] {
-  const at = arrivalAfter(plan, world, cohort.from, messages);
+  const at = arrivalAfter(plan, world, batch.from, messages);
   return [
-    { ...cohort, to: at },
-    { ...cohort, from: at },
+    { ...batch, to: at },
+    { ...batch, from: at },
   ];
 }
 
@@ -86,11 +87,13 @@ export function countDeliveredMessages(
   from: Instant,
   to: Instant,
 ): number {
-  return world.mail.reduce((sum, cohort) => {
-    const { fate, deliveredAt = -1 } = cohort;
-    if (fate === 'prompt') return sum + cohortSizeIn(plan, world, cohort, from, to);
-    const isThen = fate === 'late' && deliveredAt >= from && deliveredAt < to;
-    return isThen ? sum + cohortSizeIn(plan, world, cohort, cohort.from, to) : sum;
+  return world.mail.reduce((sum, batch) => {
+    const { fate, deliveredAt = -1 } = batch;
+    if (fate === 'prompt') return sum + countBatchMessages(plan, world, batch, from, to);
+    const isDeliveredInInterval = fate === 'late' && deliveredAt >= from && deliveredAt < to;
+    return isDeliveredInInterval
+      ? sum + countBatchMessages(plan, world, batch, batch.from, to)
+      : sum;
   }, 0);
 }
 
@@ -102,35 +105,35 @@ export function countDeliveredMessages(
 export function countMail(plan: Plan, world: MailWorld, at: Instant): MailCount {
   if (!hasMailboxServer(plan)) return { delivered: 0, late: 0, waiting: 0, lost: 0, duplicated: 0 };
   const until = at + 1;
-  const first = world.mail[0]?.from ?? 0;
-  const size = (cohort: MessageBatch): number => cohortSizeIn(plan, world, cohort, first, until);
+  const startAt = world.mail[0]?.from ?? 0;
+  const size = (batch: MessageBatch): number =>
+    countBatchMessages(plan, world, batch, startAt, until);
   const total = (fate: MessageBatch['fate']): number =>
-    world.mail
-      .filter((cohort) => cohort.fate === fate)
-      .reduce((sum, cohort) => sum + size(cohort), 0);
+    world.mail.filter((batch) => batch.fate === fate).reduce((sum, batch) => sum + size(batch), 0);
   const singles = world.mail.filter(({ isSingle }) => isSingle);
   const accepted =
-    arrivedIn(plan, world, first, until) + singles.reduce((sum, cohort) => sum + size(cohort), 0);
+    countArrivals(plan, world, startAt, until) +
+    singles.reduce((sum, batch) => sum + size(batch), 0);
   const late = total('late');
   const delivered = total('prompt') + late;
   const waiting = total('waiting') + total('owed');
-  const gone = total('lost');
-  const known = delivered + waiting + gone;
+  const markedLost = total('lost');
+  const accountedFor = delivered + waiting + markedLost;
   return {
     delivered,
     late,
     waiting,
-    lost: gone + Math.max(0, accepted - known),
-    duplicated: Math.max(0, known - accepted),
+    lost: markedLost + Math.max(0, accepted - accountedFor),
+    duplicated: Math.max(0, accountedFor - accepted),
   };
 }
 
 /** Closes the current batch of messages, so that later messages start a new one. */
-function closeOpenCohort(world: MailWorld, at: Instant): readonly MessageBatch[] {
-  return world.mail.map((cohort) => (cohort.to === null ? { ...cohort, to: at } : cohort));
+function closeOpenBatch(world: MailWorld, at: Instant): readonly MessageBatch[] {
+  return world.mail.map((batch) => (batch.to === null ? { ...batch, to: at } : batch));
 }
 
-function cohortFrom({ at, world }: RunContext, fate: MessageBatch['fate']): MessageBatch {
+function startBatch({ at, world }: RunContext, fate: MessageBatch['fate']): MessageBatch {
   return { from: at, to: null, fate, since: world.service.since };
 }
 
@@ -138,15 +141,19 @@ function cohortFrom({ at, world }: RunContext, fate: MessageBatch['fate']): Mess
 export function startQueueingMail(context: RunContext): void {
   const { world } = context;
   context.cancel('queue-retries', context.plan.subject);
-  world.mail = [...closeOpenCohort(world, context.at), cohortFrom(context, 'waiting')];
+  world.mail = [...closeOpenBatch(world, context.at), startBatch(context, 'waiting')];
 }
 
 /** Resumes immediate delivery, and schedules queued messages for the queue's next retry. */
 export function resumeMailDelivery(context: RunContext): void {
   const { world, plan, parameters } = context;
-  world.mail = [...closeOpenCohort(world, context.at), cohortFrom(context, 'prompt')];
-  const attempts = { base: plan.queueOffset, period: parameters.queueRetryPeriod };
-  context.schedule(firstTickAtOrAfter(attempts, context.at + 1), 'queue-retries', plan.subject);
+  world.mail = [...closeOpenBatch(world, context.at), startBatch(context, 'prompt')];
+  const retrySchedule = { base: plan.queueOffset, period: parameters.queueRetryPeriod };
+  context.schedule(
+    firstTickAtOrAfter(retrySchedule, context.at + 1),
+    'queue-retries',
+    plan.subject,
+  );
 }
 
 /** Adds a single message on top of the regular workload. */
@@ -161,17 +168,18 @@ export function deliverQueuedMail(context: RunContext): void {
   if (world.service.value !== 'online') return;
   const waiting = world.mail.filter(({ fate }) => fate === 'waiting');
   const messages = waiting.reduce(
-    (sum, cohort) => sum + cohortSizeIn(plan, world, cohort, cohort.from, cohort.to ?? context.at),
+    (sum, batch) =>
+      sum + countBatchMessages(plan, world, batch, batch.from, batch.to ?? context.at),
     0,
   );
   const first = waiting[0];
-  world.mail = world.mail.map((cohort) =>
-    cohort.fate === 'waiting' ? { ...cohort, fate: 'late', deliveredAt: context.at } : cohort,
+  world.mail = world.mail.map((batch) =>
+    batch.fate === 'waiting' ? { ...batch, fate: 'late', deliveredAt: context.at } : batch,
   );
   if (messages === 0 || !first) return;
-  const since = first.isSingle ? first.from : arrivalAfter(plan, world, first.from, 0);
+  const firstArrivalAt = first.isSingle ? first.from : arrivalAfter(plan, world, first.from, 0);
   const keptBy = world.queueLostSince === null ? null : 'senders';
-  const values = { messages, longestWaitMs: context.at - since, keptBy } as const;
+  const values = { messages, longestWaitMs: context.at - firstArrivalAt, keptBy } as const;
   const because = causeIdsOf(
     userActivityEventIds(world),
     waiting,
@@ -189,9 +197,9 @@ export function loseQueuedMail(
   const { world, plan, parameters, at } = context;
   const isLost = parameters.queueIsLostWithServer === 1 && node === plan.subject.owner;
   if (!isLost || world.queueLostSince !== null) return;
-  const waiting = closeOpenCohort(world, at).filter(({ fate }) => fate === 'waiting');
+  const waiting = closeOpenBatch(world, at).filter(({ fate }) => fate === 'waiting');
   const messages = waiting.reduce(
-    (sum, one) => sum + cohortSizeIn(plan, world, one, one.from, one.to ?? at),
+    (sum, batch) => sum + countBatchMessages(plan, world, batch, batch.from, batch.to ?? at),
     0,
   );
   const because = causeIdsOf(id, waiting);
@@ -203,20 +211,20 @@ export function loseQueuedMail(
   );
   world.queueLostSince = since;
   if (waiting.length === 0) return;
-  world.mail = closeOpenCohort(world, at).map((one) =>
-    one.fate === 'waiting' ? { ...one, fate: 'lost', since } : one,
+  world.mail = closeOpenBatch(world, at).map((batch) =>
+    batch.fate === 'waiting' ? { ...batch, fate: 'lost', since } : batch,
   );
   world.mail = [...world.mail, { from: at, to: null, fate: 'waiting', since }];
 }
 
-/** A point in the sequence of delivered mail: a time (`at`) and an offset (`after`) within it. */
+/** A point in the delivered mail: a time (`at`), plus `after` messages delivered at that time. */
 export interface MailSequencePosition {
   readonly at: Instant;
   readonly after: number;
 }
 
-interface SplitCohort {
-  readonly cohort: MessageBatch;
+interface SplitBatch {
+  readonly batch: MessageBatch;
   readonly isNewer: boolean;
 }
 
@@ -225,38 +233,38 @@ function splitMailAt(
   plan: Plan,
   world: World,
   { at, after }: MailSequencePosition,
-): readonly SplitCohort[] {
-  let left = after;
-  return world.mail.flatMap((cohort): readonly SplitCohort[] => {
-    const { fate, from, to, deliveredAt } = cohort;
-    const older = { cohort, isNewer: false };
-    const newer = { cohort, isNewer: true };
+): readonly SplitBatch[] {
+  let remaining = after;
+  return world.mail.flatMap((batch): readonly SplitBatch[] => {
+    const { fate, from, to, deliveredAt } = batch;
+    const older = { batch, isNewer: false };
+    const newer = { batch, isNewer: true };
     if (fate === 'waiting' || fate === 'owed') return [older];
     if (deliveredAt === at) {
-      const size = cohortSizeIn(plan, world, cohort, from, to ?? at);
-      const inOlder = Math.min(left, size);
-      left -= inOlder;
-      if (inOlder === size) return [older];
-      if (inOlder === 0) return [newer];
-      const [first, second] = splitCohortAfter(plan, world, cohort, inOlder);
+      const size = countBatchMessages(plan, world, batch, from, to ?? at);
+      const olderCount = Math.min(remaining, size);
+      remaining -= olderCount;
+      if (olderCount === size) return [older];
+      if (olderCount === 0) return [newer];
+      const [first, second] = splitBatchAfter(plan, world, batch, olderCount);
       return [
-        { cohort: first, isNewer: false },
-        { cohort: second, isNewer: true },
+        { batch: first, isNewer: false },
+        { batch: second, isNewer: true },
       ];
     }
     if ((deliveredAt ?? from) >= at) return [newer];
     if (deliveredAt !== undefined || (to !== null && to <= at)) return [older];
     return [
-      { cohort: { ...cohort, to: at }, isNewer: false },
-      { cohort: { ...cohort, from: at }, isNewer: true },
+      { batch: { ...batch, to: at }, isNewer: false },
+      { batch: { ...batch, from: at }, isNewer: true },
     ];
   });
 }
 
 /** Redelivers the messages that the transport dumpster holds. */
 export function redeliverMail({ world, at }: RunContext, since: EventId): void {
-  world.mail = world.mail.map((cohort) =>
-    cohort.fate === 'owed' ? { ...cohort, fate: 'late', since, deliveredAt: at } : cohort,
+  world.mail = world.mail.map((batch) =>
+    batch.fate === 'owed' ? { ...batch, fate: 'late', since, deliveredAt: at } : batch,
   );
 }
 
@@ -268,10 +276,10 @@ export function markMailLostAfterPosition(
 ): void {
   const [first] = world.mail;
   const { at } = boundary;
-  const before: MessageBatch[] =
+  const earlierBatches: MessageBatch[] =
     first && at < first.from ? [{ ...first, from: at, to: first.from, fate }] : [];
-  const mail = splitMailAt(plan, world, boundary).map(({ cohort, isNewer }): MessageBatch =>
-    isNewer ? { ...cohort, fate } : cohort,
+  const mail = splitMailAt(plan, world, boundary).map(({ batch, isNewer }): MessageBatch =>
+    isNewer ? { ...batch, fate } : batch,
   );
-  world.mail = [...before, ...mail];
+  world.mail = [...earlierBatches, ...mail];
 }

@@ -39,7 +39,7 @@ export interface DatabaseFiles {
   logs: ValueWithCause<'kept' | 'gone'>;
   /** Corrupt or missing logs, oldest first. */
   damagedLogs: readonly DamagedLog[];
-  /** The event that last restored this database's missing log files. */
+  /** The event that last put this database's missing log files back. */
   logsReturnedSince: EventId;
   /** Whether the logs written since the last backup still exist. A restore replays them. */
   logsSinceBackup: ValueWithCause<'kept' | 'gone'>;
@@ -99,16 +99,16 @@ export function databaseFilesOf(
   return databases[databaseNumber] as DatabaseFiles;
 }
 
-/** Returns a database's file disks or log disks, or all its disks if none is dedicated. */
+/** Returns the disks that hold a database's file or its logs, or all its disks if none matches. */
 export function databaseDisksOf(
   { plan, world }: ReadContext,
   database: ResolvedResource,
-  holds: 'database' | 'logs',
+  fileKind: 'database' | 'logs',
 ): readonly number[] {
   const { disks } = databaseFilesOf(world, database);
-  const isMeant = (disk: number): boolean =>
-    (plan.scenario.disks[disk]?.holds === 'logs') === (holds === 'logs');
-  return disks.some(isMeant) ? disks.filter(isMeant) : disks;
+  const holdsRequestedFiles = (disk: number): boolean =>
+    (plan.scenario.disks[disk]?.holds === 'logs') === (fileKind === 'logs');
+  return disks.some(holdsRequestedFiles) ? disks.filter(holdsRequestedFiles) : disks;
 }
 
 declare module '../subsystem.ts' {

@@ -17,10 +17,10 @@ interface ActivityPeriod extends ValueWithCause<boolean> {
   readonly from: Instant;
 }
 
-type Writing = Pick<World, 'writing'>;
+type ActivityWorld = Pick<World, 'writing'>;
 
 /** Returns the current period of user activity. Its `value` is true if users are active. */
-export function currentUserActivity({ writing }: Writing): ActivityPeriod {
+export function currentUserActivity({ writing }: ActivityWorld): ActivityPeriod {
   return writing.at(-1) as ActivityPeriod;
 }
 
@@ -37,50 +37,54 @@ interface Span {
 
 /** Returns the intervals between two times in which users were active. */
 export function userActivityIntervals(
-  { writing }: Writing,
+  { writing }: ActivityWorld,
   from: Instant,
   to: Instant,
 ): readonly Span[] {
-  return writing.flatMap((turn, index) => {
-    const begin = Math.max(turn.from, from);
+  return writing.flatMap((period, index) => {
+    const begin = Math.max(period.from, from);
     const end = Math.min(writing[index + 1]?.from ?? to, to);
-    return turn.value && begin < end ? [{ from: begin, to: end }] : [];
+    return period.value && begin < end ? [{ from: begin, to: end }] : [];
   });
 }
 
 /** Counts the logs that user activity filled between two times. */
 export function countLogsFilled({ world, plan }: ReadContext, from: Instant, to: Instant): number {
   const spans = userActivityIntervals(world, from, to);
-  const workedFor = spans.reduce((sum, span) => sum + span.to - span.from, 0);
-  return Math.floor(workedFor / plan.scenario.parameters.logGenerationPeriod);
+  const activeMs = spans.reduce((sum, span) => sum + span.to - span.from, 0);
+  return Math.floor(activeMs / plan.scenario.parameters.logGenerationPeriod);
 }
 
-function setUserActivity(context: RunContext, group: string, value: boolean): Refusal | null {
+function setUserActivity(context: RunContext, group: string, isActive: boolean): Refusal | null {
   const { world, at } = context;
   const before = currentUserActivity(world);
-  if (before.value === value)
+  if (before.value === isActive)
     return createRefusal(
       'already-so',
-      value
+      isActive
         ? 'Simulated user activity has already started.'
         : 'Simulated user activity has already stopped.',
     );
-  const kind = value ? 'writing-started' : 'writing-stopped';
+  const kind = isActive ? 'writing-started' : 'writing-stopped';
   const since = context.record(kind, group, { group }, eventReasonForUserAction(before));
-  world.writing = [...world.writing, { from: at, value, since }];
+  world.writing = [...world.writing, { from: at, value: isActive, since }];
   return null;
 }
 
 /** The subsystem that starts and stops user activity. */
 export const workloadSubsystem: Subsystem = {
   state({ scenario }) {
-    const always: ActivityPeriod = {
+    const initialPeriod: ActivityPeriod = {
       from: Number.NEGATIVE_INFINITY,
       value: true,
       since: INITIAL_EVENT_ID,
     };
-    const isNight = scenario.parameters.usersWrite === 0;
-    return { writing: isNight ? [always, { ...always, from: 0, value: false }] : [always] };
+    const startsIdle = scenario.parameters.usersWrite === 0;
+    return {
+      writing: startsIdle
+        ? [initialPeriod, { ...initialPeriod, from: 0, value: false }]
+        : [initialPeriod],
+    };
   },
   actions: {
     'stop-writing': {

@@ -5,7 +5,7 @@ import type { ButtonDefinition, ButtonContext } from '../subsystem.ts';
 import { isImpaired } from './network-impairments.ts';
 import { remoteWitnessTypeOf } from '../witnesses/index.ts';
 
-const RECORD_KEYS = {
+const STATE_MAP_KEYS = {
   feed: 'feeds',
   network: 'networks',
   switch: 'switches',
@@ -21,12 +21,12 @@ const isDown = ({ value }: ValueWithCause<string>): boolean =>
 function isWorking({ world, part, kind }: ButtonContext): boolean {
   if (kind === 'disk') return !isDown(getById(world.disks, part).state);
   if (kind === 'link' || kind === 'witness') return !isDown(world[kind]);
-  const facts: Readonly<Record<string, ValueWithCause<string>>> =
-    world[RECORD_KEYS[kind as keyof typeof RECORD_KEYS]];
-  return !isDown(getOrThrow(facts, part));
+  const states: Readonly<Record<string, ValueWithCause<string>>> =
+    world[STATE_MAP_KEYS[kind as keyof typeof STATE_MAP_KEYS]];
+  return !isDown(getOrThrow(states, part));
 }
 
-const isBroken = (now: ButtonContext): boolean => !isWorking(now);
+const isBroken = (buttonContext: ButtonContext): boolean => !isWorking(buttonContext);
 
 /** Returns a device's name for a button label, such as "the storage array" if there is only one. */
 function deviceLabel({ plan, part, kind }: ButtonContext): string {
@@ -46,22 +46,25 @@ export const disconnectButton: ButtonDefinition = {
 };
 
 export const reconnectButton: ButtonDefinition = {
-  label: (now) => `${isBroken(now) ? 'Reconnect' : 'Repair'} ${connectionName(now.plan, now.part)}`,
+  label: (buttonContext) =>
+    `${isBroken(buttonContext) ? 'Reconnect' : 'Repair'} ${connectionName(buttonContext.plan, buttonContext.part)}`,
   repairs: true,
-  isThere: (now) => isBroken(now) || isImpaired(now.world, now.part),
+  isThere: (buttonContext) =>
+    isBroken(buttonContext) || isImpaired(buttonContext.world, buttonContext.part),
 };
 
 export const failButton: ButtonDefinition = {
-  label: (now) =>
-    `${now.kind === 'witness' ? witnessVerb(now, 'fail') : 'Fail'} ${deviceLabel(now)}`,
+  label: (buttonContext) =>
+    `${buttonContext.kind === 'witness' ? witnessVerb(buttonContext, 'fail') : 'Fail'} ${deviceLabel(buttonContext)}`,
   breaks: true,
   isThere: isWorking,
 };
 
 export const repairButton: ButtonDefinition = {
-  label(now) {
-    if (now.kind === 'witness') return `${witnessVerb(now, 'repair')} ${deviceLabel(now)}`;
-    return `${now.kind === 'disk' ? 'Replace' : 'Repair'} ${deviceLabel(now)}`;
+  label(buttonContext) {
+    if (buttonContext.kind === 'witness')
+      return `${witnessVerb(buttonContext, 'repair')} ${deviceLabel(buttonContext)}`;
+    return `${buttonContext.kind === 'disk' ? 'Replace' : 'Repair'} ${deviceLabel(buttonContext)}`;
   },
   repairs: true,
   isThere: isBroken,

@@ -9,10 +9,10 @@ import { describeCableLoss, describePathLoss, describeSwitchLoss } from './redun
 
 function cableEventValues({ scenario, nodes, uplinks }: Plan, cable: string) {
   for (const { id: network } of scenario.networks) {
-    const found = nodes.find((node) =>
+    const owningNode = nodes.find((node) =>
       getOrThrow(uplinks, cableId(node, network)).some((link) => link.cable === cable),
     );
-    if (found !== undefined) return { node: found, network, cable };
+    if (owningNode !== undefined) return { node: owningNode, network, cable };
   }
   throw new Error(`cable ${cable} does not belong to any node`);
 }
@@ -32,14 +32,14 @@ export function setConnected(
   isConnected: boolean,
 ): Refusal | null {
   const { world, plan } = context;
-  const done = isConnected ? 'mended' : 'cut';
+  const eventSuffix = isConnected ? 'mended' : 'cut';
   const value = isConnected ? 'connected' : 'cut';
   switch (getOrThrow(plan.parts, part).kind) {
     case 'network': {
       const values = { network: part };
       const state = isConnected ? 'up' : 'cut';
       return setComponentState(context, cloneStateMapBeforeWrite(world, 'networks'), part, state, {
-        kind: `network-${done}`,
+        kind: `network-${eventSuffix}`,
         part,
         values,
       });
@@ -48,7 +48,7 @@ export function setConnected(
       const values = { link: part };
       // There is only one site link, so its state is not keyed by ID.
       return setComponentState(context, world as Record<'link', ConnectionState>, 'link', value, {
-        kind: `link-${done}`,
+        kind: `link-${eventSuffix}`,
         part,
         values,
       });
@@ -56,7 +56,7 @@ export function setConnected(
     case 'switch': {
       const values = { switch: part };
       return setComponentState(context, cloneStateMapBeforeWrite(world, 'switches'), part, value, {
-        kind: `switch-${done}`,
+        kind: `switch-${eventSuffix}`,
         part,
         values,
         why: () => (isConnected ? '' : describeSwitchLoss(context, part)),
@@ -65,7 +65,7 @@ export function setConnected(
     case 'path': {
       const values = pathEventValues(plan, part);
       return setComponentState(context, cloneStateMapBeforeWrite(world, 'paths'), part, value, {
-        kind: `path-${done}`,
+        kind: `path-${eventSuffix}`,
         part,
         values,
         why: () => (isConnected ? '' : describePathLoss(context, values.node, part)),
@@ -74,7 +74,7 @@ export function setConnected(
     default: {
       const values = cableEventValues(plan, part);
       return setComponentState(context, cloneStateMapBeforeWrite(world, 'cables'), part, value, {
-        kind: `cable-${done}`,
+        kind: `cable-${eventSuffix}`,
         part,
         values,
         why: () => (isConnected ? '' : describeCableLoss(context, values)),

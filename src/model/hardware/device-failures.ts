@@ -5,20 +5,23 @@ import { setComponentState, cloneStateMapBeforeWrite } from './set-component-sta
 import type { DeviceState } from './state.ts';
 import { describeControllerLoss } from './redundancy-messages.ts';
 
-const RECORD_KEYS = { array: 'arrays', controller: 'controllers', feed: 'feeds' } as const;
+const STATE_MAP_KEYS = { array: 'arrays', controller: 'controllers', feed: 'feeds' } as const;
 
-type Breakable = keyof typeof RECORD_KEYS | 'disk' | 'witness';
+type DeviceKind = keyof typeof STATE_MAP_KEYS | 'disk' | 'witness';
 
 /** Returns the map that stores a device's working or failed state, and the device's key in it. */
 function stateSlotOf(
   world: World,
-  kind: Breakable,
+  kind: DeviceKind,
   part: string,
 ): [Record<string, DeviceState>, string] {
   if (kind === 'disk')
     return [getById(world.disks, part) as object as Record<'state', DeviceState>, 'state'];
-  if (kind in RECORD_KEYS)
-    return [cloneStateMapBeforeWrite(world, RECORD_KEYS[kind as keyof typeof RECORD_KEYS]), part];
+  if (kind in STATE_MAP_KEYS)
+    return [
+      cloneStateMapBeforeWrite(world, STATE_MAP_KEYS[kind as keyof typeof STATE_MAP_KEYS]),
+      part,
+    ];
   return [world as Pick<World, 'witness'> as Record<'witness', DeviceState>, 'witness'];
 }
 
@@ -26,14 +29,14 @@ function stateSlotOf(
 export function setDeviceWorking(
   context: RunContext,
   part: string,
-  repaired: boolean,
+  isWorking: boolean,
 ): Refusal | null {
-  const kind = getOrThrow(context.plan.parts, part).kind as Breakable;
-  const [facts, key] = stateSlotOf(context.world, kind, part);
-  return setComponentState(context, facts, key, repaired ? 'working' : 'failed', {
-    kind: `${kind}-${repaired ? 'repaired' : 'failed'}`,
+  const kind = getOrThrow(context.plan.parts, part).kind as DeviceKind;
+  const [states, key] = stateSlotOf(context.world, kind, part);
+  return setComponentState(context, states, key, isWorking ? 'working' : 'failed', {
+    kind: `${kind}-${isWorking ? 'repaired' : 'failed'}`,
     part,
-    values: { [kind]: part } as unknown as EventPayloads[`${Breakable}-failed`],
-    why: () => (kind === 'controller' && !repaired ? describeControllerLoss(context) : ''),
+    values: { [kind]: part } as unknown as EventPayloads[`${DeviceKind}-failed`],
+    why: () => (kind === 'controller' && !isWorking ? describeControllerLoss(context) : ''),
   });
 }

@@ -57,13 +57,14 @@ function describePath(
 ): string {
   const { arrays } = plan.scenario;
   const array = arrays[pathsToSameArray(plan, values)[0]?.array ?? 0];
-  const to = array && arrays.length > 1 ? nameForUseMidSentence(array.name) : 'the storage';
+  const storageName =
+    array && arrays.length > 1 ? nameForUseMidSentence(array.name) : 'the storage';
   return hasSeveralPaths(plan, values)
-    ? `one of ${values.node}’s paths to ${to}`
-    : `${values.node} ${preposition} ${to}`;
+    ? `one of ${values.node}’s paths to ${storageName}`
+    : `${values.node} ${preposition} ${storageName}`;
 }
 
-function sayWitnessAction(plan: Plan, action: 'fail' | 'repair'): Sentence {
+function describeWitnessAction(plan: Plan, action: 'fail' | 'repair'): Sentence {
   const { verb, why } = remoteWitnessTypeOf(plan.scenario).actions[action];
   return { text: `You ${verb} ${witnessName(plan)}`, why };
 }
@@ -200,6 +201,6 @@ export const hardwareEventMessages = {
       ? 'The replacement disk is empty. The simulation assumes that an administrator has given it the same disk signature as the failed disk.'
       : 'The replacement disk is empty.',
   }),
-  'witness-failed': defineUndetectedFaultMessage((_, plan) => sayWitnessAction(plan, 'fail')),
-  'witness-repaired': (_, plan) => sayWitnessAction(plan, 'repair'),
+  'witness-failed': defineUndetectedFaultMessage((_, plan) => describeWitnessAction(plan, 'fail')),
+  'witness-repaired': (_, plan) => describeWitnessAction(plan, 'repair'),
 } satisfies EventMessagesByKind<keyof HardwareEvents>;

@@ -19,15 +19,17 @@ function hasHeartbeats({ plan, part, kind }: ButtonContext): boolean {
 /** Creates the button for a firewall, loss or delay fault. Hidden if all traffic is blocked. */
 function impairmentButton(
   label: (name: string) => string,
-  isThere: (now: ButtonContext) => boolean,
-  word?: string,
+  isAvailable: (buttonContext: ButtonContext) => boolean,
+  argument?: string,
 ): ButtonDefinition {
   return {
     label: ({ plan, part }) => label(connectionName(plan, part)),
     breaks: true,
     isQuiet: true,
-    isThere: (now) => now.world.traffic[now.part]?.value.passes !== 'nothing' && isThere(now),
-    ...(word !== undefined && { words: () => [word] }),
+    isThere: (buttonContext) =>
+      buttonContext.world.traffic[buttonContext.part]?.value.passes !== 'nothing' &&
+      isAvailable(buttonContext),
+    ...(argument !== undefined && { words: () => [argument] }),
   };
 }
 
@@ -39,8 +41,9 @@ export const impairmentActions = {
     takes: BLOCKABLE_KINDS,
     button: impairmentButton(
       (name) => `Block heartbeats on ${name}`,
-      (now) =>
-        hasHeartbeats(now) && now.world.traffic[now.part]?.value.passes !== 'all-but-heartbeats',
+      (buttonContext) =>
+        hasHeartbeats(buttonContext) &&
+        buttonContext.world.traffic[buttonContext.part]?.value.passes !== 'all-but-heartbeats',
     ),
     perform: (context, { part }) =>
       addImpairment(context, part, { passes: 'all-but-heartbeats' }, [
@@ -66,7 +69,9 @@ export const impairmentActions = {
     amount: 'percent',
     button: impairmentButton(
       (name) => `Drop 30% of heartbeats on ${name}`,
-      (now) => hasHeartbeats(now) && !now.world.traffic[now.part]?.value.lost,
+      (buttonContext) =>
+        hasHeartbeats(buttonContext) &&
+        !buttonContext.world.traffic[buttonContext.part]?.value.lost,
       '30%',
     ),
     perform: (context, { part, amount }) =>
@@ -79,7 +84,9 @@ export const impairmentActions = {
     amount: 'duration',
     button: impairmentButton(
       (name) => `Delay replies on ${name}`,
-      (now) => hasHeartbeats(now) && !now.world.traffic[now.part]?.value.delay,
+      (buttonContext) =>
+        hasHeartbeats(buttonContext) &&
+        !buttonContext.world.traffic[buttonContext.part]?.value.delay,
       '2s',
     ),
     perform: (context, { part, amount }) =>

@@ -6,7 +6,7 @@ import type { Plan } from '../scenario/plan.ts';
 import { NO_IMPAIRMENTS } from './packet-delivery.ts';
 import type { HardwareState, NodeHardware, PhysicalDisk } from './state.ts';
 
-function initialFactsFor<Value>(
+function initialStatesFor<Value>(
   ids: readonly (string | { readonly id: string })[],
   value: Value,
 ): Record<string, ValueWithCause<Value>> {
@@ -16,13 +16,13 @@ function initialFactsFor<Value>(
   );
 }
 
-interface Machines {
+interface NodesAndDisks {
   readonly nodes: readonly NodeHardware[];
   readonly disks: readonly PhysicalDisk[];
 }
 
 /** Returns the initial hardware state, with everything powered, connected and working. */
-export function initialHardware(plan: Plan): HardwareState & Machines {
+export function initialHardware(plan: Plan): HardwareState & NodesAndDisks {
   const { nodes, networks, disks, feeds, switches, arrays, groups } = plan.scenario;
   const cables = nodes.flatMap(({ id }) =>
     networks.flatMap((network) => networkCableIds(id, network)),
@@ -38,20 +38,20 @@ export function initialHardware(plan: Plan): HardwareState & Machines {
       system: initialValueWithoutCause('up'),
       hungAt: -1,
     })),
-    feeds: initialFactsFor(feeds, 'working'),
-    networks: initialFactsFor(networks, 'up'),
-    switches: initialFactsFor(switches, 'connected'),
+    feeds: initialStatesFor(feeds, 'working'),
+    networks: initialStatesFor(networks, 'up'),
+    switches: initialStatesFor(switches, 'connected'),
     link: initialValueWithoutCause('connected'),
-    cables: initialFactsFor(cables, 'connected'),
-    paths: initialFactsFor(
+    cables: initialStatesFor(cables, 'connected'),
+    paths: initialStatesFor(
       nodes.flatMap((node) => storagePathsOf(plan.scenario, node)),
       'connected',
     ),
-    controllers: initialFactsFor(
+    controllers: initialStatesFor(
       arrays.flatMap(({ controllers }) => controllers),
       'working',
     ),
-    arrays: initialFactsFor(arrays, 'working'),
+    arrays: initialStatesFor(arrays, 'working'),
     disks: disks.map(({ id }) => ({
       ...getOrThrow(plan.parts, id),
       state: initialValueWithoutCause('working'),

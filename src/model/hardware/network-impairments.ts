@@ -9,22 +9,22 @@ import type { NetworkImpairments } from './state.ts';
 
 const UNIMPAIRED: NetworkImpairments = { passes: 'all', lost: 0, delay: 0 };
 
-function trafficOf({ traffic }: World, part: string): NetworkImpairments {
+function impairmentsOf({ traffic }: World, part: string): NetworkImpairments {
   return traffic[part]?.value ?? UNIMPAIRED;
 }
 
 /** True if traffic on a network, cable or site link is blocked, dropped or delayed. */
 export function isImpaired(world: World, part: string): boolean {
-  const { passes, lost, delay } = trafficOf(world, part);
+  const { passes, lost, delay } = impairmentsOf(world, part);
   return passes !== 'all' || lost > 0 || delay > 0;
 }
 
-type Kind = Extract<EventKind, `traffic-${string}`>;
+type ImpairmentEventKind = Extract<EventKind, `traffic-${string}`>;
 
-function setTraffic<Name extends Kind>(
+function setImpairments<Name extends ImpairmentEventKind>(
   context: RunContext,
   part: string,
-  now: NetworkImpairments,
+  impairments: NetworkImpairments,
   [kind, values]: readonly [Name, EventPayloads[Name]],
   reconnectedBy = INITIAL_EVENT_ID,
 ): void {
@@ -32,25 +32,29 @@ function setTraffic<Name extends Kind>(
   const because = causeIdsOf(world.traffic[part]?.since ?? INITIAL_EVENT_ID, reconnectedBy);
   const rule = reconnectedBy === INITIAL_EVENT_ID ? null : 'mend';
   const since = context.record(kind, part, values, { because, rule });
-  world.traffic = { ...world.traffic, [part]: { value: now, since } };
+  world.traffic = { ...world.traffic, [part]: { value: impairments, since } };
 }
 
 /** Adds a firewall block, packet loss or delay to a connection, keeping its other impairments. */
-export function addImpairment<Name extends Kind>(
+export function addImpairment<Name extends ImpairmentEventKind>(
   context: RunContext,
   part: string,
-  more: Partial<NetworkImpairments>,
+  added: Partial<NetworkImpairments>,
   event: readonly [Name, EventPayloads[Name]],
 ): Refusal | null {
-  const before = trafficOf(context.world, part);
+  const before = impairmentsOf(context.world, part);
   // Blocking only heartbeats must not let other traffic through a connection that blocks everything.
-  const now = { ...before, ...more, ...(before.passes === 'nothing' && { passes: before.passes }) };
-  if (JSON.stringify(now) === JSON.stringify(before))
+  const combined = {
+    ...before,
+    ...added,
+    ...(before.passes === 'nothing' && { passes: before.passes }),
+  };
+  if (JSON.stringify(combined) === JSON.stringify(before))
     return createRefusal(
       'already-so',
       `This fault is already present on ${connectionName(context.plan, part)}.`,
     );
-  setTraffic(context, part, now, event);
+  setImpairments(context, part, combined, event);
   return null;
 }
 
@@ -58,7 +62,7 @@ export function addImpairment<Name extends Kind>(
 export function restoreConnection(context: RunContext, part: string): Refusal | null {
   const refusal = setConnected(context, part, true);
   if (refusal === null || !isImpaired(context.world, part)) return refusal;
-  setTraffic(context, part, UNIMPAIRED, ['traffic-freed', { part }]);
+  setImpairments(context, part, UNIMPAIRED, ['traffic-freed', { part }]);
   return null;
 }
 
@@ -68,5 +72,5 @@ export function clearImpairments(
   { id, subject }: Pick<SimulationEvent, 'id' | 'subject'>,
 ): void {
   if (isImpaired(context.world, subject))
-    setTraffic(context, subject, UNIMPAIRED, ['traffic-freed', { part: subject }], id);
+    setImpairments(context, subject, UNIMPAIRED, ['traffic-freed', { part: subject }], id);
 }

@@ -18,18 +18,18 @@ export const NO_IMPAIRMENTS: ImpairmentsByComponent = {};
 
 type PacketKind = 'data' | 'heartbeats';
 
-function passesPart({ traffic }: World, part: string, packets: PacketKind): ConditionResult {
-  const fact = traffic[part];
-  if (!fact) return CONDITION_MET;
-  const { passes } = fact.value;
+function canPassPart({ traffic }: World, part: string, packets: PacketKind): ConditionResult {
+  const impairments = traffic[part];
+  if (!impairments) return CONDITION_MET;
+  const { passes } = impairments.value;
   return conditionResultFromEvent(
     passes === 'all' || (passes !== 'nothing' && packets === 'data'),
-    fact.since,
+    impairments.since,
   );
 }
 
 /** Holds if packets can pass through any of a node's cables to a network. */
-function passesCable(
+function canPassCable(
   plan: Plan,
   world: World,
   node: NodeHardware,
@@ -41,7 +41,7 @@ function passesCable(
     ({ cable }) =>
       every(
         checkStateHasValue(getOrThrow(world.cables, cable), 'connected'),
-        passesPart(world, cable, packets),
+        canPassPart(world, cable, packets),
       ),
   );
 }
@@ -49,14 +49,14 @@ function passesCable(
 /** A node, a site number, or undefined for any host on the network. */
 type Endpoint = NodeHardware | number | undefined;
 
-const siteOf = ({ siteOf: sites }: Plan, end: Endpoint): number | undefined =>
-  typeof end === 'object' ? sites[end.number] : end;
+const siteOf = ({ siteOf: sites }: Plan, endpoint: Endpoint): number | undefined =>
+  typeof endpoint === 'object' ? sites[endpoint.number] : endpoint;
 
 /** True if traffic crosses the link between two sites. Site -1 (a third location) bypasses it. */
 function crossesLink(plan: Plan, from: Endpoint, to: Endpoint): boolean {
-  const [one, other] = [siteOf(plan, from), siteOf(plan, to)];
-  const isNear = other === undefined || other === -1 || one === other;
-  return plan.siteOf.length > 0 && !isNear;
+  const [fromSite, toSite] = [siteOf(plan, from), siteOf(plan, to)];
+  const bypassesLink = toSite === undefined || toSite === -1 || fromSite === toSite;
+  return plan.siteOf.length > 0 && !bypassesLink;
 }
 
 /** Holds if no impairment blocks packets between two physically connected endpoints. */
@@ -69,10 +69,10 @@ export function canPacketsPass(
 ): ConditionResult {
   if (world.traffic === NO_IMPAIRMENTS) return CONDITION_MET;
   return every(
-    passesPart(world, network, packets),
-    passesCable(plan, world, from, network, packets),
-    typeof to === 'object' ? passesCable(plan, world, to, network, packets) : CONDITION_MET,
-    crossesLink(plan, from, to) ? passesPart(world, SITE_LINK_ID, packets) : CONDITION_MET,
+    canPassPart(world, network, packets),
+    canPassCable(plan, world, from, network, packets),
+    typeof to === 'object' ? canPassCable(plan, world, to, network, packets) : CONDITION_MET,
+    crossesLink(plan, from, to) ? canPassPart(world, SITE_LINK_ID, packets) : CONDITION_MET,
   );
 }
 

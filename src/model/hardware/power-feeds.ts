@@ -56,13 +56,14 @@ const shutDownRule: Rule<NodeRuleContext> = {
 export function applyPowerFeedChange(context: RunContext): void {
   for (const node of context.world.nodes) {
     const subject = { context, node };
-    const lost = evaluateRule(losePowerRule, subject);
-    if (lost.holds) {
-      powerOff(context, node, eventReasonFromRule(losePowerRule, lost));
+    const lossVerdict = evaluateRule(losePowerRule, subject);
+    if (lossVerdict.holds) {
+      powerOff(context, node, eventReasonFromRule(losePowerRule, lossVerdict));
       node.waitsForPower = true;
     }
-    const returns = evaluateRule(powerReturnsRule, subject);
-    if (returns.holds) powerOn(context, node, eventReasonFromRule(powerReturnsRule, returns));
+    const returnVerdict = evaluateRule(powerReturnsRule, subject);
+    if (returnVerdict.holds)
+      powerOn(context, node, eventReasonFromRule(powerReturnsRule, returnVerdict));
   }
 }
 

@@ -61,9 +61,11 @@ export function isReachableByClients(
   node: NodeHardware,
   network: string,
 ): ConditionResult {
-  const has = isConnectedToNetwork(plan, world, node, network);
-  const arrives = has.holds ? canPacketsPass(plan, world, [node, 0], network, 'data') : has;
-  return every(has, arrives, canReachSite(plan, world, node, 0));
+  const connected = isConnectedToNetwork(plan, world, node, network);
+  const arrives = connected.holds
+    ? canPacketsPass(plan, world, [node, 0], network, 'data')
+    : connected;
+  return every(connected, arrives, canReachSite(plan, world, node, 0));
 }
 
 /**
@@ -77,22 +79,24 @@ export function isInterfaceHealthy(
   node: NodeHardware,
   network: string,
 ): ConditionResult {
-  const has = isConnectedToNetwork(plan, world, node, network);
+  const connected = isConnectedToNetwork(plan, world, node, network);
   const { role } = getById(plan.scenario.networks, network);
-  if (world.traffic === NO_IMPAIRMENTS || !has.holds || role === 'internal') return has;
-  const isAnswered = (one: NodeHardware): ConditionResult =>
+  if (world.traffic === NO_IMPAIRMENTS || !connected.holds || role === 'internal') return connected;
+  const reachesExternalHost = (candidate: NodeHardware): ConditionResult =>
     every(
-      isConnectedToNetwork(plan, world, one, network),
-      canPacketsPass(plan, world, [one, undefined], network, 'data'),
+      isConnectedToNetwork(plan, world, candidate, network),
+      canPacketsPass(plan, world, [candidate, undefined], network, 'data'),
     );
-  const own = isAnswered(node);
-  if (own.holds) return every(has, own);
-  const others = anyOf(
+  const ownResult = reachesExternalHost(node);
+  if (ownResult.holds) return every(connected, ownResult);
+  const otherNodeReaches = anyOf(
     world.nodes.filter((one) => one !== node),
-    (one) => every(checkStateHasValue(one.system, 'up'), isAnswered(one)),
+    (one) => every(checkStateHasValue(one.system, 'up'), reachesExternalHost(one)),
   );
-  const isAlone = every(not(own), others);
-  return isAlone.holds ? not(isAlone) : every(has, not(own), not(others));
+  const failsAlone = every(not(ownResult), otherNodeReaches);
+  return failsAlone.holds
+    ? not(failsAlone)
+    : every(connected, not(ownResult), not(otherNodeReaches));
 }
 
 /** Holds if traffic from one node can reach another on a network. */
@@ -171,8 +175,8 @@ export function canReachDisk(
   node: NodeHardware,
   disk: PhysicalDisk,
 ): ConditionResult {
-  const way = canReachStorageArray(plan, world, node, plan.arrayOf[disk.number]);
-  return every(way, checkStateHasValue(disk.state, 'working'));
+  const arrayReachable = canReachStorageArray(plan, world, node, plan.arrayOf[disk.number]);
+  return every(arrayReachable, checkStateHasValue(disk.state, 'working'));
 }
 
 /**
@@ -185,9 +189,9 @@ export function canAccessDisk(
   node: NodeHardware,
   disk: PhysicalDisk,
 ): ConditionResult {
-  const all = canReachDisk(plan, world, node, disk);
+  const diskReachable = canReachDisk(plan, world, node, disk);
   const root = plan.scenario.disks[disk.number]?.root;
   return root === undefined
-    ? all
-    : every(all, checkStateHasValue(getById(world.disks, root).state, 'working'));
+    ? diskReachable
+    : every(diskReachable, checkStateHasValue(getById(world.disks, root).state, 'working'));
 }

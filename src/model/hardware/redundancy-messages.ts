@@ -31,17 +31,17 @@ export function describeCableLoss(
 
 /** Lists the nodes that lost a network when a switch failed. */
 export function describeSwitchLoss({ plan, world }: RunContext, switchId: string): string {
-  const lost = world.nodes.filter((node) =>
+  const disconnectedNodes = world.nodes.filter((node) =>
     plan.scenario.networks.some(({ id }) => {
-      const isOnIt = getOrThrow(plan.uplinks, cableId(node.id, id)).some(
+      const usesSwitch = getOrThrow(plan.uplinks, cableId(node.id, id)).some(
         (link) => link.switch === switchId,
       );
-      return isOnIt && !isConnectedToNetwork(plan, world, node, id).holds;
+      return usesSwitch && !isConnectedToNetwork(plan, world, node, id).holds;
     }),
   );
-  return lost.length === 0
+  return disconnectedNodes.length === 0
     ? 'Traffic continues through another switch.'
-    : `${listWithHave(lost.map(({ id }) => id))} no working connection to this network.`;
+    : `${listWithHave(disconnectedNodes.map(({ id }) => id))} no working connection to this network.`;
 }
 
 /** States whether a node has another storage path. */
@@ -54,10 +54,10 @@ export function describePathLoss({ plan, world }: RunContext, node: string, path
     : `${node} keeps running, but it can no longer read from or write to the disks.`;
 }
 
-/** Lists the nodes that have no path to another controller. */
+/** Lists the nodes that have no working storage path after a controller fails. */
 export function describeControllerLoss({ plan, world }: RunContext): string {
-  const lost = plan.nodes.filter((node) => !hasStoragePath(plan, world, node).holds);
-  return lost.length === 0
+  const nodesWithoutPath = plan.nodes.filter((node) => !hasStoragePath(plan, world, node).holds);
+  return nodesWithoutPath.length === 0
     ? 'Every node switches to a path through another storage controller.'
-    : `${listWithHave(lost)} no other path to the storage.`;
+    : `${listWithHave(nodesWithoutPath)} no other path to the storage.`;
 }

@@ -6,7 +6,7 @@ import type { Refusal } from '../wording/refusals.ts';
 import type { EventKind, EventPayloads, RunContext, World } from '../subsystem.ts';
 
 /** The `World` fields that map component IDs to hardware states. */
-type FactRecordKey =
+type StateMapKey =
   | 'feeds'
   | 'networks'
   | 'switches'
@@ -16,7 +16,7 @@ type FactRecordKey =
   | 'arrays';
 
 /** Copies a hardware state map before a write, because simulation snapshots share these maps. */
-export function cloneStateMapBeforeWrite<Name extends FactRecordKey>(
+export function cloneStateMapBeforeWrite<Name extends StateMapKey>(
   world: World,
   name: Name,
 ): World[Name] {
@@ -26,11 +26,11 @@ export function cloneStateMapBeforeWrite<Name extends FactRecordKey>(
 /**
  * Sets a component's state and records the event, or refuses if it is already in that state. The
  * event's only cause is the previous change: for example, a repair is caused by the failure. The
- * record must not be shared, so get it from `cloneStateMapBeforeWrite`.
+ * `states` map must not be shared, so get it from `cloneStateMapBeforeWrite`.
  */
 export function setComponentState<Kind extends EventKind, Value extends string>(
   context: RunContext,
-  facts: Record<string, ValueWithCause<Value>>,
+  states: Record<string, ValueWithCause<Value>>,
   key: string,
   value: Value,
   event: {
@@ -42,10 +42,10 @@ export function setComponentState<Kind extends EventKind, Value extends string>(
   },
 ): Refusal | null {
   const { kind, part, values, why = () => '' } = event;
-  const { value: before, since } = getOrThrow(facts, key);
+  const { value: before, since } = getOrThrow(states, key);
   if (before === value) return refuseAlreadyInState(context.plan, part, value);
-  facts[key] = { value, since };
+  states[key] = { value, since };
   const reason = { because: causeIdsOf(since), rule: null, why: why() };
-  facts[key] = { value, since: context.record(kind, part, values, reason) };
+  states[key] = { value, since: context.record(kind, part, values, reason) };
   return null;
 }

@@ -14,13 +14,13 @@ export function enqueue<Task extends QueueEntry>(queue: EventQueue<Task>, entry:
   const { at, order } = entry;
   removeFromQueue(queue, order);
   // Most new entries belong near the end, where shifting by hand is faster than `splice`.
-  let place = queue.length;
-  for (; place > 0; place -= 1) {
-    const one = queue[place - 1] as Task;
-    if (one.at > at || (one.at === at && one.order > order)) break;
-    queue[place] = one;
+  let index = queue.length;
+  for (; index > 0; index -= 1) {
+    const previous = queue[index - 1] as Task;
+    if (previous.at > at || (previous.at === at && previous.order > order)) break;
+    queue[index] = previous;
   }
-  queue[place] = entry;
+  queue[index] = entry;
 }
 
 /** Removes the entry with this `order`, if there is one. */

@@ -42,6 +42,6 @@ export function countTicksInInterval(
   from: Instant,
   to: Instant,
 ): number {
-  const before = (at: Instant): number => Math.ceil((at - base) / period);
-  return Math.max(0, before(to) - before(from));
+  const firstTickIndex = (at: Instant): number => Math.ceil((at - base) / period);
+  return Math.max(0, firstTickIndex(to) - firstTickIndex(from));
 }

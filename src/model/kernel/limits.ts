@@ -13,7 +13,7 @@ export const LIMITS = {
 /** Thrown when a run exceeds a limit. The message includes the scenario, seed and time. */
 export class RunLimitError extends Error {
   override readonly name = 'RunLimitError';
-  constructor(what: string, { id, seed }: { id: string; seed: number }, at: Instant) {
-    super(`${what} (scenario ${id}, seed ${seed}, instant ${at} ms)`);
+  constructor(problem: string, { id, seed }: { id: string; seed: number }, at: Instant) {
+    super(`${problem} (scenario ${id}, seed ${seed}, instant ${at} ms)`);
   }
 }

@@ -33,15 +33,15 @@ export function seededRandomIntegerBelow(
 const RANDOM_RANGE = 2 ** 32;
 const LN_2 = 0.693_147_180_559_945_3;
 /** The number of power series terms that `logarithm` needs for an input from 0.5 to 1. */
-const TERMS = 16;
+const LOGARITHM_TERMS = 16;
 
 /** Returns the natural logarithm of a number from 0 to 1. `Math.log` varies between engines. */
 function logarithm(number: number): number {
-  let [rest, halvings] = [number, 0];
-  for (; rest < 0.5; halvings += 1) rest *= 2;
-  const ratio = (rest - 1) / (rest + 1);
+  let [mantissa, halvings] = [number, 0];
+  for (; mantissa < 0.5; halvings += 1) mantissa *= 2;
+  const ratio = (mantissa - 1) / (mantissa + 1);
   let [power, sum] = [ratio, 0];
-  for (let term = 0; term < TERMS; term += 1) {
+  for (let term = 0; term < LOGARITHM_TERMS; term += 1) {
     sum += power / (2 * term + 1);
     power *= ratio * ratio;
   }

@@ -16,17 +16,18 @@ export function backUpStorageGroup(
   { context, group, database }: PassiveCopyRunContext,
   type: Backup['type'],
 ): Refusal | null {
-  const open = currentLogAtTime(group.stream, context.at);
+  const currentLog = currentLogAtTime(group.stream, context.at);
   // An incremental backup copies only the logs.
-  const part = type === 'incremental' ? (open - group.deleted) / DATABASE_SIZE_IN_LOGS : 1;
+  const sizeFraction =
+    type === 'incremental' ? (currentLog - group.deleted) / DATABASE_SIZE_IN_LOGS : 1;
   const refusal = performBackup(
     context,
     database,
-    Math.ceil(part * context.parameters.backupDuration),
+    Math.ceil(sizeFraction * context.parameters.backupDuration),
     type === 'incremental',
   );
   if (refusal) return refusal;
-  group.backup = { type, through: open - 1 };
+  group.backup = { type, through: currentLog - 1 };
   return null;
 }
 
@@ -53,28 +54,28 @@ export function clearAbortedBackup(
  */
 export function truncateLogsAfterBackup(
   context: RunContext,
-  { id: ended, subject }: EventOf<'backup-ended'>,
+  { id: backupEventId, subject }: EventOf<'backup-ended'>,
 ): void {
   for (const copyContext of listPassiveCopyContexts(context, subject)) {
-    const { copy, own, group, files } = copyContext;
+    const { copy, copyState, group, files } = copyContext;
     const { backup, id } = group;
     group.backup = null;
     if (backup === null || backup.type === 'copy') continue;
     const { open, inspected, replayed } = currentLogPosition(copyContext);
-    const unneeded = Math.min(backup.through, open - context.parameters.checkpointDepthLogs);
-    const hasCopy = own.files.value !== 'none';
-    const released = copy.kind.keptBy === 'standby' ? inspected : replayed;
-    const deleted = hasCopy ? Math.min(unneeded, released) : unneeded;
-    const logs = Math.max(0, deleted - group.deleted);
-    const keptForCopy = Math.max(0, unneeded - deleted);
+    const unneededThrough = Math.min(backup.through, open - context.parameters.checkpointDepthLogs);
+    const hasCopy = copyState.files.value !== 'none';
+    const releasedThrough = copy.kind.keptBy === 'standby' ? inspected : replayed;
+    const truncateThrough = hasCopy ? Math.min(unneededThrough, releasedThrough) : unneededThrough;
+    const logs = Math.max(0, truncateThrough - group.deleted);
+    const keptForCopy = Math.max(0, unneededThrough - truncateThrough);
     const logsOnCopy = Math.max(
       0,
-      (hasCopy ? Math.min(deleted, replayed) : deleted) - group.deletedOnCopy,
+      (hasCopy ? Math.min(truncateThrough, replayed) : truncateThrough) - group.deletedOnCopy,
     );
     group.deleted += logs;
     group.deletedOnCopy += logsOnCopy;
     group.hasDeleted ||= logs > 0;
-    const because = causeIdsOf(ended, own.suspended, files.state);
+    const because = causeIdsOf(backupEventId, copyState.suspended, files.state);
     const values = { group: id, logs, logsOnCopy, keptForCopy, hasCopy };
     context.record('logs-deleted', id, values, { because, rule: 'delete-logs' });
   }
@@ -85,16 +86,17 @@ export function truncateLogsAfterBackup(
  * since the backup (assumption: an administrator looks for them there).
  */
 export function usePassiveLogsForRestore(copyContext: PassiveCopyRunContext): void {
-  const { own, files } = copyContext;
+  const { copyState, files } = copyContext;
   const { stream } = copyContext.group;
   files.copiedLogs = null;
   if (files.logsSinceBackup.value === 'kept') return;
-  const hasAll = own.oldest <= currentLogAtTime(stream, files.backupAt);
-  if (!hasAll || !isCopyMountable(own) || !canAccessPassiveDisks(copyContext).holds) return;
-  const closed = logCloseTime(stream, currentLogPosition(copyContext).inspected);
+  const hasAllLogs = copyState.oldest <= currentLogAtTime(stream, files.backupAt);
+  if (!hasAllLogs || !isCopyMountable(copyState) || !canAccessPassiveDisks(copyContext).holds)
+    return;
+  const closedAt = logCloseTime(stream, currentLogPosition(copyContext).inspected);
   files.copiedLogs = {
     // A log that was closed before the run started covers everything up to time 0.
-    until: closed === Number.NEGATIVE_INFINITY ? 0 : closed,
-    since: [own.files.since, own.suspended.since, own.followsSince],
+    until: closedAt === Number.NEGATIVE_INFINITY ? 0 : closedAt,
+    since: [copyState.files.since, copyState.suspended.since, copyState.followsSince],
   };
 }

@@ -68,17 +68,17 @@ export function logNumbersAroundRateChanges(stream: LogStream): readonly LogNumb
   return stream.flatMap(({ until, log }) => [until - 1, until, log - 1, log]);
 }
 
-/** Returns the timing of log copying. A corrupt log, and every log after it, never arrives. */
+/** Returns the timing of log copying. Copying stops before the first corrupt or missing log. */
 export function logCopyTimes({
   group: { stream },
   damaged,
   parameters,
 }: ReplicationState): LogProcessingTimes {
-  const isRefused = (log: LogNumber): boolean => damaged !== null && log >= damaged.log;
+  const neverArrives = (log: LogNumber): boolean => damaged !== null && log >= damaged.log;
   return {
-    each: parameters.copyDurationPerLog,
-    arrival: (log) => (isRefused(log) ? Number.POSITIVE_INFINITY : logCloseTime(stream, log)),
-    corners: logNumbersAroundRateChanges(stream),
+    durationPerLog: parameters.copyDurationPerLog,
+    arrival: (log) => (neverArrives(log) ? Number.POSITIVE_INFINITY : logCloseTime(stream, log)),
+    rateChangeLogs: logNumbersAroundRateChanges(stream),
   };
 }
 
@@ -87,16 +87,20 @@ export function logReplayTimes(replicationState: ReplicationState): LogProcessin
   const { group, copy, kind, parameters } = replicationState;
   const { stream } = group;
   const { lagLogs, lagTime } = kind;
-  const work = logCopyTimes(replicationState);
-  const corners = logNumbersAroundRateChanges(stream);
+  const copyTimes = logCopyTimes(replicationState);
+  const rateChangeLogs = logNumbersAroundRateChanges(stream);
   return {
-    each: parameters.replayDurationPerLog,
+    durationPerLog: parameters.replayDurationPerLog,
     arrival: (log) =>
       Math.max(
-        logProcessingEndTime(copy.copying, work, log + lagLogs),
+        logProcessingEndTime(copy.copying, copyTimes, log + lagLogs),
         lagTime > 0 ? logCloseTime(stream, log) + lagTime : Number.NEGATIVE_INFINITY,
       ),
-    corners: [...corners, ...corners.map((log) => log - lagLogs), copy.copying.next - lagLogs],
+    rateChangeLogs: [
+      ...rateChangeLogs,
+      ...rateChangeLogs.map((log) => log - lagLogs),
+      copy.copying.next - lagLogs,
+    ],
   };
 }
 
@@ -111,11 +115,11 @@ export function logReplayTime(replicationState: ReplicationState, log: LogNumber
 
 export function logPositionOf(replicationState: ReplicationState, at: Instant): LogPosition {
   const { group, copy } = replicationState;
-  const open = currentLogAtTime(group.stream, at);
+  const current = currentLogAtTime(group.stream, at);
   const inspected = lastLogProcessedByTime(
     copy.copying,
     logCopyTimes(replicationState),
-    open - 1,
+    current - 1,
     at,
   );
   const replayed = lastLogProcessedByTime(
@@ -124,7 +128,7 @@ export function logPositionOf(replicationState: ReplicationState, at: Instant): 
     inspected,
     at,
   );
-  return { open, inspected, replayed };
+  return { open: current, inspected, replayed };
 }
 
 export const currentLogPosition = (copyContext: PassiveCopyRunContext): LogPosition =>
@@ -137,19 +141,20 @@ const MAX_LOOKAHEAD_LOGS = 2 ** 22;
 function catchUpLogOf(replicationState: ReplicationState): LogNumber | null {
   const { stream } = replicationState.group;
   const { copying } = replicationState.copy;
-  const work = logCopyTimes(replicationState);
-  const isInStep = (log: LogNumber): boolean =>
-    logProcessingEndTime(copying, work, log) < logCloseTime(stream, log + 1);
-  let behind = copying.next - 1;
-  let level = copying.next + MAX_LOOKAHEAD_LOGS;
-  if (!isInStep(level) && logCloseTime(stream, level) < Number.POSITIVE_INFINITY) return null;
-  while (level - behind > 1) {
-    const middle = (behind + level) >> 1;
-    if (isInStep(middle) || logCloseTime(stream, middle) === Number.POSITIVE_INFINITY)
-      level = middle;
-    else behind = middle;
+  const copyTimes = logCopyTimes(replicationState);
+  const isCaughtUp = (log: LogNumber): boolean =>
+    logProcessingEndTime(copying, copyTimes, log) < logCloseTime(stream, log + 1);
+  let behindLog = copying.next - 1;
+  let caughtUpLog = copying.next + MAX_LOOKAHEAD_LOGS;
+  if (!isCaughtUp(caughtUpLog) && logCloseTime(stream, caughtUpLog) < Number.POSITIVE_INFINITY)
+    return null;
+  while (caughtUpLog - behindLog > 1) {
+    const middle = (behindLog + caughtUpLog) >> 1;
+    if (isCaughtUp(middle) || logCloseTime(stream, middle) === Number.POSITIVE_INFINITY)
+      caughtUpLog = middle;
+    else behindLog = middle;
   }
-  return level;
+  return caughtUpLog;
 }
 
 /** Returns the first permanent mailbox deletion that the passive copy has not yet replayed. */
@@ -164,32 +169,33 @@ function rejectedLogOf({ damaged, copy }: ReplicationState): ReplicationState['d
 
 /** Returns the time at which the last attempt to copy the corrupt log fails. */
 function logRejectedAt(replicationState: ReplicationState): Instant | null {
-  const refused = rejectedLogOf(replicationState);
-  if (!refused) return null;
+  const rejected = rejectedLogOf(replicationState);
+  if (!rejected) return null;
   const { copy, parameters } = replicationState;
-  const first = logProcessingEndTime(
+  const firstAttemptEndsAt = logProcessingEndTime(
     copy.copying,
     logCopyTimes({ ...replicationState, damaged: null }),
-    refused.log,
+    rejected.log,
   );
-  return first + (parameters.damagedLogTries - 1) * parameters.copyDurationPerLog;
+  return firstAttemptEndsAt + (parameters.damagedLogTries - 1) * parameters.copyDurationPerLog;
 }
 
 /** Schedules a copy's upcoming events, such as becoming healthy or catching up. */
 export function scheduleCopyProgressEvents(copyContext: PassiveCopyRunContext): void {
   const { context, copy, group } = copyContext;
-  const { copying, proof, isBehind } = copyContext.own;
+  const { copying, proof, isBehind } = copyContext.copyState;
   const replicationState = replicationStateOf(copyContext);
-  const work = logCopyTimes(replicationState);
-  const level = isBehind && copying.from !== null ? catchUpLogOf(replicationState) : null;
+  const copyTimes = logCopyTimes(replicationState);
+  const catchUpLog = isBehind && copying.from !== null ? catchUpLogOf(replicationState) : null;
   const purge = pendingMailboxDeletionOf(group);
-  const instants = {
-    'copy-proves': proof === null ? null : logProcessingEndTime(copying, work, proof),
-    'copy-catches-up': level === null ? null : logProcessingEndTime(copying, work, level),
+  const taskTimes = {
+    'copy-proves': proof === null ? null : logProcessingEndTime(copying, copyTimes, proof),
+    'copy-catches-up':
+      catchUpLog === null ? null : logProcessingEndTime(copying, copyTimes, catchUpLog),
     'purge-arrives': purge ? logReplayTime(replicationState, purge.log) : null,
     'log-is-refused': logRejectedAt(replicationState),
   } as const;
-  for (const [task, at] of Object.entries(instants) as [keyof typeof instants, Instant | null][])
+  for (const [task, at] of Object.entries(taskTimes) as [keyof typeof taskTimes, Instant | null][])
     if (at !== null && at >= context.at && at < Number.POSITIVE_INFINITY)
       context.schedule(at, task, copy);
     else context.cancel(task, copy);
@@ -197,48 +203,48 @@ export function scheduleCopyProgressEvents(copyContext: PassiveCopyRunContext): 
 
 /** Returns the events that caused a log to be written and shipped to the passive copy. */
 function logArrivalCausesOf(
-  { world, group, own }: PassiveCopyRunContext,
+  { world, group, copyState }: PassiveCopyRunContext,
   log: LogNumber,
 ): readonly EventId[] {
-  const written = group.deeds.filter((change) => change.log === log);
-  return causeIdsOf(own.followsSince, userActivityEventIds(world), written);
+  const changes = group.deeds.filter((change) => change.log === log);
+  return causeIdsOf(copyState.followsSince, userActivityEventIds(world), changes);
 }
 
 /** Marks a copy as healthy once its first log since starting has been copied and inspected. */
 export function markCopyHealthy(copyContext: PassiveCopyRunContext): void {
-  const { context, copy, own } = copyContext;
-  const { proof, copying } = own;
+  const { context, copy, copyState } = copyContext;
+  const { proof, copying } = copyState;
   if (
     proof === null ||
     logProcessingEndTime(copying, logCopyTimes(replicationStateOf(copyContext)), proof) > context.at
   )
     return;
-  own.proof = null;
+  copyState.proof = null;
   const reason = { because: logArrivalCausesOf(copyContext, proof), rule: 'copy-logs' };
   context.record('copy-healthy', copy.id, { group: copy.id, log: proof }, reason);
 }
 
 /** Records that the copy queue is empty again. */
 export function recordCopyCaughtUp(copyContext: PassiveCopyRunContext): void {
-  const { context, copy, own } = copyContext;
+  const { context, copy, copyState } = copyContext;
   const log = catchUpLogOf(replicationStateOf(copyContext));
-  if (!own.isBehind || own.copying.from === null || log === null) return;
-  own.isBehind = false;
+  if (!copyState.isBehind || copyState.copying.from === null || log === null) return;
+  copyState.isBehind = false;
   const reason = { because: logArrivalCausesOf(copyContext, log), rule: 'copy-logs' };
   context.record('copy-in-step', copy.id, { group: copy.id, log }, reason);
 }
 
-/** Records that a user reports a deleted mailbox that the passive copy still contains. */
+/** Records a user's report of a deleted mailbox, while the passive copy still contains it. */
 export function recordMailboxDeletionReported({
   context,
   copy: { id },
-  own,
+  copyState,
   group,
 }: PassiveCopyRunContext): void {
   const purge = pendingMailboxDeletionOf(group);
-  if (!purge || own.replaying.from === null) return;
+  if (!purge || copyState.replaying.from === null) return;
   const values = { group: id, afterMs: context.at - purge.at };
-  const reason = { because: causeIdsOf(purge, own.followsSince), rule: 'notice-purge' };
+  const reason = { because: causeIdsOf(purge, copyState.followsSince), rule: 'notice-purge' };
   context.record('purge-noticed', id, values, reason);
 }
 
@@ -258,15 +264,15 @@ export function recordMailboxDeletionReplayed(copyContext: PassiveCopyRunContext
 
 /** Ends replication at a log that has failed inspection on every attempt. */
 export function rejectCorruptLog(copyContext: PassiveCopyRunContext): void {
-  const { context, own } = copyContext;
+  const { context, copyState } = copyContext;
   const { id } = copyContext.copy;
-  const refused = rejectedLogOf(replicationStateOf(copyContext));
-  if (!refused || own.copying.from === null) return;
-  const { log } = refused;
+  const rejected = rejectedLogOf(replicationStateOf(copyContext));
+  if (!rejected || copyState.copying.from === null) return;
+  const { log } = rejected;
   const values = { group: id, log, tries: context.parameters.damagedLogTries };
   const reason = {
-    because: causeIdsOf(refused, logArrivalCausesOf(copyContext, log)),
+    because: causeIdsOf(rejected, logArrivalCausesOf(copyContext, log)),
     rule: 'copy-logs',
   };
-  own.files = { value: 'ended', since: context.record('log-refused', id, values, reason) };
+  copyState.files = { value: 'ended', since: context.record('log-refused', id, values, reason) };
 }

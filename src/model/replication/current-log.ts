@@ -33,9 +33,9 @@ function writeToCurrentLog(
   if (world.service.value !== 'online')
     return createRefusal('not-online', `${database.name} is unavailable, so it cannot be changed.`);
   const log = currentLogAtTime(group.stream, at);
-  const happened = kind === 'message' ? 'message-written' : 'mailbox-purged';
+  const eventKind = kind === 'message' ? 'message-written' : 'mailbox-purged';
   const since = context.record(
-    happened,
+    eventKind,
     id,
     { group: id, log },
     eventReasonForUserAction(world.service),
@@ -45,16 +45,16 @@ function writeToCurrentLog(
 }
 
 export function writeMessageToLog(copyContext: PassiveCopyRunContext): Refusal | null {
-  const since = writeToCurrentLog(copyContext, 'message');
-  if (typeof since !== 'number') return since;
-  receiveMessage(copyContext.context, since);
+  const result = writeToCurrentLog(copyContext, 'message');
+  if (typeof result !== 'number') return result;
+  receiveMessage(copyContext.context, result);
   return null;
 }
 
 export function purgeMailbox(copyContext: PassiveCopyRunContext): Refusal | null {
   const { context, copy } = copyContext;
-  const since = writeToCurrentLog(copyContext, 'purge');
-  if (typeof since !== 'number') return since;
+  const result = writeToCurrentLog(copyContext, 'purge');
+  if (typeof result !== 'number') return result;
   if (copy.kind.keptBy === 'standby')
     context.schedule(context.at + context.parameters.purgeNoticedAfter, 'purge-is-noticed', copy);
   return null;
@@ -83,14 +83,14 @@ export function corruptCurrentLog({
 /** Starts or stops log generation in each storage group, depending on whether users are writing. */
 export function updateReplicatedLogGeneration(context: RunContext): void {
   const { world, parameters, at } = context;
-  const isWritten = world.service.value === 'online' && currentUserActivity(world).value;
-  const period = isWritten ? logFillPeriodOf(parameters) : null;
+  const usersAreWriting = world.service.value === 'online' && currentUserActivity(world).value;
+  const period = usersAreWriting ? logFillPeriodOf(parameters) : null;
   for (const copyContext of listPassiveCopyContexts(context)) {
-    const { own, group } = copyContext;
+    const { copyState, group } = copyContext;
     if (group.stream.at(-1)?.period !== period)
       group.stream = withLogFillPeriod(group.stream, at, period);
     const { open, inspected } = currentLogPosition(copyContext);
-    if (own.copying.from !== null && open - 1 - inspected > 1) own.isBehind = true;
+    if (copyState.copying.from !== null && open - 1 - inspected > 1) copyState.isBehind = true;
   }
 }
 
@@ -98,15 +98,15 @@ export function updateReplicatedLogGeneration(context: RunContext): void {
 export function writeMailBurst(context: RunContext, messages: number): void {
   const { parameters, at } = context;
   const load = messages * parameters.messagePeriod;
-  for (const { own, group } of listPassiveCopyContexts(context)) {
-    const first = currentLogAtTime(group.stream, at);
+  for (const { copyState, group } of listPassiveCopyContexts(context)) {
+    const firstLog = currentLogAtTime(group.stream, at);
     group.stream = withBurstOfLogWrites(group.stream, at, {
       load,
-      each: logFillPeriodOf(parameters),
+      fillPeriod: logFillPeriodOf(parameters),
     });
-    const last = currentLogAtTime(group.stream, at);
-    group.deliveries = [...group.deliveries, { at, first, last, messages }];
-    if (last - first > 1 && own.copying.from !== null) own.isBehind = true;
+    const lastLog = currentLogAtTime(group.stream, at);
+    group.deliveries = [...group.deliveries, { at, first: firstLog, last: lastLog, messages }];
+    if (lastLog - firstLog > 1 && copyState.copying.from !== null) copyState.isBehind = true;
   }
 }
 
@@ -121,8 +121,8 @@ function writesInCurrentLog({
   group: { stream, deeds },
 }: PassiveCopyRunContext): readonly LogWrite[] {
   const { from, log: open, filled } = stream.at(-1) as ConstantRateLogPeriod;
-  const before = filled > 0 ? [{ at: from, since: world.service.since }] : [];
-  return [...before, ...deeds.filter(({ log }) => log === open)];
+  const earlierActivity = filled > 0 ? [{ at: from, since: world.service.since }] : [];
+  return [...earlierActivity, ...deeds.filter(({ log }) => log === open)];
 }
 
 /** The interval at which the ESE database engine checks for a log that is open too long (ESE's `bf.cxx`). */
@@ -133,14 +133,14 @@ function logRollTimeOf(copyContext: PassiveCopyRunContext): Instant | null {
   const { quietLogPeriod, quietLogReading } = copyContext.context.parameters;
   const { stream } = copyContext.group;
   const { period, log: open } = stream.at(-1) as ConstantRateLogPeriod;
-  const written = writesInCurrentLog(copyContext);
-  const [first, last] = [written[0], written.at(-1)];
+  const writes = writesInCurrentLog(copyContext);
+  const [first, last] = [writes[0], writes.at(-1)];
   if (!first || !last || period !== null) return null;
   if (quietLogReading === 1) return last.at + quietLogPeriod;
   if (quietLogReading === 2) return first.at + quietLogPeriod;
-  const begun = Math.max(logStartTime(stream, open), -quietLogPeriod);
+  const logOpenedAt = Math.max(logStartTime(stream, open), -quietLogPeriod);
   return Math.max(
-    begun + quietLogPeriod,
+    logOpenedAt + quietLogPeriod,
     Math.ceil((first.at + 1) / LOG_ROLL_CHECK_INTERVAL) * LOG_ROLL_CHECK_INTERVAL,
   );
 }
@@ -158,11 +158,11 @@ export function performLogRoll(copyContext: PassiveCopyRunContext): void {
   const { context, world, group, files } = copyContext;
   const { id } = copyContext.copy;
   const { at } = context;
-  const when = logRollTimeOf(copyContext);
-  const written = writesInCurrentLog(copyContext).at(-1);
-  if (when === null || when > at || !written) return;
-  const values = { group: id, log: currentLogAtTime(group.stream, at), quietMs: at - written.at };
-  const because = causeIdsOf(written, files.state, currentUserActivity(world));
+  const rollAt = logRollTimeOf(copyContext);
+  const lastWrite = writesInCurrentLog(copyContext).at(-1);
+  if (rollAt === null || rollAt > at || !lastWrite) return;
+  const values = { group: id, log: currentLogAtTime(group.stream, at), quietMs: at - lastWrite.at };
+  const because = causeIdsOf(lastWrite, files.state, currentUserActivity(world));
   context.record('quiet-log-closed', id, values, { because, rule: 'close-quiet-log' });
   group.stream = withLogRoll(group.stream, at);
 }

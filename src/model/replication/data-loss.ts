@@ -36,12 +36,12 @@ export function mailPositionBeforeLog(
   log: LogNumber,
 ): MailSequencePosition {
   const [{ from, filled }] = stream as readonly [ConstantRateLogPeriod];
-  const begun = logStartTime(stream, log);
+  const logOpenedAt = logStartTime(stream, log);
   // A log that was open before the run began has no start time, so use the stream's start.
-  const at = begun === Number.NEGATIVE_INFINITY ? from - filled : begun;
+  const at = logOpenedAt === Number.NEGATIVE_INFINITY ? from - filled : logOpenedAt;
   // A burst of mail is spread evenly over several logs, so count the share in earlier logs.
-  const after = deliveries.reduce((sum, { at: then, first, last, messages }) => {
-    if (then !== at || log <= first) return sum;
+  const after = deliveries.reduce((sum, { at: deliveredAt, first, last, messages }) => {
+    if (deliveredAt !== at || log <= first) return sum;
     return sum + Math.min(messages, Math.ceil(((log - first) * messages) / (last - first + 1)));
   }, 0);
   return { at, after };
@@ -60,12 +60,12 @@ function changesFrom(
   if (from > at) return { messages: 0, edits: 0 };
   const { seed, parameters } = plan.scenario;
   const period = parameters.otherChangePeriod;
-  const process = { base: seededRandomStartOffset(seed, 'change', id, period), period };
+  const editSchedule = { base: seededRandomStartOffset(seed, 'change', id, period), period };
   const edits = stream.reduce((sum, segment, index) => {
     if (segment.period === null) return sum;
     const begin = index === 0 ? from : Math.max(segment.from, from);
     const end = Math.min(stream[index + 1]?.from ?? at + 1, at + 1);
-    return sum + countTicksInInterval(process, begin, end);
+    return sum + countTicksInInterval(editSchedule, begin, end);
   }, 0);
   const purges = deeds.filter((change) => change.kind === 'purge' && change.log >= log).length;
   return {
@@ -98,62 +98,66 @@ export function transportDumpsterContents(
   const { exchangeServicePack, hubTransportServers, messageSize, dumpsterSize, dumpsterTime } =
     plan.scenario.parameters;
   if (exchangeServicePack < dumpsterSince) return { messages: 0, from: { at: at + 1, after: 0 } };
-  const most = hubTransportServers * Math.floor(dumpsterSize / messageSize);
-  const since = (from: Instant): number => countDeliveredMessages(plan, world, from, at + 1);
-  let kept = at + 1;
-  let dropped = Math.max(at - dumpsterTime, -1);
-  if (since(dropped) <= most) return { messages: since(dropped), from: { at: dropped, after: 0 } };
-  while (kept - dropped > 1) {
-    const middle = Math.floor((dropped + kept) / 2);
-    if (since(middle) <= most) kept = middle;
-    else dropped = middle;
+  const capacity = hubTransportServers * Math.floor(dumpsterSize / messageSize);
+  const deliveredSince = (from: Instant): number =>
+    countDeliveredMessages(plan, world, from, at + 1);
+  let keptFrom = at + 1;
+  let droppedAt = Math.max(at - dumpsterTime, -1);
+  if (deliveredSince(droppedAt) <= capacity)
+    return { messages: deliveredSince(droppedAt), from: { at: droppedAt, after: 0 } };
+  while (keptFrom - droppedAt > 1) {
+    const middle = Math.floor((droppedAt + keptFrom) / 2);
+    if (deliveredSince(middle) <= capacity) keptFrom = middle;
+    else droppedAt = middle;
   }
   // If a batch was delivered at the cut-off time, its last messages may still be held.
   const from =
-    since(kept) === most ? { at: kept, after: 0 } : { at: dropped, after: since(dropped) - most };
-  return { messages: most, from };
+    deliveredSince(keptFrom) === capacity
+      ? { at: keptFrom, after: 0 }
+      : { at: droppedAt, after: deliveredSince(droppedAt) - capacity };
+  return { messages: capacity, from };
 }
 
 /**
  * Returns the last log that an activated copy can use, and why. This is the current log if all logs
- * are readable. In a forced activation (`asks` is false), only logs that are already copied count.
+ * are readable. If `copiesLastLogs` is false (a forced activation), only copied logs count.
  */
 export function lastUsableLogOfCopy(
   copyContext: PassiveCopyContext,
   at: Instant,
-  asks = true,
+  copiesLastLogs = true,
 ): { readonly log: LogNumber; readonly why: ConditionResult; readonly damaged: LogNumber | null } {
   const replicationState = replicationStateOf(copyContext);
   const { open, inspected } = logPositionOf(replicationState, at);
-  const why = asks ? canReadActiveLogs(copyContext) : FORCED_WITHOUT_LOGS;
-  const readable = why.holds ? open : inspected;
+  const why = copiesLastLogs ? canReadActiveLogs(copyContext) : FORCED_WITHOUT_LOGS;
+  const lastReadableLog = why.holds ? open : inspected;
   const damaged = replicationState.damaged?.log ?? Number.POSITIVE_INFINITY;
-  return damaged <= readable
+  return damaged <= lastReadableLog
     ? { log: damaged - 1, why, damaged }
-    : { log: readable, why, damaged: null };
+    : { log: lastReadableLog, why, damaged: null };
 }
 
 /**
- * Returns the loss if all logs after `last` are discarded. Mail in the transport dumpster is
+ * Returns the loss if all logs after `lastKeptLog` are discarded. Mail in the transport dumpster is
  * redelivered, and everything else in those logs is lost.
  */
 export function dataLossAfterLog(
   { plan, world, copy }: PassiveCopyContext,
-  last: LogNumber,
+  lastKeptLog: LogNumber,
   at: Instant,
 ): DataLoss {
   const replicationState = replicationStateOf({ plan, world, copy });
   const { group, kind } = replicationState;
   const { open } = logPositionOf(replicationState, at);
-  const lost = changesFrom(plan, world, group, last + 1, at);
-  const inOpen = changesFrom(plan, world, group, open, at);
+  const lost = changesFrom(plan, world, group, lastKeptLog + 1, at);
+  const inCurrentLog = changesFrom(plan, world, group, open, at);
   const mailSentAgain = Math.min(
     lost.messages,
     transportDumpsterContents(plan, world, kind, at).messages,
   );
   return {
-    logsLost: Math.max(0, open - 1 - last),
-    openLogLost: last < open && inOpen.messages + inOpen.edits > 0,
+    logsLost: Math.max(0, open - 1 - lastKeptLog),
+    openLogLost: lastKeptLog < open && inCurrentLog.messages + inCurrentLog.edits > 0,
     mailSentAgain,
     mailLost: lost.messages - mailSentAgain,
     editsLost: lost.edits,
@@ -168,20 +172,22 @@ export interface LogReport extends LogContent {
   readonly isDamaged: boolean;
 }
 
-/** Returns the contents of one log, given that the dumpster holds the newest `kept` messages. */
+/** Returns the contents of one log, given that the dumpster holds the newest `dumpsterMessages`. */
 export function logContentOf(
   copyContext: PassiveCopyContext,
   log: LogNumber,
-  kept: number,
+  dumpsterMessages: number,
   at: Instant,
 ): LogContent {
   const { plan, world, copy } = copyContext;
   const group = getStorageGroup(world, copy.group);
-  const from = changesFrom(plan, world, group, log, at);
-  const later = changesFrom(plan, world, group, log + 1, at);
-  const again = Math.min(from.messages, kept) - Math.min(later.messages, kept);
-  const messages = from.messages - later.messages - again;
-  return { log, kept: again, messages, edits: from.edits - later.edits };
+  const fromThisLog = changesFrom(plan, world, group, log, at);
+  const fromNextLog = changesFrom(plan, world, group, log + 1, at);
+  const redeliverable =
+    Math.min(fromThisLog.messages, dumpsterMessages) -
+    Math.min(fromNextLog.messages, dumpsterMessages);
+  const messages = fromThisLog.messages - fromNextLog.messages - redeliverable;
+  return { log, kept: redeliverable, messages, edits: fromThisLog.edits - fromNextLog.edits };
 }
 
 /** Reports on the newest logs of a storage group, ending with the current log or with `upTo`. */
@@ -195,23 +201,24 @@ export function newestLogReports(
   const replicationState = replicationStateOf(copyContext);
   const { group, copy, kind } = replicationState;
   const { open, inspected, replayed } = logPositionOf(replicationState, at);
-  const { messages: kept } = transportDumpsterContents(plan, world, kind, at);
-  const work = logCopyTimes(replicationState);
+  const { messages: dumpsterMessages } = transportDumpsterContents(plan, world, kind, at);
+  const copyTimes = logCopyTimes(replicationState);
   const { damagedLogs } = databaseFilesOf(world, copyContext.copy.group.database);
   const damaged = damagedLogs.map((one) => currentLogAtTime(group.stream, one.at));
   // Copying of a log starts when the previous log is done.
-  const isCopied = (log: LogNumber): boolean =>
-    log === inspected + 1 && logProcessingEndTime(copy.copying, work, log) - work.each <= at;
+  const isBeingCopied = (log: LogNumber): boolean =>
+    log === inspected + 1 &&
+    logProcessingEndTime(copy.copying, copyTimes, log) - copyTimes.durationPerLog <= at;
   const stateOf = (log: LogNumber): LogReport['copy'] => {
     if (!isCopyMountable(copy)) return 'alone';
     if (log <= replayed) return 'replayed';
     if (log <= inspected) return 'inspected';
     if (log === open) return 'open';
-    return isCopied(log) ? 'copying' : 'missing';
+    return isBeingCopied(log) ? 'copying' : 'missing';
   };
   return Array.from({ length: logCount }, (_, index) => {
     const log = Math.min(open, upTo) - logCount + 1 + index;
-    const content = logContentOf(copyContext, log, kept, at);
+    const content = logContentOf(copyContext, log, dumpsterMessages, at);
     return { ...content, copy: stateOf(log), isDamaged: damaged.includes(log) };
   });
 }
@@ -260,23 +267,23 @@ export function passiveCopyReportOf(
   const replicationState = replicationStateOf(copyContext);
   const { group, copy } = replicationState;
   const { open, inspected, replayed } = logPositionOf(replicationState, at);
-  const risk = changesFrom(plan, world, group, inspected + 1, at);
+  const uncopiedChanges = changesFrom(plan, world, group, inspected + 1, at);
   // Copying ends only once an activation has copied the last logs, so the copy queue of a failed
   // copy keeps growing.
-  const isFollowing = copy.files.value !== 'none' && !copy.fetched;
-  const purge = group.deeds.findLast((change) => change.kind === 'purge')?.log ?? Infinity;
+  const hasQueues = copy.files.value !== 'none' && !copy.fetched;
+  const purgeLog = group.deeds.findLast((change) => change.kind === 'purge')?.log ?? Infinity;
   return {
     ...(copy.loss ?? NO_LOSS),
     copyStatus: copyStatusOf(copyContext),
-    copyQueue: isFollowing ? open - 1 - inspected : 0,
-    replayQueue: isFollowing ? inspected - replayed : 0,
-    changesAtRisk: isCopyMountable(copy) ? risk.messages + risk.edits : null,
+    copyQueue: hasQueues ? open - 1 - inspected : 0,
+    replayQueue: hasQueues ? inspected - replayed : 0,
+    changesAtRisk: isCopyMountable(copy) ? uncopiedChanges.messages + uncopiedChanges.edits : null,
     openLog: open,
     acted: copy.activatedBy,
     reseed: reseedOf(copy),
     replayAtMount: copy.leftToReplay,
     oldLogsDeleted: group.hasDeleted,
-    purgeInCopyLogs: purge <= inspected,
-    purgeInCopyDatabase: purge <= replayed,
+    purgeInCopyLogs: purgeLog <= inspected,
+    purgeInCopyDatabase: purgeLog <= replayed,
   };
 }

@@ -44,7 +44,7 @@ declare module '../subsystem.ts' {
   interface EventPayloads extends ReplicationEvents {}
 }
 
-const sayWaiting = (logs: number): string =>
+const describeCopyQueue = (logs: number): string =>
   logs > 0
     ? `There ${logs === 1 ? 'is' : 'are'} ${describeCount(logs, 'log')} waiting to be copied`
     : 'No logs are waiting to be copied';
@@ -88,7 +88,7 @@ export const replicationEventMessages = {
     text: `You resume replication for ${group}`,
     why: NOT_REPLICATING_STATUSES.includes(status)
       ? `The passive copy still cannot receive logs. Exchange reports its status as “${status}”.`
-      : `Replication continues from where it stopped, so no reseed is needed. ${sayWaiting(logsToCopy)}.`,
+      : `Replication continues from where it stopped, so no reseed is needed. ${describeCopyQueue(logsToCopy)}.`,
   }),
   'copying-stopped': ({ values, why }) => ({
     text: `The passive copy of ${values.group} stops receiving logs`,
@@ -96,12 +96,12 @@ export const replicationEventMessages = {
   }),
   'copying-started': defineLogOnlyMessage(({ values: { group, logsToCopy } }, { scenario }) => {
     if (scenario.parameters.exchangeServicePack === 0)
-      return { text: `Log copying starts for ${group}`, why: `${sayWaiting(logsToCopy)}.` };
+      return { text: `Log copying starts for ${group}`, why: `${describeCopyQueue(logsToCopy)}.` };
     return {
       text: `The copy status of ${group} changes to Initializing`,
       why:
         logsToCopy > 0
-          ? `The status changes to Healthy only after Exchange has copied and inspected at least one log. ${sayWaiting(logsToCopy)}.`
+          ? `The status changes to Healthy only after Exchange has copied and inspected at least one log. ${describeCopyQueue(logsToCopy)}.`
           : 'The status becomes Healthy only after Exchange has copied and inspected a new log. On an idle server, this can take many hours.',
     };
   }),
@@ -134,13 +134,13 @@ export const replicationEventMessages = {
   },
   'purge-replayed': ({ values: { group, afterMs } }, { copies }) => {
     const { lagLogs = 0, lagTime, keptBy } = copies.find(({ id }) => id === group)?.kind ?? {};
-    const though =
+    const lagNote =
       lagLogs > 0 && lagTime === 0
         ? ` Even if ReplayLagTime is 0, Exchange holds back the newest ${lagLogs} logs from replay.`
         : '';
     return {
       text: `The mailbox is deleted from the ${keptBy === 'standby' ? 'standby' : 'passive'} copy`,
-      why: `Exchange replayed the deletion after a delay of ${describeDuration(afterMs)}.${though} You can now recover the mailbox only from a backup.`,
+      why: `Exchange replayed the deletion after a delay of ${describeDuration(afterMs)}.${lagNote} You can now recover the mailbox only from a backup.`,
     };
   },
   'log-damaged': ({ values }) => ({

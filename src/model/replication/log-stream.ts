@@ -43,15 +43,15 @@ export function logCloseTime(stream: LogStream, log: LogNumber): Instant {
     stream.findLastIndex((segment) => segment.log <= log),
   );
   const { from, filled, period, log: first } = stream[index] as ConstantRateLogPeriod;
-  const isOld = log < first;
-  const when =
+  const isBeforeSegment = log < first;
+  const closesAt =
     period === null
-      ? isOld
+      ? isBeforeSegment
         ? Number.NEGATIVE_INFINITY
         : Number.POSITIVE_INFINITY
       : from - filled + (log - first + 1) * period;
   const next = stream[index + 1];
-  return next && next.log > log ? Math.min(when, next.from) : when;
+  return next && next.log > log ? Math.min(closesAt, next.from) : closesAt;
 }
 
 export function logStartTime(stream: LogStream, log: LogNumber): Instant {
@@ -74,13 +74,13 @@ export function withLogFillPeriod(
 export function withBurstOfLogWrites(
   stream: LogStream,
   at: Instant,
-  { load, each }: { readonly load: Milliseconds; readonly each: Milliseconds },
+  { load, fillPeriod }: { readonly load: Milliseconds; readonly fillPeriod: Milliseconds },
 ): LogStream {
   const { period } = segmentAt(stream, at);
   const filled = filledAt(stream, at) + load;
   const open = currentLogAtTime(stream, at);
-  const log = open + Math.floor(filled / each);
-  return [...stream, { from: at, until: open, log, filled: filled % each, period }];
+  const log = open + Math.floor(filled / fillPeriod);
+  return [...stream, { from: at, until: open, log, filled: filled % fillPeriod, period }];
 }
 
 /** Closes the current log before it is full and starts a new one. */
@@ -122,10 +122,10 @@ export interface LogProgress {
 
 /** The time to process each log, and the time at which each log becomes available. */
 export interface LogProcessingTimes {
-  readonly each: Milliseconds;
+  readonly durationPerLog: Milliseconds;
   readonly arrival: (log: LogNumber) => Instant;
   /** Logs at which the arrival rate changes. Between them, arrival times are linear or convex. */
-  readonly corners: readonly LogNumber[];
+  readonly rateChangeLogs: readonly LogNumber[];
 }
 
 /**
@@ -135,42 +135,46 @@ export interface LogProcessingTimes {
  */
 export function logProcessingEndTime(
   { from, next }: LogProgress,
-  work: LogProcessingTimes,
+  times: LogProcessingTimes,
   log: LogNumber,
 ): Instant {
   if (log < next) return Number.NEGATIVE_INFINITY;
   if (from === null) return Number.POSITIVE_INFINITY;
-  const { each, arrival, corners } = work;
-  const via = (one: LogNumber): Instant => Math.max(from, arrival(one)) + (log - one + 1) * each;
-  const between = corners.filter((one) => one > next && one < log);
-  return Math.max(via(next), via(log), ...between.map(via));
+  const { durationPerLog, arrival, rateChangeLogs } = times;
+  const endTimeFrom = (firstLog: LogNumber): Instant =>
+    Math.max(from, arrival(firstLog)) + (log - firstLog + 1) * durationPerLog;
+  const rateChanges = rateChangeLogs.filter((one) => one > next && one < log);
+  return Math.max(endTimeFrom(next), endTimeFrom(log), ...rateChanges.map(endTimeFrom));
 }
 
 /** Returns the newest log that has been processed by a given time, up to `newest`. */
 export function lastLogProcessedByTime(
-  follower: LogProgress,
-  work: LogProcessingTimes,
+  progress: LogProgress,
+  times: LogProcessingTimes,
   newest: LogNumber,
   at: Instant,
 ): LogNumber {
-  let done = follower.next - 1;
-  let open = Math.max(done, newest) + 1;
-  while (open - done > 1) {
-    const middle = (done + open) >> 1;
-    if (logProcessingEndTime(follower, work, middle) <= at) done = middle;
-    else open = middle;
+  let lastProcessed = progress.next - 1;
+  let firstUnprocessed = Math.max(lastProcessed, newest) + 1;
+  while (firstUnprocessed - lastProcessed > 1) {
+    const middle = (lastProcessed + firstUnprocessed) >> 1;
+    if (logProcessingEndTime(progress, times, middle) <= at) lastProcessed = middle;
+    else firstUnprocessed = middle;
   }
-  return done;
+  return lastProcessed;
 }
 
 /** Recomputes log copy or replay progress from time `at`, keeping work done on a partial log. */
 export function recalculateLogProgress(
-  follower: LogProgress,
-  work: LogProcessingTimes,
+  progress: LogProgress,
+  times: LogProcessingTimes,
   newest: LogNumber,
   at: Instant,
 ): LogProgress {
-  if (follower.from === null) return follower;
-  const next = lastLogProcessedByTime(follower, work, newest, at) + 1;
-  return { from: Math.min(at, logProcessingEndTime(follower, work, next) - work.each), next };
+  if (progress.from === null) return progress;
+  const next = lastLogProcessedByTime(progress, times, newest, at) + 1;
+  return {
+    from: Math.min(at, logProcessingEndTime(progress, times, next) - times.durationPerLog),
+    next,
+  };
 }

@@ -18,7 +18,7 @@ export interface RunProgress {
   readonly actions: readonly TimedAction[];
   readonly state: RunState;
   readonly trace: SimulationEvent[];
-  /** The ID of the first event in `trace`, if earlier events have been dropped. */
+  /** The ID of the first event in `events`, if earlier events have been dropped. */
   readonly firstId?: EventId;
   readonly refusals: RefusedAction[];
 }
@@ -33,12 +33,12 @@ export function nextScheduledTime({ actions, state }: RunProgress): Instant | un
 /** Executes the next user action or scheduled task. At equal times, the action runs first. */
 function step(context: RunContextImpl, { actions, state, refusals }: RunProgress): void {
   const task = peek(state.agenda);
-  const next = actions[state.done];
-  if (next && (!task || next.at <= task.at)) {
+  const nextAction = actions[state.done];
+  if (nextAction && (!task || nextAction.at <= task.at)) {
     state.done += 1;
     context.rank = TASK_PRIORITY.action;
-    const reason = performAction(context, next.action);
-    if (reason) refusals.push({ ...next, reason });
+    const reason = performAction(context, nextAction.action);
+    if (reason) refusals.push({ ...nextAction, reason });
   } else if (task) {
     state.agenda.pop();
     const { rank, run } = allTasks[task.kind] as TaskKind;
@@ -51,41 +51,46 @@ function step(context: RunContextImpl, { actions, state, refusals }: RunProgress
 class LimitGuard {
   readonly #progress: RunProgress;
   #steps = 0;
-  #began: number;
+  #eventCountAtInstantStart: number;
 
   constructor(progress: RunProgress) {
     this.#progress = progress;
-    this.#began = progress.trace.length;
+    this.#eventCountAtInstantStart = progress.trace.length;
   }
 
   beginInstant(): void {
     this.#steps = 0;
-    this.#began = this.#progress.trace.length;
+    this.#eventCountAtInstantStart = this.#progress.trace.length;
   }
 
   countStep(): void {
     this.#steps += 1;
-    this.#limit(this.#steps, LIMITS.stepsInAnInstant, 'steps at one instant');
+    this.#checkLimit(this.#steps, LIMITS.stepsInAnInstant, 'steps at one instant');
   }
 
-  countOccurrences(): void {
+  checkEventLimits(): void {
     const { length } = this.#progress.trace;
-    this.#limit(length - this.#began, LIMITS.occurrencesInAnInstant, 'events at one instant');
-    this.#limit(length, LIMITS.occurrencesInARun, 'events in a run');
+    this.#checkLimit(
+      length - this.#eventCountAtInstantStart,
+      LIMITS.occurrencesInAnInstant,
+      'events at one instant',
+    );
+    this.#checkLimit(length, LIMITS.occurrencesInARun, 'events in a run');
   }
 
-  #limit(count: number, most: number, what: string): void {
+  #checkLimit(count: number, limit: number, description: string): void {
     const { plan, state } = this.#progress;
-    if (count > most) throw new RunLimitError(`more than ${most} ${what}`, plan.scenario, state.at);
+    if (count > limit)
+      throw new RunLimitError(`more than ${limit} ${description}`, plan.scenario, state.at);
   }
 }
 
-/** Runs all actions and tasks up to and including `until`, calling the `after` hook after each. */
-export function advanceRun(progress: RunProgress, until: Instant, after: () => void): void {
+/** Runs all actions and tasks up to and including `until`, calling `afterStep` after each. */
+export function advanceRun(progress: RunProgress, until: Instant, afterStep: () => void): void {
   const { plan, state, trace } = progress;
   const context = new RunContextImpl(plan, state, trace, progress.firstId);
   const guard = new LimitGuard(progress);
-  let handled = trace.length;
+  let handledCount = trace.length;
   for (
     let at = nextScheduledTime(progress);
     at !== undefined && at <= until;
@@ -96,14 +101,14 @@ export function advanceRun(progress: RunProgress, until: Instant, after: () => v
     context.at = at;
     guard.countStep();
     step(context, progress);
-    const hasNewEvents = handled < trace.length;
+    const hasNewEvents = handledCount < trace.length;
     // Handlers can record further events, which this loop then also handles.
-    for (; handled < trace.length; handled += 1) {
-      const one = trace[handled] as SimulationEvent;
-      guard.countOccurrences();
-      for (const handler of eventHandlersFor(one.kind)) handler(context, one);
+    for (; handledCount < trace.length; handledCount += 1) {
+      const event = trace[handledCount] as SimulationEvent;
+      guard.checkEventLimits();
+      for (const handler of eventHandlersFor(event.kind)) handler(context, event);
     }
     if (hasNewEvents) context.recheck();
-    after();
+    afterStep();
   }
 }

@@ -63,11 +63,18 @@ export function addActions(
   return addBranch(history, { ...next, from: { branch: history.current, at: cursor } });
 }
 
-/** Starts a new timeline from time 0, replacing the current timeline if that is unused. */
-export function startAlternativeRun(history: RunHistory, run: Run, isTold = false): RunHistory {
-  const branch = { ...branchFromStart(run), ...(isTold && { isTold }) };
-  const before = currentAlternativeRun(history);
-  const isUntouched = before.isTold || before.actions.length === 0;
+/** Starts a new timeline from the beginning, replacing the current timeline if that is unused. */
+export function startAlternativeRun(
+  history: RunHistory,
+  run: Run,
+  isLoadedByArticle = false,
+): RunHistory {
+  const branch = {
+    ...branchFromStart(run),
+    ...(isLoadedByArticle && { isTold: isLoadedByArticle }),
+  };
+  const currentBranch = currentAlternativeRun(history);
+  const isUntouched = currentBranch.isTold || currentBranch.actions.length === 0;
   return isUntouched ? replaceCurrent(history, branch) : addBranch(history, branch);
 }
 

@@ -2,11 +2,11 @@
  * Copies the simulation state so that later changes do not affect the copy. Lists and their items
  * are copied. `ValueWithCause` objects are never modified, so copies can share them.
  */
-export function cloneSimulationState<Whole extends object>(whole: Whole): Whole {
-  const copy = { ...whole };
+export function cloneSimulationState<State extends object>(state: State): State {
+  const copy = { ...state };
   for (const key in copy) {
-    const part = copy[key];
-    if (Array.isArray(part)) copy[key] = part.map(copyItem) as typeof part;
+    const value = copy[key];
+    if (Array.isArray(value)) copy[key] = value.map(copyItem) as typeof value;
   }
   return copy;
 }

@@ -36,11 +36,15 @@ function sortedActionsOf(run: Run): readonly TimedAction[] {
   const { scenario } = run.plan;
   if (run.actions.length > LIMITS.actionsInARun)
     throw new RunLimitError(`more than ${LIMITS.actionsInARun} actions in a run`, scenario, 0);
-  const unusable = run.actions.find(
+  const invalidAction = run.actions.find(
     ({ at }) => !Number.isSafeInteger(at) || at < 0 || at > LIMITS.longestRun,
   );
-  if (unusable)
-    throw new RunLimitError('an action is scheduled at an invalid time', scenario, unusable.at);
+  if (invalidAction)
+    throw new RunLimitError(
+      'an action is scheduled at an invalid time',
+      scenario,
+      invalidAction.at,
+    );
   return run.actions.toSorted((one, other) => one.at - other.at);
 }
 
@@ -50,12 +54,12 @@ export function startRun(run: Run): RunProgress {
 }
 
 /** Restores a run from a snapshot, with the events that precede it. */
-function resume({ run, occurrences }: Execution, kept: Snapshot): RunProgress {
-  const trace = occurrences.slice(0, kept.happened);
+function resume({ run, occurrences }: Execution, snapshot: Snapshot): RunProgress {
+  const trace = occurrences.slice(0, snapshot.happened);
   return {
     plan: run.plan,
     actions: sortedActionsOf(run),
-    state: copyState(kept),
+    state: copyState(snapshot),
     trace,
     refusals: [],
   };
@@ -66,10 +70,10 @@ function executeUntil(run: Run, until: Instant): { execution: Execution; next?: 
   const progress = startRun(run);
   const { state, trace, refusals } = progress;
   const snapshots: Snapshot[] = [];
-  let kept = 0;
+  let eventCountAtSnapshot = 0;
   advanceRun(progress, until, () => {
-    if (trace.length - kept < EVENTS_BETWEEN_SNAPSHOTS) return;
-    kept = trace.length;
+    if (trace.length - eventCountAtSnapshot < EVENTS_BETWEEN_SNAPSHOTS) return;
+    eventCountAtSnapshot = trace.length;
     snapshots.push({ ...copyState(state), happened: trace.length });
   });
   const steadyAt = state.at;
@@ -88,25 +92,28 @@ function executeUntil(run: Run, until: Instant): { execution: Execution; next?: 
  */
 export function execute(run: Run, until?: Instant): Execution {
   if (until !== undefined) return executeUntil(run, until).execution;
-  const lastAction = Math.max(run.plan.scenario.start, ...run.actions.map(({ at }) => at));
-  let found = executeAfter(run, lastAction);
-  while (found.waitsFor !== undefined && found.waitsFor < lastAction + MAX_WAIT_MS)
-    found = executeAfter(run, found.waitsFor);
-  return found.execution;
+  const lastActionAt = Math.max(run.plan.scenario.start, ...run.actions.map(({ at }) => at));
+  let result = executeAfter(run, lastActionAt);
+  while (result.waitsFor !== undefined && result.waitsFor < lastActionAt + MAX_WAIT_MS)
+    result = executeAfter(run, result.waitsFor);
+  return result.execution;
 }
 
 /**
- * Executes a run for up to a day after `last`, or for an hour if it is endless. If the run is idle
+ * Executes a run for up to a day after `lastActionAt`, or an hour if it is endless. If it is idle
  * for a long time, `waitsFor` is the time of its next task.
  */
-function executeAfter(run: Run, last: Instant): { execution: Execution; waitsFor?: Instant } {
-  const anHour = executeUntil(run, last + HOUR);
-  if (anHour.next === undefined) return anHour;
-  if (anHour.next > last + 12 * HOUR) return { ...anHour, waitsFor: anHour.next };
-  const aDay = executeUntil(run, last + 24 * HOUR);
-  if (aDay.next === undefined) return aDay;
-  const isSilent = aDay.execution.steadyAt <= last + 12 * HOUR;
-  return isSilent ? { ...aDay, waitsFor: aDay.next } : anHour;
+function executeAfter(
+  run: Run,
+  lastActionAt: Instant,
+): { execution: Execution; waitsFor?: Instant } {
+  const afterHour = executeUntil(run, lastActionAt + HOUR);
+  if (afterHour.next === undefined) return afterHour;
+  if (afterHour.next > lastActionAt + 12 * HOUR) return { ...afterHour, waitsFor: afterHour.next };
+  const afterDay = executeUntil(run, lastActionAt + 24 * HOUR);
+  if (afterDay.next === undefined) return afterDay;
+  const isIdle = afterDay.execution.steadyAt <= lastActionAt + 12 * HOUR;
+  return isIdle ? { ...afterDay, waitsFor: afterDay.next } : afterHour;
 }
 
 /** Returns the default end time of a simulation's timeline: 60 s after its last change. */

@@ -28,11 +28,11 @@ export class IncrementalRun {
 
   copy(): IncrementalRun {
     const { plan, state, trace, firstId = 0 } = this.#progress;
-    const kept = { ...copyState(state), done: 0 };
+    const copiedState = { ...copyState(state), done: 0 };
     return new IncrementalRun({
       plan,
       actions: [],
-      state: kept,
+      state: copiedState,
       trace: [...trace],
       firstId,
       refusals: [],

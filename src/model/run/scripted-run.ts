@@ -6,15 +6,15 @@ import { execute } from './execute.ts';
 import type { Execution } from './execute.ts';
 
 /** Parses the actions in a scenario's `try` entry and converts their delays to absolute times. */
-export function actionsOfScriptedRun(plan: Plan, attempt: Pick<Try, 'do'>): TimedAction[] {
+export function actionsOfScriptedRun(plan: Plan, scriptedRun: Pick<Try, 'do'>): TimedAction[] {
   const { start } = plan.scenario;
-  return attempt.do.map((text) => {
+  return scriptedRun.do.map((text) => {
     const { after, action } = parseTimedAction(plan, text);
     return { at: start + after, action };
   });
 }
 
 /** Executes a scripted run, which is one of a scenario's `try` entries. */
-export function runTry(plan: Plan, attempt: Pick<Try, 'do'>): Execution {
-  return execute({ plan, actions: actionsOfScriptedRun(plan, attempt) });
+export function runTry(plan: Plan, scriptedRun: Pick<Try, 'do'>): Execution {
+  return execute({ plan, actions: actionsOfScriptedRun(plan, scriptedRun) });
 }

@@ -15,9 +15,9 @@ export const allTasks = subsystems.flatMap(({ tasks = {} }) =>
   Object.entries(tasks).map(([name, kind]) => ({ name, ...kind }) as NumberedTask),
 );
 
-const numbers = Object.fromEntries(allTasks.map(({ name }, number) => [name, number])) as Readonly<
-  Record<keyof Tasks, number>
->;
+const taskIndexByName = Object.fromEntries(
+  allTasks.map(({ name }, number) => [name, number]),
+) as Readonly<Record<keyof Tasks, number>>;
 
 /** A scheduled task. It is immutable, so snapshots can share it. */
 export interface Task extends QueueEntry {
@@ -38,7 +38,7 @@ export function createTask(
   { place, number }: ScheduledTaskTarget,
   index: number,
 ): Task {
-  const kind = numbers[name];
+  const kind = taskIndexByName[name];
   const { rank } = allTasks[kind] as NumberedTask;
   const order = ((rank * 5_000 + place) * 200 + kind) * 1_000 + index;
   return { at, order, kind, subject: number, index };

@@ -42,11 +42,11 @@ const wordsOf = (verb: string): readonly string[] => verb.split('-');
 /** Returns related action verbs that apply to a kind of component, most similar first. */
 function alternativeVerbs(verb: string, kind: ClusterComponentKind): readonly string[] {
   const family = VERB_FAMILIES.find((verbs) => verbs.some((one) => one === verb)) ?? [];
-  const shared = (other: string): number =>
+  const sharedWordCount = (other: string): number =>
     wordsOf(other).filter((word) => wordsOf(verb).includes(word)).length;
   return family
     .filter((one) => targetKindsForVerb(one).includes(kind))
-    .toSorted((one, other) => shared(other) - shared(one));
+    .toSorted((one, other) => sharedWordCount(other) - sharedWordCount(one));
 }
 
 function verbIn(text: string): string {
@@ -74,8 +74,9 @@ function hintFor(
     const verbs = part ? alternativeVerbs(verbIn(text), part.kind) : [];
     if (part && verbs.length > 0)
       return `for ${part.id}, use ${new Intl.ListFormat('en-GB', { type: 'disjunction' }).format(verbs)}`;
-    const word = FIRST_API_KEYWORDS.includes(names[0] ?? '') ? names[Number(given)] : undefined;
-    if (word !== undefined) return `use "${word}", which corresponds to the API value ${given}`;
+    const keyword = FIRST_API_KEYWORDS.includes(names[0] ?? '') ? names[Number(given)] : undefined;
+    if (keyword !== undefined)
+      return `use "${keyword}", which corresponds to the API value ${given}`;
     const parameter = names.includes('SameSubnetDelay') ? parameterForProperty(given) : undefined;
     if (parameter !== undefined)
       return `this property is a simulation parameter, so set it with --set ${parameter}=VALUE or the "parameters" key in a scenario file`;

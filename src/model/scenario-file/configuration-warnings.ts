@@ -5,9 +5,9 @@ import type { GroupDefinition, NetworkDefinition, Scenario } from '../scenario/t
 import { usesRemoteWitness, witnessTypeOf } from '../witnesses/index.ts';
 
 /** Returns warnings about a configuration that is valid but unsupported or unwise. */
-type Advice = (scenario: Scenario) => string | readonly string[];
+type WarningCheck = (scenario: Scenario) => string | readonly string[];
 
-const listed = (ids: readonly string[]): string => ids.join(', ');
+const joinIds = (ids: readonly string[]): string => ids.join(', ');
 
 const carriesHeartbeats = ({ role }: NetworkDefinition): boolean =>
   role === 'internal' || role === 'mixed';
@@ -16,13 +16,13 @@ const carriesHeartbeats = ({ role }: NetworkDefinition): boolean =>
  * Warns if the networks are not independent. This applies only to shared-disk clusters, because VMs
  * in an availability group usually have one adapter.
  */
-const independentNetworks: Advice = ({ networks, replicas }) => {
-  const between = networks.filter(carriesHeartbeats);
-  if (between.length > 1 || replicas.length > 0) return [];
-  return `Heartbeats use only one network (${listed(between.map(({ id }) => id))}). A cluster needs two independent networks between its nodes (KB 258750)`;
+const independentNetworks: WarningCheck = ({ networks, replicas }) => {
+  const heartbeatNetworks = networks.filter(carriesHeartbeats);
+  if (heartbeatNetworks.length > 1 || replicas.length > 0) return [];
+  return `Heartbeats use only one network (${joinIds(heartbeatNetworks.map(({ id }) => id))}). A cluster needs two independent networks between its nodes (KB 258750)`;
 };
 
-const teamedHeartbeat: Advice = ({ profile, networks }) =>
+const teamedHeartbeat: WarningCheck = ({ profile, networks }) =>
   isWindows2008OrLater(profile)
     ? []
     : networks
@@ -32,7 +32,7 @@ const teamedHeartbeat: Advice = ({ profile, networks }) =>
             `The heartbeat network ${id} uses teamed network adapters, which is not supported (KB 258750)`,
         );
 
-const clientOnlyNetwork: Advice = ({ profile, networks }) =>
+const clientOnlyNetwork: WarningCheck = ({ profile, networks }) =>
   !isWindows2008OrLater(profile)
     ? []
     : networks
@@ -42,7 +42,7 @@ const clientOnlyNetwork: Advice = ({ profile, networks }) =>
             `Network ${id} has the client-only role, which Windows Server 2008 and later do not support. Choose another role (see the Role property in the Failover Cluster API documentation)`,
         );
 
-const subnets: Advice = ({ profile, nodes }) =>
+const subnets: WarningCheck = ({ profile, nodes }) =>
   isWindows2008OrLater(profile) || new Set(nodes.map(({ subnet }) => subnet)).size === 1
     ? []
     : 'The nodes are in different subnets. According to Microsoft, this configuration requires Windows Server 2008 or later (see TechNet article bb676571)';
@@ -55,14 +55,14 @@ function formatList(names: readonly string[]): string {
   return new Intl.ListFormat('en-GB').format(names);
 }
 
-const storagePaths: Advice = ({ nodes, arrays: [array] }) => {
+const storagePaths: WarningCheck = ({ nodes, arrays: [array] }) => {
   // This warning applies only to scenarios with shared storage.
   if (!array || array.node !== undefined) return [];
-  const single = nodes.filter(({ paths }) => paths === 1).map(({ id }) => id);
+  const singlePathNodes = nodes.filter(({ paths }) => paths === 1).map(({ id }) => id);
   return [
-    ...(single.length > 0
+    ...(singlePathNodes.length > 0
       ? [
-          `${formatList(single)} ${single.length === 1 ? 'has' : 'each have'} only one storage path, so one failed cable or adapter disconnects the node from its disks. Administrators have reported problems with this design (Experts Exchange 19639)`,
+          `${formatList(singlePathNodes)} ${singlePathNodes.length === 1 ? 'has' : 'each have'} only one storage path, so one failed cable or adapter disconnects the node from its disks. Administrators have reported problems with this design (Experts Exchange 19639)`,
         ]
       : []),
     ...(array?.controllers.length === 1
@@ -74,7 +74,7 @@ const storagePaths: Advice = ({ nodes, arrays: [array] }) => {
 };
 
 /** Warns if one power feed supplies all nodes, the array or a whole network. */
-const powerFeeds: Advice = ({ feeds, nodes, switches, arrays: [array], networks }) =>
+const powerFeeds: WarningCheck = ({ feeds, nodes, switches, arrays: [array], networks }) =>
   feeds.flatMap(({ id: feed }) => {
     const dependsOnFeed = (part: { readonly feeds: readonly string[] }): boolean =>
       part.feeds.length > 0 && part.feeds.every((one) => one === feed);
@@ -93,15 +93,16 @@ const powerFeeds: Advice = ({ feeds, nodes, switches, arrays: [array], networks 
       : `A failure of ${feed} cuts power to ${formatList(lost)}. ${REDUNDANCY} (${REDUNDANCY_SOURCE})`;
   });
 
-const commonSwitches: Advice = ({ networks, switches }) =>
+const commonSwitches: WarningCheck = ({ networks, switches }) =>
   switches.flatMap(({ id }) => {
-    const made = networks.filter(
+    const dependentNetworks = networks.filter(
       (one) => one.switches.length > 0 && one.switches.every((switchId) => switchId === id),
     );
-    const between = networks.filter(carriesHeartbeats);
-    return between.length > 1 && between.every((network) => made.includes(network))
+    const heartbeatNetworks = networks.filter(carriesHeartbeats);
+    return heartbeatNetworks.length > 1 &&
+      heartbeatNetworks.every((network) => dependentNetworks.includes(network))
       ? `All networks between the nodes use ${id}, so they are not independent (KB 258750)`
-      : made
+      : dependentNetworks
           .filter(({ role }) => role === 'client' || role === 'mixed')
           .map(
             (network) =>
@@ -109,16 +110,16 @@ const commonSwitches: Advice = ({ networks, switches }) =>
           );
   });
 
-const singleMountRoot: Advice = ({ disks }) => {
-  const mounted = disks.flatMap(({ root }) => root ?? []);
-  if (mounted.length < 2 || new Set(mounted).size > 1) return [];
-  return `All mount points are on disk ${mounted[0]}. If that disk fails, every mount point becomes unavailable (Tim McMichael, TechNet blog, 21 September 2009)`;
+const singleMountRoot: WarningCheck = ({ disks }) => {
+  const mountRoots = disks.flatMap(({ root }) => root ?? []);
+  if (mountRoots.length < 2 || new Set(mountRoots).size > 1) return [];
+  return `All mount points are on disk ${mountRoots[0]}. If that disk fails, every mount point becomes unavailable (Tim McMichael, TechNet blog, 21 September 2009)`;
 };
 
 const DISK_DEPENDENCY_SOURCE =
   'see “Exchange 2007 Single Copy Cluster Changes” and Tim McMichael’s post of 21 September 2009 on TechNet';
 
-const databaseDisks: Advice = (scenario) => {
+const databaseDisks: WarningCheck = (scenario) => {
   // The cluster does not manage local disks, so no resource can depend on them.
   if (scenario.arrays[0]?.node !== undefined) return [];
   const { allResources, resourceOfDisk } = buildResourceGroupConfig(
@@ -142,28 +143,28 @@ const databaseDisks: Advice = (scenario) => {
 
 /** Returns the group that holds the quorum disk, or else the group named Cluster Group. */
 function clusterGroupOf({ groups, disks }: Scenario): GroupDefinition | undefined {
-  const quorum = disks.find(({ holds }) => holds === 'quorum')?.id;
+  const quorumDisk = disks.find(({ holds }) => holds === 'quorum')?.id;
   return (
     groups.find(({ resources }) =>
-      resources.some(({ disk }) => disk !== undefined && disk === quorum),
+      resources.some(({ disk }) => disk !== undefined && disk === quorumDisk),
     ) ?? groups.find(({ name }) => name === 'Cluster Group')
   );
 }
 
-const clusterGroup: Advice = (scenario) => {
+const clusterGroup: WarningCheck = (scenario) => {
   const group = clusterGroupOf(scenario);
-  const quorum = scenario.disks.find(({ holds }) => holds === 'quorum')?.id;
+  const quorumDisk = scenario.disks.find(({ holds }) => holds === 'quorum')?.id;
   const extra = group?.resources
     .filter(
       ({ type, disk }) =>
-        type !== 'ip-address' && type !== 'network-name' && (disk ?? '') !== quorum,
+        type !== 'ip-address' && type !== 'network-name' && (disk ?? '') !== quorumDisk,
     )
     .map(({ id }) => id);
   if (!group || !extra || extra.length === 0) return [];
-  return `${group.name} contains resources other than the quorum disk, cluster IP address and cluster name (${listed(extra)}). If one of these extra resources fails, the quorum disk can go offline too (KB Q168948)`;
+  return `${group.name} contains resources other than the quorum disk, cluster IP address and cluster name (${joinIds(extra)}). If one of these extra resources fails, the quorum disk can go offline too (KB Q168948)`;
 };
 
-const quorumModel: Advice = ({ quorum, profile, nodes, arrays: [array] }) => {
+const quorumModel: WarningCheck = ({ quorum, profile, nodes, arrays: [array] }) => {
   const isEven = nodes.length % 2 === 0;
   if (quorum === 'disk' && isWindows2008OrLater(profile)) {
     return 'The cluster uses a disk-only quorum, which is supported but not recommended in Windows Server 2008 and later (see TechNet article bb676571)';
@@ -185,17 +186,17 @@ const quorumModel: Advice = ({ quorum, profile, nodes, arrays: [array] }) => {
     : [];
 };
 
-const possibleOwners: Advice = ({ groups, nodes }) =>
+const possibleOwners: WarningCheck = ({ groups, nodes }) =>
   groups.flatMap(({ id, owner, resources }) => {
-    const others = nodes.filter(
+    const failoverTargets = nodes.filter(
       (node) => node.id !== owner && resources.every((one) => one.possibleOwners.includes(node.id)),
     );
-    return others.length > 0
+    return failoverTargets.length > 0
       ? []
       : `Only ${owner} can host all the resources in ${id}, so the group cannot fail over automatically (KB Q197047)`;
   });
 
-const ADVICE: readonly Advice[] = [
+const WARNING_CHECKS: readonly WarningCheck[] = [
   independentNetworks,
   teamedHeartbeat,
   clientOnlyNetwork,
@@ -216,5 +217,5 @@ const ADVICE: readonly Advice[] = [
  */
 export function configurationWarningsFor(scenario: Scenario): readonly string[] {
   if (scenario.quorum === null) return [];
-  return ADVICE.flatMap((advice) => advice(scenario));
+  return WARNING_CHECKS.flatMap((check) => check(scenario));
 }

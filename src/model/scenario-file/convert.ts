@@ -37,8 +37,8 @@ export function camelCaseKeys<Data>(data: Data): CamelCased<Data> {
   ) as CamelCased<Data>;
 }
 
-type GroupShape = ParsedScenarioFile['groups'][number];
-type ResourceShape = GroupShape['resources'][number];
+type ParsedGroup = ParsedScenarioFile['groups'][number];
+type ParsedResource = ParsedGroup['resources'][number];
 
 interface GroupFileContext {
   readonly replicaOwners: readonly string[];
@@ -52,10 +52,10 @@ function affectsGroup(type: ResourceType, parameters: Parameters): boolean {
   return !isService || parameters.exchangeServicesAffectGroup === 1;
 }
 
-function restartActionOf(shape: ResourceShape, parameters: Parameters): RestartAction {
-  if (shape.restart === false) return 'leave';
-  const takesGroup = shape['affects-group'] ?? affectsGroup(shape.type, parameters);
-  return takesGroup ? 'fail-over' : 'restart';
+function restartActionOf(resource: ParsedResource, parameters: Parameters): RestartAction {
+  if (resource.restart === false) return 'leave';
+  const failsOverGroup = resource['affects-group'] ?? affectsGroup(resource.type, parameters);
+  return failsOverGroup ? 'fail-over' : 'restart';
 }
 
 /** Applies replica defaults: failover is automatic if synchronous and manual if asynchronous. */
@@ -86,34 +86,39 @@ function replicaOwnersOf(file: ParsedScenarioFile): readonly string[] {
 }
 
 function resourceOf(
-  shape: ResourceShape,
+  resource: ParsedResource,
   { replicaOwners, parameters }: GroupFileContext,
 ): DeepPartial<ResourceDefinition> {
   const {
     restart: _restart,
     'affects-group': _affectsGroup,
-    'depends-on': every,
-    'depends-on-any': any,
+    'depends-on': allDependencies,
+    'depends-on-any': anyDependencies,
     online: onlineDuration,
     offline: offlineDuration,
     refuses,
-    ...same
-  } = convertPolicyKeysToProperties(shape);
+    ...otherKeys
+  } = convertPolicyKeysToProperties(resource);
   return {
-    ...(shape.type === 'availability-group' && { possibleOwners: replicaOwners }),
-    ...camelCaseKeys({ ...same, dependsOn: any ?? every, onlineDuration, offlineDuration }),
-    dependsOnAny: any !== undefined,
-    restartAction: restartActionOf(shape, parameters),
+    ...(resource.type === 'availability-group' && { possibleOwners: replicaOwners }),
+    ...camelCaseKeys({
+      ...otherKeys,
+      dependsOn: anyDependencies ?? allDependencies,
+      onlineDuration,
+      offlineDuration,
+    }),
+    dependsOnAny: anyDependencies !== undefined,
+    restartAction: restartActionOf(resource, parameters),
     ...(refuses && { refuses: { reason: refuses.reason, on: refuses.on ?? [] } }),
   };
 }
 
-function groupOf(shape: GroupShape, fileContext: GroupFileContext): DeepPartial<GroupDefinition> {
-  const isMailboxServer = shape.resources.some(({ type }) => type === 'mailbox-database');
+function groupOf(group: ParsedGroup, fileContext: GroupFileContext): DeepPartial<GroupDefinition> {
+  const isMailboxServer = group.resources.some(({ type }) => type === 'mailbox-database');
   return {
     ...(isMailboxServer && { antiAffinity: 'exchange' }),
-    ...camelCaseKeys(convertPolicyKeysToProperties(shape)),
-    resources: shape.resources.map((resource) => resourceOf(resource, fileContext)),
+    ...camelCaseKeys(convertPolicyKeysToProperties(group)),
+    resources: group.resources.map((resource) => resourceOf(resource, fileContext)),
   };
 }
 
@@ -122,9 +127,12 @@ function withoutUnusedParameters(
   parameters: Parameters,
   { replicas, databases }: ParsedScenarioFile,
 ): Parameters {
-  const left = { ...(!replicas && sqlServerParameters), ...(!databases && dagParameters) };
-  const asked = Object.entries(parameters).filter(([name]) => !(name in left));
-  return Object.fromEntries(asked) as unknown as Parameters;
+  const unusedParameters = {
+    ...(!replicas && sqlServerParameters),
+    ...(!databases && dagParameters),
+  };
+  const usedEntries = Object.entries(parameters).filter(([name]) => !(name in unusedParameters));
+  return Object.fromEntries(usedEntries) as unknown as Parameters;
 }
 
 /**
@@ -132,13 +140,13 @@ function withoutUnusedParameters(
  * are not handled here are copied with camel-case names, such as `bootDelay` for `boot-delay`.
  */
 export function convertScenarioFile(id: string, file: ParsedScenarioFile): Scenario {
-  const { extends: _extends, storage, try: tries, ...same } = file;
+  const { extends: _extends, storage, try: tries, ...otherKeys } = file;
   const { disks, ...array } = storage ?? {};
-  const all = parametersWith(parseParameterValues(file.parameters ?? {}), file.profile);
-  const parameters = withoutUnusedParameters(all, file);
+  const allParameters = parametersWith(parseParameterValues(file.parameters ?? {}), file.profile);
+  const parameters = withoutUnusedParameters(allParameters, file);
   const fileContext = { replicaOwners: replicaOwnersOf(file), parameters };
   const changes = Object.entries(file.changes ?? {}).map(([key, text]) => [key, String(text)]);
-  const { quorum, ...rest } = camelCaseKeys({ ...same, disks, tries });
+  const { quorum, ...rest } = camelCaseKeys({ ...otherKeys, disks, tries });
   return withDefaults({
     ...rest,
     id,

@@ -60,7 +60,7 @@ const NO_OWNER_ID = 'none';
 type IdLocation = readonly [id: string | undefined, what: string, path: KeyPath];
 
 function idLocationsOf(file: PartialScenarioFile): IdLocation[] {
-  const each = (
+  const locationsIn = (
     list: readonly (Identified | undefined)[] | undefined,
     what: string,
     path: KeyPath,
@@ -72,26 +72,26 @@ function idLocationsOf(file: PartialScenarioFile): IdLocation[] {
     ]);
   const { storage } = file;
   return [
-    ...each(file.feeds, 'a feed', ['feeds']),
-    ...each(file.switches, 'a switch', ['switches']),
-    ...each(file.nodes, 'a node', ['nodes']),
-    ...each(file.networks, 'a network', ['networks']),
+    ...locationsIn(file.feeds, 'a feed', ['feeds']),
+    ...locationsIn(file.switches, 'a switch', ['switches']),
+    ...locationsIn(file.nodes, 'a node', ['nodes']),
+    ...locationsIn(file.networks, 'a network', ['networks']),
     [storage?.id, 'the array', ['storage', 'id']],
     ...definedItemsWithIndex(storage?.controllers).map(([index, id]): IdLocation => [
       id,
       'a controller',
       ['storage', 'controllers', index],
     ]),
-    ...each(file.arrays, 'an array', ['arrays']),
-    ...each(storage?.disks, 'a disk', ['storage', 'disks']),
+    ...locationsIn(file.arrays, 'an array', ['arrays']),
+    ...locationsIn(storage?.disks, 'a disk', ['storage', 'disks']),
     [file.witness?.id, 'the witness', ['witness', 'id']],
-    ...each(file.sites, 'a site', ['sites']),
+    ...locationsIn(file.sites, 'a site', ['sites']),
     ...definedItemsWithIndex(file.groups).flatMap(([index, { id, resources }]): IdLocation[] => [
       [id, 'a group', ['groups', index, 'id']],
-      ...each(resources, 'a resource', ['groups', index, 'resources']),
+      ...locationsIn(resources, 'a resource', ['groups', index, 'resources']),
     ]),
-    ...each(file.copies, 'a storage group', ['copies']),
-    ...each(file.databases, 'a database', ['databases']),
+    ...locationsIn(file.copies, 'a storage group', ['copies']),
+    ...locationsIn(file.databases, 'a database', ['databases']),
   ];
 }
 

@@ -27,13 +27,13 @@ export function failoverPolicySchema(
   const name = POLICIES[key];
   const { takes, from, to, inHours }: PropertyRange = CLUSTER_PROPERTIES[name];
   if (takes !== 'ms') return optional(wholeNumberSchema(from, to));
-  const within = durationInRangeSchema(from, to);
-  if (!inHours) return optional(within);
+  const durationInRange = durationInRangeSchema(from, to);
+  if (!inHours) return optional(durationInRange);
   const inWholeHours = v.check<Milliseconds, v.ErrorMessage<v.CheckIssue<Milliseconds>>>(
     (period) => validateWholeHours(period) === null,
     ({ input }) => `${name} cannot be ${formatDuration(input)}; ${validateWholeHours(input)}`,
   );
-  return optional(v.pipe(within, inWholeHours));
+  return optional(v.pipe(durationInRange, inWholeHours));
 }
 
 /** Moves the policy keys of a group or resource into `properties`, under their cluster names. */
@@ -44,8 +44,8 @@ export function convertPolicyKeysToProperties<
   const properties: Record<string, number> = {};
   for (const [key, name] of Object.entries(POLICIES) as [Policy, PropertyName][]) {
     const value = shape[key];
-    const isOfItsType = key === 'looks-alive' && value === USE_RESOURCE_TYPE_DEFAULT;
-    if (value !== undefined && !isOfItsType) properties[name] = value;
+    const usesTypeDefault = key === 'looks-alive' && value === USE_RESOURCE_TYPE_DEFAULT;
+    if (value !== undefined && !usesTypeDefault) properties[name] = value;
     delete others[key];
   }
   return { ...others, properties };

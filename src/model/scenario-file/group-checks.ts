@@ -4,37 +4,41 @@ import type { PartialGroup } from './resource-checks.ts';
 import { idsIfAllValid, idsOf, definedItemsWithIndex, invalidValueProblem } from './types.ts';
 import type { ScenarioConsistencyCheck, PartialScenarioFile } from './types.ts';
 
-const owners: ScenarioConsistencyCheck = (file) => {
+const checkOwners: ScenarioConsistencyCheck = (file) => {
   const nodes = idsIfAllValid(file.nodes);
   return definedItemsWithIndex(file.groups).flatMap(([index, group]) => {
     const path = ['groups', index];
-    const preferred = [...path, 'preferred-owners'];
-    const isBound = group.failback === undefined || group.failback === 'prevent';
+    const preferredOwnersPath = [...path, 'preferred-owners'];
+    const isFailbackPrevented = group.failback === undefined || group.failback === 'prevent';
     const message =
       'failback requires a preferred owner; add "preferred-owners", or set "failback" to "prevent"';
     return [
       ...checkReference([...path, 'owner'], group.owner, 'node', nodes),
-      ...checkReferences(preferred, group['preferred-owners'], 'node', nodes),
-      ...(isBound || 'preferred-owners' in group
+      ...checkReferences(preferredOwnersPath, group['preferred-owners'], 'node', nodes),
+      ...(isFailbackPrevented || 'preferred-owners' in group
         ? []
         : invalidValueProblem([...path, 'failback'], message)),
     ];
   });
 };
 
-/** Checks for one mailbox server per node and one passive node (Exchange Server 2007 help). */
-const mailboxServers: ScenarioConsistencyCheck = (file) => {
+/** Checks for at most one mailbox server per node, and a passive node (Exchange 2007 help). */
+const checkMailboxServers: ScenarioConsistencyCheck = (file) => {
   const servers = definedItemsWithIndex(file.groups).filter(([, { resources }]) =>
     definedItemsWithIndex(resources).some(([, { type }]) => type === 'mailbox-database'),
   );
-  const nodes = file.nodes?.length ?? 0;
-  const message = `the cluster has ${servers.length} clustered mailbox servers on ${nodes} nodes, so no node is passive; add a node or remove a clustered mailbox server`;
+  const nodeCount = file.nodes?.length ?? 0;
+  const message = `the cluster has ${servers.length} clustered mailbox servers on ${nodeCount} nodes, so no node is passive; add a node or remove a clustered mailbox server`;
   return [
-    ...(nodes > 1 && servers.length >= nodes ? invalidValueProblem(['groups'], message) : []),
-    ...servers.flatMap(([index, { owner }], place) => {
-      const other = servers.slice(0, place).find(([, group]) => group.owner === owner)?.[1].id;
-      if (owner === undefined || other === undefined) return [];
-      const conflictMessage = `${owner} already hosts clustered mailbox server ${other}, and a node can host only one mailbox server; choose another owner`;
+    ...(nodeCount > 1 && servers.length >= nodeCount
+      ? invalidValueProblem(['groups'], message)
+      : []),
+    ...servers.flatMap(([index, { owner }], position) => {
+      const conflictingServer = servers
+        .slice(0, position)
+        .find(([, group]) => group.owner === owner)?.[1].id;
+      if (owner === undefined || conflictingServer === undefined) return [];
+      const conflictMessage = `${owner} already hosts clustered mailbox server ${conflictingServer}, and a node can host only one mailbox server; choose another owner`;
       return invalidValueProblem(['groups', index, 'owner'], conflictMessage);
     }),
   ];
@@ -46,8 +50,11 @@ function providersIn(
   group: PartialGroup,
 ): ReadonlyMap<string, readonly string[]> {
   const resources = definedItemsWithIndex(group.resources).map(([, resource]) => resource);
-  const { informationStoreNeedsSystemAttendant: isAbove } = resolveFileParameters(file).values;
-  const attendants = resources.filter(({ type }) => isAbove === 1 && type === 'system-attendant');
+  const { informationStoreNeedsSystemAttendant: storeNeedsAttendant } =
+    resolveFileParameters(file).values;
+  const attendants = resources.filter(
+    ({ type }) => storeNeedsAttendant === 1 && type === 'system-attendant',
+  );
   return new Map(
     resources.map((resource) => [
       resource.id ?? '',
@@ -83,7 +90,7 @@ function findCycleFrom(
   return search(start, [start]);
 }
 
-const dependencyCycles: ScenarioConsistencyCheck = (file) =>
+const checkDependencyCycles: ScenarioConsistencyCheck = (file) =>
   definedItemsWithIndex(file.groups).flatMap(([index, group]) => {
     const providers = providersIn(file, group);
     return definedItemsWithIndex(group.resources).flatMap(([position, resource]) => {
@@ -97,13 +104,13 @@ const dependencyCycles: ScenarioConsistencyCheck = (file) =>
     });
   });
 
-const subject: ScenarioConsistencyCheck = (file) =>
+const checkSubject: ScenarioConsistencyCheck = (file) =>
   checkReference(['subject'], file.subject, 'group', idsIfAllValid(file.groups));
 
 /** Checks group owners, mailbox server placement, dependency cycles and the `subject` key. */
 export const groupChecks: readonly ScenarioConsistencyCheck[] = [
-  owners,
-  mailboxServers,
-  dependencyCycles,
-  subject,
+  checkOwners,
+  checkMailboxServers,
+  checkDependencyCycles,
+  checkSubject,
 ];

@@ -16,25 +16,25 @@ import type {
 
 /** Checks that there are two sites and that each node is in one. The witness can be elsewhere. */
 export const checkSites: ScenarioConsistencyCheck = (file) => {
-  const list = definedItemsWithIndex(file.sites);
-  if (!('sites' in file) || list.length === 0) return [];
-  if (list.length !== 2) {
+  const sites = definedItemsWithIndex(file.sites);
+  if (!('sites' in file) || sites.length === 0) return [];
+  if (sites.length !== 2) {
     const remedy =
-      list.length === 1
+      sites.length === 1
         ? 'add a second site or remove "sites"'
         : 'to put the witness in a third location, leave it out of both sites';
-    return invalidValueProblem(['sites'], `expected 2 sites but found ${list.length}; ${remedy}`);
+    return invalidValueProblem(['sites'], `expected 2 sites but found ${sites.length}; ${remedy}`);
   }
   const nodes = idsIfAllValid(file.nodes);
-  const known = nodes && [...nodes, ...idsOf([file.witness])];
+  const knownIds = nodes && [...nodes, ...idsOf([file.witness])];
   const placed: string[] = [];
-  const problems = list.flatMap(([index, { parts }]): ScenarioProblem[] => {
+  const problems = sites.flatMap(([index, { parts }]): ScenarioProblem[] => {
     const path = ['sites', index, 'parts'];
-    const twice = definedItemsWithIndex(parts).filter(([, id]) => placed.includes(id));
+    const duplicates = definedItemsWithIndex(parts).filter(([, id]) => placed.includes(id));
     placed.push(...definedItemsWithIndex(parts).map(([, id]) => id));
     return [
-      ...checkReferences(path, parts, 'node or witness', known),
-      ...twice.flatMap(([item, id]) =>
+      ...checkReferences(path, parts, 'node or witness', knownIds),
+      ...duplicates.flatMap(([item, id]) =>
         invalidValueProblem(
           [...path, item],
           `${id} is already in another site; list it in only one site`,
@@ -42,10 +42,13 @@ export const checkSites: ScenarioConsistencyCheck = (file) => {
       ),
     ];
   });
-  const isReadable = list.every(([, { parts }]) => parts?.every((id) => id !== undefined));
-  const lost = isReadable ? (nodes ?? []).filter((id) => !placed.includes(id)) : [];
-  const message = `no site contains ${lost.join(', ')}; list every node under "parts" in one of the sites`;
-  return [...problems, ...(lost.length > 0 ? invalidValueProblem(['sites'], message) : [])];
+  const areIdsValid = sites.every(([, { parts }]) => parts?.every((id) => id !== undefined));
+  const unplacedNodes = areIdsValid ? (nodes ?? []).filter((id) => !placed.includes(id)) : [];
+  const message = `no site contains ${unplacedNodes.join(', ')}; list every node under "parts" in one of the sites`;
+  return [
+    ...problems,
+    ...(unplacedNodes.length > 0 ? invalidValueProblem(['sites'], message) : []),
+  ];
 };
 
 /** The most nodes that Exchange Server 2007 supports, even where Windows allows more (bb676571). */
@@ -56,57 +59,61 @@ export function isStandalone(file: PartialScenarioFile): boolean {
   return file.nodes?.length === 1 || file.quorum === 'none';
 }
 
-const nodes: ScenarioConsistencyCheck = (file) => {
+const checkNodeCount: ScenarioConsistencyCheck = (file) => {
   const count = file.nodes?.length ?? 0;
   if (count <= MAX_NODES) return [];
   const message = `an Exchange Server 2007 cluster can have at most ${MAX_NODES} nodes, but this one has ${count}`;
   return invalidValueProblem(['nodes'], message);
 };
 
-const power: ScenarioConsistencyCheck = (file) => {
+const checkPowerFeeds: ScenarioConsistencyCheck = (file) => {
   const feeds = idsOfOptionalList(file, 'feeds');
-  const fed = (
+  const checkFeedsOf = (
     path: KeyPath,
     part: { readonly feeds?: readonly (string | undefined)[] | undefined },
   ) => checkReferences([...path, 'feeds'], part.feeds, 'feed', feeds);
   return [
-    ...definedItemsWithIndex(file.nodes).flatMap(([index, node]) => fed(['nodes', index], node)),
-    ...definedItemsWithIndex(file.switches).flatMap(([index, networkSwitch]) =>
-      fed(['switches', index], networkSwitch),
+    ...definedItemsWithIndex(file.nodes).flatMap(([index, node]) =>
+      checkFeedsOf(['nodes', index], node),
     ),
-    ...fed(['storage'], file.storage ?? {}),
+    ...definedItemsWithIndex(file.switches).flatMap(([index, networkSwitch]) =>
+      checkFeedsOf(['switches', index], networkSwitch),
+    ),
+    ...checkFeedsOf(['storage'], file.storage ?? {}),
     ...definedItemsWithIndex(file.arrays).flatMap(([index, array]) =>
-      fed(['arrays', index], array),
+      checkFeedsOf(['arrays', index], array),
     ),
   ];
 };
 
-const networks: ScenarioConsistencyCheck = (file) => {
-  const list = definedItemsWithIndex(file.networks);
+const checkNetworks: ScenarioConsistencyCheck = (file) => {
+  const networkEntries = definedItemsWithIndex(file.networks);
   const switches = idsOfOptionalList(file, 'switches');
-  const hasNoHeartbeatNetwork = list.every(([, { role }]) => role === 'client' || role === 'none');
+  const hasNoHeartbeatNetwork = networkEntries.every(
+    ([, { role }]) => role === 'client' || role === 'none',
+  );
   const message =
     'no network carries heartbeats; set the role of one network to "internal" or "mixed"';
   return [
-    ...(hasNoHeartbeatNetwork && list.length > 0 && !isStandalone(file)
+    ...(hasNoHeartbeatNetwork && networkEntries.length > 0 && !isStandalone(file)
       ? invalidValueProblem(['networks'], message)
       : []),
-    ...list.flatMap(([index, network]) =>
+    ...networkEntries.flatMap(([index, network]) =>
       checkReferences(['networks', index, 'switches'], network.switches, 'switch', switches),
     ),
   ];
 };
 
 /** Checks that every controller has a path. Paths connect to controllers by position. */
-const controllers: ScenarioConsistencyCheck = (file) => {
-  const list = definedItemsWithIndex(file.storage?.controllers);
-  if (list.length < 2) return [];
-  const paths = definedItemsWithIndex(file.nodes).map(([, node]) =>
+const checkControllers: ScenarioConsistencyCheck = (file) => {
+  const controllerEntries = definedItemsWithIndex(file.storage?.controllers);
+  if (controllerEntries.length < 2) return [];
+  const pathCounts = definedItemsWithIndex(file.nodes).map(([, node]) =>
     'paths' in node ? (node.paths ?? 2) : 1,
   );
   // Invalid nodes are reported by another check.
-  if (paths.length === 0) return [];
-  return list.slice(Math.max(...paths)).flatMap(([index, id]) => {
+  if (pathCounts.length === 0) return [];
+  return controllerEntries.slice(Math.max(...pathCounts)).flatMap(([index, id]) => {
     const remedy =
       index === 1 ? 'set "paths: 2" on a node or remove the controller' : 'remove the controller';
     const message = `no storage path connects to controller ${id} (path 1 uses the first controller and path 2 the second); ${remedy}`;
@@ -115,31 +122,31 @@ const controllers: ScenarioConsistencyCheck = (file) => {
 };
 
 /** Checks that drive letters are unique on each server. */
-const letters: ScenarioConsistencyCheck = (file) => {
-  const list = definedItemsWithIndex(file.storage?.disks);
-  const homeOf = ({ array }: { readonly array?: string | undefined }): string | undefined =>
+const checkDriveLetters: ScenarioConsistencyCheck = (file) => {
+  const disks = definedItemsWithIndex(file.storage?.disks);
+  const localNodeOf = ({ array }: { readonly array?: string | undefined }): string | undefined =>
     array === undefined || array === file.storage?.id
       ? file.storage?.node
       : definedItemsWithIndex(file.arrays).find(([, { id }]) => id === array)?.[1].node;
-  return list.flatMap(([index, disk]) => {
+  return disks.flatMap(([index, disk]) => {
     const { letter } = disk;
-    const other = list.find(
-      ([position, one]) =>
+    const conflictingDisk = disks.find(
+      ([position, earlierDisk]) =>
         position < index &&
         letter !== undefined &&
-        one.letter?.toLowerCase() === letter.toLowerCase() &&
-        [homeOf(one), undefined].includes(homeOf(disk)),
+        earlierDisk.letter?.toLowerCase() === letter.toLowerCase() &&
+        [localNodeOf(earlierDisk), undefined].includes(localNodeOf(disk)),
     );
-    if (!other) return [];
-    const message = `disk ${other[1].id} already uses the drive letter ${letter}; choose another letter`;
+    if (!conflictingDisk) return [];
+    const message = `disk ${conflictingDisk[1].id} already uses the drive letter ${letter}; choose another letter`;
     return invalidValueProblem(['storage', 'disks', index, 'letter'], message);
   });
 };
 
 /** Checks that each disk has a drive letter or is mounted in a folder on a disk that has one. */
-const mounts: ScenarioConsistencyCheck = (file) => {
-  const list = definedItemsWithIndex(file.storage?.disks);
-  return list.flatMap(([index, disk]): ScenarioProblem[] => {
+const checkMountPoints: ScenarioConsistencyCheck = (file) => {
+  const disks = definedItemsWithIndex(file.storage?.disks);
+  return disks.flatMap(([index, disk]): ScenarioProblem[] => {
     const { letter, root } = disk;
     const path = ['storage', 'disks', index, 'root'];
     if (letter === undefined) return [];
@@ -151,23 +158,23 @@ const mounts: ScenarioConsistencyCheck = (file) => {
       const message = `${letter} is a mount point; add "root" with the ID of the disk that contains the folder`;
       return invalidValueProblem(['storage', 'disks', index, 'letter'], message);
     }
-    const host = list.find(([, { id }]) => id === root)?.[1];
-    if (host?.letter === undefined) {
+    const rootDisk = disks.find(([, { id }]) => id === root)?.[1];
+    if (rootDisk?.letter === undefined) {
       return checkReference(path, root, 'disk', idsIfAllValid(file.storage?.disks));
     }
-    if (host.letter.includes('\\')) {
+    if (rootDisk.letter.includes('\\')) {
       const message = `disk ${root} is itself a mount point; choose a disk that has a drive letter`;
       return invalidValueProblem(path, message);
     }
-    if (letter.startsWith(`${host.letter}\\`)) return [];
+    if (letter.startsWith(`${rootDisk.letter}\\`)) return [];
     return invalidValueProblem(
       path,
-      `${letter} is not a folder on disk ${root}, which is drive ${host.letter}; correct "letter" or "root"`,
+      `${letter} is not a folder on disk ${root}, which is drive ${rootDisk.letter}; correct "letter" or "root"`,
     );
   });
 };
 
-const arrayNodes: ScenarioConsistencyCheck = (file) => {
+const checkArrayNodes: ScenarioConsistencyCheck = (file) => {
   const nodes = idsIfAllValid(file.nodes);
   return [
     ...checkReference(['storage', 'node'], file.storage?.node, 'node', nodes),
@@ -178,21 +185,24 @@ const arrayNodes: ScenarioConsistencyCheck = (file) => {
 };
 
 /** Checks that each disk refers to an existing array. The default is the first array. */
-const arrays: ScenarioConsistencyCheck = (file) => {
-  const others = idsOfOptionalList(file, 'arrays');
-  const known = others && file.storage?.id !== undefined ? [file.storage.id, ...others] : null;
+const checkDiskArrays: ScenarioConsistencyCheck = (file) => {
+  const additionalArrays = idsOfOptionalList(file, 'arrays');
+  const arrayIds =
+    additionalArrays && file.storage?.id !== undefined
+      ? [file.storage.id, ...additionalArrays]
+      : null;
   return definedItemsWithIndex(file.storage?.disks).flatMap(([index, { array }]) =>
-    checkReference(['storage', 'disks', index, 'array'], array, 'array', known),
+    checkReference(['storage', 'disks', index, 'array'], array, 'array', arrayIds),
   );
 };
 
 export const hardwareChecks: readonly ScenarioConsistencyCheck[] = [
-  nodes,
-  power,
-  networks,
-  controllers,
-  letters,
-  mounts,
-  arrays,
-  arrayNodes,
+  checkNodeCount,
+  checkPowerFeeds,
+  checkNetworks,
+  checkControllers,
+  checkDriveLetters,
+  checkMountPoints,
+  checkDiskArrays,
+  checkArrayNodes,
 ];

@@ -22,16 +22,18 @@ export function withOverrides(
   { profile, parameters = {} }: ScenarioOverrides,
 ): unknown {
   if (!isMapping(data)) return data;
-  const given = (Object.entries(parameters) as [ParameterName, number][]).map(([name, value]) => [
-    name,
-    formatParameter(name, value),
-  ]);
-  const own: unknown = Reflect.get(data, 'parameters');
+  const overrideEntries = (Object.entries(parameters) as [ParameterName, number][]).map(
+    ([name, value]) => [name, formatParameter(name, value)],
+  );
+  const fileParameters: unknown = Reflect.get(data, 'parameters');
   return {
     ...data,
     ...(profile && { profile }),
-    ...(given.length > 0 && {
-      parameters: { ...(isMapping(own) ? own : {}), ...Object.fromEntries(given) },
+    ...(overrideEntries.length > 0 && {
+      parameters: {
+        ...(isMapping(fileParameters) ? fileParameters : {}),
+        ...Object.fromEntries(overrideEntries),
+      },
     }),
   };
 }

@@ -30,7 +30,7 @@ const UNIT_DESCRIPTIONS = {
   switch: '"on" or "off"',
 } as const;
 
-function read(name: string, { unit }: Parameter, value: unknown): number {
+function parseInUnit(name: string, { unit }: Parameter, value: unknown): number {
   const text = typeof value === 'number' || typeof value === 'string' ? String(value) : undefined;
   if (text !== undefined && unit === 'ms') return parseDuration(text);
   if (text !== undefined && unit === 'bytes') return parseSize(text);
@@ -50,31 +50,31 @@ export function parseParameter(
   value: unknown,
 ): { readonly name: ParameterName; readonly value: number } {
   if (!isParameterName(name)) {
-    const setting = setActionSyntaxFor(name);
+    const setActionSyntax = setActionSyntaxFor(name);
     throw new ParameterError(
-      setting === undefined
+      setActionSyntax === undefined
         ? `there is no parameter "${name}"; ${didYouMean(name, PARAMETER_NAMES)}`
-        : `"${name}" is a cluster property, not a parameter; set it with an action: --do "TIME ${setting}"`,
+        : `"${name}" is a cluster property, not a parameter; set it with an action: --do "TIME ${setActionSyntax}"`,
     );
   }
   const parameter = PARAMETER_REGISTRY[name];
-  const [least, most] = parameter.range;
+  const [min, max] = parameter.range;
   try {
-    const number = read(name, parameter, value);
-    const hoursProblem = parameter.inHours ? validateWholeHours(number) : null;
+    const parsed = parseInUnit(name, parameter, value);
+    const hoursProblem = parameter.inHours ? validateWholeHours(parsed) : null;
     if (hoursProblem !== null)
       throw new ParameterError(`${name} cannot be ${describeValue(value)}; ${hoursProblem}`);
-    if (parameter.only && !parameter.only.includes(number))
+    if (parameter.only && !parameter.only.includes(parsed))
       throw new ParameterError(
         `${name} cannot be ${describeValue(value)}; use one of: ${parameter.only.join(', ')}`,
       );
-    if (number >= least && number <= most) return { name, value: number };
+    if (parsed >= min && parsed <= max) return { name, value: parsed };
   } catch (error) {
     if (error instanceof DurationError || error instanceof SizeError)
       throw new ParameterError(error.message);
     throw error;
   }
-  const [from, to] = [least, most].map((one) => formatParameter(name, one));
+  const [from, to] = [min, max].map((one) => formatParameter(name, one));
   throw new ParameterError(
     `${name} cannot be ${describeValue(value)}; use a value from ${from} to ${to}`,
   );
@@ -153,18 +153,20 @@ export function findParameterConflicts(
   values: Parameters,
   given: readonly ParameterName[],
 ): ParameterConflict[] {
-  const found = ORDER_CONSTRAINTS.flatMap(({ more, less, why }) => {
+  const conflicts = ORDER_CONSTRAINTS.flatMap(({ more, less, why }) => {
     if (values[more] >= values[less]) return [];
     const isGiven = given.includes(more);
-    const longer = formatParameter(more, values[more]);
-    const shorter = formatParameter(less, values[less]);
+    const moreText = formatParameter(more, values[more]);
+    const lessText = formatParameter(less, values[less]);
     const remedy = isGiven
-      ? `set ${more} to ${shorter} or more`
-      : `set ${more} to ${shorter} or more, or set ${less} to ${longer} or less`;
-    const message = `${more} (${longer}) is less than ${less} (${shorter}), but ${why}; ${remedy}`;
+      ? `set ${more} to ${lessText} or more`
+      : `set ${more} to ${lessText} or more, or set ${less} to ${moreText} or less`;
+    const message = `${more} (${moreText}) is less than ${less} (${lessText}), but ${why}; ${remedy}`;
     return [{ name: isGiven ? more : less, message, pair: [more, less] }];
   });
-  return found.filter(({ name }, index) => found.findIndex((one) => one.name === name) === index);
+  return conflicts.filter(
+    ({ name }, index) => conflicts.findIndex((one) => one.name === name) === index,
+  );
 }
 
 /** Returns the Windows version's defaults, overridden by the file's valid parameter values. */
@@ -172,7 +174,7 @@ export function resolveFileParameters(file: PartialScenarioFile): {
   readonly values: Parameters;
   readonly given: readonly ParameterName[];
 } {
-  const read = Object.entries(file.parameters ?? {}).flatMap(([name, value]) => {
+  const validParameters = Object.entries(file.parameters ?? {}).flatMap(([name, value]) => {
     try {
       return [parseParameter(name, value)];
     } catch (error) {
@@ -180,19 +182,19 @@ export function resolveFileParameters(file: PartialScenarioFile): {
       throw error;
     }
   });
-  const given = Object.fromEntries(read.map(({ name, value }) => [name, value]));
+  const given = Object.fromEntries(validParameters.map(({ name, value }) => [name, value]));
   const values = parametersWith(given as Partial<Parameters>, file.profile);
-  return { values, given: read.map(({ name }) => name) };
+  return { values, given: validParameters.map(({ name }) => name) };
 }
 
 /** Checks that a file's parameters do not conflict with each other or with the defaults. */
 export const checkParameterConflicts: ScenarioConsistencyCheck = (file) => {
   const { values, given } = resolveFileParameters(file);
-  const written = Object.keys(file.parameters ?? {});
-  const isReadable = (name: ParameterName): boolean =>
-    given.includes(name) || !written.includes(name);
+  const namesInFile = Object.keys(file.parameters ?? {});
+  const hasValidValue = (name: ParameterName): boolean =>
+    given.includes(name) || !namesInFile.includes(name);
   return findParameterConflicts(values, given).flatMap(({ name, pair, message }) =>
-    pair.every(isReadable) ? invalidValueProblem(['parameters', name], message) : [],
+    pair.every(hasValidValue) ? invalidValueProblem(['parameters', name], message) : [],
   );
 };
 

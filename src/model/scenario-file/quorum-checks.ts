@@ -15,13 +15,13 @@ import {
 import type { ScenarioConsistencyCheck, PartialScenarioFile, ScenarioProblem } from './types.ts';
 import { usesQuorumDisk, usesRemoteWitness, witnessTypeOf } from '../witnesses/index.ts';
 
-/** Returns the quorum model: null for a standalone server, undefined if it is unreadable. */
+/** Returns the quorum model: null for a standalone server, undefined if its value is invalid. */
 function quorumModelOf(file: PartialScenarioFile): QuorumModel | null | undefined {
   if (isStandalone(file) || file.quorum === 'none') return null;
   return 'quorum' in file ? file.quorum : 'disk';
 }
 
-const model: ScenarioConsistencyCheck = (file) => {
+const checkQuorumModel: ScenarioConsistencyCheck = (file) => {
   if ('quorum' in file && file.nodes?.length === 1) {
     const message = 'a standalone server has no quorum; remove this key';
     return invalidKeyProblem(['quorum'], message);
@@ -33,7 +33,7 @@ const model: ScenarioConsistencyCheck = (file) => {
   return invalidValueProblem(['quorum'], message);
 };
 
-const disk: ScenarioConsistencyCheck = (file) => {
+const checkQuorumDisk: ScenarioConsistencyCheck = (file) => {
   const quorumModel = quorumModelOf(file);
   const disks = definedItemsWithIndex(file.storage?.disks);
   const usesDisk = usesQuorumDisk(quorumModel);
@@ -43,47 +43,49 @@ const disk: ScenarioConsistencyCheck = (file) => {
   }
   if (quorumModel === undefined || disks.length === 0) return [];
   if (disks.some(([, { holds }]) => holds === undefined)) return [];
-  const found = disks.filter(([, { holds }]) => holds === 'quorum');
-  const wrong = (message: string): ScenarioProblem[] =>
+  const quorumDisks = disks.filter(([, { holds }]) => holds === 'quorum');
+  const problemWith = (message: string): ScenarioProblem[] =>
     invalidValueProblem(['storage', 'disks'], message);
   if (usesDisk) {
-    if (found.length === 1) return [];
-    const many =
-      found.length === 0 ? 'there is no quorum disk' : 'there is more than one quorum disk';
-    return wrong(`${many}; set "holds: quorum" on exactly one disk`);
+    if (quorumDisks.length === 1) return [];
+    const countProblem =
+      quorumDisks.length === 0 ? 'there is no quorum disk' : 'there is more than one quorum disk';
+    return problemWith(`${countProblem}; set "holds: quorum" on exactly one disk`);
   }
-  if (found.length === 0) return [];
+  if (quorumDisks.length === 0) return [];
   if (quorumModel === null) {
-    return wrong(
+    return problemWith(
       'a standalone server does not use a quorum disk; remove the disk or change its "holds" value',
     );
   }
-  const right = `storage: { disks: [{ id: ${found[0]?.[1].id}, holds: data }] }`;
-  return wrong(`the quorum model ${quorumModel} does not use a quorum disk; write "${right}"`);
+  const suggestion = `storage: { disks: [{ id: ${quorumDisks[0]?.[1].id}, holds: data }] }`;
+  return problemWith(
+    `the quorum model ${quorumModel} does not use a quorum disk; write "${suggestion}"`,
+  );
 };
 
-const witness: ScenarioConsistencyCheck = (file) => {
+const checkWitness: ScenarioConsistencyCheck = (file) => {
   const quorumModel = quorumModelOf(file);
   const { network } = file.witness ?? {};
-  const unknown = checkReference(
+  const networkProblems = checkReference(
     ['witness', 'network'],
     network,
     'network',
     idsIfAllValid(file.networks),
   );
-  if (quorumModel === undefined) return unknown;
+  if (quorumModel === undefined) return networkProblems;
   const usesWitness = usesRemoteWitness(quorumModel);
   if (usesWitness && !('witness' in file)) {
     const message = `${quorumModel} requires a ${witnessTypeOf(quorumModel)?.name}; add the key "witness"`;
     return invalidValueProblem(['quorum'], message);
   }
-  if (usesWitness || !('witness' in file)) return unknown;
+  if (usesWitness || !('witness' in file)) return networkProblems;
   const message = `the quorum model does not use this witness; set "quorum: node-and-file-share-majority" or remove "witness"`;
-  return [...invalidKeyProblem(['witness'], message), ...unknown];
+  return [...invalidKeyProblem(['witness'], message), ...networkProblems];
 };
 
 /** Checks that the witness type is allowed in its site and, if there is one, with a DAG. */
-const witnessRestrictions: ScenarioConsistencyCheck = (file) => {
+const checkWitnessRestrictions: ScenarioConsistencyCheck = (file) => {
   const type = witnessTypeOf(file.quorum);
   if (type?.arbitration !== 'lock') return [];
   const unsupported = `Exchange does not support a ${type.name} for a database availability group; use a file share witness`;
@@ -101,23 +103,23 @@ const witnessRestrictions: ScenarioConsistencyCheck = (file) => {
 };
 
 /** Checks `without-vote`, the node that loses its vote first. It requires dynamic quorum. */
-const withoutVote: ScenarioConsistencyCheck = (file) => {
+const checkWithoutVote: ScenarioConsistencyCheck = (file) => {
   if (!('without-vote' in file) || file.profile === undefined) return [];
   const path = ['without-vote'];
-  const isCounted = quorumModelOf(file) !== null && quorumModelOf(file) !== 'disk';
-  if (isWindows2016OrLater(file.profile) && isCounted)
+  const usesVotes = quorumModelOf(file) !== null && quorumModelOf(file) !== 'disk';
+  if (isWindows2016OrLater(file.profile) && usesVotes)
     return checkReference(path, file['without-vote'], 'node', idsIfAllValid(file.nodes));
-  const message = isCounted
+  const message = usesVotes
     ? `the profile "${file.profile}" does not support dynamic quorum; remove this key, or use "windows-server-2016" or "windows-server-2019"`
     : 'this scenario does not use quorum votes; remove this key, or choose a majority quorum model';
   return invalidKeyProblem(path, message);
 };
 
 /** Checks that node weights are used only with majority quorum, and that some node can vote. */
-const weights: ScenarioConsistencyCheck = (file) => {
+const checkNodeWeights: ScenarioConsistencyCheck = (file) => {
   const nodes = definedItemsWithIndex(file.nodes);
-  const removed = nodes.filter(([, { weight }]) => weight === 0);
-  const [index] = removed.at(-1) ?? [];
+  const nonVotingNodes = nodes.filter(([, { weight }]) => weight === 0);
+  const [index] = nonVotingNodes.at(-1) ?? [];
   const quorum = quorumModelOf(file);
   if (index === undefined || quorum === undefined) return [];
   const path = ['nodes', index, 'weight'];
@@ -126,27 +128,27 @@ const weights: ScenarioConsistencyCheck = (file) => {
       path,
       'a node weight requires a majority quorum model on Windows Server 2008 or later; remove this key',
     );
-  return removed.length === nodes.length
+  return nonVotingNodes.length === nodes.length
     ? invalidValueProblem(path, 'no node has a vote; give at least one node a weight of 1')
     : [];
 };
 
 /** Checks that no two resources use the same disk, and that the quorum disk has a resource. */
-const diskResources: ScenarioConsistencyCheck = (file) => {
+const checkDiskResources: ScenarioConsistencyCheck = (file) => {
   const resources = definedItemsWithIndex(file.groups).flatMap(([, group]) =>
     definedItemsWithIndex(group.resources),
   );
-  const used = resources.flatMap(([, { type, disk: id }]) =>
+  const usedDisks = resources.flatMap(([, { type, disk: id }]) =>
     id === undefined || type !== 'physical-disk' ? [] : [id],
   );
-  const isWhole =
+  const areResourcesValid =
     definedItemsWithIndex(file.groups).every(([, group]) => group.resources !== undefined) &&
     resources.every(([, { type }]) => type !== undefined);
-  if (!isWhole || used.length === 0) return [];
+  if (!areResourcesValid || usedDisks.length === 0) return [];
   return definedItemsWithIndex(file.storage?.disks).flatMap(
     ([index, { id, holds }]): ScenarioProblem[] => {
       if (id === undefined) return [];
-      const count = used.filter((one) => one === id).length;
+      const count = usedDisks.filter((one) => one === id).length;
       const path = ['storage', 'disks', index, 'id'];
       if (count > 1) {
         return invalidValueProblem(
@@ -163,11 +165,11 @@ const diskResources: ScenarioConsistencyCheck = (file) => {
 
 /** Checks that the quorum model is consistent with the profile, the disks and the witness. */
 export const quorumChecks: readonly ScenarioConsistencyCheck[] = [
-  model,
-  disk,
-  witness,
-  witnessRestrictions,
-  withoutVote,
-  weights,
-  diskResources,
+  checkQuorumModel,
+  checkQuorumDisk,
+  checkWitness,
+  checkWitnessRestrictions,
+  checkWithoutVote,
+  checkNodeWeights,
+  checkDiskResources,
 ];

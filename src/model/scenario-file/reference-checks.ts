@@ -23,8 +23,8 @@ export function checkReferences(
   names: readonly string[] | null,
 ): ScenarioProblem[] {
   return definedItemsWithIndex(list).flatMap(([index, name]) => {
-    const place = [...path, index];
-    if (list?.indexOf(name) === index) return checkReference(place, name, what, names);
-    return invalidValueProblem(place, `${what} "${name}" is listed twice; remove the duplicate`);
+    const itemPath = [...path, index];
+    if (list?.indexOf(name) === index) return checkReference(itemPath, name, what, names);
+    return invalidValueProblem(itemPath, `${what} "${name}" is listed twice; remove the duplicate`);
   });
 }

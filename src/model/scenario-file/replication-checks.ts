@@ -15,22 +15,23 @@ import type {
 } from './types.ts';
 
 /** Requires `storage` unless the scenario replicates its databases. */
-const storage: ScenarioConsistencyCheck = (file) =>
+const checkStorage: ScenarioConsistencyCheck = (file) =>
   'storage' in file || 'replicas' in file || 'databases' in file
     ? []
     : invalidValueProblem([], 'a scenario is missing the required key "storage"');
 
 /** Checks that an availability group and `replicas` appear together, and the owner hosts a replica. */
-const group: ScenarioConsistencyCheck = (file) => {
-  const groups = definedItemsWithIndex(file.groups).flatMap(([index, { owner, resources }]) =>
-    definedItemsWithIndex(resources).flatMap(([position, resource]) =>
-      resource.type === 'availability-group'
-        ? [{ owner, resource, path: ['groups', index, 'resources', position] }]
-        : [],
-    ),
+const checkAvailabilityGroup: ScenarioConsistencyCheck = (file) => {
+  const availabilityGroups = definedItemsWithIndex(file.groups).flatMap(
+    ([index, { owner, resources }]) =>
+      definedItemsWithIndex(resources).flatMap(([position, resource]) =>
+        resource.type === 'availability-group'
+          ? [{ owner, resource, path: ['groups', index, 'resources', position] }]
+          : [],
+      ),
   );
-  const [first, second] = groups;
-  const nodes = definedItemsWithIndex(file.replicas).map(([, { node }]) => node);
+  const [first, second] = availabilityGroups;
+  const replicaNodes = definedItemsWithIndex(file.replicas).map(([, { node }]) => node);
   if (first && file.profile !== undefined && !isWindows2016OrLater(file.profile))
     return invalidValueProblem(
       ['profile'],
@@ -60,7 +61,9 @@ const group: ScenarioConsistencyCheck = (file) => {
           'Remove the "possible-owners" key, because SQL Server manages the possible owners of an availability group',
         )
       : []),
-    ...(first.owner !== undefined && !nodes.includes(undefined) && !nodes.includes(first.owner)
+    ...(first.owner !== undefined &&
+    !replicaNodes.includes(undefined) &&
+    !replicaNodes.includes(first.owner)
       ? invalidValueProblem(
           ['replicas'],
           `${first.owner} is the initial owner of the group but has no replica; add this node to "replicas"`,
@@ -69,15 +72,15 @@ const group: ScenarioConsistencyCheck = (file) => {
   ];
 };
 
-const replicas: ScenarioConsistencyCheck = (file) => {
+const checkReplicas: ScenarioConsistencyCheck = (file) => {
   const nodes = idsIfAllValid(file.nodes);
-  const list = definedItemsWithIndex(file.replicas);
-  return list.flatMap(([index, { node, commits, failover }]): ScenarioProblem[] => {
+  const replicaEntries = definedItemsWithIndex(file.replicas);
+  return replicaEntries.flatMap(([index, { node, commits, failover }]): ScenarioProblem[] => {
     const path = ['replicas', index];
-    const isTwice = list.some(([other, one]) => other < index && one.node === node);
+    const isDuplicate = replicaEntries.some(([other, one]) => other < index && one.node === node);
     return [
       ...checkReference([...path, 'node'], node, 'node', nodes),
-      ...(isTwice && node !== undefined
+      ...(isDuplicate && node !== undefined
         ? invalidValueProblem(
             [...path, 'node'],
             `${node} already has a replica; remove the duplicate`,
@@ -104,9 +107,9 @@ const databaseCopies: ScenarioConsistencyCheck = (file) => {
 };
 
 export const replicaChecks: readonly ScenarioConsistencyCheck[] = [
-  storage,
-  group,
-  replicas,
+  checkStorage,
+  checkAvailabilityGroup,
+  checkReplicas,
   databaseCopies,
 ];
 
@@ -140,31 +143,33 @@ function serverProblems(
 ): readonly ScenarioProblem[] {
   if (server === undefined) return [];
   const nodes = idsIfAllValid(file.nodes);
-  const unknown = checkReference([...path, 'server'], server, 'node', nodes);
-  if (unknown.length > 0 || !nodes) return unknown;
-  const wrong = (message: string): ScenarioProblem[] =>
+  const referenceProblems = checkReference([...path, 'server'], server, 'node', nodes);
+  if (referenceProblems.length > 0 || !nodes) return referenceProblems;
+  const problemWith = (message: string): ScenarioProblem[] =>
     invalidValueProblem([...path, 'server'], message);
   if (nodes.length !== 2)
-    return wrong(
+    return problemWith(
       `a cluster with a copy on each node must have two nodes, but this cluster has ${nodes.length}`,
     );
   const { owner } =
     definedItemsWithIndex(file.groups).find(([, { id }]) => id === file.subject)?.[1] ?? {};
-  const other = nodes.find((node) => node !== server) ?? '';
+  const otherNode = nodes.find((node) => node !== server) ?? '';
   if (owner === server)
-    return wrong(
-      `${server} holds the active copy; put the passive copy on the other node, ${other}`,
+    return problemWith(
+      `${server} holds the active copy; put the passive copy on the other node, ${otherNode}`,
     );
-  const own = arraysOf(file, server);
-  const first = file.storage?.id;
-  const apart = disks.filter((disk) => {
-    const found = definedItemsWithIndex(file.storage?.disks).find(([, { id }]) => id === disk)?.[1];
-    return found && !own.includes(found.array ?? first);
+  const localArrays = arraysOf(file, server);
+  const defaultArray = file.storage?.id;
+  const nonLocalDisks = disks.filter((disk) => {
+    const diskDefinition = definedItemsWithIndex(file.storage?.disks).find(
+      ([, { id }]) => id === disk,
+    )?.[1];
+    return diskDefinition && !localArrays.includes(diskDefinition.array ?? defaultArray);
   });
-  return apart.length === 0
+  return nonLocalDisks.length === 0
     ? []
-    : wrong(
-        `disk ${apart[0]} of the passive copy must be accessible only to ${server}; put it in an array with "node: ${server}"`,
+    : problemWith(
+        `disk ${nonLocalDisks[0]} of the passive copy must be accessible only to ${server}; put it in an array with "node: ${server}"`,
       );
 }
 
@@ -174,12 +179,12 @@ export const storageGroupCopyChecks: ScenarioConsistencyCheck = (file) => {
   const databases = databasesIn(file);
   return definedItemsWithIndex(file.copies).flatMap(([index, copy]): ScenarioProblem[] => {
     const path = ['copies', index];
-    const own = definedItemsWithIndex(copy.disks).map(([, id]) => id);
-    const held = disks.filter(({ id }) => id !== undefined && own.includes(id));
+    const copyDiskIds = definedItemsWithIndex(copy.disks).map(([, id]) => id);
+    const copyDisks = disks.filter(({ id }) => id !== undefined && copyDiskIds.includes(id));
     const isComplete = ['database', 'logs'].every((what) =>
-      held.some(({ holds }) => holds === what),
+      copyDisks.some(({ holds }) => holds === what),
     );
-    const areKnown = own.every((id) => disks.some((disk) => disk.id === id));
+    const areKnown = copyDiskIds.every((id) => disks.some((disk) => disk.id === id));
     return [
       ...serverProblems(file, path, copy),
       ...checkReference([...path, 'database'], copy.database, 'mailbox database', databases),

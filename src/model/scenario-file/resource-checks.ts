@@ -30,7 +30,7 @@ interface LocatedResource {
   readonly path: KeyPath;
 }
 
-type ResourceCheck = (placed: LocatedResource) => ScenarioProblem[];
+type ResourceCheck = (located: LocatedResource) => ScenarioProblem[];
 
 /** The keys that apply to only one resource type, and whether that type requires them. */
 const TYPE_SPECIFIC_KEYS = {
@@ -42,91 +42,91 @@ const TYPE_SPECIFIC_KEYS = {
   offline: ['generic', 'optional'],
 } as const satisfies Record<string, readonly [ResourceType, 'needed' | 'optional']>;
 
-const keys: ResourceCheck = ({ resource, path }) => {
+const checkTypeSpecificKeys: ResourceCheck = ({ resource, path }) => {
   const { type } = resource;
   if (type === undefined) return [];
-  return Object.entries(TYPE_SPECIFIC_KEYS).flatMap(([key, [owner, need]]) => {
-    const isThere = key in resource;
-    if (isThere && owner !== type) {
+  return Object.entries(TYPE_SPECIFIC_KEYS).flatMap(([key, [keyType, requirement]]) => {
+    const hasKey = key in resource;
+    if (hasKey && keyType !== type) {
       const message = `"${key}" does not apply to a resource of type ${type}; remove this key`;
       return invalidKeyProblem([...path, key], message);
     }
-    return !isThere && owner === type && need === 'needed'
+    return !hasKey && keyType === type && requirement === 'needed'
       ? invalidValueProblem(path, `a resource of type ${type} is missing the required key "${key}"`)
       : [];
   });
 };
 
-const references: ResourceCheck = ({ file, resource, path }) => {
+const checkHardwareReferences: ResourceCheck = ({ file, resource, path }) => {
   const { disk, disks, network } = resource;
-  const known = idsIfAllValid(file.storage?.disks);
+  const diskIds = idsIfAllValid(file.storage?.disks);
   const role = definedItemsWithIndex(file.networks).find(([, { id }]) => id === network)?.[1].role;
   const isClosedToClients = network !== undefined && (role === 'internal' || role === 'none');
   const message = `clients cannot reach network ${network} because its role is "${role}"; choose a network with the role "client" or "mixed"`;
   return [
-    ...checkReference([...path, 'disk'], disk, 'disk', known),
-    ...checkReferences([...path, 'disks'], disks, 'disk', known),
+    ...checkReference([...path, 'disk'], disk, 'disk', diskIds),
+    ...checkReferences([...path, 'disks'], disks, 'disk', diskIds),
     ...checkReference([...path, 'network'], network, 'network', idsIfAllValid(file.networks)),
     ...(isClosedToClients ? invalidValueProblem([...path, 'network'], message) : []),
   ];
 };
 
-const dependencies: ResourceCheck = ({ file, group, resource, path }) => {
+const checkDependencies: ResourceCheck = ({ file, group, resource, path }) => {
   const inGroup = idsIfAllValid(group.resources);
-  const elsewhere = definedItemsWithIndex(file.groups).flatMap(([, { resources }]) =>
+  const allResourceIds = definedItemsWithIndex(file.groups).flatMap(([, { resources }]) =>
     idsOf(resources),
   );
   return (['depends-on', 'depends-on-any'] as const).flatMap((key) => {
-    const at = [...path, key];
+    const keyPath = [...path, key];
     const providers = definedItemsWithIndex(resource[key]);
-    const foreign = providers.filter(
-      ([, id]) => inGroup !== null && !inGroup.includes(id) && elsewhere.includes(id),
+    const inOtherGroups = providers.filter(
+      ([, id]) => inGroup !== null && !inGroup.includes(id) && allResourceIds.includes(id),
     );
-    const own = resource[key]?.map((id) =>
-      foreign.some(([, other]) => other === id) ? undefined : id,
+    const remainingIds = resource[key]?.map((id) =>
+      inOtherGroups.some(([, other]) => other === id) ? undefined : id,
     );
     return [
-      ...foreign.flatMap(([index, id]) =>
+      ...inOtherGroups.flatMap(([index, id]) =>
         invalidValueProblem(
-          [...at, index],
+          [...keyPath, index],
           `resource ${id} is in another group; a resource can depend only on resources in its own group`,
         ),
       ),
-      ...checkReferences(at, own, 'resource', inGroup),
+      ...checkReferences(keyPath, remainingIds, 'resource', inGroup),
     ];
   });
 };
 
 /** Checks `depends-on-any`, which was introduced in Windows Server 2008 (bb629581). */
-const anyDependency: ResourceCheck = ({ file, resource, path }) => {
+const checkDependsOnAny: ResourceCheck = ({ file, resource, path }) => {
   if (!('depends-on-any' in resource)) return [];
-  const wrong = (message: string) => invalidKeyProblem([...path, 'depends-on-any'], message);
+  const problemWith = (message: string) => invalidKeyProblem([...path, 'depends-on-any'], message);
   return [
     ...('depends-on' in resource
-      ? wrong('"depends-on" and "depends-on-any" cannot be used together; remove one of them')
+      ? problemWith('"depends-on" and "depends-on-any" cannot be used together; remove one of them')
       : []),
     ...(file.profile === 'windows-server-2003'
-      ? wrong('"depends-on-any" requires Windows Server 2008 or later; use "depends-on"')
+      ? problemWith('"depends-on-any" requires Windows Server 2008 or later; use "depends-on"')
       : []),
   ];
 };
 
-const possibleOwners: ResourceCheck = ({ file, group, resource, path }) => {
-  const at = [...path, 'possible-owners'];
-  const list = resource['possible-owners'];
-  const isMissing =
+const checkPossibleOwners: ResourceCheck = ({ file, group, resource, path }) => {
+  const keyPath = [...path, 'possible-owners'];
+  const ownerIds = resource['possible-owners'];
+  const omitsInitialOwner =
     group.owner !== undefined &&
-    list !== undefined &&
-    definedItemsWithIndex(list).length === list.length &&
-    !list.includes(group.owner);
+    ownerIds !== undefined &&
+    definedItemsWithIndex(ownerIds).length === ownerIds.length &&
+    !ownerIds.includes(group.owner);
   const message = `${group.owner} is the initial owner of the group; add this node to "possible-owners"`;
   return [
-    ...checkReferences(at, list, 'node', idsIfAllValid(file.nodes)),
-    ...(isMissing ? invalidValueProblem(at, message) : []),
+    ...checkReferences(keyPath, ownerIds, 'node', idsIfAllValid(file.nodes)),
+    ...(omitsInitialOwner ? invalidValueProblem(keyPath, message) : []),
   ];
 };
 
-const restarts: ResourceCheck = ({ resource, path }) => {
+const checkRestartPolicy: ResourceCheck = ({ resource, path }) => {
   if (resource.restart !== false || resource['affects-group'] !== true) return [];
   const message =
     'a resource with "restart: false" stays failed and never causes a failover; remove "restart" or "affects-group"';
@@ -134,7 +134,7 @@ const restarts: ResourceCheck = ({ resource, path }) => {
 };
 
 /** Checks that the retry period is at least the restart period, if the resource sets either. */
-const retries: ResourceCheck = ({ file, resource, path }) => {
+const checkRetryPeriod: ResourceCheck = ({ file, resource, path }) => {
   const { values } = resolveFileParameters(file);
   const retry = resource['retry-period'] ?? values.retryPeriodOnFailure;
   const restart = resource['restart-period'] ?? values.restartPeriod;
@@ -150,44 +150,48 @@ const retries: ResourceCheck = ({ file, resource, path }) => {
 };
 
 /** Checks that a mount point depends on its root disk (timmcmic's TechNet blog, 2009-09-21). */
-const mountPoints: ResourceCheck = ({ file, group, resource, path }) => {
+const checkMountPoint: ResourceCheck = ({ file, group, resource, path }) => {
   const disks = definedItemsWithIndex(file.storage?.disks).map(([, disk]) => disk);
   const mounted = disks.find(({ id }) => id !== undefined && id === resource.disk);
   const root = mounted?.letter?.includes('\\') ? mounted.root : undefined;
   if (root === undefined || !disks.some(({ id }) => id === root)) return [];
-  const host = definedItemsWithIndex(group.resources).find(([, { disk }]) => disk === root)?.[1].id;
-  if (host === undefined) {
+  const rootResource = definedItemsWithIndex(group.resources).find(
+    ([, { disk }]) => disk === root,
+  )?.[1].id;
+  if (rootResource === undefined) {
     const message = `disk ${resource.disk} is mounted in a folder on disk ${root}; add a physical-disk resource with "disk: ${root}" to this group`;
     return invalidValueProblem([...path, 'disk'], message);
   }
-  if (resource['depends-on']?.includes(host)) return [];
-  const message = `disk ${resource.disk} is mounted in a folder on disk ${root}, which must be online first; add ${host} to "depends-on"`;
+  if (resource['depends-on']?.includes(rootResource)) return [];
+  const message = `disk ${resource.disk} is mounted in a folder on disk ${root}, which must be online first; add ${rootResource} to "depends-on"`;
   return invalidValueProblem('depends-on' in resource ? [...path, 'depends-on'] : path, message);
 };
 
-const startReason: ResourceCheck = ({ file, resource, path }) => {
+const checkStartFault: ResourceCheck = ({ file, resource, path }) => {
   const { refuses, type } = resource;
   if (refuses?.reason === undefined || type === undefined || file.profile === undefined) return [];
   const reasons: readonly string[] = startFaultReasonsFor(type, file.profile);
   const remedy = reasons.length > 0 ? `use one of: ${reasons.join(', ')}` : 'remove "refuses"';
   const message = `this reason does not apply to a resource of type ${type} on ${file.profile}; ${remedy}`;
-  const at = [...path, 'refuses'];
+  const keyPath = [...path, 'refuses'];
   return [
-    ...checkReferences([...at, 'on'], refuses.on, 'node', idsIfAllValid(file.nodes)),
-    ...(reasons.includes(refuses.reason) ? [] : invalidValueProblem([...at, 'reason'], message)),
+    ...checkReferences([...keyPath, 'on'], refuses.on, 'node', idsIfAllValid(file.nodes)),
+    ...(reasons.includes(refuses.reason)
+      ? []
+      : invalidValueProblem([...keyPath, 'reason'], message)),
   ];
 };
 
 const RESOURCE_CHECKS: readonly ResourceCheck[] = [
-  keys,
-  references,
-  dependencies,
-  anyDependency,
-  possibleOwners,
-  restarts,
-  retries,
-  mountPoints,
-  startReason,
+  checkTypeSpecificKeys,
+  checkHardwareReferences,
+  checkDependencies,
+  checkDependsOnAny,
+  checkPossibleOwners,
+  checkRestartPolicy,
+  checkRetryPeriod,
+  checkMountPoint,
+  checkStartFault,
 ];
 
 /** Checks each resource against its type, its group and the hardware. */

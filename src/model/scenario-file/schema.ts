@@ -71,19 +71,19 @@ export type CheckedScenario =
   | { readonly scenario: null; readonly problems: readonly ScenarioProblem[] };
 
 /**
- * Validates the data of a scenario file, after its base is merged in and `changes` are applied.
+ * Validates the data of a scenario file, after its base is merged in and `overrides` are applied.
  * Reports all problems at once, so that one problem does not hide another.
  */
 export function checkScenario(
   id: string,
   data: unknown,
-  changes: ScenarioOverrides = {},
+  overrides: ScenarioOverrides = {},
 ): CheckedScenario {
-  const { loose, file, problems } = validateAgainstSchema(
+  const { partial, file, problems } = validateAgainstSchema(
     scenarioSchema,
-    withOverrides(data, changes),
+    withOverrides(data, overrides),
   );
-  const all = [...problems, ...CHECKS.flatMap((check) => check(loose))];
-  if (file === null || all.length > 0) return { scenario: null, problems: all };
+  const allProblems = [...problems, ...CHECKS.flatMap((check) => check(partial))];
+  if (file === null || allProblems.length > 0) return { scenario: null, problems: allProblems };
   return { scenario: convertScenarioFile(id, file), problems: [] };
 }

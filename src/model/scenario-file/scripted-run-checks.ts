@@ -22,10 +22,10 @@ import type {
   ScenarioProblem,
 } from './types.ts';
 
-type Attempt = NonNullable<NonNullable<PartialScenarioFile['try']>[number]>;
-type Expected = NonNullable<NonNullable<Attempt['expect']>[number]>;
+type PartialScriptedRun = NonNullable<NonNullable<PartialScenarioFile['try']>[number]>;
+type PartialExpectation = NonNullable<NonNullable<PartialScriptedRun['expect']>[number]>;
 
-const names: ScenarioConsistencyCheck = (file) => {
+const checkUniqueRunIds: ScenarioConsistencyCheck = (file) => {
   const seen = new Set<string>();
   return definedItemsWithIndex(file.try).flatMap(([index, { id }]) => {
     if (id === undefined) return [];
@@ -37,7 +37,7 @@ const names: ScenarioConsistencyCheck = (file) => {
 };
 
 /** True if all component IDs are valid. Otherwise a valid action could be reported as invalid. */
-function hasReadablePartIds(file: PartialScenarioFile): boolean {
+function hasValidPartIds(file: PartialScenarioFile): boolean {
   const { nodes, networks, storage, groups, witness } = file;
   const resources = definedItemsWithIndex(groups).map(([, group]) => group.resources);
   const needed = [nodes, networks, groups, ...resources].map(idsIfAllValid);
@@ -58,19 +58,19 @@ function hasReadablePartIds(file: PartialScenarioFile): boolean {
 
 const TOO_LATE = `a run can last at most ${formatDuration(LIMITS.longestRun)}, including the time before "start"; choose an earlier time`;
 
-const actions: ScenarioConsistencyCheck = (file) => {
-  if (!hasReadablePartIds(file)) return [];
+const checkActions: ScenarioConsistencyCheck = (file) => {
+  if (!hasValidPartIds(file)) return [];
   const parts = Object.fromEntries(declaredComponents(file).map((part) => [part.id, part]));
-  const named = { parts, scenario: { profile: file.profile ?? 'windows-server-2003' } };
-  return definedItemsWithIndex(file.try).flatMap(([index, attempt]) => {
+  const parseContext = { parts, scenario: { profile: file.profile ?? 'windows-server-2003' } };
+  return definedItemsWithIndex(file.try).flatMap(([index, scriptedRun]) => {
     const path = ['try', index, 'do'];
-    const many = attempt.do?.length ?? 0;
-    const limit = `a run can have at most ${LIMITS.actionsInARun} actions, but this one has ${many}`;
+    const actionCount = scriptedRun.do?.length ?? 0;
+    const limitMessage = `a run can have at most ${LIMITS.actionsInARun} actions, but this one has ${actionCount}`;
     return [
-      ...(many > LIMITS.actionsInARun ? invalidValueProblem(path, limit) : []),
-      ...definedItemsWithIndex(attempt.do).flatMap(([position, text]) => {
+      ...(actionCount > LIMITS.actionsInARun ? invalidValueProblem(path, limitMessage) : []),
+      ...definedItemsWithIndex(scriptedRun.do).flatMap(([position, text]) => {
         try {
-          const { after } = parseTimedActionWithHints(named, text);
+          const { after } = parseTimedActionWithHints(parseContext, text);
           const isTooLate = (file.start ?? 0) + after > LIMITS.longestRun;
           return isTooLate ? invalidValueProblem([...path, position], TOO_LATE) : [];
         } catch (error) {
@@ -91,44 +91,44 @@ const POINT_IN_TIME_KEYS = ['service', 'owner', ...COPY_KEYS];
 function expectationProblems(
   file: PartialScenarioFile,
   path: KeyPath,
-  expected: Expected,
+  expected: PartialExpectation,
 ): ScenarioProblem[] {
   const { owner, outage } = expected;
-  const isInstant = POINT_IN_TIME_KEYS.some((key) => key in expected);
+  const isPointInTime = POINT_IN_TIME_KEYS.some((key) => key in expected);
   const isForWholeRun = 'outage' in expected || 'messagesLost' in expected || 'never' in expected;
-  const wrong = (message: string): ScenarioProblem[] => invalidValueProblem(path, message);
+  const problemWith = (message: string): ScenarioProblem[] => invalidValueProblem(path, message);
   const nodes = idsIfAllValid(file.nodes);
   const { atLeast = 0, atMost = Infinity } = outage ?? {};
   return [
     ...checkReference([...path, 'owner'], owner, 'node', nodes && [...nodes, 'none']),
-    ...(isInstant && !('at' in expected)
-      ? wrong(
+    ...(isPointInTime && !('at' in expected)
+      ? problemWith(
           'this expectation checks a value that changes over time; add "at" with the time to check, such as "at: 5m"',
         )
       : []),
     ...(COPY_KEYS.some((key) => key in expected) && !('copies' in file)
-      ? wrong(
+      ? problemWith(
           'this expectation checks a passive copy, but the scenario has none; add a storage group to "copies" or remove the expectation',
         )
       : []),
-    ...(!isInstant && !isForWholeRun
-      ? wrong(
+    ...(!isPointInTime && !isForWholeRun
+      ? problemWith(
           'this expectation checks nothing; add "service", "owner", "outage", "messagesLost" or "never"',
         )
       : []),
-    ...(!isInstant && isForWholeRun && 'at' in expected
-      ? wrong('"outage", "messagesLost" and "never" apply to the whole run; remove "at"')
+    ...(!isPointInTime && isForWholeRun && 'at' in expected
+      ? problemWith('"outage", "messagesLost" and "never" apply to the whole run; remove "at"')
       : []),
     ...(outage && !('atLeast' in outage) && !('atMost' in outage)
-      ? wrong('an expected outage needs "atLeast", "atMost" or both')
+      ? problemWith('an expected outage needs "atLeast", "atMost" or both')
       : []),
     ...(atLeast > atMost
-      ? wrong('"atLeast" is greater than "atMost"; decrease "atLeast" or increase "atMost"')
+      ? problemWith('"atLeast" is greater than "atMost"; decrease "atLeast" or increase "atMost"')
       : []),
   ];
 }
 
-const expectations: ScenarioConsistencyCheck = (file) =>
+const checkExpectations: ScenarioConsistencyCheck = (file) =>
   definedItemsWithIndex(file.try).flatMap(([index, { expect }]) =>
     definedItemsWithIndex(expect).flatMap(([position, expected]) =>
       expectationProblems(file, ['try', index, 'expect', position], expected),
@@ -137,18 +137,18 @@ const expectations: ScenarioConsistencyCheck = (file) =>
 
 /** Checks each scripted run (`try` entry) for a unique ID, valid actions and valid expectations. */
 export const scriptedRunChecks: readonly ScenarioConsistencyCheck[] = [
-  names,
-  actions,
-  expectations,
+  checkUniqueRunIds,
+  checkActions,
+  checkExpectations,
 ];
 
 /** A parsed expectation, or the reason why it is invalid. */
-type ReadExpectation =
+type ExpectationResult =
   | { readonly expected: Expectation }
   | { readonly expected: null; readonly objection: string };
 
 /** Validates an expected result that does not come from a scenario file, by the same rules. */
-export function readExpectation({ nodes, scenario }: Plan, data: unknown): ReadExpectation {
+export function readExpectation({ nodes, scenario }: Plan, data: unknown): ExpectationResult {
   const { success, output, issues } = v.safeParse(expectationSchema, data);
   if (!success) return { expected: null, objection: issues[0].message };
   const copies = scenario.copies.length > 0 ? { copies: scenario.copies } : {};

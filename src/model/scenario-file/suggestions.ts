@@ -9,20 +9,23 @@ const MAX_TYPO_RATIO = 0.5;
 const sortedLetters = (text: string): string => text.split('').toSorted().join('');
 
 /** Returns the closest name, ignoring case, and whether it is close enough to suggest. */
-function nearest(
+function closestName(
   text: string,
   names: readonly string[],
 ): [name: string | undefined, isNear: boolean] {
   const given = text.toLowerCase();
-  const away = (name: string): number => {
-    const isBeginning = given !== '' && name.toLowerCase().startsWith(given);
-    const edits = isBeginning ? 0 : distance(given, name.toLowerCase());
+  const distanceTo = (name: string): number => {
+    const isPrefix = given !== '' && name.toLowerCase().startsWith(given);
+    const edits = isPrefix ? 0 : distance(given, name.toLowerCase());
     // Two swapped letters take two edits, but are only one typing mistake.
     return edits === 2 && sortedLetters(given) === sortedLetters(name.toLowerCase()) ? 1 : edits;
   };
-  const [name] = names.toSorted((one, other) => away(one) - away(other));
+  const [name] = names.toSorted((one, other) => distanceTo(one) - distanceTo(other));
   if (name === undefined) return [name, false];
-  return [name, away(name) <= Math.max(1, MAX_TYPO_RATIO * Math.max(given.length, name.length))];
+  return [
+    name,
+    distanceTo(name) <= Math.max(1, MAX_TYPO_RATIO * Math.max(given.length, name.length)),
+  ];
 }
 
 /** Normalises whitespace and removes zero-width characters. */
@@ -38,17 +41,17 @@ function visibleTextOf(name: string): string {
 export function didYouMean(
   text: string,
   names: readonly string[],
-  longest = MAX_LISTED_NAMES,
+  maxListed = MAX_LISTED_NAMES,
 ): string {
-  const [name, isNear] = nearest(text, names);
+  const [name, isNear] = closestName(text, names);
   if (name === undefined) return 'none are defined';
   if (visibleTextOf(text) === visibleTextOf(name)) {
     return `it contains an invisible character, so retype "${name}"`;
   }
-  const isShort = names.length <= longest;
+  const canListAll = names.length <= maxListed;
   if (!isNear)
-    return isShort ? `use one of: ${names.join(', ')}` : `the closest match is "${name}"`;
-  return `did you mean "${name}"?${isShort && names.length > 1 ? ` (valid values: ${names.join(', ')})` : ''}`;
+    return canListAll ? `use one of: ${names.join(', ')}` : `the closest match is "${name}"`;
+  return `did you mean "${name}"?${canListAll && names.length > 1 ? ` (valid values: ${names.join(', ')})` : ''}`;
 }
 
 /** A hint for actions that always lists every valid name, so that users can discover verbs. */

@@ -49,7 +49,7 @@ export function idsOf(list: readonly Identified[] | undefined): string[] {
 }
 
 /**
- * Returns the IDs in a list, or null if it is empty or any ID is unreadable. References are checked
+ * Returns the IDs in a list, or null if it is empty or any ID is invalid. References are checked
  * only against a complete list, to avoid follow-on errors.
  */
 export function idsIfAllValid(list: readonly Identified[] | undefined): readonly string[] | null {

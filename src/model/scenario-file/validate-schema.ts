@@ -6,7 +6,7 @@ type Issue = v.BaseIssue<unknown>;
 
 /** The result of validating data against a schema. `file` is null unless `problems` is empty. */
 export interface SchemaValidationResult<Data> {
-  readonly loose: PartiallyValid<Data>;
+  readonly partial: PartiallyValid<Data>;
   readonly file: Data | null;
   readonly problems: readonly ScenarioProblem[];
 }
@@ -14,7 +14,7 @@ export interface SchemaValidationResult<Data> {
 const isUnknownKey = (issue: Issue): boolean =>
   issue.type === 'strict_object' && issue.expected === 'never';
 
-const isMissing = (issue: Issue): boolean =>
+const isMissingKey = (issue: Issue): boolean =>
   issue.type === 'strict_object' && issue.expected?.startsWith('"') === true;
 
 function pathOf(issue: Issue): KeyPath {
@@ -25,7 +25,11 @@ function problemOf(issue: Issue): ScenarioProblem {
   const path = pathOf(issue);
   if (isUnknownKey(issue)) return { path, of: 'key', message: issue.message };
   // A missing key has no location, so it is reported on its parent mapping.
-  return { path: isMissing(issue) ? path.slice(0, -1) : path, of: 'value', message: issue.message };
+  return {
+    path: isMissingKey(issue) ? path.slice(0, -1) : path,
+    of: 'value',
+    message: issue.message,
+  };
 }
 
 function parentAt(data: unknown, path: KeyPath): object | undefined {
@@ -63,7 +67,7 @@ function memberOf(value: unknown, key: string | number): unknown {
 
 /** True if an issue makes its value unusable. A mapping with a missing key is still usable. */
 function invalidatesValue(issue: Issue): boolean {
-  return !isMissing(issue) && (issue.kind === 'schema' || typeof issue.input !== 'object');
+  return !isMissingKey(issue) && (issue.kind === 'schema' || typeof issue.input !== 'object');
 }
 
 /**
@@ -71,25 +75,26 @@ function invalidatesValue(issue: Issue): boolean {
  * passes because the schema stops at the first one in a mapping. Other invalid values are cleared.
  */
 export function validateAgainstSchema<Data>(
-  shape: v.GenericSchema<unknown, Data>,
+  schema: v.GenericSchema<unknown, Data>,
   data: unknown,
 ): SchemaValidationResult<Data> {
-  const rest: unknown = structuredClone(data);
+  const workingCopy: unknown = structuredClone(data);
   const problems: ScenarioProblem[] = [];
   for (;;) {
-    const result = v.safeParse(shape, rest);
-    const unknown = (result.issues ?? []).filter(isUnknownKey);
-    problems.push(...unknown.map(problemOf));
-    for (const issue of unknown) removeUnknownKeyAt(rest, pathOf(issue));
-    if (unknown.length > 0) continue;
+    const result = v.safeParse(schema, workingCopy);
+    const unknownKeyIssues = (result.issues ?? []).filter(isUnknownKey);
+    problems.push(...unknownKeyIssues.map(problemOf));
+    for (const issue of unknownKeyIssues) removeUnknownKeyAt(workingCopy, pathOf(issue));
+    if (unknownKeyIssues.length > 0) continue;
     if (result.success) {
       const file = problems.length === 0 ? result.output : null;
-      return { loose: result.output as PartiallyValid<Data>, file, problems };
+      return { partial: result.output as PartiallyValid<Data>, file, problems };
     }
-    const loose: unknown = structuredClone(result.output);
-    for (const issue of result.issues.filter(invalidatesValue)) clearValueAt(loose, pathOf(issue));
+    const partial: unknown = structuredClone(result.output);
+    for (const issue of result.issues.filter(invalidatesValue))
+      clearValueAt(partial, pathOf(issue));
     problems.push(...result.issues.map(problemOf));
-    const isMapping = typeof loose === 'object' && loose !== null;
-    return { loose: (isMapping ? loose : {}) as PartiallyValid<Data>, file: null, problems };
+    const isMapping = typeof partial === 'object' && partial !== null;
+    return { partial: (isMapping ? partial : {}) as PartiallyValid<Data>, file: null, problems };
   }
 }

@@ -145,11 +145,12 @@ export function nonEmptyListSchema<Item extends v.GenericSchema>(
   item: Item,
 ): v.GenericSchema<v.InferInput<Item>[], v.InferOutput<Item>[]> {
   const keys = 'keys' in item ? Object.keys(item.keys as Keys).join(', ') : '';
-  const written = keys === '' ? 'use the form [one, two]' : `each item can have the keys ${keys}`;
+  const formatHint =
+    keys === '' ? 'use the form [one, two]' : `each item can have the keys ${keys}`;
   return v.pipe(
     v.array(
       item,
-      ({ input }) => `expected a list of ${what} but found ${describeValue(input)}; ${written}`,
+      ({ input }) => `expected a list of ${what} but found ${describeValue(input)}; ${formatHint}`,
     ),
     v.minLength(1, `the list of ${what} is empty; add at least one item or remove the key`),
   );
@@ -187,7 +188,7 @@ export function strictMappingSchema<const Entries extends Keys>(
   const schemas = Object.fromEntries(keys.map((key) => [key, entries[key]?.[0]]));
   const isMapping = (input: unknown): input is object =>
     typeof input === 'object' && input !== null && !Array.isArray(input);
-  const meaningOf = (quoted: string): string => entries[quoted.slice(1, -1)]?.[1] ?? '';
+  const descriptionOf = (quoted: string): string => entries[quoted.slice(1, -1)]?.[1] ?? '';
   const schema = v.pipe(
     v.custom<object>(isMapping, ({ input }) =>
       example
@@ -197,7 +198,7 @@ export function strictMappingSchema<const Entries extends Keys>(
     v.strictObject(schemas as Schemas<Entries>, ({ expected, input }) =>
       expected === 'never'
         ? unknownKeyMessage(String(input), what, keys)
-        : `${what} is missing the required key ${expected}: ${meaningOf(expected)}`,
+        : `${what} is missing the required key ${expected}: ${descriptionOf(expected)}`,
     ),
   );
   return Object.assign(schema, { what, keys: entries });

@@ -15,7 +15,7 @@ export interface ClientWorkloadConfig {
   readonly clientOffsets: readonly Milliseconds[];
   /** The clients grouped by retry period. */
   readonly clientRhythms: readonly RetrySchedule[];
-  /** The offset of each incoming email within the regular interval between emails. */
+  /** The time within the message period at which each incoming email arrives. */
   readonly messageOffset: Milliseconds;
   readonly queueOffset: Milliseconds;
   /** The resources that must respond before a client can reach any database. */
@@ -26,9 +26,9 @@ export interface ClientWorkloadConfig {
 
 function clientOffsetsIn({ seed, parameters }: Scenario): readonly Milliseconds[] {
   const { mailboxes, clientRetryPeriod, webRetryPeriod, webAccessClients } = parameters;
-  return Array.from({ length: mailboxes }, (_, one) => {
-    const period = one < webAccessClients ? webRetryPeriod : clientRetryPeriod;
-    return seededRandomIntegerBelow(period, seed, 'client', one);
+  return Array.from({ length: mailboxes }, (_, clientIndex) => {
+    const period = clientIndex < webAccessClients ? webRetryPeriod : clientRetryPeriod;
+    return seededRandomIntegerBelow(period, seed, 'client', clientIndex);
   });
 }
 
@@ -37,8 +37,8 @@ function retrySchedulesIn(
   offsets: readonly Milliseconds[],
 ): RetrySchedule[] {
   const { clientRetryPeriod, webRetryPeriod, webAccessClients } = parameters;
-  const sorted = (some: readonly Milliseconds[]): Milliseconds[] =>
-    some.toSorted((one, other) => one - other);
+  const sorted = (values: readonly Milliseconds[]): Milliseconds[] =>
+    values.toSorted((one, other) => one - other);
   return [
     { period: webRetryPeriod, places: sorted(offsets.slice(0, webAccessClients)) },
     { period: clientRetryPeriod, places: sorted(offsets.slice(webAccessClients)) },
@@ -56,8 +56,10 @@ function clientFacingResourcesIn({
   return resources.filter(({ type, number }) =>
     type === 'ip-address'
       ? !resources.some(
-          (name) =>
-            name.type === 'network-name' && name.dependsOnAny && name.providers.includes(number),
+          (networkName) =>
+            networkName.type === 'network-name' &&
+            networkName.dependsOnAny &&
+            networkName.providers.includes(number),
         )
       : !hasMailboxes || type === 'network-name' || type === 'information-store',
   );

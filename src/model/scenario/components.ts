@@ -39,7 +39,7 @@ export interface ClusterComponent extends ScheduledTaskTarget {
 /** Returns the ID of a node's network cable, which is also the ID of its interface. */
 export const cableId = (node: string, network: string): string => `${node}.${network}`;
 
-export const storagePathId = (node: string, number = 1): string => `${node}.path-${number}`;
+export const storagePathId = (node: string, pathNumber = 1): string => `${node}.path-${pathNumber}`;
 
 /** Returns the ID of a node's Replication service. A single server needs no node prefix. */
 export function replicationServiceId(
@@ -76,8 +76,8 @@ export function storagePathIdsToArray(
   array: number,
   { id, paths }: NodeWithPaths,
 ): string[] {
-  const home = arrays[array]?.node;
-  if (home !== undefined && home !== id) return [];
+  const localNode = arrays[array]?.node;
+  if (localNode !== undefined && localNode !== id) return [];
   if (array > 0) return [cableId(id, arrays[array]?.id ?? '')];
   return Array.from({ length: paths }, (_, index) => storagePathId(id, index + 1));
 }
@@ -95,55 +95,56 @@ export function listClusterComponents(scenario: Scenario): ClusterComponent[] {
   const { nodes, networks, arrays, disks, witness, groups, copies, feeds, switches, sites } =
     scenario;
   const { replicas, databases } = scenario;
-  const named = (
+  const withKind = (
     kind: ClusterComponentKind,
     ids: readonly string[],
   ): [string, ClusterComponentKind][] => ids.map((id) => [id, kind]);
   const idsOf = (list: readonly { readonly id: string }[]): string[] => list.map(({ id }) => id);
   const counts: Partial<Record<ClusterComponentKind, number>> = {};
-  const nextOf = (kind: ClusterComponentKind): number => (counts[kind] = (counts[kind] ?? -1) + 1);
+  const nextNumberOf = (kind: ClusterComponentKind): number =>
+    (counts[kind] = (counts[kind] ?? -1) + 1);
   return [
-    ...named('node', idsOf(nodes)),
-    ...named('feed', idsOf(feeds)),
-    ...named('switch', idsOf(switches)),
-    ...named('network', idsOf(networks)),
-    ...named('link', sites.length > 0 ? [SITE_LINK_ID] : []),
-    ...named(
+    ...withKind('node', idsOf(nodes)),
+    ...withKind('feed', idsOf(feeds)),
+    ...withKind('switch', idsOf(switches)),
+    ...withKind('network', idsOf(networks)),
+    ...withKind('link', sites.length > 0 ? [SITE_LINK_ID] : []),
+    ...withKind(
       'cable',
       nodes.flatMap(({ id }) => networks.flatMap((network) => networkCableIds(id, network))),
     ),
-    ...named(
+    ...withKind(
       'path',
       nodes.flatMap((node) => storagePathsOf(scenario, node)),
     ),
-    ...named(
+    ...withKind(
       'controller',
       arrays.flatMap(({ controllers }) => controllers),
     ),
-    ...named('array', idsOf(arrays)),
-    ...named('disk', idsOf(disks)),
-    ...named('witness', witness ? [witness.id] : []),
+    ...withKind('array', idsOf(arrays)),
+    ...withKind('disk', idsOf(disks)),
+    ...withKind('witness', witness ? [witness.id] : []),
     ...groups.flatMap((group) => [
-      ...named('group', [group.id]),
-      ...named('resource', idsOf(group.resources)),
+      ...withKind('group', [group.id]),
+      ...withKind('resource', idsOf(group.resources)),
     ]),
-    ...named('storage-group', idsOf(copies)),
-    ...named(
+    ...withKind('storage-group', idsOf(copies)),
+    ...withKind(
       'service',
       copies.length > 0 ? nodes.map(({ id }) => replicationServiceId(nodes, id)) : [],
     ),
-    ...named(
+    ...withKind(
       'sql-server',
       replicas.map(({ node }) => sqlServerId(node)),
     ),
-    ...named(
+    ...withKind(
       'database-copy',
-      databases.flatMap(({ id, copies: those }) =>
-        those.map(({ node }) => databaseCopyId(id, node)),
+      databases.flatMap(({ id, copies: databaseCopies }) =>
+        databaseCopies.map(({ node }) => databaseCopyId(id, node)),
       ),
     ),
-    ...named('database', idsOf(databases)),
-  ].map(([id, kind], place) => ({ id, kind, place, number: nextOf(kind) }));
+    ...withKind('database', idsOf(databases)),
+  ].map(([id, kind], place) => ({ id, kind, place, number: nextNumberOf(kind) }));
 }
 
 export function componentsById(scenario: Scenario): Readonly<Record<string, ClusterComponent>> {

@@ -48,37 +48,42 @@ const RESOURCE_DEFAULTS = {
   KeyWithoutDefault | 'possibleOwners'
 >;
 
-export type DeepPartial<Whole> = Whole extends readonly (infer Item)[]
+export type DeepPartial<Value> = Value extends readonly (infer Item)[]
   ? readonly DeepPartial<Item>[]
-  : Whole extends object
-    ? { readonly [Key in keyof Whole]?: DeepPartial<Whole[Key]> }
-    : Whole;
+  : Value extends object
+    ? { readonly [Key in keyof Value]?: DeepPartial<Value[Key]> }
+    : Value;
 
-/** Calls `each` on a scenario and on each of its components, passing in their defaults. */
+/** Calls `transform` on a scenario and on each of its components, passing in their defaults. */
 export function mapComponentsWithDefaults(
   scenario: DeepPartial<Scenario>,
-  each: (part: object, defaults: object) => object,
+  transform: (part: object, defaults: object) => object,
 ): Scenario {
   const { nodes, networks, feeds, switches, arrays, sites, groups, copies, tries } = scenario;
-  const all = (parts: readonly DeepPartial<NamedItem>[] = [], defaults: object = {}): object[] =>
-    parts.map((part) => each(part, { name: part.id, ...defaults }));
-  const resource = { ...RESOURCE_DEFAULTS, possibleOwners: nodes?.map(({ id }) => id) };
-  const whole = {
+  const transformAll = (
+    parts: readonly DeepPartial<NamedItem>[] = [],
+    defaults: object = {},
+  ): object[] => parts.map((part) => transform(part, { name: part.id, ...defaults }));
+  const resourceDefaults = { ...RESOURCE_DEFAULTS, possibleOwners: nodes?.map(({ id }) => id) };
+  const transformed = {
     ...scenario,
-    nodes: all(nodes, DEFAULTS.nodes),
-    networks: all(networks, DEFAULTS.networks),
-    feeds: all(feeds),
-    switches: all(switches, DEFAULTS.switches),
-    arrays: all(arrays, DEFAULTS.arrays),
-    sites: all(sites),
-    groups: all(
-      groups?.map((group) => ({ ...group, resources: all(group.resources, resource) })),
+    nodes: transformAll(nodes, DEFAULTS.nodes),
+    networks: transformAll(networks, DEFAULTS.networks),
+    feeds: transformAll(feeds),
+    switches: transformAll(switches, DEFAULTS.switches),
+    arrays: transformAll(arrays, DEFAULTS.arrays),
+    sites: transformAll(sites),
+    groups: transformAll(
+      groups?.map((group) => ({
+        ...group,
+        resources: transformAll(group.resources, resourceDefaults),
+      })),
       DEFAULTS.groups,
     ),
-    copies: all(copies),
-    tries: (tries ?? []).map((attempt) => each(attempt, DEFAULTS.tries)),
+    copies: transformAll(copies),
+    tries: (tries ?? []).map((scriptedRun) => transform(scriptedRun, DEFAULTS.tries)),
   };
-  return each(whole, DEFAULTS.scenario) as Scenario;
+  return transform(transformed, DEFAULTS.scenario) as Scenario;
 }
 
 /** Fills in the default for every key that a scenario omits. */

@@ -27,7 +27,7 @@ const LOCAL: ReplicationType = {
 const CLUSTER: ReplicationType = { lagLogs: 0, lagTime: 0, keptBy: 'cluster', dumpsterSince: 0 };
 
 /** Standby continuous replication lags by at least 50 logs. No transport dumpster (assumption). */
-const standby = ({ replayLagTime }: Scenario['parameters']): ReplicationType => ({
+const standbyTypeFor = ({ replayLagTime }: Scenario['parameters']): ReplicationType => ({
   lagLogs: 50,
   lagTime: replayLagTime,
   keptBy: 'standby',
@@ -37,7 +37,7 @@ const standby = ({ replayLagTime }: Scenario['parameters']): ReplicationType => 
 /** Returns the replication type (local, cluster or standby) from where the copy is hosted. */
 function kindOf({ server }: CopyDefinition, { quorum, parameters }: Scenario): ReplicationType {
   if (server === undefined) return LOCAL;
-  return quorum === null ? standby(parameters) : CLUSTER;
+  return quorum === null ? standbyTypeFor(parameters) : CLUSTER;
 }
 
 /** An Exchange storage group whose logs are shipped to a passive copy. */
@@ -50,7 +50,7 @@ export interface ResolvedStorageGroup extends ScheduledTaskTarget {
 export interface ResolvedPassiveCopy extends ScheduledTaskTarget {
   readonly group: ResolvedStorageGroup;
   readonly kind: ReplicationType;
-  /** The index of the node that hosts the passive copy. A local copy follows its disks instead. */
+  /** The index of the database's initial owner, which hosts a passive copy on shared disks. */
   readonly keeper: number;
   /** The indexes of the disks that hold the copy at the start. */
   readonly on: readonly number[];

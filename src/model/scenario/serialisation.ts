@@ -10,7 +10,7 @@ function omitDefaults(part: object, defaults: object): object {
 
 /** Serialises a scenario for the browser, omitting test expectations and default values. */
 export function packScenario(scenario: Scenario): string {
-  const tries = scenario.tries.map((attempt) => ({ ...attempt, expect: [] }));
+  const tries = scenario.tries.map((scriptedRun) => ({ ...scriptedRun, expect: [] }));
   return JSON.stringify(mapComponentsWithDefaults({ ...scenario, tries }, omitDefaults));
 }
 

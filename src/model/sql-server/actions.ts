@@ -71,17 +71,19 @@ function isSecondary({ context, sql }: Replica<ReadContext>): boolean {
 
 /** Creates a button that is shown only while the replica's node is up. */
 function sqlButton(
-  what: 'breaks' | 'repairs',
+  effect: 'breaks' | 'repairs',
   label: (node: string, replica: Replica<ButtonContext>) => string,
-  isThere: (replica: Replica<ButtonContext>) => boolean,
+  isAvailable: (replica: Replica<ButtonContext>) => boolean,
 ): ButtonDefinition {
-  const replicaOfButton = (now: ButtonContext): Replica<ButtonContext> =>
-    replicaOf(now, getById(now.world.sqlServers, now.part));
+  const replicaOfButton = (buttonContext: ButtonContext): Replica<ButtonContext> =>
+    replicaOf(buttonContext, getById(buttonContext.world.sqlServers, buttonContext.part));
   return {
-    label: (now) => label(replicaOfButton(now).node.id, replicaOfButton(now)),
-    [what]: true,
-    isThere: (now) =>
-      replicaOfButton(now).node.system.value === 'up' && isThere(replicaOfButton(now)),
+    label: (buttonContext) =>
+      label(replicaOfButton(buttonContext).node.id, replicaOfButton(buttonContext)),
+    [effect]: true,
+    isThere: (buttonContext) =>
+      replicaOfButton(buttonContext).node.system.value === 'up' &&
+      isAvailable(replicaOfButton(buttonContext)),
   };
 }
 
@@ -115,8 +117,8 @@ const stallHealthCheck = sqlServerAction(({ context, sql, node }) => {
   return null;
 });
 
-/** Makes SQL Server responsive again. `by` is the boot event, if a restart was the cause. */
-function makeResponsive(replica: Replica, by: EventId = INITIAL_EVENT_ID): void {
+/** Makes SQL Server responsive again. `bootEvent` is given if a node restart was the cause. */
+function makeResponsive(replica: Replica, bootEvent: EventId = INITIAL_EVENT_ID): void {
   const { context, sql, node } = replica;
   const { process, leaseEndsAt, stillSince } = sql;
   const values = {
@@ -128,7 +130,7 @@ function makeResponsive(replica: Replica, by: EventId = INITIAL_EVENT_ID): void 
       leaseEndsAt > stillSince &&
       leaseEndsAt <= context.at,
   };
-  const reason = eventReasonForUserAction(sql.process, sql.queries, by);
+  const reason = eventReasonForUserAction(sql.process, sql.queries, bootEvent);
   const since = context.record('sql-server-answers', sql.id, values, reason);
   sql.process = { value: 'runs', since };
   sql.queries = { value: 'answered', since };
@@ -180,9 +182,9 @@ const setDataMovement = (to: 'on' | 'suspended'): ActionDefinition['perform'] =>
   });
 
 /** Describes the data that a forced failover to a replica would lose. */
-function sayPrice(replica: Replica<ButtonContext>): string {
-  const gone = missingCommitsOf(replica);
-  return gone === 0 ? 'no data loss' : `lose ${describeCount(gone, 'commit')}`;
+function describeDataLoss(replica: Replica<ButtonContext>): string {
+  const lostCommits = missingCommitsOf(replica);
+  return lostCommits === 0 ? 'no data loss' : `lose ${describeCount(lostCommits, 'commit')}`;
 }
 
 export const sqlServerActions: Actions = {
@@ -301,7 +303,7 @@ export const sqlServerActions: Actions = {
     takes: ['sql-server'],
     button: sqlButton(
       'repairs',
-      (node, replica) => `Force failover to ${node} (${sayPrice(replica)})`,
+      (node, replica) => `Force failover to ${node} (${describeDataLoss(replica)})`,
       (replica) =>
         forcedFailoverRefusal(replica) === null &&
         !listReplicas(replica.context).some(awaitsManualFailover),

@@ -69,7 +69,7 @@ const SESSION_TIMEOUT_ERRORS = [35206];
 const CONNECTION_CLOSED_ERRORS = [35267];
 
 /** Returns a labelled list, with a leading space, of the errors in the SQL Server error log. */
-const sayErrors = (ids: readonly number[]): string =>
+const describeErrors = (ids: readonly number[]): string =>
   ` SQL Server error${ids.length > 1 ? 's' : ''}: ${describeList(ids.map(String))}.`;
 
 const FAILOVER_OBSTACLE_MESSAGES = {
@@ -98,7 +98,7 @@ export const sqlServerEventMessages = {
     errors: ({ values }) => (values.leaseEnded ? SQL_SERVER_LATE_ERRORS : []),
     tell: ({ values: { node, stillMs, leaseEnded } }) => ({
       text: `SQL Server on ${node} responds again`,
-      why: `SQL Server was unresponsive for ${describeDuration(stillMs)}.${leaseEnded ? ` It now detects that its lease with the cluster has expired.${sayErrors(SQL_SERVER_LATE_ERRORS)}` : ''}`,
+      why: `SQL Server was unresponsive for ${describeDuration(stillMs)}.${leaseEnded ? ` It now detects that its lease with the cluster has expired.${describeErrors(SQL_SERVER_LATE_ERRORS)}` : ''}`,
     }),
   },
   'lease-expired': {
@@ -108,7 +108,7 @@ export const sqlServerEventMessages = {
       isHeard
         ? {
             text: `The lease for ${groupName(plan)} expires`,
-            why: `SQL Server can stay the primary replica only while it keeps renewing a lease with the cluster service. On ${node}, the lease was not renewed within ${describeDuration(plan.scenario.parameters.leaseTimeout / 2)} (half of the LeaseTimeout setting).${isWritten ? sayErrors(CLUSTER_LATE_ERRORS) : ' SQL Server will log the error when it responds again.'}`,
+            why: `SQL Server can stay the primary replica only while it keeps renewing a lease with the cluster service. On ${node}, the lease was not renewed within ${describeDuration(plan.scenario.parameters.leaseTimeout / 2)} (half of the LeaseTimeout setting).${isWritten ? describeErrors(CLUSTER_LATE_ERRORS) : ' SQL Server will log the error when it responds again.'}`,
           }
         : {
             text: `The lease for ${groupName(plan)} expires while ${node} is frozen`,
@@ -120,7 +120,7 @@ export const sqlServerEventMessages = {
     errors: () => SQL_SERVER_LATE_ERRORS,
     tell: ({ values }, plan) => ({
       text: `${values.node} responds again and gives up the primary role for ${groupName(plan)}`,
-      why: `${values.node}’s lease expired ${describeDuration(values.lateMs)} ago. Since then, another replica might have become the primary.${sayErrors(SQL_SERVER_LATE_ERRORS)}`,
+      why: `${values.node}’s lease expired ${describeDuration(values.lateMs)} ago. Since then, another replica might have become the primary.${describeErrors(SQL_SERVER_LATE_ERRORS)}`,
     }),
   },
   'health-silent': {
@@ -149,8 +149,8 @@ export const sqlServerEventMessages = {
       text: `${by} loses its connection to the replica on ${node}`,
       why:
         silentMs === 0
-          ? `${node} closed the connection, so ${by} detects the loss without waiting for the session timeout.${sayErrors(CONNECTION_CLOSED_ERRORS)}`
-          : `${node} has not responded for ${describeDuration(silentMs)}, so the session times out. A session timeout does not cause a failover.${sayErrors(SESSION_TIMEOUT_ERRORS)}`,
+          ? `${node} closed the connection, so ${by} detects the loss without waiting for the session timeout.${describeErrors(CONNECTION_CLOSED_ERRORS)}`
+          : `${node} has not responded for ${describeDuration(silentMs)}, so the session times out. A session timeout does not cause a failover.${describeErrors(SESSION_TIMEOUT_ERRORS)}`,
     }),
   },
   'session-restored': defineLogOnlyMessage(({ values: { node, missing, takesMs, undone } }) => ({

@@ -70,19 +70,20 @@ function canTakePrimaryRole({ context, sql }: Replica): ConditionResult {
  * Makes a replica the primary. Secondaries that it cannot reach are no longer synchronised, but it
  * confirms no commits until it can record that in the cluster.
  */
-function becomePrimary(replica: Replica, online: EventId): void {
+function becomePrimary(replica: Replica, onlineEvent: EventId): void {
   const { context, sql, node } = replica;
   const { world, at } = context;
-  const { value: before, since: last } = world.primary;
-  const { state, its } = availabilityGroupInReplicaPartition(replica);
+  const { value: previousPrimary, since: previousPrimarySince } = world.primary;
+  const { state, resourceState } = availabilityGroupInReplicaPartition(replica);
   const values = {
     node: node.id,
-    before: before === sql.id ? '' : before,
-    hadFailed: its.failures.some(({ id }) => id > last),
+    before: previousPrimary === sql.id ? '' : previousPrimary,
+    hadFailed: resourceState.failures.some(({ id }) => id > previousPrimarySince),
     // Only a forced failover changes the primary role and the group owner in the same event.
-    isForced: state.owner.since === last && last !== INITIAL_EVENT_ID,
+    isForced:
+      state.owner.since === previousPrimarySince && previousPrimarySince !== INITIAL_EVENT_ID,
   };
-  const reason = { because: causeIdsOf(online, sql.isSynchronized), rule: 'take-role' };
+  const reason = { because: causeIdsOf(onlineEvent, sql.isSynchronized), rule: 'take-role' };
   const since = context.record('became-primary', sql.id, values, reason);
   world.commits = { count: confirmedCommitCount(context), since: null };
   world.primary = { value: sql.id, since };
@@ -125,15 +126,16 @@ function stepDown(context: RunContext, { id, system }: Node, since: EventId): vo
 export const availabilityGroupBehaviour: ResourceBehaviour = {
   canComeOnline(context, _resource, { id }) {
     const replica = replicaOnNode(context, id) as Replica;
-    const ready = canTakePrimaryRole(replica);
-    if (!ready.holds) return withFailureReason(ready, `The replica on ${id} is not synchronised.`);
+    const roleCheck = canTakePrimaryRole(replica);
+    if (!roleCheck.holds)
+      return withFailureReason(roleCheck, `The replica on ${id} is not synchronised.`);
     const { process, queries } = replica.sql;
-    const works = every(
+    const healthCheck = every(
       checkStateHasValue(process, 'runs'),
       checkStateHasValue(queries, 'answered'),
     );
     return withFailureReason(
-      works,
+      healthCheck,
       `SQL Server is not ${process.value === 'stopped' ? 'running' : 'responding'}.`,
     );
   },
@@ -146,27 +148,29 @@ export const availabilityGroupBehaviour: ResourceBehaviour = {
   },
   wentOffline: (context, _resource, node, since) => stepDown(context, node, since),
   wasDropped: (context, _resource, node, since) => stepDown(context, node, since),
-  serves: (scene) => canConfirmCommits(scene),
+  serves: (readContext) => canConfirmCommits(readContext),
 };
 
 /** Reschedules a blocked attempt to bring the group online, so that it ends after the usual time. */
 function shortenOnlineAttempt(replica: Replica): ClusterResource | null {
   const { context, node } = replica;
-  const { state, partition, resource, its } = availabilityGroupInReplicaPartition(replica);
+  const { state, partition, resource, resourceState } =
+    availabilityGroupInReplicaPartition(replica);
   const isOwner = state.owner.value === node.id;
-  if (!isOwner || its.state.value !== 'online-pending' || !its.obstacle) return null;
-  its.dueAt = context.at + context.parameters.primaryOnlineDuration;
-  context.schedule(its.dueAt, 'resource-step-ends', resource, partition);
-  return its;
+  if (!isOwner || resourceState.state.value !== 'online-pending' || !resourceState.obstacle)
+    return null;
+  resourceState.dueAt = context.at + context.parameters.primaryOnlineDuration;
+  context.schedule(resourceState.dueAt, 'resource-step-ends', resource, partition);
+  return resourceState;
 }
 
 /** Resumes a restart of the availability group on the same node as soon as SQL Server responds. */
 export function resumeAvailabilityGroupStart(replica: Replica): void {
-  const attempt =
+  const pendingResource =
     isReplicaResponsive(replica).holds && canTakePrimaryRole(replica).holds
       ? shortenOnlineAttempt(replica)
       : null;
-  if (attempt) attempt.obstacle = null;
+  if (pendingResource) pendingResource.obstacle = null;
 }
 
 /** Fails an online attempt early if SQL Server is stopped or not synchronised (assumption). */
@@ -202,22 +206,25 @@ const isSynchronizedReplica = ({ commits, isSynchronized }: SqlServer): boolean 
 /** True if there is no primary and this replica is available for a manual failover. */
 export function awaitsManualFailover({ context, sql, node }: Replica<ReadContext>): boolean {
   const resource = availabilityGroupResourceOf(context.plan);
-  const hosted = groupContextForAdminRequest(context, resource.group);
-  const { state, view } = hosted;
+  const groupContext = groupContextForAdminRequest(context, resource.group);
+  const { state, view } = groupContext;
   const { desiredState } = getResourceState(view, resource);
-  const isLeft =
+  const isLeftOffline =
     (state.desiredState.value !== 'online' || desiredState.value === 'offline') &&
     !state.awaitsForce &&
     !isPrimaryOnline(context).holds &&
-    !ownerNotReadyRefusal(hosted);
-  const isMember = node.service.value === 'running' && !node.paused.value;
-  return isLeft && isMember && isSqlServerHealthy(sql) && isSynchronizedReplica(sql);
+    !ownerNotReadyRefusal(groupContext);
+  const isActiveMember = node.service.value === 'running' && !node.paused.value;
+  return isLeftOffline && isActiveMember && isSqlServerHealthy(sql) && isSynchronizedReplica(sql);
 }
 
 /** Marks the group and its offline resources to come online on the target node. */
 function requestAllOnline({ group, state, view }: GroupContext, since: EventId): void {
-  for (const one of [state, ...group.resources.map((resource) => getResourceState(view, resource))])
-    if (one.desiredState.value === 'offline') one.desiredState = { value: 'online', since };
+  for (const target of [
+    state,
+    ...group.resources.map((resource) => getResourceState(view, resource)),
+  ])
+    if (target.desiredState.value === 'offline') target.desiredState = { value: 'online', since };
 }
 
 /**
@@ -238,16 +245,16 @@ export function performManualFailover({
     );
   const { group } = availabilityGroupResourceOf(plan);
   const { properties } = world;
-  const hosted = groupContextForAdminRequest(context, group);
-  const { state } = hosted;
+  const groupContext = groupContextForAdminRequest(context, group);
+  const { state } = groupContext;
   if (state.awaitsForce) return FORCED_FAILOVER_REQUIRED_REFUSAL;
   updatePossibleOwners(context, sql.isSynchronized.since, sql.id);
-  const isThere = state.owner.value === node;
-  const refusal = isThere
+  const isOwner = state.owner.value === node;
+  const refusal = isOwner
     ? bringOnline(context, group.id)
     : startPlannedGroupMove(context, group, node);
   if (refusal) world.properties = properties;
-  else if (!isThere) requestAllOnline(hosted, state.movingTo.since);
+  else if (!isOwner) requestAllOnline(groupContext, state.movingTo.since);
   return refusal;
 }
 
@@ -275,12 +282,15 @@ export function forcedFailoverRefusal(replica: Replica<ReadContext>): Refusal | 
     );
   const { group, state, view, owner } = availabilityGroupInReplicaPartition(replica);
   const resources = group.resources.map((resource) => getResourceState(view, resource));
-  const isLeft =
+  const isLeftOffline =
     state.awaitsForce ||
     state.desiredState.value === 'failed' ||
     peerStateOf(node, owner).value === 'down';
   const isSettled = agreement.value === 'settled' && leaving.value === 'no';
-  return isLeft && isSettled && state.movingTo.value === null && resources.every(isResourceDown)
+  return isLeftOffline &&
+    isSettled &&
+    state.movingTo.value === null &&
+    resources.every(isResourceDown)
     ? null
     : createRefusal(
         'busy',
@@ -289,14 +299,14 @@ export function forcedFailoverRefusal(replica: Replica<ReadContext>): Refusal | 
 }
 
 /** Suspends data movement to all other replicas, which keep their data. */
-function suspendOthers({ context, sql }: Replica, common: number, since: EventId): void {
+function suspendOthers({ context, sql }: Replica, sharedCommits: number, since: EventId): void {
   const confirmed = confirmedCommitCount(context);
   for (const other of context.world.sqlServers) {
     if (other === sql) continue;
-    const had = other.has ?? confirmed;
+    const receivedCommits = other.has ?? confirmed;
     Object.assign(other, {
-      has: Math.min(had, common),
-      own: other.own + Math.max(0, had - common),
+      has: Math.min(receivedCommits, sharedCommits),
+      own: other.own + Math.max(0, receivedCommits - sharedCommits),
       movement: { value: 'suspended', since },
       session: { value: 'lost', since },
       isSynchronized: { value: false, since },
@@ -320,14 +330,14 @@ export function performForcedFailover(replica: Replica): Refusal | null {
     isSynchronizedReplica(sql)
   )
     return performManualFailover(replica);
-  const hosted = availabilityGroupInReplicaPartition(replica);
-  const { group, state, view } = hosted;
+  const resourceContext = availabilityGroupInReplicaPartition(replica);
+  const { group, state, view } = resourceContext;
   const reason = eventReasonForUserAction(node.service, node.agreement, state.desiredState);
   const values = { node: node.id, gone: missingCommitsOf(replica) };
   const since = context.record('failover-forced', sql.id, values, reason);
-  const common = sql.has ?? confirmedCommitCount(context);
-  suspendOthers(replica, common, since);
-  world.commits = { count: common + sql.own, since: null };
+  const sharedCommits = sql.has ?? confirmedCommitCount(context);
+  suspendOthers(replica, sharedCommits, since);
+  world.commits = { count: sharedCommits + sql.own, since: null };
   world.primary = { value: sql.id, since };
   Object.assign(sql, {
     has: null,
@@ -348,6 +358,6 @@ export function performForcedFailover(replica: Replica): Refusal | null {
       desiredState: { value: 'online', since },
       failures: [],
     });
-  scheduleGroupReconcile(hosted);
+  scheduleGroupReconcile(resourceContext);
   return null;
 }

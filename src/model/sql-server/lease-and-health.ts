@@ -25,13 +25,13 @@ export function relinquishPrimaryRole(
   since: EventId,
 ): void {
   const { sql, node } = replica;
-  const held = availabilityGroupInReplicaPartition(replica);
-  const { group, state, its } = held;
+  const resourceContext = availabilityGroupInReplicaPartition(replica);
+  const { group, state, resourceState } = resourceContext;
   sql.isPrimary = { value: false, since };
-  const all = group.resources.map(({ id }) => id);
-  node.claims = node.claims.filter((claim) => !all.includes(claim));
-  if (state.owner.value === node.id && its.state.value === 'online')
-    failResource(held, { how, why, because: [since] });
+  const resourceIds = group.resources.map(({ id }) => id);
+  node.claims = node.claims.filter((claim) => !resourceIds.includes(claim));
+  if (state.owner.value === node.id && resourceState.state.value === 'online')
+    failResource(resourceContext, { how, why, because: [since] });
 }
 
 function monitorEventValues({ context, node }: Replica): {
@@ -69,7 +69,7 @@ export function expireLease(replica: Replica): void {
   const { leaseEndsAt, process, isPrimary } = sql;
   if (!isPrimary.value || leaseEndsAt === null || leaseEndsAt > context.at) return;
   const reason = { because: causeIdsOf(process, node.system, isPrimary), rule: 'keep-lease' };
-  const isHeard = node.system.value !== 'hung';
+  const isNodeResponsive = node.system.value !== 'hung';
   if (leaseEndsAt < context.at) {
     const values = { ...monitorEventValues(replica), lateMs: context.at - leaseEndsAt };
     const since = context.record('lease-found-expired', sql.id, values, reason);
@@ -82,11 +82,11 @@ export function expireLease(replica: Replica): void {
   }
   const values = {
     ...monitorEventValues(replica),
-    isHeard,
-    isWritten: isHeard && process.value === 'runs',
+    isHeard: isNodeResponsive,
+    isWritten: isNodeResponsive && process.value === 'runs',
   };
   const since = context.record('lease-expired', sql.id, values, reason);
-  if (isHeard)
+  if (isNodeResponsive)
     relinquishPrimaryRole(
       replica,
       'lease',
@@ -112,8 +112,8 @@ export function recheckHealthTimeout({ context, sql, node }: Replica): void {
       sql.healthEndsAt = null;
     }
   } else if (sql.healthEndsAt === null) {
-    const due = { base: sql.healthSince, period: Math.round(healthCheckTimeout / 3) };
-    sql.healthEndsAt = lastTickBeforeTime(due, context.at) + healthCheckTimeout;
+    const healthReports = { base: sql.healthSince, period: Math.round(healthCheckTimeout / 3) };
+    sql.healthEndsAt = lastTickBeforeTime(healthReports, context.at) + healthCheckTimeout;
     context.schedule(Math.max(context.at, sql.healthEndsAt), 'health-overdue', sql);
   }
 }

@@ -41,7 +41,7 @@ export interface SqlServer extends ScheduledTaskTarget, Omit<ReplicaDefinition, 
   isSynchronized: ValueWithCause<boolean>;
   /** The number of commits that the replica has received, or null if it is up to date. */
   has: number | null;
-  /** The number of commits that the primary lacks. They are rolled back on reconnection. */
+  /** The number of commits that this replica has but the primary lacks. Undone on reconnection. */
   own: number;
 }
 

@@ -48,9 +48,9 @@ function stateOf(sql: SqlServer, isPrimary: boolean): ReplicaReport['state'] {
 
 /** Reports on every replica at a given time, in scenario order. */
 export function replicaReportsAt(plan: Plan, world: World, at: Instant): readonly ReplicaReport[] {
-  const now = { plan, world, at };
-  const hasPrimary = isPrimaryOnline(now).holds;
-  return listReplicas(now).map((replica) => {
+  const readContext = { plan, world, at };
+  const hasPrimary = isPrimaryOnline(readContext).holds;
+  return listReplicas(readContext).map((replica) => {
     const { sql, node } = replica;
     const isPrimary = hasPrimary && sql.id === world.primary.value;
     return {
@@ -96,13 +96,13 @@ function heartbeatTimeoutOf(
   const links = plan.heartbeatLinks
     .filter(({ sender }) => sender === node)
     .toSorted((one, other) => lengthOf(one) - lengthOf(other));
-  const silent = links.find(
+  const silentLink = links.find(
     ({ receiver, number }) =>
       isServiceResponsive(world.nodes[receiver] as World['nodes'][number]) &&
       world.heartbeatLinks[number]?.flowing.value === false,
   );
-  const length = lengthOf(silent ?? links[0] ?? { acrossSubnets: false });
-  const lastHeard = (silent && world.heartbeatLinks[silent.number]?.lastHeard) ?? null;
+  const length = lengthOf(silentLink ?? links[0] ?? { acrossSubnets: false });
+  const lastHeard = (silentLink && world.heartbeatLinks[silentLink.number]?.lastHeard) ?? null;
   return { length, endsAt: lastHeard === null ? null : lastHeard + length };
 }
 
@@ -114,36 +114,41 @@ export function timeoutReportsAt(
   node = getPrimaryReplica({ plan, world }).node.id,
 ): readonly TimeoutReport[] {
   const readContext = { plan, world };
-  const watched = replicaOnNode(readContext, node) ?? getPrimaryReplica(readContext);
-  const { sql } = watched;
+  const replica = replicaOnNode(readContext, node) ?? getPrimaryReplica(readContext);
+  const { sql } = replica;
   const { parameters } = plan.scenario;
-  const isAwake = watched.node.system.value !== 'hung';
+  const isNodeResponsive = replica.node.system.value !== 'hung';
   const others = listReplicas(readContext).filter((one) => one.sql !== sql);
-  const silent = (
+  const sessionPeer = (
     others.find((one) => one.sql.silentSince !== null) ?? getSecondaryReplicas(readContext)[0]
   )?.sql;
   const timeoutReport = (
     id: TimeoutReport['id'],
-    allowance: Milliseconds,
+    timeoutMs: Milliseconds,
     endsAt: Instant | null,
-    isHeard: boolean,
+    isEnforcerResponsive: boolean,
   ): TimeoutReport => ({
     id,
-    allowance,
+    allowance: timeoutMs,
     left: endsAt === null ? null : Math.max(0, endsAt - at),
     rangAt: endsAt !== null && endsAt <= at ? endsAt : null,
-    isHeard,
+    isHeard: isEnforcerResponsive,
   });
   const heartbeat = heartbeatTimeoutOf(readContext, sql.node);
   return [
-    timeoutReport('lease', Math.round(parameters.leaseTimeout / 2), sql.leaseEndsAt, isAwake),
+    timeoutReport(
+      'lease',
+      Math.round(parameters.leaseTimeout / 2),
+      sql.leaseEndsAt,
+      isNodeResponsive,
+    ),
     timeoutReport(
       'session',
       parameters.sessionTimeout,
-      silent && silent.silentSince !== null ? silent.sessionEndsAt : null,
+      sessionPeer && sessionPeer.silentSince !== null ? sessionPeer.sessionEndsAt : null,
       others.some((one) => isReplicaResponsive(one).holds),
     ),
     timeoutReport('heartbeat', heartbeat.length, heartbeat.endsAt, true),
-    timeoutReport('health', parameters.healthCheckTimeout, sql.healthEndsAt, isAwake),
+    timeoutReport('health', parameters.healthCheckTimeout, sql.healthEndsAt, isNodeResponsive),
   ];
 }

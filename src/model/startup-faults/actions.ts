@@ -31,23 +31,27 @@ function startFaultReasonsOf(
 function preventStart(context: RunContext, { part, option, on }: NodeScopedAction): Refusal | null {
   const { plan, world } = context;
   const reasons = startFaultReasonsOf(plan, part);
-  const [usual] = reasons;
+  const [defaultReason] = reasons;
   const name = nameOf(plan, part);
-  if (usual === undefined)
+  if (defaultReason === undefined)
     return createRefusal('always-starts', `The simulation cannot make ${name} fail at startup.`);
-  const reason = reasons.find((one) => one === (option ?? usual));
+  const reason = reasons.find((one) => one === (option ?? defaultReason));
   if (reason === undefined)
     return createRefusal(
       'other-reason',
       `The specified fault does not apply to ${name} on this version of Windows. Use one of these options: ${reasons.join(', ')}.`,
     );
-  const only = on ?? null;
-  if (world.startFaults.some(({ part: other, only: where }) => other === part && where === only))
+  const onlyNode = on ?? null;
+  if (
+    world.startFaults.some(
+      ({ part: faultPart, only: faultNode }) => faultPart === part && faultNode === onlyNode,
+    )
+  )
     return createRefusal(
       'already-so',
-      `${name} already has a startup or connection fault${only === null ? '' : ` on ${only}`}.`,
+      `${name} already has a startup or connection fault${onlyNode === null ? '' : ` on ${onlyNode}`}.`,
     );
-  const values = { part, reason, only };
+  const values = { part, reason, only: onlyNode };
   const since = context.record('start-prevented', part, values, eventReasonForUserAction());
   world.startFaults = [...world.startFaults, { ...values, since, isMet: false }];
   return null;
@@ -56,14 +60,14 @@ function preventStart(context: RunContext, { part, option, on }: NodeScopedActio
 /** Removes all start faults from a component. */
 function repairStart(context: RunContext, part: string): Refusal | null {
   const { plan, world } = context;
-  const own = world.startFaults.filter((one) => one.part === part);
-  const [first] = own;
+  const partFaults = world.startFaults.filter((one) => one.part === part);
+  const [first] = partFaults;
   if (!first) return refuseAlreadyInState(plan, part, 'able to start');
   context.record(
     'start-repaired',
     part,
     { part, reason: first.reason },
-    eventReasonForUserAction(own),
+    eventReasonForUserAction(partFaults),
   );
   world.startFaults = world.startFaults.filter((one) => one.part !== part);
   // Let resources and replicas that the fault was blocking try again.
@@ -87,13 +91,16 @@ export const startFaultActions = {
     options: START_FAULT_NAMES,
     onNode: true,
     button: {
-      label(now) {
-        const { done } = START_FAULT_DEFINITIONS[defaultReasonOf(now) ?? 'fails'];
-        return capitalised(done(withDefiniteArticle(nameOf(now.plan, now.part))));
+      label(buttonContext) {
+        const { injectPhrase } = START_FAULT_DEFINITIONS[defaultReasonOf(buttonContext) ?? 'fails'];
+        return capitalised(
+          injectPhrase(withDefiniteArticle(nameOf(buttonContext.plan, buttonContext.part))),
+        );
       },
       breaks: true,
       isQuiet: true,
-      isThere: (now) => defaultReasonOf(now) !== undefined && !hasStartFault(now),
+      isThere: (buttonContext) =>
+        defaultReasonOf(buttonContext) !== undefined && !hasStartFault(buttonContext),
     },
     perform: preventStart,
   } satisfies ActionDefinition<NodeScopedAction>,
@@ -105,7 +112,7 @@ export const startFaultActions = {
       label({ plan, world, part }) {
         const fault = world.startFaults.find((one) => one.part === part);
         return capitalised(
-          START_FAULT_DEFINITIONS[fault?.reason ?? 'fails'].undone(
+          START_FAULT_DEFINITIONS[fault?.reason ?? 'fails'].repairPhrase(
             withDefiniteArticle(nameOf(plan, part)),
           ),
         );

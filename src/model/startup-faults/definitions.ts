@@ -6,21 +6,21 @@ export type StartFaultTarget = ResourceType | 'node' | 'sql-server';
 
 export interface StartFaultDefinition {
   /** The kinds of component that the fault applies to. */
-  readonly of: readonly StartFaultTarget[];
+  readonly targets: readonly StartFaultTarget[];
   /** Limits the fault to Windows Server 2008 and later (true) or to Windows Server 2003 (false). */
   readonly since2008?: boolean;
   /** Returns the phrase for injecting the fault, such as "make X hang at startup". */
-  readonly done: (name: string) => string;
-  readonly undone: (name: string) => string;
+  readonly injectPhrase: (name: string) => string;
+  readonly repairPhrase: (name: string) => string;
   /** Explains why the fault has no immediate effect. */
-  readonly waits: string;
+  readonly latentExplanation: string;
   /** Explains why a start attempt fails. Empty if the attempt hangs. */
-  readonly met: string;
+  readonly failureExplanation: string;
   /** The event IDs that Windows logs when a start attempt hits the fault. */
-  readonly logged: readonly number[];
+  readonly windowsEventIds: readonly number[];
   /** Replaces "start" in the failure message, for a fault that blocks connections instead. */
-  readonly cannot?: string;
-  readonly mended?: string;
+  readonly blockedOperation?: string;
+  readonly repairExplanation?: string;
 }
 
 const SERVICES: readonly ResourceType[] = ['system-attendant', 'information-store', 'generic'];
@@ -30,8 +30,8 @@ const computerObjectOf = (name: string): string =>
   `the computer object for ${name.replace(/^the network name /, '')}`;
 
 const CONNECTION_FAULT_WORDING = {
-  cannot: 'connect to the other replicas',
-  mended: 'The replicas will reconnect at the next attempt.',
+  blockedOperation: 'connect to the other replicas',
+  repairExplanation: 'The replicas will reconnect at the next attempt.',
 } as const;
 
 /**
@@ -43,77 +43,82 @@ const CONNECTION_FAULT_WORDING = {
  */
 export const START_FAULT_DEFINITIONS = {
   'object-deleted': {
-    of: ['network-name'],
+    targets: ['network-name'],
     since2008: true,
-    done: (name) => `delete ${computerObjectOf(name)}`,
-    undone: (name) => `restore ${computerObjectOf(name)}`,
-    waits:
+    injectPhrase: (name) => `delete ${computerObjectOf(name)}`,
+    repairPhrase: (name) => `restore ${computerObjectOf(name)}`,
+    latentExplanation:
       'For this fault, the simulation follows Windows Server 2008, so the network name will fail the next time it is brought online. Windows Server 2012 and later can bring the name online without its computer object.',
-    met: 'The computer object for the network name has been deleted from Active Directory.',
-    logged: [1207],
+    failureExplanation:
+      'The computer object for the network name has been deleted from Active Directory.',
+    windowsEventIds: [1207],
   },
   'no-rights': {
-    of: ['network-name'],
+    targets: ['network-name'],
     since2008: true,
-    done: (name) => `revoke the cluster’s permissions on ${computerObjectOf(name)}`,
-    undone: (name) => `restore the cluster’s permissions on ${computerObjectOf(name)}`,
-    waits:
+    injectPhrase: (name) => `revoke the cluster’s permissions on ${computerObjectOf(name)}`,
+    repairPhrase: (name) => `restore the cluster’s permissions on ${computerObjectOf(name)}`,
+    latentExplanation:
       'The simulation assumes that the network name resource fails the next time it is brought online on an affected node. Until it fails, the cluster might log errors because it cannot update the computer object’s password.',
-    met: 'The cluster does not have the required permissions on the computer object for the network name.',
-    logged: [1194],
+    failureExplanation:
+      'The cluster does not have the required permissions on the computer object for the network name.',
+    windowsEventIds: [1194],
   },
   taken: {
-    of: ['ip-address'],
-    done: (name) => `assign ${name} to another computer as well`,
-    undone: (name) => `remove ${name} from the other computer`,
-    waits:
+    targets: ['ip-address'],
+    injectPhrase: (name) => `assign ${name} to another computer as well`,
+    repairPhrase: (name) => `remove ${name} from the other computer`,
+    latentExplanation:
       'The IP address resource fails the next time it is brought online on an affected node. Windows might log an address conflict before then.',
-    met: 'Another computer is already using the IP address.',
-    logged: [1049],
+    failureExplanation: 'Another computer is already using the IP address.',
+    windowsEventIds: [1049],
   },
   fails: {
-    of: SERVICES,
-    done: (name) => `make ${name} fail at startup`,
-    undone: (name) => `fix the startup failure of ${name}`,
-    waits: 'This has no effect until the next time the service starts.',
-    met: 'The service stops immediately after it starts.',
-    logged: [],
+    targets: SERVICES,
+    injectPhrase: (name) => `make ${name} fail at startup`,
+    repairPhrase: (name) => `fix the startup failure of ${name}`,
+    latentExplanation: 'This has no effect until the next time the service starts.',
+    failureExplanation: 'The service stops immediately after it starts.',
+    windowsEventIds: [],
   },
   hangs: {
-    of: SERVICES,
-    done: (name) => `make ${name} hang at startup`,
-    undone: (name) => `fix the startup hang of ${name}`,
-    waits: 'This has no effect until the next time the service starts.',
-    met: '',
-    logged: [],
+    targets: SERVICES,
+    injectPhrase: (name) => `make ${name} hang at startup`,
+    repairPhrase: (name) => `fix the startup hang of ${name}`,
+    latentExplanation: 'This has no effect until the next time the service starts.',
+    failureExplanation: '',
+    windowsEventIds: [],
   },
   account: {
-    of: ['node'],
+    targets: ['node'],
     since2008: false,
-    done: (name) => `revoke the cluster service account’s logon right on ${name}`,
-    undone: (name) => `restore the cluster service account’s logon right on ${name}`,
-    waits:
+    injectPhrase: (name) => `revoke the cluster service account’s logon right on ${name}`,
+    repairPhrase: (name) => `restore the cluster service account’s logon right on ${name}`,
+    latentExplanation:
       'Windows checks the “Log on as a service” right only when a service starts. If the cluster service is already running, it keeps running.',
-    met: 'The cluster service account does not have the “Log on as a service” right.',
-    logged: [7041],
+    failureExplanation:
+      'The cluster service account does not have the “Log on as a service” right.',
+    windowsEventIds: [7041],
   },
   port: {
-    of: ['sql-server'],
-    done: (name) => `block port 5022 for new connections to ${name}`,
-    undone: (name) => `unblock port 5022 for ${name}`,
-    waits: 'Replicas that are already connected stay connected.',
-    met: 'Port 5022 is blocked between the replicas. SQL Server retries the connection every few seconds.',
-    logged: [],
+    targets: ['sql-server'],
+    injectPhrase: (name) => `block port 5022 for new connections to ${name}`,
+    repairPhrase: (name) => `unblock port 5022 for ${name}`,
+    latentExplanation: 'Replicas that are already connected stay connected.',
+    failureExplanation:
+      'Port 5022 is blocked between the replicas. SQL Server retries the connection every few seconds.',
+    windowsEventIds: [],
     ...CONNECTION_FAULT_WORDING,
   },
   certificate: {
-    of: ['sql-server'],
-    done: (name) => `let the endpoint certificate of ${name} expire`,
-    undone: (name) => `renew the endpoint certificate of ${name}`,
-    waits:
+    targets: ['sql-server'],
+    injectPhrase: (name) => `let the endpoint certificate of ${name} expire`,
+    repairPhrase: (name) => `renew the endpoint certificate of ${name}`,
+    latentExplanation:
       'The certificate is checked only when replicas connect, so existing connections stay open.',
-    met: 'The endpoint certificate has expired. SQL Server retries the connection every few seconds.',
-    logged: [],
+    failureExplanation:
+      'The endpoint certificate has expired. SQL Server retries the connection every few seconds.',
+    windowsEventIds: [],
     ...CONNECTION_FAULT_WORDING,
   },
 } as const satisfies Record<StartFailureReason, StartFaultDefinition>;
@@ -128,9 +133,10 @@ export function startFaultReasonsFor(
   type: StartFaultTarget,
   profile: Profile | undefined,
 ): readonly StartFailureReason[] {
-  const own = profile && isWindows2008OrLater(profile);
+  const is2008OrLater = profile && isWindows2008OrLater(profile);
   return START_FAULT_NAMES.filter((name) => {
-    const { of, since2008 = own }: StartFaultDefinition = START_FAULT_DEFINITIONS[name];
-    return of.includes(type) && since2008 === own;
+    const { targets, since2008 = is2008OrLater }: StartFaultDefinition =
+      START_FAULT_DEFINITIONS[name];
+    return targets.includes(type) && since2008 === is2008OrLater;
   });
 }

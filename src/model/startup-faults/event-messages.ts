@@ -8,35 +8,36 @@ export const startFaultEventMessages = {
   'start-prevented': {
     breaks: true,
     tell({ values: { part, reason, only } }, plan) {
-      const { done, waits } = START_FAULT_DEFINITIONS[reason];
+      const { injectPhrase, latentExplanation } = START_FAULT_DEFINITIONS[reason];
       const where = only === null || only === part ? '' : ` (on ${only} only)`;
       return {
-        text: `You ${done(withDefiniteArticle(nameOf(plan, part)))}${where}`,
-        why: waits,
+        text: `You ${injectPhrase(withDefiniteArticle(nameOf(plan, part)))}${where}`,
+        why: latentExplanation,
       };
     },
   },
   'start-repaired'({ values: { part, reason } }, plan) {
-    const { undone, mended }: StartFaultDefinition = START_FAULT_DEFINITIONS[reason];
+    const { repairPhrase, repairExplanation }: StartFaultDefinition =
+      START_FAULT_DEFINITIONS[reason];
     return {
-      text: `You ${undone(withDefiniteArticle(nameOf(plan, part)))}`,
+      text: `You ${repairPhrase(withDefiniteArticle(nameOf(plan, part)))}`,
       why:
-        mended ??
+        repairExplanation ??
         'The fault has been cleared. If a resource has already failed, you still need to bring it online.',
     };
   },
   'start-refused': {
-    logged: ({ values: { reason } }) => START_FAULT_DEFINITIONS[reason].logged,
+    logged: ({ values: { reason } }) => START_FAULT_DEFINITIONS[reason].windowsEventIds,
     tell({ values: { part, node, reason } }, plan) {
-      const { met, cannot = `start on ${node}` }: StartFaultDefinition =
+      const { failureExplanation, blockedOperation = `start on ${node}` }: StartFaultDefinition =
         START_FAULT_DEFINITIONS[reason];
       return {
         text:
           reason === 'hangs'
             ? `${capitalised(withDefiniteArticle(nameOf(plan, part)))} hangs while starting on ${node}`
-            : `${capitalised(withDefiniteArticle(nameOf(plan, part)))} cannot ${cannot}`,
+            : `${capitalised(withDefiniteArticle(nameOf(plan, part)))} cannot ${blockedOperation}`,
         why:
-          met ||
+          failureExplanation ||
           'The service reports neither success nor failure, so the request to start it remains pending.',
       };
     },

@@ -8,8 +8,14 @@ import type { StartFault } from './state.ts';
 function initialStartFaultsOf({ id: part, refuses }: ResolvedResource): readonly StartFault[] {
   if (!refuses) return [];
   const { reason, on } = refuses;
-  const places = on.length > 0 ? on : [null];
-  return places.map((only) => ({ part, reason, only, since: INITIAL_EVENT_ID, isMet: false }));
+  const affectedNodes = on.length > 0 ? on : [null];
+  return affectedNodes.map((only) => ({
+    part,
+    reason,
+    only,
+    since: INITIAL_EVENT_ID,
+    isMet: false,
+  }));
 }
 
 /** The subsystem for latent faults that appear only when a component next starts. */

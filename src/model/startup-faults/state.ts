@@ -7,7 +7,7 @@ import type { StartFailureReason } from '../scenario/types.ts';
 
 /** A latent fault that stops a component from starting again, although it may be running now. */
 export interface StartFault {
-  /** The ID of the affected resource, or of the node whose cluster service is affected. */
+  /** The ID of the affected resource, SQL Server instance or node (for its cluster service). */
   readonly part: string;
   readonly reason: StartFailureReason;
   /** The node that the fault is limited to. Null means all nodes. */
@@ -37,7 +37,7 @@ export function canStart(world: World, part: string, node: string): ConditionRes
   return fault
     ? withFailureReason(
         conditionResult(false, [fault.since]),
-        START_FAULT_DEFINITIONS[fault.reason].met,
+        START_FAULT_DEFINITIONS[fault.reason].failureExplanation,
       )
     : CONDITION_MET;
 }

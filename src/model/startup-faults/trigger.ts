@@ -10,7 +10,7 @@ interface TriggeredStartFault {
   readonly since: EventId;
   /** True if the start hangs instead of reporting a failure. */
   readonly hangs: boolean;
-  readonly works: ConditionResult;
+  readonly startResult: ConditionResult;
 }
 
 /** Records that a start attempt hit a startup fault. Returns null if the component has none. */
@@ -23,7 +23,7 @@ export function triggerStartFault(
   const fault = startFaultOf(context.world, part, node);
   if (!fault) return null;
   const { reason } = fault;
-  const met = context.record(
+  const refusedEvent = context.record(
     'start-refused',
     part,
     { part, node, reason },
@@ -32,9 +32,9 @@ export function triggerStartFault(
   context.world.startFaults = context.world.startFaults.map((one) =>
     one === fault ? { ...one, isMet: true } : one,
   );
-  const works = withFailureReason(
-    conditionResultFromEvent(false, met),
-    START_FAULT_DEFINITIONS[reason].met,
+  const startResult = withFailureReason(
+    conditionResultFromEvent(false, refusedEvent),
+    START_FAULT_DEFINITIONS[reason].failureExplanation,
   );
-  return { since: met, hangs: reason === 'hangs', works };
+  return { since: refusedEvent, hangs: reason === 'hangs', startResult };
 }

@@ -59,13 +59,13 @@ export function passiveCopiesUsingLogDisk(
 /** Counts the logs written to a disk, from an arbitrary origin. Only differences are meaningful. */
 export function countLogsWrittenToDisk(readContext: ReadContext, disk: Disk, at: Instant): number {
   const { plan, world } = readContext;
-  const own = databasesLoggingTo(readContext, disk).map((one) =>
+  const activeLogs = databasesLoggingTo(readContext, disk).map((one) =>
     currentLogAtTime(logStreamOf(readContext, one), at),
   );
-  const copied = passiveCopiesUsingLogDisk(readContext, disk).map(
+  const copiedLogs = passiveCopiesUsingLogDisk(readContext, disk).map(
     (copy) => logPositionOf(replicationStateOf({ plan, world, copy }), at).inspected,
   );
-  return [...own, ...copied].reduce((sum, logs) => sum + logs, 0);
+  return [...activeLogs, ...copiedLogs].reduce((sum, logs) => sum + logs, 0);
 }
 
 /** Returns a disk's free space in bytes, which is negative if a log would not have fitted. */
@@ -83,26 +83,30 @@ export function predictDiskFullTime(
 ): Instant | null {
   const isFull = (when: Instant): boolean => diskFreeBytes(readContext, disk, when + 1) < 0;
   if (!disk.room || isFull(at)) return disk.room && at;
-  let before = at;
-  let full = at + readContext.plan.scenario.parameters.logGenerationPeriod;
-  while (!isFull(full)) {
-    before = full;
-    full = at + 2 * (full - at);
-    if (full > LIMITS.longestRun) return null;
+  let notFullAt = at;
+  let fullAt = at + readContext.plan.scenario.parameters.logGenerationPeriod;
+  while (!isFull(fullAt)) {
+    notFullAt = fullAt;
+    fullAt = at + 2 * (fullAt - at);
+    if (fullAt > LIMITS.longestRun) return null;
   }
-  while (full - before > 1) {
-    const middle = Math.floor((before + full) / 2);
-    if (isFull(middle)) full = middle;
-    else before = middle;
+  while (fullAt - notFullAt > 1) {
+    const middle = Math.floor((notFullAt + fullAt) / 2);
+    if (isFull(middle)) fullAt = middle;
+    else notFullAt = middle;
   }
-  return full;
+  return fullAt;
 }
 
 /** True if a database or passive copy writes its transaction logs to the disk. */
 export function isLogDisk({ plan, world }: ButtonContext | RunContext, id: string): boolean {
   const disk = getById(world.disks, id);
-  const scene = { plan, world };
-  return databasesLoggingTo(scene, disk).length + passiveCopiesUsingLogDisk(scene, disk).length > 0;
+  const readContext = { plan, world };
+  return (
+    databasesLoggingTo(readContext, disk).length +
+      passiveCopiesUsingLogDisk(readContext, disk).length >
+    0
+  );
 }
 
 /** Frees `amount` bytes on a disk, or fills the disk until only `amount` bytes are free. */
@@ -141,13 +145,18 @@ export function changeFreeSpace(
 /** Returns the events that changed a disk's free space: the last fill or free, and log writes. */
 function freeSpaceCausesOf(context: RunContext, disk: Disk): readonly number[] {
   const { world } = context;
-  const copies = passiveCopiesUsingLogDisk(context, disk).map(
+  const replicationStartEvents = passiveCopiesUsingLogDisk(context, disk).map(
     (copy) => getPassiveCopy(world, copy).followsSince,
   );
   const changeEvents = world.storageGroups.flatMap((group) =>
     group.deeds.map(({ since }) => since),
   );
-  return causeIdsOf(disk.room?.since ?? [], userActivityEventIds(world), copies, changeEvents);
+  return causeIdsOf(
+    disk.room?.since ?? [],
+    userActivityEventIds(world),
+    replicationStartEvents,
+    changeEvents,
+  );
 }
 
 /** True if a database or a passive copy is writing logs to the disk. */
@@ -164,18 +173,18 @@ function isWrittenTo(context: RunContext, disk: Disk): boolean {
   );
 }
 
-/** Schedules the time at which a disk fills, and blocks mounting while it is full. */
+/** Schedules the task that handles a full disk, and blocks mounting while the disk is full. */
 export function scheduleDiskFull(context: RunContext, disk: Disk): void {
   const { world, at } = context;
-  const lacks = diskFreeBytes(context, disk, at) < LOG_SIZE_BYTES;
+  const isFull = diskFreeBytes(context, disk, at) < LOG_SIZE_BYTES;
   for (const database of databasesLoggingTo(context, disk)) {
     const files = databaseFilesOf(world, database);
-    files.lacksRoom = lacks ? (files.lacksRoom ?? freeSpaceCausesOf(context, disk)) : null;
+    files.lacksRoom = isFull ? (files.lacksRoom ?? freeSpaceCausesOf(context, disk)) : null;
   }
   if (!disk.room) return;
-  const full = isWrittenTo(context, disk) ? predictDiskFullTime(context, disk, at) : null;
-  if (full === null) context.cancel('log-disk-fills', disk);
-  else context.schedule(full, 'log-disk-fills', disk);
+  const fullAt = isWrittenTo(context, disk) ? predictDiskFullTime(context, disk, at) : null;
+  if (fullAt === null) context.cancel('log-disk-fills', disk);
+  else context.schedule(fullAt, 'log-disk-fills', disk);
 }
 
 /** Dismounts databases cleanly and stops log shipping when the next log does not fit on a disk. */
@@ -184,7 +193,11 @@ export function handleFullLogDisk(context: RunContext, disk: Disk): void {
   if (diskFreeBytes(context, disk, at + 1) >= 0) return;
   const because = freeSpaceCausesOf(context, disk);
   for (const database of databasesLoggingTo(context, disk))
-    dismountForLogFailure(context, database, { reason: 'disk-full', because, how: 'clean' });
+    dismountForLogFailure(context, database, {
+      reason: 'disk-full',
+      because,
+      shutdownState: 'clean',
+    });
   for (const copy of passiveCopiesUsingLogDisk(context, disk))
     getPassiveCopy(world, copy).lacksRoom ??= because;
   context.recheck();
@@ -200,10 +213,10 @@ export function snapshotFreeSpace(context: RunContext): void {
 /** Resets each disk's log count after logs are renumbered, so that free space does not change. */
 export function resetDiskLogCounts(
   context: RunContext,
-  of: (disk: Disk) => boolean = () => true,
+  shouldReset: (disk: Disk) => boolean = () => true,
 ): void {
   for (const disk of context.world.disks)
-    if (disk.room && of(disk))
+    if (disk.room && shouldReset(disk))
       disk.room = { ...disk.room, logs: countLogsWrittenToDisk(context, disk, context.at) };
 }
 
@@ -216,8 +229,8 @@ function setFreeSpace(context: RunContext, disk: Disk, bytes: number, since: num
     // Record the freed space as a cause of the next mount.
     if (files.lacksRoom && files.state.value !== 'mounted') files.state = { ...files.state, since };
   }
-  for (const planned of passiveCopiesUsingLogDisk(context, disk)) {
-    const copy = getPassiveCopy(context.world, planned);
+  for (const resolvedCopy of passiveCopiesUsingLogDisk(context, disk)) {
+    const copy = getPassiveCopy(context.world, resolvedCopy);
     if (copy.lacksRoom)
       Object.assign(copy, { lacksRoom: null, hasRoomSince: causeIdsOf(copy.lacksRoom, since) });
   }
@@ -229,20 +242,22 @@ export function freeTruncatedLogSpace(
   { id: since, values: { group, logs, logsOnCopy } }: EventOf<'logs-deleted'>,
 ): void {
   for (const disk of context.world.disks) {
-    const own = databasesLoggingTo(context, disk).some(
-      (one) =>
-        one.id === group ||
-        context.plan.storageGroups.some(({ id, database }) => id === group && database === one),
+    const holdsActiveLogs = databasesLoggingTo(context, disk).some(
+      (candidate) =>
+        candidate.id === group ||
+        context.plan.storageGroups.some(
+          ({ id, database }) => id === group && database === candidate,
+        ),
     );
-    const copied = passiveCopiesUsingLogDisk(context, disk).some(
+    const holdsCopiedLogs = passiveCopiesUsingLogDisk(context, disk).some(
       (copy) => copy.id === group && getPassiveCopy(context.world, copy).files.value !== 'none',
     );
-    const freed = Math.max(own ? logs : 0, copied ? logsOnCopy : 0);
-    if (disk.room && freed > 0)
+    const freedLogs = Math.max(holdsActiveLogs ? logs : 0, holdsCopiedLogs ? logsOnCopy : 0);
+    if (disk.room && freedLogs > 0)
       setFreeSpace(
         context,
         disk,
-        Math.max(0, diskFreeBytes(context, disk, context.at)) + freed * LOG_SIZE_BYTES,
+        Math.max(0, diskFreeBytes(context, disk, context.at)) + freedLogs * LOG_SIZE_BYTES,
         since,
       );
   }
@@ -252,28 +267,32 @@ interface Dismount {
   readonly reason: DismountReason;
   readonly because: readonly EventId[];
   /** `clean` if all pending changes were written before the dismount, otherwise `dirty`. */
-  readonly how: 'clean' | 'dirty';
+  readonly shutdownState: 'clean' | 'dirty';
 }
 
 /** Dismounts a database because the Information Store cannot start another log. */
 export function dismountForLogFailure(
   context: RunContext,
   database: ResolvedResource,
-  { reason, because, how }: Dismount,
+  { reason, because, shutdownState }: Dismount,
 ): void {
   const { plan, world } = context;
   const { id } = database;
   const { state, mountedBy, disks } = databaseFilesOf(world, database);
-  const held = getResourceContext(context, database, getById(world.nodes, mountedBy).partition);
-  if (state.value !== 'mounted' || held.its.state.value !== 'online') return;
+  const resourceContext = getResourceContext(
+    context,
+    database,
+    getById(world.nodes, mountedBy).partition,
+  );
+  if (state.value !== 'mounted' || resourceContext.resourceState.state.value !== 'online') return;
   const disk = plan.scenario.disks[logDiskOf(plan, disks) ?? 0]?.id ?? '';
   const values = { resource: id, reason, disk };
   const since = context.record('database-dismounted', id, values, {
     because,
     rule: 'dismount-database',
   });
-  markDismounted(context, database, mountedBy, how, since);
-  failResource(held, {
+  markDismounted(context, database, mountedBy, shutdownState, since);
+  failResource(resourceContext, {
     how: 'access',
     why: 'Exchange has dismounted the database.',
     because: [since],

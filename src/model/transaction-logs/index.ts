@@ -56,8 +56,9 @@ const BYTES_FREED = 2 * 2 ** 30;
 /** True if a database with no passive copy is waiting for an administrator to mount it. */
 function isLeftDismounted({ plan, world, part }: ButtonContext): boolean {
   const database = getOrThrow(plan.resources, part);
-  const isHere = database.type === 'mailbox-database' && !hasPassiveCopy(plan, database);
-  return isHere && awaitsManualMount({ plan, world }, database);
+  const isUnreplicatedDatabase =
+    database.type === 'mailbox-database' && !hasPassiveCopy(plan, database);
+  return isUnreplicatedDatabase && awaitsManualMount({ plan, world }, database);
 }
 
 const logActions = {
@@ -70,9 +71,13 @@ const logActions = {
       label: ({ plan, part }) => `Fill ${nameOf(plan, part)} almost completely`,
       breaks: true,
       isQuiet: true,
-      isThere: (now) =>
-        isLogDisk(now, now.part) &&
-        diskFreeBytes(now, getById(now.world.disks, now.part), now.at) > BYTES_LEFT_BY_FILL,
+      isThere: (buttonContext) =>
+        isLogDisk(buttonContext, buttonContext.part) &&
+        diskFreeBytes(
+          buttonContext,
+          getById(buttonContext.world.disks, buttonContext.part),
+          buttonContext.at,
+        ) > BYTES_LEFT_BY_FILL,
       words: () => [formatSize(BYTES_LEFT_BY_FILL)],
     },
     perform: (context, action) => changeFreeSpace(context, action, false),
@@ -85,8 +90,13 @@ const logActions = {
     button: {
       label: ({ plan, part }) => `Free up space on ${nameOf(plan, part)}`,
       repairs: true,
-      isThere: (now) =>
-        diskFreeBytes(now, getById(now.world.disks, now.part), now.at) < 10 * LOG_SIZE_BYTES,
+      isThere: (buttonContext) =>
+        diskFreeBytes(
+          buttonContext,
+          getById(buttonContext.world.disks, buttonContext.part),
+          buttonContext.at,
+        ) <
+        10 * LOG_SIZE_BYTES,
       words: () => [formatSize(BYTES_FREED)],
     },
     perform: (context, action) => changeFreeSpace(context, action, true),
@@ -100,8 +110,8 @@ const logActions = {
       label: () => 'Remove the current log file',
       breaks: true,
       isQuiet: true,
-      isThere(now) {
-        const files = databaseFilesTargetedByButton(now);
+      isThere(buttonContext) {
+        const files = databaseFilesTargetedByButton(buttonContext);
         return files?.state.value === 'mounted' && missingLogsOf(files).length === 0;
       },
       words: () => ['open'],
@@ -116,8 +126,8 @@ const logActions = {
     button: {
       label: () => 'Restore the missing log',
       repairs: true,
-      isThere(now) {
-        const files = databaseFilesTargetedByButton(now);
+      isThere(buttonContext) {
+        const files = databaseFilesTargetedByButton(buttonContext);
         return files !== null && missingLogsOf(files).length > 0;
       },
     },
@@ -151,7 +161,7 @@ function recheck(context: RunContext): void {
   for (const database of context.plan.allDatabases) scheduleMissingLogDetection(context, database);
 }
 
-const after: EventHandlers = {
+const eventHandlers: EventHandlers = {
   // These events start or stop log generation, but do not trigger the usual rescheduling of tasks.
   'service-lost': recheck,
   'service-restored': recheck,
@@ -172,17 +182,20 @@ const after: EventHandlers = {
 
 /** The subsystem for transaction log files, which fill disks and can go missing. */
 export const transactionLogSubsystem: Subsystem = {
-  state(plan, below) {
-    const isCounted = plan.scenario.disks.some(({ free }) => free !== undefined);
+  state(plan, baseWorld) {
+    const tracksFreeSpace = plan.scenario.disks.some(({ free }) => free !== undefined);
     const ownLogs = plan.allDatabases.map((database) => {
       const stream =
-        isCounted && !hasPassiveCopy(plan, database)
-          ? startLogStream(plan, database, { at: 0, isWritten: currentUserActivity(below).value })
+        tracksFreeSpace && !hasPassiveCopy(plan, database)
+          ? startLogStream(plan, database, {
+              at: 0,
+              isWritten: currentUserActivity(baseWorld).value,
+            })
           : [];
       return { stream, deleted: 0, inBackup: 0 };
     });
-    const world = { ...below, ownLogs };
-    const disks = below.disks.map((disk, number) => {
+    const world = { ...baseWorld, ownLogs };
+    const disks = baseWorld.disks.map((disk, number) => {
       const bytes = plan.scenario.disks[number]?.free;
       const room =
         bytes === undefined
@@ -198,6 +211,6 @@ export const transactionLogSubsystem: Subsystem = {
   },
   actions: logActions,
   tasks: logTasks,
-  after,
+  after: eventHandlers,
   recheck,
 };

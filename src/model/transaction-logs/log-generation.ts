@@ -63,14 +63,14 @@ function logProgressAt(
   at: Instant,
   period: Milliseconds,
 ) {
-  const passed = at + seededRandomStartOffset(scenario.seed, 'log', id, period);
+  const elapsed = at + seededRandomStartOffset(scenario.seed, 'log', id, period);
   return {
-    logs: Math.floor(passed / period),
-    filled: passed - Math.floor(passed / period) * period,
+    logs: Math.floor(elapsed / period),
+    filled: elapsed - Math.floor(elapsed / period) * period,
   };
 }
 
-/** Starts a log stream at a given time. `log` overrides the scheduled number of the current log. */
+/** Starts a log stream at a given time. `log` overrides the calculated current log number. */
 export function startLogStream(
   plan: Plan,
   database: ResolvedResource,
@@ -89,31 +89,38 @@ export function startLogStream(
 /** True if users are writing to the database now. */
 function isWrittenTo(context: RunContext, database: ResolvedResource): boolean {
   const isMounted = databaseFilesOf(context.world, database).state.value === 'mounted';
-  const isOther = database.group !== context.plan.subject;
-  const isThere = isOther || clientAvailabilityOf(context).value !== 'down';
-  return currentUserActivity(context.world).value && isMounted && isThere;
+  const isOutsideMainGroup = database.group !== context.plan.subject;
+  const isReachable = isOutsideMainGroup || clientAvailabilityOf(context).value !== 'down';
+  return currentUserActivity(context.world).value && isMounted && isReachable;
 }
 
 export function startTrackingLogs(context: RunContext, database: ResolvedResource): void {
   const { plan, world, at, parameters } = context;
-  const own = unreplicatedLogsOf(world, database);
-  if (own.stream.length > 0 || hasPassiveCopy(plan, database)) return;
-  own.stream = startLogStream(plan, database, { at, isWritten: isWrittenTo(context, database) });
-  const since = countLogsFilled(context, databaseFilesOf(world, database).backupAt, at);
-  own.deleted = currentLogAtTime(own.stream, at) - since - parameters.checkpointDepthLogs;
+  const unreplicated = unreplicatedLogsOf(world, database);
+  if (unreplicated.stream.length > 0 || hasPassiveCopy(plan, database)) return;
+  unreplicated.stream = startLogStream(plan, database, {
+    at,
+    isWritten: isWrittenTo(context, database),
+  });
+  const logsSinceBackup = countLogsFilled(context, databaseFilesOf(world, database).backupAt, at);
+  unreplicated.deleted =
+    currentLogAtTime(unreplicated.stream, at) - logsSinceBackup - parameters.checkpointDepthLogs;
 }
 
 /** Starts or stops log generation, since logs fill only while users are writing. */
 export function updateLogGeneration(context: RunContext): void {
   const { plan, world, at } = context;
   for (const database of plan.allDatabases) {
-    const own = unreplicatedLogsOf(world, database);
-    const last = own.stream.at(-1);
-    if (!last) continue;
+    const unreplicated = unreplicatedLogsOf(world, database);
+    const lastSegment = unreplicated.stream.at(-1);
+    if (!lastSegment) continue;
     const isWritten = isWrittenTo(context, database);
-    if (isWritten === (last.period !== null)) continue;
-    const log = currentLogAtTime(own.stream, at);
-    own.stream = [...own.stream, ...startLogStream(plan, database, { at, isWritten, log })];
+    if (isWritten === (lastSegment.period !== null)) continue;
+    const log = currentLogAtTime(unreplicated.stream, at);
+    unreplicated.stream = [
+      ...unreplicated.stream,
+      ...startLogStream(plan, database, { at, isWritten, log }),
+    ];
   }
 }
 
@@ -123,11 +130,14 @@ export function writeQueuedMailToLogs(context: RunContext, messages: number): vo
   const period = logFillPeriodOf(parameters);
   const logs = Math.floor((messages * parameters.messagePeriod) / period / plan.databases.length);
   for (const database of plan.databases) {
-    const own = unreplicatedLogsOf(world, database);
-    if (own.stream.length === 0) continue;
-    const log = currentLogAtTime(own.stream, at) + logs;
+    const unreplicated = unreplicatedLogsOf(world, database);
+    if (unreplicated.stream.length === 0) continue;
+    const log = currentLogAtTime(unreplicated.stream, at) + logs;
     const isWritten = isWrittenTo(context, database);
-    own.stream = [...own.stream, ...startLogStream(plan, database, { at, isWritten, log })];
+    unreplicated.stream = [
+      ...unreplicated.stream,
+      ...startLogStream(plan, database, { at, isWritten, log }),
+    ];
   }
 }
 
@@ -136,29 +146,33 @@ export function recordLogsInBackup(
   { plan, world, at }: RunContext,
   { values: { resource } }: EventOf<'backup-started'>,
 ): void {
-  const own = unreplicatedLogsOf(world, getOrThrow(plan.resources, resource));
-  if (own.stream.length > 0) own.inBackup = currentLogAtTime(own.stream, at) - 1;
+  const unreplicated = unreplicatedLogsOf(world, getOrThrow(plan.resources, resource));
+  if (unreplicated.stream.length > 0)
+    unreplicated.inBackup = currentLogAtTime(unreplicated.stream, at) - 1;
 }
 
 /** Truncates the backed-up logs whose changes are also in the database file. */
 export function truncateUnreplicatedLogs(
   context: RunContext,
-  { id: ended, values: { resource } }: EventOf<'backup-ended'>,
+  { id: backupEndedEvent, values: { resource } }: EventOf<'backup-ended'>,
 ): void {
   const { plan, world, at, parameters } = context;
   const database = getOrThrow(plan.resources, resource);
-  const own = unreplicatedLogsOf(world, database);
-  if (own.stream.length === 0) return;
-  const unneeded = currentLogAtTime(own.stream, at) - parameters.checkpointDepthLogs;
-  const deleted = Math.max(own.deleted, Math.min(own.inBackup, unneeded));
+  const unreplicated = unreplicatedLogsOf(world, database);
+  if (unreplicated.stream.length === 0) return;
+  const checkpointLog = currentLogAtTime(unreplicated.stream, at) - parameters.checkpointDepthLogs;
+  const truncatedThrough = Math.max(
+    unreplicated.deleted,
+    Math.min(unreplicated.inBackup, checkpointLog),
+  );
   const values = {
     group: resource,
-    logs: deleted - own.deleted,
+    logs: truncatedThrough - unreplicated.deleted,
     logsOnCopy: 0,
     keptForCopy: 0,
     hasCopy: false,
   };
-  own.deleted = deleted;
-  const because = causeIdsOf(ended, databaseFilesOf(world, database).state);
+  unreplicated.deleted = truncatedThrough;
+  const because = causeIdsOf(backupEndedEvent, databaseFilesOf(world, database).state);
   context.record('logs-deleted', resource, values, { because, rule: 'delete-logs' });
 }

@@ -47,8 +47,9 @@ export function removeLog(
   const stream = logStreamOf(context, database);
   const reason = eventReasonForUserAction(world.service, files.logsReturnedSince);
   const since = context.record('log-removed', part, { part, which: missing }, reason);
-  const then = missing === 'open' ? at : logStartTime(stream, currentLogAtTime(stream, at)) - 1;
-  files.damagedLogs = [...files.damagedLogs, { at: then, since, missing }].toSorted(
+  const writtenAt =
+    missing === 'open' ? at : logStartTime(stream, currentLogAtTime(stream, at)) - 1;
+  files.damagedLogs = [...files.damagedLogs, { at: writtenAt, since, missing }].toSorted(
     (one, other) => one.at - other.at,
   );
   return null;
@@ -59,21 +60,21 @@ export function restoreMissingLogs(context: RunContext, part: string): Refusal |
   const { plan, world, at } = context;
   const database = databaseOf(plan, part);
   const files = database.type === 'mailbox-database' ? databaseFilesOf(world, database) : null;
-  const gone = files ? missingLogsOf(files) : [];
-  if (!files || gone.length === 0)
+  const missingLogs = files ? missingLogsOf(files) : [];
+  if (!files || missingLogs.length === 0)
     return createRefusal('already-so', `${database.name} has no missing logs.`);
-  const reason = eventReasonForUserAction(files.state, gone);
+  const reason = eventReasonForUserAction(files.state, missingLogs);
   const since = context.record('log-returned', part, { part }, reason);
   const copies = plan.copies.filter(({ group }) => group.database === database);
   const positions = copies.map((copy) =>
     logPositionOf(replicationStateOf({ plan, world, copy }), at),
   );
-  files.damagedLogs = files.damagedLogs.filter((one) => !gone.includes(one));
+  files.damagedLogs = files.damagedLogs.filter((one) => !missingLogs.includes(one));
   files.logsReturnedSince = since;
   // Record the returned log as a cause of the next mount.
   if (files.state.value !== 'mounted') files.state = { ...files.state, since };
-  for (const [index, planned] of copies.entries()) {
-    const copy = getPassiveCopy(world, planned);
+  for (const [index, resolvedCopy] of copies.entries()) {
+    const copy = getPassiveCopy(world, resolvedCopy);
     const { open = 0, inspected = 0 } = positions[index] ?? {};
     if (copy.copying.from === null || open - 1 === inspected) continue;
     copy.copying = { from: at, next: inspected + 1 };
@@ -86,11 +87,11 @@ export function restoreMissingLogs(context: RunContext, part: string): Refusal |
 /** Returns the time at which the missing current log would be full, or null if it never fills. */
 function missingLogDetectedAt(context: RunContext, database: ResolvedResource): Instant | null {
   const files = databaseFilesOf(context.world, database);
-  const open = files.damagedLogs.find(({ missing }) => missing === 'open');
-  if (!open || files.state.value !== 'mounted') return null;
+  const missingCurrentLog = files.damagedLogs.find(({ missing }) => missing === 'open');
+  if (!missingCurrentLog || files.state.value !== 'mounted') return null;
   const stream = logStreamOf(context, database);
-  const full = logCloseTime(stream, currentLogAtTime(stream, open.at));
-  return full === Number.POSITIVE_INFINITY ? null : Math.max(context.at, full);
+  const closesAt = logCloseTime(stream, currentLogAtTime(stream, missingCurrentLog.at));
+  return closesAt === Number.POSITIVE_INFINITY ? null : Math.max(context.at, closesAt);
 }
 
 export function scheduleMissingLogDetection(context: RunContext, database: ResolvedResource): void {
@@ -105,9 +106,13 @@ export function detectMissingLog(context: RunContext, database: ResolvedResource
   const changeEvents = world.storageGroups.flatMap((group) =>
     group.deeds.map(({ since }) => since),
   );
-  const gone = missingLogsOf(databaseFilesOf(world, database)).map(({ since }) => since);
-  const because = causeIdsOf(gone, userActivityEventIds(world), changeEvents);
-  dismountForLogFailure(context, database, { reason: 'log-missing', because, how: 'dirty' });
+  const removalEvents = missingLogsOf(databaseFilesOf(world, database)).map(({ since }) => since);
+  const because = causeIdsOf(removalEvents, userActivityEventIds(world), changeEvents);
+  dismountForLogFailure(context, database, {
+    reason: 'log-missing',
+    because,
+    shutdownState: 'dirty',
+  });
 }
 
 /** Returns the files of the database that a remove-log or restore-log button acts on, if any. */
@@ -117,6 +122,8 @@ export function databaseFilesTargetedByButton({
   part,
 }: ButtonContext): DatabaseFiles | null {
   const database = databaseOf(plan, part);
-  const isHere = plan.resources[part] === undefined || !hasPassiveCopy(plan, database);
-  return database.type === 'mailbox-database' && isHere ? databaseFilesOf(world, database) : null;
+  const isButtonTarget = plan.resources[part] === undefined || !hasPassiveCopy(plan, database);
+  return database.type === 'mailbox-database' && isButtonTarget
+    ? databaseFilesOf(world, database)
+    : null;
 }

@@ -46,7 +46,7 @@ interface WitnessAction {
 /** A witness that is not on cluster storage, such as a file share. A node claims it with a lock. */
 export interface RemoteWitnessType<Model extends string = string> extends CommonWitnessType<Model> {
   readonly arbitration: 'lock';
-  /** The noun for the witness's storage location, such as `shared folder`. */
+  /** The noun for the witness's storage location, such as `file share`. */
   readonly storeName: string;
   /** An SVG path for the diagram, in a box 28 wide and 22 high. */
   readonly icon: string;

@@ -23,17 +23,19 @@ export class DurationError extends Error {
 export function parseDuration(text: string): Milliseconds {
   const match = DURATION.exec(text);
   if (!match) {
-    const pointed = text.replace(/^(\d+),(?=\d)/, '$1.');
-    const meant = [pointed, `${pointed}s`].find((each) => DURATION.test(each));
-    const hint = meant === undefined ? '' : ` (did you mean "${meant}"?)`;
+    const withDecimalPoint = text.replace(/^(\d+),(?=\d)/, '$1.');
+    const suggestion = [withDecimalPoint, `${withDecimalPoint}s`].find((each) =>
+      DURATION.test(each),
+    );
+    const hint = suggestion === undefined ? '' : ` (did you mean "${suggestion}"?)`;
     throw new DurationError(
       `"${text}" is not a valid duration; use a number and a unit, such as 500ms, 1.2s, 5m, 2h or 1d${hint}`,
     );
   }
   const [, whole = '0', decimals = '', unit = 'ms'] = match;
-  const size = UNITS[unit] ?? 1;
+  const unitMs = UNITS[unit] ?? 1;
   const thousandths = Number(whole) * 1_000 + Number(decimals.padEnd(3, '0'));
-  const milliseconds = (thousandths * size) / 1_000;
+  const milliseconds = (thousandths * unitMs) / 1_000;
   if (milliseconds > Number.MAX_SAFE_INTEGER) throw new DurationError(`"${text}" is too long`);
   if (!Number.isInteger(milliseconds)) {
     throw new DurationError(`"${text}" is not a whole number of milliseconds`);
@@ -52,9 +54,9 @@ export function validateWholeHours(milliseconds: Milliseconds): string | null {
 /** Formats a duration exactly, in the largest unit that needs at most three decimals. */
 export function formatDuration(milliseconds: Milliseconds): string {
   for (const unit of ['d', 'h', 'm', 's'] as const) {
-    const size = UNITS[unit] ?? 1;
-    if (milliseconds >= size && Number.isInteger((milliseconds * 1_000) / size)) {
-      return `${milliseconds / size}${unit}`;
+    const unitMs = UNITS[unit] ?? 1;
+    if (milliseconds >= unitMs && Number.isInteger((milliseconds * 1_000) / unitMs)) {
+      return `${milliseconds / unitMs}${unit}`;
     }
   }
   return `${milliseconds}ms`;

@@ -5,7 +5,7 @@ import type { DiskDefinition } from '../scenario/types.ts';
 import { remoteWitnessTypeOf } from '../witnesses/index.ts';
 
 /** Returns a name such as `NODE1's storage path` or `NODE1's private cable`. */
-function wireName({ scenario }: Plan, id: string): string {
+function cableOrPathName({ scenario }: Plan, id: string): string {
   const node = scenario.nodes.findLast((candidate) => id.startsWith(`${candidate.id}.`));
   if (!node) return id;
   const rest = id.slice(node.id.length + 1);
@@ -17,12 +17,17 @@ function wireName({ scenario }: Plan, id: string): string {
 }
 
 /** Returns `disk E:`, or `disk E on NODE2` if two servers use the same letter. */
-function letteredName({ scenario, parts, homeOf }: Plan, { id, letter }: DiskDefinition): string {
-  const isOnly = scenario.disks.every((other) => other.id === id || other.letter !== letter);
-  const home = scenario.nodes[homeOf[parts[id]?.number ?? -1] ?? -1];
-  return isOnly || !home
+function diskNameWithLetter(
+  { scenario, parts, homeOf }: Plan,
+  { id, letter }: DiskDefinition,
+): string {
+  const isLetterUnique = scenario.disks.every(
+    (other) => other.id === id || other.letter !== letter,
+  );
+  const localNode = scenario.nodes[homeOf[parts[id]?.number ?? -1] ?? -1];
+  return isLetterUnique || !localNode
     ? `disk ${letter}`
-    : `disk ${withoutDriveLetterColon(letter)} on ${home.name}`;
+    : `disk ${withoutDriveLetterColon(letter)} on ${localNode.name}`;
 }
 
 function replicationServiceName({ scenario }: Plan, id: string): string {
@@ -46,7 +51,7 @@ export function nameOf(plan: Plan, id: string): string {
   if (id === SITE_LINK_ID) return 'the link between the sites';
   if (plan.parts[id]?.kind === 'service') return replicationServiceName(plan, id);
   const disk = plan.diskOf[id];
-  return disk ? letteredName(plan, disk) : wireName(plan, id);
+  return disk ? diskNameWithLetter(plan, disk) : cableOrPathName(plan, id);
 }
 
 /** Returns the phrase for a scenario's non-disk witness, such as `the file share witness`. */
@@ -115,7 +120,7 @@ export function diskName(plan: Plan, id: string): string {
   if (plan.parts[id]?.kind === 'service') return replicationServiceName(plan, id);
   const disk = plan.diskOf[id];
   if (disk?.holds === 'quorum') return 'the quorum disk';
-  return disk ? withoutDriveLetterColon(letteredName(plan, disk)) : `disk ${id}`;
+  return disk ? withoutDriveLetterColon(diskNameWithLetter(plan, disk)) : `disk ${id}`;
 }
 
 /** Returns the name of the quorum resource: `the quorum disk` or `the file share witness`. */

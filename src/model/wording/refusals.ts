@@ -10,7 +10,7 @@ export interface Refusal {
 }
 
 /** Display text for internal state names. */
-const STATES: Readonly<Record<string, string>> = {
+const STATE_LABELS: Readonly<Record<string, string>> = {
   booting: 'still starting',
   'shutting-down': 'shutting down',
   'online-pending': 'still coming online',
@@ -21,7 +21,7 @@ const STATES: Readonly<Record<string, string>> = {
 };
 
 export function describeState(state: string): string {
-  return STATES[state] ?? state.replaceAll('-', ' ');
+  return STATE_LABELS[state] ?? state.replaceAll('-', ' ');
 }
 
 export function createRefusal(code: string, text: string): Refusal {

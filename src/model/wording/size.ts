@@ -1,4 +1,4 @@
-const UNITS: Readonly<Record<string, number>> = { kB: 2 ** 10, MB: 2 ** 20, GB: 2 ** 30 };
+const BYTES_PER_UNIT: Readonly<Record<string, number>> = { kB: 2 ** 10, MB: 2 ** 20, GB: 2 ** 30 };
 
 /** Thrown when a size has invalid syntax. The message explains the correct syntax. */
 export class SizeError extends Error {
@@ -7,9 +7,11 @@ export class SizeError extends Error {
 
 /** Parses a size such as `40kB` or `18MB` to bytes (1 MB is 1,024 kB). Throws `SizeError`. */
 export function parseSize(text: string): number {
-  const [, number = '', unit = ''] = /^(\d{1,6})(kB|MB|GB)$/i.exec(text) ?? [];
-  const found = Object.entries(UNITS).find(([name]) => name.toLowerCase() === unit.toLowerCase());
-  if (found) return Number(number) * found[1];
+  const [, digits = '', unit = ''] = /^(\d{1,6})(kB|MB|GB)$/i.exec(text) ?? [];
+  const unitEntry = Object.entries(BYTES_PER_UNIT).find(
+    ([name]) => name.toLowerCase() === unit.toLowerCase(),
+  );
+  if (unitEntry) return Number(digits) * unitEntry[1];
   throw new SizeError(
     `"${text}" is not a valid size; use a whole number and a unit, such as 40kB or 18MB`,
   );
@@ -17,9 +19,9 @@ export function parseSize(text: string): number {
 
 /** Formats a size in the syntax that `parseSize` accepts. */
 export function formatSize(bytes: number): string {
-  const [unit = 'kB', size = 2 ** 10] =
-    Object.entries(UNITS).findLast(([, one]) => bytes >= one && bytes % one === 0) ?? [];
-  return `${bytes / size}${unit}`;
+  const [unit = 'kB', unitBytes = 2 ** 10] =
+    Object.entries(BYTES_PER_UNIT).findLast(([, one]) => bytes >= one && bytes % one === 0) ?? [];
+  return `${bytes / unitBytes}${unit}`;
 }
 
 /** Formats a size for display, such as `18 MB`. */

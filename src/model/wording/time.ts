@@ -3,8 +3,8 @@ import type { Instant, Milliseconds } from '../kernel/instant.ts';
 /** Formats a rounded duration for display: `0.8 s`, `43 s`, `2 min 5 s`, `1 h 3 min`. */
 export function describeDuration(duration: Milliseconds): string {
   if (duration < 10_000) {
-    const tenths = Math.round(duration / 100) / 10;
-    return `${tenths} s`;
+    const roundedSeconds = Math.round(duration / 100) / 10;
+    return `${roundedSeconds} s`;
   }
   const seconds = Math.round(duration / 1_000);
   if (seconds < 60) return `${seconds} s`;

@@ -35,16 +35,16 @@ export const DOCUMENTED_EVENT_IDS_2003: Readonly<Record<number, string>> = {
 };
 
 export const eventIdsForAllVersions =
-  (...events: readonly number[]): WindowsEventIds =>
+  (...eventIds: readonly number[]): WindowsEventIds =>
   () =>
-    events;
+    eventIds;
 
 export const eventIdsForWindows2003 =
-  (...events: readonly number[]): WindowsEventIds =>
+  (...eventIds: readonly number[]): WindowsEventIds =>
   (_, is2008) =>
-    is2008 ? [] : events;
+    is2008 ? [] : eventIds;
 
 export const eventIdsForWindows2008 =
-  (...events: readonly number[]): WindowsEventIds =>
+  (...eventIds: readonly number[]): WindowsEventIds =>
   (_, is2008) =>
-    is2008 ? events : [];
+    is2008 ? eventIds : [];

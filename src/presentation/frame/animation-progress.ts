@@ -3,29 +3,29 @@ import type { Fraction } from './types.ts';
 
 /** Returns progress from 0 to 1. Rounding to `steps` avoids re-rendering for invisible changes. */
 export function animationProgress(
-  passed: Milliseconds,
-  whole: Milliseconds,
+  elapsed: Milliseconds,
+  duration: Milliseconds,
   steps = 100,
 ): Fraction {
-  if (whole <= 0) return 0;
-  return Math.round(Math.min(1, Math.max(0, passed / whole)) * steps) / steps;
+  if (duration <= 0) return 0;
+  return Math.round(Math.min(1, Math.max(0, elapsed / duration)) * steps) / steps;
 }
 
 /**
- * Returns the progress of an enter (`comes`) or exit animation. All animation derives from
+ * Returns the progress of an enter (`isEntering`) or exit animation. All animation derives from
  * simulated time, so pausing and seeking also apply to it.
  */
 export function transitionProgress(
   isEntering: boolean,
-  passed: Milliseconds,
+  elapsed: Milliseconds,
   duration: Milliseconds,
 ): Fraction {
   return isEntering
-    ? animationProgress(passed, duration)
-    : animationProgress(duration - passed, duration);
+    ? animationProgress(elapsed, duration)
+    : animationProgress(duration - elapsed, duration);
 }
 
 /** Returns the time of an event, or -Infinity for a change from before the simulation began. */
-export function eventTimeOf({ occurrences }: Execution, since: EventId): Instant {
-  return occurrences[since]?.at ?? Number.NEGATIVE_INFINITY;
+export function eventTimeOf({ occurrences: events }: Execution, eventId: EventId): Instant {
+  return events[eventId]?.at ?? Number.NEGATIVE_INFINITY;
 }

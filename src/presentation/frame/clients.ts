@@ -14,6 +14,10 @@ export function clientsView(execution: Execution, world: World, at: Instant): Cl
   const disconnectProgress =
     service.value === 'online' ? 1 : animationProgress(at - since, DISCONNECT_DURATION);
   if (disconnectProgress === 1) return { count, connected, drawn: [0, connected] };
-  const before = countClients(plan, worldAt(execution, since - 1), since - 1).connected;
-  return { count, connected, drawn: [Math.round(before * disconnectProgress), before] };
+  const connectedBefore = countClients(plan, worldAt(execution, since - 1), since - 1).connected;
+  return {
+    count,
+    connected,
+    drawn: [Math.round(connectedBefore * disconnectProgress), connectedBefore],
+  };
 }

@@ -48,13 +48,13 @@ function nodePart(plan: Plan, world: World, node: string): SelectableDiagramElem
     ({ id }) => getOrThrow(plan.uplinks, cableId(node, id))[0]?.cable ?? [],
   );
   const path = getOrThrow(plan.paths, node)[0]?.id ?? [];
-  const word = isTryingToJoin(plan, world, node)
+  const status = isTryingToJoin(plan, world, node)
     ? 'trying to join the cluster'
     : nodeActivityOf(plan, world, node).replace('-', ' ').replace('hung', 'frozen');
   return {
     id: node,
     name: node,
-    word: hasDagDatabases(plan) ? word.replace(/^(active|passive)$/, 'up') : word,
+    word: hasDagDatabases(plan) ? status.replace(/^(active|passive)$/, 'up') : status,
     with: [
       ...[sqlServerId(node)].filter((id) => id in plan.parts),
       ...failedPowerFeedsOf(plan, world, node),
@@ -67,15 +67,15 @@ function nodePart(plan: Plan, world: World, node: string): SelectableDiagramElem
 /** Returns menu entries for the disk arrays and disks. The first array lists database actions. */
 function storageParts(plan: Plan, world: World): readonly SelectableDiagramElement[] {
   const { arrays, disks } = plan.scenario;
-  return arrays.map(({ id, name, controllers }, number) => ({
+  return arrays.map(({ id, name, controllers }, arrayIndex) => ({
     id,
     name,
     word: getOrThrow(world.arrays, id).value === 'working' ? 'working' : 'failed',
     with: [
       ...failedPowerFeedsOf(plan, world, id),
       ...failedComponentsOf(world.controllers, controllers),
-      ...disks.filter((_, disk) => plan.arrayOf[disk] === number).map((disk) => disk.id),
-      ...(number === 0 ? plan.allDatabases.map((database) => database.id) : []),
+      ...disks.filter((_, disk) => plan.arrayOf[disk] === arrayIndex).map((disk) => disk.id),
+      ...(arrayIndex === 0 ? plan.allDatabases.map((database) => database.id) : []),
     ],
   }));
 }
@@ -118,12 +118,14 @@ function sharedParts(plan: Plan, world: World): readonly SelectableDiagramElemen
 function groupPart(plan: Plan, world: World): SelectableDiagramElement {
   const { id, name, resources } = plan.subject;
   const { owner } = getGroupState(partitionHostingGroup(plan, world), plan.subject);
-  const others = resources.filter((resource) => !plan.allDatabases.includes(resource));
+  const nonDatabaseResources = resources.filter(
+    (resource) => !plan.allDatabases.includes(resource),
+  );
   return {
     id,
     name,
     word: `owned by ${owner.value}`,
-    with: others.map((resource) => resource.id),
+    with: nonDatabaseResources.map((resource) => resource.id),
   };
 }
 
@@ -149,11 +151,11 @@ export function componentMenusOf(
     groupPart(plan, world),
   ];
   // Hardware that several items share, such as a power feed, appears only in the first menu.
-  const offered = new Set<string>();
+  const listedParts = new Set<string>();
   return diagramParts
-    .map(({ id, name, word, definition, with: others = [] }) => {
-      const parts = [id, ...others].filter((part) => !offered.has(part));
-      for (const part of parts) offered.add(part);
+    .map(({ id, name, word, definition, with: subcomponentIds = [] }) => {
+      const parts = [id, ...subcomponentIds].filter((part) => !listedParts.has(part));
+      for (const part of parts) listedParts.add(part);
       return {
         id,
         name,
@@ -162,5 +164,5 @@ export function componentMenusOf(
         presses: parts.flatMap((part) => availableActions({ plan, world, at }, part)),
       };
     })
-    .filter(({ presses }) => presses.length > 0);
+    .filter(({ presses: buttons }) => buttons.length > 0);
 }

@@ -55,16 +55,17 @@ function copyCellOf(
   if (state.value === 'mounted') return ['mounted', 'mounted'];
   if (state.value === 'mounting') return ['pending', 'mounting'];
   if (movement.value === 'suspended') return ['offline', 'suspended'];
-  const hasIt = lag > 0 ? stillHasPurgedMailbox(context, copy, at) : null;
-  if (hasIt !== null) return hasIt ? ['late', 'mailbox intact'] : ['pending', 'mailbox deleted'];
+  const hasMailbox = lag > 0 ? stillHasPurgedMailbox(context, copy, at) : null;
+  if (hasMailbox !== null)
+    return hasMailbox ? ['late', 'mailbox intact'] : ['pending', 'mailbox deleted'];
   if (lag > 0)
     return ['late', lag % DAY === 0 ? `${lag / DAY}-day lag` : `${describeDuration(lag)} lag`];
   // A database copy cannot know about logs written on the other side of a network partition.
-  const known = databaseCopiesOf(world, copy.database).filter(
+  const reachableCopies = databaseCopiesOf(world, copy.database).filter(
     (other) => serverHostingCopy(world, other).partition === partition,
   );
   const logsBehind =
-    Math.max(...known.map((one) => newestLogAtTime(context, one, at))) -
+    Math.max(...reachableCopies.map((one) => newestLogAtTime(context, one, at))) -
     newestLogAtTime(context, copy, at);
   if (logsBehind > 0) return ['pending', `${describeCount(logsBehind, 'log')} behind`];
   return logSourceOf(context, copy) ? ['follows', 'up to date'] : ['offline', 'not replicating'];
@@ -74,32 +75,36 @@ function copyCellOf(
 function describeMountState(
   rows: DagDatabasesView['rows'],
 ): Pick<DagDatabasesView, 'words' | 'tone'> {
-  const all = rows.length;
-  const twice = rows.filter(({ owners }) => owners > 1).length;
+  const databaseCount = rows.length;
+  const mountedTwiceCount = rows.filter(({ owners }) => owners > 1).length;
   const dismounted = rows.filter(({ owners }) => owners === 0).map(({ id }) => id);
-  const verb = twice === 1 ? 'is' : 'are';
-  const subject = twice === all ? 'Every database is' : `${twice} of ${all} databases ${verb}`;
-  if (twice > 0)
+  const verb = mountedTwiceCount === 1 ? 'is' : 'are';
+  const subject =
+    mountedTwiceCount === databaseCount
+      ? 'Every database is'
+      : `${mountedTwiceCount} of ${databaseCount} databases ${verb}`;
+  if (mountedTwiceCount > 0)
     return {
       tone: 'failed',
       words: [`${subject} mounted twice`, 'split-brain: one active copy in each site'],
     };
-  if (dismounted.length === all)
+  if (dismounted.length === databaseCount)
     return { tone: 'failed', words: ['No database is mounted', 'users cannot access mail'] };
-  const mounted = `${all - dismounted.length} of ${all} databases mounted`;
+  const mountedCaption = `${databaseCount - dismounted.length} of ${databaseCount} databases mounted`;
   if (dismounted.length > 0)
     return {
       tone: 'pending',
       words: [
-        mounted,
+        mountedCaption,
         `${describeList(dismounted)} ${dismounted.length > 1 ? 'are' : 'is'} unavailable`,
       ],
     };
   const statusLabels = rows.flatMap(({ copies }) => copies.map(({ word }) => word));
-  const behind = statusLabels.filter((word) => /behind$|^suspended/.test(word)).length;
-  const copies = behind === 1 ? '1 passive copy is' : `${behind} passive copies are`;
-  const state = behind === 0 ? 'users can access mail' : `${copies} behind`;
-  return { tone: 'online', words: ['All databases are mounted', state] };
+  const behindCount = statusLabels.filter((word) => /behind$|^suspended/.test(word)).length;
+  const copiesPhrase =
+    behindCount === 1 ? '1 passive copy is' : `${behindCount} passive copies are`;
+  const detail = behindCount === 0 ? 'users can access mail' : `${copiesPhrase} behind`;
+  return { tone: 'online', words: ['All databases are mounted', detail] };
 }
 
 /** Returns the table of database copies, or null if the cluster is not a DAG. */
@@ -110,8 +115,8 @@ export function dagDatabasesView(plan: Plan, world: World, at: Instant): DagData
     owners: databaseCopiesOf(world, number).filter(({ state }) => state.value === 'mounted').length,
     copies: plan.nodes.map((node) => {
       const part = `${id}.${node}`;
-      const [context, word] = copyCellOf({ plan, world }, part, at);
-      return { id: part, look: context, word };
+      const [displayState, word] = copyCellOf({ plan, world }, part, at);
+      return { id: part, look: displayState, word };
     }),
   }));
   return { rows, ...describeMountState(rows) };

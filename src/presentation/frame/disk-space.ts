@@ -9,7 +9,7 @@ import type { Instant, Milliseconds, Plan, World } from '#model';
 import type { DiskSpaceView } from './types.ts';
 
 /** The log disk size that the usage bar assumes: 36 GB, as in the `backupDuration` parameter. */
-const DRAWN_SIZE = 36 * 2 ** 30;
+const ASSUMED_DISK_BYTES = 36 * 2 ** 30;
 const SECOND: Milliseconds = 1_000;
 const MINUTE = 60 * SECOND;
 const DAY = 24 * 60 * MINUTE;
@@ -28,14 +28,14 @@ export function diskSpaceView(
 ): DiskSpaceView | null {
   const disk = getById(world.disks, id);
   if (!disk.room) return null;
-  const scene = { plan, world };
-  const free = diskFreeBytes(scene, disk, at);
-  const full = predictDiskFullTime(scene, disk, at);
-  const used = Math.min(1, Math.max(0, 1 - free / DRAWN_SIZE));
-  const isFull = free < LOG_SIZE_BYTES && (full === null || full - at < SECOND);
-  const isNear = full !== null && full - at < DAY;
+  const context = { plan, world };
+  const freeBytes = diskFreeBytes(context, disk, at);
+  const fullAt = predictDiskFullTime(context, disk, at);
+  const used = Math.min(1, Math.max(0, 1 - freeBytes / ASSUMED_DISK_BYTES));
+  const isFull = freeBytes < LOG_SIZE_BYTES && (fullAt === null || fullAt - at < SECOND);
+  const isFullWithinDay = fullAt !== null && fullAt - at < DAY;
   return {
     used: Math.round(used * 100) / 100,
-    left: isFull ? 'full' : isNear ? describeTimeUntilFull(full - at) : '',
+    left: isFull ? 'full' : isFullWithinDay ? describeTimeUntilFull(fullAt - at) : '',
   };
 }

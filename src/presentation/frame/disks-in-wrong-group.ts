@@ -10,11 +10,11 @@ function groupWithMisplacedDisks({
   subject,
   parts,
 }: Plan): ResolvedResourceGroup | undefined {
-  const needed = subject.resources.flatMap(({ filesOn }) => filesOn);
+  const requiredDisks = subject.resources.flatMap(({ filesOn }) => filesOn);
   return allGroups.find(
     (group) =>
       group !== subject &&
-      group.resources.some(({ disk = '' }) => needed.includes(parts[disk]?.number ?? -1)),
+      group.resources.some(({ disk = '' }) => requiredDisks.includes(parts[disk]?.number ?? -1)),
   );
 }
 
@@ -26,12 +26,12 @@ export function findDisksInWrongGroup(
   at: Instant,
 ): DisksInWrongGroupView | null {
   const group = groupWithMisplacedDisks(plan);
-  const part = partitionOfNode(world, node);
-  if (!group || getGroupState(part, group).owner.value !== node) return null;
+  const partition = partitionOfNode(world, node);
+  if (!group || getGroupState(partition, group).owner.value !== node) return null;
   const disks = group.resources.flatMap(({ disk }) => disk ?? []);
   return {
     name: group.name,
-    isApart: getGroupState(part, plan.subject).owner.value !== node,
+    isApart: getGroupState(partition, plan.subject).owner.value !== node,
     disks: diskViews(plan, world, at).filter(({ id }) => disks.includes(id)),
   };
 }

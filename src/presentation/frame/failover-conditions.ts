@@ -25,8 +25,8 @@ function contactsOf(plan: Plan, world: World, node: string): readonly PeerContac
 /** Returns a network that still carries a peer's heartbeats after another network has lost them. */
 function respondingNetworkOf({ networks }: PeerContact): string | null {
   const isSilent = networks.some(({ level }) => level === 'lost' || level === 'silent');
-  const heard = networks.find(({ level }) => level === 'heard');
-  return isSilent && heard ? heard.network : null;
+  const respondingLink = networks.find(({ level }) => level === 'heard');
+  return isSilent && respondingLink ? respondingLink.network : null;
 }
 
 /** Explains why lost heartbeats do not make a node declare its peer down. Null if none are lost. */
@@ -46,21 +46,21 @@ export function failoverConditionsOf(
   node: string,
 ): readonly FailoverConditionView[] {
   const { service, agreement, system } = getById(world.nodes, node);
-  const hasIt = getGroupState(partitionOfNode(world, node), plan.subject).owner.value === node;
-  const runs = service.value === 'running' && system.value === 'up';
-  if (!plan.quorum || !runs || hasIt) return [];
-  const mayBeGone = contactsOf(plan, world, node).some(
+  const ownsGroup = getGroupState(partitionOfNode(world, node), plan.subject).owner.value === node;
+  const isRunning = service.value === 'running' && system.value === 'up';
+  if (!plan.quorum || !isRunning || ownsGroup) return [];
+  const suspectsFailure = contactsOf(plan, world, node).some(
     (contact) =>
       contact.networks.some(({ level }) => level !== 'heard') &&
       respondingNetworkOf(contact) === null,
   );
-  if (agreement.value === 'settled' && !mayBeGone) return [];
-  const all = FAILOVER_PRECONDITIONS[plan.quorum.model];
-  const now = all.findIndex(({ during }) => during.includes(agreement.value));
-  return all.map(({ words, short, activity }, index) => ({
+  if (agreement.value === 'settled' && !suspectsFailure) return [];
+  const preconditions = FAILOVER_PRECONDITIONS[plan.quorum.model];
+  const currentIndex = preconditions.findIndex(({ during }) => during.includes(agreement.value));
+  return preconditions.map(({ words, short, activity }, index) => ({
     words,
     short,
     activity,
-    state: index < now ? 'done' : index === now ? 'pending' : 'open',
+    state: index < currentIndex ? 'done' : index === currentIndex ? 'pending' : 'open',
   }));
 }

@@ -18,12 +18,14 @@ import type { VotesView } from './types.ts';
 function canPassiveTakeOver(context: PassiveCopyContext, votes: VotesView | null): boolean {
   const { plan, world, copy } = context;
   const activeId = activeCopyHostOf(context).id;
-  const left = votes?.voters.filter(({ id, state }) => id !== activeId && state !== 'missing');
+  const remainingVoters = votes?.voters.filter(
+    ({ id, state }) => id !== activeId && state !== 'missing',
+  );
   return (
     nodeActivityOf(plan, world, passiveCopyHostOf(context).id) === 'passive' &&
     isCopyMountable(getPassiveCopy(world, copy)) &&
     canAccessPassiveDisks(context).holds &&
-    (!votes || (left?.length ?? 0) >= votes.needed)
+    (!votes || (remainingVoters?.length ?? 0) >= votes.needed)
   );
 }
 

@@ -32,9 +32,9 @@ function summarizeLoss(loss: DataLoss): ImpactSummary {
       costs: `You lose ${describeLoss(loss)}`,
       isDear: true,
     };
-  const costs =
+  const impactText =
     loss.mailSentAgain > 0 ? 'No data loss: missing mail is redelivered' : 'No data loss';
-  return { costs, isDear: false };
+  return { costs: impactText, isDear: false };
 }
 
 function summarizeDatabaseDiskFailure({
@@ -100,7 +100,7 @@ export function failureChoicesOf({
   ];
 }
 
-/** Lists only the faults that are available at this instant. The package exports this function. */
+/** Lists only the faults that are available now. Kept for the deprecated `pricesOf` type export. */
 export function failureImpactsOf(frame: Frame): readonly FailureImpact[] {
   return failureChoicesOf(frame).flatMap(({ impact, isAvailable }) => (isAvailable ? impact : []));
 }

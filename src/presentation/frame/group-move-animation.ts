@@ -22,10 +22,11 @@ function easeInOut(fraction: Fraction): Fraction {
 /** Returns the time and source node of the latest change of owner, or null if there was none. */
 function lastMove({ owner }: Timeline, at: Instant): { from: string; at: Instant } | null {
   const index = owner.findLastIndex((interval) => interval.from <= at);
-  const now = owner[index];
-  const before = owner.slice(0, Math.max(0, index)).findLast(({ value }) => value !== 'none');
-  if (!now || !before || now.value === 'none' || now.value === before.value) return null;
-  return { from: before.value, at: now.from };
+  const current = owner[index];
+  const previous = owner.slice(0, Math.max(0, index)).findLast(({ value }) => value !== 'none');
+  if (!current || !previous || current.value === 'none' || current.value === previous.value)
+    return null;
+  return { from: previous.value, at: current.from };
 }
 
 /** Returns the state of the animation that moves the mailbox server between nodes, or null. */
@@ -36,8 +37,8 @@ export function groupMoveView(
 ): GroupMoveView | null {
   const move = lastMove(timeline, at);
   if (!move) return null;
-  const narrated = timeline.moments.findLast((event) => event.at <= at);
-  if (at - move.at >= MOVE_ANIMATION_DURATION && (narrated?.at ?? 0) > move.at) return null;
+  const latestMoment = timeline.moments.findLast((event) => event.at <= at);
+  if (at - move.at >= MOVE_ANIMATION_DURATION && (latestMoment?.at ?? 0) > move.at) return null;
   return {
     from: nodes.indexOf(move.from),
     done: easeInOut(animationProgress(at - move.at, MOVE_ANIMATION_DURATION, 1_000)),
@@ -58,14 +59,16 @@ function ownershipLineProgress(
   const { renewer, reservation } = getById(world.disks, id);
   // A disk keeps its reservation even after the owner stops renewing it.
   const holder = renewer.value ?? reservation.value;
-  const isRemembered = renewer.value === null && holder !== null;
-  const changed = isRemembered ? reservation.since : Math.max(renewer.since, reservation.since);
-  const since = eventTimeOf(execution, changed);
-  const arrived =
+  const isReservationUnrenewed = renewer.value === null && holder !== null;
+  const changeEventId = isReservationUnrenewed
+    ? reservation.since
+    : Math.max(renewer.since, reservation.since);
+  const changedAt = eventTimeOf(execution, changeEventId);
+  const moveEndsAt =
     (lastMove(timeline, at)?.at ?? Number.NEGATIVE_INFINITY) + MOVE_ANIMATION_DURATION;
   return holder === owner
-    ? transitionProgress(true, at - Math.max(since, arrived), DISK_ACQUIRE_DURATION)
-    : transitionProgress(false, at - since, DISK_RELEASE_DURATION);
+    ? transitionProgress(true, at - Math.max(changedAt, moveEndsAt), DISK_ACQUIRE_DURATION)
+    : transitionProgress(false, at - changedAt, DISK_RELEASE_DURATION);
 }
 
 /** Returns the view of the clustered mailbox server, which one node owns at a time. */
@@ -77,9 +80,9 @@ export function clusteredServerView(
 ): ClusteredServerView {
   const { plan } = execution.run;
   const { id, name, resources } = plan.subject;
-  const part = partitionHostingGroup(plan, world);
-  const owner = getGroupState(part, plan.subject).owner.value;
-  const ownerResources = resourcesRunByOwner(part, plan.subject);
+  const partition = partitionHostingGroup(plan, world);
+  const owner = getGroupState(partition, plan.subject).owner.value;
+  const ownerResources = resourcesRunByOwner(partition, plan.subject);
   return {
     group: id,
     // Show a standby server's own name once it has taken over the database.

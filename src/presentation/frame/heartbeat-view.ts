@@ -26,6 +26,7 @@ export interface HeartbeatView {
   readonly name: string;
   readonly tone: DisplayStatus;
   readonly word: string;
+  /** True if the network itself is up. */
   readonly whole: boolean;
   /** In a two-node cluster, the heartbeats in each direction. Empty for larger clusters. */
   readonly lanes: readonly OneWayHeartbeatView[];

@@ -55,16 +55,22 @@ function heartbeatSettingsOf(plan: Plan, world: World): { period: Milliseconds; 
   };
 }
 
-function progressOrNull(passed: Milliseconds, whole: Milliseconds): number | null {
-  return passed >= 0 && passed <= whole ? Math.round((passed / whole) * 100) / 100 : null;
+function progressOrNull(elapsed: Milliseconds, duration: Milliseconds): number | null {
+  return elapsed >= 0 && elapsed <= duration ? Math.round((elapsed / duration) * 100) / 100 : null;
 }
 
 /** True if a heartbeat is drawn as dropped on a lossy network. This does not affect the run. */
-function isRandomlyDropped(plan: Plan, world: World, network: string, which: number): boolean {
-  const { lost = 0 } = world.traffic[network]?.value ?? {};
+function isRandomlyDropped(
+  plan: Plan,
+  world: World,
+  network: string,
+  heartbeatKey: number,
+): boolean {
+  const { lost: lossPercent = 0 } = world.traffic[network]?.value ?? {};
   return (
-    lost > 0 &&
-    seededRandomIntegerBelow(100, plan.scenario.seed, `heartbeat ${network}`, which) < lost
+    lossPercent > 0 &&
+    seededRandomIntegerBelow(100, plan.scenario.seed, `heartbeat ${network}`, heartbeatKey) <
+      lossPercent
   );
 }
 
@@ -87,28 +93,35 @@ function laneFrom(
     isListening(world, sender.id) &&
     canReachOnNetwork(plan, world, sender, receiver, network).holds;
   const flows = isSent && canHeartbeatsPass({ plan, world }, sender, receiver, network).holds;
-  const listens = isListening(world, receiver.id) && receiver.peers[from]?.value === 'up';
-  const sent =
-    isSent || !listens ? base + Math.floor((at - base) / period) * period : state.lastHeard;
-  const beat = isSent || listens ? progressOrNull(at - sent, HEARTBEAT_DURATION) : null;
+  const isMonitored = isListening(world, receiver.id) && receiver.peers[from]?.value === 'up';
+  const sentAt =
+    isSent || !isMonitored ? base + Math.floor((at - base) / period) * period : state.lastHeard;
+  const beat = isSent || isMonitored ? progressOrNull(at - sentAt, HEARTBEAT_DURATION) : null;
   const arrives =
     flows &&
     isListening(world, receiver.id) &&
-    !isRandomlyDropped(plan, world, network, sent + from);
-  const silent = at - state.lastHeard;
+    !isRandomlyDropped(plan, world, network, sentAt + from);
+  const silenceDuration = at - state.lastHeard;
   return {
     // Draw the cable as working when heartbeats are blocked but the link itself is up.
     flows: isSent,
     beat,
     arrives: arrives || !isSent,
-    misses: !flows && listens && silent >= period && silent % period < MISSED_MARKER_DURATION,
+    misses:
+      !flows &&
+      isMonitored &&
+      silenceDuration >= period &&
+      silenceDuration % period < MISSED_MARKER_DURATION,
   };
 }
 
 /** Returns the status label for a network whose nodes no longer see each other as members. */
-function sayNoMembers({ nodes }: Plan, heard: readonly ReceivedHeartbeats[]): string {
-  if (heard.some(({ flows }) => flows)) return 'not monitored';
-  const [sender, ...others] = new Set(heard.map((one) => nodes[one.sender]));
+function describeNetworkWithoutMembers(
+  { nodes }: Plan,
+  received: readonly ReceivedHeartbeats[],
+): string {
+  if (received.some(({ flows }) => flows)) return 'not monitored';
+  const [sender, ...others] = new Set(received.map((one) => nodes[one.sender]));
   return others.length === 0 ? `none from ${sender}` : 'none received';
 }
 
@@ -116,11 +129,12 @@ function sayNoMembers({ nodes }: Plan, heard: readonly ReceivedHeartbeats[]): st
 function heartbeatView(plan: Plan, world: World, network: string, at: Instant): HeartbeatView {
   const { period, limit } = heartbeatSettingsOf(plan, world);
   const { name } = getById(plan.scenario.networks, network);
-  const heard = heartbeatsReceivedOn(plan, world, network);
-  const members = heard.filter(({ isMember }) => isMember);
-  const silent = members.filter(({ level }) => level !== 'heard');
-  const since = Math.min(at, ...silent.map(({ lastHeard }) => lastHeard));
-  const due = Math.floor((at - since) / period) - intervalsUntilHeartbeatMiss(plan, 0);
+  const received = heartbeatsReceivedOn(plan, world, network);
+  const members = received.filter(({ isMember }) => isMember);
+  const silentMembers = members.filter(({ level }) => level !== 'heard');
+  const lastHeardAt = Math.min(at, ...silentMembers.map(({ lastHeard }) => lastHeard));
+  const missedCount =
+    Math.floor((at - lastHeardAt) / period) - intervalsUntilHeartbeatMiss(plan, 0);
   const view = {
     network,
     name,
@@ -128,14 +142,15 @@ function heartbeatView(plan: Plan, world: World, network: string, at: Instant): 
     lanes:
       plan.nodes.length === 2 ? [0, 1].map((from) => laneFrom(plan, world, network, from, at)) : [],
     taps: nodeConnectionViews(plan, world, network, period, at),
-    missed: Math.min(limit, Math.max(0, due)),
+    missed: Math.min(limit, Math.max(0, missedCount)),
     limit,
   };
-  if (heard.length === 0) return { ...view, tone: 'offline', word: 'not checked' };
-  if (members.length === 0) return { ...view, tone: 'offline', word: sayNoMembers(plan, heard) };
-  if (silent.length === 0)
+  if (received.length === 0) return { ...view, tone: 'offline', word: 'not checked' };
+  if (members.length === 0)
+    return { ...view, tone: 'offline', word: describeNetworkWithoutMembers(plan, received) };
+  if (silentMembers.length === 0)
     return { ...view, tone: 'online', word: `every ${describeDuration(period)}` };
-  const isLost = silent.some(({ level }) => level !== 'missed');
+  const isLost = silentMembers.some(({ level }) => level !== 'missed');
   return { ...view, tone: isLost ? 'failed' : 'pending', word: `${view.missed} missed` };
 }
 

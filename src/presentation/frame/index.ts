@@ -20,17 +20,21 @@ import { witnessView } from './witness.ts';
 
 /** Returns the ID of the network that clients use to reach the service. */
 function clientNetwork({ subject, scenario }: Plan): string {
-  const address = subject.resources.find(({ network }) => network !== undefined);
-  const open = scenario.networks.find(({ role }) => role === 'mixed' || role === 'client');
-  return address?.network ?? open?.id ?? scenario.networks[0]?.id ?? 'public';
+  const addressResource = subject.resources.find(({ network }) => network !== undefined);
+  const clientFacingNetwork = scenario.networks.find(
+    ({ role }) => role === 'mixed' || role === 'client',
+  );
+  return (
+    addressResource?.network ?? clientFacingNetwork?.id ?? scenario.networks[0]?.id ?? 'public'
+  );
 }
 
 function siteViews({ scenario, nodes, siteOf, witnessSite }: Plan): readonly SiteView[] {
-  return scenario.sites.map(({ id, name }, number) => ({
+  return scenario.sites.map(({ id, name }, siteIndex) => ({
     id,
     name,
-    nodes: nodes.filter((_, node) => siteOf[node] === number),
-    hasWitness: witnessSite === number,
+    nodes: nodes.filter((_, node) => siteOf[node] === siteIndex),
+    hasWitness: witnessSite === siteIndex,
   }));
 }
 
@@ -41,7 +45,7 @@ export function buildDiagramFrame(
   world: World,
   at: Instant,
 ): Frame {
-  const { run, occurrences } = execution;
+  const { run, occurrences: events } = execution;
   const { phases, moments } = timeline;
   const { plan } = run;
   const network = clientNetwork(plan);
@@ -65,13 +69,13 @@ export function buildDiagramFrame(
     isLinked: world.link.value === 'connected',
     heartbeats: heartbeatViews(plan, world, at),
     storage: storageView(plan, world, at),
-    witness: witnessView(plan, world, at, occurrences[0]?.at ?? at),
+    witness: witnessView(plan, world, at, events[0]?.at ?? at),
     votes,
     identity: clusteredServerView(execution, timeline, world, at),
     handover: groupMoveView(plan, timeline, at),
     copy: storageGroupCopyView(execution, world, votes, at),
     databases: dagDatabasesView(plan, world, at),
-    replicas: replicasView({ execution, chronicle: timeline }, world, at),
+    replicas: replicasView({ execution, timeline }, world, at),
     moment: currentEvent,
     beginning: currentEvent ? null : startPromptView(plan, world),
     wait: pendingOperationProgressView(plan, world, at),

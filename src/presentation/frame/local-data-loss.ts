@@ -11,7 +11,7 @@ export function localDataLossOf(
   actualLoss: DataLoss,
 ): DataLossView {
   const { lossIfLogDiskFails: loss, activeDisks, passiveDisks, hasPassiveCopy } = copy;
-  const explain = (caption: string): DataLossView => ({ caption, loss: null });
+  const captionOnly = (caption: string): DataLossView => ({ caption, loss: null });
   if (loss) {
     const disk = activeDisks.logs.letter.replace(/:$/, '');
     const caption = copy.canReadLogs
@@ -19,14 +19,15 @@ export function localDataLossOf(
       : 'If you activated the passive copy now';
     return { caption, loss };
   }
-  if (activeDisks.isServerOff) return explain('The server is off, so both copies are unavailable.');
+  if (activeDisks.isServerOff)
+    return captionOnly('The server is off, so both copies are unavailable.');
   if (!areOnline(activeDisks) && !(hasPassiveCopy && areOnline(passiveDisks)))
-    return explain('No copy is available. Repair the storage or restore a backup.');
+    return captionOnly('No copy is available. Repair the storage or restore a backup.');
   if (!hasPassiveCopy)
     return copy.gone > 0
       ? { caption: 'Only the activated copy remains', loss: actualLoss, isLost: true }
-      : explain('There is no passive copy, so all data is at risk.');
-  return explain(
+      : captionOnly('There is no passive copy, so all data is at risk.');
+  return captionOnly(
     areOnline(passiveDisks)
       ? 'The passive copy cannot be activated now.'
       : 'The passive copy’s storage is unavailable, so only one copy of the data remains.',

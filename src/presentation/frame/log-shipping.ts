@@ -102,41 +102,43 @@ export function logShippingView(
   const count = isClustered ? CCR_GENERATIONS : LCR_GENERATIONS;
   const { open, inspected, replayed } = logPositionOf(replicationStateOf(context), at);
   const passiveCopy = getPassiveCopy(world, copy);
-  const tail = isClustered ? (passiveCopy.tail ?? discarded) : null;
-  const first = tail?.logs[0]?.log ?? open;
+  const divergedLogs = isClustered ? (passiveCopy.tail ?? discarded) : null;
+  const firstLostLog = divergedLogs?.logs[0]?.log ?? open;
   // Keep lost logs in the diagram, even after the new active node has written many more.
-  const last = tail ? first - 1 + Math.min(tail.many, count - 1) : open;
-  const reports = newestLogReports(context, at, count, last).filter(
+  const lastDrawnLog = divergedLogs
+    ? firstLostLog - 1 + Math.min(divergedLogs.many, count - 1)
+    : open;
+  const reports = newestLogReports(context, at, count, lastDrawnLog).filter(
     (report) => !isClustered || isWritten(report),
   );
   const activeIndex = isClustered ? activeCopyHostOf(context).number : 0;
   const inColumns = <Item>(active: Item, passive: Item): readonly Item[] =>
     activeIndex === 0 ? [active, passive] : [passive, active];
   const generations = Array.from({ length: count }, (_, index): LogGenerationView => {
-    const log = last - count + 1 + index;
+    const log = lastDrawnLog - count + 1 + index;
     const report = reports.find((one) => one.log === log);
-    const lost = tail?.logs.find((one) => one.log === log);
+    const lost = divergedLogs?.logs.find((one) => one.log === log);
     const sides = lost
       ? divergedSides(lost, report, discarded !== null)
       : // Both nodes still have the logs that precede the lost ones.
-        report && replicatedSides(tail ? { ...report, copy: 'replayed' } : report);
+        report && replicatedSides(divergedLogs ? { ...report, copy: 'replayed' } : report);
     const { active = null, passive = null, transfer = null, isAtRisk = false } = sides ?? {};
     return { log, files: inColumns(active, passive), transfer, isAtRisk };
   });
   const isMountable = isCopyMountable(passiveCopy);
-  const passiveNote = tail
-    ? describeHiddenLogs(tail.many - (last - first + 1), 'more log', 'lost')
+  const passiveNote = divergedLogs
+    ? describeHiddenLogs(divergedLogs.many - (lastDrawnLog - firstLostLog + 1), 'more log', 'lost')
     : isMountable
-      ? describeHiddenLogs(last - count - inspected, 'more log', 'queued')
+      ? describeHiddenLogs(lastDrawnLog - count - inspected, 'more log', 'queued')
       : 'no usable copy';
-  const [next] = newestLogReports(context, at, 1, inspected + 1);
+  const [nextLogToCopy] = newestLogReports(context, at, 1, inspected + 1);
   return {
     activeIndex,
     generations,
-    notes: inColumns(describeHiddenLogs(open - last, 'newer log'), passiveNote),
-    isCopying: next?.copy === 'copying',
+    notes: inColumns(describeHiddenLogs(open - lastDrawnLog, 'newer log'), passiveNote),
+    isCopying: nextLogToCopy?.copy === 'copying',
     isReplaying: isMountable && passiveCopy.replaying.from !== null && replayed < inspected,
-    lostLogs: discarded ? 0 : (tail?.many ?? 0),
+    lostLogs: discarded ? 0 : (divergedLogs?.many ?? 0),
     hasDiverged: generations.some(({ transfer }) => transfer === 'diverged'),
   };
 }

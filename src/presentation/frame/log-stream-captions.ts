@@ -17,7 +17,7 @@ interface LogStreamSummary extends Pick<
   readonly lag: Milliseconds;
   readonly isByCount: boolean;
   /** The newest log that the standby has received. */
-  readonly newest: number;
+  readonly newestLog: number;
   /** Names the data that activating the standby lost. It is empty if none was lost. */
   readonly loss: string;
 }
@@ -36,36 +36,37 @@ export function describeLogStream(
   at: Instant,
 ): string {
   const { plan, world } = context;
-  const { motion, waiting, uncopiedLogs, usable, lag, isByCount, newest, loss } = logStream;
+  const { motion, waiting, uncopiedLogs, usable, lag, isByCount, newestLog, loss } = logStream;
   const [source, standby] = [activeCopyHostOf(context).id, passiveCopyHostOf(context).id];
-  const logs = describeCount(waiting, 'log');
-  const toReplay = (count: number): string =>
+  const waitingLogsText = describeCount(waiting, 'log');
+  const describeReplayTime = (count: number): string =>
     describeTimeRemaining(count * plan.scenario.parameters.recoveryDurationPerLog);
-  const replay = toReplay(waiting);
-  if (motion === 'activating') return `${source} is replaying ${logs}: ${replay} left`;
+  const replayTime = describeReplayTime(waiting);
+  if (motion === 'activating')
+    return `${source} is replaying ${waitingLogsText}: ${replayTime} left`;
   if (motion === 'ended')
     return loss ? `Lost during activation: ${loss}` : `${source} has the only copy of the database`;
   if (world.service.value === 'down' && canActivateCopy(context))
-    return `${standby} must first replay ${logs} (${replay})`;
+    return `${standby} must first replay ${waitingLogsText} (${replayTime})`;
   const purges = replication.group.deeds.filter(({ kind }) => kind === 'purge');
   const purge = purges.find(({ isReplayed }) => !isReplayed);
   if (purge) {
-    const left = logReplayTime(replication, purge.log) - at;
-    const more = replication.kind.lagLogs - Math.max(0, newest - purge.log);
-    if (left === Number.POSITIVE_INFINITY)
-      return `To recover the mailbox, replay ${describeCount(usable, 'log')} (${toReplay(usable)})`;
+    const timeUntilReplay = logReplayTime(replication, purge.log) - at;
+    const logsUntilReplay = replication.kind.lagLogs - Math.max(0, newestLog - purge.log);
+    if (timeUntilReplay === Number.POSITIVE_INFINITY)
+      return `To recover the mailbox, replay ${describeCount(usable, 'log')} (${describeReplayTime(usable)})`;
     const when =
-      isByCount && more > 0
-        ? `after ${describeCount(more, 'more log')} ${more === 1 ? 'is' : 'are'} written`
-        : `in ${describeTimeRemaining(left)}`;
+      isByCount && logsUntilReplay > 0
+        ? `after ${describeCount(logsUntilReplay, 'more log')} ${logsUntilReplay === 1 ? 'is' : 'are'} written`
+        : `in ${describeTimeRemaining(timeUntilReplay)}`;
     return `The standby copy will replay the deletion ${when}`;
   }
   if (purges.length > 0) return 'The deleted mailbox now exists only in a backup';
   if (motion === 'stopped')
     return `${describeCount(uncopiedLogs, 'log')} not yet copied from ${source}`;
   return isByCount
-    ? `Minimum replay lag on ${standby}: ${logs} (${describeTimeRemaining(lag)})`
-    : `Replay lag on ${standby}: ${describeTimeRemaining(lag)} (${logs})`;
+    ? `Minimum replay lag on ${standby}: ${waitingLogsText} (${describeTimeRemaining(lag)})`
+    : `Replay lag on ${standby}: ${describeTimeRemaining(lag)} (${waitingLogsText})`;
 }
 
 /** Sample mailboxes, in the order in which deletions remove them. */
@@ -77,14 +78,14 @@ export function describeCopyAge(age: Milliseconds): string {
   return `${describeDuration(Math.round(age / unit) * unit)} behind`;
 }
 
-/** Returns the mailboxes of a database that has replayed all logs up to `through`. */
+/** Returns the mailboxes of a database that has replayed all logs up to `lastLog`. */
 export function mailboxesAfterLogReplay(
   { group }: ReplicationState,
-  through: number,
+  lastLog: number,
 ): DatabaseContentsView['mailboxes'] {
   const deletions = group.deeds.filter(
-    ({ kind, log }) => kind === 'purge' && log <= through,
+    ({ kind, log }) => kind === 'purge' && log <= lastLog,
   ).length;
-  const all = MAILBOXES.map((name, index) => ({ name, isDeleted: index < deletions }));
-  return all.toSorted((one, other) => (one.name < other.name ? -1 : 1));
+  const mailboxes = MAILBOXES.map((name, index) => ({ name, isDeleted: index < deletions }));
+  return mailboxes.toSorted((one, other) => (one.name < other.name ? -1 : 1));
 }

@@ -42,12 +42,12 @@ function logBatchesOf(
   after: Instant,
   until: Instant,
 ): readonly LogBatchView[] {
-  const each = scale.lag / scale.batches;
-  const first = Math.floor(after / each);
-  const batchCount = Math.max(0, Math.ceil(until / each) - first);
-  return Array.from({ length: batchCount }, (_, index) => first + index).flatMap((number) => {
-    const begin = Math.max(after, number * each);
-    const end = Math.min(until, (number + 1) * each);
+  const batchDuration = scale.lag / scale.batches;
+  const firstBatch = Math.floor(after / batchDuration);
+  const batchCount = Math.max(0, Math.ceil(until / batchDuration) - firstBatch);
+  return Array.from({ length: batchCount }, (_, index) => firstBatch + index).flatMap((number) => {
+    const begin = Math.max(after, number * batchDuration);
+    const end = Math.min(until, (number + 1) * batchDuration);
     const from = positionInStream(scale, end);
     const to = positionInStream(scale, begin);
     const isWritten = currentLogAtTime(stream, end) > currentLogAtTime(stream, begin);
@@ -60,19 +60,22 @@ function lagOf(
   { kind: { lagLogs, lagTime }, group: { stream } }: ReplicationState,
   inspected: number,
 ) {
-  const ofLogs = logCloseTime(stream, inspected) - logCloseTime(stream, inspected - lagLogs);
-  const isByCount = ofLogs > lagTime;
+  const lagFromLogCount =
+    logCloseTime(stream, inspected) - logCloseTime(stream, inspected - lagLogs);
+  const isByCount = lagFromLogCount > lagTime;
   return isByCount
-    ? { isByCount, lag: ofLogs, batches: SHORT_LAG_BATCH_COUNT }
+    ? { isByCount, lag: lagFromLogCount, batches: SHORT_LAG_BATCH_COUNT }
     : { isByCount, lag: lagTime, batches: BATCH_COUNT };
 }
 
 /** Returns the newest log replayed on the standby, including during activation. */
-function replayedIn(context: PassiveCopyContext, replayed: number, at: Instant): number {
+function newestReplayedLog(context: PassiveCopyContext, replayed: number, at: Instant): number {
   const { plan, world, copy } = context;
   if (getPassiveCopy(world, copy).files.value !== 'none') return replayed;
-  const part = partitionHostingGroup(plan, world);
-  return replayed + (countLogsReplayedDuringMount(plan, world, part, copy.group.database, at) ?? 0);
+  const partition = partitionHostingGroup(plan, world);
+  return (
+    replayed + (countLogsReplayedDuringMount(plan, world, partition, copy.group.database, at) ?? 0)
+  );
 }
 
 /** Returns the contents of the active database, or null if its file is lost. */
@@ -91,6 +94,13 @@ function activeDatabaseView(
   };
 }
 
+/** Returns the state of log replay for a standby copy that has a replay queue. */
+function replayMotionOf({ world, copy }: PassiveCopyContext): LogStreamView['motion'] {
+  const { files, replaying } = getPassiveCopy(world, copy);
+  if (files.value === 'none') return 'activating';
+  return replaying.from === null ? 'stopped' : 'running';
+}
+
 /** Returns the replay queue diagram of a standby database copy, or null for other copies. */
 export function logStreamView(
   context: PassiveCopyContext,
@@ -101,39 +111,35 @@ export function logStreamView(
   if (copy.kind.keptBy !== 'standby') return null;
   const replication = replicationStateOf(context);
   const { stream, deeds } = replication.group;
-  const state = getPassiveCopy(world, copy);
+  const passiveCopy = getPassiveCopy(world, copy);
   const position = logPositionOf(replication, at);
   const { open, inspected } = position;
-  const replayed = replayedIn(context, position.replayed, at);
+  const replayed = newestReplayedLog(context, position.replayed, at);
   const waiting = inspected - replayed;
 
-  const isActivated = state.files.value === 'none';
+  const isActivated = passiveCopy.files.value === 'none';
   const loss = isActivated ? describeLoss(lost) : '';
-  const hasReplayQueue = isActivated ? waiting > 0 : isCopyMountable(state);
-  const replayState = state.replaying.from === null ? 'stopped' : 'running';
-  const motion: LogStreamView['motion'] = !hasReplayQueue
-    ? 'ended'
-    : isActivated
-      ? 'activating'
-      : replayState;
+  const hasReplayQueue = isActivated ? waiting > 0 : isCopyMountable(passiveCopy);
+  const motion = hasReplayQueue ? replayMotionOf(context) : 'ended';
   const activeIndex = plan.nodes.indexOf(activeCopyHostOf(context).id);
   const replayIndex = isActivated ? activeIndex : plan.nodes.indexOf(passiveCopyHostOf(context).id);
 
   const { isByCount, lag, batches } = lagOf(replication, inspected);
-  const due = logCloseTime(stream, replayed + 1) + lag;
-  const scale = { now: isActivated ? due : Math.min(at, due), lag, batches };
+  const nextReplayAt = logCloseTime(stream, replayed + 1) + lag;
+  const scale = { now: isActivated ? nextReplayAt : Math.min(at, nextReplayAt), lag, batches };
   const purges = deeds.filter(({ kind }) => kind === 'purge');
   const queuedPurges = purges.filter(
     ({ log }) => hasReplayQueue && log > replayed && log <= inspected,
   );
-  const [oldest, newest] = [logCloseTime(stream, replayed), logCloseTime(stream, inspected)];
+  const oldestCloseTime = logCloseTime(stream, replayed);
+  const newestCloseTime = logCloseTime(stream, inspected);
   const uncopiedLogs = isActivated ? 0 : open - 1 - inspected;
-  const next = purges.find(({ log }) => log > replayed);
-  const usable = next ? Math.min(next.log - 1, inspected) - replayed : 0;
+  const nextPurge = purges.find(({ log }) => log > replayed);
+  const usable = nextPurge ? Math.min(nextPurge.log - 1, inspected) - replayed : 0;
   const databaseOf = (node: number): DatabaseContentsView | null => {
     if (hasReplayQueue && node === replayIndex)
       return {
-        age: describeCopyAge(at - oldest),
+        age: describeCopyAge(at - oldestCloseTime),
         isStopped: false,
         mailboxes: mailboxesAfterLogReplay(replication, replayed),
       };
@@ -143,21 +149,25 @@ export function logStreamView(
     activeIndex,
     replayIndex,
     motion,
-    isCopying: state.copying.from !== null && world.service.value !== 'down',
+    isCopying: passiveCopy.copying.from !== null && world.service.value !== 'down',
     waiting,
     ages: ['now', describeTimeRemaining(lag / 2), describeTimeRemaining(lag)],
-    batches: hasReplayQueue ? logBatchesOf(scale, replication, oldest, newest) : [],
+    batches: hasReplayQueue
+      ? logBatchesOf(scale, replication, oldestCloseTime, newestCloseTime)
+      : [],
     purges: queuedPurges.map(({ log }) => positionInStream(scale, logCloseTime(stream, log))),
     usable,
     uncopiedLogs,
     uncopiedBatches:
-      uncopiedLogs > 1 ? logBatchesOf({ now: at, lag, batches }, replication, newest, at) : [],
+      uncopiedLogs > 1
+        ? logBatchesOf({ now: at, lag, batches }, replication, newestCloseTime, at)
+        : [],
     hasUncopiedDeletion: !isActivated && purges.some(({ log }) => log > inspected),
     databases: plan.nodes.map((_, node) => databaseOf(node)),
     caption: describeLogStream(
       context,
       replication,
-      { motion, waiting, uncopiedLogs, usable, lag, isByCount, newest: inspected, loss },
+      { motion, waiting, uncopiedLogs, usable, lag, isByCount, newestLog: inspected, loss },
       at,
     ),
   };

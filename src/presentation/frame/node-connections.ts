@@ -14,22 +14,24 @@ export function nodeConnectionViews(
   period: Milliseconds,
   at: Instant,
 ): readonly NodeConnectionView[] {
-  const number = plan.internalNetworks.indexOf(network);
+  const networkIndex = plan.internalNetworks.indexOf(network);
   return plan.nodes.map((node) => {
-    const self = getById(world.nodes, node);
+    const nodeState = getById(world.nodes, node);
     const isHeard =
-      self.service.value === 'running' &&
+      nodeState.service.value === 'running' &&
       isNodeRunning(world, node) &&
-      isConnectedToNetwork(plan, world, self, network).holds &&
+      isConnectedToNetwork(plan, world, nodeState, network).holds &&
       world.nodes.some(
-        (other) => other !== self && canHeartbeatsPass({ plan, world }, self, other, network).holds,
+        (other) =>
+          other !== nodeState &&
+          canHeartbeatsPass({ plan, world }, nodeState, other, network).holds,
       );
-    const passed = (at - (self.heartbeatBases[number] ?? 0)) % period;
-    const isOnItsWay = isHeard && passed >= 0 && passed <= HEARTBEAT_DURATION;
+    const elapsed = (at - (nodeState.heartbeatBases[networkIndex] ?? 0)) % period;
+    const isInFlight = isHeard && elapsed >= 0 && elapsed <= HEARTBEAT_DURATION;
     return {
       node,
       isHeard,
-      beat: isOnItsWay ? Math.round((passed / HEARTBEAT_DURATION) * 100) / 100 : null,
+      beat: isInFlight ? Math.round((elapsed / HEARTBEAT_DURATION) * 100) / 100 : null,
     };
   });
 }

@@ -51,16 +51,16 @@ function nodeLabelsFor(
 
 /** True if an administrator shut down the node or stopped its cluster service, which is no failure. */
 function wasStoppedCleanly(
-  { occurrences }: Execution,
+  { occurrences: events }: Execution,
   { power, service }: World['nodes'][number],
   activity: NodeActivity,
 ): boolean {
-  if (activity === 'off') return occurrences[power.since]?.kind === 'node-shut-down';
-  const stop = occurrences[service.since];
+  if (activity === 'off') return events[power.since]?.kind === 'node-shut-down';
+  const stopEvent = events[service.since];
   return (
     activity === 'stopped' &&
-    stop?.kind === 'cluster-service-stopped' &&
-    stop.values.reason === 'stopped-by-administrator'
+    stopEvent?.kind === 'cluster-service-stopped' &&
+    stopEvent.values.reason === 'stopped-by-administrator'
   );
 }
 
@@ -85,23 +85,31 @@ function copyNote(plan: Plan, world: World, node: string): string | null {
 const PLUG_DURATION: Milliseconds = 250;
 
 /** Returns the state of a node's first cable to the client network. */
-function cableOf(plan: Plan, world: World, node: string, network: string): StorageCableState {
+function clientCableStateOf(
+  plan: Plan,
+  world: World,
+  node: string,
+  network: string,
+): StorageCableState {
   const id = getOrThrow(plan.uplinks, cableId(node, network))[0]?.cable ?? '';
-  const self = getById(world.nodes, node);
+  const nodeState = getById(world.nodes, node);
   if (getOrThrow(world.cables, id).value !== 'connected') return 'cut';
-  if (self.power.value !== 'on' || !isConnectedToNetwork(plan, world, self, network).holds)
+  if (
+    nodeState.power.value !== 'on' ||
+    !isConnectedToNetwork(plan, world, nodeState, network).holds
+  )
     return 'dead';
   const owns = getGroupState(partitionOfNode(world, node), plan.subject).owner.value === node;
   return owns && serviceOf(plan, world) === 'online' ? 'used' : 'idle';
 }
 
 /** Returns the state of a node's first storage path, or `idle` if it has none. */
-function pathOf(plan: Plan, world: World, node: string): StorageCableState {
+function storagePathStateOf(plan: Plan, world: World, node: string): StorageCableState {
   const [path] = getOrThrow(plan.paths, node);
   if (!path) return 'idle';
-  const self = getById(world.nodes, node);
+  const nodeState = getById(world.nodes, node);
   if (getOrThrow(world.paths, path.id).value !== 'connected') return 'cut';
-  if (self.power.value !== 'on') return 'dead';
+  if (nodeState.power.value !== 'on') return 'dead';
   if (plan.quorum?.disk && arbitratingNodeOf(world)?.id === node) return 'asks';
   return diskReservedByNode(plan, world, node) ? 'used' : 'idle';
 }
@@ -116,40 +124,40 @@ export function nodeView(
 ): NodeView {
   const { plan } = execution.run;
   const activity = nodeActivityOf(plan, world, node);
-  const part = partitionOfNode(world, node);
-  const owns = getGroupState(part, plan.subject).owner.value === node;
+  const partition = partitionOfNode(world, node);
+  const owns = getGroupState(partition, plan.subject).owner.value === node;
   // Without a cluster, the second server is an SCR target and not a node.
   const idleNote = plan.quorum ? 'passive node' : 'standby server';
   const isPossibleOwner = plan.subject.possibleNodes.includes(plan.nodes.indexOf(node));
-  const isAlone = !plan.quorum && activity === 'active';
-  const self = getById(world.nodes, node);
-  const [tone, word, short] = nodeLabelsFor(plan, world, self, activity);
-  const system = self.system.value;
+  const isActiveStandalone = !plan.quorum && activity === 'active';
+  const nodeState = getById(world.nodes, node);
+  const [tone, word, short] = nodeLabelsFor(plan, world, nodeState, activity);
+  const system = nodeState.system.value;
   const noFailoverNote =
     activity === 'passive' && isPossibleOwner ? noFailoverReason(plan, world, node) : null;
-  const isOutdated = isBlockedByOutdatedConfig(plan, self);
+  const isOutdated = isBlockedByOutdatedConfig(plan, nodeState);
   return {
     id: node,
     activity,
-    tone: wasStoppedCleanly(execution, self, activity) ? 'offline' : tone,
+    tone: wasStoppedCleanly(execution, nodeState, activity) ? 'offline' : tone,
     word:
       activity === 'hung' && system !== 'hung'
         ? 'cluster service frozen'
-        : isAlone
+        : isActiveStandalone
           ? 'running'
           : word,
-    short: isAlone || (!plan.quorum && activity === 'passive') ? 'up' : short,
-    hasPower: self.power.value === 'on',
+    short: isActiveStandalone || (!plan.quorum && activity === 'passive') ? 'up' : short,
+    hasPower: nodeState.power.value === 'on',
     plug: transitionProgress(
-      self.power.value === 'on',
-      at - eventTimeOf(execution, self.power.since),
+      nodeState.power.value === 'on',
+      at - eventTimeOf(execution, nodeState.power.since),
       PLUG_DURATION,
     ),
-    cable: cableOf(plan, world, node, network),
-    path: pathOf(plan, world, node),
+    cable: clientCableStateOf(plan, world, node, network),
+    path: storagePathStateOf(plan, world, node),
     signal: reservationCommandView(execution, world, node, at),
     ...(owns
-      ? resourceBoxesOf(plan, world, part, node, at)
+      ? resourceBoxesOf(plan, world, partition, node, at)
       : { bricks: [], parts: [], mail: null }),
     strayDisks: findDisksInWrongGroup(plan, world, node, at),
     conditions: failoverConditionsOf(plan, world, node),

@@ -22,9 +22,9 @@ export interface PendingOperationProgressView {
 /** Longer counts are drawn as a progress bar instead of individual marks. */
 const MAX_MARKS = 12;
 
-function toProgress(done: number, of: number, words: string): PendingOperationProgressView {
-  const whole = Math.max(0, Math.min(done, of));
-  return { done: whole, of, words, asMarks: of <= MAX_MARKS };
+function toProgress(done: number, total: number, label: string): PendingOperationProgressView {
+  const clampedDone = Math.max(0, Math.min(done, total));
+  return { done: clampedDone, of: total, words: label, asMarks: total <= MAX_MARKS };
 }
 
 /** Returns the progress of a regroup or quorum check, in seconds. */
@@ -34,8 +34,8 @@ function regroupProgress(
   at: Instant,
 ): PendingOperationProgressView | null {
   const leader = world.nodes.find(
-    ({ id, agreement: step, leader: by }) =>
-      step.value !== 'settled' && by === id && isNodeRunning(world, id),
+    ({ id, agreement: stage, leader: leaderId }) =>
+      stage.value !== 'settled' && leaderId === id && isNodeRunning(world, id),
   );
   if (!leader) return null;
   const isRegroup = leader.agreement.value === 'regrouping';
@@ -43,9 +43,9 @@ function regroupProgress(
     ? leader.stepEndsAt - plan.scenario.parameters.regroupDuration
     : leader.agreementSince;
   const seconds = Math.round((leader.stepEndsAt - from) / 1_000);
-  const passed = Math.min(seconds, Math.floor((at - from) / 1_000));
-  const what = isRegroup ? 'Regroup' : 'Quorum check';
-  return toProgress(passed, seconds, `${what}: ${passed} of ${seconds} s`);
+  const elapsedSeconds = Math.min(seconds, Math.floor((at - from) / 1_000));
+  const operation = isRegroup ? 'Regroup' : 'Quorum check';
+  return toProgress(elapsedSeconds, seconds, `${operation}: ${elapsedSeconds} of ${seconds} s`);
 }
 
 /** Returns the progress of a disk check, of log replay or else of resources coming online. */
@@ -55,26 +55,29 @@ function startupProgress(
   at: Instant,
 ): PendingOperationProgressView | null {
   if (!isNodeRunning(world, hostNodeOf(plan, world))) return null;
-  const part = partitionHostingGroup(plan, world);
+  const partition = partitionHostingGroup(plan, world);
   const states = plan.subject.resources.map((resource) => ({
     resource,
-    state: getResourceState(part, resource),
+    state: getResourceState(partition, resource),
   }));
-  const replaying = states.find(({ state }) => state.preparing);
-  if (replaying?.resource.type === 'physical-disk') {
-    const { stateSince, dueAt } = replaying.state;
+  const preparingEntry = states.find(({ state }) => state.preparing);
+  if (preparingEntry?.resource.type === 'physical-disk') {
+    const { stateSince, dueAt } = preparingEntry.state;
     const done = Math.floor((100 * (at - stateSince)) / (dueAt - stateSince));
     return toProgress(done, 100, `Disk check: ${done}%`);
   }
-  if (replaying) {
-    const { logsToReplay: logs } = databaseFilesOf(world, replaying.resource);
-    const each = plan.scenario.parameters.recoveryDurationPerLog;
-    const log = Math.min(logs, Math.floor((at - replaying.state.attemptSince) / each) + 1);
+  if (preparingEntry) {
+    const { logsToReplay: logs } = databaseFilesOf(world, preparingEntry.resource);
+    const durationPerLog = plan.scenario.parameters.recoveryDurationPerLog;
+    const log = Math.min(
+      logs,
+      Math.floor((at - preparingEntry.state.attemptSince) / durationPerLog) + 1,
+    );
     return toProgress(log, logs, `Replaying log ${log} of ${logs}`);
   }
-  const isMoving = states.some(({ state }) => state.state.value.endsWith('-pending'));
+  const hasPendingResource = states.some(({ state }) => state.state.value.endsWith('-pending'));
   const online = states.filter(({ state }) => state.state.value === 'online').length;
-  return isMoving
+  return hasPendingResource
     ? toProgress(
         online,
         states.length,
@@ -89,9 +92,9 @@ function reconnectProgress(
   at: Instant,
 ): PendingOperationProgressView | null {
   const { connected, onLocalCopy, waiting } = countClients(plan, world, at);
-  const all = connected + onLocalCopy + waiting;
-  return world.clientsBackAt !== null && connected < all
-    ? toProgress(connected, all, `${connected} of ${all} users reconnected`)
+  const clientCount = connected + onLocalCopy + waiting;
+  return world.clientsBackAt !== null && connected < clientCount
+    ? toProgress(connected, clientCount, `${connected} of ${clientCount} users reconnected`)
     : null;
 }
 
@@ -104,9 +107,13 @@ function copyProgress(plan: Plan, world: World, at: Instant): PendingOperationPr
     return toProgress(0, copyQueue, `${describeCount(copyQueue, 'log')} to copy`);
   const { seeding } = getPassiveCopy(world, copy);
   if (!seeding) return null;
-  const all = plan.scenario.parameters.copySeedDuration;
-  const passed = all - (seeding.endsAt - at);
-  return toProgress(passed, all, `Seeding: ${Math.floor((100 * passed) / all)}%`);
+  const seedDuration = plan.scenario.parameters.copySeedDuration;
+  const elapsed = seedDuration - (seeding.endsAt - at);
+  return toProgress(
+    elapsed,
+    seedDuration,
+    `Seeding: ${Math.floor((100 * elapsed) / seedDuration)}%`,
+  );
 }
 
 /** Returns the progress bar for the current regroup, startup, copy or reconnection, if any. */

@@ -31,12 +31,12 @@ const TONES: Readonly<Record<string, DisplayStatus>> = {
 
 function labelOf({ subject, quorum, diskOf }: Plan, resource: ResolvedResource): string {
   const { type, name, id, disk = '' } = resource;
-  const isOnly = subject.resources.every((one) => one.id === id || one.type !== type);
+  const isOnlyOfType = subject.resources.every((one) => one.id === id || one.type !== type);
   if (type === 'information-store') return 'Information Store';
   if (type === 'system-attendant') return 'System Attendant';
   // A failover changes the owner of a shared disk, but the disk itself does not move.
   if (type === 'physical-disk' && quorum) return `Disk ${getOrThrow(diskOf, disk).letter}`;
-  if (type === 'generic' || type === 'physical-disk' || !isOnly) return name;
+  if (type === 'generic' || type === 'physical-disk' || !isOnlyOfType) return name;
   if (type === 'ip-address') return 'IP address';
   if (type === 'network-name') return 'Network name';
   return RESOURCE_CATEGORIES[type].label;
@@ -53,35 +53,35 @@ function onlineLabel({ subject }: Plan, { type, address }: ResolvedResource): st
 
 /** Describes the fault that prevents a resource from starting, or returns null if there is none. */
 function startFaultOf({ startFaults }: World, id: string): StartFaultView | null {
-  const own = startFaults.filter(({ part }) => part === id);
-  if (own.length === 0) return null;
-  const nodes = own.flatMap(({ only }) => only ?? []);
-  const where = own.length > nodes.length ? 'on any node' : `on ${describeList(nodes)}`;
-  return { isMet: own.some(({ isMet }) => isMet), words: `Cannot start ${where}` };
+  const resourceFaults = startFaults.filter(({ part }) => part === id);
+  if (resourceFaults.length === 0) return null;
+  const nodes = resourceFaults.flatMap(({ only }) => only ?? []);
+  const where = resourceFaults.length > nodes.length ? 'on any node' : `on ${describeList(nodes)}`;
+  return { isMet: resourceFaults.some(({ isMet }) => isMet), words: `Cannot start ${where}` };
 }
 
 /** Returns the number of logs replayed during a mount, or null if the database is not replaying. */
 export function countLogsReplayedDuringMount(
   { scenario }: Plan,
   world: World,
-  part: Partition,
+  partition: Partition,
   database: ResolvedResource,
   at: Instant,
 ): number | null {
-  const { state, preparing, attemptSince } = getResourceState(part, database);
+  const { state, preparing, attemptSince } = getResourceState(partition, database);
   if (state.value !== 'online-pending' || !preparing) return null;
-  const done = Math.floor((at - attemptSince) / scenario.parameters.recoveryDurationPerLog);
-  return Math.min(done, databaseFilesOf(world, database).logsToReplay);
+  const replayedLogs = Math.floor((at - attemptSince) / scenario.parameters.recoveryDurationPerLog);
+  return Math.min(replayedLogs, databaseFilesOf(world, database).logsToReplay);
 }
 
 function resourceBoxOf(
   plan: Plan,
   world: World,
-  part: Partition,
+  partition: Partition,
   resource: ResolvedResource,
   at: Instant,
 ): ResourceBoxBeforeLayout {
-  const { state, stateSince, preparing, dueAt, aloneSince } = getResourceState(part, resource);
+  const { state, stateSince, preparing, dueAt, aloneSince } = getResourceState(partition, resource);
   const view = {
     id: resource.id,
     label: labelOf(plan, resource),
@@ -114,7 +114,7 @@ function resourceBoxOf(
       if (resource.type === 'physical-disk') return { ...starting, word: 'checking' };
       const { logsToReplay } = databaseFilesOf(world, resource);
       const log = Math.min(
-        (countLogsReplayedDuringMount(plan, world, part, resource, at) ?? 0) + 1,
+        (countLogsReplayedDuringMount(plan, world, partition, resource, at) ?? 0) + 1,
         logsToReplay,
       );
       return { ...starting, word: `log ${log} of ${logsToReplay}` };
@@ -126,19 +126,23 @@ function resourceBoxOf(
 export function resourceBoxesOf(
   plan: Plan,
   world: World,
-  part: Partition,
+  partition: Partition,
   node: string,
   at: Instant,
 ): Pick<NodeView, 'bricks' | 'parts' | 'mail'> {
-  const known = resourcesRunByOwner(part, plan.subject).map((resource) => {
-    const box = resourceBoxOf(plan, world, part, resource, at);
+  const unmarkedBoxes = resourcesRunByOwner(partition, plan.subject).map((resource) => {
+    const box = resourceBoxOf(plan, world, partition, resource, at);
     if (box.tone === 'failed' && isRepairedStandaloneDisk(plan, world, node, resource))
       return { ...box, tone: 'offline' as const, word: 'offline' };
-    return isResourceUnresponsive(plan, world, part, node, resource)
+    return isResourceUnresponsive(plan, world, partition, node, resource)
       ? { ...box, tone: 'failed' as const, word: 'no reply', done: null }
       : box;
   });
-  const all = markUnusableDependents(plan, known);
-  const parts = layOutResourceStack(groupBoxesByCategory(plan, all)) ?? [];
-  return { bricks: layOutResourceStack(all) ?? parts, parts, mail: groupSummaryOf(plan, all) };
+  const boxes = markUnusableDependents(plan, unmarkedBoxes);
+  const categoryBoxes = layOutResourceStack(groupBoxesByCategory(plan, boxes)) ?? [];
+  return {
+    bricks: layOutResourceStack(boxes) ?? categoryBoxes,
+    parts: categoryBoxes,
+    mail: groupSummaryOf(plan, boxes),
+  };
 }

@@ -24,17 +24,17 @@ function mergeBoxes(
 ): ResourceBoxBeforeLayout {
   const tones = boxes.map(({ tone }) => tone);
   const worst = (['failed', 'pending', 'offline'] as const).find((tone) => tones.includes(tone));
-  const isBetween = worst === 'offline' && tones.includes('online');
-  const behind = boxes
+  const isPartlyOnline = worst === 'offline' && tones.includes('online');
+  const slowestBox = boxes
     .filter(({ done }) => done !== null)
     .toSorted((one, other) => (one.done ?? 0) - (other.done ?? 0))[0];
-  const logs = /^log (\S+) of (\S+)$/.exec(behind?.word ?? '');
+  const logProgress = /^log (\S+) of (\S+)$/.exec(slowestBox?.word ?? '');
   return {
     id: label,
     label,
-    tone: isBetween ? 'pending' : (worst ?? 'online'),
-    word: logs ? `${logs[1]}/${logs[2]}` : '',
-    done: behind?.done ?? null,
+    tone: isPartlyOnline ? 'pending' : (worst ?? 'online'),
+    word: logProgress ? `${logProgress[1]}/${logProgress[2]}` : '',
+    done: slowestBox?.done ?? null,
     below: Math.max(...boxes.map(({ below }) => below)),
     lock: boxes.find(({ lock }) => lock)?.lock ?? null,
     dependsOn,
@@ -52,13 +52,16 @@ export function groupBoxesByCategory(
     ];
   const labels = [...new Set(boxes.map(({ id }) => categoryOf(id).label))];
   return labels.map((label) => {
-    const own = boxes.filter(({ id }) => categoryOf(id).label === label);
-    const providers = own.flatMap(({ id, dependsOn }) =>
+    const categoryBoxes = boxes.filter(({ id }) => categoryOf(id).label === label);
+    const providers = categoryBoxes.flatMap(({ id, dependsOn }) =>
       dependsOn.filter((provider) => categoryOf(provider).height < categoryOf(id).height),
     );
-    const box = mergeBoxes(label, own, [...new Set(providers.map((id) => categoryOf(id).label))]);
+    const box = mergeBoxes(label, categoryBoxes, [
+      ...new Set(providers.map((id) => categoryOf(id).label)),
+    ]);
     if (label === 'Address') return { ...box, label: 'IP' };
-    if (label === 'Others' && own.length === 1) return { ...box, label: own[0]?.label ?? label };
+    if (label === 'Others' && categoryBoxes.length === 1)
+      return { ...box, label: categoryBoxes[0]?.label ?? label };
     return box;
   });
 }
@@ -76,14 +79,14 @@ export function groupSummaryOf(
   boxes: readonly ResourceBoxBeforeLayout[],
 ): GroupSummaryView {
   const { tone } = mergeBoxes('', boxes, []);
-  const isClosing = boxes.some(({ word }) => word === 'stopping');
-  const isDown = tone === 'failed' || (tone === 'offline' && !isClosing);
+  const isStopping = boxes.some(({ word }) => word === 'stopping');
+  const isDown = tone === 'failed' || (tone === 'offline' && !isStopping);
   const fractions = boxes.map((box) => box.done ?? (box.tone === 'online' ? 1 : 0));
   const done = fractions.reduce((sum, fraction) => sum + fraction, 0) / fractions.length;
   return {
     ...(!mailboxServers.includes(subject) && { role: subject.name }),
-    tone: isClosing ? 'pending' : tone,
-    word: isClosing ? 'stopping' : SUMMARY_LABELS[tone],
+    tone: isStopping ? 'pending' : tone,
+    word: isStopping ? 'stopping' : SUMMARY_LABELS[tone],
     done: isDown || tone === 'online' ? null : Math.round(done * 100) / 100,
   };
 }

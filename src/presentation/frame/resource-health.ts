@@ -10,20 +10,20 @@ import type { ResourceBoxBeforeLayout } from './resource-stack.ts';
 export function isResourceUnresponsive(
   plan: Plan,
   world: World,
-  part: Partition,
+  partition: Partition,
   node: string,
   resource: ResolvedResource,
 ): boolean {
   const { type, disk = '', network = '' } = resource;
-  const { state, health } = getResourceState(part, resource);
-  const self = getById(world.nodes, node);
+  const { state, health } = getResourceState(partition, resource);
+  const nodeState = getById(world.nodes, node);
   if (!isNodeRunning(world, node))
     return state.value === 'online' || state.value.endsWith('-pending');
   if (state.value !== 'online') return false;
   if (health.value !== 'well') return true;
   if (type === 'physical-disk')
-    return !canAccessDisk(plan, world, self, getById(world.disks, disk)).holds;
-  return type === 'ip-address' && !isConnectedToNetwork(plan, world, self, network).holds;
+    return !canAccessDisk(plan, world, nodeState, getById(world.disks, disk)).holds;
+  return type === 'ip-address' && !isConnectedToNetwork(plan, world, nodeState, network).holds;
 }
 
 /**
@@ -47,12 +47,14 @@ export function markUnusableDependents(
 ): readonly ResourceBoxBeforeLayout[] {
   const usable = new Set<string>();
   const isUsable = (id: string): boolean => usable.has(id);
-  for (const { id, dependsOn: all, dependsOnAny } of subject.steps) {
-    const dependsOn = all.filter((provider) => boxes.some((box) => box.id === provider));
+  for (const { id, dependsOn: allDependencies, dependsOnAny } of subject.steps) {
+    const dependsOn = allDependencies.filter((provider) =>
+      boxes.some((box) => box.id === provider),
+    );
     const isOnline = boxes.some((box) => box.id === id && box.tone === 'online');
-    const hasDependencies =
+    const areDependenciesUsable =
       dependsOnAny && dependsOn.length > 0 ? dependsOn.some(isUsable) : dependsOn.every(isUsable);
-    if (isOnline && hasDependencies) usable.add(id);
+    if (isOnline && areDependenciesUsable) usable.add(id);
   }
   return boxes.map((box) =>
     box.tone !== 'online' || isUsable(box.id) ? box : { ...box, tone: 'offline', word: 'unusable' },

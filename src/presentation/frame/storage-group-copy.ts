@@ -25,28 +25,28 @@ import type { StorageGroupCopyView, DatabaseDisksView, DisplayStatus, VotesView 
 type Server = World['nodes'][number];
 
 /** Returns the view models of a server's database disk and log disk. */
-function diskSetOf(
+function databaseDisksView(
   plan: Plan,
   world: World,
   server: Server,
   disks: readonly number[],
   at: Instant,
 ): DatabaseDisksView {
-  const find = (holds: 'database' | 'logs') => {
-    const number = disks.find((one) => plan.scenario.disks[one]?.holds === holds) ?? 0;
-    const disk = world.disks[number] as World['disks'][number];
+  const diskViewOf = (holds: 'database' | 'logs') => {
+    const diskIndex = disks.find((one) => plan.scenario.disks[one]?.holds === holds) ?? 0;
+    const disk = world.disks[diskIndex] as World['disks'][number];
     const works =
       server.system.value === 'down'
         ? disk.state.value === 'working'
         : canAccessDisk(plan, world, server, disk).holds;
     const tone: DisplayStatus = works ? 'online' : 'failed';
-    const { letter = '' } = plan.scenario.disks[number] ?? {};
+    const { letter = '' } = plan.scenario.disks[diskIndex] ?? {};
     return { id: disk.id, letter, holds, tone, room: diskSpaceView(plan, world, disk.id, at) };
   };
   return {
     array: plan.scenario.arrays[plan.arrayOf[disks[0] ?? 0] ?? 0]?.id ?? server.id,
-    database: find('database'),
-    logs: find('logs'),
+    database: diskViewOf('database'),
+    logs: diskViewOf('logs'),
     isServerOff: server.system.value === 'down',
   };
 }
@@ -78,8 +78,8 @@ export function storageGroupCopyView(
     hasPassiveCopy: isCopyMountable(passiveCopy),
     hasDamagedPage: files.pages.value === 'damaged',
     canReadLogs: canReadActiveLogs(context).holds,
-    activeDisks: diskSetOf(plan, world, activeCopyHostOf(context), files.disks, at),
-    passiveDisks: diskSetOf(plan, world, passiveCopyHostOf(context), passiveCopy.disks, at),
+    activeDisks: databaseDisksView(plan, world, activeCopyHostOf(context), files.disks, at),
+    passiveDisks: databaseDisksView(plan, world, passiveCopyHostOf(context), passiveCopy.disks, at),
     gone: report.mailLost + report.editsLost,
     lost: { mailLost: report.mailLost, editsLost: report.editsLost },
     lossIfLogDiskFails: canActivate ? dataLossAfterLog(context, inspected, at) : null,

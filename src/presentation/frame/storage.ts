@@ -17,15 +17,15 @@ import type { DiskView, DiskReservationCommandView, StorageView, DisplayStatus }
 import { arbitratingNodeOf } from './witness.ts';
 
 /** The animation time of a reservation renewal or challenge. */
-const SIGNAL_DURATION: Milliseconds = 1_000;
+const COMMAND_ANIMATION_DURATION: Milliseconds = 1_000;
 
 /** True if a disk was replaced and its database files are gone. */
 function isEmpty(plan: Plan, world: World, disk: string): boolean {
   const { number } = getOrThrow(plan.parts, disk);
   return plan.allDatabases.some((database) => {
     const { file, logs } = databaseFilesOf(world, database);
-    const usesDiskFor = (what: 'database' | 'logs'): boolean =>
-      databaseDisksOf({ plan, world }, database, what).includes(number);
+    const usesDiskFor = (contents: 'database' | 'logs'): boolean =>
+      databaseDisksOf({ plan, world }, database, contents).includes(number);
     return (
       (file.value === 'gone' && usesDiskFor('database')) ||
       (logs.value === 'gone' && usesDiskFor('logs'))
@@ -50,17 +50,17 @@ function toneOf(plan: Plan, world: World, { id, root = id }: DiskDefinition): Di
   const works = [id, root].every((disk) => getById(world.disks, disk).state.value === 'working');
   if (!works || faultOf(plan, world)) return 'failed';
   if (isEmpty(plan, world, id)) return 'offline';
-  const isClaimed = id === plan.quorum?.disk && arbitratingNodeOf(world) !== undefined;
-  if (isClaimed) return 'pending';
+  const isInArbitration = id === plan.quorum?.disk && arbitratingNodeOf(world) !== undefined;
+  if (isInArbitration) return 'pending';
   if (getById(world.disks, id).check.value === 'runs') return 'pending';
-  return ownerOf(plan, world, id) === null ? 'offline' : 'online';
+  return diskOwnerOf(plan, world, id) === null ? 'offline' : 'online';
 }
 
 /**
  * Returns the node that holds a disk's reservation. A challenger may already have reserved the
  * quorum disk, but does not own it until it wins arbitration.
  */
-function ownerOf({ quorum }: Plan, world: World, disk: string): string | null {
+function diskOwnerOf({ quorum }: Plan, world: World, disk: string): string | null {
   const { renewer, reservation } = getById(world.disks, disk);
   const holder = renewer.value ?? reservation.value;
   return disk === quorum?.disk && holder === arbitratingNodeOf(world)?.id ? null : holder;
@@ -74,12 +74,12 @@ function storageCaptionOf(plan: Plan, world: World): readonly [string, string] {
       ({ id }) => getById(world.disks, id).state.value !== 'working',
     );
     if (broken) return [`Disk ${broken.letter}`, 'failed'];
-    const owners = new Set(world.disks.map(({ id }) => ownerOf(plan, world, id)));
+    const owners = new Set(world.disks.map(({ id }) => diskOwnerOf(plan, world, id)));
     const [owner] = owners;
     return ['Disk owner:', owners.size > 1 ? 'mixed' : (owner ?? 'none')];
   }
   const role = plan.quorum?.model === 'disk' ? 'Quorum' : 'Witness';
-  return [`${role} owner:`, ownerOf(plan, world, disk) ?? 'none'];
+  return [`${role} owner:`, diskOwnerOf(plan, world, disk) ?? 'none'];
 }
 
 /** Returns the caption of a disk that is filling up. */
@@ -93,8 +93,8 @@ function fillingDiskCaptionOf({ letter, room }: DiskView): readonly [string, str
 function mailDiskOwnerOf(plan: Plan, world: World): string | null {
   const disk = plan.subject.resources.find(({ type }) => type === 'physical-disk')?.disk;
   const host = hostNodeOf(plan, world);
-  const hasWon = plan.quorum?.disk && ownerOf(plan, world, plan.quorum.disk) === host;
-  return (disk && ownerOf(plan, world, disk)) || (hasWon ? host : null);
+  const hasWon = plan.quorum?.disk && diskOwnerOf(plan, world, plan.quorum.disk) === host;
+  return (disk && diskOwnerOf(plan, world, disk)) || (hasWon ? host : null);
 }
 
 export function diskViews(plan: Plan, world: World, at: Instant): readonly DiskView[] {
@@ -148,12 +148,12 @@ export function diskReservedByNode(
   world: World,
   node: string,
 ): World['disks'][number] | undefined {
-  const self = getById(world.nodes, node);
+  const nodeState = getById(world.nodes, node);
   return world.disks.find(
     (disk) =>
       disk.renewer.value === node &&
       isNodeRunning(world, node) &&
-      canAccessDisk(plan, world, self, disk).holds,
+      canAccessDisk(plan, world, nodeState, disk).holds,
   );
 }
 
@@ -166,16 +166,20 @@ function challengeOf(
 ): DiskReservationCommandView | null {
   const { agreement, agreementSince, stepEndsAt } = getById(world.nodes, node);
   if (arbitratingNodeOf(world)?.id === node) {
-    const passed = at - agreementSince;
+    const elapsed = at - agreementSince;
     const hasReserved = agreement.value === 'reserved';
-    const waited = hasReserved ? 1 : animationProgress(passed, stepEndsAt - agreementSince);
-    return { kind: 'challenge', at: animationProgress(passed, SIGNAL_DURATION), waited };
+    const waited = hasReserved ? 1 : animationProgress(elapsed, stepEndsAt - agreementSince);
+    return {
+      kind: 'challenge',
+      at: animationProgress(elapsed, COMMAND_ANIMATION_DURATION),
+      waited,
+    };
   }
-  const answer = execution.occurrences[agreement.since];
+  const resultEvent = execution.occurrences[agreement.since];
   const hasJustWon =
-    answer?.kind === 'quorum-taken' &&
-    answer.subject === node &&
-    at < answer.at + MOVE_ANIMATION_DURATION;
+    resultEvent?.kind === 'quorum-taken' &&
+    resultEvent.subject === node &&
+    at < resultEvent.at + MOVE_ANIMATION_DURATION;
   return hasJustWon ? { kind: 'won', at: 1, waited: 1 } : null;
 }
 
@@ -190,11 +194,11 @@ export function reservationCommandView(
   if (!plan.quorum) return null;
   const challenge = plan.quorum.disk === null ? null : challengeOf(execution, world, node, at);
   if (challenge) return challenge;
-  const kept = diskReservedByNode(plan, world, node);
-  if (!kept) return null;
+  const reservedDisk = diskReservedByNode(plan, world, node);
+  if (!reservedDisk) return null;
   const { reservationRenewalPeriod: period } = plan.scenario.parameters;
-  const passed = (((at - kept.renewalBase) % period) + period) % period;
-  return passed <= SIGNAL_DURATION
-    ? { kind: 'renewal', at: animationProgress(passed, SIGNAL_DURATION), waited: null }
+  const elapsed = (((at - reservedDisk.renewalBase) % period) + period) % period;
+  return elapsed <= COMMAND_ANIMATION_DURATION
+    ? { kind: 'renewal', at: animationProgress(elapsed, COMMAND_ANIMATION_DURATION), waited: null }
     : null;
 }

@@ -94,7 +94,10 @@ export interface NodeView {
   readonly note: string;
 }
 
-/** `used`: the cable carries traffic. `asks`: it carries a quorum disk challenge. */
+/**
+ * The state of a network cable or storage path. `used`: it carries traffic. `asks`: it carries a
+ * quorum disk challenge. `dead`: it is plugged in, but has no link. `cut`: it is disconnected.
+ */
 export type StorageCableState = 'idle' | 'used' | 'asks' | 'dead' | 'cut';
 
 export interface DiskSpaceView {
@@ -227,7 +230,7 @@ export interface StorageGroupCopyView {
   readonly gone: number;
   /** The changes permanently lost in an activation, split into messages and edits. */
   readonly lost: LostData;
-  /** The data that would be lost if the log disk failed now. Null if failover is impossible. */
+  /** The data lost if the log disk failed now. Null if the passive copy cannot be activated. */
   readonly lossIfLogDiskFails: DataLoss | null;
   readonly lossIfDatabaseDiskFails: DataLoss | null;
   /** True if crash recovery would succeed now, which fails if a recent log is damaged. */

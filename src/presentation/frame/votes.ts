@@ -30,8 +30,10 @@ function membersOf(plan: Plan, world: World): readonly string[] {
   );
   const host = hostNodeOf(plan, world);
   const voting = running.filter(({ id }) => world.voters.value.includes(id));
-  const one = voting.find(({ id }) => id === host) ?? voting[0] ?? running[0];
-  return running.filter(({ number }) => one?.peers[number]?.value === 'up').map(({ id }) => id);
+  const referenceNode = voting.find(({ id }) => id === host) ?? voting[0] ?? running[0];
+  return running
+    .filter(({ number }) => referenceNode?.peers[number]?.value === 'up')
+    .map(({ id }) => id);
 }
 
 /** Returns the vote of the witness, or null if only nodes vote. */
@@ -53,7 +55,7 @@ function witnessVote(
   };
 }
 
-const ORDER: readonly VoteView['state'][] = ['counted', 'open', 'missing'];
+const VOTE_STATE_ORDER: readonly VoteView['state'][] = ['counted', 'open', 'missing'];
 
 /** Returns the quorum vote display, with the counted votes first, or null if it is not shown. */
 export function votesView(plan: Plan, world: World): VotesView | null {
@@ -65,7 +67,9 @@ export function votesView(plan: Plan, world: World): VotesView | null {
   });
   const voters = [...nodes, ...(witness ? [witness] : [])]
     .filter(({ id }) => world.voters.value.includes(id))
-    .toSorted((one, other) => ORDER.indexOf(one.state) - ORDER.indexOf(other.state));
+    .toSorted(
+      (one, other) => VOTE_STATE_ORDER.indexOf(one.state) - VOTE_STATE_ORDER.indexOf(other.state),
+    );
   const { of, needed } = quorumThreshold(world);
   const counted = voters.filter(({ state }) => state === 'counted').length;
   const possibleVotes = voters.filter(({ state }) => state !== 'missing').length;

@@ -22,25 +22,26 @@ export function witnessView(
   if (!witness) return null;
   const { icon, stateIn } = remoteWitnessTypeOf(plan.scenario);
   const { isWorking, holder } = stateIn(world, witness.id);
-  const nextTry = nextWitnessRetryTime(plan, world, at);
-  const share = {
+  const retryAt = nextWitnessRetryTime(plan, world, at);
+  const baseView = {
     id: witness.id,
     name: witnessLabel(plan),
     icon,
     by: null,
-    isBack: isWorking && nextTry !== null,
+    isBack: isWorking && retryAt !== null,
   };
-  if (nextTry !== null)
+  if (retryAt !== null)
     return {
-      ...share,
+      ...baseView,
       tone: 'failed',
-      word: `failed, retry at ${describeElapsedTime(nextTry, start)}`,
+      word: `failed, retry at ${describeElapsedTime(retryAt, start)}`,
     };
-  if (!isWorking) return { ...share, tone: 'failed', word: 'unavailable' };
-  const how = isShareLocked(plan, world) ? 'locked' : 'owned';
-  if (holder !== null) return { ...share, by: holder, tone: 'online', word: `${how} by ${holder}` };
+  if (!isWorking) return { ...baseView, tone: 'failed', word: 'unavailable' };
+  const heldVerb = isShareLocked(plan, world) ? 'locked' : 'owned';
+  if (holder !== null)
+    return { ...baseView, by: holder, tone: 'online', word: `${heldVerb} by ${holder}` };
   const challenger = arbitratingNodeOf(world);
   return challenger
-    ? { ...share, by: challenger.id, tone: 'pending', word: `claimed by ${challenger.id}` }
-    : { ...share, tone: 'offline', word: 'not locked' };
+    ? { ...baseView, by: challenger.id, tone: 'pending', word: `claimed by ${challenger.id}` }
+    : { ...baseView, tone: 'offline', word: 'not locked' };
 }

@@ -37,18 +37,22 @@ import { replaceComponents } from './replace-components.ts';
  * Chooses the run to export for a simulation; undefined means the default run. If an article embeds
  * a scenario twice, the second export uses a linked run to avoid repeating a transcript.
  */
-function runToPrint(plan: ArticleSimulationIndex, id: string): string | undefined {
-  const { scenario, first, runs } = getArticleSimulation(plan, id);
-  const isRepeat = plan.simulations.find((other) => other.scenario === scenario)?.id !== id;
+function runToPrint(simulationIndex: ArticleSimulationIndex, id: string): string | undefined {
+  const { scenario, first, runs } = getArticleSimulation(simulationIndex, id);
+  const isRepeat =
+    simulationIndex.simulations.find((other) => other.scenario === scenario)?.id !== id;
   return isRepeat && first === undefined ? runs[0] : undefined;
 }
 
 /** Renders a simulation as its caption and the transcript of one run. */
-function simulationMarkdown({ attributes }: WidgetUsage, plan: ArticleSimulationIndex): string {
+function simulationMarkdown(
+  { attributes }: WidgetUsage,
+  simulationIndex: ArticleSimulationIndex,
+): string {
   const { scenario = '', caption = '', id = scenario } = attributes;
   const { scriptedRun, run } = executeReferencedRun({
-    ...getArticleSimulation(plan, id),
-    run: runToPrint(plan, id),
+    ...getArticleSimulation(simulationIndex, id),
+    run: runToPrint(simulationIndex, id),
   });
   const lines = transcriptOf(run.execution).map(({ time, text, why }) =>
     `- ${time} **${text}.** ${why}`.trimEnd(),
@@ -64,25 +68,40 @@ function simulationMarkdown({ attributes }: WidgetUsage, plan: ArticleSimulation
     .join('\n');
 }
 
-function readingMarkdown({ attributes }: WidgetUsage, plan: ArticleSimulationIndex): string {
+function readingMarkdown(
+  { attributes }: WidgetUsage,
+  simulationIndex: ArticleSimulationIndex,
+): string {
   const name = RUN_METRIC_NAMES.find((known) => known === attributes['of']);
   if (!name) throw new Error(`there is no reading ${attributes['of'] ?? ''}`);
   const { scenario, simulation: id, run, at } = attributes;
-  const shown = scenario === undefined ? getArticleSimulation(plan, id) : { scenario };
-  return calculateInlineRunValue(name, { ...shown, run, at }).text;
+  const simulationReference =
+    scenario === undefined ? getArticleSimulation(simulationIndex, id) : { scenario };
+  return calculateInlineRunValue(name, { ...simulationReference, run, at }).text;
 }
 
-function parameterMarkdown({ attributes }: WidgetUsage, plan: ArticleSimulationIndex): string {
+function parameterMarkdown(
+  { attributes }: WidgetUsage,
+  simulationIndex: ArticleSimulationIndex,
+): string {
   const name = attributes['of'] ?? '';
   if (!isParameterName(name)) throw new Error(`there is no parameter ${name}`);
   return formatParameterWithUnit(
     PARAMETER_REGISTRY[name].unit,
-    articleParameterValue(plan, name, attributes['simulation']),
+    articleParameterValue(simulationIndex, name, attributes['simulation']),
   );
 }
 
-function stillMarkdown({ attributes }: WidgetUsage, plan: ArticleSimulationIndex): string {
-  const { scenario = getArticleSimulation(plan).scenario, run, at = '', caption } = attributes;
+function stillMarkdown(
+  { attributes }: WidgetUsage,
+  simulationIndex: ArticleSimulationIndex,
+): string {
+  const {
+    scenario = getArticleSimulation(simulationIndex).scenario,
+    run,
+    at = '',
+    caption,
+  } = attributes;
   const { frame, time } = staticDiagramFrameAt({ scenario, run, at });
   return `> **At ${time}.** ${caption === undefined ? '' : `${caption} `}${describeFrame(frame)}`;
 }
@@ -90,32 +109,33 @@ function stillMarkdown({ attributes }: WidgetUsage, plan: ArticleSimulationIndex
 /** Lists a run's failover phases with their durations and any descriptions by the author. */
 function waterfallMarkdown(
   { attributes, childrenMarkdown }: WidgetUsage,
-  plan: ArticleSimulationIndex,
+  simulationIndex: ArticleSimulationIndex,
 ): string {
-  const { scenario = getArticleSimulation(plan).scenario, run: id } = attributes;
+  const { scenario = getArticleSimulation(simulationIndex).scenario, run: id } = attributes;
   const { run } = executeReferencedRun({ scenario, run: id });
   const phases = buildWaterfallChartBars(run);
   const generatedItems = phases.map(({ middle }, index) => {
     const { text, why } = run.frameAt(middle).moment ?? { text: '', why: '' };
     return `${index + 1}. **${text}.** ${why}`;
   });
-  const lengths = phases.map(({ from, to }) => describeDuration(to - from)).values();
+  const durations = phases.map(({ from, to }) => describeDuration(to - from)).values();
   return (childrenMarkdown.trim() || generatedItems.join('\n')).replaceAll(
     /^(\d+[.)] +)(\*\*.+?\*\* )?/gm,
-    (_item, mark: string, title = '') => `${mark}${title}(Duration: ${lengths.next().value}.) `,
+    (_item, listMarker: string, title = '') =>
+      `${listMarker}${title}(Duration: ${durations.next().value}.) `,
   );
 }
 
 /** Renders a question with its choices, the correct answer and the explanation. */
 function predictMarkdown({ attributes }: WidgetUsage): string {
-  const { question: asked = '', right = '', wrong = '', because = '' } = attributes;
+  const { question: questionText = '', right = '', wrong = '', because = '' } = attributes;
   const choices = sortedAnswers(right, wrong).map((answer) => `- ${answer}`);
   const solution =
     `**Answer:** ${right.replace(/[.!?]?$/, (end) => end || '.')} ${because}`.trimEnd();
-  return [`**${asked}**`, '', ...choices, '', solution].join('\n');
+  return [`**${questionText}**`, '', ...choices, '', solution].join('\n');
 }
 
-const scenarios: WidgetScenarioLoader = {
+const scenarioLoader: WidgetScenarioLoader = {
   builtIn: loadBuiltInScenario,
   listed: (names) => parseScenarioList(names).map((name) => loadScenario(name)),
 };
@@ -125,24 +145,24 @@ const widgets: Readonly<Record<string, Widget>> = WIDGETS;
  * Returns the Markdown that replaces a component. Components without a text form, such as `<Do>`
  * and `<Term>`, are replaced with their content.
  */
-function componentToMarkdown(use: WidgetUsage, plan: ArticleSimulationIndex): string {
-  switch (use.name) {
+function componentToMarkdown(usage: WidgetUsage, simulationIndex: ArticleSimulationIndex): string {
+  switch (usage.name) {
     case 'Simulation':
-      return simulationMarkdown(use, plan);
+      return simulationMarkdown(usage, simulationIndex);
     case 'Reading':
-      return readingMarkdown(use, plan);
+      return readingMarkdown(usage, simulationIndex);
     case 'Parameter':
-      return parameterMarkdown(use, plan);
+      return parameterMarkdown(usage, simulationIndex);
     case 'Outcomes':
-      return tableToMarkdown(buildOutcomesTable(use.attributes['scenarios'] ?? ''));
+      return tableToMarkdown(buildOutcomesTable(usage.attributes['scenarios'] ?? ''));
     case 'Predict':
-      return predictMarkdown(use);
+      return predictMarkdown(usage);
     case 'Still':
-      return stillMarkdown(use, plan);
+      return stillMarkdown(usage, simulationIndex);
     case 'Waterfall':
-      return waterfallMarkdown(use, plan);
+      return waterfallMarkdown(usage, simulationIndex);
     default:
-      return widgets[use.name]?.toMarkdown(use, scenarios) ?? use.childrenMarkdown;
+      return widgets[usage.name]?.toMarkdown(usage, scenarioLoader) ?? usage.childrenMarkdown;
   }
 }
 
@@ -153,7 +173,7 @@ interface MarkdownExportInput {
   readonly body: string;
   /** The source format. Only MDX articles can contain components. */
   readonly format?: 'mdx' | 'md';
-  readonly plan: ArticleSimulationIndex;
+  readonly simulationIndex: ArticleSimulationIndex;
 }
 
 function frontMatterOf({ article, series }: MarkdownExportInput): string {
@@ -182,18 +202,18 @@ export function markdownExportPath({ path }: Pick<ArticleSummary, 'path'>): stri
  * Exports an article as plain Markdown with front matter and footnotes. Each simulation is replaced
  * with a transcript.
  */
-export function articleToMarkdown(sources: MarkdownExportInput): string {
-  const { article, body, format = 'mdx', plan } = sources;
+export function articleToMarkdown(input: MarkdownExportInput): string {
+  const { article, body, format = 'mdx', simulationIndex } = input;
   const text = replaceComponents(body, {
     format,
-    component: (use) => componentToMarkdown(use, plan),
+    component: (usage) => componentToMarkdown(usage, simulationIndex),
     link: (url) => (/^\/(?!\/)/.test(url) ? relativeUrl(article.path, url) : url),
   });
-  const hasSimulations = plan.simulations.length > 0;
+  const hasSimulations = simulationIndex.simulations.length > 0;
   const note = hasSimulations
     ? 'To run the simulations, open [the web version of this article](./).\n\n'
     : '';
-  return `---\n${frontMatterOf(sources)}---\n\n# ${article.title}\n\n${note}${text}`;
+  return `---\n${frontMatterOf(input)}---\n\n# ${article.title}\n\n${note}${text}`;
 }
 
 /** Renders `llms.txt`, the Markdown index of all articles for language models. */

@@ -5,24 +5,25 @@ import type { WidgetUsage } from '#widgets/widget.ts';
 
 /** Callbacks that convert components and links when an article is exported as Markdown. */
 export interface MarkdownReplacements {
-  readonly component: (use: WidgetUsage) => string;
+  readonly component: (usage: WidgetUsage) => string;
   readonly link: (url: string) => string;
   /** The source format. In plain Markdown (`md`), "<" does not start a component. */
   readonly format?: 'mdx' | 'md';
 }
 
 /** True for MDX comments, expressions and imports, which are omitted from the export. */
-const isCode = ({ type }: MdxNode): boolean => /^mdx(?:Flow|Text)Expression$|^mdxjsEsm$/.test(type);
+const isMdxScript = ({ type }: MdxNode): boolean =>
+  /^mdx(?:Flow|Text)Expression$|^mdxjsEsm$/.test(type);
 
 /** True for an MDX component. HTML elements are excluded, because they stay in the export. */
-const isComponent = (piece: MdxNode): boolean =>
-  isJsxElement(piece) && /^[A-Z]/.test(piece.name ?? '');
+const isComponent = (node: MdxNode): boolean =>
+  isJsxElement(node) && /^[A-Z]/.test(node.name ?? '');
 
-function useOf({ name, attributes = [] }: MdxNode): Omit<WidgetUsage, 'childrenMarkdown'> {
-  const written = attributes.flatMap(({ name: key, value }) =>
+function widgetUsageOf({ name, attributes = [] }: MdxNode): Omit<WidgetUsage, 'childrenMarkdown'> {
+  const stringAttributes = attributes.flatMap(({ name: key, value }) =>
     key !== undefined && typeof value === 'string' ? [[key, value] as const] : [],
   );
-  return { name: name ?? '', attributes: Object.fromEntries(written) };
+  return { name: name ?? '', attributes: Object.fromEntries(stringAttributes) };
 }
 
 /** Indents a multi-line replacement so that it stays inside its list item. */
@@ -41,14 +42,14 @@ export function replaceComponents(
 ): string {
   // The parser's types cover every Markdown extension, but only the common fields are needed.
   const tree: unknown = createProcessor({ format }).parse(text);
-  const written = rewriteNodes(text, tree as MdxNode, (piece, childrenMarkdown, whole) => {
-    if (isCode(piece)) return '';
-    if (isComponent(piece))
-      return indentReplacement(piece, component({ ...useOf(piece), childrenMarkdown }));
-    if (piece.type !== 'link' || piece.url === undefined) return undefined;
+  const markdown = rewriteNodes(text, tree as MdxNode, (node, childrenMarkdown, nodeMarkdown) => {
+    if (isMdxScript(node)) return '';
+    if (isComponent(node))
+      return indentReplacement(node, component({ ...widgetUsageOf(node), childrenMarkdown }));
+    if (node.type !== 'link' || node.url === undefined) return undefined;
     // Replace the URL only after the link text, which may contain the same string.
-    const end = whole.indexOf(childrenMarkdown) + childrenMarkdown.length;
-    return whole.slice(0, end) + whole.slice(end).replace(piece.url, link(piece.url));
+    const end = nodeMarkdown.indexOf(childrenMarkdown) + childrenMarkdown.length;
+    return nodeMarkdown.slice(0, end) + nodeMarkdown.slice(end).replace(node.url, link(node.url));
   });
-  return `${transformOutsideCodeFences(written, (prose) => prose.replace(/\n{3,}/g, '\n\n')).trim()}\n`;
+  return `${transformOutsideCodeFences(markdown, (prose) => prose.replace(/\n{3,}/g, '\n\n')).trim()}\n`;
 }

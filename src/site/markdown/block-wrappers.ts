@@ -4,7 +4,7 @@ import { hastElement } from './html.ts';
 import type { HastContent } from './html.ts';
 
 /** Assigns heading IDs early, because the self-links need them before Astro would add them. */
-const withIds = satteriHeadingIdsPlugin();
+const headingIdsPlugin = satteriHeadingIdsPlugin();
 
 /** True for an empty element with an ID, such as the old anchor of a renamed heading. */
 const isEmptyAnchor = (child: HastContent): boolean =>
@@ -17,7 +17,7 @@ const containsLink = (child: HastContent): boolean =>
  * Makes each heading a link to itself, unless it contains a link, because links cannot be nested.
  * Empty anchors stay outside the link.
  */
-const headings = defineHastPlugin({
+const headingLinksPlugin = defineHastPlugin({
   name: 'headings',
   element: {
     filter: ['h2', 'h3', 'h4'],
@@ -26,8 +26,8 @@ const headings = defineHastPlugin({
       if (typeof id !== 'string') return;
       if (id === 'footnote-label') context.setProperty(node, 'className', null);
       else if (!node.children.some(containsLink)) {
-        const words = node.children.filter((child) => !isEmptyAnchor(child));
-        const link = hastElement('a', { href: `#${id}` }, words);
+        const headingContent = node.children.filter((child) => !isEmptyAnchor(child));
+        const link = hastElement('a', { href: `#${id}` }, headingContent);
         context.replaceNode(node, {
           ...node,
           children: [...node.children.filter(isEmptyAnchor), link],
@@ -38,26 +38,33 @@ const headings = defineHastPlugin({
 });
 
 /** Wraps each table in a focusable container that scrolls on narrow screens. */
-const tables = defineHastPlugin({
+const tableWrapperPlugin = defineHastPlugin({
   name: 'tables',
   element: {
     filter: ['table'],
     visit(node, context) {
-      const scrolling = { class: 'table', role: 'group', 'aria-label': 'Table', tabindex: '0' };
-      context.wrapNode(node, hastElement('div', scrolling, []));
+      const wrapperAttributes = {
+        class: 'table',
+        role: 'group',
+        'aria-label': 'Table',
+        tabindex: '0',
+      };
+      context.wrapNode(node, hastElement('div', wrapperAttributes, []));
     },
   },
 });
 
 /** Wraps each code block in a container for its title and copy button. */
-const code = defineHastPlugin({
+const codeWrapperPlugin = defineHastPlugin({
   name: 'code',
   element: {
     filter: ['pre'],
     visit(node, context) {
-      const { 'data-title': given, ...properties } = node.properties;
+      const { 'data-title': titleText, ...properties } = node.properties;
       const title =
-        typeof given === 'string' ? [hastElement('p', { class: 'code-title' }, [given])] : [];
+        typeof titleText === 'string'
+          ? [hastElement('p', { class: 'code-title' }, [titleText])]
+          : [];
       const block = { ...node, properties: { tabindex: '0', ...properties } };
       context.replaceNode(node, hastElement('div', { class: 'code' }, [...title, block]));
     },
@@ -65,7 +72,7 @@ const code = defineHastPlugin({
 });
 
 /** Turns the footnotes into a collapsible list of sources. */
-const sources = defineHastPlugin({
+const sourcesListPlugin = defineHastPlugin({
   name: 'sources',
   element: {
     filter: ['section'],
@@ -73,14 +80,20 @@ const sources = defineHastPlugin({
       if (!('dataFootnotes' in node.properties)) return;
       const [heading, ...list] = node.children;
       if (!heading) return;
-      const folding = hastElement('details', { open: true }, [
+      const details = hastElement('details', { open: true }, [
         hastElement('summary', {}, [heading]),
         ...list,
       ]);
       const properties = { ...node.properties, className: ['footnotes', 'sources'] };
-      context.replaceNode(node, { ...node, properties, children: [folding] });
+      context.replaceNode(node, { ...node, properties, children: [details] });
     },
   },
 });
 
-export const blockWrapperPlugins = [withIds, headings, tables, code, sources];
+export const blockWrapperPlugins = [
+  headingIdsPlugin,
+  headingLinksPlugin,
+  tableWrapperPlugin,
+  codeWrapperPlugin,
+  sourcesListPlugin,
+];

@@ -30,16 +30,16 @@ export const tokenClassTransformer = {
   },
 };
 
-interface Transformation {
-  readonly meta: { behind?: string };
+interface MetaContext {
+  readonly meta: { metaString?: string };
 }
 
-const LINES = /(?:^|\s)\{([\d\s,-]+)\}|\bhl_lines\s*=\s*["'[]*([\d\s,"'-]+)/;
+const HIGHLIGHTED_LINES = /(?:^|\s)\{([\d\s,-]+)\}|\bhl_lines\s*=\s*["'[]*([\d\s,"'-]+)/;
 
 /** True if a line is in the ranges given in the meta string, such as `{1,3-4}`. */
-function isMarked(behind: string, line: number): boolean {
-  const found = LINES.exec(behind);
-  return ((found?.[1] ?? found?.[2])?.match(/\d+(?:\s*-\s*\d+)?/g) ?? []).some((range) => {
+function isHighlightedLine(metaString: string, line: number): boolean {
+  const match = HIGHLIGHTED_LINES.exec(metaString);
+  return ((match?.[1] ?? match?.[2])?.match(/\d+(?:\s*-\s*\d+)?/g) ?? []).some((range) => {
     const [first = 0, last = first] = range.split('-').map(Number);
     return line >= first && line <= last;
   });
@@ -50,7 +50,7 @@ const META_DELIMITER = '\uE000';
 
 /** Copies a fence's options (`title="…"`) into its code, so that they survive HTML parsing. */
 export const preserveCodeMetaPlugin = defineMdastPlugin({
-  name: 'behind the language',
+  name: 'preserve-code-meta',
   code(node, context) {
     if (node.lang === 'math') return;
     context.setProperty(
@@ -67,16 +67,16 @@ export const preserveCodeMetaPlugin = defineMdastPlugin({
  */
 export const codeMetaTransformer = {
   name: 'titles and marked lines',
-  preprocess(this: Transformation, code: string): string {
-    const [, behind = '', text = code] = code.split(META_DELIMITER);
-    this.meta.behind = behind;
+  preprocess(this: MetaContext, code: string): string {
+    const [, metaString = '', text = code] = code.split(META_DELIMITER);
+    this.meta.metaString = metaString;
     return text;
   },
-  pre(this: Transformation, element: CodeElement): void {
-    const title = /\btitle=(["'])(.*?)\1/.exec(this.meta.behind ?? '')?.[2];
+  pre(this: MetaContext, element: CodeElement): void {
+    const title = /\btitle=(["'])(.*?)\1/.exec(this.meta.metaString ?? '')?.[2];
     if (title) element.properties['data-title'] = title;
   },
-  line(this: Transformation & TransformerContext, element: CodeElement, line: number): void {
-    if (isMarked(this.meta.behind ?? '', line)) this.addClassToHast(element, 'marked');
+  line(this: MetaContext & TransformerContext, element: CodeElement, line: number): void {
+    if (isHighlightedLine(this.meta.metaString ?? '', line)) this.addClassToHast(element, 'marked');
   },
 };

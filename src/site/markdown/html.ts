@@ -21,7 +21,7 @@ export function hastElement(
 }
 
 /** Maps the alignment styles of table cells to classes. */
-const ALIGNED: Readonly<Record<string, string>> = {
+const ALIGNMENT_CLASSES: Readonly<Record<string, string>> = {
   'text-align: right': 'to-right',
   'text-align: center': 'centred',
 };
@@ -38,8 +38,10 @@ export const removeStylesPlugin = defineHastPlugin({
       const { style } = node.properties;
       if (style === undefined) return;
       context.setProperty(node, 'style', null);
-      const aligned = /^t[hd]$/.test(node.tagName) ? ALIGNED[String(style)] : undefined;
-      if (aligned !== undefined) context.setProperty(node, 'className', [aligned]);
+      const alignmentClass = /^t[hd]$/.test(node.tagName)
+        ? ALIGNMENT_CLASSES[String(style)]
+        : undefined;
+      if (alignmentClass !== undefined) context.setProperty(node, 'className', [alignmentClass]);
     },
   },
 });

@@ -17,13 +17,13 @@ const isExternalUrl = (mediaUrl: unknown): mediaUrl is string =>
 
 /** Returns the text for a link that replaces media: its alt text and title, or else its URL. */
 function linkTextFor(mediaUrl: string, ...labels: readonly unknown[]): string {
-  const words = labels.flatMap((text) => (typeof text === 'string' ? text.trim() || [] : []));
-  return [...new Set(words)].join(': ') || mediaUrl.replace(/^.*?\/\//, '');
+  const texts = labels.flatMap((text) => (typeof text === 'string' ? text.trim() || [] : []));
+  return [...new Set(texts)].join(': ') || mediaUrl.replace(/^.*?\/\//, '');
 }
 
 /** Repairs image URLs with invalid percent-encoding, which would stop the build. */
 export const imageUrlsPlugin = defineMdastPlugin({
-  name: 'addresses',
+  name: 'image-urls',
   image(node, context) {
     const { url, alt, title } = node;
     if (escapeInvalidPercentSigns(url) === url) return;
@@ -37,8 +37,8 @@ export const imageUrlsPlugin = defineMdastPlugin({
 /** Returns the first `src` or `data` URL of an element or its descendants. */
 function mediaUrlOf(node: Readonly<HastElement>): string | undefined {
   const { src, data } = node.properties;
-  const own = [src, data].find((value) => typeof value === 'string');
-  if (typeof own === 'string') return own;
+  const ownUrl = [src, data].find((value) => typeof value === 'string');
+  if (typeof ownUrl === 'string') return ownUrl;
   for (const child of node.children) {
     const found = child.type === 'element' ? mediaUrlOf(child) : undefined;
     if (found !== undefined) return found;
@@ -68,8 +68,8 @@ export const mediaToLinksPlugin = defineHastPlugin({
         const mediaUrl = mediaUrlOf(node);
         if (node.tagName === 'script' && mediaUrl === undefined) return undefined;
         if (mediaUrl === undefined) return context.removeNode(node);
-        const words = linkTextFor(mediaUrl, node.properties['title']);
-        const link = hastElement('a', { href: mediaUrl }, [words]);
+        const linkText = linkTextFor(mediaUrl, node.properties['title']);
+        const link = hastElement('a', { href: mediaUrl }, [linkText]);
         const isBlock = context.parent(node).type === 'root';
         return context.replaceNode(node, isBlock ? hastElement('p', {}, [link]) : link);
       },
@@ -77,7 +77,8 @@ export const mediaToLinksPlugin = defineHastPlugin({
   ],
 });
 
-const isSpace = (node: HastContent): boolean => node.type === 'text' && node.value.trim() === '';
+const isWhitespace = (node: HastContent): boolean =>
+  node.type === 'text' && node.value.trim() === '';
 
 /** Registers a local image with Astro, so that it is bundled in responsive sizes. */
 function registerLocalImage(node: Readonly<HastElement>, context: HastVisitorContext): void {
@@ -95,7 +96,7 @@ function registerLocalImage(node: Readonly<HastElement>, context: HastVisitorCon
 }
 
 export const localImagesPlugin = defineHastPlugin({
-  name: 'pictures',
+  name: 'local-images',
   element: { filter: ['img'], visit: registerLocalImage },
 });
 
@@ -105,7 +106,7 @@ export const captionsPlugin = defineHastPlugin({
   element: {
     filter: ['p'],
     visit(node, context) {
-      const [image, ...more] = node.children.filter((child) => !isSpace(child));
+      const [image, ...more] = node.children.filter((child) => !isWhitespace(child));
       if (more.length > 0 || image?.type !== 'element' || image.tagName !== 'img') return;
       const { title, ...properties } = image.properties;
       if (typeof title !== 'string' || title === '') return;

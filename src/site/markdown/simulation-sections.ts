@@ -26,7 +26,10 @@ function contains(nodes: readonly HastNode[], matches: (node: HastNode) => boole
   );
 }
 
-/** True if the section has a simulation, or text that names a state of one. */
+/**
+ * True if the section has a simulation, or a tag such as `<Show>` that refers to a state of one.
+ * The stage is the sticky panel beside the text that shows one simulation at a time.
+ */
 const usesStage = (section: Section): boolean =>
   contains(section, (node) => isSimulation(node) || definitionOf(node).namesState === true);
 
@@ -78,12 +81,12 @@ const wrapText = (blocks: readonly HastContent[]): HastElement[] =>
 
 /** Wraps one simulation and the text about it. The first scene of a stage is the one on display. */
 function wrapScene(blocks: readonly HastContent[], index: number): HastElement {
-  const at = blocks.findIndex(isSimulation);
-  const figure = { class: 'scene-figure', ...(index === 0 && { 'data-on-stage': '' }) };
+  const simulationIndex = blocks.findIndex(isSimulation);
+  const figureAttributes = { class: 'scene-figure', ...(index === 0 && { 'data-on-stage': '' }) };
   return hastElement('div', { class: 'scene' }, [
-    ...wrapText(blocks.slice(0, at)),
-    hastElement('div', figure, blocks.slice(at, at + 1)),
-    ...wrapText(blocks.slice(at + 1)),
+    ...wrapText(blocks.slice(0, simulationIndex)),
+    hastElement('div', figureAttributes, blocks.slice(simulationIndex, simulationIndex + 1)),
+    ...wrapText(blocks.slice(simulationIndex + 1)),
   ]);
 }
 

@@ -88,10 +88,10 @@ const logoSvg = (
 /** Returns a font size that is small enough for the whole title and its longest word to fit. */
 function titleSize(title: string): number {
   const longest = Math.max(...title.split(/\s+/).map((word) => word.length));
-  return Math.min(sizeFor(title), Math.floor(900 / longest));
+  return Math.min(fontSizeForLength(title), Math.floor(900 / longest));
 }
 
-function sizeFor(title: string): number {
+function fontSizeForLength(title: string): number {
   if (title.length <= 36) return 76;
   if (title.length <= 60) return 57;
   return title.length <= 90 ? 50 : 42;
@@ -115,7 +115,7 @@ function cluster(): Box {
 
 /** Lays out the card with the text on the left and the cluster on the right. */
 function cardLayout({ site, title, eyebrow, footer }: ShareCard): Box {
-  const words = box({ flexDirection: 'column', width: 590, height: '100%' }, [
+  const textColumn = box({ flexDirection: 'column', width: 590, height: '100%' }, [
     box({ alignItems: 'center', fontSize: 34, fontWeight: 600 }, [
       image(logoSvg(lightThemeColourOf('failed')), 56, 48, { marginRight: 16 }),
       box({}, site),
@@ -159,7 +159,7 @@ function cardLayout({ site, title, eyebrow, footer }: ShareCard): Box {
       color: lightThemeColourOf('ink'),
       fontFamily: 'Source Serif 4',
     },
-    [words, cluster()],
+    [textColumn, cluster()],
   );
 }
 
@@ -172,12 +172,16 @@ export async function renderShareImage(card: ShareCard): Promise<Uint8Array<Arra
   const [
     { default: satori },
     { Resvg },
-    { shareImageFonts: fonts, removeCharactersMissingFromFont: settable },
+    { shareImageFonts: fonts, removeCharactersMissingFromFont: removeMissingCharacters },
   ] = await Promise.all([import('satori'), import('@resvg/resvg-js'), import('./typeface.ts')]);
   const { site, title, eyebrow, footer } = card;
-  const words = { site: settable(site), title: settable(title), footer: settable(footer) };
-  const layout = cardLayout({ ...words, eyebrow: eyebrow && settable(eyebrow) });
+  const texts = {
+    site: removeMissingCharacters(site),
+    title: removeMissingCharacters(title),
+    footer: removeMissingCharacters(footer),
+  };
+  const layout = cardLayout({ ...texts, eyebrow: eyebrow && removeMissingCharacters(eyebrow) });
   const svg = await satori(layout, { ...cardSize, fonts });
-  const drawing = new Resvg(svg, { font: { loadSystemFonts: false } });
-  return new Uint8Array(drawing.render().asPng());
+  const renderer = new Resvg(svg, { font: { loadSystemFonts: false } });
+  return new Uint8Array(renderer.render().asPng());
 }

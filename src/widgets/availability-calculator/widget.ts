@@ -2,7 +2,7 @@ import type { Widget } from '../widget.ts';
 import { INDEPENDENT_FAILURES_NOTE, DEFAULT_INPUT, calculateResult } from './index.ts';
 import type { ResultLine } from './index.ts';
 
-const list = (lines: readonly ResultLine[] = []): string =>
+const toMarkdownList = (lines: readonly ResultLine[] = []): string =>
   lines.map(({ label, text }) => `- ${label}: ${text}`).join('\n');
 
 /** The availability calculator. The Markdown export shows the default example, worked out. */
@@ -18,9 +18,9 @@ export const AvailabilityCalculator = {
     const result = calculateResult(DEFAULT_INPUT);
     return [
       `**Availability calculator.** ${attributes['caption'] ?? ''}`,
-      list(result?.totals),
+      toMarkdownList(result?.totals),
       'Calculation:',
-      list(result?.steps),
+      toMarkdownList(result?.steps),
       INDEPENDENT_FAILURES_NOTE,
     ].join('\n\n');
   },

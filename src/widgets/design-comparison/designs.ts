@@ -16,7 +16,7 @@ export interface Design {
   readonly fullName: string;
   /** A two- or three-word description of the design, shown below an abbreviated name. */
   readonly shortDescription?: string;
-  readonly is: string;
+  readonly description: string;
   /** A sentence that is displayed under the label “Choose it when”. */
   readonly chooseWhen: string;
   /** A sentence that is displayed under the label “Avoid it when”. */
@@ -35,21 +35,21 @@ export interface Design {
   readonly oldAnchors?: readonly string[];
   /** The slug of the article about the design. */
   readonly article?: string;
-  readonly today: { readonly text: string; readonly sources: readonly SourceId[] };
+  readonly modernEquivalent: { readonly text: string; readonly sources: readonly SourceId[] };
 }
 
 export const DESIGNS: Readonly<Record<DesignId, Design>> = {
   'one-server': {
     name: 'One server',
     fullName: 'One server with backups',
-    is: 'A single server with no redundancy, backed up every night.',
+    description: 'A single server with no redundancy, backed up every night.',
     chooseWhen: 'You can accept hours of downtime and the loss of all mail since the last backup.',
     avoidWhen: 'You cannot afford the downtime of repairing the server or restoring a backup.',
     recovery: 'After a failure, you repair the server or restore the latest backup.',
     infrastructure: 'a server',
     sharesStorage: false,
     article: 'high-availability-fundamentals',
-    today: {
+    modernEquivalent: {
       text: 'Any service that runs on one server and relies on backups for recovery.',
       sources: [],
     },
@@ -58,7 +58,7 @@ export const DESIGNS: Readonly<Record<DesignId, Design>> = {
     name: 'LCR',
     fullName: 'Local continuous replication (LCR)',
     shortDescription: 'local copy',
-    is: 'One server that keeps a passive copy of its database on separate disks.',
+    description: 'One server that keeps a passive copy of its database on separate disks.',
     chooseWhen:
       'You have only one server and want to recover from a disk failure or a corrupted database without restoring a backup.',
     avoidWhen:
@@ -67,7 +67,7 @@ export const DESIGNS: Readonly<Record<DesignId, Design>> = {
     infrastructure: 'more disks',
     sharesStorage: false,
     article: 'local-continuous-replication',
-    today: {
+    modernEquivalent: {
       text: 'Exchange 2010 removed LCR. A database availability group (DAG) uses the same log shipping technique to keep copies on other servers.',
       sources: ['databaseGroup'],
     },
@@ -76,7 +76,7 @@ export const DESIGNS: Readonly<Record<DesignId, Design>> = {
     name: 'SCC',
     fullName: 'Single copy cluster (SCC)',
     shortDescription: 'shared disks',
-    is: 'Two clustered servers that share one copy of the database on shared storage.',
+    description: 'Two clustered servers that share one copy of the database on shared storage.',
     chooseWhen:
       'You need automatic failover with no data loss when a server fails, and you already have reliable shared storage.',
     avoidWhen:
@@ -87,7 +87,7 @@ export const DESIGNS: Readonly<Record<DesignId, Design>> = {
     sharesStorage: true,
     canHaveStandby: true,
     article: 'single-copy-clusters',
-    today: {
+    modernEquivalent: {
       text: 'A SQL Server failover cluster instance (FCI). As in an SCC, the shared storage is a single point of failure.',
       sources: ['instance'],
     },
@@ -96,7 +96,8 @@ export const DESIGNS: Readonly<Record<DesignId, Design>> = {
     name: 'CCR',
     fullName: 'Cluster continuous replication (CCR)',
     shortDescription: 'two copies',
-    is: 'Two clustered servers that each have a copy of the database, with a file share witness for quorum.',
+    description:
+      'Two clustered servers that each have a copy of the database, with a file share witness for quorum.',
     chooseWhen:
       'You need automatic failover and a second copy of the database, without shared storage.',
     avoidWhen:
@@ -111,7 +112,7 @@ export const DESIGNS: Readonly<Record<DesignId, Design>> = {
     canHaveStandby: true,
     oldAnchors: ['ccr-fails-over', 'ccr-restarts', 'ccr-network', 'ccr-page'],
     article: 'cluster-continuous-replication',
-    today: {
+    modernEquivalent: {
       text: 'An Exchange database availability group (DAG) or a SQL Server Always On availability group. Unlike CCR, a DAG can fail over one database at a time.',
       sources: ['databaseGroup', 'availabilityGroup'],
     },
@@ -120,7 +121,8 @@ export const DESIGNS: Readonly<Record<DesignId, Design>> = {
     name: 'SCR',
     fullName: 'Standby continuous replication (SCR)',
     shortDescription: 'standby server',
-    is: 'One server that ships its logs to a standby server at another site. The standby server replays the logs after a delay.',
+    description:
+      'One server that ships its logs to a standby server at another site. The standby server replays the logs after a delay.',
     chooseWhen:
       'You need disaster recovery at a second site, or you want a lagged copy so that you can recover permanently deleted data. You can also add SCR to an SCC or CCR cluster.',
     avoidWhen:
@@ -130,7 +132,7 @@ export const DESIGNS: Readonly<Record<DesignId, Design>> = {
     sharesStorage: false,
     oldAnchors: ['scr-activated', 'scr-restart', 'scr-logs-left'],
     article: 'standby-continuous-replication',
-    today: {
+    modernEquivalent: {
       text: 'SQL Server log shipping also has a configurable delay and manual failover.',
       sources: ['logShipping'],
     },
@@ -140,13 +142,13 @@ export const DESIGNS: Readonly<Record<DesignId, Design>> = {
 export const DESIGN_IDS = Object.keys(DESIGNS) as readonly DesignId[];
 
 /** Builds a table with a value for each design and fault. */
-export function buildComparisonTable<Held>(
-  rowOf: (design: DesignId) => (fault: FaultId) => Held,
-): ComparisonTable<Held> {
+export function buildComparisonTable<Value>(
+  rowOf: (design: DesignId) => (fault: FaultId) => Value,
+): ComparisonTable<Value> {
   return Object.fromEntries(
     DESIGN_IDS.map((design) => {
       const cellFor = rowOf(design);
       return [design, Object.fromEntries(FAULT_IDS.map((fault) => [fault, cellFor(fault)]))];
     }),
-  ) as ComparisonTable<Held>;
+  ) as ComparisonTable<Value>;
 }

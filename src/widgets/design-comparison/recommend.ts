@@ -11,7 +11,7 @@ import type {
   ComparisonTable,
 } from './types.ts';
 
-/** A cluster design, optionally combined with standby continuous replication (SCR). */
+/** A design, optionally combined with standby continuous replication (SCR). */
 export type DesignCandidate = readonly [DesignId] | readonly [DesignId, 'scr'];
 
 /** The reason that a design fails a requirement, and the table row that shows it, if any. */
@@ -22,7 +22,7 @@ interface ExclusionReason {
 }
 
 const RECOVERY_ORDER: readonly RecoveryType[] = ['itself', 'hand', 'repair', 'never'];
-const MIN_FIRST: readonly DataLossLevel[] = ['nothing', 'newest', 'backup'];
+const DATA_LOSS_ORDER: readonly DataLossLevel[] = ['nothing', 'newest', 'backup'];
 
 const RECOVERY_DESCRIPTIONS: Readonly<Record<RecoveryType, string>> = {
   itself: 'the service recovers automatically',
@@ -39,56 +39,58 @@ function resultOf(
 ): FaultResult {
   const results = candidate.map((design) => table[design][fault]);
   return results.reduce((best, other) =>
-    RECOVERY_ORDER.indexOf(other.back) < RECOVERY_ORDER.indexOf(best.back) ? other : best,
+    RECOVERY_ORDER.indexOf(other.recovery) < RECOVERY_ORDER.indexOf(best.recovery) ? other : best,
   );
 }
 
-type Rule = (
+type RequirementCheck = (
   answers: RequirementAnswers,
-  of: (fault: FaultId) => FaultResult,
+  resultFor: (fault: FaultId) => FaultResult,
 ) => Omit<ExclusionReason, 'question'> | null;
 
 /** Describes the first fault whose result fails the requirement, or returns null. */
 function firstFailing(
   faults: readonly FaultId[],
-  of: (fault: FaultId) => FaultResult,
+  resultFor: (fault: FaultId) => FaultResult,
   fails: (result: FaultResult) => boolean,
-  say: (result: FaultResult) => string,
+  describeResult: (result: FaultResult) => string,
 ): Omit<ExclusionReason, 'question'> | null {
-  const fault = faults.find((one) => fails(of(one)));
-  return fault === undefined ? null : { fault, text: `${FAULTS[fault]}: ${say(of(fault))}` };
+  const fault = faults.find((one) => fails(resultFor(one)));
+  return fault === undefined
+    ? null
+    : { fault, text: `${FAULTS[fault]}: ${describeResult(resultFor(fault))}` };
 }
 
-const checkAutomaticRecovery: Rule = ({ alone }, of) => {
+const checkAutomaticRecovery: RequirementCheck = ({ alone }, resultFor) => {
   if (alone === undefined || alone === 'nothing') return null;
   const faults = alone === 'server' ? SERVER_FAULTS : EQUIPMENT_FAULTS;
   return firstFailing(
     faults,
-    of,
-    ({ back }) => back !== 'itself',
-    ({ back }) => RECOVERY_DESCRIPTIONS[back],
+    resultFor,
+    ({ recovery }) => recovery !== 'itself',
+    ({ recovery }) => RECOVERY_DESCRIPTIONS[recovery],
   );
 };
 
-const checkDataLoss: Rule = ({ lost, site }, of) => {
+const checkDataLoss: RequirementCheck = ({ lost, site }, resultFor) => {
   if (lost === undefined) return null;
-  const allowed = MIN_FIRST.indexOf(lost);
+  const maxLossIndex = DATA_LOSS_ORDER.indexOf(lost);
   const faults = site === 'yes' ? [...EQUIPMENT_FAULTS, 'site-lost' as const] : EQUIPMENT_FAULTS;
   return firstFailing(
     faults,
-    of,
-    (result) => MIN_FIRST.indexOf(result.lost) > allowed,
+    resultFor,
+    (result) => DATA_LOSS_ORDER.indexOf(result.lost) > maxLossIndex,
     ({ loss }) => loss,
   );
 };
 
-const checkSiteResilience: Rule = ({ site }, of) =>
+const checkSiteResilience: RequirementCheck = ({ site }, resultFor) =>
   site === 'yes'
     ? firstFailing(
         ['site-lost'],
-        of,
-        ({ back }) => back === 'never',
-        ({ back }) => RECOVERY_DESCRIPTIONS[back],
+        resultFor,
+        ({ recovery }) => recovery === 'never',
+        ({ recovery }) => RECOVERY_DESCRIPTIONS[recovery],
       )
     : null;
 
@@ -109,14 +111,14 @@ function exclusionReasonFor(
       question: 'cluster',
       text: 'This design requires an administrator with Windows clustering experience',
     };
-  const of = (fault: FaultId): FaultResult => resultOf(table, candidate, fault);
-  const rules = {
+  const resultFor = (fault: FaultId): FaultResult => resultOf(table, candidate, fault);
+  const checks = {
     alone: checkAutomaticRecovery,
     lost: checkDataLoss,
     site: checkSiteResilience,
   } as const;
   for (const question of ['alone', 'lost', 'site'] as const) {
-    const reason = rules[question](answers, of);
+    const reason = checks[question](answers, resultFor);
     if (reason) return { question, ...reason };
   }
   return null;
@@ -124,8 +126,8 @@ function exclusionReasonFor(
 
 /** The candidate designs grouped by required infrastructure, simplest first. */
 const CANDIDATES_BY_COMPLEXITY: readonly (readonly DesignCandidate[])[] = [
-  ...INFRASTRUCTURE_LEVELS.map((what) =>
-    DESIGN_IDS.filter((id) => DESIGNS[id].infrastructure === what).map((id) => [id] as const),
+  ...INFRASTRUCTURE_LEVELS.map((level) =>
+    DESIGN_IDS.filter((id) => DESIGNS[id].infrastructure === level).map((id) => [id] as const),
   ),
   DESIGN_IDS.filter((id) => DESIGNS[id].canHaveStandby).map((id) => [id, 'scr'] as const),
 ];
@@ -141,7 +143,7 @@ export interface Recommendation extends MatchingDesigns {
   /** For each design that fails the requirements, the reason why. */
   readonly exclusionReasons: Readonly<Partial<Record<DesignId, ExclusionReason>>>;
   /** If no design matches, the smallest changes to the answers, with the designs that then match. */
-  readonly instead: readonly ({ readonly changes: RequirementAnswers } & MatchingDesigns)[];
+  readonly relaxations: readonly ({ readonly changes: RequirementAnswers } & MatchingDesigns)[];
 }
 
 function matchingDesignsFor(
@@ -164,18 +166,22 @@ export function recommendDesigns(
   answers: RequirementAnswers,
   table: ComparisonTable<FaultResult>,
 ): Recommendation {
-  const fits = matchingDesignsFor(answers, table);
-  const objections = DESIGN_IDS.flatMap((design) => {
+  const matches = matchingDesignsFor(answers, table);
+  const exclusions = DESIGN_IDS.flatMap((design) => {
     const reason = exclusionReasonFor([design], answers, table);
     return reason ? [[design, reason] as const] : [];
   });
   const isSatisfiable = (relaxed: RequirementAnswers): boolean =>
     matchingDesignsFor(relaxed, table).simplest.length > 0;
   const relaxations =
-    fits.simplest.length > 0 ? [] : suggestRelaxedRequirements(answers, isSatisfiable);
-  const instead = relaxations.map((changes) => ({
+    matches.simplest.length > 0 ? [] : suggestRelaxedRequirements(answers, isSatisfiable);
+  const relaxedMatches = relaxations.map((changes) => ({
     changes,
     ...matchingDesignsFor({ ...answers, ...changes }, table),
   }));
-  return { ...fits, exclusionReasons: Object.fromEntries(objections), instead };
+  return {
+    ...matches,
+    exclusionReasons: Object.fromEntries(exclusions),
+    relaxations: relaxedMatches,
+  };
 }

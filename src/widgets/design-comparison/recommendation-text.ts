@@ -48,8 +48,8 @@ function describeReason({ simplest, others }: Recommendation, answers: Requireme
 }
 
 /** Says which requirements to relax, and which designs would then match. */
-function describeRelaxations({ instead }: Recommendation): string {
-  const options = instead.map(({ changes, simplest }) => {
+function describeRelaxations({ relaxations }: Recommendation): string {
+  const options = relaxations.map(({ changes, simplest }) => {
     const concessions = QUESTION_IDS.flatMap(
       (question) => getSelectedAnswer(question, changes)?.concession ?? [],
     );
@@ -59,34 +59,34 @@ function describeRelaxations({ instead }: Recommendation): string {
 }
 
 export interface RecommendationText {
-  readonly head: string;
+  readonly headline: string;
   /** The reason for the recommendation, or the requirements to relax if no design matches. */
-  readonly rest: string;
+  readonly explanation: string;
   /** A sentence about more complex designs that also match. Empty if there are none. */
   readonly alternatives: string;
 }
 
 /** Describes a recommendation as a headline, a reason and any alternatives. */
 export function describeRecommendation(
-  choice: Recommendation,
+  recommendation: Recommendation,
   answers: RequirementAnswers,
 ): RecommendationText {
-  const { simplest, others } = choice;
+  const { simplest, others } = recommendation;
   if (Object.keys(answers).length === 0)
     return {
-      head: 'No requirements selected',
-      rest: 'Answer any of the questions to get a recommendation.',
+      headline: 'No requirements selected',
+      explanation: 'Answer any of the questions to get a recommendation.',
       alternatives: '',
     };
   if (simplest.length === 0)
     return {
-      head: 'No Exchange 2007 design meets all your requirements',
-      rest: describeRelaxations(choice),
+      headline: 'No Exchange 2007 design meets all your requirements',
+      explanation: describeRelaxations(recommendation),
       alternatives: '',
     };
   return {
-    head: `Recommended: ${formatDesignNameList(simplest)}`,
-    rest: describeReason(choice, answers),
+    headline: `Recommended: ${formatDesignNameList(simplest)}`,
+    explanation: describeReason(recommendation, answers),
     alternatives:
       others.length === 0
         ? ''

@@ -22,7 +22,7 @@ function possibleChanges(answers: RequirementAnswers): readonly RequirementAnswe
 }
 
 /** True if `changes` relaxes every requirement at least as far as `other` does. */
-function goesAsFarAs(changes: RequirementAnswers, other: RequirementAnswers): boolean {
+function relaxesAtLeastAsFar(changes: RequirementAnswers, other: RequirementAnswers): boolean {
   return QUESTION_IDS.every(
     (question) =>
       other[question] === undefined ||
@@ -38,13 +38,13 @@ export function suggestRelaxedRequirements(
   answers: RequirementAnswers,
   isSatisfiable: (answers: RequirementAnswers) => boolean,
 ): readonly RequirementAnswers[] {
-  const working = possibleChanges(answers).filter((changes) =>
+  const satisfiable = possibleChanges(answers).filter((changes) =>
     isSatisfiable({ ...answers, ...changes }),
   );
-  const fewest = Math.min(...working.map((changes) => Object.keys(changes).length));
-  return working.filter(
+  const fewest = Math.min(...satisfiable.map((changes) => Object.keys(changes).length));
+  return satisfiable.filter(
     (changes) =>
       Object.keys(changes).length === fewest &&
-      !working.some((other) => other !== changes && goesAsFarAs(changes, other)),
+      !satisfiable.some((other) => other !== changes && relaxesAtLeastAsFar(changes, other)),
   );
 }

@@ -27,13 +27,13 @@ function formatShortDuration(duration: Milliseconds): string {
 }
 
 /** Classifies a recovery by the time from the fault until mail was available again. */
-function recoveryTypeOf(after: Milliseconds, isRestored: boolean): RecoveryType {
+function recoveryTypeOf(recoveryTime: Milliseconds, isRestored: boolean): RecoveryType {
   if (!isRestored) return 'never';
-  if (after < ADMIN_RESPONSE_MS) return 'itself';
-  return after < REPAIR_TIME_MS ? 'hand' : 'repair';
+  if (recoveryTime < ADMIN_RESPONSE_MS) return 'itself';
+  return recoveryTime < REPAIR_TIME_MS ? 'hand' : 'repair';
 }
 
-function lossIn(execution: Execution): { lost: DataLossLevel; loss: string } {
+function dataLossOf(execution: Execution): { lost: DataLossLevel; loss: string } {
   const { messagePeriod } = execution.run.plan.scenario.parameters;
   const { messagesLost } = outcomeOf(execution);
   const { mailLost = 0, editsLost = 0 } =
@@ -55,12 +55,12 @@ export function faultResultOf(
   const { run } = execution;
   const { downtimeMs, outages } = outcomeOf(execution);
   const { isBack: isRestored } = narrateRun(run);
-  const brokenAt = run.actions[0]?.at ?? 0;
-  const backAt = outages.at(-1)?.to ?? brokenAt;
+  const faultAt = run.actions[0]?.at ?? 0;
+  const restoredAt = outages.at(-1)?.to ?? faultAt;
   return {
-    back: recoveryTypeOf(backAt - brokenAt, isRestored),
+    recovery: recoveryTypeOf(restoredAt - faultAt, isRestored),
     text: isRestored ? formatShortDuration(downtimeMs) : 'No recovery',
-    ...lossIn(execution),
+    ...dataLossOf(execution),
     run: {
       scenario: run.plan.scenario.id,
       fragment: withAutoplay(
@@ -80,18 +80,18 @@ const resultsCache = new WeakMap<Scenario, Results>();
 
 /** Executes every scripted run of a scenario and returns the results by ID. */
 function resultsOf(scenario: Scenario): Results {
-  const known = resultsCache.get(scenario);
-  if (known) return known;
+  const cached = resultsCache.get(scenario);
+  if (cached) return cached;
   const plan = planOf(scenario);
   const results = new Map(
-    scenario.tries.map((attempt) => [attempt.id, faultResultOf(runTry(plan, attempt))]),
+    scenario.tries.map((scriptedRun) => [scriptedRun.id, faultResultOf(runTry(plan, scriptedRun))]),
   );
   resultsCache.set(scenario, results);
   return results;
 }
 
 /** Builds a cell from the scripted run that is named after the fault. */
-function cellIn(scenario: Scenario, fault: FaultId): SimulatedResultCell {
+function simulatedCellOf(scenario: Scenario, fault: FaultId): SimulatedResultCell {
   const results = resultsOf(scenario);
   const result = results.get(fault);
   if (!result)
@@ -104,6 +104,6 @@ function cellIn(scenario: Scenario, fault: FaultId): SimulatedResultCell {
 export function computeDesignTable(builtIn: (id: string) => Scenario): ComparisonTable {
   return buildComparisonTable((design) => {
     const scenario = builtIn(`all-faults-${design}`);
-    return (fault) => DOCUMENTED_RESULTS[design][fault] ?? cellIn(scenario, fault);
+    return (fault) => DOCUMENTED_RESULTS[design][fault] ?? simulatedCellOf(scenario, fault);
   });
 }

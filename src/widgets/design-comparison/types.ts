@@ -45,7 +45,7 @@ export type RecoveryType = 'itself' | 'hand' | 'repair' | 'never';
 export type DataLossLevel = 'nothing' | 'newest' | 'backup';
 
 export interface FaultResult {
-  readonly back: RecoveryType;
+  readonly recovery: RecoveryType;
   readonly lost: DataLossLevel;
   /** The downtime or the recovery method, such as `45 s` or `restore from backup`. */
   readonly text: string;

@@ -19,7 +19,7 @@ export type ParsedRequirements =
   | { readonly answers: null; readonly error: string };
 
 /** Decodes the text and drops trailing punctuation or trackers. Undefined if malformed. */
-function decoded(text: string): string | undefined {
+function decodeAnswers(text: string): string | undefined {
   try {
     return decodeURIComponent(text).replace(/[^\w:,-].*$/s, '');
   } catch {
@@ -27,7 +27,7 @@ function decoded(text: string): string | undefined {
   }
 }
 
-const refused = (error: string): ParsedRequirements => ({ answers: null, error });
+const parseFailure = (error: string): ParsedRequirements => ({ answers: null, error });
 
 const isQuestion = (text: string): text is QuestionId =>
   (QUESTION_IDS as readonly string[]).includes(text);
@@ -37,28 +37,28 @@ export function parseRequirementsFragment(fragment: string): ParsedRequirements 
   if (!fragment.startsWith(REQUIREMENTS_FRAGMENT_PREFIX)) return undefined;
   const text = fragment.slice(REQUIREMENTS_FRAGMENT_PREFIX.length);
   if (text.length > MAX_CHARACTERS)
-    return refused(
+    return parseFailure(
       `The list of answers is too long (${text.length} characters). The maximum is ${MAX_CHARACTERS} characters.`,
     );
-  const found = new Map<QuestionId, string>();
-  for (const part of (decoded(text) ?? '').split(',')) {
-    const [, question = '', answer = ''] = /^([^:]+):(.+)$/.exec(part) ?? [];
+  const answers = new Map<QuestionId, string>();
+  for (const pair of (decodeAnswers(text) ?? '').split(',')) {
+    const [, question = '', answer = ''] = /^([^:]+):(.+)$/.exec(pair) ?? [];
     if (question === '')
-      return refused('The link is incomplete. Make sure that you copied all of it.');
+      return parseFailure('The link is incomplete. Make sure that you copied all of it.');
     if (!isQuestion(question))
-      return refused(
+      return parseFailure(
         `“${question}” is not a valid question. Valid questions: ${QUESTION_IDS.join(', ')}.`,
       );
-    if (found.has(question))
-      return refused(
+    if (answers.has(question))
+      return parseFailure(
         `The URL contains two answers to the question “${question}”. Remove one of them.`,
       );
-    const known = Object.keys(answerOptionsOf(question));
-    if (!known.includes(answer))
-      return refused(
-        `“${answer}” is not a valid answer to “${question}”. Valid answers: ${known.join(', ')}.`,
+    const validAnswers = Object.keys(answerOptionsOf(question));
+    if (!validAnswers.includes(answer))
+      return parseFailure(
+        `“${answer}” is not a valid answer to “${question}”. Valid answers: ${validAnswers.join(', ')}.`,
       );
-    found.set(question, answer);
+    answers.set(question, answer);
   }
-  return { answers: Object.fromEntries(found) };
+  return { answers: Object.fromEntries(answers) };
 }

@@ -13,7 +13,7 @@ export const Designs = {
   example: '<Designs caption="Downtime and data loss for each design and failure." />',
   toMarkdown({ attributes }, { builtIn }) {
     const table = computeDesignTable(builtIn);
-    const heads = ['Failure', ...DESIGN_IDS.map((design) => DESIGNS[design].name)];
+    const headings = ['Failure', ...DESIGN_IDS.map((design) => DESIGNS[design].name)];
     const rows = FAULT_IDS.map((fault) => [
       FAULTS[fault],
       ...DESIGN_IDS.map((design) => {
@@ -22,6 +22,6 @@ export const Designs = {
         return kind === 'documented' ? `_${summary} (from documentation)_` : summary;
       }),
     ]);
-    return `${attributes['caption'] ?? ''}\n\n${tableToMarkdown({ heads, rows })}`;
+    return `${attributes['caption'] ?? ''}\n\n${tableToMarkdown({ headings, rows })}`;
   },
 } satisfies Widget;

@@ -8,10 +8,10 @@ interface InstallChoice {
   readonly verdict: Verdict;
   readonly why: string;
   /** The event that reveals the problem. */
-  readonly shownBy?: string;
+  readonly revealedBy?: string;
   readonly sources: readonly (keyof typeof SOURCES)[];
   /** The basis of a result that Microsoft does not document: simulated (`model`) or assumed. */
-  readonly consequence?: 'model' | 'memory';
+  readonly basis?: 'model' | 'memory';
 }
 
 const CHOICE_DEFINITIONS = {
@@ -63,17 +63,17 @@ const CHOICE_DEFINITIONS = {
     choice: 'Using a single network for both clients and heartbeats',
     verdict: 'unsupported',
     why: 'The cluster works, but its only network is a single point of failure. If the active node’s network cable is disconnected, the nodes lose all contact with each other. The simulation assumes that the disconnected node keeps the disks, so the healthy node cannot take over.',
-    shownBy: 'NODE1’s network cable is disconnected',
+    revealedBy: 'NODE1’s network cable is disconnected',
     sources: ['kb258750'],
-    consequence: 'model',
+    basis: 'model',
   },
   'public-clients-only': {
     choice: 'Disabling heartbeats on the public network',
     verdict: 'bites later',
     why: 'Microsoft requires two networks for heartbeats, but this configuration uses only the private network. If that network fails, the two nodes compete for the quorum disk. The node that does not get the disk stops its cluster service.',
-    shownBy: 'you move the mailbox server to NODE2 and the private network then fails',
+    revealedBy: 'you move the mailbox server to NODE2 and the private network then fails',
     sources: ['kb258750', 'q176320', 'roles'],
-    consequence: 'model',
+    basis: 'model',
   },
   'public-mixed': {
     choice: 'Allowing both client and cluster traffic on the public network',
@@ -85,9 +85,9 @@ const CHOICE_DEFINITIONS = {
     choice: 'Preventing the cluster from using the private network',
     verdict: 'bites later',
     why: 'Microsoft requires two networks for heartbeats, but this configuration uses only the public network. That network is a single point of failure.',
-    shownBy: 'NODE1’s network cable is disconnected',
+    revealedBy: 'NODE1’s network cable is disconnected',
     sources: ['kb258750', 'roles'],
-    consequence: 'model',
+    basis: 'model',
   },
   'private-teamed': {
     choice: 'Using network adapter teaming on the private network',
@@ -105,7 +105,7 @@ const CHOICE_DEFINITIONS = {
     choice: 'Listing the private network adapter first in the Windows binding order',
     verdict: 'bites later',
     why: 'The binding order is the order in which Windows uses its network adapters. If the public network adapter is not first, service packs may fail to install.',
-    shownBy: 'you install the next service pack',
+    revealedBy: 'you install the next service pack',
     sources: ['bindingOrder', 'updates'],
   },
   'priority-private': {
@@ -119,23 +119,23 @@ const CHOICE_DEFINITIONS = {
     choice: 'Formatting the shared disks with both nodes powered on',
     verdict: 'bites later',
     why: 'Until you create the cluster, both nodes can write to a shared disk at the same time, which can corrupt the disk.',
-    shownBy: 'the disk is first checked for errors',
+    revealedBy: 'the disk is first checked for errors',
     sources: ['oneServerOn'],
   },
   'letters-differ': {
     choice: 'Giving a disk different drive letters on NODE1 and NODE2',
     verdict: 'bites later',
     why: 'Exchange stores file paths with their drive letters, so each disk must have the same letter on every node.',
-    shownBy: 'you move the mailbox server to NODE2',
+    revealedBy: 'you move the mailbox server to NODE2',
     sources: ['letters'],
   },
   'quorum-shared': {
     choice: 'Storing the databases on the quorum disk',
     verdict: 'bites later',
     why: 'The quorum disk must stay in the default group (Cluster Group). The mailbox server is in a different group, so databases on the quorum disk cannot move with it. Heavy database activity can also make the quorum disk unavailable to the cluster.',
-    shownBy: 'you move the mailbox server to NODE2',
+    revealedBy: 'you move the mailbox server to NODE2',
     sources: ['kb280345'],
-    consequence: 'model',
+    basis: 'model',
   },
   'quorum-own': {
     choice: 'Using a dedicated 500 MB quorum disk',
@@ -147,33 +147,33 @@ const CHOICE_DEFINITIONS = {
     choice: 'Storing the database and its transaction logs on the same disk',
     verdict: 'bites later',
     why: 'A single disk failure destroys both the database and its logs. Without the logs, you cannot recover the mail that arrived after the last backup.',
-    shownBy: 'disk E: fails',
+    revealedBy: 'disk E: fails',
     sources: ['seed'],
-    consequence: 'model',
+    basis: 'model',
   },
   'one-storage-path': {
     choice: 'Connecting each node to the storage by only one path',
     verdict: 'bites later',
     why: 'If the active node’s only storage path fails, the cluster has to fail over. A second path would prevent that outage.',
-    shownBy: 'NODE1’s storage cable is disconnected',
+    revealedBy: 'NODE1’s storage cable is disconnected',
     sources: ['onePath'],
-    consequence: 'model',
+    basis: 'model',
   },
   'array-is-redundant': {
     choice: 'Relying on a redundant disk array instead of backups',
     verdict: 'bites later',
     why: 'The cluster has only one copy of the data. If a database is corrupted or the array fails, you must restore from backup.',
-    shownBy: 'the array fails',
+    revealedBy: 'the array fails',
     sources: ['singleCopy'],
-    consequence: 'model',
+    basis: 'model',
   },
   'mount-one-root': {
     choice: 'Putting the mount point folders for all the other disks on one disk',
     verdict: 'bites later',
     why: 'If the disk that holds the mount points fails, all the other disks go offline with it.',
-    shownBy: 'the disk that holds the mount points fails',
+    revealedBy: 'the disk that holds the mount points fails',
     sources: ['mountPoints'],
-    consequence: 'model',
+    basis: 'model',
   },
   // Cluster creation
   'account-local-system': {
@@ -186,22 +186,22 @@ const CHOICE_DEFINITIONS = {
     choice: 'Letting the password of the cluster service account expire',
     verdict: 'bites later',
     why: 'The cluster service logs on with the same account on every node. If the password of that account expires, the service cannot start.',
-    shownBy: 'a node restarts after the password has expired',
+    revealedBy: 'a node restarts after the password has expired',
     sources: ['hosting'],
-    consequence: 'memory',
+    basis: 'memory',
   },
   'group-in-advance': {
     choice: 'Creating the mailbox server’s group before you run Setup',
     verdict: 'bites later',
     why: 'In Exchange 2007, Setup creates the resource group for the mailbox server. Do not create this group yourself, although Exchange 2003 required that step. Leave the disks in the default group (Cluster Group) until Setup has finished.',
-    shownBy: 'you run Setup, or an administrator later looks for the disks',
+    revealedBy: 'you run Setup, or an administrator later looks for the disks',
     sources: ['changes'],
   },
   'extra-in-cluster-group': {
     choice: 'Adding a file share to the default group (Cluster Group)',
     verdict: 'bites later',
     why: 'A failure of any resource in Cluster Group can affect the whole group, including the quorum disk.',
-    shownBy: 'the disk that holds the share fills up',
+    revealedBy: 'the disk that holds the share fills up',
     sources: ['q168948'],
   },
   // The clustered mailbox server and the passive node
@@ -227,7 +227,7 @@ const CHOICE_DEFINITIONS = {
     choice: 'Omitting /CMSSharedStorage from the Setup command',
     verdict: 'bites later',
     why: 'Without /CMSSharedStorage, Setup configures cluster continuous replication (CCR) instead of a single copy cluster. In CCR, each node keeps its own copy of the data.',
-    shownBy: 'Get-MailboxServer reports ClusteredStorageType as NonShared',
+    revealedBy: 'Get-MailboxServer reports ClusteredStorageType as NonShared',
     sources: ['modify'],
   },
   'name-of-node': {
@@ -258,26 +258,26 @@ const CHOICE_DEFINITIONS = {
     choice: 'Postponing the installation of Exchange on NODE2',
     verdict: 'bites later',
     why: 'The mailbox server cannot fail over until you install Exchange on NODE2.',
-    shownBy: 'NODE1 loses power',
+    revealedBy: 'NODE1 loses power',
     sources: ['phases'],
-    consequence: 'model',
+    basis: 'model',
   },
   // After Setup
   finish: {
     choice: 'Leaving the disks in the default group (Cluster Group) after Setup',
     verdict: 'bites later',
     why: 'Exchange Setup creates a group for the mailbox server but leaves the disks in a separate group. If you move only the mailbox server to the other node, the disks stay behind and the database cannot mount. Powering off the active node does not reveal the mistake, because both groups then fail over.',
-    shownBy: 'you move the mailbox server to NODE2',
+    revealedBy: 'you move the mailbox server to NODE2',
     sources: ['changes'],
-    consequence: 'model',
+    basis: 'model',
   },
   'database-disk-only': {
     choice: 'Making the database depend on the database disk but not the log disk',
     verdict: 'bites later',
     why: 'Without this resource dependency, the cluster can take the log disk offline while the database is still mounted. The database then does not shut down cleanly, so the node that takes over must replay the transaction logs.',
-    shownBy: 'you move the mailbox server to NODE2',
+    revealedBy: 'you move the mailbox server to NODE2',
     sources: ['mountPoints'],
-    consequence: 'model',
+    basis: 'model',
   },
   'test-both-ways': {
     choice: 'Moving the mailbox server to NODE2 and back as a test',

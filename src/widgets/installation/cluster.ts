@@ -10,14 +10,16 @@ import type { InstallConfiguration } from './configuration.ts';
 
 const LOG_DISK = 'L';
 
-function disksOfFiles({ quorum, path }: InstallConfiguration): readonly string[] {
+function databaseAndLogDisks({ quorum, path }: InstallConfiguration): readonly string[] {
   return [quorum === 'own' ? path : 'E', LOG_DISK];
 }
 
 /** Returns the disks in the mailbox server's group, which never includes the quorum disk. */
 export function mailboxGroupDisks(answers: InstallConfiguration): readonly string[] {
-  const withheld = answers.quorum === 'own' ? 'Q' : 'E';
-  return answers.disks === 'left' ? [] : disksOfFiles(answers).filter((disk) => disk !== withheld);
+  const quorumDisk = answers.quorum === 'own' ? 'Q' : 'E';
+  return answers.disks === 'left'
+    ? []
+    : databaseAndLogDisks(answers).filter((disk) => disk !== quorumDisk);
 }
 
 function networksFor(
@@ -45,8 +47,8 @@ function disksFor(
 
 /** Returns the disks that the database depends on. A dependency must be in the same group. */
 export function databaseDependencyDisks(answers: InstallConfiguration): readonly string[] {
-  const given = mailboxGroupDisks(answers);
-  return answers.disks === 'both' ? given : given.filter((disk) => disk !== LOG_DISK);
+  const groupDisks = mailboxGroupDisks(answers);
+  return answers.disks === 'both' ? groupDisks : groupDisks.filter((disk) => disk !== LOG_DISK);
 }
 
 /** Applies the configuration to a resource of the mailbox server. */
@@ -55,27 +57,28 @@ function resourceFor(
   answers: InstallConfiguration,
 ): ResourceDefinition {
   const { name, address, second } = answers;
-  const needed = databaseDependencyDisks(answers).map((disk) => `disk-${disk}`);
-  const isLeftOut = (id: string): boolean => id.startsWith('disk-') && !needed.includes(id);
+  const dependencyIds = databaseDependencyDisks(answers).map((disk) => `disk-${disk}`);
+  const isOmittedDisk = (id: string): boolean =>
+    id.startsWith('disk-') && !dependencyIds.includes(id);
   const owners = second === 'later' ? ['NODE1'] : resource.possibleOwners;
-  const own = { ...resource, possibleOwners: owners };
+  const withOwners = { ...resource, possibleOwners: owners };
   switch (resource.type) {
     case 'ip-address':
-      return { ...own, address };
+      return { ...withOwners, address };
     case 'network-name':
-      return { ...own, name: `Network name ${name}` };
+      return { ...withOwners, name: `Network name ${name}` };
     case 'mailbox-database':
       return {
-        ...own,
-        dependsOn: resource.dependsOn.filter((id) => !isLeftOut(id)),
-        disks: disksOfFiles(answers),
+        ...withOwners,
+        dependsOn: resource.dependsOn.filter((id) => !isOmittedDisk(id)),
+        disks: databaseAndLogDisks(answers),
       };
     default:
-      return own;
+      return withOwners;
   }
 }
 
-const needsOneNetwork = ({ do: actions }: Try): boolean =>
+const worksWithOneNetwork = ({ do: actions }: Try): boolean =>
   actions.every((action) => !action.includes('private'));
 
 /**
@@ -87,19 +90,22 @@ export function scenarioForConfiguration(
   answers: InstallConfiguration,
 ): Scenario {
   const disks = disksFor(documented.disks, answers);
-  const given = mailboxGroupDisks(answers);
+  const groupDisks = mailboxGroupDisks(answers);
   const isDisk = ({ type }: ResourceDefinition): boolean => type === 'physical-disk';
   const resources = documented.groups.flatMap((group) => group.resources);
-  const drives = resources.filter((one) => disks.some(({ id }) => one.disk === id));
-  const isGiven = ({ disk = '' }: ResourceDefinition): boolean => given.includes(disk);
+  const diskResources = resources.filter((one) => disks.some(({ id }) => one.disk === id));
+  const isInMailboxGroup = ({ disk = '' }: ResourceDefinition): boolean =>
+    groupDisks.includes(disk);
   const groupFor = (group: GroupDefinition): GroupDefinition => {
     if (group.id !== documented.subject)
-      return { ...group, resources: drives.filter((drive) => !isGiven(drive)) };
-    const own = group.resources.filter((one) => !isDisk(one));
+      return { ...group, resources: diskResources.filter((drive) => !isInMailboxGroup(drive)) };
+    const otherResources = group.resources.filter((one) => !isDisk(one));
     return {
       ...group,
       name: answers.name,
-      resources: [...drives.filter(isGiven), ...own].map((one) => resourceFor(one, answers)),
+      resources: [...diskResources.filter(isInMailboxGroup), ...otherResources].map((one) =>
+        resourceFor(one, answers),
+      ),
     };
   };
   return {
@@ -107,6 +113,7 @@ export function scenarioForConfiguration(
     networks: networksFor(documented.networks, answers),
     disks,
     groups: documented.groups.map(groupFor),
-    tries: answers.networks === '1' ? documented.tries.filter(needsOneNetwork) : documented.tries,
+    tries:
+      answers.networks === '1' ? documented.tries.filter(worksWithOneNetwork) : documented.tries,
   };
 }

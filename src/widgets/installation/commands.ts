@@ -31,29 +31,29 @@ function clusterCommands({
   networks,
   public: publicRole = 'mixed',
 }: Partial<InstallConfiguration>): readonly string[] {
-  const account = password === undefined ? '…' : 'COMPANY\\cluster';
-  const disk = quorum === 'shared' ? 'E' : 'Q';
-  const own = networks === 'unused' ? ROLES.unused : ROLES.internal;
+  const serviceAccount = password === undefined ? '…' : 'COMPANY\\cluster';
+  const quorumDisk = quorum === 'shared' ? 'E' : 'Q';
+  const privateRole = networks === 'unused' ? ROLES.unused : ROLES.internal;
   return [
-    `cluster CLUSTER1 /create /ipaddress:${TAKEN_IP_ADDRESSES.CLUSTER1} /user:${account} /password:… /node:NODE1`,
+    `cluster CLUSTER1 /create /ipaddress:${TAKEN_IP_ADDRESSES.CLUSTER1} /user:${serviceAccount} /password:… /node:NODE1`,
     'cluster CLUSTER1 /addnodes:NODE2 /password:…',
-    `cluster CLUSTER1 /quorum:"Disk ${disk}:" /path:${disk}:\\MSCS\\`,
+    `cluster CLUSTER1 /quorum:"Disk ${quorumDisk}:" /path:${quorumDisk}:\\MSCS\\`,
     `cluster network "Public" /prop Role=${ROLES[publicRole]}`,
-    ...(networks === '1' ? [] : [`cluster network "Private" /prop Role=${own}`]),
+    ...(networks === '1' ? [] : [`cluster network "Private" /prop Role=${privateRole}`]),
   ];
 }
 
-const mailboxRole = 'Setup.com /mode:Install /roles:Mailbox';
+const INSTALL_MAILBOX_ROLE = 'Setup.com /mode:Install /roles:Mailbox';
 
 function mailboxServerCommands({
   name = '…',
   address = '…',
   path = '…',
 }: Partial<Record<string, string>>): readonly string[] {
-  const drive = path === '…' ? '…' : `${path}:\\${name}`;
+  const dataPath = path === '…' ? '…' : `${path}:\\${name}`;
   return [
-    mailboxRole,
-    `Setup.com /NewCms /CMSName:${name} /CMSIPAddress:${address} /CMSSharedStorage /CMSDataPath:${drive}`,
+    INSTALL_MAILBOX_ROLE,
+    `Setup.com /NewCms /CMSName:${name} /CMSIPAddress:${address} /CMSSharedStorage /CMSDataPath:${dataPath}`,
     'rem In the Exchange Management Shell, move the logs to the log disk',
     `Move-StorageGroupPath "${name}\\First Storage Group" -LogFolderPath L:\\${name}`,
   ];
@@ -61,15 +61,15 @@ function mailboxServerCommands({
 
 function reviewStepCommands(partial: Partial<InstallConfiguration>): readonly string[] {
   const answers = { ...DOCUMENTED_CONFIGURATION, disks: 'left' as const, ...partial };
-  const given = mailboxGroupDisks(answers);
-  if (given.length === 0) return ['cluster group', 'cluster res'];
+  const groupDisks = mailboxGroupDisks(answers);
+  if (groupDisks.length === 0) return ['cluster group', 'cluster res'];
   const { name } = answers;
-  const database = `cluster res "First Storage Group/Mailbox Database (${name})"`;
+  const databaseCommand = `cluster res "First Storage Group/Mailbox Database (${name})"`;
   return [
-    `${database} /offline`,
-    ...given.map((disk) => `cluster res "Disk ${disk}:" /moveto:"${name}"`),
-    ...databaseDependencyDisks(answers).map((disk) => `${database} /adddep:"Disk ${disk}:"`),
-    `${database} /online`,
+    `${databaseCommand} /offline`,
+    ...groupDisks.map((disk) => `cluster res "Disk ${disk}:" /moveto:"${name}"`),
+    ...databaseDependencyDisks(answers).map((disk) => `${databaseCommand} /adddep:"Disk ${disk}:"`),
+    `${databaseCommand} /online`,
   ];
 }
 
@@ -80,7 +80,7 @@ const COMMANDS: Readonly<
   disks: diskCommands,
   cluster: clusterCommands,
   'mailbox-server': mailboxServerCommands,
-  'second-server': ({ second }) => (second === 'later' ? [] : [mailboxRole]),
+  'second-server': ({ second }) => (second === 'later' ? [] : [INSTALL_MAILBOX_ROLE]),
   look: reviewStepCommands,
 };
 

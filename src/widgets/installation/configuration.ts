@@ -49,14 +49,14 @@ export function findMisconfiguredSettings(
   answers: InstallConfiguration,
 ): readonly InstallSetting[] {
   return INSTALL_SETTINGS.filter(
-    (question) => answers[question] !== DOCUMENTED_CONFIGURATION[question],
+    (setting) => answers[setting] !== DOCUMENTED_CONFIGURATION[setting],
   );
 }
 
 /** Returns the configuration with one setting reset to its documented value. */
 export function withSettingFixed(
   answers: InstallConfiguration,
-  question: InstallSetting,
+  setting: InstallSetting,
 ): InstallConfiguration {
-  return { ...answers, [question]: DOCUMENTED_CONFIGURATION[question] };
+  return { ...answers, [setting]: DOCUMENTED_CONFIGURATION[setting] };
 }

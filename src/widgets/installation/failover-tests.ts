@@ -22,9 +22,12 @@ export interface FailoverTestResult {
 /** Runs a failover test, which is one of the scripted runs in the cluster's scenario. */
 export function runFailoverTest(cluster: Scenario, id: string): FailoverTestResult {
   const plan = planOf(cluster);
-  const attempt = cluster.tries.find((one) => one.id === id);
-  if (!attempt) throw new Error(`This cluster has no test named ${id}`);
-  const { execution, isBack } = narrateRun({ plan, actions: actionsOfScriptedRun(plan, attempt) });
+  const scriptedRun = cluster.tries.find((one) => one.id === id);
+  if (!scriptedRun) throw new Error(`This cluster has no test named ${id}`);
+  const { execution, isBack } = narrateRun({
+    plan,
+    actions: actionsOfScriptedRun(plan, scriptedRun),
+  });
   return {
     downtime: isBack ? outcomeOf(execution).downtimeMs : null,
     refusal: execution.refusals[0]?.reason.text ?? '',
@@ -43,12 +46,15 @@ export function describeTestResult(cluster: Scenario, id: string): string {
 /** Smaller differences in downtime are ignored, because health check timing can cause them. */
 const TIMING_TOLERANCE_MS: Milliseconds = 6_000;
 
-export function isWorseTestResult(one: FailoverTestResult, other: FailoverTestResult): boolean {
-  if (other.refusal !== '' || other.downtime === null) return false;
+export function isWorseTestResult(
+  result: FailoverTestResult,
+  baseline: FailoverTestResult,
+): boolean {
+  if (baseline.refusal !== '' || baseline.downtime === null) return false;
   return (
-    one.refusal !== '' ||
-    one.downtime === null ||
-    one.downtime > other.downtime + TIMING_TOLERANCE_MS
+    result.refusal !== '' ||
+    result.downtime === null ||
+    result.downtime > baseline.downtime + TIMING_TOLERANCE_MS
   );
 }
 
@@ -58,16 +64,19 @@ export function settingsCausingFailure(
   answers: InstallConfiguration,
   id: string,
 ): readonly InstallSetting[] {
-  const good = runFailoverTest(documented, id);
-  const fails = (one: InstallConfiguration): boolean =>
-    isWorseTestResult(runFailoverTest(scenarioForConfiguration(documented, one), id), good);
-  const wrong = findMisconfiguredSettings(answers);
-  let best = wrong.reduce(withSettingFixed, answers);
-  for (const question of wrong) {
-    const without = { ...best, [question]: answers[question] };
-    if (!fails(without)) best = without;
+  const baseline = runFailoverTest(documented, id);
+  const fails = (configuration: InstallConfiguration): boolean =>
+    isWorseTestResult(
+      runFailoverTest(scenarioForConfiguration(documented, configuration), id),
+      baseline,
+    );
+  const misconfigured = findMisconfiguredSettings(answers);
+  let passing = misconfigured.reduce(withSettingFixed, answers);
+  for (const setting of misconfigured) {
+    const withMistake = { ...passing, [setting]: answers[setting] };
+    if (!fails(withMistake)) passing = withMistake;
   }
-  return wrong.filter((question) => best[question] !== answers[question]);
+  return misconfigured.filter((setting) => passing[setting] !== answers[setting]);
 }
 
 /** Returns the settings that cause at least one of the cluster's failover tests to fail. */
@@ -83,16 +92,16 @@ const ALL_QUESTIONS = ALL_WIZARD_STEPS.flatMap(({ questions }) => questions);
 
 /** Returns the mistake that the reader made in a setting, or undefined if the setting is correct. */
 export function getMistakeForSetting(
-  question: InstallSetting,
+  setting: InstallSetting,
   answers: InstallConfiguration,
 ): InstallMistake | undefined {
-  const { options = [] } = ALL_QUESTIONS.find((one) => one.question === question) ?? {};
+  const { options = [] } = ALL_QUESTIONS.find((one) => one.question === setting) ?? {};
   const {
     choice,
-    fix = '',
-    after = '',
-  } = options.find(({ value }) => value === answers[question]) ?? {};
-  return choice && { choice, fix, after };
+    fixLabel = '',
+    fixedHeading = '',
+  } = options.find(({ value }) => value === answers[setting]) ?? {};
+  return choice && { choice, fixLabel, fixedHeading };
 }
 
 /** A configuration with one mistake, and its description. */
@@ -106,8 +115,10 @@ export function singleMistakeConfigurations(): readonly Misconfiguration[] {
   return ALL_QUESTIONS.flatMap(({ question, options }) =>
     options.flatMap(({ value, summary }) => {
       const answers = { ...DOCUMENTED_CONFIGURATION, [question]: value };
-      const isOther = findMisconfiguredSettings(answers).some((one) => one !== 'password');
-      return summary !== undefined && isOther ? [{ summary, answers }] : [];
+      const affectsSimulation = findMisconfiguredSettings(answers).some(
+        (one) => one !== 'password',
+      );
+      return summary !== undefined && affectsSimulation ? [{ summary, answers }] : [];
     }),
   );
 }
@@ -115,13 +126,13 @@ export function singleMistakeConfigurations(): readonly Misconfiguration[] {
 /** Builds the table of test results for the correct configuration and for each mistake. */
 export function testResultsTable(documented: Scenario): Table {
   const { tries } = documented;
-  const clusters = [
+  const configurations = [
     { summary: 'correct configuration', answers: DOCUMENTED_CONFIGURATION },
     ...singleMistakeConfigurations(),
   ];
   return {
-    heads: ['Configuration', ...tries.map(({ label }) => `Downtime: ${label}`)],
-    rows: clusters.map(({ summary, answers }) => {
+    headings: ['Configuration', ...tries.map(({ label }) => `Downtime: ${label}`)],
+    rows: configurations.map(({ summary, answers }) => {
       const cluster = scenarioForConfiguration(documented, answers);
       const heading = summary.replace(/^./, (first) => first.toUpperCase());
       return [heading, ...tries.map(({ id }) => describeTestResult(cluster, id))];

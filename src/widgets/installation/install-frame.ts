@@ -35,14 +35,14 @@ export function describeInstalledComponents(stage: InstallStage, since?: Install
 export interface InstallProgress {
   readonly stage: InstallStage;
   /** The server that the reader is logged on to. */
-  readonly screen: string;
+  readonly loggedOnNode: string;
   readonly isSecondNodeOff: boolean;
   /** True to draw the mailbox server's resources as offline placeholders before they are created. */
-  readonly isPlanned: boolean;
+  readonly showsPlaceholders: boolean;
 }
 
 /** The installation stage at which each cluster resource first appears in the diagram. */
-const STAGE_BY_BLOCK: Readonly<Record<string, InstallStage>> = {
+const STAGE_BY_RESOURCE_BOX: Readonly<Record<string, InstallStage>> = {
   'ip-address': 'address',
   Address: 'address',
   'network-name': 'name',
@@ -72,64 +72,69 @@ function hasReached(current: InstallStage, stage: InstallStage): boolean {
 function partiallyInstalledNode(
   node: NodeView,
   index: number,
-  { stage, screen, isSecondNodeOff, isPlanned }: InstallProgress,
+  { stage, loggedOnNode, isSecondNodeOff, showsPlaceholders }: InstallProgress,
 ): NodeView {
-  const has = (other: InstallStage): boolean => hasReached(stage, other);
+  const isInstalled = (other: InstallStage): boolean => hasReached(stage, other);
   const installedBoxes = (boxes: readonly ResourceBoxView[]): readonly ResourceBoxView[] =>
-    has('address') || isPlanned
+    isInstalled('address') || showsPlaceholders
       ? boxes.map((box) =>
-          has(STAGE_BY_BLOCK[box.id] ?? 'servers') ? box : { ...box, tone: 'offline', word: '' },
+          isInstalled(STAGE_BY_RESOURCE_BOX[box.id] ?? 'servers')
+            ? box
+            : { ...box, tone: 'offline', word: '' },
         )
       : [];
-  const noteOn = (isSecond: boolean): string => {
+  const noteFor = (isSecond: boolean): string => {
     if (isSecond && isSecondNodeOff) return 'off';
-    if (isSecond && has('passive role')) return 'passive node';
-    return has(isSecond ? 'member' : 'cluster') ? 'no Exchange yet' : 'Windows';
+    if (isSecond && isInstalled('passive role')) return 'passive node';
+    return isInstalled(isSecond ? 'member' : 'cluster') ? 'no Exchange yet' : 'Windows';
   };
   const isOff = index === 1 && isSecondNodeOff;
-  const isOwner = has('cluster') && index === 0;
+  const isOwner = isInstalled('cluster') && index === 0;
   return {
     ...node,
-    activity: isOff ? 'off' : isOwner && has('database') ? 'active' : 'passive',
+    activity: isOff ? 'off' : isOwner && isInstalled('database') ? 'active' : 'passive',
     tone: isOff ? 'offline' : 'online',
-    word: node.id === screen ? 'logged on' : '',
-    short: node.id === screen ? 'in use' : '',
+    word: node.id === loggedOnNode ? 'logged on' : '',
+    short: node.id === loggedOnNode ? 'in use' : '',
     hasPower: !isOff,
     plug: isOff ? 0 : 1,
     cable: 'idle',
-    path: has('array') ? (isOwner ? 'used' : 'idle') : 'dead',
+    path: isInstalled('array') ? (isOwner ? 'used' : 'idle') : 'dead',
     signal: null,
     bricks: installedBoxes(node.bricks),
     parts: installedBoxes(node.parts),
-    strayDisks: has('cluster') ? node.strayDisks : null,
-    note: noteOn(index === 1),
+    strayDisks: isInstalled('cluster') ? node.strayDisks : null,
+    note: noteFor(index === 1),
   };
 }
 
 /** Returns the diagram data for a partly installed cluster. */
 export function partialInstallDiagramFrame(finished: Frame, progress: InstallProgress): Frame {
-  const { stage, isPlanned } = progress;
-  const has = (other: InstallStage): boolean => hasReached(stage, other);
+  const { stage, showsPlaceholders } = progress;
+  const isInstalled = (other: InstallStage): boolean => hasReached(stage, other);
   const { storage, identity, heartbeats } = finished;
   return {
     ...finished,
     nodes: finished.nodes.map((node, index) => partiallyInstalledNode(node, index, progress)),
-    heartbeats: has('networks')
-      ? heartbeats.map((one) => (has('member') ? one : withoutHeartbeats(one)))
+    heartbeats: isInstalled('networks')
+      ? heartbeats.map((one) => (isInstalled('member') ? one : withoutHeartbeats(one)))
       : [],
     storage: {
       ...storage,
-      words: has('cluster')
+      words: isInstalled('cluster')
         ? storage.words
-        : ['disk array', has('disks') ? 'formatted' : has('array') ? 'empty' : 'not connected'],
+        : [
+            'disk array',
+            isInstalled('disks') ? 'formatted' : isInstalled('array') ? 'empty' : 'not connected',
+          ],
       disks: storage.disks.map((disk) =>
-        has('disks') ? disk : { ...disk, tone: 'offline', letter: '' },
+        isInstalled('disks') ? disk : { ...disk, tone: 'offline', letter: '' },
       ),
     },
     identity: {
       ...identity,
-      isHeld: has('name'),
-      name: has('address') || isPlanned ? identity.name : '',
+      isHeld: isInstalled('name'),
+      name: isInstalled('address') || showsPlaceholders ? identity.name : '',
     },
     // A placeholder event, which only supplies the diagram's alternative text.
     moment: {

@@ -1,12 +1,12 @@
 import type { InstallConfiguration, InstallSetting } from './configuration.ts';
 import type { InstallChoiceId } from './choices.ts';
 
-/** An installation mistake. `choice` is its key in `INSTALL_CHOICES`; `fix` labels its fix button. */
+/** An installation mistake and its fix button. `choice` is its key in `INSTALL_CHOICES`. */
 export interface InstallMistake {
   readonly choice: InstallChoiceId;
-  readonly fix: string;
+  readonly fixLabel: string;
   /** The results table heading for the fixed cluster, such as "With two networks". */
-  readonly after: string;
+  readonly fixedHeading: string;
 }
 
 export interface WizardOption extends Partial<InstallMistake> {
@@ -33,9 +33,9 @@ export interface WizardStep {
   readonly id: StepId;
   readonly title: string;
   readonly heading: string;
-  readonly about: string;
+  readonly description: string;
   /** The server that the reader is logged on to. */
-  readonly screen: 'NODE1' | 'NODE2';
+  readonly loggedOnNode: 'NODE1' | 'NODE2';
   readonly questions: readonly WizardQuestion[];
   /** A note on how the step differs on Windows Server 2008. */
   readonly windows2008Note: string;

@@ -12,11 +12,11 @@ export interface InstallStepDiagram {
   readonly title: string;
   readonly text: string;
   /** The note below the diagram that explains why the step matters. */
-  readonly other: readonly [label: string, reason: string];
+  readonly note: readonly [label: string, reason: string];
   readonly frame: Frame;
 }
 
-const WHY = 'Why this matters:';
+const NOTE_LABEL = 'Why this matters:';
 
 /** Returns a function that draws the cluster as Setup leaves it at an installation stage. */
 function createStageFrameBuilder(
@@ -28,30 +28,30 @@ function createStageFrameBuilder(
   return (stage, isSecondNodeOff = false) =>
     partialInstallDiagramFrame(frameAfterSetup, {
       stage,
-      screen: '',
+      loggedOnNode: '',
       isSecondNodeOff,
-      isPlanned: false,
+      showsPlaceholders: false,
     });
 }
 
 /** Returns the six installation steps as diagrams, with durations from the simulation. */
 export function installStepDiagrams(documented: Scenario): readonly InstallStepDiagram[] {
   const describeOutage = (id: string, answers: Partial<InstallConfiguration> = {}): string => {
-    const result = runFailoverTest(
+    const downtime = runFailoverTest(
       scenarioForConfiguration(documented, { ...DOCUMENTED_CONFIGURATION, ...answers }),
       id,
     ).downtime;
-    return result === null
+    return downtime === null
       ? 'mail is unavailable until an administrator intervenes'
-      : `mail is unavailable for ${describeDuration(result)}`;
+      : `mail is unavailable for ${describeDuration(downtime)}`;
   };
   const frameAtStage = createStageFrameBuilder(documented);
   return [
     {
       title: 'Configure the networks',
       text: 'Connect both nodes to two networks: a public network for clients and a private network for cluster traffic. Allow both networks to carry heartbeats, the messages that the nodes use to monitor each other.',
-      other: [
-        WHY,
+      note: [
+        NOTE_LABEL,
         `If NODE1’s public network cable is disconnected, clients cannot reach NODE1. The nodes can still communicate over the private network, so the cluster can move the mailbox server to NODE2. During the failover, ${describeOutage('network-cable')}.`,
       ],
       frame: frameAtStage('networks'),
@@ -59,8 +59,8 @@ export function installStepDiagrams(documented: Scenario): readonly InstallStepD
     {
       title: 'Prepare the shared disks',
       text: 'Power off NODE2. On NODE1, format three shared disks: a database disk, a log disk and a quorum disk. The cluster uses the quorum disk to decide which node stays online.',
-      other: [
-        WHY,
+      note: [
+        NOTE_LABEL,
         'Until you create the cluster, two running nodes can write to the same disk and corrupt it.',
       ],
       frame: frameAtStage('disks', true),
@@ -68,8 +68,8 @@ export function installStepDiagrams(documented: Scenario): readonly InstallStepD
     {
       title: 'Create the failover cluster',
       text: 'Create the cluster on NODE1, and then add NODE2. On Windows Server 2003, use a domain account for the cluster service.',
-      other: [
-        WHY,
+      note: [
+        NOTE_LABEL,
         'The cluster organises disks and services into groups and moves each group as a unit, so a disk must be in the same group as the service that uses it. In this exercise, all the shared disks start in the default group, named Cluster Group.',
       ],
       frame: frameAtStage('member'),
@@ -77,8 +77,8 @@ export function installStepDiagrams(documented: Scenario): readonly InstallStepD
     {
       title: 'Install Exchange on the active node',
       text: 'Run Exchange Setup on NODE1, and select only the Active Clustered Mailbox Role. Set the database path to a folder on the shared database disk.',
-      other: [
-        WHY,
+      note: [
+        NOTE_LABEL,
         'Setup creates a separate resource group for the mailbox server. This group contains the server’s network name, IP address and services, but not yet its disks.',
       ],
       frame: frameAtStage('database'),
@@ -86,14 +86,14 @@ export function installStepDiagrams(documented: Scenario): readonly InstallStepD
     {
       title: 'Install Exchange on the passive node',
       text: 'Run Exchange Setup on NODE2, and select the Passive Clustered Mailbox Role.',
-      other: [WHY, 'NODE2 cannot take over from NODE1 until you install Exchange on NODE2.'],
+      note: [NOTE_LABEL, 'NODE2 cannot take over from NODE1 until you install Exchange on NODE2.'],
       frame: frameAtStage('passive role'),
     },
     {
       title: 'Add disk dependencies',
       text: `Move the database disk and the log disk to the mailbox server’s resource group. Make the database depend on both disks. To test the cluster, move the group to NODE2 and back. Each time the group moves, ${describeOutage('planned-move')}.`,
-      other: [
-        WHY,
+      note: [
+        NOTE_LABEL,
         `Exchange Setup leaves the disks in the default resource group. If you move the mailbox server to NODE2 while the disks are still in that group, ${describeOutage('planned-move', { disks: 'left' })}.`,
       ],
       frame: initialDiagramFrame(documented),

@@ -6,9 +6,9 @@ export const WIZARD_STEPS: readonly WizardStep[] = [
     id: 'networks',
     title: 'Networks',
     heading: 'Configure the networks',
-    about:
+    description:
       'You are building a cluster from two Windows Server 2003 computers, NODE1 and NODE2. The nodes need a network connection to serve clients and to exchange heartbeats, the messages that they use to monitor each other.',
-    screen: 'NODE1',
+    loggedOnNode: 'NODE1',
     questions: [
       {
         question: 'networks',
@@ -20,8 +20,8 @@ export const WIZARD_STEPS: readonly WizardStep[] = [
             detail: 'the public network only',
             summary: 'only one network',
             choice: 'one-network',
-            fix: 'Add a private network',
-            after: 'With two networks',
+            fixLabel: 'Add a private network',
+            fixedHeading: 'With two networks',
           },
           {
             value: '2',
@@ -35,8 +35,8 @@ export const WIZARD_STEPS: readonly WizardStep[] = [
             detail: 'the public network and a network for backup jobs',
             summary: 'heartbeats on the public network only',
             choice: 'private-not-for-cluster',
-            fix: 'Allow heartbeats on the second network',
-            after: 'With two networks',
+            fixLabel: 'Allow heartbeats on the second network',
+            fixedHeading: 'With two networks',
           },
         ],
       },
@@ -50,8 +50,8 @@ export const WIZARD_STEPS: readonly WizardStep[] = [
             detail: 'no heartbeats',
             summary: 'public network for clients only',
             choice: 'public-clients-only',
-            fix: 'Allow heartbeats on the public network',
-            after: 'With two heartbeat paths',
+            fixLabel: 'Allow heartbeats on the public network',
+            fixedHeading: 'With two heartbeat paths',
           },
           {
             value: 'mixed',
@@ -68,9 +68,9 @@ export const WIZARD_STEPS: readonly WizardStep[] = [
     id: 'disks',
     title: 'Disks',
     heading: 'Prepare the shared disks',
-    about:
+    description:
       'Format the disks in the shared disk array, and choose one of them as the quorum disk. If the nodes lose contact with each other, only the node that owns the quorum disk stays online.',
-    screen: 'NODE1',
+    loggedOnNode: 'NODE1',
     questions: [
       {
         question: 'power',
@@ -106,8 +106,8 @@ export const WIZARD_STEPS: readonly WizardStep[] = [
             detail: 'the large disk, which has free space',
             summary: 'quorum on the database disk (E:)',
             choice: 'quorum-shared',
-            fix: 'Use a dedicated quorum disk',
-            after: 'With a dedicated quorum disk',
+            fixLabel: 'Use a dedicated quorum disk',
+            fixedHeading: 'With a dedicated quorum disk',
           },
         ],
       },
@@ -119,9 +119,9 @@ export const WIZARD_STEPS: readonly WizardStep[] = [
     id: 'cluster',
     title: 'Cluster',
     heading: 'Create the failover cluster',
-    about:
+    description:
       'You create the cluster on NODE1 and then add NODE2. The cluster service runs on both nodes and needs a logon account.',
-    screen: 'NODE1',
+    loggedOnNode: 'NODE1',
     questions: [
       {
         question: 'password',
@@ -139,8 +139,8 @@ export const WIZARD_STEPS: readonly WizardStep[] = [
             detail: 'a domain account whose password expires after 90 days',
             summary: 'domain account with an expiring password',
             choice: 'account-expires',
-            fix: 'Set the password to never expire',
-            after: 'With a password that never expires',
+            fixLabel: 'Set the password to never expire',
+            fixedHeading: 'With a password that never expires',
           },
           {
             value: 'lasting',
@@ -158,9 +158,9 @@ export const WIZARD_STEPS: readonly WizardStep[] = [
     id: 'mailbox-server',
     title: 'Active node',
     heading: 'Install the active node',
-    about:
+    description:
       'Exchange Setup creates a clustered mailbox server, which can run on either node. The mailbox server keeps the same network name and IP address when it moves between nodes.',
-    screen: 'NODE1',
+    loggedOnNode: 'NODE1',
     questions: [
       {
         question: 'roles',
@@ -196,8 +196,8 @@ export const WIZARD_STEPS: readonly WizardStep[] = [
             detail: 'the small shared disk, which is nearly empty',
             summary: 'databases on the quorum disk (Q:)',
             choice: 'quorum-shared',
-            fix: 'Move the databases to drive E:',
-            after: 'With databases on drive E:',
+            fixLabel: 'Move the databases to drive E:',
+            fixedHeading: 'With databases on drive E:',
           },
           {
             value: 'C',
@@ -221,9 +221,9 @@ export const WIZARD_STEPS: readonly WizardStep[] = [
     id: 'second-server',
     title: 'Passive node',
     heading: 'Install the passive node',
-    about:
+    description:
       'NODE1 now runs the mailbox server. NODE2 is a cluster member, but it does not have Exchange installed.',
-    screen: 'NODE2',
+    loggedOnNode: 'NODE2',
     questions: [
       {
         question: 'second',
@@ -235,8 +235,8 @@ export const WIZARD_STEPS: readonly WizardStep[] = [
             detail: 'postpone the installation until next week',
             summary: 'Exchange not installed on NODE2',
             choice: 'passive-later',
-            fix: 'Install Exchange on NODE2',
-            after: 'With a passive node',
+            fixLabel: 'Install Exchange on NODE2',
+            fixedHeading: 'With a passive node',
           },
           {
             value: 'yes',
@@ -265,9 +265,9 @@ export const REVIEW_STEP: WizardStep = {
   id: 'look',
   title: 'After Setup',
   heading: 'Review the resource groups',
-  about:
+  description:
     'A cluster moves resources, such as disks and services, in groups. This cluster has two groups: the default Cluster Group and the mailbox server’s group.',
-  screen: 'NODE1',
+  loggedOnNode: 'NODE1',
   questions: [
     {
       question: 'disks',
@@ -279,8 +279,8 @@ export const REVIEW_STEP: WizardStep = {
           detail: 'keep the groups as Setup created them',
           summary: 'disks left in Cluster Group',
           choice: 'finish',
-          fix: 'Move the disks and add dependencies',
-          after: 'After moving the disks',
+          fixLabel: 'Move the disks and add dependencies',
+          fixedHeading: 'After moving the disks',
         },
         {
           value: 'E',
@@ -288,8 +288,8 @@ export const REVIEW_STEP: WizardStep = {
           detail: 'the database will depend on the database disk only',
           summary: 'disks moved, no dependency on the log disk',
           choice: 'database-disk-only',
-          fix: 'Add a dependency on the log disk',
-          after: 'With both dependencies',
+          fixLabel: 'Add a dependency on the log disk',
+          fixedHeading: 'With both dependencies',
         },
         {
           value: 'both',

@@ -20,9 +20,9 @@ const ALWAYS_ENCODED: readonly InstallSetting[] = ['networks', 'public', 'path',
 export function encodeConfiguration(answers: InstallConfiguration): string {
   const { name, address } = answers;
   const pairs = INSTALL_SETTINGS.filter(
-    (question) =>
-      ALWAYS_ENCODED.includes(question) || answers[question] !== DOCUMENTED_CONFIGURATION[question],
-  ).map((question) => `${question}:${answers[question]}`);
+    (setting) =>
+      ALWAYS_ENCODED.includes(setting) || answers[setting] !== DOCUMENTED_CONFIGURATION[setting],
+  ).map((setting) => `${setting}:${answers[setting]}`);
   return [
     ...pairs,
     ...(name === DOCUMENTED_CONFIGURATION.name ? [] : [`name:${name}`]),
@@ -35,37 +35,38 @@ export type ParsedConfiguration =
   | { readonly answers: InstallConfiguration }
   | { readonly answers: null; readonly error: string };
 
-const refused = (error: string): ParsedConfiguration => ({ answers: null, error });
+const parseFailure = (error: string): ParsedConfiguration => ({ answers: null, error });
 
 function settingError(key: string, value: string): string {
   if (key === 'name') return networkNameError(value);
   if (key === 'address') return ipAddressError(value);
   if (!(INSTALL_SETTINGS as readonly string[]).includes(key))
     return `“${key}” is not an installation setting. The settings are ${INSTALL_SETTINGS.join(', ')}, name and address.`;
-  const known: readonly string[] = INSTALL_SETTING_VALUES[key as InstallSetting];
-  return known.includes(value)
+  const validValues: readonly string[] = INSTALL_SETTING_VALUES[key as InstallSetting];
+  return validValues.includes(value)
     ? ''
-    : `“${value}” is not a valid value for “${key}”. Use ${known.join(' or ')}.`;
+    : `“${value}” is not a valid value for “${key}”. Use ${validValues.join(' or ')}.`;
 }
 
 /** Parses and validates a configuration from an untrusted URL. */
 export function parseConfiguration(text: string): ParsedConfiguration {
   if (text.length > MAX_CHARACTERS)
-    return refused(
+    return parseFailure(
       `The configuration is ${text.length} characters long, but the limit is ${MAX_CHARACTERS}.`,
     );
   const answers: Record<string, string> = { ...DOCUMENTED_CONFIGURATION };
   const seen = new Set<string>();
-  for (const part of text.split(',')) {
-    const [, key = '', value = ''] = /^([^:]+):(.+)$/.exec(part) ?? [];
-    if (key === '') return refused('The link is incomplete. Check that you copied all of it.');
-    if (seen.has(key)) return refused(`The setting “${key}” appears twice.`);
+  for (const pair of text.split(',')) {
+    const [, key = '', value = ''] = /^([^:]+):(.+)$/.exec(pair) ?? [];
+    if (key === '') return parseFailure('The link is incomplete. Check that you copied all of it.');
+    if (seen.has(key)) return parseFailure(`The setting “${key}” appears twice.`);
     const error = settingError(key, value);
-    if (error) return refused(error);
+    if (error) return parseFailure(error);
     seen.add(key);
     answers[key] = value;
   }
-  const found = answers as unknown as InstallConfiguration;
-  const together = databaseDriveError(found) || heartbeatNetworkError(found);
-  return together ? refused(together) : { answers: found };
+  const configuration = answers as unknown as InstallConfiguration;
+  const combinationError =
+    databaseDriveError(configuration) || heartbeatNetworkError(configuration);
+  return combinationError ? parseFailure(combinationError) : { answers: configuration };
 }

@@ -36,8 +36,8 @@ export function networkNameError(name: string): string {
 
 /** Returns an error if the IP address is invalid or in use, otherwise an empty string. */
 export function ipAddressError(address: string): string {
-  const last = /^10\.0\.0\.([1-9]\d{0,2})$/.exec(address)?.[1];
-  if (last === undefined || Number(last) > 254)
+  const lastOctet = /^10\.0\.0\.([1-9]\d{0,2})$/.exec(address)?.[1];
+  if (lastOctet === undefined || Number(lastOctet) > 254)
     return `“${address}” is not on the public network. Enter an address from 10.0.0.1 to 10.0.0.254.`;
   const owner = Object.entries(TAKEN_IP_ADDRESSES).find(([, taken]) => taken === address)?.[0];
   return owner === undefined

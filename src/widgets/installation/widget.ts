@@ -22,8 +22,8 @@ export const SetUp = {
   toMarkdown({ attributes }, { builtIn }) {
     const { scenario = '', caption = '' } = attributes;
     const steps = installStepDiagrams(builtIn(scenario)).map(
-      ({ title, text, other }, index) =>
-        `${index + 1}. **${title}.** ${text}\n\n   _${other[0]}_ ${other[1]}\n`,
+      ({ title, text, note }, index) =>
+        `${index + 1}. **${title}.** ${text}\n\n   _${note[0]}_ ${note[1]}\n`,
     );
     return [
       `**Simulated installation.** ${caption}`,
@@ -47,7 +47,7 @@ export const Choices = {
       choice,
       `${VERDICT_LABELS[verdict]} ${why}`,
     ]);
-    return tableToMarkdown({ heads: ['Choice', 'Result'], rows });
+    return tableToMarkdown({ headings: ['Choice', 'Result'], rows });
   },
 } satisfies Widget;
 

@@ -38,8 +38,10 @@ export function currentStepOf({ page }: WizardState): WizardStep | undefined {
  * except that the disks stay in the default group, Cluster Group.
  */
 export function configurationOf({ answers }: WizardState): InstallConfiguration {
-  const kept = Object.entries(answers).filter(([question]) => question in DOCUMENTED_CONFIGURATION);
-  return { ...DOCUMENTED_CONFIGURATION, disks: 'left', ...Object.fromEntries(kept) };
+  const settings = Object.entries(answers).filter(
+    ([question]) => question in DOCUMENTED_CONFIGURATION,
+  );
+  return { ...DOCUMENTED_CONFIGURATION, disks: 'left', ...Object.fromEntries(settings) };
 }
 
 /** Returns the reason that an option is rejected, or an empty string if it is accepted. */
@@ -55,11 +57,11 @@ export function rejectionReasonFor(
 }
 
 /** Returns the message for a question that is unanswered when the reader tries to continue. */
-export function missingAnswerMessage(wizard: WizardState, asked: WizardQuestion): string {
+export function missingAnswerMessage(wizard: WizardState, wizardQuestion: WizardQuestion): string {
   const isRejected = (option: WizardOption): boolean =>
-    wizard.refused.includes(`${asked.question}/${option.value}`) &&
-    rejectionReasonFor(wizard, asked, option) !== '';
-  return asked.options.some(isRejected)
+    wizard.refused.includes(`${wizardQuestion.question}/${option.value}`) &&
+    rejectionReasonFor(wizard, wizardQuestion, option) !== '';
+  return wizardQuestion.options.some(isRejected)
     ? 'Select a different option to continue.'
     : 'Select an option to continue.';
 }
@@ -67,20 +69,22 @@ export function missingAnswerMessage(wizard: WizardState, asked: WizardQuestion)
 /** Selects an option. A rejected option is recorded, and the previous answer is kept. */
 export function selectOption(
   wizard: WizardState,
-  questions: WizardQuestion,
+  wizardQuestion: WizardQuestion,
   option: WizardOption,
 ): WizardState {
   const { answers, refused } = wizard;
-  const { question } = questions;
+  const { question } = wizardQuestion;
   const { value } = option;
-  if (rejectionReasonFor(wizard, questions, option)) {
-    const met = `${question}/${value}`;
-    return refused.includes(met) ? wizard : { ...wizard, refused: [...refused, met] };
+  if (rejectionReasonFor(wizard, wizardQuestion, option)) {
+    const rejectionKey = `${question}/${value}`;
+    return refused.includes(rejectionKey)
+      ? wizard
+      : { ...wizard, refused: [...refused, rejectionKey] };
   }
-  const given: Record<string, string> = { ...answers, [question]: value };
+  const newAnswers: Record<string, string> = { ...answers, [question]: value };
   // Clears the database path if it is no longer valid, so that it is asked for again.
-  if (databaseDriveError(given)) delete given['path'];
-  return { ...wizard, answers: given };
+  if (databaseDriveError(newAnswers)) delete newAnswers['path'];
+  return { ...wizard, answers: newAnswers };
 }
 
 /** Sets the mailbox server's network name or IP address without validating it. */
@@ -92,7 +96,7 @@ export function setTextField(
   return { ...wizard, answers: { ...wizard.answers, [field]: text.trim() } };
 }
 
-function hasGoodNames({ name = '', address = '' }: WizardState['answers']): boolean {
+function hasValidNameAndAddress({ name = '', address = '' }: WizardState['answers']): boolean {
   return networkNameError(name) === '' && ipAddressError(address) === '';
 }
 
@@ -102,13 +106,13 @@ export function isPageComplete(wizard: WizardState): boolean {
   const { id, questions = [] } = currentStepOf(wizard) ?? {};
   return (
     questions.every(({ question }) => answers[question] !== undefined) &&
-    (id !== 'mailbox-server' || hasGoodNames(answers))
+    (id !== 'mailbox-server' || hasValidNameAndAddress(answers))
   );
 }
 
 /** Moves one page forward or back. Going back from the review page discards its answer. */
-export function changeWizardPage(wizard: WizardState, pages: 1 | -1): WizardState {
-  const page = Math.max(0, wizard.page + pages);
+export function changeWizardPage(wizard: WizardState, direction: 1 | -1): WizardState {
+  const page = Math.max(0, wizard.page + direction);
   if (page !== COMPLETION_PAGE) return { ...wizard, page };
   const { disks: _, ...answers } = wizard.answers;
   return { ...wizard, page, answers };
@@ -119,25 +123,25 @@ export function completeRemainingSteps(wizard: WizardState): WizardState {
   const { name, address } = DOCUMENTED_CONFIGURATION;
   const answers: Record<string, string> = {
     ...wizard.answers,
-    ...(hasGoodNames(wizard.answers) ? {} : { name, address }),
+    ...(hasValidNameAndAddress(wizard.answers) ? {} : { name, address }),
   };
   for (const { question, options } of WIZARD_STEPS.flatMap(({ questions }) => questions)) {
     const documented = (DOCUMENTED_CONFIGURATION as Readonly<Record<string, string>>)[question];
-    const open = availableOptionsOf({ question, prompt: '', options }, answers).filter(
+    const acceptedOptions = availableOptionsOf({ question, prompt: '', options }, answers).filter(
       ({ error }) => error === undefined,
     );
-    answers[question] ??= documented ?? open[0]?.value ?? '';
+    answers[question] ??= documented ?? acceptedOptions[0]?.value ?? '';
   }
   return { ...wizard, answers, page: COMPLETION_PAGE };
 }
 
 /** Restores a saved state, or returns the initial state if the saved one is invalid. */
-export function restoreWizardState(kept: unknown): WizardState {
+export function restoreWizardState(saved: unknown): WizardState {
   const { page, answers, refused } = {
     ...INITIAL_WIZARD_STATE,
-    ...(kept as Partial<WizardState> | null),
+    ...(saved as Partial<WizardState> | null),
   };
-  const isAnswer = ([question, answer]: readonly [string, string]): boolean =>
+  const isValidAnswer = ([question, answer]: readonly [string, string]): boolean =>
     question === 'name' ||
     question === 'address' ||
     ALL_WIZARD_STEPS.some(({ questions }) =>
@@ -145,7 +149,7 @@ export function restoreWizardState(kept: unknown): WizardState {
         (one) => one.question === question && one.options.some(({ value }) => value === answer),
       ),
     );
-  return page <= REVIEW_PAGE && Object.entries(answers).every(isAnswer)
+  return page <= REVIEW_PAGE && Object.entries(answers).every(isValidAnswer)
     ? { page, answers, refused }
     : INITIAL_WIZARD_STATE;
 }

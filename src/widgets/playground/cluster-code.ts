@@ -24,10 +24,10 @@ export const encodeNodeName = (name: string): string => name.replaceAll('-', '+'
 export const decodeNodeName = (text: string): string => text.replaceAll(/[+ ]/g, '-');
 
 /** Returns the key that matches a word in a link, ignoring case. Throws `InputError` if none does. */
-export function keyFor<Key extends string>(what: string, keys: readonly Key[], text: string): Key {
+export function keyFor<Key extends string>(label: string, keys: readonly Key[], text: string): Key {
   const key = keys.find((one) => one.toLowerCase() === text.toLowerCase());
   if (key !== undefined) return key;
-  throw new InputError(`${quoted(text)} is not a known ${what}. Use one of: ${keys.join(', ')}.`);
+  throw new InputError(`${quoted(text)} is not a known ${label}. Use one of: ${keys.join(', ')}.`);
 }
 
 function formatNode({ id, hasVote, replica }: ClusterNode): string {

@@ -121,7 +121,7 @@ function resized(scenario: Scenario, count: number): Scenario {
         ...added.map((node) => ({ node, lacks: 0, lag: 0, blocked: false })),
       ],
     })),
-    tries: tries.filter((attempt) => !attempt.do.some(mentionsRemoved)),
+    tries: tries.filter((scriptedRun) => !scriptedRun.do.some(mentionsRemoved)),
   };
 }
 

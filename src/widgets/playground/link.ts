@@ -78,8 +78,8 @@ function parseClusterFields(code: string, fields: readonly (readonly string[])[]
   let pick: string | undefined;
   const nodeNamed = (text: string): string =>
     keyFor('node', namesOf(cluster.servers), decodeNodeName(text));
-  for (const [written = '', value = ''] of fields) {
-    const key = keyFor('setting', CLUSTER_KEYS, written);
+  for (const [rawKey = '', value = ''] of fields) {
+    const key = keyFor('setting', CLUSTER_KEYS, rawKey);
     if (key === 'pick') pick = nodeNamed(value);
     else if (key === 'without-vote') cluster = { ...cluster, withoutVote: nodeNamed(value) };
     else if (key === 'windows')

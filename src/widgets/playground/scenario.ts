@@ -102,11 +102,15 @@ function roleResources(cluster: Cluster): readonly Partial<ResourceDefinition>[]
 
 /** Makes one database active on each node of the first site, with a copy on every other node. */
 function databasesOf(cluster: Cluster): Scenario['databases'] {
-  const first = namesOf(nodesIn(cluster, 'first'));
-  const second = namesOf(nodesIn(cluster, 'second'));
-  return first.map((_, index) => ({
+  const firstSiteNodes = namesOf(nodesIn(cluster, 'first'));
+  const secondSiteNodes = namesOf(nodesIn(cluster, 'second'));
+  return firstSiteNodes.map((_, index) => ({
     id: componentId(cluster, `DB${index + 1}`),
-    copies: [...first.slice(index), ...first.slice(0, index), ...second].map((node) => ({
+    copies: [
+      ...firstSiteNodes.slice(index),
+      ...firstSiteNodes.slice(0, index),
+      ...secondSiteNodes,
+    ].map((node) => ({
       node,
       lacks: 0,
       lag: 0,
@@ -166,7 +170,7 @@ export function clusterScenario(
     preferredOwners: hasTwoSites(cluster) ? namesOf(servers) : [],
     resources: roleResources(cluster),
   };
-  const core = { id: componentId(cluster, 'ClusterGroup'), name: 'Cluster Group', owner };
+  const coreGroup = { id: componentId(cluster, 'ClusterGroup'), name: 'Cluster Group', owner };
   return withDefaults({
     ...CLUSTER_SCENARIO,
     title: `${WORKLOADS[workload].label} on ${servers.length} nodes`,
@@ -191,7 +195,7 @@ export function clusterScenario(
     disks,
     groups:
       witnessType === 'disk'
-        ? [{ ...core, resources: [diskResource(cluster, 'Q')] }, role]
+        ? [{ ...coreGroup, resources: [diskResource(cluster, 'Q')] }, role]
         : [role],
     replicas: workload === 'ag' ? replicasOf(cluster) : [],
     databases: workload === 'dag' ? databasesOf(cluster) : [],

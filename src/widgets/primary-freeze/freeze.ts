@@ -7,24 +7,24 @@ import type { NarratedRun } from '#presentation';
 export type FreezeTarget = 'machine' | 'process' | 'queries';
 
 interface FreezeTargetDefinition {
-  readonly word: string;
+  readonly label: string;
   /** The action verb that causes the freeze. */
-  readonly hang: string;
+  readonly verb: string;
   /** Returns the ID of the server, process or health check to freeze on the given node. */
-  readonly on: (node: string) => string;
+  readonly targetIdOn: (node: string) => string;
 }
 
 export const FREEZE_TARGET_DEFINITIONS: Readonly<Record<FreezeTarget, FreezeTargetDefinition>> = {
-  machine: { word: 'Server', hang: 'hang', on: (node) => node },
-  process: { word: 'SQL Server', hang: 'hang-service', on: sqlServerId },
-  queries: { word: 'Health check', hang: 'hang-check', on: sqlServerId },
+  machine: { label: 'Server', verb: 'hang', targetIdOn: (node) => node },
+  process: { label: 'SQL Server', verb: 'hang-service', targetIdOn: sqlServerId },
+  queries: { label: 'Health check', verb: 'hang-check', targetIdOn: sqlServerId },
 };
 
 export const FREEZE_TARGETS = Object.keys(FREEZE_TARGET_DEFINITIONS) as readonly FreezeTarget[];
 
 /** A temporary hang of the primary replica's server, SQL Server process or health check. */
 export interface Freeze {
-  readonly what: FreezeTarget;
+  readonly target: FreezeTarget;
   readonly seconds: number;
 }
 
@@ -34,13 +34,13 @@ export const MAX_FREEZE_SECONDS = 60;
 /** Returns the actions that freeze the primary at the start of the scenario and later resume it. */
 export function freezeAndResumeActions(
   plan: Plan,
-  { what, seconds }: Freeze,
+  { target, seconds }: Freeze,
 ): readonly TimedAction[] {
-  const { hang, on } = FREEZE_TARGET_DEFINITIONS[what];
+  const { verb, targetIdOn } = FREEZE_TARGET_DEFINITIONS[target];
   const at = plan.scenario.start + 1;
-  const primary = on(plan.subject.owner);
+  const primary = targetIdOn(plan.subject.owner);
   return [
-    { at, action: parseAction(plan, `${hang} ${primary}`) },
+    { at, action: parseAction(plan, `${verb} ${primary}`) },
     { at: at + Math.round(seconds * 1_000), action: parseAction(plan, `wake ${primary}`) },
   ];
 }
@@ -55,10 +55,10 @@ export function parseFreezeFromActions(plan: Plan, actions: readonly TimedAction
   const seconds = (last.at - first.at) / 1_000;
   const formatActions = (list: readonly TimedAction[]): string =>
     list.map(({ action }) => formatAction(action)).join();
-  const what = FREEZE_TARGETS.find(
-    (one) =>
-      formatActions(freezeAndResumeActions(plan, { what: one, seconds })) ===
+  const target = FREEZE_TARGETS.find(
+    (candidate) =>
+      formatActions(freezeAndResumeActions(plan, { target: candidate, seconds })) ===
       formatActions(actions),
   );
-  return what ? { what, seconds } : null;
+  return target ? { target, seconds } : null;
 }

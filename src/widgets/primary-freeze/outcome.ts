@@ -11,12 +11,12 @@ import type { TimeoutExpiry, NarratedRun } from '#presentation';
 export type FreezeOutcomeKind = 'pause' | 'restart' | 'moves';
 
 export interface FreezeOutcome {
-  readonly end: FreezeOutcomeKind;
+  readonly kind: FreezeOutcomeKind;
   readonly primary: string;
   /** The total time without writes. */
   readonly outage: Milliseconds;
   /** The instant at which the freeze has ended and writes are available again. */
-  readonly since: Instant;
+  readonly finishedAt: Instant;
   /** The timeout that determined the outcome, or null if none did. */
   readonly decidingTimeout: TimeoutExpiry['id'] | null;
   /** A headline that names the timeout that determined the outcome. */
@@ -33,8 +33,8 @@ export const TIMEOUT_NAMES: Readonly<Record<TimeoutExpiry['id'], string>> = {
 
 /** Returns the time at which writes are available again and the freeze has ended. */
 function finishTimeOf({ chronicle, execution }: NarratedRun): Instant {
-  const back = findOutages(chronicle.service).at(-1)?.to ?? 0;
-  return Math.max(back, execution.run.actions.at(-1)?.at ?? 0);
+  const restoredAt = findOutages(chronicle.service).at(-1)?.to ?? 0;
+  return Math.max(restoredAt, execution.run.actions.at(-1)?.at ?? 0);
 }
 
 /** Explains how the expired timeout led to the restart or failover. */
@@ -56,14 +56,14 @@ function explainOutcome(
 
 export function freezeOutcomeOf(run: NarratedRun): FreezeOutcome {
   const { plan, chronicle, execution } = run;
-  const since = finishTimeOf(run);
-  const primary = ownerOf(plan, run.worldAt(since));
+  const finishedAt = finishTimeOf(run);
+  const primary = ownerOf(plan, run.worldAt(finishedAt));
   const decidingTimeout =
-    timeoutsExpiredInLatestOutage(execution.occurrences, chronicle, since)?.decides ?? null;
+    timeoutsExpiredInLatestOutage(execution.occurrences, chronicle, finishedAt)?.decides ?? null;
   return {
-    end: primary !== plan.subject.owner ? 'moves' : decidingTimeout ? 'restart' : 'pause',
+    kind: primary !== plan.subject.owner ? 'moves' : decidingTimeout ? 'restart' : 'pause',
     primary,
-    since,
+    finishedAt,
     outage: findOutages(chronicle.service).reduce((sum, { from, to }) => sum + to - from, 0),
     decidingTimeout: decidingTimeout?.id ?? null,
     text: decidingTimeout

@@ -21,22 +21,22 @@ export function nextKeyEventTime(run: NarratedRun, cursor: Instant): Instant {
   if (freezeOutcomeIfFinished(run, cursor)) return end;
   const { moments } = chronicle;
   const kinds = moments.map(({ id }) => execution.occurrences[id]?.kind);
-  const isNew = (index: number): boolean =>
+  const isKeyEvent = (index: number): boolean =>
     kinds[index] !== 'votes-counted' &&
     !kinds
       .slice(0, index)
       .some((kind) => kind !== undefined && FAILOVER_EVENT_KINDS.includes(kind));
-  const now = moments.findLastIndex(({ at }) => at <= cursor);
-  if (now < 0 || isNew(now)) return cursor;
-  return moments.find((_, index) => index > now && isNew(index))?.at ?? end;
+  const currentIndex = moments.findLastIndex(({ at }) => at <= cursor);
+  if (currentIndex < 0 || isKeyEvent(currentIndex)) return cursor;
+  return moments.find((_, index) => index > currentIndex && isKeyEvent(index))?.at ?? end;
 }
 
 /** A range of freeze durations, in seconds, that have the same outcome. */
-interface Zone extends Pick<FreezeOutcome, 'end' | 'primary' | 'decidingTimeout'> {
+interface Zone extends Pick<FreezeOutcome, 'kind' | 'primary' | 'decidingTimeout'> {
   readonly from: number;
   readonly to: number;
   /** The shortest freeze with this outcome, as a range: it depends on when timers last reset. */
-  readonly begins: SecondsRange;
+  readonly startRange: SecondsRange;
   /** The time without writes for the shortest and the longest freeze with this outcome. */
   readonly outages: readonly [Milliseconds, Milliseconds];
 }
@@ -77,7 +77,7 @@ function findThresholdsBetween(
   after: Sample,
   probe: (seconds: number) => Sample,
 ): readonly Sample[] {
-  if (before[1].end === after[1].end) return [];
+  if (before[1].kind === after[1].kind) return [];
   const middle = Math.round(((before[0] + after[0]) / 2) * 10) / 10;
   if (after[0] - before[0] < 1.5 * PRECISION_SECONDS) return [before, after];
   const between = probe(middle);
@@ -88,8 +88,8 @@ function findThresholdsBetween(
 }
 
 /** Returns the timeouts that count down while the given target is frozen. */
-function runningTimeoutsOf(plan: Plan, what: FreezeTarget): FreezeThresholds['expiries'] {
-  const run = simulateFreeze(plan, { what, seconds: MAX_FREEZE_SECONDS });
+function runningTimeoutsOf(plan: Plan, target: FreezeTarget): FreezeThresholds['expiries'] {
+  const run = simulateFreeze(plan, { target, seconds: MAX_FREEZE_SECONDS });
   const from = run.firstActionAt ?? 0;
   return timeoutReportsAt(plan, run.worldAt(from), from).flatMap(({ id, left }) => {
     if (left === null) return [];
@@ -98,35 +98,38 @@ function runningTimeoutsOf(plan: Plan, what: FreezeTarget): FreezeThresholds['ex
   });
 }
 
-function thresholdsOf(plan: Plan, what: FreezeTarget): FreezeThresholds {
+function thresholdsOf(plan: Plan, target: FreezeTarget): FreezeThresholds {
   const probe = (seconds: number): Sample => [
     seconds,
-    freezeOutcomeOf(simulateFreeze(plan, { what, seconds })),
+    freezeOutcomeOf(simulateFreeze(plan, { target, seconds })),
   ];
   const [shortest, longest] = [probe(1), probe(MAX_FREEZE_SECONDS)];
-  const expiries = runningTimeoutsOf(plan, what);
-  const beginningOf = (from: number, decidingTimeout: TimeoutExpiry['id'] | null): SecondsRange => {
+  const expiries = runningTimeoutsOf(plan, target);
+  const startRangeOf = (
+    from: number,
+    decidingTimeout: TimeoutExpiry['id'] | null,
+  ): SecondsRange => {
     const expiry = expiries.find(({ id }) => id === decidingTimeout);
     if (!expiry) return [from, from];
     const [earliest, latest] = expiry.span;
     return [from - expiry.seconds + earliest, from - expiry.seconds + latest];
   };
-  const ends = [shortest, ...findThresholdsBetween(shortest, longest, probe), longest];
-  const zones = ends.flatMap(([from, outcome], index) => {
-    const last = ends[index + 1];
-    if (index % 2 > 0 || !last) return [];
-    const { end, primary, outage } = outcome;
-    const { decidingTimeout } = last[1];
-    const outages = [outage, last[1].outage] as const;
-    const to = ends[index + 2]?.[0] ?? MAX_FREEZE_SECONDS;
+  const boundaries = [shortest, ...findThresholdsBetween(shortest, longest, probe), longest];
+  const zones = boundaries.flatMap(([from, outcome], index) => {
+    const zoneEnd = boundaries[index + 1];
+    if (index % 2 > 0 || !zoneEnd) return [];
+    const { kind, primary, outage } = outcome;
+    const { decidingTimeout } = zoneEnd[1];
+    const outages = [outage, zoneEnd[1].outage] as const;
+    const to = boundaries[index + 2]?.[0] ?? MAX_FREEZE_SECONDS;
     return [
       {
-        end,
+        kind,
         primary,
         decidingTimeout,
         from,
         to,
-        begins: beginningOf(from, decidingTimeout),
+        startRange: startRangeOf(from, decidingTimeout),
         outages,
       },
     ];
@@ -141,10 +144,9 @@ function thresholdsOf(plan: Plan, what: FreezeTarget): FreezeThresholds {
 export const findFreezeThresholds = (
   plan: Plan,
 ): Readonly<Record<FreezeTarget, FreezeThresholds>> =>
-  Object.fromEntries(FREEZE_TARGETS.map((what) => [what, thresholdsOf(plan, what)])) as Record<
-    FreezeTarget,
-    FreezeThresholds
-  >;
+  Object.fromEntries(
+    FREEZE_TARGETS.map((target) => [target, thresholdsOf(plan, target)]),
+  ) as Record<FreezeTarget, FreezeThresholds>;
 
 /** Returns the outcome's text, qualified if an equally long freeze could end differently. */
 export function describeFreezeOutcome(
@@ -155,8 +157,8 @@ export function describeFreezeOutcome(
   const freeze = parseFreezeFromActions(plan, execution.run.actions);
   const varies =
     freeze &&
-    thresholds[freeze.what].zones.some(
-      ({ begins }) => begins[0] <= freeze.seconds && freeze.seconds < begins[1],
+    thresholds[freeze.target].zones.some(
+      ({ startRange }) => startRange[0] <= freeze.seconds && freeze.seconds < startRange[1],
     );
   return varies
     ? {
@@ -174,7 +176,7 @@ export const OUTCOME_TABLE_HEADINGS = [
 ] as const;
 
 export const OUTCOME_DESCRIPTIONS: Readonly<
-  Record<Zone['end'], (primary: string, group: string) => string>
+  Record<Zone['kind'], (primary: string, group: string) => string>
 > = {
   pause: () => 'Writes pause, then resume',
   restart: (primary, group) => `${group} restarts on ${primary}`,
@@ -189,28 +191,36 @@ function describeZoneStart([earliest, latest]: SecondsRange): string {
     : `${to} s or more. A freeze of ${from} s can be enough, depending on when it starts.`;
 }
 
-function describeOutage({ end, from, to, begins, outages: [first, last] }: Zone): string {
-  if (end === 'pause') return 'As long as the freeze lasts';
-  if (end === 'restart') {
-    const more = Math.max(first - from * 1_000, last - to * 1_000);
-    return `Up to ${Math.ceil(more / 1_000)} s longer than the freeze`;
+function describeOutage({
+  kind,
+  from,
+  to,
+  startRange,
+  outages: [shortestOutage, longestOutage],
+}: Zone): string {
+  if (kind === 'pause') return 'As long as the freeze lasts';
+  if (kind === 'restart') {
+    const extraOutageMs = Math.max(shortestOutage - from * 1_000, longestOutage - to * 1_000);
+    return `Up to ${Math.ceil(extraOutageMs / 1_000)} s longer than the freeze`;
   }
   // Rounds to whole seconds, which is the precision of the model's assumptions.
-  const [earliest, latest] = begins.map((begin) => Math.round(last / 1_000 + begin - from));
+  const [earliest, latest] = startRange.map((begin) =>
+    Math.round(longestOutage / 1_000 + begin - from),
+  );
   return earliest === latest ? `${earliest} s` : `${earliest} to ${latest} s`;
 }
 
 /** Returns one table row per outcome, grouped by freeze target. */
 export function outcomeTableRows(
   thresholds: Readonly<Record<FreezeTarget, FreezeThresholds>>,
-): readonly { readonly what: string; readonly rows: readonly (readonly string[])[] }[] {
-  return FREEZE_TARGETS.map((what) => ({
-    what: FREEZE_TARGET_DEFINITIONS[what].word,
-    rows: thresholds[what].zones.map((zone, index, zones) => [
+): readonly { readonly targetLabel: string; readonly rows: readonly (readonly string[])[] }[] {
+  return FREEZE_TARGETS.map((target) => ({
+    targetLabel: FREEZE_TARGET_DEFINITIONS[target].label,
+    rows: thresholds[target].zones.map((zone, index, zones) => [
       index === 0
-        ? `Less than ${Math.ceil(zones[1]?.begins[0] ?? zone.to)} s`
-        : describeZoneStart(zone.begins),
-      OUTCOME_DESCRIPTIONS[zone.end](zone.primary, 'The availability group'),
+        ? `Less than ${Math.ceil(zones[1]?.startRange[0] ?? zone.to)} s`
+        : describeZoneStart(zone.startRange),
+      OUTCOME_DESCRIPTIONS[zone.kind](zone.primary, 'The availability group'),
       describeOutage(zone),
       zone.decidingTimeout ? TIMEOUT_NAMES[zone.decidingTimeout] : 'none',
     ]),

@@ -22,8 +22,8 @@ export const Freeze = {
     const { scenario = '', caption = '' } = attributes;
     const rows = listed(scenario)
       .flatMap((one) => outcomeTableRows(findFreezeThresholds(planOf(one))))
-      .flatMap((one) => one.rows.map((cells) => [one.what, ...cells]));
-    const heads = ['Frozen component', ...OUTCOME_TABLE_HEADINGS];
-    return `**Freeze simulation.** ${caption}\n\n${tableToMarkdown({ heads, rows })}`;
+      .flatMap((one) => one.rows.map((cells) => [one.targetLabel, ...cells]));
+    const headings = ['Frozen component', ...OUTCOME_TABLE_HEADINGS];
+    return `**Freeze simulation.** ${caption}\n\n${tableToMarkdown({ headings, rows })}`;
   },
 } satisfies Widget;

@@ -19,15 +19,15 @@ export interface QuorumCluster extends SiteLayout<Server> {
   /** Whether the link between the two sites is cut. */
   readonly isCut: boolean;
   /** Whether the third site is disconnected from both main sites. */
-  readonly isThirdCut: boolean;
+  readonly isThirdSiteCut: boolean;
   /** The site that runs or last ran the service. It wins if both sites claim the witness. */
   readonly activeSite: SiteLocation;
   /** The sites in which an administrator has forced quorum. */
-  readonly forced: readonly SiteLocation[];
+  readonly forcedSites: readonly SiteLocation[];
   /** True if an administrator has forced quorum at any time. */
   readonly wasForced: boolean;
   /** The site, if any, that was just taken offline because another site had forced quorum. */
-  readonly overruled: SiteLocation | null;
+  readonly overruledSite: SiteLocation | null;
 }
 
 /** Splits the nodes evenly between the sites. The first site gets any extra node. */
@@ -50,11 +50,11 @@ export function buildCluster({ servers, witness, product }: QuorumDesign): Quoru
     witness: QUORUM_PRODUCTS[product].witness === null ? null : witness,
     isWitnessOn: true,
     isCut: false,
-    isThirdCut: false,
+    isThirdSiteCut: false,
     activeSite: servers[0] ?? 'first',
-    forced: [],
+    forcedSites: [],
     wasForced: false,
-    overruled: null,
+    overruledSite: null,
   };
 }
 
@@ -75,7 +75,7 @@ function withPower(
 
 /** Applies an action without recalculating quorum. */
 export function applyActionToCluster(cluster: QuorumCluster, action: QuorumAction): QuorumCluster {
-  const { servers, witness, isWitnessOn, forced } = cluster;
+  const { servers, witness, isWitnessOn, forcedSites } = cluster;
   switch (action.kind) {
     case 'power':
       return {
@@ -93,8 +93,8 @@ export function applyActionToCluster(cluster: QuorumCluster, action: QuorumActio
     case 'link':
       return { ...cluster, isCut: action.isCut };
     case 'third-link':
-      return { ...cluster, isThirdCut: action.isCut };
+      return { ...cluster, isThirdSiteCut: action.isCut };
     case 'force':
-      return { ...cluster, forced: [...forced, action.place], wasForced: true };
+      return { ...cluster, forcedSites: [...forcedSites, action.place], wasForced: true };
   }
 }

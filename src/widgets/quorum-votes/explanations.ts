@@ -30,9 +30,9 @@ function describeVotingWitness(
 }
 
 function explainForcedQuorum(quorumState: QuorumState, forced: EvaluatedPartition): string {
-  const [own] = forced.servers;
+  const [firstNode] = forced.servers;
   const others = evaluatedPartitionsOf(quorumState).filter(
-    ({ servers }) => servers.length > 0 && !servers.some(({ id }) => id === own?.id),
+    ({ servers }) => servers.length > 0 && !servers.some(({ id }) => id === firstNode?.id),
   );
   if (others.length === 0)
     return `Forcing quorum did not cause split-brain, because no other node is running.${QUORUM_PRODUCTS[quorumState.design.product].hasFencing ? ' Keep the other nodes powered off.' : ''}`;
@@ -56,39 +56,39 @@ function explainUndocumentedCase(
 
 function explainChanceResult(
   { cluster, design, assignment }: QuorumState,
-  side: EvaluatedPartition,
+  partition: EvaluatedPartition,
 ): string {
-  if (side.isTwoNodeMode)
+  if (partition.isTwoNodeMode)
     return 'With Corosync’s “two_node” option, both nodes keep quorum, and each tries to fence (power off) the other. The faster node stays online.';
-  if (side.servers.length * 2 !== assignment.servers.length)
+  if (partition.servers.length * 2 !== assignment.servers.length)
     return 'This partition might not have enough votes for quorum. That depends on which partition kept quorum when the votes were tied earlier.';
-  const isLast = design.servers.length === 2 && cluster.servers.some(({ isOn }) => !isOn);
-  const tie = isLast
+  const isLastOfTwo = design.servers.length === 2 && cluster.servers.some(({ isOn }) => !isOn);
+  const tie = isLastOfTwo
     ? 'Only one of the two nodes had a vote, and only that node can keep quorum alone. A clean shutdown of the other node would have left the vote with this node.'
-    : `This partition has ${describeCount(side.servers.length, 'running node')}, exactly half of the cluster. To prevent a tie, dynamic quorum has removed the vote from one node. If that node is in this partition, the partition loses quorum.`;
+    : `This partition has ${describeCount(partition.servers.length, 'running node')}, exactly half of the cluster. To prevent a tie, dynamic quorum has removed the vote from one node. If that node is in this partition, the partition loses quorum.`;
   return `${tie} By default, the cluster chooses which node loses its vote. To identify that node, run Get-ClusterNode and look for a DynamicWeight of 0.`;
 }
 
 /** Explains why the network partition that contains a site does or does not have quorum. */
 function explainPartition(
   quorumState: QuorumState,
-  side: EvaluatedPartition,
+  partition: EvaluatedPartition,
   place: SiteLocation,
 ): string {
   const { cluster, design } = quorumState;
   const product: QuorumProduct = QUORUM_PRODUCTS[design.product];
-  const { verdict, votes, of } = side;
-  if (side.isForced) return explainForcedQuorum(quorumState, side);
-  if (verdict === 'toss') return explainChanceResult(quorumState, side);
-  if (verdict === 'open') return explainUndocumentedCase(quorumState, side);
-  const others = sitesWithRunningNodes(side).filter((one) => one !== place);
-  const witness = describeVotingWitness(quorumState, side, place);
-  const membersText = `This site has ${describeCount(side.servers.length, 'running node')}${witness ? ` and the vote of ${witness}` : ''}`;
-  if (others.length > 0) {
-    const names = others.map((one) => SITE_NAMES[one].toLowerCase()).join(' and the ');
-    return `Together, this site and the ${names} have ${votes} of the ${of} votes${witness ? `, including the vote of ${witness}` : ''}.`;
+  const { verdict, votes, total } = partition;
+  if (partition.isForced) return explainForcedQuorum(quorumState, partition);
+  if (verdict === 'toss') return explainChanceResult(quorumState, partition);
+  if (verdict === 'open') return explainUndocumentedCase(quorumState, partition);
+  const otherSites = sitesWithRunningNodes(partition).filter((one) => one !== place);
+  const witness = describeVotingWitness(quorumState, partition, place);
+  const membersText = `This site has ${describeCount(partition.servers.length, 'running node')}${witness ? ` and the vote of ${witness}` : ''}`;
+  if (otherSites.length > 0) {
+    const names = otherSites.map((one) => SITE_NAMES[one].toLowerCase()).join(' and the ');
+    return `Together, this site and the ${names} have ${votes} of the ${total} votes${witness ? `, including the vote of ${witness}` : ''}.`;
   }
-  if (side.isTwoNodeMode)
+  if (partition.isTwoNodeMode)
     return verdict === 'stops'
       ? 'Both nodes were down. After restarting, this node does not start any resources until it can contact the other node.'
       : 'With Corosync’s “two_node” option, one node is enough for quorum. Before this node takes over, it fences (powers off) the other node.';
@@ -98,7 +98,7 @@ function explainPartition(
     ? 'stays online even though you forced quorum in another site'
     : 'stays online';
   const fencing =
-    product.hasFencing && side.servers.length < cluster.servers.length
+    product.hasFencing && partition.servers.length < cluster.servers.length
       ? ' A real cluster would fence (power off or restart) any unreachable node, but the simulation does not show fencing.'
       : '';
   return `${membersText}. The site has a majority of the votes, so it ${outcome}.${fencing}`;
@@ -114,51 +114,58 @@ export interface NumberWithExplanation {
 }
 
 /** Returns a sentence such as "4 nodes and the witness have one vote each." */
-function haveVotes(count: number, witness?: string): string {
+function describeOneVoteEach(count: number, witness?: string): string {
   const nodes = describeCount(count, 'node');
   if (witness) return `${nodes} and the ${witness} have one vote each.`;
   return count === 1 ? '1 node has a vote.' : `${nodes} have one vote each.`;
 }
 
 /** True for two voting nodes whose witness is unavailable. */
-const isDisputed = (cluster: QuorumCluster, { servers, witness }: VoteAssignment): boolean =>
-  cluster.witness !== null && !witness && servers.length === 2;
+const isTwoNodesWithLostWitness = (
+  cluster: QuorumCluster,
+  { servers, witness }: VoteAssignment,
+): boolean => cluster.witness !== null && !witness && servers.length === 2;
 
-const DISPUTED =
+const LOST_WITNESS_NOTE =
   'Sources disagree about what happens when a two-node cluster loses its witness. The simulation assumes that only one node keeps its vote. A real cluster might still count the votes of both nodes and the witness.';
 
 /** Describes which members have a vote under dynamic quorum. */
 function describeDynamicVoters({ cluster, assignment }: QuorumState): string {
   const count = assignment.servers.length;
-  if (isDisputed(cluster, assignment)) return DISPUTED;
+  if (isTwoNodesWithLostWitness(cluster, assignment)) return LOST_WITNESS_NOTE;
   const hasLeft = count < cluster.servers.length;
-  const left = hasLeft ? ' Nodes that have left the cluster do not vote.' : '';
+  const departedNodesNote = hasLeft ? ' Nodes that have left the cluster do not vote.' : '';
   if (count % 2 === 0)
     return assignment.witness
-      ? haveVotes(count, 'witness') + left
-      : `There are ${count} nodes, but dynamic quorum removes one vote to keep the total odd.${left}`;
+      ? describeOneVoteEach(count, 'witness') + departedNodesNote
+      : `There are ${count} nodes, but dynamic quorum removes one vote to keep the total odd.${departedNodesNote}`;
   const witness = assignment.witness
     ? ` The number of voting nodes is odd, so the witness does not vote${hasLeft ? ' either' : ''}.`
     : '';
-  return haveVotes(count) + left + witness;
+  return describeOneVoteEach(count) + departedNodesNote + witness;
 }
 
 /** Describes how dynamic quorum responds to the loss of a voter. Returns null if none was lost. */
-function describeRecalculation({ cluster, assignment, next, design }: QuorumState): string | null {
+function describeRecalculation({
+  cluster,
+  assignment,
+  nextAssignment,
+  design,
+}: QuorumState): string | null {
   const before = voteTotalsOf(assignment, QUORUM_PRODUCTS[design.product]);
-  const after = voteTotalsOf(next, QUORUM_PRODUCTS[design.product]);
-  const lost = assignment.servers.filter((id) => !next.servers.includes(id));
-  if (before.witnessVotes === 1 && !next.witness) lost.push('the witness');
+  const after = voteTotalsOf(nextAssignment, QUORUM_PRODUCTS[design.product]);
+  const lost = assignment.servers.filter((id) => !nextAssignment.servers.includes(id));
+  if (before.witnessVotes === 1 && !nextAssignment.witness) lost.push('the witness');
   if (lost.length === 0) return null;
-  const nodes = `${before.isVoteRemoved ? `${before.of} of the ` : ''}${describeCount(assignment.servers.length, 'node')}`;
+  const nodes = `${before.isVoteRemoved ? `${before.total} of the ` : ''}${describeCount(assignment.servers.length, 'node')}`;
   const cause = `${before.witnessVotes ? 'The witness and ' : ''}${nodes} had one vote each. Dynamic quorum recalculates the votes because ${describeList(lost)} can no longer vote.`;
-  if (isDisputed(cluster, next)) return `${cause} ${DISPUTED}`;
+  if (isTwoNodesWithLostWitness(cluster, nextAssignment)) return `${cause} ${LOST_WITNESS_NOTE}`;
   const witnessChange =
-    next.witness &&
+    nextAssignment.witness &&
     after.witnessVotes !== before.witnessVotes &&
     `the witness ${after.witnessVotes ? 'gets a' : 'loses its'} vote`;
   const change = after.isVoteRemoved ? 'one remaining node has no vote' : witnessChange;
-  return `${cause}${change ? ` To keep the total odd, ${change}.` : ''} The new total is ${describeCount(after.of, 'vote')}, and quorum requires ${after.needed}.`;
+  return `${cause}${change ? ` To keep the total odd, ${change}.` : ''} The new total is ${describeCount(after.total, 'vote')}, and quorum requires ${after.needed}.`;
 }
 
 /** Describes which members have a vote. */
@@ -168,14 +175,17 @@ export function describeVoters(quorumState: QuorumState): string {
   if (product.hasDynamicQuorum)
     return describeRecalculation(quorumState) ?? describeDynamicVoters(quorumState);
   const count = assignment.servers.length;
-  const others = cluster.servers.slice(count).map(({ id }) => id);
-  const voters = haveVotes(count, assignment.witness ? witnessNameOf(quorumState) : undefined);
+  const nonVoters = cluster.servers.slice(count).map(({ id }) => id);
+  const voters = describeOneVoteEach(
+    count,
+    assignment.witness ? witnessNameOf(quorumState) : undefined,
+  );
   const limit =
-    others.length > 0
-      ? `${product.name} allows at most ${product.maxVotes} voting members, so ${describeList(others)} cannot vote.`
+    nonVoters.length > 0
+      ? `${product.name} allows at most ${product.maxVotes} voting members, so ${describeList(nonVoters)} cannot vote.`
       : '';
   const { whileForced, afterwards } = product.reconfiguration ?? {};
-  if (whileForced && cluster.forced.length > 0) return whileForced;
+  if (whileForced && cluster.forcedSites.length > 0) return whileForced;
   const note =
     (cluster.wasForced && afterwards) ||
     'The total number of votes does not change when a node fails.';
@@ -185,23 +195,23 @@ export function describeVoters(quorumState: QuorumState): string {
 /** Returns the number of votes to display for one site. */
 function voteCountFor(
   { cluster, assignment }: QuorumState,
-  side: EvaluatedPartition,
+  partition: EvaluatedPartition,
   place: SiteLocation,
 ): string {
-  const { votes, minVotes, witnessVotes, hasWitness } = side;
-  if (sitesWithRunningNodes(side).length < 2)
+  const { votes, minVotes, witnessVotes, hasWitness } = partition;
+  if (sitesWithRunningNodes(partition).length < 2)
     return minVotes < votes ? `${minVotes}–${votes}` : String(votes);
-  const own = side.servers.filter(
+  const siteVoters = partition.servers.filter(
     (server) => server.place === place && assignment.servers.includes(server.id),
   );
-  return String(own.length + (hasWitness && cluster.witness === place ? witnessVotes : 0));
+  return String(siteVoters.length + (hasWitness && cluster.witness === place ? witnessVotes : 0));
 }
 
 function explainSite(quorumState: QuorumState, place: SiteLocation): NumberWithExplanation {
   const name = SITE_NAMES[place];
-  const side = partitionContainingSite(quorumState, place);
+  const partition = partitionContainingSite(quorumState, place);
   const siteServers = quorumState.cluster.servers.filter((server) => server.place === place);
-  if (!side || !siteServers.some(({ isOn }) => isOn)) {
+  if (!partition || !siteServers.some(({ isOn }) => isOn)) {
     const isWitnessVoting =
       quorumState.cluster.witness === place &&
       evaluatedPartitionsOf(quorumState).some((one) => one.hasWitness && one.witnessVotes === 1);
@@ -218,39 +228,40 @@ function explainSite(quorumState: QuorumState, place: SiteLocation): NumberWithE
     };
   }
   const status = {
-    'goes on': side.isForced ? 'forced quorum' : 'has quorum',
+    'goes on': partition.isForced ? 'forced quorum' : 'has quorum',
     stops: 'no quorum',
-    toss: side.isTwoNodeMode ? 'may be fenced' : 'may lose quorum',
+    toss: partition.isTwoNodeMode ? 'may be fenced' : 'may lose quorum',
     open: 'may not have quorum',
     dead: '',
-  }[side.verdict];
-  const count = voteCountFor(quorumState, side, place);
+  }[partition.verdict];
+  const count = voteCountFor(quorumState, partition, place);
   return {
     text: `${name}: ${count} ${count === '1' ? 'vote' : 'votes'}, ${status}`,
-    why: explainPartition(quorumState, side, place),
-    tone: partitionColourOf(side),
+    why: explainPartition(quorumState, partition, place),
+    tone: partitionColourOf(partition),
   };
 }
 
 /** Explains the total number of votes and the number needed for quorum. */
 export function explainVoteTotals(quorumState: QuorumState): readonly NumberWithExplanation[] {
   const product: QuorumProduct = QUORUM_PRODUCTS[quorumState.design.product];
-  const { of, needed, isTwoNodeMode } = voteTotalsOf(quorumState.assignment, product);
-  const isForced = quorumState.cluster.forced.length > 0;
-  const unforcedTotal = describeRecalculation(quorumState) ? 'before recalculation' : 'in total';
-  const total = isForced && product.reconfiguration ? 'before you forced quorum' : unforcedTotal;
-  const half =
-    of % 2 === 0
+  const { total, needed, isTwoNodeMode } = voteTotalsOf(quorumState.assignment, product);
+  const isForced = quorumState.cluster.forcedSites.length > 0;
+  const unforcedLabel = describeRecalculation(quorumState) ? 'before recalculation' : 'in total';
+  const totalLabel =
+    isForced && product.reconfiguration ? 'before you forced quorum' : unforcedLabel;
+  const evenSplitNote =
+    total % 2 === 0
       ? 'A partition with exactly half of the votes does not have quorum.'
       : 'The cluster has an odd number of votes, so a tie is not possible.';
-  const tie =
+  const tieNote =
     product.isWitnessForLarger && quorumState.assignment.witness
       ? 'The simulated quorum device uses the ffsplit algorithm, so it votes for the largest partition that can reach it. In a tie, it prefers the partition that already had quorum, and then the partition that contains the node with the lowest ID.'
-      : half;
+      : evenSplitNote;
   return [
     {
-      number: String(of),
-      text: `${of === 1 ? 'vote' : 'votes'} ${total}`,
+      number: String(total),
+      text: `${total === 1 ? 'vote' : 'votes'} ${totalLabel}`,
       why: describeVoters(quorumState),
       tone: 'offline',
     },
@@ -261,7 +272,7 @@ export function explainVoteTotals(quorumState: QuorumState): readonly NumberWith
         ? 'With Corosync’s “two_node” option, one node is enough for quorum. The pcs setup tool enables this option for two-node clusters. Proxmox VE leaves it off, so both nodes are needed for quorum.'
         : needed === 1
           ? 'Only one node has a vote, so the cluster loses quorum if that node fails.'
-          : `Quorum requires more than half of the votes. ${tie}`,
+          : `Quorum requires more than half of the votes. ${tieNote}`,
       tone: 'offline',
     },
   ];

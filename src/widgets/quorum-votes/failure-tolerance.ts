@@ -24,10 +24,16 @@ export function maxSequentialFailures({
   hasWitness,
   product,
 }: FailureToleranceQuery): number {
-  let left = initialQuorumState(evenlySplitDesign(servers, hasWitness ? 'third' : null, product));
-  for (let dead = 0; dead < servers; dead += 1) {
-    left = applyQuorumAction(left, { kind: 'power', server: `NODE${dead + 1}`, isOn: false });
-    if (!hasQuorum(left)) return dead;
+  let quorumState = initialQuorumState(
+    evenlySplitDesign(servers, hasWitness ? 'third' : null, product),
+  );
+  for (let failedCount = 0; failedCount < servers; failedCount += 1) {
+    quorumState = applyQuorumAction(quorumState, {
+      kind: 'power',
+      server: `NODE${failedCount + 1}`,
+      isOn: false,
+    });
+    if (!hasQuorum(quorumState)) return failedCount;
   }
   return servers;
 }
@@ -38,25 +44,32 @@ export function maxSimultaneousFailures({
   hasWitness,
   product,
 }: FailureToleranceQuery): number {
-  const survives = (dead: number): boolean => {
+  const survives = (failedCount: number): boolean => {
     const places = Array.from({ length: servers }, (_, index): SiteLocation =>
-      index < dead ? 'second' : 'first',
+      index < failedCount ? 'second' : 'first',
     );
-    const whole = initialQuorumState({
+    const healthyState = initialQuorumState({
       servers: places,
       witness: hasWitness ? 'third' : null,
       product,
     });
-    return hasQuorum(applyQuorumAction(whole, { kind: 'site', site: 'second', isOn: false }));
+    return hasQuorum(
+      applyQuorumAction(healthyState, { kind: 'site', site: 'second', isOn: false }),
+    );
   };
-  return Math.max(0, ...Array.from({ length: servers }, (_, dead) => (survives(dead) ? dead : 0)));
+  return Math.max(
+    0,
+    ...Array.from({ length: servers }, (_, failedCount) =>
+      survives(failedCount) ? failedCount : 0,
+    ),
+  );
 }
 
 /** Builds the static fallback's table of tolerated failures for clusters of one to eight nodes. */
 export function failureToleranceTable(
   product: QuorumProductId,
 ): Table & { readonly caption: string } {
-  const asked = (servers: number, hasWitness: boolean): FailureToleranceQuery => ({
+  const queryFor = (servers: number, hasWitness: boolean): FailureToleranceQuery => ({
     servers,
     hasWitness,
     product,
@@ -71,7 +84,7 @@ export function failureToleranceTable(
     ]
       .filter(Boolean)
       .join(' '),
-    heads: [
+    headings: [
       'Nodes',
       'Sequential failures tolerated',
       'Sequential failures tolerated (with a witness)',
@@ -80,9 +93,9 @@ export function failureToleranceTable(
     ],
     rows: [1, 2, 3, 4, 5, 6, 7, 8].map((servers) => [
       servers,
-      ...[maxSequentialFailures, maxSimultaneousFailures].flatMap((count) => [
-        count(asked(servers, false)),
-        count(asked(servers, true)),
+      ...[maxSequentialFailures, maxSimultaneousFailures].flatMap((maxFailures) => [
+        maxFailures(queryFor(servers, false)),
+        maxFailures(queryFor(servers, true)),
       ]),
     ]),
   };

@@ -29,13 +29,18 @@ function actionsFor(before: QuorumState, quorumAction: QuorumAction): readonly s
     );
     return forced ? [`force-quorum+${forced.servers.map(({ id }) => id).join('+')}`] : [];
   }
-  const [was, is] = [before.cluster, applyQuorumAction(before, quorumAction).cluster];
+  const [oldCluster, newCluster] = [
+    before.cluster,
+    applyQuorumAction(before, quorumAction).cluster,
+  ];
   return [
-    ...is.servers
-      .filter(({ isOn }, index) => isOn !== was.servers[index]?.isOn)
+    ...newCluster.servers
+      .filter(({ isOn }, index) => isOn !== oldCluster.servers[index]?.isOn)
       .map(({ id, isOn }) => `power-${isOn ? 'on' : 'off'}+${id}`),
-    ...(is.isWitnessOn === was.isWitnessOn ? [] : [`${is.isWitnessOn ? 'repair' : 'fail'}+share`]),
-    ...(is.isCut === was.isCut ? [] : [`${is.isCut ? 'cut' : 'mend'}+link`]),
+    ...(newCluster.isWitnessOn === oldCluster.isWitnessOn
+      ? []
+      : [`${newCluster.isWitnessOn ? 'repair' : 'fail'}+share`]),
+    ...(newCluster.isCut === oldCluster.isCut ? [] : [`${newCluster.isCut ? 'cut' : 'mend'}+link`]),
   ];
 }
 
@@ -60,21 +65,30 @@ export function linkToFullSimulation({
 }: QuorumState): { scenario: string; run: string } | null {
   const scenario = scenarioFor(design);
   if (scenario === null) return null;
-  const done: string[] = [];
-  let now = initialQuorumState(design);
+  const timedActions: string[] = [];
+  let quorumState = initialQuorumState(design);
   let at = START;
   for (const [index, quorumAction] of actions.entries()) {
     const isForce = quorumAction.kind === 'force';
-    const commands = actionsFor(now, quorumAction);
+    const commands = actionsFor(quorumState, quorumAction);
     const isReconnected =
-      now.cluster.forced.length > 0 && quorumAction.kind === 'link' && !quorumAction.isCut;
+      quorumState.cluster.forcedSites.length > 0 &&
+      quorumAction.kind === 'link' &&
+      !quorumAction.isCut;
     const wasForced = actions.slice(0, index).some(({ kind }) => kind === 'force');
     if (isForce ? commands.length === 0 : wasForced && !isReconnected) return null;
-    if (done.length > 0) at += isForce || isReconnected ? FORCE_DELAY_MS : ACTION_INTERVAL_MS;
-    done.push(...commands.map((action) => `${at}:${action}`));
-    now = applyQuorumAction(now, quorumAction);
-    if (evaluatedPartitionsOf(now).some(({ verdict }) => verdict === 'toss' || verdict === 'open'))
+    if (timedActions.length > 0)
+      at += isForce || isReconnected ? FORCE_DELAY_MS : ACTION_INTERVAL_MS;
+    timedActions.push(...commands.map((action) => `${at}:${action}`));
+    quorumState = applyQuorumAction(quorumState, quorumAction);
+    if (
+      evaluatedPartitionsOf(quorumState).some(
+        ({ verdict }) => verdict === 'toss' || verdict === 'open',
+      )
+    )
       return null;
   }
-  return done.length > 0 ? { scenario, run: `at=${START};do=${done.join()}` } : null;
+  return timedActions.length > 0
+    ? { scenario, run: `at=${START};do=${timedActions.join()}` }
+    : null;
 }

@@ -17,20 +17,20 @@ export interface QuorumProduct extends QuorumRules {
   readonly name: string;
   /** The product's term for a witness, or null if it has none. */
   readonly witness: string | null;
-  /** Says what casts a node's vote, if the product itself does not. */
+  /** A note that names the component that votes, if it is not the product itself (Patroni). */
   readonly voterNote?: string;
   /** The status while all nodes are connected. */
   readonly healthyStatus: string;
   readonly quorumStatus: string;
   /** The status of a site that has quorum but not the primary, if the product has a primary. */
   readonly replicaStatus?: string;
-  readonly stops: string;
+  readonly noQuorumStatus: string;
   /** Completes the sentence "The site does not have a majority of the votes, so …". */
   readonly withoutQuorum: string;
   /** The status text when either side of a network partition could keep quorum. */
   readonly uncertainStatus: string;
   /** The status with forced quorum, or null if the product cannot force quorum. */
-  readonly forced: string | null;
+  readonly forcedStatus: string | null;
   /** The text for a product in which forcing quorum changes the votes instead of ignoring them. */
   readonly reconfiguration?: {
     readonly whileForced: string;
@@ -63,10 +63,10 @@ export const QUORUM_PRODUCTS = {
     witness: 'Witness',
     healthyStatus: 'Cluster service is running',
     quorumStatus: 'Cluster service keeps running',
-    stops: 'Cluster service stops',
+    noQuorumStatus: 'Cluster service stops',
     withoutQuorum: 'it goes offline to prevent split-brain',
     uncertainStatus: 'May or may not keep quorum',
-    forced: 'Running with forced quorum',
+    forcedStatus: 'Running with forced quorum',
     serviceLabel: 'Hosting the mailboxes',
   },
   etcd: {
@@ -76,10 +76,10 @@ export const QUORUM_PRODUCTS = {
     healthyStatus: 'Has a leader and accepts writes',
     quorumStatus: 'Has a leader and accepts writes',
     replicaStatus: 'Follows the leader',
-    stops: 'Rejects writes and may return stale data',
+    noQuorumStatus: 'Rejects writes and may return stale data',
     withoutQuorum: 'it has no leader and rejects writes',
     uncertainStatus: '',
-    forced: null,
+    forcedStatus: null,
     serviceLabel: 'Hosts the leader',
   },
   patroni: {
@@ -91,10 +91,10 @@ export const QUORUM_PRODUCTS = {
     healthyStatus: 'The primary holds the leader lease',
     quorumStatus: 'The primary holds the leader lease',
     replicaStatus: 'Replicates from the primary',
-    stops: 'Read-only (no leader lease)',
+    noQuorumStatus: 'Read-only (no leader lease)',
     withoutQuorum: 'it cannot hold the leader lease and is read-only',
     uncertainStatus: '',
-    forced: null,
+    forcedStatus: null,
     serviceLabel: 'Hosts the primary',
   },
   mongodb: {
@@ -105,10 +105,10 @@ export const QUORUM_PRODUCTS = {
     healthyStatus: 'Has a primary and accepts writes',
     quorumStatus: 'Has a primary and accepts writes',
     replicaStatus: 'Replicates from the primary',
-    stops: 'Has no primary and rejects writes',
+    noQuorumStatus: 'Has no primary and rejects writes',
     withoutQuorum: 'it has no primary and rejects writes',
     uncertainStatus: '',
-    forced: 'New primary; recent writes might have been lost',
+    forcedStatus: 'New primary; recent writes might have been lost',
     reconfiguration: {
       whileForced:
         'The forced reconfiguration removed the unreachable members, so quorum now requires a majority of only the remaining members.',
@@ -128,10 +128,10 @@ export const QUORUM_PRODUCTS = {
     witness: 'Quorum device',
     healthyStatus: 'Has quorum',
     quorumStatus: 'Keeps quorum',
-    stops: 'Loses quorum and stops its resources',
+    noQuorumStatus: 'Loses quorum and stops its resources',
     withoutQuorum: 'it stops its resources to prevent split-brain',
     uncertainStatus: 'Stays online if it fences the other node first',
-    forced: 'Running with forced quorum',
+    forcedStatus: 'Running with forced quorum',
     reconfiguration: {
       whileForced:
         'Forcing quorum lowers the number of expected votes, so the remaining nodes can run without the unavailable nodes.',
@@ -148,10 +148,10 @@ export const QUORUM_PRODUCTS = {
     witness: 'Witness',
     healthyStatus: 'Cluster service is running',
     quorumStatus: 'Cluster service is running',
-    stops: 'Cluster service stops',
+    noQuorumStatus: 'Cluster service stops',
     withoutQuorum: 'it goes offline to prevent split-brain',
     uncertainStatus: '',
-    forced: 'Running with forced quorum',
+    forcedStatus: 'Running with forced quorum',
     serviceLabel: 'Hosting the mailboxes',
   },
 } as const satisfies Record<string, QuorumProduct>;

@@ -80,8 +80,8 @@ export function parseQuorumRun(text: string): QuorumRun | null {
   const servers = nodes.split(',');
   if (!isProduct(product) || servers.length > MAX_NODES || !servers.every(isSite)) return null;
   if (witness !== 'none' && !isSite(witness)) return null;
-  const known = new Map(possibleActions().map((action) => [formatAction(action), action]));
-  const actions = list.split(',').map((name) => known.get(name));
+  const actionsByName = new Map(possibleActions().map((action) => [formatAction(action), action]));
+  const actions = list.split(',').map((name) => actionsByName.get(name));
   if (!actions.every((action) => action !== undefined) || Number(step) > actions.length)
     return null;
   const design = { servers, witness: witness === 'none' ? null : witness, product };

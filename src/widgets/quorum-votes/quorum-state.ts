@@ -18,13 +18,13 @@ export interface QuorumState {
   /** The vote assignment from which the current quorum result was calculated. */
   readonly assignment: VoteAssignment;
   /** The vote assignment after any dynamic quorum adjustment, which applies to the next action. */
-  readonly next: VoteAssignment;
+  readonly nextAssignment: VoteAssignment;
 }
 
 export function initialQuorumState(design: QuorumDesign): QuorumState {
   const cluster = buildCluster(design);
   const assignment = initialVoteAssignment(cluster, QUORUM_PRODUCTS[design.product]);
-  return { design, actions: [], cluster, assignment, next: assignment };
+  return { design, actions: [], cluster, assignment, nextAssignment: assignment };
 }
 
 /** Returns each network partition with its vote count and whether it has quorum. */
@@ -51,13 +51,13 @@ export function activeSitesOf(quorumState: QuorumState): readonly SiteLocation[]
   const { activeSite } = quorumState.cluster;
   return evaluatedPartitionsOf(quorumState)
     .filter(hasQuorum)
-    .map((side) => serviceSiteOf(side, activeSite));
+    .map((partition) => serviceSiteOf(partition, activeSite));
 }
 
 /** True if the product can force quorum and the site has running nodes that may lack quorum. */
 export function canForceQuorum(quorumState: QuorumState, site: SiteLocation): boolean {
   return (
-    QUORUM_PRODUCTS[quorumState.design.product].forced !== null &&
+    QUORUM_PRODUCTS[quorumState.design.product].forcedStatus !== null &&
     evaluatedPartitionsOf(quorumState).some(
       ({ servers, verdict, isTwoNodeMode }) =>
         servers.some(({ place }) => place === site) &&
@@ -72,19 +72,19 @@ export function isSplitBrain(quorumState: QuorumState): boolean {
 
 function nextVoteAssignment(
   cluster: QuorumCluster,
-  sides: readonly EvaluatedPartition[],
-  { next: assignment, design }: QuorumState,
+  partitions: readonly EvaluatedPartition[],
+  { nextAssignment: assignment, design }: QuorumState,
 ): VoteAssignment {
-  const withQuorum = sides.filter(hasQuorum);
+  const withQuorum = partitions.filter(hasQuorum);
   const [survivor] = withQuorum;
-  const isAllDown = sides.every(({ verdict }) => verdict === 'dead');
+  const isAllDown = partitions.every(({ verdict }) => verdict === 'dead');
   const wasAllDown = isAllDown || (assignment.wasAllDown && !survivor);
   const quorate = withQuorum.find(({ isForced }) => !isForced)?.servers.map(({ id }) => id) ?? [];
   const next = { ...assignment, wasAllDown, quorate };
   if (!QUORUM_PRODUCTS[design.product].hasDynamicQuorum) return next;
-  if (sides.some(({ verdict }) => verdict === 'toss')) return { ...next, isUncertain: true };
+  if (partitions.some(({ verdict }) => verdict === 'toss')) return { ...next, isUncertain: true };
   if (!survivor || survivor.isForced || withQuorum.length > 1) return next;
-  const hasWitness = partitionsReachingWitness(cluster, sides).includes(survivor);
+  const hasWitness = partitionsReachingWitness(cluster, partitions).includes(survivor);
   return recalculateVotes(cluster, survivor, hasWitness, next);
 }
 
@@ -97,12 +97,12 @@ function resolveSplitBrain(before: QuorumState, cluster: QuorumCluster): QuorumC
   const { activeSite } = before.cluster;
   const forced = evaluatedPartitionsOf(before).find(({ isForced }) => isForced);
   const winner = forced?.servers[0]?.place;
-  const isTogether = sitePartitionsOf(cluster).some(
+  const isReconnected = sitePartitionsOf(cluster).some(
     ({ places }) => winner !== undefined && places.includes(winner) && places.includes(activeSite),
   );
-  return winner !== undefined && isTogether && isSplitBrain(before) && winner !== activeSite
-    ? { ...cluster, activeSite: winner, overruled: activeSite }
-    : { ...cluster, overruled: null };
+  return winner !== undefined && isReconnected && isSplitBrain(before) && winner !== activeSite
+    ? { ...cluster, activeSite: winner, overruledSite: activeSite }
+    : { ...cluster, overruledSite: null };
 }
 
 function hasLostVoter(next: VoteAssignment, before: VoteAssignment): boolean {
@@ -113,28 +113,32 @@ function hasLostVoter(next: VoteAssignment, before: VoteAssignment): boolean {
 
 /** Applies an action and recalculates quorum. The service stays in its site if it can. */
 export function applyQuorumAction(quorumState: QuorumState, action: QuorumAction): QuorumState {
-  const { design, actions, next: before } = quorumState;
+  const { design, actions, nextAssignment: before } = quorumState;
   // An action that is replayed on another design may no longer be possible.
   if (action.kind === 'force' && !canForceQuorum(quorumState, action.place))
     return { ...quorumState, actions: [...actions, action] };
   const cluster = resolveSplitBrain(quorumState, applyActionToCluster(quorumState.cluster, action));
   const product = QUORUM_PRODUCTS[design.product];
-  const sides = evaluatePartitions(cluster, product, before);
-  const served = sides.filter(hasQuorum).map((side) => serviceSiteOf(side, cluster.activeSite));
-  const activeSite = served.includes(cluster.activeSite)
+  const partitions = evaluatePartitions(cluster, product, before);
+  const servingSites = partitions
+    .filter(hasQuorum)
+    .map((partition) => serviceSiteOf(partition, cluster.activeSite));
+  const activeSite = servingSites.includes(cluster.activeSite)
     ? cluster.activeSite
-    : (served[0] ?? cluster.activeSite);
+    : (servingSites[0] ?? cluster.activeSite);
   // Forced quorum ends when its nodes go down or have a majority again (TechNet dd197500).
   const isStillForced = (place: SiteLocation): boolean =>
-    sides.some(({ servers, isForced }) => isForced && servers.some((one) => one.place === place));
-  const next = nextVoteAssignment(cluster, sides, quorumState);
+    partitions.some(
+      ({ servers, isForced }) => isForced && servers.some((one) => one.place === place),
+    );
+  const nextAssignment = nextVoteAssignment(cluster, partitions, quorumState);
   return {
     design,
     actions: [...actions, action],
-    cluster: { ...cluster, activeSite, forced: cluster.forced.filter(isStillForced) },
+    cluster: { ...cluster, activeSite, forcedSites: cluster.forcedSites.filter(isStillForced) },
     // After a voter fails, display the earlier votes, so that the lost vote is shown as missing.
-    assignment: hasLostVoter(next, before) ? before : next,
-    next,
+    assignment: hasLostVoter(nextAssignment, before) ? before : nextAssignment,
+    nextAssignment,
   };
 }
 

@@ -15,13 +15,14 @@ interface SitePartition {
  * joins the one that runs the service.
  */
 function groupConnectedSites(cluster: QuorumCluster): readonly (readonly SiteLocation[])[] {
-  const { isCut, isThirdCut, activeSite, servers } = cluster;
+  const { isCut, isThirdSiteCut, activeSite, servers } = cluster;
   const runningNodesIn = (place: SiteLocation): number =>
     servers.filter((one) => one.isOn && one.place === place).length;
-  if (!isCut) return isThirdCut ? [MAIN_SITES, ['third']] : [SITE_LOCATIONS];
-  if (isThirdCut || runningNodesIn('third') === 0) return SITE_LOCATIONS.map((place) => [place]);
-  const more = runningNodesIn('first') - runningNodesIn('second');
-  return more > 0 || (more === 0 && activeSite !== 'second')
+  if (!isCut) return isThirdSiteCut ? [MAIN_SITES, ['third']] : [SITE_LOCATIONS];
+  if (isThirdSiteCut || runningNodesIn('third') === 0)
+    return SITE_LOCATIONS.map((place) => [place]);
+  const firstSiteLead = runningNodesIn('first') - runningNodesIn('second');
+  return firstSiteLead > 0 || (firstSiteLead === 0 && activeSite !== 'second')
     ? [['first', 'third'], ['second']]
     : [['first'], ['second', 'third']];
 }
@@ -43,16 +44,16 @@ export function partitionsReachingWitness(
   cluster: QuorumCluster,
   partitions: readonly SitePartition[],
 ): readonly SitePartition[] {
-  const { witness, isWitnessOn, isThirdCut } = cluster;
+  const { witness, isWitnessOn, isThirdSiteCut } = cluster;
   if (witness === null || !isWitnessOn) return [];
   const running = partitions.filter(({ servers }) => servers.length > 0);
-  const beside = running.filter(
+  const inWitnessSite = running.filter(
     ({ places, servers }) =>
       places.includes(witness) &&
       (witness !== 'third' || servers.some((one) => one.place === 'third')),
   );
-  if (witness !== 'third' || beside.length > 0) return beside;
-  return isThirdCut ? [] : running;
+  if (witness !== 'third' || inWitnessSite.length > 0) return inWitnessSite;
+  return isThirdSiteCut ? [] : running;
 }
 
 /** The members that currently have a vote. */
@@ -89,7 +90,7 @@ export function initialVoteAssignment(
 }
 
 interface VoteTotals {
-  readonly of: number;
+  readonly total: number;
   readonly needed: number;
   /** Under dynamic quorum, the witness has no vote if the number of nodes is odd. */
   readonly witnessVotes: 0 | 1;
@@ -104,11 +105,11 @@ export function voteTotalsOf({ servers, witness }: VoteAssignment, rules: Quorum
   const isEven = servers.length % 2 === 0;
   const witnessVotes = witness && (isEven || !hasDynamicQuorum) ? 1 : 0;
   const isVoteRemoved = hasDynamicQuorum && isEven && !witness;
-  const of = servers.length + witnessVotes - Number(isVoteRemoved);
+  const total = servers.length + witnessVotes - Number(isVoteRemoved);
   const isTwoNodeMode = hasTwoNodeMode && servers.length === 2 && !witness;
   return {
-    of,
-    needed: isTwoNodeMode ? 1 : Math.floor(of / 2) + 1,
+    total,
+    needed: isTwoNodeMode ? 1 : Math.floor(total / 2) + 1,
     witnessVotes,
     isVoteRemoved,
     isTwoNodeMode,
@@ -187,13 +188,13 @@ function partitionWithWitnessVote(
 function quorumVerdictOf(
   partition: SitePartition,
   votes: number,
-  sum: VoteTotals,
+  totals: VoteTotals,
   assignment: VoteAssignment,
   cluster: QuorumCluster,
 ): QuorumVerdict {
-  const own = votersIn(partition, assignment);
-  const isHalf = own * 2 === assignment.servers.length;
-  if (sum.isTwoNodeMode) {
+  const voterCount = votersIn(partition, assignment);
+  const isHalf = voterCount * 2 === assignment.servers.length;
+  if (totals.isTwoNodeMode) {
     if (assignment.wasAllDown && partition.servers.length === 1) return 'stops';
     const hasOtherRunningNodes =
       cluster.servers.filter(({ isOn }) => isOn).length > partition.servers.length;
@@ -201,11 +202,12 @@ function quorumVerdictOf(
   }
   // With two nodes and a failed witness, the sources disagree on whether the witness keeps its
   // vote.
-  if (sum.isVoteRemoved && isHalf) return cluster.witness !== null && own === 1 ? 'open' : 'toss';
-  if (votes >= sum.needed) return 'goes on';
-  if (assignment.isUncertain && own > 0) return 'toss';
+  if (totals.isVoteRemoved && isHalf)
+    return cluster.witness !== null && voterCount === 1 ? 'open' : 'toss';
+  if (votes >= totals.needed) return 'goes on';
+  if (assignment.isUncertain && voterCount > 0) return 'toss';
   const leftEarlier =
-    own === 0 && partition.servers.some(({ id }) => assignment.absent.includes(id));
+    voterCount === 0 && partition.servers.some(({ id }) => assignment.absent.includes(id));
   return leftEarlier ? 'open' : 'stops';
 }
 
@@ -215,29 +217,30 @@ export function evaluatePartitions(
   rules: QuorumRules,
   assignment: VoteAssignment,
 ): readonly EvaluatedPartition[] {
-  const sum = voteTotalsOf(assignment, rules);
+  const totals = voteTotalsOf(assignment, rules);
   const partitions = sitePartitionsOf(cluster);
   const witnessOwner = partitionWithWitnessVote(cluster, partitions, assignment, rules);
   return partitions.map((partition) => {
-    const own = votersIn(partition, assignment);
+    const voterCount = votersIn(partition, assignment);
     const hasWitness = partition === witnessOwner;
-    const votes = Math.min(own, sum.of) + (hasWitness ? sum.witnessVotes : 0);
-    const isUnsure = sum.isVoteRemoved && own > 0 && own < assignment.servers.length;
+    const votes = Math.min(voterCount, totals.total) + (hasWitness ? totals.witnessVotes : 0);
+    const mayHaveLostVote =
+      totals.isVoteRemoved && voterCount > 0 && voterCount < assignment.servers.length;
     const isRunning = partition.servers.length > 0;
-    const counted = isRunning
-      ? quorumVerdictOf(partition, votes, sum, assignment, cluster)
+    const unforcedVerdict = isRunning
+      ? quorumVerdictOf(partition, votes, totals, assignment, cluster)
       : 'dead';
     const isForced =
       isRunning &&
-      counted !== 'goes on' &&
-      partition.servers.some(({ place }) => cluster.forced.includes(place));
+      unforcedVerdict !== 'goes on' &&
+      partition.servers.some(({ place }) => cluster.forcedSites.includes(place));
     return {
       ...partition,
-      ...sum,
+      ...totals,
       hasWitness,
       votes,
-      minVotes: votes - Number(isUnsure),
-      verdict: isForced ? 'goes on' : counted,
+      minVotes: votes - Number(mayHaveLostVote),
+      verdict: isForced ? 'goes on' : unforcedVerdict,
       isForced,
     };
   });

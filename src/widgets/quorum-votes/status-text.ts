@@ -22,9 +22,9 @@ const TONES: Readonly<Record<QuorumVerdict, PartitionColour>> = {
 };
 
 /** Returns a network partition's status colour. Forced quorum is shown as a warning. */
-export function partitionColourOf(side: EvaluatedPartition | undefined): PartitionColour {
-  if (!side) return 'offline';
-  return side.isForced ? 'pending' : TONES[side.verdict];
+export function partitionColourOf(partition: EvaluatedPartition | undefined): PartitionColour {
+  if (!partition) return 'offline';
+  return partition.isForced ? 'pending' : TONES[partition.verdict];
 }
 
 /** Returns the network partition that contains a site, or undefined for an empty third site. */
@@ -53,13 +53,13 @@ const reconfigurationOf = ({ design }: QuorumState): QuorumProduct['reconfigurat
   (QUORUM_PRODUCTS[design.product] as QuorumProduct).reconfiguration;
 
 export function quorumHeadline(quorumState: QuorumState): string {
-  const sides = evaluatedPartitionsOf(quorumState);
+  const partitions = evaluatedPartitionsOf(quorumState);
   if (isSplitBrain(quorumState)) return 'Split-brain: both partitions are active';
-  if (quorumState.cluster.overruled !== null)
+  if (quorumState.cluster.overruledSite !== null)
     return reconfigurationOf(quorumState)
       ? 'The two sides of the split-brain reconnect'
       : `The service runs in the ${quorumState.cluster.activeSite} site because you forced quorum`;
-  const withQuorum = sides.find(({ verdict }) => verdict === 'goes on');
+  const withQuorum = partitions.find(({ verdict }) => verdict === 'goes on');
   if (withQuorum?.servers.length === quorumState.cluster.servers.length)
     return 'All nodes are online and connected';
   if (withQuorum) {
@@ -68,50 +68,51 @@ export function quorumHeadline(quorumState: QuorumState): string {
     const name = isOneSite ? SITE_NAMES[place].toLowerCase() : 'cluster';
     return `The ${name} ${withQuorum.isForced ? 'is running with forced quorum' : 'keeps quorum'}`;
   }
-  const isAny = (wanted: QuorumVerdict): boolean => sides.some(({ verdict }) => verdict === wanted);
-  if (isAny('toss')) return 'The outcome is unpredictable';
-  return isAny('open') ? 'The cluster may lose quorum' : 'The cluster loses quorum';
+  const hasVerdict = (wanted: QuorumVerdict): boolean =>
+    partitions.some(({ verdict }) => verdict === wanted);
+  if (hasVerdict('toss')) return 'The outcome is unpredictable';
+  return hasVerdict('open') ? 'The cluster may lose quorum' : 'The cluster loses quorum';
 }
 
 /** Returns the line below the headline, which usually gives the vote count. */
 export function quorumSubheading(quorumState: QuorumState): string {
   if (isSplitBrain(quorumState))
     return 'The two partitions accept writes independently, so one partition’s changes will be lost.';
-  if (quorumState.cluster.overruled !== null)
+  if (quorumState.cluster.overruledSite !== null)
     return (
       reconfigurationOf(quorumState)?.reconnected ??
       'The other nodes rejoin and lose the data that they wrote while they were disconnected.'
     );
-  const sides = evaluatedPartitionsOf(quorumState);
-  const withQuorum = sides.find(({ verdict }) => verdict === 'goes on');
-  const { of = 0, needed = 0 } = sides[0] ?? {};
-  if (of === 1 && sides.some(({ verdict }) => verdict === 'toss'))
+  const partitions = evaluatedPartitionsOf(quorumState);
+  const withQuorum = partitions.find(({ verdict }) => verdict === 'goes on');
+  const { total = 0, needed = 0 } = partitions[0] ?? {};
+  if (total === 1 && partitions.some(({ verdict }) => verdict === 'toss'))
     return 'Only one node has a vote, and the cluster needs that node for quorum';
   return withQuorum && !withQuorum.isForced
-    ? `${withQuorum.votes} of ${of} votes available, ${needed} needed`
-    : `Quorum ${withQuorum ? 'normally ' : ''}requires ${needed} of ${of} votes in one partition`;
+    ? `${withQuorum.votes} of ${total} votes available, ${needed} needed`
+    : `Quorum ${withQuorum ? 'normally ' : ''}requires ${needed} of ${total} votes in one partition`;
 }
 
 /** Returns the status of a site's nodes in the product's own terms. */
 export function siteStatusOf(quorumState: QuorumState, place: SiteLocation): string {
   const { cluster, design } = quorumState;
-  const words: QuorumProduct = QUORUM_PRODUCTS[design.product];
+  const product: QuorumProduct = QUORUM_PRODUCTS[design.product];
   const siteServers = cluster.servers.filter((server) => server.place === place);
-  const side = partitionContainingSite(quorumState, place);
-  if (!side || siteServers.length === 0) return 'No nodes';
+  const partition = partitionContainingSite(quorumState, place);
+  if (!partition || siteServers.length === 0) return 'No nodes';
   if (!siteServers.some(({ isOn }) => isOn)) return 'All nodes are powered off';
-  const isReplica = side.verdict === 'goes on' && !activeSitesOf(quorumState).includes(place);
-  if (isReplica && words.replicaStatus) return words.replicaStatus;
-  if (side.isForced) return words.forced ?? '';
-  const isWhole = side.servers.length === cluster.servers.length;
+  const isReplica = partition.verdict === 'goes on' && !activeSitesOf(quorumState).includes(place);
+  if (isReplica && product.replicaStatus) return product.replicaStatus;
+  if (partition.isForced) return product.forcedStatus ?? '';
+  const hasAllNodes = partition.servers.length === cluster.servers.length;
   const statuses: Readonly<Record<QuorumVerdict, string>> = {
-    'goes on': isWhole ? words.healthyStatus : words.quorumStatus,
-    stops: words.stops,
-    toss: words.uncertainStatus,
+    'goes on': hasAllNodes ? product.healthyStatus : product.quorumStatus,
+    stops: product.noQuorumStatus,
+    toss: product.uncertainStatus,
     open: 'May or may not have quorum',
     dead: '',
   };
-  return statuses[side.verdict];
+  return statuses[partition.verdict];
 }
 
 interface VoteBarItem {
@@ -127,21 +128,21 @@ interface VoteBarItem {
  */
 export function voteBarItemsOf(quorumState: QuorumState): readonly VoteBarItem[] {
   const { cluster, assignment, design } = quorumState;
-  const sides = evaluatedPartitionsOf(quorumState);
-  const sideWith = (id: string) =>
-    sides.find(({ servers, hasWitness }) =>
+  const partitions = evaluatedPartitionsOf(quorumState);
+  const partitionWith = (id: string) =>
+    partitions.find(({ servers, hasWitness }) =>
       id === 'witness' ? hasWitness : servers.some((server) => server.id === id),
     );
   const voters = cluster.servers.filter(({ id }) => assignment.servers.includes(id));
-  const witness = sides[0]?.witnessVotes === 1 ? [{ id: 'witness', place: null }] : [];
+  const witness = partitions[0]?.witnessVotes === 1 ? [{ id: 'witness', place: null }] : [];
   const orderOf = (id: string, place: string | null): number => {
-    const side = sideWith(id);
-    const isLost = side === undefined;
+    const partition = partitionWith(id);
+    const isLost = partition === undefined;
     if (place === 'first') return isLost ? 2 : 0;
     if (place === 'second') return isLost ? 4 : 6;
     const [isWithFirst, isWithSecond] = [
-      side?.places.includes('first') ?? false,
-      side?.places.includes('second') ?? false,
+      partition?.places.includes('first') ?? false,
+      partition?.places.includes('second') ?? false,
     ];
     if (isWithFirst === isWithSecond) return 3;
     return isWithFirst ? 1 : 5;
@@ -150,12 +151,12 @@ export function voteBarItemsOf(quorumState: QuorumState): readonly VoteBarItem[]
     .map(({ id, place }) => ({ id, order: orderOf(id, place) }))
     .toSorted((one, other) => one.order - other.order)
     .map(({ id }) => {
-      const side = sideWith(id);
+      const partition = partitionWith(id);
       return {
         id,
         name: id === 'witness' ? (QUORUM_PRODUCTS[design.product].witness ?? '') : id,
-        tone: partitionColourOf(side),
-        isLost: !side,
+        tone: partitionColourOf(partition),
+        isLost: !partition,
       };
     });
 }

@@ -11,11 +11,11 @@ import {
 } from './index.ts';
 import type { QuorumProductId } from './index.ts';
 
-const COUNTS = ['1', '2', '3', '4', '5', '6', '7', '8'];
-const WITNESSES = ['first', 'second', 'third', 'none'] as const;
-const PRODUCT =
+const NODE_COUNTS = ['1', '2', '3', '4', '5', '6', '7', '8'];
+const WITNESS_LOCATIONS = ['first', 'second', 'third', 'none'] as const;
+const PRODUCT_DESCRIPTION =
   'The product whose quorum rules apply. The default is "windows-today" (Windows Server 2012 R2 and later).';
-const WITNESS =
+const WITNESS_DESCRIPTION =
   'The location of the witness. Use "first" or "second" for one of the two cluster sites, "third" for a separate site, or "none" for no witness.';
 const productIds = Object.keys(QUORUM_PRODUCTS) as readonly QuorumProductId[];
 
@@ -24,13 +24,13 @@ export const Vote = {
     'Displays the text inside this tag as a button that controls the article’s <Votes> simulation. Set the button’s action in the "does" attribute. If JavaScript is off, the button links to a text version of the simulation. If the tag is empty, no button appears, and the action runs when the reader scrolls to that point.',
   required: {
     servers: 'The number of nodes, from 1 to 8. The nodes are divided between the two sites.',
-    witness: WITNESS,
+    witness: WITNESS_DESCRIPTION,
     does: 'The name of the action or action sequence to run. Specify "nothing" to show the healthy cluster.',
   },
-  optional: { product: PRODUCT },
+  optional: { product: PRODUCT_DESCRIPTION },
   choices: {
-    servers: COUNTS,
-    witness: WITNESSES,
+    servers: NODE_COUNTS,
+    witness: WITNESS_LOCATIONS,
     does: Object.keys(QUORUM_ACTION_SEQUENCES),
     product: productIds,
   },
@@ -45,18 +45,18 @@ export const Votes = {
     'Simulates quorum in a two-site cluster with an optional witness. Readers can power off nodes or disconnect the sites to see which partition keeps quorum and why.',
   required: {
     servers: 'The initial number of nodes, from 1 to 8.',
-    witness: WITNESS,
+    witness: WITNESS_DESCRIPTION,
     caption: 'One or two sentences that say what the simulation shows and what to try.',
   },
   optional: {
-    product: PRODUCT,
+    product: PRODUCT_DESCRIPTION,
     controls:
       'The controls to show. With "full" (the default), readers can change the cluster. With "simple", the diagram updates as the reader scrolls, and only the playback, Reset and Share buttons appear.',
     id: 'A unique ID, needed only if the article has several quorum simulations. The <Vote> buttons control the simulation that has no ID, so give an ID to each of the others.',
   },
   choices: {
-    servers: COUNTS,
-    witness: WITNESSES,
+    servers: NODE_COUNTS,
+    witness: WITNESS_LOCATIONS,
     controls: ['simple', 'full'],
     product: productIds,
   },
@@ -66,13 +66,13 @@ export const Votes = {
   toMarkdown({ attributes }) {
     const { servers = '', witness = '', caption = '' } = attributes;
     const product = productIds.find((id) => id === attributes['product']) ?? 'windows-today';
-    const cut = stateAfterLinkFailure(servers, witness, product);
+    const splitState = stateAfterLinkFailure(servers, witness, product);
     const table = failureToleranceTable(product);
-    const reasons = [...explainVoteTotals(cut), ...explainQuorumPerSite(cut)];
+    const reasons = [...explainVoteTotals(splitState), ...explainQuorumPerSite(splitState)];
     return [
       `**Quorum simulation.** ${caption}`,
       '',
-      `The link between the sites fails. ${quorumHeadline(cut)}.`,
+      `The link between the sites fails. ${quorumHeadline(splitState)}.`,
       '',
       ...reasons.map(
         ({ number, text, why }) => `- **${number ? `${number} ` : ''}${text}.** ${why}`,

@@ -8,7 +8,7 @@ const keepalived: SplitBrainProduct = {
     'The link between the nodes fails. Which node has the virtual IP address 10 seconds later?',
   questionTime: 10,
   faults: { cut: 'Disconnect the nodes', freeze: 'Freeze NODE1 for 6 s' },
-  repair: 'Reconnect the nodes',
+  repairLabel: 'Reconnect the nodes',
   canRepair: isCut,
   choices: [['Notify NODE1 when NODE2 releases the address', 'silently', 'and tells NODE1']],
   // The takeover time is three missed VRRP advertisements at one per second, plus a skew time of
@@ -44,19 +44,19 @@ const pacemaker: SplitBrainProduct = {
     'The link between the nodes fails, and each node can fence the other. Which node is serving clients 10 seconds later?',
   questionTime: 10,
   faults: { cut: 'Disconnect the nodes', power: 'Power off NODE1' },
-  repair: 'Tell Pacemaker that NODE1 is off',
-  canRepair: ({ choices: [, power] }) => power === 1,
+  repairLabel: 'Tell Pacemaker that NODE1 is off',
+  canRepair: ({ choices: [, fenceDevice] }) => fenceDevice === 1,
   choices: [
     ['Delay before fencing NODE1', 'at once', '15 s later'],
     ['Fence device', 'answers', 'is silent', 'none'],
   ],
   // Assumes 3 s to detect the failure, 3.6 s to reach consensus (Corosync) and 2 s for the fence
   // device.
-  steps({ fault, choices: [isDelayed, power] }) {
+  steps({ fault, choices: [isDelayed, fenceDevice] }) {
     const [decidedAt, at] = isDelayed ? [21.6, 23.6] : [6.6, 8.6];
-    const isAlone = { first: 'off', second: 'waits' } as const;
-    const isAlive = fault === 'cut';
-    if (power === 2)
+    const firstNodeFenced = { first: 'off', second: 'waits' } as const;
+    const isFirstNodeRunning = fault === 'cut';
+    if (fenceDevice === 2)
       return [
         {
           at: 6.6,
@@ -65,7 +65,7 @@ const pacemaker: SplitBrainProduct = {
           why: 'Fencing is disabled, so NODE2 takes over without confirming that NODE1 has stopped.',
         },
       ];
-    if (power === 1)
+    if (fenceDevice === 1)
       return [
         {
           at,
@@ -77,7 +77,7 @@ const pacemaker: SplitBrainProduct = {
           at: 1,
           second: 'serves',
           text: 'NODE2 takes over after you confirm that NODE1 is off',
-          why: isAlive
+          why: isFirstNodeRunning
             ? 'Your confirmation was wrong. NODE1 is still running, so both nodes now write data.'
             : 'The takeover is safe because NODE1 is powered off.',
         },
@@ -99,7 +99,7 @@ const pacemaker: SplitBrainProduct = {
       },
       {
         at,
-        needs: isAlone,
+        needs: firstNodeFenced,
         second: 'serves',
         text: 'NODE2 takes over now that NODE1 is confirmed to be off',
       },
@@ -117,7 +117,7 @@ const patroni: SplitBrainProduct = {
     hang: 'Freeze Patroni on NODE1',
     'stop-etcd': 'Stop etcd',
   },
-  repair: 'Reconnect NODE1',
+  repairLabel: 'Reconnect NODE1',
   canRepair: isCut,
   choices: [['Watchdog', 'none', 'on']],
   // The timings use the Patroni settings ttl=30, loop_wait=10 and retry_timeout=10. A watchdog
@@ -163,7 +163,7 @@ const sentinel: SplitBrainProduct = {
     'A network partition isolates NODE1 and some of its clients. Which node accepts writes a minute later?',
   questionTime: 60,
   faults: { cut: 'Disconnect NODE1 from the Sentinels and NODE2' },
-  repair: 'Reconnect NODE1',
+  repairLabel: 'Reconnect NODE1',
   canRepair: isCut,
   choices: [
     ['Reachable Sentinels', '2 of 3', '2 of 4'],
@@ -171,7 +171,7 @@ const sentinel: SplitBrainProduct = {
   ],
   // The timings use the Redis settings down-after-milliseconds=30000 and min-replicas-max-lag=10.
   // In a real test, the election took 1 to 2 s.
-  steps: ({ choices: [four, requiresReplica] }) => [
+  steps: ({ choices: [hasFourSentinels, requiresReplica] }) => [
     { at: 10, if: requiresReplica === 1, first: 'stopped', text: 'NODE1 stops accepting writes' },
     {
       at: 30,
@@ -180,24 +180,30 @@ const sentinel: SplitBrainProduct = {
     },
     {
       at: 32,
-      if: four === 1,
+      if: hasFourSentinels === 1,
       text: 'The Sentinels cannot promote NODE2',
       why: 'A failover requires a majority: 3 of the 4 Sentinels.',
     },
     {
       at: 32,
-      if: four === 0,
+      if: hasFourSentinels === 0,
       second: requiresReplica ? 'stopped' : 'serves',
       text: 'The Sentinels promote NODE2',
       why: requiresReplica
         ? 'NODE2 is now the master, but it rejects writes because no replica is connected to it. Add a third Redis server so that writes can continue after a failover.'
         : 'A majority of the Sentinels (two of three) agree to promote NODE2. They cannot reach NODE1 to demote it, so both nodes are now masters.',
     },
-    { isRepair: true, at: 1, if: four === 1, first: 'serves', text: 'NODE1 is still the master' },
+    {
+      isRepair: true,
+      at: 1,
+      if: hasFourSentinels === 1,
+      first: 'serves',
+      text: 'NODE1 is still the master',
+    },
     {
       isRepair: true,
       at: 10,
-      if: four === 0,
+      if: hasFourSentinels === 0,
       first: 'waits',
       second: 'serves',
       text: 'NODE1 becomes a replica of NODE2',

@@ -28,8 +28,8 @@ export function parseSplitBrainShareLink(
   const { faults, choices: options, canRepair } = SPLIT_BRAIN_PRODUCTS[product];
   if (name !== 'nothing' && !Object.hasOwn(faults, name)) return null;
   const choices = settings.split(',').map(Number);
-  const isKnown = options.every(([, ...values], index) => values[choices[index] ?? -1]);
-  if (!isKnown || choices.length !== options.length) return null;
+  const areChoicesValid = options.every(([, ...values], index) => values[choices[index] ?? -1]);
+  if (!areChoicesValid || choices.length !== options.length) return null;
   const fault = name === 'nothing' ? null : (name as SplitBrainFault);
   const run = { product, fault, choices, isRepaired: repaired !== undefined };
   return run.isRepaired && !canRepair(run) ? null : { run, elapsed: Number(at) };

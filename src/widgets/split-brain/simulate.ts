@@ -63,8 +63,8 @@ function applyStep(
     return events;
   const before = nodeStatesAtTime(events, at);
   const nodes = { first: step.first ?? before.first, second: step.second ?? before.second };
-  const isOne = ['first', 'second'].includes(nodesServingClients(nodes));
-  const tone = isOne ? 'online' : 'failed';
+  const hasOneActiveNode = ['first', 'second'].includes(nodesServingClients(nodes));
+  const tone = hasOneActiveNode ? 'online' : 'failed';
   return [
     ...events.map((event): SplitBrainEvent => (event.at === at ? { ...event, tone } : event)),
     { at, number: `${at} s`, text, why, tone, nodes },
@@ -72,10 +72,11 @@ function applyStep(
 }
 
 /** Parses text such as `cut; on; mended`: the fault, any settings, and `mended` if it is repaired. */
-export function parseSplitBrainRun(product: SplitBrainProductId, words = ''): SplitBrainRun {
-  const [fault, ...settings] = words.split('; ');
+export function parseSplitBrainRun(product: SplitBrainProductId, text = ''): SplitBrainRun {
+  const [fault, ...settings] = text.split('; ');
   const choices = SPLIT_BRAIN_PRODUCTS[product].choices.map(
-    ([, , ...others]) => others.findIndex((word) => settings.includes(word)) + 1,
+    ([, , ...nonDefaultValues]) =>
+      nonDefaultValues.findIndex((word) => settings.includes(word)) + 1,
   );
   return {
     product,
@@ -93,8 +94,13 @@ export function simulateSplitBrain(run: SplitBrainRun): readonly SplitBrainEvent
     ...(run.fault && FAULT_EFFECTS[run.fault]),
   };
   const steps = run.fault ? SPLIT_BRAIN_PRODUCTS[run.product].steps(run) : [];
-  const broken = [faultEvent, ...steps.filter(({ isRepair }) => !isRepair)].reduce(applyStep, []);
-  const from = Math.ceil(broken.at(-1)?.at ?? 0) + REPAIR_DELAY_SECONDS;
+  const eventsBeforeRepair = [faultEvent, ...steps.filter(({ isRepair }) => !isRepair)].reduce(
+    applyStep,
+    [],
+  );
+  const repairAt = Math.ceil(eventsBeforeRepair.at(-1)?.at ?? 0) + REPAIR_DELAY_SECONDS;
   const repairs = steps.filter(({ isRepair }) => isRepair && run.isRepaired);
-  return repairs.map((step) => ({ ...step, at: from + step.at })).reduce(applyStep, broken);
+  return repairs
+    .map((step) => ({ ...step, at: repairAt + step.at }))
+    .reduce(applyStep, eventsBeforeRepair);
 }

@@ -43,7 +43,7 @@ export interface SplitBrainProduct {
   /** The button label of each available fault. */
   readonly faults: Readonly<Partial<Record<SplitBrainFault, string>>>;
   /** The label of the repair button. */
-  readonly repair: string;
+  readonly repairLabel: string;
   readonly canRepair: (settings: SplitBrainSettings) => boolean;
   /** The product settings that the reader can change. The first value of each is the default. */
   readonly choices: readonly (readonly [name: string, ...words: string[]])[];

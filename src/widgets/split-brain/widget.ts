@@ -3,7 +3,7 @@ import { simulateSplitBrain, SPLIT_BRAIN_PRODUCTS, parseSplitBrainRun } from './
 import type { SplitBrainProductId } from './index.ts';
 
 const settings = Object.values(SPLIT_BRAIN_PRODUCTS).flatMap(({ choices }) =>
-  choices.flatMap(([, , ...childrenMarkdown]) => childrenMarkdown),
+  choices.flatMap(([, , ...nonDefaultValues]) => nonDefaultValues),
 );
 
 export const Fault = {

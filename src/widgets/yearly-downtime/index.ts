@@ -13,7 +13,7 @@ export const DEFAULT_YEAR_INPUTS = {
   seed: 1,
   from: 0,
 };
-const COUNT = 1_000;
+const YEAR_COUNT = 1_000;
 
 const yearsCache = new WeakMap<Scenario, readonly SimulatedYear[]>();
 
@@ -22,14 +22,14 @@ const yearsCache = new WeakMap<Scenario, readonly SimulatedYear[]>();
  * and its Markdown export both need it.
  */
 export function simulateDefaultYears(scenario: Scenario): readonly SimulatedYear[] {
-  const known = yearsCache.get(scenario);
-  if (known) return known;
+  const cached = yearsCache.get(scenario);
+  if (cached) return cached;
   const simulator = createYearSimulator(
     scenario,
     DEFAULT_YEAR_INPUTS.operatingConditions,
     DEFAULT_YEAR_INPUTS.seed,
   );
-  const years = Array.from({ length: COUNT }, (_, number) => simulator.year(number));
+  const years = Array.from({ length: YEAR_COUNT }, (_, yearIndex) => simulator.year(yearIndex));
   yearsCache.set(scenario, years);
   return years;
 }

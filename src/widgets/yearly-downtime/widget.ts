@@ -29,14 +29,14 @@ export const Years = {
         `${(availability * 100).toFixed(3)}%`,
       ];
     });
-    const heads = [
+    const headings = [
       'Design',
       'Median downtime per year',
       'Average downtime per year',
       'Average availability',
     ];
     const caption = attributes['caption'] ?? '';
-    return `**Downtime in 1,000 simulated years.** ${caption}\n\n${tableToMarkdown({ heads, rows })}`;
+    return `**Downtime in 1,000 simulated years.** ${caption}\n\n${tableToMarkdown({ headings, rows })}`;
   },
 } satisfies Widget;
 
@@ -54,8 +54,8 @@ export const YearsQuiz = {
     '<YearsQuiz scenario="scc-two-nodes" question="What is the average downtime per year?" />',
   toMarkdown({ attributes }, { listed }) {
     const years = listed(attributes['scenario'] ?? '').flatMap(simulateDefaultYears);
-    const sum = availabilityStatsOf(years);
-    const { answers, explanation } = buildDowntimeQuiz(sum);
+    const stats = availabilityStatsOf(years);
+    const { answers, explanation } = buildDowntimeQuiz(stats);
     const list = answers.map(({ label }) => `- ${label}`).join('\n');
     return `**${attributes['question'] ?? ''}**\n\n${list}\n\n**Answer:** ${explanation}`;
   },

@@ -47,7 +47,7 @@ export function downtimeDifferencesIn(scenario: string, years: number): number[]
   const surroundings = simulationInputsOf(scenario);
   return Array.from({ length: years }, (_, seed) => {
     const walk = new YearSimulation(surroundings, seed);
-    const whole = downtimeOfWholeRun(surroundings.cluster.plan, walk);
+    const whole = downtimeOfWholeRun(surroundings.cache.plan, walk);
     return (downtimeIn(walk.changes) - whole) / 1_000;
   });
 }

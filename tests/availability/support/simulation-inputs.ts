@@ -20,7 +20,7 @@ export function simulationInputsOf(
 ): YearSimulationInputs {
   const plan = planOf(loadScenario(name));
   return {
-    cluster: new SteadyStateCache(plan),
+    cache: new SteadyStateCache(plan),
     failureModes: failureModesOf(plan, circumstances),
     recoveryActions: remoteRecoveryActionsOf(plan),
   };

@@ -95,8 +95,8 @@ export class FakeWorker {
       sizes: Object.fromEntries(
         entries.filter(isCounted).map(([name, text]) => [name, text.length]),
       ),
-      limit,
-      missing: '404.html',
+      cacheLimitBytes: limit,
+      notFoundPage: '404.html',
       immutableFolder: 'assets/',
     };
     const fetchBuilt = createVerifiedFetch(scope, deployment);

@@ -14,13 +14,13 @@ export const knowledgeBase = {
 export function analyze(input: string | readonly ParsedLog[], reader: UserAnswersAndSettings = {}) {
   const logs = typeof input === 'string' ? [parseLog(input)] : input;
   const analysis = analyzeLogs(logs, knowledgeBase, reader);
-  const { numbers, timeline, ranked } = analysis;
+  const { eventIds, timeline, rankedCauses } = analysis;
   return {
     ...analysis,
-    statedSlugs: analysis.stated.map(({ slug }) => slug),
-    slugs: ranked.map(({ cause }) => cause.slug),
+    statedSlugs: analysis.statedCauses.map(({ slug }) => slug),
+    slugs: rankedCauses.map(({ cause }) => cause.slug),
     /** Each event ID followed by its times, such as `1135 04:05:11 N2 (logged by N1)`. */
-    times: numbers.map((id) => `${id} ${formatEventTimes(timeline, id).join(' · ')}`.trim()),
+    times: eventIds.map((id) => `${id} ${formatEventTimes(timeline, id).join(' · ')}`.trim()),
     timeNotes: timeline.notes.map(({ text }) => text).join('\n'),
     warnings: timeline.notes.flatMap(({ text, isWarning }) => (isWarning ? [text] : [])).join('\n'),
   };

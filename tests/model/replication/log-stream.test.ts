@@ -21,13 +21,13 @@ const FIRST = 100;
 /** A reference implementation: processes each log once it has arrived and the last one is done. */
 function logByLog(
   { from, next }: LogProgress,
-  { each, arrival }: LogProcessingTimes,
+  { durationPerLog, arrival }: LogProcessingTimes,
   newest: number,
 ): readonly number[] {
   const done: number[] = [];
   let free = from ?? Number.POSITIVE_INFINITY;
   for (let log = next; log <= newest; log += 1) {
-    free = Math.max(free, arrival(log)) + each;
+    free = Math.max(free, arrival(log)) + durationPerLog;
     done.push(free);
   }
   return done;
@@ -53,7 +53,7 @@ const streams = fc
       at += change.after;
       if (change.how === 'closed early') stream = withLogRoll(stream, at);
       else if (change.how === 'many at once')
-        stream = withBurstOfLogWrites(stream, at, { load: 10 * change.after, each: period });
+        stream = withBurstOfLogWrites(stream, at, { load: 10 * change.after, fillPeriod: period });
       else stream = withLogFillPeriod(stream, at, change.period);
     }
     return stream;
@@ -87,9 +87,9 @@ test('copy and replay progress calculated by formula matches a log-by-log simula
         const corners = logNumbersAroundRateChanges(stream);
         const copying = { from, next: FIRST - behind };
         const copyWork = {
-          each: copy,
+          durationPerLog: copy,
           arrival: (log: number) => logCloseTime(stream, log),
-          corners,
+          rateChangeLogs: corners,
         };
         const newest = currentLogAtTime(stream, 900_000) - 1;
         const inspected = logByLog(copying, copyWork, newest + lagLogs);
@@ -99,13 +99,17 @@ test('copy and replay progress calculated by formula matches a log-by-log simula
             : (inspected[log - copying.next] ?? Number.POSITIVE_INFINITY);
         const replaying = { from, next: copying.next - behind };
         const replayWork = {
-          each: replay,
+          durationPerLog: replay,
           arrival: (log: number) =>
             Math.max(
               inspectedAt(log + lagLogs),
               lagTime > 0 ? logCloseTime(stream, log) + lagTime : 0,
             ),
-          corners: [...corners, ...corners.map((log) => log - lagLogs), copying.next - lagLogs],
+          rateChangeLogs: [
+            ...corners,
+            ...corners.map((log) => log - lagLogs),
+            copying.next - lagLogs,
+          ],
         };
         const replayed = logByLog(replaying, replayWork, newest);
         const counted = (done: readonly number[], at: number): number =>

@@ -25,7 +25,7 @@ function serviceProblemsOf(context: RunContext, node: Node): string[] {
   const { plan, world } = context;
   const { agreement, service, system, leaving, startsItself, claims } = node;
   const isReady = system.value === 'up' && service.value === 'stopped' && startsItself.value;
-  const mayStart = [joinClusterRule, getQuorumStrategy(context).mayForm].some(
+  const mayStart = [joinClusterRule, getQuorumStrategy(context).formRule].some(
     (rule) => evaluateRule(rule, { context, node }).holds,
   );
   const reachable = world.nodes.filter(

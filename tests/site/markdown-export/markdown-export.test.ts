@@ -14,8 +14,8 @@ function exportArticle(
   body: string,
   shown: { scenario: string; first?: string } = { scenario },
 ): string {
-  const plan = { simulations: [{ id: scenario, ...shown, actions: [], runs: [] }] };
-  return articleToMarkdown({ article: summary, series: undefined, body, plan });
+  const simulationIndex = { simulations: [{ id: scenario, ...shown, actions: [], runs: [] }] };
+  return articleToMarkdown({ article: summary, series: undefined, body, simulationIndex });
 }
 
 /** Returns the exported body without the front matter, title and introductory note. */
@@ -59,13 +59,13 @@ test('a simulation is exported with the scripted run that the article selects', 
 
 test('if an article shows a scenario twice, the second simulation is exported with the first run that the text links to', () => {
   const shown = { scenario: 'two-sites', actions: [], runs: ['lose-the-first-site'] };
-  const plan = { simulations: ['a', 'b'].map((id) => ({ id, ...shown })) };
+  const simulationIndex = { simulations: ['a', 'b'].map((id) => ({ id, ...shown })) };
   const printed = (id: string): string =>
     articleToMarkdown({
       article: summary,
       series: undefined,
       body: `<Simulation id="${id}" />`,
-      plan,
+      simulationIndex,
     });
   expect(printed('a')).toContain('> _Disconnect the link between the sites:_');
   expect(printed('b')).toContain(
@@ -150,7 +150,7 @@ test('an article without simulations has no note about running them', () => {
     article: summary,
     series: undefined,
     body: 'A.',
-    plan: { simulations: [] },
+    simulationIndex: { simulations: [] },
   });
   const note = 'To run the simulations';
   expect(exportArticle('A.')).toContain(note);

@@ -13,5 +13,5 @@ export function createTestSimulation(
 }
 
 export function displayedEventKinds({ $view }: SimulationStore): readonly string[] {
-  return $view.get().recording.execution.occurrences.map(({ kind }) => kind);
+  return $view.get().narratedRun.execution.occurrences.map(({ kind }) => kind);
 }

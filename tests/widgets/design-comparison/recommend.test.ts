@@ -42,11 +42,11 @@ function contradictions(
   const fails = (faults: readonly FaultId[], isWrong: (fault: FaultId) => boolean): string[] =>
     faults.filter(isWrong);
   return [
-    ...fails(alone === 'server' ? serverFaults : [], (fault) => row[fault].back !== 'itself'),
-    ...fails(alone === 'disks' ? equipmentFaults : [], (fault) => row[fault].back !== 'itself'),
+    ...fails(alone === 'server' ? serverFaults : [], (fault) => row[fault].recovery !== 'itself'),
+    ...fails(alone === 'disks' ? equipmentFaults : [], (fault) => row[fault].recovery !== 'itself'),
     ...fails(lost === 'newest' ? equipmentFaults : [], (fault) => row[fault].lost === 'backup'),
     ...fails(lost === 'nothing' ? equipmentFaults : [], (fault) => row[fault].lost !== 'nothing'),
-    ...fails(site === 'yes' ? ['site-lost'] : [], (fault) => row[fault].back === 'never'),
+    ...fails(site === 'yes' ? ['site-lost'] : [], (fault) => row[fault].recovery === 'never'),
     ...(storage === 'no' && DESIGNS[design].sharesStorage ? ['shared storage'] : []),
     ...(cluster === 'no' && DESIGNS[design].infrastructure === 'a cluster' ? ['a cluster'] : []),
   ];
@@ -93,7 +93,7 @@ test.each<[string, RequirementAnswers, string]>([
     'No Exchange 2007 design meets all your requirements',
   ],
 ])('the expected cluster designs are recommended when %s', (_need, answers, head) => {
-  expect(describeRecommendation(recommendDesigns(answers, table), answers).head).toBe(head);
+  expect(describeRecommendation(recommendDesigns(answers, table), answers).headline).toBe(head);
 });
 
 test('standby continuous replication (SCR) is recommended only for a cluster that would otherwise miss the requirements', () => {
@@ -109,7 +109,7 @@ test('when no design meets the requirements, the recommendation explains why and
     fault: 'server-without-power',
     text: 'Power failure lasting 4 hours: the service stays down until the fault is repaired',
   });
-  expect(describeRecommendation(choice, answers).rest).toBe(
+  expect(describeRecommendation(choice, answers).explanation).toBe(
     'If you can accept manual recovery from every failure, you can use a single server. If you bring in a Windows cluster administrator, you can use SCC or CCR.',
   );
   const all: RequirementAnswers = { lost: 'nothing' };
@@ -142,16 +142,18 @@ test.each<[RequirementAnswers, string]>([
     'If you can accept manual recovery from disk failures and can afford to lose the most recent changes, you can use CCR.',
   ],
 ])('the recommendation for the requirements %j has the expected explanation', (answers, reason) => {
-  expect(describeRecommendation(recommendDesigns(answers, table), answers).rest).toBe(reason);
+  expect(describeRecommendation(recommendDesigns(answers, table), answers).explanation).toBe(
+    reason,
+  );
 });
 
 test('when no design meets the requirements, the suggested requirement changes are both sufficient and necessary', () => {
   const isSatisfiable = (answers: RequirementAnswers): boolean =>
     recommendDesigns(answers, table).simplest.length > 0;
   for (const answers of allAnswerCombinations) {
-    const { simplest, instead } = recommendDesigns(answers, table);
-    expect(instead.length > 0, JSON.stringify(answers)).toBe(simplest.length === 0);
-    for (const { changes } of instead) {
+    const { simplest, relaxations } = recommendDesigns(answers, table);
+    expect(relaxations.length > 0, JSON.stringify(answers)).toBe(simplest.length === 0);
+    for (const { changes } of relaxations) {
       const relaxed = { ...answers, ...changes };
       expect(isSatisfiable(relaxed)).toBe(true);
       for (const question of QUESTION_IDS.filter((id) => id in changes)) {

@@ -44,8 +44,8 @@ describe('the design comparison table', () => {
     ]);
 
   test.each(runs)('$name matches the result of its linked run', ({ claimed }) => {
-    const { back, lost, text, loss } = claimed;
-    expect(resultOfLinkedRun(claimed.run)).toMatchObject({ back, lost, text, loss });
+    const { recovery, lost, text, loss } = claimed;
+    expect(resultOfLinkedRun(claimed.run)).toMatchObject({ recovery, lost, text, loss });
   });
 
   test('the table’s results for hardware faults and SCR site loss come from the simulator, except for CCR storage faults', () => {
@@ -73,25 +73,25 @@ describe('documented and simulated results', () => {
       'SCC recovers automatically from a power failure',
       'scc',
       'server-without-power',
-      { back: 'itself' },
+      { recovery: 'itself' },
     ],
     [
       'LCR stays down until a power failure is repaired',
       'lcr',
       'server-without-power',
-      { back: 'repair' },
+      { recovery: 'repair' },
     ],
     [
       'LCR recovers manually from a database disk failure without data loss',
       'lcr',
       'database-disk',
-      { back: 'hand', lost: 'nothing' },
+      { recovery: 'hand', lost: 'nothing' },
     ],
     [
       'SCC stays down until a failed database disk is repaired',
       'scc',
       'database-disk',
-      { back: 'repair', lost: 'nothing' },
+      { recovery: 'repair', lost: 'nothing' },
     ],
     [
       'SCC loses 12 hours of mail when both disks fail',
@@ -109,15 +109,15 @@ describe('documented and simulated results', () => {
       'CCR fails over automatically after a power failure and loses the newest log',
       'ccr',
       'server-without-power',
-      { back: 'itself', loss: '1 change lost' },
+      { recovery: 'itself', loss: '1 change lost' },
     ],
     [
       'CCR needs a manual move after a database disk failure',
       'ccr',
       'database-disk',
-      { back: 'hand' },
+      { recovery: 'hand' },
     ],
-    ['SCC does not recover from the loss of its site', 'scc', 'site-lost', { back: 'never' }],
+    ['SCC does not recover from the loss of its site', 'scc', 'site-lost', { recovery: 'never' }],
     [
       'SCR can recover a deleted mailbox from the lagged standby',
       'scr',
@@ -130,7 +130,12 @@ describe('documented and simulated results', () => {
       'mailbox-purged',
       { lost: 'backup' },
     ],
-    ['SCR needs manual activation after the loss of a site', 'scr', 'site-lost', { back: 'hand' }],
+    [
+      'SCR needs manual activation after the loss of a site',
+      'scr',
+      'site-lost',
+      { recovery: 'hand' },
+    ],
   ])('the comparison table shows that %s', (_fact, design, fault, expected) => {
     expect(table[design][fault]).toMatchObject(expected);
   });

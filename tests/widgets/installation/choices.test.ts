@@ -64,9 +64,9 @@ const finished = initialDiagramFrame(
 const frameAtStage = (stage: InstallStage) =>
   partialInstallDiagramFrame(finished, {
     stage,
-    screen: 'NODE1',
+    loggedOnNode: 'NODE1',
     isSecondNodeOff: false,
-    isPlanned: false,
+    showsPlaceholders: false,
   });
 
 test('nothing disappears from the cluster diagram between one installation stage and the next', () => {
@@ -94,7 +94,7 @@ test('the diagrams of the six installation steps include durations from the simu
   const diagrams = installStepDiagrams(documented);
   expect(diagrams.map(({ title }) => title)).toHaveLength(6);
   expect(diagrams[5]?.text).toContain('24 s');
-  expect(diagrams[5]?.other.join(' ')).toContain(
+  expect(diagrams[5]?.note.join(' ')).toContain(
     'mail is unavailable until an administrator intervenes',
   );
   expect(diagrams[5]?.frame.nodes[0]?.strayDisks).toBeNull();
@@ -118,12 +118,12 @@ describe.each(singleMistakeConfigurations())(
 
     test('the wrong setting is listed as unsupported or as a choice that can cause problems later', () => {
       const [question = 'disks'] = findMisconfiguredSettings(answers);
-      const { choice = 'quorum-own', fix } = getMistakeForSetting(question, answers) ?? {};
+      const { choice = 'quorum-own', fixLabel } = getMistakeForSetting(question, answers) ?? {};
       // Microsoft does not support a cluster with a single network (KB 258750).
       expect(INSTALL_CHOICES[choice].verdict).toBe(
         choice === 'one-network' ? 'unsupported' : 'bites later',
       );
-      expect(fix).toBeDefined();
+      expect(fixLabel).toBeDefined();
     });
   },
 );

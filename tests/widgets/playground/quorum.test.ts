@@ -28,9 +28,9 @@ const CELLS = { 'no-outage': 'Yes', recovers: 'Yes', 'may-stay-down': '50/50', '
 function simulatedRow(code: string, first: string, second: string): readonly string[] {
   const simulator = new FailureSimulator(clusterOf(code), DEFAULTS);
   const [one, other] = [`power-off ${first}`, `power-off ${second}`];
-  const steps: readonly Pick<Failure, 'earlier' | 'actions'>[] = [
+  const steps: readonly Pick<Failure, 'earlierAction' | 'actions'>[] = [
     { actions: [one] },
-    { earlier: one, actions: [other] },
+    { earlierAction: one, actions: [other] },
     { actions: [one, other] },
   ];
   return steps.map(

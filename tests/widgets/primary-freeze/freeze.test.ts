@@ -21,15 +21,15 @@ test.each<[FreezeTarget, number, string, string, string | null]>([
   ['queries', 40, 'restart', 'SQL1', 'health'],
 ])(
   'freezing the %s for %i s has the outcome "%s", with %s as the primary',
-  (what, seconds, end, primary, decidingTimeout) => {
-    const outcome = freezeOutcomeOf(simulateFreeze(plan, { what, seconds }));
-    expect(outcome).toMatchObject({ end, primary, decidingTimeout });
+  (target, seconds, kind, primary, decidingTimeout) => {
+    const outcome = freezeOutcomeOf(simulateFreeze(plan, { target, seconds }));
+    expect(outcome).toMatchObject({ kind, primary, decidingTimeout });
   },
 );
 
 test('when SQL Server freezes for a minute, the explanation mentions the failed restart', () => {
-  const outcome = freezeOutcomeOf(simulateFreeze(plan, { what: 'process', seconds: 60 }));
-  expect(outcome).toMatchObject({ end: 'moves', decidingTimeout: 'lease' });
+  const outcome = freezeOutcomeOf(simulateFreeze(plan, { target: 'process', seconds: 60 }));
+  expect(outcome).toMatchObject({ kind: 'moves', decidingTimeout: 'lease' });
   expect(outcome.why).toContain(
     'The cluster cannot restart AG1 on SQL1, because SQL Server is not responding.',
   );
@@ -37,14 +37,14 @@ test('when SQL Server freezes for a minute, the explanation mentions the failed 
 
 test('once SQL2 takes over, a longer freeze does not lengthen the outage', () => {
   const outages = [21, 25, 26, 40, 60].map(
-    (seconds) => freezeOutcomeOf(simulateFreeze(plan, { what: 'machine', seconds })).outage,
+    (seconds) => freezeOutcomeOf(simulateFreeze(plan, { target: 'machine', seconds })).outage,
   );
   expect(new Set(outages).size).toBe(1);
 });
 
 test('a longer freeze has a more severe outcome each time it exceeds another timeout, and never a milder one', () => {
   const { machine, process, queries } = findFreezeThresholds(plan);
-  const endsOf = ({ zones }: typeof machine): string[] => zones.map(({ end }) => end);
+  const endsOf = ({ zones }: typeof machine): string[] => zones.map(({ kind }) => kind);
   expect(endsOf(machine)).toEqual(['pause', 'restart', 'moves']);
   expect(endsOf(process).slice(0, 2)).toEqual(['pause', 'restart']);
   expect(endsOf(queries)).toEqual(['pause', 'restart']);
@@ -52,15 +52,15 @@ test('a longer freeze has a more severe outcome each time it exceeds another tim
   expect(machine.zones[1]?.from).toBeCloseTo(ringOf('lease') ?? 0, 0);
   // The remaining timeout depends on when the freeze starts (lease, cluster, and health check
   // timeouts).
-  expect(machine.zones[1]?.begins).toEqual([5, 10]);
-  expect(queries.zones[1]?.begins).toEqual([20, 30]);
+  expect(machine.zones[1]?.startRange).toEqual([5, 10]);
+  expect(queries.zones[1]?.startRange).toEqual([20, 30]);
   expect(machine.zones[2]?.from).toBeCloseTo(ringOf('heartbeat') ?? 0, 0);
 });
 
 test('the text says that the result depends on timing only for durations at which it can vary', () => {
   const thresholds = findFreezeThresholds(plan);
-  const describe = (what: FreezeTarget, seconds: number) => {
-    const run = simulateFreeze(plan, { what, seconds });
+  const describe = (target: FreezeTarget, seconds: number) => {
+    const run = simulateFreeze(plan, { target, seconds });
     return describeFreezeOutcome(run, freezeOutcomeOf(run), thresholds);
   };
   const varying = (what: FreezeTarget, durations: number[]): number[] =>
@@ -73,7 +73,7 @@ test('the text says that the result depends on timing only for durations at whic
 });
 
 test('12 s into a server freeze, the session timeout has expired, but the frozen server is not checking its lease or health check timeouts', () => {
-  const run = simulateFreeze(plan, { what: 'machine', seconds: 25 });
+  const run = simulateFreeze(plan, { target: 'machine', seconds: 25 });
   const { replicas } = run.frameAt((run.firstActionAt ?? 0) + 12_000);
   expect(replicas?.dials.map(({ name, look, says }) => `${name} ${look}: ${says}`)).toEqual([
     'Lease unheard: not enforced',

@@ -229,11 +229,11 @@ test('the explanation for a two-node Pacemaker cluster without a witness mention
 test('etcd has no witness, and MongoDB has at most seven voting members', () => {
   expect(onlineNodes(stateAfter(4, 'second', [cut], 'etcd'))).toBe('');
   expect(evaluatedPartitionsOf(stateAfter(8, null, [], 'mongodb'))[0]).toMatchObject({
-    of: 7,
+    total: 7,
     needed: 4,
   });
   expect(evaluatedPartitionsOf(stateAfter(8, 'third', [], 'mongodb'))[0]).toMatchObject({
-    of: 7,
+    total: 7,
     needed: 4,
   });
 });
@@ -265,8 +265,8 @@ test('votes never exceed the total, and only forced quorum lets both sides of a 
             stateAfter(servers, witness, [...off(...dead), cut], product),
           );
           expect(sides.filter(({ verdict }) => verdict === 'goes on').length).toBeLessThan(2);
-          for (const { votes, minVotes, of } of sides) {
-            expect(votes).toBeLessThanOrEqual(of);
+          for (const { votes, minVotes, total } of sides) {
+            expect(votes).toBeLessThanOrEqual(total);
             expect(minVotes).toBeGreaterThanOrEqual(0);
           }
         }

@@ -14,7 +14,7 @@ import type { PageLoad } from './measure-page.ts';
 const ARTICLE = 'articles/single-copy-clusters/';
 const ROUNDS = 7;
 
-const RESULTS: readonly (readonly [keyof PageLoad, label: string, unit: string])[] = [
+const METRICS: readonly (readonly [keyof PageLoad, label: string, unit: string])[] = [
   ['actionsReady', 'time until inline actions work', 'ms'],
   ['blockingTime', 'total blocking time', 'ms'],
   ['clickResponse', 'time from the first click to the new state', 'ms'],
@@ -52,11 +52,16 @@ for (let round = 0; round < ROUNDS; round += 1) {
 await browser.close();
 
 printHeading(`Loading /${ARTICLE} at 1440×900 with the CPU slowed 4× (medians of ${ROUNDS})`);
-for (const [name, label, unit] of RESULTS) {
+for (const [name, label, unit] of METRICS) {
   const before = medianOf(earlier.map((load) => load[name]));
   const now = medianOf(current.map((load) => load[name]));
-  const share = Math.round((100 * now) / before);
-  printMeasurement(label, now, unit, `${share}% of ${commit} (${Number(before.toPrecision(3))})`);
+  const percentage = Math.round((100 * now) / before);
+  printMeasurement(
+    label,
+    now,
+    unit,
+    `${percentage}% of ${commit} (${Number(before.toPrecision(3))})`,
+  );
 }
 // The static servers would keep the process running.
 process.exit(0);

@@ -19,12 +19,15 @@ export function findProgram(name: ProgramName): ProgramLookup {
   if (configuredPath !== undefined && !existsSync(configuredPath))
     return {
       type: 'none',
-      reason: `${program.variable} is set to ${configuredPath}, which does not exist.`,
+      reason: `${program.pathVariable} is set to ${configuredPath}, which does not exist.`,
     };
   const path =
     configuredPath ?? candidatePathsOf(program).find((file) => isRunnable(file, program));
   if (path !== undefined) return { type: 'found', path };
-  const fixes = [`Install it (Debian: apt-get install ${program.package})`, program.otherwise];
+  const fixes = [
+    `Install it (Debian: apt-get install ${program.package})`,
+    program.alternativeAdvice,
+  ];
   const advice = fixes.filter((fix) => fix !== undefined).join(', ');
   const reason = `The tests need ${name}, but it was not found. ${advice}. Then run npm test again.`;
   return { type: 'none', reason };
@@ -57,16 +60,16 @@ export function needsInstalling(name: ProgramName): boolean {
   return program.prefersPackage === true && basename(lookup.path) !== program.package;
 }
 
-function configuredPathOf({ variable }: ExternalProgram): string | undefined {
-  return (variable && process.env[variable]) || undefined;
+function configuredPathOf({ pathVariable }: ExternalProgram): string | undefined {
+  return (pathVariable && process.env[pathVariable]) || undefined;
 }
 
 /** Lists a program's possible paths, including sbin folders that are only on root's PATH. */
 function candidatePathsOf({ commands, fallbackPaths = [] }: ExternalProgram): readonly string[] {
   const folders = [...(process.env['PATH'] ?? '').split(delimiter), '/usr/sbin', '/usr/local/sbin'];
-  const ending = process.platform === 'win32' ? '.exe' : '';
+  const extension = process.platform === 'win32' ? '.exe' : '';
   return [
-    ...commands.flatMap((command) => folders.map((folder) => join(folder, command + ending))),
+    ...commands.flatMap((command) => folders.map((folder) => join(folder, command + extension))),
     ...fallbackPaths,
   ];
 }

@@ -12,9 +12,9 @@ export interface ExternalProgram {
   /** True to install the Debian package even if a slower alternative is already installed. */
   readonly prefersPackage?: true;
   /** The environment variable that overrides the program's path. */
-  readonly variable?: string;
+  readonly pathVariable?: string;
   /** Alternative installation advice, shown if the program is missing. */
-  readonly otherwise?: string;
+  readonly alternativeAdvice?: string;
 }
 
 const isWindows = process.platform === 'win32';
@@ -47,8 +47,8 @@ export const PROGRAMS = {
     verifyArguments: browserCheckArgs,
     package: 'chromium-headless-shell',
     prefersPackage: true,
-    variable: 'CHROMIUM_PATH',
-    otherwise:
+    pathVariable: 'CHROMIUM_PATH',
+    alternativeAdvice:
       'run npx playwright install chromium, or set CHROMIUM_PATH to the path of its executable',
   },
   firefox: {

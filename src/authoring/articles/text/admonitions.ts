@@ -1,7 +1,7 @@
 /** The visual style of a note (admonition). Every supported note name maps to one of these. */
 export type AdmonitionStyle = 'note' | 'tip' | 'important' | 'warning' | 'caution';
 
-const NAMES: Readonly<Record<AdmonitionStyle, readonly string[]>> = {
+const NAMES_BY_STYLE: Readonly<Record<AdmonitionStyle, readonly string[]>> = {
   note: 'note info abstract summary tldr example question help faq todo quote cite seealso'.split(
     ' ',
   ),
@@ -13,31 +13,31 @@ const NAMES: Readonly<Record<AdmonitionStyle, readonly string[]>> = {
 
 /** All supported note names, starting with the five styles. */
 export const ADMONITION_NAMES: readonly string[] = [
-  ...new Set([...Object.keys(NAMES), ...Object.values(NAMES).flat()]),
+  ...new Set([...Object.keys(NAMES_BY_STYLE), ...Object.values(NAMES_BY_STYLE).flat()]),
 ];
 
 /** Returns the style for a note name, ignoring case, or undefined if the name is unknown. */
 export function admonitionStyleOf(name: string): AdmonitionStyle | undefined {
-  const kinds = Object.keys(NAMES) as AdmonitionStyle[];
-  return kinds.find((kind) => NAMES[kind].includes(name.toLowerCase()));
+  const styles = Object.keys(NAMES_BY_STYLE) as AdmonitionStyle[];
+  return styles.find((style) => NAMES_BY_STYLE[style].includes(name.toLowerCase()));
 }
 
 /** A line after conversion to a blockquote, with the number of characters that were prepended. */
 export interface BlockquoteLine {
   readonly text: string;
-  readonly added: number;
+  readonly prefixLength: number;
 }
 
 /** An admonition not yet closed. Its syntax is `:::` (`colons`), or `!!!` or `???` (`marks`). */
 interface OpenNote {
   readonly line: number;
   readonly indent: number;
-  readonly spelling: 'colons' | 'marks';
+  readonly syntax: 'colons' | 'marks';
 }
 
-const COLONS = /^(\s*):::+\s*([a-z]+)\s*(?:\[(.*)\]|(.*?))\s*(?:\{.*\})?\s*$/i;
-const MARKS = /^(\s*)(?:!!!|\?\?\?\+?)\s+([a-z]+)[a-z ]*(?:"(.*)")?\s*$/i;
-const END = /^\s*:::+\s*$/;
+const COLON_OPENER = /^(\s*):::+\s*([a-z]+)\s*(?:\[(.*)\]|(.*?))\s*(?:\{.*\})?\s*$/i;
+const MARK_OPENER = /^(\s*)(?:!!!|\?\?\?\+?)\s+([a-z]+)[a-z ]*(?:"(.*)")?\s*$/i;
+const COLON_CLOSER = /^\s*:::+\s*$/;
 /** Matches a code fence, which may follow a list marker. A second backtick run means inline code. */
 const FENCE = /^[\s>]*(?:[*+-] +|\d+[.)] +)?(`{3,}(?!.*`)|~{3,})/;
 
@@ -50,43 +50,49 @@ export interface ConvertedAdmonitions {
 }
 
 class NoteConverter {
-  readonly #open: OpenNote[] = [];
+  readonly #openNotes: OpenNote[] = [];
   #fence: string | undefined;
-  #line = 0;
+  #lineNumber = 0;
 
   get unclosed(): number[] {
-    return this.#open.flatMap(({ spelling, line }) => (spelling === 'colons' ? line : []));
+    return this.#openNotes.flatMap(({ syntax, line }) => (syntax === 'colons' ? line : []));
   }
 
-  read(line: string): BlockquoteLine {
-    this.#line += 1;
-    if (line.trim() !== '') this.#endMarks(line);
-    if (this.#isCode(line)) return this.#quoted(line);
-    if (END.test(line) && this.#open.at(-1)?.spelling === 'colons') {
-      this.#open.pop();
-      return this.#quoted('');
+  convertLine(line: string): BlockquoteLine {
+    this.#lineNumber += 1;
+    if (line.trim() !== '') this.#closeIndentedNotes(line);
+    if (this.#trackCodeFence(line)) return this.#toBlockquoteLine(line);
+    if (COLON_CLOSER.test(line) && this.#openNotes.at(-1)?.syntax === 'colons') {
+      this.#openNotes.pop();
+      return this.#toBlockquoteLine('');
     }
-    const colons = COLONS.exec(line);
-    const marks = colons ? null : MARKS.exec(line);
+    const colons = COLON_OPENER.exec(line);
+    const marks = colons ? null : MARK_OPENER.exec(line);
     const [, indent, name = '', ...titles] = colons ?? marks ?? [];
-    if (admonitionStyleOf(name) === undefined) return this.#quoted(line);
+    if (admonitionStyleOf(name) === undefined) return this.#toBlockquoteLine(line);
     const title = titles.find((text) => text) ?? '';
-    const head = this.#quoted(`${indent ?? ''}> [!${name.toUpperCase()}] ${title}`.trimEnd());
-    const spelling = colons ? 'colons' : 'marks';
-    this.#open.push({ line: this.#line, indent: widthOf(indent), spelling });
-    return { ...head, added: 0 };
+    const head = this.#toBlockquoteLine(
+      `${indent ?? ''}> [!${name.toUpperCase()}] ${title}`.trimEnd(),
+    );
+    const syntax = colons ? 'colons' : 'marks';
+    this.#openNotes.push({ line: this.#lineNumber, indent: widthOf(indent), syntax });
+    return { ...head, prefixLength: 0 };
   }
 
   /** Closes each `!!!` note whose indented body ends before this line. */
-  #endMarks(line: string): void {
+  #closeIndentedNotes(line: string): void {
     const indent = widthOf(/^\s*/.exec(line)?.[0]);
-    for (let last = this.#open.at(-1); last?.spelling === 'marks'; last = this.#open.at(-1)) {
+    for (
+      let last = this.#openNotes.at(-1);
+      last?.syntax === 'marks';
+      last = this.#openNotes.at(-1)
+    ) {
       if (indent >= last.indent + 2) return;
-      this.#open.pop();
+      this.#openNotes.pop();
     }
   }
 
-  #isCode(line: string): boolean {
+  #trackCodeFence(line: string): boolean {
     const fence = FENCE.exec(line)?.[1];
     const wasCode = this.#fence !== undefined;
     if (!wasCode) this.#fence = fence;
@@ -95,24 +101,24 @@ class NoteConverter {
     return wasCode || fence !== undefined;
   }
 
-  #quoted(line: string): BlockquoteLine {
-    let [text, added] = [line, 0];
-    for (const { indent, spelling } of this.#open.toReversed()) {
+  #toBlockquoteLine(line: string): BlockquoteLine {
+    let [text, prefixLength] = [line, 0];
+    for (const { indent, syntax } of this.#openNotes.toReversed()) {
       const [before, after] = [text.slice(0, indent), text.slice(indent)];
       // A `!!!` admonition's body is indented by four spaces, so "> " can replace two spaces.
-      const isIndented = spelling === 'marks' && after.startsWith('    ');
+      const isIndented = syntax === 'marks' && after.startsWith('    ');
       text =
         before.trim() === ''
           ? `${before.padEnd(indent)}> ${isIndented ? after.slice(2) : after}`
           : `> ${text}`;
-      if (!isIndented) added += 2;
+      if (!isIndented) prefixLength += 2;
     }
-    return { text: this.#open.length > 0 ? text.trimEnd() : text, added };
+    return { text: this.#openNotes.length > 0 ? text.trimEnd() : text, prefixLength };
   }
 }
 
 /** Converts `:::note` and `!!! note` blocks to `> [!NOTE]` blockquotes, keeping line numbers. */
 export function convertNotesToBlockquotes(lines: readonly string[]): ConvertedAdmonitions {
-  const quoter = new NoteConverter();
-  return { lines: lines.map((line) => quoter.read(line)), unclosed: quoter.unclosed };
+  const converter = new NoteConverter();
+  return { lines: lines.map((line) => converter.convertLine(line)), unclosed: converter.unclosed };
 }

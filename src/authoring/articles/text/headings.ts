@@ -13,19 +13,19 @@ const NO_BREAK_SPACE_AFTER_MARKER =
 export function normalizeSpacesAfterMarkdownMarkers(text: string): string {
   return text.replace(
     NO_BREAK_SPACE_AFTER_MARKER,
-    (_whole, sign: string, spaces: string) => sign + ' '.repeat(spaces.length),
+    (_match, marker: string, spaces: string) => marker + ' '.repeat(spaces.length),
   );
 }
 
 /** Demotes a heading by one level without changing its number of lines. */
-function demoteHeading(written: string, depth: number): string {
-  if (written.startsWith('#')) return depth < 6 ? `#${written}` : written;
-  const [words = '', underline = '', ...more] = written.split('\n');
-  if (depth === 1) return written.replace(/=+(?=\s*$)/, (line) => '-'.repeat(line.length));
-  return more.length === 0 && /^\s*-+\s*$/.test(underline) ? `### ${words}\n` : written;
+function demoteHeading(source: string, depth: number): string {
+  if (source.startsWith('#')) return depth < 6 ? `#${source}` : source;
+  const [title = '', underline = '', ...extraLines] = source.split('\n');
+  if (depth === 1) return source.replace(/=+(?=\s*$)/, (line) => '-'.repeat(line.length));
+  return extraLines.length === 0 && /^\s*-+\s*$/.test(underline) ? `### ${title}\n` : source;
 }
 
-const lettersOf = (words: string): string => words.replaceAll(/[^\p{L}\p{N}]+/gu, '').toLowerCase();
+const lettersOf = (text: string): string => text.replaceAll(/[^\p{L}\p{N}]+/gu, '').toLowerCase();
 
 /**
  * Makes the page title the only level-1 heading. Removes a first heading that repeats the title,
@@ -40,16 +40,16 @@ export function normalizeHeadings(
   const tree = tryParseMarkdownOrMdx(text, format);
   if (!tree || !('children' in tree)) return text;
   const first = tree.children.find(({ type }) => !/^(?:yaml|mdxjsEsm|html)$/.test(type));
-  const repeats =
+  const repeatsTitle =
     first?.type === 'heading' &&
     first.depth === 1 &&
     lettersOf(plainTextOfNode(first as MdxNode)) === lettersOf(title ?? '');
-  const start = repeats ? first : undefined;
-  const isLowered = [...walk<MdastNode>(tree)].some(
-    (piece) => piece !== start && piece.type === 'heading' && piece.depth === 1,
+  const titleHeading = repeatsTitle ? first : undefined;
+  const shouldDemote = [...walk<MdastNode>(tree)].some(
+    (node) => node !== titleHeading && node.type === 'heading' && node.depth === 1,
   );
-  return rewriteNodes<MdastNode>(text, tree, (piece, _words, whole) => {
-    if (piece === start) return whole.replaceAll(/[^\n]/g, '');
-    return isLowered && piece.type === 'heading' ? demoteHeading(whole, piece.depth) : undefined;
+  return rewriteNodes<MdastNode>(text, tree, (node, _childrenSource, source) => {
+    if (node === titleHeading) return source.replaceAll(/[^\n]/g, '');
+    return shouldDemote && node.type === 'heading' ? demoteHeading(source, node.depth) : undefined;
   });
 }

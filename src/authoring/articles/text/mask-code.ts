@@ -4,7 +4,7 @@ import { rewriteNodes } from './rewrite.ts';
 /** Text in which code is replaced with placeholders, and a function that restores the code. */
 interface MaskedCode {
   readonly text: string;
-  readonly show: (changed: string) => string;
+  readonly restore: (changed: string) => string;
 }
 
 /** Matches a fenced code block, excluding any indentation or list marker before it. */
@@ -21,11 +21,13 @@ export function replaceCodeElementsWithSpaces(text: string): string {
 }
 
 function createMasker() {
-  const hidden: string[] = [];
-  const hide = (code: string): string => `\uE000${hidden.push(code) - 1}\uE001`;
-  const show = (changed: string): string =>
-    changed.replace(/\uE000(\d+)\uE001/g, (_sign, at: string) => show(hidden[Number(at)] ?? ''));
-  return { hide, show };
+  const maskedCode: string[] = [];
+  const mask = (code: string): string => `\uE000${maskedCode.push(code) - 1}\uE001`;
+  const restore = (changed: string): string =>
+    changed.replace(/\uE000(\d+)\uE001/g, (_placeholder, index: string) =>
+      restore(maskedCode[Number(index)] ?? ''),
+    );
+  return { mask, restore };
 }
 
 /** Applies `change` to the text while leaving fenced code blocks untouched. */
@@ -33,21 +35,24 @@ export function transformOutsideCodeFences(
   text: string,
   change: (piece: string) => string,
 ): string {
-  const { hide, show } = createMasker();
-  return show(change(text.replace(FENCED, hide)));
+  const { mask, restore } = createMasker();
+  return restore(change(text.replace(FENCED, mask)));
 }
 
 /** Replaces all code with placeholders so that it is not mistaken for markup. */
 export function maskCode(text: string, isMdx: boolean): MaskedCode {
-  const { hide, show } = createMasker();
+  const { mask, restore } = createMasker();
   // Mask fences first: the parser treats a fence directly below an HTML tag as part of the HTML.
-  const fenced = text
-    .replace(FENCED, hide)
-    .replace(isMdx ? FORMULAS : CODE_TAGS_AND_FORMULAS, hide);
-  const masked = rewriteNodes(fenced, markdownToMdast(fenced), ({ type }, _words, whole) =>
-    type === 'code' || type === 'inlineCode' ? hide(whole) : undefined,
+  const partlyMasked = text
+    .replace(FENCED, mask)
+    .replace(isMdx ? FORMULAS : CODE_TAGS_AND_FORMULAS, mask);
+  const masked = rewriteNodes(
+    partlyMasked,
+    markdownToMdast(partlyMasked),
+    ({ type }, _childrenSource, source) =>
+      type === 'code' || type === 'inlineCode' ? mask(source) : undefined,
   );
-  return { text: masked, show };
+  return { text: masked, restore };
 }
 
 /** Matches a self-closing tag. A slash directly after an unquoted value is part of the value. */
@@ -57,8 +62,8 @@ const SELF_CLOSING_TAG =
 export const VOID_ELEMENT = /^(?:area|base|br|col|embed|hr|img|input|link|meta|source|track|wbr)$/i;
 
 /** True if the next tag of this name in the text is a closing tag. */
-export function hasClosingTag(name: string, behind: string): boolean {
-  return RegExp(`<(/?)${name}\\b`, 'i').exec(behind)?.[1] === '/';
+export function hasClosingTag(name: string, followingText: string): boolean {
+  return RegExp(`<(/?)${name}\\b`, 'i').exec(followingText)?.[1] === '/';
 }
 
 /**
@@ -69,9 +74,9 @@ export function hasClosingTag(name: string, behind: string): boolean {
 export function expandSelfClosingTags(html: string): string {
   return html.replace(
     SELF_CLOSING_TAG,
-    (whole, name: string, attributes: string, space: string, at: number) =>
-      VOID_ELEMENT.test(name) || hasClosingTag(name, html.slice(at + whole.length))
-        ? whole
+    (tag, name: string, attributes: string, space: string, at: number) =>
+      VOID_ELEMENT.test(name) || hasClosingTag(name, html.slice(at + tag.length))
+        ? tag
         : `<${name}${attributes}>${space.includes('\n') ? space : ''}</${name}>`,
   );
 }
@@ -79,6 +84,6 @@ export function expandSelfClosingTags(html: string): string {
 /** Expands the self-closing tags in Markdown text, except inside code. */
 export function expandSelfClosingTagsInMarkdown(text: string): string {
   if (text.search(SELF_CLOSING_TAG) === -1) return text;
-  const { text: visible, show } = maskCode(text, false);
-  return show(expandSelfClosingTags(visible));
+  const { text: masked, restore } = maskCode(text, false);
+  return restore(expandSelfClosingTags(masked));
 }

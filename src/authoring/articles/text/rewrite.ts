@@ -29,12 +29,12 @@ const spanOf = ({ position }: SyntaxNode): readonly [from: number, to: number] =
 
 /** Returns a slice of the text with the edits applied. Edits must be sorted and not overlap. */
 function sliceWithEdits(text: string, from: number, to: number, edits: readonly Edit[]): string {
-  let [written, done] = ['', from];
+  let [result, offset] = ['', from];
   for (const edit of edits) {
-    written += text.slice(done, edit.from) + edit.text;
-    done = edit.to;
+    result += text.slice(offset, edit.from) + edit.text;
+    offset = edit.to;
   }
-  return written + text.slice(done, to);
+  return result + text.slice(offset, to);
 }
 
 /**
@@ -45,17 +45,17 @@ function sliceWithEdits(text: string, from: number, to: number, edits: readonly 
 export function rewriteNodes<Node extends SyntaxNode>(
   text: string,
   tree: Node,
-  replace: (node: Node, words: string, whole: string) => string | undefined,
+  replace: (node: Node, childrenSource: string, source: string) => string | undefined,
 ): string {
   const editsIn = (node: Node): readonly Edit[] => {
     const children = childrenOf(node);
-    const within = children.flatMap(editsIn);
+    const childEdits = children.flatMap(editsIn);
     const [from, to] = spanOf(node);
     const [first, last] = [children[0], children.at(-1)];
-    const words =
-      first && last ? sliceWithEdits(text, spanOf(first)[0], spanOf(last)[1], within) : '';
-    const replacement = replace(node, words, sliceWithEdits(text, from, to, within));
-    return replacement === undefined ? within : [{ from, to, text: replacement }];
+    const childrenSource =
+      first && last ? sliceWithEdits(text, spanOf(first)[0], spanOf(last)[1], childEdits) : '';
+    const replacement = replace(node, childrenSource, sliceWithEdits(text, from, to, childEdits));
+    return replacement === undefined ? childEdits : [{ from, to, text: replacement }];
   };
   return sliceWithEdits(text, 0, text.length, editsIn(tree));
 }

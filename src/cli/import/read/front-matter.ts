@@ -8,7 +8,7 @@ export interface FrontMatterAndBody {
   readonly format: 'yaml' | 'toml' | 'json' | 'lines' | 'none';
   readonly body: string;
   /** The numbers of the lines that have syntax errors, starting at 1. */
-  readonly unreadable: readonly number[];
+  readonly errorLines: readonly number[];
 }
 
 export const isPlainObject = (value: unknown): value is PostFrontMatter =>
@@ -18,19 +18,19 @@ export const isPlainObject = (value: unknown): value is PostFrontMatter =>
 const withoutAliases = (text: string): string =>
   text.replace(
     /^(\s*(?:- )?(?:[\w.-]+:\s+)?)(\*.*\S)\s*$/gm,
-    (_whole, before: string, value: string) => {
-      return before + quoteYamlString(value);
+    (_whole, prefix: string, value: string) => {
+      return prefix + quoteYamlString(value);
     },
   );
 
 /** Parses YAML leniently: an invalid line is repaired or dropped so that the rest can be read. */
 export function parseLenientYaml(text: string): {
   frontMatter: PostFrontMatter;
-  unreadable: number[];
+  errorLines: number[];
 } {
-  const spaced = text.replace(/^\t+/gm, (tabs) => '  '.repeat(tabs.length));
-  const lines = withoutAliases(spaced).split('\n');
-  const unreadable: number[] = [];
+  const withoutTabs = text.replace(/^\t+/gm, (tabs) => '  '.repeat(tabs.length));
+  const lines = withoutAliases(withoutTabs).split('\n');
+  const errorLines: number[] = [];
   for (;;) {
     const document = parseDocument(lines.join('\n'), {
       uniqueKeys: false,
@@ -38,18 +38,18 @@ export function parseLenientYaml(text: string): {
       // Accept a closing bracket at the start of a line, although the specification forbids it.
       strict: false,
     });
-    const at = document.errors[0]?.linePos?.[0].line;
-    if (at === undefined) {
+    const errorLine = document.errors[0]?.linePos?.[0].line;
+    if (errorLine === undefined) {
       const value: unknown = document.errors.length === 0 ? document.toJS() : undefined;
-      return { frontMatter: isPlainObject(value) ? value : {}, unreadable };
+      return { frontMatter: isPlainObject(value) ? value : {}, errorLines };
     }
-    const { line = at, correctedLine = '' } = suggestYamlFix(lines, at) ?? {};
+    const { line = errorLine, correctedLine = '' } = suggestYamlFix(lines, errorLine) ?? {};
     // If the suggested fix changes nothing, the error is elsewhere: drop the first non-empty line.
-    const wrong =
+    const lineToFix =
       lines[line - 1] === correctedLine ? lines.findIndex((each) => each.trim() !== '') + 1 : line;
-    if (wrong === 0) return { frontMatter: {}, unreadable };
-    lines[wrong - 1] = wrong === line ? correctedLine : '';
-    if (!unreadable.includes(wrong)) unreadable.push(wrong);
+    if (lineToFix === 0) return { frontMatter: {}, errorLines };
+    lines[lineToFix - 1] = lineToFix === line ? correctedLine : '';
+    if (!errorLines.includes(lineToFix)) errorLines.push(lineToFix);
   }
 }
 
@@ -65,15 +65,15 @@ function stringifyDates(value: unknown): unknown {
 /** Parses TOML. If it is invalid, falls back to reading simple `key = value` lines. */
 export function parseLenientToml(text: string): {
   frontMatter: PostFrontMatter;
-  unreadable: number[];
+  errorLines: number[];
 } {
   try {
-    return { frontMatter: stringifyDates(parseToml(text)) as PostFrontMatter, unreadable: [] };
+    return { frontMatter: stringifyDates(parseToml(text)) as PostFrontMatter, errorLines: [] };
   } catch (error) {
     const { line = 1 } = error as { line?: number };
     const pairs = [...text.matchAll(/^([\w.-]+)[ \t]*=[ \t]*(['"]?)(.*?)\2[ \t]*$/gm)];
     const frontMatter = Object.fromEntries(pairs.map(([, key = '', , value = '']) => [key, value]));
-    return { frontMatter, unreadable: [line] };
+    return { frontMatter, errorLines: [line] };
   }
 }
 
@@ -85,7 +85,7 @@ export function parseVariableAssignments(text: string): PostFrontMatter {
     ),
   ];
   return Object.fromEntries(
-    pairs.toReversed().map(([, key = '', , quote, bare = '']) => [key, quote ?? bare]),
+    pairs.toReversed().map(([, key = '', , quoted, bare = '']) => [key, quoted ?? bare]),
   );
 }
 
@@ -95,9 +95,9 @@ const UNREADABLE: PostFrontMatter = { draft: 'its front matter cannot be read' }
 /** Returns the index after the JSON object that starts the text, or -1 if it is unclosed. */
 function endOfObject(text: string): number {
   let depth = 0;
-  for (const { 0: sign, index } of text.matchAll(/"(?:\\.|[^"\\])*"|[{}]/g)) {
-    if (sign === '{') depth += 1;
-    if (sign === '}') depth -= 1;
+  for (const { 0: token, index } of text.matchAll(/"(?:\\.|[^"\\])*"|[{}]/g)) {
+    if (token === '{') depth += 1;
+    if (token === '}') depth -= 1;
     if (depth === 0) return index + 1;
   }
   return -1;
@@ -108,7 +108,7 @@ function readJson(text: string): FrontMatterAndBody | undefined {
   try {
     const frontMatter: unknown = JSON.parse(text.slice(0, end));
     if (!isPlainObject(frontMatter)) return undefined;
-    return { frontMatter, format: 'json', body: text.slice(end), unreadable: [] };
+    return { frontMatter, format: 'json', body: text.slice(end), errorLines: [] };
   } catch {
     return undefined;
   }
@@ -129,45 +129,47 @@ export function splitPostFrontMatter(text: string): FrontMatterAndBody {
     const json = readJson(text.trimStart());
     if (json) return json;
   }
-  const found = FENCED.exec(text);
-  if (found?.index === 0) {
-    const [whole, mark, named, inside = ''] = found;
-    const body = text.slice(whole.length);
-    const before = text.slice(0, whole.indexOf(inside)).split('\n').length - 1;
-    if (named === 'json' || mark === ';;;') {
-      const json = readJson(inside.trim().startsWith('{') ? inside.trim() : `{${inside}}`);
+  const fencedMatch = FENCED.exec(text);
+  if (fencedMatch?.index === 0) {
+    const [block, delimiter, language, content = ''] = fencedMatch;
+    const body = text.slice(block.length);
+    const lineOffset = text.slice(0, block.indexOf(content)).split('\n').length - 1;
+    if (language === 'json' || delimiter === ';;;') {
+      const json = readJson(content.trim().startsWith('{') ? content.trim() : `{${content}}`);
       const frontMatter = json?.frontMatter ?? UNREADABLE;
-      return { frontMatter, format: 'json', body, unreadable: json ? [] : [before] };
+      return { frontMatter, format: 'json', body, errorLines: json ? [] : [lineOffset] };
     }
-    if (named !== undefined && !/^(?:yaml|yml|toml)$/i.test(named)) {
-      const code = parseVariableAssignments(inside);
-      const frontMatter = Object.keys(code).length > 0 ? code : UNREADABLE;
-      return { frontMatter, format: 'lines', body, unreadable: [] };
+    if (language !== undefined && !/^(?:yaml|yml|toml)$/i.test(language)) {
+      const variables = parseVariableAssignments(content);
+      const frontMatter = Object.keys(variables).length > 0 ? variables : UNREADABLE;
+      return { frontMatter, format: 'lines', body, errorLines: [] };
     }
-    const format = named === 'toml' || mark === '+++' ? 'toml' : 'yaml';
-    const { frontMatter, unreadable } = (format === 'toml' ? parseLenientToml : parseLenientYaml)(
-      inside,
+    const format = language === 'toml' || delimiter === '+++' ? 'toml' : 'yaml';
+    const { frontMatter, errorLines } = (format === 'toml' ? parseLenientToml : parseLenientYaml)(
+      content,
     );
-    return { frontMatter, format, body, unreadable: unreadable.map((line) => line + before) };
+    return { frontMatter, format, body, errorLines: errorLines.map((line) => line + lineOffset) };
   }
-  const [open, inside] = NO_OPENING_FENCE.exec(text) ?? [];
-  if (open !== undefined && inside !== undefined) {
-    return { ...parseLenientYaml(inside), format: 'yaml', body: text.slice(open.length) };
+  const [unopenedBlock, inside] = NO_OPENING_FENCE.exec(text) ?? [];
+  if (unopenedBlock !== undefined && inside !== undefined) {
+    return { ...parseLenientYaml(inside), format: 'yaml', body: text.slice(unopenedBlock.length) };
   }
-  const [unended, mark, keys = ''] = NO_CLOSING_FENCE.exec(text) ?? [];
-  if (unended !== undefined && /^(?:title|date|draft|layout)\b/im.test(keys)) {
+  const [unclosedBlock, mark, unclosedContent = ''] = NO_CLOSING_FENCE.exec(text) ?? [];
+  if (unclosedBlock !== undefined && /^(?:title|date|draft|layout)\b/im.test(unclosedContent)) {
     const format = mark === '+++' ? 'toml' : 'yaml';
-    const { frontMatter } = (format === 'toml' ? parseLenientToml : parseLenientYaml)(keys);
-    return { frontMatter, format, body: text.slice(unended.length), unreadable: [1] };
+    const { frontMatter } = (format === 'toml' ? parseLenientToml : parseLenientYaml)(
+      unclosedContent,
+    );
+    return { frontMatter, format, body: text.slice(unclosedBlock.length), errorLines: [1] };
   }
-  const [lines] = HEADER_LINES.exec(text) ?? [];
-  if (lines === undefined || !/^(?:title|date):/im.test(lines))
-    return { frontMatter: {}, format: 'none', body: text, unreadable: [] };
+  const [header] = HEADER_LINES.exec(text) ?? [];
+  if (header === undefined || !/^(?:title|date):/im.test(header))
+    return { frontMatter: {}, format: 'none', body: text, errorLines: [] };
   // An indented line continues the value on the line above.
-  const unfolded = lines.replaceAll(/[ \t]*\r?\n[ \t]+/g, ' ');
+  const unfolded = header.replaceAll(/[ \t]*\r?\n[ \t]+/g, ' ');
   const pairs = [...unfolded.matchAll(/^([\w-]+):[ \t]+(.*\S)/gm)];
   const frontMatter = Object.fromEntries(
     pairs.map(([, key = '', value = '']) => [key.toLowerCase(), value]),
   );
-  return { frontMatter, format: 'lines', body: text.slice(lines.length), unreadable: [] };
+  return { frontMatter, format: 'lines', body: text.slice(header.length), errorLines: [] };
 }

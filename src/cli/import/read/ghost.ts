@@ -27,8 +27,8 @@ function relatedRows(tables: Tables, post: Row, [table, key]: readonly [string, 
     .filter((row) => row['post_id'] === post['id'])
     .toSorted((one, other) => Number(one['sort_order'] ?? 0) - Number(other['sort_order'] ?? 0))
     .flatMap((row) => {
-      const names = tables[table === 'authors' ? 'users' : table] ?? [];
-      const found = names.find(({ id }) => id === row[key]);
+      const rows = tables[table === 'authors' ? 'users' : table] ?? [];
+      const found = rows.find(({ id }) => id === row[key]);
       return found ? [found] : [];
     });
 }
@@ -57,27 +57,27 @@ export function readGhostExport(text: string, file: string): FoundPosts {
   const lineOf = (title: string): number =>
     lines.findIndex((line) => line.includes(JSON.stringify(title).slice(1, -1))) + 1;
   const isPage = ({ type = 'post', page }: Row): boolean => type !== 'post' || Boolean(page);
-  const all = tables['posts'] ?? [];
-  const skipped = all.filter(isPage).map(({ title }) => {
+  const postsAndPages = tables['posts'] ?? [];
+  const skipped = postsAndPages.filter(isPage).map(({ title }) => {
     const detail = scalarToString(title);
     return { message: SKIPPED_PAGE_MESSAGE, detail, place: `${file}:${lineOf(detail)}` };
   });
-  const posts = all
+  const posts = postsAndPages
     .filter((post) => !isPage(post))
     .map((post) => {
       const html = scalarToString(post['html'] ?? post['plaintext']);
       const title = scalarToString(post['title']);
-      const more = (tables['posts_meta'] ?? []).find((row) => row['post_id'] === post['id']);
-      const own: PostFrontMatter = {
+      const meta = (tables['posts_meta'] ?? []).find((row) => row['post_id'] === post['id']);
+      const fields: PostFrontMatter = {
         date: dateOf(post['published_at'] ?? post['created_at']),
         description: post['custom_excerpt'],
         authors: relatedRows(tables, post, ['authors', 'author_id']).map(({ name }) => name),
         tags: relatedRows(tables, post, ['tags', 'tag_id'])
           .map(({ name }) => scalarToString(name))
           .filter((name) => !name.startsWith('#')),
-        email_only: more?.['email_only'],
+        email_only: meta?.['email_only'],
       };
-      const image = featureImageOf(post, more);
+      const image = featureImageOf(post, meta);
       const body = htmlToMarkdown(html) || scalarToString(post['markdown']);
       const slug = scalarToString(post['slug']);
       return {
@@ -86,7 +86,7 @@ export function readGhostExport(text: string, file: string): FoundPosts {
         language: undefined,
         sourceSite,
         frontMatter: {
-          ...own,
+          ...fields,
           title,
           status: post['status'],
           visibility: post['visibility'],

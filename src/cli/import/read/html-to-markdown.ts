@@ -10,7 +10,7 @@ type Content = Element['children'][number];
 type Nodes = Parameters<typeof toMarkdown>[0];
 type Result = ReturnType<Handle>;
 
-const write = (tree: Nodes): string =>
+const serialiseMarkdown = (tree: Nodes): string =>
   toMarkdown(tree, { extensions: [gfmToMarkdown()], bullet: '-', rule: '-' });
 
 const classesOf = ({ properties }: Element): string => [properties['className']].flat().join(' ');
@@ -35,7 +35,7 @@ const html = (value: string): Nodes => ({ type: 'html', value });
 /** Returns an element's content as one line of HTML, for places where Markdown is not parsed. */
 function inlineHtml(state: State, node: Element): string {
   const paragraph = { type: 'paragraph', children: state.all(node) } as Nodes;
-  return inlineMarkdownToHtml(write(paragraph)).replaceAll(/\s*\n\s*/g, ' ');
+  return inlineMarkdownToHtml(serialiseMarkdown(paragraph)).replaceAll(/\s*\n\s*/g, ' ');
 }
 
 /**
@@ -47,27 +47,30 @@ const figure: Handle = (state, node) => {
     return defaultHandlers[node.tagName === 'dl' ? 'dl' : 'div']?.(state, node) ?? state.all(node);
   }
   const [captions, images] = [findDescendants(node, isCaption), findDescendants(node, isImage)];
-  const [caption, picture] = [captions[0], images[0]];
-  if (!caption || !picture || captions.length + images.length > 2) return state.all(node);
-  const shown = defaultHandlers['img']?.(state, picture) as Nodes | undefined;
-  const words = inlineHtml(state, caption);
-  if (!shown || words === '') return state.all(node);
-  const isPlain = !/[<&]/.test(words);
-  const image = { ...shown, ...(isPlain ? { title: words.replaceAll('"', '’') } : {}) };
+  const [caption, imageElement] = [captions[0], images[0]];
+  if (!caption || !imageElement || captions.length + images.length > 2) return state.all(node);
+  const imageNode = defaultHandlers['img']?.(state, imageElement) as Nodes | undefined;
+  const captionHtml = inlineHtml(state, caption);
+  if (!imageNode || captionHtml === '') return state.all(node);
+  const isPlain = !/[<&]/.test(captionHtml);
+  const image = { ...imageNode, ...(isPlain ? { title: captionHtml.replaceAll('"', '’') } : {}) };
   const paragraph = { type: 'paragraph', children: [image] } as Nodes;
   if (isPlain) return paragraph as Result;
   return [
     html('<figure>'),
     paragraph,
-    html(`<figcaption>${words}</figcaption>\n</figure>`),
+    html(`<figcaption>${captionHtml}</figcaption>\n</figure>`),
   ] as Result;
 };
 
 /** Converts a code block, taking its language from syntax highlighter markup if present. */
 const pre: Handle = (state, node) => {
   const code = defaultHandlers['pre']?.(state, node);
-  const named = [node.properties['lang'], /\bbrush:\s*(\w+)/.exec(classesOf(node))?.[1]];
-  const lang = named.find((value) => typeof value === 'string');
+  const languageCandidates = [
+    node.properties['lang'],
+    /\bbrush:\s*(\w+)/.exec(classesOf(node))?.[1],
+  ];
+  const lang = languageCandidates.find((value) => typeof value === 'string');
   return (lang === undefined ? code : { ...code, lang }) as Result;
 };
 
@@ -76,8 +79,8 @@ const keepAsHtml: Handle = (state, node) => {
   const { title } = node.properties;
   const titleAttribute =
     typeof title === 'string' ? ` title="${title.replaceAll('"', '&quot;')}"` : '';
-  const [open, end] = [`<${node.tagName}${titleAttribute}>`, `</${node.tagName}>`];
-  return [html(open), ...state.all(node), html(end)] as Result;
+  const [openingTag, closingTag] = [`<${node.tagName}${titleAttribute}>`, `</${node.tagName}>`];
+  return [html(openingTag), ...state.all(node), html(closingTag)] as Result;
 };
 
 /** Converts a link. A link without an `href` becomes plain text. */
@@ -92,9 +95,9 @@ const details: Handle = (state, node) => {
     isElement(child) && child.tagName === 'summary';
   const summary = node.children.find(isSummary);
   const rest = { ...node, children: node.children.filter((child) => child !== summary) };
-  const words = summary ? `<summary>${inlineHtml(state, summary)}</summary>` : '';
+  const summaryHtml = summary ? `<summary>${inlineHtml(state, summary)}</summary>` : '';
   return [
-    html(`<details>\n${words}`.trimEnd()),
+    html(`<details>\n${summaryHtml}`.trimEnd()),
     ...state.toFlow(state.all(rest)),
     html('</details>'),
   ] as Result;
@@ -129,8 +132,10 @@ function normaliseBreaks(node: Nodes, keepsNewlines: boolean): Nodes {
   }
   const space: Nodes = { type: 'text', value: ' ' };
   const isOneLine = node.type === 'heading';
-  const shown = children.map((child) => (isOneLine && child.type === 'break' ? space : child));
-  return { ...node, children: shown } as Nodes;
+  const normalisedChildren = children.map((child) =>
+    isOneLine && child.type === 'break' ? space : child,
+  );
+  return { ...node, children: normalisedChildren } as Nodes;
 }
 
 /** Converts HTML to Markdown. With `hasBreaks`, newlines become line breaks, as in WordPress. */
@@ -143,5 +148,5 @@ export function htmlToMarkdown(text: string, hasBreaks = false): string {
     },
     handlers: { ...inlineTagHandlers, a, figure, pre, details, div: figure, dl: figure },
   });
-  return write(normaliseBreaks(tree, hasBreaks));
+  return serialiseMarkdown(normaliseBreaks(tree, hasBreaks));
 }

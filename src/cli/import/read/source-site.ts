@@ -24,7 +24,7 @@ const CONFIG_FILES: readonly (readonly [SiteGenerator, readonly string[]])[] = [
     'hugo',
     ['', 'config/_default/'].flatMap((folder) =>
       ['hugo', 'config'].flatMap((name) =>
-        ['toml', 'yaml', 'yml', 'json'].map((ending) => `${folder}${name}.${ending}`),
+        ['toml', 'yaml', 'yml', 'json'].map((extension) => `${folder}${name}.${extension}`),
       ),
     ),
   ],
@@ -72,25 +72,26 @@ const PATH_PATTERNS: readonly (readonly [SiteGenerator, RegExp])[] = [
 
 /** Finds the site that a post belongs to, and caches each site's configuration. */
 export class SourceSiteFinder {
-  readonly #known = new Map<string, SourceSite | undefined>();
+  readonly #sitesByFolder = new Map<string, SourceSite | undefined>();
 
   /** Identifies the site by the nearest configuration file, or else by the post's path. */
   of(file: string): SourceSite {
-    const above = this.#above(dirname(file));
-    if (above) return above;
-    for (const [generator, place] of PATH_PATTERNS) {
-      const folder = place.exec(file)?.[1];
+    const configuredSite = this.#findInAncestors(dirname(file));
+    if (configuredSite) return configuredSite;
+    for (const [generator, pattern] of PATH_PATTERNS) {
+      const folder = pattern.exec(file)?.[1];
       if (folder !== undefined) return { generator, folder, settings: {} };
     }
     return { generator: 'unknown', folder: dirname(file), settings: {} };
   }
 
-  #above(folder: string): SourceSite | undefined {
-    if (this.#known.has(folder)) return this.#known.get(folder);
+  #findInAncestors(folder: string): SourceSite | undefined {
+    if (this.#sitesByFolder.has(folder)) return this.#sitesByFolder.get(folder);
     const parent = dirname(folder);
-    const home = detectSiteIn(folder) ?? (parent === folder ? undefined : this.#above(parent));
-    this.#known.set(folder, home);
-    return home;
+    const sourceSite =
+      detectSiteIn(folder) ?? (parent === folder ? undefined : this.#findInAncestors(parent));
+    this.#sitesByFolder.set(folder, sourceSite);
+    return sourceSite;
   }
 }
 
@@ -113,7 +114,7 @@ function hugoCascade(folder: string): PostFrontMatter[] {
 function eleventyFolderData(folder: string): PostFrontMatter[] {
   const path = join(folder, basename(folder));
   const file = ['.json', '.11tydata.json', '.11tydata.js', '.11tydata.mjs', '.11tydata.cjs']
-    .map((ending) => path + ending)
+    .map((extension) => path + extension)
     .find(existsSync);
   if (file === undefined) return [];
   const text = readFileSync(file, 'utf8');
@@ -141,17 +142,19 @@ function jekyllDefaults(file: string, { settings, folder }: SourceSite): PostFro
 
 /** Finds the front matter defaults that a post inherits from its folders and may override. */
 export class FrontMatterDefaults {
-  readonly #known = new Map<string, readonly PostFrontMatter[]>();
+  readonly #defaultsByFolder = new Map<string, readonly PostFrontMatter[]>();
 
-  of(file: string, home: SourceSite): PostFrontMatter {
-    if (home.generator === 'jekyll')
-      return Object.assign({}, ...jekyllDefaults(file, home)) as PostFrontMatter;
-    const read = { hugo: hugoCascade, eleventy: eleventyFolderData }[home.generator as string];
-    if (!read) return {};
-    const values = foldersTo(file, home).flatMap((folder) => {
-      const known = this.#known.get(folder) ?? read(folder);
-      this.#known.set(folder, known);
-      return known;
+  of(file: string, sourceSite: SourceSite): PostFrontMatter {
+    if (sourceSite.generator === 'jekyll')
+      return Object.assign({}, ...jekyllDefaults(file, sourceSite)) as PostFrontMatter;
+    const readDefaults = { hugo: hugoCascade, eleventy: eleventyFolderData }[
+      sourceSite.generator as string
+    ];
+    if (!readDefaults) return {};
+    const values = foldersTo(file, sourceSite).flatMap((folder) => {
+      const folderDefaults = this.#defaultsByFolder.get(folder) ?? readDefaults(folder);
+      this.#defaultsByFolder.set(folder, folderDefaults);
+      return folderDefaults;
     });
     return Object.assign({}, ...values) as PostFrontMatter;
   }

@@ -17,10 +17,12 @@ const parser = new XMLParser({
 });
 
 /** Parses the content of an element. Returns an empty object if the XML is invalid. */
-function parseElement(name: string, inside: string): Item {
+function parseElement(name: string, content: string): Item {
   try {
-    const found = parser.parse(`<${name}>${inside}</${name}>`) as Readonly<Record<string, unknown>>;
-    return typeof found[name] === 'object' ? (found[name] as Item) : {};
+    const parsed = parser.parse(`<${name}>${content}</${name}>`) as Readonly<
+      Record<string, unknown>
+    >;
+    return typeof parsed[name] === 'object' ? (parsed[name] as Item) : {};
   } catch {
     return {};
   }
@@ -40,30 +42,34 @@ interface Export {
     readonly line: number;
   }[];
   /** True if the file is truncated. An incomplete last entry is omitted. */
-  readonly isCut: boolean;
+  readonly isTruncated: boolean;
 }
 
 /** Parses an export one entry at a time, so that a damaged entry does not affect the others. */
 function readExport(text: string): Export {
-  const borders = [...text.matchAll(ENTRY_BOUNDARY)].filter(([, name]) => name !== undefined);
-  const end = borders.findIndex(([, name]) => name === '/channel');
+  const boundaries = [...text.matchAll(ENTRY_BOUNDARY)].filter(([, name]) => name !== undefined);
+  const channelEnd = boundaries.findIndex(([, name]) => name === '/channel');
   const entries: Export['entries'][number][] = [];
-  const around: string[] = [];
-  let [line, counted] = [1, 0];
+  const channelParts: string[] = [];
+  let [line, countedUpTo] = [1, 0];
   // In a truncated file, the text after the last tag is incomplete and is skipped.
-  for (const [at, border] of borders.slice(0, end).entries()) {
-    const start = border.index + border[0].length;
-    const inside = text.slice(start, borders[at + 1]?.index);
-    if (border[1] !== 'item') {
-      around.push(inside);
+  for (const [index, boundary] of boundaries.slice(0, channelEnd).entries()) {
+    const start = boundary.index + boundary[0].length;
+    const content = text.slice(start, boundaries[index + 1]?.index);
+    if (boundary[1] !== 'item') {
+      channelParts.push(content);
       continue;
     }
-    const textAt = start + Math.max(0, inside.indexOf('<content:encoded>'));
-    line += text.slice(counted, textAt).split('\n').length - 1;
-    counted = textAt;
-    entries.push({ item: parseElement('item', inside), line });
+    const bodyOffset = start + Math.max(0, content.indexOf('<content:encoded>'));
+    line += text.slice(countedUpTo, bodyOffset).split('\n').length - 1;
+    countedUpTo = bodyOffset;
+    entries.push({ item: parseElement('item', content), line });
   }
-  return { channel: parseElement('channel', around.join('')), entries, isCut: end === -1 };
+  return {
+    channel: parseElement('channel', channelParts.join('')),
+    entries,
+    isTruncated: channelEnd === -1,
+  };
 }
 
 interface Label {
@@ -79,7 +85,7 @@ const textOf = (value: unknown): string =>
     : String((value as Label | undefined)?.['#text'] ?? '')
   ).trim();
 
-const escaped = (code: string): string =>
+const escapeCode = (code: string): string =>
   code.includes('<') ? code.replaceAll('&', '&amp;').replaceAll('<', '&lt;') : code;
 
 const CODE =
@@ -91,9 +97,14 @@ const LEADING_IMAGE = /^\s*((?:<a\s[^>]+>\s*)?<img\s[^>]+>(?:\s*<\/a>)?)([\s\S]*
 const MEDIA_SHORTCODE = /\[(?:youtube|vimeo|dailymotion|audio|video)[ =](https?:[^\]\s]+)[^\]]*\]/g;
 
 /** Converts a caption shortcode. The caption either follows the image or is an attribute. */
-function figure(_whole: string, _name: string, attributes: string, inside: string): string {
-  const [, image = inside, words = ''] = LEADING_IMAGE.exec(inside) ?? [];
-  const caption = words.trim() || (parseHtmlAttributes(attributes).get('caption') ?? '');
+function captionToFigure(
+  _whole: string,
+  _name: string,
+  attributes: string,
+  content: string,
+): string {
+  const [, image = content, trailingText = ''] = LEADING_IMAGE.exec(content) ?? [];
+  const caption = trailingText.trim() || (parseHtmlAttributes(attributes).get('caption') ?? '');
   return `\n\n<figure>${image}<figcaption>${caption}</figcaption></figure>\n\n`;
 }
 
@@ -104,10 +115,11 @@ const BLOCK =
 function asHtml(text: string): string {
   const html = text
     .replace(CODE, (_whole, name: string, language: string | undefined, code: string) => {
-      const named = language ?? (/^(?:code|sourcecode|cc|plain)$/.test(name) ? 'text' : name);
-      return `<pre><code class="language-${named}">${escaped(code)}</code></pre>`;
+      const codeLanguage =
+        language ?? (/^(?:code|sourcecode|cc|plain)$/.test(name) ? 'text' : name);
+      return `<pre><code class="language-${codeLanguage}">${escapeCode(code)}</code></pre>`;
     })
-    .replace(CAPTION, figure)
+    .replace(CAPTION, captionToFigure)
     .replace(/\[embed[^\]]*\]([\s\S]*?)\[\/embed\]/g, '\n\n<a href="$1">$1</a>\n\n')
     .replace(MEDIA_SHORTCODE, '\n\n<a href="$1">$1</a>\n\n')
     .replace(/<!--(?:more|nextpage)[\s\S]*?-->/g, '\n\n');
@@ -129,8 +141,8 @@ interface Site {
 }
 
 function labels(item: Item, domain: string): { readonly name: string; readonly slug: string }[] {
-  const all = (item['category'] ?? []) as readonly Label[];
-  return all
+  const allLabels = (item['category'] ?? []) as readonly Label[];
+  return allLabels
     .filter((label) => label['@domain'] === domain)
     .map((label) => ({
       name: htmlToPlainText(textOf(label)),
@@ -139,7 +151,7 @@ function labels(item: Item, domain: string): { readonly name: string; readonly s
 }
 
 function warningsFor(item: Item, text: string): ImportWarning[] {
-  const gallery = /\[(?:gallery|playlist|audio|video)\b[^\]]*\]/.exec(text)?.[0];
+  const mediaShortcode = /\[(?:gallery|playlist|audio|video)\b[^\]]*\]/.exec(text)?.[0];
   const comments = ((item['wp:comment'] ?? []) as readonly Item[]).filter(
     (comment) => textOf(comment['wp:comment_approved']) === '1',
   );
@@ -147,7 +159,7 @@ function warningsFor(item: Item, text: string): ImportWarning[] {
     {
       message:
         'The post uses a WordPress shortcode for a gallery, playlist, audio or video; check that the media appears in the imported article',
-      detail: gallery ?? '',
+      detail: mediaShortcode ?? '',
     },
     { message: 'Reader comments were not imported', detail: `${comments.length || ''}` },
   ].filter(({ detail }) => detail !== '');
@@ -193,8 +205,8 @@ const TRUNCATED_EXPORT_MESSAGE =
 
 /** Reads the posts in a WordPress export, skipping pages, attachments and menus. */
 export function readWordpressExport(text: string, file: string): FoundPosts {
-  const { channel, entries, isCut } = readExport(text);
-  const names = ((channel['wp:author'] ?? []) as readonly Item[]).map(
+  const { channel, entries, isTruncated } = readExport(text);
+  const authorNames = ((channel['wp:author'] ?? []) as readonly Item[]).map(
     (author) =>
       [
         textOf(author['wp:author_login']),
@@ -209,7 +221,7 @@ export function readWordpressExport(text: string, file: string): FoundPosts {
   const site: Site = {
     file,
     sourceSite,
-    authors: new Map(names.filter(([, name]) => name !== '')),
+    authors: new Map(authorNames.filter(([, name]) => name !== '')),
   };
   const skipped: ImportReportEntry[] = [];
   const posts = entries.flatMap(({ item, line }) => {
@@ -225,7 +237,7 @@ export function readWordpressExport(text: string, file: string): FoundPosts {
     }
     return type === 'post' && !isTrashed ? [postOf(item, line, site)] : [];
   });
-  if (isCut) {
+  if (isTruncated) {
     const last = entries.at(-1)?.item;
     const detail = last ? `after "${htmlToPlainText(textOf(last['title']))}"` : 'in the first post';
     skipped.push({

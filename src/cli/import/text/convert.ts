@@ -49,55 +49,57 @@ const MICROSOFT_LEARN_URL = 'https://learn.microsoft.com';
 /** Converts inline syntax that is ordinary text in most generators. */
 function convertInlineSyntax(text: string, { sourceSite }: Post): string {
   const changed = convertSingleTildes(convertCaretsAndKeys(text, sourceSite), sourceSite);
-  // Obsidian notes belong to no generator.
+  // Obsidian has inline footnotes, and its notes are detected as the `unknown` generator.
   return sourceSite.generator === 'unknown' ? convertInlineFootnotes(changed) : changed;
 }
 
-/** Converts the syntax of every supported generator, each of which is detected from the text. */
+/** Converts the syntax of all supported generators. Most steps run for every post. */
 function convertGeneratorSyntax(post: Post): ConversionResult {
   const { file } = post;
-  const isComponents = isMdx(post);
+  const isMdxPost = isMdx(post);
   const source = normalizeSpacesAfterMarkdownMarkers(protectLiteralText(post));
   const text = convertCodeTagsToFences(
     convertMkDocsBlocks(
       post.sourceSite.generator === 'pelican' ? convertPelicanCodeBlocks(source) : source,
     ),
   );
-  const code = maskCode(isComponents ? dedentComponents(text) : text, isComponents);
+  const masked = maskCode(isMdxPost ? dedentComponents(text) : text, isMdxPost);
   const warnings: ImportWarning[] = [];
   const steps: ((before: string) => ConversionResult)[] = [
-    ...(isComponents ? [(before: string) => convertMdxComponents(before, file)] : []),
+    ...(isMdxPost ? [(before: string) => convertMdxComponents(before, file)] : []),
     (before) => convertTemplateTags(before, post),
     (before) => convertMicrosoftLearnSyntax(before, file),
     (before) => ({ text: replaceIframesWithLinks(removeAttributeLists(before)), warnings: [] }),
     convertWikiSyntax,
     (before) => ({ text: convertInlineSyntax(before, post), warnings: [] }),
   ];
-  let changed = code.text;
+  let changed = masked.text;
   for (const step of steps) {
-    const done = step(changed);
-    changed = done.text;
-    warnings.push(...done.warnings);
+    const result = step(changed);
+    changed = result.text;
+    warnings.push(...result.warnings);
   }
-  const shown = code
-    .show(changed)
+  const unmasked = masked
+    .restore(changed)
     .replaceAll(/(<[a-z][^>]*?)\s+markdown(?:=(?:"[^"]*"|\w+))?(?=[\s>])/g, '$1');
-  const isRead = isComponents || hasMarkdownBetweenTags(code.show(changed));
+  const parsesMarkdownInHtml = isMdxPost || hasMarkdownBetweenTags(masked.restore(changed));
   const escaped = escapeUnknownTags(
-    isRead ? transformOutsideCodeFences(shown, addBlankLinesAroundHtmlTags) : shown,
+    parsesMarkdownInHtml
+      ? transformOutsideCodeFences(unmasked, addBlankLinesAroundHtmlTags)
+      : unmasked,
   );
   return { text: restoreLiteralText(escaped.text), warnings: [...warnings, ...escaped.warnings] };
 }
 
 export function convertPostBody(post: Post, findArticle: ArticleUrlResolver): ConvertedPost {
-  const plain = convertGeneratorSyntax(post);
-  const warnings = [...plain.warnings];
-  const names = new UniqueImageNameGenerator();
-  const change = ({ kind, url, wrapsImage }: LinkReference): string | null | undefined => {
+  const converted = convertGeneratorSyntax(post);
+  const warnings = [...converted.warnings];
+  const imageNames = new UniqueImageNameGenerator();
+  const rewriteUrl = ({ kind, url, wrapsImage }: LinkReference): string | null | undefined => {
     const path = url.replace(PATH_PLACEHOLDER, '');
     if (kind === 'image') {
       const file = findImageFile(path, post.file);
-      if (file !== undefined) return names.nameOf(file);
+      if (file !== undefined) return imageNames.nameOf(file);
       if (/^(?:https?:|data:)?\/\/|^data:/.test(url)) return undefined;
       warnings.push({
         message: 'A missing image was replaced with its alternative text',
@@ -119,8 +121,9 @@ export function convertPostBody(post: Post, findArticle: ArticleUrlResolver): Co
           : undefined)
     );
   };
-  const text = transformOutsideCodeFences(rewriteLinksAndImages(plain.text, change), (piece) =>
-    piece.replaceAll(/\n{3,}/g, '\n\n'),
+  const text = transformOutsideCodeFences(
+    rewriteLinksAndImages(converted.text, rewriteUrl),
+    (piece) => piece.replaceAll(/\n{3,}/g, '\n\n'),
   ).trim();
-  return { text, warnings, images: names.files };
+  return { text, warnings, images: imageNames.files };
 }

@@ -4,7 +4,7 @@ const BOOLEAN = /^(?:true|false)$/;
 /** Splits a Hexo tag's arguments at spaces. A quoted argument is one word, without its quotes. */
 const wordsIn = (text: string): string[] =>
   [...text.matchAll(/"([^"]*)"(?!\S)|'([^']*)'(?!\S)|\S+/g)].map(
-    ([whole, double, single]) => double ?? single ?? whole,
+    ([unquoted, double, single]) => double ?? single ?? unquoted,
   );
 
 /** Joins words into text that Markdown shows unchanged. */
@@ -14,8 +14,8 @@ const plainText = (words: readonly string[]): string =>
 /** Reads `[classes] path [width] [height] [title [alt]]`, the arguments of an image tag. */
 export function hexoImageAttributes(text: string): Record<string, string> {
   const words = wordsIn(text);
-  const at = words.findIndex((word) => /[./]/.test(word));
-  const src = words[at];
+  const srcIndex = words.findIndex((word) => /[./]/.test(word));
+  const src = words[srcIndex];
   if (src === undefined) return {};
   const rest = text
     .slice(text.indexOf(src) + src.length)
@@ -31,11 +31,11 @@ export function hexoImageAttributes(text: string): Record<string, string> {
 /** Converts `{% link text url [external] [title] %}`. Returns undefined if there is no URL. */
 export function hexoLink(text: string): string | undefined {
   const words = wordsIn(text);
-  const at = words.findIndex((word) => URL_START.test(word));
-  const url = words[at];
+  const urlIndex = words.findIndex((word) => URL_START.test(word));
+  const url = words[urlIndex];
   if (url === undefined) return undefined;
-  const title = words.slice(at + (BOOLEAN.test(words[at + 1] ?? '') ? 2 : 1)).join(' ');
-  const label = plainText(at === 0 ? [url] : words.slice(0, at));
+  const title = words.slice(urlIndex + (BOOLEAN.test(words[urlIndex + 1] ?? '') ? 2 : 1)).join(' ');
+  const label = plainText(urlIndex === 0 ? [url] : words.slice(0, urlIndex));
   return `[${label}](<${url}>${title === '' ? '' : ` "${title.replaceAll('"', '’')}"`})`;
 }
 
@@ -49,11 +49,12 @@ export function hexoPostLink(text: string): string {
 /** Converts `[author[, source]] [link] [link text]`, the arguments of a quotation tag. */
 function attribution(text: string): string {
   const words = wordsIn(text);
-  const at = words.findIndex((word) => /^https?:\/\//.test(word));
-  const url = words[at];
+  const urlIndex = words.findIndex((word) => /^https?:\/\//.test(word));
+  const url = words[urlIndex];
   if (url === undefined) return plainText(words);
-  const label = plainText(words.slice(at + 1)) || plainText([url.replace(/^https?:\/\//, '')]);
-  const author = plainText(words.slice(0, at)).replace(/,$/, '');
+  const label =
+    plainText(words.slice(urlIndex + 1)) || plainText([url.replace(/^https?:\/\//, '')]);
+  const author = plainText(words.slice(0, urlIndex)).replace(/,$/, '');
   return `${author === '' ? '' : `${author}, `}[${label}](<${url}>)`;
 }
 

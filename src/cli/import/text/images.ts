@@ -29,22 +29,22 @@ export function folderAndAncestors(folder: string): string[] {
  * Finds an image file from its URL, next to the post or under the old site's root. WordPress images
  * are found by their path under `uploads`, and thumbnails fall back to the original.
  */
-export function findImageFile(url: string, post: string): string | undefined {
+export function findImageFile(url: string, postFile: string): string | undefined {
   const path = safeDecodeUrl(url.replace(/[?#].*$/, '')).replace(/^@site\//, '/');
-  const uploaded = /\/(uploads\/.*|\d{4}\/\d\d\/[^/]+)$/.exec(path)?.[1];
+  const uploadPath = /\/(uploads\/.*|\d{4}\/\d\d\/[^/]+)$/.exec(path)?.[1];
   const isRemote = /^(?:[a-z]+:)?\/\//i.test(path);
-  if (isRemote && uploaded === undefined) return undefined;
-  const wanted = isRemote ? [uploaded ?? ''] : [path, ...(uploaded ? [uploaded] : [])];
-  const names = wanted.flatMap((name) => [name, name.replace(/-\d+x\d+(?=\.\w+$)/, '')]);
+  if (isRemote && uploadPath === undefined) return undefined;
+  const paths = isRemote ? [uploadPath ?? ''] : [path, ...(uploadPath ? [uploadPath] : [])];
+  const names = paths.flatMap((name) => [name, name.replace(/-\d+x\d+(?=\.\w+$)/, '')]);
   // Hexo stores a post's images in a folder named after the post.
-  const folders = [dirname(post), post.replace(/\.\w+$/, '')];
-  const beside = isRemote
+  const folders = [dirname(postFile), postFile.replace(/\.\w+$/, '')];
+  const postRelativePaths = isRemote
     ? []
     : folders.flatMap((folder) => names.map((name) => resolve(folder, name)));
-  const below = folderAndAncestors(resolve(dirname(post))).flatMap((folder) =>
+  const staticFolderPaths = folderAndAncestors(resolve(dirname(postFile))).flatMap((folder) =>
     STATIC_FOLDERS.flatMap((root) => names.map((name) => join(folder, root, name))),
   );
-  return [...beside, ...below].find(isFile);
+  return [...postRelativePaths, ...staticFolderPaths].find(isFile);
 }
 
 /** Assigns unique file names to images that are copied into one folder. */
@@ -59,10 +59,10 @@ export class UniqueImageNameGenerator {
   nameOf(file: string): string {
     const known = this.#names.get(file);
     if (known !== undefined) return known;
-    const wanted = basename(file).replaceAll(/[\s()<>#?%]+/g, '-');
+    const preferredName = basename(file).replaceAll(/[\s()<>#?%]+/g, '-');
     const taken = new Set(this.#names.values());
-    let name = wanted;
-    for (let number = 2; taken.has(name); number += 1) name = `${number}-${wanted}`;
+    let name = preferredName;
+    for (let number = 2; taken.has(name); number += 1) name = `${number}-${preferredName}`;
     this.#names.set(file, name);
     return name;
   }

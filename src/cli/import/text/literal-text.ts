@@ -15,7 +15,7 @@ const hideBraces = (text: string): string => text.replaceAll('{', BRACE_PLACEHOL
 const unwrapRawBlocks = (text: string): string =>
   text.replace(RAW_BLOCK, (_whole, inside: string) => hideBraces(inside));
 
-/** Returns the post's text with the template syntax that the author escaped made inert. */
+/** Hides template syntax that the author escaped, so that the conversion leaves it unchanged. */
 export function protectLiteralText(post: Post): string {
   const text = post.text.replace(
     ESCAPED_SHORTCODE,
@@ -24,8 +24,8 @@ export function protectLiteralText(post: Post): string {
   if (text.search(RAW_BLOCK) === -1) return text;
   // Jekyll and Eleventy run their templates before Markdown, so the tags also apply inside code.
   if (/^(?:jekyll|eleventy)$/.test(post.sourceSite.generator)) return unwrapRawBlocks(text);
-  const code = maskCode(text, false);
-  return code.show(unwrapRawBlocks(code.text));
+  const masked = maskCode(text, false);
+  return masked.restore(unwrapRawBlocks(masked.text));
 }
 
 export const restoreLiteralText = (text: string): string => text.replaceAll(BRACE_PLACEHOLDER, '{');

@@ -24,20 +24,20 @@ const SIZE = /^\d+(?:x\d+)?$/;
 
 function convertWikiLink(
   _whole: string,
-  mark: string,
+  embedMarker: string,
   page: string,
-  place = '',
+  fragment = '',
   label = '',
 ): string {
-  const words = label.split(/\\?\|/).filter((each) => !SIZE.test(each));
-  if (mark !== '' && IMAGE_FILE.test(page)) return `![${words.join(' ')}](<${page}>)`;
+  const labelParts = label.split(/\\?\|/).filter((each) => !SIZE.test(each));
+  if (embedMarker !== '' && IMAGE_FILE.test(page)) return `![${labelParts.join(' ')}](<${page}>)`;
   // In `[[Page#Heading#Subheading]]` or `[[Page#^block]]`, the last part is the anchor.
-  const anchor = place === '' ? '' : `#${slug(place.replace(/^.*[#^]/, ''))}`;
+  const anchor = fragment === '' ? '' : `#${slug(fragment.replace(/^.*[#^]/, ''))}`;
   const isFile = page === '' || /\.\w+$|:\/\//.test(page);
   // Block IDs mean nothing to readers, so leave them out of the link text.
-  const parts = [page, place].filter((part) => part !== '' && !part.startsWith('^'));
-  const shown = words.join(' ') || parts.join(': ') || place;
-  return `[${shown}](<${page}${isFile ? '' : '.md'}${anchor}>)`;
+  const parts = [page, fragment].filter((part) => part !== '' && !part.startsWith('^'));
+  const linkText = labelParts.join(' ') || parts.join(': ') || fragment;
+  return `[${linkText}](<${page}${isFile ? '' : '.md'}${anchor}>)`;
 }
 
 /** Converts the syntax of wikis and note-taking apps, such as Obsidian, to Markdown. */
@@ -74,7 +74,7 @@ const VIDEO = /^>\s*\[!VIDEO\s+(\S+?)\]\s*$/gim;
 const IMAGE = /^([ \t]*):::image\s([\s\S]*?):::(?:[\s\S]*?:::image-end:::)?/gm;
 const CODE = /^([ \t]*):::code\s([^\n]*?):::/gm;
 /** Matches the older syntax for included code: `[!code-sql[text](file.sql#L2-L9)]`. */
-const OLDER_CODE = /\[!code-?([\w+#-]*)\s*\[[^\]]*\]\(([^)]+)\)\]/gi;
+const LEGACY_CODE_INCLUDE = /\[!code-?([\w+#-]*)\s*\[[^\]]*\]\(([^)]+)\)\]/gi;
 const NO_LOC = /:::no-loc\s+text="([^"]*)"\s*:::/g;
 const LAYOUT_BLOCK =
   /^[ \t]*:::\s*(?:row|column|moniker|zone)[^\n]*$|^[ \t]*:::(?:row|column)-end:::[ \t]*$|^[ \t>]*\[!div[^\]]*\][ \t]*\n?/gim;
@@ -95,31 +95,38 @@ function linesOf(text: string, range: string): string {
 /** Converts Microsoft Learn syntax: includes, code, videos, images, tabs and layout blocks. */
 export function convertMicrosoftLearnSyntax(text: string, file: string): ConversionResult {
   const warnings: ImportWarning[] = [];
-  const read = (path: string): string | undefined => {
-    const place = join(dirname(file), path.replace(/^~\//, '').replace(/[?#].*$/, ''));
-    if (existsSync(place)) return readFileSync(place, 'utf8');
+  const readIncludedFile = (path: string): string | undefined => {
+    const fullPath = join(dirname(file), path.replace(/^~\//, '').replace(/[?#].*$/, ''));
+    if (existsSync(fullPath)) return readFileSync(fullPath, 'utf8');
     warnings.push({ message: 'An included file was not found', detail: path });
     return undefined;
   };
-  const code = (indent: string, language = '', path = '', range = ''): string => {
-    const found = read(path);
-    if (found === undefined) return '';
-    const lines = ['```' + language, ...linesOf(found, range).split('\n'), '```'];
+  const includeCode = (indent: string, language = '', path = '', range = ''): string => {
+    const source = readIncludedFile(path);
+    if (source === undefined) return '';
+    const lines = ['```' + language, ...linesOf(source, range).split('\n'), '```'];
     return lines.map((line) => indent + line).join('\n');
   };
   const changed = text
-    .replace(INCLUDE, (_whole, path: string) => splitPostFrontMatter(read(path) ?? '').body.trim())
+    .replace(INCLUDE, (_whole, path: string) =>
+      splitPostFrontMatter(readIncludedFile(path) ?? '').body.trim(),
+    )
     .replace(VIDEO, '[Video]($1)')
-    .replace(IMAGE, (_whole, indent: string, inside: string) => {
-      const label = parseHtmlAttributes(inside);
-      return `${indent}![${label.get('alt-text') ?? ''}](<${label.get('source') ?? ''}>)`;
+    .replace(IMAGE, (_whole, indent: string, attributeText: string) => {
+      const attributes = parseHtmlAttributes(attributeText);
+      return `${indent}![${attributes.get('alt-text') ?? ''}](<${attributes.get('source') ?? ''}>)`;
     })
-    .replace(CODE, (_whole, indent: string, inside: string) => {
-      const label = parseHtmlAttributes(inside);
-      return code(indent, label.get('language'), label.get('source'), label.get('range'));
+    .replace(CODE, (_whole, indent: string, attributeText: string) => {
+      const attributes = parseHtmlAttributes(attributeText);
+      return includeCode(
+        indent,
+        attributes.get('language'),
+        attributes.get('source'),
+        attributes.get('range'),
+      );
     })
-    .replace(OLDER_CODE, (_whole, language: string, path: string) =>
-      code('', language, path, /#(.*)$/.exec(path)?.[1] ?? ''),
+    .replace(LEGACY_CODE_INCLUDE, (_whole, language: string, path: string) =>
+      includeCode('', language, path, /#(.*)$/.exec(path)?.[1] ?? ''),
     )
     .replace(NO_LOC, '$1')
     .replace(LAYOUT_BLOCK, '')
@@ -129,7 +136,7 @@ export function convertMicrosoftLearnSyntax(text: string, file: string): Convers
 }
 
 /** Matches table of contents placeholders, such as kramdown's. The site generates its own. */
-const CONTENTS =
+const TOC_PLACEHOLDER =
   /^[ \t]*(?:[*+-]|\d+\.)[ \t].*\n[ \t]*\{:[ \t]*toc[^}\n]*\}[ \t]*$|^\[TOC\][ \t]*$|^\[\[_TOC_\]\][ \t]*$/gim;
 const COMMENT = /\{::comment\}[\s\S]*?\{:\/(?:comment)?\}/g;
 /** Matches a heading with a custom anchor, `## Title {#anchor}`, which may be on the next line. */
@@ -149,28 +156,32 @@ const STRONG = /\*\*([^*\s](?:[^*\n]*[^*\s])?)\*\*/g;
  * this case.
  */
 function fixBoldNextToPunctuation(text: string): string {
-  const isLetter = (sign: string | undefined): boolean => /[\p{L}\p{N}]/u.test(sign ?? '');
-  const isPunctuation = (sign: string | undefined): boolean => /[\p{P}\p{S}]/u.test(sign ?? '');
-  return text.replace(STRONG, (whole, words: string, at: number) => {
-    const [before, after] = [text[at - 1], text[at + whole.length]];
+  const isLetter = (character: string | undefined): boolean =>
+    /[\p{L}\p{N}]/u.test(character ?? '');
+  const isPunctuation = (character: string | undefined): boolean =>
+    /[\p{P}\p{S}]/u.test(character ?? '');
+  return text.replace(STRONG, (match, boldText: string, at: number) => {
+    const [before, after] = [text[at - 1], text[at + match.length]];
     const isBroken =
-      (isLetter(before) && isPunctuation(words[0])) ||
-      (isLetter(after) && isPunctuation(words.at(-1)));
-    return isBroken ? `<strong>${words}</strong>` : whole;
+      (isLetter(before) && isPunctuation(boldText[0])) ||
+      (isLetter(after) && isPunctuation(boldText.at(-1)));
+    return isBroken ? `<strong>${boldText}</strong>` : match;
   });
 }
 
 /** Removes attribute lists in braces, as used by kramdown, Hugo, MkDocs and Docusaurus. */
 export function removeAttributeLists(text: string): string {
   const plain = text
-    .replace(CONTENTS, '')
+    .replace(TOC_PLACEHOLDER, '')
     .replace(COMMENT, '')
-    .replace(HEADING, (_whole, mark: string, words: string, anchor: string) => {
+    .replace(HEADING, (_whole, prefix: string, title: string, anchor: string) => {
       // Keep a custom anchor so that external links to it still work.
-      return anchor === slug(words) ? mark + words : `${mark}<span id="${anchor}"></span>${words}`;
+      return anchor === slug(title)
+        ? prefix + title
+        : `${prefix}<span id="${anchor}"></span>${title}`;
     })
     .replace(ATTRIBUTES, '')
     .replace(ICONS, '')
-    .replace(/:([\w+-]+):/g, (whole, name: string) => nameToEmoji[name] ?? whole);
+    .replace(/:([\w+-]+):/g, (match, name: string) => nameToEmoji[name] ?? match);
   return fixBoldNextToPunctuation(plain);
 }

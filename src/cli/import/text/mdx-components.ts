@@ -4,7 +4,7 @@ import { parseHtmlAttributes } from '#authoring';
 import type { ConversionResult, Post, ImportWarning } from '../types.ts';
 import { splitPostFrontMatter } from '../read/front-matter.ts';
 
-const MODULES =
+const IMPORT_OR_EXPORT =
   /^(?:import\s+(?:([\w*{][^\n]*?)\s+from\s+)?['"]([^'"\n]+)['"];?|export\s+(?:const|default|function)[^\n]*)[ \t]*$/gm;
 const TAG = /<(\/?)([A-Z][\w.]*)((?:"[^"]*"|'[^']*'|\{(?:[^{}]|\{[^{}]*\})*\}|[^>"'{])*?)(\/?)>/g;
 
@@ -22,7 +22,7 @@ function tabLabelsIn(text: string): Map<string, string> {
   return new Map(items.map((item) => [value(item, 'value'), value(item, 'label')]));
 }
 
-const OPENING = /^\s*<[A-Za-z](?:[\w.]*(?:\s[^<]*)?[^/<])?>\s*$/;
+const OPENING_TAG_LINE = /^\s*<[A-Za-z](?:[\w.]*(?:\s[^<]*)?[^/<])?>\s*$/;
 const FENCE = /^\s*(`{3,}|~{3,})/;
 
 /**
@@ -30,26 +30,26 @@ const FENCE = /^\s*(`{3,}|~{3,})/;
  * tags that span several lines.
  */
 export function dedentComponents(text: string): string {
-  const open: number[] = [];
+  const indentStack: number[] = [];
   let fence: string | undefined;
   return text
     .replace(TAG, (tag) => tag.replaceAll(/\s*\n\s*/g, ' '))
     .split('\n')
     .map((line) => {
       const indent = /^[ \t]*/.exec(line)?.[0].length ?? 0;
-      const mark = FENCE.exec(line)?.[1];
+      const fenceMarker = FENCE.exec(line)?.[1];
       const isCode = fence !== undefined;
-      if (mark !== undefined && (fence === undefined || mark.startsWith(fence)))
-        fence = isCode ? undefined : mark;
+      if (fenceMarker !== undefined && (fence === undefined || fenceMarker.startsWith(fence)))
+        fence = isCode ? undefined : fenceMarker;
       if (line.trim() === '') return line;
       if (!isCode && /^\s*<\/[A-Za-z]/.test(line)) {
-        open.pop();
+        indentStack.pop();
         return line.trimStart();
       }
-      if (open.at(-1) === -1) open[open.length - 1] = indent;
-      const by = Math.min(indent, Math.max(0, open.at(-1) ?? 0));
-      if (isCode || !OPENING.test(line)) return line.slice(by);
-      open.push(-1);
+      if (indentStack.at(-1) === -1) indentStack[indentStack.length - 1] = indent;
+      const dedentWidth = Math.min(indent, Math.max(0, indentStack.at(-1) ?? 0));
+      if (isCode || !OPENING_TAG_LINE.test(line)) return line.slice(dedentWidth);
+      indentStack.push(-1);
       return line.trimStart();
     })
     .join('\n');
@@ -60,19 +60,19 @@ export function dedentComponents(text: string): string {
  * Markdown files are inlined. Other components are removed and their children are kept.
  */
 export function convertMdxComponents(text: string, file: string): ConversionResult {
-  const unknown = new Set<string>();
+  const unsupportedNames = new Set<string>();
   const imported = new Map<string, string>();
   const labels = tabLabelsIn(text);
-  const component = (
+  const convertComponent = (
     _whole: string,
     slash: string,
     name: string,
     attributes: string,
-    empty: string,
+    selfClosingSlash: string,
   ): string => {
-    const isEnd = slash !== '';
+    const isClosingTag = slash !== '';
     const path = join(dirname(file), imported.get(name) ?? '');
-    if (empty !== '' && /\.mdx?$/.test(path) && existsSync(path)) {
+    if (selfClosingSlash !== '' && /\.mdx?$/.test(path) && existsSync(path)) {
       const { body } = splitPostFrontMatter(readFileSync(path, 'utf8'));
       return `\n\n${convertMdxComponents(body, path).text.trim()}\n\n`;
     }
@@ -84,20 +84,22 @@ export function convertMdxComponents(text: string, file: string): ConversionResu
       case 'TabItem': {
         const value = props.get('value') ?? '';
         const label = props.get('label') ?? labels.get(value) ?? value;
-        return isEnd ? '\n' : `\n**${label}**\n`;
+        return isClosingTag ? '\n' : `\n**${label}**\n`;
       }
       case 'Admonition': {
         const title = props.get('title');
         const kind = props.get('type') ?? 'note';
-        return isEnd ? '\n:::\n' : `\n:::${kind}${title === undefined ? '' : `[${title}]`}\n`;
+        return isClosingTag
+          ? '\n:::\n'
+          : `\n:::${kind}${title === undefined ? '' : `[${title}]`}\n`;
       }
       default:
-        unknown.add(name);
+        unsupportedNames.add(name);
         return '';
     }
   };
   const changed = text
-    .replace(MODULES, (_whole, names: string | undefined, path: string | undefined) => {
+    .replace(IMPORT_OR_EXPORT, (_whole, names: string | undefined, path: string | undefined) => {
       if (names !== undefined && path !== undefined) imported.set(names, path);
       return '';
     })
@@ -105,14 +107,17 @@ export function convertMdxComponents(text: string, file: string): ConversionResu
     .replace(/=\{\s*(['"`])([^'"`{}]*)\1\s*\}/g, '="$2"')
     .replace(/\{\s*(['"`])([^'"`{}]*)\1\s*\}/g, '$2')
     .replace(/=\{(?:require|useBaseUrl)\(\s*['"]([^'"]+)['"]\s*\)(?:\.default)?\}/g, '="$1"')
-    .replace(/=\{(\w+)\}/g, (whole, name: string) => {
+    .replace(/=\{(\w+)\}/g, (match, name: string) => {
       const path = imported.get(name);
-      return path === undefined ? whole : `="${path}"`;
+      return path === undefined ? match : `="${path}"`;
     })
     .replace(/\sstyle=\{\{[^}]*\}\}/g, '')
     .replace(/\sclassName=/g, ' class=')
-    .replace(TAG, component);
+    .replace(TAG, convertComponent);
   const message = 'An unsupported component was removed, but its content was kept';
-  const warnings = [...unknown].map((name): ImportWarning => ({ message, detail: `<${name}>` }));
+  const warnings = [...unsupportedNames].map((name): ImportWarning => ({
+    message,
+    detail: `<${name}>`,
+  }));
   return { text: changed, warnings };
 }

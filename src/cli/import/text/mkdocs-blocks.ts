@@ -10,23 +10,27 @@ const indentWidthOf = (line: string): number =>
 const capitalised = (name: string): string => name.charAt(0).toUpperCase() + name.slice(1);
 
 /** Returns the opening and closing lines that replace the block's MkDocs syntax. */
-function wrapperLines(mark: string, name: string, title: string | undefined): [string[], string[]] {
-  if (mark.startsWith('===')) return [[`**${title ?? name}**`, ''], []];
-  const words = title ?? (admonitionStyleOf(name) === undefined ? capitalised(name) : '');
-  if (mark.startsWith('?')) {
-    const open = mark.endsWith('+') ? ' open' : '';
+function wrapperLines(
+  marker: string,
+  name: string,
+  title: string | undefined,
+): [string[], string[]] {
+  if (marker.startsWith('===')) return [[`**${title ?? name}**`, ''], []];
+  const heading = title ?? (admonitionStyleOf(name) === undefined ? capitalised(name) : '');
+  if (marker.startsWith('?')) {
+    const open = marker.endsWith('+') ? ' open' : '';
     return [
-      [`<details${open}>`, `<summary>${words || capitalised(name)}</summary>`, ''],
+      [`<details${open}>`, `<summary>${heading || capitalised(name)}</summary>`, ''],
       ['', '</details>'],
     ];
   }
   const kind = admonitionStyleOf(name) === undefined ? 'note' : name.toLowerCase();
-  return [[`:::${kind}${words === '' ? '' : `[${words}]`}`], [':::']];
+  return [[`:::${kind}${heading === '' ? '' : `[${heading}]`}`], [':::']];
 }
 
-/** Returns the index of the first line after the block that starts at `head`. */
-function endOfBlock(lines: readonly string[], head: number, indent: number): number {
-  let end = head + 1;
+/** Returns the index of the first line after the block that begins at index `start`. */
+function endOfBlock(lines: readonly string[], start: number, indent: number): number {
+  let end = start + 1;
   for (let at = end; at < lines.length; at += 1) {
     const line = lines[at] ?? '';
     if (line.trim() === '') continue;
@@ -36,9 +40,9 @@ function endOfBlock(lines: readonly string[], head: number, indent: number): num
   return end;
 }
 
-const dedented = (line: string, by: number): string => {
+const dedented = (line: string, width: number): string => {
   const text = line.replace(/^[ \t]*/, '');
-  return text === '' ? '' : ' '.repeat(Math.max(0, indentWidthOf(line) - by)) + text;
+  return text === '' ? '' : ' '.repeat(Math.max(0, indentWidthOf(line) - width)) + text;
 };
 
 function convertBlocks(lines: readonly string[]): string[] {
@@ -46,28 +50,28 @@ function convertBlocks(lines: readonly string[]): string[] {
   let fence: string | undefined;
   for (let at = 0; at < lines.length; at += 1) {
     const line = lines[at] ?? '';
-    const mark = FENCE.exec(line)?.[1];
-    if (mark !== undefined && (fence === undefined || mark.startsWith(fence))) {
-      fence = fence === undefined ? mark : undefined;
+    const fenceMarker = FENCE.exec(line)?.[1];
+    if (fenceMarker !== undefined && (fence === undefined || fenceMarker.startsWith(fence))) {
+      fence = fence === undefined ? fenceMarker : undefined;
     }
-    const [, before, sign = '', name = '', title] =
+    const [, leadingWhitespace, marker = '', name = '', title] =
       (fence === undefined && BLOCK_START.exec(line)) || [];
-    if (before === undefined || (name === '' && title === undefined)) {
+    if (leadingWhitespace === undefined || (name === '' && title === undefined)) {
       result.push(line);
       continue;
     }
     const indent = indentWidthOf(line);
     const end = endOfBlock(lines, at, indent);
-    const inside = lines.slice(at + 1, end);
-    const own = Math.min(
-      ...inside.filter((each) => each.trim() !== '').map(indentWidthOf),
+    const bodyLines = lines.slice(at + 1, end);
+    const bodyIndent = Math.min(
+      ...bodyLines.filter((each) => each.trim() !== '').map(indentWidthOf),
       indent + 4,
     );
-    const [opening, closing] = wrapperLines(sign, name, title);
-    const text = convertBlocks(inside.map((each) => dedented(each, own)));
-    while (text[0]?.trim() === '') text.shift();
-    const block = ['', ...opening, ...text, ...closing, ''];
-    result.push(...block.map((each) => (each === '' ? '' : before + each)));
+    const [opening, closing] = wrapperLines(marker, name, title);
+    const convertedLines = convertBlocks(bodyLines.map((each) => dedented(each, bodyIndent)));
+    while (convertedLines[0]?.trim() === '') convertedLines.shift();
+    const block = ['', ...opening, ...convertedLines, ...closing, ''];
+    result.push(...block.map((each) => (each === '' ? '' : leadingWhitespace + each)));
     at = end - 1;
   }
   return result;

@@ -12,13 +12,13 @@ export function convertPelicanCodeBlocks(text: string): string {
   return transformOutsideCodeFences(text, (piece) =>
     piece.replace(
       CODE_WITH_LANGUAGE,
-      (_whole, outer: string, indent: string, language: string, lines: string) => {
-        const code = lines.replaceAll(`\n${outer}${indent}`, `\n${outer}`);
+      (_whole, outerIndent: string, indent: string, language: string, lines: string) => {
+        const code = lines.replaceAll(`\n${outerIndent}${indent}`, `\n${outerIndent}`);
         const fence = (code.match(/`{3,}/g) ?? []).reduce(
           (longest, run) => (run.length < longest.length ? longest : `${run}\``),
           '```',
         );
-        return `${outer}${fence}${language}${code}\n${outer}${fence}`;
+        return `${outerIndent}${fence}${language}${code}\n${outerIndent}${fence}`;
       },
     ),
   );
@@ -57,16 +57,16 @@ export function convertCaretsAndKeys(text: string, site: SourceSite): string {
 
 /**
  * Stops text between single tildes, as in `H~2~O`, from being struck out. It becomes a subscript if
- * the MkDocs site enables that extension. Otherwise, the tildes are escaped, except around whole
- * words from a generator that may also have struck them out.
+ * the MkDocs site enables that extension. Otherwise, the tildes are escaped if they start inside a
+ * word or the site is MkDocs or Pelican. Other generators may have meant them as strikethrough.
  */
 export function convertSingleTildes(text: string, site: SourceSite): string {
   if (!text.includes('~')) return text;
   const tree = markdownToMdast(text, { features: { frontmatter: false } });
-  return rewriteNodes<MdastNode>(text, tree, ({ type, position }, words, whole) => {
-    if (type !== 'delete' || whole.startsWith('~~')) return undefined;
-    if (hasExtension(site, 'tilde') && !/\s/.test(words)) return `<sub>${words}</sub>`;
+  return rewriteNodes<MdastNode>(text, tree, ({ type, position }, content, source) => {
+    if (type !== 'delete' || source.startsWith('~~')) return undefined;
+    if (hasExtension(site, 'tilde') && !/\s/.test(content)) return `<sub>${content}</sub>`;
     const isInWord = /[\p{L}\p{N}]/u.test(text[(position?.start.offset ?? 0) - 1] ?? '');
-    return isInWord || /^(?:mkdocs|pelican)$/.test(site.generator) ? `\\~${words}\\~` : undefined;
+    return isInWord || /^(?:mkdocs|pelican)$/.test(site.generator) ? `\\~${content}\\~` : undefined;
   });
 }

@@ -32,38 +32,42 @@ const formatLinkTarget = (url: string): string => (/^[^\s()<>]+$/.test(url) ? ur
 /** Converts a lone `<img>` to a Markdown image. In other HTML, rewrites the URLs in place. */
 function rewriteHtmlUrls(
   html: string,
-  changeOf: (kind: Kind, url: string, precedingHtml: string) => UrlReplacement,
+  replacementFor: (kind: Kind, url: string, precedingHtml: string) => UrlReplacement,
 ): string {
   if (LONE_IMAGE_TAG.test(html)) {
     const attributes = parseHtmlAttributes(html);
     const [url = '', alt = '', title] = ['src', 'alt', 'title'].map((name) => attributes.get(name));
-    const changed = changeOf('image', url, '');
-    if (changed === null) return alt === '' ? '' : `(${alt})`;
-    return `![${alt.replaceAll(/[[\]]/g, '')}](${formatLinkTarget(changed ?? url)}${formatLinkTitle(title)})`;
+    const newUrl = replacementFor('image', url, '');
+    if (newUrl === null) return alt === '' ? '' : `(${alt})`;
+    return `![${alt.replaceAll(/[[\]]/g, '')}](${formatLinkTarget(newUrl ?? url)}${formatLinkTitle(title)})`;
   }
   return renderMarkdownInHtml(html)
     .replace(STYLE, '$1')
     .replace(
       URL_ATTRIBUTE,
       (
-        whole,
-        before: string,
+        match,
+        prefix: string,
         name: string,
-        one: string | undefined,
-        other: string | undefined,
+        doubleQuoted: string | undefined,
+        singleQuoted: string | undefined,
         at: number,
-        all: string,
+        source: string,
       ) => {
         const kind = name.toLowerCase() === 'a' ? 'link' : 'image';
-        const changed = changeOf(kind, one ?? other ?? '', all.slice(0, at));
-        if (changed === undefined) return whole;
-        return changed === null ? before.replace(/\s(?:src|href)=$/i, '') : `${before}"${changed}"`;
+        const newUrl = replacementFor(
+          kind,
+          doubleQuoted ?? singleQuoted ?? '',
+          source.slice(0, at),
+        );
+        if (newUrl === undefined) return match;
+        return newUrl === null ? prefix.replace(/\s(?:src|href)=$/i, '') : `${prefix}"${newUrl}"`;
       },
     );
 }
 
 /** Rewrites the URLs of images and links and leaves the rest of the text unchanged. */
-export function rewriteLinksAndImages(text: string, change: UrlRewriter): string {
+export function rewriteLinksAndImages(text: string, rewriteUrl: UrlRewriter): string {
   const tree = markdownToMdast(text);
   // The definitions that reference-style links point to.
   const definitions = new Map(
@@ -71,36 +75,36 @@ export function rewriteLinksAndImages(text: string, change: UrlRewriter): string
       .filter((node) => node.type === 'definition')
       .map((one) => [one.identifier.toLowerCase(), one] as const),
   );
-  return rewriteNodes(text, tree, (node, inside) => {
+  return rewriteNodes(text, tree, (node, content) => {
     // Reference-style links are inlined, so their definitions can be removed.
     if (node.type === 'definition') return '';
     const { line = 1, column = 1 } = node.position?.start ?? {};
-    const changeOf = (kind: Kind, url: string, wrapsImage = false): UrlReplacement =>
-      change({ kind, url, wrapsImage, place: `${line}:${column}` });
+    const replacementFor = (kind: Kind, url: string, wrapsImage = false): UrlReplacement =>
+      rewriteUrl({ kind, url, wrapsImage, place: `${line}:${column}` });
     if (node.type === 'html') {
-      const changed = rewriteHtmlUrls(node.value, (kind, url, precedingHtml) => {
+      const newHtml = rewriteHtmlUrls(node.value, (kind, url, precedingHtml) => {
         const lines = precedingHtml.split('\n');
         const tagColumn = (lines.length === 1 ? column : 1) + (lines.at(-1) ?? '').length;
-        return change({
+        return rewriteUrl({
           kind,
           url,
           wrapsImage: false,
           place: `${line + lines.length - 1}:${tagColumn}`,
         });
       });
-      return changed === node.value ? undefined : changed;
+      return newHtml === node.value ? undefined : newHtml;
     }
     const isImage = node.type === 'image' || node.type === 'imageReference';
     if (!isImage && node.type !== 'link' && node.type !== 'linkReference') return undefined;
-    const named = 'url' in node ? node : definitions.get(node.identifier.toLowerCase());
-    if (!named) return undefined;
-    const { url, title } = named;
+    const target = 'url' in node ? node : definitions.get(node.identifier.toLowerCase());
+    if (!target) return undefined;
+    const { url, title } = target;
     const children = 'children' in node ? node.children : [];
-    const words = isImage ? (node.alt ?? '') : inside;
+    const label = isImage ? (node.alt ?? '') : content;
     const wrapsImage = children.length === 1 && /^(?:image|html)/.test(children[0]?.type ?? '');
-    const changed = changeOf(isImage ? 'image' : 'link', url, wrapsImage);
-    if (changed === null) return isImage && words !== '' ? `(${words})` : words;
-    if (changed === undefined && named === node) return undefined;
-    return `${isImage ? '!' : ''}[${words}](${formatLinkTarget(changed ?? url)}${formatLinkTitle(title)})`;
+    const newUrl = replacementFor(isImage ? 'image' : 'link', url, wrapsImage);
+    if (newUrl === null) return isImage && label !== '' ? `(${label})` : label;
+    if (newUrl === undefined && target === node) return undefined;
+    return `${isImage ? '!' : ''}[${label}](${formatLinkTarget(newUrl ?? url)}${formatLinkTitle(title)})`;
   });
 }

@@ -14,13 +14,13 @@ import {
  * and Jekyll syntax. Zola's closing tags do not name their shortcode.
  */
 function normaliseZolaShortcodes(text: string): string {
-  const open: string[] = [];
+  const openShortcodes: string[] = [];
   return text
     .replace(/\{\{(\s*\w+\([^{}]*\)\s*)\}\}/g, '{{<$1>}}')
-    .replace(/\{%-?\s*(?:(\w+)\(|end\s*-?%\})/g, (whole, name: string | undefined) => {
-      if (name === undefined) return `{% end${open.pop() ?? ''} %}`;
-      open.push(name);
-      return whole;
+    .replace(/\{%-?\s*(?:(\w+)\(|end\s*-?%\})/g, (match, name: string | undefined) => {
+      if (name === undefined) return `{% end${openShortcodes.pop() ?? ''} %}`;
+      openShortcodes.push(name);
+      return match;
     });
 }
 
@@ -28,15 +28,15 @@ type Attributes = Readonly<Partial<Record<string, string>>>;
 
 /** Parses a tag's arguments. Named arguments are keyed by name and the others by position. */
 function attributesIn(text: string): Attributes {
-  const found = [
+  const matches = [
     ...text.matchAll(
       /(?:([\w-]+)\s*[=:](?!\/\/)\s*)?(?:"((?:\\.|[^"\\])*)"|'([^']*)'|`([^`]*)`|([^\s"'=,]+))/g,
     ),
   ];
-  let place = 0;
+  let position = 0;
   return Object.fromEntries(
-    found.map(([, name, ...values]) => [
-      name ?? String(place++),
+    matches.map(([, name, ...values]) => [
+      name ?? String(position++),
       (values.find((value) => value !== undefined) ?? '').replaceAll('\\"', '"'),
     ]),
   );
@@ -69,8 +69,8 @@ function markdownForTag(name: string, args: string, isHexo: boolean): string | u
   const attributes = attributesIn(args);
   const id = attributes['id'] ?? attributes['0'] ?? '';
   const label = attributes['title'] ?? attributes['name'] ?? attributes['label'] ?? attributes['0'];
-  const plain = name.replace(/^.*\/|\.(?:html?|liquid|md)$/g, '').toLowerCase();
-  switch (plain) {
+  const tagName = name.replace(/^.*\/|\.(?:html?|liquid|md)$/g, '').toLowerCase();
+  switch (tagName) {
     case 'img':
     case 'asset_img':
       return markdownImage(
@@ -85,7 +85,7 @@ function markdownForTag(name: string, args: string, isHexo: boolean): string | u
     case 'video': {
       const url = attributes['src'] ?? attributes['url'] ?? id;
       return /^(?:https?:)?\//.test(url)
-        ? `[${plain === 'video' ? 'Video' : 'Audio'}](${url})`
+        ? `[${tagName === 'video' ? 'Video' : 'Audio'}](${url})`
         : undefined;
     }
     case 'bilibili':
@@ -124,7 +124,7 @@ function markdownForTag(name: string, args: string, isHexo: boolean): string | u
     case 'spoiler':
       return `\n\n<details>\n<summary>${attributes['summary'] ?? label ?? 'More'}</summary>\n\n`;
     default:
-      return openingOfNote(plain, attributes);
+      return openingOfNote(tagName, attributes);
   }
 }
 
@@ -141,13 +141,13 @@ function openingOfNote(name: string, attributes: Attributes): string | undefined
   return `\n\n:::${kind}${title === undefined ? '' : `[${title}]`}\n`;
 }
 
-const CLOSED_BY: readonly (readonly [RegExp, string])[] = [
+const CLOSING_MARKUP: readonly (readonly [RegExp, string])[] = [
   [/^(?:details|expand|collapse|spoiler)$/, '\n\n</details>\n\n'],
   [NOTES, '\n:::\n\n'],
 ];
 
 function closingOfTag(name: string): string {
-  const found = CLOSED_BY.find(([names]) => names.test(name))?.[1];
+  const found = CLOSING_MARKUP.find(([names]) => names.test(name))?.[1];
   return found ?? (admonitionStyleOf(name) === undefined ? '' : '\n:::\n\n');
 }
 
@@ -163,8 +163,8 @@ export function convertCodeTagsToFences(text: string): string {
   return transformOutsideCodeFences(text, (piece) =>
     CODE.reduce(
       (changed, pattern) =>
-        changed.replace(pattern, (whole, language: string | undefined, code: string) => {
-          return `${hexoCodeCaption(whole)}\`\`\`${language ?? ''}\n${code}\n\`\`\``;
+        changed.replace(pattern, (match, language: string | undefined, code: string) => {
+          return `${hexoCodeCaption(match)}\`\`\`${language ?? ''}\n${code}\n\`\`\``;
         }),
       piece,
     ),
@@ -183,28 +183,29 @@ export function convertTemplateTags(
   text: string,
   { frontMatter, sourceSite }: Post,
 ): ConversionResult {
-  const unknown = new Map<string, string>();
-  const tag = (
-    whole: string,
-    hugo: string | undefined,
-    more: string | undefined,
-    jekyll: string | undefined,
-    rest: string | undefined,
+  const messagesByMarkup = new Map<string, string>();
+  const convertTag = (
+    match: string,
+    hugoName: string | undefined,
+    hugoArgs: string | undefined,
+    liquidName: string | undefined,
+    liquidArgs: string | undefined,
   ): string => {
-    const name = hugo ?? jekyll ?? '';
+    const name = hugoName ?? liquidName ?? '';
     if (/^(?:raw|endraw)$/.test(name)) return '';
     if (/^(?:\/|end)/.test(name)) return closingOfTag(name.replace(/^(?:\/|end)/, ''));
     // For "include figure.html src=…", the included file acts as the tag name.
-    const styleName = (rest ?? more ?? '').trim().replace(/^\(([\s\S]*)\)$/, '$1');
-    const [, first = '', others = ''] = /^(\S+)\s*([\s\S]*)$/.exec(styleName) ?? [];
-    const found =
+    const args = (liquidArgs ?? hugoArgs ?? '').trim().replace(/^\(([\s\S]*)\)$/, '$1');
+    const [, includedFile = '', includeArgs = ''] = /^(\S+)\s*([\s\S]*)$/.exec(args) ?? [];
+    const markdown =
       name === 'include'
-        ? markdownForTag(first, others, false)
-        : markdownForTag(name, styleName, sourceSite.generator === 'hexo');
+        ? markdownForTag(includedFile, includeArgs, false)
+        : markdownForTag(name, args, sourceSite.generator === 'hexo');
     // Restore the tag's original syntax so that the report can find it in the source file.
-    const written = whole.replace(/^\{\{<(\s*\w+\([\s\S]*)>\}\}$/, '{{$1}}');
-    if (found === undefined) unknown.set(written.replaceAll(/\s+/g, ' '), UNSUPPORTED_TAG_MESSAGE);
-    return found ?? '';
+    const originalTag = match.replace(/^\{\{<(\s*\w+\([\s\S]*)>\}\}$/, '{{$1}}');
+    if (markdown === undefined)
+      messagesByMarkup.set(originalTag.replaceAll(/\s+/g, ' '), UNSUPPORTED_TAG_MESSAGE);
+    return markdown ?? '';
   };
   const changed = normaliseZolaShortcodes(convertHexoQuotations(text))
     .replace(
@@ -213,14 +214,17 @@ export function convertTemplateTags(
     )
     .replace(/\{\{\s*(?:site|page)\.(?:baseurl|url)[^}]*\}\}/g, '')
     .replace(/\{\{-?\s*["']([^"']+)["']\s*\|\s*(?:relative_url|absolute_url|url)\s*-?\}\}/g, '$1')
-    .replace(/\{\{\s*(page|site)\.(\w+)\s*\}\}/g, (whole, of: string, key: string) => {
-      return scalarToString((of === 'page' ? frontMatter : sourceSite.settings)[key]) || whole;
+    .replace(/\{\{\s*(page|site)\.(\w+)\s*\}\}/g, (match, scope: string, key: string) => {
+      return scalarToString((scope === 'page' ? frontMatter : sourceSite.settings)[key]) || match;
     })
-    .replace(TAG, tag)
+    .replace(TAG, convertTag)
     .replace(/\{\{[^{}]*\}\}/g, (variable) => {
-      unknown.set(variable.replaceAll(/\s+/g, ' '), UNKNOWN_VARIABLE_MESSAGE);
+      messagesByMarkup.set(variable.replaceAll(/\s+/g, ' '), UNKNOWN_VARIABLE_MESSAGE);
       return '';
     });
-  const warnings = [...unknown].map(([detail, message]): ImportWarning => ({ message, detail }));
+  const warnings = [...messagesByMarkup].map(([detail, message]): ImportWarning => ({
+    message,
+    detail,
+  }));
   return { text: changed, warnings };
 }

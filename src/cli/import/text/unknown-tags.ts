@@ -32,7 +32,7 @@ function isUnknownTag(name: string, attributes: string, text: string): boolean {
 /** Escapes tags such as `<ServerName>` in Markdown, because a browser would not display them. */
 export function escapeUnknownTags(markdown: string): ConversionResult {
   if (!markdown.includes('<')) return { text: markdown, warnings: [] };
-  const { text, show } = maskCode(markdown, true);
+  const { text, restore } = maskCode(markdown, true);
   const htmlRanges = [...walk(markdownToMdast(text, { features: { frontmatter: false } }))]
     .filter(({ type }) => type === 'html')
     .map(({ position }) => [position?.start.offset ?? 0, position?.end.offset ?? 0] as const);
@@ -42,9 +42,9 @@ export function escapeUnknownTags(markdown: string): ConversionResult {
     (tag, _element, slash: string, name: string | undefined, attributes: string, at: number) => {
       const isHtml = htmlRanges.some(([from, to]) => from <= at && at < to);
       if (name === undefined || !isHtml || !isUnknownTag(name, attributes, text)) return tag;
-      if (slash === '') warnings.push({ message: MESSAGE, detail: show(tag) });
+      if (slash === '') warnings.push({ message: MESSAGE, detail: restore(tag) });
       return `&lt;${tag.slice(1, -1)}&gt;`;
     },
   );
-  return { text: show(escaped), warnings };
+  return { text: restore(escaped), warnings };
 }

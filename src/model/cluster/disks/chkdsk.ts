@@ -10,7 +10,7 @@ import { propertyKey } from '../properties/read.ts';
 const CHKDSK_NEVER = 4;
 const CHKDSK_FAIL = 5;
 
-function chkDskOf({ plan, world }: RunContext, { id }: Disk) {
+function chkdskSettingOf({ plan, world }: RunContext, { id }: Disk) {
   const resource = plan.resourceOfDisk[id];
   return resource && world.properties[propertyKey(resource.id, 'DiskRunChkDsk')];
 }
@@ -22,16 +22,16 @@ export function startChkdskIfNeeded(
   node: Node,
   since: EventId,
 ): Milliseconds {
-  return chkDskOf(context, disk)?.value === CHKDSK_NEVER
+  return chkdskSettingOf(context, disk)?.value === CHKDSK_NEVER
     ? 0
     : startDiskCheck(context, disk, node, since);
 }
 
 /** Fails if the volume is dirty and DiskRunChkDsk is set to "fail instead of running Chkdsk". */
 export function passesDirtyVolumeCheck(context: RunContext, disk: Disk): ConditionResult {
-  const set = chkDskOf(context, disk);
-  if (disk.check.value === 'none' || set?.value !== CHKDSK_FAIL) return CONDITION_MET;
+  const setting = chkdskSettingOf(context, disk);
+  if (disk.check.value === 'none' || setting?.value !== CHKDSK_FAIL) return CONDITION_MET;
   const why =
     'The volume is marked as dirty, and the disk resource is configured to fail instead of running Chkdsk.';
-  return withFailureReason(conditionResult(false, [disk.check.since, set.since]), why);
+  return withFailureReason(conditionResult(false, [disk.check.since, setting.since]), why);
 }

@@ -37,9 +37,9 @@ export function recheckReservationRenewals(context: RunContext): void {
     if (disk.givenUpSince === disk.reservation.since && shouldYieldQuorumDisk(context, node, disk))
       continue;
     // If the renewal due at this exact time has already run, schedule the following one.
-    const isOver = context.rank > TASK_PRIORITY.periodic;
+    const hasRenewalRun = context.rank > TASK_PRIORITY.periodic;
     if (!plan.quorum) context.schedule(context.at, 'renewal-due', disk);
-    else scheduleReservationRenewal(context, disk, isOver ? context.at + 1 : context.at);
+    else scheduleReservationRenewal(context, disk, hasRenewalRun ? context.at + 1 : context.at);
   }
 }
 
@@ -92,18 +92,21 @@ function loseReservation(
   because: readonly EventId[],
 ): void {
   const { plan } = context;
-  const decides = isQuorumDisk(plan, disk.id);
-  const elsewhere = plan.quorum?.disk ? [getQuorumDiskState(context).renewer.since] : [];
+  const isQuorum = isQuorumDisk(plan, disk.id);
+  const quorumDiskCauses = plan.quorum?.disk ? [getQuorumDiskState(context).renewer.since] : [];
   const why = canReachDisk(plan, context.world, node, disk).holds
     ? RESERVED_BY_ANOTHER_NODE
     : 'The node can no longer reach the disk.';
   const since = recordReservationLost(context, node, disk, {
-    because: causeIdsOf(because, elsewhere),
+    because: causeIdsOf(because, quorumDiskCauses),
     why,
   });
-  const endsAll = decides && getQuorumStrategy(context).stopsWithoutDisk(context, node);
-  if (!endsAll) return failDisk(context, node, disk, lostReservationFailure(since));
-  stopClusterServices(context, endsAll, 'quorum-lost', [since, ...membershipViewCauseIds(node)]);
+  const nodesToStop = isQuorum && getQuorumStrategy(context).nodesToStopOnDiskLoss(context, node);
+  if (!nodesToStop) return failDisk(context, node, disk, lostReservationFailure(since));
+  stopClusterServices(context, nodesToStop, 'quorum-lost', [
+    since,
+    ...membershipViewCauseIds(node),
+  ]);
 }
 
 function failDisk(
@@ -124,20 +127,24 @@ function failDisk(
 export function handleLostDiskReservation(context: RunContext, disk: Disk, node: Node): void {
   const { world, plan } = context;
   const resource = getOrThrow(plan.resourceOfDisk, disk.id);
-  const isTaken = disk.renewer.value !== node.id;
-  if (!isTaken || !isServiceResponsive(node) || !nodeReportsResourceOnline(world, node, resource))
+  const isTakenOver = disk.renewer.value !== node.id;
+  if (
+    !isTakenOver ||
+    !isServiceResponsive(node) ||
+    !nodeReportsResourceOnline(world, node, resource)
+  )
     return;
   const because = causeIdsOf(disk.reservation, node.system, canReachDisk(plan, world, node, disk));
   const since = recordReservationLost(context, node, disk, {
     because,
     why: RESERVED_BY_ANOTHER_NODE,
   });
-  const isClaim = node.claims.includes(resource.id);
-  const gone = resource.group.resources.map(({ id }) => id);
-  node.claims = node.claims.filter((claim) => !gone.includes(claim));
+  const hadClaim = node.claims.includes(resource.id);
+  const groupResourceIds = resource.group.resources.map(({ id }) => id);
+  node.claims = node.claims.filter((claim) => !groupResourceIds.includes(claim));
   if (plan.quorum?.model === 'disk' && isQuorumDisk(plan, disk.id))
     stopClusterService(context, node, 'quorum-lost', [since]);
-  else if (!isClaim)
+  else if (!hadClaim)
     failResource(
       getResourceContext(context, resource, node.partition),
       lostReservationFailure(since),
@@ -167,8 +174,8 @@ function shouldYieldQuorumDisk(context: RunContext, node: Node, disk: Disk): boo
 function yieldQuorumDisk(context: RunContext, node: Node, disk: Disk): void {
   const { renewer, reservation } = disk;
   if (disk.givenUpSince === reservation.since) return;
-  const lost = isUnreachableByClients(context, node);
-  const because = causeIdsOf(renewer, reservation, node.agreement, lost);
+  const unreachable = isUnreachableByClients(context, node);
+  const because = causeIdsOf(renewer, reservation, node.agreement, unreachable);
   const values = { node: node.id, disk: disk.id };
   const since = context.record('quorum-given-up', disk.id, values, { because, rule: 'give-way' });
   disk.reservation = { value: null, since };

@@ -33,8 +33,8 @@ export function ownerNotReadyRefusal({
   state,
   owner,
 }: GroupContext<ReadContext>): Refusal | null {
-  const isAwake = owner.system.value === 'up';
-  if (owner.service.value !== 'running' || !isAwake)
+  const isSystemUp = owner.system.value === 'up';
+  if (owner.service.value !== 'running' || !isSystemUp)
     return createRefusal(
       'owner-not-running',
       `${owner.id} owns ${group.name}, but ${context.plan.quorum ? 'its cluster service' : 'the server'} is not running.`,
@@ -70,10 +70,10 @@ function targetRefusal(
       `${to.id} is not a possible owner of every resource in ${group.name}. Choose another node.`,
     );
   const view = partitionOf(world, from.partition);
-  const hosts = plan.mailboxServers.some(
+  const hostsOtherMailboxServer = plan.mailboxServers.some(
     (other) => other !== group && getGroupState(view, other).owner.value === to.id,
   );
-  return hosts && plan.mailboxServers.includes(group)
+  return hostsOtherMailboxServer && plan.mailboxServers.includes(group)
     ? createRefusal(
         'hosts-another',
         `${to.id} already hosts a clustered mailbox server, and a node can host only one at a time. Choose another node.`,
@@ -82,15 +82,20 @@ function targetRefusal(
 }
 
 /** Returns the nodes to which the group can be moved now. */
-export function moveTargetsOf(now: ButtonContext): readonly string[] {
-  const hosted = groupContextForAdminRequest(now, getOrThrow(now.plan.groups, now.part));
-  const { owner, partition } = hosted;
-  const isOpen = (node: Node): boolean =>
+export function moveTargetsOf(buttonContext: ButtonContext): readonly string[] {
+  const groupContext = groupContextForAdminRequest(
+    buttonContext,
+    getOrThrow(buttonContext.plan.groups, buttonContext.part),
+  );
+  const { owner, partition } = groupContext;
+  const isValidTarget = (node: Node): boolean =>
     node !== owner &&
     isResponsivePartitionMember(node, partition) &&
     node.agreement.value === 'settled' &&
-    targetRefusal(hosted, node) === null;
-  return ownerNotReadyRefusal(hosted) ? [] : now.world.nodes.filter(isOpen).map(({ id }) => id);
+    targetRefusal(groupContext, node) === null;
+  return ownerNotReadyRefusal(groupContext)
+    ? []
+    : buttonContext.world.nodes.filter(isValidTarget).map(({ id }) => id);
 }
 
 /** Starts a planned move of a group, or returns the reason why it is refused. */
@@ -99,8 +104,8 @@ export function startPlannedGroupMove(
   group: ResolvedResourceGroup,
   to: string | null,
 ): Refusal | null {
-  const hosted = groupContextForAdminRequest(context, group);
-  const { state, owner: from } = hosted;
+  const groupContext = groupContextForAdminRequest(context, group);
+  const { state, owner: from } = groupContext;
   const others = context.world.nodes.filter((node) => node !== from);
   const noTargetRefusal = createRefusal(
     'no-other-node',
@@ -109,20 +114,20 @@ export function startPlannedGroupMove(
   if (others.length === 0) return noTargetRefusal;
   if (!context.plan.quorum) return noClusterRefusal(context.plan, 'move');
   if (to === from.id) return createRefusal('same-owner', `${group.name} is already on ${from.id}.`);
-  const refusal = ownerNotReadyRefusal(hosted);
+  const refusal = ownerNotReadyRefusal(groupContext);
   if (refusal) return refusal;
-  const best = chooseNextGroupOwner(hosted, 'best-possible');
-  const only = others.length === 1 ? (others[0] ?? null) : best.value;
-  const target = to === null ? only : getById(context.world.nodes, to);
+  const bestOwner = chooseNextGroupOwner(groupContext, 'best-possible');
+  const defaultTarget = others.length === 1 ? (others[0] ?? null) : bestOwner.value;
+  const target = to === null ? defaultTarget : getById(context.world.nodes, to);
   if (target === null) return noTargetRefusal;
-  const objection = targetRefusal(hosted, target);
-  if (objection) return objection;
-  const why = to === null ? best : canHostGroup(context, from, group, target);
+  const targetRejection = targetRefusal(groupContext, target);
+  if (targetRejection) return targetRejection;
+  const targetCauses = to === null ? bestOwner : canHostGroup(context, from, group, target);
   const reason = eventReasonForUserAction(
     [state.owner, state.movingTo, from.service, from.agreement],
-    why,
+    targetCauses,
   );
-  const since = beginGroupMove(hosted, 'move-started', target, reason);
+  const since = beginGroupMove(groupContext, 'move-started', target, reason);
   if (state.desiredState.value === 'failed') state.desiredState = { value: 'online', since };
   return null;
 }
@@ -140,25 +145,27 @@ export const FORCED_FAILOVER_REQUIRED_REFUSAL = createRefusal(
 function bringOnlineRefusal(
   { context, state, owner }: GroupContext<ReadContext>,
   chain: readonly ResolvedResource[],
-  wanted = chain,
+  requested = chain,
 ): Refusal | null {
   if (state.awaitsForce) return FORCED_FAILOVER_REQUIRED_REFUSAL;
   const ownersOf = (one: ResolvedResource): readonly string[] =>
     possibleOwnersOf(context, one).value;
-  const barred = chain.find((one) => !ownersOf(one).includes(owner.id));
-  if (barred?.type === 'availability-group')
+  const barredResource = chain.find((one) => !ownersOf(one).includes(owner.id));
+  if (barredResource?.type === 'availability-group')
     return createRefusal(
       'not-a-possible-owner',
       `SQL Server does not allow ${owner.id} to become the primary replica, because that replica might be missing committed transactions. Either start a replica that has those transactions, or accept the risk of data loss and force a failover to ${owner.id}.`,
     );
-  if (barred)
+  if (barredResource)
     return createRefusal(
       'not-a-possible-owner',
-      `${owner.id} is not a possible owner of ${barred.name}. Add the node to the possible owners first: \`set ${barred.id}.PossibleOwners ${[...ownersOf(barred), owner.id].join(',')}\`.`,
+      `${owner.id} is not a possible owner of ${barredResource.name}. Add the node to the possible owners first: \`set ${barredResource.id}.PossibleOwners ${[...ownersOf(barredResource), owner.id].join(',')}\`.`,
     );
-  const isOpen = wanted.some((resource) => checkNodeNotPaused(context, owner, resource).holds);
-  const paused = `${owner.id} is paused, so resources cannot come online on it. Resume the node first.`;
-  return isOpen ? null : createRefusal('paused', paused);
+  const isAllowedOnNode = requested.some(
+    (resource) => checkNodeNotPaused(context, owner, resource).holds,
+  );
+  const pausedMessage = `${owner.id} is paused, so resources cannot come online on it. Resume the node first.`;
+  return isAllowedOnNode ? null : createRefusal('paused', pausedMessage);
 }
 
 /** Brings online an offline or failed group, or a resource and its dependencies. */
@@ -166,40 +173,45 @@ export function bringOnline(context: RunContext, part: string): Refusal | null {
   const { plan } = context;
   const resource = plan.resources[part];
   const group = resource?.group ?? getOrThrow(plan.groups, part);
-  const hosted = groupContextForAdminRequest(context, group);
-  const refusal = ownerNotReadyRefusal(hosted);
+  const groupContext = groupContextForAdminRequest(context, group);
+  const refusal = ownerNotReadyRefusal(groupContext);
   if (refusal) return refusal;
-  const { state, view, owner } = hosted;
-  const here = resourcesRunByOwner(view, group);
-  if (resource && !here.includes(resource))
+  const { state, view, owner } = groupContext;
+  const ownerResources = resourcesRunByOwner(view, group);
+  if (resource && !ownerResources.includes(resource))
     return createRefusal(
       'belongs-elsewhere',
       `${owner.id} is a standby server. The network name and services of ${group.name} are tied to the original server, so they cannot move. To recover them, rebuild that server with Setup /m:RecoverServer.`,
     );
-  const chain = resource ? dependencyChainOf(hosted, resource) : group.resources;
-  const down = failedOrTakenOffline(view, resource ? chain : here);
-  if (down.length === 0 && state.desiredState.value === 'online')
+  const chain = resource ? dependencyChainOf(groupContext, resource) : group.resources;
+  const downStates = failedOrTakenOffline(view, resource ? chain : ownerResources);
+  if (downStates.length === 0 && state.desiredState.value === 'online')
     return resource
       ? refuseAlreadyInState(plan, part, getResourceState(view, resource).state.value)
       : createRefusal('nothing-failed', `${group.name} is already online or coming online.`);
-  const objection = bringOnlineRefusal(hosted, chain, resource ? [resource] : chain);
-  if (objection) return objection;
-  const left = down.flatMap(({ state: its, desiredState }) => [
-    ...(resource || its.value === 'failed' ? [its] : []),
+  const onlineRefusal = bringOnlineRefusal(groupContext, chain, resource ? [resource] : chain);
+  if (onlineRefusal) return onlineRefusal;
+  const downCauses = downStates.flatMap(({ state: resourceState, desiredState }) => [
+    ...(resource || resourceState.value === 'failed' ? [resourceState] : []),
     ...(resource || desiredState.value === 'offline' ? [desiredState] : []),
   ]);
-  const reason = eventReasonForUserAction(state.desiredState, state.owner, owner.service, left);
+  const reason = eventReasonForUserAction(
+    state.desiredState,
+    state.owner,
+    owner.service,
+    downCauses,
+  );
   const since = resource
     ? context.record('resource-brought-online', part, { resource: part }, reason)
     : context.record('group-brought-online', part, { group: part }, reason);
   if (!resource) {
     state.failovers = [];
-    for (const one of here) getResourceState(view, one).failures = [];
-  } else if (state.desiredState.value !== 'online') keepOthersDown(hosted, chain, since);
+    for (const ownerResource of ownerResources) getResourceState(view, ownerResource).failures = [];
+  } else if (state.desiredState.value !== 'online') keepOthersOffline(groupContext, chain, since);
   state.desiredState = { value: 'online', since };
-  for (const one of down) {
-    one.desiredState = { value: 'online', since };
-    resetResourceFailures(one, since);
+  for (const downState of downStates) {
+    downState.desiredState = { value: 'online', since };
+    resetResourceFailures(downState, since);
   }
   return null;
 }
@@ -209,17 +221,18 @@ function dependencyChainOf(
   resource: ResolvedResource,
 ): readonly ResolvedResource[] {
   if (getResourceState(view, resource).aloneSince !== null) return [resource];
-  const all = new Set([resource]);
-  for (const { providers } of all)
-    for (const one of providers) all.add(context.plan.allResources[one] as ResolvedResource);
-  return resource.group.resources.filter((one) => all.has(one));
+  const dependencies = new Set([resource]);
+  for (const { providers } of dependencies)
+    for (const providerIndex of providers)
+      dependencies.add(context.plan.allResources[providerIndex] as ResolvedResource);
+  return resource.group.resources.filter((one) => dependencies.has(one));
 }
 
 function failedOrTakenOffline(
   view: Partition,
-  some: readonly ResolvedResource[],
+  resources: readonly ResolvedResource[],
 ): readonly ClusterResource[] {
-  return some
+  return resources
     .map((one) => getResourceState(view, one))
     .filter(
       ({ state, desiredState }) => state.value === 'failed' || desiredState.value === 'offline',
@@ -227,15 +240,16 @@ function failedOrTakenOffline(
 }
 
 /** Keeps a group's other resources offline when an administrator starts only some of them. */
-function keepOthersDown(
+function keepOthersOffline(
   { group, view }: GroupContext,
   chain: readonly ResolvedResource[],
   since: number,
 ): void {
-  for (const one of group.resources) {
-    const state = getResourceState(view, one);
-    if (chain.includes(one)) state.desiredState = { value: 'online', since };
-    else if (state.state.value !== 'online') state.desiredState = { value: 'offline', since };
+  for (const resource of group.resources) {
+    const resourceState = getResourceState(view, resource);
+    if (chain.includes(resource)) resourceState.desiredState = { value: 'online', since };
+    else if (resourceState.state.value !== 'online')
+      resourceState.desiredState = { value: 'offline', since };
   }
 }
 
@@ -244,30 +258,37 @@ export function isResourceDownInOnlineGroup(
   context: ReadContext,
   resource: ResolvedResource,
 ): boolean {
-  const hosted = groupContextForAdminRequest(context, resource.group);
-  const { state, view } = hosted;
+  const groupContext = groupContextForAdminRequest(context, resource.group);
+  const { state, view } = groupContext;
   return (
     state.desiredState.value === 'online' &&
     resourcesRunByOwner(view, resource.group).includes(resource) &&
     isResourceDown(getResourceState(view, resource)) &&
-    failedOrTakenOffline(view, dependencyChainOf(hosted, resource)).length > 0 &&
-    ownerNotReadyRefusal(hosted) === null
+    failedOrTakenOffline(view, dependencyChainOf(groupContext, resource)).length > 0 &&
+    ownerNotReadyRefusal(groupContext) === null
   );
 }
 
 /**
- * True if the group is down and its owner node can bring it online. With `isHeldBack`, the test is
- * whether one of its resources was taken offline manually.
+ * True if the group is down and its owner node can bring it online. With `checkManualOffline`,
+ * "down" means that an administrator took one of the group's resources offline.
  */
-export function isGroupLeftOffline(now: ButtonContext, isHeldBack = false): boolean {
-  const group = now.plan.groups[now.part];
+export function isGroupLeftOffline(
+  buttonContext: ButtonContext,
+  checkManualOffline = false,
+): boolean {
+  const group = buttonContext.plan.groups[buttonContext.part];
   if (!group) return false;
-  const hosted = groupContextForAdminRequest(now, group);
-  const { state, view } = hosted;
-  const isSo = isHeldBack
+  const groupContext = groupContextForAdminRequest(buttonContext, group);
+  const { state, view } = groupContext;
+  const isLeftOffline = checkManualOffline
     ? group.resources.some((one) => getResourceState(view, one).desiredState.value === 'offline')
     : state.desiredState.value !== 'online';
-  return isSo && !ownerNotReadyRefusal(hosted) && !bringOnlineRefusal(hosted, group.resources);
+  return (
+    isLeftOffline &&
+    !ownerNotReadyRefusal(groupContext) &&
+    !bringOnlineRefusal(groupContext, group.resources)
+  );
 }
 
 /** Takes a group, or a resource and its dependents, offline until further notice. */
@@ -284,23 +305,23 @@ export function takeOffline(context: RunContext, part: string): Refusal | null {
       'holds-quorum',
       `${(resource ?? group).name} cannot be taken offline, because the cluster needs it for quorum.`,
     );
-  const hosted = groupContextForAdminRequest(context, group);
-  const refusal = ownerNotReadyRefusal(hosted);
+  const groupContext = groupContextForAdminRequest(context, group);
+  const refusal = ownerNotReadyRefusal(groupContext);
   if (refusal) return refusal;
-  const { state, view, owner } = hosted;
-  const its = resource && getResourceState(view, resource);
-  const { desiredState } = its ?? state;
+  const { state, view, owner } = groupContext;
+  const resourceState = resource && getResourceState(view, resource);
+  const { desiredState } = resourceState ?? state;
   if (desiredState.value === 'offline') return refuseAlreadyInState(plan, part, 'offline');
   const reason = eventReasonForUserAction(
     desiredState,
-    its?.state ?? [],
+    resourceState?.state ?? [],
     state.owner,
     owner.service,
   );
   const since = resource
     ? context.record('resource-taken-offline', part, { resource: part }, reason)
     : context.record('group-taken-offline', part, { group: part }, reason);
-  (its ?? state).desiredState = { value: 'offline', since };
-  if (its?.state.value === 'failed') its.state = { value: 'offline', since };
+  (resourceState ?? state).desiredState = { value: 'offline', since };
+  if (resourceState?.state.value === 'failed') resourceState.state = { value: 'offline', since };
   return null;
 }

@@ -6,14 +6,17 @@ import type { Plan } from '../../scenario/plan.ts';
 import type { EventOf, Sentence, EventMessagesByKind } from '../../subsystem.ts';
 import type { GroupEvents } from './events.ts';
 
-/** Selects Windows event IDs to log (Server 2008 and later), or none for a manual offline. */
-const unlessOffline =
-  (...events: readonly number[]) =>
+/**
+ * Returns a function that gives these Windows event IDs on Windows Server 2008 and later, unless an
+ * administrator has taken the group offline.
+ */
+const eventIdsUnlessOffline =
+  (...eventIds: readonly number[]) =>
   (
     { values }: { readonly values: { readonly wanted: string } },
     is2008: boolean,
   ): readonly number[] =>
-    is2008 && values.wanted !== 'offline' ? events : [];
+    is2008 && values.wanted !== 'offline' ? eventIds : [];
 
 /** Returns Windows event IDs 1205 (could not come online) and 1254 (failover limit; 2008 R2+). */
 function groupFailedEventIds(
@@ -33,11 +36,13 @@ const OFFLINE_ORDER_NOTE = 'The resource group must go offline before it can mov
 const EXCHANGE_TOOLS_NOTE =
   'To move a real mailbox server, use Move-ClusteredMailboxServer, which first checks that the target node is ready. The Windows cluster tools skip this check.';
 
-const namesIn = (names: string): readonly string[] => (names === '' ? [] : names.split(' '));
+const splitNames = (names: string): readonly string[] => (names === '' ? [] : names.split(' '));
 
-function describeNodeList(names: string, one: string, many: string): readonly string[] {
-  const nodes = namesIn(names);
-  return nodes.length === 0 ? [] : [`${describeList(nodes)} ${nodes.length > 1 ? many : one}.`];
+function describeNodeList(names: string, singular: string, plural: string): readonly string[] {
+  const nodes = splitNames(names);
+  return nodes.length === 0
+    ? []
+    : [`${describeList(nodes)} ${nodes.length > 1 ? plural : singular}.`];
 }
 
 function describeLeftOffline(
@@ -54,18 +59,21 @@ function describeLeftOffline(
       text: `${owner} is not allowed to bring ${group} online`,
       why: `At least one resource in the group does not list ${owner} as a possible owner. The group stays offline until a possible owner is available. Alternatively, an administrator can add ${owner} as a possible owner of each resource and bring the group online.`,
     };
-  const [node = '', ...others] = [...namesIn(paused), ...namesIn(barred)];
-  const waits = `The resource group stays offline until ${owner} rejoins the cluster${paused === '' ? '' : ` or until you resume ${namesIn(paused).join(' or ')}`}.`;
+  const [node = '', ...others] = [...splitNames(paused), ...splitNames(barred)];
+  const staysOfflineNote = `The resource group stays offline until ${owner} rejoins the cluster${paused === '' ? '' : ` or until you resume ${splitNames(paused).join(' or ')}`}.`;
   if (others.length === 0)
     return {
       text: `${node} is ${paused === '' ? 'not a possible owner' : 'paused'}, so it does not take over ${group}`,
-      why: waits,
+      why: staysOfflineNote,
     };
-  const all = [
+  const nodeReasons = [
     ...describeNodeList(paused, 'is paused', 'are paused'),
     ...describeNodeList(barred, 'is not a possible owner', 'are not possible owners'),
   ];
-  return { text: `No node can take over ${group}`, why: [...all, waits].join(' ') };
+  return {
+    text: `No node can take over ${group}`,
+    why: [...nodeReasons, staysOfflineNote].join(' '),
+  };
 }
 
 export const groupEventMessages = {
@@ -84,7 +92,7 @@ export const groupEventMessages = {
     }),
   },
   'move-started': {
-    logged: unlessOffline(1203),
+    logged: eventIdsUnlessOffline(1203),
     tell: ({ values, rule }, plan) =>
       rule === null
         ? {
@@ -107,7 +115,7 @@ export const groupEventMessages = {
   },
   'failback-started': {
     explains: true,
-    logged: unlessOffline(1203),
+    logged: eventIdsUnlessOffline(1203),
     tell: ({ values }, plan) => ({
       text: `${capitalised(groupName(plan, values.group))} fails back to ${values.to}`,
       why: `Automatic failback is enabled, and ${values.to} ranks above ${values.from} in the list of preferred owners. ${OFFLINE_ORDER_NOTE}`,
@@ -115,7 +123,7 @@ export const groupEventMessages = {
   },
   'group-moved': {
     weight: 'step',
-    logged: unlessOffline(1204, 1200),
+    logged: eventIdsUnlessOffline(1204, 1200),
     tell: ({ values }, plan) =>
       values.from === values.to
         ? {

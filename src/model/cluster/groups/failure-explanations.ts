@@ -61,7 +61,7 @@ export function describeFailureResponse(
   if (action.value === 'leave')
     return 'The resource is configured not to restart, so it remains in the failed state.';
   const name = resourceName(context.plan, resource.id);
-  const limit = describeRestartLimit(
+  const limitText = describeRestartLimit(
     name,
     failures,
     maxRestarts,
@@ -73,15 +73,15 @@ export function describeFailureResponse(
         ? 'The simulation assumes that the group fails over to another node.'
         : 'The resource remains in the failed state until an administrator resumes the node.'
     }`;
-  if (failures <= maxRestarts) return `${limit}.`;
+  if (failures <= maxRestarts) return `${limitText}.`;
   if (action.value === 'fail-over')
-    return `${limit}, so the cluster tries to fail over the whole resource group.`;
+    return `${limitText}, so the cluster tries to fail over the whole resource group.`;
   const isAssumed = action.since === INITIAL_EVENT_ID && isNoFailoverAssumed(context, resource);
   const noFailover = isAssumed
     ? 'The simulation assumes that this failure does not trigger a failover'
     : 'The resource is configured not to trigger a failover';
   const retry = describeRetry(context, resource);
-  return `${limit}. ${noFailover}${retry === '' ? ', so an administrator must intervene' : `. ${retry}`}.`;
+  return `${limitText}. ${noFailover}${retry === '' ? ', so an administrator must intervene' : `. ${retry}`}.`;
 }
 
 /** Explains why a group cannot fail over: no node is eligible, or it has reached its limit. */

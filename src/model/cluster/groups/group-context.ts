@@ -30,14 +30,14 @@ export class GroupContext<Context extends ReadContext = RunContext> {
   }
 }
 
-/** A cluster resource, its group and its current state (the field named `its`). */
+/** A cluster resource, its group and its current state. */
 export interface ResourceContext<
   Context extends ReadContext = RunContext,
 > extends GroupContext<Context> {
   /** A snapshot of the owner node, taken when this context was created. */
   readonly owner: Node;
   readonly resource: ResolvedResource;
-  readonly its: ClusterResource;
+  readonly resourceState: ClusterResource;
 }
 
 export function getGroupContext<Context extends ReadContext>(
@@ -49,20 +49,20 @@ export function getGroupContext<Context extends ReadContext>(
 }
 
 /** Copies a `GroupContext` into a plain object whose `owner` no longer follows group moves. */
-export function copyGroupContext(hosted: GroupContext): Readonly<GroupContext> {
-  const { context, group, state, partition, view, owner } = hosted;
+export function copyGroupContext(groupContext: GroupContext): Readonly<GroupContext> {
+  const { context, group, state, partition, view, owner } = groupContext;
   return { context, group, state, partition, view, owner };
 }
 
 /** Bundles a resource with its state and owner node. The result is stale once the group moves. */
 export function resourceContextOf<Context extends ReadContext>(
-  hosted: GroupContext<Context>,
+  groupContext: GroupContext<Context>,
   resource: ResolvedResource,
 ): ResourceContext<Context> {
   // Listing the fields is much faster than object spread, and this runs at almost every step.
-  const { context, group, state, partition, view, owner } = hosted;
-  const its = getResourceState(view, resource);
-  return { context, group, state, partition, view, owner, resource, its };
+  const { context, group, state, partition, view, owner } = groupContext;
+  const resourceState = getResourceState(view, resource);
+  return { context, group, state, partition, view, owner, resource, resourceState };
 }
 
 export function getResourceContext<Context extends ReadContext>(
@@ -74,11 +74,15 @@ export function getResourceContext<Context extends ReadContext>(
 }
 
 /** Wraps a function of a resource group as a task handler. The task index is the partition. */
-export const groupContextTaskHandler = (handle: (hosted: GroupContext) => void): TaskHandler =>
+export const groupContextTaskHandler = (
+  handle: (groupContext: GroupContext) => void,
+): TaskHandler =>
   groupTaskHandler((context, group, partition) =>
     handle(getGroupContext(context, group, partition)),
   );
-export const resourceContextTaskHandler = (handle: (it: ResourceContext) => void): TaskHandler =>
+export const resourceContextTaskHandler = (
+  handle: (resourceContext: ResourceContext) => void,
+): TaskHandler =>
   resourceTaskHandler((context, resource, partition) =>
     handle(getResourceContext(context, resource, partition)),
   );
@@ -102,9 +106,11 @@ export function groupContextsPerOwner<Context extends ReadContext>(
   context: Context,
   group: ResolvedResourceGroup,
 ): readonly GroupContext<Context>[] {
-  const hosts = groupInAllPartitions(context, group);
-  const real = hosts.filter(({ owner, partition }) => owner.partition === partition);
-  return real.length > 0 ? real : hosts.slice(0, 1);
+  const groupContexts = groupInAllPartitions(context, group);
+  const ownerContexts = groupContexts.filter(
+    ({ owner, partition }) => owner.partition === partition,
+  );
+  return ownerContexts.length > 0 ? ownerContexts : groupContexts.slice(0, 1);
 }
 
 /**
@@ -115,13 +121,14 @@ export function groupContextInRunningPartition<Context extends ReadContext>(
   context: Context,
   group: ResolvedResourceGroup,
 ): GroupContext<Context> {
-  const hosts = groupContextsPerOwner(context, group);
-  const awake = hosts.filter(({ owner }) => owner.system.value !== 'hung');
-  const isUp = ({ state }: ClusterResource): boolean => state.value.startsWith('online');
-  const active = [...awake, ...hosts].find(({ view }) =>
-    group.resources.some((resource) => isUp(getResourceState(view, resource))),
+  const groupContexts = groupContextsPerOwner(context, group);
+  const notHung = groupContexts.filter(({ owner }) => owner.system.value !== 'hung');
+  const isOnlineOrStarting = ({ state }: ClusterResource): boolean =>
+    state.value.startsWith('online');
+  const active = [...notHung, ...groupContexts].find(({ view }) =>
+    group.resources.some((resource) => isOnlineOrStarting(getResourceState(view, resource))),
   );
-  return active ?? (hosts[0] as GroupContext<Context>);
+  return active ?? (groupContexts[0] as GroupContext<Context>);
 }
 
 /** Returns the view of a group that administrators act on: the first whose owner responds. */
@@ -129,9 +136,10 @@ export function groupContextForAdminRequest<Context extends ReadContext>(
   context: Context,
   group: ResolvedResourceGroup,
 ): GroupContext<Context> {
-  const hosts = groupInAllPartitions(context, group);
+  const groupContexts = groupInAllPartitions(context, group);
   return (
-    hosts.find(({ owner }) => isServiceResponsive(owner)) ?? (hosts[0] as GroupContext<Context>)
+    groupContexts.find(({ owner }) => isServiceResponsive(owner)) ??
+    (groupContexts[0] as GroupContext<Context>)
   );
 }
 
@@ -151,8 +159,8 @@ export function scheduleGroupReconcileInAllPartitions(context: RunContext, subje
   );
 }
 
-export function resourceAtIndex({ resources }: Partition, number: number): ClusterResource {
-  return resources[number] as ClusterResource;
+export function resourceAtIndex({ resources }: Partition, index: number): ClusterResource {
+  return resources[index] as ClusterResource;
 }
 
 export function isResourceDown({ state }: ClusterResource): boolean {
@@ -160,9 +168,9 @@ export function isResourceDown({ state }: ClusterResource): boolean {
 }
 
 /** Clears the failure count, and sets a failed resource to offline so that it can start again. */
-export function resetResourceFailures(its: ClusterResource, since: EventId): void {
-  its.failures = [];
-  if (its.state.value === 'failed') its.state = { value: 'offline', since };
+export function resetResourceFailures(resourceState: ClusterResource, since: EventId): void {
+  resourceState.failures = [];
+  if (resourceState.state.value === 'failed') resourceState.state = { value: 'offline', since };
 }
 
 /** Assigns a group to a node and remembers the previous owner. */

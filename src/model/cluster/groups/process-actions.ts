@@ -42,8 +42,11 @@ const PROCESS_ACTIONS = {
 
 /** Returns the refusal for an action that requires an online resource. */
 export function notOnlineRefusal({ name }: Pick<ResolvedResource, 'name'>, state: string): Refusal {
-  const is = state === 'failed' ? 'has failed' : `is ${describeState(state)}`;
-  return createRefusal('not-online', `${name} ${is}. This action requires an online resource.`);
+  const stateText = state === 'failed' ? 'has failed' : `is ${describeState(state)}`;
+  return createRefusal(
+    'not-online',
+    `${name} ${stateText}. This action requires an online resource.`,
+  );
 }
 
 /**
@@ -53,27 +56,34 @@ export function notOnlineRefusal({ name }: Pick<ResolvedResource, 'name'>, state
 export function applyProcessAction(
   context: RunContext,
   resource: ResolvedResource,
-  what: keyof typeof PROCESS_ACTIONS,
+  operation: keyof typeof PROCESS_ACTIONS,
 ): Refusal | null {
-  const { kind, from, to } = PROCESS_ACTIONS[what];
+  const { kind, from, to } = PROCESS_ACTIONS[operation];
   if (!PROCESS_RESOURCE_TYPES.includes(resource.type))
     return createRefusal(
       'no-process',
       `${resource.name} does not run as a process. This action applies only to services and generic resources.`,
     );
-  const it = resourceContextOf(groupContextInRunningPartition(context, resource.group), resource);
-  const { id, system } = it.owner;
-  const { state, health } = it.its;
+  const resourceContext = resourceContextOf(
+    groupContextInRunningPartition(context, resource.group),
+    resource,
+  );
+  const { id, system } = resourceContext.owner;
+  const { state, health } = resourceContext.resourceState;
   // A resource that is still starting has a process. Only `start` needs the resource online.
-  const isThere =
-    state.value === 'online' || (what !== 'start' && state.value.endsWith('-pending'));
-  if (!isThere) return notOnlineRefusal(resource, state.value);
+  const hasProcess =
+    state.value === 'online' || (operation !== 'start' && state.value.endsWith('-pending'));
+  if (!hasProcess) return notOnlineRefusal(resource, state.value);
   if (system.value === 'hung') return refuseOperatingSystemNotRunning(id, system.value);
   if (!(from as readonly ResourceProcessState[]).includes(health.value))
     return refuseAlreadyInState(context.plan, resource.id, health.value);
-  it.its.health = {
+  resourceContext.resourceState.health = {
     value: to,
-    since: recordResourceEvent(it, kind, eventReasonForUserAction(system, state, health)),
+    since: recordResourceEvent(
+      resourceContext,
+      kind,
+      eventReasonForUserAction(system, state, health),
+    ),
   };
   return null;
 }
@@ -91,14 +101,17 @@ export function hangHealthCheck(context: RunContext, part: string): Refusal | nu
       'no-resource',
       `In this cluster, ${witnessName(plan)} is not a cluster resource, so it has no health check.`,
     );
-  const it =
+  const resourceContext =
     resource &&
     resourceContextOf(groupContextInRunningPartition(context, resource.group), resource);
-  const node = it ? it.owner : nodeMonitoringShareWitness(context);
+  const node = resourceContext ? resourceContext.owner : nodeMonitoringShareWitness(context);
   if (!node) return noClusterRefusal(plan, 'hang-check');
-  const { value, since: online } = it ? it.its.state : world.witnessState;
-  if (it && value !== 'online') return notOnlineRefusal(it.resource, value);
-  if (!it && value !== 'there')
+  const { value, since: onlineSince } = resourceContext
+    ? resourceContext.resourceState.state
+    : world.witnessState;
+  if (resourceContext && value !== 'online')
+    return notOnlineRefusal(resourceContext.resource, value);
+  if (!resourceContext && value !== 'there')
     return notOnlineRefusal({ name: capitalised(witnessName(plan)) }, 'failed');
   if (!isServiceResponsive(node))
     return node.system.value === 'hung'
@@ -113,11 +126,14 @@ export function hangHealthCheck(context: RunContext, part: string): Refusal | nu
       `A health check on ${node.id} is already hung. The simulation allows only one hung health check per node.`,
     );
   const values = { resource: part, node: node.id };
-  const since = context.record('check-hung', part, values, eventReasonForUserAction(online));
-  const polls = it
-    ? { base: it.its.pollBase, period: isAlivePollIntervalOf(context, it.resource).value }
+  const since = context.record('check-hung', part, values, eventReasonForUserAction(onlineSince));
+  const pollSchedule = resourceContext
+    ? {
+        base: resourceContext.resourceState.pollBase,
+        period: isAlivePollIntervalOf(context, resourceContext.resource).value,
+      }
     : shareWitnessCheckSchedule(context);
-  const endsAt = firstTickAtOrAfter(polls, at) + parameters.deadlockTimeout;
+  const endsAt = firstTickAtOrAfter(pollSchedule, at) + parameters.deadlockTimeout;
   node.hungCheck = { part, since, endsAt };
   if (parameters.deadlockTimeout < RETRY_DISABLED)
     context.schedule(endsAt, 'resource-host-ends', node);

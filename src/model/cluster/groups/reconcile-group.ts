@@ -63,22 +63,23 @@ import { describeFailedGroup } from './failure-explanations.ts';
  * 2. Completes a pending move once all resources are down.
  * 3. Starts the resources that can start, dependencies first.
  */
-export function reconcileGroup(hosted: GroupContext): void {
-  const { context, group, state, view, partition, owner } = hosted;
+export function reconcileGroup(groupContext: GroupContext): void {
+  const { context, group, state, view, partition, owner } = groupContext;
   if (owner.partition !== partition || !isServiceResponsive(owner)) return;
   // Resources cannot start until the resource host process has started.
   if (owner.hostStartsAt > context.at)
     return context.schedule(owner.hostStartsAt, 'group-decides', group, partition);
-  if (owner.leaving.value !== 'no') moveGroupOffLeavingNode(hosted);
-  const toStop = resourcesToStopIn(hosted);
-  for (const step of group.steps.toReversed())
-    if (toStop.has(step.number)) stopResourceIfRequired(resourceContextOf(hosted, step), toStop);
-  if (state.movingTo.value !== null) completeMove(hosted);
-  for (const step of group.steps) {
+  if (owner.leaving.value !== 'no') moveGroupOffLeavingNode(groupContext);
+  const toStop = resourcesToStopIn(groupContext);
+  for (const resource of group.steps.toReversed())
+    if (toStop.has(resource.number))
+      stopResourceIfRequired(resourceContextOf(groupContext, resource), toStop);
+  if (state.movingTo.value !== null) completeMove(groupContext);
+  for (const resource of group.steps) {
     // Start no resources if the group is about to move or this view of the cluster was replaced.
     if (state.movingTo.value !== null || getGroupState(view, group) !== state) return;
-    if (!toStop.has(step.number) && isResourceDown(getResourceState(view, step)))
-      startResourceIfReady(resourceContextOf(hosted, step), toStop);
+    if (!toStop.has(resource.number) && isResourceDown(getResourceState(view, resource)))
+      startResourceIfReady(resourceContextOf(groupContext, resource), toStop);
   }
 }
 
@@ -86,36 +87,40 @@ export function reconcileGroup(hosted: GroupContext): void {
 type ResourcesToStop = ReadonlyMap<number, readonly EventId[]>;
 
 /** Returns the resources to stop because of a group stop, a request or an offline dependency. */
-function resourcesToStopIn(hosted: GroupContext): ResourcesToStop {
-  const { group, view } = hosted;
-  const whole = causesToStopGroup(hosted);
+function resourcesToStopIn(groupContext: GroupContext): ResourcesToStop {
+  const { group, view } = groupContext;
+  const groupStopCauses = causesToStopGroup(groupContext);
   const toStop = new Map<number, readonly EventId[]>();
-  for (const step of group.steps) {
-    const { desiredState, state } = getResourceState(view, step);
-    const isWanted = desiredState.value === 'online';
+  for (const resource of group.steps) {
+    const { desiredState, state } = getResourceState(view, resource);
+    const shouldBeOnline = desiredState.value === 'online';
     // Skip a resource that is already offline: it cannot start before its dependencies anyway.
-    if (isWanted && state.value === 'offline' && toStop.size === 0 && !whole) continue;
+    if (shouldBeOnline && state.value === 'offline' && toStop.size === 0 && !groupStopCauses)
+      continue;
     const because =
-      whole ??
-      (isWanted
-        ? missingProviderCauses(resourceContextOf(hosted, step), toStop)
+      groupStopCauses ??
+      (shouldBeOnline
+        ? missingProviderCauses(resourceContextOf(groupContext, resource), toStop)
         : [desiredState.since]);
-    if (because && !isRetainedQuorumDisk(hosted, step)) toStop.set(step.number, because);
+    if (because && !isRetainedQuorumDisk(groupContext, resource))
+      toStop.set(resource.number, because);
   }
   return toStop;
 }
 
 /** Returns the causes for taking the whole group offline, or undefined if it can stay online. */
-function causesToStopGroup(hosted: GroupContext): readonly EventId[] | undefined {
-  const { context, state, owner } = hosted;
+function causesToStopGroup(groupContext: GroupContext): readonly EventId[] | undefined {
+  const { context, state, owner } = groupContext;
   const { movingTo, desiredState } = state;
   if (movingTo.value !== null) return [movingTo.since];
   if (desiredState.value === 'offline') return [desiredState.since];
   if (owner.leaving.value !== 'no')
-    return [owner.leaving.since, ...chooseNextGroupOwner(hosted, 'resource-failed').since];
-  const isGivenUp =
+    return [owner.leaving.since, ...chooseNextGroupOwner(groupContext, 'resource-failed').since];
+  const isFailedGroupStopped =
     desiredState.value === 'failed' && context.parameters.failedGroupGoesOffline === 1;
-  return isGivenUp || isGroupOnIneligibleNode(hosted).holds ? [desiredState.since] : undefined;
+  return isFailedGroupStopped || isGroupOnIneligibleNode(groupContext).holds
+    ? [desiredState.since]
+    : undefined;
 }
 
 /**
@@ -133,19 +138,21 @@ function isRetainedQuorumDisk(
 
 /** Returns the events that left a resource's dependencies unmet, or undefined if they are met. */
 function missingProviderCauses(
-  { view, resource, its }: ResourceContext,
+  { view, resource, resourceState }: ResourceContext,
   toStop: ResourcesToStop,
 ): readonly EventId[] | undefined {
-  if (its.aloneSince !== null) return undefined;
-  const lacks = resource.providers.map((provider) => {
+  if (resourceState.aloneSince !== null) return undefined;
+  const causesByProvider = resource.providers.map((provider) => {
     const { state } = resourceAtIndex(view, provider);
     return state.value === 'online'
       ? toStop.get(provider)
       : conditionResultFromEvent(false, state.since).since;
   });
-  const last = lacks.findLast((lack) => lack !== undefined);
-  if (!resource.dependsOnAny || !last) return last;
-  return lacks.includes(undefined) ? undefined : lacks.flatMap((lack) => lack ?? []);
+  const lastCauses = causesByProvider.findLast((causes) => causes !== undefined);
+  if (!resource.dependsOnAny || !lastCauses) return lastCauses;
+  return causesByProvider.includes(undefined)
+    ? undefined
+    : causesByProvider.flatMap((causes) => causes ?? []);
 }
 
 /** Holds if all dependent resources are down, ignoring those that have an online alternative. */
@@ -154,54 +161,63 @@ function dependentsDown(
   toStop: ResourcesToStop,
 ): ConditionResult {
   const { allResources } = context.plan;
-  const needing = resource.dependents.filter(
-    (number) => toStop.has(number) || !allResources[number]?.dependsOnAny,
+  const blockingDependents = resource.dependents.filter(
+    (index) => toStop.has(index) || !allResources[index]?.dependsOnAny,
   );
-  return checkConditionForEveryItem(needing, (number) =>
-    checkStateHasValue(resourceAtIndex(view, number).state, 'offline', 'failed'),
+  return checkConditionForEveryItem(blockingDependents, (index) =>
+    checkStateHasValue(resourceAtIndex(view, index).state, 'offline', 'failed'),
   );
 }
 
 /** Stops a resource that must go offline: cleanly if possible, otherwise by terminating it. */
-function stopResourceIfRequired(it: ResourceContext, toStop: ResourcesToStop): void {
-  const { state, health } = it.its;
-  const because = toStop.get(it.resource.number);
+function stopResourceIfRequired(resourceContext: ResourceContext, toStop: ResourcesToStop): void {
+  const { state, health } = resourceContext.resourceState;
+  const because = toStop.get(resourceContext.resource.number);
   if (!because) return;
   if (state.value === 'online-pending')
-    return terminateResource(it, causeIdsOf(because, state), CONDITION_MET);
+    return terminateResource(resourceContext, causeIdsOf(because, state), CONDITION_MET);
   if (state.value !== 'online') return;
-  const down = dependentsDown(it, toStop);
-  if (!down.holds) return;
-  const works = canResourceRun(it);
-  const all = causeIdsOf(because, works, health, down, state);
-  const isGone = health.value === 'crashed' || health.value === 'stopped';
-  if (works.holds && !isGone) beginResourceOffline(it, all);
-  else terminateResource(it, all, works);
+  const dependentsAreDown = dependentsDown(resourceContext, toStop);
+  if (!dependentsAreDown.holds) return;
+  const canRun = canResourceRun(resourceContext);
+  const causeIds = causeIdsOf(because, canRun, health, dependentsAreDown, state);
+  const hasProcessEnded = health.value === 'crashed' || health.value === 'stopped';
+  if (canRun.holds && !hasProcessEnded) beginResourceOffline(resourceContext, causeIds);
+  else terminateResource(resourceContext, causeIds, canRun);
 }
 
 /** Starts an offline resource once its dependencies are online, or recovers a failed resource. */
-function startResourceIfReady(it: ResourceContext, toStop: ResourcesToStop): void {
-  const { context, state: group, resource, its, owner: node } = it;
-  const { state, desiredState } = its;
-  const down = dependentsDown(it, toStop);
-  if (!down.holds) return;
-  if (state.value === 'failed') return recoverFailedResource(it, down);
-  const provided = areDependenciesOnline(it);
-  if (!provided.holds) return;
-  const open = checkNodeNotPaused(context, node, resource);
-  if (!open.holds) return reportGroupLeftOffline(it, [node], causeIdsOf(state, open));
-  group.leftOfflineBy = [];
-  const { owner, desiredState: wanted } = group;
-  const free = [down, provided, open].flatMap(({ since }) => since);
-  beginResourceOnline(it, causeIdsOf(node.service, owner, wanted, desiredState, state, free));
+function startResourceIfReady(resourceContext: ResourceContext, toStop: ResourcesToStop): void {
+  const { context, state: groupState, resource, resourceState, owner: node } = resourceContext;
+  const { state, desiredState } = resourceState;
+  const dependentsAreDown = dependentsDown(resourceContext, toStop);
+  if (!dependentsAreDown.holds) return;
+  if (state.value === 'failed') return recoverFailedResource(resourceContext, dependentsAreDown);
+  const dependenciesOnline = areDependenciesOnline(resourceContext);
+  if (!dependenciesOnline.holds) return;
+  const notPaused = checkNodeNotPaused(context, node, resource);
+  if (!notPaused.holds)
+    return reportGroupLeftOffline(resourceContext, [node], causeIdsOf(state, notPaused));
+  groupState.leftOfflineBy = [];
+  const { owner, desiredState: groupDesiredState } = groupState;
+  const conditionCauses = [dependentsAreDown, dependenciesOnline, notPaused].flatMap(
+    ({ since }) => since,
+  );
+  beginResourceOnline(
+    resourceContext,
+    causeIdsOf(node.service, owner, groupDesiredState, desiredState, state, conditionCauses),
+  );
 }
 
 /** Holds if a failed resource is still within its restart threshold (KB 947712, RestartPeriod). */
-function mayRestart({ context, resource, its, owner }: ResourceContext): ConditionResult {
+function mayRestart({ context, resource, resourceState, owner }: ResourceContext): ConditionResult {
   const { value, since } = restartThresholdOf(context, resource);
   return every(
     checkStateHasValue(restartActionOf(context, resource), 'restart', 'fail-over'),
-    conditionResult(its.failures.length <= value, [since, ...its.failures.map(({ id }) => id)]),
+    conditionResult(resourceState.failures.length <= value, [
+      since,
+      ...resourceState.failures.map(({ id }) => id),
+    ]),
     checkNodeNotPaused(context, owner, resource),
   );
 }
@@ -214,7 +230,7 @@ function mayFailOver(
   { context, group, state }: ResourceContext,
   target: GroupOwnerSelection,
 ): ConditionResult {
-  const recent = failuresSinceTime(
+  const recentFailovers = failuresSinceTime(
     state.failovers,
     context.at - failoverPeriodOf(context, group).value,
   );
@@ -223,7 +239,10 @@ function mayFailOver(
     value === ONE_FAILOVER_PER_OTHER_NODE ? context.plan.nodes.length - 1 : value;
   return every(
     conditionResult(target.value !== null, target.since),
-    conditionResult(recent.length < maxFailovers, [since, ...recent.map(({ id }) => id)]),
+    conditionResult(recentFailovers.length < maxFailovers, [
+      since,
+      ...recentFailovers.map(({ id }) => id),
+    ]),
   );
 }
 
@@ -233,57 +252,81 @@ function mayFailOver(
  * - If the resource affects its group, the group fails over or stays failed.
  * - Otherwise, only the resource stays failed.
  *
- * A failover waits until the nodes agree on the membership. `down` is the result of
+ * A failover waits until the nodes agree on the membership. `dependentsAreDown` is the result of
  * `dependentsDown`.
  */
-function recoverFailedResource(it: ResourceContext, down: ConditionResult): void {
-  const { context, group, state, partition, resource, its, owner: from } = it;
+function recoverFailedResource(
+  resourceContext: ResourceContext,
+  dependentsAreDown: ConditionResult,
+): void {
+  const {
+    context,
+    group,
+    state,
+    partition,
+    resource,
+    resourceState,
+    owner: from,
+  } = resourceContext;
   const { plan, parameters, at } = context;
   if (state.desiredState.value === 'failed') return;
-  const restart = mayRestart(it);
+  const restartAllowed = mayRestart(resourceContext);
   // A standalone server never restarts a disk, and a failure does not affect the group.
-  if (!plan.quorum && (!restart.holds || resource.disk !== undefined)) return;
-  if (restart.holds) {
-    const restartAt = its.stateSince + parameters.restartDelay;
+  if (!plan.quorum && (!restartAllowed.holds || resource.disk !== undefined)) return;
+  if (restartAllowed.holds) {
+    const restartAt = resourceState.stateSince + parameters.restartDelay;
     if (at < restartAt) return context.schedule(restartAt, 'restart-due', resource, partition);
-    return beginResourceOnline(it, causeIdsOf(its.state, restart, down, state.desiredState));
+    return beginResourceOnline(
+      resourceContext,
+      causeIdsOf(resourceState.state, restartAllowed, dependentsAreDown, state.desiredState),
+    );
   }
   const { agreement } = from;
   const action = restartActionOf(context, resource);
   if (agreement.value !== 'settled' || action.value !== 'fail-over') return;
-  const open = checkNodeNotPaused(context, from, resource);
-  const target = chooseNextGroupOwner(it, 'resource-failed');
-  const failOver = mayFailOver(it, target);
+  const notPaused = checkNodeNotPaused(context, from, resource);
+  const target = chooseNextGroupOwner(resourceContext, 'resource-failed');
+  const failoverAllowed = mayFailOver(resourceContext, target);
   const rule = 'fail-over-group';
-  const what = { group: group.id, resource: resource.id };
-  if (failOver.holds && target.value !== null) {
-    const because = causeIdsOf(its.state, action, agreement, failOver, restart);
-    const why = open.holds
+  const ids = { group: group.id, resource: resource.id };
+  if (failoverAllowed.holds && target.value !== null) {
+    const because = causeIdsOf(
+      resourceState.state,
+      action,
+      agreement,
+      failoverAllowed,
+      restartAllowed,
+    );
+    const why = notPaused.holds
       ? ''
       : `${from.id} is paused, so the cluster does not restart that node’s failed resources.`;
-    const values = { ...what, from: from.id, to: target.value.id };
+    const values = { ...ids, from: from.id, to: target.value.id };
     const since = context.record('failover-started', group.id, values, { because, rule, why });
     state.movingTo = { value: target.value.id, since };
     state.failovers = [...state.failovers, { at, id: since }];
-    return scheduleGroupReconcile(it);
+    return scheduleGroupReconcile(resourceContext);
   }
-  if (!open.holds)
-    return reportGroupLeftOffline(it, [from], causeIdsOf(its.state, restart, failOver, open));
+  if (!notPaused.holds)
+    return reportGroupLeftOffline(
+      resourceContext,
+      [from],
+      causeIdsOf(resourceState.state, restartAllowed, failoverAllowed, notPaused),
+    );
   const obstacle = target.value === null ? 'no-member' : 'used-up';
-  const because = causeIdsOf(restart, failOver, agreement);
+  const because = causeIdsOf(restartAllowed, failoverAllowed, agreement);
   const reason = { because, rule, why: describeFailedGroup(context, resource, obstacle) };
-  const since = context.record('group-failed', group.id, { ...what, obstacle }, reason);
+  const since = context.record('group-failed', group.id, { ...ids, obstacle }, reason);
   state.desiredState = { value: 'failed', since };
-  scheduleGroupReconcile(it);
+  scheduleGroupReconcile(resourceContext);
   // With disk-only quorum, losing the quorum disk stops the cluster. Forced quorum is exempt.
-  const decides = plan.quorum?.model === 'disk' && plan.quorum.group === group;
-  if (decides && !from.forced && !hasQuorumDisk(it))
+  const isDiskOnlyQuorumGroup = plan.quorum?.model === 'disk' && plan.quorum.group === group;
+  if (isDiskOnlyQuorumGroup && !from.forced && !isQuorumDiskOnline(resourceContext))
     stopClusterServices(context, membershipViewOfNode(context, from), 'quorum-lost', [since]);
 }
 
 /** True if the group contains the quorum disk and it is online, even if other resources failed. */
-function hasQuorumDisk({ context, group, view }: GroupContext): boolean {
-  const disk = group.steps.find((step) => isQuorumDisk(context.plan, step.disk));
+function isQuorumDiskOnline({ context, group, view }: GroupContext): boolean {
+  const disk = group.steps.find((resource) => isQuorumDisk(context.plan, resource.disk));
   return disk !== undefined && getResourceState(view, disk).state.value === 'online';
 }
 
@@ -293,35 +336,35 @@ function hasQuorumDisk({ context, group, view }: GroupContext): boolean {
  * current node once that node has quorum. If that node is not a possible owner either, the group
  * stays offline.
  */
-function completeMove(hosted: GroupContext): void {
-  const { context, group, state, view, owner: from } = hosted;
-  const resources = group.steps.map((step) => getResourceState(view, step));
-  if (state.movingTo.value === null || !resources.every(isResourceDown)) return;
+function completeMove(groupContext: GroupContext): void {
+  const { context, group, state, view, owner: from } = groupContext;
+  const resourceStates = group.steps.map((resource) => getResourceState(view, resource));
+  if (state.movingTo.value === null || !resourceStates.every(isResourceDown)) return;
   const to = getById(context.world.nodes, state.movingTo.value);
-  const opinion = peerStateOf(from, to);
-  const member = every(
-    checkStateHasValue(opinion, 'up'),
+  const peerState = peerStateOf(from, to);
+  const targetEligible = every(
+    checkStateHasValue(peerState, 'up'),
     checkStateHasValue(to.paused, false),
     isPossibleOwner(context, group, to),
   );
   const reachable = canReachClusterService(context, from, to);
-  if (member.holds ? !reachable.holds : from.agreement.value !== 'settled') return;
-  const heard = member.holds ? reachable : [opinion, from.agreement];
-  const states = resources.map((resource) => resource.state);
+  if (targetEligible.holds ? !reachable.holds : from.agreement.value !== 'settled') return;
+  const contactCauses = targetEligible.holds ? reachable : [peerState, from.agreement];
+  const states = resourceStates.map((resource) => resource.state);
   const reason = {
-    because: causeIdsOf(state.movingTo, member, heard, states),
-    rule: member.holds ? 'hand-over' : 'take-back',
+    because: causeIdsOf(state.movingTo, targetEligible, contactCauses, states),
+    rule: targetEligible.holds ? 'hand-over' : 'take-back',
   };
-  const target = member.holds ? to.id : from.id;
+  const target = targetEligible.holds ? to.id : from.id;
   const values = { group: group.id, from: from.id, to: target, wanted: state.desiredState.value };
   const since = context.record('group-moved', group.id, values, reason);
   setGroupOwner(state, target, since);
-  for (const resource of resources) {
-    resource.state = { value: 'offline', since };
-    resource.failures = [];
+  for (const resourceState of resourceStates) {
+    resourceState.state = { value: 'offline', since };
+    resourceState.failures = [];
   }
-  if (!member.holds && !isPossibleOwner(context, group, from).holds)
-    failGroupOnIneligibleOwner(hosted, since);
+  if (!targetEligible.holds && !isPossibleOwner(context, group, from).holds)
+    failGroupOnIneligibleOwner(groupContext, since);
 }
 
 /** Re-evaluates each moving group, in case its target node has become reachable. */

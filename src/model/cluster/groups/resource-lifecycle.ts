@@ -33,31 +33,31 @@ import { describeFailureResponse } from './failure-explanations.ts';
 type ResourceEventPayloads = ResourceEvents;
 type NodeResourceEventKind = Exclude<
   {
-    [One in keyof ResourceEventPayloads]: ResourceEventPayloads[One] extends { node: string }
-      ? One
+    [Kind in keyof ResourceEventPayloads]: ResourceEventPayloads[Kind] extends { node: string }
+      ? Kind
       : never;
   }[keyof ResourceEventPayloads],
   'resource-host-ended'
 >;
 
-/** Records an event for a resource, adding the fields in `more` to the event's payload. */
-export function recordResourceEvent<One extends NodeResourceEventKind>(
+/** Records an event for a resource, adding the fields in `extraValues` to the event's payload. */
+export function recordResourceEvent<Kind extends NodeResourceEventKind>(
   { context, resource: { id }, owner }: ResourceContext,
-  kind: One,
+  kind: Kind,
   reason: EventReason,
-  more?: Omit<ResourceEventPayloads[One], 'resource' | 'node'>,
+  extraValues?: Omit<ResourceEventPayloads[Kind], 'resource' | 'node'>,
 ): EventId {
-  const values = { resource: id, node: owner.id, ...more } as unknown as EventPayloads[One];
+  const values = { resource: id, node: owner.id, ...extraValues } as unknown as EventPayloads[Kind];
   return context.record(kind, id, values, reason);
 }
 
 function setResourceState(
-  { context, its }: ResourceContext,
+  { context, resourceState }: ResourceContext,
   value: ResourceState,
   since: EventId,
 ): void {
-  its.state = { value, since };
-  its.stateSince = context.at;
+  resourceState.state = { value, since };
+  resourceState.stateSince = context.at;
 }
 
 function cancelResourceTasks(
@@ -68,11 +68,11 @@ function cancelResourceTasks(
 }
 
 function scheduleTransitionEnd(
-  { context, resource, partition, its }: ResourceContext,
+  { context, resource, partition, resourceState }: ResourceContext,
   duration: number,
 ): void {
-  its.dueAt = context.at + duration;
-  context.schedule(its.dueAt, 'resource-step-ends', resource, partition);
+  resourceState.dueAt = context.at + duration;
+  context.schedule(resourceState.dueAt, 'resource-step-ends', resource, partition);
 }
 
 /** Holds if the resource's own requirements, such as disk access, are met on its owner node. */
@@ -87,19 +87,24 @@ export function canResourceRun({
 }
 
 /** Holds if a resource passes both its run-time checks and its start-only checks. */
-export function canResourceStart(it: ResourceContext): ConditionResult {
-  const { context, resource, owner } = it;
-  const begins =
+export function canResourceStart(resourceContext: ResourceContext): ConditionResult {
+  const { context, resource, owner } = resourceContext;
+  const startChecks =
     context.resourceTypes[resource.type].canBegin?.(context, resource, owner) ?? CONDITION_MET;
-  return every(canResourceRun(it), begins);
+  return every(canResourceRun(resourceContext), startChecks);
 }
 
 /** Holds if all of a resource's dependencies are online (any one, for an OR dependency). */
-export function areDependenciesOnline({ view, resource, its }: ResourceContext): ConditionResult {
+export function areDependenciesOnline({
+  view,
+  resource,
+  resourceState,
+}: ResourceContext): ConditionResult {
   const { dependsOnAny, providers } = resource;
-  if (its.aloneSince !== null) return conditionResultFromEvent(true, its.aloneSince);
-  const isOnline = (number: number): ConditionResult =>
-    checkStateHasValue(resourceAtIndex(view, number).state, 'online');
+  if (resourceState.aloneSince !== null)
+    return conditionResultFromEvent(true, resourceState.aloneSince);
+  const isOnline = (index: number): ConditionResult =>
+    checkStateHasValue(resourceAtIndex(view, index).state, 'online');
   const online = dependsOnAny
     ? anyOf(providers, isOnline)
     : checkConditionForEveryItem(providers, isOnline);
@@ -111,79 +116,95 @@ function pendingLimitOf({ context, resource }: ResourceContext): number {
   return Math.min(pendingTimeoutOf(context, resource).value, context.parameters.deadlockTimeout);
 }
 
-export function beginResourceOnline(it: ResourceContext, because: readonly EventId[]): void {
-  const { context, resource, its, owner } = it;
+export function beginResourceOnline(
+  resourceContext: ResourceContext,
+  because: readonly EventId[],
+): void {
+  const { context, resource, resourceState, owner } = resourceContext;
   const { parameters } = context;
   const type = context.resourceTypes[resource.type];
-  const attempt = its.failures.length + 1;
+  const attempt = resourceState.failures.length + 1;
   const reason = { because, rule: 'bring-online' };
-  const since = recordResourceEvent(it, 'resource-going-online', reason, { attempt });
+  const since = recordResourceEvent(resourceContext, 'resource-going-online', reason, { attempt });
   // This attempt replaces any retry scheduled for an earlier failure.
-  cancelResourceTasks(it, 'retry-due');
-  setResourceState(it, 'online-pending', since);
-  its.attemptSince = context.at;
-  if (its.health.value !== 'well') its.health = { value: 'well', since };
-  its.preparing = false;
-  its.obstacle = null;
-  const limit = pendingLimitOf(it);
-  const free = canResourceStart(it);
-  const fault = free.holds ? triggerStartFault(context, resource.id, owner.id, since) : null;
+  cancelResourceTasks(resourceContext, 'retry-due');
+  setResourceState(resourceContext, 'online-pending', since);
+  resourceState.attemptSince = context.at;
+  if (resourceState.health.value !== 'well') resourceState.health = { value: 'well', since };
+  resourceState.preparing = false;
+  resourceState.obstacle = null;
+  const limit = pendingLimitOf(resourceContext);
+  const canStart = canResourceStart(resourceContext);
+  const fault = canStart.holds ? triggerStartFault(context, resource.id, owner.id, since) : null;
   if (fault?.hangs) {
-    its.health = { value: 'hung', since: fault.since };
-    return scheduleTransitionEnd(it, limit);
+    resourceState.health = { value: 'hung', since: fault.since };
+    return scheduleTransitionEnd(resourceContext, limit);
   }
-  const works = fault?.works ?? free;
-  if (!works.holds) {
-    its.obstacle = works;
+  const startResult = fault?.startResult ?? canStart;
+  if (!startResult.holds) {
+    resourceState.obstacle = startResult;
     return scheduleTransitionEnd(
-      it,
+      resourceContext,
       Math.min(type.failedAttemptDuration(parameters, resource), limit),
     );
   }
-  const preparation = type.prepare?.(context, resource, owner, since) ?? 0;
-  its.preparing = preparation > 0;
+  const preparationMs = type.prepare?.(context, resource, owner, since) ?? 0;
+  resourceState.preparing = preparationMs > 0;
   scheduleTransitionEnd(
-    it,
-    preparation || Math.min(type.onlineDuration(parameters, resource), limit),
+    resourceContext,
+    preparationMs || Math.min(type.onlineDuration(parameters, resource), limit),
   );
 }
 
 /** Starts taking a resource offline cleanly. */
-export function beginResourceOffline(it: ResourceContext, because: readonly EventId[]): void {
-  const { context, resource, its } = it;
-  const since = recordResourceEvent(it, 'resource-going-offline', {
+export function beginResourceOffline(
+  resourceContext: ResourceContext,
+  because: readonly EventId[],
+): void {
+  const { context, resource, resourceState } = resourceContext;
+  const since = recordResourceEvent(resourceContext, 'resource-going-offline', {
     because,
     rule: 'take-offline',
   });
-  setResourceState(it, 'offline-pending', since);
-  cancelResourceTasks(it, 'poll-due');
-  const whole = context.resourceTypes[resource.type].offlineDuration(context.parameters, resource);
+  setResourceState(resourceContext, 'offline-pending', since);
+  cancelResourceTasks(resourceContext, 'poll-due');
+  const offlineMs = context.resourceTypes[resource.type].offlineDuration(
+    context.parameters,
+    resource,
+  );
   scheduleTransitionEnd(
-    it,
-    Math.min(its.health.value === 'hung' ? Infinity : whole, pendingLimitOf(it)),
+    resourceContext,
+    Math.min(
+      resourceState.health.value === 'hung' ? Infinity : offlineMs,
+      pendingLimitOf(resourceContext),
+    ),
   );
 }
 
 /** Completes a pending online or offline transition, with success or failure. */
-export function finishResourceTransition(it: ResourceContext): void {
-  const { value } = it.its.state;
-  if (value === 'offline-pending') finishOfflineTransition(it);
-  else if (value === 'online-pending') finishOnlineAttempt(it);
-  scheduleGroupReconcile(it);
+export function finishResourceTransition(resourceContext: ResourceContext): void {
+  const { value } = resourceContext.resourceState.state;
+  if (value === 'offline-pending') finishOfflineTransition(resourceContext);
+  else if (value === 'online-pending') finishOnlineAttempt(resourceContext);
+  scheduleGroupReconcile(resourceContext);
 }
 
-function finishOfflineTransition(it: ResourceContext): void {
-  const { context, resource, its, owner } = it;
+function finishOfflineTransition(resourceContext: ResourceContext): void {
+  const { context, resource, resourceState, owner } = resourceContext;
   const type = context.resourceTypes[resource.type];
-  const works = canResourceRun(it);
-  const endsAt = its.stateSince + type.offlineDuration(context.parameters, resource);
-  const isClean = works.holds && its.health.value === 'well' && context.at >= endsAt;
-  const because = causeIdsOf(its.state, works, its.health);
+  const canRun = canResourceRun(resourceContext);
+  const endsAt = resourceState.stateSince + type.offlineDuration(context.parameters, resource);
+  const isClean = canRun.holds && resourceState.health.value === 'well' && context.at >= endsAt;
+  const because = causeIdsOf(resourceState.state, canRun, resourceState.health);
   const why = `${owner.id} stopped the resource cleanly.`;
   const since = isClean
-    ? recordResourceEvent(it, 'resource-offline', { because, rule: 'take-offline', why })
-    : recordUncleanStop(it, because, works);
-  setResourceState(it, 'offline', since);
+    ? recordResourceEvent(resourceContext, 'resource-offline', {
+        because,
+        rule: 'take-offline',
+        why,
+      })
+    : recordUncleanStop(resourceContext, because, canRun);
+  setResourceState(resourceContext, 'offline', since);
   type[isClean ? 'wentOffline' : 'wasDropped']?.(context, resource, owner, since);
 }
 
@@ -193,61 +214,72 @@ const UNCLEAN_STOP_REASONS = {
   hung: 'The process was not responding, so it could not be stopped cleanly.',
 } as const;
 
-/** Records an unclean stop. `works` says whether the resource was still able to run. */
+/** Records an unclean stop. `canRun` says whether the resource was still able to run. */
 function recordUncleanStop(
-  it: ResourceContext,
+  resourceContext: ResourceContext,
   because: readonly EventId[],
-  works: ConditionResult,
+  canRun: ConditionResult,
 ): EventId {
-  const { state, health } = it.its;
-  const late = works.holds
+  const { state, health } = resourceContext.resourceState;
+  const stopFailureReason = canRun.holds
     ? 'The resource did not stop within the timeout, so it was terminated.'
-    : works.why;
-  const early = 'The resource was stopped before it had finished starting.';
-  const otherwise = state.value === 'online-pending' ? early : late;
-  const why = health.value === 'well' ? otherwise : UNCLEAN_STOP_REASONS[health.value];
-  return recordResourceEvent(it, 'resource-offline', { because, rule: 'terminate', why });
+    : canRun.why;
+  const stillStartingReason = 'The resource was stopped before it had finished starting.';
+  const healthyProcessReason =
+    state.value === 'online-pending' ? stillStartingReason : stopFailureReason;
+  const why = health.value === 'well' ? healthyProcessReason : UNCLEAN_STOP_REASONS[health.value];
+  return recordResourceEvent(resourceContext, 'resource-offline', {
+    because,
+    rule: 'terminate',
+    why,
+  });
 }
 
 /** Terminates a resource that is still starting or cannot stop cleanly. */
 export function terminateResource(
-  it: ResourceContext,
+  resourceContext: ResourceContext,
   because: readonly EventId[],
-  works: ConditionResult,
+  canRun: ConditionResult,
 ): void {
-  stopResourceAbruptly(it, recordUncleanStop(it, because, works));
-  scheduleGroupReconcile(it);
+  stopResourceAbruptly(resourceContext, recordUncleanStop(resourceContext, because, canRun));
+  scheduleGroupReconcile(resourceContext);
 }
 
-function finishOnlineAttempt(it: ResourceContext): void {
-  const { context, resource, its, owner } = it;
-  const { health, obstacle } = its;
+function finishOnlineAttempt(resourceContext: ResourceContext): void {
+  const { context, resource, resourceState, owner } = resourceContext;
+  const { health, obstacle } = resourceState;
   const type = context.resourceTypes[resource.type];
-  const whole = type.onlineDuration(context.parameters, resource);
-  const limit = pendingLimitOf(it);
-  const isStuck = health.value === 'hung' || (obstacle === null && whole > limit);
-  if (isStuck && !its.preparing && context.at - its.stateSince >= limit) {
+  const onlineMs = type.onlineDuration(context.parameters, resource);
+  const limit = pendingLimitOf(resourceContext);
+  const isStuck = health.value === 'hung' || (obstacle === null && onlineMs > limit);
+  if (isStuck && !resourceState.preparing && context.at - resourceState.stateSince >= limit) {
     const why = 'The resource did not come online within the timeout.';
-    return failResource(it, { how: 'time-out', why, because: [health.since] });
+    return failResource(resourceContext, { how: 'time-out', why, because: [health.since] });
   }
-  const works = obstacle ?? every(canResourceRun(it), areDependenciesOnline(it));
-  if (!works.holds || health.value !== 'well') {
-    const ended = 'The resource did not come online, because its process stopped or hung.';
-    const why = health.value === 'well' ? works.why : ended;
-    return failResource(it, { how: 'attempt', why, because: [...works.since, health.since] });
+  const startResult =
+    obstacle ?? every(canResourceRun(resourceContext), areDependenciesOnline(resourceContext));
+  if (!startResult.holds || health.value !== 'well') {
+    const processEndedReason =
+      'The resource did not come online, because its process stopped or hung.';
+    const why = health.value === 'well' ? startResult.why : processEndedReason;
+    return failResource(resourceContext, {
+      how: 'attempt',
+      why,
+      because: [...startResult.since, health.since],
+    });
   }
-  if (its.preparing) {
-    its.preparing = false;
-    type.prepared?.(context, resource, its.attemptSince);
+  if (resourceState.preparing) {
+    resourceState.preparing = false;
+    type.prepared?.(context, resource, resourceState.attemptSince);
     // The pending timeout starts again once preparation, such as log replay, has finished.
-    its.stateSince = context.at;
-    return scheduleTransitionEnd(it, Math.min(whole, limit));
+    resourceState.stateSince = context.at;
+    return scheduleTransitionEnd(resourceContext, Math.min(onlineMs, limit));
   }
-  const tookMs = context.at - its.attemptSince;
-  const reason = { because: causeIdsOf(its.state, works), rule: 'bring-online' };
-  const since = recordResourceEvent(it, 'resource-online', reason, { tookMs });
-  setResourceState(it, 'online', since);
-  its.pollBase = context.at + resource.pollOffset;
+  const tookMs = context.at - resourceState.attemptSince;
+  const reason = { because: causeIdsOf(resourceState.state, startResult), rule: 'bring-online' };
+  const since = recordResourceEvent(resourceContext, 'resource-online', reason, { tookMs });
+  setResourceState(resourceContext, 'online', since);
+  resourceState.pollBase = context.at + resource.pollOffset;
   type.cameOnline?.(context, resource, owner, since);
 }
 
@@ -258,23 +290,23 @@ export function interruptResourceTransition(
 ): void {
   const resource = context.plan.resources[values.resource];
   if (!resource) return;
-  const it = getResourceContext(
+  const resourceContext = getResourceContext(
     context,
     resource,
     getById(context.world.nodes, values.node).partition,
   );
-  const { state, stateSince, health } = it.its;
+  const { state, stateSince, health } = resourceContext.resourceState;
   if (!state.value.endsWith('-pending')) return;
-  const dueAt = health.value === 'hung' ? stateSince + pendingLimitOf(it) : context.at;
-  scheduleTransitionEnd(it, Math.max(dueAt, context.at) - context.at);
+  const dueAt = health.value === 'hung' ? stateSince + pendingLimitOf(resourceContext) : context.at;
+  scheduleTransitionEnd(resourceContext, Math.max(dueAt, context.at) - context.at);
 }
 
 /** Returns the resource failures or group failovers that happened after the time `from`. */
 export function failuresSinceTime(
-  counted: readonly FailureRecord[],
+  records: readonly FailureRecord[],
   from: number,
 ): readonly FailureRecord[] {
-  return counted.filter(({ at }) => at > from);
+  return records.filter(({ at }) => at > from);
 }
 
 /** Describes how a resource failure was detected and what caused it. */
@@ -284,51 +316,59 @@ export interface ResourceFailure {
   readonly because: readonly EventId[];
 }
 
-export function lostReservationFailure(lost: EventId): ResourceFailure {
+export function lostReservationFailure(lossEventId: EventId): ResourceFailure {
   const why = 'The node could not renew its SCSI reservation on the disk.';
-  return { how: 'reservation', why, because: [lost] };
+  return { how: 'reservation', why, because: [lossEventId] };
 }
 
 /** Marks a resource as failed. The group then stops its dependents and tries to recover it. */
-export function failResource(it: ResourceContext, { how, why, because }: ResourceFailure): void {
-  const { context, resource, its, owner } = it;
-  const recent = failuresSinceTime(
-    its.failures,
+export function failResource(
+  resourceContext: ResourceContext,
+  { how, why, because }: ResourceFailure,
+): void {
+  const { context, resource, resourceState, owner } = resourceContext;
+  const recentFailures = failuresSinceTime(
+    resourceState.failures,
     context.at - restartPeriodOf(context, resource).value,
   );
-  const failures = recent.length + 1;
+  const failures = recentFailures.length + 1;
   const reason = {
-    because: causeIdsOf(because, its.state),
+    because: causeIdsOf(because, resourceState.state),
     rule: 'fail-resource',
     why: `${why} ${describeFailureResponse(context, resource, owner, failures)}`.trim(),
   };
-  const since = recordResourceEvent(it, 'resource-failed', reason, { failures, how });
-  its.failures = [...recent, { at: context.at, id: since }];
-  abortResource(it, 'failed', since);
-  scheduleGroupReconcile(it);
+  const since = recordResourceEvent(resourceContext, 'resource-failed', reason, { failures, how });
+  resourceState.failures = [...recentFailures, { at: context.at, id: since }];
+  abortResource(resourceContext, 'failed', since);
+  scheduleGroupReconcile(resourceContext);
 }
 
-function abortResource(it: ResourceContext, state: 'failed' | 'offline', since: EventId): void {
-  const { context, resource, its, owner } = it;
-  cancelResourceTasks(it, 'poll-due', 'resource-step-ends');
-  setResourceState(it, state, since);
-  its.preparing = false;
+function abortResource(
+  resourceContext: ResourceContext,
+  state: 'failed' | 'offline',
+  since: EventId,
+): void {
+  const { context, resource, resourceState, owner } = resourceContext;
+  cancelResourceTasks(resourceContext, 'poll-due', 'resource-step-ends');
+  setResourceState(resourceContext, state, since);
+  resourceState.preparing = false;
   context.resourceTypes[resource.type].wasDropped?.(context, resource, owner, since);
 }
 
 /** Stops a resource immediately, without a clean shutdown. */
-export function stopResourceAbruptly(it: ResourceContext, since: EventId): void {
+export function stopResourceAbruptly(resourceContext: ResourceContext, since: EventId): void {
   // Cancel any restart or retry that is still queued from an earlier failure.
-  cancelResourceTasks(it, 'restart-due', 'retry-due');
-  if (it.its.state.value !== 'offline') abortResource(it, 'offline', since);
+  cancelResourceTasks(resourceContext, 'restart-due', 'retry-due');
+  if (resourceContext.resourceState.state.value !== 'offline')
+    abortResource(resourceContext, 'offline', since);
 }
 
 /** Stops all resources in a group immediately and clears their failure counts. */
-export function stopGroupAbruptly(hosted: GroupContext, since: EventId): void {
-  for (const resource of hosted.group.steps) {
-    const it = resourceContextOf(hosted, resource);
-    stopResourceAbruptly(it, since);
-    it.its.failures = [];
+export function stopGroupAbruptly(groupContext: GroupContext, since: EventId): void {
+  for (const resource of groupContext.group.steps) {
+    const resourceContext = resourceContextOf(groupContext, resource);
+    stopResourceAbruptly(resourceContext, since);
+    resourceContext.resourceState.failures = [];
   }
 }
 
@@ -336,27 +376,28 @@ export function stopGroupAbruptly(hosted: GroupContext, since: EventId): void {
 export function stopNodeGroupsAbruptly(context: RunContext, node: Node, since: EventId): void {
   const why = `The resource stopped along with all other resources on ${node.id}.`;
   for (const group of context.plan.allGroups) {
-    const hosted = getGroupContext(context, group, node.partition);
-    const { state } = hosted;
+    const groupContext = getGroupContext(context, group, node.partition);
+    const { state } = groupContext;
     if (state.owner.value !== node.id) continue;
     state.movingTo = { value: null, since };
     state.leftOfflineBy = [];
     // A group that failed because this node is not a possible owner stays failed after a restart.
-    if (state.desiredState.value === 'failed' && !isGroupOnIneligibleNode(hosted).holds)
+    if (state.desiredState.value === 'failed' && !isGroupOnIneligibleNode(groupContext).holds)
       state.desiredState = { value: 'online', since };
     for (const resource of group.steps.toReversed())
-      recordAbruptResourceStop(resourceContextOf(hosted, resource), since, why);
-    stopGroupAbruptly(hosted, since);
+      recordAbruptResourceStop(resourceContextOf(groupContext, resource), since, why);
+    stopGroupAbruptly(groupContext, since);
   }
 }
 
 /** Records that a resource went offline because its node, service or host process stopped. */
 export function recordAbruptResourceStop(
-  it: ResourceContext,
+  resourceContext: ResourceContext,
   since: EventId,
   why: string,
   rule = 'end-with-service',
 ): void {
-  const because = causeIdsOf(since, it.its.state);
-  if (!isResourceDown(it.its)) recordResourceEvent(it, 'resource-offline', { because, rule, why });
+  const because = causeIdsOf(since, resourceContext.resourceState.state);
+  if (!isResourceDown(resourceContext.resourceState))
+    recordResourceEvent(resourceContext, 'resource-offline', { because, rule, why });
 }

@@ -71,21 +71,21 @@ export function recheckResourceMonitors(context: RunContext): void {
  * hang (both assumptions). If both polls are due together, only IsAlive runs.
  */
 function nextDetectedFault(
-  it: ResourceContext,
+  resourceContext: ResourceContext,
 ): { readonly finding: ConditionResult; readonly at: Instant } | null {
-  const { context, resource, its, owner } = it;
-  const { state, health, pollBase: base } = its;
+  const { context, resource, resourceState, owner } = resourceContext;
+  const { state, health, pollBase: base } = resourceState;
   if (state.value !== 'online' || !isServiceResponsive(owner)) return null;
-  const lost = health.value === 'well' ? detectsLostNetwork(context, resource, owner) : null;
-  if (lost && !lost.holds) return null;
-  const next = (interval: typeof isAlivePollIntervalOf): Instant =>
+  const networkLost = health.value === 'well' ? detectsLostNetwork(context, resource, owner) : null;
+  if (networkLost && !networkLost.holds) return null;
+  const nextPollAt = (interval: typeof isAlivePollIntervalOf): Instant =>
     firstTickAtOrAfter({ base, period: interval(context, resource).value }, context.at);
-  const thorough = next(isAlivePollIntervalOf);
-  const first = Math.min(thorough, next(looksAlivePollIntervalOf));
-  if (lost) return { finding: lost, at: first };
+  const nextIsAliveAt = nextPollAt(isAlivePollIntervalOf);
+  const firstPollAt = Math.min(nextIsAliveAt, nextPollAt(looksAlivePollIntervalOf));
+  if (networkLost) return { finding: networkLost, at: firstPollAt };
   // For a generic service, both polls test only whether the process is running (KB 914458).
   if (health.value === 'hung' && resource.type === 'generic') return null;
-  const at = health.value === 'hung' ? thorough : first;
+  const at = health.value === 'hung' ? nextIsAliveAt : firstPollAt;
   return { finding: conditionResultFromEvent(false, health.since), at };
 }
 
@@ -102,23 +102,29 @@ function detectsLostNetwork(
   const { plan, world, parameters } = context;
   if (network === undefined || parameters.publicNetworkLossFailsAddress === 0)
     return CONDITION_NOT_MET;
-  const reach = isInterfaceHealthy(plan, world, node, network);
-  if (reach.holds) return not(reach);
-  const declared = node.interfaces[plan.internalNetworks.indexOf(network)];
+  const interfaceHealthy = isInterfaceHealthy(plan, world, node, network);
+  if (interfaceHealthy.holds) return not(interfaceHealthy);
+  const interfaceState = node.interfaces[plan.internalNetworks.indexOf(network)];
   const hasPeers = world.nodes.some((one) => one !== node && peerStateOf(node, one).value === 'up');
-  const alone = conditionResult(true, declared ? membershipViewCauseIds(node) : []);
-  return every(not(reach), declared && hasPeers ? checkStateHasValue(declared, 'failed') : alone);
+  const linkLossSuffices = conditionResult(
+    true,
+    interfaceState ? membershipViewCauseIds(node) : [],
+  );
+  return every(
+    not(interfaceHealthy),
+    interfaceState && hasPeers ? checkStateHasValue(interfaceState, 'failed') : linkLossSuffices,
+  );
 }
 
 /** Runs a health check, and fails the resource if the check detects a fault. */
-export function pollResource(it: ResourceContext): void {
-  const fault = nextDetectedFault(it);
-  if (!fault || fault.at > it.context.at) return;
+export function pollResource(resourceContext: ResourceContext): void {
+  const fault = nextDetectedFault(resourceContext);
+  if (!fault || fault.at > resourceContext.context.at) return;
   const because = causeIdsOf(
     fault.finding,
-    checkStateHasValue(it.owner.system, 'up', 'shutting-down'),
+    checkStateHasValue(resourceContext.owner.system, 'up', 'shutting-down'),
   );
-  failResource(it, { how: 'poll', why: describeFailedPoll(it), because });
+  failResource(resourceContext, { how: 'poll', why: describeFailedPoll(resourceContext), because });
 }
 
 function describeFailedPoll({ context, resource }: ResourceContext): string {
@@ -130,46 +136,62 @@ function describeFailedPoll({ context, resource }: ResourceContext): string {
 }
 
 /** Tests whether retrying a failed resource would succeed. Only successful retries are run. */
-function wouldRetrySucceed(it: ResourceContext): ConditionResult | null {
-  const { context, state: group, resource, its, owner } = it;
-  if (its.state.value !== 'failed' || its.desiredState.value === 'offline') return null;
+function wouldRetrySucceed(resourceContext: ResourceContext): ConditionResult | null {
+  const { context, state: groupState, resource, resourceState, owner } = resourceContext;
+  if (resourceState.state.value !== 'failed' || resourceState.desiredState.value === 'offline')
+    return null;
   if (
-    group.desiredState.value === 'offline' ||
-    group.movingTo.value !== null ||
+    groupState.desiredState.value === 'offline' ||
+    groupState.movingTo.value !== null ||
     !isServiceResponsive(owner)
   )
     return null;
-  const isLeft = group.desiredState.value === 'failed';
-  const isGivenUp = isLeft || its.failures.length > restartThresholdOf(context, resource).value;
-  if (!isGivenUp || restartActionOf(context, resource).value === 'leave') return null;
-  const starts = canStart(context.world, resource.id, owner.id);
-  const able = every(canResourceStart(it), starts, checkNodeNotPaused(context, owner, resource));
-  return isLeft ? able : every(able, areDependenciesOnline(it));
+  const isGroupFailed = groupState.desiredState.value === 'failed';
+  const hasStoppedRestarting =
+    isGroupFailed || resourceState.failures.length > restartThresholdOf(context, resource).value;
+  if (!hasStoppedRestarting || restartActionOf(context, resource).value === 'leave') return null;
+  const noStartFault = canStart(context.world, resource.id, owner.id);
+  const canComeOnline = every(
+    canResourceStart(resourceContext),
+    noStartFault,
+    checkNodeNotPaused(context, owner, resource),
+  );
+  return isGroupFailed
+    ? canComeOnline
+    : every(canComeOnline, areDependenciesOnline(resourceContext));
 }
 
 /** Returns the time of the next retry that will succeed (RetryPeriodOnFailure), or null. */
-function nextRetry(it: ResourceContext): Instant | null {
-  const period = retryPeriodOf(it.context, it.resource).value;
-  if (period === RETRY_DISABLED || !wouldRetrySucceed(it)?.holds) return null;
-  const base = it.its.stateSince + period;
-  return firstTickAtOrAfter({ base, period }, Math.max(it.context.at, base));
+function nextRetry(resourceContext: ResourceContext): Instant | null {
+  const period = retryPeriodOf(resourceContext.context, resourceContext.resource).value;
+  if (period === RETRY_DISABLED || !wouldRetrySucceed(resourceContext)?.holds) return null;
+  const base = resourceContext.resourceState.stateSince + period;
+  return firstTickAtOrAfter({ base, period }, Math.max(resourceContext.context.at, base));
 }
 
 /** Retries a resource that was left failed, together with its group. */
-export function retryFailedResource(it: ResourceContext): void {
-  const { context, state: group, resource, its } = it;
-  const works = wouldRetrySucceed(it);
+export function retryFailedResource(resourceContext: ResourceContext): void {
+  const { context, state: groupState, resource, resourceState } = resourceContext;
+  const retrySucceeds = wouldRetrySucceed(resourceContext);
   const period = retryPeriodOf(context, resource);
-  if (!works?.holds || period.value === RETRY_DISABLED) return;
-  const failures = its.failures.map(({ id }) => id);
-  const because = causeIdsOf(its.state, group.desiredState, group.owner, failures, period, works);
+  if (!retrySucceeds?.holds || period.value === RETRY_DISABLED) return;
+  const failures = resourceState.failures.map(({ id }) => id);
+  const because = causeIdsOf(
+    resourceState.state,
+    groupState.desiredState,
+    groupState.owner,
+    failures,
+    period,
+    retrySucceeds,
+  );
   const reason = { because, rule: 'retry-resource' };
   const values = { resource: resource.id };
   const since = context.record('resource-retried', resource.id, values, reason);
-  its.state = { value: 'offline', since };
-  its.failures = [];
-  if (group.desiredState.value === 'failed') group.desiredState = { value: 'online', since };
-  scheduleGroupReconcile(it);
+  resourceState.state = { value: 'offline', since };
+  resourceState.failures = [];
+  if (groupState.desiredState.value === 'failed')
+    groupState.desiredState = { value: 'online', since };
+  scheduleGroupReconcile(resourceContext);
 }
 
 /**
@@ -184,44 +206,46 @@ export function terminateResourceHost(context: RunContext, node: Node): void {
   node.hungCheck = null;
   const { part } = hungCheck;
   const resource = plan.resources[part];
-  const checked = resource && getResourceContext(context, resource, node.partition);
-  const isHere = resource
+  const checkedResource = resource && getResourceContext(context, resource, node.partition);
+  const isStillOnNode = resource
     ? groupContextInRunningPartition(context, resource.group).owner === node
     : nodeMonitoringShareWitness(context) === node;
   // The resource may have moved or stopped in the meantime, which ends the hung call.
-  if (!isHere || (checked && checked.its.state.value !== 'online')) return;
-  const online = checked ? checked.its.state : world.witnessState;
+  if (!isStillOnNode || (checkedResource && checkedResource.resourceState.state.value !== 'online'))
+    return;
+  const currentState = checkedResource ? checkedResource.resourceState.state : world.witnessState;
   const isAlone = world.separate.includes(part);
   const values = { node: node.id, resource: part, waitedMs: parameters.deadlockTimeout, isAlone };
-  const reason = { because: causeIdsOf(hungCheck, online), rule: 'end-resource-host' };
+  const reason = { because: causeIdsOf(hungCheck, currentState), rule: 'end-resource-host' };
   const since = context.record('resource-host-ended', node.id, values, reason);
   const failure = {
     how: 'time-out',
     why: 'The health check did not respond.',
     because: [since],
   } as const;
-  if (isAlone) return checked && failResource(checked, failure);
+  if (isAlone) return checkedResource && failResource(checkedResource, failure);
   world.separate = [...world.separate, part];
   node.hostStartsAt = context.at + parameters.resourceHostRestart;
   for (const group of plan.allGroups) {
     if (groupContextInRunningPartition(context, group).owner !== node) continue;
-    const hosted = getGroupContext(context, group, node.partition);
-    for (const step of group.steps.toReversed()) {
-      const it = resourceContextOf(hosted, step);
+    const groupContext = getGroupContext(context, group, node.partition);
+    for (const groupResource of group.steps.toReversed()) {
+      const resourceContext = resourceContextOf(groupContext, groupResource);
       // The quorum disk stays reserved and therefore online (assumption).
-      if (isResourceDown(it.its) || isQuorumDisk(plan, step.disk)) continue;
-      if (step === resource) {
-        failResource(it, failure);
+      if (isResourceDown(resourceContext.resourceState) || isQuorumDisk(plan, groupResource.disk))
+        continue;
+      if (groupResource === resource) {
+        failResource(resourceContext, failure);
         continue;
       }
       recordAbruptResourceStop(
-        it,
+        resourceContext,
         since,
         'The resource stopped because its host process was terminated.',
         'end-with-host',
       );
-      stopResourceAbruptly(it, since);
+      stopResourceAbruptly(resourceContext, since);
     }
-    scheduleGroupReconcile(hosted);
+    scheduleGroupReconcile(groupContext);
   }
 }

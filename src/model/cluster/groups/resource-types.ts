@@ -36,13 +36,13 @@ function diskOf({ world }: RunContext, { disk = '' }: ResolvedResource): Disk {
 const physicalDisk: ResourceBehaviour = {
   canComeOnline(context, resource, node) {
     const disk = diskOf(context, resource);
-    const defended = isReservationRenewedByOtherNode(context, node, disk);
+    const reservedByOther = isReservationRenewedByOtherNode(context, node, disk);
     return every(
       withFailureReason(
         canReachDisk(context.plan, context.world, node, disk),
         'The disk does not respond.',
       ),
-      withFailureReason(not(defended), 'Another node has reserved the disk.'),
+      withFailureReason(not(reservedByOther), 'Another node has reserved the disk.'),
       diskCheckCondition(disk),
     );
   },
@@ -73,36 +73,39 @@ function hasIpAddressConflict(
   const { plan, world } = context;
   const { network = '' } = resource;
   if (world.partitions.length === 0) return CONDITION_NOT_MET;
-  const partitionIndexes = [world, ...world.partitions].map((_, number) => number);
+  const partitionIndexes = [world, ...world.partitions].map((_, index) => index);
   const others = partitionIndexes.filter((other) => other !== partition);
-  return anyOf(others, (other) => {
-    const view = partitionOf(world, other);
+  return anyOf(others, (otherPartition) => {
+    const view = partitionOf(world, otherPartition);
     const owner = ownerOf(world, getGroupState(view, resource.group));
     const { state } = getResourceState(view, resource);
     if (owner === node) return CONDITION_NOT_MET;
     const online = checkStateHasValue(state, 'online');
-    const reached = every(
+    const reachable = every(
       online,
       checkServiceResponsive(owner),
       canReachOnNetwork(plan, world, node, owner, network),
     );
-    return reached.holds ? online : reached;
+    return reachable.holds ? online : reachable;
   });
 }
 
 const ipAddress: ResourceBehaviour = {
   canComeOnline(context, resource, node, partition) {
     const { plan, world, parameters } = context;
-    const answered = hasIpAddressConflict(context, resource, node, partition);
-    const free = withFailureReason(not(answered), 'Another node is already using this IP address.');
+    const conflict = hasIpAddressConflict(context, resource, node, partition);
+    const noConflict = withFailureReason(
+      not(conflict),
+      'Another node is already using this IP address.',
+    );
     return parameters.publicNetworkLossFailsAddress === 0
-      ? free
+      ? noConflict
       : every(
           withFailureReason(
             isInterfaceHealthy(plan, world, node, resource.network ?? ''),
             NO_NETWORK,
           ),
-          free,
+          noConflict,
         );
   },
   onlineDuration: ({ ipAddressOnlineDuration }) => ipAddressOnlineDuration,

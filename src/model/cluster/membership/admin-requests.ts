@@ -16,15 +16,17 @@ import { cleanUpStoppedService, stopClusterService } from './stop-service.ts';
 
 /** Returns the refusal for an action that requires a running cluster. */
 export function noClusterRefusal({ quorum, nodes, copies: [copy] }: Plan, verb: string): Refusal {
-  const who =
+  const explanation =
     nodes.length === 1 ? 'This is a standalone server' : 'These servers are not clustered';
-  const isRemedy = verb === 'move' && nodes.length > 1 && copy !== undefined;
-  const remedy = isRemedy ? ` To activate the passive copy, run \`activate-copy ${copy.id}\`.` : '';
+  const canSuggestActivation = verb === 'move' && nodes.length > 1 && copy !== undefined;
+  const remedy = canSuggestActivation
+    ? ` To activate the passive copy, run \`activate-copy ${copy.id}\`.`
+    : '';
   return createRefusal(
     'no-cluster',
     quorum
       ? `\`${verb}\` requires a running cluster, but no node is currently a cluster member.`
-      : `${who}, and \`${verb}\` applies only to clusters.${remedy}`,
+      : `${explanation}, and \`${verb}\` applies only to clusters.${remedy}`,
   );
 }
 
@@ -45,21 +47,21 @@ function memberRefusal(node: Node): Refusal | null {
 }
 
 /** Pauses or resumes a node. A paused node keeps its groups but accepts no others. */
-export function setNodePaused(context: RunContext, node: Node, value: boolean): Refusal | null {
+export function setNodePaused(context: RunContext, node: Node, isPaused: boolean): Refusal | null {
   const refusal = memberRefusal(node);
   if (refusal) return refusal;
-  if (node.paused.value === value)
-    return refuseAlreadyInState(context.plan, node.id, value ? 'paused' : 'not paused');
-  const kind = value ? 'node-paused' : 'node-resumed';
+  if (node.paused.value === isPaused)
+    return refuseAlreadyInState(context.plan, node.id, isPaused ? 'paused' : 'not paused');
+  const kind = isPaused ? 'node-paused' : 'node-resumed';
   const since = context.record(
     kind,
     node.id,
     { node: node.id },
     eventReasonForUserAction(node.paused, node.service),
   );
-  node.paused = { value, since };
+  node.paused = { value: isPaused, since };
   // The resumed node may be the only eligible owner of a group that is waiting.
-  if (!value) takeOverGroups(context, node);
+  if (!isPaused) takeOverGroups(context, node);
   return null;
 }
 
@@ -76,11 +78,11 @@ export function requestClusterServiceStart(context: RunContext, node: Node): Ref
     return refuseAlreadyInState(context.plan, node.id, 'joining');
   if (node.service.value !== 'stopped')
     return refuseAlreadyInState(context.plan, node.id, node.service.value);
-  const by = forcedQuorumNodeBlockingJoin(context, node);
-  if (by !== null)
+  const blockingNode = forcedQuorumNodeBlockingJoin(context, node);
+  if (blockingNode !== null)
     return createRefusal(
       'kept-out',
-      `${node.id} cannot join while ${by.id} is running with forced quorum. First restart the cluster service on ${by.id} without forcing quorum.`,
+      `${node.id} cannot join while ${blockingNode.id} is running with forced quorum. First restart the cluster service on ${blockingNode.id} without forcing quorum.`,
     );
   const since = context.record(
     'cluster-service-start-requested',

@@ -58,22 +58,22 @@ export function beginLeavingCluster(
 }
 
 /** Chooses the node that receives a leaving node's group. Failed or moving groups are skipped. */
-function successorOf(hosted: GroupContext): GroupOwnerSelection {
-  const { movingTo, desiredState } = hosted.state;
+function nextOwnerOf(groupContext: GroupContext): GroupOwnerSelection {
+  const { movingTo, desiredState } = groupContext.state;
   return movingTo.value !== null || desiredState.value === 'failed'
     ? { value: null, since: [] }
-    : chooseNextGroupOwner(hosted, 'resource-failed');
+    : chooseNextGroupOwner(groupContext, 'resource-failed');
 }
 
 /** Starts moving a group off a leaving node, if another node can host it. */
-export function moveGroupOffLeavingNode(hosted: GroupContext): void {
-  const { owner, desiredState } = hosted.state;
-  const { leaving, agreement } = hosted.owner;
-  const target = successorOf(hosted);
+export function moveGroupOffLeavingNode(groupContext: GroupContext): void {
+  const { owner, desiredState } = groupContext.state;
+  const { leaving, agreement } = groupContext.owner;
+  const target = nextOwnerOf(groupContext);
   // Ownership cannot change until the nodes have agreed on the membership.
   if (target.value === null || agreement.value !== 'settled') return;
   const because = causeIdsOf(leaving, agreement, owner, desiredState, target);
-  beginGroupMove(hosted, 'move-started', target.value, { because, rule: 'leave' });
+  beginGroupMove(groupContext, 'move-started', target.value, { because, rule: 'leave' });
 }
 
 /** True if all of a group's resources are down, ignoring the quorum disk, which stops last. */
@@ -102,12 +102,15 @@ export function recheckLeavingNodes(context: RunContext): void {
 }
 
 function scheduleDeparture(context: RunContext, node: Node): void {
-  const own = groupsOwnedBy(context, node);
-  const wanted = own.filter((hosted) => successorOf(hosted).value !== null);
-  wanted.forEach(scheduleGroupReconcile);
-  const isLeft = (hosted: GroupContext): boolean =>
-    hosted.state.movingTo.value === null && isDrained(hosted);
-  if (wanted.length === 0 && own.every(isLeft)) context.schedule(context.at, 'node-leaves', node);
+  const ownedGroups = groupsOwnedBy(context, node);
+  const movableGroups = ownedGroups.filter(
+    (groupContext) => nextOwnerOf(groupContext).value !== null,
+  );
+  movableGroups.forEach(scheduleGroupReconcile);
+  const isDrainedInPlace = (groupContext: GroupContext): boolean =>
+    groupContext.state.movingTo.value === null && isDrained(groupContext);
+  if (movableGroups.length === 0 && ownedGroups.every(isDrainedInPlace))
+    context.schedule(context.at, 'node-leaves', node);
 }
 
 /** Makes a node leave the cluster once its groups have moved or the time limit has expired. */
@@ -118,14 +121,14 @@ export function completeClusterExit(context: RunContext, node: Node): void {
 /** Returns the IDs of the events that caused a node to leave the cluster at this time. */
 function departureCauses(context: RunContext, node: Node): readonly EventId[] {
   return context.plan.allGroups.flatMap((group) => {
-    const hosted = getGroupContext(context, group, node.partition);
-    const { owner, movingTo } = hosted.state;
+    const groupContext = getGroupContext(context, group, node.partition);
+    const { owner, movingTo } = groupContext.state;
     if (owner.value !== node.id) return [owner.since];
     const targetCauses =
       movingTo.value === null
-        ? successorOf(hosted).since
+        ? nextOwnerOf(groupContext).since
         : canReachClusterService(context, node, getById(context.world.nodes, movingTo.value)).since;
-    const states = group.resources.map((resource) => getResourceState(hosted.view, resource));
+    const states = group.resources.map((resource) => getResourceState(groupContext.view, resource));
     return [
       owner.since,
       ...targetCauses,

@@ -140,19 +140,19 @@ const START_REASONS = {
  * same failure, so only their joint decision is emphasised.
  */
 const levelByClusterSize =
-  (weight: LogLevel, otherwise: LogLevel) =>
+  (upToTwoNodes: LogLevel, moreNodes: LogLevel) =>
   (_event: unknown, { nodes }: Plan): LogLevel =>
-    nodes.length > 2 ? otherwise : weight;
+    nodes.length > 2 ? moreNodes : upToTwoNodes;
 
 function describeRegroupResult(
   { node, members, tookMs }: MembershipEvents['regroup-ended'],
   { quorum, scenario }: Plan,
 ): Sentence {
   const nodes = (members || node).split(' ');
-  const check = isWindows2016OrLater(scenario.profile)
+  const durationNote = isWindows2016OrLater(scenario.profile)
     ? `It took ${describeDuration(tookMs)}.`
     : describeAssumedDuration('it', tookMs);
-  const [who, requirement] =
+  const [subject, requirement] =
     quorum?.model === 'disk'
       ? ['one of these nodes', 'own the quorum disk']
       : ['these nodes', 'have a majority of the votes'];
@@ -161,14 +161,14 @@ function describeRegroupResult(
       nodes.length > 1
         ? `${describeList(nodes)} regroup and agree on membership`
         : `${node} regroups and finds no other cluster members`,
-    why: `Regrouping establishes which nodes are still in the cluster. ${check} To keep the cluster running, ${nodes.length > 1 ? who : node} must ${requirement}.`,
+    why: `Regrouping establishes which nodes are still in the cluster. ${durationNote} To keep the cluster running, ${nodes.length > 1 ? subject : node} must ${requirement}.`,
   };
 }
 
 export const membershipEventMessages = {
   'heartbeats-unanswered': ({ values }, plan) => ({
     text: `${values.inARow} consecutive heartbeats are lost`,
-    why: `Packets are being dropped at random on ${describeList(values.ways.split(' ').map((way) => connectionName(plan, way)))}. The number of consecutive lost heartbeats has reached the threshold.${values.isLast ? ' The packet loss continues, but the simulation does not report it again.' : ''}`,
+    why: `Packets are being dropped at random on ${describeList(values.ways.split(' ').map((path) => connectionName(plan, path)))}. The number of consecutive lost heartbeats has reached the threshold.${values.isLast ? ' The packet loss continues, but the simulation does not report it again.' : ''}`,
   }),
   'heartbeat-missed': defineDetailLevelMessage(({ values }, plan) => ({
     text: `${values.by} misses a heartbeat from ${values.node}`,

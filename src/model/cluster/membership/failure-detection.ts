@@ -28,25 +28,26 @@ import {
 import { checkServiceResponsive, setPeerState, peerStateOf } from './members.ts';
 import { beginRegroup, isConnectedToLeader } from './regroup.ts';
 
-interface Subject {
+interface PeerContext {
   readonly context: RunContext;
   readonly node: Node;
   readonly peer: Node;
 }
 
-const observerIsActive: Conditions<Subject> = {
+const observerIsActive: Conditions<PeerContext> = {
   'the observer acts': ({ node }) => checkServiceResponsive(node),
 };
 
-const peerIsMember: Conditions<Subject> = {
+const peerIsMember: Conditions<PeerContext> = {
   'it is a member': ({ node, peer }) => checkStateHasValue(peerStateOf(node, peer), 'up'),
 };
 
 /**
- * A node is declared down after six missed heartbeats on every network that the cluster can use
- * between nodes (KB 892422). Missed heartbeats on only one of two networks are not enough.
+ * A node is declared down when it reaches the missed heartbeat threshold on every network that the
+ * cluster can use between nodes (KB 892422). Missed heartbeats on only one of two networks are not
+ * enough.
  */
-const declareDownRule: Rule<Subject> = {
+const declareDownRule: Rule<PeerContext> = {
   name: 'declare-node-down',
   conditions: {
     ...observerIsActive,
@@ -62,7 +63,7 @@ const declareDownRule: Rule<Subject> = {
  * A node regroups when it hears from a peer that has declared it down. Arbitration continues even
  * if heartbeats return, and only one of the two nodes wins it.
  */
-const regroupIfExcludedRule: Rule<Subject> = {
+const regroupIfExcludedRule: Rule<PeerContext> = {
   name: 'heed-exclusion',
   conditions: {
     ...observerIsActive,
@@ -71,17 +72,19 @@ const regroupIfExcludedRule: Rule<Subject> = {
       checkStateHasValue(peerStateOf(peer, node), 'down'),
     'the node receives heartbeats from the peer': ({ context, node, peer }) => {
       const { plan, world } = context;
-      const heard = heartbeatLinksBetweenNodes(context, node, peer)
+      const activeLink = heartbeatLinksBetweenNodes(context, node, peer)
         .filter(({ network }) => canReachOnNetwork(plan, world, peer, node, network).holds)
         .map((link) => heartbeatLinkStateOf(context, link))
         .find(({ flowing }) => flowing.value);
-      return heard ? conditionResultFromEvent(true, heard.level.since) : CONDITION_NOT_MET;
+      return activeLink
+        ? conditionResultFromEvent(true, activeLink.level.since)
+        : CONDITION_NOT_MET;
     },
   },
 };
 
 /** Starts a new regroup if a node went down while the members were still agreeing on quorum. */
-const repeatRegroupRule: Rule<Subject> = {
+const repeatRegroupRule: Rule<PeerContext> = {
   name: 'regroup',
   conditions: {
     ...observerIsActive,
@@ -102,8 +105,8 @@ export function declareUnreachablePeersDown(context: RunContext, node: Node): vo
     if (verdict && verdict.holds) declareDown(context, node, peer, verdict.because);
     else regroupIfExcluded(context, node, peer);
   }
-  for (const missing of node.missing) {
-    const peer = getById(context.world.nodes, missing);
+  for (const missingId of node.missing) {
+    const peer = getById(context.world.nodes, missingId);
     const verdict = evaluateRule(repeatRegroupRule, { context, node, peer });
     if (verdict.holds) beginRegroup(context, node, eventReasonFromRule(repeatRegroupRule, verdict));
   }
@@ -114,11 +117,11 @@ export function declareUnreachablePeersDown(context: RunContext, node: Node): vo
  * regroup or quorum decision, the node waits until that leader finishes or fails. It waits even if
  * the leader is reachable only through other nodes.
  */
-function canStartRegroup(context: RunContext, node: Node, lost: Node): boolean {
+function canStartRegroup(context: RunContext, node: Node, lostPeer: Node): boolean {
   if (node.agreement.value === 'settled') return true;
   const leader = getById(context.world.nodes, node.leader);
   const hasLeader =
-    leader !== lost && (leader === node || peerStateOf(node, leader).value === 'up');
+    leader !== lostPeer && (leader === node || peerStateOf(node, leader).value === 'up');
   return !hasLeader && !isConnectedToLeader(context, node);
 }
 
@@ -129,18 +132,20 @@ function declareDown(
   because: readonly EventId[],
 ): void {
   const heartbeatLinks = heartbeatLinksBetweenNodes(context, node, peer);
-  const heard = heartbeatLinks.map((one) => heartbeatLinkStateOf(context, one).lastHeard);
+  const lastHeartbeatTimes = heartbeatLinks.map(
+    (one) => heartbeatLinkStateOf(context, one).lastHeard,
+  );
   const [link] = heartbeatLinks;
   if (!link) return;
   const threshold = heartbeatThresholdFor(context, link);
-  const silentMs = context.at - Math.max(...heard);
-  const isWaitedFor = heartbeatLinks.every(
+  const silentMs = context.at - Math.max(...lastHeartbeatTimes);
+  const hasReachedThreshold = heartbeatLinks.every(
     (one) => heartbeatLinkStateOf(context, one).level.value === 'silent',
   );
-  const missed = isWaitedFor ? threshold.value : 0;
+  const missed = hasReachedThreshold ? threshold.value : 0;
   const values = { by: node.id, node: peer.id, missed, silentMs };
-  const why = causeIdsOf(because, threshold, heartbeatPeriodFor(context, link));
-  const reason = { because: why, rule: declareDownRule.name };
+  const causeIds = causeIdsOf(because, threshold, heartbeatPeriodFor(context, link));
+  const reason = { because: causeIds, rule: declareDownRule.name };
   const since = context.record('node-declared-down', peer.id, values, reason);
   markPeerMissing(context, node, peer, since);
   if (canStartRegroup(context, node, peer))

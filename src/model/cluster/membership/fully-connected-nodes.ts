@@ -5,24 +5,24 @@ import { peerStateOf } from './members.ts';
 
 /** True if each node considers the other up and receives its heartbeats on at least one network. */
 function areExchangingHeartbeats(context: RunContext, one: Node, other: Node): boolean {
-  const hears = (node: Node, peer: Node): boolean =>
+  const receivesHeartbeats = (node: Node, peer: Node): boolean =>
     peerStateOf(node, peer).value === 'up' &&
     !haveAllLinksTimedOut(context, heartbeatLinksBetweenNodes(context, node, peer));
-  return hears(one, other) && hears(other, one);
+  return receivesHeartbeats(one, other) && receivesHeartbeats(other, one);
 }
 
-/** Returns the largest set of mutually connected nodes. In a tie, `isBest` picks the winner. */
+/** Returns the largest set of mutually connected nodes. In a tie, `winsTie` picks the winner. */
 export function largestConnectedSet(
   nodes: readonly Node[],
   areLinked: (one: Node, other: Node) => boolean,
-  isBest: (node: Node) => boolean = () => false,
+  winsTie: (node: Node) => boolean = () => false,
 ): readonly Node[] {
-  const isWhole = nodes.every((one, index) =>
-    nodes.every((other, place) => place <= index || areLinked(one, other)),
+  const isFullyConnected = nodes.every((one, index) =>
+    nodes.every((other, otherIndex) => otherIndex <= index || areLinked(one, other)),
   );
-  if (isWhole) return nodes;
+  if (isFullyConnected) return nodes;
   let best: readonly Node[] = [];
-  const score = (set: readonly Node[]): number => set.length * 2 + (set.some(isBest) ? 1 : 0);
+  const score = (set: readonly Node[]): number => set.length * 2 + (set.some(winsTie) ? 1 : 0);
   const grow = (set: readonly Node[], rest: readonly Node[]): void => {
     if (score(set) > score(best)) best = set;
     // Stop searching if adding all remaining nodes still could not beat the best set so far.

@@ -17,19 +17,19 @@ import {
 import { crossSubnetDelay, sameSubnetDelay } from '../properties/read.ts';
 
 /** Holds if the reply arrives before the next heartbeat is sent. Late replies count as missed. */
-function isInTime(context: ReadContext, from: Node, to: Node, path: string): ConditionResult {
-  const fact = context.world.traffic[path];
-  if (!fact || fact.value.delay === 0) return CONDITION_MET;
-  const [one, other] = [from, to].map(({ number }) => context.plan.scenario.nodes[number]);
-  const isNear = one?.subnet === other?.subnet;
-  const period = isNear ? sameSubnetDelay(context) : crossSubnetDelay(context);
-  return conditionResult(fact.value.delay < period.value, [fact.since, period.since]);
+function isReplyInTime(context: ReadContext, from: Node, to: Node, path: string): ConditionResult {
+  const traffic = context.world.traffic[path];
+  if (!traffic || traffic.value.delay === 0) return CONDITION_MET;
+  const [sender, receiver] = [from, to].map(({ number }) => context.plan.scenario.nodes[number]);
+  const isSameSubnet = sender?.subnet === receiver?.subnet;
+  const period = isSameSubnet ? sameSubnetDelay(context) : crossSubnetDelay(context);
+  return conditionResult(traffic.value.delay < period.value, [traffic.since, period.since]);
 }
 
 /** Holds if no burst of packet loss is currently affecting the network path. */
-function isAnswered({ world }: ReadContext, path: string): ConditionResult {
-  const silence = world.silences[path];
-  return silence ? conditionResultFromEvent(!silence.value, silence.since) : CONDITION_MET;
+function hasNoLossBurst({ world }: ReadContext, path: string): ConditionResult {
+  const lossBurst = world.silences[path];
+  return lossBurst ? conditionResultFromEvent(!lossBurst.value, lossBurst.since) : CONDITION_MET;
 }
 
 /** Holds if heartbeats on a connected network are neither blocked nor answered too late. */
@@ -44,7 +44,7 @@ export function canHeartbeatsPass(
   return every(
     canPacketsPass(plan, world, [from, to], network, 'heartbeats'),
     checkConditionForEveryItem(networkSegmentsBetweenNodes(plan, from, to, network), (path) =>
-      every(isInTime(context, from, to, path), isAnswered(context, path)),
+      every(isReplyInTime(context, from, to, path), hasNoLossBurst(context, path)),
     ),
   );
 }

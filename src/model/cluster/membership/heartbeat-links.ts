@@ -51,8 +51,8 @@ export function heartbeatThresholdReached(
 ): ConditionResult {
   const { level, flowing } = heartbeatLinkStateOf(context, link);
   const { plan, world, parameters } = context;
-  const isOpen = level.value !== 'silent' && !flowing.value;
-  return isOpen && parameters.lostConnectionIsSilence === 1
+  const isMissingBelowThreshold = level.value !== 'silent' && !flowing.value;
+  return isMissingBelowThreshold && parameters.lostConnectionIsSilence === 1
     ? not(isConnectedToNetwork(plan, world, heartbeatReceiverOf(context, link), link.network))
     : checkStateHasValue(level, 'silent');
 }

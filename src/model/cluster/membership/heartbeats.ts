@@ -63,8 +63,10 @@ function heartbeatScheduleFor(context: RunContext, link: HeartbeatLink): Periodi
 
 /** Holds if the node's network driver sends heartbeats. A hung cluster service does not stop it. */
 function sendsHeartbeats({ service, system }: Node): ConditionResult {
-  const runs = checkStateHasValue(service, 'running', 'hung');
-  return runs.holds ? every(runs, checkStateHasValue(system, 'up', 'shutting-down')) : runs;
+  const serviceRunning = checkStateHasValue(service, 'running', 'hung');
+  return serviceRunning.holds
+    ? every(serviceRunning, checkStateHasValue(system, 'up', 'shutting-down'))
+    : serviceRunning;
 }
 
 function isPathIntact(context: RunContext, link: HeartbeatLink): ConditionResult {
@@ -82,27 +84,27 @@ function sendsHeartbeatsTo(
   context: RunContext,
   pair: Pick<HeartbeatPair, 'receiver' | 'sender'>,
 ): ConditionResult {
-  const sent = sendsHeartbeats(heartbeatSenderOf(context, pair));
-  if (!sent.holds || context.parameters.countedOutIsAvoided === 0) return sent;
+  const sending = sendsHeartbeats(heartbeatSenderOf(context, pair));
+  if (!sending.holds || context.parameters.countedOutIsAvoided === 0) return sending;
   const receiver = heartbeatReceiverOf(context, pair);
-  const opinion = peerStateOf(heartbeatSenderOf(context, pair), receiver);
+  const peerState = peerStateOf(heartbeatSenderOf(context, pair), receiver);
   const { value, since } = receiver.system;
-  const hasWoken = value === 'up' && since > opinion.since;
+  const hasResumed = value === 'up' && since > peerState.since;
   return every(
-    sent,
-    hasWoken ? conditionResultFromEvent(true, since) : checkStateHasValue(opinion, 'up'),
+    sending,
+    hasResumed ? conditionResultFromEvent(true, since) : checkStateHasValue(peerState, 'up'),
   );
 }
 
 /** Holds if the sender is running and the network path to the receiver is intact. */
 export function isSenderReachable(context: RunContext, link: HeartbeatLink): ConditionResult {
-  const sent = sendsHeartbeats(heartbeatSenderOf(context, link));
-  return sent.holds ? every(sent, isPathIntact(context, link)) : sent;
+  const sending = sendsHeartbeats(heartbeatSenderOf(context, link));
+  return sending.holds ? every(sending, isPathIntact(context, link)) : sending;
 }
 
 export function areHeartbeatsArriving(context: RunContext, link: HeartbeatLink): ConditionResult {
-  const sent = sendsHeartbeatsTo(context, link);
-  return sent.holds ? every(sent, isPathIntact(context, link)) : sent;
+  const sending = sendsHeartbeatsTo(context, link);
+  return sending.holds ? every(sending, isPathIntact(context, link)) : sending;
 }
 
 /**
@@ -113,12 +115,12 @@ export function areHeartbeatsArriving(context: RunContext, link: HeartbeatLink):
  * just joined.
  */
 function lastArrival(context: RunContext, link: HeartbeatLink): number {
-  const process = heartbeatScheduleFor(context, link);
+  const schedule = heartbeatScheduleFor(context, link);
   const delay = context.parameters.nodeMessageDelay;
   const sentBefore = context.rank > TASK_PRIORITY.action ? context.at + 1 : context.at;
   const hasJustJoined = heartbeatLinkStateOf(context, link).lastHeard === context.at;
-  const isOnItsWay = isPathIntact(context, link).holds && !hasJustJoined;
-  return lastTickBeforeTime(process, isOnItsWay ? sentBefore : sentBefore - delay) + delay;
+  const isInTransit = isPathIntact(context, link).holds && !hasJustJoined;
+  return lastTickBeforeTime(schedule, isInTransit ? sentBefore : sentBefore - delay) + delay;
 }
 
 /** Reschedules the heartbeat arrivals and timeouts of all nodes after a change of state. */
@@ -128,10 +130,10 @@ export function recheckHeartbeats(context: RunContext): void {
 }
 
 function recheckPair(context: RunContext, pair: HeartbeatPair): void {
-  const sent = sendsHeartbeatsTo(context, pair);
-  const isExcluded = sent.holds && hasSenderExcludedReceiver(context, pair);
+  const sending = sendsHeartbeatsTo(context, pair);
+  const isExcluded = sending.holds && hasSenderExcludedReceiver(context, pair);
   for (const link of pair.heartbeatLinks) {
-    const intact = sent.holds ? isPathIntact(context, link) : sent;
+    const intact = sending.holds ? isPathIntact(context, link) : sending;
     if (!intact.holds) startMissingHeartbeats(context, link, intact);
     else if (isExcluded || !heartbeatLinkStateOf(context, link).flowing.value)
       expectHeartbeat(context, link);
@@ -147,10 +149,10 @@ function startMissingHeartbeats(
 ): void {
   expectNoHeartbeat(context, link);
   if (!heartbeatLinkStateOf(context, link).flowing.value) return;
-  const listening = heartbeatLinkStateOf(context, link);
-  listening.flowing = { value: false, since: arriving.since[0] ?? INITIAL_EVENT_ID };
-  listening.brokenBy = arriving.since;
-  listening.lastHeard = lastArrival(context, link);
+  const linkState = heartbeatLinkStateOf(context, link);
+  linkState.flowing = { value: false, since: arriving.since[0] ?? INITIAL_EVENT_ID };
+  linkState.brokenBy = arriving.since;
+  linkState.lastHeard = lastArrival(context, link);
   scheduleMissedHeartbeatCheck(context, link, 1);
 }
 
@@ -164,8 +166,8 @@ function hasSenderExcludedReceiver(
 
 /** Returns the time at which the next heartbeat arrives, if nothing stops it. */
 export function nextHeartbeatArrival(context: RunContext, link: HeartbeatLink): number {
-  const sent = firstTickAtOrAfter(heartbeatScheduleFor(context, link), context.at);
-  return sent + context.parameters.nodeMessageDelay;
+  const sentAt = firstTickAtOrAfter(heartbeatScheduleFor(context, link), context.at);
+  return sentAt + context.parameters.nodeMessageDelay;
 }
 
 function expectHeartbeat(context: RunContext, link: HeartbeatLink): void {
@@ -223,8 +225,8 @@ export function startHeartbeatMonitoring(
 /** Cancels the heartbeat tasks for a peer that is no longer a member. */
 export function stopHeartbeatMonitoring(context: RunContext, node: Node, peer: Node): void {
   for (const link of heartbeatLinksBetweenNodes(context, node, peer)) {
-    const listening = heartbeatLinkStateOf(context, link);
-    if (!listening.flowing.value && listening.level.value !== 'silent')
+    const linkState = heartbeatLinkStateOf(context, link);
+    if (!linkState.flowing.value && linkState.level.value !== 'silent')
       context.cancel('heartbeats-missing', link.senderInterface, link.number);
     expectNoHeartbeat(context, link);
   }
@@ -238,22 +240,22 @@ export function stopAllHeartbeatMonitoring(context: RunContext, node: Node): voi
 export function restartHeartbeatMonitoring(context: RunContext, node: Node, since: number): void {
   const pairs = context.plan.pairsOf[node.number] as readonly HeartbeatPair[];
   for (const link of pairs.flatMap(({ heartbeatLinks }) => heartbeatLinks)) {
-    const listening = heartbeatLinkStateOf(context, link);
-    listening.lastHeard = context.at;
-    listening.flowing = { value: false, since };
-    listening.expectedAt = -1;
+    const linkState = heartbeatLinkStateOf(context, link);
+    linkState.lastHeard = context.at;
+    linkState.flowing = { value: false, since };
+    linkState.expectedAt = -1;
     const arriving = areHeartbeatsArriving(context, link);
-    listening.brokenBy = arriving.holds ? [since] : [since, ...arriving.since];
+    linkState.brokenBy = arriving.holds ? [since] : [since, ...arriving.since];
     if (!isMonitoringHeartbeats(context, link)) continue;
     if (arriving.holds) expectHeartbeat(context, link);
     // A link that failed before the hang may still be down, so keep counting its misses.
-    if (listening.level.value !== 'silent') scheduleMissedHeartbeatCheck(context, link, 1);
+    if (linkState.level.value !== 'silent') scheduleMissedHeartbeatCheck(context, link, 1);
   }
 }
 
 /** Returns the heartbeat link with this index, unless its receiver has stopped monitoring it. */
-function linkFor(context: RunContext, number: number): HeartbeatLink | undefined {
-  const link = context.plan.heartbeatLinks[number];
+function monitoredLinkAt(context: RunContext, index: number): HeartbeatLink | undefined {
+  const link = context.plan.heartbeatLinks[index];
   return link && isMonitoringHeartbeats(context, link) ? link : undefined;
 }
 
@@ -263,46 +265,49 @@ function linkFor(context: RunContext, number: number): HeartbeatLink | undefined
  * out.
  */
 export function handleHeartbeatResumed(context: RunContext, _sender: number, index: number): void {
-  const link = linkFor(context, index);
+  const link = monitoredLinkAt(context, index);
   if (!link) return;
   const { senderInterface } = link;
   const node = heartbeatReceiverOf(context, link);
   const peer = heartbeatSenderOf(context, link);
-  const listening = heartbeatLinkStateOf(context, link);
-  const finding = areHeartbeatsArriving(context, link);
-  const isExpected = listening.flowing.value && listening.level.value === 'heard';
-  if (!finding.holds || (isExpected && !hasSenderExcludedReceiver(context, link))) return;
+  const linkState = heartbeatLinkStateOf(context, link);
+  const arriving = areHeartbeatsArriving(context, link);
+  const isLinkHealthy = linkState.flowing.value && linkState.level.value === 'heard';
+  if (!arriving.holds || (isLinkHealthy && !hasSenderExcludedReceiver(context, link))) return;
   context.cancel('heartbeats-missing', senderInterface, index);
-  const wasLost = listening.level.value === 'lost' || listening.level.value === 'silent';
+  const wasLost = linkState.level.value === 'lost' || linkState.level.value === 'silent';
   const since = wasLost
     ? context.record(
         'contact-restored',
         senderInterface.id,
         { by: link.node, node: link.peer, network: link.network },
-        { because: causeIdsOf(finding, listening.level), rule: 'hear-again' },
+        { because: causeIdsOf(arriving, linkState.level), rule: 'hear-again' },
       )
     : peerStateOf(node, peer).since;
   // Interface states are not updated while all links to a peer are down, so update them now.
   if (wasLost) scheduleInterfaceUpdate(context, heartbeatLinksBetweenNodes(context, node, peer));
-  listening.flowing = { value: true, since };
-  listening.level = { value: 'heard', since };
+  linkState.flowing = { value: true, since };
+  linkState.level = { value: 'heard', since };
   if (hasSenderExcludedReceiver(context, link)) context.schedule(context.at, 'node-decides', node);
 }
 
 /** Handles a link's first missed heartbeat, its loss of contact, or reaching the threshold. */
 export function handleMissedHeartbeats(context: RunContext, _sender: number, index: number): void {
-  const link = linkFor(context, index);
+  const link = monitoredLinkAt(context, index);
   if (!link || heartbeatLinkStateOf(context, link).flowing.value) return;
   const senderInterface = link.senderInterface.id;
   const threshold = heartbeatThresholdFor(context, link).value;
-  const untilLost = Math.min(context.parameters.missedHeartbeatsUntilContactLost, threshold);
-  const listening = heartbeatLinkStateOf(context, link);
+  const contactLostThreshold = Math.min(
+    context.parameters.missedHeartbeatsUntilContactLost,
+    threshold,
+  );
+  const linkState = heartbeatLinkStateOf(context, link);
   const period = heartbeatPeriodFor(context, link);
-  const periods = Math.floor((context.at - listening.lastHeard) / period.value);
+  const periods = Math.floor((context.at - linkState.lastHeard) / period.value);
   const missed = periods - intervalsUntilHeartbeatMiss(context.plan, 0);
   if (missed < 1) return;
   if (missed >= threshold) {
-    listening.level = { value: 'silent', since: listening.level.since };
+    linkState.level = { value: 'silent', since: linkState.level.since };
     const node = heartbeatReceiverOf(context, link);
     // A peer is declared down only if its heartbeats are missing on every network.
     if (
@@ -315,26 +320,26 @@ export function handleMissedHeartbeats(context: RunContext, _sender: number, ind
     return;
   }
   // The threshold may have been raised since this task was scheduled.
-  if (listening.level.value === 'lost')
+  if (linkState.level.value === 'lost')
     return scheduleMissedHeartbeatCheck(context, link, threshold);
-  if (listening.level.value === 'missed' && missed < untilLost)
-    return scheduleMissedHeartbeatCheck(context, link, untilLost);
+  if (linkState.level.value === 'missed' && missed < contactLostThreshold)
+    return scheduleMissedHeartbeatCheck(context, link, contactLostThreshold);
   const values = { by: link.node, node: link.peer, network: link.network };
   const node = heartbeatReceiverOf(context, link);
   const because = causeIdsOf(
-    listening.brokenBy,
-    listening.level,
+    linkState.brokenBy,
+    linkState.level,
     node.service,
     peerStateOf(node, heartbeatSenderOf(context, link)),
     period,
   );
-  if (missed < untilLost) {
+  if (missed < contactLostThreshold) {
     const reason = { because, rule: 'miss-a-heartbeat' };
     const since = context.record('heartbeat-missed', senderInterface, values, reason);
-    listening.level = { value: 'missed', since };
-    scheduleMissedHeartbeatCheck(context, link, untilLost);
+    linkState.level = { value: 'missed', since };
+    scheduleMissedHeartbeatCheck(context, link, contactLostThreshold);
   } else {
-    const silentMs = context.at - listening.lastHeard;
+    const silentMs = context.at - linkState.lastHeard;
     const reason = { because, rule: 'lose-contact' };
     const since = context.record(
       'contact-lost',
@@ -342,33 +347,47 @@ export function handleMissedHeartbeats(context: RunContext, _sender: number, ind
       { ...values, missed, silentMs },
       reason,
     );
-    listening.level = { value: 'lost', since };
+    linkState.level = { value: 'lost', since };
     scheduleMissedHeartbeatCheck(context, link, threshold);
     scheduleInterfaceUpdate(context, [link]);
   }
 }
 
 interface HeartbeatIntervals {
-  readonly same: number;
-  readonly across: number;
+  readonly sameSubnet: number;
+  readonly crossSubnet: number;
 }
 
 export function heartbeatIntervalsOf(context: RunContext): HeartbeatIntervals {
-  return { same: sameSubnetDelay(context).value, across: crossSubnetDelay(context).value };
+  return {
+    sameSubnet: sameSubnetDelay(context).value,
+    crossSubnet: crossSubnetDelay(context).value,
+  };
 }
 
 /**
  * Applies changed heartbeat settings. Each sender uses them from its next heartbeat. A link that is
  * already missing heartbeats uses them from its next missed heartbeat.
  */
-export function applyHeartbeatSettings(context: RunContext, before: HeartbeatIntervals): void {
+export function applyHeartbeatSettings(
+  context: RunContext,
+  previousIntervals: HeartbeatIntervals,
+): void {
   for (const node of context.world.nodes) {
-    node.heartbeatBases = advanceHeartbeatBases(context, node.heartbeatBases, before.same);
-    node.acrossBases = advanceHeartbeatBases(context, node.acrossBases, before.across);
+    node.heartbeatBases = advanceHeartbeatBases(
+      context,
+      node.heartbeatBases,
+      previousIntervals.sameSubnet,
+    );
+    node.acrossBases = advanceHeartbeatBases(
+      context,
+      node.acrossBases,
+      previousIntervals.crossSubnet,
+    );
   }
   for (const link of context.plan.heartbeatLinks)
     if (isMonitoringHeartbeats(context, link))
-      rescheduleMissedHeartbeatCheck(context, link, before);
+      rescheduleMissedHeartbeatCheck(context, link, previousIntervals);
 }
 
 function advanceHeartbeatBases(
@@ -383,17 +402,25 @@ function advanceHeartbeatBases(
 function rescheduleMissedHeartbeatCheck(
   context: RunContext,
   link: HeartbeatLink,
-  before: HeartbeatIntervals,
+  previousIntervals: HeartbeatIntervals,
 ): void {
   const { flowing, level, lastHeard } = heartbeatLinkStateOf(context, link);
   if (flowing.value || (level.value !== 'missed' && level.value !== 'lost')) return;
-  const period = link.acrossSubnets ? before.across : before.same;
-  const next = firstTickAtOrAfter({ base: lastHeard, period }, context.at);
+  const period = link.acrossSubnets ? previousIntervals.crossSubnet : previousIntervals.sameSubnet;
+  const nextMissAt = firstTickAtOrAfter({ base: lastHeard, period }, context.at);
   const threshold = heartbeatThresholdFor(context, link).value;
-  const untilLost = Math.min(context.parameters.missedHeartbeatsUntilContactLost, threshold);
-  const count = level.value === 'lost' ? threshold : untilLost;
-  const due =
+  const contactLostThreshold = Math.min(
+    context.parameters.missedHeartbeatsUntilContactLost,
+    threshold,
+  );
+  const count = level.value === 'lost' ? threshold : contactLostThreshold;
+  const dueAt =
     lastHeard +
     intervalsUntilHeartbeatMiss(context.plan, count) * heartbeatPeriodFor(context, link).value;
-  context.schedule(Math.max(next, due), 'heartbeats-missing', link.senderInterface, link.number);
+  context.schedule(
+    Math.max(nextMissAt, dueAt),
+    'heartbeats-missing',
+    link.senderInterface,
+    link.number,
+  );
 }

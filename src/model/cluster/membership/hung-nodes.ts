@@ -63,7 +63,7 @@ export function resumeHungNodeTasks(context: RunContext, node: Node, since: Even
   restartHeartbeatMonitoring(context, node, since);
   runOverdueRenewals(context, node);
   const { clusterServiceHangTimeout, shutdownAllowance } = context.parameters;
-  if (plan.quorum) getQuorumStrategy(context).memberWoke(context, node);
+  if (plan.quorum) getQuorumStrategy(context).memberResumed(context, node);
   if (node.hungCheck && context.parameters.deadlockTimeout < RETRY_DISABLED)
     context.schedule(Math.max(context.at, node.hungCheck.endsAt), 'resource-host-ends', node);
   if (node.service.value === 'hung')

@@ -21,11 +21,11 @@ function hasLostNetworks(
   roles: readonly NetworkDefinition['role'][],
 ): ConditionResult {
   const { networks } = plan.scenario;
-  const one = anyOf(networks, ({ id, role }) =>
+  const anyConnected = anyOf(networks, ({ id, role }) =>
     roles.includes(role) ? isConnectedToNetwork(plan, world, node, id) : CONDITION_NOT_MET,
   );
-  return !one.holds && networks.some(({ role }) => roles.includes(role))
-    ? not(one)
+  return !anyConnected.holds && networks.some(({ role }) => roles.includes(role))
+    ? not(anyConnected)
     : CONDITION_NOT_MET;
 }
 

@@ -34,8 +34,10 @@ export function setPeerState(
 
 /** Holds if the target's cluster service is responsive and reachable over a working network. */
 export function canReachClusterService(context: RunContext, from: Node, to: Node): ConditionResult {
-  const there = checkServiceResponsive(to);
-  return there.holds ? every(there, canServicesCommunicate(context, from, to)) : there;
+  const responsive = checkServiceResponsive(to);
+  return responsive.holds
+    ? every(responsive, canServicesCommunicate(context, from, to))
+    : responsive;
 }
 
 /**
@@ -43,11 +45,11 @@ export function canReachClusterService(context: RunContext, from: Node, to: Node
  * declared the node down does not accept the change.
  */
 export function canReachAllMembers(context: RunContext, node: Node): boolean {
-  const accepts = (member: Node): boolean =>
+  const acceptsChange = (member: Node): boolean =>
     peerStateOf(member, node).value === 'up' && canReachClusterService(context, node, member).holds;
   return (
     isServiceResponsive(node) &&
-    membershipViewOfNode(context, node).every((member) => member === node || accepts(member))
+    membershipViewOfNode(context, node).every((member) => member === node || acceptsChange(member))
   );
 }
 
@@ -85,12 +87,12 @@ export function seeEachOtherAsMembers(one: Node, other: Node): ConditionResult {
 export function transitivelyConnectedNodes(
   { world }: RunContext,
   node: Node,
-  uplinks: (one: Node, other: Node) => ConditionResult,
+  areLinked: (one: Node, other: Node) => ConditionResult,
 ): readonly Node[] {
   const found = [node];
-  for (const one of found)
-    for (const other of world.nodes)
-      if (!found.includes(other) && uplinks(one, other).holds) found.push(other);
+  for (const reached of found)
+    for (const candidate of world.nodes)
+      if (!found.includes(candidate) && areLinked(reached, candidate).holds) found.push(candidate);
   return world.nodes.filter((other) => found.includes(other));
 }
 
@@ -111,12 +113,12 @@ export function regroupParticipantsOf(context: RunContext, leader: Node): readon
 export function setMembershipProtocolStage(
   members: readonly Node[],
   leader: Node,
-  value: Node['agreement']['value'],
+  stage: Node['agreement']['value'],
   since: number,
 ): void {
   for (const member of members) {
-    member.agreement = { value, since };
-    member.leader = value === 'settled' ? member.id : leader.id;
+    member.agreement = { value: stage, since };
+    member.leader = stage === 'settled' ? member.id : leader.id;
   }
 }
 

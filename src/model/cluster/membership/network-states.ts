@@ -42,10 +42,10 @@ export function scheduleInterfaceUpdate(
   const at = context.at + parameters.regroupDuration;
   for (const { number } of heartbeatLinks) world.assessedAt[number] = at;
   // The delay is constant, so an update that is already scheduled is always the earliest.
-  if (world.nextAssessment < 0) scheduleAssessmentTask(context, at);
+  if (world.nextAssessment < 0) scheduleInterfaceUpdateTask(context, at);
 }
 
-function scheduleAssessmentTask(context: RunContext, at: Instant): void {
+function scheduleInterfaceUpdateTask(context: RunContext, at: Instant): void {
   context.world.nextAssessment = at;
   // Scheduling the task on the last interface makes it run after any regroups and missed heartbeats
   // that are due at the same time.
@@ -66,7 +66,7 @@ export function applyScheduledInterfaceUpdates(context: RunContext): void {
     else if (at === context.at) updateLinkInterfaceStates(context, link, INITIAL_EVENT_ID);
   }
   if (next < 0) world.nextAssessment = next;
-  else scheduleAssessmentTask(context, next);
+  else scheduleInterfaceUpdateTask(context, next);
 }
 
 function interfaceStateOf(
@@ -88,44 +88,55 @@ function interfaceStateOf(
 export function updateLinkInterfaceStates(
   context: RunContext,
   link: HeartbeatLink,
-  ended: EventId,
+  regroupEndEvent: EventId,
 ): void {
   const { plan, world } = context;
   const { network, networkNumber } = link;
   const node = heartbeatReceiverOf(context, link);
   if (!isServiceResponsive(node)) return;
   const peer = heartbeatSenderOf(context, link);
-  const own = isInterfaceHealthy(plan, world, node, network);
+  const receiverInterface = isInterfaceHealthy(plan, world, node, network);
   const { level } = heartbeatLinkStateOf(context, link);
   // Regaining contact on one network makes the node check all of them.
   const heartbeatLinks = heartbeatLinksBetweenNodes(context, node, peer);
-  const heard = heartbeatLevelCauses(
+  const contactCauses = heartbeatLevelCauses(
     context,
     heartbeatLinks.filter((one) => !isContactLost(context, one)),
   );
   const hasFailed = interfaceStateOf(node, networkNumber).value === 'failed';
-  if (own.holds === hasFailed)
-    setInterfaceState(context, node, link, own.holds ? 'up' : 'failed', [
-      ...own.since,
+  if (receiverInterface.holds === hasFailed)
+    setInterfaceState(context, node, link, receiverInterface.holds ? 'up' : 'failed', [
+      ...receiverInterface.since,
       level.since,
       ...interfaceCheckCauses(context, node, networkNumber),
     ]);
   if (!isContactLost(context, link)) {
     const isMember = peerStateOf(node, peer).value === 'up';
     const isUp = interfaceStateOf(peer, networkNumber).value === 'up';
-    const allHear = isMember && !isUp ? othersHear(context, link) : CONDITION_NOT_MET;
-    if (allHear.holds)
-      setInterfaceState(context, peer, link, 'up', [...own.since, ...heard, ...allHear.since]);
-  } else if (own.holds && interfaceStateOf(peer, networkNumber).value !== 'unreachable') {
-    if (ended !== INITIAL_EVENT_ID || !heartbeatLinks.every((one) => isContactLost(context, one)))
+    const receivedByOthers =
+      isMember && !isUp ? doOthersReceiveHeartbeats(context, link) : CONDITION_NOT_MET;
+    if (receivedByOthers.holds)
+      setInterfaceState(context, peer, link, 'up', [
+        ...receiverInterface.since,
+        ...contactCauses,
+        ...receivedByOthers.since,
+      ]);
+  } else if (
+    receiverInterface.holds &&
+    interfaceStateOf(peer, networkNumber).value !== 'unreachable'
+  ) {
+    if (
+      regroupEndEvent !== INITIAL_EVENT_ID ||
+      !heartbeatLinks.every((one) => isContactLost(context, one))
+    )
       markPeerUnreachable(context, link, [
-        ...own.since,
+        ...receiverInterface.since,
         ...heartbeatLevelCauses(context, heartbeatLinks),
-        ended,
+        regroupEndEvent,
       ]);
   }
   // The set of running nodes may have changed, which affects the state of the whole network.
-  updateNetworkState(context, link, [level.since, ...heard, ended]);
+  updateNetworkState(context, link, [level.since, ...contactCauses, regroupEndEvent]);
 }
 
 function heartbeatLevelCauses(
@@ -142,12 +153,12 @@ function markPeerUnreachable(
   because: readonly EventId[],
 ): void {
   const peer = heartbeatSenderOf(context, link);
-  const isThere = checkServiceResponsive(peer);
-  const its = isThere.holds
+  const responsive = checkServiceResponsive(peer);
+  const peerInterface = responsive.holds
     ? isInterfaceHealthy(context.plan, context.world, peer, link.network)
-    : isThere;
-  if (its.holds || !isThere.holds)
-    setInterfaceState(context, peer, link, 'unreachable', [...because, ...its.since]);
+    : responsive;
+  if (peerInterface.holds || !responsive.holds)
+    setInterfaceState(context, peer, link, 'unreachable', [...because, ...peerInterface.since]);
 }
 
 /** Returns the IDs of the events that caused a node to test its own network interface. */
@@ -156,12 +167,12 @@ function interfaceCheckCauses(
   node: Node,
   networkNumber: number,
 ): readonly number[] {
-  const heard = membershipViewCauseIds(node);
+  const causes = membershipViewCauseIds(node);
   for (const { heartbeatLinks } of context.plan.pairsOf[node.number] as readonly HeartbeatPair[])
-    heard.push(
+    causes.push(
       heartbeatLinkStateOf(context, heartbeatLinks[networkNumber] as HeartbeatLink).level.since,
     );
-  return heard;
+  return causes;
 }
 
 function isContactLost(context: RunContext, link: HeartbeatLink): boolean {
@@ -170,7 +181,7 @@ function isContactLost(context: RunContext, link: HeartbeatLink): boolean {
 }
 
 /** Holds if all other running, connected nodes also receive the sender's heartbeats. */
-function othersHear(
+function doOthersReceiveHeartbeats(
   context: RunContext,
   { receiver, sender, networkNumber, network }: HeartbeatLink,
 ): ConditionResult {
@@ -205,8 +216,11 @@ function setInterfaceState(
   updateNetworkState(context, { network, networkNumber });
 }
 
-/** Holds if heartbeats could pass between any two nodes that have a link to the network. */
-function isNetworkWhole(context: RunContext, network: string): ConditionResult {
+/**
+ * Holds if heartbeats could pass between every pair of nodes with a healthy interface on the
+ * network.
+ */
+function isNetworkFullyConnected(context: RunContext, network: string): ConditionResult {
   const { plan, world } = context;
   const linked = world.nodes.filter((node) => isInterfaceHealthy(plan, world, node, network).holds);
   return checkConditionForEveryItem(linked, (from) =>
@@ -225,7 +239,7 @@ function isNetworkWhole(context: RunContext, network: string): ConditionResult {
  * A network is up if it has a working interface on a running node, down if all those interfaces
  * have failed, and partitioned if all are unreachable. Returns null if they show none of these.
  */
-function stateOfNetwork({ world }: RunContext, networkNumber: number): NetworkState | null {
+function deriveNetworkState({ world }: RunContext, networkNumber: number): NetworkState | null {
   let [failed, unreachable] = [0, 0];
   for (const node of world.nodes) {
     if (!isServiceResponsive(node)) continue;
@@ -242,23 +256,23 @@ function stateOfNetwork({ world }: RunContext, networkNumber: number): NetworkSt
 function updateNetworkState(
   context: RunContext,
   { network, networkNumber }: Pick<HeartbeatLink, 'network' | 'networkNumber'>,
-  heard: readonly EventId[] = [],
+  contactCauses: readonly EventId[] = [],
 ): void {
   const { world } = context;
-  const state = stateOfNetwork(context, networkNumber);
+  const state = deriveNetworkState(context, networkNumber);
   const before = world.networkStates[networkNumber] as ValueWithCause<NetworkState>;
   if (state === null || state === before.value) return;
   // A partitioned network is not repaired just because two nodes on one side are in contact.
   const repaired =
     state === 'up' && before.value === 'partitioned'
-      ? isNetworkWhole(context, network)
+      ? isNetworkFullyConnected(context, network)
       : CONDITION_MET;
   if (!repaired.holds) return;
   const causesOf = (node: Node): readonly EventId[] =>
     isServiceResponsive(node)
       ? [interfaceStateOf(node, networkNumber).since]
       : checkServiceResponsive(node).since;
-  const because = causeIdsOf(before, world.nodes.flatMap(causesOf), heard, repaired);
+  const because = causeIdsOf(before, world.nodes.flatMap(causesOf), contactCauses, repaired);
   const reason = { because, rule: 'assess-network' };
   const since = context.record('network-state-changed', network, { network, state }, reason);
   world.networkStates = world.networkStates.with(networkNumber, { value: state, since });

@@ -30,7 +30,7 @@ interface NonMemberPolicy {
   /** Returns the links on which the node can receive a heartbeat from `other`. */
   readonly links: (context: RunContext, node: Node, other: Node) => readonly HeartbeatLink[];
   /** Returns all the nodes whose cluster service stops together with this node's. */
-  readonly stops: (context: RunContext, node: Node) => readonly Node[];
+  readonly nodesToStop: (context: RunContext, node: Node) => readonly Node[];
 }
 
 function forcedMemberOf(context: RunContext, node: Node): Node | undefined {
@@ -51,7 +51,7 @@ const yieldToForcedNode: NonMemberPolicy = {
     return forced ? conditionResultFromEvent(true, forced.service.since) : CONDITION_NOT_MET;
   },
   links: heartbeatLinksBetweenNodes,
-  stops: membershipViewOfNode,
+  nodesToStop: membershipViewOfNode,
 };
 
 /**
@@ -61,8 +61,9 @@ const yieldToForcedNode: NonMemberPolicy = {
 const stopRemovedNode: NonMemberPolicy = {
   reason: 'counted-out',
   mustStop(_context, node, other) {
-    const isOut = node.partition === other.partition && !other.missing.includes(node.id);
-    return isOut
+    const isRemovalConfirmed =
+      node.partition === other.partition && !other.missing.includes(node.id);
+    return isRemovalConfirmed
       ? every(
           checkStateHasValue(peerStateOf(other, node), 'down'),
           checkStateHasValue(other.agreement, 'settled'),
@@ -70,7 +71,7 @@ const stopRemovedNode: NonMemberPolicy = {
       : CONDITION_NOT_MET;
   },
   links: (context, node, other) => heartbeatLinksBetweenNodes(context, other, node),
-  stops: (_context, node) => [node],
+  nodesToStop: (_context, node) => [node],
 };
 
 function nonMemberPolicyIn({ plan }: RunContext): NonMemberPolicy {
@@ -82,10 +83,10 @@ function isOrderedToStop(context: RunContext, node: Node, other: Node): Conditio
   if (peerStateOf(other, node).value === 'up' || !isServiceResponsive(other))
     return CONDITION_NOT_MET;
   const { mustStop, links } = nonMemberPolicyIn(context);
-  const must = mustStop(context, node, other);
-  if (!must.holds) return must;
+  const stopRequired = mustStop(context, node, other);
+  if (!stopRequired.holds) return stopRequired;
   const contact = anyOf(links(context, node, other), (link) => isSenderReachable(context, link));
-  return every(must, checkServiceResponsive(other), contact);
+  return every(stopRequired, checkServiceResponsive(other), contact);
 }
 
 /** Schedules the heartbeat that will tell a non-member node to stop its cluster service. */
@@ -93,30 +94,31 @@ export function recheckNonMembers(context: RunContext): void {
   const { links } = nonMemberPolicyIn(context);
   for (const node of context.world.nodes) {
     if (!isServiceResponsive(node)) continue;
-    const ordering = context.world.nodes.filter(
+    const senders = context.world.nodes.filter(
       (other) => other !== node && isOrderedToStop(context, node, other).holds,
     );
-    if (ordering.length === 0) continue;
-    const times = ordering
+    if (senders.length === 0) continue;
+    const arrivalTimes = senders
       .flatMap((other) => links(context, node, other))
       .filter((link) => isSenderReachable(context, link).holds)
       .map((link) => nextHeartbeatArrival(context, link));
-    if (times.length > 0) context.schedule(Math.min(...times), 'stranger-heard', node);
+    if (arrivalTimes.length > 0)
+      context.schedule(Math.min(...arrivalTimes), 'stranger-heard', node);
   }
 }
 
 /** Stops the cluster service of a node that learns it is no longer a member. It rejoins later. */
 export function stopAsNonMember(context: RunContext, node: Node): void {
   if (!isServiceResponsive(node)) return;
-  const contact = anyOf(otherNodesOf(context, node), (other) =>
+  const stopOrder = anyOf(otherNodesOf(context, node), (other) =>
     isOrderedToStop(context, node, other),
   );
-  if (!contact.holds) return;
-  const { reason, stops } = nonMemberPolicyIn(context);
+  if (!stopOrder.holds) return;
+  const { reason, nodesToStop } = nonMemberPolicyIn(context);
   stopClusterServices(
     context,
-    stops(context, node),
+    nodesToStop(context, node),
     reason,
-    causeIdsOf(contact, checkServiceResponsive(node)),
+    causeIdsOf(stopOrder, checkServiceResponsive(node)),
   );
 }

@@ -16,25 +16,30 @@ import { intervalsUntilHeartbeatMiss } from './heartbeats.ts';
 /** The scope of a burst of packet loss: one network, the site link or all networks at once. */
 const BURST_SCOPE = { network: 0, link: 1, all: 2 } as const;
 
-function lossRateOn({ world }: RunContext, way: string): number {
-  return (world.traffic[way]?.value.lost ?? 0) / 100;
+function lossRateOn({ world }: RunContext, path: string): number {
+  return (world.traffic[path]?.value.lost ?? 0) / 100;
 }
 
 /** Returns the mean number of heartbeats until `inARow` consecutive ones are lost. */
 function meanHeartbeatsUntilBurst(inARow: number, lossRate: number): number {
-  let all = 1;
-  for (let one = 0; one < inARow; one += 1) all *= lossRate;
-  return (1 / all - 1) / (1 - lossRate);
+  let burstProbability = 1;
+  for (let index = 0; index < inARow; index += 1) burstProbability *= lossRate;
+  return (1 / burstProbability - 1) / (1 - lossRate);
 }
 
-function scheduleBurst(context: RunContext, way: string, index: number, lossRate: number): void {
+function scheduleBurst(context: RunContext, path: string, scope: number, lossRate: number): void {
   if (lossRate === 0) return;
   const { at, plan } = context;
   const inARow = sameSubnetThreshold(context).value;
-  const first = Math.max(1, meanHeartbeatsUntilBurst(inARow, lossRate) - inARow);
-  const wait = seededExponential(first, plan.scenario.seed, `losses ${way} ${index}`, at);
-  const due = at + Math.ceil(wait * sameSubnetDelay(context).value);
-  context.schedule(due, 'losses-begin', getOrThrow(plan.parts, way), index);
+  const meanWait = Math.max(1, meanHeartbeatsUntilBurst(inARow, lossRate) - inARow);
+  const heartbeatsUntilBurst = seededExponential(
+    meanWait,
+    plan.scenario.seed,
+    `losses ${path} ${scope}`,
+    at,
+  );
+  const due = at + Math.ceil(heartbeatsUntilBurst * sameSubnetDelay(context).value);
+  context.schedule(due, 'losses-begin', getOrThrow(plan.parts, path), scope);
 }
 
 /** The number of packet loss bursts to simulate. Without a limit, the run would never end. */
@@ -42,7 +47,8 @@ const MAX_BURSTS = 3;
 
 /** Selects a counter of packet loss bursts: one for the site link, one shared by all networks. */
 type BurstCounter = keyof World['silencesTold'];
-const burstCounterFor = (way: string): BurstCounter => (way === SITE_LINK_ID ? 'link' : 'networks');
+const burstCounterFor = (path: string): BurstCounter =>
+  path === SITE_LINK_ID ? 'link' : 'networks';
 
 /** Schedules the next burst after the loss rate of a network or the site link changes. */
 export function schedulePacketLossBursts(context: RunContext, part: string): void {
@@ -71,49 +77,59 @@ function scheduleNextBurst(context: RunContext, counter: BurstCounter): void {
 function scheduleNetworkBursts(context: RunContext): void {
   const { internalNetworks } = context.plan;
   const [first = '', ...others] = internalNetworks;
-  const together = internalNetworks.reduce((all, one) => all * lossRateOn(context, one), 1);
+  const combinedLossRate = internalNetworks.reduce(
+    (product, one) => product * lossRateOn(context, one),
+    1,
+  );
   // If all networks lose packets (independently, by assumption), only simultaneous loss matters.
-  if (others.length > 0 && together > 0) scheduleBurst(context, first, BURST_SCOPE.all, together);
+  if (others.length > 0 && combinedLossRate > 0)
+    scheduleBurst(context, first, BURST_SCOPE.all, combinedLossRate);
   else
     for (const network of internalNetworks)
       scheduleBurst(context, network, BURST_SCOPE.network, lossRateOn(context, network));
 }
 
-function affectedPathsOf({ plan }: RunContext, number: number, index: number): readonly string[] {
-  if (index === BURST_SCOPE.all) return plan.internalNetworks;
-  return [index === BURST_SCOPE.link ? SITE_LINK_ID : (plan.scenario.networks[number]?.id ?? '')];
+function affectedPathsOf(
+  { plan }: RunContext,
+  networkIndex: number,
+  scope: number,
+): readonly string[] {
+  if (scope === BURST_SCOPE.all) return plan.internalNetworks;
+  return [
+    scope === BURST_SCOPE.link ? SITE_LINK_ID : (plan.scenario.networks[networkIndex]?.id ?? ''),
+  ];
 }
 
-function setPathsSilent(
+function setLossBurst(
   context: RunContext,
-  ways: readonly string[],
-  value: boolean,
+  paths: readonly string[],
+  isActive: boolean,
   since: number,
 ): void {
   const { world } = context;
-  const changed = ways.map((way) => [way, { value, since }] as const);
+  const changed = paths.map((path) => [path, { value: isActive, since }] as const);
   world.silences = { ...world.silences, ...Object.fromEntries(changed) };
 }
 
-function beginBurst(context: RunContext, number: number, index: number): void {
+function beginBurst(context: RunContext, networkIndex: number, scope: number): void {
   const { world, plan } = context;
-  const ways = affectedPathsOf(context, number, index);
+  const paths = affectedPathsOf(context, networkIndex, scope);
   // If all networks now lose packets, a simultaneous burst on all of them replaces this burst.
-  const isOvertaken =
-    index === BURST_SCOPE.network &&
+  const isSuperseded =
+    scope === BURST_SCOPE.network &&
     plan.internalNetworks.length > 1 &&
-    plan.internalNetworks.every((way) => lossRateOn(context, way) > 0);
-  if (isOvertaken || ways.some((way) => lossRateOn(context, way) === 0)) return;
+    plan.internalNetworks.every((path) => lossRateOn(context, path) > 0);
+  if (isSuperseded || paths.some((path) => lossRateOn(context, path) === 0)) return;
   const [period, threshold] = [sameSubnetDelay(context), sameSubnetThreshold(context)];
-  const way = ways[0] ?? '';
+  const way = paths[0] ?? '';
   const counter = burstCounterFor(way);
   const burstCount = world.silencesTold[counter] + 1;
   if (burstCount > MAX_BURSTS) return;
   world.silencesTold = { ...world.silencesTold, [counter]: burstCount };
   const isLast = burstCount === MAX_BURSTS;
-  const values = { ways: ways.join(' '), inARow: threshold.value, isLast };
+  const values = { ways: paths.join(' '), inARow: threshold.value, isLast };
   const because = causeIdsOf(
-    (counter === 'link' ? ways : plan.internalNetworks).map(
+    (counter === 'link' ? paths : plan.internalNetworks).map(
       (one) => world.traffic[one]?.since ?? INITIAL_EVENT_ID,
     ),
     period,
@@ -123,18 +139,18 @@ function beginBurst(context: RunContext, number: number, index: number): void {
     because,
     rule: 'lose-some',
   });
-  setPathsSilent(context, ways, true, since);
+  setLossBurst(context, paths, true, since);
   const until = context.at + intervalsUntilHeartbeatMiss(plan, threshold.value) * period.value;
-  context.schedule(until, 'losses-end', getOrThrow(plan.parts, way), index);
+  context.schedule(until, 'losses-end', getOrThrow(plan.parts, way), scope);
 }
 
-function endBurst(context: RunContext, number: number, index: number): void {
-  const ways = affectedPathsOf(context, number, index);
-  const since = context.world.silences[ways[0] ?? '']?.since;
+function endBurst(context: RunContext, networkIndex: number, scope: number): void {
+  const paths = affectedPathsOf(context, networkIndex, scope);
+  const since = context.world.silences[paths[0] ?? '']?.since;
   if (since === undefined) return;
-  setPathsSilent(context, ways, false, since);
+  setLossBurst(context, paths, false, since);
   context.recheck();
-  const counter = burstCounterFor(ways[0] ?? '');
+  const counter = burstCounterFor(paths[0] ?? '');
   if (context.world.silencesTold[counter] < MAX_BURSTS) scheduleNextBurst(context, counter);
 }
 

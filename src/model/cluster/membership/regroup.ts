@@ -33,7 +33,7 @@ import { stopClusterServices } from './stop-service.ts';
  * communicate directly. `other` must also be in no other regroup or quorum decision, unless that
  * has the same leader.
  */
-function drawsIntoRegroup(
+function joinsRegroupThrough(
   context: RunContext,
   leader: Node,
   node: Node,
@@ -52,21 +52,21 @@ function drawsIntoRegroup(
 
 /** True if a node can still reach the node that leads its regroup, directly or indirectly. */
 export function isConnectedToLeader(context: RunContext, node: Node): boolean {
-  const uplinks = (one: Node, other: Node): ConditionResult =>
-    drawsIntoRegroup(context, node, one, other);
-  return transitivelyConnectedNodes(context, node, uplinks).some(({ id }) => id === node.leader);
+  const areLinked = (one: Node, other: Node): ConditionResult =>
+    joinsRegroupThrough(context, node, one, other);
+  return transitivelyConnectedNodes(context, node, areLinked).some(({ id }) => id === node.leader);
 }
 
 /** Starts a regroup, in which the nodes connected to `leader` agree on the new membership. */
 export function beginRegroup(context: RunContext, leader: Node, reason: EventReason): EventId {
   const { nodes } = context.world;
-  const uplinks = (one: Node, other: Node): ConditionResult =>
-    drawsIntoRegroup(context, leader, one, other);
-  const members = transitivelyConnectedNodes(context, leader, uplinks);
+  const areLinked = (one: Node, other: Node): ConditionResult =>
+    joinsRegroupThrough(context, leader, one, other);
+  const members = transitivelyConnectedNodes(context, leader, areLinked);
   const absent = nodes.filter((node) => !members.includes(node));
-  const why = absent.flatMap((node) => members.map((one) => uplinks(one, node)));
-  const because = causeIdsOf(reason.because, combinedCauses(why));
-  const values = { node: leader.id, members: namesOf(members) };
+  const absenceReasons = absent.flatMap((node) => members.map((one) => areLinked(one, node)));
+  const because = causeIdsOf(reason.because, combinedCauses(absenceReasons));
+  const values = { node: leader.id, members: joinNodeIds(members) };
   const since = context.record('regroup-started', leader.id, values, { ...reason, because });
   setMembershipProtocolStage(members, leader, 'regrouping', since);
   for (const node of members) node.agreementSince = context.at;
@@ -79,7 +79,7 @@ export function beginRegroup(context: RunContext, leader: Node, reason: EventRea
   return since;
 }
 
-const namesOf = (nodes: readonly Node[]): string => nodes.map(({ id }) => id).join(' ');
+const joinNodeIds = (nodes: readonly Node[]): string => nodes.map(({ id }) => id).join(' ');
 
 /** Applies the new membership, then starts the quorum decision. */
 export function endRegroup(context: RunContext, leader: Node): void {
@@ -89,47 +89,66 @@ export function endRegroup(context: RunContext, leader: Node): void {
   const absent = membershipViewOfNode(context, leader).filter(
     (node) => !participants.includes(node),
   );
-  const stay = largestFullyConnectedMembers(context, participants);
+  const survivors = largestFullyConnectedMembers(context, participants);
   const { agreementSince, agreement } = leader;
-  const next = stay.includes(leader) ? leader : (stay[0] ?? leader);
+  const nextLeader = survivors.includes(leader) ? leader : (survivors[0] ?? leader);
   const values = {
-    node: next.id,
-    members: namesOf(stay),
+    node: nextLeader.id,
+    members: joinNodeIds(survivors),
     tookMs: context.at - agreementSince,
   };
-  const gone = participants.flatMap(({ peers }) => peers.filter(({ value }) => value === 'down'));
-  const because = causeIdsOf(agreement, combinedCauses(absent.map(checkServiceResponsive)), gone);
-  const since = context.record('regroup-ended', next.id, values, { because, rule: 'regroup' });
-  setMembershipProtocolStage(stay, next, 'regrouping', since);
-  removeOthers(context, stay, next, since);
-  const evicted = participants.filter((node) => !stay.includes(node));
+  const downPeerStates = participants.flatMap(({ peers }) =>
+    peers.filter(({ value }) => value === 'down'),
+  );
+  const because = causeIdsOf(
+    agreement,
+    combinedCauses(absent.map(checkServiceResponsive)),
+    downPeerStates,
+  );
+  const since = context.record('regroup-ended', nextLeader.id, values, {
+    because,
+    rule: 'regroup',
+  });
+  setMembershipProtocolStage(survivors, nextLeader, 'regrouping', since);
+  removeNonMembers(context, survivors, nextLeader, since);
+  const evicted = participants.filter((node) => !survivors.includes(node));
   stopClusterServices(context, evicted, 'evicted', [since]);
-  getQuorumStrategy(context).ask(context, next, regroupParticipantsOf(context, next), [since]);
+  getQuorumStrategy(context).beginDecision(
+    context,
+    nextLeader,
+    regroupParticipantsOf(context, nextLeader),
+    [since],
+  );
 }
 
-/** Removes all nodes not listed in `stay` from the cluster. One member logs event 1135. */
-function removeOthers(context: RunContext, stay: readonly Node[], by: Node, ended: EventId): void {
+/** Removes all nodes not listed in `survivors` from the cluster. One member logs event 1135. */
+function removeNonMembers(
+  context: RunContext,
+  survivors: readonly Node[],
+  leader: Node,
+  regroupEndEvent: EventId,
+): void {
   for (const node of context.world.nodes) {
-    if (stay.includes(node)) continue;
-    const peerStates = stay.map((one) => peerStateOf(one, node));
-    let since = ended;
+    if (survivors.includes(node)) continue;
+    const peerStates = survivors.map((one) => peerStateOf(one, node));
+    let since = regroupEndEvent;
     // Do not log a node that an earlier regroup has already removed.
     const isNewlyRemoved =
       peerStates.some(({ value }) => value === 'up') ||
-      stay.some(({ missing }) => missing.includes(node.id));
+      survivors.some(({ missing }) => missing.includes(node.id));
     if (isNewlyRemoved) {
-      for (const one of stay)
-        for (const link of heartbeatLinksBetweenNodes(context, one, node))
-          updateLinkInterfaceStates(context, link, ended);
-      const because = causeIdsOf(ended, peerStates);
-      const values = { by: by.id, node: node.id };
+      for (const member of survivors)
+        for (const link of heartbeatLinksBetweenNodes(context, member, node))
+          updateLinkInterfaceStates(context, link, regroupEndEvent);
+      const because = causeIdsOf(regroupEndEvent, peerStates);
+      const values = { by: leader.id, node: node.id };
       since = context.record('node-removed', node.id, values, { because, rule: 'regroup' });
     }
-    for (const one of stay) {
-      if (peerStateOf(one, node).value === 'down') continue;
-      setPeerState(one, node, 'down', since);
-      stopHeartbeatMonitoring(context, one, node);
+    for (const member of survivors) {
+      if (peerStateOf(member, node).value === 'down') continue;
+      setPeerState(member, node, 'down', since);
+      stopHeartbeatMonitoring(context, member, node);
     }
   }
-  for (const member of stay) member.missing = [];
+  for (const member of survivors) member.missing = [];
 }

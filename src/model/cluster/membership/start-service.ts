@@ -46,31 +46,34 @@ import type { ServiceStartBlocker } from './stop-reasons.ts';
 
 /** Schedules attempts to start cluster services. Repeats of a failed attempt are skipped. */
 export function recheckClusterServiceStarts(context: RunContext): void {
-  let isRunning: boolean | undefined;
+  let isClusterRunning: boolean | undefined;
   for (const node of context.world.nodes) {
     const { service, system, startsItself, restartBase } = node;
     if (service.value !== 'stopped' || !startsItself.value) continue;
-    isRunning ??= context.world.nodes.some(isServiceResponsive);
+    isClusterRunning ??= context.world.nodes.some(isServiceResponsive);
     const isWaiting = hasFoundNoCluster(node) || node.quarantine.value;
-    if (system.value === 'up' && (!isWaiting || canStart(context, node, isRunning)))
+    if (system.value === 'up' && (!isWaiting || canStart(context, node, isClusterRunning)))
       scheduleServiceStart(context, node, restartBase);
     else context.cancel('service-start-due', node);
   }
 }
 
-/** True if the node could form a cluster, or join one that is running (`isRunning`). */
-function canStart(context: RunContext, node: Node, isRunning: boolean): boolean {
+/** True if the node could form a cluster, or join one that is running (`isClusterRunning`). */
+function canStart(context: RunContext, node: Node, isClusterRunning: boolean): boolean {
   const subject = { context, node };
   if (!canLogOn(context.world, node.id, node.id).holds) return false;
   return (
-    (isRunning && evaluateRule(joinClusterRule, subject).holds) ||
-    evaluateRule(getQuorumStrategy(context).mayForm, subject).holds
+    (isClusterRunning && evaluateRule(joinClusterRule, subject).holds) ||
+    evaluateRule(getQuorumStrategy(context).formRule, subject).holds
   );
 }
 
 function scheduleServiceStart(context: RunContext, node: Node, restartBase: number): void {
-  const attempts = { base: restartBase, period: context.parameters.clusterServiceRestartDelay };
-  const at = firstTickAtOrAfter(attempts, Math.max(context.at, restartBase));
+  const restartSchedule = {
+    base: restartBase,
+    period: context.parameters.clusterServiceRestartDelay,
+  };
+  const at = firstTickAtOrAfter(restartSchedule, Math.max(context.at, restartBase));
   context.schedule(at, 'service-start-due', node);
 }
 
@@ -79,25 +82,25 @@ function scheduleServiceStart(context: RunContext, node: Node, restartBase: numb
  * without a required network (event 1553), or if a node with forced quorum does not admit it.
  */
 export function startClusterService(context: RunContext, node: Node): void {
-  const isBarred =
+  const isBlocked =
     !canLogOn(context.world, node.id, node.id).holds || isStartBlockedByNetworkLoss(context, node);
-  if (isBarred || forcedQuorumNodeBlockingJoin(context, node) !== null)
+  if (isBlocked || forcedQuorumNodeBlockingJoin(context, node) !== null)
     return context.schedule(context.at, 'search-ends', node);
   const subject = { context, node };
-  const join = evaluateRule(joinClusterRule, subject);
-  const rule = join.holds ? joinClusterRule : getQuorumStrategy(context).mayForm;
-  const verdict = join.holds ? join : evaluateRule(rule, subject);
+  const joinVerdict = evaluateRule(joinClusterRule, subject);
+  const rule = joinVerdict.holds ? joinClusterRule : getQuorumStrategy(context).formRule;
+  const verdict = joinVerdict.holds ? joinVerdict : evaluateRule(rule, subject);
   // A change on another node at this same time may still allow the service to start.
   if (!verdict.holds) return context.schedule(context.at, 'search-ends', node);
-  const to = join.holds ? 'join' : 'form';
+  const to = joinVerdict.holds ? 'join' : 'form';
   const since = context.record(
     'cluster-service-started',
     node.id,
     { node: node.id, to },
     eventReasonFromRule(rule, verdict),
   );
-  initialiseClusterService(context, node, join.holds ? 'joining' : 'forming', since);
-  if (join.holds)
+  initialiseClusterService(context, node, joinVerdict.holds ? 'joining' : 'forming', since);
+  if (joinVerdict.holds)
     scheduleMembershipStageEnd(
       context,
       node,
@@ -135,15 +138,15 @@ export function initialiseClusterService(
 
 /** Joins a node to the cluster. If no member admits the node, stops its cluster service. */
 export function completeJoin(context: RunContext, node: Node): void {
-  const open = checkConditionForAnyPeer(context, node, wouldPeerAdmitNode);
-  const host = otherNodesOf(context, node).find(
+  const admission = checkConditionForAnyPeer(context, node, wouldPeerAdmitNode);
+  const admittingMember = otherNodesOf(context, node).find(
     (peer) => wouldPeerAdmitNode(context, node, peer).holds,
   );
-  if (host === undefined) {
-    stopClusterService(context, node, 'join-failed', [node.service.since, ...open.since]);
+  if (admittingMember === undefined) {
+    stopClusterService(context, node, 'join-failed', [node.service.since, ...admission.since]);
     return;
   }
-  const because = causeIdsOf(node.service, open);
+  const because = causeIdsOf(node.service, admission);
   const since = context.record(
     'node-joined',
     node.id,
@@ -151,20 +154,20 @@ export function completeJoin(context: RunContext, node: Node): void {
     { because, rule: joinClusterRule.name, why: describeFailback(context, node) },
   );
   node.service = { value: 'running', since };
-  node.partition = host.partition;
-  node.evicted = host.evicted;
+  node.partition = admittingMember.partition;
+  node.evicted = admittingMember.evicted;
   // The new node adopts the admitting member's view of the membership, including any hung nodes.
-  for (const peer of membershipViewOfNode(context, host)) {
+  for (const peer of membershipViewOfNode(context, admittingMember)) {
     setPeerState(node, peer, 'up', since);
     setPeerState(peer, node, 'up', since);
     peer.missing = peer.missing.filter((one) => one !== node.id);
     startHeartbeatMonitoring(context, node, peer, since);
     startHeartbeatMonitoring(context, peer, node, since);
   }
-  const around = context.plan.pairsAround[node.number] as readonly HeartbeatPair[];
+  const heartbeatPairs = context.plan.pairsAround[node.number] as readonly HeartbeatPair[];
   scheduleInterfaceUpdate(
     context,
-    around.flatMap(({ heartbeatLinks }) => heartbeatLinks),
+    heartbeatPairs.flatMap(({ heartbeatLinks }) => heartbeatLinks),
   );
   endForcedQuorumIfMajority(context, membershipViewOfNode(context, node));
   takeOverGroups(context, node);
@@ -185,8 +188,8 @@ function hasFoundNoCluster({ service, system, startsItself, foundNone }: Node): 
  */
 export function isReportedAsJoining({ scenario }: Plan, node: Node): boolean {
   const { service, system } = node;
-  const waits = isWindows2008OrLater(scenario.profile) && hasFoundNoCluster(node);
-  return service.value === 'joining' || (waits && system.value === 'up');
+  const isWaitingForCluster = isWindows2008OrLater(scenario.profile) && hasFoundNoCluster(node);
+  return service.value === 'joining' || (isWaitingForCluster && system.value === 'up');
 }
 
 /** True if an outdated configuration stops a node from forming a cluster with the witness. */
@@ -204,7 +207,7 @@ const isEvicted = (context: RunContext, node: Node): boolean =>
       isNodeEvictedByPeer(node, peer).holds && canReachClusterService(context, node, peer).holds,
   );
 
-function obstacleFor(context: RunContext, node: Node): ServiceStartBlocker {
+function startBlockerOf(context: RunContext, node: Node): ServiceStartBlocker {
   const { plan, world } = context;
   if (!canLogOn(world, node.id, node.id).holds) return 'no-account';
   if (isStartBlockedByNetworkLoss(context, node)) return 'no-network';
@@ -212,8 +215,8 @@ function obstacleFor(context: RunContext, node: Node): ServiceStartBlocker {
     return isEvicted(context, node) ? 'evicted' : 'not-let-in';
   if (getQuorumConfig(plan).model !== 'disk')
     return hasVotesToFormCluster(context, node).holds ? 'old-configuration' : 'too-few-votes';
-  const isThere = canReachDisk(plan, world, node, getQuorumDiskState(context)).holds;
-  return isThere ? 'quorum-disk-held' : 'no-quorum-disk';
+  const isQuorumDiskReachable = canReachDisk(plan, world, node, getQuorumDiskState(context)).holds;
+  return isQuorumDiskReachable ? 'quorum-disk-held' : 'no-quorum-disk';
 }
 
 /**
@@ -222,27 +225,27 @@ function obstacleFor(context: RunContext, node: Node): ServiceStartBlocker {
  */
 export function recordFailedJoin(context: RunContext, node: Node): void {
   const subject = { context, node };
-  const free = isReadyToStart(subject);
+  const readyToStart = isReadyToStart(subject);
   // The quarantine event already explains why a quarantined node cannot join.
-  if (!free.holds || hasFoundNoCluster(node) || node.quarantine.value) return;
+  if (!readyToStart.holds || hasFoundNoCluster(node) || node.quarantine.value) return;
   // With majority quorum, the node is admitted as soon as its peer has formed the cluster.
   if (getQuorumConfig(context.plan).model !== 'disk' && isPeerFormingCluster(context, node).holds)
     return;
-  const form = evaluateRule(getQuorumStrategy(context).mayForm, subject);
-  const missing = [free, checkConditionForAnyPeer(context, node, wouldPeerAdmitNode)];
-  if (!form.holds) missing.push(form.finding);
-  if (isStartBlockedByNetworkLoss(context, node)) missing.push(hasLostAllNetworks(context, node));
-  const starts = canLogOn(context.world, node.id, node.id);
-  if (!starts.holds) missing.push(starts);
+  const formVerdict = evaluateRule(getQuorumStrategy(context).formRule, subject);
+  const causes = [readyToStart, checkConditionForAnyPeer(context, node, wouldPeerAdmitNode)];
+  if (!formVerdict.holds) causes.push(formVerdict.finding);
+  if (isStartBlockedByNetworkLoss(context, node)) causes.push(hasLostAllNetworks(context, node));
+  const logOn = canLogOn(context.world, node.id, node.id);
+  if (!logOn.holds) causes.push(logOn);
   const { service, system, startsItself } = node;
   node.foundNone = context.record(
     'cluster-not-found',
     node.id,
     {
       node: node.id,
-      obstacle: obstacleFor(context, node),
+      obstacle: startBlockerOf(context, node),
       isRetry: service.since > Math.max(system.since, startsItself.since),
     },
-    { because: causeIdsOf(combinedCauses(missing)), rule: 'seek-cluster' },
+    { because: causeIdsOf(combinedCauses(causes)), rule: 'seek-cluster' },
   );
 }

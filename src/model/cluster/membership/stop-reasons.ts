@@ -57,17 +57,17 @@ export function describeStopReason(
   { node, reason }: EventPayloads['cluster-service-stopped'],
   plan: Plan,
 ): string {
-  const isDisk = plan.quorum?.model === 'disk';
+  const usesQuorumDisk = plan.quorum?.model === 'disk';
   const splitBrainNote = 'To prevent split-brain, the node takes all its resources offline.';
   switch (reason) {
     case 'quorum-lost':
-      return isDisk
+      return usesQuorumDisk
         ? `The node can no longer use the quorum disk. ${splitBrainNote}`
         : `The node no longer has a majority of the votes, so it has lost quorum. ${splitBrainNote}`;
     case 'arbitration-lost':
       return `The node could not ${describeArbitrationGoal(plan)}, so it does not have quorum. ${splitBrainNote}`;
     case 'form-failed':
-      return `${node} did not find a running cluster to join. It tried to form the cluster itself, but could not ${isDisk ? 'take ownership of the quorum disk' : 'achieve quorum'}.`;
+      return `${node} did not find a running cluster to join. It tried to form the cluster itself, but could not ${usesQuorumDisk ? 'take ownership of the quorum disk' : 'achieve quorum'}.`;
     case 'join-failed':
       return `${node} lost contact with the cluster before it had finished joining.`;
     case 'evicted':
@@ -95,7 +95,7 @@ export function describeStopReason(
  */
 export function serviceStopEventIds(
   { values: { reason, after } }: EventOf<'cluster-service-stopped'>,
-  is2008: boolean,
+  is2008OrLater: boolean,
 ): readonly number[] {
   switch (reason) {
     case 'stopped-by-administrator':
@@ -104,20 +104,20 @@ export function serviceStopEventIds(
       return after === 'farewell' ? [1063] : [];
     case 'quorum-lost':
     case 'arbitration-lost':
-      return [is2008 ? 1177 : 1073];
+      return [is2008OrLater ? 1177 : 1073];
     case 'form-failed':
-      if (!is2008) return [1009];
+      if (!is2008OrLater) return [1009];
       return after === 'no-quorum-disk' ? [1573] : [];
     case 'join-failed':
-      return is2008 ? [] : [1070, 1009];
+      return is2008OrLater ? [] : [1070, 1009];
     case 'no-connectivity':
-      return is2008 ? [1553, 1554] : [];
+      return is2008OrLater ? [1553, 1554] : [];
     case 'counted-out':
       return [1118];
     case 'forced-elsewhere':
       return [5396];
     case 'evicted':
-      return [is2008 ? 1006 : 1073];
+      return [is2008OrLater ? 1006 : 1073];
     case 'hung':
       return [];
   }
@@ -155,7 +155,9 @@ export function describeClusterExitNotification({
   return `${node} has notified ${describeList(peers)}, so the cluster does not need to wait for missed heartbeats.`;
 }
 
-const OBSTACLES: Readonly<Record<Exclude<ServiceStartBlocker, 'old-configuration'>, string>> = {
+const START_BLOCKER_MESSAGES: Readonly<
+  Record<Exclude<ServiceStartBlocker, 'old-configuration'>, string>
+> = {
   'no-account': 'The cluster service account does not have the “Log on as a service” right.',
   'no-network': 'The node is disconnected from every network.',
   'not-let-in': 'The node finds a running cluster, but the cluster does not allow it to join yet.',
@@ -169,8 +171,8 @@ const OBSTACLES: Readonly<Record<Exclude<ServiceStartBlocker, 'old-configuration
     'The node cannot find a running cluster, and it has too few votes to form a new one.',
 };
 
-function describeObstacle(obstacle: ServiceStartBlocker, scenario: Plan['scenario']): string {
-  if (obstacle !== 'old-configuration') return OBSTACLES[obstacle];
+function describeStartBlocker(obstacle: ServiceStartBlocker, scenario: Plan['scenario']): string {
+  if (obstacle !== 'old-configuration') return START_BLOCKER_MESSAGES[obstacle];
   const { name } = remoteWitnessTypeOf(scenario);
   return `The node cannot form the cluster, because its copy of the cluster configuration is out of date. It cannot get a current copy from the ${name}, which provides only a vote.`;
 }
@@ -180,16 +182,16 @@ export function describeClusterNotFound(
   { values: { node, obstacle } }: EventOf<'cluster-not-found'>,
   { scenario }: Plan,
 ): Sentence {
-  const is2008 = isWindows2008OrLater(scenario.profile);
+  const is2008OrLater = isWindows2008OrLater(scenario.profile);
   const interval = describeInterval(scenario.parameters.clusterServiceRestartDelay);
-  return is2008
+  return is2008OrLater
     ? {
         text: `${node} stays in the Joining state`,
-        why: `${describeObstacle(obstacle, scenario)} The simulation assumes that the cluster service tries to join again ${interval}.`,
+        why: `${describeStartBlocker(obstacle, scenario)} The simulation assumes that the cluster service tries to join again ${interval}.`,
       }
     : {
         text: `The cluster service fails to start on ${node}`,
-        why: `${describeObstacle(obstacle, scenario)} The simulation assumes that Windows tries to start the service again ${interval}.`,
+        why: `${describeStartBlocker(obstacle, scenario)} The simulation assumes that Windows tries to start the service again ${interval}.`,
       };
 }
 
@@ -200,10 +202,10 @@ export function describeClusterNotFound(
  */
 export function clusterNotFoundEventIds(
   { values: { obstacle } }: EventOf<'cluster-not-found'>,
-  is2008: boolean,
+  is2008OrLater: boolean,
 ): readonly number[] {
   if (obstacle === 'no-account') return [7041];
-  if (!is2008) return [1009];
+  if (!is2008OrLater) return [1009];
   if (obstacle === 'no-network') return [1553];
   if (obstacle === 'old-configuration') return [1561];
   return obstacle === 'no-quorum-disk' ? [1573] : [];

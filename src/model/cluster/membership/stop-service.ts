@@ -22,19 +22,20 @@ export function stopClusterService(
   node: Node,
   reason: StopReason,
   because: readonly EventId[],
-  after?: ServiceStopTrigger,
+  trigger?: ServiceStopTrigger,
 ): EventId {
   const since = context.record(
     'cluster-service-stopped',
     node.id,
-    { node: node.id, reason, ...(after && { after }) },
+    { node: node.id, reason, ...(trigger && { after: trigger }) },
     { because: causeIdsOf(because, node.service), rule: reason },
   );
   node.restartBase = context.at + context.parameters.clusterServiceRestartDelay;
-  const afterwards = node.leaving.value;
+  const actionAfterLeaving = node.leaving.value;
   cleanUpStoppedService(context, node, since);
   // Complete a requested stop or shutdown, even if something else stopped the service first.
-  if (afterwards !== 'no') finishServiceStopOrNodeShutdown(context, node, afterwards, since);
+  if (actionAfterLeaving !== 'no')
+    finishServiceStopOrNodeShutdown(context, node, actionAfterLeaving, since);
   return since;
 }
 
@@ -45,10 +46,10 @@ export type ActionAfterLeavingCluster = 'stop' | 'shut-down' | 'restart';
 export function finishServiceStopOrNodeShutdown(
   context: RunContext,
   node: Node,
-  afterwards: ActionAfterLeavingCluster,
+  actionAfterLeaving: ActionAfterLeavingCluster,
   since: EventId,
 ): void {
-  if (afterwards === 'stop') node.startsItself = { value: false, since };
+  if (actionAfterLeaving === 'stop') node.startsItself = { value: false, since };
   else context.schedule(context.at + context.parameters.shutdownDuration, 'shut-down-ends', node);
 }
 
@@ -58,11 +59,11 @@ export function stopClusterServices(
   nodes: readonly Node[],
   reason: StopReason,
   because: readonly EventId[],
-  after?: ServiceStopTrigger,
+  trigger?: ServiceStopTrigger,
 ): void {
   for (const node of nodes)
     if (isServiceResponsive(node) || node.service.value === 'forming')
-      stopClusterService(context, node, reason, because, after);
+      stopClusterService(context, node, reason, because, trigger);
 }
 
 const CLUSTER_SERVICE_TASKS = [

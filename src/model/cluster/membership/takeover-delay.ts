@@ -9,23 +9,23 @@ import {
 } from './heartbeats.ts';
 import { isResponsivePartitionMember, peerStateOf } from './members.ts';
 
-/** Returns the time by which a node removed from the cluster will have noticed and regrouped. */
+/** Returns the time by which a removed node will have detected the failure and regrouped. */
 function detectionTimeOf(context: RunContext, node: Node, members: readonly Node[]): Instant {
-  const links = members
+  const interruptedLinks = members
     .filter((member) => peerStateOf(node, member).value === 'up')
     .flatMap((member) => heartbeatLinksBetweenNodes(context, node, member))
     .filter((link) => !areHeartbeatsArriving(context, link).holds);
-  const silentAt = links.map((link) => {
-    const periods = intervalsUntilHeartbeatMiss(
+  const timeoutTimes = interruptedLinks.map((link) => {
+    const intervalCount = intervalsUntilHeartbeatMiss(
       context.plan,
       heartbeatThresholdFor(context, link).value,
     );
     return (
       heartbeatLinkStateOf(context, link).lastHeard +
-      periods * heartbeatPeriodFor(context, link).value
+      intervalCount * heartbeatPeriodFor(context, link).value
     );
   });
-  return Math.max(...silentAt) + context.parameters.regroupDuration;
+  return Math.max(...timeoutTimes) + context.parameters.regroupDuration;
 }
 
 /**
@@ -36,17 +36,17 @@ function detectionTimeOf(context: RunContext, node: Node, members: readonly Node
  */
 export function takeoverDelayOf(context: RunContext, members: readonly Node[]): number {
   const { plan, world, parameters, at } = context;
-  const periods = plan.distances.map(
+  const heartbeatPeriods = plan.distances.map(
     (acrossSubnets) => heartbeatPeriodFor(context, { acrossSubnets }).value,
   );
-  const minMargin = Math.max(parameters.defenceMargin, ...periods);
+  const minMargin = Math.max(parameters.defenceMargin, ...heartbeatPeriods);
   if (parameters.countedOutIsAvoided === 0) return minMargin;
-  const unaware = world.nodes.filter(
+  const unawareNodes = world.nodes.filter(
     (node) =>
       !members.includes(node) &&
       isResponsivePartitionMember(node, members[0]?.partition ?? 0) &&
       node.agreement.value === 'settled',
   );
-  const waits = unaware.map((node) => detectionTimeOf(context, node, members) - at);
-  return Math.max(minMargin, ...waits);
+  const detectionDelays = unawareNodes.map((node) => detectionTimeOf(context, node, members) - at);
+  return Math.max(minMargin, ...detectionDelays);
 }

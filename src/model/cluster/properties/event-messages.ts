@@ -12,7 +12,7 @@ declare module '../../subsystem.ts' {
 }
 
 /** Formats the value in a `property-set` event as it is written in an action, such as `6h`. */
-function valueOf({ property, value }: EventPayloads['property-set']): string {
+function formatEventValue({ property, value }: EventPayloads['property-set']): string {
   const name = property.slice(property.lastIndexOf('.') + 1) as PropertyName;
   return name === 'RetryPeriodOnFailure' && value === RETRY_DISABLED
     ? 'never'
@@ -21,7 +21,7 @@ function valueOf({ property, value }: EventPayloads['property-set']): string {
 
 export const propertyEventMessages = {
   'property-set': ({ values }) => ({
-    text: `You set ${values.property} to ${valueOf(values)}`,
+    text: `You set ${values.property} to ${formatEventValue(values)}`,
     why: 'The new value applies from now on.',
   }),
 } satisfies EventMessagesByKind<keyof PropertyEvents>;

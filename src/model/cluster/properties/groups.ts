@@ -10,8 +10,8 @@ export function preferredOwnersOf(
   group: ResolvedResourceGroup,
 ): ValueWithCause<readonly string[]> {
   if (context.plan.quorum?.group === group) return initialValueWithoutCause([]);
-  const set = textPropertyOverride(context, group.id, 'PreferredOwners');
-  return set ? parseNodeList(set) : initialValueWithoutCause(group.preferredOwners);
+  const override = textPropertyOverride(context, group.id, 'PreferredOwners');
+  return override ? parseNodeList(override) : initialValueWithoutCause(group.preferredOwners);
 }
 
 /** Returns the group's AutoFailbackType: `allow` or `prevent`. */
@@ -19,9 +19,9 @@ export function autoFailbackTypeOf(
   context: RunContext,
   group: ResolvedResourceGroup,
 ): ValueWithCause<string> {
-  const otherwise = group.failback === 'prevent' ? 'prevent' : 'allow';
+  const defaultType = group.failback === 'prevent' ? 'prevent' : 'allow';
   return (
     textPropertyOverride(context, group.id, 'AutoFailbackType') ??
-    initialValueWithoutCause(otherwise)
+    initialValueWithoutCause(defaultType)
   );
 }

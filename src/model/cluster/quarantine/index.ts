@@ -19,7 +19,7 @@ import {
 } from './rule.ts';
 
 /** Records that a node dropped out. It counts towards quarantine if the reporter keeps quorum. */
-function noteDeparture(context: RunContext, { id, at, values }: EventOf<'node-removed'>): void {
+function recordDeparture(context: RunContext, { id, at, values }: EventOf<'node-removed'>): void {
   const node = getById(context.world.nodes, values.node);
   const departure = { id, at, by: values.by, isCounted: false };
   node.departures = [...recentNodeRemovals(context, node), departure];
@@ -106,7 +106,7 @@ export const quarantineSubsystem: Subsystem = {
     'quarantine-ends': { rank: TASK_PRIORITY.timeOut, run: nodeTaskHandler(expireQuarantine) },
   },
   after: {
-    'node-removed': noteDeparture,
+    'node-removed': recordDeparture,
     // A newly formed cluster does not remember earlier quarantines (assumption).
     'cluster-formed'(context, { id }) {
       for (const node of context.world.nodes)

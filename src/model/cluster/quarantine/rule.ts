@@ -4,7 +4,7 @@ import type { Node, RunContext } from '../../subsystem.ts';
 import { isServiceResponsive } from '../membership/members.ts';
 import type { UnexpectedNodeRemoval } from './state.ts';
 
-interface Subject {
+interface QuarantineRuleContext {
   readonly context: RunContext;
   readonly node: Node;
 }
@@ -50,23 +50,23 @@ function maxQuarantinedNodes({ plan }: RunContext): number {
 }
 
 /** Quarantines a node that leaves repeatedly, so that it does not destabilise the cluster. */
-export const quarantineRule: Rule<Subject> = {
+export const quarantineRule: Rule<QuarantineRuleContext> = {
   name: 'quarantine-node',
   conditions: {
     'it is not in quarantine': ({ node }) => checkStateHasValue(node.quarantine, false),
     'it has dropped out too often'({ context, node }): ConditionResult {
       const { quarantineThreshold } = context.parameters;
-      const counted = confirmedNodeRemovals(context, node);
-      const since = counted.map(({ id }) => id);
+      const removals = confirmedNodeRemovals(context, node);
+      const since = removals.map(({ id }) => id);
       return conditionResult(
-        quarantineThreshold > 0 && counted.length >= quarantineThreshold,
+        quarantineThreshold > 0 && removals.length >= quarantineThreshold,
         since,
       );
     },
     'few others are'({ context }): ConditionResult {
-      const others = context.world.nodes.filter(({ quarantine }) => quarantine.value);
-      const since = others.map(({ quarantine }) => quarantine.since);
-      return conditionResult(others.length < maxQuarantinedNodes(context), since);
+      const quarantinedNodes = context.world.nodes.filter(({ quarantine }) => quarantine.value);
+      const since = quarantinedNodes.map(({ quarantine }) => quarantine.since);
+      return conditionResult(quarantinedNodes.length < maxQuarantinedNodes(context), since);
     },
   },
 };

@@ -39,7 +39,7 @@ import { hasForcedQuorum } from './forced-quorum-state.ts';
  * groups. The model assumes that they find out in time, although a second failure could delay them.
  */
 function stopArbitrationLosers(context: RunContext, leader: Node, since: EventId): void {
-  const rivals = context.world.nodes.filter(
+  const losers = context.world.nodes.filter(
     (node) =>
       node.agreement.value !== 'settled' &&
       node.partition === leader.partition &&
@@ -47,27 +47,27 @@ function stopArbitrationLosers(context: RunContext, leader: Node, since: EventId
       peerStateOf(leader, node).value === 'down' &&
       !leader.missing.includes(node.id),
   );
-  for (const node of rivals)
+  for (const node of losers)
     stopClusterService(context, node, 'arbitration-lost', [node.agreement.since, since]);
 }
 
 /** A resource group and a candidate node to take it over. */
-interface Subject extends GroupContext {
+interface TakeoverContext extends GroupContext {
   readonly node: Node;
 }
 
 /** A node with quorum takes over the groups of nodes that have been removed from the cluster. */
-const takeGroupRule: Rule<Subject> = {
+const takeGroupRule: Rule<TakeoverContext> = {
   name: 'take-group',
   conditions: {
     'the node has the quorum': ({ node }) => checkStateHasValue(node.agreement, 'settled'),
     'another has it': ({ node, state }) =>
       conditionResultFromEvent(state.owner.value !== node.id, state.owner.since),
     'a regroup has counted that one out'({ node, owner }) {
-      const opinion = peerStateOf(node, owner);
+      const peerState = peerStateOf(node, owner);
       return every(
-        checkStateHasValue(opinion, 'down'),
-        conditionResultFromEvent(!node.missing.includes(owner.id), opinion.since),
+        checkStateHasValue(peerState, 'down'),
+        conditionResultFromEvent(!node.missing.includes(owner.id), peerState.since),
       );
     },
   },
@@ -101,8 +101,8 @@ export function assignQuorumDisk(context: RunContext, node: Node, since: EventId
   const { plan } = context;
   const { group } = getQuorumConfig(plan);
   if (!group) return;
-  const hosted = getGroupContext(context, group, node.partition);
-  const { state, view } = hosted;
+  const groupContext = getGroupContext(context, group, node.partition);
+  const { state, view } = groupContext;
   setGroupOwner(state, node.id, since);
   state.desiredState = { value: 'online', since };
   const resource = getOrThrow(plan.resourceOfDisk, quorumDiskOf(plan));
@@ -113,7 +113,7 @@ export function assignQuorumDisk(context: RunContext, node: Node, since: EventId
     disk.stateSince = context.at;
     disk.failures = [];
   }
-  scheduleGroupReconcile(hosted);
+  scheduleGroupReconcile(groupContext);
 }
 
 /** Cancels any move of the quorum disk's group away from the node that is defending the disk. */
@@ -127,9 +127,9 @@ export function cancelQuorumGroupMove(context: RunContext, node: Node, since: Ev
 /** Assigns the groups of nodes that are down to the surviving members. */
 export function takeOverGroups(context: RunContext, node: Node): void {
   for (const group of context.plan.allGroups) {
-    const hosted = getGroupContext(context, group, node.partition);
-    scheduleGroupReconcile(hosted);
-    takeOverGroup(hosted, node);
+    const groupContext = getGroupContext(context, group, node.partition);
+    scheduleGroupReconcile(groupContext);
+    takeOverGroup(groupContext, node);
   }
 }
 
@@ -141,8 +141,8 @@ function nextQuorumGroupOwner({ context, state }: GroupContext, node: Node): Gro
   );
   if (hasDisk) return { value: node, since: [] };
   const others = membershipViewOfNode(context, node).filter((member) => member !== node);
-  const line = rankClusterGroupOwners(context, state, [node, ...others]);
-  return { value: line.nodes[0] ?? node, since: line.since };
+  const ranking = rankClusterGroupOwners(context, state, [node, ...others]);
+  return { value: ranking.nodes[0] ?? node, since: ranking.since };
 }
 
 function explainGroupLeftOffline(previousOwner: string, needsForcedFailover: boolean): string {
@@ -152,67 +152,78 @@ function explainGroupLeftOffline(previousOwner: string, needsForcedFailover: boo
   return `The previous owner, ${previousOwner}, is no longer in the cluster. ${obstacle}`;
 }
 
-function takeOverGroup(hosted: GroupContext, node: Node): void {
-  const { context, group, state } = hosted;
-  const stranded = isGroupOnIneligibleNode(hosted);
-  if (stranded.holds) moveStrandedGroup(hosted, node, stranded);
-  const { owner: from } = hosted;
-  const verdict = evaluateRule(takeGroupRule, { ...copyGroupContext(hosted), node });
+function takeOverGroup(groupContext: GroupContext, node: Node): void {
+  const { context, group, state } = groupContext;
+  const stranded = isGroupOnIneligibleNode(groupContext);
+  if (stranded.holds) moveStrandedGroup(groupContext, node, stranded);
+  const { owner: previousOwner } = groupContext;
+  const verdict = evaluateRule(takeGroupRule, { ...copyGroupContext(groupContext), node });
   if (!verdict.holds) return;
-  const isOfQuorum = group === context.plan.quorum?.group;
-  const target = isOfQuorum
-    ? nextQuorumGroupOwner(hosted, node)
-    : chooseNextGroupOwner(hosted, 'node-down', node);
+  const isQuorumGroup = group === context.plan.quorum?.group;
+  const target = isQuorumGroup
+    ? nextQuorumGroupOwner(groupContext, node)
+    : chooseNextGroupOwner(groupContext, 'node-down', node);
   const newOwner = target.value ?? fallbackOwnerOf(context, node, group);
   // After a forced quorum, this code runs only for groups that the forced node may not own.
-  const able = isPossibleOwner(context, group, node);
-  const because = causeIdsOf(verdict.because, target, able.holds ? [] : able);
-  if (newOwner === null) return reportNoEligibleOwner(hosted, node, because);
+  const possibleOwnerCheck = isPossibleOwner(context, group, node);
+  const because = causeIdsOf(
+    verdict.because,
+    target,
+    possibleOwnerCheck.holds ? [] : possibleOwnerCheck,
+  );
+  if (newOwner === null) return reportNoEligibleOwner(groupContext, node, because);
   const to = newOwner.id;
   const isForced = hasForcedQuorum(membershipViewOfNode(context, node));
   // The group stays offline if no node is eligible or a forced failover is required.
-  const isLeft = target.value === null || state.awaitsForce;
+  const staysOffline = target.value === null || state.awaitsForce;
   const forcedNote = isForced
-    ? `Because you forced quorum, the cluster does not wait for the previous owner, ${from.id}, to return.`
+    ? `Because you forced quorum, the cluster does not wait for the previous owner, ${previousOwner.id}, to return.`
     : '';
-  const why = isLeft ? explainGroupLeftOffline(from.id, state.awaitsForce) : forcedNote;
-  const reason = { because, rule: isLeft ? 'keep-group' : 'take-group', why };
+  const why = staysOffline
+    ? explainGroupLeftOffline(previousOwner.id, state.awaitsForce)
+    : forcedNote;
+  const reason = { because, rule: staysOffline ? 'keep-group' : 'take-group', why };
   const since = context.record(
     'group-taken',
     group.id,
-    { group: group.id, from: from.id, to },
+    { group: group.id, from: previousOwner.id, to },
     reason,
   );
-  dropFromPreviousOwner(hosted, since);
+  dropFromPreviousOwner(groupContext, since);
   setGroupOwner(state, to, since);
   if (state.desiredState.value === 'failed') state.desiredState = { value: 'online', since };
-  if (target.value === null) failGroupOnIneligibleOwner(hosted, because);
+  if (target.value === null) failGroupOnIneligibleOwner(groupContext, because);
 }
 
 /**
  * Moves a group that was left failed on a node that is not a possible owner. This happens once that
  * node and a possible owner are both members, whichever of them has returned (assumption).
  */
-function moveStrandedGroup(hosted: GroupContext, node: Node, stranded: ConditionResult): void {
-  const { context, group, state, owner: from } = hosted;
-  const target = chooseNextGroupOwner(hosted, 'resource-failed', node);
+function moveStrandedGroup(
+  groupContext: GroupContext,
+  node: Node,
+  stranded: ConditionResult,
+): void {
+  const { context, group, state, owner: previousOwner } = groupContext;
+  const target = chooseNextGroupOwner(groupContext, 'resource-failed', node);
   if (target.value === null) return;
   const to = target.value.id;
   const reason = { because: causeIdsOf(stranded, target, state.owner), rule: 'fetch-group' };
-  const values = { group: group.id, from: from.id, to };
+  const values = { group: group.id, from: previousOwner.id, to };
   const since = context.record('group-taken', group.id, values, reason);
   setGroupOwner(state, to, since);
   state.desiredState = { value: 'online', since };
 }
 
 /** Stops the group on its previous owner. A hung owner still believes that it runs the resources. */
-function dropFromPreviousOwner(hosted: GroupContext, since: EventId): void {
-  const { group, partition, view, owner: from } = hosted;
-  const isThere = from.service.value === 'running' || from.service.value === 'hung';
-  const online = group.resources.filter(
+function dropFromPreviousOwner(groupContext: GroupContext, since: EventId): void {
+  const { group, partition, view, owner: previousOwner } = groupContext;
+  const isOwnerRunningOrHung =
+    previousOwner.service.value === 'running' || previousOwner.service.value === 'hung';
+  const onlineResources = group.resources.filter(
     (one) => getResourceState(view, one).state.value === 'online',
   );
-  if (isThere && from.partition === partition)
-    from.claims = [...from.claims, ...online.map(({ id }) => id)];
-  stopGroupAbruptly(hosted, since);
+  if (isOwnerRunningOrHung && previousOwner.partition === partition)
+    previousOwner.claims = [...previousOwner.claims, ...onlineResources.map(({ id }) => id)];
+  stopGroupAbruptly(groupContext, since);
 }

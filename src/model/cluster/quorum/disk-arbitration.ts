@@ -66,20 +66,20 @@ const preemptRule: Rule<ServiceStartContext> = {
   name: 'pre-empt-quorum',
   conditions: {
     ...reachesQuorumDisk,
-    'its key is still registered, or its group has brought it the disk meanwhile'(starting) {
-      const { context, node } = starting;
-      const own = checkStateHasValue(getQuorumDiskState(context).renewer, node.id);
-      return own.holds ? own : checkStateHasValue(node.key, 'registered');
+    'its key is still registered, or its group has brought it the disk meanwhile'(startContext) {
+      const { context, node } = startContext;
+      const ownsDisk = checkStateHasValue(getQuorumDiskState(context).renewer, node.id);
+      return ownsDisk.holds ? ownsDisk : checkStateHasValue(node.key, 'registered');
     },
   },
 };
 
-function reserveRuleIn(context: RunContext): Rule<ServiceStartContext> {
+function reserveRuleFor(context: RunContext): Rule<ServiceStartContext> {
   return hasPersistentReservations(context.plan) ? preemptRule : reserveQuorumDiskRule;
 }
 
 /** The node that wins arbitration has the quorum disk online 10 s after its reset (KB 309186). */
-const takeRule: Rule<ServiceStartContext> = {
+const takeQuorumDiskRule: Rule<ServiceStartContext> = {
   name: 'take-quorum',
   conditions: {
     ...reachesQuorumDisk,
@@ -103,13 +103,13 @@ function beginArbitration(
 ): void {
   const { renewer } = getQuorumDiskState(context);
   const { group } = getQuorumConfig(context.plan);
-  const owner = group ? [getGroupState(context.world, group).owner.since] : [];
-  const why = causeIdsOf(because, renewer, owner);
+  const ownerCauses = group ? [getGroupState(context.world, group).owner.since] : [];
+  const causes = causeIdsOf(because, renewer, ownerCauses);
   const defender = members.find(
     (node) => node.id === renewer.value && checkServiceResponsive(node).holds,
   );
-  if (defender === undefined) challenge(context, leader, members, why);
-  else defend(context, defender, members, why);
+  if (defender === undefined) challenge(context, leader, members, causes);
+  else defend(context, defender, members, causes);
 }
 
 function describeDefence(context: RunContext, node: Node): string {
@@ -156,18 +156,18 @@ function challenge(
   const { plan, world, parameters } = context;
   const disk = getQuorumDiskState(context);
   const group = getGroupState(world, getOrThrow(plan.resourceOfDisk, disk.id).group);
-  const line = rankClusterGroupOwners(context, group, members);
-  const found = line.nodes.map((node) => canReachStorageArray(plan, world, node));
-  const first = Math.max(
+  const ranking = rankClusterGroupOwners(context, group, members);
+  const storageChecks = ranking.nodes.map((node) => canReachStorageArray(plan, world, node));
+  const challengerIndex = Math.max(
     0,
-    found.findIndex(({ holds }) => holds),
+    storageChecks.findIndex(({ holds }) => holds),
   );
-  const node = line.nodes[first] ?? leader;
-  const reach = combinedCauses(found.slice(0, first + 1));
+  const node = ranking.nodes[challengerIndex] ?? leader;
+  const storageCauses = combinedCauses(storageChecks.slice(0, challengerIndex + 1));
   const waitMs = parameters.arbitrationReserveDelay;
   const isPersistent = hasPersistentReservations(context.plan);
   const by = isPersistent ? 'registration' : 'reset';
-  const reason = { because: causeIdsOf(because, line, reach), rule: 'challenge-quorum' };
+  const reason = { because: causeIdsOf(because, ranking, storageCauses), rule: 'challenge-quorum' };
   const since = context.record(
     'quorum-challenged',
     node.id,
@@ -192,7 +192,7 @@ function registerKey(context: RunContext, node: Node, since: EventId): void {
 /** Makes a node try to reserve the quorum disk. On failure, its side of the cluster stops. */
 export function tryToReserveQuorumDisk(context: RunContext, node: Node): void {
   const disk = getQuorumDiskState(context);
-  const rule = reserveRuleIn(context);
+  const rule = reserveRuleFor(context);
   const verdict = evaluateRule(rule, { context, node });
   if (!verdict.holds) {
     const reason = verdict.condition === REACHES_DISK_CONDITION ? 'unreachable' : 'held';
@@ -207,10 +207,10 @@ export function tryToReserveQuorumDisk(context: RunContext, node: Node): void {
   const { arbitrationReserveDelay, arbitrationTimeMax, arbitrationOnlineDelay } =
     context.parameters;
   const margin = takeoverDelayOf(context, regroupParticipantsOf(context, node));
-  const whole = Math.max(arbitrationOnlineDelay, arbitrationReserveDelay + margin);
-  const wait = Math.min(whole, arbitrationTimeMax);
-  const checkMs = startChkdskIfNeeded(context, disk, node, since);
-  const endsAt = Math.max(context.at, node.agreementSince + wait) + checkMs;
+  const requiredWaitMs = Math.max(arbitrationOnlineDelay, arbitrationReserveDelay + margin);
+  const waitMs = Math.min(requiredWaitMs, arbitrationTimeMax);
+  const chkdskMs = startChkdskIfNeeded(context, disk, node, since);
+  const endsAt = Math.max(context.at, node.agreementSince + waitMs) + chkdskMs;
   scheduleMembershipStageEnd(context, node, 'disk-arbitration-ends', endsAt);
 }
 
@@ -251,14 +251,20 @@ function loseArbitration(
     { node: node.id, disk: disk.id, reason, holder },
     {
       because: causeIdsOf(node.agreement, because),
-      rule: reserveRuleIn(context).name,
+      rule: reserveRuleFor(context).name,
       why: reason === 'held' ? describeLostChallenge(context, node) : '',
     },
   );
   const isForming = node.service.value === 'forming';
-  const why = isForming ? 'form-failed' : 'arbitration-lost';
-  const after = isForming && reason === 'unreachable' ? 'no-quorum-disk' : undefined;
-  stopClusterServices(context, regroupParticipantsOf(context, node), why, [since], after);
+  const stopReason = isForming ? 'form-failed' : 'arbitration-lost';
+  const stopTrigger = isForming && reason === 'unreachable' ? 'no-quorum-disk' : undefined;
+  stopClusterServices(
+    context,
+    regroupParticipantsOf(context, node),
+    stopReason,
+    [since],
+    stopTrigger,
+  );
 }
 
 /** Ends arbitration. The node gains quorum if it still holds the reservation. */
@@ -266,7 +272,7 @@ export function endDiskArbitration(context: RunContext, node: Node): void {
   if (hasArbitrationTimedOut(context, node)) return loseArbitration(context, node, 'too-late', []);
   const members = regroupParticipantsOf(context, node);
   const disk = getQuorumDiskState(context);
-  const verdict = evaluateRule(takeRule, { context, node });
+  const verdict = evaluateRule(takeQuorumDiskRule, { context, node });
   if (!verdict.holds) {
     const because = causeIdsOf(node.agreement, verdict.finding);
     stopClusterServices(context, members, 'quorum-lost', because);
@@ -276,7 +282,7 @@ export function endDiskArbitration(context: RunContext, node: Node): void {
   const kind = node.agreement.value === 'defending' ? 'quorum-defended' : 'quorum-taken';
   const values = { node: node.id, disk: disk.id, tookMs: context.at - node.agreementSince };
   const because = causeIdsOf(node.agreement, verdict.because, disk.check);
-  const since = context.record(kind, node.id, values, { because, rule: takeRule.name });
+  const since = context.record(kind, node.id, values, { because, rule: takeQuorumDiskRule.name });
   completeQuorumDecision(context, node, members, since);
   assignQuorumDisk(context, node, since);
 }
@@ -295,8 +301,8 @@ const formRule: Rule<ServiceStartContext> = {
 
 /** Disk-only quorum: the nodes that hold the quorum disk stay online, however few they are. */
 export const diskOnlyQuorum: QuorumStrategy = {
-  ask: beginArbitration,
-  mayForm: formRule,
+  beginDecision: beginArbitration,
+  formRule,
   form(context, node, since) {
     separateFromForcedQuorumPartition(context, node, since);
     beginArbitration(context, node, [node], [since]);
@@ -306,17 +312,17 @@ export const diskOnlyQuorum: QuorumStrategy = {
     const [leader] = members;
     if (leader) completeQuorumDecision(context, leader, members, since);
   },
-  memberWoke: () => undefined,
-  stopsWithoutDisk: ({ parameters }, node) =>
+  memberResumed: () => undefined,
+  nodesToStopOnDiskLoss: ({ parameters }, node) =>
     parameters.lostQuorumReservationStopsService === 1 ? [node] : null,
 };
 
 /** The arbitration protocol for a disk witness (Windows Server 2008), which a node reserves. */
 export const diskWitnessProtocol: WitnessProtocol = {
-  idIn: ({ plan }) => quorumDiskOf(plan),
-  isThere: (context, node) =>
+  witnessId: ({ plan }) => quorumDiskOf(plan),
+  isReachable: (context, node) =>
     canReachDisk(context.plan, context.world, node, getQuorumDiskState(context)),
-  looks: ({ plan, parameters }) => ({
+  checkSchedule: ({ plan, parameters }) => ({
     base: getOrThrow(plan.renewalOffsets, quorumDiskOf(plan)),
     period: parameters.reservationRenewalPeriod,
   }),
@@ -326,6 +332,7 @@ export const diskWitnessProtocol: WitnessProtocol = {
     return every(reach, not(isReservationRenewedByOtherNode(context, node, disk)));
   },
   holder: (context) => getQuorumDiskState(context).renewer,
-  isAskedEachTime: true,
-  ask: (context, leader, members, since) => beginArbitration(context, leader, members, [since]),
+  arbitratesEachTime: true,
+  beginArbitration: (context, leader, members, since) =>
+    beginArbitration(context, leader, members, [since]),
 };

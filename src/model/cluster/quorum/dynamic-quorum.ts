@@ -33,8 +33,8 @@ export function dynamicQuorumVoters(
 ): readonly string[] {
   if (nodes.length % 2 === 1) return nodes;
   if (witness !== null) return [...nodes, witness];
-  const without = nodes.includes(withoutVote) ? withoutVote : nodes.at(-1);
-  return nodes.filter((id) => id !== without);
+  const nonVoter = nodes.includes(withoutVote) ? withoutVote : nodes.at(-1);
+  return nodes.filter((id) => id !== nonVoter);
 }
 
 export function initialVoters(plan: Plan): readonly string[] {

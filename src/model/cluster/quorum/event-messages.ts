@@ -75,35 +75,37 @@ declare module '../../subsystem.ts' {
 }
 
 /** Describes a change of witness state and its effect on the votes. */
-function sayWitness(
+function describeWitnessChange(
   { state, votes, of, needed }: EventPayloads['witness-state-changed'],
   witness: string,
   plan: Plan,
 ): Sentence {
   const { parameters } = plan.scenario;
   // With dynamic quorum, the next message (the vote recalculation) reports the votes.
-  const isSaidLater = usesDynamicQuorum(plan);
-  const count = `${votes} of ${of} votes`;
+  const isReportedByRecalculation = usesDynamicQuorum(plan);
+  const voteCount = `${votes} of ${of} votes`;
   if (state === 'there')
     return {
       text: `The cluster regains access to ${witness}`,
-      why: isSaidLater
+      why: isReportedByRecalculation
         ? 'The witness can now break a tie if needed.'
-        : `The witness can vote again, so the cluster now has ${count}.`,
+        : `The witness can vote again, so the cluster now has ${voteCount}.`,
     };
   if (state === 'failed') {
-    const away = describeDuration(parameters.witnessRestartAllowance);
-    const next = describeDuration(parameters.witnessRetryPeriod);
+    const unavailableFor = describeDuration(parameters.witnessRestartAllowance);
+    const retryDelay = describeDuration(parameters.witnessRetryPeriod);
     return {
       text: `The cluster marks ${witness} as failed`,
-      why: `The witness has been unavailable for ${away}. The cluster waits ${next} before it tries to reconnect. Until then, the witness cannot vote.`,
+      why: `The witness has been unavailable for ${unavailableFor}. The cluster waits ${retryDelay} before it tries to reconnect. Until then, the witness cannot vote.`,
     };
   }
   const risk = votes > needed ? '' : ', but cannot survive the loss of another vote';
-  const then = isSaidLater ? '' : ` The cluster keeps quorum with ${count}${risk}.`;
+  const quorumNote = isReportedByRecalculation
+    ? ''
+    : ` The cluster keeps quorum with ${voteCount}${risk}.`;
   return {
     text: `The cluster loses access to ${witness}`,
-    why: `The witness cannot vote until the connection is restored.${then}`,
+    why: `The witness cannot vote until the connection is restored.${quorumNote}`,
   };
 }
 
@@ -116,31 +118,38 @@ function describeVoteAssignment(
   voters: readonly string[],
   plan: Plan,
 ): string {
-  const without = nodes.find((id) => !voters.includes(id));
-  if (without !== undefined) {
-    const choice =
-      without === plan.scenario.withoutVote
+  const nonVoter = nodes.find((id) => !voters.includes(id));
+  if (nonVoter !== undefined) {
+    const choiceNote =
+      nonVoter === plan.scenario.withoutVote
         ? ''
         : ' A real cluster might remove a different node’s vote.';
-    return `Dynamic quorum has removed the vote from ${without} to prevent a tie.${choice}`;
+    return `Dynamic quorum has removed the vote from ${nonVoter} to prevent a tie.${choiceNote}`;
   }
-  const unweighted = plan.scenario.nodes.some(({ weight }) => weight === 0)
+  const zeroWeightNote = plan.scenario.nodes.some(({ weight }) => weight === 0)
     ? ', except for those with NodeWeight 0'
     : '';
   return voters.length > nodes.length
     ? 'The number of voting nodes is even, so the witness gets a vote to prevent a tie.'
-    : `Each running cluster member gets one vote${unweighted}.`;
+    : `Each running cluster member gets one vote${zeroWeightNote}.`;
 }
 
 /** The maximum number of voters named in an event headline, to keep the headline short. */
 const MAX_NAMED_VOTERS = 4;
 
-function sayVoters({ nodes, voters }: EventPayloads['votes-counted-again'], plan: Plan): Sentence {
+function describeVoters(
+  { nodes, voters }: EventPayloads['votes-counted-again'],
+  plan: Plan,
+): Sentence {
   const ids = voters.split(' ');
-  const witness = ids.filter((id) => !plan.nodes.includes(id)).map((id) => voterName(plan, id));
-  const named =
-    ids.length > MAX_NAMED_VOTERS ? [`${ids.length - witness.length} nodes`, ...witness] : null;
-  const list = describeList(named ?? ids.map((id) => voterName(plan, id)));
+  const witnessNames = ids
+    .filter((id) => !plan.nodes.includes(id))
+    .map((id) => voterName(plan, id));
+  const summary =
+    ids.length > MAX_NAMED_VOTERS
+      ? [`${ids.length - witnessNames.length} nodes`, ...witnessNames]
+      : null;
+  const list = describeList(summary ?? ids.map((id) => voterName(plan, id)));
   return {
     text:
       ids.length > 1
@@ -150,15 +159,15 @@ function sayVoters({ nodes, voters }: EventPayloads['votes-counted-again'], plan
   };
 }
 
-function sayMovedVote({ from, to }: EventPayloads['vote-moved'], plan: Plan): Sentence {
+function describeMovedVote({ from, to }: EventPayloads['vote-moved'], plan: Plan): Sentence {
   return {
     text: `${from} loses its vote, and ${voterName(plan, to)} gains one`,
     why: `${from} is being stopped cleanly, so dynamic quorum can adjust the votes before the node leaves the cluster.`,
   };
 }
 
-function isShare({ scenario }: Plan, decider: string): boolean {
-  return decider === scenario.witness?.id;
+function isShare({ scenario }: Plan, resourceId: string): boolean {
+  return resourceId === scenario.witness?.id;
 }
 
 function describeVoteCount({ node, votes, of }: EventPayloads['votes-counted']): string {
@@ -171,12 +180,12 @@ function describeVoteCount({ node, votes, of }: EventPayloads['votes-counted']):
 }
 
 function votesReason({ node, votes, needed, witness }: EventPayloads['votes-counted']): string {
-  const rule = `Quorum requires ${describeCount(needed, 'vote')}`;
-  if (witness === 'needed') return `${rule}, so ${node} also needs the witness’s vote.`;
+  const requirement = `Quorum requires ${describeCount(needed, 'vote')}`;
+  if (witness === 'needed') return `${requirement}, so ${node} also needs the witness’s vote.`;
   if (witness === 'lost')
-    return `${rule}. The witness is unavailable, so ${node} does not have quorum.`;
+    return `${requirement}. The witness is unavailable, so ${node} does not have quorum.`;
   return votes < needed
-    ? `${rule}. Without quorum, ${node} cannot run any resource groups.`
+    ? `${requirement}. Without quorum, ${node} cannot run any resource groups.`
     : `${node} has quorum and can run resource groups.`;
 }
 
@@ -198,11 +207,11 @@ function challengeReason(
 /** Returns Windows event ID 1034 (quorum disk not found), or the ID for a failed witness lock. */
 function refusalEventIds(
   { values, rule }: EventOf<'quorum-reserve-refused'>,
-  is2008: boolean,
+  is2008OrLater: boolean,
   plan?: Plan,
 ): readonly number[] {
   const { refusal } = remoteWitnessTypeOf(plan?.scenario).eventIds;
-  if (rule === 'lock-witness') return is2008 ? (refusal[values.reason] ?? []) : [];
+  if (rule === 'lock-witness') return is2008OrLater ? (refusal[values.reason] ?? []) : [];
   return values.reason === 'unreachable' ? [1034] : [];
 }
 
@@ -243,21 +252,21 @@ function takenReason({ node, disk, tookMs }: EventPayloads['quorum-taken'], plan
   return `${node} now has quorum and can take over resource groups. Arbitration took ${took}.`;
 }
 
-/** Explains a forced quorum: who joins and, on Windows Server 2003, the switches (KB 258078). */
+/** Explains a forced quorum: which nodes can join, and any startup switch (KB 258078). */
 function forcedReason({ node, others }: EventPayloads['quorum-forced'], plan: Plan): string {
   const joining = others?.split(' ') ?? [];
-  const starts = `Forced quorum lets ${node} start the cluster even without ${plan.quorum?.model === 'disk' ? 'the quorum disk' : 'a majority of the votes'}`;
+  const intro = `Forced quorum lets ${node} start the cluster even without ${plan.quorum?.model === 'disk' ? 'the quorum disk' : 'a majority of the votes'}`;
   if (isWindows2008OrLater(plan.scenario.profile)) {
-    const joins = joining.length > 0 ? `. ${describeList(joining)} can then join` : '';
+    const joinNote = joining.length > 0 ? `. ${describeList(joining)} can then join` : '';
     return plan.scenario.replicas.length > 0
-      ? `${starts}${joins}. The availability group stays offline until you also force a failover.`
-      : `${starts}${joins}.`;
+      ? `${intro}${joinNote}. The availability group stays offline until you also force a failover.`
+      : `${intro}${joinNote}.`;
   }
   if (usesFixQuorumSwitch(plan))
-    return `${starts}. The cluster service starts with the /fixquorum switch, which prevents other nodes from joining. All resources stay offline except the cluster IP address and cluster name, which the simulation does not show.`;
+    return `${intro}. The cluster service starts with the /fixquorum switch, which prevents other nodes from joining. All resources stay offline except the cluster IP address and cluster name, which the simulation does not show.`;
   return joining.length > 0
-    ? `${starts}. Only the nodes specified with the /forcequorum switch can join: ${describeList(joining)}.`
-    : `${starts}. No other node can join, because ${node} is the only node specified with the /forcequorum switch.`;
+    ? `${intro}. Only the nodes specified with the /forcequorum switch can join: ${describeList(joining)}.`
+    : `${intro}. No other node can join, because ${node} is the only node specified with the /forcequorum switch.`;
 }
 
 export const quorumEventMessages = {
@@ -265,15 +274,16 @@ export const quorumEventMessages = {
     text: describeVoteCount(values),
     why: votesReason(values),
   }),
-  'votes-counted-again': defineLogOnlyMessage(({ values }, plan) => sayVoters(values, plan)),
-  'vote-moved': defineLogOnlyMessage(({ values }, plan) => sayMovedVote(values, plan)),
+  'votes-counted-again': defineLogOnlyMessage(({ values }, plan) => describeVoters(values, plan)),
+  'vote-moved': defineLogOnlyMessage(({ values }, plan) => describeMovedVote(values, plan)),
   'witness-state-changed': {
     weight: ({ values }) => (values.state === 'there' ? 'step' : 'decision'),
-    logged: ({ values }, is2008, plan) =>
-      is2008 && values.isShare
+    logged: ({ values }, is2008OrLater, plan) =>
+      is2008OrLater && values.isShare
         ? (remoteWitnessTypeOf(plan?.scenario).eventIds.state[values.state] ?? [])
         : [],
-    tell: ({ values }, plan) => sayWitness(values, quorumResourceName(plan, values.witness), plan),
+    tell: ({ values }, plan) =>
+      describeWitnessChange(values, quorumResourceName(plan, values.witness), plan),
   },
   'witness-brought-online': ({ values }, plan) => ({
     text: `You bring ${quorumResourceName(plan, values.witness)} online`,
@@ -297,9 +307,9 @@ export const quorumEventMessages = {
   })),
   'quorum-reserve-refused': {
     logged: refusalEventIds,
-    tell: (refused, plan) => ({
-      text: `${refused.values.node} ${REFUSAL_VERBS[refused.values.reason]} ${quorumResourceName(plan, refused.values.disk)}`,
-      why: refusalReason(refused, plan),
+    tell: (event, plan) => ({
+      text: `${event.values.node} ${REFUSAL_VERBS[event.values.reason]} ${quorumResourceName(plan, event.values.disk)}`,
+      why: refusalReason(event, plan),
     }),
   },
   'quorum-taken': ({ values }, plan) => ({

@@ -45,9 +45,9 @@ export function isWitnessResourceFailed({ world }: Pick<RunContext, 'world'>): C
  * the file share again (assumption).
  */
 export function clearWitnessFailureIfClusterDown({ world }: RunContext, since: EventId): void {
-  const isLeft = world.nodes.some(
+  const hasRunningMember = world.nodes.some(
     ({ service }) => service.value === 'running' || service.value === 'hung',
   );
-  if (isWitnessResourceFailed({ world }).holds && !isLeft)
+  if (isWitnessResourceFailed({ world }).holds && !hasRunningMember)
     world.witnessState = { value: 'there', since };
 }

@@ -40,10 +40,10 @@ const MAJORITY_PRECONDITION: FailoverPrecondition = {
   activity: 'counting votes',
 };
 
-const arbitrationPrecondition = (what: string): FailoverPrecondition => ({
+const arbitrationPrecondition = (resourceName: string): FailoverPrecondition => ({
   during: ['challenging', 'defending'],
-  words: `No other node holds the ${what}`,
-  short: `${what} available`,
+  words: `No other node holds the ${resourceName}`,
+  short: `${resourceName} available`,
   activity: 'arbitrating',
 });
 

@@ -33,7 +33,7 @@ import { completeQuorumDecision } from './complete-quorum-decision.ts';
  * stops.
  */
 
-function isLockedAtRest({ scenario }: Plan): boolean {
+function isAlwaysLocked({ scenario }: Plan): boolean {
   return scenario.parameters.witnessIsLockedAtRest === 1;
 }
 
@@ -41,28 +41,28 @@ function isLockedAtRest({ scenario }: Plan): boolean {
  * Holds if the owner's lock on the file share witness excludes a node. From Windows Server 2008, it
  * does so only after that node has been removed from the cluster.
  */
-function isLockedFrom(plan: Plan, owner: Node, node: Node): ConditionResult {
-  if (isLockedAtRest(plan)) return CONDITION_MET;
-  const opinion = peerStateOf(owner, node);
+function isNodeLockedOut(plan: Plan, owner: Node, node: Node): ConditionResult {
+  if (isAlwaysLocked(plan)) return CONDITION_MET;
+  const peerState = peerStateOf(owner, node);
   return every(
-    checkStateHasValue(opinion, 'down'),
-    conditionResultFromEvent(!owner.missing.includes(node.id), opinion.since),
+    checkStateHasValue(peerState, 'down'),
+    conditionResultFromEvent(!owner.missing.includes(node.id), peerState.since),
   );
 }
 
 export function isShareLocked(plan: Plan, { nodes, witnessHolder }: World): boolean {
   const owner = nodes.find(({ id }) => id === witnessHolder.value);
-  return owner !== undefined && nodes.some((node) => isLockedFrom(plan, owner, node).holds);
+  return owner !== undefined && nodes.some((node) => isNodeLockedOut(plan, owner, node).holds);
 }
 
 function describeOwnerPriority(plan: Plan): string {
-  return isLockedAtRest(plan)
+  return isAlwaysLocked(plan)
     ? 'This node already holds the lock on the witness.'
     : 'This node already owns the witness resource, so it locks the witness without the usual arbitration delay.';
 }
 
 export function describeWitnessLockAvailability(plan: Plan): string {
-  return isLockedAtRest(plan)
+  return isAlwaysLocked(plan)
     ? 'No other node can use the witness’s vote while the lock is held.'
     : 'The node also updates the sequence number that is stored on the witness. Other nodes use this number to check whether their cluster configuration is up to date.';
 }
@@ -70,7 +70,7 @@ export function describeWitnessLockAvailability(plan: Plan): string {
 /** Updates the share's sequence number, which makes every node outside `members` outdated. */
 function updateSequenceNumber(context: RunContext, members: readonly Node[], since: EventId): void {
   const { world, plan } = context;
-  if (isLockedAtRest(plan)) return;
+  if (isAlwaysLocked(plan)) return;
   const owner = world.witnessHolder.value;
   if (!members.some(({ id }) => id === owner)) world.witnessLostBy = owner;
   markNonMembersOutdated(context, members, since);
@@ -90,37 +90,44 @@ export function shareWitnessCheckSchedule(context: RunContext): PeriodicSchedule
 }
 
 /** Holds if another node has locked the share and is able to keep the lock. */
-function isLockedByAnotherNode(context: RunContext, by: Node): ConditionResult {
+function isLockedByAnotherNode(context: RunContext, node: Node): ConditionResult {
   const { world, plan } = context;
   const { value, since } = world.witnessHolder;
-  if (value === null || value === by.id) return conditionResultFromEvent(false, since);
+  if (value === null || value === node.id) return conditionResultFromEvent(false, since);
   const holder = getById(world.nodes, value);
   return every(
     conditionResultFromEvent(true, since),
     checkStateHasValue(holder.service, 'running', 'forming'),
     checkStateHasValue(holder.system, 'up', 'shutting-down'),
     canReachWitness(plan, world, holder),
-    isLockedFrom(plan, holder, by),
+    isNodeLockedOut(plan, holder, node),
   );
 }
 
-/** Returns the reason why the node cannot get the share's vote, or null if it can. */
-function obstacleFor(context: RunContext, node: Node, isTried: boolean): ShareObstacle | null {
+/**
+ * Returns the reason why the node cannot get the share's vote, or null if none is known. Until the
+ * node attempts the lock (`isAttemptingLock`), it can only know that the witness has failed.
+ */
+function obstacleFor(
+  context: RunContext,
+  node: Node,
+  isAttemptingLock: boolean,
+): ShareObstacle | null {
   const failed = isWitnessResourceFailed(context);
   if (failed.holds) return { reason: 'failed', finding: failed };
   const reach = canReachWitness(context.plan, context.world, node);
-  const kept = isLockedByAnotherNode(context, node);
-  if (isTried && !reach.holds) return { reason: 'unreachable', finding: reach };
-  if (isTried && kept.holds) return { reason: 'held', finding: kept };
-  const isOld = every(
+  const lockedByOther = isLockedByAnotherNode(context, node);
+  if (isAttemptingLock && !reach.holds) return { reason: 'unreachable', finding: reach };
+  if (isAttemptingLock && lockedByOther.holds) return { reason: 'held', finding: lockedByOther };
+  const outdated = every(
     checkStateHasValue(node.configuration, 'old'),
     checkStateHasValue(node.service, 'running'),
     reach,
   );
-  return isTried && isOld.holds ? { reason: 'outdated', finding: isOld } : null;
+  return isAttemptingLock && outdated.holds ? { reason: 'outdated', finding: outdated } : null;
 }
 
-/** Records that a node lost the file share witness's vote, and stops its side of the cluster. */
+/** Records that a node failed to get the share's vote, and stops its side of the cluster. */
 function loseShareArbitration(
   context: RunContext,
   node: Node,
@@ -146,27 +153,29 @@ function beginShareArbitration(
 ): void {
   const { world, plan, parameters } = context;
   const { witnessLockDelay } = parameters;
-  const reach = (node: Node): ConditionResult => canReachWitness(plan, world, node);
-  const holder = members.find((node) => node.id === world.witnessHolder.value && reach(node).holds);
-  const node = holder ?? members.find((one) => reach(one).holds) ?? leader;
+  const canReachShare = (node: Node): ConditionResult => canReachWitness(plan, world, node);
+  const holder = members.find(
+    (node) => node.id === world.witnessHolder.value && canReachShare(node).holds,
+  );
+  const node = holder ?? members.find((one) => canReachShare(one).holds) ?? leader;
   // A node that still believes it owns the file share witness tries to lock it immediately.
-  const isTried = members.some(({ id }) => id === world.witnessLostBy);
-  const obstacle = obstacleFor(context, node, isTried);
+  const isAttemptingLock = members.some(({ id }) => id === world.witnessLostBy);
+  const obstacle = obstacleFor(context, node, isAttemptingLock);
   if (obstacle) return loseShareArbitration(context, node, obstacle, since);
-  const because = causeIdsOf(since, world.witnessHolder, reach(node));
+  const because = causeIdsOf(since, world.witnessHolder, canReachShare(node));
   const waitMs = witnessLockDelay + (holder ? takeoverDelayOf(context, members) : 0);
-  const disk = shareIdOf(context);
+  const shareId = shareIdOf(context);
   const started = holder
     ? context.record(
         'quorum-defence-started',
         node.id,
-        { node: node.id, disk, waitMs },
+        { node: node.id, disk: shareId, waitMs },
         { because, rule: 'keep-witness', why: describeOwnerPriority(plan) },
       )
     : context.record(
         'quorum-challenged',
         node.id,
-        { node: node.id, disk, waitMs, by: 'lock' },
+        { node: node.id, disk: shareId, waitMs, by: 'lock' },
         { because, rule: 'lock-witness' },
       );
   setMembershipProtocolStage(members, node, holder ? 'defending' : 'challenging', started);
@@ -210,12 +219,12 @@ export function tryToLockShare(context: RunContext, node: Node): void {
 /** Ends file share arbitration, after the lock holder has waited for the other nodes to stop. */
 export function endShareArbitration(context: RunContext, node: Node): void {
   const { plan, world } = context;
-  const kept = every(
+  const stillHoldsLock = every(
     checkStateHasValue(world.witnessHolder, node.id),
     canReachWitness(plan, world, node),
   );
-  const because = causeIdsOf(node.agreement, kept);
-  if (!kept.holds) {
+  const because = causeIdsOf(node.agreement, stillHoldsLock);
+  if (!stillHoldsLock.holds) {
     stopPartition(context, node, because);
     return;
   }
@@ -243,15 +252,15 @@ export function transferShareWitness(
 
 /** The arbitration protocol for a file share or cloud witness, which a node locks. */
 export const shareWitnessProtocol: WitnessProtocol = {
-  idIn: shareIdOf,
-  isThere: ({ plan, world }, node) => canReachWitness(plan, world, node),
-  looks: shareWitnessCheckSchedule,
+  witnessId: shareIdOf,
+  isReachable: ({ plan, world }, node) => canReachWitness(plan, world, node),
+  checkSchedule: shareWitnessCheckSchedule,
   votesFor: (context, node) =>
     every(
       canReachWitness(context.plan, context.world, node),
       not(isLockedByAnotherNode(context, node)),
     ),
   holder: ({ world }) => world.witnessHolder,
-  isAskedEachTime: false,
-  ask: beginShareArbitration,
+  arbitratesEachTime: false,
+  beginArbitration: beginShareArbitration,
 };

@@ -22,9 +22,13 @@ import { completeQuorumDecision } from './complete-quorum-decision.ts';
 /** True if forcing quorum would help: the cluster is down and the node is waiting for votes. */
 export function shouldOfferForceQuorum({ quorum }: Plan, { nodes }: World, id: string): boolean {
   const { system, startsItself } = getById(nodes, id);
-  const isVoted = quorum !== null && quorum.model !== 'disk';
-  const waits = system.value === 'up' && startsItself.value;
-  return isVoted && waits && nodes.every(({ service }) => service.value === 'stopped');
+  const usesMajorityQuorum = quorum !== null && quorum.model !== 'disk';
+  const isWaitingToStart = system.value === 'up' && startsItself.value;
+  return (
+    usesMajorityQuorum &&
+    isWaitingToStart &&
+    nodes.every(({ service }) => service.value === 'stopped')
+  );
 }
 
 function refusalFor({ id, system, service }: Node): Refusal | null {
@@ -48,8 +52,8 @@ export function forceQuorum(
   const { world, plan } = context;
   const node = getById(world.nodes, action.part);
   const others = 'others' in action ? action.others.map((id) => getById(world.nodes, id)) : [];
-  for (const one of [node, ...others]) {
-    const refusal = refusalFor(one);
+  for (const target of [node, ...others]) {
+    const refusal = refusalFor(target);
     if (refusal) return refusal;
   }
   if (others.length > 0 && usesFixQuorumSwitch(plan))
@@ -57,25 +61,25 @@ export function forceQuorum(
       'forced-alone',
       'You can force quorum on only one node, because this cluster uses a quorum disk. The /fixquorum switch starts the cluster on that node and prevents other nodes from joining.',
     );
-  const isAlone = world.nodes.every((other) => other.service.value === 'stopped');
-  const why = eventReasonForUserAction(
+  const isClusterDown = world.nodes.every((other) => other.service.value === 'stopped');
+  const actionReason = eventReasonForUserAction(
     node.service,
     node.system,
     world.nodes.map((other) => other.service),
   );
-  const named = others.map(({ id }) => id);
-  const forcedValues = { node: node.id, others: named.length > 0 ? named.join(' ') : null };
-  const forced = context.record('quorum-forced', node.id, forcedValues, why);
+  const otherIds = others.map(({ id }) => id);
+  const forcedValues = { node: node.id, others: otherIds.length > 0 ? otherIds.join(' ') : null };
+  const forcedEventId = context.record('quorum-forced', node.id, forcedValues, actionReason);
   const values = { node: node.id, to: 'force' } as const;
-  const reason = { because: [forced], rule: 'force-cluster' };
+  const reason = { because: [forcedEventId], rule: 'force-cluster' };
   const since = context.record('cluster-service-started', node.id, values, reason);
   initialiseClusterService(context, node, 'running', since);
-  for (const one of [node, ...others])
-    if (!one.startsItself.value) one.startsItself = { value: true, since };
+  for (const target of [node, ...others])
+    if (!target.startsItself.value) target.startsItself = { value: true, since };
   for (const one of others) one.restartBase = context.at;
   node.forced = true;
-  node.forcedWith = named;
-  if (!isAlone) {
+  node.forcedWith = otherIds;
+  if (!isClusterDown) {
     moveNodeToNewPartition(context, node, since);
     for (const group of plan.allGroups)
       context.schedule(context.at, 'group-decides', group, node.partition);

@@ -8,15 +8,15 @@ import { getGroupState, partitionOf, getResourceState } from '../partition.ts';
 import type { Partition } from '../state.ts';
 
 /** Returns group states after a forced quorum: all offline, owned by this node where allowed. */
-function forcedView(context: RunContext, node: Node, since: EventId): Partition {
+function createForcedPartition(context: RunContext, node: Node, since: EventId): Partition {
   const { plan, world } = context;
   return {
     groups: plan.allGroups.map((group) => {
       const before = getGroupState(world, group);
-      const isPossible = isPossibleOwner(context, group, node).holds;
+      const canOwnGroup = isPossibleOwner(context, group, node).holds;
       return {
         ...before,
-        owner: isPossible ? { value: node.id, since } : before.owner,
+        owner: canOwnGroup ? { value: node.id, since } : before.owner,
         desiredState: { value: 'online', since },
         movingTo: { value: null, since },
         failovers: [],
@@ -37,7 +37,7 @@ function forcedView(context: RunContext, node: Node, since: EventId): Partition 
 /** Splits a node off into a separate cluster, with its own record of group owners and states. */
 export function moveNodeToNewPartition(context: RunContext, node: Node, since: EventId): void {
   const { world } = context;
-  const partitions = [...world.partitions, forcedView(context, node, since)];
+  const partitions = [...world.partitions, createForcedPartition(context, node, since)];
   Object.assign(world, { partitions });
   node.partition = partitions.length;
 }
@@ -48,22 +48,22 @@ export function separateFromForcedQuorumPartition(
   node: Node,
   since: EventId,
 ): void {
-  const isForcedThere = otherNodesOf(context, node).some(
+  const isMainPartitionForced = otherNodesOf(context, node).some(
     (other) => other.forced && other.partition === 0,
   );
-  if (isForcedThere) moveNodeToNewPartition(context, node, since);
+  if (isMainPartitionForced) moveNodeToNewPartition(context, node, since);
 }
 
 /** Makes the forced-quorum cluster the main one (index 0) once the original cluster has stopped. */
 export function makeForcedQuorumPartitionPrimary(
   context: RunContext,
-  ended: number,
+  stoppedPartition: number,
   since: EventId,
 ): void {
   const { world, plan } = context;
   const isAlive = (partition: number): boolean =>
     world.nodes.some((node) => node.partition === partition && node.service.value !== 'stopped');
-  if (ended !== 0 || world.partitions.length === 0 || isAlive(0)) return;
+  if (stoppedPartition !== 0 || world.partitions.length === 0 || isAlive(0)) return;
   const survivor = world.partitions.findIndex((_, index) => isAlive(index + 1)) + 1;
   if (survivor === 0) return;
   const { groups, resources } = partitionOf(world, survivor);
@@ -85,16 +85,16 @@ export function makeForcedQuorumPartitionPrimary(
     context.cancel('group-decides', group, survivor);
     context.schedule(context.at, 'group-decides', group);
   }
-  const rest = world.partitions.map((partition, index) =>
+  const updatedPartitions = world.partitions.map((partition, index) =>
     index + 1 === survivor ? emptyPartition(partition) : partition,
   );
-  Object.assign(world, { partitions: rest });
+  Object.assign(world, { partitions: updatedPartitions });
 }
 
 /** Retries a group that failed because the other side of the split held its disks (assumption). */
-function retryFailedGroup(hosted: GroupContext, since: EventId): void {
-  const { group, state, view } = hosted;
-  if (state.desiredState.value !== 'failed' || isGroupOnIneligibleNode(hosted).holds) return;
+function retryFailedGroup(groupContext: GroupContext, since: EventId): void {
+  const { group, state, view } = groupContext;
+  if (state.desiredState.value !== 'failed' || isGroupOnIneligibleNode(groupContext).holds) return;
   state.desiredState = { value: 'online', since };
   state.failovers = [];
   for (const resource of group.resources)

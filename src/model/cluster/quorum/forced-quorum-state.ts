@@ -50,13 +50,13 @@ export function applyFixQuorumMode(context: RunContext, node: Node, since: Event
   node.fixedBy = since;
   const quorum = getQuorumConfig(context.plan);
   const disk = getOrThrow(context.plan.resourceOfDisk, quorum.disk ?? '');
-  const others = context.plan.allGroups.filter((group) => group !== quorum.group);
+  const otherGroups = context.plan.allGroups.filter((group) => group !== quorum.group);
   // Skip groups and resources that were taken offline manually, so they stay offline afterwards.
-  for (const one of [
-    ...others.map((group) => getGroupState(view, group)),
+  for (const state of [
+    ...otherGroups.map((group) => getGroupState(view, group)),
     getResourceState(view, disk),
   ])
-    if (one.desiredState.value !== 'offline') one.desiredState = { value: 'offline', since };
+    if (state.desiredState.value !== 'offline') state.desiredState = { value: 'offline', since };
 }
 
 /** Undoes /fixquorum once the cluster service has stopped, so that its next start is normal. */
@@ -66,8 +66,8 @@ export function clearFixQuorumMode(context: RunContext): void {
     if (fixedBy === null || service.value !== 'stopped') continue;
     node.fixedBy = null;
     const { groups, resources } = partitionOf(context.world, node.partition);
-    for (const one of [...groups, ...resources])
-      if (one.desiredState.since === fixedBy)
-        one.desiredState = { value: 'online', since: service.since };
+    for (const state of [...groups, ...resources])
+      if (state.desiredState.since === fixedBy)
+        state.desiredState = { value: 'online', since: service.since };
   }
 }

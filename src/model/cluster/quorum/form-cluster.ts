@@ -46,17 +46,17 @@ export function peersReadyToFormCluster(context: RunContext, node: Node): readon
 
 /** Holds if the node, the peers waiting to start and the witness together have a vote majority. */
 export function hasVotesToFormCluster(context: RunContext, node: Node): ConditionResult {
-  const others = otherNodesOf(context, node).map((other) =>
+  const peerChecks = otherNodesOf(context, node).map((other) =>
     isReadyToFormWith(context, node, other),
   );
-  const witness = getWitnessProtocol(context)?.votesFor(context, node);
-  const isEnough = isMajority(
+  const witnessVote = getWitnessProtocol(context)?.votesFor(context, node);
+  const hasMajority = isMajority(
     context,
     [node, ...peersReadyToFormCluster(context, node)],
-    witness?.holds,
+    witnessVote?.holds,
   );
-  const all = witness ? [...others, witness] : others;
-  return conditionResult(isEnough, combinedCauses(all).since);
+  const allChecks = witnessVote ? [...peerChecks, witnessVote] : peerChecks;
+  return conditionResult(hasMajority, combinedCauses(allChecks).since);
 }
 
 /** Holds if a reachable peer is already forming the cluster. */

@@ -36,12 +36,14 @@ function isSettlingVotes({ agreement, leader, id }: Node): boolean {
 }
 
 /** Recounts the votes if a member whose vote was needed leaves before quorum is confirmed. */
-function recountAfterDeparture(context: RunContext, left: Node, since: EventId): void {
-  for (const leader of getResponsiveMembers(context, left.partition).filter(isSettlingVotes)) {
+function recountAfterDeparture(context: RunContext, departedNode: Node, since: EventId): void {
+  for (const leader of getResponsiveMembers(context, departedNode.partition).filter(
+    isSettlingVotes,
+  )) {
     const members = regroupParticipantsOf(context, leader);
-    const asksWitness = leader.agreement.value !== 'counting';
-    const isEnough = isMajority(context, members, asksWitness);
-    if (isEnough || hasForcedQuorum(members)) continue;
+    const isArbitrating = leader.agreement.value !== 'counting';
+    const hasMajority = isMajority(context, members, isArbitrating);
+    if (hasMajority || hasForcedQuorum(members)) continue;
     context.cancel(leader.step, leader);
     countVotes(context, leader, members, [since, ...causeEventsOfAbsentNodes(context, members)]);
   }
@@ -51,49 +53,61 @@ function recountAfterDeparture(context: RunContext, left: Node, since: EventId):
 function formMajorityCluster(context: RunContext, node: Node, since: EventId): void {
   const { plan, world } = context;
   separateFromForcedQuorumPartition(context, node, since);
-  const ready = peersReadyToFormCluster(context, node);
-  const all = [node, ...ready];
-  const isEnough = isMajority(context, all);
+  const readyPeers = peersReadyToFormCluster(context, node);
+  const formingNodes = [node, ...readyPeers];
+  const hasMajority = isMajority(context, formingNodes);
   const because = causeIdsOf(since, hasVotesToFormCluster(context, node));
-  const counted = recordVoteCount(context, node, all, isEnough ? 'not-needed' : 'needed', because);
+  const countEventId = recordVoteCount(
+    context,
+    node,
+    formingNodes,
+    hasMajority ? 'not-needed' : 'needed',
+    because,
+  );
   const witness = getWitnessProtocol(context);
-  if (witness?.isAskedEachTime) {
+  if (witness?.arbitratesEachTime) {
     const disk = getQuorumDiskState(context);
     if (canReachDisk(plan, world, node, disk).holds)
-      return witness.ask(context, node, [node], since);
+      return witness.beginArbitration(context, node, [node], since);
   }
-  if (witness && !isEnough) return witness.ask(context, node, [node], counted);
+  if (witness && !hasMajority) return witness.beginArbitration(context, node, [node], countEventId);
   if (plan.scenario.witness && witness?.votesFor(context, node).holds)
-    world.witnessHolder = { value: node.id, since: counted };
+    world.witnessHolder = { value: node.id, since: countEventId };
   // After a quick restart, an unreachable part of the cluster may still count these nodes' votes.
   if (getResponsiveMembers(context, node.partition).length > 0)
-    return waitForMinorityToStop(context, node, [node], counted, takeoverDelayOf(context, all));
-  node.agreement = { value: 'counting', since: counted };
-  completeQuorumDecision(context, node, [node], counted);
+    return waitForMinorityToStop(
+      context,
+      node,
+      [node],
+      countEventId,
+      takeoverDelayOf(context, formingNodes),
+    );
+  node.agreement = { value: 'counting', since: countEventId };
+  completeQuorumDecision(context, node, [node], countEventId);
 }
 
 /** Majority quorum: each node has one vote, as does a disk or file share witness. */
 export const majorityQuorum: QuorumStrategy = {
-  ask: countVotes,
-  mayForm: formMajorityClusterRule,
+  beginDecision: countVotes,
+  formRule: formMajorityClusterRule,
   form: formMajorityCluster,
-  memberLeft(context, left, since) {
-    recountAfterDeparture(context, left, since);
-    const members = otherAvailableMembers(context, left);
+  memberLeft(context, departedNode, since) {
+    recountAfterDeparture(context, departedNode, since);
+    const members = otherAvailableMembers(context, departedNode);
     const [leader] = members;
     if (!leader) return;
-    const isShort = !isMajority(context, members);
-    const mustAsk = isShort && getWitnessProtocol(context)?.isAskedEachTime;
-    if (!mustAsk && hasQuorumVotes(context, members))
+    const lacksMajority = !isMajority(context, members);
+    const mustArbitrate = lacksMajority && getWitnessProtocol(context)?.arbitratesEachTime;
+    if (!mustArbitrate && hasQuorumVotes(context, members))
       completeQuorumDecision(context, leader, members, since);
     else
       countVotes(context, leader, members, [since, ...causeEventsOfAbsentNodes(context, members)]);
   },
-  memberWoke(context, node) {
+  memberResumed(context, node) {
     recheckShareAfterHang(context, node);
     context.schedule(context.at + context.parameters.joinDuration, 'votes-awaited', node);
   },
-  stopsWithoutDisk(context, node) {
+  nodesToStopOnDiskLoss(context, node) {
     const members = membershipViewOfNode(context, node);
     return needsWitnessVoteForMajority(context, members) && !hasForcedQuorum(members)
       ? members

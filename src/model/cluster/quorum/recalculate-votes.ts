@@ -19,8 +19,8 @@ export function recalculateVotes(context: RunContext, node: Node, leaving?: Node
   const { plan, world, at, parameters } = context;
   if (!usesDynamicQuorum(plan) || !isServiceResponsive(node)) return;
   const members = membershipViewOfNode(context, node);
-  const isOpen = members.some(({ agreement }) => agreement.value !== 'settled');
-  if (isOpen || hasForcedQuorum(members) || !hasQuorumVotes(context, members)) return;
+  const isUnsettled = members.some(({ agreement }) => agreement.value !== 'settled');
+  if (isUnsettled || hasForcedQuorum(members) || !hasQuorumVotes(context, members)) return;
   // The update must reach every member, so wait until an unreachable one returns or is removed.
   if (!canReachAllMembers(context, node)) {
     if (!leaving) context.schedule(at + parameters.joinDuration, 'votes-counted-again', node);
@@ -32,20 +32,20 @@ export function recalculateVotes(context: RunContext, node: Node, leaving?: Node
   const witness = witnessState.value === 'there' ? getQuorumConfig(plan).witness : null;
   // Keep the votes as they are if one node and a witness remain: they hold two of three votes.
   if (nodes.length === 0 || (nodes.length === 1 && witness !== null)) return;
-  const value = dynamicQuorumVoters(plan, nodes, witness);
-  for (const member of members) member.knownVoters = value;
-  if (value.join() === voters.value.join()) return;
-  const leaves = leaving?.leaving.since ?? [];
-  const because = causeIdsOf(voters, membershipViewCauseIds(node), witnessState, leaves);
+  const newVoters = dynamicQuorumVoters(plan, nodes, witness);
+  for (const member of members) member.knownVoters = newVoters;
+  if (newVoters.join() === voters.value.join()) return;
+  const leavingCause = leaving?.leaving.since ?? [];
+  const because = causeIdsOf(voters, membershipViewCauseIds(node), witnessState, leavingCause);
   const reason = { because, rule: 'count-again' };
-  const recipient = leaving && value.find((id) => !voters.value.includes(id));
+  const recipient = leaving && newVoters.find((id) => !voters.value.includes(id));
   const since = recipient
     ? context.record('vote-moved', recipient, { from: node.id, to: recipient }, reason)
     : context.record(
         'votes-counted-again',
         node.id,
-        { nodes: nodes.join(' '), voters: value.join(' ') },
+        { nodes: nodes.join(' '), voters: newVoters.join(' ') },
         reason,
       );
-  world.voters = { value, since };
+  world.voters = { value: newVoters, since };
 }

@@ -31,8 +31,8 @@ export function recheckShareWitness(context: RunContext): void {
 export function recheckShareAfterHang(context: RunContext, node: Node): void {
   const { plan, world } = context;
   if (!usesRemoteWitness(plan.quorum?.model)) return;
-  const isOwn = world.witnessHolder.value === node.id;
-  if (isOwn || !lacksRequiredShare(context, node)) return;
+  const holdsWitness = world.witnessHolder.value === node.id;
+  if (holdsWitness || !lacksRequiredShare(context, node)) return;
   scheduleShareCheck(context, node);
 }
 
@@ -49,13 +49,13 @@ function lacksRequiredShare(context: RunContext, node: Node): boolean {
   const members = membershipViewOfNode(context, node);
   const { value: holder } = context.world.witnessHolder;
   const joining = context.world.nodes.filter((node) => node.service.value === 'joining');
-  const isLocked = members.some(({ id }) => id === holder);
+  const isHeldByMember = members.some(({ id }) => id === holder);
   return (
     isServiceResponsive(node) &&
     agreement.value === 'settled' &&
     !hasForcedQuorum(members) &&
     needsWitnessVoteForMajority(context, [...members, ...joining]) &&
-    !(isLocked && canReachWitness(context.plan, context.world, node).holds)
+    !(isHeldByMember && canReachWitness(context.plan, context.world, node).holds)
   );
 }
 

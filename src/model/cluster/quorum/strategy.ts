@@ -11,39 +11,39 @@ import { getResponsiveMembers } from '../membership/members.ts';
  */
 export interface QuorumStrategy {
   /** Starts the quorum decision for members that have regrouped. */
-  readonly ask: (
+  readonly beginDecision: (
     context: RunContext,
     leader: Node,
     members: readonly Node[],
     because: readonly EventId[],
   ) => void;
   /** The rule under which a node that finds no members may form a cluster. */
-  readonly mayForm: Rule<ServiceStartContext>;
+  readonly formRule: Rule<ServiceStartContext>;
   /** Forms the cluster. `since` is the event in which the cluster service started. */
   readonly form: (context: RunContext, node: Node, since: EventId) => void;
   /** Called when a member has announced that it is leaving, so no failure detection is needed. */
-  readonly memberLeft: (context: RunContext, left: Node, since: EventId) => void;
+  readonly memberLeft: (context: RunContext, departedNode: Node, since: EventId) => void;
   /** Called when a hung node resumes. It may have lost quorum in the meantime. */
-  readonly memberWoke: (context: RunContext, node: Node) => void;
+  readonly memberResumed: (context: RunContext, node: Node) => void;
   /** Returns the nodes that must stop when `node` loses the quorum disk, or null if none must. */
-  readonly stopsWithoutDisk: (context: RunContext, node: Node) => readonly Node[] | null;
+  readonly nodesToStopOnDiskLoss: (context: RunContext, node: Node) => readonly Node[] | null;
 }
 
 /** A disk or file share that provides a tie-breaking vote. */
 export interface WitnessProtocol {
-  readonly idIn: (context: RunContext) => string;
+  readonly witnessId: (context: RunContext) => string;
   /** Holds if the node can reach the witness. */
-  readonly isThere: (context: RunContext, node: Node) => ConditionResult;
+  readonly isReachable: (context: RunContext, node: Node) => ConditionResult;
   /** Returns the schedule on which the cluster checks the witness. */
-  readonly looks: (context: RunContext) => PeriodicSchedule;
+  readonly checkSchedule: (context: RunContext) => PeriodicSchedule;
   /** Holds if the witness would vote for a node that forms a cluster now. */
   readonly votesFor: (context: RunContext, node: Node) => ConditionResult;
   /** Returns the node that holds the witness's vote. */
   readonly holder: (context: RunContext) => ValueWithCause<string | null>;
-  /** True if nodes must compete for the witness's vote each time; false if its holder keeps it. */
-  readonly isAskedEachTime: boolean;
+  /** True if nodes must arbitrate for the vote each time; false if its holder keeps it. */
+  readonly arbitratesEachTime: boolean;
   /** Starts arbitration for the witness, on behalf of members that need its vote for a majority. */
-  readonly ask: (
+  readonly beginArbitration: (
     context: RunContext,
     leader: Node,
     members: readonly Node[],
@@ -52,8 +52,8 @@ export interface WitnessProtocol {
 }
 
 /** Returns the other responsive cluster nodes that are not in a regroup or quorum decision. */
-export function otherAvailableMembers(context: RunContext, left: Node): readonly Node[] {
-  return getResponsiveMembers(context, left.partition).filter(
-    (node) => node !== left && node.agreement.value === 'settled',
+export function otherAvailableMembers(context: RunContext, departedNode: Node): readonly Node[] {
+  return getResponsiveMembers(context, departedNode.partition).filter(
+    (node) => node !== departedNode && node.agreement.value === 'settled',
   );
 }

@@ -6,8 +6,8 @@ export function quorumThreshold(
   world: World,
   voters = world.voters.value,
 ): { readonly of: number; readonly needed: number } {
-  const of = voters.length;
-  return { of, needed: Math.floor(of / 2) + 1 };
+  const totalVotes = voters.length;
+  return { of: totalVotes, needed: Math.floor(totalVotes / 2) + 1 };
 }
 
 /** Counts the votes of the nodes, including the witness's vote if `hasWitness` is true. */

@@ -11,7 +11,7 @@ const PROTOCOLS: Readonly<Record<WitnessType['arbitration'], WitnessProtocol>> =
   lock: shareWitnessProtocol,
 };
 
-/** Returns the cluster's witness, or null if the quorum model has none. */
+/** Returns the arbitration protocol of the cluster's witness, or null if there is no witness. */
 export function getWitnessProtocol({ plan }: RunContext): WitnessProtocol | null {
   const witnessType = witnessTypeOf(getQuorumConfig(plan).model);
   return witnessType ? PROTOCOLS[witnessType.arbitration] : null;

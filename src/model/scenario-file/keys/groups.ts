@@ -17,7 +17,7 @@ import {
 import { failoverPolicySchema } from '../failover-policies.ts';
 import { idAndNameSchemaEntries } from './hardware.ts';
 
-const stepDuration = optional(durationInRangeSchema(1, 86_400_000));
+const stepDurationSchema = optional(durationInRangeSchema(1, 86_400_000));
 
 const startFailureSchema = strictMappingSchema('a start failure', {
   reason: [
@@ -30,7 +30,7 @@ const startFailureSchema = strictMappingSchema('a start failure', {
   ],
 });
 
-const resource = strictMappingSchema('a resource', {
+const resourceSchema = strictMappingSchema('a resource', {
   ...idAndNameSchemaEntries,
   id: [idSchema, 'The resource ID, which is used in actions and messages.'],
   type: [
@@ -115,11 +115,11 @@ const resource = strictMappingSchema('a resource', {
     'The type of fault that prevents the resource from restarting.',
   ],
   online: [
-    stepDuration,
+    stepDurationSchema,
     'The time that the resource takes to come online. Applies only to "generic" resources.',
   ],
   offline: [
-    stepDuration,
+    stepDurationSchema,
     'The time that the resource takes to go offline. Applies only to "generic" resources.',
   ],
 });
@@ -147,7 +147,7 @@ export const groupSchema = strictMappingSchema('a group', {
     failoverPolicySchema('failover-period'),
     'The period during which failovers are counted towards the group’s failover limit. Specify a duration, such as 6h.',
   ],
-  resources: [nonEmptyListSchema('resources', resource), 'The resources in the group.'],
+  resources: [nonEmptyListSchema('resources', resourceSchema), 'The resources in the group.'],
 });
 
 export const storageGroupSchema = strictMappingSchema('a storage group', {
@@ -167,7 +167,7 @@ export const storageGroupSchema = strictMappingSchema('a storage group', {
   ],
 });
 
-const databaseCopy = strictMappingSchema('a database copy', {
+const databaseCopySchema = strictMappingSchema('a database copy', {
   node: [
     idSchema,
     'The server that hosts the copy. In actions, refer to the copy as DATABASE.NODE, such as DB1.MBX1.',
@@ -189,7 +189,7 @@ const databaseCopy = strictMappingSchema('a database copy', {
 export const databaseSchema = strictMappingSchema('a database', {
   id: [idSchema, 'The database ID to use in actions, such as DB1.'],
   copies: [
-    nonEmptyListSchema('copies', databaseCopy),
+    nonEmptyListSchema('copies', databaseCopySchema),
     'The copies of the database, in order of activation preference. The first copy is mounted when the scenario starts.',
   ],
 });

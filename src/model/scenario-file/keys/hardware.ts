@@ -70,7 +70,7 @@ export const networkSchema = strictMappingSchema('a network', {
   ],
 });
 
-const disk = strictMappingSchema('a disk', {
+const diskSchema = strictMappingSchema('a disk', {
   id: idAndNameSchemaEntries.id,
   letter: [
     driveLetterSchema,
@@ -105,7 +105,7 @@ export const storageSchema = strictMappingSchema('the storage', {
     optionalIdListSchema('controller'),
     'The IDs of the storage controllers. Storage path 1 uses the first controller, and path 2 uses the second. If there is only one controller, all paths use it.',
   ],
-  disks: [nonEmptyListSchema('disks', disk), 'The list of disks.'],
+  disks: [nonEmptyListSchema('disks', diskSchema), 'The list of disks.'],
 });
 
 export const arraySchema = strictMappingSchema('an array', { ...poweredKeys, node: localNodeKey });

@@ -35,7 +35,7 @@ function describeQuorumModel({ quorumModel, since }: WitnessType): string {
     : `"${quorumModel}"`;
 }
 
-const mapping = (what: string) =>
+const optionalMappingSchema = (what: string) =>
   optional(
     v.record(
       v.string(),
@@ -55,7 +55,7 @@ export const scenarioSchema = strictMappingSchema('a scenario', {
     'The version of the scenario, as an integer. Share links record the version, so increase it whenever you change how the scenario behaves.',
   ],
   changes: [
-    mapping('a mapping of version numbers to descriptions'),
+    optionalMappingSchema('a mapping of version numbers to descriptions'),
     'The change history of the scenario. Map each version number from 2 onwards to a description, as in { 2: "…" }. Readers see the description when they open a link to an earlier version. To show no description, use an empty string.',
   ],
   extends: [
@@ -79,7 +79,7 @@ export const scenarioSchema = strictMappingSchema('a scenario', {
     'How long the cluster runs normally before an entry in the "try" list starts, such as 1m. Readers can choose a different time.',
   ],
   parameters: [
-    mapping('a mapping of parameter names to values'),
+    optionalMappingSchema('a mapping of parameter names to values'),
     'Values that override the defaults in the parameter reference, such as { regroupDuration: 5s }.',
   ],
   quorum: [
@@ -176,7 +176,7 @@ function mappingsIn(
     {
       what,
       where: where || 'the file',
-      keys: Object.fromEntries(entries.map(([key, [, means]]) => [key, means])),
+      keys: Object.fromEntries(entries.map(([key, [, description]]) => [key, description])),
     },
     ...entries.flatMap(([key, [schema]]) => mappingsIn(schema, path ? `${path}.${key}` : key)),
   ];
@@ -184,9 +184,9 @@ function mappingsIn(
 
 /** Returns the description of each key in a mapping, and whether the key is required. */
 export function describeSchemaKeys(
-  shape: object,
+  mappingSchema: object,
 ): Readonly<Record<string, { readonly required: boolean; readonly wanted: string }>> {
-  const keys = Object.entries((shape as Schema).keys ?? {});
+  const keys = Object.entries((mappingSchema as Schema).keys ?? {});
   return Object.fromEntries(
     keys.map(([key, [schema, wanted]]) => [key, { required: !schema.wrapped, wanted }]),
   );

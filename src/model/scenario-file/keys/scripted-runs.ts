@@ -10,14 +10,14 @@ import {
   booleanSchema,
 } from '../value-schemas.ts';
 
-const count = optional(wholeNumberSchema(0, 1_000_000_000));
+const optionalCountSchema = optional(wholeNumberSchema(0, 1_000_000_000));
 
 const outageEntries = {
   atLeast: [optional(durationSchema), 'The minimum expected downtime, such as 30s.'],
   atMost: [optional(durationSchema), 'The maximum expected downtime, such as 2m.'],
 } as const;
 
-const outage = strictMappingSchema(
+const outageSchema = strictMappingSchema(
   'an expected outage',
   outageEntries,
   'outage: { atLeast: 30s, atMost: 1m }',
@@ -40,15 +40,15 @@ export const passiveCopyExpectationSchemaEntries = {
     'The expected status of the passive copy, as reported by Get-StorageGroupCopyStatus: "Healthy", "Initializing", "Suspended", "Seeding", "Failed", "Service Down" or "Disabled".',
   ],
   copyQueue: [
-    count,
+    optionalCountSchema,
     'The copy queue length: the number of closed logs that the passive copy does not have yet.',
   ],
   changesAtRisk: [
-    count,
+    optionalCountSchema,
     'The number of messages and other changes that are not yet on the passive copy.',
   ],
   logsLost: [
-    count,
+    optionalCountSchema,
     'The number of closed log files that were lost when the passive copy was activated.',
   ],
   reseed: [
@@ -56,15 +56,15 @@ export const passiveCopyExpectationSchemaEntries = {
     'The type of reseed that the passive copy needs before replication can resume: "none", "incremental" or "full".',
   ],
   mailSentAgain: [
-    count,
+    optionalCountSchema,
     'The number of missing messages that Hub Transport servers redelivered after the passive copy was activated.',
   ],
   mailLost: [
-    count,
+    optionalCountSchema,
     'The number of email messages that were permanently lost when the passive copy was activated.',
   ],
   editsLost: [
-    count,
+    optionalCountSchema,
     'The number of mailbox changes, such as saved drafts, that were lost when the passive copy was activated.',
   ],
   purgeInCopyDatabase: [
@@ -83,8 +83,8 @@ const expectationEntries = {
     'The expected service status: "online", "degraded", "coming-back" (recovering) or "down".',
   ],
   owner: [optional(idSchema), 'The ID of the expected owner node, or "none".'],
-  outage: [optional(outage), 'The total downtime in the run.'],
-  messagesLost: [count, 'The total number of messages lost in the run.'],
+  outage: [optional(outageSchema), 'The total downtime in the run.'],
+  messagesLost: [optionalCountSchema, 'The total number of messages lost in the run.'],
   ...passiveCopyExpectationSchemaEntries,
   never: [
     optional(oneOf(['two-owners'])),

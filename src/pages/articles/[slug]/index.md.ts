@@ -11,6 +11,12 @@ export const GET: APIRoute<ArticleProps> = ({ props: { article, series, entry } 
   const { id, body = '', filePath } = entry;
   const format = filePath?.endsWith('.mdx') ? 'mdx' : 'md';
   return new Response(
-    articleToMarkdown({ article, series, body, format, plan: indexArticleSimulations(id) }),
+    articleToMarkdown({
+      article,
+      series,
+      body,
+      format,
+      simulationIndex: indexArticleSimulations(id),
+    }),
   );
 };

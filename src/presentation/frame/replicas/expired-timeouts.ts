@@ -70,16 +70,16 @@ export function timeoutsExpiredInLatestOutage(
   { service, owner }: Timeline,
   at: Instant,
 ): TimeoutsExpiredInOutage | null {
-  const isOut = (index: number): boolean => (service[index]?.value ?? 'online') !== 'online';
-  const began = service.findLastIndex(
-    (interval, index) => interval.from <= at && isOut(index) && !isOut(index - 1),
+  const isOutage = (index: number): boolean => (service[index]?.value ?? 'online') !== 'online';
+  const outageIndex = service.findLastIndex(
+    (interval, index) => interval.from <= at && isOutage(index) && !isOutage(index - 1),
   );
-  const from = service[began]?.from;
+  const from = service[outageIndex]?.from;
   if (from === undefined) return null;
   const node = owner.findLast((interval) => interval.from < from)?.value ?? '';
   const expiries = expiriesFor(events, node, from, at);
-  const decides =
+  const decidingExpiry =
     expiries.find((expiry) => expiry.id !== 'session' && expiry.node === node && expiry.isHeard) ??
     null;
-  return { from, node, rings: expiries, decides };
+  return { from, node, rings: expiries, decides: decidingExpiry };
 }

@@ -36,7 +36,7 @@ function describeOutage(outage: Milliseconds): string {
     : describeDuration(hours * HOUR);
 }
 
-function wordsOf(name: string, takesWrites: boolean, host: ReplicaReport): ReplicasView['words'] {
+function captionOf(name: string, takesWrites: boolean, host: ReplicaReport): ReplicasView['words'] {
   if (takesWrites) return [`${name} accepts writes`, `${host.node} is the primary replica`];
   return [
     'Writes are unavailable',
@@ -49,7 +49,7 @@ export const hasReplicas = ({ scenario }: Plan): boolean => scenario.replicas.le
 
 /** Returns the view of the availability group, or null if there is none. */
 export function replicasView(
-  { execution, chronicle }: { readonly execution: Execution; readonly chronicle: Timeline },
+  { execution, timeline }: { readonly execution: Execution; readonly timeline: Timeline },
   world: World,
   at: Instant,
 ): ReplicasView | null {
@@ -58,39 +58,41 @@ export function replicasView(
   const { name } = plan.subject;
   const reports = replicaReportsAt(plan, world, at);
   const owner = ownerOf(plan, world);
-  const on = Math.max(
+  const ownerIndex = Math.max(
     0,
     reports.findIndex(({ node }) => node === owner),
   );
-  const host = reports[on] as ReplicaReport;
-  const lastOutage = timeoutsExpiredInLatestOutage(execution.occurrences, chronicle, at);
-  const watched = lastOutage?.node ?? host.node;
-  const others = reports.filter(({ node }) => node !== watched);
-  const other = others.find(({ process }) => process === 'runs')?.node ?? watched;
-  const isProcessRunning = reports.find(({ node }) => node === watched)?.process === 'runs';
+  const host = reports[ownerIndex] as ReplicaReport;
+  const lastOutage = timeoutsExpiredInLatestOutage(execution.occurrences, timeline, at);
+  const monitoredNode = lastOutage?.node ?? host.node;
+  const otherReplicas = reports.filter(({ node }) => node !== monitoredNode);
+  const runningPeer =
+    otherReplicas.find(({ process }) => process === 'runs')?.node ?? monitoredNode;
+  const isProcessRunning = reports.find(({ node }) => node === monitoredNode)?.process === 'runs';
   const firstActionAt = execution.occurrences[0]?.at ?? 0;
   const takesWrites = world.service.value === 'online';
   return {
     name,
-    on,
+    on: ownerIndex,
     takesWrites,
     replicas: reports.map((report) =>
       replicaViewOf(report, owner, getById(world.nodes, report.node).paused.value),
     ),
-    wires: replicationLinkViews(on, reports, takesWrites),
+    wires: replicationLinkViews(ownerIndex, reports, takesWrites),
     beat: commitProgressAt(at),
-    dials: timeoutStatesOf({ execution, chronicle }, world, at, watched, reports).map((timeout) =>
-      timeoutCountdownView(
-        timeout,
-        lastOutage,
-        {
-          node: watched,
-          other: lastOutage && isProcessRunning ? watched : other,
-        },
-        firstActionAt,
-      ),
+    dials: timeoutStatesOf({ execution, timeline }, world, at, monitoredNode, reports).map(
+      (timeout) =>
+        timeoutCountdownView(
+          timeout,
+          lastOutage,
+          {
+            node: monitoredNode,
+            other: lastOutage && isProcessRunning ? monitoredNode : runningPeer,
+          },
+          firstActionAt,
+        ),
     ),
-    words: wordsOf(name, takesWrites, host),
-    outage: describeOutage(downtimeUntil(chronicle, at)),
+    words: captionOf(name, takesWrites, host),
+    outage: describeOutage(downtimeUntil(timeline, at)),
   };
 }

@@ -4,17 +4,17 @@ import type { TimeoutCountdownView } from './types.ts';
 import type { TimeoutState } from './timeouts.ts';
 import type { TimeoutsExpiredInOutage } from './expired-timeouts.ts';
 
-const NAMES: Readonly<Record<TimeoutReport['id'], string>> = {
+const TIMEOUT_NAMES: Readonly<Record<TimeoutReport['id'], string>> = {
   lease: 'Lease',
   session: 'Session',
   heartbeat: 'Heartbeat',
   health: 'Health check',
 };
 
-/** Returns a label that says which node enforces a timeout. `other` is a running secondary. */
-function timeoutLocationLabel({ id }: TimeoutReport, node: string, other: string): string {
+/** Returns a label that says which node enforces a timeout. `peerNode` enforces the session one. */
+function timeoutLocationLabel({ id }: TimeoutReport, node: string, peerNode: string): string {
   if (id === 'heartbeat') return 'on every node';
-  return `on ${id === 'session' ? other : node}`;
+  return `on ${id === 'session' ? peerNode : node}`;
 }
 
 function dialStateOf(
@@ -48,7 +48,7 @@ export function timeoutCountdownView(
       ? outage?.decides
       : outage?.rings.find((one) => one.id === id && one.isHeard);
   const when = expiry ? ` at\u00a0${describeElapsedTime(expiry.at, firstActionAt)}` : '';
-  const labels = {
+  const statusText = {
     rests: timeoutLocationLabel(timeout, node, other),
     runs: timeoutLocationLabel(timeout, node, other),
     goes: 'not triggered',
@@ -61,9 +61,9 @@ export function timeoutCountdownView(
   const isClosed = dialState === 'rang' && (expiry ?? timeout).wasClosed;
   return {
     id,
-    name: NAMES[id],
+    name: TIMEOUT_NAMES[id],
     look: isClosed ? 'idle' : dialState,
-    says: isClosed ? 'connection closed' : labels,
+    says: isClosed ? 'connection closed' : statusText,
     seconds: Math.ceil(left / 1_000),
     left: Math.round((left / allowance) * 1_000) / 1_000,
   };

@@ -11,26 +11,28 @@ export interface TimeoutState extends TimeoutReport {
   readonly wasClosed?: boolean;
 }
 
-interface Run {
+interface RunWithTimeline {
   readonly execution: Execution;
-  readonly chronicle: Timeline;
+  readonly timeline: Timeline;
 }
 
 /** Returns the state of the lease or health check timeout, which the primary's own node enforces. */
 function localTimeoutOf(
-  own: TimeoutReport,
+  nodeTimeout: TimeoutReport,
   isOff: boolean,
   primaryTimeouts: readonly TimeoutReport[] | null,
 ): TimeoutState {
-  if (isOff) return { ...own, left: 0, isHeard: false, isIdle: false };
-  if (!own.isHeard) return { ...own, isIdle: false };
-  const now = primaryTimeouts?.find(({ id }) => id === own.id);
-  return now ? { ...now, isIdle: false } : { ...own, left: null, rangAt: null, isIdle: true };
+  if (isOff) return { ...nodeTimeout, left: 0, isHeard: false, isIdle: false };
+  if (!nodeTimeout.isHeard) return { ...nodeTimeout, isIdle: false };
+  const primaryTimeout = primaryTimeouts?.find(({ id }) => id === nodeTimeout.id);
+  return primaryTimeout
+    ? { ...primaryTimeout, isIdle: false }
+    : { ...nodeTimeout, left: null, rangAt: null, isIdle: true };
 }
 
 /** Returns the state of the lease, session, heartbeat and health check timeouts for a node. */
 export function timeoutStatesOf(
-  { execution, chronicle }: Run,
+  { execution, timeline }: RunWithTimeline,
   world: World,
   at: Instant,
   node: string,
@@ -40,20 +42,20 @@ export function timeoutStatesOf(
     timeoutReportsAt(execution.run.plan, world, at, one);
   const primary = replicas.find(({ role }) => role === 'primary')?.node;
   const primaryTimeouts = primary === undefined ? null : timeoutsFor(primary);
-  const isOff = intervalValueAtTime(chronicle.nodes[node] ?? [], at) === 'off';
-  return timeoutsFor(node).map((own) => {
-    if (own.id === 'lease' || own.id === 'health')
-      return localTimeoutOf(own, isOff, primaryTimeouts);
-    if (own.id === 'session') {
+  const isOff = intervalValueAtTime(timeline.nodes[node] ?? [], at) === 'off';
+  return timeoutsFor(node).map((nodeTimeout) => {
+    if (nodeTimeout.id === 'lease' || nodeTimeout.id === 'health')
+      return localTimeoutOf(nodeTimeout, isOff, primaryTimeouts);
+    if (nodeTimeout.id === 'session') {
       const isHeard = replicas.some(({ process }) => process === 'runs');
       const wasClosed = execution.occurrences.some(
-        (event) => event.at === own.rangAt && isSessionClosure(event),
+        (event) => event.at === nodeTimeout.rangAt && isSessionClosure(event),
       );
-      return { ...own, isHeard, isIdle: !isHeard && !primaryTimeouts, wasClosed };
+      return { ...nodeTimeout, isHeard, isIdle: !isHeard && !primaryTimeouts, wasClosed };
     }
-    const silent = [own, ...replicas.flatMap((one) => timeoutsFor(one.node))].find(
-      ({ id, left }) => id === own.id && left !== null,
+    const runningTimeout = [nodeTimeout, ...replicas.flatMap((one) => timeoutsFor(one.node))].find(
+      ({ id, left }) => id === nodeTimeout.id && left !== null,
     );
-    return { ...(silent ?? own), isIdle: false };
+    return { ...(runningTimeout ?? nodeTimeout), isIdle: false };
   });
 }

@@ -70,21 +70,21 @@ function* recommend(
   defaults: DefaultParameters,
 ): Steps<readonly Recommendation[]> {
   // Rank the changes on the few rows that stay down, and check the other rows only for the best.
-  const lasting = rows.filter(isLasting);
+  const lastingOutages = rows.filter(isLasting);
   const checks: ChangeCheck[] = [];
   for (const change of candidateChanges(cluster)) {
     const check = new ChangeCheck(change, defaults);
-    if ((yield* check.repeat(lasting)) && check.benefit > 0) checks.push(check);
+    if ((yield* check.repeat(lastingOutages)) && check.benefit > 0) checks.push(check);
   }
-  const found: Recommendation[] = [];
+  const recommendations: Recommendation[] = [];
   for (const check of checks.toSorted((one, other) => other.benefit - one.benefit)) {
-    if (found.length === MAX_RECOMMENDATIONS) break;
-    if (found.some(({ subject }) => subject === check.change.subject)) continue;
+    if (recommendations.length === MAX_RECOMMENDATIONS) break;
+    if (recommendations.some(({ subject }) => subject === check.change.subject)) continue;
     if (!(yield* check.repeat(rows.filter((row) => !isLasting(row))))) continue;
     const improved = check.improved.map(({ title, outcome }) => ({ title, outcome }));
-    found.push({ ...check.change, improved });
+    recommendations.push({ ...check.change, improved });
   }
-  return found;
+  return recommendations;
 }
 
 /** Analyses a cluster one failure at a time. Yields the results so far, and returns the final ones. */

@@ -45,23 +45,24 @@ function witnessChanges(cluster: Cluster): readonly Change[] {
 }
 
 function voteChanges(cluster: Cluster): readonly Change[] {
-  const without = cluster.servers.filter(({ hasVote }) => !hasVote);
-  const remote = nodesIn(cluster, 'second').filter(({ hasVote }) => hasVote);
+  const nonVoters = cluster.servers.filter(({ hasVote }) => !hasVote);
+  const secondSiteVoters = nodesIn(cluster, 'second').filter(({ hasVote }) => hasVote);
   const restore: Change = {
     subject: 'votes',
-    title: `Give ${describeList(namesOf(without))} a vote`,
+    title: `Give ${describeList(namesOf(nonVoters))} a vote`,
     cost: 'Before you restore a node’s vote, find out why it was removed. To restore the vote, set the node’s NodeWeight property to 1.',
-    cluster: withNodeSettings(cluster, without, { hasVote: true }),
+    cluster: withNodeSettings(cluster, nonVoters, { hasVote: true }),
   };
   const recovery = cluster.workload === 'dag' ? 'perform a datacentre switchover' : 'force quorum';
   const remove: Change = {
     subject: 'votes',
-    title: `Remove the vote from ${describeList(namesOf(remote))}`,
+    title: `Remove the vote from ${describeList(namesOf(secondSiteVoters))}`,
     cost: `To remove a node’s vote, set its NodeWeight property to 0. Without votes, the second site cannot get quorum by itself, so you must ${recovery} if the first site fails.`,
-    cluster: withNodeSettings(cluster, remote, { hasVote: false }),
+    cluster: withNodeSettings(cluster, secondSiteVoters, { hasVote: false }),
   };
-  const canRemove = remote.length > 0 && nodesIn(cluster, 'first').some(({ hasVote }) => hasVote);
-  return [...(without.length > 0 ? [restore] : []), ...(canRemove ? [remove] : [])];
+  const canRemove =
+    secondSiteVoters.length > 0 && nodesIn(cluster, 'first').some(({ hasVote }) => hasVote);
+  return [...(nonVoters.length > 0 ? [restore] : []), ...(canRemove ? [remove] : [])];
 }
 
 /**
@@ -70,8 +71,8 @@ function voteChanges(cluster: Cluster): readonly Change[] {
  */
 function replicaChanges(cluster: Cluster): readonly Change[] {
   const automatic = cluster.servers.filter(({ replica }) => replica === 'automatic');
-  const room = Math.max(0, MAX_SYNCHRONOUS_REPLICAS - automatic.length);
-  const nodes = cluster.servers.filter(({ replica }) => replica === 'manual').slice(0, room);
+  const freeSlots = Math.max(0, MAX_SYNCHRONOUS_REPLICAS - automatic.length);
+  const nodes = cluster.servers.filter(({ replica }) => replica === 'manual').slice(0, freeSlots);
   if (nodes.length === 0) return [];
   return [
     {

@@ -73,9 +73,9 @@ function describeRecovery(recovery: ManualRecovery, isSwitchover: boolean): stri
 export function describeRow(cluster: Cluster, row: AnalysisRow): string {
   const [worst, best] = row.runs;
   const isSwitchover = procedureFor(cluster, row) === 'switchover';
-  const chance = `The result depends on which node loses its vote under dynamic quorum. If it is ${worst.pick}, the service stays down. If it is ${best?.pick}, the service ${best?.outcome === 'recovers' ? `recovers after ${describeDuration(best.downtime)}` : 'stays online'}.`;
+  const uncertainOutcome = `The result depends on which node loses its vote under dynamic quorum. If it is ${worst.pick}, the service stays down. If it is ${best?.pick}, the service ${best?.outcome === 'recovers' ? `recovers after ${describeDuration(best.downtime)}` : 'stays online'}.`;
   const recovery = worst.recovery ? ` ${describeRecovery(worst.recovery, isSwitchover)}` : '';
-  return `${best ? chance : describeRun(worst, row)}${recovery}`;
+  return `${best ? uncertainOutcome : describeRun(worst, row)}${recovery}`;
 }
 
 /** Returns the assumption of the model that a row depends on, or an empty string. */
@@ -122,7 +122,7 @@ export function replicaWarningOf(cluster: Cluster): string {
 /** Lists the assumptions that apply to the whole analysis. */
 export function assumptionsOf(cluster: Cluster): readonly string[] {
   const { workload, servers } = cluster;
-  const texts: readonly (readonly [boolean, string])[] = [
+  const assumptions: readonly (readonly [boolean, string])[] = [
     [
       true,
       'A node failure is simulated as a permanent power loss. In the patching scenarios, the simulated failure occurs 30 minutes after one node is shut down for maintenance.',
@@ -153,7 +153,7 @@ export function assumptionsOf(cluster: Cluster): readonly string[] {
       'Downtime includes the time to detect the failure, establish quorum and start the cluster resources. The startup times are assumed values, so your application may take longer to recover.',
     ],
   ];
-  return texts.filter(([applies]) => applies).map(([, text]) => text);
+  return assumptions.filter(([applies]) => applies).map(([, text]) => text);
 }
 
 function describeNode({ id, hasVote, replica }: ClusterNode): string {
@@ -184,10 +184,10 @@ export function describeCluster(cluster: Cluster): readonly (readonly [string, s
 export function describeTotals(rows: readonly AnalysisRow[]): string {
   const count = (outcome: Outcome): number => rows.filter((row) => row.outcome === outcome).length;
   const [down, maybe] = [count('stays-down'), count('may-stay-down')];
-  const all = `${rows.length} failure scenarios`;
-  if (down + maybe === 0) return `The cluster survives all ${all}.`;
-  if (down === 0) return `The service may stay down in ${maybe} of the ${all}.`;
-  return `The service stays down in ${down} of the ${all}${maybe > 0 ? `, and may stay down in ${maybe} more` : ''}.`;
+  const totalText = `${rows.length} failure scenarios`;
+  if (down + maybe === 0) return `The cluster survives all ${totalText}.`;
+  if (down === 0) return `The service may stay down in ${maybe} of the ${totalText}.`;
+  return `The service stays down in ${down} of the ${totalText}${maybe > 0 ? `, and may stay down in ${maybe} more` : ''}.`;
 }
 
 const MAX_NAMED_IMPROVEMENTS = 2;

@@ -26,7 +26,7 @@ export interface Failure {
   readonly parts: readonly string[];
   readonly title: string;
   /** An action that happens well before the failure, such as a shutdown for patching. */
-  readonly earlier?: string;
+  readonly earlierAction?: string;
   /** The actions that make up the failure, which all happen at the same instant. */
   readonly actions: readonly string[];
 }
@@ -63,14 +63,14 @@ function witnessFailures(cluster: Cluster): readonly Failure[] {
         fault: 'witness-server',
         parts: [node],
         title: `${node} fails while the witness is down`,
-        earlier: failWitness,
+        earlierAction: failWitness,
         actions: [powerOff(node)],
       },
       {
         fault: 'patch-witness',
         parts: [node],
         title: `The witness fails while ${node} is down for patching`,
-        earlier: `shut-down ${node}`,
+        earlierAction: `shut-down ${node}`,
         actions: [failWitness],
       },
     ]),
@@ -93,7 +93,7 @@ function nodeFailures(cluster: Cluster): readonly Failure[] {
         fault: 'patch-server',
         parts: [node, other],
         title: `${other} fails while ${node} is down for patching`,
-        earlier: `shut-down ${node}`,
+        earlierAction: `shut-down ${node}`,
         actions: [powerOff(other)],
       })),
   ]);

@@ -15,10 +15,10 @@ import {
 } from './describe.ts';
 
 /** Escapes underscores, the only Markdown syntax that a node name can contain. */
-const plain = (text: string): string => text.replaceAll('_', String.raw`\_`);
+const escapeMarkdown = (text: string): string => text.replaceAll('_', String.raw`\_`);
 
 const bullets = (items: readonly string[]): string =>
-  items.map((item) => `- ${plain(item)}`).join('\n');
+  items.map((item) => `- ${escapeMarkdown(item)}`).join('\n');
 
 /** Writes a finished analysis as a Markdown document. `pageUrl` is the playground's URL. */
 export function analysisToMarkdown(cluster: Cluster, analysis: Analysis, pageUrl: string): string {
@@ -26,7 +26,7 @@ export function analysisToMarkdown(cluster: Cluster, analysis: Analysis, pageUrl
     const assumption = rowAssumptionOf(cluster, row);
     const details =
       `${describeRow(cluster, row)}${assumption && ` Assumption: ${assumption}`}`.trim();
-    return [plain(row.title), OUTCOME_LABELS[row.outcome], plain(details)];
+    return [escapeMarkdown(row.title), OUTCOME_LABELS[row.outcome], escapeMarkdown(details)];
   });
   const changes = (analysis.recommendations ?? []).map(
     (change) => `**${change.title}.** ${describeBenefit(change)} ${change.cost}`,
@@ -38,7 +38,7 @@ export function analysisToMarkdown(cluster: Cluster, analysis: Analysis, pageUrl
     `${describeTotals(analysis.rows)} [Open this cluster in the playground](${pageUrl}${formatPlaygroundLink({ cluster })}).`,
     ...(warning === '' ? [] : [warning]),
     '## Failures, grouped by outcome',
-    tableToMarkdown({ heads: ['Failure', 'Outcome', 'Details'], rows }),
+    tableToMarkdown({ headings: ['Failure', 'Outcome', 'Details'], rows }),
     ...(changes.length > 0 ? ['## Recommended changes', bullets(changes)] : []),
     '## Assumptions',
     bullets(assumptionsOf(cluster)),

@@ -64,11 +64,11 @@ function downtimeIn({ run }: Trial): Milliseconds {
   );
 }
 
-/** Simulates failures of one cluster. Runs that start in the same way share that start. */
+/** Simulates failures of one cluster. The state before each failure is cached and reused. */
 export class FailureSimulator {
   readonly #cluster: Cluster;
   readonly #defaults: DefaultParameters;
-  readonly #starts = new Map<string, Trial>();
+  readonly #trialCache = new Map<string, Trial>();
 
   constructor(cluster: Cluster, defaults: DefaultParameters) {
     this.#cluster = cluster;
@@ -76,32 +76,34 @@ export class FailureSimulator {
   }
 
   /** Returns the trial just before a failure. */
-  #before(earlier: string | undefined, pick: string | undefined): Trial {
-    const key = `${pick} ${earlier}`;
+  #trialBeforeFailure(earlierAction: string | undefined, pick: string | undefined): Trial {
+    const key = `${pick} ${earlierAction}`;
     const trial =
-      this.#starts.get(key) ??
-      (earlier === undefined
+      this.#trialCache.get(key) ??
+      (earlierAction === undefined
         ? Trial.start(planOf(clusterScenario(this.#cluster, this.#defaults, pick)))
-        : this.#before(undefined, pick).after([earlier]));
-    this.#starts.set(key, trial);
+        : this.#trialBeforeFailure(undefined, pick).after([earlierAction]));
+    this.#trialCache.set(key, trial);
     return trial;
   }
 
   /**
    * Returns the nodes to try as the one that lost its vote, or nothing if dynamic quorum had no
-   * choice. Nodes that share a site and either all fail or all survive give the same vote count.
+   * choice. One node is enough from each group that gives the same vote count: each site for a link
+   * failure, and otherwise the nodes that fail and the nodes that survive.
    */
-  #picksFor({ earlier, actions }: Failure): readonly string[] {
-    const { plan, members, world } = this.#before(earlier, undefined);
+  #picksFor({ earlierAction, actions }: Failure): readonly string[] {
+    const { plan, members, world } = this.#trialBeforeFailure(earlierAction, undefined);
     const { servers, withoutVote } = this.#cluster;
     const eligible = servers.filter(({ id, hasVote }) => hasVote && members.includes(id));
-    const without = eligible.find(({ id }) => !world.voters.value.includes(id));
-    if (!usesDynamicQuorum(plan) || !without || without.id === withoutVote) return [];
+    const nodeWithoutVote = eligible.find(({ id }) => !world.voters.value.includes(id));
+    if (!usesDynamicQuorum(plan) || !nodeWithoutVote || nodeWithoutVote.id === withoutVote)
+      return [];
     const isSplit = actions.includes('cut link');
-    const sides = eligible.map(
+    const nodesByGroup = eligible.map(
       ({ id, place }) => [isSplit ? place : actions.includes(`power-off ${id}`), id] as const,
     );
-    return [...new Map(sides).values()];
+    return [...new Map(nodesByGroup).values()];
   }
 
   #causeOf({ fault }: Failure, trial: Trial): OutageCause {
@@ -118,48 +120,54 @@ export class FailureSimulator {
     const target = survivors.find(({ replica }) => replica !== 'async') ?? survivors[0];
     if (!target) return null;
     const forcesQuorum = failed.members.length === 0;
-    const order = namesOf([target, ...survivors.filter((node) => node !== target)]);
-    const started = forcesQuorum ? failed.after([`force-quorum ${order.join(' ')}`]) : failed;
-    const needsFailover = this.#cluster.workload === 'ag' && !started.isOnline;
+    const startOrder = namesOf([target, ...survivors.filter((node) => node !== target)]);
+    const withQuorum = forcesQuorum
+      ? failed.after([`force-quorum ${startOrder.join(' ')}`])
+      : failed;
+    const needsFailover = this.#cluster.workload === 'ag' && !withQuorum.isOnline;
     const replica = sqlServerId(target.id);
-    const manual = needsFailover ? started.after([`fail-over ${replica}`]) : started;
-    const isForced = needsFailover && !manual.isOnline;
-    const end = isForced ? started.after([`force-failover ${replica}`]) : manual;
-    if (!end.isOnline) return null;
+    const afterManualFailover = needsFailover
+      ? withQuorum.after([`fail-over ${replica}`])
+      : withQuorum;
+    const isForced = needsFailover && !afterManualFailover.isOnline;
+    const recovered = isForced
+      ? withQuorum.after([`force-failover ${replica}`])
+      : afterManualFailover;
+    if (!recovered.isOnline) return null;
     const loss = { commitsLost: 0, logsLost: 0 };
-    for (const { kind, values } of end.run.occurrences) {
+    for (const { kind, values } of recovered.run.occurrences) {
       if (kind === 'failover-forced') loss.commitsLost += values.gone;
       else if (kind === 'copy-selected') loss.logsLost += values.missing;
     }
     return {
-      actions: end.actions,
-      from: failed.next,
+      actions: recovered.actions,
+      from: failed.nextStepAt,
       pick,
       forcesQuorum,
       failover: needsFailover ? (isForced ? 'forced' : 'manual') : null,
-      owner: ownerOf(end.plan, end.world),
+      owner: ownerOf(recovered.plan, recovered.world),
       ...loss,
     };
   }
 
   #run(failure: Failure, pick: string | undefined, withRecovery: boolean): RunResult {
-    const before = this.#before(failure.earlier, pick);
+    const before = this.#trialBeforeFailure(failure.earlierAction, pick);
     const trial = before.after(failure.actions);
     const { plan, actions, isOnline, members } = trial;
     const downtime = downtimeIn(trial);
     const cause = isOnline ? null : this.#causeOf(failure, trial);
     const canRecover = cause === 'quorum' || cause === 'no-failover-target';
-    const second = namesOf(nodesIn(this.#cluster, 'second'));
+    const secondSiteNodes = namesOf(nodesIn(this.#cluster, 'second'));
     return {
       actions,
-      from: before.next,
+      from: before.nextStepAt,
       pick,
       outcome: isOnline ? (downtime > 0 ? 'recovers' : 'no-outage') : 'stays-down',
       downtime,
       owners: [ownerOf(plan, before.world), ownerOf(plan, trial.world)],
       cause,
       wasDown: !before.isOnline,
-      isInSecondSite: members.length > 0 && members.every((id) => second.includes(id)),
+      isInSecondSite: members.length > 0 && members.every((id) => secondSiteNodes.includes(id)),
       recovery: withRecovery && canRecover ? this.#recover(failure, trial, pick) : null,
     };
   }

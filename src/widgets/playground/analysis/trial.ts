@@ -11,18 +11,18 @@ export class Trial {
   readonly run: IncrementalRun;
   readonly actions: readonly TimedAction[];
   /** The time of the next step. */
-  readonly next: Instant;
+  readonly nextStepAt: Instant;
 
   private constructor(
     plan: Plan,
     run: IncrementalRun,
     actions: readonly TimedAction[],
-    next: Instant,
+    nextStepAt: Instant,
   ) {
     this.plan = plan;
     this.run = run;
     this.actions = actions;
-    this.next = next;
+    this.nextStepAt = nextStepAt;
   }
 
   static start(plan: Plan): Trial {
@@ -50,11 +50,11 @@ export class Trial {
   }
 
   /** Returns a copy of the trial after one more step. Actions that the model refuses are left out. */
-  after(texts: readonly string[]): Trial {
-    const { plan, next: at } = this;
+  after(actionTexts: readonly string[]): Trial {
+    const { plan, nextStepAt: at } = this;
     const run = this.run.copy();
     run.dropOccurrences();
-    const performed = texts
+    const performed = actionTexts
       .map((text) => ({ at, action: parseAction(plan, text) }))
       .filter(({ action }) => run.perform(action, at) === null);
     run.goOn(at + STEP_INTERVAL - 1);

@@ -44,7 +44,7 @@ function valuesOf(records: Records, property: string): readonly string[] {
   return [...new Set(records.flatMap(({ fields }) => fields.get(key) ?? []))];
 }
 
-const onlyOf = <Value>(values: readonly Value[]): Value | null =>
+const uniqueValueOf = <Value>(values: readonly Value[]): Value | null =>
   new Set(values).size === 1 ? (values[0] ?? null) : null;
 
 const isResource = ({ fields, cmdlet }: OutputRecord): boolean =>
@@ -54,10 +54,10 @@ const isResource = ({ fields, cmdlet }: OutputRecord): boolean =>
 const textOf = ({ fields }: OutputRecord): string => [...fields.values()].join(' ').trim();
 
 function findWitnesses(records: Records): readonly WitnessChoice[] {
-  const quorum = records.filter(
+  const quorumRecords = records.filter(
     ({ fields }) => fields.has('quorumresource') || fields.has('quorumtype'),
   );
-  const quorumTexts = quorum.map(({ fields }) =>
+  const quorumTexts = quorumRecords.map(({ fields }) =>
     `${fields.get('quorumresource') ?? ''} ${fields.get('quorumtype') ?? ''}`.trim(),
   );
   if (quorumTexts.some((text) => /DiskOnly/i.test(text)))
@@ -71,7 +71,7 @@ function findWitnesses(records: Records): readonly WitnessChoice[] {
   if (quorumTexts.some((text) => DISK_WORDS.test(text))) return ['disk'];
   const resources = quorumTexts.map((text) => text.replace(/\b(?:Node)?Majority$/i, ''));
   const isStated =
-    quorum.some(({ fields }) => fields.has('quorumresource')) ||
+    quorumRecords.some(({ fields }) => fields.has('quorumresource')) ||
     quorumTexts.includes('NodeMajority');
   if (isStated && resources.every((name) => name === '')) return ['none'];
   const hasWitness =
@@ -90,7 +90,7 @@ function workloadOf(record: OutputRecord): WorkloadId | undefined {
 
 /** Maps ClusterFunctionalLevel to a version: 8 is 2012 R2, 9 is 2016, and 10 or more is 2019 or later. */
 function findVersion(records: Records): WindowsVersion | null {
-  const level = Number(onlyOf(valuesOf(records, 'ClusterFunctionalLevel')));
+  const level = Number(uniqueValueOf(valuesOf(records, 'ClusterFunctionalLevel')));
   return level >= 10 ? '2019' : level === 9 ? '2016' : level === 8 ? '2012r2' : null;
 }
 
@@ -111,15 +111,17 @@ function checkSingleCluster(records: Records): void {
     );
 }
 
-function notesOn(nodes: readonly FoundNode[], records: Records): readonly string[] {
-  const states = nodes.flatMap(({ name, unusualState }) =>
+function simulationNotesFor(nodes: readonly FoundNode[], records: Records): readonly string[] {
+  const stateNotes = nodes.flatMap(({ name, unusualState }) =>
     unusualState
       ? `${name} is listed as ${quoted(unusualState)}, but the simulation starts with all nodes running.`
       : [],
   );
-  const fixedVotes =
+  const dynamicQuorumNote =
     'The simulation always uses dynamic quorum on Windows Server 2012 R2 and later. Your cluster has dynamic quorum turned off, so it might survive fewer successive failures than the analysis shows.';
-  return valuesOf(records, 'DynamicQuorum').includes('0') ? [...states, fixedVotes] : states;
+  return valuesOf(records, 'DynamicQuorum').includes('0')
+    ? [...stateNotes, dynamicQuorumNote]
+    : stateNotes;
 }
 
 /** Reads the output of `Get-ClusterNode`, `Get-ClusterQuorum` and related cmdlets. Throws `InputError`. */
@@ -130,15 +132,15 @@ export function readClusterOutput(text: string): Findings {
   const names = nodes.map(({ name }) => name);
   const witnesses = findWitnesses(records);
   const roles = records.filter((record) => workloadOf(record) !== undefined);
-  const owner = onlyOf(valuesOf(roles, 'OwnerNode'))?.toLowerCase();
+  const owner = uniqueValueOf(valuesOf(roles, 'OwnerNode'))?.toLowerCase();
   return {
     nodes,
-    sites: findSites(names, records, onlyOf(witnesses) === 'disk'),
+    sites: findSites(names, records, uniqueValueOf(witnesses) === 'disk'),
     witnesses,
-    workload: onlyOf(roles.flatMap((record) => workloadOf(record) ?? [])),
+    workload: uniqueValueOf(roles.flatMap((record) => workloadOf(record) ?? [])),
     version: findVersion(records),
     heartbeat: findHeartbeat(records),
     activeNode: names.find((name) => name.toLowerCase() === owner) ?? null,
-    notes: notesOn(nodes, records),
+    notes: simulationNotesFor(nodes, records),
   };
 }

@@ -30,7 +30,7 @@ export function checkPasteSize(text: string): void {
 const INVISIBLE = /\p{Cc}\[[\d;]*m|\p{Cf}|[^\P{Cc}\t]/gu;
 
 /** Removes what terminals, email and forums add to a line. */
-function cleaned(line: string): string {
+function cleanLine(line: string): string {
   if (line === '') return line;
   const text = line
     .slice(0, MAX_LINE_LENGTH)
@@ -47,7 +47,7 @@ export function linesOf(text: string): readonly Line[] {
   checkPasteSize(text);
   const lines = text
     .split(/\r{0,2}\n|\r/)
-    .map((line, index): Line => ({ number: index + 1, text: cleaned(line) }));
+    .map((line, index): Line => ({ number: index + 1, text: cleanLine(line) }));
   const isBlank = (index: number): boolean => !lines[index]?.text;
   // Some editors insert an empty line after every line, which would end each table at its header.
   const isDoubleSpaced = lines.every((_, index) => isBlank(index) || isBlank(index + 1));

@@ -42,41 +42,44 @@ function isNodeRecord({ fields, cmdlet }: OutputRecord): boolean {
 /** Removes a DNS suffix or a SQL Server instance name. */
 const hostNameOf = (name: string): string => name.split(/[.\\]/)[0] ?? '';
 
-function unreadable({ line }: OutputRecord, problem: string): InputError {
+function unreadableLineError({ line }: OutputRecord, problem: string): InputError {
   return new InputError(
     `Line ${line.number} could not be read: ${quoted(line.text.trim())}. ${problem}`,
   );
 }
 
-function weightIn(record: OutputRecord, property: string): boolean | undefined {
+function parseWeight(record: OutputRecord, property: string): boolean | undefined {
   const value = record.fields.get(property.toLowerCase());
   if (value === undefined) return undefined;
   if (value === '0' || value === '1') return value === '1';
-  throw unreadable(record, `${property} must be 0 or 1. Check that the whole line was copied.`);
+  throw unreadableLineError(
+    record,
+    `${property} must be 0 or 1. Check that the whole line was copied.`,
+  );
 }
 
 function nodeFrom(record: OutputRecord): FoundNode {
-  const written = record.fields.get('name') ?? '';
-  if (/\.{3}|…/.test(written))
-    throw unreadable(
+  const rawName = record.fields.get('name') ?? '';
+  if (/\.{3}|…/.test(rawName))
+    throw unreadableLineError(
       record,
       'The node name is truncated. Run the command again with “| Format-List” at the end, and paste the new output.',
     );
   const state = record.fields.get('state');
-  if (state === '' || written === '')
-    throw unreadable(
+  if (state === '' || rawName === '')
+    throw unreadableLineError(
       record,
       'The name or state of a node is missing. Paste the whole table, without any other text.',
     );
-  const name = /^[\w-]+(?:\.[\w-]+)+$/.test(written) ? hostNameOf(written) : written;
+  const name = /^[\w-]+(?:\.[\w-]+)+$/.test(rawName) ? hostNameOf(rawName) : rawName;
   try {
     checkNodeName(name);
   } catch (error) {
-    throw error instanceof InputError ? unreadable(record, error.message) : error;
+    throw error instanceof InputError ? unreadableLineError(record, error.message) : error;
   }
-  const hasDynamicVote = weightIn(record, 'DynamicWeight');
+  const hasDynamicVote = parseWeight(record, 'DynamicWeight');
   // A node that votes now must have a weight, even if the output leaves that column out.
-  const hasVote = weightIn(record, 'NodeWeight') ?? (hasDynamicVote || undefined);
+  const hasVote = parseWeight(record, 'NodeWeight') ?? (hasDynamicVote || undefined);
   return {
     name,
     ...(state !== undefined && !NODE_IS_UP.test(state) && { unusualState: state }),

@@ -33,7 +33,10 @@ class Interview {
     this.#answers = answers;
   }
 
-  /** Returns the answer to a question, or undefined if there is none yet. A single option is not asked. */
+  /**
+   * Records a question and returns its answer, or undefined if there is none yet. If there is only
+   * one option, returns that option without asking.
+   */
   ask<Value extends string>(
     id: string,
     label: string,
@@ -56,11 +59,12 @@ const SITE_OPTIONS: readonly Option<MainSite>[] = [
 function askSecondSite(
   interview: Interview,
   { nodes, sites }: Findings,
-  active: string | undefined,
+  activeNode: string | undefined,
 ) {
   // The first site is the one that runs the workload.
   const [first = [], second = []] = (sites?.groups ?? []).toSorted(
-    (one, other) => Number(other.includes(active ?? '')) - Number(one.includes(active ?? '')),
+    (one, other) =>
+      Number(other.includes(activeNode ?? '')) - Number(one.includes(activeNode ?? '')),
   );
   if (sites?.basis === 'fault domains' || sites?.basis === 'disk witness') return second;
   const suggested = `${describeList(first)} in the first site, ${describeList(second)} in the second (based on the ${sites?.basis})`;
@@ -74,7 +78,7 @@ function askSecondSite(
     .map(({ name }) => name)
     .filter(
       (name) =>
-        name !== active &&
+        name !== activeNode &&
         interview.ask(`site ${name}`, `Which site is ${name} in?`, SITE_OPTIONS) === 'second',
     );
 }
@@ -106,12 +110,12 @@ function askRemovedVotes(interview: Interview, nodes: readonly FoundNode[]): rea
 function askReplicaModes(
   interview: Interview,
   nodes: readonly FoundNode[],
-  second: readonly string[],
+  secondSiteNodes: readonly string[],
 ): readonly ReplicaMode[] {
   const answer =
     nodes.some(({ replica }) => replica === undefined) &&
     interview.ask('replicas', 'Which commit and failover modes do the replicas use?', [
-      ...(second.length > 0
+      ...(secondSiteNodes.length > 0
         ? [
             [
               'remote',
@@ -127,7 +131,7 @@ function askReplicaModes(
     if (replica) return replica;
     if (answer === 'each')
       return interview.ask(`replica ${name}`, `Which mode does ${name} use?`, modes) ?? 'automatic';
-    return answer === 'remote' && second.includes(name) ? 'async' : 'automatic';
+    return answer === 'remote' && secondSiteNodes.includes(name) ? 'async' : 'automatic';
   });
 }
 
@@ -145,12 +149,13 @@ function askWitness(interview: Interview, { witnesses }: Findings, hasTwoSites: 
 /** Returns the running node that has a weight but no vote. Null if a node is down, which changes the votes. */
 function nodeWithoutDynamicVote(
   nodes: readonly FoundNode[],
-  removed: readonly string[],
+  removedVotes: readonly string[],
 ): string | null {
   if (nodes.some(({ unusualState }) => unusualState !== undefined)) return null;
   return (
-    nodes.find(({ name, hasDynamicVote }) => hasDynamicVote === false && !removed.includes(name))
-      ?.name ?? null
+    nodes.find(
+      ({ name, hasDynamicVote }) => hasDynamicVote === false && !removedVotes.includes(name),
+    )?.name ?? null
   );
 }
 
@@ -178,7 +183,7 @@ export function completeFindings(
       'Which version of Windows Server do the nodes run?',
       WINDOWS_VERSION_IDS.map((id) => [id, WINDOWS_VERSIONS[id].label] as const),
     );
-  const active =
+  const activeNode =
     workload === 'dag'
       ? undefined
       : (findings.activeNode ??
@@ -187,22 +192,22 @@ export function completeFindings(
           'Which node normally runs the workload?',
           nodes.map(({ name }) => [name, name] as const),
         ));
-  const second = askSecondSite(interview, findings, active);
-  const choice = askWitness(interview, findings, second?.length !== 0);
-  const removed = askRemovedVotes(interview, nodes);
-  const modes = workload === 'ag' ? askReplicaModes(interview, nodes, second ?? []) : [];
+  const secondSiteNodes = askSecondSite(interview, findings, activeNode);
+  const witnessChoice = askWitness(interview, findings, secondSiteNodes?.length !== 0);
+  const removedVotes = askRemovedVotes(interview, nodes);
+  const modes = workload === 'ag' ? askReplicaModes(interview, nodes, secondSiteNodes ?? []) : [];
   const { questions, isComplete } = interview;
-  if (!isComplete || !workload || !version || !choice) return { questions, cluster: null };
+  if (!isComplete || !workload || !version || !witnessChoice) return { questions, cluster: null };
   const servers = nodes
     .map(({ name }, index): ClusterNode => ({
       id: name,
-      place: second?.includes(name) ? 'second' : 'first',
-      hasVote: !removed.includes(name),
+      place: secondSiteNodes?.includes(name) ? 'second' : 'first',
+      hasVote: !removedVotes.includes(name),
       replica: modes[index] ?? 'automatic',
     }))
-    .toSorted((one, other) => Number(other.id === active) - Number(one.id === active));
-  const { witness, witnessType } = WITNESS_CHOICES[choice];
-  const withoutVote = nodeWithoutDynamicVote(nodes, removed);
+    .toSorted((one, other) => Number(other.id === activeNode) - Number(one.id === activeNode));
+  const { witness, witnessType } = WITNESS_CHOICES[witnessChoice];
+  const withoutVote = nodeWithoutDynamicVote(nodes, removedVotes);
   return {
     questions,
     cluster: { workload, version, servers, witness, witnessType, heartbeat, withoutVote },

@@ -25,8 +25,12 @@ const LIST_ITEM = /^\s*([\p{L}\d]+) *:(?: +(.*))?$/u;
 
 const textAt = (lines: readonly Line[], index: number): string => lines[index]?.text ?? '';
 
-/** Returns the end of the run of lines that pass a test. */
-function endOfRun(lines: readonly Line[], start: number, test: (index: number) => boolean): number {
+/** Returns the index of the first line from `start` that fails the test, or the line count. */
+function endOfMatchingLines(
+  lines: readonly Line[],
+  start: number,
+  test: (index: number) => boolean,
+): number {
   let end = start;
   while (end < lines.length && test(end)) end += 1;
   return end;
@@ -43,12 +47,12 @@ const fieldsOf = (keys: readonly string[], cells: readonly string[]): OutputReco
 
 /** Estimates the cells in a line. A table that is wide enough to wrap has gaps between its columns. */
 function cellCountOf(text: string, isWide: boolean): number {
-  const spaced = text.trim().split(/ {2,}/).length;
-  return isWide && spaced > 1 ? spaced : wordsOf(text).length;
+  const gapSeparatedCount = text.trim().split(/ {2,}/).length;
+  return isWide && gapSeparatedCount > 1 ? gapSeparatedCount : wordsOf(text).length;
 }
 
 /** Joins the rows that an email program has wrapped onto a second line. */
-function unwrapped(
+function joinWrappedRows(
   rows: readonly Line[],
   columns: number,
   isHeaderWrapped: boolean,
@@ -56,9 +60,9 @@ function unwrapped(
   const joined: Line[] = [];
   for (const row of rows) {
     const previous = joined.at(-1);
-    const had = previous ? cellCountOf(previous.text, isHeaderWrapped) : columns;
-    const fits = isHeaderWrapped || had + wordsOf(row.text).length === columns;
-    if (previous && had < columns && fits)
+    const previousCellCount = previous ? cellCountOf(previous.text, isHeaderWrapped) : columns;
+    const fits = isHeaderWrapped || previousCellCount + wordsOf(row.text).length === columns;
+    if (previous && previousCellCount < columns && fits)
       joined[joined.length - 1] = {
         ...previous,
         text: `${previous.text.trim()}  ${row.text.trim()}`,
@@ -71,14 +75,23 @@ function unwrapped(
 /** Reads `Format-Table` output. The header and its underline can each be wrapped onto two lines. */
 const readTable: BlockReader = (lines, start) => {
   const isUnderline = (offset: number): boolean => UNDERLINE.test(textAt(lines, start + offset));
-  const height = isUnderline(1) ? 1 : isUnderline(2) && isUnderline(3) ? 2 : 0;
+  const headerHeight = isUnderline(1) ? 1 : isUnderline(2) && isUnderline(3) ? 2 : 0;
   const wordsFrom = (first: number) =>
-    lines.slice(first, first + height).flatMap(({ text }) => wordsOf(text));
+    lines.slice(first, first + headerHeight).flatMap(({ text }) => wordsOf(text));
   const keys = wordsFrom(start).map(({ text }) => keyOf(text));
-  const underlines = wordsFrom(start + height);
-  if (height === 0 || keys.length !== underlines.length || keys.length > MAX_COLUMNS) return null;
-  const end = endOfRun(lines, start + 2 * height, (index) => !endsBlock(lines, index));
-  const rows = unwrapped(lines.slice(start + 2 * height, end), keys.length, height > 1);
+  const underlines = wordsFrom(start + headerHeight);
+  if (headerHeight === 0 || keys.length !== underlines.length || keys.length > MAX_COLUMNS)
+    return null;
+  const end = endOfMatchingLines(
+    lines,
+    start + 2 * headerHeight,
+    (index) => !endsBlock(lines, index),
+  );
+  const rows = joinWrappedRows(
+    lines.slice(start + 2 * headerHeight, end),
+    keys.length,
+    headerHeight > 1,
+  );
   const records = rows.map((line) => ({
     line,
     fields: fieldsOf(keys, cellsOf(line.text, keys, underlines)),
@@ -95,7 +108,7 @@ const readCsv: BlockReader = (lines, start) => {
       .split(new RegExp(`${separator}(?="|${separator}|$)`), MAX_COLUMNS)
       .map((cell) => cell.replaceAll('"', ''));
   const keys = split(textAt(lines, start)).map(keyOf);
-  const end = endOfRun(lines, start + 1, (index) => !endsBlock(lines, index));
+  const end = endOfMatchingLines(lines, start + 1, (index) => !endsBlock(lines, index));
   const records = lines
     .slice(start + 1, end)
     .map((line) => ({ line, fields: fieldsOf(keys, split(line.text)) }));
@@ -107,15 +120,15 @@ const readList: BlockReader = (lines, start) => {
   const line = lines[start];
   if (!line || !LIST_ITEM.test(line.text)) return null;
   const fields = new Map<string, string>();
-  let last = '';
-  const end = endOfRun(lines, start, (index) => {
+  let lastKey = '';
+  const end = endOfMatchingLines(lines, start, (index) => {
     const [, name, value = ''] = LIST_ITEM.exec(textAt(lines, index)) ?? [];
     const key = name === undefined ? null : keyOf(name);
     // A repeated name starts the next object, if the empty line between the objects was lost.
     const isRepeated = key === 'name' && name?.toLowerCase() !== 'nodename' && fields.has(key);
     if (index > start && (isRepeated || endsBlock(lines, index))) return false;
-    if (key !== null) fields.set((last = key), value);
-    else if (!fields.get(last)) fields.set(last, textAt(lines, index).trim());
+    if (key !== null) fields.set((lastKey = key), value);
+    else if (!fields.get(lastKey)) fields.set(lastKey, textAt(lines, index).trim());
     return true;
   });
   return { records: [{ line, fields }], end };

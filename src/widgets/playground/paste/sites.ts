@@ -6,7 +6,7 @@ import type { OutputRecord } from './records.ts';
 export interface FoundSites {
   /** The node names in each site. */
   readonly groups: readonly (readonly string[])[];
-  /** The evidence. Fault domains and a disk witness settle the question, and the rest only suggests. */
+  /** The evidence. Fault domains and a disk witness are conclusive; the others are only hints. */
   readonly basis: 'fault domains' | 'disk witness' | 'subnets' | 'node names';
 }
 
@@ -14,7 +14,7 @@ export interface FoundSites {
 const MAX_FAULT_DOMAIN_DEPTH = 3;
 
 /** Groups the nodes by a key. Returns null if any node has no key. */
-function groupedBy(nodes: readonly string[], keyOf: (node: string) => string | undefined) {
+function groupNodesBy(nodes: readonly string[], keyOf: (node: string) => string | undefined) {
   const groups = new Map<string, string[]>();
   for (const node of nodes) {
     const key = keyOf(node.toLowerCase());
@@ -39,7 +39,7 @@ function faultDomainSites(nodes: readonly string[], records: readonly OutputReco
     if (parent === undefined || !containers.has(parent.toLowerCase())) return parent;
     return depth < MAX_FAULT_DOMAIN_DEPTH ? siteOf(parent.toLowerCase(), depth + 1) : undefined;
   };
-  const sites = groupedBy(nodes, siteOf);
+  const sites = groupNodesBy(nodes, siteOf);
   if (sites && sites.size > 2)
     throw new InputError(
       `The playground supports nodes in up to 2 sites, but this cluster uses ${sites.size} sites: ${describeList([...sites.keys()])}.`,
@@ -47,10 +47,12 @@ function faultDomainSites(nodes: readonly string[], records: readonly OutputReco
   return sites;
 }
 
-function subnets(nodes: readonly string[], records: readonly OutputRecord[]) {
-  return groupedBy(nodes, (node) => {
-    const own = records.filter(({ fields }) => fields.get('node')?.toLowerCase() === node);
-    return [...new Set(own.map(({ fields }) => fields.get('network') ?? ''))].toSorted().join();
+function groupBySubnet(nodes: readonly string[], records: readonly OutputRecord[]) {
+  return groupNodesBy(nodes, (node) => {
+    const nodeRecords = records.filter(({ fields }) => fields.get('node')?.toLowerCase() === node);
+    return [...new Set(nodeRecords.map(({ fields }) => fields.get('network') ?? ''))]
+      .toSorted()
+      .join();
   });
 }
 
@@ -63,9 +65,9 @@ export function findSites(
   records: readonly OutputRecord[],
   hasDiskWitness: boolean,
 ): FoundSites | null {
-  const stated = faultDomainSites(nodes, records);
-  if (stated) return { groups: [...stated.values()], basis: 'fault domains' };
-  const bySubnet = subnets(nodes, records);
+  const byFaultDomain = faultDomainSites(nodes, records);
+  if (byFaultDomain) return { groups: [...byFaultDomain.values()], basis: 'fault domains' };
+  const bySubnet = groupBySubnet(nodes, records);
   if (bySubnet?.size === 2) return { groups: [...bySubnet.values()], basis: 'subnets' };
   const remote = nodes.filter((node) => DR_NAME.test(node.toLowerCase()));
   const local = nodes.filter((node) => !remote.includes(node));

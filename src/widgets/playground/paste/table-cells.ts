@@ -19,9 +19,14 @@ const MULTI_WORD_COLUMNS = ['network', 'quorumresource', 'parentname', 'name'];
 /** Splits a row whose alignment was lost, giving the extra words to the most likely column. */
 function cellsByCount(words: readonly Word[], keys: readonly string[]): readonly string[] {
   const texts = words.map(({ text }) => text);
-  const wide = MULTI_WORD_COLUMNS.map((key) => keys.indexOf(key)).find((index) => index >= 0) ?? 0;
-  const end = wide + 1 + Math.max(0, words.length - keys.length);
-  return [...texts.slice(0, wide), texts.slice(wide, end).join(' '), ...texts.slice(end)];
+  const multiWordColumn =
+    MULTI_WORD_COLUMNS.map((key) => keys.indexOf(key)).find((index) => index >= 0) ?? 0;
+  const end = multiWordColumn + 1 + Math.max(0, words.length - keys.length);
+  return [
+    ...texts.slice(0, multiWordColumn),
+    texts.slice(multiWordColumn, end).join(' '),
+    ...texts.slice(end),
+  ];
 }
 
 /** Splits an aligned row, in which a word belongs to the underline that it is nearest to. */
@@ -44,14 +49,14 @@ export function cellsOf(
   keys: readonly string[],
   underlines: readonly Word[],
 ): readonly string[] {
-  const spaced = line.trim().split(/ {2,}/);
-  if (spaced.length === keys.length) return spaced;
+  const gapSeparatedCells = line.trim().split(/ {2,}/);
+  if (gapSeparatedCells.length === keys.length) return gapSeparatedCells;
   const words = wordsOf(line);
   if (words.length === keys.length) return words.map(({ text }) => text);
-  // Without a Name column, only one column has values with spaces, so their number is enough.
+  // Without a Name column, only one column can contain spaces, so counting words splits the row.
   if (words.length > keys.length && !keys.includes('name')) return cellsByCount(words, keys);
   const isAligned =
-    spaced.length > 1 &&
+    gapSeparatedCells.length > 1 &&
     underlines.every(({ start }, index) => start > (underlines[index - 1]?.start ?? -1));
   return isAligned ? cellsByPosition(words, underlines) : cellsByCount(words, keys);
 }

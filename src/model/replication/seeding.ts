@@ -1,0 +1,117 @@
+// Seeding copies the whole database to create or replace a passive copy.
+import {
+  causeIdsOf,
+  checkStateHasValue,
+  evaluateRule,
+  eventReasonForUserAction,
+  every,
+  withFailureReason,
+} from '../kernel/rule.ts';
+import type { ConditionResult } from '../kernel/rule.ts';
+import type { EventOf, RunContext } from '../subsystem.ts';
+import { createRefusal, refuseAlreadyInState } from '../wording/refusals.ts';
+import type { Refusal } from '../wording/refusals.ts';
+import { canAccessPassiveDisks, isReplicationRunning, logShippingRule } from './copy-status.ts';
+import { currentLogAtTime } from './log-stream.ts';
+import { isCopyMountable, listPassiveCopyContexts } from './state.ts';
+import type { PassiveCopyRunContext } from './state.ts';
+
+/** Marks a copy as needing a reseed when one of its disks is replaced. */
+export function invalidateCopiesOnReplacedDisk(
+  { plan, world }: RunContext,
+  { id: since, values }: EventOf<'disk-repaired'>,
+): void {
+  const disk = plan.parts[values.disk]?.number ?? -1;
+  for (const copy of world.copies)
+    if (copy.disks.includes(disk) && isCopyMountable(copy))
+      copy.files = { value: 'unusable', since };
+}
+
+/** Marks a copy as needing a reseed when a backup is restored without the later logs. */
+export function invalidateCopiesAfterRestore(
+  context: RunContext,
+  { id: since, subject, values }: EventOf<'restore-ended'>,
+): void {
+  for (const { copyState } of listPassiveCopyContexts(context, subject))
+    if (!values.hasLogs && copyState.files.value === 'whole')
+      copyState.files = { value: 'unusable', since };
+}
+
+/** Holds if seeding is possible: the database is mounted and the passive copy is writable. */
+function canSeed(copyContext: PassiveCopyRunContext): ConditionResult {
+  return every(
+    withFailureReason(
+      checkStateHasValue(copyContext.files.state, 'mounted'),
+      'The database is not mounted.',
+    ),
+    isReplicationRunning(copyContext),
+    canAccessPassiveDisks(copyContext),
+  );
+}
+
+/** Starts to copy the whole database. Refused while the copy is replicating normally. */
+export function startSeeding(copyContext: PassiveCopyRunContext): Refusal | null {
+  const { context, plan, copy, copyState, group } = copyContext;
+  const { at, parameters } = context;
+  const { id } = copy;
+  if (copyState.seeding !== null) return refuseAlreadyInState(plan, id, 'being seeded');
+  const logShipping = evaluateRule(logShippingRule, copyContext);
+  if (logShipping.holds)
+    return createRefusal(
+      'copy-follows',
+      `The passive copy of ${id} is replicating and does not need a reseed. To reseed it anyway, suspend replication first.`,
+    );
+  const seedCheck = canSeed(copyContext);
+  if (!seedCheck.holds)
+    return createRefusal('cannot-seed', `${id} cannot be seeded. ${seedCheck.why}`);
+  const takesMs = parameters.copySeedDuration;
+  const reason = eventReasonForUserAction(
+    seedCheck,
+    logShipping.finding,
+    copyState.files,
+    copyState.suspended,
+  );
+  const since = context.record('seeding-started', id, { group: id, takesMs }, reason);
+  const from = currentLogAtTime(group.stream, at);
+  copyState.seeding = { since, endsAt: at + takesMs, from };
+  copyState.files = { value: 'unusable', since };
+  copyState.copying = { from: null, next: from };
+  copyState.replaying = { from: null, next: from };
+  context.schedule(at + takesMs, 'seeding-ends', copy);
+  return null;
+}
+
+/** Completes seeding. Replication resumes automatically with the logs written since it started. */
+export function endSeeding({ context, copy: { id }, copyState }: PassiveCopyRunContext): void {
+  const { seeding } = copyState;
+  if (seeding === null || seeding.endsAt > context.at) return;
+  const reason = { because: [seeding.since], rule: 'seed-copy' };
+  const since = context.record('seeding-ended', id, { group: id }, reason);
+  copyState.seeding = null;
+  copyState.files = { value: 'whole', since };
+  copyState.tail = null;
+  copyState.suspended = { value: false, since };
+  copyState.oldest = seeding.from;
+}
+
+/** Schedules the immediate interruption of a seed that can no longer continue. */
+export function recheckSeeding(copyContext: PassiveCopyRunContext): void {
+  const { context, copy, copyState } = copyContext;
+  if (copyState.seeding !== null && !canSeed(copyContext).holds)
+    context.schedule(context.at, 'seeding-breaks-off', copy);
+}
+
+export function interruptSeeding(copyContext: PassiveCopyRunContext): void {
+  const { context, copy, copyState } = copyContext;
+  const seedCheck = canSeed(copyContext);
+  if (copyState.seeding === null || seedCheck.holds) return;
+  const reason = {
+    because: causeIdsOf(copyState.seeding, seedCheck),
+    rule: 'seed-copy',
+    why: seedCheck.why,
+  };
+  const since = context.record('seeding-interrupted', copy.id, { group: copy.id }, reason);
+  copyState.seeding = null;
+  copyState.files = { value: 'unusable', since };
+  context.cancel('seeding-ends', copy);
+}
