@@ -28,11 +28,11 @@ test('a repeated heading gets a numbered anchor', () => {
 });
 
 test.each(['a.mdx', 'a.md'])('in %s, links to explicit HTML anchors are validated', (name) => {
-  const places =
+  const anchors =
     '## <a id="old-words"></a>New words\n\n<span id="here"></span>\n\n<a name="older"></a>';
   const links = '[1](#old-words) [2](#here) [3](#older) [4](/articles/a/#here)';
-  expect(problemsForArticle(articleSource(`${places}\n\n${links}`), name)).toEqual([]);
-  expect(problemsForArticle(articleSource(`${places}\n\n[1](#hear)`), name)).toEqual([
+  expect(problemsForArticle(articleSource(`${anchors}\n\n${links}`), name)).toEqual([]);
+  expect(problemsForArticle(articleSource(`${anchors}\n\n[1](#hear)`), name)).toEqual([
     expect.stringContaining('this article has no anchor "#hear"; did you mean "here"?'),
   ]);
 });
@@ -85,9 +85,11 @@ describe('note callouts in an article', () => {
   });
 
   test('a note callout does not shift the column reported for an error inside it', () => {
-    const wrong = 'Here <Parameter of="x" />.';
+    const invalidTag = 'Here <Parameter of="x" />.';
     expect(
-      problemsForArticle(articleSource(`:::note\n${wrong}\n:::\n\n!!! tip\n    ${wrong}`)),
+      problemsForArticle(
+        articleSource(`:::note\n${invalidTag}\n:::\n\n!!! tip\n    ${invalidTag}`),
+      ),
     ).toEqual([
       expect.stringMatching(/^a\.mdx:9:17: there is no parameter "x"/),
       expect.stringMatching(/^a\.mdx:13:21: there is no parameter "x"/),
@@ -138,8 +140,8 @@ describe('HTML in plain Markdown', () => {
     expect(
       preprocessed('<iframe src="x" allowFullScreen />\n\n`<video/>` <a id="x"/>One', 'a.md'),
     ).toBe('<iframe src="x" allowFullScreen></iframe>\n\n`<video/>` <a id="x"></a>One');
-    const sound = '<br/> <a href="/x/"/>words</a> <img src="x" />';
-    expect(preprocessed(sound, 'a.md')).toBe(sound);
+    const unaffectedHtml = '<br/> <a href="/x/"/>words</a> <img src="x" />';
+    expect(preprocessed(unaffectedHtml, 'a.md')).toBe(unaffectedHtml);
   });
 
   test.each([
@@ -150,13 +152,16 @@ describe('HTML in plain Markdown', () => {
       '</video>',
     ],
     ['One.\n\n<!-- mine', 'a.md:10:1: this comment is not closed', '-->'],
-  ])('an unclosed tag that hides the rest of the article is reported: %j', (text, message, end) => {
-    expect(problemsForArticle(articleSource(`${text}\n\nLost.`), 'a.md')).toContain(
-      `${message}, so it hides the rest of the article; close it with ${end}`,
-    );
-  });
+  ])(
+    'an unclosed tag that hides the rest of the article is reported: %j',
+    (text, message, closingTag) => {
+      expect(problemsForArticle(articleSource(`${text}\n\nLost.`), 'a.md')).toContain(
+        `${message}, so it hides the rest of the article; close it with ${closingTag}`,
+      );
+    },
+  );
 
-  test('an unclosed HTML tag is accepted if no text after it is hidden', () => {
+  test('an unclosed HTML tag gets an extra error only if it hides text', () => {
     expect(problemsForArticle(articleSource('Seen.\n\n<object>'), 'a.md')).toHaveLength(1);
     expect(
       problemsForArticle(articleSource('Seen.[^1]\n\n[^1]: Lost.\n\n<object>'), 'a.md'),

@@ -50,9 +50,9 @@ describe('a broken MDX component tag', () => {
       '13:72: the <Reading> tag is missing its "/"; end it with "/>" instead of ">"',
     ],
     ['"outage" />', '"outage"', '13:72: the <Reading> tag is not closed; add "/>" here'],
-  ])('mistyping %j as %j produces exactly one error', (typed, otherwise, message) => {
+  ])('mistyping %j as %j produces exactly one error', (original, replacement, message) => {
     const text = `${SIMULATION}\n\n${SENTENCE}\n\n${SENTENCE}`;
-    expect(problemsIn(text.replace(typed, otherwise))).toEqual([`a.mdx:${message}`]);
+    expect(problemsIn(text.replace(original, replacement))).toEqual([`a.mdx:${message}`]);
   });
 
   test('a broken MDX tag is reported even when nested inside another element', () => {
@@ -64,10 +64,12 @@ describe('a broken MDX component tag', () => {
 
 describe('<Parameter>', () => {
   test('<Parameter> shows the default value of a parameter that the scenario does not use', () => {
-    const plan = { simulations: [{ id: 'a', scenario: 'scc-two-nodes', actions: [], runs: [] }] };
+    const articleIndex = {
+      simulations: [{ id: 'a', scenario: 'scc-two-nodes', actions: [], runs: [] }],
+    };
     const content = createTempContent({});
     const valueOf = (name: (typeof PARAMETER_NAMES)[number]): number =>
-      articleParameterValue(plan, name, undefined, content);
+      articleParameterValue(articleIndex, name, undefined, content);
     expect(valueOf('leaseTimeout')).toBe(PARAMETER_REGISTRY.leaseTimeout.default);
     expect(PARAMETER_NAMES.filter((name) => !Number.isFinite(valueOf(name)))).toEqual([]);
   });
@@ -108,11 +110,11 @@ describe('a <Simulation> question whose scenario had a different default run in 
   });
 
   test('there is no warning about a changed default run if the author has replaced the scenario', () => {
-    const own =
+    const customScenario =
       'title: x\nversion: 1\nextends: scc-base\ntry: [{ id: a, label: x, do: [0s cut private] }]\n';
     const files = {
       'content/articles/a.mdx': articleSource(text),
-      'content/scenarios/two-sites.yaml': own,
+      'content/scenarios/two-sites.yaml': customScenario,
     };
     expect(problemsForFiles(files)).toEqual([]);
   });
@@ -132,15 +134,15 @@ describe.each(['a.mdx', 'a.md'])('footnotes in %s', (name) => {
 });
 
 describe('the ID of a quorum simulation', () => {
-  const votes = (id: string): string =>
+  const votesTag = (id: string): string =>
     `<Votes id="${id}" servers="2" witness="none" caption="Two nodes." />`;
 
   test.each([
-    ['is not valid', votes('two words'), '"two words" is not a valid ID'],
-    ['is used twice', `${votes('sites')}\n\n${votes('sites')}`, 'already has the ID "sites"'],
+    ['is not valid', votesTag('two words'), '"two words" is not a valid ID'],
+    ['is used twice', `${votesTag('sites')}\n\n${votesTag('sites')}`, 'already has the ID "sites"'],
     [
       'belongs to another simulation',
-      `${votes('scc-two-nodes')}\n\n${SIMULATION}`,
+      `${votesTag('scc-two-nodes')}\n\n${SIMULATION}`,
       'already has the ID "scc-two-nodes"',
     ],
   ])('is reported if it %s', (_problem, text, message) => {
@@ -148,7 +150,7 @@ describe('the ID of a quorum simulation', () => {
   });
 
   test('is accepted if it is unique', () => {
-    expect(problemsIn(`${votes('first')}\n\n${votes('second')}`)).toEqual([]);
+    expect(problemsIn(`${votesTag('first')}\n\n${votesTag('second')}`)).toEqual([]);
   });
 });
 
@@ -199,7 +201,7 @@ describe('a paragraph that starts with "import" or "export"', () => {
     '- export the database first.',
     '```sh\nexport PATH=/bin\n```',
     '{/*\n\nexport the database first.\n\n*/}',
-  ])('is not found in %j', (text) => {
+  ])('is not reported in %j', (text) => {
     expect(problemsIn(text)).toEqual([]);
   });
 });

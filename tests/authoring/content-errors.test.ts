@@ -7,16 +7,16 @@ import { invalidContent } from './support/invalid-content.ts';
 test('checkContent reports all errors at once, each with its location and a suggested fix', async () => {
   const report = checkContent(invalidContent).map(formatProblem).join('\n');
   // Abbreviate these lists so that a new action or component does not change the snapshot.
-  const short = report
+  const abbreviated = report
     .replaceAll(actionVerbs().join(', '), 'all actions')
     .replaceAll(MDX_COMPONENT_NAMES.join(', '), 'all components');
-  await expect(`${short}\n`).toMatchFileSnapshot('golden/mistakes.txt');
+  await expect(`${abbreviated}\n`).toMatchFileSnapshot('golden/mistakes.txt');
 });
 
 type Setup = NonNullable<ReturnType<typeof authoringIntegration>['hooks']['astro:config:setup']>;
 
 /** Runs the integration's setup hook for a build and returns the warnings. */
-function beginBuild(integration: ReturnType<typeof authoringIntegration>): string[] {
+function runSetupHook(integration: ReturnType<typeof authoringIntegration>): string[] {
   const warnings: string[] = [];
   const options = {
     command: 'build',
@@ -28,12 +28,12 @@ function beginBuild(integration: ReturnType<typeof authoringIntegration>): strin
 }
 
 test('invalid content fails the build with all error messages', () => {
-  const start = () => beginBuild(authoringIntegration(invalidContent));
+  const start = () => runSetupHook(authoringIntegration(invalidContent));
   const messages = checkContent(invalidContent).map(formatProblem).join('\n');
   expect(messages).toContain('there is no scenario "sonud"; did you mean "sound"?');
   expect(start).toThrow(messages);
 });
 
 test('the site content passes the build check without warnings', () => {
-  expect(beginBuild(authoringIntegration())).toEqual([]);
+  expect(runSetupHook(authoringIntegration())).toEqual([]);
 });

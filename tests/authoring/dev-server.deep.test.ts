@@ -41,31 +41,31 @@ const article = (title: string, text: string): string =>
 test('the dev server shows added, edited, renamed and deleted articles without a restart', async () => {
   const root = copyProject();
   const url = await startDevServer(root);
-  const file = (name: string): string => join(root, 'content/articles', name);
-  const read = async (slug: string): Promise<string> => {
+  const articlePath = (name: string): string => join(root, 'content/articles', name);
+  const fetchArticle = async (slug: string): Promise<string> => {
     const response = await fetch(`${url}/articles/${slug}/`);
     return `${response.status} ${await response.text()}`;
   };
   const waitForPage = async (slug: string, expected: string | RegExp): Promise<void> => {
-    await expect.poll(() => read(slug), POLLING).toMatch(expected);
+    await expect.poll(() => fetchArticle(slug), POLLING).toMatch(expected);
   };
 
-  writeFileSync(file('plain.md'), article('Plain', 'First wording.'));
-  writeFileSync(file('rich.mdx'), article('First title', 'Text in MDX.'));
+  writeFileSync(articlePath('plain.md'), article('Plain', 'First wording.'));
+  writeFileSync(articlePath('rich.mdx'), article('First title', 'Text in MDX.'));
   await waitForPage('plain', 'First wording.');
   await waitForPage('rich', 'Text in MDX.');
 
-  writeFileSync(file('plain.md'), article('Plain', 'Second wording.'));
+  writeFileSync(articlePath('plain.md'), article('Plain', 'Second wording.'));
   await waitForPage('plain', 'Second wording.');
-  writeFileSync(file('rich.mdx'), article('Second title', 'Text in MDX.'));
+  writeFileSync(articlePath('rich.mdx'), article('Second title', 'Text in MDX.'));
   await waitForPage('rich', 'Second title');
 
-  renameSync(file('rich.mdx'), file('renamed.mdx'));
+  renameSync(articlePath('rich.mdx'), articlePath('renamed.mdx'));
   await waitForPage('renamed', /^200 .*Text in MDX\./s);
   await waitForPage('rich', /^404 /);
   await waitForPage('plain', 'articles/renamed/');
 
-  rmSync(file('renamed.mdx'));
+  rmSync(articlePath('renamed.mdx'));
   await waitForPage('renamed', /^404 /);
   await waitForPage('plain', /^200 (?!.*articles\/renamed\/)/s);
 });

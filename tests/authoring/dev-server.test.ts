@@ -19,8 +19,8 @@ function startFakeServer(isIgnored: () => boolean) {
   const send = vi.fn<(payload: object) => void>();
   const logger = { error: vi.fn<(message: string) => void>() };
   const server = { watcher, environments: { client: { hot: { send, on: () => {} } } } };
-  const setUp = authoringIntegration(content).hooks['astro:server:setup'];
-  void setUp?.({ server, logger, refreshContent } as never);
+  const serverSetupHook = authoringIntegration(content).hooks['astro:server:setup'];
+  void serverSetupHook?.({ server, logger, refreshContent } as never);
   const addArticle = (slug: string): void => {
     const path = join(content.root, `content/articles/${slug}.mdx`);
     writeFileSync(path, articleSource());

@@ -10,8 +10,8 @@ const { terms } = readGlossary();
 
 describe('the site glossary', () => {
   test('the glossary defines the core terms of the article series', () => {
-    const short = terms.flatMap((term) => term.short ?? []);
-    expect(short).toEqual(
+    const acronyms = terms.flatMap((term) => term.short ?? []);
+    expect(acronyms).toEqual(
       expect.arrayContaining(['SCC', 'LCR', 'CCR', 'SCR', 'CMS', 'MTTR', 'FSW']),
     );
     for (const name of ['quorum', 'arbitration', 'split-brain', 'checkpoint depth', 'failback']) {
@@ -26,12 +26,12 @@ describe('the site glossary', () => {
   });
 
   test('glossary definitions contain no numbers other than product versions', () => {
-    const numbers = terms.filter(({ definition }) =>
+    const termsWithNumbers = terms.filter(({ definition }) =>
       /\d/.test(
         definition.replaceAll(/Exchange 20\d\d|Windows Server 20\d\d|Service Pack \d/g, ''),
       ),
     );
-    expect(numbers.map(({ term }) => term)).toEqual([]);
+    expect(termsWithNumbers.map(({ term }) => term)).toEqual([]);
   });
 
   test('the glossary cites no mirror sites or IP addresses', () => {
@@ -45,7 +45,7 @@ describe('the site glossary', () => {
     expect(names).toEqual(names.toSorted());
   });
 
-  test('glossary tooltips are complete sentences', () => {
+  test('each tooltip is the start of its definition, with a capital letter and a full stop', () => {
     for (const { tip, definition } of terms) {
       expect(definition.startsWith(tip)).toBe(true);
       expect(tip).toMatch(/^\p{Lu}.*\.$/u);
@@ -68,8 +68,8 @@ test.each([
   ['SCSI reservation', 'reservation'],
   ['network partition', 'partition'],
   ['active/passive', 'active-passive'],
-])('findTerm resolves "%s" to %s', (words, slug) => {
-  expect(findTerm(terms, words)?.slug).toBe(slug);
+])('findTerm resolves "%s" to %s', (query, slug) => {
+  expect(findTerm(terms, query)?.slug).toBe(slug);
 });
 
 test('findTerm returns undefined for an unknown or empty term', () => {
@@ -80,11 +80,11 @@ test('findTerm returns undefined for an unknown or empty term', () => {
 const { symptoms } = readSymptoms();
 
 test('every symptom on the troubleshooting page uses a scenario that appears in an article', () => {
-  const shown = articleSlugs(locateProjectContent()).flatMap((slug) =>
+  const articleScenarios = articleSlugs(locateProjectContent()).flatMap((slug) =>
     indexArticleSimulations(slug).simulations.map(({ scenario }) => scenario),
   );
   expect(symptoms.length).toBeGreaterThan(10);
-  expect(symptoms.filter(({ scenario }) => !shown.includes(scenario))).toEqual([]);
+  expect(symptoms.filter(({ scenario }) => !articleScenarios.includes(scenario))).toEqual([]);
 });
 
 test('symptom explanations contain no hard-coded numbers', () => {
@@ -93,9 +93,11 @@ test('symptom explanations contain no hard-coded numbers', () => {
 
 test('every cause that the event ID table lists has a troubleshooting entry', () => {
   const rows = readFileSync('src/log-analyzer/event-ids.md', 'utf8').matchAll(/^\| \d+ .*$/gm);
-  const usual = [...rows].flatMap(([row]) => row.split('|')[5]?.match(/[\w-]+/g) ?? []);
-  expect(usual.length).toBeGreaterThan(10);
-  expect(usual.filter((slug) => !symptoms.some((symptom) => symptom.slug === slug))).toEqual([]);
+  const causeSlugs = [...rows].flatMap(([row]) => row.split('|')[5]?.match(/[\w-]+/g) ?? []);
+  expect(causeSlugs.length).toBeGreaterThan(10);
+  expect(causeSlugs.filter((slug) => !symptoms.some((symptom) => symptom.slug === slug))).toEqual(
+    [],
+  );
 });
 
 test('a mention links to its own section, even after a heading inside a quotation', () => {

@@ -30,17 +30,18 @@ test('a missing or corrupt image is reported with its location', () => {
 });
 
 test('image names can contain a percent sign, and SVGs can embed their editor source', () => {
-  const source = `content="${'&lt;mxfile&gt;'.repeat(100)}"`;
-  const drawn = (tag: string): string => `<svg ${tag} width="40" height="30"><g/></svg>`;
+  const editorSource = `content="${'&lt;mxfile&gt;'.repeat(100)}"`;
+  const svgWith = (attributes: string): string =>
+    `<svg ${attributes} width="40" height="30"><g/></svg>`;
   expect(
     problemsForFiles({
       'content/articles/a/index.md': articleSource('![Load](load-100%.png) ![Plan](plan.svg)'),
       'content/articles/a/load-100%.png': pngBytes,
-      'content/articles/a/plan.svg': drawn(source),
+      'content/articles/a/plan.svg': svgWith(editorSource),
     }),
   ).toEqual([]);
-  expect(shortenSvgHeader(drawn(source))).toBe('<svg width="40" height="30"><g/></svg>');
-  expect(shortenSvgHeader(drawn('class="a"'))).toBe(drawn('class="a"'));
+  expect(shortenSvgHeader(svgWith(editorSource))).toBe('<svg width="40" height="30"><g/></svg>');
+  expect(shortenSvgHeader(svgWith('class="a"'))).toBe(svgWith('class="a"'));
 });
 
 test.each(['index.mdx', 'index.md'])(
@@ -59,10 +60,10 @@ test.each(['index.mdx', 'index.md'])(
 );
 
 test('<Parameter> takes its value from the simulation in the article', () => {
-  const later =
+  const scenario2008 =
     'title: Later\nversion: 1\nextends: scc-base\nprofile: windows-server-2008\ntry: [{ id: one, label: x, do: [0s power-off NODE1] }]\n';
   const content = createTempContent({
-    'content/scenarios/later.yaml': later,
+    'content/scenarios/later.yaml': scenario2008,
     'content/articles/a.mdx': articleSource(
       'A heartbeat every <Parameter of="heartbeatPeriod" />.\n\n<Simulation scenario="later" caption="x" />',
     ),

@@ -15,14 +15,14 @@ function contentWithOnly(files: Readonly<Record<string, string>>) {
   return content;
 }
 
-const matter = (more: string): string =>
-  `---\ntitle: A\ndescription: B\ndate: 2026-12-01\n${more}---\n`;
+const frontMatter = (extraKeys: string): string =>
+  `---\ntitle: A\ndescription: B\ndate: 2026-12-01\n${extraKeys}---\n`;
 
 test('an article is valid without any tag, category, scenario or glossary files', () => {
-  const begun = articleTemplate({ title: 'Mine', day: '2026-12-01' });
+  const template = articleTemplate({ title: 'Mine', day: '2026-12-01' });
   const content = contentWithOnly({
-    'content/articles/a.mdx': begun,
-    'content/articles/b.md': matter(''),
+    'content/articles/a.mdx': template,
+    'content/articles/b.md': frontMatter(''),
   });
   expect(checkContent(content).map(formatProblem)).toEqual([]);
   expect(checkContent(contentWithOnly({}))).toEqual([]);
@@ -30,8 +30,8 @@ test('an article is valid without any tag, category, scenario or glossary files'
 
 test('without tag and category files, the tags and categories are taken from the articles', () => {
   const content = contentWithOnly({
-    'content/articles/a.md': matter('tags: [Mail, Back-up]\ncategory: Our notes\n'),
-    'content/articles/b.md': `${matter('tags: [mail]\n')}[All](/tags/mail-2/) of [them](/categories/our-notes/)`,
+    'content/articles/a.md': frontMatter('tags: [Mail, Back-up]\ncategory: Our notes\n'),
+    'content/articles/b.md': `${frontMatter('tags: [mail]\n')}[All](/tags/mail-2/) of [them](/categories/our-notes/)`,
   });
   expect(checkContent(content).map(formatProblem)).toEqual([]);
   const { tags, categories } = readTopics(content);
@@ -44,11 +44,11 @@ test('without tag and category files, the tags and categories are taken from the
 });
 
 test('a failed scenario expectation is reported as a warning on its line', () => {
-  const tries = `try:
+  const scriptedRuns = `try:
   - { id: one, label: x, do: [0s power-off NODE1], expect: [{ at: 5m, owner: NODE2 }] }
   - { id: two, label: x, do: [0s power-off NODE1], expect: [{ at: 5m, owner: NODE1 }] }
 `;
-  const file = `title: Mine\nversion: 1\nextends: scc-base\n${tries}`;
+  const file = `title: Mine\nversion: 1\nextends: scc-base\n${scriptedRuns}`;
   expect(
     checkContent(contentWithOnly({ 'content/scenarios/mine.yaml': file })).map(formatProblem),
   ).toEqual([
@@ -57,6 +57,8 @@ test('a failed scenario expectation is reported as a warning on its line', () =>
 });
 
 test('tags that are taken from the articles get distinct URLs', () => {
-  const content = contentWithOnly({ 'content/articles/a.md': matter("tags: [C, C 2, 'C#']\n") });
+  const content = contentWithOnly({
+    'content/articles/a.md': frontMatter("tags: [C, C 2, 'C#']\n"),
+  });
   expect(readTopics(content).tags.map(({ slug }) => slug)).toEqual(['c', 'c-2', 'c-3']);
 });

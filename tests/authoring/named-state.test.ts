@@ -5,25 +5,27 @@ import { articleSource, problemsForArticle } from './support/content.ts';
 const scenario = 'scc-two-nodes';
 const SIMULATION = `<Simulation scenario="${scenario}" caption="Two nodes." />`;
 /** Returns the link without its scenario name and version. */
-const stateOf = (state: object): string =>
+const encodedStateOf = (state: object): string =>
   linkToSimulationState({ scenario, ...state }).replace(/^[^;]*;/, '');
 
 test('a state without a run or actions is the initial state', () => {
-  expect(stateOf({})).toBe('at=60200');
+  expect(encodedStateOf({})).toBe('at=60200');
 });
 
 test('the time is counted from the first action', () => {
-  expect(stateOf({ run: 'pull-the-plug', at: '25s' })).toBe('at=85200;do=60200:power-off+NODE1');
-  expect(stateOf({ do: '0s power-off NODE1', at: '25s' })).toBe(
+  expect(encodedStateOf({ run: 'pull-the-plug', at: '25s' })).toBe(
+    'at=85200;do=60200:power-off+NODE1',
+  );
+  expect(encodedStateOf({ do: '0s power-off NODE1', at: '25s' })).toBe(
     'at=85200;do=60200:power-off+NODE1',
   );
 });
 
-test('the default time is the takeover that decides a failover, and "end" is later', () => {
-  const instantOf = (at?: string): number =>
-    Number(/at=(\d+)/.exec(stateOf({ run: 'pull-the-plug', at }))?.[1]) - 60_200;
-  expect(instantOf()).toBe(19_709);
-  expect(instantOf('end')).toBeGreaterThan(45_000);
+test('the default time of a failover run is the takeover, and "end" is later', () => {
+  const msAfterFirstAction = (at?: string): number =>
+    Number(/at=(\d+)/.exec(encodedStateOf({ run: 'pull-the-plug', at }))?.[1]) - 60_200;
+  expect(msAfterFirstAction()).toBe(19_709);
+  expect(msAfterFirstAction('end')).toBeGreaterThan(45_000);
 });
 
 test.each([

@@ -15,29 +15,32 @@ function edit(path: string, change: (text: string) => string): void {
   writeFileSync(file, change(readFileSync(file, 'utf8')));
 }
 
-const textOf = (path: string): string => readFileSync(join(root, 'dist', path), 'utf8');
-const page = (path: string): HtmlPage => parseHtmlPage(textOf(path));
+const readBuiltFile = (path: string): string => readFileSync(join(root, 'dist', path), 'utf8');
+const page = (path: string): HtmlPage => parseHtmlPage(readBuiltFile(path));
 
 beforeAll(() => {
   root = copyProject();
-  const desk = { root, day: '2026-12-01', tag: 'SCC', category: 'Exchange Server' };
-  createContentFile('scenario', ['The pair begins on node 2'], desk);
+  const options = { root, day: '2026-12-01', tag: 'SCC', category: 'Exchange Server' };
+  createContentFile('scenario', ['The pair begins on node 2'], options);
   edit('content/scenarios/the-pair-begins-on-node-2.yaml', (text) =>
     text.replace(
       'extends: scc-base\n',
       'extends: scc-base\ngroups: [{ id: EXMBX, owner: NODE2 }]\n',
     ),
   );
-  createContentFile('article', ['What one file can do'], desk);
+  createContentFile('article', ['What one file can do'], options);
   edit('content/articles/what-one-file-can-do.mdx', (text) =>
     text.replace('draft: true\n', '').replace('scc-two-nodes', 'the-pair-begins-on-node-2'),
   );
   mkdirSync(join(root, 'content/articles/With a picture'));
   cpSync('public/picture.png', join(root, 'content/articles/With a picture/plug.png'));
-  const old = (date: string) =>
+  const postWithDate = (date: string) =>
     `---\ntitle: Old post\ndescription: x\ndate: ${date}\ncategory: Exchange Server\naliases: [/${date}/]\n---\n![A plug](plug.png "Pulled")\n`;
-  writeFileSync(join(root, 'content/articles/With a picture/index.md'), old('2009-07-14'));
-  writeFileSync(join(root, 'content/articles/later.md'), old('2999-01-01').replace(/!.*/, 'Text.'));
+  writeFileSync(join(root, 'content/articles/With a picture/index.md'), postWithDate('2009-07-14'));
+  writeFileSync(
+    join(root, 'content/articles/later.md'),
+    postWithDate('2999-01-01').replace(/!.*/, 'Text.'),
+  );
   const astro = join(root, 'node_modules', 'astro', 'bin', 'astro.mjs');
   // Vitest sets DEV, which would make the site show unpublished articles.
   const { DEV: _dev, ...environment } = process.env;
@@ -46,7 +49,7 @@ beforeAll(() => {
     encoding: 'utf8',
     env: { ...environment, ASTRO_TELEMETRY_DISABLED: '1', NODE_ENV: 'production', VITEST: '' },
   });
-  if (status !== 0) throw new Error(`the copy could not be built:\n${stdout}\n${stderr}`);
+  if (status !== 0) throw new Error(`the project copy failed to build:\n${stdout}\n${stderr}`);
 }, 300_000);
 
 afterAll(() => rmSync(root, { recursive: true, force: true }));
@@ -86,6 +89,6 @@ test('an article with a future date is left out of the built site', () => {
   expect(existsSync(join(root, 'dist/articles/later'))).toBe(false);
   expect(existsSync(join(root, 'dist/2999-01-01'))).toBe(false);
   expect(existsSync(join(root, 'dist/2009-07-14'))).toBe(true);
-  expect(textOf('feed.xml')).not.toContain('later');
-  expect(textOf('feed.xml')).toContain('with-a-picture');
+  expect(readBuiltFile('feed.xml')).not.toContain('later');
+  expect(readBuiltFile('feed.xml')).toContain('with-a-picture');
 });

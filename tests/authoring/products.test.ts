@@ -30,7 +30,7 @@ const FILES = { [TOPICS_PATH]: TOPICS, [PRODUCT_PATH]: PRODUCT };
 const problemsWith = (files: Readonly<Record<string, string>>): string[] =>
   problemsForFiles({ ...FILES, ...files }).map((line) => line.replace('content/products/', ''));
 
-test('a topic list and one product file make a comparison', () => {
+test('a topic list and one product file are enough to generate the comparison pages', () => {
   const content = createTempContent(FILES);
   const { products, pages, problems } = readProductComparison(content);
   expect(problems).toEqual([]);
@@ -66,8 +66,8 @@ describe('a mistake is reported once, with its line and the fix', () => {
       'failed 3 times',
       /^example.yaml:12:14: .*fewer than 4 words outside its placeholders/,
     ],
-  ])('%j replaced by %j', (right, wrong, message) => {
-    const problems = problemsWith({ [PRODUCT_PATH]: PRODUCT.replace(right, wrong) });
+  ])('%j replaced by %j', (original, replacement, message) => {
+    const problems = problemsWith({ [PRODUCT_PATH]: PRODUCT.replace(original, replacement) });
     expect(problems).toEqual([expect.stringMatching(message)]);
   });
 

@@ -20,8 +20,8 @@ const path = 'content/scenarios/small.yaml';
 const simulation = '<Simulation scenario="small" caption="Two nodes." />';
 
 /** Returns the problems in the sample scenario after replacing one piece of its text. */
-function problemsAfterReplacing(typed: string, otherwise: string): string[] {
-  return problemsForFiles({ [path]: scenario.replace(typed, otherwise) }).map((line) =>
+function problemsAfterReplacing(original: string, replacement: string): string[] {
+  return problemsForFiles({ [path]: scenario.replace(original, replacement) }).map((line) =>
     line.replace(`${path}:`, ''),
   );
 }
@@ -57,8 +57,8 @@ describe('error messages for typing mistakes', () => {
       '\t\tdo',
       '7:1: found a tab before "do: [0s power-off NODE1]"; replace it with two spaces',
     ],
-  ])('%j mistyped as %j gets a suggested fix', (typed, otherwise, message) => {
-    expect(problemsAfterReplacing(typed, otherwise)).toEqual([message]);
+  ])('%j mistyped as %j gets a suggested fix', (original, replacement, message) => {
+    expect(problemsAfterReplacing(original, replacement)).toEqual([message]);
   });
 
   test('a time in the action of <Do> gets a suggestion to remove it', () => {
@@ -125,37 +125,53 @@ test('a .yml scenario is loaded, but is ignored with a warning if a .yaml file h
 
 const NO_BREAK = '\u00A0';
 const ZERO_WIDTH = '\u200B';
-const plain = 'replace it with an ordinary space';
+const ordinarySpaceHint = 'replace it with an ordinary space';
 
 describe('invisible characters in YAML', () => {
   test.each([
-    ['title: ', `title:${NO_BREAK}`, `1:7: found a no-break space after "title:"; ${plain}`],
-    ['title: ', `title:${NO_BREAK} `, `1:7: found a no-break space after "title:"; ${plain}`],
-    ['version: ', 'version:\u2009', `2:9: found a thin space after "version:"; ${plain}`],
+    [
+      'title: ',
+      `title:${NO_BREAK}`,
+      `1:7: found a no-break space after "title:"; ${ordinarySpaceHint}`,
+    ],
+    [
+      'title: ',
+      `title:${NO_BREAK} `,
+      `1:7: found a no-break space after "title:"; ${ordinarySpaceHint}`,
+    ],
+    [
+      'version: ',
+      'version:\u2009',
+      `2:9: found a thin space after "version:"; ${ordinarySpaceHint}`,
+    ],
     [
       'version: ',
       'version:\u202F',
-      `2:9: found a narrow no-break space after "version:"; ${plain}`,
+      `2:9: found a narrow no-break space after "version:"; ${ordinarySpaceHint}`,
     ],
-    ['version: ', 'version:\u2003', `2:9: found an invisible character after "version:"; ${plain}`],
+    [
+      'version: ',
+      'version:\u2003',
+      `2:9: found an invisible character after "version:"; ${ordinarySpaceHint}`,
+    ],
     [
       'version: ',
       `version:${ZERO_WIDTH}`,
-      `2:9: found a zero-width space after "version:"; ${plain}`,
+      `2:9: found a zero-width space after "version:"; ${ordinarySpaceHint}`,
     ],
     [
       'version: ',
       `version:${ZERO_WIDTH} `,
       '2:9: found a zero-width space after "version:"; remove it',
     ],
-    ['- id', `-${NO_BREAK}id`, `5:4: found a no-break space after "-"; ${plain}`],
+    ['- id', `-${NO_BREAK}id`, `5:4: found a no-break space after "-"; ${ordinarySpaceHint}`],
     [
       '    do',
       `   ${NO_BREAK}do`,
-      `7:4: found a no-break space before "do: [0s power-off NODE1]"; ${plain}`,
+      `7:4: found a no-break space before "do: [0s power-off NODE1]"; ${ordinarySpaceHint}`,
     ],
-  ])('%j pasted as %j is reported with the name of the character', (typed, pasted, message) => {
-    expect(problemsAfterReplacing(typed, pasted)).toEqual([message]);
+  ])('%j pasted as %j is reported with the name of the character', (original, pasted, message) => {
+    expect(problemsAfterReplacing(original, pasted)).toEqual([message]);
   });
 
   test('all invisible characters are reported in one check, including those in front matter', () => {
@@ -181,8 +197,8 @@ test('a no-break space inside a value is preserved', () => {
   const content = createTempContent({ [path]: scenario.replace('Small', title) });
   expect(loadScenario('small', content).title).toBe(title);
   const folded = `>-\n  Note:${NO_BREAK}x`;
-  const other = createTempContent({ [path]: scenario.replace('Small', folded) });
-  expect(loadScenario('small', other).title).toBe(`Note:${NO_BREAK}x`);
+  const foldedContent = createTempContent({ [path]: scenario.replace('Small', folded) });
+  expect(loadScenario('small', foldedContent).title).toBe(`Note:${NO_BREAK}x`);
 });
 
 test('the error for a link that contains an invisible character tells the author to retype the link', () => {

@@ -24,9 +24,9 @@ const LINES = [
 
 /** Returns the syntax errors after moving one line to the right or, if negative, to the left. */
 function errorsAfterShifting(line: number, spaces: number): string[] {
-  const written = LINES[line - 1] ?? '';
+  const original = LINES[line - 1] ?? '';
   const shifted =
-    spaces > 0 ? ' '.repeat(spaces) + written : written.replace(' '.repeat(-spaces), '');
+    spaces > 0 ? ' '.repeat(spaces) + original : original.replace(' '.repeat(-spaces), '');
   const { problems } = parseYaml({
     path: 'a.yaml',
     text: LINES.with(line - 1, shifted).join('\n'),
@@ -56,12 +56,12 @@ describe('wrong YAML indentation', () => {
   );
 
   test('wrong indentation on any one YAML line causes at most one error, which explains how to align the line', () => {
-    const indented = LINES.flatMap((text, index) =>
+    const shifts = LINES.flatMap((text, index) =>
       [-2, -1, 1, 2]
         .filter((spaces) => spaces > 0 || text.startsWith(' '))
         .map((spaces) => ({ line: index + 1, spaces })),
     );
-    const unhelpful = indented
+    const unhelpful = shifts
       .map((shift) => ({ ...shift, errors: errorsAfterShifting(shift.line, shift.spaces) }))
       .filter(
         ({ errors }) =>

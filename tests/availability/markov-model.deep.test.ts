@@ -36,27 +36,27 @@ const INSTANT_STARTUP: Partial<Parameters> = {
   recoveryDurationPerLog: 10,
 };
 
-/** Returns one year's downtime in minutes, ignoring failovers shorter than `shortest`. */
+/** Returns one year's downtime in minutes, counting only outages longer than `minOutageMs`. */
 function downtimeMinutesIn(
-  cluster: SteadyStateCache,
+  cache: SteadyStateCache,
   seed: number,
   crews: number,
-  shortest: number,
+  minOutageMs: number,
 ): number {
-  const trajectory = new ClusterStateTracker(cluster);
-  const up = new Set(cluster.plan.nodes);
+  const tracker = new ClusterStateTracker(cache);
+  const up = new Set(cache.plan.nodes);
   const down: string[] = [];
   let draws = 0;
   const nextRandom = (): number => (seededRandom(seed, 'chain', (draws += 1)) + 0.5) / 2 ** 32;
   for (let at = 0; ;) {
-    const failures = up.size * FAILURES_PER_MS;
-    const repairs = Math.min(down.length, crews) * REPAIRS_PER_MS;
-    at -= Math.log(nextRandom()) / (failures + repairs);
+    const failureRate = up.size * FAILURES_PER_MS;
+    const repairRate = Math.min(down.length, crews) * REPAIRS_PER_MS;
+    at -= Math.log(nextRandom()) / (failureRate + repairRate);
     if (at >= MS_PER_YEAR) break;
-    const isFailure = nextRandom() * (failures + repairs) < failures;
+    const isFailure = nextRandom() * (failureRate + repairRate) < failureRate;
     const nodes = isFailure ? [...up] : down;
     const node = nodes[Math.floor(nextRandom() * nodes.length)] as string;
-    trajectory.perform(
+    tracker.perform(
       labelledActionOf(isFailure ? 'power-off' : 'power-on', node),
       roundDownToTimeSlot(Math.floor(at)),
     );
@@ -69,9 +69,9 @@ function downtimeMinutesIn(
     }
   }
   let [minutes, lostAt] = [0, MS_PER_YEAR];
-  for (const { at, isOnline } of [...trajectory.changes, { at: MS_PER_YEAR, isOnline: true }]) {
+  for (const { at, isOnline } of [...tracker.changes, { at: MS_PER_YEAR, isOnline: true }]) {
     if (!isOnline) lostAt = at;
-    else if (at - lostAt > shortest)
+    else if (at - lostAt > minOutageMs)
       minutes += (Math.min(at, MS_PER_YEAR) - lostAt) / MS_PER_MINUTE;
     if (isOnline) lostAt = MS_PER_YEAR;
   }
@@ -80,38 +80,46 @@ function downtimeMinutesIn(
 
 interface Case {
   readonly plan: Plan;
-  readonly exact: number;
+  readonly exactMinutes: number;
   readonly crews?: number;
-  readonly shortest?: number;
+  readonly minOutageMs?: number;
 }
 
-const majorityOf = (nodes: number): Plan =>
+const nodeMajorityPlan = (nodes: number): Plan =>
   clusterPlan({ nodes, quorum: 'node-majority', parameters: INSTANT_STARTUP });
 
 const cases: Readonly<Record<string, Case>> = {
   'one repairable server': {
     plan: planOf(loadScenario('one-server', { parameters: INSTANT_STARTUP })),
-    exact: 1_049.1018,
+    exactMinutes: 1_049.1018,
   },
-  'a majority of 2 votes': { plan: majorityOf(2), exact: 2_096.1096 },
-  'a majority of 3 votes': { plan: majorityOf(3), exact: 6.2737, shortest: MS_PER_MINUTE / 4 },
-  'a majority of 4 votes': { plan: majorityOf(4), exact: 12.5307, shortest: MS_PER_MINUTE / 4 },
+  'a majority of 2 votes': { plan: nodeMajorityPlan(2), exactMinutes: 2_096.1096 },
+  'a majority of 3 votes': {
+    plan: nodeMajorityPlan(3),
+    exactMinutes: 6.2737,
+    minOutageMs: MS_PER_MINUTE / 4,
+  },
+  'a majority of 4 votes': {
+    plan: nodeMajorityPlan(4),
+    exactMinutes: 12.5307,
+    minOutageMs: MS_PER_MINUTE / 4,
+  },
   'two servers, one repair crew and a two-minute failover': {
     // The cluster service accounts for the rest of the two minutes.
     plan: clusterPlan({ parameters: { ...INSTANT_STARTUP, databaseMountDuration: 107_700 } }),
-    exact: 12.9301,
+    exactMinutes: 12.9301,
     crews: 1,
   },
 };
 
 test.each(Object.entries(cases))(
   'downtime matches the Markov chain for %s',
-  (_, { plan, exact, crews = Infinity, shortest = 0 }) => {
-    const cluster = new SteadyStateCache(plan);
-    const years = Array.from({ length: 30_000 }, (_year, seed) =>
-      downtimeMinutesIn(cluster, seed, crews, shortest),
+  (_, { plan, exactMinutes, crews = Infinity, minOutageMs = 0 }) => {
+    const cache = new SteadyStateCache(plan);
+    const yearlyMinutes = Array.from({ length: 30_000 }, (_year, seed) =>
+      downtimeMinutesIn(cache, seed, crews, minOutageMs),
     );
-    const { mean, error } = meanAndErrorOf(years);
-    expect(Math.abs(mean - exact) / error).toBeLessThan(4);
+    const { mean, error } = meanAndErrorOf(yearlyMinutes);
+    expect(Math.abs(mean - exactMinutes) / error).toBeLessThan(4);
   },
 );

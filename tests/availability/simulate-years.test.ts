@@ -8,17 +8,17 @@ import { HOUR, DEFAULT_CONDITIONS } from './support/simulation-inputs.ts';
 function yearsOf(
   scenario: string,
   count: number,
-  circumstances: CrashRateAndRepairTime = DEFAULT_CONDITIONS,
+  conditions: CrashRateAndRepairTime = DEFAULT_CONDITIONS,
 ): SimulatedYear[] {
-  const simulator = createYearSimulator(loadScenario(scenario), circumstances, 1);
-  return Array.from({ length: count }, (_, number) => simulator.year(number));
+  const simulator = createYearSimulator(loadScenario(scenario), conditions, 1);
+  return Array.from({ length: count }, (_, yearIndex) => simulator.year(yearIndex));
 }
 
-const minutesOf = (scenario: string, circumstances?: CrashRateAndRepairTime): number =>
-  availabilityStatsOf(yearsOf(scenario, 120, circumstances)).minutesAYear;
+const yearlyDowntimeMinutes = (scenario: string, conditions?: CrashRateAndRepairTime): number =>
+  availabilityStatsOf(yearsOf(scenario, 120, conditions)).minutesAYear;
 
 describe('a simulated year', () => {
-  test('a fault says when it occurs in its run, even if the run begins with earlier faults', () => {
+  test('atInRunMs points to a fault’s own action, even if its run has earlier faults', () => {
     const plan = planOf(loadScenario('scc-two-nodes'));
     const faults = yearsOf('scc-two-nodes', 12).flatMap((year) => year.faults);
     const actionsOf = ({ run }: Fault) => run.map((text) => parseTimedAction(plan, text));
@@ -34,22 +34,22 @@ describe('a simulated year', () => {
   test('a simulated year has the same result regardless of which years were simulated before it', () => {
     const inOrder = yearsOf('scc-two-nodes', 12);
     const simulator = createYearSimulator(loadScenario('scc-two-nodes'), DEFAULT_CONDITIONS, 1);
-    const backwards = inOrder.map(({ number }) => number).reverse();
-    expect(backwards.map((number) => simulator.year(number)).reverse()).toEqual(inOrder);
+    const reversedIndexes = inOrder.map(({ number }) => number).reverse();
+    expect(reversedIndexes.map((number) => simulator.year(number)).reverse()).toEqual(inOrder);
   });
 
   test('a simulated year has the same result whether the cache of simulation results is empty or full', () => {
     const last = yearsOf('scc-two-nodes', 12).at(-1);
-    const anew = structuredClone(loadScenario('scc-two-nodes'));
-    expect(createYearSimulator(anew, DEFAULT_CONDITIONS, 1).year(11)).toEqual(last);
+    const uncachedScenario = structuredClone(loadScenario('scc-two-nodes'));
+    expect(createYearSimulator(uncachedScenario, DEFAULT_CONDITIONS, 1).year(11)).toEqual(last);
   });
 
   test('a simulated year differs from other years and changes with the random seed', () => {
-    const [one, other] = yearsOf('one-server', 2);
-    expect(other?.faults).not.toEqual(one?.faults);
+    const [firstYear, secondYear] = yearsOf('one-server', 2);
+    expect(secondYear?.faults).not.toEqual(firstYear?.faults);
     expect(
       createYearSimulator(loadScenario('one-server'), DEFAULT_CONDITIONS, 2).year(0).faults,
-    ).not.toEqual(one?.faults);
+    ).not.toEqual(firstYear?.faults);
   });
 
   test('a simulated year lists its faults in time order, and their outages add up to the year’s downtime', () => {
@@ -68,10 +68,10 @@ function reproducedOutageOf(scenario: string, { run }: Fault): number {
     const { after: at, action } = parseTimedAction(plan, text);
     return { at, action };
   });
-  const { occurrences, refusals } = execute({ plan, actions });
+  const { occurrences: events, refusals } = execute({ plan, actions });
   expect(refusals).toEqual([]);
-  const last = occurrences.findLast(({ kind }) => kind === 'service-restored');
-  return last?.kind === 'service-restored' ? last.values.outageMs : 0;
+  const lastRestore = events.findLast(({ kind }) => kind === 'service-restored');
+  return lastRestore?.kind === 'service-restored' ? lastRestore.values.outageMs : 0;
 }
 
 test.each(['one-server', 'scc-two-nodes', 'lcr'])(
@@ -80,30 +80,35 @@ test.each(['one-server', 'scc-two-nodes', 'lcr'])(
     for (const fault of yearsOf(scenario, 12).flatMap(({ faults }) => faults)) {
       // The replay can differ by seconds because of heartbeat and health check timing, or by a
       // minute if the cluster service restarts.
-      const shown = fault.outageMs === 0 ? 0 : reproducedOutageOf(scenario, fault);
-      expect(Math.abs(shown - fault.outageMs), fault.run.join(', ')).toBeLessThan(62_000);
+      const replayedOutageMs = fault.outageMs === 0 ? 0 : reproducedOutageOf(scenario, fault);
+      expect(Math.abs(replayedOutageMs - fault.outageMs), fault.run.join(', ')).toBeLessThan(
+        62_000,
+      );
     }
   },
 );
 
 describe('yearly downtime', () => {
   test('yearly downtime falls with a second server, a second switch or a second database copy', () => {
-    const [one, two, twoOfEach, copy] = ['one-server', 'scc-two-nodes', 'two-of-each', 'lcr'].map(
-      (scenario) => minutesOf(scenario),
-    ) as [number, number, number, number];
-    expect(two).toBeLessThan(one / 2);
-    expect(twoOfEach).toBeLessThan(two);
-    expect(copy).toBeLessThan(one);
+    const [oneServer, twoNodes, twoOfEach, withLocalCopy] = [
+      'one-server',
+      'scc-two-nodes',
+      'two-of-each',
+      'lcr',
+    ].map((scenario) => yearlyDowntimeMinutes(scenario)) as [number, number, number, number];
+    expect(twoNodes).toBeLessThan(oneServer / 2);
+    expect(twoOfEach).toBeLessThan(twoNodes);
+    expect(withLocalCopy).toBeLessThan(oneServer);
   });
 
   test('a standalone server’s yearly downtime falls with faster repairs and rises with more crashes', () => {
-    const usual = minutesOf('one-server');
-    expect(minutesOf('one-server', { ...DEFAULT_CONDITIONS, comesAfterMs: HOUR })).toBeLessThan(
-      usual / 2,
-    );
-    expect(minutesOf('one-server', { ...DEFAULT_CONDITIONS, crashesAYear: 20 })).toBeGreaterThan(
-      usual + 60,
-    );
+    const baseline = yearlyDowntimeMinutes('one-server');
+    expect(
+      yearlyDowntimeMinutes('one-server', { ...DEFAULT_CONDITIONS, comesAfterMs: HOUR }),
+    ).toBeLessThan(baseline / 2);
+    expect(
+      yearlyDowntimeMinutes('one-server', { ...DEFAULT_CONDITIONS, crashesAYear: 20 }),
+    ).toBeGreaterThan(baseline + 60);
   });
 });
 
@@ -115,8 +120,8 @@ test('service is restored even if more components fail during a repair', () => {
 
 test('every failure rate has a source or is marked as an assumption', () => {
   const rates: readonly FailureRate[] = Object.values(FAILURE_RATES);
-  const unfounded = rates.filter(
+  const unsourced = rates.filter(
     ({ confidence, source }) => confidence !== 'assumption' && !source,
   );
-  expect(unfounded).toEqual([]);
+  expect(unsourced).toEqual([]);
 });

@@ -3,7 +3,7 @@ import { availabilityStatsOf } from '#availability';
 import type { FaultKind, SimulatedYear } from '#availability';
 
 const MINUTE = 60_000;
-const YEAR = 525_600;
+const MINUTES_PER_YEAR = 525_600;
 
 function yearWith(outages: readonly (readonly [FaultKind, number])[]): SimulatedYear {
   const faults = outages.map(([kind, minutes]) => ({
@@ -18,7 +18,7 @@ function yearWith(outages: readonly (readonly [FaultKind, number])[]): Simulated
 }
 
 test('the statistics give the mean, the median and the downtime by cause', () => {
-  const sum = availabilityStatsOf([
+  const stats = availabilityStatsOf([
     yearWith([['server', 1]]),
     yearWith([
       ['server', 2],
@@ -26,19 +26,19 @@ test('the statistics give the mean, the median and the downtime by cause', () =>
     ]),
     yearWith([['cable', 0]]),
   ]);
-  expect(sum.minutesAYear).toBe(81);
-  expect(sum.medianMs).toBe(MINUTE);
-  expect(sum.availability).toBeCloseTo(1 - 81 / YEAR, 12);
-  expect(sum.byKind).toEqual({ array: 80, server: 1 });
-  expect(Object.keys(sum.byKind)).toEqual(['array', 'server']);
+  expect(stats.minutesAYear).toBe(81);
+  expect(stats.medianMs).toBe(MINUTE);
+  expect(stats.availability).toBeCloseTo(1 - 81 / MINUTES_PER_YEAR, 12);
+  expect(stats.byKind).toEqual({ array: 80, server: 1 });
+  expect(Object.keys(stats.byKind)).toEqual(['array', 'server']);
 });
 
 test('the confidence interval is 1.96 standard errors on each side', () => {
   const years = [10, 20, 30, 40].map((minutes) => yearWith([['server', minutes]]));
   const { interval, availability, medianMs } = availabilityStatsOf(years);
-  const error = (1.96 * Math.sqrt(500 / 3 / 4)) / YEAR;
-  expect(interval[0]).toBeCloseTo(availability - error, 12);
-  expect(interval[1]).toBeCloseTo(availability + error, 12);
+  const margin = (1.96 * Math.sqrt(500 / 3 / 4)) / MINUTES_PER_YEAR;
+  expect(interval[0]).toBeCloseTo(availability - margin, 12);
+  expect(interval[1]).toBeCloseTo(availability + margin, 12);
   expect(medianMs).toBe(25 * MINUTE);
 });
 

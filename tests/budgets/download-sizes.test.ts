@@ -24,9 +24,9 @@ const INSTALLATION_WIDGET_BUDGET = 20_000;
 const ON_DEMAND_BUNDLE_BUDGET = 85_000;
 
 /** Checks a measurement against its limit and records it for the report. */
-function expectAtMost(what: string, measured: number, limit: number): void {
-  reportLines.push(`  ${what.padEnd(44)} ${formatNumber(measured)} of ${formatNumber(limit)}`);
-  expect(measured, what).toBeLessThanOrEqual(limit);
+function expectAtMost(label: string, measured: number, limit: number): void {
+  reportLines.push(`  ${label.padEnd(44)} ${formatNumber(measured)} of ${formatNumber(limit)}`);
+  expect(measured, label).toBeLessThanOrEqual(limit);
 }
 
 function formatNumber(value: number): string {
@@ -64,41 +64,53 @@ describe.each(pages)('$address', (page) => {
     reportLines.push(page.address);
     // The limit allows for four interactive figures and rises with each additional one, because
     // readers can start a long article while it loads.
-    const drawn = page.tree.querySelectorAll('figure:not(.still)').length;
-    const more = Math.max(0, drawn - 4);
+    const interactiveFigureCount = page.tree.querySelectorAll('figure:not(.still)').length;
+    const extraFigureCount = Math.max(0, interactiveFigureCount - 4);
     expectAtMost(
       'page and styles, bytes, brotli',
       totalSize(texts, brotliSize),
-      40_000 + more * 4_000,
+      40_000 + extraFigureCount * 4_000,
     );
     // Each simulation repeats the full parameter list, and the copies are too far apart for gzip to
     // deduplicate.
-    expectAtMost('page and styles, bytes, gzip', totalSize(texts, gzipSize), 60_000 + more * 9_000);
+    expectAtMost(
+      'page and styles, bytes, gzip',
+      totalSize(texts, gzipSize),
+      60_000 + extraFigureCount * 9_000,
+    );
     expectAtMost('page and styles, bytes', totalSize(texts, uncompressedSize), 400_000);
-    expectAtMost('elements', page.tree.querySelectorAll('*').length, 5_000 + more * 1_000);
+    expectAtMost(
+      'elements',
+      page.tree.querySelectorAll('*').length,
+      5_000 + extraFigureCount * 1_000,
+    );
   });
 
   test('the HTML up to the end of the first simulation diagram is within its size budget', () => {
-    const start = htmlUpToFirstFrame(page.html);
+    const firstFrameHtml = htmlUpToFirstFrame(page.html);
     const hasSimulation = page.tree.querySelector('[data-simulation]') !== null;
-    expect(start !== undefined, 'its end is marked with data-first-frame-end').toBe(hasSimulation);
-    if (start === undefined) return;
-    const bytes = totalSize([start, ...page.sheets], brotliSize);
+    expect(firstFrameHtml !== undefined, 'has a data-first-frame-end marker').toBe(hasSimulation);
+    if (firstFrameHtml === undefined) return;
+    const bytes = totalSize([firstFrameHtml, ...page.sheets], brotliSize);
     // The limit allows for the largest diagram: two servers, each with a list of logs.
     expectAtMost('up to the first frame, bytes, brotli', bytes, 18_000);
   });
 
   test('the scripts that load before hydration are within their budget', () => {
-    const started = [...initialScriptsOf(page).values()];
-    expectAtMost('scripts before hydration', totalSize(started, brotliSize), 10_000);
+    const initialScripts = [...initialScriptsOf(page).values()];
+    expectAtMost('scripts before hydration', totalSize(initialScripts, brotliSize), 10_000);
   });
 
   test('the scripts of all cluster simulations are within their combined budget', () => {
-    const simulations = [...simulationScriptsOf(page).values()];
-    const most =
+    const simulationScripts = [...simulationScriptsOf(page).values()];
+    const budget =
       SIMULATION_BUDGET +
       (page.tree.querySelector('[data-set-up]') ? INSTALLATION_WIDGET_BUDGET : 0);
-    expectAtMost('everything a simulation can load', totalSize(simulations, brotliSize), most);
+    expectAtMost(
+      'everything a simulation can load',
+      totalSize(simulationScripts, brotliSize),
+      budget,
+    );
   });
 
   test('the scripts of each widget that is not a cluster simulation are within their size budget', () => {
@@ -114,13 +126,13 @@ describe.each(pages)('$address', (page) => {
 
   test('the total download before any click, excluding widgets that are not cluster simulations, is within its size budget', () => {
     const scripts = new Map([...initialScriptsOf(page), ...simulationScriptsOf(page)]);
-    const fonts = nonItalicFontsOf(page).reduce((sum, { bytes }) => sum + bytes, 0);
-    const all =
+    const fontBytes = nonItalicFontsOf(page).reduce((sum, { bytes }) => sum + bytes, 0);
+    const textBytes =
       totalSize([page.html, ...page.sheets], brotliSize) +
       totalSize([...scripts.values()], brotliSize);
-    const most =
+    const budget =
       ARTICLE_BUDGET + (page.tree.querySelector('[data-set-up]') ? INSTALLATION_WIDGET_BUDGET : 0);
-    expectAtMost('total before the first click', all + fonts, most);
+    expectAtMost('total before the first click', textBytes + fontBytes, budget);
   });
 
   test('the non-italic fonts are within their budgets', () => {

@@ -20,5 +20,8 @@ test('the HTML needed to show the first diagram is measured up to the first data
 test('static and dynamic imports are found in minified modules', () => {
   const text =
     'import{a as b}from"./a.js";import"./b.js";export*from"./c.js";b(()=>import(`./d.js`))';
-  expect(importsIn(text)).toEqual({ now: ['./a.js', './b.js', './c.js'], later: ['./d.js'] });
+  expect(importsIn(text)).toEqual({
+    staticImports: ['./a.js', './b.js', './c.js'],
+    dynamicImports: ['./d.js'],
+  });
 });

@@ -19,11 +19,11 @@ test('the command prints the availability, its confidence interval and the downt
 test('--json prints the same results for the same arguments', () => {
   const args = ['one-server', '--years', '50', '--seed', '7', '--comes-after', '2h', '--json'];
   const { output } = runCommand(...args);
-  const { availability, interval, minutesAYear, byKind, ...asked } = JSON.parse(output) as Record<
+  const { availability, interval, minutesAYear, byKind, ...inputs } = JSON.parse(output) as Record<
     string,
     unknown
   >;
-  expect(asked).toMatchObject({
+  expect(inputs).toMatchObject({
     scenario: 'one-server',
     years: 50,
     seed: 7,

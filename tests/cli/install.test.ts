@@ -5,7 +5,7 @@ import { parseStartOptions } from '../../src/cli/start/options.mjs';
 import { parseTestOptions, stageNames } from '../../tools/test-runner/options.mjs';
 
 const astro = { version: '7.3.4', integrity: 'sha512-a' };
-const wanted = {
+const lockfile = {
   packages: {
     '': { version: '0.1.0' },
     'node_modules/astro': astro,
@@ -15,16 +15,16 @@ const wanted = {
 const installed = (entry: object) => ({ packages: { 'node_modules/astro': entry } });
 
 test('before installation, every required package is missing', () => {
-  expect(missingPackages(wanted, undefined)).toEqual(['node_modules/astro']);
+  expect(missingPackages(lockfile, undefined)).toEqual(['node_modules/astro']);
 });
 
 test('after installation, no package is missing', () => {
-  expect(missingPackages(wanted, installed(astro))).toEqual([]);
+  expect(missingPackages(lockfile, installed(astro))).toEqual([]);
 });
 
 test('a package with a different version or integrity hash counts as missing', () => {
-  expect(missingPackages(wanted, installed({ ...astro, version: '7.3.3' }))).toHaveLength(1);
-  expect(missingPackages(wanted, installed({ ...astro, integrity: 'b' }))).toHaveLength(1);
+  expect(missingPackages(lockfile, installed({ ...astro, version: '7.3.3' }))).toHaveLength(1);
+  expect(missingPackages(lockfile, installed({ ...astro, integrity: 'b' }))).toHaveLength(1);
 });
 
 test.each([
@@ -34,11 +34,11 @@ test.each([
   ['v23.5.0', false],
   ['v24.0.0', true],
   ['v26.1.0', true],
-])('Node %s is supported: %s', (version, enough) => {
-  expect(isSupportedNodeVersion(version)).toBe(enough);
+])('Node %s is supported: %s', (version, isSupported) => {
+  expect(isSupportedNodeVersion(version)).toBe(isSupported);
 });
 
-test('npm start listens on 127.0.0.1:4321 by default and accepts --port and --host', () => {
+test('the npm start options default to 127.0.0.1:4321 and include --port and --host', () => {
   expect(parseStartOptions([])).toEqual({ type: 'serve', port: 4321, host: '127.0.0.1' });
   expect(parseStartOptions(['--port', '80', '--host=0.0.0.0'])).toEqual({
     type: 'serve',

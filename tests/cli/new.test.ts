@@ -60,9 +60,9 @@ test('a new scenario runs and meets its expectations', () => {
   expect(code).toBe(0);
   expect(output).toContain('<Simulation scenario="two-nodes-one-cable" caption="…" />');
   const scenario = loadScenario('two-nodes-one-cable', { root });
-  const [attempt] = scenario.tries;
-  if (!attempt) throw new Error('there is nothing to try');
-  const results = checkExpectations(runTry(planOf(scenario), attempt), attempt);
+  const [scriptedRun] = scenario.tries;
+  if (!scriptedRun) throw new Error('the new scenario has no scripted run');
+  const results = checkExpectations(runTry(planOf(scenario), scriptedRun), scriptedRun);
   expect(results.length).toBeGreaterThan(2);
   expect(results.filter(({ holds }) => !holds)).toEqual([]);
 });
@@ -71,8 +71,8 @@ test.each(['article', 'scenario'] as const)(
   'a new %s is rejected if its file already exists',
   (kind) => {
     expect(runCommand(kind, 'Twice').code).toBe(0);
-    const ending = kind === 'article' ? 'mdx' : 'yaml';
-    const path = join(root, `content/${kind}s/twice.${ending}`);
+    const extension = kind === 'article' ? 'mdx' : 'yaml';
+    const path = join(root, `content/${kind}s/twice.${extension}`);
     const before = readFileSync(path, 'utf8');
     const { code, errorOutput } = runCommand(kind, 'twice!');
     expect(code).toBe(2);

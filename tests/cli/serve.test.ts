@@ -6,16 +6,16 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { startStaticServer } from '../../src/cli/serve/static-server.ts';
 import { findFreePort } from '../../tools/test-runner/free-port.ts';
 
-const outside = mkdtempSync(join(tmpdir(), 'serve-'));
-const folder = join(outside, 'dist');
+const parentFolder = mkdtempSync(join(tmpdir(), 'serve-'));
+const folder = join(parentFolder, 'dist');
 let serverUrl = '';
 
 beforeAll(async () => {
   mkdirSync(join(folder, 'articles', 'one'), { recursive: true });
   mkdirSync(join(folder, 'assets'));
   mkdirSync(join(folder, 'empty'));
-  writeFileSync(join(outside, 'secret.txt'), 'secret');
-  symlinkSync(outside, join(folder, 'link'));
+  writeFileSync(join(parentFolder, 'secret.txt'), 'secret');
+  symlinkSync(parentFolder, join(folder, 'link'));
   writeFileSync(join(folder, 'index.html'), 'home');
   writeFileSync(join(folder, '404.html'), 'not here');
   writeFileSync(join(folder, 'a b.svg'), '<svg/>');
@@ -28,7 +28,7 @@ beforeAll(async () => {
     attempts: 1,
   });
 });
-afterAll(() => rmSync(outside, { recursive: true }));
+afterAll(() => rmSync(parentFolder, { recursive: true }));
 
 interface HttpResponse {
   readonly status: number | undefined;
@@ -64,9 +64,9 @@ test.each([
 });
 
 test('hashed assets are cached as immutable, and pages are revalidated', async () => {
-  const cache = async (path: string) => (await sendRequest(path)).headers['cache-control'];
-  expect(await cache('/assets/x.abc.js')).toMatch(/immutable/);
-  expect(await cache('/articles/one/')).toBe('no-cache');
+  const cacheControlOf = async (path: string) => (await sendRequest(path)).headers['cache-control'];
+  expect(await cacheControlOf('/assets/x.abc.js')).toMatch(/immutable/);
+  expect(await cacheControlOf('/articles/one/')).toBe('no-cache');
 });
 
 test('a folder URL without a trailing slash redirects to the URL with one', async () => {

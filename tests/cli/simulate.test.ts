@@ -7,7 +7,7 @@ import { runSimulate, runSimulateForJson, projectRoot, simulationOf } from './su
 import type { SimulateJsonOutput } from './support/simulate.ts';
 
 describe('simulate options', () => {
-  test('with no actions on the command line, simulate performs the scenario’s first predefined action sequence', () => {
+  test('without --do or --try, simulate performs the scenario’s first scripted run', () => {
     const { actions, scenario, version, seed } = runSimulateForJson('scc-two-nodes');
     expect({ actions, scenario, version, seed }).toEqual({
       actions: [{ at: 60_200, action: 'power-off NODE1' }],
@@ -27,7 +27,7 @@ describe('simulate options', () => {
     ]);
   });
 
-  test('--try performs a predefined action sequence at the scenario’s start time and can be combined with --do', () => {
+  test('--try starts a scripted run at the scenario’s start time, and combines with --do', () => {
     const { actions } = runSimulateForJson(
       'scc-two-nodes --try planned-move --do "5m cut private"',
     );
@@ -58,32 +58,34 @@ describe('simulate options', () => {
   });
 
   test('--set applies to parameters that control resource behaviour', () => {
-    const often = 'scc-two-nodes --do "1m crash information-store" --set restartThreshold=0';
+    const crashCommand = 'scc-two-nodes --do "1m crash information-store" --set restartThreshold=0';
     const kindsOf = (line: string) => runSimulateForJson(line).occurrences.map(({ kind }) => kind);
-    expect(kindsOf(often)).not.toContain('failover-started');
-    expect(kindsOf(`${often} --set exchangeServicesAffectGroup=on`)).toContain('failover-started');
+    expect(kindsOf(crashCommand)).not.toContain('failover-started');
+    expect(kindsOf(`${crashCommand} --set exchangeServicesAffectGroup=on`)).toContain(
+      'failover-started',
+    );
   });
 
   test('the command generated for a run reproduces that run', () => {
     const { execution } = simulationOf('scc-two-nodes --do "60.2s power-off NODE1" --seed 7').run;
-    const written = buildSimulateShellCommand(execution.run).replace(
+    const generatedCommand = buildSimulateShellCommand(execution.run).replace(
       'npm run --silent simulate -- ',
       '',
     );
-    const again = runSimulateForJson(written);
-    expect(again.seed).toBe(7);
-    expect(again.occurrences.map(({ at, kind }) => `${at} ${kind}`)).toEqual(
+    const rerun = runSimulateForJson(generatedCommand);
+    expect(rerun.seed).toBe(7);
+    expect(rerun.occurrences.map(({ at, kind }) => `${at} ${kind}`)).toEqual(
       execution.occurrences.map(({ at, kind }) => `${at} ${kind}`),
     );
   });
 
   test('--until includes events at exactly the given time', () => {
     const { occurrences } = runSimulateForJson('scc-two-nodes');
-    const declared = occurrences.find(({ kind }) => kind === 'node-declared-down');
-    const until = (instant: number): string[] =>
+    const nodeDownEvent = occurrences.find(({ kind }) => kind === 'node-declared-down');
+    const kindsUntil = (instant: number): string[] =>
       runSimulateForJson(`scc-two-nodes --until ${instant}ms`).occurrences.map(({ kind }) => kind);
-    expect(until(declared?.at ?? 0)).toContain('node-declared-down');
-    expect(until((declared?.at ?? 0) - 1)).not.toContain('node-declared-down');
+    expect(kindsUntil(nodeDownEvent?.at ?? 0)).toContain('node-declared-down');
+    expect(kindsUntil((nodeDownEvent?.at ?? 0) - 1)).not.toContain('node-declared-down');
   });
 
   test('--until with a plus sign is measured from the first action', () => {
@@ -118,8 +120,8 @@ describe('simulate exit codes', () => {
   test('a violated invariant is reported with a command and a link that reproduce it', () => {
     const simulation = simulationOf('scc-two-nodes --do "60.2s power-off NODE1"');
     const invariantViolations = [{ at: 97_200, what: 'two nodes write to one disk' }];
-    const [what, command, link] = describeRunFailures({ ...simulation, invariantViolations });
-    expect(what).toBe(
+    const [message, command, link] = describeRunFailures({ ...simulation, invariantViolations });
+    expect(message).toBe(
       'scc-two-nodes: invariant violated at 97200 ms (seed 1): two nodes write to one disk',
     );
     expect(command).toMatch(
@@ -251,10 +253,10 @@ describe('simulate JSON output', () => {
   );
 
   test('the JSON output reports a node that is waiting to join the cluster as joining', () => {
-    const joining = 'scc-two-nodes --do "1m power-off NODE2" --do "2m power-on NODE2"';
-    const { occurrences } = runSimulateForJson(joining);
-    const started = occurrences.find(({ kind }) => kind === 'cluster-service-started')?.at ?? 0;
-    const { end } = runSimulateForJson(`${joining} --until ${started + 1}ms`);
+    const rejoinCommand = 'scc-two-nodes --do "1m power-off NODE2" --do "2m power-on NODE2"';
+    const { occurrences } = runSimulateForJson(rejoinCommand);
+    const startedAt = occurrences.find(({ kind }) => kind === 'cluster-service-started')?.at ?? 0;
+    const { end } = runSimulateForJson(`${rejoinCommand} --until ${startedAt + 1}ms`);
     expect(end.nodes['NODE2']).toEqual({ state: 'joining' });
   });
 
@@ -312,7 +314,7 @@ describe('simulate text output', () => {
     expect(runSimulate('one-server').output).not.toContain('Configuration warnings');
   });
 
-  test('the text output says that no events occurred if the scenario has no predefined actions', () => {
+  test('the text output reports no events if the scenario has no scripted run', () => {
     expect(runSimulate('scc-base').output).toContain('No events occurred.');
   });
 

@@ -34,27 +34,27 @@ afterEach(() => {
 
 const find = (selector: string): HTMLElement => {
   const found = document.querySelector<HTMLElement>(selector);
-  if (!found) throw new Error(`there is no ${selector}`);
+  if (!found) throw new Error(`no element matches ${selector}`);
   return found;
 };
-const playbackButton = (words: string): HTMLElement => {
+const playbackButton = (label: string): HTMLElement => {
   const buttons = [
     ...document.querySelectorAll<HTMLElement>('.button, .tool, .suggestions button'),
   ];
-  const found = buttons.find(({ textContent }) => textContent === words);
-  if (!found) throw new Error(`no key says ${words}`);
+  const found = buttons.find(({ textContent }) => textContent === label);
+  if (!found) throw new Error(`no button is labelled "${label}"`);
   return found;
 };
 /** Runs an action and waits for the page to update. */
 const actAndFlush = (action: () => void): Promise<void> =>
   act(async () => {
     action();
-    await new Promise((shown) => setTimeout(shown));
+    await new Promise((resolve) => setTimeout(resolve));
   });
 const click = (element: HTMLElement, detail = 0): Promise<void> =>
   actAndFlush(() => fireEvent.click(element, { detail }));
-const selectValue = (number: HTMLSelectElement, value: string): Promise<void> =>
-  actAndFlush(() => fireEvent.change(number, { target: { value } }));
+const selectValue = (select: HTMLSelectElement, value: string): Promise<void> =>
+  actAndFlush(() => fireEvent.change(select, { target: { value } }));
 const narrationText = (): string => find('.narration').textContent ?? '';
 /** Seeks to the end of the run, as the End key does. */
 const seekToEnd = (): Promise<void> =>
@@ -68,24 +68,24 @@ async function openArticle(article = ARTICLE): Promise<void> {
 }
 
 /** Finds the button that replaced the action link with this text. */
-const inlineButton = (words: string): HTMLElement => {
+const inlineButton = (label: string): HTMLElement => {
   const buttons = [...document.querySelectorAll<HTMLElement>('button[data-do]')];
-  const found = buttons.find(({ textContent }) => textContent === words);
-  if (!found) throw new Error(`no sentence says ${words}`);
+  const found = buttons.find(({ textContent }) => textContent === label);
+  if (!found) throw new Error(`no action link has the text "${label}"`);
   return found;
 };
 
 test('a changed parameter keeps its value after other actions and after Reset', async () => {
   await openArticle();
-  const number = find('select.parameter') as HTMLSelectElement;
-  await selectValue(number, '10');
+  const select = find('select.parameter') as HTMLSelectElement;
+  await selectValue(select, '10');
   expect(narrationText()).toContain('You power off NODE1');
   await seekToEnd();
   await click(inlineButton('pull the plug'));
-  expect(number.value).toBe('10');
+  expect(select.value).toBe('10');
   await click(playbackButton('Reset'));
   await click(inlineButton('see it'));
-  expect(number.value).toBe('10');
+  expect(select.value).toBe('10');
 });
 
 test('changing a parameter starts a new run that can be compared with the previous one', async () => {
@@ -122,8 +122,8 @@ test('a changed parameter recalculates each reading for its own run, and other m
 
 test('a parameter dropdown contains only values, and the link to its source is outside it', async () => {
   await openArticle();
-  const number = find('select.parameter') as HTMLSelectElement;
-  expect([...number.options].map(({ value }) => value)).toEqual(['6', '10']);
+  const select = find('select.parameter') as HTMLSelectElement;
+  expect([...select.options].map(({ value }) => value)).toEqual(['6', '10']);
   expect(find('select.parameter + a').getAttribute('href')).toMatch(/\/parameters\/$/);
 });
 
@@ -153,11 +153,11 @@ test('clicking the same simulation link again resumes the paused run', async () 
 
 test('selecting a quiz answer starts the run and reveals the correct answer', async () => {
   await openArticle();
-  const why = find('#why') as HTMLDetailsElement;
-  expect(why.open).toBe(false);
+  const answerDetails = find('#why') as HTMLDetailsElement;
+  expect(answerDetails.open).toBe(false);
   await click(inlineButton('see it'));
-  expect(why.open).toBe(true);
-  expect(why.textContent).toBe('24 s.You answered: see it.');
+  expect(answerDetails.open).toBe(true);
+  expect(answerDetails.textContent).toBe('24 s.You answered: see it.');
   expect(inlineButton('see it').dataset['verdict']).toBe('Your guess');
   expect(narrationText()).toContain('You move EXMBX');
 });

@@ -38,8 +38,8 @@ describe.each(SCENARIO_OF_EACH_LAYOUT)('the %s diagram', (scenario) => {
 
   test('has a legend', () => {
     const { container } = render(<StatusLegend frame={frame} />);
-    const first = frame.databases ? 'Active copy' : frame.replicas ? 'Commit' : 'Online';
-    expect(container.textContent).toMatch(new RegExp(`^${first}.*Failed`));
+    const firstLabel = frame.databases ? 'Active copy' : frame.replicas ? 'Commit' : 'Online';
+    expect(container.textContent).toMatch(new RegExp(`^${firstLabel}.*Failed`));
   });
 });
 

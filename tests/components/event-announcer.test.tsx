@@ -6,51 +6,51 @@ import { createTestSimulation } from './support/test-simulation.ts';
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
-/** Renders an announcer. `after` advances the clock and returns the announced text. */
+/** Renders an announcer. `announcementAfter` advances the clock and returns the announced text. */
 function renderAnnouncer() {
   const simulation = createTestSimulation();
   const { rerender } = render(<EventAnnouncer view={simulation.$view.get()} />);
-  const after = async (time: number): Promise<string> => {
+  const announcementAfter = async (delayMs: number): Promise<string> => {
     await act(() => {
       rerender(<EventAnnouncer view={simulation.$view.get()} />);
     });
     await act(() => {
-      vi.advanceTimersByTime(time);
+      vi.advanceTimersByTime(delayMs);
     });
     return screen.getAllByRole('status').at(-1)?.textContent ?? '';
   };
-  return { simulation, after };
+  return { simulation, announcementAfter };
 }
 
 test('EventAnnouncer stays silent until the first action, then announces it promptly', async () => {
-  const { simulation, after } = renderAnnouncer();
-  expect(await after(5_000)).toBe('');
+  const { simulation, announcementAfter } = renderAnnouncer();
+  expect(await announcementAfter(5_000)).toBe('');
   simulation.act('power-off NODE1');
-  expect(await after(200)).toContain('You power off NODE1.');
+  expect(await announcementAfter(200)).toContain('You power off NODE1.');
 });
 
 test('EventAnnouncer announces only the latest event after its two-second pause', async () => {
-  const { simulation, after } = renderAnnouncer();
+  const { simulation, announcementAfter } = renderAnnouncer();
   simulation.act('power-off NODE1');
-  const first = await after(200);
+  const first = await announcementAfter(200);
   simulation.seek(Number.MAX_SAFE_INTEGER);
-  expect(await after(1_500)).toBe(first);
-  const last = await after(1_000);
+  expect(await announcementAfter(1_500)).toBe(first);
+  const last = await announcementAfter(1_000);
   expect(last).toContain('clients have reconnected.');
   // The announcement has four sentences: the time, the event and a two-sentence explanation.
   expect(last.split('. ')).toHaveLength(4);
 });
 
 test('EventAnnouncer tells screen readers why an action was refused', async () => {
-  const { simulation, after } = renderAnnouncer();
+  const { simulation, announcementAfter } = renderAnnouncer();
   simulation.act('mend private');
-  expect(await after(200)).toMatch(/is already running\.$/);
+  expect(await announcementAfter(200)).toMatch(/is already running\.$/);
 });
 
 test('EventAnnouncer clears its text when the reader seeks back to the start', async () => {
-  const { simulation, after } = renderAnnouncer();
+  const { simulation, announcementAfter } = renderAnnouncer();
   simulation.act('power-off NODE1');
-  expect(await after(200)).not.toBe('');
+  expect(await announcementAfter(200)).not.toBe('');
   simulation.seek(0);
-  expect(await after(5_000)).toBe('');
+  expect(await announcementAfter(5_000)).toBe('');
 });

@@ -60,7 +60,7 @@ test('a damaged log is marked on the active copy', () => {
   expect(textsOf(diagram, '[data-copy="damaged"]')).toEqual(['5782✕ damaged']);
 });
 
-test('a mailbox change gets a cross once a failover or an activation has lost it', () => {
+test('a mailbox change is marked as lost after a failover or an activation loses it', () => {
   const failedOver = frameOf('ccr', '5m', '0s power-off NODE1');
   const activated = frameOf('lcr', '1h', '0s fail L', '10m activate-copy SG1');
   for (const frame of [failedOver, activated])

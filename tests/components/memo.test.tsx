@@ -9,11 +9,11 @@ function createCountingComponent() {
     onRender();
     return <b>{typeof label === 'string' && label}</b>;
   });
-  return { drawn: onRender, Counted };
+  return { onRender, Counted };
 }
 
 test('memo re-renders a component only when a prop changes', () => {
-  const { drawn: onRender, Counted } = createCountingComponent();
+  const { onRender, Counted } = createCountingComponent();
   const { rerender, container } = render(<Counted label="a" />);
   rerender(<Counted label="a" />);
   expect(onRender).toHaveBeenCalledTimes(1);
@@ -23,7 +23,7 @@ test('memo re-renders a component only when a prop changes', () => {
 });
 
 test('memo compares props by identity, so an equal object causes a re-render', () => {
-  const { drawn: onRender, Counted } = createCountingComponent();
+  const { onRender, Counted } = createCountingComponent();
   const label = {};
   const { rerender } = render(<Counted label={label} />);
   rerender(<Counted label={label} />);
@@ -33,7 +33,7 @@ test('memo compares props by identity, so an equal object causes a re-render', (
 });
 
 test('memo re-renders a component when a prop is added or removed', () => {
-  const { drawn: onRender, Counted } = createCountingComponent();
+  const { onRender, Counted } = createCountingComponent();
   const { rerender } = render(<Counted label="a" />);
   rerender(<Counted label="a" on />);
   expect(onRender).toHaveBeenCalledTimes(2);

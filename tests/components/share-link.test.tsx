@@ -31,10 +31,10 @@ afterEach(() => {
 });
 
 test('a share link is copied only if it can be opened, and a run too long to share gets an explanation', async () => {
-  const copy = vi.spyOn(navigator.clipboard, 'writeText').mockResolvedValue();
+  const writeText = vi.spyOn(navigator.clipboard, 'writeText').mockResolvedValue();
   const links = Array.from({ length: 60 }, (_, index) => linkAfter(index + 1));
   const notices = await Promise.all(links.map(share));
-  const copied = copy.mock.calls.map(([url]) => new URL(url).hash.replace('#run=', ''));
+  const copied = writeText.mock.calls.map(([url]) => new URL(url).hash.replace('#run=', ''));
   expect(copied.length).toBeGreaterThan(30);
   expect(copied.every((link) => parseShareLink(plan, link).actions !== null)).toBe(true);
   expect(notices[0]?.textContent).toBe('Link copied. It opens the simulation at this point.');

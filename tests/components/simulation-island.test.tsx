@@ -1,4 +1,10 @@
-import { act, cleanup, fireEvent, render as renderAlive, waitFor } from '@testing-library/preact';
+import {
+  act,
+  cleanup,
+  fireEvent,
+  render as renderComponent,
+  waitFor,
+} from '@testing-library/preact';
 import { h, render } from 'preact';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { loadScenario } from '#authoring';
@@ -7,8 +13,8 @@ import { SimulationIsland } from '#components/simulation/player/SimulationIsland
 
 // With reduced motion, an action's result appears at once instead of being animated.
 beforeEach(() => {
-  const noMotion = { matches: true } as MediaQueryList;
-  vi.spyOn(window, 'matchMedia').mockReturnValue(noMotion);
+  const reducedMotion = { matches: true } as MediaQueryList;
+  vi.spyOn(window, 'matchMedia').mockReturnValue(reducedMotion);
 });
 afterEach(() => {
   cleanup();
@@ -20,7 +26,7 @@ const packed = packScenario(loadScenario('scc-two-nodes'));
 function finderIn(container: Element): (selector: string) => HTMLElement {
   return (selector) => {
     const found = container.querySelector<HTMLElement>(selector);
-    if (!found) throw new Error(`there is no ${selector}`);
+    if (!found) throw new Error(`no element matches ${selector}`);
     return found;
   };
 }
@@ -36,18 +42,18 @@ test('SimulationIsland enables its buttons when ready and leaves the rest of the
   render(h(SimulationIsland, { id: 'test', scenario: packed }), container);
   expect(ready()).toBe('false');
   expect(buttons().every(({ disabled }) => disabled)).toBe(true);
-  const before = { picture: normalisedHtml(), elements: [...container.querySelectorAll('*')] };
+  const before = { html: normalisedHtml(), elements: [...container.querySelectorAll('*')] };
 
   await waitFor(() => expect(ready()).toBe('true'));
   expect(buttons().some(({ disabled }) => !disabled)).toBe(true);
-  expect({ picture: normalisedHtml(), elements: [...container.querySelectorAll('*')] }).toEqual(
+  expect({ html: normalisedHtml(), elements: [...container.querySelectorAll('*')] }).toEqual(
     before,
   );
   render(null, container);
 });
 
 test('the diagram responds to clicks on a node and on its power plug', async () => {
-  const { container } = renderAlive(<SimulationIsland id="test" scenario={packed} />);
+  const { container } = renderComponent(<SimulationIsland id="test" scenario={packed} />);
   const find = finderIn(container);
   await act(() => void fireEvent.click(find('.machine[data-part="NODE2"]')));
   expect(find('.narration').textContent).toContain('Power off NODE2');
@@ -59,7 +65,7 @@ test('the diagram responds to clicks on a node and on its power plug', async () 
 test('before the first action, the simulation shows its question and a start button, and highlights the hardware that will fail', async () => {
   const scenario = packScenario(loadScenario('scc-storage'));
   const question = 'The disks are gone. Can NODE2 help?';
-  const { container } = renderAlive(
+  const { container } = renderComponent(
     <SimulationIsland id="test" scenario={scenario} question={question} />,
   );
   const find = finderIn(container);
@@ -75,7 +81,7 @@ test('before the first action, the simulation shows its question and a start but
 test('a simulation that throws links to its static fallback and reports the error', () => {
   const report = vi.fn<typeof reportError>();
   vi.stubGlobal('reportError', report);
-  const { container } = renderAlive(<SimulationIsland id="test" scenario="not a scenario" />);
+  const { container } = renderComponent(<SimulationIsland id="test" scenario="not a scenario" />);
   expect(container.querySelector('.broken a')?.getAttribute('href')).toBe('#test-story');
   expect(report).toHaveBeenCalledOnce();
   vi.unstubAllGlobals();

@@ -14,23 +14,23 @@ function renderStillAt(at: string) {
     />,
   );
   return {
-    dark: container.querySelector('.dark')?.parentElement?.textContent,
+    poweredOffNode: container.querySelector('.dark')?.parentElement?.textContent,
     disks: container.querySelector('.disks')?.textContent,
-    said: container.querySelector('[role="img"]')?.getAttribute('aria-label'),
+    altText: container.querySelector('[role="img"]')?.getAttribute('aria-label'),
   };
 }
 
 test('a static diagram and its alternative text show the powered-off node and the quorum owner', () => {
-  const silence = renderStillAt('3s');
-  expect(silence.dark).toBe(POWERED_OFF_TEXT);
-  expect(silence.disks).toBe('Quorum owner: NODE1');
-  expect(silence.said).toContain('No node runs EXMBX.');
+  const beforeDetection = renderStillAt('3s');
+  expect(beforeDetection.poweredOffNode).toBe(POWERED_OFF_TEXT);
+  expect(beforeDetection.disks).toBe('Quorum owner: NODE1');
+  expect(beforeDetection.altText).toContain('No node runs EXMBX.');
 
-  const start = renderStillAt('+25s');
-  expect(start.dark).toBe(POWERED_OFF_TEXT);
-  expect(start.disks).toBe('Quorum owner: NODE2');
-  expect(start.said).toContain('NODE2 runs EXMBX.');
-  expect(start.said).toContain('0 of 240 users are connected.');
+  const afterFailover = renderStillAt('+25s');
+  expect(afterFailover.poweredOffNode).toBe(POWERED_OFF_TEXT);
+  expect(afterFailover.disks).toBe('Quorum owner: NODE2');
+  expect(afterFailover.altText).toContain('NODE2 runs EXMBX.');
+  expect(afterFailover.altText).toContain('0 of 240 users are connected.');
 });
 
 test('a static diagram of an availability group shows its timeouts', () => {
@@ -40,8 +40,8 @@ test('a static diagram of an availability group shows its timeouts', () => {
     ({ textContent }) => textContent,
   );
   expect(timeouts).toEqual(['0Lease', '0Session', '9Heartbeat', '14Health check']);
-  const said = container.querySelector('[role="img"]')?.getAttribute('aria-label');
-  expect(said).toContain('Writes are unavailable. SQL1: frozen');
+  const altText = container.querySelector('[role="img"]')?.getAttribute('aria-label');
+  expect(altText).toContain('Writes are unavailable. SQL1: frozen');
 });
 
 test('a static diagram names the failed hardware in text', () => {

@@ -41,9 +41,9 @@ test('any interval has at most seven evenly spaced ticks, all inside it', () => 
 
 test('a later instant is never placed to the left of an earlier one', () => {
   fc.assert(
-    fc.property(arbitraryInterval, fc.nat(), fc.nat(), ({ from, to }, one, other) => {
+    fc.property(arbitraryInterval, fc.nat(), fc.nat(), ({ from, to }, first, second) => {
       const { toPercent } = linearScaleOf(from, to);
-      const [earlier, later] = [Math.min(one, other), Math.max(one, other)];
+      const [earlier, later] = [Math.min(first, second), Math.max(first, second)];
       expect(toPercent(earlier)).toBeLessThanOrEqual(toPercent(later));
     }),
   );
@@ -51,8 +51,8 @@ test('a later instant is never placed to the left of an earlier one', () => {
 
 test('on the time scale for long outages, the end time converts to a valid timeline position and back again', () => {
   fc.assert(
-    fc.property(arbitraryInterval, fc.nat(1_000_000), ({ from, to }, happened) => {
-      const { toPercent, at } = longOutageTimeScaleOf(from, Math.min(from + happened, to), to);
+    fc.property(arbitraryInterval, fc.nat(1_000_000), ({ from, to }, offset) => {
+      const { toPercent, at } = longOutageTimeScaleOf(from, Math.min(from + offset, to), to);
       expect(toPercent(to)).toBeLessThanOrEqual(100);
       expect(Math.abs(at(toPercent(to)) - to)).toBeLessThanOrEqual((to - from) / 100 + 1);
     }),

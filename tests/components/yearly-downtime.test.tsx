@@ -17,20 +17,20 @@ import { COLUMN_BOUNDARIES, columnPositionOf } from '#components/yearly-downtime
 import { YearlyDowntimeSimulation } from '#components/yearly-downtime/YearlyDowntimeSimulation.tsx';
 
 /** Resolves when every worker request has been fully handled. */
-let answer = Promise.resolve();
+let pendingResponses = Promise.resolve();
 
 /** Waits until the page shows the complete response, however long the model takes. */
-const waitForResponse = (): Promise<void> => act(() => answer);
+const waitForResponse = (): Promise<void> => act(() => pendingResponses);
 
 /** Runs the worker's message handler on the main thread. */
 class MainThreadWorker extends EventTarget {
-  readonly #answer = createWorkerHandler((data) =>
+  readonly #handleRequest = createWorkerHandler((data) =>
     this.dispatchEvent(new MessageEvent('message', { data })),
   );
 
   postMessage(request: WorkerRequest): void {
-    const response = this.#answer(request);
-    answer = answer.then(() => response);
+    const response = this.#handleRequest(request);
+    pendingResponses = pendingResponses.then(() => response);
   }
 
   terminate(): void {}
@@ -49,12 +49,12 @@ afterEach(() => {
 });
 
 const scenario = loadScenario('one-server');
-const history = new SimulatedYears([scenario], DEFAULT_YEAR_INPUTS, COLUMN_BOUNDARIES, [
+const simulatedYears = new SimulatedYears([scenario], DEFAULT_YEAR_INPUTS, COLUMN_BOUNDARIES, [
   simulateDefaultYears(scenario),
 ]);
 
 function renderWidget(): void {
-  const opened = history.aboveAverageYear();
+  const opened = simulatedYears.aboveAverageYear();
   if (!opened) throw new Error('no year was worse than the average');
   render(
     <YearlyDowntimeSimulation
@@ -62,7 +62,7 @@ function renderWidget(): void {
       scenarioUrls={['../../embed/one-server/']}
       clusters={[packScenario(scenario)]}
       conditions={DEFAULT_YEAR_INPUTS}
-      rows={history.rows}
+      rows={simulatedYears.rows}
       opened={opened}
     />,
   );
@@ -76,8 +76,8 @@ test('the widget opens with one year selected and links its failures to a simula
   expect(selectedYearHeading()).toMatch(
     /^One server, simulated year \d+\. \d+ failures? caused .+ of downtime\./,
   );
-  const [fault] = document.querySelectorAll('.open-year a');
-  expect(fault?.getAttribute('href')).toMatch(
+  const [faultLink] = document.querySelectorAll('.open-year a');
+  expect(faultLink?.getAttribute('href')).toMatch(
     /^\.\.\/\.\.\/embed\/one-server\/#run=one-server@\d+;play;at=\d+;do=/,
   );
 });
@@ -86,31 +86,35 @@ test('moving the year slider to its maximum selects one of the worst years', asy
   renderWidget();
   const slider = screen.getByRole('slider', { name: /^One server: select a year/ });
   fireEvent.input(slider, { target: { value: '999' } });
-  const lost = simulateDefaultYears(scenario).map(({ downtimeMs }) => downtimeMs);
+  const downtimes = simulateDefaultYears(scenario).map(({ downtimeMs }) => downtimeMs);
   // Years with similar downtime share a chart column, so accept any within 10% of the worst.
-  const worst = lost.flatMap((ms, year) => (ms > Math.max(...lost) * 0.9 ? year + 1 : []));
+  const worstYears = downtimes.flatMap((ms, year) =>
+    ms > Math.max(...downtimes) * 0.9 ? year + 1 : [],
+  );
   await waitForResponse();
-  expect(worst).toContain(Number(/year (\d+)/.exec(selectedYearHeading())?.[1]));
+  expect(worstYears).toContain(Number(/year (\d+)/.exec(selectedYearHeading())?.[1]));
   expect(slider.getAttribute('aria-valuetext')).toMatch(/^About \d+\sh/);
 });
 
 test('shortening the repair time reruns the 1,000 years and raises availability', async () => {
   renderWidget();
-  const [before] = history.rows;
+  const [before] = simulatedYears.rows;
   expect(screen.queryByText(/grey outline/)).toBeNull();
-  const knob = screen.getByRole('slider', { name: /^Average repair time/ });
-  fireEvent.input(knob, { target: { value: '0' } });
-  fireEvent.change(knob);
+  const repairSlider = screen.getByRole('slider', { name: /^Average repair time/ });
+  fireEvent.input(repairSlider, { target: { value: '0' } });
+  fireEvent.change(repairSlider);
   await waitForResponse();
   expect(screen.getByText(/^Finished simulating 1,000 years/)).toBeTruthy();
   expect(screen.getByText('The grey outline shows the previous simulation.')).toBeTruthy();
-  const share = parseFloat(document.querySelector('.availability')?.textContent ?? '');
-  expect(share).toBeGreaterThan(100 * (before?.availability ?? 1));
+  const availabilityPercent = parseFloat(
+    document.querySelector('.availability')?.textContent ?? '',
+  );
+  expect(availabilityPercent).toBeGreaterThan(100 * (before?.availability ?? 1));
 });
 
 test('a share link keeps its year selected after the plot has been simulated', async () => {
-  const column = history.rows[0]?.heights.findIndex((height) => height > 0) ?? 0;
-  const linked = history.yearAt({ cluster: 0, column, indexInColumn: 0 });
+  const column = simulatedYears.rows[0]?.heights.findIndex((height) => height > 0) ?? 0;
+  const linked = simulatedYears.yearAt({ cluster: 0, column, indexInColumn: 0 });
   location.hash = `years=crashes=2;repair=240m;seed=1;from=0;dot=0,${column},0`;
   renderWidget();
   await waitForResponse();
@@ -125,15 +129,15 @@ test('a share link with a setting that the sliders do not offer shows an error',
 });
 
 test('each simulated year is placed in the chart column that matches its downtime', () => {
-  const columnsOf = (times: number[]): number[] =>
-    times.map((lostMs) => columnForDowntime(lostMs, COLUMN_BOUNDARIES));
+  const columnsOf = (downtimes: number[]): number[] =>
+    downtimes.map((downtimeMs) => columnForDowntime(downtimeMs, COLUMN_BOUNDARIES));
   // The downtimes on either side of the five-nines and four-nines limits.
   expect(columnsOf([0, 315_359, 315_360, 3_153_599, 3_153_600])).toEqual([0, 57, 58, 101, 102]);
   fc.assert(
-    fc.property(fc.nat(365 * 86_400_000), (lostMs) => {
-      const [column = 0] = columnsOf([lostMs]);
-      expect(columnPositionOf(lostMs)).toBeGreaterThanOrEqual(column);
-      expect(columnPositionOf(lostMs)).toBeLessThanOrEqual(column + 1);
+    fc.property(fc.nat(365 * 86_400_000), (downtimeMs) => {
+      const [column = 0] = columnsOf([downtimeMs]);
+      expect(columnPositionOf(downtimeMs)).toBeGreaterThanOrEqual(column);
+      expect(columnPositionOf(downtimeMs)).toBeLessThanOrEqual(column + 1);
     }),
   );
 });
@@ -141,10 +145,10 @@ test('each simulated year is placed in the chart column that matches its downtim
 test('a year’s dot in the plot can be found by its sorted index or by its coordinates', () => {
   const columns = fc.array(fc.nat(5), { minLength: 1, maxLength: 20 });
   fc.assert(
-    fc.property(columns, fc.nat(), (heights, any) => {
+    fc.property(columns, fc.nat(), (heights, randomIndex) => {
       const count = heights.reduce((sum, height) => sum + height, 0);
       fc.pre(count > 0);
-      const rank = any % count;
+      const rank = randomIndex % count;
       const dot = dotAtSortedIndex(heights, rank);
       expect(sortedIndexOfDot(heights, dot)).toBe(rank);
       expect(nearestDot(heights, dot.column + 0.5, dot.indexInColumn + 0.5)).toEqual(dot);
@@ -158,7 +162,7 @@ test('a year is selected by default even if no year is worse than the average', 
   expect(years.aboveAverageYear()?.dot).toMatchObject({ cluster: 0, indexInColumn: 0 });
 });
 
-test('returning from a failure restores the settings and the year, even after a share link', async () => {
+test('going back from a failure link restores the settings and year, not the URL’s', async () => {
   location.hash = 'years=crashes=1;repair=240m;seed=1;from=0';
   renderWidget();
   await waitForResponse();
@@ -184,9 +188,10 @@ test('returning from a failure restores the settings and the year, even after a 
 test('the labels of a year’s outages stay inside a narrow timeline and do not overlap', () => {
   const width = 33;
   const offsets = { start: 0, middle: width / 2, end: width };
-  const heights = history.rows[0]?.heights ?? [];
+  const heights = simulatedYears.rows[0]?.heights ?? [];
   for (let rank = 900; rank < 1_000; rank += 1) {
-    const faults = history.yearAt({ cluster: 0, ...dotAtSortedIndex(heights, rank) })?.faults ?? [];
+    const faults =
+      simulatedYears.yearAt({ cluster: 0, ...dotAtSortedIndex(heights, rank) })?.faults ?? [];
     const leftEdges = faults.flatMap(({ at, labelAnchor }) =>
       labelAnchor ? at - offsets[labelAnchor] : [],
     );
@@ -201,7 +206,7 @@ test('the labels of a year’s outages stay inside a narrow timeline and do not 
 });
 
 test('the listed causes add up to the average downtime', () => {
-  const [{ causes, averageMs }] = history.rows as [ClusterPlotData];
+  const [{ causes, averageMs }] = simulatedYears.rows as [ClusterPlotData];
   const totalMs = causes.reduce((sum, { downtimeMs }) => sum + downtimeMs, 0);
   expect(causes.at(-1)?.name).toBe('Other causes');
   // Each cause is rounded to a whole second.

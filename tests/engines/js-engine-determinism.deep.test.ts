@@ -11,11 +11,12 @@ import { tracesInQuickJs } from './support/quickjs.ts';
 
 const runs = goldenRuns();
 const names = runs.map(({ name }) => name);
-const text = JSON.stringify(runs);
-const inNode = JSON.parse(tracesOf(text)) as readonly string[];
+const runsJson = JSON.stringify(runs);
+const nodeTraces = JSON.parse(tracesOf(runsJson)) as readonly string[];
 
 const report: string[] = [];
-const recordResult = (engine: string, what: string): void => void report.push(`${engine}: ${what}`);
+const recordResult = (engine: string, result: string): void =>
+  void report.push(`${engine}: ${result}`);
 
 let script = '';
 beforeAll(async () => {
@@ -25,38 +26,42 @@ beforeAll(async () => {
 afterAll(() => {
   const folder = new URL('../../reports/', import.meta.url);
   mkdirSync(folder, { recursive: true });
-  const line = `  ${runs.length} golden runs as in Node ${process.versions.node}`;
+  const line = `  ${runs.length} golden runs compared with Node ${process.versions.node}`;
   writeFileSync(new URL('engines.txt', folder), `${line}; ${report.join('; ')}\n`);
 });
 
-/** Returns the runs that differ from Node's. `answer` is the engine's list of traces as JSON. */
-function compareWithNode(engine: string, answer: string): string[] {
-  const found = describeTraceDifferences(names, inNode, JSON.parse(answer) as readonly string[]);
-  recordResult(engine, found.length === 0 ? 'the same' : `${found.length} differ`);
-  return found;
+/** Describes the runs that differ from Node's. `tracesJson` is the engine's list of traces. */
+function compareWithNode(engine: string, tracesJson: string): string[] {
+  const differences = describeTraceDifferences(
+    names,
+    nodeTraces,
+    JSON.parse(tracesJson) as readonly string[],
+  );
+  recordResult(engine, differences.length === 0 ? 'the same' : `${differences.length} differ`);
+  return differences;
 }
 
-describe('reference simulations give byte-identical results in every JavaScript engine', () => {
-  test('reference simulations give byte-identical results in Chromium and Node', async () => {
+describe('golden runs in other JavaScript engines', () => {
+  test('golden runs give byte-identical results in Chromium and Node', async () => {
     const chromium = findProgram('chromium');
     if (chromium.type === 'none') throw new Error(chromium.reason);
-    const answer = await tracesInBrowser(chromiumLaunchConfig(chromium.path), script, text);
-    expect(compareWithNode('Chromium', answer)).toEqual([]);
+    const tracesJson = await tracesInBrowser(chromiumLaunchConfig(chromium.path), script, runsJson);
+    expect(compareWithNode('Chromium', tracesJson)).toEqual([]);
   });
 
-  test('reference simulations give byte-identical results in Firefox and Node', async () => {
+  test('golden runs give byte-identical results in Firefox and Node', async () => {
     const firefox = findProgram('firefox');
     if (firefox.type === 'none') throw new Error(firefox.reason);
-    const answer = await tracesInBrowser(firefoxLaunchConfig(firefox.path), script, text);
-    expect(compareWithNode('Firefox', answer)).toEqual([]);
+    const tracesJson = await tracesInBrowser(firefoxLaunchConfig(firefox.path), script, runsJson);
+    expect(compareWithNode('Firefox', tracesJson)).toEqual([]);
   });
 
-  test('reference simulations give byte-identical results in QuickJS and Node', async () => {
-    expect(compareWithNode('QuickJS', await tracesInQuickJs(script, text))).toEqual([]);
+  test('golden runs give byte-identical results in QuickJS and Node', async () => {
+    expect(compareWithNode('QuickJS', await tracesInQuickJs(script, runsJson))).toEqual([]);
   });
 });
 
-test('there are more than ten reference simulations, and most of their results are distinct', () => {
+test('there are more than ten golden runs, and most of their results are distinct', () => {
   expect(runs.length).toBeGreaterThan(10);
-  expect(new Set(inNode.map(hashTrace)).size).toBeGreaterThan(runs.length / 2);
+  expect(new Set(nodeTraces.map(hashTrace)).size).toBeGreaterThan(runs.length / 2);
 });

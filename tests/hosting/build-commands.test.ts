@@ -9,11 +9,11 @@ test.each([
   ['wrangler.jsonc', {}, 'https://pull-the-plug.example.workers.dev'],
 ])('%s passes the site URL to the build', (name, variables, siteUrl) => {
   const text = readFileSync(`hosting/${name}`, 'utf8');
-  const found = /"?(?:buildCommand|command)"?\s*[:=]\s*"([^"]+)"/.exec(text);
+  const commandMatch = /"?(?:buildCommand|command)"?\s*[:=]\s*"([^"]+)"/.exec(text);
   const output = runWithStubbedProgram(
     'npm',
     'echo "$*: $SITE_URL"',
-    ['sh', '-c', found?.[1] ?? ''],
+    ['sh', '-c', commandMatch?.[1] ?? ''],
     variables,
   );
   expect(output).toBe(`run build: ${siteUrl}\n`);

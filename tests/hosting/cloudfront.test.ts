@@ -51,22 +51,22 @@ test.each([
   ['//other.example/x', 'https://site//other.example/x/'],
   ['/https:', 'https://site/https:/'],
 ])('the CloudFront function redirects %s to %s', (target, expected) => {
-  const { statusCode, headers: sent } = handleRequest(target);
+  const { statusCode, headers: responseHeaders } = handleRequest(target);
   expect(statusCode).toBe(301);
-  const address = new URL(`https://site${target}`);
-  expect(new URL(sent['location']?.value ?? '', address).href).toBe(expected);
+  const requestUrl = new URL(`https://site${target}`);
+  expect(new URL(responseHeaders['location']?.value ?? '', requestUrl).href).toBe(expected);
 });
 
 test('the response headers policy contains all the security headers', () => {
   // CloudFront runs no function for error pages, so the headers are set in a policy.
-  const { SecurityHeadersConfig: known, CustomHeadersConfig: others } = JSON.parse(
+  const { SecurityHeadersConfig: securityHeaders, CustomHeadersConfig: customHeaders } = JSON.parse(
     readFileSync('hosting/cloudfront-headers.json', 'utf8'),
   ) as Policy;
-  const sent = {
-    ...(known.ContentTypeOptions.Override && { 'X-Content-Type-Options': 'nosniff' }),
-    'Referrer-Policy': known.ReferrerPolicy.ReferrerPolicy,
-    ...Object.fromEntries(others.Items.map(({ Header, Value }) => [Header, Value])),
+  const policyHeaders = {
+    ...(securityHeaders.ContentTypeOptions.Override && { 'X-Content-Type-Options': 'nosniff' }),
+    'Referrer-Policy': securityHeaders.ReferrerPolicy.ReferrerPolicy,
+    ...Object.fromEntries(customHeaders.Items.map(({ Header, Value }) => [Header, Value])),
   };
-  expect(sent).toEqual(SECURITY_HEADERS);
-  expect(others.Quantity).toBe(others.Items.length);
+  expect(policyHeaders).toEqual(SECURITY_HEADERS);
+  expect(customHeaders.Quantity).toBe(customHeaders.Items.length);
 });

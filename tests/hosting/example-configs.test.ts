@@ -5,14 +5,14 @@ import { expect, test } from 'vitest';
 import { parse as parseYaml } from 'yaml';
 import { cacheRules, SECURITY_HEADERS, TEXT_CONTENT_TYPES } from '../../src/hosting/headers.ts';
 
-const sent = Object.entries(SECURITY_HEADERS).flat();
-const types = Object.values(TEXT_CONTENT_TYPES);
+const securityHeaderTexts = Object.entries(SECURITY_HEADERS).flat();
+const contentTypes = Object.values(TEXT_CONTENT_TYPES);
 const read = (name: string): string => readFileSync(`hosting/${name}`, 'utf8');
 
 test.each([
-  ['nginx.conf', [...sent, cacheRules.immutable, cacheRules.revalidate]],
-  ['vercel.json', [...sent, ...types, cacheRules.immutable]],
-  ['s3.sh', [...types, cacheRules.immutable, cacheRules.revalidate]],
+  ['nginx.conf', [...securityHeaderTexts, cacheRules.immutable, cacheRules.revalidate]],
+  ['vercel.json', [...securityHeaderTexts, ...contentTypes, cacheRules.immutable]],
+  ['s3.sh', [...contentTypes, cacheRules.immutable, cacheRules.revalidate]],
 ])('%s contains the expected header values', (name, values) => {
   for (const value of values) expect(read(name)).toContain(value);
 });

@@ -20,8 +20,11 @@ test('only a page with a meta refresh counts as a redirect', () => {
 
 // Cloudflare rejects a deployment that has an invalid line or too many lines.
 test('_redirects stays within Cloudflare’s limit and percent-encodes its paths', () => {
-  const moved = Array.from({ length: 2_500 }, (_, index) => ({ from: `/${index}/`, to: '/new/' }));
-  const lines = renderRedirectsFile(moved).trimEnd().split('\n');
+  const redirects = Array.from({ length: 2_500 }, (_, index) => ({
+    from: `/${index}/`,
+    to: '/new/',
+  }));
+  const lines = renderRedirectsFile(redirects).trimEnd().split('\n');
   expect(lines).toHaveLength(2_000);
   for (const line of lines) expect(line).toMatch(/^\/\d+\/ \/new\/ 301$/);
   const [line] = renderRedirectsFile([{ from: '/мой блог/', to: '/%D0%B1/#a' }]).split('\n');
@@ -44,10 +47,13 @@ test.each([
   ['/assets/x.1.js', ['Cache-Control: public, max-age=31536000, immutable']],
   ['/articles/one/index.md', ['Content-Type: text/markdown; charset=utf-8']],
   ['/llms.txt', ['Content-Type: text/plain; charset=utf-8']],
-])('_headers sets each header of %s only once, because hosts merge the values', (path, own) => {
-  const shared = Object.entries(SECURITY_HEADERS).map(([name, value]) => `${name}: ${value}`);
-  expect(headersFor(path)).toEqual([...shared, ...own]);
-});
+])(
+  '_headers sets each header of %s only once, because hosts merge the values',
+  (path, pathHeaders) => {
+    const shared = Object.entries(SECURITY_HEADERS).map(([name, value]) => `${name}: ${value}`);
+    expect(headersFor(path)).toEqual([...shared, ...pathHeaders]);
+  },
+);
 
 test('only hashed assets are cached without revalidation', () => {
   expect(cacheControlHeaderFor('/assets/x.1.js')).toContain('immutable');

@@ -12,18 +12,18 @@ test('an unmodified page is serialised exactly as it was written', () => {
 });
 
 test('the content of scripts, styles and titles is not parsed as markup', () => {
-  const names = parseHtmlPage(html).querySelectorAll('*');
-  expect(names.map(({ localName }) => localName)).toEqual(
+  const elements = parseHtmlPage(html).querySelectorAll('*');
+  expect(elements.map(({ localName }) => localName)).toEqual(
     'html head title style script body p br pre b'.split(' '),
   );
 });
 
 test('changing one attribute preserves the others exactly', () => {
-  const others = String.raw`title="C:\new 'x' &amp;lt; &quot;" data-also="\\" hidden`;
-  const link = transformHtml(`<a ${others} href="/x">x</a>`, (page) => {
+  const otherAttributes = String.raw`title="C:\new 'x' &amp;lt; &quot;" data-also="\\" hidden`;
+  const link = transformHtml(`<a ${otherAttributes} href="/x">x</a>`, (page) => {
     page.querySelector('a')?.setAttribute('href', '../x');
   });
-  expect(link).toBe(`<a ${others} href="../x">x</a>`);
+  expect(link).toBe(`<a ${otherAttributes} href="../x">x</a>`);
 });
 
 test.each([
@@ -31,6 +31,6 @@ test.each([
   '<p><div>one</div></p>',
   '<ruby><rt>one<rt>two</rt></rt></ruby>',
   '<xmp><p></xmp>',
-])('the unusual markup %s is serialised unchanged', (written) => {
-  expect(parseHtmlPage(written).toString()).toBe(written);
+])('the unusual markup %s is serialised unchanged', (markup) => {
+  expect(parseHtmlPage(markup).toString()).toBe(markup);
 });

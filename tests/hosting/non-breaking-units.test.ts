@@ -10,6 +10,6 @@ test.each([
   ['<pre><code>wait 5 s</code> 5 s</pre> 5 s', '<pre><code>wait 5 s</code> 5 s</pre> 5_s'],
   ['<p title="5 s">5 s</p><script>5 s</script>', '<p title="5 s">5_s</p><script>5 s</script>'],
   ['<astro-island>5 s</astro-island>', '<astro-island>5 s</astro-island>'],
-])('only numbers with units in ordinary text get a non-breaking space: %s', (html, wanted) => {
-  expect(transformHtml(html, insertNonBreakingSpaces)).toBe(wanted.replaceAll('_', '\u00A0'));
+])('only numbers with units in ordinary text get a non-breaking space: %s', (html, expected) => {
+  expect(transformHtml(html, insertNonBreakingSpaces)).toBe(expected.replaceAll('_', '\u00A0'));
 });

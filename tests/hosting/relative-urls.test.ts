@@ -23,31 +23,33 @@ test.each(['/', '/a/', '/a/b/', '/a/b/c/'])(
   (page) => {
     for (const target of ['/', '/a/', '/a/b/x.js', '/a/c/', '/z/?q#f', '/a/b/#f']) {
       for (const root of ['http://host/', 'http://host/some/path/']) {
-        const seen = new URL(toPageRelativeUrl(page, target), new URL(page.slice(1), root));
-        expect(seen.href).toBe(new URL(target.slice(1), root).href);
+        const resolved = new URL(toPageRelativeUrl(page, target), new URL(page.slice(1), root));
+        expect(resolved.href).toBe(new URL(target.slice(1), root).href);
       }
     }
   },
 );
 
-const page = (html: string): string =>
+const withRelativeUrls = (html: string): string =>
   transformHtml(html, (tree) =>
     rewriteRootRelativeUrls(tree, (target) => toPageRelativeUrl('/articles/one/', target)),
   );
 
 test('URLs in links, islands, srcset, meta refresh and CSS become relative', () => {
-  expect(page('<a href="/tags/a/">x</a>')).toBe('<a href="../../tags/a/">x</a>');
-  expect(page('<astro-island component-url="/assets/x.js" props="{}"></astro-island>')).toBe(
-    '<astro-island component-url="../../assets/x.js" props="{}"></astro-island>',
+  expect(withRelativeUrls('<a href="/tags/a/">x</a>')).toBe('<a href="../../tags/a/">x</a>');
+  expect(
+    withRelativeUrls('<astro-island component-url="/assets/x.js" props="{}"></astro-island>'),
+  ).toBe('<astro-island component-url="../../assets/x.js" props="{}"></astro-island>');
+  expect(withRelativeUrls('<A HREF="/?a=1&amp;lt=2">x</A>')).toBe(
+    '<A HREF="../../?a=1&amp;lt=2">x</A>',
   );
-  expect(page('<A HREF="/?a=1&amp;lt=2">x</A>')).toBe('<A HREF="../../?a=1&amp;lt=2">x</A>');
-  expect(page('<img srcset="/a.png 1x, /b.png 2x">')).toBe(
+  expect(withRelativeUrls('<img srcset="/a.png 1x, /b.png 2x">')).toBe(
     '<img srcset="../../a.png 1x, ../../b.png 2x">',
   );
-  expect(page('<meta http-equiv="refresh" content="0;url=/archive/">')).toBe(
+  expect(withRelativeUrls('<meta http-equiv="refresh" content="0;url=/archive/">')).toBe(
     '<meta http-equiv="refresh" content="0;url=../../archive/">',
   );
-  expect(page('<style>@font-face{src:url(/assets/x.woff2)}</style>')).toBe(
+  expect(withRelativeUrls('<style>@font-face{src:url(/assets/x.woff2)}</style>')).toBe(
     '<style>@font-face{src:url(../../assets/x.woff2)}</style>',
   );
 });
@@ -62,5 +64,5 @@ test.each([
   '<!-- <a href="/tags/a/"> -->',
   '<pre><code>&lt;a href="/tags/a/"></code></pre>',
 ])('%s is not rewritten as a relative URL', (html) => {
-  expect(page(html)).toBe(html);
+  expect(withRelativeUrls(html)).toBe(html);
 });

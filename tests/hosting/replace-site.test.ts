@@ -39,7 +39,7 @@ test.each([
   ['built', '.'],
   ['built', 'built/dist'],
   ['nothing', 'built'],
-])('replaceSite throws and deletes nothing for the source %s and the target %s', (built, site) => {
+])('the source %s and the target %s are rejected, and the page is kept', (built, site) => {
   const root = newFolder();
   for (const name of ['built', 'nothing']) mkdirSync(join(root, name));
   const page = join(root, 'built/index.html');

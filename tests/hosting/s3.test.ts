@@ -6,11 +6,11 @@ import { runWithStubbedProgram } from './support/stub-program.ts';
 const calls = runWithStubbedProgram('aws', 'echo "$*"', ['bash', 'hosting/s3.sh', 'bucket'])
   .trimEnd()
   .split('\n');
-const copies = calls.filter((call) => call.startsWith('s3 cp '));
+const copyCommands = calls.filter((call) => call.startsWith('s3 cp '));
 
 /** Returns the `cp` commands that upload the file. The last filter that matches it decides. */
 function uploadsOf(file: string): string[] {
-  return copies.filter((call) => {
+  return copyCommands.filter((call) => {
     const [, , from = ''] = call.split(' ');
     const folder = from.replace(/\/?$/, '/');
     if (!file.startsWith(folder)) return file === from;
@@ -36,9 +36,9 @@ test.each([
 });
 
 test('assets are uploaded first and the service worker last, and then old files are deleted', () => {
-  expect(copies[0]).toMatch(/^s3 cp dist\/assets\/ s3:\/\/bucket\/assets\/ .*immutable$/);
-  expect(copies.at(-1)).toMatch(/^s3 cp dist\/sw\.js /);
-  expect(calls.slice(copies.length)).toEqual([
+  expect(copyCommands[0]).toMatch(/^s3 cp dist\/assets\/ s3:\/\/bucket\/assets\/ .*immutable$/);
+  expect(copyCommands.at(-1)).toMatch(/^s3 cp dist\/sw\.js /);
+  expect(calls.slice(copyCommands.length)).toEqual([
     's3 sync dist s3://bucket --exclude assets/* --delete --size-only',
   ]);
 });

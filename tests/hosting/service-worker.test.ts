@@ -25,7 +25,7 @@ const series: Readonly<Record<string, string>> = Object.fromEntries(
   ]),
 );
 const offline = (): Promise<Response> => Promise.reject(new TypeError('no network'));
-const hasFiles = (name: string): boolean => !name.endsWith(' failed');
+const isFileCache = (name: string): boolean => !name.endsWith(' failed');
 let worker: FakeWorker;
 
 beforeEach(() => {
@@ -59,9 +59,9 @@ test('a 503 response falls back to the cache, but a 404 response is passed on', 
 test('a request that times out falls back to the cache', async () => {
   await worker.install();
   worker.network = () => new Promise(() => {});
-  const answer = worker.get('articles/one/');
+  const response = worker.get('articles/one/');
   worker.runTimers();
-  expect(await answer).toBe('one');
+  expect(await response).toBe('one');
 });
 
 test.each([404, 500])(
@@ -71,7 +71,7 @@ test.each([404, 500])(
     worker.network = (url) =>
       url.endsWith('/one/') ? Promise.resolve(new Response('', { status })) : network(url);
     await expect(worker.install()).rejects.toThrow(`/one/: ${status}`);
-    expect((await worker.caches.keys()).filter(hasFiles)).toEqual([]);
+    expect((await worker.caches.keys()).filter(isFileCache)).toEqual([]);
   },
 );
 
@@ -91,7 +91,7 @@ test('a page whose revision hash does not match the manifest fails the service w
   next.network = (url) =>
     url.endsWith('/one/') ? Promise.resolve(new Response('two')) : network(url);
   await expect(next.install()).rejects.toThrow('/articles/one/: 200, wrong revision');
-  expect((await worker.caches.keys()).filter(hasFiles)).toEqual(before);
+  expect((await worker.caches.keys()).filter(isFileCache)).toEqual(before);
 });
 
 test('a failed install is not retried until a day has passed', async () => {
@@ -100,27 +100,27 @@ test('a failed install is not retried until a day has passed', async () => {
   await expect(worker.install()).rejects.toThrow('no network');
   worker.network = network;
 
-  const again = new FakeWorker('1', files, worker.caches);
-  again.now = 23 * 60 * 60 * 1000;
-  await expect(again.install()).rejects.toThrow('failed less than a day ago');
-  expect(again.asked.size).toBe(0);
+  const retryWorker = new FakeWorker('1', files, worker.caches);
+  retryWorker.now = 23 * 60 * 60 * 1000;
+  await expect(retryWorker.install()).rejects.toThrow('failed less than a day ago');
+  expect(retryWorker.requests.size).toBe(0);
   await new FakeWorker('2', files, worker.caches).install();
 
-  again.now += 60 * 60 * 1000;
-  await again.install();
-  await again.activate();
-  expect(await again.caches.keys()).toEqual(['pull-the-plug https://host/site/ 1']);
+  retryWorker.now += 60 * 60 * 1000;
+  await retryWorker.install();
+  await retryWorker.activate();
+  expect(await retryWorker.caches.keys()).toEqual(['pull-the-plug https://host/site/ 1']);
 });
 
 test('visited pages are cached with their images and links, evicting the oldest entries when full', async () => {
   worker = new FakeWorker('1', series, undefined, 3100);
-  worker.reading = '1/';
+  worker.openPath = '1/';
   await worker.install();
-  expect(await worker.kept()).toEqual(['1/', '2/', 'assets/1.png', 'assets/2.png']);
+  expect(await worker.cachedPaths()).toEqual(['1/', '2/', 'assets/1.png', 'assets/2.png']);
   await worker.open('2/');
-  expect(await worker.kept()).toContain('3/');
+  expect(await worker.cachedPaths()).toContain('3/');
   await worker.open('5/');
-  const pages = (await worker.kept()).filter((name) => name.endsWith('/'));
+  const pages = (await worker.cachedPaths()).filter((name) => name.endsWith('/'));
   expect(pages).toEqual(['2/', '3/', '5/']);
 });
 
@@ -128,19 +128,19 @@ test('in data saver mode, the worker prefetches nothing and caches only visited 
   worker = new FakeWorker('1', series);
   worker.savesData = true;
   await expect(worker.install()).rejects.toThrow('data saver mode');
-  expect(worker.asked.size).toBe(0);
+  expect(worker.requests.size).toBe(0);
 
   worker.savesData = false;
   await worker.install();
   worker.savesData = true;
   await worker.open('3/');
-  expect(await worker.kept()).toEqual(['3/']);
+  expect(await worker.cachedPaths()).toEqual(['3/']);
 });
 
 test('the worker fetches assets with an integrity hash and revalidates pages', async () => {
   await worker.install();
-  expect(worker.asked.get('https://host/site/')).toEqual({ cache: 'no-cache' });
-  expect(worker.asked.get('https://host/site/assets/x.1.js')).toEqual({
+  expect(worker.requests.get('https://host/site/')).toEqual({ cache: 'no-cache' });
+  expect(worker.requests.get('https://host/site/assets/x.1.js')).toEqual({
     integrity: 'sha256-x',
     cache: 'default',
   });
@@ -152,8 +152,8 @@ test('a new deployment reuses unchanged files and deletes the old cache on activ
   await worker.caches.open('of another site');
   const next = new FakeWorker('2', { ...files, 'assets/y.2.js': 'y' }, worker.caches);
   await next.install();
-  expect(next.asked.has('https://host/site/assets/x.1.js')).toBe(false);
-  expect(await worker.get('assets/y.2.js'), 'seen through the old one').toBe('y');
+  expect(next.requests.has('https://host/site/assets/x.1.js')).toBe(false);
+  expect(await worker.get('assets/y.2.js'), 'the old worker serves the new asset').toBe('y');
   expect(await worker.caches.keys()).toHaveLength(3);
   await next.activate();
   expect(await worker.caches.keys()).toEqual([
@@ -164,53 +164,53 @@ test('a new deployment reuses unchanged files and deletes the old cache on activ
 
 test('offline, a URL without a trailing slash gets its page and an unknown URL gets the 404 page', async () => {
   await worker.install();
-  expect(await worker.open('articles/two'), 'the network answers').toBe('200: unknown');
+  expect(await worker.open('articles/two'), 'online').toBe('200: unknown');
   worker.network = offline;
   expect(await worker.open('articles/one')).toBe('200: one');
   expect(await worker.open('articles/two')).toBe('404: nothing here');
   expect(await worker.open('articles/two/')).toBe('404: nothing here');
-  expect(await worker.open('feed.xml'), 'no page').toBeUndefined();
+  expect(await worker.open('feed.xml'), 'not an HTML page').toBeUndefined();
 });
 
 test.each(['https://elsewhere/site/', 'https://host/', 'https://host/site/unknown/'])(
   'the worker does not handle %s',
   async (url) => {
     await worker.install();
-    expect(worker.answers(url)).toBe(false);
+    expect(worker.handles(url)).toBe(false);
   },
 );
 
 test('the worker does not handle POST requests', () => {
-  expect(worker.answers('https://host/site/', 'POST')).toBe(false);
+  expect(worker.handles('https://host/site/', 'POST')).toBe(false);
 });
 
-const built = (path: string, text: string) => ({
+const builtFile = (path: string, text: string) => ({
   path,
   bytes: Buffer.from(path.endsWith('.html') ? addContentHashToPage(`<html>${text}`) : text),
 });
 
 test('the manifest lists the files needed offline, and its version changes with their content', () => {
   const site = [
-    built('404.html', ''),
-    built('_headers', ''),
-    built('articles/one/index.html', 'one'),
-    built('articles/one/index.md', 'one'),
-    built('articles/one/share.png', ''),
-    built('assets/x.1.js', 'x'),
-    built('feed.xml', ''),
-    built('index.html', 'home'),
-    built('search.json', '{}'),
+    builtFile('404.html', ''),
+    builtFile('_headers', ''),
+    builtFile('articles/one/index.html', 'one'),
+    builtFile('articles/one/index.md', 'one'),
+    builtFile('articles/one/share.png', ''),
+    builtFile('assets/x.1.js', 'x'),
+    builtFile('feed.xml', ''),
+    builtFile('index.html', 'home'),
+    builtFile('search.json', '{}'),
   ];
   const deployment = buildDeploymentManifest(site);
   expect(Object.keys(deployment.pages)).toEqual(['404.html', 'articles/one/', '']);
   expect(Object.keys(deployment.files)).toEqual(['assets/x.1.js', 'search.json']);
-  expect(Object.keys(deployment.sizes), 'what takes room').toEqual([
+  expect(Object.keys(deployment.sizes), 'files that count towards the cache limit').toEqual([
     'articles/one/',
     '',
     'search.json',
   ]);
   const changed = site.map((file) =>
-    file.path === 'index.html' ? built(file.path, 'home!') : file,
+    file.path === 'index.html' ? builtFile(file.path, 'home!') : file,
   );
   expect(buildDeploymentManifest(changed).version).not.toBe(deployment.version);
   expect(() => new Script(serviceWorkerSource(deployment))).not.toThrow();

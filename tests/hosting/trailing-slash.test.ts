@@ -9,14 +9,14 @@ const page = '<head><meta charset="utf-8"><script async src="../../x.js"></scrip
 /** Returns the URL in the address bar after the page's script has run. */
 function urlAfterScript(url: string): string {
   const location = new URL(url);
-  let shown = url;
+  let addressBarUrl = url;
   const history = {
-    replaceState: (_state: null, _title: string, next: string) => (shown = next),
+    replaceState: (_state: null, _title: string, next: string) => (addressBarUrl = next),
   };
   const tree = parseHtmlPage(page);
   addTrailingSlashScript(tree);
   runInNewContext(tree.querySelector('script')?.rawText ?? '', { location, history });
-  return shown;
+  return addressBarUrl;
 }
 
 test.each([

@@ -12,11 +12,11 @@ import {
 } from '#log-analyzer';
 import type { LogEvidenceKey } from '#log-analyzer';
 import cases from './log-cases-2.json' with { type: 'json' };
-import { analyze as answer } from './support/analyze.ts';
+import { analyze } from './support/analyze.ts';
 
-const slugs = (text: string) => answer(text).slugs;
+const slugs = (text: string) => analyze(text).slugs;
 
-const numbersIn = (evidence: readonly LogEvidenceKey[]) =>
+const eventIdsIn = (evidence: readonly LogEvidenceKey[]) =>
   new Set(
     evidence
       .filter((evidenceKey) => isEventId(evidenceKey) && isDiagnosticEvidence(evidenceKey))
@@ -26,58 +26,62 @@ const numbersIn = (evidence: readonly LogEvidenceKey[]) =>
 test.each(cases.given.filter(({ numbers: expected }) => expected))(
   'the event IDs are extracted from: $form',
   ({ paste, numbers: expected = [] }) => {
-    expect(numbersIn(answer(paste).eventIds)).toEqual(numbersIn(expected.map(String)));
+    expect(eventIdsIn(analyze(paste).eventIds)).toEqual(eventIdsIn(expected.map(String)));
   },
 );
 
 test.each(cases.given)(
   'the expected cause ranks in the top three, or none is claimed: $form',
   (given) => {
-    const { notes, slugs: found } = answer(given.paste);
-    const isUnseen = notes[0]?.startsWith('The simulations on this page do not cover ');
-    expect(isUnseen || found.length === 0 ? [null] : found.slice(0, 3)).toContain(given.expected);
+    const { notes, slugs: found } = analyze(given.paste);
+    const isNotCovered = notes[0]?.startsWith('The simulations on this page do not cover ');
+    expect(isNotCovered || found.length === 0 ? [null] : found.slice(0, 3)).toContain(
+      given.expected,
+    );
   },
 );
 
 test.each(cases.given.filter(({ inOrder }) => inOrder))(
   'the timeline has the expected times and order: $form',
   ({ paste, inOrder = [] }) => {
-    const { eventIds, timeline } = answer(paste);
-    for (const [number = '', time = '', name = ''] of inOrder) {
-      expect(formatEventTimes(timeline, number).join(' ')).toContain(time);
-      expect(formatEventTimes(timeline, number).join(' ')).toContain(name);
+    const { eventIds, timeline } = analyze(paste);
+    for (const [eventId = '', time = '', name = ''] of inOrder) {
+      expect(formatEventTimes(timeline, eventId).join(' ')).toContain(time);
+      expect(formatEventTimes(timeline, eventId).join(' ')).toContain(name);
     }
     const times = eventIds.flatMap(
-      (evidenceKey) => inOrder.find(([number]) => number === evidenceKey)?.[1] ?? [],
+      (evidenceKey) => inOrder.find(([eventId]) => eventId === evidenceKey)?.[1] ?? [],
     );
     expect(times).toEqual(times.toSorted());
   },
 );
 
-const removal = (time: string, by: string, node: string): string =>
-  `TimeCreated : ${time}\nMachineName : ${by}.example.com\nId : 1135\nMessage : Cluster node '${node}' was removed …`;
+const removal = (time: string, loggedBy: string, node: string): string =>
+  `TimeCreated : ${time}\nMachineName : ${loggedBy}.example.com\nId : 1135\nMessage : Cluster node '${node}' was removed …`;
 
 test('two nodes that remove each other within a minute indicate a network partition', () => {
-  const both = ['12/14/2025 3:12:04 AM', '12/14/2025 3:12:05 AM'] as const;
-  const cut = answer(`${removal(both[0], 'N1', 'N2')}\n\n${removal(both[1], 'N2', 'n1')}`);
-  expect(cut.eventIds).toEqual(['1135', 'split']);
-  expect(cut.rankedCauses[0]?.cause.slug).toBe('cluster-service-stopped');
+  const closeTimes = ['12/14/2025 3:12:04 AM', '12/14/2025 3:12:05 AM'] as const;
+  const partition = analyze(
+    `${removal(closeTimes[0], 'N1', 'N2')}\n\n${removal(closeTimes[1], 'N2', 'n1')}`,
+  );
+  expect(partition.eventIds).toEqual(['1135', 'split']);
+  expect(partition.rankedCauses[0]?.cause.slug).toBe('cluster-service-stopped');
   // Node removals that are far apart in time indicate two restarts, not a network partition.
-  const apart = `${removal(both[0], 'N1', 'N2')}\n\n${removal('12/14/2025 4:00:00 AM', 'N2', 'N1')}`;
-  expect(answer(apart).eventIds).toEqual(['1135']);
+  const apart = `${removal(closeTimes[0], 'N1', 'N2')}\n\n${removal('12/14/2025 4:00:00 AM', 'N2', 'N1')}`;
+  expect(analyze(apart).eventIds).toEqual(['1135']);
 });
 
 test('the time of a witness failure distinguishes an unavailable witness from a network partition', () => {
   const event = (time: string, id: number): string =>
     `TimeCreated : 12/14/2025 ${time} AM\nId : ${id}\n\n`;
-  const loss = event('2:14:20', 1135) + event('2:14:25', 1177);
-  expect(slugs(event('2:10:00', 1564) + loss)[0]).toBe('witness-gone-then-a-node');
+  const quorumLoss = event('2:14:20', 1135) + event('2:14:25', 1177);
+  expect(slugs(event('2:10:00', 1564) + quorumLoss)[0]).toBe('witness-gone-then-a-node');
   for (const time of ['2:14:10', '2:14:24', '2:20:00'])
-    expect(slugs(event(time, 1564) + loss)[0]).toBe('cluster-service-stopped');
+    expect(slugs(event(time, 1564) + quorumLoss)[0]).toBe('cluster-service-stopped');
   const inUtc = '0a.0b::2025/12/14-07:14:25.000 WARN  [QUORUM] Node 1: Lost quorum (1)';
-  expect(slugs(event('2:10:00', 1564) + loss + inUtc)[0]).toBe('witness-gone-then-a-node');
+  expect(slugs(event('2:10:00', 1564) + quorumLoss + inUtc)[0]).toBe('witness-gone-then-a-node');
   for (const unproven of [event('2:14:20', 1135), inUtc])
-    expect(answer(event('2:10:00', 1564) + unproven).eventIds).not.toContain(
+    expect(analyze(event('2:10:00', 1564) + unproven).eventIds).not.toContain(
       'witness-then-quorum-loss',
     );
 });
@@ -93,9 +97,13 @@ test('at most one of 20 log lines from healthy systems suggests a cause', () => 
 });
 
 test('log lines from unrelated programs are ignored, even when mixed with cluster events', () => {
-  const other = 'corosync[2112]:   [QUORUM] Members[3]: 1 2 3';
-  expect(answer(other)).toMatchObject({ isFromOtherProduct: true, notes: [], eventIds: [] });
-  expect(answer(`${other}\nEvent ID: 1135`)).toMatchObject({
+  const corosyncLine = 'corosync[2112]:   [QUORUM] Members[3]: 1 2 3';
+  expect(analyze(corosyncLine)).toMatchObject({
+    isFromOtherProduct: true,
+    notes: [],
+    eventIds: [],
+  });
+  expect(analyze(`${corosyncLine}\nEvent ID: 1135`)).toMatchObject({
     isFromOtherProduct: false,
     eventIds: ['1135'],
   });
@@ -127,7 +135,7 @@ test.each([
   ['N1 Microsoft-Windows-FailoverClustering[1177]: Event 1135', '1135'],
   ["Cluster node 'N' was removed from the active …\n… because quorum was lost", '1177 1135'],
 ])('the event IDs are extracted from %s', (text, expected) => {
-  expect(answer(text).eventIds.filter(isEventId).join(' ')).toBe(expected);
+  expect(analyze(text).eventIds.filter(isEventId).join(' ')).toBe(expected);
 });
 
 test.each([
@@ -144,7 +152,7 @@ test.each([
 });
 
 test('numbers in text that does not mention a cluster are marked as uncertain event IDs', () => {
-  expect(answer('Tonight again, first 1135,\nand later 1177.')).toMatchObject({
+  expect(analyze('Tonight again, first 1135,\nand later 1177.')).toMatchObject({
     eventIds: [],
     question: { title: 'Are 1135 and 1177 cluster event IDs?' },
   });
@@ -154,32 +162,32 @@ test('numbers in text that does not mention a cluster are marked as uncertain ev
 // enabled for the IP address.
 test('a failed Network Name resource alone suggests no cause', () => {
   const { slugs: found, notes } =
-    answer(`Event ID: 1205: The Cluster service failed to bring … completely online …
+    analyze(`Event ID: 1205: The Cluster service failed to bring … completely online …
 Event ID: 1069: Cluster resource ‘N’ of type ‘Network Name’ in clustered role ‘AG’ failed.`);
   expect(notes).toEqual([expect.stringMatching(/^These events do not identify a cause/)]);
   expect(found).toEqual([]);
 });
 
 test('generic events that appear after every kind of failure do not suggest a cause', () => {
-  const { notes, rankedCauses: found } = answer('… its replica role is RESOLVING …');
+  const { notes, rankedCauses: found } = analyze('… its replica role is RESOLVING …');
   expect(found).toEqual([]);
   expect(notes).toEqual([expect.stringMatching(/^These events do not identify a cause/)]);
 });
 
-test('answering the follow-up question changes the ranking of the likeliest causes', () => {
-  const [question = ''] = answer('1135').question?.choices[0]?.yes ?? [];
-  expect(isEventId(question)).toBe(true);
-  const yes = answer('1135', { yes: [question] }).rankedCauses;
-  const no = answer('1135', { no: [question] }).rankedCauses;
-  expect(yes[0]?.matchedEvidence).toContain(question);
-  expect(no[0]?.missing).not.toContain(question);
+test('answering the follow-up question updates the evidence for the top cause', () => {
+  const [askedEventId = ''] = analyze('1135').question?.choices[0]?.yes ?? [];
+  expect(isEventId(askedEventId)).toBe(true);
+  const rankedAfterYes = analyze('1135', { yes: [askedEventId] }).rankedCauses;
+  const rankedAfterNo = analyze('1135', { no: [askedEventId] }).rankedCauses;
+  expect(rankedAfterYes[0]?.matchedEvidence).toContain(askedEventId);
+  expect(rankedAfterNo[0]?.missing).not.toContain(askedEventId);
 });
 
-test('a 4 MB mix of cluster.log and ERRORLOG is parsed', () => {
+test('the last event in a 4 MB mix of cluster.log and ERRORLOG is found', () => {
   const line = '00000a2c.00001f48::2026/11/01-10:54:13.783 INFO  [RES] Physical Disk: 1135 bytes\n';
   const error = '2026-11-01 02:54:02.78 spid69s     Error: 35206, Severity: 16, State: 1.\n';
   const text = `${line.repeat(25_000)}${error.repeat(25_000)}WARN  [QUORUM] Node 1: Lost quorum (1)`;
-  expect(answer(text).eventIds).toContain('1177');
+  expect(analyze(text).eventIds).toContain('1177');
 });
 
 test('evidence grades are spelt out, each with its own sources', () => {
@@ -196,7 +204,7 @@ test('a resource type in a list of evidence is described as a failed resource', 
 });
 
 test('an answer about the resource type is labelled with its subject', () => {
-  expect(answer('1069').question?.choices.map(describeAnswer)).toEqual(
+  expect(analyze('1069').question?.choices.map(describeAnswer)).toEqual(
     expect.arrayContaining(['Resource type: Physical Disk', 'Resource type: I don’t know']),
   );
 });
@@ -206,7 +214,7 @@ test('a failed lease renewal in the cluster log ranks the same causes as error 1
     statedSlugs,
     slugs: ranked,
     inferredIds,
-  } = answer(
+  } = analyze(
     '00000a1c.00001b30::2026/12/20-03:14:11.000 ERR   [RES] SQL Server Availability Group <AG1>: [hadrag] Lease renewal failed with timeout error',
   );
   expect(statedSlugs).toEqual(['lease']);
@@ -217,7 +225,7 @@ test('a failed lease renewal in the cluster log ranks the same causes as error 1
 test.each(['PS C:\\> ', '[PS] C:\\>', '[N1]: PS C:\\Users> $events = '])(
   'the event IDs in a command after %s are not taken for logged events',
   (prompt) => {
-    const { eventIds, question } = answer(
+    const { eventIds, question } = analyze(
       `${prompt}Get-WinEvent -FilterHashtable @{LogName='System'; Id=1069,1135,1177}\n\n${removal('12/14/2025 3:12:04 AM', 'N1', 'N2')}`,
     );
     expect(eventIds).toEqual(['1135']);
@@ -227,7 +235,7 @@ test.each(['PS C:\\> ', '[PS] C:\\>', '[N1]: PS C:\\Users> $events = '])(
 
 test('the reader is not told to look for an event that they have ruled out', () => {
   const missingWith = (no: string[]) =>
-    answer('1135', { no }).rankedCauses.flatMap(({ missing }) => missing);
+    analyze('1135', { no }).rankedCauses.flatMap(({ missing }) => missing);
   expect(missingWith([])).toContain('1153');
   expect(missingWith(['1153'])).not.toContain('1153');
 });

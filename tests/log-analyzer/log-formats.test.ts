@@ -7,11 +7,13 @@ const PROVIDER = 'Microsoft-Windows-FailoverClustering';
 const REMOVED = "Cluster node 'N2' was removed from the active failover cluster membership.";
 const QUORUM = 'The Cluster service is shutting down because quorum was lost.';
 const EVENTS = [
-  { id: 1177, clock: '16:25:19', twelve: '4:25:19 PM', message: QUORUM },
-  { id: 1135, clock: '16:05:11', twelve: '4:05:11 PM', message: REMOVED },
+  { id: 1177, time24h: '16:25:19', time12h: '4:25:19 PM', message: QUORUM },
+  { id: 1135, time24h: '16:05:11', time12h: '4:05:11 PM', message: REMOVED },
 ];
-const each = (write: (event: (typeof EVENTS)[number]) => string, between = '\r\n'): string =>
-  EVENTS.map(write).join(between);
+const formatEvents = (
+  format: (event: (typeof EVENTS)[number]) => string,
+  separator = '\r\n',
+): string => EVENTS.map(format).join(separator);
 
 /** Lists each timeline entry with its full date, in the form `2026-09-14T16:05:11 1135`. */
 const entriesOf = (text: string): string[] =>
@@ -20,17 +22,17 @@ const entriesOf = (text: string): string[] =>
   );
 
 const viewerCsv = (header: string, date: string): string =>
-  `${header}\r\n${each(({ id, clock }) => `X,${date} ${clock},${PROVIDER},${id},Y,"1, 2\r\n\r\n1069"`)}`;
-const viewerText = (names: string, date: string): string => {
-  const [source, time, number, description] = names.split(',');
-  return each(
-    ({ id, clock }) =>
-      `${source}: ${PROVIDER}\n${time}: ${date} ${clock}\n${number}: ${id}\n${description}:\n…`,
+  `${header}\r\n${formatEvents(({ id, time24h }) => `X,${date} ${time24h},${PROVIDER},${id},Y,"1, 2\r\n\r\n1069"`)}`;
+const viewerText = (fieldNames: string, date: string): string => {
+  const [source, time, eventId, description] = fieldNames.split(',');
+  return formatEvents(
+    ({ id, time24h }) =>
+      `${source}: ${PROVIDER}\n${time}: ${date} ${time24h}\n${eventId}: ${id}\n${description}:\n…`,
   );
 };
-const formatList = each(
-  ({ id, twelve, message }) =>
-    `TimeCreated : 9/14/2026 ${twelve}\nId : ${id}\nMessage : ${message}`,
+const formatList = formatEvents(
+  ({ id, time12h, message }) =>
+    `TimeCreated : 9/14/2026 ${time12h}\nId : ${id}\nMessage : ${message}`,
   '\n\n',
 );
 
@@ -61,40 +63,42 @@ test.each(
     ),
     'Japanese text': viewerText('ソース,日付,イベント ID,説明', '2026年9月14日'),
     'a quoted mail': `From: Ann\nSent: Tuesday, September 15, 2026 9:12:44 AM\nSubject: Outage\n\n${formatList.replaceAll(/^/gm, '> > ')}`,
-    'Format-List with the message first': each(
-      ({ id, twelve, message }) =>
-        `Message     : ${message}\n              \n              Source: see above\nId          : ${id}\nLevel       : 1\nTimeCreated : 9/14/2026 ${twelve}`,
+    'Format-List with the message first': formatEvents(
+      ({ id, time12h, message }) =>
+        `Message     : ${message}\n              \n              Source: see above\nId          : ${id}\nLevel       : 1\nTimeCreated : 9/14/2026 ${time12h}`,
       '\n\n',
     ),
-    'Format-Table': `   ProviderName: ${PROVIDER}\n\nTimeCreated              Id LevelDisplayName Message\n-----------              -- ---------------- -------\n${each(({ id, twelve }) => `9/14/2026 ${twelve}   ${id} Critical         The ...`)}`,
-    'Export-Csv': `#TYPE System.Diagnostics.Eventing.Reader.EventLogRecord\n"Message","Id","RecordId","ProviderName","TimeCreated"\n${each(({ id, twelve, message }) => `"${message}\nRun the ""wizard"".","${id}","1069","${PROVIDER}","9/14/2026 ${twelve}"`)}`,
-    'ConvertTo-Html': `<tr><th>TimeCreated</th><th>Id</th><th>Message</th></tr>\n${each(({ id, twelve, message }) => `<tr><td>9/14/2026 ${twelve}</td><td>${id}</td><td>${message}</td></tr>`)}`,
-    'ConvertTo-Xml': each(
-      ({ id, twelve, message }) =>
-        `<Object>\n<Property Name="Message">${message}</Property>\n<Property Name="Id">${id}</Property>\n<Property Name="TimeCreated">9/14/2026 ${twelve}</Property>\n</Object>`,
+    'Format-Table': `   ProviderName: ${PROVIDER}\n\nTimeCreated              Id LevelDisplayName Message\n-----------              -- ---------------- -------\n${formatEvents(({ id, time12h }) => `9/14/2026 ${time12h}   ${id} Critical         The ...`)}`,
+    'Export-Csv': `#TYPE System.Diagnostics.Eventing.Reader.EventLogRecord\n"Message","Id","RecordId","ProviderName","TimeCreated"\n${formatEvents(({ id, time12h, message }) => `"${message}\nRun the ""wizard"".","${id}","1069","${PROVIDER}","9/14/2026 ${time12h}"`)}`,
+    'ConvertTo-Html': `<tr><th>TimeCreated</th><th>Id</th><th>Message</th></tr>\n${formatEvents(({ id, time12h, message }) => `<tr><td>9/14/2026 ${time12h}</td><td>${id}</td><td>${message}</td></tr>`)}`,
+    'ConvertTo-Xml': formatEvents(
+      ({ id, time12h, message }) =>
+        `<Object>\n<Property Name="Message">${message}</Property>\n<Property Name="Id">${id}</Property>\n<Property Name="TimeCreated">9/14/2026 ${time12h}</Property>\n</Object>`,
     ),
-    'Export-Clixml': each(
-      ({ id, clock, message }) =>
-        `<Obj RefId="0">\n<Props>\n<I32 N="Id">${id}</I32>\n<DT N="TimeCreated">2026-09-14T${clock}.1+02:00</DT>\n</Props>\n<MS>\n<S N="Message">${message}</S>\n</MS>\n</Obj>`,
+    'Export-Clixml': formatEvents(
+      ({ id, time24h, message }) =>
+        `<Obj RefId="0">\n<Props>\n<I32 N="Id">${id}</I32>\n<DT N="TimeCreated">2026-09-14T${time24h}.1+02:00</DT>\n</Props>\n<MS>\n<S N="Message">${message}</S>\n</MS>\n</Obj>`,
     ),
-    'indented XML': each(
-      ({ id, clock }) =>
-        `- <Event xmlns="x">\n- <System>\n  <Provider Name="${PROVIDER}" />\n  <EventID>${id}</EventID>\n  <TimeCreated SystemTime="2026-09-14T${clock}.000000000Z" />\n  </System>\n  </Event>`,
+    'indented XML': formatEvents(
+      ({ id, time24h }) =>
+        `- <Event xmlns="x">\n- <System>\n  <Provider Name="${PROVIDER}" />\n  <EventID>${id}</EventID>\n  <TimeCreated SystemTime="2026-09-14T${time24h}.000000000Z" />\n  </System>\n  </Event>`,
     ),
-    'Select-String': each(
-      ({ clock, message }) =>
-        `C:\\logs\\cluster.log:1069:0a.0b::2026/09/14-${clock}.000 ERR   ${message}`,
+    'Select-String': formatEvents(
+      ({ time24h, message }) =>
+        `C:\\logs\\cluster.log:1069:0a.0b::2026/09/14-${time24h}.000 ERR   ${message}`,
     ),
-    'cluster.log without line breaks': each(
-      ({ clock, message }) => `000005e4.00001d98::2026/09/14-${clock}.000 ERR   ${message}`,
+    'cluster.log without line breaks': formatEvents(
+      ({ time24h, message }) => `000005e4.00001d98::2026/09/14-${time24h}.000 ERR   ${message}`,
       ' ',
     ),
-    'Event Viewer text without line breaks': each(
-      ({ id, twelve, message }) =>
-        `Log Name: System Source: ${PROVIDER} Date: 9/14/2026 ${twelve} Event ID: ${id} Description: ${message}`,
+    'Event Viewer text without line breaks': formatEvents(
+      ({ id, time12h, message }) =>
+        `Log Name: System Source: ${PROVIDER} Date: 9/14/2026 ${time12h} Event ID: ${id} Description: ${message}`,
       ' ',
     ),
-    'syslog with a year': each(({ clock, message }) => `Mon Sep 14 ${clock} 2026 N1 ${message}`),
+    'syslog with a year': formatEvents(
+      ({ time24h, message }) => `Mon Sep 14 ${time24h} 2026 N1 ${message}`,
+    ),
   }),
 )('two events, newest first, get their own times in %s', (_form, text) => {
   expect(entriesOf(text)).toEqual(['2026-09-14T16:05:11 1135', '2026-09-14T16:25:19 1177']);
@@ -108,8 +112,8 @@ test.each([
   ['2026/09/14 午後 4:05:11', '2026-09-14T16:05:11'],
   ['14.9.2026 16.05.11', '2026-09-14T16:05:11'],
   ['\u200E9/\u200E14/\u200E2026 4:05:11\u202FPM', '2026-09-14T16:05:11'],
-])('the timestamp %s is read', (written, expected) => {
-  expect(entriesOf(`Date: ${written}\nEvent ID: 1135`)).toEqual([`${expected} 1135`]);
+])('the timestamp %s is read', (timestamp, expected) => {
+  expect(entriesOf(`Date: ${timestamp}\nEvent ID: 1135`)).toEqual([`${expected} 1135`]);
 });
 
 test.each([

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { analyze } from './support/analyze.ts';
 
-const event = (time: string, by: string, id: number, message: string): string =>
-  `TimeCreated : ${time}\nMachineName : ${by}\nId : ${id}\nMessage : ${message}\n\n`;
+const event = (time: string, loggedBy: string, id: number, message: string): string =>
+  `TimeCreated : ${time}\nMachineName : ${loggedBy}\nId : ${id}\nMessage : ${message}\n\n`;
 const RESTART =
   'The process C:\\Windows\\system32\\shutdown.exe (N2) has initiated the restart of computer N2 on behalf of user CONTOSO\\ann for the following reason: Other (Planned)';
-const restart = (time: string, by = 'N2'): string => event(time, by, 1074, RESTART);
+const restart = (time: string, loggedBy = 'N2'): string => event(time, loggedBy, 1074, RESTART);
 const removal = event('9/14/2026 4:05:11 AM', 'N1', 1135, "Cluster node 'N2' was removed …");
 
 test('a restart just before a node is removed is reported with its requester, not as a failure', () => {

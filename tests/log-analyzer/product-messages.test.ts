@@ -9,12 +9,12 @@ const messages = readProductComparison().products.flatMap(({ slug, logMessages }
   logMessages.flatMap(({ message, displayOnly }) => (displayOnly ? [] : [{ slug, message }])),
 );
 const patterns = messages.map(({ message }) => splitAtPlaceholders(message));
-const read = (text: string) => analyze([parseLog(text, patterns)]);
+const analyzeText = (text: string) => analyze([parseLog(text, patterns)]);
 
 test('each product message is recognised, and only Windows products get a Windows diagnosis', () => {
   for (const [index, { slug, message }] of messages.entries()) {
     const line = `2026-12-14 03:12:00 1135 warning ${message.replaceAll(/<[^>]+>/g, '1177')}`;
-    const { productMessages, slugs, eventIds } = read(`${line}\n\nThe cluster logged 1069.`);
+    const { productMessages, slugs, eventIds } = analyzeText(`${line}\n\nThe cluster logged 1069.`);
     expect(productMessages, message).toContain(index);
     expect(WINDOWS_PRODUCTS.includes(slug) ? [] : [...slugs, ...eventIds], message).toEqual([]);
   }
@@ -22,7 +22,7 @@ test('each product message is recognised, and only Windows products get a Window
 
 test('healthy and unrelated logs contain no product message', () => {
   const texts = [...Object.values(cases.withoutCause), 'The job cannot run anywhere.'];
-  const matched = texts.filter((text) => read(text).productMessages.length > 0);
+  const matched = texts.filter((text) => analyzeText(text).productMessages.length > 0);
   expect(matched).toEqual([]);
 });
 
@@ -32,6 +32,6 @@ test.each([
 ])(
   'a phrase that Windows also uses is not diagnosed in an unknown product’s log: %s',
   (message) => {
-    expect(read(`2026-12-14 03:12:00,113 WARN ${message}`).eventIds).toEqual([]);
+    expect(analyzeText(`2026-12-14 03:12:00,113 WARN ${message}`).eventIds).toEqual([]);
   },
 );

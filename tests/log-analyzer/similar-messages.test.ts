@@ -23,7 +23,7 @@ const ESE_MESSAGES = Object.entries({
   'log-mismatch': 'Database recovery failed with error -1216',
 }).filter(([slug]) => STATED_CAUSES[slug]?.source.title.includes('Extensible Storage Engine'));
 
-test.each(ESE_MESSAGES)('%s is stated only for Exchange’s database engine', (slug, message) => {
+test.each(ESE_MESSAGES)('%s is a cause only if Exchange’s ESE logs it', (slug, message) => {
   for (const text of [
     event('ESENT', 454, message),
     event('NTDS ISAM', 454, message),
@@ -31,8 +31,8 @@ test.each(ESE_MESSAGES)('%s is stated only for Exchange’s database engine', (s
     `lsass (500) ${message}`,
   ])
     expect(analyze(text)).toMatchObject({ statedSlugs: [], eventIds: [], slugs: [] });
-  const own = event('ESE', 454, `Information Store - DB1 (1234) ${message}`);
-  expect(analyze(own).statedSlugs).toContain(slug);
+  const exchangeEvent = event('ESE', 454, `Information Store - DB1 (1234) ${message}`);
+  expect(analyze(exchangeEvent).statedSlugs).toContain(slug);
   expect(causesOf(`Microsoft.Isam.Esent.Interop: ${message}`)).toContain(slug);
 });
 
@@ -43,7 +43,7 @@ test('an ESE error from SQL Server does not outrank an expired lease (KB 2811566
   expect(analyze(log).statedSlugs).toEqual(['lease']);
 });
 
-test('a full disk is stated whichever program reports it', () => {
+test('a full disk is reported as a cause, whichever program logs it', () => {
   const message = 'svchost (12) An attempt to write to the file failed with system error 112.';
   expect(analyze(event('ESENT', 482, message)).statedSlugs).toEqual(['disk-full']);
 });

@@ -5,7 +5,7 @@ import cases from './log-cases-2.json' with { type: 'json' };
 import messages from './stated-cause-messages.json' with { type: 'json' };
 import { analyze, knowledgeBase } from './support/analyze.ts';
 
-const sql = (time: string, message: string): string =>
+const errorLogLine = (time: string, message: string): string =>
   `2026-09-14 ${time}.00 spid9s      ${message}\n`;
 const REMOVAL = "Cluster node 'N2' was removed from the active failover cluster membership.";
 const DISCONNECTED =
@@ -18,7 +18,7 @@ test('every stated cause has an example message', () => {
 test.each(Object.entries(messages))(
   'the message for %s is recognised, also when it is wrapped',
   (slug, message) => {
-    const line = sql('04:05:10', message);
+    const line = errorLogLine('04:05:10', message);
     expect(analyze(line).statedSlugs[0]).toBe(slug);
     expect(analyze(line.replaceAll(/(.{40,}?[a-z]) (?=[a-z])/g, '$1\n')).statedSlugs[0]).toBe(slug);
   },
@@ -34,7 +34,10 @@ test.each([
   ["Reason: Failed to open the explicitly specified database 'A'.", []],
   ['Reason: Could not find a login matching the name provided.', ['system-login']],
 ])('a failed SYSTEM login is a cause only if it can affect the cluster: %s', (reason, slugs) => {
-  const line = sql('04:05:10', String.raw`Login failed for user 'NT AUTHORITY\SYSTEM'. ${reason}`);
+  const line = errorLogLine(
+    '04:05:10',
+    String.raw`Login failed for user 'NT AUTHORITY\SYSTEM'. ${reason}`,
+  );
   expect(analyze(line).statedSlugs).toEqual(slugs);
 });
 
@@ -42,14 +45,14 @@ test.each([
   '[hadrag] Failed to run diagnostics command.',
   'MapiExceptionADNotFound: Unable to open message store.',
 ])('no cause is stated for an error that does not give its reason: %s', (message) => {
-  expect(analyze(sql('04:05:10', message)).statedSlugs).toEqual([]);
+  expect(analyze(errorLogLine('04:05:10', message)).statedSlugs).toEqual([]);
 });
 
 test('a root cause comes before its consequences, and rules out other causes', () => {
   const { statedCauses, statedSlugs, slugs } = analyze(
-    sql('04:05:10', 'Error: 9001, Severity: 21, State: 4.') +
-      sql('04:05:10', messages['disk-gone']) +
-      sql('04:05:11', DISCONNECTED),
+    errorLogLine('04:05:10', 'Error: 9001, Severity: 21, State: 4.') +
+      errorLogLine('04:05:10', messages['disk-gone']) +
+      errorLogLine('04:05:11', DISCONNECTED),
   );
   expect(statedSlugs).toEqual(['disk-gone', 'io-error', 'database-offline']);
   expect(statedCauses[0]).toMatchObject({
@@ -63,7 +66,9 @@ test.each([
   ['hours before', '01:00:00'],
   ['after', '04:06:00'],
 ])('a fault %s the loss of a node is not given as its cause', (_when, time) => {
-  const { statedCauses } = analyze(sql(time, messages['slow-storage']) + sql('04:05:10', REMOVAL));
+  const { statedCauses } = analyze(
+    errorLogLine(time, messages['slow-storage']) + errorLogLine('04:05:10', REMOVAL),
+  );
   expect(statedCauses.map(({ slug, isCause }) => [slug, isCause])).toEqual([
     ['node-removed', false],
     ['slow-storage', false],
@@ -74,13 +79,13 @@ test.each([
   DISCONNECTED,
   "Cluster resource 'AG1' of type 'SQL Server Availability Group' in clustered role 'AG1' failed.",
   'Event ID: 7031\nThe Cluster Service service terminated unexpectedly. It has done this 1 time(s).',
-  `${REMOVAL}\n${sql('04:05:10', 'Error: 3999, Severity: 17, State: 1.')}`,
-])('no simulated cause is ranked on the strength of a consequence: %s', (text) => {
+  `${REMOVAL}\n${errorLogLine('04:05:10', 'Error: 3999, Severity: 17, State: 1.')}`,
+])('a message that is only a consequence suggests no simulated cause: %s', (text) => {
   expect(analyze(text).slugs).toEqual([]);
 });
 
 test('an event ID that is not in the log is not shown as if it were', () => {
-  const { inferredIds, timeline } = analyze(sql('04:05:10', REMOVAL));
+  const { inferredIds, timeline } = analyze(errorLogLine('04:05:10', REMOVAL));
   const rows = timeline.entries.map((entry) =>
     describeEntry(entry, knowledgeBase.meaning, inferredIds),
   );
@@ -108,7 +113,7 @@ test('after a crash and a loss of quorum, the causes of quorum loss rank above a
   const crash = event('4:05:11', 1135) + event('4:08:12', 41, 'Kernel-Power');
   expect(analyze(crash).slugs).toEqual(['failed-over-by-itself']);
   const quorumLoss = event('4:05:17', 1564) + event('4:05:19', 1177);
-  const replicaTimeout = sql('04:05:08', 'Error: 35206, Severity: 16, State: 1.');
+  const replicaTimeout = errorLogLine('04:05:08', 'Error: 35206, Severity: 16, State: 1.');
   expect(analyze(crash + quorumLoss + replicaTimeout).slugs).toEqual([
     'witness-gone-then-a-node',
     'other-machine-had-the-vote',

@@ -2,31 +2,34 @@ import { expect, test } from 'vitest';
 import { parseLog } from '#log-analyzer';
 import { analyze } from './support/analyze.ts';
 
-const lost = (time: string): string =>
+const lostConnectionLine = (time: string): string =>
   `0a.0b::${time}.000 WARN  [NETWORK] Lost connection to node N2\n`;
-const quorum = (time: string): string =>
+const lostQuorumLine = (time: string): string =>
   `0a.0b::${time}.000 WARN  [QUORUM] Node 1: Lost quorum (1)\n`;
-const lease = (time: string): string =>
+const leaseExpiredLine = (time: string): string =>
   `${time}.00 Server      Error: 19407, Severity: 16, State: 1.\n`;
-const adjustment = (time: string, offset: string): string =>
+const utcAdjustmentLine = (time: string, offset: string): string =>
   `${time}.00 Server      UTC adjustment: ${offset}\n`;
-const header = (zone: string): string => `[=== Cluster ===]
+const clusterLogHeader = (zone: string): string => `[=== Cluster ===]
 UTC = localtime + time zone offset;the time zone offset of this machine is -120 minutes, or -2 hours
 The logs were generated using ${zone}\n`;
 
-test('an offset is inferred from two matching events, and the page says so', () => {
-  const cluster = lost('2026/09/14-02:05:11') + quorum('2026/09/14-02:05:40');
+test('an offset is inferred from two matching events, and a note reports it', () => {
+  const clusterLog =
+    lostConnectionLine('2026/09/14-02:05:11') + lostQuorumLine('2026/09/14-02:05:40');
   const { times, timeNotes } = analyze(
-    cluster + lease('2026-09-14 07:35:12') + lease('2026-09-14 07:35:41'),
+    clusterLog + leaseExpiredLine('2026-09-14 07:35:12') + leaseExpiredLine('2026-09-14 07:35:41'),
   );
   expect(times[0]).toBe('1135 07:35:11 N2');
   expect(timeNotes).toContain('UTC+5:30, as inferred from 2 events that coincide');
 });
 
-test('events that recur every hour do not settle the offset', () => {
+test('events that recur every hour are not enough to infer the offset', () => {
   const hours = ['10', '11', '12'];
   const text = hours.map(
-    (hour) => lost(`2026/09/14-${hour}:05:11`) + lease(`2026-09-14 ${Number(hour) + 3}:05:11`),
+    (hour) =>
+      lostConnectionLine(`2026/09/14-${hour}:05:11`) +
+      leaseExpiredLine(`2026-09-14 ${Number(hour) + 3}:05:11`),
   );
   expect(analyze(text.join('')).warnings).toContain(
     'cannot be reliably ordered relative to the UTC entries',
@@ -35,26 +38,30 @@ test('events that recur every hour do not settle the offset', () => {
 
 test('a cluster log whose header says local time is not shifted', () => {
   const { times } = analyze(
-    header('local time') + lost('2026/09/14-04:05:11') + lease('2026-09-14 04:09:00'),
+    clusterLogHeader('local time') +
+      lostConnectionLine('2026/09/14-04:05:11') +
+      leaseExpiredLine('2026-09-14 04:09:00'),
   );
   expect(times).toEqual(['1135 04:05:11 N2', '19407 04:09:00']);
 });
 
 test('a cluster log header gives the time zone of the other logs', () => {
   const { times, timeNotes } = analyze(
-    header('Coordinated Universal Time (UTC)') +
-      lost('2026/09/14-02:05:11') +
-      lease('2026-09-14 04:09:00'),
+    clusterLogHeader('Coordinated Universal Time (UTC)') +
+      lostConnectionLine('2026/09/14-02:05:11') +
+      leaseExpiredLine('2026-09-14 04:09:00'),
   );
   expect(times).toEqual(['1135 04:05:11 N2', '19407 04:09:00']);
   expect(timeNotes).toContain('assumed to be in UTC+2');
 });
 
-test.each(['', adjustment('2026-09-14 01:00:00', '2:00')])(
+test.each(['', utcAdjustmentLine('2026-09-14 01:00:00', '2:00')])(
   'a cluster log without a header is taken as local time if it coincides with a local log',
-  (stated) => {
+  (adjustmentLine) => {
     const { times, timeNotes } = analyze(
-      stated + lease('2026-09-14 04:05:12') + lost('2026/09/14-04:05:11'),
+      adjustmentLine +
+        leaseExpiredLine('2026-09-14 04:05:12') +
+        lostConnectionLine('2026/09/14-04:05:11'),
     );
     expect(times).toEqual(['1135 04:05:11 N2', '19407 04:05:12']);
     expect(timeNotes).toContain('-UseLocalTime');
@@ -62,11 +69,14 @@ test.each(['', adjustment('2026-09-14 01:00:00', '2:00')])(
 );
 
 test('an offset from before a daylight saving change is used only if a matching event confirms it', () => {
-  const errorLog = adjustment('2026-09-14 01:00:00', '2:00') + lease('2026-11-20 04:05:12');
-  const apart = analyze(errorLog + lost('2026/11/20-03:00:00'));
-  expect(apart.times).toContain('1135 03:00:00 UTC N2');
-  expect(apart.warnings).toContain('may have changed the offset to UTC+1');
-  expect(analyze(errorLog + lost('2026/11/20-03:05:11')).times[0]).toBe('1135 04:05:11 N2');
+  const errorLog =
+    utcAdjustmentLine('2026-09-14 01:00:00', '2:00') + leaseExpiredLine('2026-11-20 04:05:12');
+  const unmatched = analyze(errorLog + lostConnectionLine('2026/11/20-03:00:00'));
+  expect(unmatched.times).toContain('1135 03:00:00 UTC N2');
+  expect(unmatched.warnings).toContain('may have changed the offset to UTC+1');
+  expect(analyze(errorLog + lostConnectionLine('2026/11/20-03:05:11')).times[0]).toBe(
+    '1135 04:05:11 N2',
+  );
 });
 
 test('an event that is copied with its XML states its own offset and date order', () => {
@@ -81,7 +91,7 @@ Event Xml:
 <EventID>1177</EventID>
 <TimeCreated SystemTime="2026-04-03T02:05:11.5Z" />
 </Event>
-${lost('2026/04/03-02:00:00')}`);
+${lostConnectionLine('2026/04/03-02:00:00')}`);
   expect(times).toEqual(['1135 04:00:00 N2', '1177 04:05:11']);
   expect(warnings).toBe('');
 });
@@ -90,7 +100,7 @@ test('a newest-first export applies each UTC adjustment to the entries above it'
   const { times } = analyze(`Date,Source,Severity,Message
 09/14/2026 04:05:21,Server,Unknown,Error: 19407<c/> Severity: 16<c/> State: 1.
 09/14/2026 01:00:00,Server,Unknown,UTC adjustment: 2:00
-${lost('2026/09/14-02:00:00')}`);
+${lostConnectionLine('2026/09/14-02:00:00')}`);
   expect(times).toEqual(['1135 04:00:00 N2', '19407 04:05:21']);
 });
 
@@ -120,7 +130,7 @@ Dec 31 23:59:58 N1 Cluster node 'N2' was removed from the active failover cluste
 
 const BANNER = 'Microsoft SQL Server 2019 (RTM) - 15.0.2000.5 (X64)';
 const errorLogHeader = (time: string, offset: string, server: string): string =>
-  `${time}.00 Server      ${BANNER}\n${adjustment(time, offset)}${time}.50 spid9s      Server name is '${server}'.\n`;
+  `${time}.00 Server      ${BANNER}\n${utcAdjustmentLine(time, offset)}${time}.50 spid9s      Server name is '${server}'.\n`;
 const offsetsIn = (text: string) => parseLog(text).sections.map(({ serverOffset }) => serverOffset);
 
 test('the version banner of an ERRORLOG is in the time zone that the next entry states', () => {
@@ -129,7 +139,7 @@ test('the version banner of an ERRORLOG is in the time zone that the next entry 
   expect(analyze(first).warnings).toBe('');
   const second = errorLogHeader('2026-11-30 01:00:00', '1:00', 'SQL1');
   expect(offsetsIn(first + second)).toEqual([-300, 60]);
-  expect(offsetsIn(lease('2026-11-01 01:00:00') + first)).toEqual([undefined, -300]);
+  expect(offsetsIn(leaseExpiredLine('2026-11-01 01:00:00') + first)).toEqual([undefined, -300]);
 });
 
 test('in a newest-first export, a UTC adjustment also applies to the version banner below it', () => {
@@ -145,7 +155,7 @@ test('in a newest-first export, a UTC adjustment also applies to the version ban
 });
 
 test('the time zone selectors keep their order when the reader changes one', () => {
-  const text = lease('2026-09-14 04:05:12') + lost('2026/09/14-02:05:11');
+  const text = leaseExpiredLine('2026-09-14 04:05:12') + lostConnectionLine('2026/09/14-02:05:11');
   const keysWith = (timeSettings: Record<string, number>) =>
     analyze(text, { timeSettings }).timeline.notes.flatMap(({ setting }) => setting?.key ?? []);
   const keys = keysWith({});

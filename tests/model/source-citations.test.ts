@@ -13,16 +13,16 @@ import { GOLDEN_CASES } from './golden/runs.ts';
 const folder = new URL('.', import.meta.url);
 
 /** The titles of the golden tests, each of which ends with a citation. */
-const claimed = GOLDEN_CASES.flatMap(({ claims }) => Object.keys(claims));
+const goldenTitles = GOLDEN_CASES.flatMap(({ claims }) => Object.keys(claims));
 
-const written = readdirSync(folder, { recursive: true, encoding: 'utf8' })
+const unitTestTitles = readdirSync(folder, { recursive: true, encoding: 'utf8' })
   .filter((name) => name.endsWith('.test.ts'))
   .flatMap((name) => {
     const text = readFileSync(new URL(name, folder), 'utf8');
     return [...text.matchAll(/\btest\(\s*(['"`])(.+?)\1,/g)].map(([, , title = '']) => title);
   });
 
-const titles = [...written, ...claimed];
+const titles = [...unitTestTitles, ...goldenTitles];
 
 /**
  * Returns the strings by which a test title can cite a source: its article number, its property
@@ -39,41 +39,43 @@ function citationsFor(source: string): readonly string[] {
 }
 
 /** Returns a parameter's default for each Windows version. */
-const valuesOf = (name: (typeof PARAMETER_NAMES)[number]): readonly ParameterDefault[] =>
+const defaultsOf = (name: (typeof PARAMETER_NAMES)[number]): readonly ParameterDefault[] =>
   (Object.keys(WINDOWS_VERSION_NAMES) as Profile[]).map((profile) =>
     parameterDefaultOf(name, profile),
   );
 
-const cited = [
+const citedSources = [
   ...new Set(
-    PARAMETER_NAMES.flatMap((name) => valuesOf(name).flatMap(({ source }) => source?.title ?? [])),
+    PARAMETER_NAMES.flatMap((name) =>
+      defaultsOf(name).flatMap(({ source }) => source?.title ?? []),
+    ),
   ),
 ];
 
-test.each(cited)('a test title cites the source: %s', (source) => {
+test.each(citedSources)('a test title cites the source: %s', (source) => {
   const names = citationsFor(source);
   const found = titles.filter((title) => names.some((name) => title.includes(name)));
-  expect(found, `no title of a test contains ${names.join(' or ')}`).not.toEqual([]);
+  expect(found, `no test title contains ${names.join(' or ')}`).not.toEqual([]);
 });
 
 test('every parameter default that is not an assumption has a source, in every profile', () => {
-  const without = PARAMETER_NAMES.filter((name) =>
-    valuesOf(name).some(
+  const unsourced = PARAMETER_NAMES.filter((name) =>
+    defaultsOf(name).some(
       ({ confidence, source }) => confidence !== 'assumption' && source === undefined,
     ),
   );
-  expect(without).toEqual([]);
+  expect(unsourced).toEqual([]);
 });
 
 test('a version-specific parameter default is in range and does not merely repeat the previous version', () => {
   for (const name of PARAMETER_NAMES) {
     const { range } = PARAMETER_REGISTRY[name];
-    const values = [...new Set(valuesOf(name))];
-    for (const [index, { default: number, confidence }] of values.entries()) {
-      expect(number, name).toBeGreaterThanOrEqual(range[0]);
-      expect(number, name).toBeLessThanOrEqual(range[1]);
-      const before = values[index - 1];
-      const isSame = before?.default === number && before.confidence === confidence;
+    const values = [...new Set(defaultsOf(name))];
+    for (const [index, { default: value, confidence }] of values.entries()) {
+      expect(value, name).toBeGreaterThanOrEqual(range[0]);
+      expect(value, name).toBeLessThanOrEqual(range[1]);
+      const previous = values[index - 1];
+      const isSame = previous?.default === value && previous.confidence === confidence;
       expect(isSame, name).toBe(false);
     }
   }

@@ -50,21 +50,21 @@ const execution = execute({ plan, actions: [{ at: after, action }] });
 console.log(outcomeOf(execution).downtimeMs);
 `;
 
-const typed = `${program}
+const typedProgram = `${program}
 // @ts-expect-error A duration is a number.
 const text: string = outcomeOf(execution).downtimeMs;
-// @ts-expect-error Nothing of this kind can happen.
+// @ts-expect-error There is no such event kind.
 execution.occurrences.some(({ kind }) => kind === 'node-eaten');
 `;
 
 describe.each([
-  { from: 'a tarball', address: createTarball },
-  { from: 'a git URL', address: createRepository },
-])('the package, when installed from $from', { timeout: 1_200_000 }, ({ address }) => {
+  { from: 'a tarball', createPackageSpec: createTarball },
+  { from: 'a git URL', createPackageSpec: createRepository },
+])('the package, when installed from $from', { timeout: 1_200_000 }, ({ createPackageSpec }) => {
   test('the CLI, library, types and site work in an empty folder with no other dependencies', async () => {
     const folder = mkdtempSync(join(scratch, 'user-'));
     writeFileSync(join(folder, 'package.json'), '{ "type": "module" }');
-    await runAsUser(folder, 'npm', 'install', await address());
+    await runAsUser(folder, 'npm', 'install', await createPackageSpec());
 
     const installed = readdirSync(join(folder, 'node_modules'));
     expect(installed.filter((name) => !name.startsWith('.'))).toEqual(['pull-the-plug']);
@@ -84,12 +84,12 @@ describe.each([
     writeFileSync(join(folder, 'run.js'), program);
     expect(Number(await runAsUser(folder, 'node', 'run.js'))).toBe(outcome.downtimeMs);
 
-    writeFileSync(join(folder, 'typed.ts'), typed);
+    writeFileSync(join(folder, 'typed.ts'), typedProgram);
     const compiler = join(project, 'node_modules/typescript/bin/tsc');
     // These options match the defaults of `tsc --init`.
     const options = ['--strict', '--skipLibCheck', '--module', 'nodenext', '--target', 'es2024'];
-    const check = [compiler, '--noEmit', ...options, 'typed.ts'];
-    expect(await runAsUser(folder, process.execPath, ...check)).toBe('');
+    const typeCheckArgs = [compiler, '--noEmit', ...options, 'typed.ts'];
+    expect(await runAsUser(folder, process.execPath, ...typeCheckArgs)).toBe('');
 
     expect(await fetchFromInstalledSite(folder, 'embed/scc-two-nodes/')).toContain(
       'data-simulation',

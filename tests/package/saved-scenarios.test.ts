@@ -6,21 +6,24 @@ import { runTry } from '#model';
 import type { Scenario } from '#model';
 import { outcomeOf, planOf } from '../../src/package.ts';
 
-interface Saved {
+interface SavedScenario {
   readonly scenario: Scenario;
   /** The outcomes of the scenario's scripted runs in that release. */
   readonly outcomes: readonly ReturnType<typeof outcomeOf>[];
 }
 
 const folder = join(import.meta.dirname, 'saved');
-const read = (name: string) => JSON.parse(readFileSync(join(folder, name), 'utf8')) as Saved;
+const read = (name: string) =>
+  JSON.parse(readFileSync(join(folder, name), 'utf8')) as SavedScenario;
 
 test.each(readdirSync(folder))(
   'the scenario saved in %s has the same outcomes as in its release',
   (name) => {
     const { scenario, outcomes } = read(name);
     const plan = planOf(scenario);
-    const found = scenario.tries.map((attempt) => outcomeOf(runTry(plan, attempt)));
-    expect(found).toEqual(outcomes);
+    const actualOutcomes = scenario.tries.map((scriptedRun) =>
+      outcomeOf(runTry(plan, scriptedRun)),
+    );
+    expect(actualOutcomes).toEqual(outcomes);
   },
 );

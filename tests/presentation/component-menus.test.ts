@@ -52,7 +52,7 @@ test.each([
   ['fail controller-1', 'repair controller-1'],
   ['fail feed-1', 'repair feed-1'],
 ])(
-  'failed hardware that has no diagram menu of its own is offered exactly one repair action: %s',
+  'failed hardware that has no diagram menu of its own has its repair action offered exactly once: %s',
   (fault, remedy) => {
     const { execution } = cluster({
       controllers: ['controller-1', 'controller-2'],
@@ -61,9 +61,9 @@ test.each([
     })
       .at('1s', fault)
       .run();
-    const offered = (at: number) =>
+    const offerCountAt = (at: number) =>
       menuActionsAt(execution, at).filter(({ action }) => action === remedy).length;
-    expect([offered(START), offered(START + 2_000)]).toEqual([0, 1]);
+    expect([offerCountAt(START), offerCountAt(START + 2_000)]).toEqual([0, 1]);
   },
 );
 
@@ -101,37 +101,37 @@ test('a restore is offered only for a database that lost its file', () => {
     .at('0s', 'fail E')
     .at('10m', 'repair E')
     .run();
-  const backups = menuActionsAt(execution, START + 600_000)
+  const restoreActions = menuActionsAt(execution, START + 600_000)
     .map(({ action }) => action)
     .filter((action) => action.startsWith('restore-backup'));
-  expect(backups).toEqual(['restore-backup mailbox-database']);
+  expect(restoreActions).toEqual(['restore-backup mailbox-database']);
 });
 
 test('the menu of a file share witness offers to fail it and then to repair it', () => {
-  const run = cluster({ nodes: 3, quorum: 'node-and-file-share-majority' });
-  const { plan, execution } = run.run();
+  const script = cluster({ nodes: 3, quorum: 'node-and-file-share-majority' });
+  const { plan, execution } = script.run();
   const id = plan.scenario.witness?.id ?? '';
   expect(menuActionsAt(execution, START, id)).toMatchObject([
     { action: `fail ${id}`, breaks: true },
   ]);
-  const gone = run.at('0s', `fail ${id}`).run();
-  expect(menuActionsAt(gone.execution, START + 1_000, id)).toMatchObject([
+  const witnessFailed = script.at('0s', `fail ${id}`).run();
+  expect(menuActionsAt(witnessFailed.execution, START + 1_000, id)).toMatchObject([
     { action: `repair ${id}`, breaks: false },
   ]);
 });
 
 test('menus never offer a duplicate action or one that would be refused', () => {
-  const context = fc.integer({ min: 0, max: 900_000 });
+  const offsets = fc.integer({ min: 0, max: 900_000 });
   fc.assert(
-    fc.property(randomRuns(), context, ({ plan, actions }, after) => {
+    fc.property(randomRuns(), offsets, ({ plan, actions }, after) => {
       const at = START + after;
-      const done = actions.filter((one) => one.at <= at);
-      const offers = menuActionsAt(execute({ plan, actions: done }), at);
+      const pastActions = actions.filter((one) => one.at <= at);
+      const offers = menuActionsAt(execute({ plan, actions: pastActions }), at);
       expect(new Set(offers.map(({ action }) => action)).size).toBe(offers.length);
       for (const { action, label } of offers) {
         expectWellFormedText(label);
         const offer = { at: at + 1, action: parseAction(plan, action) };
-        const { refusals } = execute({ plan, actions: [...done, offer] }, at + 2);
+        const { refusals } = execute({ plan, actions: [...pastActions, offer] }, at + 2);
         expect(refusals.filter((refusal) => refusal.at === offer.at)).toEqual([]);
       }
     }),

@@ -6,8 +6,8 @@ import { narrateRun } from '#presentation';
 /** Returns the DAG diagram's data a number of seconds into a scripted run or a single timed action. */
 function dagViewAt(scenario: string, id: string, seconds: number) {
   const plan = planOf(loadBuiltInScenario(scenario));
-  const wanted = plan.scenario.tries.find((one) => one.id === id) ?? { do: [id] };
-  const run = narrateRun({ plan, actions: actionsOfScriptedRun(plan, wanted) });
+  const scriptedRun = plan.scenario.tries.find((one) => one.id === id) ?? { do: [id] };
+  const run = narrateRun({ plan, actions: actionsOfScriptedRun(plan, scriptedRun) });
   const { databases, nodes, votes } = run.frameAt(plan.scenario.start + seconds * 1_000);
   if (!databases) throw new Error(`${scenario} has no databases`);
   return { ...databases, nodes, votes };
@@ -35,6 +35,6 @@ test('the diagram shows split-brain in a two-site DAG as a failure, and counts o
 test('a DAG member blocked by Datacenter Activation Coordination (DAC) mode is labelled as unable to mount databases', () => {
   const { nodes, words } = dagViewAt('dag-dac', 'one-away', 1_930);
   expect(words[0]).toBe('No database is mounted');
-  const waits = 'blocked by DAC';
-  expect(nodes.map(({ word }) => word)).toEqual([waits, waits, waits, 'powered off']);
+  const blocked = 'blocked by DAC';
+  expect(nodes.map(({ word }) => word)).toEqual([blocked, blocked, blocked, 'powered off']);
 });

@@ -29,16 +29,16 @@ test('the name of a node’s only storage path has no number', () => {
 });
 
 test('networkName formats a network name for use in a sentence', () => {
-  const called = (name: string): string => {
+  const formattedName = (name: string): string => {
     const scenario = clusterScenario();
     const networks = scenario.networks.map((one) =>
       one.id === 'private' ? { ...one, name } : one,
     );
     return networkName(planOf({ ...scenario, networks }), 'private');
   };
-  expect(called('Private network')).toBe('the private network');
-  expect(called('LAN B')).toBe('LAN B');
-  expect(called('private')).toBe('network private');
+  expect(formattedName('Private network')).toBe('the private network');
+  expect(formattedName('LAN B')).toBe('LAN B');
+  expect(formattedName('private')).toBe('network private');
 });
 
 test.each([

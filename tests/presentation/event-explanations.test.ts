@@ -8,32 +8,33 @@ import { standaloneServer } from '../model/support/standalone-server.ts';
 
 const on2008 = { profile: 'windows-server-2008' } as const;
 
-function runCluster(difference: ClusterOptions, ...actions: readonly string[]): TestRun {
-  return cluster(difference)
+function runCluster(options: ClusterOptions, ...actions: readonly string[]): TestRun {
+  return cluster(options)
     .do(...actions)
     .run();
 }
 
-const why = ({ plan }: TestRun, one: SimulationEvent): string => sentenceFor(plan, one).why;
+const explanationOf = ({ plan }: TestRun, event: SimulationEvent): string =>
+  sentenceFor(plan, event).why;
 
 /** Returns the explanations of all events of a kind, in order. Throws if there are none. */
-function explanationsOf(ran: TestRun, kind: EventKind): readonly string[] {
-  const found = ran.all(kind);
-  if (found.length === 0) throw new Error(`no ${kind}`);
-  return found.map((one) => why(ran, one as SimulationEvent));
+function explanationsOf(run: TestRun, kind: EventKind): readonly string[] {
+  const events = run.all(kind);
+  if (events.length === 0) throw new Error(`the run has no ${kind} event`);
+  return events.map((one) => explanationOf(run, one as SimulationEvent));
 }
 
 /** Returns the explanation of the last event of the given kind for a component. */
-function lastExplanationOf(ran: TestRun, kind: EventKind, subject: string): string {
-  const found = ran.occurrences.findLast((one) => one.kind === kind && one.subject === subject);
-  if (!found) throw new Error(`no ${kind} ${subject}`);
-  return why(ran, found);
+function lastExplanationOf(run: TestRun, kind: EventKind, subject: string): string {
+  const event = run.occurrences.findLast((one) => one.kind === kind && one.subject === subject);
+  if (!event) throw new Error(`the run has no ${kind} event for ${subject}`);
+  return explanationOf(run, event);
 }
 
 describe('explanations name the actual cause', () => {
   test('stopping the Information Store is reported as a clean dismount', () => {
-    const ran = runCluster({}, '0s stop-service information-store');
-    expect(lastExplanationOf(ran, 'resource-offline', 'mailbox-database')).toBe(
+    const run = runCluster({}, '0s stop-service information-store');
+    expect(lastExplanationOf(run, 'resource-offline', 'mailbox-database')).toBe(
       'The database was dismounted cleanly when the Information Store was stopped.',
     );
   });
@@ -83,15 +84,15 @@ describe('explanations name the actual cause', () => {
     ],
   ])(
     'the explanation of a failed resource start names the cause: %s',
-    (_what, resource, words, difference, ...actions) => {
-      const ran = runCluster(difference, ...actions);
-      const failed = ran.occurrences.findLast(
+    (_cause, resource, expectedText, options, ...actions) => {
+      const run = runCluster(options, ...actions);
+      const failed = run.occurrences.findLast(
         ({ kind, subject, values }) =>
           kind === 'resource-failed' &&
           subject === resource &&
           Reflect.get(values, 'how') === 'attempt',
       );
-      expect(failed && why(ran, failed)).toContain(words);
+      expect(failed && explanationOf(run, failed)).toContain(expectedText);
     },
   );
 
@@ -104,11 +105,11 @@ describe('explanations name the actual cause', () => {
 });
 
 describe('explanations of the restart policy', () => {
-  const twice = ['0s crash information-store', '1m crash information-store'] as const;
+  const twoCrashes = ['0s crash information-store', '1m crash information-store'] as const;
 
   test('restarts are counted, and reaching the limit is reported', () => {
     const [first = '', second = ''] = explanationsOf(
-      runCluster(on2008, ...twice),
+      runCluster(on2008, ...twoCrashes),
       'resource-failed',
     );
     expect(first).toContain(
@@ -123,20 +124,20 @@ describe('explanations of the restart policy', () => {
   });
 
   test('Windows Server 2003 does not retry a failed resource', () => {
-    const ran = runCluster({ parameters: { restartThreshold: 1 } }, ...twice);
-    expect(explanationsOf(ran, 'resource-failed').at(-1)).toContain(
+    const run = runCluster({ parameters: { restartThreshold: 1 } }, ...twoCrashes);
+    expect(explanationsOf(run, 'resource-failed').at(-1)).toContain(
       'so an administrator must intervene.',
     );
   });
 
   test('the message reflects restart settings that an administrator has changed', () => {
-    const ran = runCluster(
+    const run = runCluster(
       {},
       '0s set information-store.RestartThreshold 0',
       '0s set information-store.RestartAction fail-over',
       '1s crash information-store',
     );
-    expect(explanationsOf(ran, 'resource-failed')[0]).toContain(
+    expect(explanationsOf(run, 'resource-failed')[0]).toContain(
       'The restart policy of information-store does not allow automatic restarts, so the cluster tries to fail over the whole resource group',
     );
   });
@@ -151,8 +152,8 @@ describe('explanations of the restart policy', () => {
   });
 
   test('messages for a standalone server mention no resource monitor or restart limit', () => {
-    const ran = standaloneServer().at('0s', 'crash information-store').run();
-    const [explanation = ''] = explanationsOf(ran, 'resource-failed');
+    const run = standaloneServer().at('0s', 'crash information-store').run();
+    const [explanation = ''] = explanationsOf(run, 'resource-failed');
     expect(explanation).toContain('This server is not clustered');
     expect(explanation).not.toMatch(/resource monitor|failure in|restart/i);
   });
@@ -167,40 +168,40 @@ describe('explanations of quorum disk arbitration', () => {
   ] as const;
 
   test('when a node loses quorum disk arbitration, the explanation says that the winner removed its reservation key and omits event ID 1573', () => {
-    const ran = runCluster(on2008, ...bothStart);
-    const [refused = ''] = explanationsOf(ran, 'quorum-reserve-refused');
+    const run = runCluster(on2008, ...bothStart);
+    const [refused = ''] = explanationsOf(run, 'quorum-reserve-refused');
     expect(refused).toBe(
       'NODE1 reserved the disk first and removed the reservation keys of all other nodes.',
     );
-    expect(lastExplanationOf(ran, 'cluster-service-stopped', 'NODE2')).not.toContain('1573');
+    expect(lastExplanationOf(run, 'cluster-service-stopped', 'NODE2')).not.toContain('1573');
   });
 
   test('if the quorum disk’s owner defends the disk against another node, the explanation says that the owner was still running', () => {
-    const ran = runCluster({ ...on2008, publicRole: 'client' }, '0s cut private');
-    expect(explanationsOf(ran, 'quorum-reserve-refused')[0]).toContain(
+    const run = runCluster({ ...on2008, publicRole: 'client' }, '0s cut private');
+    expect(explanationsOf(run, 'quorum-reserve-refused')[0]).toContain(
       'The node that owns the disk was still running',
     );
   });
 
   test('if a node times out while trying to take the quorum disk, the explanation mentions the arbitration time limit', () => {
-    const late = { parameters: { arbitrationTimeMax: 8_000 } };
-    const ran = runCluster(late, '0s power-off NODE1');
-    const [refused] = ran.all('quorum-reserve-refused');
+    const shortTimeLimit = { parameters: { arbitrationTimeMax: 8_000 } };
+    const run = runCluster(shortTimeLimit, '0s power-off NODE1');
+    const [refused] = run.all('quorum-reserve-refused');
     expect(refused?.values.reason).toBe('too-late');
-    expect(explanationsOf(ran, 'quorum-reserve-refused')[0]).toContain('QuorumArbitrationTimeMax');
+    expect(explanationsOf(run, 'quorum-reserve-refused')[0]).toContain('QuorumArbitrationTimeMax');
   });
 
   test('the message for an unrenewed disk reservation does not claim that the owner is dead', () => {
-    for (const difference of [{}, on2008])
-      for (const why of explanationsOf(runCluster(difference, '0s hang NODE1'), 'quorum-reserved'))
+    for (const options of [{}, on2008])
+      for (const why of explanationsOf(runCluster(options, '0s hang NODE1'), 'quorum-reserved'))
         expect(why).not.toMatch(/\b(?:living|alive|running|dead)\b/);
   });
 });
 
 describe('explanations that depend on which hardware and nodes are still working', () => {
   test('losing the last storage path is distinguished from losing a redundant one', () => {
-    const ran = runCluster({ paths: 2 }, '0s cut NODE1.path-1', '1s cut NODE1.path-2');
-    expect(explanationsOf(ran, 'path-cut')).toEqual([
+    const run = runCluster({ paths: 2 }, '0s cut NODE1.path-1', '1s cut NODE1.path-2');
+    expect(explanationsOf(run, 'path-cut')).toEqual([
       'NODE1 uses its other path for disk reads and writes.',
       'This was the last working path, so NODE1 can no longer read from or write to the disks.',
     ]);
@@ -211,11 +212,11 @@ describe('explanations that depend on which hardware and nodes are still working
     const cables = runCluster(team, '0s cut NODE1.public', '1s cut NODE1.public-2');
     expect(explanationsOf(cables, 'cable-cut')[0]).toContain('continues over the other cable');
     expect(explanationsOf(cables, 'cable-cut')[1]).toContain('the last');
-    const boxes = runCluster(team, '0s cut switch-1', '1s cut switch-2');
-    expect(explanationsOf(boxes, 'switch-cut')[0]).toContain(
+    const switches = runCluster(team, '0s cut switch-1', '1s cut switch-2');
+    expect(explanationsOf(switches, 'switch-cut')[0]).toContain(
       'Traffic continues through another switch.',
     );
-    expect(explanationsOf(boxes, 'switch-cut')[1]).toContain(
+    expect(explanationsOf(switches, 'switch-cut')[1]).toContain(
       'NODE1 and NODE2 have no working connection',
     );
     const controllers = runCluster(
@@ -255,7 +256,7 @@ describe('explanations that depend on which hardware and nodes are still working
   });
 
   test('a node started with forced quorum is described as hosting resource groups', () => {
-    const ran = runCluster(
+    const run = runCluster(
       {
         ...on2008,
         quorum: 'node-majority',
@@ -267,7 +268,7 @@ describe('explanations that depend on which hardware and nodes are still working
       '2m force-quorum NODE1',
       '3m shut-down NODE1',
     );
-    expect(explanationsOf(ran, 'node-shutting-down')[0]).toContain('moves its resource groups');
+    expect(explanationsOf(run, 'node-shutting-down')[0]).toContain('moves its resource groups');
   });
 
   test('the message for a node leaving the cluster names the members that were notified, or says that none was reachable', () => {
@@ -275,15 +276,15 @@ describe('explanations that depend on which hardware and nodes are still working
     expect(explanationsOf(notified, 'node-left')).toEqual([
       'NODE1 has notified NODE2, so the cluster does not need to wait for missed heartbeats.',
     ]);
-    const three = runCluster(
+    const threeNodes = runCluster(
       { nodes: 3, quorum: 'node-majority' },
       '0s power-off NODE2',
       '30s shut-down NODE1',
     );
-    expect(explanationsOf(three, 'node-left')[0]).toMatch(/^NODE1 has notified NODE3,/);
-    for (const gone of ['hang NODE1', 'power-off NODE1'])
+    expect(explanationsOf(threeNodes, 'node-left')[0]).toMatch(/^NODE1 has notified NODE3,/);
+    for (const fault of ['hang NODE1', 'power-off NODE1'])
       expect(
-        explanationsOf(runCluster({}, `0s ${gone}`, '6s shut-down NODE2'), 'node-left')[0],
+        explanationsOf(runCluster({}, `0s ${fault}`, '6s shut-down NODE2'), 'node-left')[0],
       ).toContain('cannot reach any of them');
   });
 
@@ -300,8 +301,8 @@ describe('explanations that depend on which hardware and nodes are still working
     expect(explanationsOf(runCluster({}, '0s restart NODE1'), 'node-joined')[0]).toContain(
       'failback is off',
     );
-    const unlisted = runCluster({}, '0s set EXMBX.AutoFailbackType allow', '1s restart NODE1');
-    expect(explanationsOf(unlisted, 'node-joined')[0]).toContain(
+    const notPreferred = runCluster({}, '0s set EXMBX.AutoFailbackType allow', '1s restart NODE1');
+    expect(explanationsOf(notPreferred, 'node-joined')[0]).toContain(
       'NODE1 is not a preferred owner of any group that has failback enabled',
     );
   });

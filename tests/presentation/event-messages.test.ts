@@ -14,15 +14,15 @@ const MAX_HEADLINE_WORDS = 12;
 
 /** Asserts that each event has a short headline and a well-formed explanation. */
 function expectWellFormedMessages(
-  all: readonly { readonly plan: Plan; readonly one: SimulationEvent }[],
+  events: readonly { readonly plan: Plan; readonly event: SimulationEvent }[],
 ): void {
-  for (const { plan, one } of all) {
-    const { text, why } = sentenceFor(plan, one);
+  for (const { plan, event } of events) {
+    const { text, why } = sentenceFor(plan, event);
     expectWellFormedText(text);
     expectWellFormedText(why);
     expect(text.split(/\s+/).length, text).toBeLessThanOrEqual(MAX_HEADLINE_WORDS);
-    expect(text, 'a headline has no full stop').not.toMatch(/\.$/);
-    expect(why, 'a reason is a whole sentence').toMatch(/[.!]$/);
+    expect(text, 'a headline must not end with a full stop').not.toMatch(/\.$/);
+    expect(why, 'an explanation must end with "." or "!"').toMatch(/[.!]$/);
   }
 }
 
@@ -30,7 +30,7 @@ describe('in the sample runs', () => {
   test.each(ALL_EVENT_KINDS)('%s has a short headline and an explanation', (kind) => {
     expectWellFormedMessages(
       SAMPLE_RUNS.flatMap(({ plan, occurrences }) =>
-        occurrences.filter((one) => one.kind === kind).map((one) => ({ plan, one })),
+        occurrences.filter((event) => event.kind === kind).map((event) => ({ plan, event })),
       ),
     );
   });
@@ -48,21 +48,21 @@ function messageTextsOf({ plan, occurrences }: TestRun): readonly string[] {
 
 describe('messages match the cluster configuration', () => {
   test('no bus reset is mentioned on Windows Server 2008, which uses persistent reservations', () => {
-    const ran = cluster({ profile: 'windows-server-2008', publicRole: 'client' })
+    const run = cluster({ profile: 'windows-server-2008', publicRole: 'client' })
       .at('0s', 'cut private')
       .run();
-    const { values } = ran.the('quorum-challenged');
+    const { values } = run.single('quorum-challenged');
     expect(values.by).toBe('registration');
-    for (const message of messageTextsOf(ran)) expect(message).not.toMatch(/\breset\b/);
-    expect(sentenceFor(ran.plan, ran.the('quorum-challenged')).why).toContain('key');
+    for (const message of messageTextsOf(run)) expect(message).not.toMatch(/\breset\b/);
+    expect(sentenceFor(run.plan, run.single('quorum-challenged')).why).toContain('key');
   });
 
   test('no quorum disk is mentioned with node majority', () => {
-    const ran = cluster({ nodes: 3, quorum: 'node-majority', publicRole: 'client' })
+    const run = cluster({ nodes: 3, quorum: 'node-majority', publicRole: 'client' })
       .at('0s', 'cut NODE1.private')
       .run();
-    for (const message of messageTextsOf(ran)) expect(message).not.toContain('quorum disk');
-    const headlines = ran.all('votes-counted').map((one) => sentenceFor(ran.plan, one).text);
+    for (const message of messageTextsOf(run)) expect(message).not.toContain('quorum disk');
+    const headlines = run.all('votes-counted').map((one) => sentenceFor(run.plan, one).text);
     expect(headlines).toEqual([
       'NODE1 has only 1 of the 3 votes',
       'NODE2’s partition has 2 of the 3 votes',
@@ -70,50 +70,50 @@ describe('messages match the cluster configuration', () => {
   });
 
   test('a file share witness is described as locked, not reserved', () => {
-    const ran = cluster({ quorum: 'node-and-file-share-majority' })
+    const run = cluster({ quorum: 'node-and-file-share-majority' })
       .at('0s', 'power-off NODE1')
       .run();
-    expect(sentenceFor(ran.plan, ran.the('quorum-reserved')).text).toBe(
+    expect(sentenceFor(run.plan, run.single('quorum-reserved')).text).toBe(
       'NODE2 locks the file share witness',
     );
-    for (const message of messageTextsOf(ran)) expect(message).not.toMatch(/\breserv/);
+    for (const message of messageTextsOf(run)) expect(message).not.toMatch(/\breserv/);
   });
 
   test('the regroup message names the remaining nodes, or reports that there are no others', () => {
-    const left = (nodes: number): string => {
-      const ran = cluster({ nodes }).at('0s', 'power-off NODE1').run();
-      return sentenceFor(ran.plan, ran.the('regroup-ended')).text;
+    const regroupHeadline = (nodes: number): string => {
+      const run = cluster({ nodes }).at('0s', 'power-off NODE1').run();
+      return sentenceFor(run.plan, run.single('regroup-ended')).text;
     };
-    expect(left(2)).toBe('NODE2 regroups and finds no other cluster members');
-    expect(left(4)).toBe('NODE2, NODE3 and NODE4 regroup and agree on membership');
+    expect(regroupHeadline(2)).toBe('NODE2 regroups and finds no other cluster members');
+    expect(regroupHeadline(4)).toBe('NODE2, NODE3 and NODE4 regroup and agree on membership');
   });
 
   test('the same decision made by several nodes is narrated only once', () => {
-    const ran = cluster({ nodes: 4 }).at('0s', 'power-off NODE1').run();
-    const announced = ran.occurrences.filter((one) => logLevelOf(ran.plan, one) === 'decision');
-    const about = announced.filter(
+    const run = cluster({ nodes: 4 }).at('0s', 'power-off NODE1').run();
+    const announced = run.occurrences.filter((one) => logLevelOf(run.plan, one) === 'decision');
+    const aboutFailedNode = announced.filter(
       ({ subject, kind }) => subject === 'NODE1' && kind !== 'node-powered-off',
     );
-    expect(ran.all('node-declared-down')).toHaveLength(3);
-    expect(about.map(({ kind }) => kind)).toEqual(['node-removed']);
+    expect(run.all('node-declared-down')).toHaveLength(3);
+    expect(aboutFailedNode.map(({ kind }) => kind)).toEqual(['node-removed']);
   });
 
   test('a failed power feed is not described as a manual power-off', () => {
-    const ran = cluster({ feeds: { NODE1: ['feed-1'] } })
+    const run = cluster({ feeds: { NODE1: ['feed-1'] } })
       .at('0s', 'fail feed-1')
       .run();
-    expect(sentenceFor(ran.plan, ran.the('node-powered-off')).text).toBe('NODE1 loses power');
+    expect(sentenceFor(run.plan, run.single('node-powered-off')).text).toBe('NODE1 loses power');
   });
 
   test('a disk is named by its drive letter', () => {
-    const ran = cluster().at('0s', 'cut NODE1.path-1').run();
-    const texts = ran.all('reservation-lost').map((one) => sentenceFor(ran.plan, one).text);
+    const run = cluster().at('0s', 'cut NODE1.path-1').run();
+    const texts = run.all('reservation-lost').map((one) => sentenceFor(run.plan, one).text);
     expect(texts[0]).toMatch(/ on disk [ELQ]$/);
   });
 
   test('a cluster property value is shown in the units that the command line uses', () => {
-    const ran = cluster().at('0s', 'set EXMBX.FailoverPeriod 2h').run();
-    expect(sentenceFor(ran.plan, ran.the('property-set')).text).toBe(
+    const run = cluster().at('0s', 'set EXMBX.FailoverPeriod 2h').run();
+    expect(sentenceFor(run.plan, run.single('property-set')).text).toBe(
       'You set EXMBX.FailoverPeriod to 2h',
     );
   });
@@ -123,13 +123,13 @@ test('every event of a random run has a well-formed message', () => {
   fc.assert(
     fc.property(randomRuns(), (run) => {
       const { occurrences } = execute(run);
-      expectWellFormedMessages(occurrences.map((one) => ({ plan: run.plan, one })));
+      expectWellFormedMessages(occurrences.map((event) => ({ plan: run.plan, event })));
     }),
     { numRuns: 60 },
   );
 });
 
-test('every message for a refused action is a complete sentence', () => {
+test('every message for a refused action is well formed and ends with a full stop', () => {
   fc.assert(
     fc.property(randomRuns(), (run) => {
       for (const { reason } of execute(run).refusals) {
@@ -145,12 +145,12 @@ test('the narration mentions every user action but not each missed heartbeat', (
   fc.assert(
     fc.property(randomRuns(), (run) => {
       const { occurrences } = execute(run);
-      const weights = (wanted: (one: SimulationEvent) => boolean): ReadonlySet<string> =>
-        new Set(occurrences.filter(wanted).map((one) => logLevelOf(run.plan, one)));
-      const done = weights(({ because }) => because.length === 0);
-      const missed = weights(({ kind }) => kind === 'heartbeat-missed');
-      expect(done.isSubsetOf(new Set(['decision']))).toBe(true);
-      expect(missed.isSubsetOf(new Set(['detail']))).toBe(true);
+      const logLevelsOf = (matches: (one: SimulationEvent) => boolean): ReadonlySet<string> =>
+        new Set(occurrences.filter(matches).map((one) => logLevelOf(run.plan, one)));
+      const actionLevels = logLevelsOf(({ because }) => because.length === 0);
+      const heartbeatLevels = logLevelsOf(({ kind }) => kind === 'heartbeat-missed');
+      expect(actionLevels.isSubsetOf(new Set(['decision']))).toBe(true);
+      expect(heartbeatLevels.isSubsetOf(new Set(['detail']))).toBe(true);
     }),
     { numRuns: 30 },
   );

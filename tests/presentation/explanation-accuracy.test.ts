@@ -8,27 +8,27 @@ const on2008 = { profile: 'windows-server-2008' } as const;
 
 /** Runs a cluster with the given actions and returns the explanations of all events of a kind. */
 function explanationsOf(
-  difference: ClusterOptions,
+  options: ClusterOptions,
   actions: readonly string[],
   kind: EventKind,
 ): readonly string[] {
-  const { plan, occurrences } = cluster(difference)
+  const { plan, occurrences } = cluster(options)
     .do(...actions)
     .run();
-  const found = occurrences.filter((one) => one.kind === kind);
-  if (found.length === 0) throw new Error(`no ${kind}`);
-  return found.map((one: SimulationEvent) => sentenceFor(plan, one).why);
+  const events = occurrences.filter((one) => one.kind === kind);
+  if (events.length === 0) throw new Error(`the run has no ${kind} event`);
+  return events.map((one: SimulationEvent) => sentenceFor(plan, one).why);
 }
 
 describe('after a node boots', () => {
-  test('the explanation says that the cluster service tries to join or form a cluster', () => {
+  test('the explanation says that the cluster service will start next', () => {
     const [why] = explanationsOf({}, ['0s restart NODE1'], 'node-booted');
     expect(why).toContain('The cluster service will start next');
   });
 
   test('after a reboot, the cluster service starts even if it had been stopped manually', () => {
-    const ran = cluster().do('0s stop-cluster-service NODE1', '1m restart NODE1').run();
-    expect(ran.all('cluster-service-started').map(({ subject }) => subject)).toEqual(['NODE1']);
+    const run = cluster().do('0s stop-cluster-service NODE1', '1m restart NODE1').run();
+    expect(run.all('cluster-service-started').map(({ subject }) => subject)).toEqual(['NODE1']);
   });
 });
 
@@ -67,10 +67,17 @@ describe('the explanation of a pulled cable says which nodes remain connected', 
       ['0s power-off NODE2', '1s power-on NODE2'],
       'NODE2 is still connected to the network',
     ],
-  ])('the explanation of a pulled cable names the connected nodes: %s', (_what, before, words) => {
-    const explanations = explanationsOf({}, [...before, '2m cut NODE1.private'], 'cable-cut');
-    expect(explanations.at(-1)).toContain(words);
-  });
+  ])(
+    'the explanation of a pulled cable names the connected nodes: %s',
+    (_situation, earlierActions, expectedText) => {
+      const explanations = explanationsOf(
+        {},
+        [...earlierActions, '2m cut NODE1.private'],
+        'cable-cut',
+      );
+      expect(explanations.at(-1)).toContain(expectedText);
+    },
+  );
 });
 
 describe('the explanation of why a group stays failed', () => {
@@ -97,24 +104,28 @@ describe('the explanation of why a group stays failed', () => {
     ['the other node is paused', {}, ['0s pause-node NODE2'], 'No other node can host the group'],
   ])(
     'the explanation of why a resource group stays failed gives the reason when %s',
-    (_what, difference, before, words) => {
-      const explanations = explanationsOf(difference, [...before, '1s cut public'], 'group-failed');
-      expect(explanations[0]).toContain(words);
+    (_situation, options, earlierActions, expectedText) => {
+      const explanations = explanationsOf(
+        options,
+        [...earlierActions, '1s cut public'],
+        'group-failed',
+      );
+      expect(explanations[0]).toContain(expectedText);
     },
   );
 });
 
 describe('explanations claim only what is documented', () => {
-  const hung = ['0s hang-service NODE1'];
+  const hangService = ['0s hang-service NODE1'];
 
   test('the explanation of a stop error after a cluster service hang names Windows Server 2008 R2, for which Microsoft documents HangRecoveryAction', () => {
-    expect(explanationsOf(on2008, hung, 'node-crashed')[0]).toContain('2008 R2');
-    expect(explanationsOf(on2008, hung, 'cluster-service-hung')[0]).toContain('2008 R2');
-    expect(explanationsOf({}, hung, 'cluster-service-hung')[0]).not.toContain('2008');
+    expect(explanationsOf(on2008, hangService, 'node-crashed')[0]).toContain('2008 R2');
+    expect(explanationsOf(on2008, hangService, 'cluster-service-hung')[0]).toContain('2008 R2');
+    expect(explanationsOf({}, hangService, 'cluster-service-hung')[0]).not.toContain('2008');
   });
 
   test('the explanation of a stop error does not claim that the other nodes are still unaware of the failure', () => {
-    const actions = [...hung, '1s cut NODE1.private', '1s cut NODE1.public'];
+    const actions = [...hangService, '1s cut NODE1.private', '1s cut NODE1.public'];
     const [why] = explanationsOf(
       { ...on2008, quorum: 'node-majority', nodes: 3 },
       actions,
@@ -126,19 +137,21 @@ describe('explanations claim only what is documented', () => {
   });
 
   test('the message for an active node that loses its network says that the behaviour is documented only for Windows 2000 (Microsoft KB 286342)', () => {
-    const apart = ['0s cut NODE1.private', '0s cut NODE1.public'];
-    const [alone] = explanationsOf({}, apart, 'quorum-defence-started');
-    expect(alone).toMatch(
+    const cutBothCables = ['0s cut NODE1.private', '0s cut NODE1.public'];
+    const [whenIsolated] = explanationsOf({}, cutBothCables, 'quorum-defence-started');
+    expect(whenIsolated).toMatch(
       /Windows 2000 behaves, and the simulation assumes the same for Windows Server 2003/,
     );
-    const whole = explanationsOf(
+    const whenReachable = explanationsOf(
       { publicRole: 'client' },
       ['0s cut private'],
       'quorum-defence-started',
     );
-    expect(whole[0]).not.toContain('Windows 2000');
-    const gives = { parameters: { disconnectedOwnerGivesWay: 1 } };
-    expect(explanationsOf(gives, apart, 'quorum-defence-started')[0]).not.toContain('renewing');
+    expect(whenReachable[0]).not.toContain('Windows 2000');
+    const ownerGivesWay = { parameters: { disconnectedOwnerGivesWay: 1 } };
+    expect(explanationsOf(ownerGivesWay, cutBothCables, 'quorum-defence-started')[0]).not.toContain(
+      'renewing',
+    );
   });
 
   test('the /fixquorum message mentions cluster resources that the simulation omits (KB 258078)', () => {

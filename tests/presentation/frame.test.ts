@@ -20,14 +20,14 @@ test('initially NODE1 hosts the mailbox server and there is no narration', () =>
 });
 
 test('the caption about a node’s latest decision points to that node in the diagram', () => {
-  const { at } = powerCut.the('node-declared-down');
+  const { at } = powerCut.single('node-declared-down');
   const declared = { about: 'NODE2', text: expect.stringContaining('declares NODE1 down') };
   expect(frameOfExecution(powerCut.execution, at).moment).toMatchObject(declared);
   expect(frameOfExecution(powerCut.execution, at - 1).moment).not.toMatchObject(declared);
 });
 
 test('missed heartbeats are counted towards the threshold of six', () => {
-  const { at } = powerCut.the('node-declared-down');
+  const { at } = powerCut.single('node-declared-down');
   const countAt = (when: number) => {
     const { missed, limit } = frameOfExecution(powerCut.execution, when).heartbeats[0] ?? {};
     return { missed, limit };
@@ -38,20 +38,20 @@ test('missed heartbeats are counted towards the threshold of six', () => {
 });
 
 test('the failover checklist of the passive node is completed in order', () => {
-  const back = powerCut.the('service-restored').at;
-  const seen = new Set<string>();
-  for (let at = START; at < back; at += 250) {
+  const restoredAt = powerCut.single('service-restored').at;
+  const checklistStates = new Set<string>();
+  for (let at = START; at < restoredAt; at += 250) {
     const { conditions } = frameOfExecution(powerCut.execution, at).nodes[1] ?? { conditions: [] };
-    seen.add(conditions.map(({ state }) => state).join(' '));
+    checklistStates.add(conditions.map(({ state }) => state).join(' '));
   }
-  expect([...seen]).toEqual([
+  expect([...checklistStates]).toEqual([
     '',
     'pending open open open',
     'done pending open open',
     'done done pending open',
     'done done done pending',
   ]);
-  expect(frameOfExecution(powerCut.execution, back).nodes[1]?.conditions).toEqual([]);
+  expect(frameOfExecution(powerCut.execution, restoredAt).nodes[1]?.conditions).toEqual([]);
 });
 
 test('a node that still receives heartbeats on another network explains why it does not fail over (KB 892422)', () => {
@@ -63,8 +63,8 @@ test('a node that still receives heartbeats on another network explains why it d
 
 test('after a failover, the diagram shows clients reconnecting gradually', () => {
   const { execution } = powerCut;
-  const back = powerCut.the('service-restored').at;
-  const connected = [START - 1, START, back + 5_000, execution.steadyAt].map(
+  const restoredAt = powerCut.single('service-restored').at;
+  const connected = [START - 1, START, restoredAt + 5_000, execution.steadyAt].map(
     (at) => frameOfExecution(execution, at).clients.connected,
   );
   const { count } = frameOfExecution(execution, START).clients;
@@ -74,13 +74,13 @@ test('after a failover, the diagram shows clients reconnecting gradually', () =>
 });
 
 test('when service is lost, the client icons disconnect one by one from left to right', () => {
-  const [before, half, gone] = [-1, 200, 400].map((after) => {
+  const [before, halfway, disconnected] = [-1, 200, 400].map((after) => {
     const { clients, identity } = frameOfExecution(powerCut.execution, START + after);
     return { drawn: clients.drawn, callers: identity.callers };
   });
   expect(before).toEqual({ drawn: [0, 240], callers: 1 });
-  expect(half).toEqual({ drawn: [120, 240], callers: 0.5 });
-  expect(gone).toEqual({ drawn: [0, 0], callers: 0 });
+  expect(halfway).toEqual({ drawn: [120, 240], callers: 0.5 });
+  expect(disconnected).toEqual({ drawn: [0, 0], callers: 0 });
 });
 
 test('the power plug animates out on power-off and in on power-on', () => {
@@ -96,30 +96,30 @@ test('the diagram shows no owner for the quorum disk until arbitration ends, eve
     expect(mailHolder ?? 'none', 'the simplified diagram shows the same owner').toBe(words[1]);
     return words[1];
   };
-  expect(ownerAt(powerCut.the('quorum-challenged').at - 1)).toBe('NODE1');
-  expect(ownerAt(powerCut.the('quorum-challenged').at)).toBe('none');
-  expect(ownerAt(powerCut.the('quorum-reserved').at)).toBe('none');
-  expect(ownerAt(powerCut.the('quorum-taken').at)).toBe('NODE2');
+  expect(ownerAt(powerCut.single('quorum-challenged').at - 1)).toBe('NODE1');
+  expect(ownerAt(powerCut.single('quorum-challenged').at)).toBe('none');
+  expect(ownerAt(powerCut.single('quorum-reserved').at)).toBe('none');
+  expect(ownerAt(powerCut.single('quorum-taken').at)).toBe('NODE2');
 });
 
 test('the marker for a node’s claim on the quorum disk moves to the disk during arbitration and stays briefly after the node wins', () => {
-  const asked = powerCut.the('quorum-challenged').at;
-  const won = powerCut.the('quorum-taken').at;
+  const challengedAt = powerCut.single('quorum-challenged').at;
+  const wonAt = powerCut.single('quorum-taken').at;
   const signalAt = (at: number) => frameOfExecution(powerCut.execution, at).nodes[1]?.signal;
-  expect(signalAt(asked + 700)).toEqual({ kind: 'challenge', at: 0.7, waited: 0.1 });
-  expect(signalAt(asked + 3_500)).toEqual({ kind: 'challenge', at: 1, waited: 0.5 });
-  expect(signalAt(won - 1)).toEqual({ kind: 'challenge', at: 1, waited: 1 });
-  expect(signalAt(won + 899)).toEqual({ kind: 'won', at: 1, waited: 1 });
-  expect(signalAt(won + 900)?.kind).not.toBe('won');
+  expect(signalAt(challengedAt + 700)).toEqual({ kind: 'challenge', at: 0.7, waited: 0.1 });
+  expect(signalAt(challengedAt + 3_500)).toEqual({ kind: 'challenge', at: 1, waited: 0.5 });
+  expect(signalAt(wonAt - 1)).toEqual({ kind: 'challenge', at: 1, waited: 1 });
+  expect(signalAt(wonAt + 899)).toEqual({ kind: 'won', at: 1, waited: 1 });
+  expect(signalAt(wonAt + 900)?.kind).not.toBe('won');
 });
 
 test('the box of a resource slides up into position when the resource starts', () => {
-  const starts = powerCut.the('resource-going-online', 'mailbox-database').at;
+  const startedAt = powerCut.single('resource-going-online', 'mailbox-database').at;
   const belowAt = (at: number) =>
     frameOfExecution(powerCut.execution, at).nodes[1]?.bricks.find(
       ({ id }) => id === 'mailbox-database',
     )?.below;
-  expect([-1, 0, 125, 250].map((after) => belowAt(starts + after))).toEqual([0, 1, 0.5, 0]);
+  expect([-1, 0, 125, 250].map((after) => belowAt(startedAt + after))).toEqual([0, 1, 0.5, 0]);
 });
 
 test('a standalone server stops showing a disk as failed once the disk is replaced', () => {
@@ -132,34 +132,34 @@ test('a standalone server stops showing a disk as failed once the disk is replac
 });
 
 test('the diagram keeps the mailbox server on the failed node until failover, then moves it without the disks', () => {
-  const took = powerCut.the('group-taken', 'EXMBX').at;
+  const takenAt = powerCut.single('group-taken', 'EXMBX').at;
   const viewAt = (at: number) => {
     const { identity, handover, storage } = frameOfExecution(powerCut.execution, at);
     return { ...identity, handover, disks: storage.disks.map(({ id }) => id) };
   };
-  const [before, dead, leaves, half, there] = [
+  const [before, beforeTakeover, atTakeover, halfway, arrived] = [
     START - 1,
-    took - 1,
-    took,
-    took + 450,
-    took + 3_000,
+    takenAt - 1,
+    takenAt,
+    takenAt + 450,
+    takenAt + 3_000,
   ].map(viewAt);
   expect(before).toMatchObject({ place: 0, isHeld: true, reach: 1, handover: null });
-  expect(dead).toMatchObject({ place: 0, isHeld: false, reach: 0, handover: null });
-  expect(leaves).toMatchObject({
+  expect(beforeTakeover).toMatchObject({ place: 0, isHeld: false, reach: 0, handover: null });
+  expect(atTakeover).toMatchObject({
     place: 1,
     isHeld: true,
     reach: 0,
     handover: { from: 0, done: 0 },
   });
-  expect(half?.handover).toEqual({ from: 0, done: 0.5 });
-  expect(there).toMatchObject({ place: 1, reach: 1, handover: { from: 0, done: 1 } });
-  expect(there?.disks).toEqual(before?.disks);
+  expect(halfway?.handover).toEqual({ from: 0, done: 0.5 });
+  expect(arrived).toMatchObject({ place: 1, reach: 1, handover: { from: 0, done: 1 } });
+  expect(arrived?.disks).toEqual(before?.disks);
 });
 
 test('a planned move is animated from a running node', () => {
   const run = cluster().at('0s', 'move EXMBX NODE2').run();
-  const { at } = run.the('group-moved', 'EXMBX');
+  const { at } = run.single('group-moved', 'EXMBX');
   expect(frameOfExecution(run.execution, at - 1).identity).toMatchObject({
     place: 0,
     isHeld: true,
@@ -168,29 +168,29 @@ test('a planned move is animated from a running node', () => {
 });
 
 describe('with more than two nodes', () => {
-  const four = { nodes: 4, quorum: 'node-majority' } as const;
+  const fourNodes = { nodes: 4, quorum: 'node-majority' } as const;
 
   test('the diagram has a box for every node, and exactly one node hosts the mailbox server', () => {
-    const { nodes, identity } = frameOfExecution(cluster(four).run().execution, START);
+    const { nodes, identity } = frameOfExecution(cluster(fourNodes).run().execution, START);
     const activities = nodes.map(({ activity }) => activity);
     expect(activities).toEqual(['active', 'passive', 'passive', 'passive']);
     expect(identity.place).toBe(0);
   });
 
   test('the mailbox server moves to the node that took it over', () => {
-    const run = cluster(four).at('0s', 'move EXMBX NODE3').run();
-    const { at } = run.the('group-moved', 'EXMBX');
+    const run = cluster(fourNodes).at('0s', 'move EXMBX NODE3').run();
+    const { at } = run.single('group-moved', 'EXMBX');
     const { identity, handover } = frameOfExecution(run.execution, at);
     expect([handover?.from, identity.place]).toEqual([0, 2]);
   });
 
   test('the heartbeat status reflects the nodes that are still cluster members', () => {
-    const { execution } = cluster(four).at('0s', 'power-off NODE4').run();
-    const wordAt = (after: number) =>
+    const { execution } = cluster(fourNodes).at('0s', 'power-off NODE4').run();
+    const statusAt = (after: number) =>
       frameOfExecution(execution, START + after).heartbeats[0]?.word;
-    expect(wordAt(-1)).toBe('every 1.2 s');
-    expect(wordAt(5_000)).toMatch(/^[34] missed$/);
-    expect(wordAt(60_000)).toBe('every 1.2 s');
+    expect(statusAt(-1)).toBe('every 1.2 s');
+    expect(statusAt(5_000)).toMatch(/^[34] missed$/);
+    expect(statusAt(60_000)).toBe('every 1.2 s');
   });
 
   test('a node started with forced quorum is drawn with its own instance of the mailbox server', () => {
@@ -240,14 +240,16 @@ test('a resource is never drawn as online unless its dependencies are online', (
         expectWellFormedText(word);
         if (note) expectWellFormedText(note);
         const isOnline = (id: string) => bricks.find((box) => box.id === id)?.tone === 'online';
-        const floating = plan.subject.resources.filter(({ id, dependsOn, dependsOnAny }) => {
-          const stands =
-            dependsOnAny && dependsOn.length > 0
-              ? dependsOn.some(isOnline)
-              : dependsOn.every(isOnline);
-          return isOnline(id) && !stands;
-        });
-        expect(floating.map(({ id }) => id)).toEqual([]);
+        const onlineWithoutDependencies = plan.subject.resources.filter(
+          ({ id, dependsOn, dependsOnAny }) => {
+            const dependenciesAreOnline =
+              dependsOnAny && dependsOn.length > 0
+                ? dependsOn.some(isOnline)
+                : dependsOn.every(isOnline);
+            return isOnline(id) && !dependenciesAreOnline;
+          },
+        );
+        expect(onlineWithoutDependencies.map(({ id }) => id)).toEqual([]);
       }
     }),
     { numRuns: 60 },

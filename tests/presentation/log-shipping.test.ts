@@ -15,23 +15,28 @@ const logsIn = ({ copy }: Frame): LogShippingView => copy?.logShipping as LogShi
 const dataLossIn = ({ copy }: Frame): DataLossView => copy?.dataLoss as DataLossView;
 
 /** Returns the states of the eight displayed log generations on one node. */
-const onNode = (node: 1 | 2, when: string): readonly (LogFileView['state'] | undefined)[] =>
+const logStatesOn = (node: 1 | 2, when: string): readonly (LogFileView['state'] | undefined)[] =>
   logsIn(frameAt(when)).generations.map(({ files }) => files[node - 1]?.state);
 
-const common = ['safe', 'safe'];
+const sharedLogs = ['safe', 'safe'];
 const six = <State>(state: State): readonly State[] => Array.from({ length: 6 }, () => state);
 
 test('the CCR diagram marks uncopied logs as at risk, but does not mark the log still being written as missing', () => {
-  expect(onNode(1, '239s')).toEqual([...common, ...six('at-risk').slice(1), 'open']);
-  expect(onNode(2, '239s')).toEqual([...common, 'copying', ...six('missing').slice(2), 'unclosed']);
-  const alone = logsIn(frameAt('239s')).generations.map(({ isAtRisk }) => isAtRisk);
-  expect(alone).toEqual([false, false, ...six(true)]);
+  expect(logStatesOn(1, '239s')).toEqual([...sharedLogs, ...six('at-risk').slice(1), 'open']);
+  expect(logStatesOn(2, '239s')).toEqual([
+    ...sharedLogs,
+    'copying',
+    ...six('missing').slice(2),
+    'unclosed',
+  ]);
+  const atRisk = logsIn(frameAt('239s')).generations.map(({ isAtRisk }) => isAtRisk);
+  expect(atRisk).toEqual([false, false, ...six(true)]);
 });
 
 test('after a failover with data loss, the lost logs stay on the old server and the new server reuses their log numbers', () => {
-  expect(onNode(2, '260s')).toEqual([...common, ...six('never-copied')]);
-  expect(onNode(1, '30m')).toEqual([...common, ...six('lost')]);
-  expect(onNode(2, '30m')).toEqual([...common, ...six('safe')]);
+  expect(logStatesOn(2, '260s')).toEqual([...sharedLogs, ...six('never-copied')]);
+  expect(logStatesOn(1, '30m')).toEqual([...sharedLogs, ...six('lost')]);
+  expect(logStatesOn(2, '30m')).toEqual([...sharedLogs, ...six('safe')]);
   const { generations } = logsIn(frameAt('30m'));
   expect(generations.map(({ transfer }) => transfer)).toEqual([null, null, ...six('diverged')]);
   expect(dataLossIn(frameAt('30m'))).toMatchObject({
@@ -45,18 +50,18 @@ test('after a failover with data loss, the lost logs stay on the old server and 
 });
 
 test('when the previously active server returns, it discards its diverged logs and hosts the passive copy', () => {
-  expect(onNode(1, '66m')).toEqual([...common, ...six('discarded')]);
+  expect(logStatesOn(1, '66m')).toEqual([...sharedLogs, ...six('discarded')]);
   const { activeIndex, lostLogs } = logsIn(frameAt('67m'));
   expect([activeIndex, lostLogs]).toEqual([1, 0]);
-  expect(onNode(1, '3h')).not.toContain('lost');
+  expect(logStatesOn(1, '3h')).not.toContain('lost');
 });
 
 test('the predicted data loss matches the actual loss, whenever the power is cut', () => {
   for (let second = 60; second < 180; second += 7) {
-    const cut = run(`${second}s power-off NODE1`);
-    const announced = dataLossIn(frameOfExecution(cut.execution, second * 1_000 - 1));
-    const { logsLost, mailSentAgain, editsLost } = cut.at('30m');
-    expect(announced).toMatchObject({
+    const powerCut = run(`${second}s power-off NODE1`);
+    const predicted = dataLossIn(frameOfExecution(powerCut.execution, second * 1_000 - 1));
+    const { logsLost, mailSentAgain, editsLost } = powerCut.at('30m');
+    expect(predicted).toMatchObject({
       caption: 'If NODE1 failed now',
       loss: { logsLost, mailSentAgain, editsLost },
     });
@@ -64,21 +69,25 @@ test('the predicted data loss matches the actual loss, whenever the power is cut
 });
 
 test('the CCR failover caption describes each case: database cannot mount, planned move, passive node unavailable', () => {
-  const at = (line: string, when: string): string =>
-    dataLossIn(frameOfExecution(run(line).execution, parseDuration(when))).caption;
-  expect(at('11m power-off NODE1', '10m')).toBe('NODE2 is too far behind for automatic failover');
-  const given = run('11m power-off NODE1', '20m activate-copy SG1');
-  const { mailSentAgain, editsLost } = given.at('30m');
-  expect(dataLossIn(frameOfExecution(given.execution, parseDuration('19m')))).toMatchObject({
+  const captionAt = (action: string, when: string): string =>
+    dataLossIn(frameOfExecution(run(action).execution, parseDuration(when))).caption;
+  expect(captionAt('11m power-off NODE1', '10m')).toBe(
+    'NODE2 is too far behind for automatic failover',
+  );
+  const forced = run('11m power-off NODE1', '20m activate-copy SG1');
+  const { mailSentAgain, editsLost } = forced.at('30m');
+  expect(dataLossIn(frameOfExecution(forced.execution, parseDuration('19m')))).toMatchObject({
     caption: 'If you forced NODE2 to mount the database now',
     loss: { mailSentAgain, editsLost },
   });
-  expect(at('10m move EXMBX NODE2', '11m')).toBe('NODE2 copies the remaining logs: no data loss');
+  expect(captionAt('10m move EXMBX NODE2', '11m')).toBe(
+    'NODE2 copies the remaining logs: no data loss',
+  );
   const damaged = run('9m damage-log SG1', '10m move EXMBX NODE2').execution;
   expect(dataLossIn(frameOfExecution(damaged, parseDuration('11m'))).caption).toBe(
     'NODE2 copies the remaining usable logs',
   );
-  expect(at('1m power-off NODE2', '2m')).toBe('NODE2 cannot take over from NODE1 now');
+  expect(captionAt('1m power-off NODE2', '2m')).toBe('NODE2 cannot take over from NODE1 now');
 });
 
 test('disks with the same letter are named after their servers', () => {

@@ -93,8 +93,8 @@ test('an activated standby replays its queued logs and then hosts the mailboxes'
 });
 
 test('an activated standby names the data that it lost, and is up to date only if it lost none', () => {
-  const activate = (how: string): LogStreamView =>
-    run('3607s fail E', `2h activate-copy SG1${how}`).logStreamAt('4h');
+  const activate = (flag: string): LogStreamView =>
+    run('3607s fail E', `2h activate-copy SG1${flag}`).logStreamAt('4h');
   const [forced, lossless] = [activate(' force'), activate('')];
   expect(forced.caption).toMatch(/^Lost during activation: \d messages? and 1 other change$/);
   expect(forced.databases[1]?.age).toBe('mounted');

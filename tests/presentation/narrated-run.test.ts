@@ -11,12 +11,12 @@ function runWithAction(text: string, at = START + 1): Run {
 }
 
 test('narrateRun caches the four most recently used runs of a scenario', () => {
-  const cut = narrateRun(runWithAction('power-off NODE1'));
+  const powerCut = narrateRun(runWithAction('power-off NODE1'));
   const others = [1, 2, 3].map((second) => runWithAction('cut private', START + second * 1_000));
   others.forEach(narrateRun);
-  expect(narrateRun(runWithAction('power-off NODE1'))).toBe(cut);
+  expect(narrateRun(runWithAction('power-off NODE1'))).toBe(powerCut);
   for (const run of [...others, runWithAction('hang NODE1')]) narrateRun(run);
-  expect(narrateRun(runWithAction('power-off NODE1'))).not.toBe(cut);
+  expect(narrateRun(runWithAction('power-off NODE1'))).not.toBe(powerCut);
 });
 
 test('watchedUntil extends the timeline of an ongoing outage to the requested playback time', () => {

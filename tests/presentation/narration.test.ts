@@ -66,17 +66,17 @@ describe('timeline steps', () => {
     ['a planned move', plannedMove],
     ['a node that hangs', hang],
   ])('%s: the durations of the outage phases add up to the downtime', (_, { execution }) => {
-    const chronicle = timelineOfExecution(execution);
-    const [outage] = findOutages(chronicle.service);
-    const shares = outageBreakdownOf(chronicle, execution.steadyAt) ?? [];
-    const seconds = shares.reduce((sum, share) => sum + share.seconds, 0);
-    expect(shares.length).toBeGreaterThan(1);
+    const timeline = timelineOfExecution(execution);
+    const [outage] = findOutages(timeline.service);
+    const phases = outageBreakdownOf(timeline, execution.steadyAt) ?? [];
+    const seconds = phases.reduce((sum, phase) => sum + phase.seconds, 0);
+    expect(phases.length).toBeGreaterThan(1);
     expect(seconds).toBe(Math.round(((outage?.to ?? 0) - (outage?.from ?? 0)) / 1_000));
   });
 
   test('the downtime is not broken down by outage phase until the outage has ended', () => {
-    const chronicle = timelineOfExecution(powerCut.execution);
-    expect(outageBreakdownOf(chronicle, powerCut.the('service-restored').at - 1)).toBeNull();
+    const timeline = timelineOfExecution(powerCut.execution);
+    expect(outageBreakdownOf(timeline, powerCut.single('service-restored').at - 1)).toBeNull();
   });
 });
 
@@ -126,14 +126,14 @@ describe('narration', () => {
     expect(timelineOfExecution(execute({ plan, actions })).moments.at(-1)?.why).toBe(why);
   });
 
-  test('an action that repairs a component is never named as the cause of an outage', () => {
+  test('an outage is attributed to the disk failure, not to the later repair', () => {
     const { execution } = standaloneServer().do('0s fail E', '1m repair E').run();
     expect(timelineOfExecution(execution).moments.at(-1)?.why).toContain(
       'You simulate a failure of disk E. The service cannot',
     );
   });
 
-  test('the time allowed for reading a message grows with its length and is at least three seconds', () => {
+  test('a caption gets at least 3 s of reading time, and never less than a shorter one', () => {
     const times = timelineOfExecution(powerCut.execution).moments.map((moment) => ({
       words: `${moment.text} ${moment.why}`.split(' ').length,
       time: captionReadingTimeMs(moment),
@@ -149,8 +149,8 @@ describe('narration', () => {
     fc.assert(
       fc.property(randomRuns(), (run) => {
         const { steps, moments, from, to } = timelineOfExecution(execute(run));
-        const borders = steps.flatMap((step) => [step.from, step.to]);
-        expect([borders[0], borders.at(-1)]).toEqual([from, to]);
+        const boundaries = steps.flatMap((step) => [step.from, step.to]);
+        expect([boundaries[0], boundaries.at(-1)]).toEqual([from, to]);
         for (const [index, step] of steps.slice(1).entries())
           expect(step.from).toBe(steps[index]?.to);
         const instants = moments.map(({ at }) => at);
@@ -162,9 +162,12 @@ describe('narration', () => {
 });
 
 test('the narration asks the user for a decision only if no later action is already scheduled for the same target', () => {
-  const asks = (run: string) =>
+  const asksForDecision = (run: string) =>
     executeReferencedRun({ scenario: 'scr', run }).run.chronicle.moments.some(
       (moment) => moment.asks,
     );
-  expect([asks('purge-a-mailbox'), asks('stop-it-in-time')]).toEqual([true, false]);
+  expect([asksForDecision('purge-a-mailbox'), asksForDecision('stop-it-in-time')]).toEqual([
+    true,
+    false,
+  ]);
 });

@@ -8,9 +8,9 @@ import { cluster } from '../model/support/cluster.ts';
 const { plan } = cluster().run();
 
 /** Returns the parsed link or its error message. */
-function read(text: string): unknown {
-  const linked = parseShareLink(plan, text);
-  return linked.actions === null ? linked.objection : linked;
+function parseOrError(text: string): unknown {
+  const parsed = parseShareLink(plan, text);
+  return parsed.actions === null ? parsed.objection : parsed;
 }
 
 test('encoding any run as a link and parsing that link gives the same run', () => {
@@ -44,30 +44,33 @@ test.each([
   ['other@1;at=5', /a different simulation, "other"/],
   [`two-nodes@1;at=5;do=${'x'.repeat(3_000)}`, /characters/],
 ])('an invalid share link is rejected with the reason: %s', (text, reason) => {
-  expect(read(text)).toMatch(reason);
+  expect(parseOrError(text)).toMatch(reason);
 });
 
 describe('a link still opens after being altered in transit', () => {
-  const whole = 'two-nodes@1;play;at=97200;do=60200:power-off+NODE1,70000:lose+private+20%25';
+  const intactLink = 'two-nodes@1;play;at=97200;do=60200:power-off+NODE1,70000:lose+private+20%25';
   test.each([
-    ['some characters are encoded', whole.replaceAll('+', '%2B').replaceAll(';', '%3B')],
-    ['all special characters are encoded', encodeURIComponent(whole)],
-    ['plus signs are replaced with spaces', whole.replaceAll('+', '%20')],
-    ['a full stop is appended', `${whole}.`],
-    ['a bracket and a full stop are appended', `${whole}).`],
-    ['an encoded quotation mark is appended', `${whole}%E2%80%9D`],
-    ['tracking parameters are appended', `${whole}&utm_source=x&fbclid=y;z`],
+    ['some characters are encoded', intactLink.replaceAll('+', '%2B').replaceAll(';', '%3B')],
+    ['all special characters are encoded', encodeURIComponent(intactLink)],
+    ['plus signs are replaced with spaces', intactLink.replaceAll('+', '%20')],
+    ['a full stop is appended', `${intactLink}.`],
+    ['a bracket and a full stop are appended', `${intactLink}).`],
+    ['an encoded quotation mark is appended', `${intactLink}%E2%80%9D`],
+    ['tracking parameters are appended', `${intactLink}&utm_source=x&fbclid=y;z`],
   ])('a share link still opens when %s', (_, text) => {
-    expect(read(whole)).toMatchObject({ plays: true, actions: [{ at: 60_200 }, { at: 70_000 }] });
-    expect(read(text)).toEqual(read(whole));
+    expect(parseOrError(intactLink)).toMatchObject({
+      plays: true,
+      actions: [{ at: 60_200 }, { at: 70_000 }],
+    });
+    expect(parseOrError(text)).toEqual(parseOrError(intactLink));
   });
 });
 
 test('parseShareLink does not throw on an arbitrary URL fragment', () => {
   fc.assert(
-    fc.property(fc.string({ maxLength: 200 }), fc.boolean(), (text, isAfter) => {
-      const linked = parseShareLink(plan, isAfter ? `two-nodes@1;at=5;do=${text}` : text);
-      expect(linked).toBeDefined();
+    fc.property(fc.string({ maxLength: 200 }), fc.boolean(), (text, hasValidPrefix) => {
+      const parsed = parseShareLink(plan, hasValidPrefix ? `two-nodes@1;at=5;do=${text}` : text);
+      expect(parsed).toBeDefined();
     }),
   );
 });

@@ -6,17 +6,17 @@ import { describeResultBriefly, narrateRun } from '#presentation';
 import type { NarratedRun } from '#presentation';
 
 const plan = planOf(loadScenario('ag-three-replicas'));
-const after = (...timed: readonly string[]): NarratedRun =>
-  narrateRun({ plan, actions: actionsOfScriptedRun(plan, { do: timed }) });
+const runWith = (...timedActions: readonly string[]): NarratedRun =>
+  narrateRun({ plan, actions: actionsOfScriptedRun(plan, { do: timedActions }) });
 
 test('a paused node is shown as paused and named as the reason for no failover', () => {
-  const run = after('0s pause-node SQL2', '1m power-off SQL1');
+  const run = runWith('0s pause-node SQL2', '1m power-off SQL1');
   const { moments } = run.chronicle;
   expect(moments.at(-1)?.why).toMatch(
     /^You pause SQL2\. Later, you power off SQL1\. As a result, no node can take over AG1\.$/,
   );
-  const words = run.frameAt(run.end).replicas?.replicas.map(({ word }) => word);
-  expect(words).toEqual(['powered off', 'paused', 'RESOLVING']);
+  const statuses = run.frameAt(run.end).replicas?.replicas.map(({ word }) => word);
+  expect(statuses).toEqual(['powered off', 'paused', 'RESOLVING']);
   const looks = run.frameAt(run.end).replicas?.replicas.map(({ look }) => look);
   expect(looks, 'a resolving replica is not drawn as healthy').toEqual([
     'still',
@@ -31,32 +31,34 @@ test.each([
   ['without an outage, while the server stays on', ['0s stop-cluster-service SQL2']],
   ['after an outage', ['0s move AG1 SQL2', '1m shut-down SQL3']],
 ])('a cleanly closed session is not shown as an expired timeout %s', (_, actions) => {
-  const run = after(...actions);
+  const run = runWith(...actions);
   const session = run.frameAt(run.end).replicas?.dials.find(({ id }) => id === 'session');
   expect(session).toMatchObject({ look: 'idle', says: 'connection closed' });
 });
 
 test('a session that times out without an outage is shown as expired', () => {
-  const run = after('0s power-off SQL3');
+  const run = runWith('0s power-off SQL3');
   const session = run.frameAt(run.end).replicas?.dials.find(({ id }) => id === 'session');
   expect(session).toMatchObject({ look: 'rang', says: 'expired' });
 });
 
 test('the run summary says whether a group failed over, failed back or stayed on its node', () => {
-  const there = '0s fail-over SQL2.sql';
-  expect(describeResultBriefly(after(there))).toMatch(/; fails over to SQL2$/);
-  expect(describeResultBriefly(after(there, '5m fail-over SQL1.sql'))).toMatch(
+  const failOver = '0s fail-over SQL2.sql';
+  expect(describeResultBriefly(runWith(failOver))).toMatch(/; fails over to SQL2$/);
+  expect(describeResultBriefly(runWith(failOver, '5m fail-over SQL1.sql'))).toMatch(
     /; returns to SQL1$/,
   );
-  expect(describeResultBriefly(after('0s restart SQL2'))).toMatch(/; stays on SQL1$/);
+  expect(describeResultBriefly(runWith('0s restart SQL2'))).toMatch(/; stays on SQL1$/);
 });
 
 test('a disabled cluster service stays stopped after a restart until it is started manually', () => {
-  const timed = ['0s stop-cluster-service SQL2 disabled', '1m restart SQL2'];
-  const run = after(...timed);
-  const isMember = ({ execution }: NarratedRun): boolean =>
+  const disableAndRestart = ['0s stop-cluster-service SQL2 disabled', '1m restart SQL2'];
+  const run = runWith(...disableAndRestart);
+  const hasRejoined = ({ execution }: NarratedRun): boolean =>
     execution.occurrences.some(({ kind }) => kind === 'node-joined');
-  expect(isMember(run)).toBe(false);
-  expect(isMember(after('0s stop-cluster-service SQL2', '1m restart SQL2'))).toBe(true);
-  expect(isMember(after(...timed, '5m start-cluster-service SQL2', '6m restart SQL2'))).toBe(true);
+  expect(hasRejoined(run)).toBe(false);
+  expect(hasRejoined(runWith('0s stop-cluster-service SQL2', '1m restart SQL2'))).toBe(true);
+  expect(
+    hasRejoined(runWith(...disableAndRestart, '5m start-cluster-service SQL2', '6m restart SQL2')),
+  ).toBe(true);
 });

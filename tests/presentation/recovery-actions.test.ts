@@ -33,11 +33,11 @@ const DAY = 24 * HOUR;
  */
 function recoveryTimeAfter({ occurrences }: Execution, after: number): number {
   const changes = occurrences.filter(({ kind }) => /^service-(?:lost|restored)$/.test(kind));
-  const back = changes.find(({ kind, at }, index) => {
+  const recovery = changes.find(({ kind, at }, index) => {
     const until = changes[index + 1]?.at ?? Infinity;
     return kind === 'service-restored' && at > after && until > at + 10 * MINUTE;
   });
-  return back?.at ?? Infinity;
+  return recovery?.at ?? Infinity;
 }
 
 /** True if the run ends in an outage, with no lasting recovery after `since`. */
@@ -53,32 +53,35 @@ const endsInOutage = (run: Execution, since = Infinity): boolean =>
 const isHarmlessVerb = (verb: string): boolean =>
   actionDefinitionsOf(verb).some(({ button }) => button !== undefined && !button.breaks);
 
-/** Performs the recommended action repeatedly until the service recovers or none is left. */
+/** Performs up to 12 recommended actions, until the service recovers or none is left. */
 function followRecoveryActions(plan: Plan, faults: readonly TimedAction[]) {
-  const presses: TimedAction[] = [];
+  const recoveryActions: TimedAction[] = [];
   let run = execute({ plan, actions: faults });
-  while (presses.length < 12 && endsInOutage(run, presses.at(-1)?.at)) {
+  while (recoveryActions.length < 12 && endsInOutage(run, recoveryActions.at(-1)?.at)) {
     const recommended = firstRecoveryActionFor(run);
     if (!recommended) break;
-    presses.push({ at: run.steadyAt + MINUTE, action: parseAction(plan, recommended.action) });
-    run = execute({ plan, actions: [...faults, ...presses] });
+    recoveryActions.push({
+      at: run.steadyAt + MINUTE,
+      action: parseAction(plan, recommended.action),
+    });
+    run = execute({ plan, actions: [...faults, ...recoveryActions] });
   }
-  return { run, presses };
+  return { run, recoveryActions };
 }
 
 /** Counts the messages, commits and logs that are lost one hour after the last action. */
 function lostIn(execution: Execution): number {
   const { run, occurrences } = execution;
   const at = (run.actions.at(-1)?.at ?? 0) + HOUR;
-  const givenUp = occurrences.map(({ kind, values }) => {
+  const losses = occurrences.map(({ kind, values }) => {
     if (kind === 'failover-forced') return values.gone;
     return kind === 'loss-accepted' || kind === 'copy-selected' ? values.missing : 0;
   });
-  const mail = countMail(run.plan, worldAt(execution, at), at).lost;
-  return givenUp.reduce((sum, one) => sum + one, mail);
+  const lostMessages = countMail(run.plan, worldAt(execution, at), at).lost;
+  return losses.reduce((sum, one) => sum + one, lostMessages);
 }
 
-const act = (plan: Plan, lines: readonly string[]): TimedAction[] =>
+const parseTimedActions = (plan: Plan, lines: readonly string[]): TimedAction[] =>
   lines.map((line) => {
     const { after, action } = parseTimedAction(plan, line);
     return { at: plan.scenario.start + after, action };
@@ -86,25 +89,25 @@ const act = (plan: Plan, lines: readonly string[]): TimedAction[] =>
 
 test.each(everyScenario)(
   'the recommended actions restore the service, and none is unnecessary: %s',
-  (_, prepare) => {
-    const plan = prepare();
+  (_, createPlan) => {
+    const plan = createPlan();
     const faultActions = everyAction(plan).filter(
       ({ verb }) => verb !== 'set' && !isHarmlessVerb(verb),
     );
     fc.assert(
       fc.property(actionLists(plan, faultActions, 5), (faults) => {
-        const { run, presses } = followRecoveryActions(plan, faults);
-        const actionLog = [...faults, ...presses].map(
+        const { run, recoveryActions } = followRecoveryActions(plan, faults);
+        const actionLog = [...faults, ...recoveryActions].map(
           ({ at, action }) => `${at - plan.scenario.start}ms ${formatAction(action)}`,
         );
-        expect(endsInOutage(run, presses.at(-1)?.at) ? actionLog : []).toEqual([]);
-        const needless = presses.filter((recoveryAction) => {
+        expect(endsInOutage(run, recoveryActions.at(-1)?.at) ? actionLog : []).toEqual([]);
+        const unnecessary = recoveryActions.filter((recoveryAction) => {
           const actions = run.run.actions.filter((one) => one !== recoveryAction);
-          const without = execute({ plan, actions });
-          const back = recoveryTimeAfter(without, presses[0]?.at ?? 0);
-          return back < run.steadyAt + DAY && lostIn(without) <= lostIn(run);
+          const runWithoutAction = execute({ plan, actions });
+          const recoveredAt = recoveryTimeAfter(runWithoutAction, recoveryActions[0]?.at ?? 0);
+          return recoveredAt < run.steadyAt + DAY && lostIn(runWithoutAction) <= lostIn(run);
         });
-        expect(needless.length > 0 ? [actionLog, needless] : []).toEqual([]);
+        expect(unnecessary.length > 0 ? [actionLog, unnecessary] : []).toEqual([]);
       }),
       { numRuns: process.env['DEEP'] ? 100 : 4 },
     );
@@ -114,7 +117,7 @@ test.each(everyScenario)(
 const LOSE_DB1 = ['0s fail DB1.MBX1', '1m fail DB1.MBX3', '2m fail DB1.MBX2'];
 
 describe('the recommended recovery', () => {
-  const FORCED = ['0s power-off SQL1', '0s power-off SQL2', '5m force-quorum SQL3'];
+  const FORCE_QUORUM_ON_SQL3 = ['0s power-off SQL1', '0s power-off SQL2', '5m force-quorum SQL3'];
   test.each([
     // Dependencies are repaired before a group is brought online or moved.
     ['ccr', ['308s cut public'], ['mend public', 'bring-online EXMBX']],
@@ -126,8 +129,12 @@ describe('the recommended recovery', () => {
       ['repair array', 'bring-online EXMBX'],
     ],
     // The old primary has every commit (Microsoft, Perform a forced manual failover).
-    ['ag-three-replicas', FORCED, ['power-on SQL1', 'force-failover SQL1.sql']],
-    ['ag-three-replicas', [...FORCED, '20m power-on SQL1'], ['force-failover SQL1.sql']],
+    ['ag-three-replicas', FORCE_QUORUM_ON_SQL3, ['power-on SQL1', 'force-failover SQL1.sql']],
+    [
+      'ag-three-replicas',
+      [...FORCE_QUORUM_ON_SQL3, '20m power-on SQL1'],
+      ['force-failover SQL1.sql'],
+    ],
     // Only a backup helps once every copy is lost.
     ['dag', LOSE_DB1, ['repair DB1.MBX2', 'restore-backup DB1.MBX2']],
     [
@@ -152,8 +159,8 @@ describe('the recommended recovery', () => {
     'in the scenario %s, after the actions %j, the recommended recovery steps are %j',
     (id, lines, expected) => {
       const plan = planOf(loadScenario(id));
-      const { presses } = followRecoveryActions(plan, act(plan, lines));
-      expect(presses.map(({ action }) => formatAction(action))).toEqual(expected);
+      const { recoveryActions } = followRecoveryActions(plan, parseTimedActions(plan, lines));
+      expect(recoveryActions.map(({ action }) => formatAction(action))).toEqual(expected);
     },
   );
 });
@@ -178,15 +185,19 @@ describe('the time and data loss of a recovery', () => {
     'in the scenario %s, after the actions %j, the description of recovery time and data loss matches %s',
     (id, lines, expected) => {
       const plan = planOf(loadScenario(id));
-      const recovery = findLeastCostlyRecovery(execute({ plan, actions: act(plan, lines) }));
+      const recovery = findLeastCostlyRecovery(
+        execute({ plan, actions: parseTimedActions(plan, lines) }),
+      );
       expect(recovery && describeRecoveryCost(recovery)).toMatch(expected);
     },
   );
 });
 
 test('no recovery is recommended if no sequence of actions restores the service', () => {
-  // This restore takes longer than a trial may run.
+  // This restore takes longer than the search for a recovery simulates.
   const dag = loadScenario('dag');
   const plan = planOf({ ...dag, parameters: { ...dag.parameters, restoreDuration: 300 * DAY } });
-  expect(firstRecoveryActionFor(execute({ plan, actions: act(plan, LOSE_DB1) }))).toBeUndefined();
+  expect(
+    firstRecoveryActionFor(execute({ plan, actions: parseTimedActions(plan, LOSE_DB1) })),
+  ).toBeUndefined();
 });

@@ -31,14 +31,14 @@ const harmlessActionsIn = (
   );
 
 /** Repairs everything in several rounds, because one repair can reveal another fault. */
-function repairAll(plan: Plan, course: IncrementalRun): void {
+function repairAll(plan: Plan, run: IncrementalRun): void {
   for (let round = 0; round < 4; round += 1) {
-    let at = course.at + 10 * MINUTE;
-    course.goOn(at);
-    const buttons = harmlessActionsIn(plan, course, at).filter(({ action }) =>
+    let at = run.at + 10 * MINUTE;
+    run.goOn(at);
+    const buttons = harmlessActionsIn(plan, run, at).filter(({ action }) =>
       REPAIR_ACTION_PATTERN.test(action),
     );
-    for (const { action } of buttons) course.perform(parseAction(plan, action), (at += 1));
+    for (const { action } of buttons) run.perform(parseAction(plan, action), (at += 1));
   }
 }
 
@@ -46,34 +46,36 @@ function repairAll(plan: Plan, course: IncrementalRun): void {
  * True if the service is online now or came back at any time after the given instant. A temporary
  * recovery counts, because a log disk can fill up again.
  */
-const isBack = ({ world, occurrences }: IncrementalRun, after: number): boolean =>
+const hasRecovered = ({ world, occurrences }: IncrementalRun, after: number): boolean =>
   world.service.value === 'online' ||
   occurrences.some(({ kind, at }) => kind === 'service-restored' && at > after);
 
 test.each(everyScenario)(
   'four hours after all repairs, the service is online or one action restores it: %s',
-  (_, prepare) => {
-    const plan = prepare();
+  (_, createPlan) => {
+    const plan = createPlan();
     const { start } = plan.scenario;
     const faultActions = everyAction(plan).filter(({ verb }) => verb !== 'set');
     fc.assert(
       fc.property(actionLists(plan, faultActions, 6), (actions) => {
-        const course = IncrementalRun.of(plan);
-        for (const { at, action } of actions) course.perform(action, at);
-        repairAll(plan, course);
-        const at = course.at + FOUR_HOURS;
-        course.goOn(at);
-        if (isBack(course, at)) return;
-        const presses = harmlessActionsIn(plan, course, at);
-        const helps = presses.some(({ action }) => {
-          const one = course.copy();
-          one.perform(parseAction(plan, action), at + 1);
-          one.goOn(at + FOUR_HOURS);
-          return isBack(one, at);
+        const run = IncrementalRun.of(plan);
+        for (const { at, action } of actions) run.perform(action, at);
+        repairAll(plan, run);
+        const at = run.at + FOUR_HOURS;
+        run.goOn(at);
+        if (hasRecovered(run, at)) return;
+        const recoveryActions = harmlessActionsIn(plan, run, at);
+        const canRecover = recoveryActions.some(({ action }) => {
+          const trial = run.copy();
+          trial.perform(parseAction(plan, action), at + 1);
+          trial.goOn(at + FOUR_HOURS);
+          return hasRecovered(trial, at);
         });
         const actionLog = actions.map((one) => `${one.at - start}ms ${formatAction(one.action)}`);
         expect(
-          helps ? [] : [...actionLog, 'offered:', ...presses.map(({ action }) => action)],
+          canRecover
+            ? []
+            : [...actionLog, 'offered:', ...recoveryActions.map(({ action }) => action)],
         ).toEqual([]);
       }),
       { numRuns: process.env['DEEP'] ? 100 : 3 },

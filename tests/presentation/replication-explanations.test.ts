@@ -20,7 +20,7 @@ function messageOf(
   return `${text}. ${why}`;
 }
 
-test('Active Manager’s explanations allow for blocked copies that have every log', () => {
+test('Active Manager’s explanations take into account copies blocked from activation', () => {
   const blocked = ['0s block-copy DB4.MBX3', '1s fail DB4.MBX1'];
   expect(messageOf('copy-refused', 'dag', blocked)).toContain('The copy on MBX2 is missing 8 logs');
   expect(messageOf('copy-refused', 'dag', ['0s block-copy DB4.MBX2', ...blocked])).toContain(
@@ -39,29 +39,29 @@ test('a copy that is activated across a network partition is not said to have ev
 });
 
 test('only an incremental backup is said to depend on earlier backups', () => {
-  const started = (type: string): string =>
+  const backupMessage = (type: string): string =>
     messageOf('backup-started', 'lcr', [`0s back-up SG1 ${type}`]);
-  expect(started('incremental')).toContain('needs the last full backup');
-  expect(started('full')).not.toContain('needs the last full backup');
+  expect(backupMessage('incremental')).toContain('needs the last full backup');
+  expect(backupMessage('full')).not.toContain('needs the last full backup');
 });
 
 test('a CCR failover says whether the former active copy needs a reseed', () => {
-  const activated = (scenario: string, ...actions: string[]): string =>
+  const activationMessage = (scenario: string, ...actions: string[]): string =>
     messageOf('copy-activated', scenario, actions);
-  expect(activated('ccr-return', '0s power-off NODE1')).toContain('will receive new logs');
-  expect(activated('ccr-return', '16m power-off NODE1', '26m activate-copy SG1')).toContain(
+  expect(activationMessage('ccr-return', '0s power-off NODE1')).toContain('will receive new logs');
+  expect(activationMessage('ccr-return', '16m power-off NODE1', '26m activate-copy SG1')).toContain(
     'must be reseeded',
   );
-  expect(activated('ccr', '0s damage-page SG1', '5m move EXMBX NODE2')).toContain(
+  expect(activationMessage('ccr', '0s damage-page SG1', '5m move EXMBX NODE2')).toContain(
     'must be reseeded',
   );
 });
 
 test('an activation distinguishes a missing log from a corrupt one', () => {
-  const restored = (fault: string): string =>
+  const restoreMessage = (fault: string): string =>
     messageOf('copy-restored', 'lcr', [`0s ${fault}`, '1s activate-copy SG1']);
-  expect(restored('remove-log SG1 open')).toMatch(/Log \d+ is missing/);
-  expect(restored('damage-log SG1')).toMatch(/Log \d+ is corrupt/);
+  expect(restoreMessage('remove-log SG1 open')).toMatch(/Log \d+ is missing/);
+  expect(restoreMessage('damage-log SG1')).toMatch(/Log \d+ is corrupt/);
 });
 
 test('a forced activation does not claim that readable logs cannot be read', () => {
@@ -71,12 +71,12 @@ test('a forced activation does not claim that readable logs cannot be read', () 
 });
 
 test('the Initializing status is announced only with Service Pack 1 or later', () => {
-  const started = (exchangeServicePack: number): string =>
+  const copyingMessage = (exchangeServicePack: number): string =>
     messageOf('copying-started', 'lcr', ['0s suspend-copy SG1', '1m resume-copy SG1'], {
       exchangeServicePack,
     });
-  expect(started(0)).not.toContain('Initializing');
-  expect(started(1)).toContain('Initializing');
+  expect(copyingMessage(0)).not.toContain('Initializing');
+  expect(copyingMessage(1)).toContain('Initializing');
 });
 
 test('an SCR outage names no server, because the mailboxes can be on either one', () => {

@@ -16,14 +16,14 @@ function overlap({ place: one }: ResourceBoxView, { place: other }: ResourceBoxV
 test('in the diagram, each resource is drawn directly above the resources that it depends on and no others', () => {
   const { execution, plan } = cluster().run();
   const boxes = frameOfExecution(execution, START).nodes[0]?.bricks ?? [];
-  const contacts = boxes.flatMap((box) =>
+  const stackedPairs = boxes.flatMap((box) =>
     boxes.filter((other) => restsOn(box, other)).map((other) => `${box.id} ${other.id}`),
   );
-  const needs = plan.subject.resources.flatMap(({ id, dependsOn }) =>
+  const dependencyPairs = plan.subject.resources.flatMap(({ id, dependsOn }) =>
     dependsOn.map((provider) => `${id} ${provider}`),
   );
   expect(boxes).toHaveLength(plan.subject.resources.length);
-  expect(contacts.toSorted()).toEqual(needs.toSorted());
+  expect(stackedPairs.toSorted()).toEqual(dependencyPairs.toSorted());
   for (const [index, box] of boxes.entries())
     expect(boxes.slice(index + 1).filter((other) => overlap(box, other))).toEqual([]);
 });

@@ -18,56 +18,56 @@ function claimedOwnerSequence({ execution }: TestRun): readonly string[] {
   return ownershipClaimIntervals(execution, execution.steadyAt + 1).map(({ value }) => value);
 }
 
-function activity(ran: TestRun, when: string, node = 'NODE1'): NodeActivity {
-  return nodeActivityOf(ran.plan, ran.world(when), node);
+function activity(run: TestRun, when: string, node = 'NODE1'): NodeActivity {
+  return nodeActivityOf(run.plan, run.world(when), node);
 }
 
 describe('ownerOf', () => {
   test('a frozen node still owns the mailbox server until another node takes over', () => {
-    const ran = cluster().at('0s', 'hang NODE1').run();
-    const taken = ran.when('group-taken', 'EXMBX');
-    expect(ownerOf(ran.plan, ran.world(`${taken - 1}ms`))).toBe('NODE1');
-    expect(ownerOf(ran.plan, ran.world(`${taken}ms`))).toBe('NODE2');
+    const run = cluster().at('0s', 'hang NODE1').run();
+    const takenAt = run.when('group-taken', 'EXMBX');
+    expect(ownerOf(run.plan, run.world(`${takenAt - 1}ms`))).toBe('NODE1');
+    expect(ownerOf(run.plan, run.world(`${takenAt}ms`))).toBe('NODE2');
   });
 
   test('the mailbox server has no owner when no node is up', () => {
-    const ran = cluster().at('0s', 'power-off NODE1').at('1s', 'power-off NODE2').run();
-    expect(ownerOf(ran.plan, ran.world('2s'))).toBe('none');
+    const run = cluster().at('0s', 'power-off NODE1').at('1s', 'power-off NODE2').run();
+    expect(ownerOf(run.plan, run.world('2s'))).toBe('none');
   });
 
   test('a frozen node still owns the mailbox server if no other node is up, although the service is down', () => {
-    const ran = cluster().at('0s', 'power-off NODE2').at('1m', 'hang NODE1').run();
-    expect(ownerOf(ran.plan, ran.world('2m'))).toBe('NODE1');
-    expect(serviceOf(ran.plan, ran.world('2m'))).toBe('down');
+    const run = cluster().at('0s', 'power-off NODE2').at('1m', 'hang NODE1').run();
+    expect(ownerOf(run.plan, run.world('2m'))).toBe('NODE1');
+    expect(serviceOf(run.plan, run.world('2m'))).toBe('down');
   });
 
   test('a node with forced quorum owns the mailbox server if no other node can host it', () => {
-    const ran = cluster({ nodes: 3, quorum: 'node-majority', publicRole: 'client' })
+    const run = cluster({ nodes: 3, quorum: 'node-majority', publicRole: 'client' })
       .at('0s', 'power-off NODE3')
       .at('1m', 'cut private')
       .at('2m', 'force-quorum NODE2')
       .run();
-    expect(serviceOf(ran.plan, ran.world())).toBe('online');
-    expect(ownerOf(ran.plan, ran.world())).toBe('NODE2');
+    expect(serviceOf(run.plan, run.world())).toBe('online');
+    expect(ownerOf(run.plan, run.world())).toBe('NODE2');
   });
 });
 
 describe('nodesClaimingOwnership', () => {
   test('an active node that resumes from a freeze immediately detects that another node has taken its disks', () => {
-    const ran = cluster().at('0s', 'hang NODE1').at('2m', 'wake NODE1').run();
-    const woken = ran.world('2m');
-    expect(nodesClaimingOwnership(ran.plan, woken)).toEqual(['NODE2']);
-    expect(ownerOf(ran.plan, woken)).toBe('NODE2');
-    expect(claimedOwnerSequence(ran)).toEqual(['NODE1', '', 'NODE2']);
+    const run = cluster().at('0s', 'hang NODE1').at('2m', 'wake NODE1').run();
+    const woken = run.world('2m');
+    expect(nodesClaimingOwnership(run.plan, woken)).toEqual(['NODE2']);
+    expect(ownerOf(run.plan, woken)).toBe('NODE2');
+    expect(claimedOwnerSequence(run)).toEqual(['NODE1', '', 'NODE2']);
   });
 
   test('both sides of a network partition claim the resource group after quorum is forced on one side', () => {
-    const ran = cluster({ nodes: 3, quorum: 'node-majority', publicRole: 'client' })
+    const run = cluster({ nodes: 3, quorum: 'node-majority', publicRole: 'client' })
       .at('0s', 'cut NODE1.private')
       .at('5m', 'force-quorum NODE1')
       .run();
-    expect(nodesClaimingOwnership(ran.plan, ran.world())).toHaveLength(2);
-    expect(nodesClaimingOwnership(ran.plan, ran.world())).toContain('NODE1');
+    expect(nodesClaimingOwnership(run.plan, run.world())).toHaveLength(2);
+    expect(nodesClaimingOwnership(run.plan, run.world())).toContain('NODE1');
   });
 
   test('a power cut never leaves two nodes owning the same resource group', () => {
@@ -92,31 +92,31 @@ describe('nodesClaimingOwnership', () => {
 
 describe('node activity', () => {
   test('a frozen node is reported as "hung"', () => {
-    const ran = cluster().at('0s', 'hang NODE1').run();
-    expect(activity(ran, '1s')).toBe('hung');
+    const run = cluster().at('0s', 'hang NODE1').run();
+    expect(activity(run, '1s')).toBe('hung');
   });
 
   test('a node with a frozen cluster service is hung until the watchdog stops the service', () => {
-    const ran = cluster().at('0s', 'hang-service NODE1').run();
-    expect(activity(ran, '1s')).toBe('hung');
-    expect(activity(ran, `${ran.when('cluster-service-stopped')}ms`)).toBe('stopped');
+    const run = cluster().at('0s', 'hang-service NODE1').run();
+    expect(activity(run, '1s')).toBe('hung');
+    expect(activity(run, `${run.when('cluster-service-stopped')}ms`)).toBe('stopped');
   });
 
   test('a node that shuts down is reported as "shutting-down" and then "off"', () => {
-    const ran = cluster().at('0s', 'shut-down NODE1').run();
-    expect(activity(ran, '1s')).toBe('shutting-down');
-    expect(activity(ran, `${ran.when('node-shut-down')}ms`)).toBe('off');
+    const run = cluster().at('0s', 'shut-down NODE1').run();
+    expect(activity(run, '1s')).toBe('shutting-down');
+    expect(activity(run, `${run.when('node-shut-down')}ms`)).toBe('off');
   });
 
   test('a node whose cluster service stops is reported as "leaving" and then "stopped"', () => {
-    const ran = cluster().at('0s', 'stop-cluster-service NODE1').run();
-    expect(activity(ran, '1s')).toBe('leaving');
-    expect(activity(ran, `${ran.when('node-left')}ms`)).toBe('stopped');
+    const run = cluster().at('0s', 'stop-cluster-service NODE1').run();
+    expect(activity(run, '1s')).toBe('leaving');
+    expect(activity(run, `${run.when('node-left')}ms`)).toBe('stopped');
   });
 
   test('a paused node is reported as "paused" even while it hosts a group', () => {
-    const ran = cluster().at('0s', 'pause-node NODE1').at('1s', 'resume-node NODE1').run();
-    expect(activity(ran, '0s')).toBe('paused');
-    expect(activity(ran, '1s')).toBe('active');
+    const run = cluster().at('0s', 'pause-node NODE1').at('1s', 'resume-node NODE1').run();
+    expect(activity(run, '0s')).toBe('paused');
+    expect(activity(run, '1s')).toBe('active');
   });
 });

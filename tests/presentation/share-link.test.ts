@@ -16,8 +16,8 @@ test('a share link to a run without actions ends with the playback position', ()
 
 test('commas inside an action are encoded to distinguish them from separators', () => {
   const { execution } = cluster().at('0s', 'set EXMBX.PreferredOwners NODE2,NODE1').run();
-  const [, done = ''] = buildShareLinkFragment(execution.run, 0).split(';do=');
-  expect(done.split(',').map(decodeURIComponent)).toEqual([
+  const [, encodedActions = ''] = buildShareLinkFragment(execution.run, 0).split(';do=');
+  expect(encodedActions.split(',').map(decodeURIComponent)).toEqual([
     '60200:set+EXMBX.PreferredOwners+NODE2,NODE1',
   ]);
 });

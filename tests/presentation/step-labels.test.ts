@@ -24,7 +24,7 @@ test('the wait for the cluster service to restart is not attributed to an admini
   expect(breakdownOf(runOf('share-back-unnoticed'))[0]).toBe('60 s of waiting');
 });
 
-test('only a wait that an action ends is attributed to an administrator', () => {
+test('a wait is attributed to an administrator only if it ends with an action', () => {
   expect(breakdownOf(runOf('scr-site-lost')).filter((line) => /waiting|until/.test(line))).toEqual([
     '3600 s waiting for an administrator',
     '240 s of waiting',

@@ -12,23 +12,23 @@ const storyboardFramesOf = ({ execution }: TestRun) => storyboardOf(narrateRun(e
 
 /** Returns the storyboard captions of a run with the given actions. */
 function captionsFor(...actions: readonly string[]): readonly string[] {
-  const asked = actions.reduce((made, action) => made.at('0s', action), cluster());
-  return storyboardFramesOf(asked.run()).map(({ text }) => text);
+  const script = actions.reduce((builder, action) => builder.at('0s', action), cluster());
+  return storyboardFramesOf(script.run()).map(({ text }) => text);
 }
 
 test('the storyboard of a power cut shows the action, detection, takeover and result', () => {
-  const [done, verdict, settled, result] = storyboardFramesOf(powerCut);
-  expect(done).toMatchObject({ time: '0:00', text: 'You power off NODE1' });
-  expect(done?.frame).toMatchObject({ service: 'down', owner: 'NODE1' });
-  expect(verdict?.text).toBe('NODE2 declares NODE1 down');
-  expect(settled?.text).toBe('NODE2 takes over EXMBX');
+  const [action, detection, takeover, result] = storyboardFramesOf(powerCut);
+  expect(action).toMatchObject({ time: '0:00', text: 'You power off NODE1' });
+  expect(action?.frame).toMatchObject({ service: 'down', owner: 'NODE1' });
+  expect(detection?.text).toBe('NODE2 declares NODE1 down');
+  expect(takeover?.text).toBe('NODE2 takes over EXMBX');
   expect(result?.text).toBe('EXMBX is available again');
   expect(result?.frame).toMatchObject({ service: 'online', owner: 'NODE2' });
 });
 
 test('the first static diagram of a power cut shows the moment just before detection, with five heartbeats missed', () => {
-  const [done] = storyboardFramesOf(powerCut);
-  expect(done?.frame.heartbeats[0]?.missed).toBe(5);
+  const [firstFrame] = storyboardFramesOf(powerCut);
+  expect(firstFrame?.frame.heartbeats[0]?.missed).toBe(5);
 });
 
 test('a run with one event has one storyboard frame', () => {
@@ -36,8 +36,8 @@ test('a run with one event has one storyboard frame', () => {
 });
 
 test('with node majority quorum, the static diagram sequence shows the vote count as the step that decides the failover', () => {
-  const ran = cluster({ nodes: 3, quorum: 'node-majority' }).at('0s', 'power-off NODE1').run();
-  expect(storyboardFramesOf(ran)[2]?.text).toBe('NODE2’s partition has 2 of the 3 votes');
+  const run = cluster({ nodes: 3, quorum: 'node-majority' }).at('0s', 'power-off NODE1').run();
+  expect(storyboardFramesOf(run)[2]?.text).toBe('NODE2’s partition has 2 of the 3 votes');
 });
 
 test('the last frame of an unresolved outage says that the service will not recover', () => {
@@ -47,9 +47,9 @@ test('the last frame of an unresolved outage says that the service will not reco
 });
 
 test('a run without events has no storyboard and no transcript', () => {
-  const atRest = cluster().run();
-  expect(storyboardFramesOf(atRest)).toEqual([]);
-  expect(transcriptOf(atRest.execution)).toEqual([]);
+  const idleRun = cluster().run();
+  expect(storyboardFramesOf(idleRun)).toEqual([]);
+  expect(transcriptOf(idleRun.execution)).toEqual([]);
 });
 
 test('the transcript lists every event except minor details, in order', () => {

@@ -84,10 +84,10 @@ test('after a node freezes, the timeline shows an undetected fault until a heart
 
 test('after a process crashes, the timeline shows an undetected fault until the next health check', () => {
   const script = cluster().at('0s', 'crash information-store');
-  const ran = script.run();
-  const [fault] = buildTimeline(ran.execution, ran.execution.steadyAt + 1).phases.slice(1);
+  const run = script.run();
+  const [fault] = buildTimeline(run.execution, run.execution.steadyAt + 1).phases.slice(1);
   expect(fault?.value).toBe('fault');
-  expect((fault?.to ?? 0) - (fault?.from ?? 0)).toBe(ran.when('resource-failed'));
+  expect((fault?.to ?? 0) - (fault?.from ?? 0)).toBe(run.when('resource-failed'));
 });
 
 test('the arbitration phase of the timeline includes counting votes and waiting for a witness', () => {
@@ -100,11 +100,11 @@ test('the arbitration phase of the timeline includes counting votes and waiting 
 
 test('the timeline shows clients waiting until routers learn that the IP address has moved to another node (Microsoft KB 244331)', () => {
   const script = cluster({ parameters: { gratuitousArpAccepted: 0 } }).at('0s', 'move EXMBX NODE2');
-  const ran = script.run();
-  const { phases, service } = buildTimeline(ran.execution, ran.execution.steadyAt + 1);
-  const database = ran.the('resource-online', 'mailbox-database').at;
-  expect(intervalValueAtTime(service, database + 1)).toBe('down');
-  expect(intervalValueAtTime(phases, database + 1)).toBe('clients');
+  const run = script.run();
+  const { phases, service } = buildTimeline(run.execution, run.execution.steadyAt + 1);
+  const databaseOnlineAt = run.single('resource-online', 'mailbox-database').at;
+  expect(intervalValueAtTime(service, databaseOnlineAt + 1)).toBe('down');
+  expect(intervalValueAtTime(phases, databaseOnlineAt + 1)).toBe('clients');
 });
 
 test('the timeline of a run without actions shows only normal operation', () => {
@@ -134,8 +134,8 @@ test('no timeline row has gaps or adjacent intervals with the same value', () =>
       const to = execution.steadyAt + 5_000;
       const { phases, service, owner, nodes } = buildTimeline(execution, to);
       const claimedOwners = ownershipClaimIntervals(execution, to);
-      for (const lane of [phases, service, owner, claimedOwners, ...Object.values(nodes)])
-        expectGapless(lane, to);
+      for (const row of [phases, service, owner, claimedOwners, ...Object.values(nodes)])
+        expectGapless(row, to);
     }),
     { numRuns: 60 },
   );
@@ -156,7 +156,7 @@ test('the downtime equals the total time for which the service row of the timeli
   );
 });
 
-test('valueAt returns the value of the containing interval, or the last value after the end', () => {
+test('intervalValueAtTime returns the value at a time, or the last value after the end', () => {
   const intervals = [
     { value: 'up', from: 0, to: 10 },
     { value: 'down', from: 10, to: 20 },
@@ -173,12 +173,12 @@ test('valueAt returns the value of the containing interval, or the last value af
 });
 
 test('the downtime includes the wait for a retry more than an hour later (RetryPeriodOnFailure)', () => {
-  const ran = cluster({ profile: 'windows-server-2008' })
+  const run = cluster({ profile: 'windows-server-2008' })
     .at('0s', 'cut public')
     .at('50s', 'mend public')
     .run();
-  const lost = ran.times('service-lost')[0] ?? 0;
-  const back = ran.times('service-restored').at(-1) ?? 0;
-  expect(back - lost).toBeGreaterThan(3_600_000);
-  expect(outcomeOf(ran.execution).downtimeMs).toBe(back - lost);
+  const lostAt = run.times('service-lost')[0] ?? 0;
+  const restoredAt = run.times('service-restored').at(-1) ?? 0;
+  expect(restoredAt - lostAt).toBeGreaterThan(3_600_000);
+  expect(outcomeOf(run.execution).downtimeMs).toBe(restoredAt - lostAt);
 });

@@ -6,22 +6,22 @@ import { frameOfExecution } from './support/frames.ts';
 
 const quorum = 'node-and-file-share-majority';
 
-test('the side of a network partition with two of four votes waits for the witness, and keeps quorum once it has the third vote', () => {
+test('two surviving nodes with two of four votes keep quorum once they lock the witness', () => {
   const run = cluster({ nodes: 3, quorum }).at('0s', 'power-off NODE1').run();
   const votesAt = (at: number) => frameOfExecution(run.execution, at).votes;
   expect(votesAt(START - 1)).toMatchObject({ counted: 4, of: 4, needed: 3, tone: 'online' });
-  const asked = votesAt(run.the('quorum-challenged').at);
-  expect(asked).toMatchObject({ counted: 2, tone: 'pending' });
-  expect(asked?.voters.map(({ state }) => state)).toEqual([
+  const duringArbitration = votesAt(run.single('quorum-challenged').at);
+  expect(duringArbitration).toMatchObject({ counted: 2, tone: 'pending' });
+  expect(duringArbitration?.voters.map(({ state }) => state)).toEqual([
     'counted',
     'counted',
     'open',
     'missing',
   ]);
-  expect(votesAt(run.the('quorum-reserved').at)).toMatchObject({ counted: 3, tone: 'online' });
+  expect(votesAt(run.single('quorum-reserved').at)).toMatchObject({ counted: 3, tone: 'online' });
 });
 
-test('without a witness, the side of a network partition with two of five votes loses quorum', () => {
+test('without a witness, two surviving nodes out of five lose quorum', () => {
   const run = cluster({ nodes: 5, quorum: 'node-majority' })
     .do('0s power-off NODE1', '0s power-off NODE2', '0s power-off NODE3')
     .run();
@@ -46,9 +46,9 @@ test('a failed witness shows its next retry time, even after the file share is a
   const run = cluster({ profile: 'windows-server-2008', quorum })
     .do('0s fail witness', '5m repair witness')
     .run();
-  const seen = frameOfExecution(run.execution, START + 600_000);
-  expect(seen.witness).toMatchObject({ word: 'failed, retry at 1:01:01', isBack: true });
-  expect(seen.votes).toMatchObject({ counted: 2, of: 3, tone: 'online' });
+  const frame = frameOfExecution(run.execution, START + 600_000);
+  expect(frame.witness).toMatchObject({ word: 'failed, retry at 1:01:01', isBack: true });
+  expect(frame.votes).toMatchObject({ counted: 2, of: 3, tone: 'online' });
 });
 
 test('if a node cannot use the witness to form the cluster, the node’s copy of the cluster configuration is shown as outdated', () => {
@@ -75,14 +75,14 @@ test('with dynamic quorum, the diagram shows the recalculated votes instead of t
   const run = cluster({ profile: 'windows-server-2019', quorum, nodes: 3 })
     .at('0s', 'power-off NODE3')
     .run();
-  const seen = (at: number) => {
+  const votersAt = (at: number) => {
     const { votes } = frameOfExecution(run.execution, at);
     return [votes?.voters.map(({ name }) => name).join(), votes?.needed];
   };
-  expect(seen(START)).toEqual(['NODE1,NODE2,NODE3', 2]);
-  expect(seen(run.the('votes-counted-again').at)).toEqual(['NODE1,NODE2,Witness', 2]);
-  const two = cluster({ profile: 'windows-server-2019', quorum: 'node-majority' }).run();
-  expect(frameOfExecution(two.execution, START).votes).toMatchObject({
+  expect(votersAt(START)).toEqual(['NODE1,NODE2,NODE3', 2]);
+  expect(votersAt(run.single('votes-counted-again').at)).toEqual(['NODE1,NODE2,Witness', 2]);
+  const twoNodes = cluster({ profile: 'windows-server-2019', quorum: 'node-majority' }).run();
+  expect(frameOfExecution(twoNodes.execution, START).votes).toMatchObject({
     counted: 1,
     of: 1,
     needed: 1,

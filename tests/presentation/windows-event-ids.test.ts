@@ -33,7 +33,7 @@ type StopReason = EventPayloads['cluster-service-stopped']['reason'];
 
 type StoppedAfter = EventPayloads['cluster-service-stopped']['after'];
 
-const stopped = (reason: StopReason, after?: StoppedAfter): SimulationEvent =>
+const serviceStopped = (reason: StopReason, after?: StoppedAfter): SimulationEvent =>
   fakeEvent('cluster-service-stopped', { reason, ...(after && { after }) });
 
 /** Events and their expected IDs on Windows Server 2003 and 2008, grouped by source. */
@@ -47,8 +47,8 @@ const EVENTS: Readonly<Record<string, readonly [SimulationEvent, number[], numbe
     [fakeEvent('node-removed', {}), [1135], [1135]],
   ],
   'KB Q272771': [
-    [stopped('quorum-lost'), [1073], [1177]],
-    [stopped('arbitration-lost'), [1073], [1177]],
+    [serviceStopped('quorum-lost'), [1073], [1177]],
+    [serviceStopped('arbitration-lost'), [1073], [1177]],
   ],
   'KB Q243195': [
     [
@@ -58,23 +58,23 @@ const EVENTS: Readonly<Record<string, readonly [SimulationEvent, number[], numbe
     ],
   ],
   'KB 886717': [
-    [stopped('form-failed'), [1009], []],
-    [stopped('join-failed'), [1070, 1009], []],
+    [serviceStopped('form-failed'), [1009], []],
+    [serviceStopped('join-failed'), [1070, 1009], []],
   ],
   'texts for every version': [[fakeEvent('resource-failed', { how: 'poll' }), [1069], [1069]]],
-  'the event list of a later Windows': [
+  'the event list of a later Windows version': [
     // A resource that exceeds its PendingTimeout fails without ending its host process.
     [fakeEvent('resource-failed', { how: 'time-out' }), [1069], [1069]],
     [fakeEvent('resource-host-ended', {}), [], [1230, 1146]],
     [fakeEvent('network-state-changed', { state: 'partitioned' }), [1129], [1129]],
     [fakeEvent('network-state-changed', { state: 'down' }), [1130], [1130]],
-    [stopped('evicted'), [1073], [1006]],
-    [stopped('no-connectivity'), [], [1553, 1554]],
-    [stopped('stopped-by-administrator'), [1063], [1063]],
+    [serviceStopped('evicted'), [1073], [1006]],
+    [serviceStopped('no-connectivity'), [], [1553, 1554]],
+    [serviceStopped('stopped-by-administrator'), [1063], [1063]],
     // The service logs a clean stop only if it leaves the cluster before the node shuts down.
-    [stopped('node-shut-down', 'farewell'), [1063], [1063]],
-    [stopped('node-shut-down'), [], []],
-    [stopped('form-failed', 'no-quorum-disk'), [1009], [1573]],
+    [serviceStopped('node-shut-down', 'farewell'), [1063], [1063]],
+    [serviceStopped('node-shut-down'), [], []],
+    [serviceStopped('form-failed', 'no-quorum-disk'), [1009], [1573]],
     [fakeEvent('cluster-service-started', { to: 'form' }), [], []],
     [fakeEvent('cluster-formed', {}), [1061], [1061]],
     [fakeEvent('quorum-forced', {}), [1061], [1061]],
@@ -96,59 +96,59 @@ const EVENTS: Readonly<Record<string, readonly [SimulationEvent, number[], numbe
 };
 
 test.each(Object.entries(EVENTS))('event IDs match their source: %s', (_, events) => {
-  for (const [event, ...numbers] of events)
-    expect(eventIdsByVersion(event), JSON.stringify(event)).toEqual(numbers);
+  for (const [event, ...eventIds] of events)
+    expect(eventIdsByVersion(event), JSON.stringify(event)).toEqual(eventIds);
 });
 
 test('a simulated event with no documented Windows event ID has no Windows log entry', () => {
-  const silent = [
+  const unlogged = [
     fakeEvent('heartbeat-missed', {}),
     fakeEvent('node-declared-down', {}),
     fakeEvent('network-state-changed', { state: 'up' }),
     fakeEvent('quorum-challenged', { by: 'registration' }),
     fakeEvent('quorum-reserve-refused', { reason: 'held' }, 'reserve-quorum'),
     fakeEvent('cluster-service-started', { to: 'join' }),
-    stopped('hung'),
+    serviceStopped('hung'),
   ];
-  for (const event of silent) expect(eventIdsByVersion(event), event.kind).toEqual([[], []]);
+  for (const event of unlogged) expect(eventIdsByVersion(event), event.kind).toEqual([[], []]);
 });
 
 test('an explanation names the event ID and says if it is documented only for a later Windows version', () => {
-  const ran = cluster({ publicRole: 'client' }).at('0s', 'cut private').run();
-  const [lost] = ran.all('contact-lost');
-  const down = ran.the('network-state-changed');
-  expect(lost && sentenceFor(ran.plan, lost).why).toMatch(/\. Windows event ID: 1123\.$/);
-  expect(sentenceFor(ran.plan, down).why).toMatch(
+  const run = cluster({ publicRole: 'client' }).at('0s', 'cut private').run();
+  const [lost] = run.all('contact-lost');
+  const down = run.single('network-state-changed');
+  expect(lost && sentenceFor(run.plan, lost).why).toMatch(/\. Windows event ID: 1123\.$/);
+  expect(sentenceFor(run.plan, down).why).toMatch(
     /\. Equivalent Windows Server 2016 event ID: 1130\.$/,
   );
 });
 
 test('a network interface failure shows the documented event ID on Windows Server 2003 (Microsoft KB 892422) and the Server 2016 event ID on Server 2008', () => {
   const explanationOn = (profile: Profile): string => {
-    const ran = cluster({ profile }).at('0s', 'cut NODE1.private').run();
-    const [failed] = ran.all('interface-state-changed');
-    return failed ? sentenceFor(ran.plan, failed).why : '';
+    const run = cluster({ profile }).at('0s', 'cut NODE1.private').run();
+    const [failed] = run.all('interface-state-changed');
+    return failed ? sentenceFor(run.plan, failed).why : '';
   };
   expect(explanationOn('windows-server-2003')).toMatch(/Windows event ID: 112\d\.$/);
   expect(explanationOn('windows-server-2008')).toMatch(/Windows Server 2016 event ID: 112\d\.$/);
 });
 
 test('a bus reset is event 1209 on Windows Server 2003 (Microsoft KB 892422, KB 886717)', () => {
-  const ran = cluster().at('0s', 'power-off NODE1').run();
-  expect(sentenceFor(ran.plan, ran.the('quorum-challenged')).why).toMatch(
+  const run = cluster().at('0s', 'power-off NODE1').run();
+  expect(sentenceFor(run.plan, run.single('quorum-challenged')).why).toMatch(
     /\. Windows event ID: 1209\.$/,
   );
 });
 
 test('moving a group that was taken offline manually logs no offline or online events', () => {
-  const ran = cluster({ profile: 'windows-server-2008' })
+  const run = cluster({ profile: 'windows-server-2008' })
     .at('0s', 'take-offline EXMBX')
     .at('2m', 'move EXMBX')
     .at('4m', 'bring-online EXMBX')
     .at('6m', 'move EXMBX')
     .run();
   for (const kind of ['move-started', 'group-moved'] as const) {
-    const [first, second] = ran
+    const [first, second] = run
       .all(kind)
       .map((one) => windowsEventIdsForEvent(one, 'windows-server-2008').length);
     expect(first).toBe(0);
@@ -157,15 +157,17 @@ test('moving a group that was taken offline manually logs no offline or online e
 });
 
 test('a standalone server logs no cluster events', () => {
-  const alone = SAMPLE_RUNS.filter(({ plan }) => plan.quorum === null);
-  const reasons = alone.flatMap(({ plan, occurrences }) =>
+  const standaloneRuns = SAMPLE_RUNS.filter(({ plan }) => plan.quorum === null);
+  const explanations = standaloneRuns.flatMap(({ plan, occurrences }) =>
     occurrences.map((one) => sentenceFor(plan, one).why),
   );
-  expect(reasons.length).toBeGreaterThan(50);
-  for (const why of reasons) expect(why).not.toMatch(/(?<!\(ESE\) )\bevents? (?:IDs?:? )?\d/);
+  expect(explanations.length).toBeGreaterThan(50);
+  for (const why of explanations) expect(why).not.toMatch(/(?<!\(ESE\) )\bevents? (?:IDs?:? )?\d/);
 });
 
 test('event 1118, which later versions do not log, is not attributed to Windows Server 2016', () => {
   const { plan } = cluster().run();
-  expect(sentenceFor(plan, stopped('counted-out')).why).toMatch(/\. Windows event ID: 1118\.$/);
+  expect(sentenceFor(plan, serviceStopped('counted-out')).why).toMatch(
+    /\. Windows event ID: 1118\.$/,
+  );
 });

@@ -15,7 +15,7 @@ const productPage = (name: string, alias: string): IndexedPage => ({
   ],
 });
 
-const library = prepareSearchIndex({
+const searchIndex = prepareSearchIndex({
   pages: [
     { address: 'articles/votes/', title: 'Votes', sections: [['', '', 'How quorum works.']] },
     productPage('proxmox', 'PVE'),
@@ -25,7 +25,7 @@ const library = prepareSearchIndex({
   ],
 });
 const addressesFor = (query: string): string[] =>
-  search(library, query).results.map(({ address }) => address);
+  search(searchIndex, query).results.map(({ address }) => address);
 
 test('a heading that every product has does not match unless the query names a product', () => {
   expect(addressesFor('quorum')).toEqual(['articles/votes/']);
@@ -38,7 +38,7 @@ test.each(['proxmox quorum', 'quorum PVE', 'proxmx quorum'])(
   },
 );
 
-test('a name of several words counts only if the query has all of them', () => {
+test('a multi-word product name matches only if the query has all of its words', () => {
   expect(addressesFor('virtual IP fencing')).toEqual(['products/keepalived/#fencing']);
   expect(addressesFor('virtual fencing')).toEqual([]);
 });

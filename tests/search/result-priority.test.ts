@@ -1,7 +1,7 @@
 import { prepareSearchIndex, search, fallbackSuggestions } from '#search';
 import { expect, test } from 'vitest';
 
-const library = prepareSearchIndex({
+const searchIndex = prepareSearchIndex({
   pages: [
     {
       address: 'articles/scc/',
@@ -21,12 +21,13 @@ const library = prepareSearchIndex({
     },
   ],
 });
-const found = (query: string) => search(library, query).results.map(({ address }) => address);
+const addressesFor = (query: string) =>
+  search(searchIndex, query).results.map(({ address }) => address);
 
 test.each(['SCC', 'scc', 'SCCs'])(
   'searching for the acronym "%s" returns the article about it first',
   (query) => {
-    expect(found(query)).toEqual(['articles/scc/', 'glossary/#scc']);
+    expect(addressesFor(query)).toEqual(['articles/scc/', 'glossary/#scc']);
   },
 );
 
@@ -39,12 +40,12 @@ test.each([
   'event1135',
   'what does event id 1135 mean?',
 ])('searching for "%s" returns the entry for that event ID first, as a full match', (query) => {
-  expect(found(query)[0]).toBe('symptoms/#event-1135');
-  expect(search(library, query)).not.toHaveProperty('isPartial');
+  expect(addressesFor(query)[0]).toBe('symptoms/#event-1135');
+  expect(search(searchIndex, query)).not.toHaveProperty('isPartial');
 });
 
 test('footnotes and parameter table rows rank below an article that barely mentions the search term', () => {
-  expect(found('heartbeat')).toEqual([
+  expect(addressesFor('heartbeat')).toEqual([
     'articles/scc/#events',
     'parameters/#heartbeatPeriod',
     'articles/scc/#footnote-label',
@@ -52,6 +53,6 @@ test('footnotes and parameter table rows rank below an article that barely menti
 });
 
 test('a search without results suggests only pages that the site has', () => {
-  const pages = fallbackSuggestions(library).map(({ address }) => address);
+  const pages = fallbackSuggestions(searchIndex).map(({ address }) => address);
   expect(pages).toEqual(['archive/', 'symptoms/', 'glossary/']);
 });

@@ -8,21 +8,21 @@ const [one, two, four] = [
   seriesArticleFixture('two', 2, '2026-11-20'),
   seriesArticleFixture('four', 4, '2026-11-10'),
 ];
-const loose = articleFixture('loose', { date: new Date('2026-11-15') });
-const articles = sortNewestFirst([one, two, four, loose]);
-const announced = ['1', '2', '3', '4'].map((title) => ({ title, description: title }));
-const seriesWith = (written: readonly ArticleSummary[]): Series =>
-  buildSeries('availability', { title: 'A', description: 'B', parts: announced }, written);
+const standalone = articleFixture('loose', { date: new Date('2026-11-15') });
+const articles = sortNewestFirst([one, two, four, standalone]);
+const plannedParts = ['1', '2', '3', '4'].map((title) => ({ title, description: title }));
+const seriesWith = (published: readonly ArticleSummary[]): Series =>
+  buildSeries('availability', { title: 'A', description: 'B', parts: plannedParts }, published);
 const series = seriesWith(articles);
 
 /** Returns the previous and next series positions, and the slugs of the older and newer articles. */
-function neighbourLabels(middle: ArticleSummary) {
-  const found = articleNeighboursOf(
-    middle,
+function neighbourLabels(article: ArticleSummary) {
+  const neighbours = articleNeighboursOf(
+    article,
     articles,
-    middle.series === undefined ? undefined : series,
+    article.series === undefined ? undefined : series,
   );
-  const { previous, next, older, newer } = found;
+  const { previous, next, older, newer } = neighbours;
   return [previous?.position, next?.position, older?.slug, newer?.slug];
 }
 
@@ -40,12 +40,12 @@ test('the "next" entry of a series can be a planned instalment that has no artic
 
 test('series navigation visits all articles in the same part of the series in order', () => {
   const more = seriesArticleFixture('more', 2, '2026-10-01', 2);
-  const written = sortNewestFirst([one, two, more, four]);
-  const ways = [one, two, more, four].map((article) => {
-    const { previous, next } = articleNeighboursOf(article, written, seriesWith(written));
+  const published = sortNewestFirst([one, two, more, four]);
+  const links = [one, two, more, four].map((article) => {
+    const { previous, next } = articleNeighboursOf(article, published, seriesWith(published));
     return [previous, next].map((step) => step && `${step.position}: ${step.title}`);
   });
-  expect(ways).toEqual([
+  expect(links).toEqual([
     [undefined, '2 of 4: two'],
     ['1 of 4: one', '2b: more'],
     ['2 of 4: two', '3 of 4: 3'],
@@ -55,26 +55,26 @@ test('series navigation visits all articles in the same part of the series in or
 
 test('the older and newer article links are omitted if the series has a next article or if they would duplicate a series link', () => {
   const last = seriesArticleFixture('last', 4, '2026-11-02');
-  const written = sortNewestFirst([
+  const published = sortNewestFirst([
     one,
     seriesArticleFixture('three', 3, '2026-11-01', 2),
     last,
-    loose,
+    standalone,
   ]);
-  const datesOf = (article: ArticleSummary): unknown[] => {
-    const { older, newer } = articleNeighboursOf(article, written, seriesWith(written));
+  const dateNeighboursOf = (article: ArticleSummary): unknown[] => {
+    const { older, newer } = articleNeighboursOf(article, published, seriesWith(published));
     return [older?.slug, newer?.slug];
   };
-  expect(datesOf(last)).toEqual([undefined, 'loose']);
-  expect(datesOf(seriesArticleFixture('three', 3))).toEqual([undefined, undefined]);
+  expect(dateNeighboursOf(last)).toEqual([undefined, 'loose']);
+  expect(dateNeighboursOf(seriesArticleFixture('three', 3))).toEqual([undefined, undefined]);
 });
 
 test('an article outside a series has only links to older and newer articles', () => {
-  expect(neighbourLabels(loose)).toEqual([undefined, undefined, 'four', 'two']);
+  expect(neighbourLabels(standalone)).toEqual([undefined, undefined, 'four', 'two']);
 });
 
 test('the only article on a site has no previous or next links', () => {
-  expect(Object.values(articleNeighboursOf(loose, [loose], undefined))).toEqual(
+  expect(Object.values(articleNeighboursOf(standalone, [standalone], undefined))).toEqual(
     Array.from({ length: 4 }, () => undefined),
   );
 });

@@ -4,9 +4,9 @@ import { expect, test } from 'vitest';
 /** Runs the transformer on a span with this style and returns its classes and properties. */
 function spanOf(style: string | undefined) {
   const element = { properties: { style } as Record<string, unknown> };
-  const names: string[] = [];
-  tokenClassTransformer.span.call({ addClassToHast: (_, name) => names.push(name) }, element);
-  return { names, properties: element.properties };
+  const classes: string[] = [];
+  tokenClassTransformer.span.call({ addClassToHast: (_, name) => classes.push(name) }, element);
+  return { classes, properties: element.properties };
 }
 
 test.each([
@@ -14,12 +14,12 @@ test.each([
   ['color:var(--astro-code-token-string-expression)', ['tk-string-expression']],
   ['color:var(--astro-code-foreground)', ['tk-foreground']],
   ['color:red', []],
-])('a span with %s has the classes %j and no style', (style, names) => {
-  expect(spanOf(style)).toEqual({ names, properties: {} });
+])('a span with %s has the classes %j and no style', (style, classes) => {
+  expect(spanOf(style)).toEqual({ classes, properties: {} });
 });
 
 test('a span without a style gets no class', () => {
-  expect(spanOf(undefined).names).toEqual([]);
+  expect(spanOf(undefined).classes).toEqual([]);
 });
 
 test('the style attribute of a code block is removed', () => {

@@ -38,12 +38,12 @@ describe('pagination', () => {
 
 describe('archives', () => {
   const [scc, backup] = [tagFixture('SCC'), tagFixture('Backup')];
-  const many = Array.from({ length: 23 }, (_, index) =>
+  const manyArticles = Array.from({ length: 23 }, (_, index) =>
     articleFixture(`post-${index}`, { tags: index % 2 === 0 ? [scc] : [scc, backup] }),
   );
 
   test('each tag is paginated separately', () => {
-    const counts = topicArchivesOf([scc, backup], many).map(({ title, articles }) => [
+    const counts = topicArchivesOf([scc, backup], manyArticles).map(({ title, articles }) => [
       title,
       paginateItems(articles, 10).map(({ items }) => items.length),
     ]);
@@ -54,7 +54,7 @@ describe('archives', () => {
   });
 
   test('an unused tag gets no page', () => {
-    expect(topicArchivesOf([tagFixture('LCR')], many)).toEqual([]);
+    expect(topicArchivesOf([tagFixture('LCR')], manyArticles)).toEqual([]);
   });
 
   test('a tag and a category with the same name have separate archives', () => {

@@ -12,7 +12,7 @@ const post = (slug: string, aliases: readonly string[] = []) => ({
   tags: ['SCC'],
   category: 'Exchange',
 });
-const target = (from: string, articles: readonly ReturnType<typeof post>[]) =>
+const redirectTargetOf = (from: string, articles: readonly ReturnType<typeof post>[]) =>
   redirectsOf({ ...sources, articles }).find((redirect) => redirect.from === from)?.to;
 
 describe('redirects', () => {
@@ -22,10 +22,10 @@ describe('redirects', () => {
     ['/2009/07/old/', '/articles/new/'],
     ['/tags/', '/archive/'],
   ])('the old URL %s redirects to %s', (from, to) => {
-    expect(target(from, [post('new', ['/2009/07/old/'])])).toBe(to);
+    expect(redirectTargetOf(from, [post('new', ['/2009/07/old/'])])).toBe(to);
   });
 
   test('an unused tag gets no redirect', () => {
-    expect(target('/tag/lcr/', [post('new')])).toBeUndefined();
+    expect(redirectTargetOf('/tag/lcr/', [post('new')])).toBeUndefined();
   });
 });

@@ -3,18 +3,17 @@ import type { ArticleSummary } from '#site';
 import { expect, test } from 'vitest';
 import { articleFixture, seriesArticleFixture } from './support/articles.ts';
 
-const announced = ['one', 'two', 'three'].map((title) => ({ title, description: title }));
+const plannedParts = ['one', 'two', 'three'].map((title) => ({ title, description: title }));
 
 /** Returns the number of each part of the series, followed by the slugs of its articles. */
-function listed(...articles: readonly ArticleSummary[]) {
-  return seriesPartsOf('availability', announced, articles).map(({ number, articles: ofPart }) => [
-    number,
-    ...ofPart.map(({ slug }) => slug),
-  ]);
+function slugsByPart(...articles: readonly ArticleSummary[]) {
+  return seriesPartsOf('availability', plannedParts, articles).map(
+    ({ number, articles: partArticles }) => [number, ...partArticles.map(({ slug }) => slug)],
+  );
 }
 
 test('a series lists all parts in order, including those without an article', () => {
-  expect(listed(seriesArticleFixture('second', 2), articleFixture('loose'))).toEqual([
+  expect(slugsByPart(seriesArticleFixture('second', 2), articleFixture('loose'))).toEqual([
     [1],
     [2, 'second'],
     [3],
@@ -27,18 +26,18 @@ test('articles in the same part of a series are sorted by "order", not by date',
     seriesArticleFixture('next', 2, '2026-11-24', 2),
     seriesArticleFixture('last', 2, '2026-11-23', 3),
   ];
-  expect(listed(next, last, first)).toEqual([[1], [2, 'first', 'next', 'last'], [3]]);
+  expect(slugsByPart(next, last, first)).toEqual([[1], [2, 'first', 'next', 'last'], [3]]);
 });
 
 test('articles from another series are excluded', () => {
-  const parts = seriesPartsOf('other', announced, [seriesArticleFixture('second', 2)]);
+  const parts = seriesPartsOf('other', plannedParts, [seriesArticleFixture('second', 2)]);
   expect(parts.flatMap(({ articles }) => articles)).toEqual([]);
 });
 
 test('a series has a path and all its declared parts', () => {
   const series = buildSeries(
     'availability',
-    { title: 'A', description: 'B', parts: announced },
+    { title: 'A', description: 'B', parts: plannedParts },
     [],
   );
   expect(series.path).toBe('/series/availability/');
@@ -51,7 +50,7 @@ test('an article is labelled with its part number, even if an earlier part has s
     seriesArticleFixture('next', 1, '2026-11-24', 2),
     seriesArticleFixture('alone', 2),
   ];
-  const parts = announced.map((one, index) => (index === 1 ? { ...one, short: 'LCR' } : one));
+  const parts = plannedParts.map((one, index) => (index === 1 ? { ...one, short: 'LCR' } : one));
   const series = buildSeries('availability', { title: 'A', description: 'B', parts }, articles);
   expect(articles.map((one) => seriesPositionOf(series, one))).toEqual(['1 of 3', '1b', '2 of 3']);
   expect([...articles, articleFixture('loose')].map((one) => seriesLabelOf([series], one))).toEqual(

@@ -18,21 +18,21 @@ test('a social preview image is a 1200 × 630 PNG under 200 kB', async () => {
 
 test('a preview image omits title text that its font cannot render', async () => {
   const draw = async (title: string) => Buffer.from(await renderShareImage({ ...card, title }));
-  const without = await draw('');
+  const untitled = await draw('');
   for (const title of ['الميناء (1)', 'כבל', '港のケーブル', '网络', 'เครือข่าย'])
-    expect(without.equals(await draw(title)), title).toBe(true);
-  expect(without.equals(await draw('Кабель'))).toBe(false);
+    expect(untitled.equals(await draw(title)), title).toBe(true);
+  expect(untitled.equals(await draw('Кабель'))).toBe(false);
   expect((await draw('Ship it 🚀')).equals(await draw('Ship it'))).toBe(true);
 });
 
 test('preview images are byte-identical only when their content is the same', async () => {
-  const [one, again, other] = await Promise.all([
+  const [first, again, other] = await Promise.all([
     renderShareImage(card),
     renderShareImage(card),
     renderShareImage({ ...card, title: 'Something else' }),
   ]);
-  expect(Buffer.compare(one, again)).toBe(0);
-  expect(Buffer.compare(one, other)).not.toBe(0);
+  expect(Buffer.compare(first, again)).toBe(0);
+  expect(Buffer.compare(first, other)).not.toBe(0);
 });
 
 test('colours come from the design tokens, and a missing token is an error', () => {

@@ -17,10 +17,12 @@ test('a BlogPosting has the author, dates and series of the article', () => {
     updated: new Date('2027-01-05'),
     authors: ['Jane Doe'],
   };
-  const announced = ['1', '2'].map((title) => ({ title, description: title }));
-  const series = buildSeries('availability', { title: 'A', description: 'B', parts: announced }, [
-    two,
-  ]);
+  const plannedParts = ['1', '2'].map((title) => ({ title, description: title }));
+  const series = buildSeries(
+    'availability',
+    { title: 'A', description: 'B', parts: plannedParts },
+    [two],
+  );
   expect(blogPostingJsonLd(two, series, link)).toMatchObject({
     '@type': 'BlogPosting',
     headline: 'two',

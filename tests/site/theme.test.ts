@@ -4,9 +4,9 @@ import { nextTheme } from '#site/browser';
 import { describe, expect, test } from 'vitest';
 
 /** Runs the inline theme script with a mock `localStorage` and returns the theme that it sets. */
-function themeAfter(stored: () => string | null): string | undefined {
+function themeAfter(getItem: () => string | null): string | undefined {
   const dataset: { theme?: string } = {};
-  const page = { document: { documentElement: { dataset } }, localStorage: { getItem: stored } };
+  const page = { document: { documentElement: { dataset } }, localStorage: { getItem } };
   runInNewContext(themeScript, page);
   return dataset.theme;
 }
@@ -26,17 +26,17 @@ describe('the inline theme script', () => {
   );
 
   test.each([null, '', 'system', 'LIGHT', '<script>', '{"theme":"dark"}'])(
-    'the inline theme script ignores the invalid stored value %j',
+    'the inline theme script sets no theme for the stored value %j',
     (stored) => {
       expect(themeAfter(() => stored)).toBeUndefined();
     },
   );
 
   test('the inline theme script keeps the system theme if local storage is unavailable', () => {
-    const refuse = () => {
+    const throwingGetItem = () => {
       throw new Error('denied');
     };
-    expect(themeAfter(refuse)).toBeUndefined();
+    expect(themeAfter(throwingGetItem)).toBeUndefined();
   });
 });
 

@@ -5,7 +5,7 @@ import { FakeFrameScheduler } from './support/fake-frame-scheduler.ts';
 import { createTestSimulation } from './support/simulation.ts';
 
 /** Performs two actions in separate runs and seeks to the end of each. */
-function setUpTwoAttempts(first: string, second: string) {
+function setUpTwoRuns(first: string, second: string) {
   const simulation = createTestSimulation();
   const frames = new FakeFrameScheduler();
   const comparison = createRunComparisonStore(simulation, frames);
@@ -20,31 +20,33 @@ function setUpTwoAttempts(first: string, second: string) {
 
 function currentComparisonView({ $view }: RunComparisonStore): ComparisonView {
   const view = $view.get();
-  if (!view) throw new Error('nothing is compared');
+  if (!view) throw new Error('no comparison is open');
   return view;
 }
 
 test('a comparison cannot be opened until there are two runs', () => {
-  const { comparison, couldOpen } = setUpTwoAttempts('power-off NODE1', 'move EXMBX NODE2');
+  const { comparison, couldOpen } = setUpTwoRuns('power-off NODE1', 'move EXMBX NODE2');
   expect(couldOpen).toBe(false);
   expect(comparison.canOpen()).toBe(true);
 });
 
 test('when a power cut is compared with a planned move, the differences per outage phase add up to the difference in downtime', () => {
-  const { comparison } = setUpTwoAttempts('power-off NODE1', 'move EXMBX NODE2');
+  const { comparison } = setUpTwoRuns('power-off NODE1', 'move EXMBX NODE2');
   comparison.open();
   const { headline, rows, sum, seconds, shared } = currentComparisonView(comparison).difference;
-  const [cut = 0, moved = 0] = seconds.map((one) => one ?? 0);
-  expect(cut).toBeGreaterThan(moved);
-  expect(headline).toContain(`${cut - moved} s more mail downtime`);
-  expect(rows.reduce((all, row) => all + (row.seconds ?? 0), 0)).toBe(cut - moved);
-  expect(sum?.seconds).toBe(cut - moved);
+  const [powerCutSeconds = 0, moveSeconds = 0] = seconds.map((one) => one ?? 0);
+  expect(powerCutSeconds).toBeGreaterThan(moveSeconds);
+  expect(headline).toContain(`${powerCutSeconds - moveSeconds} s more mail downtime`);
+  expect(rows.reduce((all, row) => all + (row.seconds ?? 0), 0)).toBe(
+    powerCutSeconds - moveSeconds,
+  );
+  expect(sum?.seconds).toBe(powerCutSeconds - moveSeconds);
   expect(rows.map(({ text }) => text)).toContain('to stop resources cleanly');
   expect(shared).toHaveLength(1);
 });
 
 test('the comparison table shows an unresolved outage as ongoing and omits the total row', () => {
-  const { comparison } = setUpTwoAttempts('fail array', 'power-off NODE1');
+  const { comparison } = setUpTwoRuns('fail array', 'power-off NODE1');
   comparison.open();
   const { headline, rows, sum } = currentComparisonView(comparison).difference;
   expect(headline).toBe('The service is fully online after run B, but not after run A');
@@ -53,7 +55,7 @@ test('the comparison table shows an unresolved outage as ongoing and omits the t
 });
 
 test('two compared runs are aligned on their first action and play together', () => {
-  const { comparison, frames } = setUpTwoAttempts('power-off NODE1', 'move EXMBX NODE2');
+  const { comparison, frames } = setUpTwoRuns('power-off NODE1', 'move EXMBX NODE2');
   comparison.open();
   comparison.seek(15_000);
   const { frames: comparedFrames, difference } = currentComparisonView(comparison);
@@ -61,7 +63,7 @@ test('two compared runs are aligned on their first action and play together', ()
   comparison.nextDifference();
   expect(currentComparisonView(comparison).at).toBeGreaterThan(15_000);
   comparison.play();
-  frames.paintOut();
+  frames.paintUntilIdle();
   expect(currentComparisonView(comparison).at).toBe(currentComparisonView(comparison).end);
   expect(currentComparisonView(comparison).frames.map(({ owner }) => owner)).toEqual([
     'NODE2',
@@ -82,7 +84,7 @@ test('compared runs with the same actions are labelled with the timing of those 
 });
 
 test('showOnly closes the comparison and continues one run from the same playback position', () => {
-  const { simulation, comparison } = setUpTwoAttempts('power-off NODE1', 'move EXMBX NODE2');
+  const { simulation, comparison } = setUpTwoRuns('power-off NODE1', 'move EXMBX NODE2');
   comparison.open();
   comparison.seek(15_000);
   comparison.showOnly(0);
@@ -93,7 +95,7 @@ test('showOnly closes the comparison and continues one run from the same playbac
 });
 
 test('a new action closes the comparison', () => {
-  const { simulation, comparison } = setUpTwoAttempts('power-off NODE1', 'move EXMBX NODE2');
+  const { simulation, comparison } = setUpTwoRuns('power-off NODE1', 'move EXMBX NODE2');
   comparison.open();
   simulation.act('cut private');
   expect(comparison.$view.get()).toBeNull();

@@ -4,15 +4,15 @@ import { displayedEventKinds, createTestSimulation } from './support/simulation.
 test('acting after rewinding starts a new run and keeps the earlier run in the history', () => {
   const simulation = createTestSimulation();
   simulation.act('power-off NODE1');
-  const cut = simulation.$view.get().cursor;
-  simulation.seek(cut + 30_000);
-  simulation.seek(cut + 2_000);
+  const powerOffAt = simulation.$view.get().cursor;
+  simulation.seek(powerOffAt + 30_000);
+  simulation.seek(powerOffAt + 2_000);
   simulation.act('cut private');
 
   const { history, cursor } = simulation.$view.get();
-  expect(cursor).toBe(cut + 2_001);
+  expect(cursor).toBe(powerOffAt + 2_001);
   expect(history.branches).toHaveLength(2);
-  expect(history.branches[1]?.from).toEqual({ branch: 0, at: cut + 2_000 });
+  expect(history.branches[1]?.from).toEqual({ branch: 0, at: powerOffAt + 2_000 });
   expect(displayedEventKinds(simulation)).toEqual(
     expect.arrayContaining(['node-powered-off', 'network-cut']),
   );
@@ -55,15 +55,15 @@ test('startOver adds one empty run to the history, even when it is called twice'
 });
 
 test('the same actions produce the same diagram regardless of earlier runs', () => {
-  const straight = createTestSimulation();
-  straight.act('power-off NODE1');
-  straight.seek(straight.$view.get().cursor + 20_000);
+  const fresh = createTestSimulation();
+  fresh.act('power-off NODE1');
+  fresh.seek(fresh.$view.get().cursor + 20_000);
 
-  const roundabout = createTestSimulation();
-  roundabout.act('cut public');
-  roundabout.seek(roundabout.$view.get().cursor + 50_000);
-  roundabout.startOver();
-  roundabout.act('power-off NODE1');
-  roundabout.seek(roundabout.$view.get().cursor + 20_000);
-  expect(roundabout.$view.get().frame).toEqual(straight.$view.get().frame);
+  const reused = createTestSimulation();
+  reused.act('cut public');
+  reused.seek(reused.$view.get().cursor + 50_000);
+  reused.startOver();
+  reused.act('power-off NODE1');
+  reused.seek(reused.$view.get().cursor + 20_000);
+  expect(reused.$view.get().frame).toEqual(fresh.$view.get().frame);
 });

@@ -11,7 +11,7 @@ test('a new simulation has no events and requests no animation frame', () => {
   expect(cursor).toBe(plan.scenario.start);
   expect(frame).toMatchObject({ phase: 'rest', service: 'online', owner: 'NODE1' });
   expect(narratedRun.firstActionAt).toBeNull();
-  expect(frames.asked).toBe(0);
+  expect(frames.requestCount).toBe(0);
 });
 
 test('a new action is scheduled 1 ms after the playback position, and playback moves to that time', () => {
@@ -28,7 +28,7 @@ test('playback stops at the end of the run and restarts from the first action', 
   const simulation = createTestSimulation();
   simulation.act('power-off NODE1');
   simulation.play();
-  simulation.frames.paintOut();
+  simulation.frames.paintUntilIdle();
   const { cursor, narratedRun } = simulation.$view.get();
   expect(cursor).toBe(narratedRun.end);
   expect(simulation.$playing.get()).toBe(false);
@@ -57,7 +57,7 @@ test('a refused action pauses playback so that its error message stays visible',
   simulation.play();
   simulation.act('mend private');
   expect(simulation.$playing.get()).toBe(false);
-  simulation.frames.paintOut();
+  simulation.frames.paintUntilIdle();
   expect(simulation.$view.get().refusal).toMatch(/is already running\.$/);
 });
 
@@ -74,8 +74,8 @@ test('invalid action text is refused with a suggestion', () => {
 
 test('an action beyond the run’s action limit shows a message instead of throwing', () => {
   const scenario = loadScenario('scc-two-nodes');
-  const much = Array.from({ length: LIMITS.actionsInARun }, () => '0s mend private');
-  const tries = [{ id: 'much', label: 'Do much', do: much, expect: [] }];
+  const maxActions = Array.from({ length: LIMITS.actionsInARun }, () => '0s mend private');
+  const tries = [{ id: 'much', label: 'Do much', do: maxActions, expect: [] }];
   const simulation = createSimulation({ ...scenario, tries }, new FakeFrameScheduler());
   simulation.playScriptedRun('much');
   simulation.act('power-off NODE1');
@@ -131,13 +131,13 @@ test('the playback position stays between the start and the end of the run', () 
 test('values displayed in an article are calculated at the playback position', () => {
   const simulation = createTestSimulation();
   simulation.act('power-off NODE1');
-  const first = simulation.$view.get().cursor;
-  simulation.seek(first + 10_000);
+  const powerOffAt = simulation.$view.get().cursor;
+  simulation.seek(powerOffAt + 10_000);
   expect(simulation.formatMetric('outage')).toBe('10 s');
   expect(simulation.formatMetric('owner')).toBe('NODE1');
 });
 
-test('attempt() resets the simulation and performs a predefined action sequence', () => {
+test('playScriptedRun resets the simulation and performs a scripted run', () => {
   const simulation = createTestSimulation('scc-split');
   simulation.act('power-off NODE2');
   simulation.playScriptedRun('move-then-cut');
@@ -151,7 +151,7 @@ test('attempt() resets the simulation and performs a predefined action sequence'
   expect(displayedEventKinds(simulation)).toContain('move-started');
 });
 
-test('addTry() adds a predefined action sequence without clearing existing faults', () => {
+test('addScriptedRun adds a scripted run without clearing existing faults', () => {
   const simulation = createTestSimulation();
   simulation.act('cut private');
   simulation.addScriptedRun('pull-the-plug');
@@ -165,33 +165,33 @@ test('addTry() adds a predefined action sequence without clearing existing fault
 test('changing a parameter adds a new run to the history, and the new value persists after starting over', () => {
   const simulation = createTestSimulation();
   simulation.act('power-off NODE1');
-  const declaredAfter = () => {
+  const detectionTime = () => {
     const { execution, firstActionAt } = simulation.$view.get().narratedRun;
     const declared = execution.occurrences.find(({ kind }) => kind === 'node-declared-down');
     return (declared?.at ?? 0) - (firstActionAt ?? 0);
   };
-  const before = declaredAfter();
+  const before = detectionTime();
   simulation.seek(Number.MAX_SAFE_INTEGER);
   simulation.changeParameter('missedHeartbeatsUntilNodeDown', 10);
-  expect(declaredAfter()).toBe(before + 4 * simulation.plan.scenario.parameters.heartbeatPeriod);
+  expect(detectionTime()).toBe(before + 4 * simulation.plan.scenario.parameters.heartbeatPeriod);
   expect(simulation.$view.get().history.branches).toHaveLength(2);
   simulation.act('cut private');
-  expect(declaredAfter()).toBeGreaterThan(before);
+  expect(detectionTime()).toBeGreaterThan(before);
 
   simulation.showBranch(0);
-  expect(declaredAfter()).toBe(before);
+  expect(detectionTime()).toBe(before);
   simulation.changeParameter('missedHeartbeatsUntilNodeDown', 10);
-  const longer = declaredAfter();
+  const longer = detectionTime();
   simulation.startOver();
   simulation.act('power-off NODE1');
-  expect(declaredAfter()).toBe(longer);
+  expect(detectionTime()).toBe(longer);
   simulation.playScriptedRun('pull-the-plug');
-  expect(declaredAfter()).toBe(longer);
+  expect(detectionTime()).toBe(longer);
   simulation.changeParameter('missedHeartbeatsUntilNodeDown', 6);
   expect(simulation.$view.get().narratedRun.plan).toBe(simulation.plan);
 });
 
-test('changing a parameter before any action starts the scenario’s first predefined action sequence', () => {
+test('changing a parameter before any action starts the scenario’s first scripted run', () => {
   const simulation = createTestSimulation();
   simulation.changeParameter('missedHeartbeatsUntilNodeDown', 2);
   expect(displayedEventKinds(simulation)).toContain('node-powered-off');
@@ -200,8 +200,8 @@ test('changing a parameter before any action starts the scenario’s first prede
 
 test('opening a run that has a changed parameter but no actions applies the parameter and performs no actions', () => {
   const simulation = createTestSimulation();
-  const nothing = { actions: [], at: 70_000, changed: '', isLater: false, plays: false };
-  simulation.open(nothing, { missedHeartbeatsUntilNodeDown: 2 });
+  const emptyLink = { actions: [], at: 70_000, changed: '', isLater: false, plays: false };
+  simulation.open(emptyLink, { missedHeartbeatsUntilNodeDown: 2 });
   expect(displayedEventKinds(simulation)).toEqual([]);
   const { cursor, narratedRun } = simulation.$view.get();
   expect(cursor).toBe(70_000);
@@ -209,10 +209,10 @@ test('opening a run that has a changed parameter but no actions applies the para
 });
 
 test('precomputing the first scripted run does not change its result', () => {
-  const [plain, rehearsed] = [createTestSimulation(), createTestSimulation()];
-  rehearsed.precomputeFirstRun();
-  for (const simulation of [plain, rehearsed]) simulation.act('power-off NODE1');
-  expect(rehearsed.$view.get()).toEqual(plain.$view.get());
-  for (const simulation of [plain, rehearsed]) simulation.act('cut private');
-  expect(rehearsed.$view.get()).toEqual(plain.$view.get());
+  const [plain, precomputed] = [createTestSimulation(), createTestSimulation()];
+  precomputed.precomputeFirstRun();
+  for (const simulation of [plain, precomputed]) simulation.act('power-off NODE1');
+  expect(precomputed.$view.get()).toEqual(plain.$view.get());
+  for (const simulation of [plain, precomputed]) simulation.act('cut private');
+  expect(precomputed.$view.get()).toEqual(plain.$view.get());
 });

@@ -3,15 +3,15 @@ import { join, relative, sep } from 'node:path';
 import type { SourceFile } from './rules/source-file.ts';
 
 const folders = ['.ci', 'components', 'content', 'src', 'tests', 'tools'];
-const text = /\.(?:astro|css|html|json|md|mdx|m?js|svg|tsx?|txt|ya?ml)$|(?:^|\/)run$/;
+const textFilePattern = /\.(?:astro|css|html|json|md|mdx|m?js|svg|tsx?|txt|ya?ml)$|(?:^|\/)run$/;
 
-/** Reads the project's hand-written text files. */
+/** Reads the project's text files, except dependencies and build output. */
 export function readTree(root: string): SourceFile[] {
-  const top = readdirSync(root, { withFileTypes: true }).filter((entry) => entry.isFile());
-  const below = folders.flatMap((folder) => filesIn(join(root, folder)));
-  return [...top.map(({ name }) => join(root, name)), ...below]
+  const rootFiles = readdirSync(root, { withFileTypes: true }).filter((entry) => entry.isFile());
+  const nestedFiles = folders.flatMap((folder) => filesIn(join(root, folder)));
+  return [...rootFiles.map(({ name }) => join(root, name)), ...nestedFiles]
     .map((path) => relative(root, path).split(sep).join('/'))
-    .filter((path) => text.test(path) && path !== 'package-lock.json')
+    .filter((path) => textFilePattern.test(path) && path !== 'package-lock.json')
     .sort()
     .map((path) => ({ path, text: readFileSync(join(root, path), 'utf8') }));
 }

@@ -33,13 +33,21 @@ function contrast(one: string, other: string): number {
 
 const colours = readColours();
 const surfaces = ['paper', 'raised'];
-const softs = ['online-soft', 'pending-soft', 'failed-soft', 'offline-soft', 'owner-soft'];
+const softBackgrounds = [
+  'online-soft',
+  'pending-soft',
+  'failed-soft',
+  'offline-soft',
+  'owner-soft',
+];
 const states = ['online', 'pending', 'failed', 'owner'];
 
 /** All text must reach 4.5:1, without WCAG's exception for large text. */
 const textPairs = [
-  ...['ink', 'muted'].flatMap((text) => [...surfaces, ...softs].map((on) => [text, on] as const)),
-  ...states.flatMap((text) => surfaces.map((on) => [text, on] as const)),
+  ...['ink', 'muted'].flatMap((text) =>
+    [...surfaces, ...softBackgrounds].map((background) => [text, background] as const),
+  ),
+  ...states.flatMap((text) => surfaces.map((background) => [text, background] as const)),
   ...states.map((state) => [state, `${state}-soft`] as const),
   ...['failed', 'owner'].map((text) => [text, 'offline-soft'] as const),
   ...states.map((state) => ['on-solid', state] as const),
@@ -49,14 +57,17 @@ const textPairs = [
 /** Shapes that carry meaning need 3:1 against what surrounds them. */
 const shapePairs = [
   ...['line-strong', 'offline'].flatMap((shape) =>
-    [...surfaces, 'offline-soft'].map((on) => [shape, on] as const),
+    [...surfaces, 'offline-soft'].map((background) => [shape, background] as const),
   ),
-  ...['line-strong'].flatMap((shape) => softs.map((on) => [shape, on] as const)),
+  ...['line-strong'].flatMap((shape) =>
+    softBackgrounds.map((background) => [shape, background] as const),
+  ),
 ];
 
-function ratio(theme: Theme, front: string, back: string): number {
-  const [one, other] = [colours.get(front), colours.get(back)];
-  if (!one || !other) throw new Error(`tokens.css has no colour --${one ? back : front}`);
+function ratio(theme: Theme, foreground: string, background: string): number {
+  const [one, other] = [colours.get(foreground), colours.get(background)];
+  if (!one || !other)
+    throw new Error(`tokens.css has no colour --${one ? background : foreground}`);
   return contrast(one[theme], other[theme]);
 }
 
@@ -64,26 +75,26 @@ test('the contrast of black and white is 21', () => {
   expect(contrast('#000000', '#ffffff')).toBeCloseTo(21, 10);
 });
 
-const [before = '', fallback = ''] = css.split('@supports not');
+const [mainCss = '', fallback = ''] = css.split('@supports not');
 
 test('every hexadecimal colour in the tokens is written for both themes', () => {
-  const hexadecimals = before.match(/#[0-9a-f]{3,8}\b/gi) ?? [];
+  const hexadecimals = mainCss.match(/#[0-9a-f]{3,8}\b/gi) ?? [];
   expect(hexadecimals).toHaveLength(colours.size * 2);
 });
 
 test('a browser without light-dark() gets every colour of the light theme', () => {
-  const plain = [...fallback.matchAll(/--([\w-]+):\s*(#[0-9a-f]{6});/g)];
-  expect(Object.fromEntries(plain.map(([, name, value]) => [name, value]))).toEqual(
+  const fallbackColours = [...fallback.matchAll(/--([\w-]+):\s*(#[0-9a-f]{6});/g)];
+  expect(Object.fromEntries(fallbackColours.map(([, name, value]) => [name, value]))).toEqual(
     Object.fromEntries([...colours].map(([name, { light }]) => [name, light])),
   );
 });
 
 describe.each(['light', 'dark'] as const)('colour contrast in the %s theme', (theme) => {
-  test.each(textPairs)('text %s on %s has at least 4.5:1', (front, back) => {
-    expect(ratio(theme, front, back)).toBeGreaterThanOrEqual(4.5);
+  test.each(textPairs)('text %s on %s has at least 4.5:1', (foreground, background) => {
+    expect(ratio(theme, foreground, background)).toBeGreaterThanOrEqual(4.5);
   });
 
-  test.each(shapePairs)('the shape %s on %s has at least 3:1', (front, back) => {
-    expect(ratio(theme, front, back)).toBeGreaterThanOrEqual(3);
+  test.each(shapePairs)('the shape %s on %s has at least 3:1', (foreground, background) => {
+    expect(ratio(theme, foreground, background)).toBeGreaterThanOrEqual(3);
   });
 });

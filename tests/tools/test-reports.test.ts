@@ -12,41 +12,43 @@ import {
 const folder = mkdtempSync(join(tmpdir(), 'reports-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-function report(content: unknown): string {
+function writeReport(content: unknown): string {
   const path = join(folder, 'report.json');
   writeFileSync(path, JSON.stringify(content));
   return path;
 }
 
 test('countVitestResults reads the numbers of passed and failed tests', () => {
-  const path = report({ numPassedTests: 7, numFailedTests: 2 });
+  const path = writeReport({ numPassedTests: 7, numFailedTests: 2 });
   expect(countVitestResults(path, 1)).toEqual({ passed: 7, failed: 2 });
 });
 
 test('countPlaywrightResults counts a flaky test as failed', () => {
-  const path = report({ stats: { expected: 5, unexpected: 1, flaky: 1, skipped: 0 } });
+  const path = writeReport({ stats: { expected: 5, unexpected: 1, flaky: 1, skipped: 0 } });
   expect(countPlaywrightResults(path, 1)).toEqual({ passed: 5, failed: 2 });
 });
 
 test('a non-zero exit code counts as a failure even if the report shows none', () => {
-  expect(countVitestResults(report({ numPassedTests: 7, numFailedTests: 0 }), 1).failed).toBe(1);
+  expect(countVitestResults(writeReport({ numPassedTests: 7, numFailedTests: 0 }), 1).failed).toBe(
+    1,
+  );
   expect(countVitestResults(join(folder, 'none.json'), 1)).toEqual({ passed: 0, failed: 1 });
 });
 
 test('the slowest test files are ranked across the Vitest and Playwright reports', () => {
-  const vitest = report({
+  const vitest = writeReport({
     testResults: [{ name: join(projectRoot, 'tests/a.test.ts'), startTime: 1_000, endTime: 5_000 }],
   });
-  const one = { tests: [{ results: [{ duration: 2_000 }, { duration: 1_000 }] }] };
+  const spec = { tests: [{ results: [{ duration: 2_000 }, { duration: 1_000 }] }] };
   const playwright = join(folder, 'browser.json');
   const suites = [
-    { file: 'b.spec.ts', specs: [one], suites: [{ file: 'b.spec.ts', specs: [one] }] },
+    { file: 'b.spec.ts', specs: [spec], suites: [{ file: 'b.spec.ts', specs: [spec] }] },
   ];
   writeFileSync(playwright, JSON.stringify({ suites }));
-  const both = [
+  const expected = [
     { file: 'tests/browser/b.spec.ts', seconds: 6 },
     { file: 'tests/a.test.ts', seconds: 4 },
   ];
-  expect(slowestTestFiles([vitest, playwright, join(folder, 'none.json')], 10)).toEqual(both);
-  expect(slowestTestFiles([vitest, playwright], 1)).toEqual(both.slice(0, 1));
+  expect(slowestTestFiles([vitest, playwright, join(folder, 'none.json')], 10)).toEqual(expected);
+  expect(slowestTestFiles([vitest, playwright], 1)).toEqual(expected.slice(0, 1));
 });

@@ -5,7 +5,7 @@ import { onTestFinished } from 'vitest';
 import { checkContent, formatProblem } from '#authoring';
 import type { ContentFolder } from '../../../src/authoring/content-files.ts';
 
-const lists = {
+const topicFiles = {
   'content/tags.yaml':
     '- { id: Clustering, slug: clustering, title: Clustering, description: x }\n',
   'content/categories.yaml': '- { id: Posts, slug: posts, title: Posts, description: x }\n',
@@ -17,16 +17,16 @@ export function createTempContent(
 ): ContentFolder {
   const root = mkdtempSync(join(tmpdir(), 'content-'));
   onTestFinished(() => rmSync(root, { recursive: true, force: true }));
-  for (const [path, text] of Object.entries({ ...lists, ...files })) {
+  for (const [path, text] of Object.entries({ ...topicFiles, ...files })) {
     mkdirSync(dirname(join(root, path)), { recursive: true });
     writeFileSync(join(root, path), text);
   }
   return { root };
 }
 
-/** Returns an article with valid front matter. The body starts on line 8 unless `more` adds keys. */
-export function articleSource(text = 'Text.', more = ''): string {
-  return `---\ntitle: 'Sample'\ndescription: 'A sample.'\ndate: 2026-12-01\ntags: [Clustering]\ncategory: Posts\n${more}---\n${text}\n`;
+/** Returns an article with valid front matter. Without `extraKeys`, the body starts on line 8. */
+export function articleSource(text = 'Text.', extraKeys = ''): string {
+  return `---\ntitle: 'Sample'\ndescription: 'A sample.'\ndate: 2026-12-01\ntags: [Clustering]\ncategory: Posts\n${extraKeys}---\n${text}\n`;
 }
 
 /** Checks these files and returns the formatted problems, with article paths shortened. */

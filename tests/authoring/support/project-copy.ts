@@ -2,7 +2,7 @@ import { cpSync, mkdirSync, mkdtempSync, readdirSync, realpathSync, symlinkSync 
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
-const COPIED = [
+const COPIED_PATHS = [
   'components',
   'content',
   'public',
@@ -18,7 +18,7 @@ const COPIED = [
  */
 export function copyProject(): string {
   const root = realpathSync(mkdtempSync(join(tmpdir(), 'project-')));
-  for (const name of COPIED) cpSync(name, join(root, name), { recursive: true });
+  for (const name of COPIED_PATHS) cpSync(name, join(root, name), { recursive: true });
   mkdirSync(join(root, 'node_modules'));
   for (const name of readdirSync('node_modules')) {
     if (['.astro', '.vite'].includes(name)) continue;

@@ -10,15 +10,15 @@ import { toPlainData } from '../../../src/authoring/yaml/tree.ts';
 /** Maps a scenario version, such as `scc-split@1`, to the hash of its content. */
 export type ScenarioVersionHashes = Readonly<Record<string, string>>;
 
-const LOCK = join(import.meta.dirname, '..', 'scenario-versions.json');
+const VERSIONS_FILE = join(import.meta.dirname, '..', 'scenario-versions.json');
 
 /** Keys that hold display text. */
-const WORDING = ['title', 'label', 'name'];
+const DISPLAY_TEXT_KEYS = ['title', 'label', 'name'];
 
 /** Serialises data with sorted keys and without its display text. */
-function canonical(data: unknown): string {
+function canonicalJson(data: unknown): string {
   return JSON.stringify(data, (key, value: unknown) => {
-    if (WORDING.includes(key)) return undefined;
+    if (DISPLAY_TEXT_KEYS.includes(key)) return undefined;
     return typeof value === 'object' && value !== null && !Array.isArray(value)
       ? Object.fromEntries(Object.entries(value).sort(([one], [other]) => (one < other ? -1 : 1)))
       : value;
@@ -31,7 +31,7 @@ function canonical(data: unknown): string {
  */
 export function scenarioHashOf(data: Readonly<Record<string, unknown>>): string {
   const { version: _version, changes: _changes, ...content } = data;
-  return createHash('sha256').update(canonical(content)).digest('hex').slice(0, 16);
+  return createHash('sha256').update(canonicalJson(content)).digest('hex').slice(0, 16);
 }
 
 /** Returns the current version and hash of every built-in scenario. */
@@ -48,17 +48,17 @@ export function currentScenarioVersions(): ScenarioVersionHashes {
 
 /** Reads all versions that have ever been recorded. */
 export function recordedVersions(): ScenarioVersionHashes {
-  return JSON.parse(readFileSync(LOCK, 'utf8')) as ScenarioVersionHashes;
+  return JSON.parse(readFileSync(VERSIONS_FILE, 'utf8')) as ScenarioVersionHashes;
 }
 
 /** Records the hashes of new scenario versions, without changing those already recorded. */
 export function recordNewVersions(
-  present: ScenarioVersionHashes,
+  current: ScenarioVersionHashes,
   recorded: ScenarioVersionHashes,
 ): void {
-  const all = Object.entries({ ...present, ...recorded });
+  const all = Object.entries({ ...current, ...recorded });
   const sorted = all.sort(([one], [other]) => (one < other ? -1 : 1));
-  writeFileSync(LOCK, `${JSON.stringify(Object.fromEntries(sorted), null, 2)}\n`);
+  writeFileSync(VERSIONS_FILE, `${JSON.stringify(Object.fromEntries(sorted), null, 2)}\n`);
 }
 
 /**
@@ -66,18 +66,19 @@ export function recordNewVersions(
  * version 1 is allowed, because no link can refer to it yet.
  */
 export function versionProblems(
-  present: ScenarioVersionHashes,
+  current: ScenarioVersionHashes,
   recorded: ScenarioVersionHashes,
 ): string[] {
-  return Object.entries(present).flatMap(([name, hash]) => {
+  return Object.entries(current).flatMap(([name, hash]) => {
     const isNew = name.endsWith('@1') && recorded[name] === undefined;
     if (isNew || recorded[name] === hash) return [];
     const file = `src/scenarios/${name.replace(/@.*/, '')}.yaml`;
     return recorded[name] === undefined
       ? [`${name} is a new version; record it: RECORD_VERSIONS=1 npm test -- --only unit`]
       : [
-          `${name} is not what it was when that version was recorded, and links to it would show something else. ` +
-            `Give ${file} (and whatever extends it) a new "version", say under "changes" what changed, ` +
+          `${name} has changed since it was recorded, so links to it would show a different run. ` +
+            `Give ${file} (and each scenario that extends it) a new "version", ` +
+            `describe the change under "changes", ` +
             `then record it: RECORD_VERSIONS=1 npm test -- --only unit`,
         ];
   });

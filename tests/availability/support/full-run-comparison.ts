@@ -16,25 +16,25 @@ function downtimeIn(changes: readonly AvailabilityChange[]): number {
  * Repeats a year's actions in one uncached run and returns the downtime. As in the cached years,
  * disks fail 12 hours after a backup.
  */
-function downtimeOfWholeRun(plan: Plan, { steps, failures }: YearSimulation): number {
+function downtimeOfFullRun(plan: Plan, { steps, failures }: YearSimulation): number {
   const { backupAge, backupDuration } = plan.scenario.parameters;
-  const begin = 2 * DAY;
-  const done = steps.map(({ at, labelledAction }): TimedAction => ({
-    at: begin + at,
+  const startAt = 2 * DAY;
+  const actions = steps.map(({ at, labelledAction }): TimedAction => ({
+    at: startAt + at,
     action: labelledAction.action,
   }));
   const backups = failures
     .filter(({ failureMode }) => failureMode.kind === 'disk')
     .flatMap(({ at }) =>
       plan.allDatabases.map(({ id: part }) => ({
-        at: begin + at - backupAge - backupDuration,
+        at: startAt + at - backupAge - backupDuration,
         action: { verb: 'back-up', part },
       })),
     );
-  const end = (done.at(-1)?.at ?? begin) + DAY;
-  const { occurrences } = execute({ plan, actions: [...done, ...backups] }, end);
+  const end = (actions.at(-1)?.at ?? startAt) + DAY;
+  const { occurrences: events } = execute({ plan, actions: [...actions, ...backups] }, end);
   return downtimeIn(
-    occurrences.flatMap(({ kind, at }) =>
+    events.flatMap(({ kind, at }) =>
       kind === 'service-lost' || kind === 'service-restored'
         ? { at, isOnline: kind === 'service-restored' }
         : [],
@@ -44,11 +44,11 @@ function downtimeOfWholeRun(plan: Plan, { steps, failures }: YearSimulation): nu
 
 /** Returns each year's difference in downtime, in seconds, between cached and full simulation. */
 export function downtimeDifferencesIn(scenario: string, years: number): number[] {
-  const surroundings = simulationInputsOf(scenario);
+  const inputs = simulationInputsOf(scenario);
   return Array.from({ length: years }, (_, seed) => {
-    const walk = new YearSimulation(surroundings, seed);
-    const whole = downtimeOfWholeRun(surroundings.cache.plan, walk);
-    return (downtimeIn(walk.changes) - whole) / 1_000;
+    const simulation = new YearSimulation(inputs, seed);
+    const fullRunDowntime = downtimeOfFullRun(inputs.cache.plan, simulation);
+    return (downtimeIn(simulation.changes) - fullRunDowntime) / 1_000;
   });
 }
 
@@ -56,6 +56,6 @@ export function downtimeDifferencesIn(scenario: string, years: number): number[]
 export function meanAndErrorOf(numbers: readonly number[]): { mean: number; error: number } {
   const { length } = numbers;
   const mean = numbers.reduce((sum, one) => sum + one, 0) / length;
-  const squares = numbers.reduce((sum, one) => sum + (one - mean) ** 2, 0);
-  return { mean, error: Math.sqrt(squares / (length - 1) / length) };
+  const sumOfSquares = numbers.reduce((sum, one) => sum + (one - mean) ** 2, 0);
+  return { mean, error: Math.sqrt(sumOfSquares / (length - 1) / length) };
 }

@@ -16,12 +16,12 @@ export const DEFAULT_CONDITIONS: CrashRateAndRepairTime = {
 
 export function simulationInputsOf(
   name: string,
-  circumstances: CrashRateAndRepairTime = DEFAULT_CONDITIONS,
+  conditions: CrashRateAndRepairTime = DEFAULT_CONDITIONS,
 ): YearSimulationInputs {
   const plan = planOf(loadScenario(name));
   return {
     cache: new SteadyStateCache(plan),
-    failureModes: failureModesOf(plan, circumstances),
+    failureModes: failureModesOf(plan, conditions),
     recoveryActions: remoteRecoveryActionsOf(plan),
   };
 }

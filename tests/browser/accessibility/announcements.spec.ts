@@ -11,10 +11,10 @@ test('The polite live region announces complete narration steps, but not clock t
   const player = await openPlayer(page);
   await recordAnnouncements(page, FIRST_SIMULATION_ID);
   await expect(player.status).toBeEmpty();
-  await player.setPace(30);
-  await player.sentence(POWER_OFF_NODE1).click();
-  await player.expectPlayedOut();
-  const { moments } = ExpectedRun.of(FIRST_SIMULATION_ID, POWER_OFF_NODE1).recording.chronicle;
+  await player.setPlaybackSpeed(30);
+  await player.actionLink(POWER_OFF_NODE1).click();
+  await player.expectPlaybackFinished();
+  const { moments } = ExpectedRun.of(FIRST_SIMULATION_ID, POWER_OFF_NODE1).narratedRun.chronicle;
   const sentences = moments.map(({ text, why }) => `${text}. ${why}`);
   await expect(player.status).toContainText(sentences.at(-1) ?? '');
 

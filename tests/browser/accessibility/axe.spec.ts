@@ -14,7 +14,7 @@ for (const colorScheme of ['light', 'dark'] as const) {
       page,
     }) => {
       const player = await openPlayer(page);
-      await player.sentence('power-off NODE1').click();
+      await player.actionLink('power-off NODE1').click();
       for (let step = 0; step < 3; step += 1) await player.step();
       await player.openActions();
       await expectAccessible(page, `#${FIRST_SIMULATION_ID}`);
@@ -32,7 +32,7 @@ for (const colorScheme of ['light', 'dark'] as const) {
 }
 
 test.describe('The 404 page', () => {
-  test.use({ allowedComplaints: [/404/] });
+  test.use({ expectedErrors: [/404/] });
 
   test('the 404 page is accessible in both themes', async ({ page }) => {
     await page.goto('no/such/page/');

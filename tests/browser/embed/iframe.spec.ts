@@ -6,12 +6,12 @@ import { expect, test as base } from '../support/test.ts';
 
 interface EmbedFixtures {
   /** Opens a cross-origin page that contains `html` and returns its iframe. */
-  openElsewhere: (page: Page, html: string) => Promise<FrameLocator>;
+  openHostPage: (page: Page, html: string) => Promise<FrameLocator>;
 }
 
 const test = base.extend<EmbedFixtures>({
   // oxlint-disable-next-line no-empty-pattern
-  openElsewhere: async ({}, use) => {
+  openHostPage: async ({}, use) => {
     let body = '';
     const server = createServer((_request, response) =>
       response.setHeader('Content-Type', 'text/html').end(body),
@@ -29,7 +29,7 @@ const test = base.extend<EmbedFixtures>({
 });
 
 test.use({
-  allowedComplaints: [
+  expectedErrors: [
     // Expected errors: requests to localhost, which gives the host page a different origin, and
     // scripts that the iframe's sandbox blocks.
     /^request off the site: http:\/\/localhost:|^console: Blocked script execution .* 'allow-scripts' permission is not set/,
@@ -46,42 +46,42 @@ async function expectPowerOffWorks(frame: FrameLocator): Promise<void> {
 test('A simulation runs in an iframe whose sandbox only allows scripts', async ({
   page,
   baseURL,
-  openElsewhere,
+  openHostPage,
 }) => {
   const url = `${baseURL}embed/scc-two-nodes/`;
-  const frame = `<iframe sandbox="allow-scripts" src="${url}" width="100%" height="900"></iframe>`;
-  await expectPowerOffWorks(await openElsewhere(page, frame));
+  const iframeHtml = `<iframe sandbox="allow-scripts" src="${url}" width="100%" height="900"></iframe>`;
+  await expectPowerOffWorks(await openHostPage(page, iframeHtml));
 });
 
 test('An iframe that blocks scripts shows the static fallback @desktop', async ({
   page,
   baseURL,
-  openElsewhere,
+  openHostPage,
 }) => {
-  const frame = `<iframe sandbox src="${baseURL}embed/scc-two-nodes/"></iframe>`;
-  const fallback = (await openElsewhere(page, frame)).getByText('Mail was unavailable for');
+  const iframeHtml = `<iframe sandbox src="${baseURL}embed/scc-two-nodes/"></iframe>`;
+  const fallback = (await openHostPage(page, iframeHtml)).getByText('Mail was unavailable for');
   await expect(fallback).toBeVisible();
 });
 
 /** Returns the embed code of an article's first simulation, as soon as it is shown. */
 async function embedCodeOf(page: Page, article: string): Promise<string> {
   await page.goto(article);
-  const offer = page.locator('.embed-code').first();
-  await offer.locator('summary').click();
-  await offer.locator('code').waitFor();
-  const code = await offer.locator('code').innerText();
-  expect(code, 'the first code that is shown').toContain('cqi');
+  const embedSection = page.locator('.embed-code').first();
+  await embedSection.locator('summary').click();
+  await embedSection.locator('code').waitFor();
+  const code = await embedSection.locator('code').innerText();
+  expect(code, 'the embed code has its responsive height as soon as it appears').toContain('cqi');
   return code;
 }
 
 async function expectFitsAtEveryWidth(page: Page, frame: FrameLocator): Promise<void> {
   for (const width of [300, 320, 390, 700, 1000]) {
     await page.setViewportSize({ width, height: 900 });
-    const spare = await frame
+    const spareHeight = await frame
       .locator(':root')
       .evaluate((root) => innerHeight - root.getBoundingClientRect().height);
-    expect(spare, `${width} px`).toBeGreaterThanOrEqual(0);
-    expect(spare, `${width} px`).toBeLessThan(30);
+    expect(spareHeight, `${width} px`).toBeGreaterThanOrEqual(0);
+    expect(spareHeight, `${width} px`).toBeLessThan(30);
   }
 }
 
@@ -89,9 +89,9 @@ const NO_MARGIN = '<style>body{margin:0}</style>';
 
 test('The embed code displays the simulation on another site, in an iframe as tall as its content @desktop', async ({
   page,
-  openElsewhere,
+  openHostPage,
 }) => {
-  const frame = await openElsewhere(page, NO_MARGIN + (await embedCodeOf(page, ARTICLE_PATH)));
+  const frame = await openHostPage(page, NO_MARGIN + (await embedCodeOf(page, ARTICLE_PATH)));
   await expectFitsAtEveryWidth(page, frame);
   await expectPowerOffWorks(frame);
 
@@ -112,15 +112,15 @@ test('The embed code displays the simulation on another site, in an iframe as ta
 
 test('The embed code displays the simulation on another site on a phone @phone @deep', async ({
   page,
-  openElsewhere,
+  openHostPage,
 }) => {
-  await expectPowerOffWorks(await openElsewhere(page, await embedCodeOf(page, ARTICLE_PATH)));
+  await expectPowerOffWorks(await openHostPage(page, await embedCodeOf(page, ARTICLE_PATH)));
 });
 
 test('The iframe for the LCR simulation is as tall as its content at every width @desktop @deep', async ({
   page,
-  openElsewhere,
+  openHostPage,
 }) => {
   const code = await embedCodeOf(page, 'articles/local-continuous-replication/');
-  await expectFitsAtEveryWidth(page, await openElsewhere(page, NO_MARGIN + code));
+  await expectFitsAtEveryWidth(page, await openHostPage(page, NO_MARGIN + code));
 });

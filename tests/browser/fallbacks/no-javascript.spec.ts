@@ -5,7 +5,7 @@ import { expect, test } from '../support/test.ts';
 test.use({
   javaScriptEnabled: false,
   // A browser with JavaScript disabled refuses the page's script preloads.
-  allowedComplaints: [/^failed: \S+\.js csp$/],
+  expectedErrors: [/^failed: \S+\.js csp$/],
 });
 
 const POWER_OFF_NODE1 = 'power-off NODE1';
@@ -16,7 +16,7 @@ test('An article can be read without JavaScript', async ({ page, isMobile }) => 
 
   await test.step('the initial diagram is shown, and controls that need scripts are not', async () => {
     const player = new PlayerDriver(page);
-    await expect(player.stage.first()).toBeVisible();
+    await expect(player.diagram.first()).toBeVisible();
     await expect(player.root).toContainText('Mail is online');
 
     const controls = page.locator('button:enabled, input:enabled, select:enabled');
@@ -27,8 +27,10 @@ test('An article can be read without JavaScript', async ({ page, isMobile }) => 
     await page.getByRole('button', { name: 'Contents' }).click();
     await expect(page.locator('#article-contents')).toBeVisible();
     await page.keyboard.press('Escape');
-    for (const part of ['.controls', '.time-line', '.narration', '.panel']) {
-      await expect(page.locator(`.simulation ${part}`).filter({ visible: true })).toHaveCount(0);
+    for (const selector of ['.controls', '.time-line', '.narration', '.panel']) {
+      await expect(page.locator(`.simulation ${selector}`).filter({ visible: true })).toHaveCount(
+        0,
+      );
     }
   });
 
@@ -37,9 +39,7 @@ test('An article can be read without JavaScript', async ({ page, isMobile }) => 
       .getByRole('listitem')
       .filter({ has: page.getByRole('img', { name: 'runs EXMBX' }) });
     await expect(phases).toHaveCount(7);
-    await expect(phases.first()).toContainText(
-      `${expected.reading('detection')}Failure detection.`,
-    );
+    await expect(phases.first()).toContainText(`${expected.metric('detection')}Failure detection.`);
     await expect(phases.first().getByRole('img')).toHaveAccessibleName(/No node runs EXMBX/);
     await expect(phases.last().getByRole('img')).toHaveAccessibleName(/NODE2 runs EXMBX/);
   });
@@ -59,7 +59,7 @@ test('An article can be read without JavaScript', async ({ page, isMobile }) => 
       await expect(diagram).toBeVisible();
     const transcript = fallback.getByRole('list', { name: 'Transcript' });
     await expect(transcript).toContainText(expected.sentence('node-declared-down').why);
-    await expect(page.locator('.reading-fixed').first()).toHaveText(expected.reading('outage'));
+    await expect(page.locator('.reading-fixed').first()).toHaveText(expected.metric('outage'));
   });
 });
 

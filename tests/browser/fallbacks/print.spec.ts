@@ -1,13 +1,15 @@
 import { FIRST_SIMULATION_ID, openPlayer } from '../support/player.ts';
 import { expect, test } from '../support/test.ts';
 
-test('The longest article can be printed @desktop', async ({ page }) => {
+test('The SCC article can be printed @desktop', async ({ page }) => {
   const player = await openPlayer(page);
   const fallback = page.locator(`#${FIRST_SIMULATION_ID}-story`);
   await expect(fallback).toBeHidden();
   const figure = page.locator(`figure#${FIRST_SIMULATION_ID}`);
-  const request = figure.getByText('Select any component in the diagram to see its actions.');
-  await expect(request).toBeVisible();
+  const interactionHint = figure.getByText(
+    'Select any component in the diagram to see its actions.',
+  );
+  await expect(interactionHint).toBeVisible();
 
   await test.step('the article takes at most 15 pages', async () => {
     const pdf = await page.pdf({ format: 'A4', preferCSSPageSize: true });
@@ -32,7 +34,7 @@ test('The longest article can be printed @desktop', async ({ page }) => {
   });
 
   await test.step('captions omit interaction hints, and labels keep their background colour', async () => {
-    await expect(request).toBeHidden();
+    await expect(interactionHint).toBeHidden();
     await expect(figure.getByText('A two-node SCC with 240 users.')).toBeVisible();
     await expect(figure.locator('.static-run .identity').first()).toHaveCSS(
       'print-color-adjust',
@@ -51,6 +53,6 @@ test('The home page prints its static fallback and takes at most 3 pages @deskto
   await page.emulateMedia({ media: 'print' });
   await expect(page.locator('.static-run .diagram')).toHaveCount(4);
   // In a grid, Firefox moves everything after the first row to the next page.
-  for (const part of ['body', '.thumbnail-list'])
-    await expect(page.locator(part).first()).toHaveCSS('display', 'block');
+  for (const selector of ['body', '.thumbnail-list'])
+    await expect(page.locator(selector).first()).toHaveCSS('display', 'block');
 });

@@ -11,14 +11,14 @@ test('With reduced motion the player advances one step at a time without animati
   page,
 }) => {
   const player = await openPlayer(page);
-  await player.sentence(POWER_OFF_NODE1).click();
+  await player.actionLink(POWER_OFF_NODE1).click();
   await player.expectState({ playing: false, service: 'down' });
   expect(await page.evaluate(() => document.getAnimations().length)).toBe(0);
 
-  const { moments } = expected.recording.chronicle;
+  const { moments } = expected.narratedRun.chronicle;
   for (const [index, { text }] of moments.slice(1).entries()) {
     await player.button(index === 0 ? 'Play' : 'Next step').press('Enter');
-    await expect(player.now.locator('.what')).toHaveText(text);
+    await expect(player.narration.locator('.what')).toHaveText(text);
     await player.expectState({ playing: false });
   }
   await player.expectState({ phase: 'done', service: 'online', owner: 'NODE2' });

@@ -21,62 +21,66 @@ const isDefault = ({ server, path }: HostingSetup): boolean =>
   server === 'python' && path === '/a/b/';
 
 /** Records console messages of every level and all requested URLs. */
-function recordBrowserActivity(page: Page): { readonly words: string[]; readonly asked: string[] } {
-  const words: string[] = [];
-  const asked: string[] = [];
-  page.context().on('console', (message) => words.push(message.text()));
-  page.context().on('request', (request) => asked.push(request.url()));
-  return { words, asked };
+function recordBrowserActivity(page: Page): {
+  readonly consoleMessages: string[];
+  readonly requestedUrls: string[];
+} {
+  const consoleMessages: string[] = [];
+  const requestedUrls: string[] = [];
+  page.context().on('console', (message) => consoleMessages.push(message.text()));
+  page.context().on('request', (request) => requestedUrls.push(request.url()));
+  return { consoleMessages, requestedUrls };
 }
 
-for (const way of setups) {
-  test.describe(`on ${way.server} at ${way.path} @desktop ${isDefault(way) ? '' : '@deep'}`, () => {
-    test.use({ way });
+for (const setup of setups) {
+  test.describe(`on ${setup.server} at ${setup.path} @desktop ${isDefault(setup) ? '' : '@deep'}`, () => {
+    test.use({ setup });
 
     test('an article, its simulation and search work without any off-site request', async ({
       page,
       site,
     }) => {
-      const { words, asked } = recordBrowserActivity(page);
+      const { consoleMessages, requestedUrls } = recordBrowserActivity(page);
       await page.goto('./');
       await page.getByRole('main').locator(`a[href$="${ARTICLE_PATH}"]`).first().click();
       await expect(page).toHaveURL(site.address + ARTICLE_PATH);
 
       const player = new PlayerDriver(page);
       await player.ready();
-      await player.setPace(30);
-      await player.sentence('power-off NODE1').first().click();
+      await player.setPlaybackSpeed(30);
+      await player.actionLink('power-off NODE1').first().click();
       await player.expectState({ service: 'online', owner: 'NODE2' });
 
-      const face = await page.evaluate(async () => {
+      const isFontLoaded = await page.evaluate(async () => {
         await document.fonts.ready;
         return document.fonts.check('400 16px "Source Serif 4"', 'a');
       });
-      expect(face, 'the body face is loaded').toBe(true);
+      expect(isFontLoaded, 'the body font is loaded').toBe(true);
 
       await page.getByRole('button', { name: 'Search' }).click();
       const dialog = page.getByRole('dialog', { name: 'Search' });
       await dialog.getByRole('searchbox').fill('failover step by step');
-      const best = dialog.getByRole('link').first();
-      await expect(best).toContainText('Failover step by step');
-      await best.click();
+      const firstResult = dialog.getByRole('link').first();
+      await expect(firstResult).toContainText('Failover step by step');
+      await firstResult.click();
       await expect(page).toHaveURL(`${site.address}${ARTICLE_PATH}#failover-step-by-step`);
       await expect(dialog).toBeHidden();
-      expect(asked.filter((url) => !url.startsWith(site.address))).toEqual([]);
-      expect(words).toEqual([]);
+      expect(requestedUrls.filter((url) => !url.startsWith(site.address))).toEqual([]);
+      expect(consoleMessages).toEqual([]);
     });
 
     test.describe('for a URL that does not exist', () => {
       // Expected errors: the 404 response itself, and the 404 page's requests to parent folders as
       // it searches for the site root.
-      test.use({ allowedComplaints: [/404|request off the site: .*search\.json/] });
+      test.use({ expectedErrors: [/404|request off the site: .*search\.json/] });
 
-      test('the 404 page links to the home page from any depth @deep', async ({ page, site }) => {
+      test('the 404 page has a working home link and search @deep', async ({ page, site }) => {
         const response = await page.goto('articles/nothing/here/');
         expect(response?.status()).toBe(404);
         // An unconfigured server shows its own error page, so open 404.html directly.
-        const known = way.server === 'nginx' || (way.server === 'ours' && way.path === '/');
-        if (!known) await page.goto('404.html');
+        const servesSite404Page =
+          setup.server === 'nginx' || (setup.server === 'ours' && setup.path === '/');
+        if (!servesSite404Page) await page.goto('404.html');
         const home = page.getByRole('link', { name: /home page/i });
         await expect(home).toHaveAttribute('href', new URL(site.address).pathname);
         await page.getByText('Repair the disk array').click();

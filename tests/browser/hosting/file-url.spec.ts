@@ -4,7 +4,7 @@ import { expect, test } from '../support/test.ts';
 import { ARTICLE_PATH, FIRST_SIMULATION_ID } from '../support/player.ts';
 
 // The browser logs an error for each script and font that it refuses to load from a file: URL.
-test.use({ allowedComplaints: [/file:/] });
+test.use({ expectedErrors: [/file:/] });
 
 test('A simulation opened from a file: URL explains why it cannot start @desktop', async ({
   page,

@@ -14,14 +14,14 @@ const setups: readonly HostingSetup[] = [
   { server: 'nginx', path: '/a/b/' },
 ];
 
-for (const way of setups) {
-  test.describe(`${way.server} at ${way.path} @desktop`, () => {
-    test.use({ way });
+for (const setup of setups) {
+  test.describe(`${setup.server} at ${setup.path} @desktop`, () => {
+    test.use({ setup });
     // `no-transform` stops proxies from compressing, so only a server that compresses should send
     // it.
-    const cacheSuffix = way.server === 'nginx' ? ', no-transform' : '';
+    const cacheSuffix = setup.server === 'nginx' ? ', no-transform' : '';
 
-    test('the web server sends the configured headers with every response', async ({
+    test('the web server sends the configured headers with pages, scripts and 404s', async ({
       request,
       site,
     }) => {
@@ -35,11 +35,13 @@ for (const way of setups) {
         'sw.js',
         'no',
       ]) {
-        const sent = (await request.get(site.address + path)).headers();
+        const headers = (await request.get(site.address + path)).headers();
         for (const [name, value] of Object.entries(SECURITY_HEADERS)) {
-          expect(sent[name.toLowerCase()], `${name} of /${path}`).toBe(value);
+          expect(headers[name.toLowerCase()], `${name} of /${path}`).toBe(value);
         }
-        expect(sent['cache-control'], path).toBe(cacheControlHeaderFor(`/${path}`) + cacheSuffix);
+        expect(headers['cache-control'], path).toBe(
+          cacheControlHeaderFor(`/${path}`) + cacheSuffix,
+        );
       }
       // A 404 response must not be cached for a year, as assets are.
       const missing = await request.get(`${site.address}assets/missing.js`);
@@ -53,9 +55,9 @@ for (const way of setups) {
       request,
       site,
     }) => {
-      const moved = await request.get(`${site.address}archive`, { maxRedirects: 0 });
-      expect(moved.status()).toBe(301);
-      expect(moved.headers()['location']).toBe(`${way.path}archive/`);
+      const redirect = await request.get(`${site.address}archive`, { maxRedirects: 0 });
+      expect(redirect.status()).toBe(301);
+      expect(redirect.headers()['location']).toBe(`${setup.path}archive/`);
       const markdown = await request.get(`${site.address}articles/single-copy-clusters/index.md`);
       expect(markdown.headers()['content-type']).toBe('text/markdown; charset=utf-8');
       const plain = await request.get(`${site.address}llms.txt`);
@@ -67,7 +69,7 @@ for (const way of setups) {
 }
 
 test.describe("nginx alongside Debian's default site @desktop", () => {
-  test.use({ way: { server: 'nginx', path: '/' } });
+  test.use({ setup: { server: 'nginx', path: '/' } });
 
   test('the web server serves the site for any Host header', async ({ site }) => {
     for (const host of ['127.0.0.1', 'example.org', 'mail']) {
@@ -78,14 +80,14 @@ test.describe("nginx alongside Debian's default site @desktop", () => {
     }
   });
 
-  test('the web server compresses responses, including those requested through a proxy', async ({
+  test('the web server compresses a response that is requested through a proxy', async ({
     site,
   }) => {
-    const { headers: sent } = await requestWithHeaders(site.address, {
+    const { headers } = await requestWithHeaders(site.address, {
       via: '1.1 cdn',
       'accept-encoding': 'gzip',
     });
-    expect(sent['content-encoding']).toBe('gzip');
+    expect(headers['content-encoding']).toBe('gzip');
   });
 });
 

@@ -15,19 +15,25 @@ test('with its HTTPS lines enabled, nginx serves the site and redirects HTTP @de
 }) => {
   const scratch = mkdtempSync(join(tmpdir(), 'https-'));
   const [port, httpPort] = await Promise.all([findFreePort(), findFreePort()]);
-  const site = shippedHttpsSite({ port, folder: resolve('dist'), path: '/' }, httpPort, scratch);
+  const serverBlock = shippedHttpsSite(
+    { port, folder: resolve('dist'), path: '/' },
+    httpPort,
+    scratch,
+  );
   const program = pathOf('nginx');
-  const file = writeNginxConfig(program, scratch, site);
-  const server = spawn(program, ['-e', 'stderr', '-p', scratch, '-c', file], { stdio: 'inherit' });
+  const configFile = writeNginxConfig(program, scratch, serverBlock);
+  const server = spawn(program, ['-e', 'stderr', '-p', scratch, '-c', configFile], {
+    stdio: 'inherit',
+  });
   try {
     await expect(async () => {
       await expect(await request.get(`https://127.0.0.1:${port}/archive/`)).toBeOK();
     }).toPass({ timeout: 30_000 });
-    const moved = await request.get(`http://127.0.0.1:${httpPort}/archive/?a=1`, {
+    const redirect = await request.get(`http://127.0.0.1:${httpPort}/archive/?a=1`, {
       maxRedirects: 0,
     });
-    expect(moved.status()).toBe(301);
-    expect(moved.headers()['location']).toBe('https://127.0.0.1/archive/?a=1');
+    expect(redirect.status()).toBe(301);
+    expect(redirect.headers()['location']).toBe('https://127.0.0.1/archive/?a=1');
   } finally {
     await stopProcess(server);
     rmSync(scratch, { recursive: true });

@@ -8,7 +8,7 @@ import { expect, test } from '../support/test.ts';
 const SHORT_PAGE = 'accessibility/';
 
 const dialogOf = (page: Page): Locator => page.getByRole('dialog', { name: 'Search' });
-const links = (page: Page): Locator => dialogOf(page).getByRole('link');
+const resultLinks = (page: Page): Locator => dialogOf(page).getByRole('link');
 
 test('search can be operated entirely by keyboard @desktop', async ({ page }) => {
   await page.goto(ARTICLE_PATH);
@@ -26,12 +26,12 @@ test('search can be operated entirely by keyboard @desktop', async ({ page }) =>
   await expect(field).toBeFocused();
   await page.keyboard.press('ControlOrMeta+A');
   await page.keyboard.type('quorum');
-  await expect(links(page).first()).toContainText('Quorum');
+  await expect(resultLinks(page).first()).toContainText('Quorum');
 
   await page.keyboard.press('ArrowDown');
-  await expect(links(page).nth(0)).toBeFocused();
+  await expect(resultLinks(page).nth(0)).toBeFocused();
   await page.keyboard.press('ArrowDown');
-  await expect(links(page).nth(1)).toBeFocused();
+  await expect(resultLinks(page).nth(1)).toBeFocused();
   await page.keyboard.press('ArrowUp');
   await page.keyboard.press('ArrowUp');
   await expect(field).toBeFocused();
@@ -67,7 +67,7 @@ test('a reader searches from an article', async ({ page }) => {
 
   await test.step('a result scrolls to its section, even on the current page', async () => {
     await dialogOf(page).getByRole('searchbox').fill('failover step by step');
-    await links(page).first().click();
+    await resultLinks(page).first().click();
     await expect(dialogOf(page)).toBeHidden();
     await expect(page.getByRole('heading', { name: 'Failover step by step' })).toBeInViewport();
   });
@@ -76,14 +76,14 @@ test('a reader searches from an article', async ({ page }) => {
     await page.getByRole('button', { name: 'Search' }).click();
     await dialogOf(page).getByRole('searchbox').fill('zebra');
     await expect(dialogOf(page).getByRole('status')).toContainText('start from one of these pages');
-    await expect(links(page).locator('strong')).toHaveText([
+    await expect(resultLinks(page).locator('strong')).toHaveText([
       'All articles',
       'Troubleshoot',
       'Glossary',
       'Compare products',
       'Compare designs',
     ]);
-    await links(page).filter({ hasText: 'Troubleshoot' }).click();
+    await resultLinks(page).filter({ hasText: 'Troubleshoot' }).click();
     await expect(page).toHaveURL(/\/symptoms\/$/);
   });
 });
@@ -112,12 +112,12 @@ test('the search dialog is accessible with and without results @deep', async ({ 
   await expect(dialogOf(page)).toBeVisible();
   await expectAccessible(page);
   await dialogOf(page).getByRole('searchbox').fill('quorum');
-  await expect(links(page).first()).toBeVisible();
+  await expect(resultLinks(page).first()).toBeVisible();
   await expectAccessible(page);
 });
 
 test.describe('when the search files fail to load', () => {
-  test.use({ allowedComplaints: [/SearchDialog|ERR_FAILED/] });
+  test.use({ expectedErrors: [/SearchDialog|ERR_FAILED/] });
 
   // Offline, both the search script and the index fail to load. After a new deployment, only the
   // old script fails.
@@ -129,10 +129,10 @@ test.describe('when the search files fail to load', () => {
       await page.route(blockedUrls, (route) => route.abort());
       await page.goto(SHORT_PAGE);
       await page.getByRole('button', { name: 'Search' }).click();
-      const words = page.getByText(message);
-      await expect(words).toBeVisible();
-      const { width } = (await words.boundingBox()) ?? { width: 0 };
-      expect(width, 'to be read, not only heard').toBeGreaterThan(40);
+      const label = page.getByText(message);
+      await expect(label).toBeVisible();
+      const { width } = (await label.boundingBox()) ?? { width: 0 };
+      expect(width, 'the message is visible, not only announced').toBeGreaterThan(40);
     });
   }
 });

@@ -4,20 +4,20 @@ import { expect, test } from './support/site.ts';
 import type { HostingSetup } from './support/site.ts';
 
 const setups: readonly HostingSetup[] = ['/', '/a/b/'].flatMap((path) => [
-  { server: 'one that ignores slashes', path },
-  { server: 'one that removes slashes', path },
+  { server: 'a host that ignores trailing slashes', path },
+  { server: 'a host that removes trailing slashes', path },
 ]);
 
-for (const way of setups) {
+for (const setup of setups) {
   // Only the setup most likely to break runs without --deep: a base path on a host that removes
   // trailing slashes.
-  const deepTag = way.path === '/' || way.server.includes('ignores') ? '@deep' : '';
-  test.describe(`on ${way.server}, at ${way.path} @desktop ${deepTag}`, () => {
+  const deepTag = setup.path === '/' || setup.server.includes('ignores') ? '@deep' : '';
+  test.describe(`on ${setup.server}, at ${setup.path} @desktop ${deepTag}`, () => {
     // Two errors are expected. The host redirects the service worker's request for the home page to
     // a URL without a slash. The favicon request can fail when the test navigates away.
     test.use({
-      way,
-      allowedComplaints: [/^request off the site: .*\/a\/b$|favicon\.svg net::ERR_FAILED$/],
+      setup,
+      expectedErrors: [/^request off the site: .*\/a\/b$|favicon\.svg net::ERR_FAILED$/],
     });
 
     test('an article opened without a trailing slash has a working simulation and links', async ({
@@ -31,8 +31,8 @@ for (const way of setups) {
 
       const player = new PlayerDriver(page);
       await player.ready();
-      await player.setPace(30);
-      await player.sentence('power-off NODE1').first().click();
+      await player.setPlaybackSpeed(30);
+      await player.actionLink('power-off NODE1').first().click();
       await player.expectState({ service: 'online', owner: 'NODE2' });
 
       await page.getByRole('link', { name: 'Glossary' }).first().click();

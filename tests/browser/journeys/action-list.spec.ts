@@ -2,8 +2,8 @@ import type { Locator } from '@playwright/test';
 import { openPlayer } from '../support/player.ts';
 import { expect, test } from '../support/test.ts';
 
-async function actionsIn(place: Locator): Promise<readonly string[]> {
-  return place
+async function actionsIn(container: Locator): Promise<readonly string[]> {
+  return container
     .locator('button[data-action]')
     .evaluateAll((buttons) =>
       buttons.map((button) => (button as HTMLElement).dataset['action'] ?? ''),
@@ -18,21 +18,21 @@ test('Every action offered in the diagram is also in the action list, before and
   await player.openActions();
   for (const action of ['power-off NODE1', 'cut public', 'fail array']) {
     const listed = await actionsIn(player.actions);
-    expect(new Set(listed).size, 'no action stands twice in the list').toBe(listed.length);
-    const parts = player.stage.locator('[data-part]:not([data-plug])');
+    expect(new Set(listed).size, 'the list has no duplicate actions').toBe(listed.length);
+    const parts = player.diagram.locator('[data-part]:not([data-plug])');
     const offered = new Set<string>();
     for (const part of await parts.all()) {
       await part.dispatchEvent('click');
-      for (const one of await actionsIn(player.now)) offered.add(one);
+      for (const one of await actionsIn(player.narration)) offered.add(one);
     }
     expect(offered.size).toBeGreaterThan(8);
     expect(listed).toEqual(expect.arrayContaining([...offered]));
     await expect(player.actions, 'selecting a part closes the list').toBeHidden();
-    await player.now.getByRole('button', { name: 'Back' }).dispatchEvent('click');
+    await player.narration.getByRole('button', { name: 'Back' }).dispatchEvent('click');
     await player.openActions();
     await player.actions.locator(`[data-action="${action}"]`).click();
     await expect(player.actions.locator(`[data-action="${action}"]`)).toHaveCount(0);
-    await expect(player.stage, 'the diagram stays in view').toBeInViewport({ ratio: 0.9 });
+    await expect(player.diagram, 'the diagram stays in view').toBeInViewport({ ratio: 0.9 });
   }
   await expect(player.actions.getByRole('button', { name: 'Power on NODE1' })).toBeVisible();
 });

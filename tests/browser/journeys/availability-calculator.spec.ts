@@ -53,7 +53,7 @@ test('A reader compares series and parallel availability, corrects a value, and 
 
 test.describe('Without JavaScript', () => {
   // A browser with JavaScript disabled refuses the page's script preloads.
-  test.use({ javaScriptEnabled: false, allowedComplaints: [/^failed: \S+\.js csp$/] });
+  test.use({ javaScriptEnabled: false, expectedErrors: [/^failed: \S+\.js csp$/] });
 
   test('The calculator and the downtime quiz have static versions', async ({ page }) => {
     const calculator = await openCalculator(page);

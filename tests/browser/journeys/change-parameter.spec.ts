@@ -13,7 +13,7 @@ for (const deviceTag of ['@desktop', '@phone @deep'])
     expect(Math.min(box?.width ?? 0, box?.height ?? 0)).toBeGreaterThanOrEqual(44);
     const detection = page.locator('.waterfall .length').first();
     const outage = page.locator('[data-value="outage"][data-run="pull-the-plug"]').first();
-    const original = player.root.locator('.original-track');
+    const originalTrack = player.root.locator('.original-track');
     const height = await player.root.evaluate(({ clientHeight }) => clientHeight);
 
     await parameter.selectOption('20');
@@ -21,8 +21,8 @@ for (const deviceTag of ['@desktop', '@phone @deep'])
     await expect(outage).toHaveText('45 s → 1 min 2 s');
     await player.slider.press('End');
     await expect(player.root.locator('.outage')).toContainText('1:02');
-    await expect(player.now.locator('.downtime-bar b').first()).toHaveText('24 s');
-    await expect(original).toBeVisible();
+    await expect(player.narration.locator('.downtime-bar b').first()).toHaveText('24 s');
+    await expect(originalTrack).toBeVisible();
     await expect(player.root.locator('.timeline-pin')).toHaveText('Before the change: 45 s');
     expect(await player.root.evaluate(({ clientHeight }) => clientHeight)).toBe(height);
 
@@ -30,7 +30,7 @@ for (const deviceTag of ['@desktop', '@phone @deep'])
     await expect(parameter).toHaveValue('6');
     await expect(parameter).toBeFocused();
     await expect(detection).toHaveText('6.7 s');
-    await expect(original).toHaveCount(0);
+    await expect(originalTrack).toHaveCount(0);
 
     await parameter.selectOption('2');
     await player.button('Undo change').press('Enter');

@@ -27,7 +27,7 @@ test('Choosing requirements filters the cluster designs and updates the URL, and
   await expect(page).toHaveURL(/\/embed\/all-faults-scc\/#run=all-faults-scc@/);
   const player = new PlayerDriver(page, 'all-faults-scc');
   await player.openEvents();
-  await expect(player.entry('You simulate a failure of disk E')).toBeVisible();
+  await expect(player.logEntry('You simulate a failure of disk E')).toBeVisible();
 });
 
 test('The recommended design links to its article and stays visible while scrolling, and the page suggests which requirement to relax', async ({
@@ -86,7 +86,7 @@ test('An invalid URL fragment shows an error, and the questions still work @deep
   await expect(page).toHaveURL(/which-one\/$/);
 });
 
-test('The comparison table is readable at every width @deep', async ({ page }) => {
+test('The comparison table is readable at widths from 320 to 1440 px @deep', async ({ page }) => {
   await page.goto(PAGE);
   for (const width of [320, 390, 700, 1024, 1440]) {
     await page.setViewportSize({ width, height: 900 });

@@ -14,8 +14,8 @@ async function openLcrSimulation(page: Page): Promise<PlayerDriver> {
 
 async function stepTo(player: PlayerDriver, text: string | RegExp): Promise<void> {
   await expect(async () => {
-    if (!(await player.now.getByText(text).isVisible())) await player.step();
-    await expect(player.now.getByText(text)).toBeVisible({ timeout: 100 });
+    if (!(await player.narration.getByText(text).isVisible())) await player.step();
+    await expect(player.narration.getByText(text)).toBeVisible({ timeout: 100 });
   }).toPass();
 }
 
@@ -23,30 +23,30 @@ test('A passive database copy falls behind when a link in the article suspends i
   page,
 }) => {
   const player = await openLcrSimulation(page);
-  const missing = player.stage.locator('[data-copy="missing"]');
-  await expect(missing).toHaveCount(0);
-  await player.sentence('suspend-copy SG1').first().click();
-  await expect(missing).toHaveCount(4);
-  await expect(player.stage).toContainText(/Copy status: Suspended.*Copy queue length 4/);
+  const missingLogs = player.diagram.locator('[data-copy="missing"]');
+  await expect(missingLogs).toHaveCount(0);
+  await player.actionLink('suspend-copy SG1').first().click();
+  await expect(missingLogs).toHaveCount(4);
+  await expect(player.diagram).toContainText(/Copy status: Suspended.*Copy queue length 4/);
   await player.expectState({ service: 'online' });
   await stepTo(player, 'The passive copy of SG1 has caught up');
-  await expect(missing).toHaveCount(0);
+  await expect(missingLogs).toHaveCount(0);
 });
 
 test('The button that fails a disk shows in advance how much data the failure will lose', async ({
   page,
 }) => {
   const player = await openLcrSimulation(page);
-  const disk = player.root.locator('.impact', { hasText: /^Log disk fails/ });
-  await expect(disk).toContainText('You lose 1 mailbox change');
-  await disk.click();
+  const failLogDiskButton = player.root.locator('.impact', { hasText: /^Log disk fails/ });
+  await expect(failLogDiskButton).toContainText('You lose 1 mailbox change');
+  await failLogDiskButton.click();
   await player.expectState({ service: 'down' });
-  await player.pressFor(
+  await player.clickUntilVisible(
     player.button('Activate copy'),
-    player.now.getByText('You activate the passive copy of SG1'),
+    player.narration.getByText('You activate the passive copy of SG1'),
   );
   await stepTo(player, /The passive copy is missing the latest data/);
-  await expect(player.now).toContainText(
+  await expect(player.narration).toContainText(
     '1 mailbox change (such as a saved draft) is permanently lost',
   );
   await stepTo(player, /redelivers 2 messages|Users can access their mail again/);
@@ -54,28 +54,28 @@ test('The button that fails a disk shows in advance how much data the failure wi
 });
 
 for (const width of [320, 390, 1440]) {
-  const where = width < 768 ? '@phone' : '@desktop';
+  const deviceTag = width < 768 ? '@phone' : '@desktop';
   const deepTag = width === 320 ? '' : '@deep';
-  test(`At ${width} px the LCR simulation stays usable and keeps its height throughout a run ${where} ${deepTag}`, async ({
+  test(`At ${width} px the LCR simulation stays usable and keeps its height throughout a run ${deviceTag} ${deepTag}`, async ({
     page,
   }, { project }) => {
     await page.setViewportSize({ width, height: 900 });
     const player = await openLcrSimulation(page);
     const heightOf = (): Promise<number> => player.root.evaluate((root) => root.clientHeight);
-    const heightAtRest = await heightOf();
-    const check = async (): Promise<void> => {
+    const initialHeight = await heightOf();
+    const expectStableLayout = async (): Promise<void> => {
       await expectUsable(page, project);
-      expect(await heightOf()).toBe(heightAtRest);
+      expect(await heightOf()).toBe(initialHeight);
     };
-    await check();
-    await player.sentence('suspend-copy SG1').first().click();
-    await expect(player.stage.locator('[data-copy="missing"]')).toHaveCount(4);
-    await check();
-    await player.pressFor(
+    await expectStableLayout();
+    await player.actionLink('suspend-copy SG1').first().click();
+    await expect(player.diagram.locator('[data-copy="missing"]')).toHaveCount(4);
+    await expectStableLayout();
+    await player.clickUntilVisible(
       player.root.locator('.impact', { hasText: /^Log disk fails/ }),
-      player.now.getByText('You simulate a failure of disk L'),
+      player.narration.getByText('You simulate a failure of disk L'),
     );
-    await check();
+    await expectStableLayout();
   });
 }
 
@@ -86,30 +86,30 @@ for (const deviceTag of ['@phone', '@desktop @deep'])
     await page.goto('embed/ccr/');
     const player = new PlayerDriver(page, 'ccr');
     await player.ready();
-    const { stage } = player;
+    const { diagram } = player;
     const heightOf = (): Promise<number> => player.root.evaluate((root) => root.clientHeight);
-    const heightAtRest = await heightOf();
-    const check = async (): Promise<void> => {
+    const initialHeight = await heightOf();
+    const expectStableLayout = async (): Promise<void> => {
       await expectUsable(page, project);
-      expect(await heightOf()).toBe(heightAtRest);
+      expect(await heightOf()).toBe(initialHeight);
     };
-    await expect(stage).toContainText('If NODE1 failed now');
-    await expect(stage).toContainText(
+    await expect(diagram).toContainText('If NODE1 failed now');
+    await expect(diagram).toContainText(
       /○ 2 messages would be redelivered\s*■ 1 mailbox change would be lost/,
     );
-    await check();
+    await expectStableLayout();
     await player.button('Power off NODE1').first().click();
     await stepTo(player, 'EXMBX is available again');
     await player.expectState({ service: 'online', owner: 'NODE2' });
-    await expect(stage).toContainText('Result of the failover');
-    await expect(stage).toContainText(/○ 2 messages redelivered\s*✕ 1 mailbox change lost/);
-    await check();
-    await player.pressFor(
-      player.cabinet('NODE1').locator('.machine-head'),
+    await expect(diagram).toContainText('Result of the failover');
+    await expect(diagram).toContainText(/○ 2 messages redelivered\s*✕ 1 mailbox change lost/);
+    await expectStableLayout();
+    await player.clickUntilVisible(
+      player.nodeBox('NODE1').locator('.machine-head'),
       player.button('Power on NODE1'),
     );
     await player.button('Power on NODE1').click();
     await stepTo(player, 'NODE1 discards its last log');
-    await expect(stage).toContainText('NODE1 replaces its diverged logs with NODE2’s');
-    await check();
+    await expect(diagram).toContainText('NODE1 replaces its diverged logs with NODE2’s');
+    await expectStableLayout();
   });

@@ -10,17 +10,17 @@ test('Failing a disk from the DAG table shows which database copy is activated',
   await page.goto('embed/dag/');
   const player = new PlayerDriver(page, 'dag');
   await player.ready();
-  const { root, now } = player;
+  const { root, narration } = player;
   const table = root.getByRole('table', { name: 'Database copies on each server' });
   const row = table.getByRole('row', { name: /^DB1/ });
   await expect(row.getByRole('cell')).toHaveText(['mounted', '5 logs behind', 'up to date']);
-  const failDiskButton = now.getByRole('button', {
+  const failDiskButton = narration.getByRole('button', {
     name: 'Simulate a failure of the DB1 disk on MBX1',
   });
-  await player.pressFor(row.getByText('mounted'), failDiskButton);
-  await player.pressFor(failDiskButton, row.getByText('disk failed'));
+  await player.clickUntilVisible(row.getByText('mounted'), failDiskButton);
+  await player.clickUntilVisible(failDiskButton, row.getByText('disk failed'));
   await player.step();
-  await expect(now).toContainText('Active Manager selects the copy of DB1 on MBX3');
+  await expect(narration).toContainText('Active Manager selects the copy of DB1 on MBX3');
   await expect(root).toContainText('3 of 4 databases mounted');
   await player.step();
   await expect(row.getByRole('cell')).toHaveText(['disk failed', 'up to date', 'mounted']);

@@ -17,25 +17,25 @@ test('Answering the opening quiz on a phone starts the outage, and the correct a
   await player.ready();
   await expect(player.root).toContainText('240 of 240 users connected');
   const button = player.button(GUESS);
-  const place = await button.boundingBox();
-  expect((place?.y ?? Infinity) + (place?.height ?? 0)).toBeLessThanOrEqual(VISIBLE_HEIGHT);
-  const figure = await player.root.boundingBox();
+  const buttonBox = await button.boundingBox();
+  expect((buttonBox?.y ?? Infinity) + (buttonBox?.height ?? 0)).toBeLessThanOrEqual(VISIBLE_HEIGHT);
+  const playerBox = await player.root.boundingBox();
 
   await button.tap();
   await player.expectState({ service: 'down', owner: 'NODE1' });
   await expect(player.root).toContainText(/(?<!\d)0 of 240 users connected/);
   await expect(button).toBeHidden();
   const next = player.button('Next step');
-  expect((await next.boundingBox())?.y, 'the keys are where the button was').toBe(place?.y);
+  expect((await next.boundingBox())?.y, 'the controls replace the answers').toBe(buttonBox?.y);
 
-  const onward = player.root.getByRole('link', { name: 'Start with part 1' });
+  const startLink = player.root.getByRole('link', { name: 'Start with part 1' });
   while (await next.isEnabled()) {
-    expect((await player.root.boundingBox())?.height).toBe(figure?.height);
+    expect((await player.root.boundingBox())?.height).toBe(playerBox?.height);
     await player.step();
   }
   await player.expectState({ service: 'online', owner: 'NODE2' });
   await expect(player.root).toContainText('Downtime: 45 seconds. You guessed 5 s.');
-  await player.pressFor(onward, page.locator('.article-head'));
+  await player.clickUntilVisible(startLink, page.locator('.article-head'));
 });
 
 test('Powering off the passive node does not interrupt mail @desktop', async ({ page }) => {
@@ -43,11 +43,11 @@ test('Powering off the passive node does not interrupt mail @desktop', async ({ 
   const player = new PlayerDriver(page, FIRST_SIMULATION_ID);
   await player.ready();
   const passiveNode = player.root.locator('.machine', { hasText: 'NODE2' });
-  await player.stage.locator('.plug[data-part="NODE2"]').dblclick();
+  await player.diagram.locator('.plug[data-part="NODE2"]').dblclick();
   await expect(player.root).toContainText('You power off NODE2');
   await player.expectState({ service: 'online', owner: 'NODE1' });
-  const back = player.root.locator('.narration', { hasText: 'You power on NODE2' });
-  await player.pressFor(passiveNode, back);
+  const powerOnNarration = player.root.locator('.narration', { hasText: 'You power on NODE2' });
+  await player.clickUntilVisible(passiveNode, powerOnNarration);
 });
 
 test('Keyboard focus is kept when the playback controls replace the quiz answers, and after a reset @desktop', async ({
@@ -65,9 +65,9 @@ test('Keyboard focus is kept when the playback controls replace the quiz answers
 });
 
 test.describe('Without JavaScript', () => {
-  test.use({ javaScriptEnabled: false, allowedComplaints: [/^failed: \S+\.js csp$/] });
+  test.use({ javaScriptEnabled: false, expectedErrors: [/^failed: \S+\.js csp$/] });
 
-  test('each quiz answer links to a static version of the simulation', async ({ page }) => {
+  test('a quiz answer links to a static version of the simulation', async ({ page }) => {
     await page.goto('./');
     await expect(page.getByText('How long is mail unavailable')).toBeVisible();
     await page.getByRole('link', { name: GUESS, exact: true }).click();

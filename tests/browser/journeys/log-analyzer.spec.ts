@@ -1,7 +1,7 @@
 import cases from '../../log-analyzer/log-cases-2.json' with { type: 'json' };
 import { expect, test } from '../support/test.ts';
 
-const field = 'Event ID, symptom or log entries';
+const FIELD_LABEL = 'Event ID, symptom or log entries';
 
 test('Looking up an event ID and answering a follow-up question leads to a simulation of the likely cause @phone', async ({
   page,
@@ -9,22 +9,25 @@ test('Looking up an event ID and answering a follow-up question leads to a simul
   await page.goto('./');
   await page.getByLabel('Event ID, error number or symptom').fill('1135');
   await page.getByRole('button', { name: 'Look up' }).click();
-  await expect(page.getByLabel(field)).toHaveValue('1135');
+  await expect(page.getByLabel(FIELD_LABEL)).toHaveValue('1135');
 
-  const first = page.getByRole('region', { name: 'Possible causes' }).locator('.cause').first();
-  const { y = 0 } = (await first.boundingBox()) ?? {};
+  const firstCause = page
+    .getByRole('region', { name: 'Possible causes' })
+    .locator('.cause')
+    .first();
+  const { y = 0 } = (await firstCause.boundingBox()) ?? {};
   expect(y).toBeLessThanOrEqual(500);
-  await expect(first.getByText('How to confirm')).toBeVisible();
+  await expect(firstCause.getByText('How to confirm')).toBeVisible();
 
   const question = page.getByRole('group', { name: 'Did a resource group move to another node?' });
   await question.getByRole('button', { name: 'Yes' }).click();
-  await expect(first.getByText('This cause would explain 1135 and 1153')).toBeVisible();
+  await expect(firstCause.getByText('This cause would explain 1135 and 1153')).toBeVisible();
   await page.getByRole('button', { name: 'Group moved (1153): Yes' }).click();
   await expect(
-    first.getByText(/^This cause would explain 1135\. To confirm it, search your logs for/),
+    firstCause.getByText(/^This cause would explain 1135\. To confirm it, search your logs for/),
   ).toBeVisible();
 
-  await first.getByRole('link', { name: 'Watch the simulation' }).click();
+  await firstCause.getByRole('link', { name: 'Watch the simulation' }).click();
   await expect(page).toHaveURL(/\/articles\/[^/]+\/#run=/);
   await expect(page.getByText('Writes are unavailable').first()).toBeInViewport();
 });
@@ -38,9 +41,9 @@ test('Pasted text is not rendered as HTML, sent over the network or stored', asy
     'request',
     (request) => !request.url().endsWith('favicon.svg') && requestedUrls.push(request.url()),
   );
-  const paste =
+  const pastedText =
     '<img src=x onerror=alert(1)> WARN [QUORUM] Node 1: Lost quorum (1)\nEvent ID: 1570';
-  await page.getByLabel(field).fill(paste);
+  await page.getByLabel(FIELD_LABEL).fill(pastedText);
   await expect(
     page.getByRole('heading', { name: 'Nodes could not authenticate each other' }),
   ).toBeVisible();
@@ -58,7 +61,7 @@ test('Another product’s message links to its page and gets no Windows diagnosi
   page,
 }) => {
   await page.goto('symptoms/');
-  await page.getByLabel(field).fill('[TOTEM ] Token has not been received in 1135 ms');
+  await page.getByLabel(FIELD_LABEL).fill('[TOTEM ] Token has not been received in 1135 ms');
   const messages = page.getByRole('region', { name: 'Recognised product messages' });
   await expect(messages).toBeVisible();
   await expect(page.getByRole('region', { name: 'Possible causes' })).toBeHidden();
@@ -68,12 +71,12 @@ test('Another product’s message links to its page and gets no Windows diagnosi
 
 test('Published URLs still open their event ID or cause', async ({ page }) => {
   await page.goto('symptoms/#event-1122');
-  await expect(page.getByLabel(field)).toHaveValue('1122');
+  await expect(page.getByLabel(FIELD_LABEL)).toHaveValue('1122');
   await expect(
     page.locator('.means').getByText('communication with another node was restored'),
   ).toBeInViewport();
   await test.step('a result names its evidence without source letters', async () => {
-    await page.getByLabel(field).fill('5120');
+    await page.getByLabel(FIELD_LABEL).fill('5120');
     await expect(page.locator('.means')).toHaveText(/harmless\.\s+Documented by the vendor\.\s*$/, {
       useInnerText: true,
     });
@@ -86,28 +89,28 @@ test('The entered text is restored after opening a simulation and navigating bac
   page,
 }) => {
   await page.goto('symptoms/');
-  await page.getByLabel(field).fill('1135');
+  await page.getByLabel(FIELD_LABEL).fill('1135');
   await page.getByRole('link', { name: 'Watch the simulation' }).click();
   await expect(page).toHaveURL(/#run=/);
   await page.goBack();
   await expect(page.getByText(/^This cause would explain 1135/)).toHaveCount(3);
-  await page.getByLabel(field).fill('');
+  await page.getByLabel(FIELD_LABEL).fill('');
   await expect(page.getByText(/^This cause would explain 1135/)).toHaveCount(0);
 
   await test.step('only the event IDs of an added file are restored', async () => {
     const row = 'Critical,9/14/2026 3:05:30 AM,Microsoft-Windows-FailoverClustering,1135,None';
     const file = { name: 'London.csv', mimeType: '', buffer: Buffer.from(row) };
-    const restored = page.getByText('Only their event IDs were kept');
+    const restoredNotice = page.getByText('Only their event IDs were kept');
     await page.getByLabel('Log files').setInputFiles(file);
     await expect(page.locator('.means')).toContainText('1135');
     await page.goto('accessibility/');
     await page.goBack();
-    await expect(restored).toBeVisible();
+    await expect(restoredNotice).toBeVisible();
     await expect(page.getByText(/^This cause would explain 1135/)).toHaveCount(3);
     expect(await page.evaluate(() => history.state)).toEqual({ eventIds: ['1135'] });
 
     await page.getByLabel('Log files').setInputFiles(file);
-    await expect(restored).toBeHidden();
+    await expect(restoredNotice).toBeHidden();
     await page.getByRole('button', { name: 'Remove London.csv' }).click();
     expect(await page.evaluate(() => JSON.stringify(history.state))).toBe('{}');
   });
@@ -118,9 +121,9 @@ test('Events from two nodes are listed chronologically and fit a narrow phone', 
 }) => {
   await page.setViewportSize({ width: 320, height: 640 });
   await page.goto('symptoms/');
-  const ofBoth = cases.given.find(({ form }) => form.endsWith('each node names the other'));
+  const twoNodeCase = cases.given.find(({ form }) => form.endsWith('each node names the other'));
   const name = 'EXCHANGE-MAILBOX-SERVER-IN-FRANKFURT-01';
-  await page.getByLabel(field).fill(ofBoth?.paste.replaceAll('N1', name) ?? '');
+  await page.getByLabel(FIELD_LABEL).fill(twoNodeCase?.paste.replaceAll('N1', name) ?? '');
   await expect(page.locator('.means .row')).toContainText([
     `03:12:03 ${name} (logged by N2) · 03:12:04 N2 (logged by ${name})`,
     `03:12:11 (logged by ${name})`,
@@ -139,12 +142,12 @@ test('A large log is analysed without being displayed, and a log over 5 MB is re
     const line = '2026/11/01-10:54:13.783 INFO  [RES] Physical Disk: 1135 bytes, and all is well\n';
     const log = `${line.repeat(lines)}2026/11/01-10:54:14.407 WARN  [QUORUM] Node 1: Lost quorum (1)`;
     await page.evaluate((text) => navigator.clipboard.writeText(text), log);
-    await page.getByLabel(field).press('ControlOrMeta+V');
+    await page.getByLabel(FIELD_LABEL).press('ControlOrMeta+V');
   };
   await paste(50_000);
   await expect(page.getByText('Pasted log (4 MB) analysed')).toBeVisible();
   await expect(page.locator('.means')).toContainText('quorum was lost');
-  await expect(page.getByLabel(field)).toHaveValue('');
+  await expect(page.getByLabel(FIELD_LABEL)).toHaveValue('');
   await page.getByRole('button', { name: 'Remove Pasted log' }).click();
   await expect(page.locator('.means')).not.toContainText('quorum was lost');
   await paste(70_000);
@@ -159,9 +162,9 @@ test('Chosen and dropped files are merged into one timeline, each in its own tim
 2026-09-14 04:05:21.39 spid18s     Error: 19407, Severity: 16, State: 1.\r\n`;
   const clusterLog =
     '000005e4.00001d98::2026/09/14-02:05:11.623 WARN  [NETWORK] Lost connection to node N2\r\n';
-  const choosing = page.waitForEvent('filechooser');
+  const chooserPromise = page.waitForEvent('filechooser');
   await page.getByRole('button', { name: 'Add log files' }).click();
-  const chooser = await choosing;
+  const chooser = await chooserPromise;
   await chooser.setFiles([
     { name: 'ERRORLOG', mimeType: '', buffer: Buffer.from(errorLog, 'utf16le') },
     { name: 'N1_cluster.log', mimeType: '', buffer: Buffer.from(clusterLog, 'utf16le') },
@@ -178,7 +181,7 @@ test('Chosen and dropped files are merged into one timeline, each in its own tim
     transfer.items.add(new File([row], 'London.csv'));
     return transfer;
   });
-  await page.getByLabel(field).dispatchEvent('drop', { dataTransfer });
+  await page.getByLabel(FIELD_LABEL).dispatchEvent('drop', { dataTransfer });
   const note = page.getByRole('listitem').filter({ hasText: 'Times in London.csv' });
   await expect(note).toContainText('does not state its time zone');
   await note.getByLabel('Time zone').selectOption('UTC+1');
@@ -193,7 +196,9 @@ test('Chosen and dropped files are merged into one timeline, each in its own tim
   await test.step('the result comes before the timeline', async () => {
     await page.getByRole('button', { name: 'Remove London.csv' }).click();
     await page.getByRole('button', { name: 'Remove N1_cluster.log' }).click();
-    await page.getByLabel(field).fill('2026-09-14 03:00:00.10 Server      UTC adjustment: 2:00');
+    await page
+      .getByLabel(FIELD_LABEL)
+      .fill('2026-09-14 03:00:00.10 Server      UTC adjustment: 2:00');
     await expect(page.locator('.asking')).toContainText(/contains no .*Timeline/);
   });
 });

@@ -6,7 +6,8 @@ test.use({ contextOptions: { reducedMotion: 'reduce' } });
 const LCR = 'articles/local-continuous-replication/';
 
 const header = (page: Page): Locator => page.getByRole('banner');
-const sections = (page: Page): Locator => page.getByRole('navigation', { name: 'In this article' });
+const tableOfContents = (page: Page): Locator =>
+  page.getByRole('navigation', { name: 'In this article' });
 const topOf = (element: Locator): Promise<number> =>
   element.evaluate((one) => one.getBoundingClientRect().top);
 const headerBottom = (page: Page): Promise<number> =>
@@ -32,22 +33,24 @@ async function checkPinnedSimulation(page: Page): Promise<void> {
 
 async function checkTableOfContents(page: Page): Promise<void> {
   await scrollHalfway(page);
-  const open = header(page).getByRole('button', { name: 'Contents' });
-  await open.click();
+  const contentsButton = header(page).getByRole('button', { name: 'Contents' });
+  await contentsButton.click();
   const series = page.getByRole('navigation', { name: 'In this series' });
   await expect(series.locator('[aria-current="page"]')).toContainText('Part 2 · LCR');
-  const links = sections(page).getByRole('link');
+  const links = tableOfContents(page).getByRole('link');
   await expect(links.nth(3)).toHaveAttribute('aria-current', 'location');
 
   await links.nth(1).click();
-  await expect(sections(page)).toBeHidden();
+  await expect(tableOfContents(page)).toBeHidden();
   const heading = page.locator('.prose h2').nth(1);
   await expect(heading).toBeInViewport();
   expect(await topOf(heading)).toBeGreaterThanOrEqual(await headerBottom(page));
-  await open.click();
-  await expect(sections(page).locator('[aria-current]')).toHaveText(await heading.innerText());
+  await contentsButton.click();
+  await expect(tableOfContents(page).locator('[aria-current]')).toHaveText(
+    await heading.innerText(),
+  );
   await page.keyboard.press('Escape');
-  await expect(sections(page)).toBeHidden();
+  await expect(tableOfContents(page)).toBeHidden();
 }
 
 test('The site header can be used halfway down an article @desktop', async ({ page }) => {
@@ -144,7 +147,7 @@ test('A query typed on the home page opens the troubleshooting page, which falls
 });
 
 test.describe('Without JavaScript', () => {
-  test.use({ javaScriptEnabled: false, allowedComplaints: [/^failed: \S+\.js csp$/] });
+  test.use({ javaScriptEnabled: false, expectedErrors: [/^failed: \S+\.js csp$/] });
 
   test('the table of contents and the site menu can still be opened @phone', async ({ page }) => {
     await page.goto(LCR);

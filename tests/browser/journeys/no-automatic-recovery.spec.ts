@@ -8,14 +8,14 @@ test('An outage with no automatic recovery continues after waiting a day and end
 }) => {
   await page.clock.install();
   const player = await openPlayer(page, 'scc-storage');
-  await player.sentence('fail array').click();
+  await player.actionLink('fail array').click();
   await player.slider.press('End');
-  await expect(player.now).toContainText('Manual recovery is required');
-  await expect(player.now).toContainText('Waiting for an administrator');
+  await expect(player.narration).toContainText('Manual recovery is required');
+  await expect(player.narration).toContainText('Waiting for an administrator');
   await expect(player.root).toContainText('downtime so far');
   await expect(player.root).not.toContainText(/steady/i);
 
-  // The recovery actions have buttons of their own, so the playback buttons keep their jobs.
+  // The recovery actions have buttons of their own, so the playback buttons do not change.
   await expect(player.root.locator('.playback button')).toHaveText(['', 'Replay', 'Next step']);
   // Clicks are ignored just after the page has scrolled to the player.
   await page.clock.fastForward(2_000);
@@ -24,7 +24,7 @@ test('An outage with no automatic recovery continues after waiting a day and end
   await player.expectState({ service: 'down' });
   await expect(player.button('Wait a week')).toBeVisible();
   await player.button('Fix the fault').dblclick();
-  await expect(player.now).toContainText('storage');
+  await expect(player.narration).toContainText('storage');
   await player.slider.press('End');
   await player.expectState({ service: 'online' });
 });

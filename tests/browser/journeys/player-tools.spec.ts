@@ -35,23 +35,23 @@ for (const { tag, width, height } of SCREENS) {
     await page.emulateMedia({ reducedMotion: 'reduce' });
     await page.setViewportSize({ width, height });
     const player = await openPlayer(page);
-    const atRest = await controlBoxesOf(player.root);
-    await player.sentence(POWER_OFF_NODE1).press('Enter');
+    const initialBoxes = await controlBoxesOf(player.root);
+    await player.actionLink(POWER_OFF_NODE1).press('Enter');
     await player.slider.press('End');
-    await player.expectPlayedOut();
-    expect(await controlBoxesOf(player.root)).toEqual(atRest);
+    await player.expectPlaybackFinished();
+    expect(await controlBoxesOf(player.root)).toEqual(initialBoxes);
     await expect(player.root).toBeInViewport({ ratio: 0.99 });
 
     await player.eventsButton.press('Enter');
     const rows = player.log.locator('.log-entry');
-    for (const row of [rows.first(), rows.nth(MIN_ROWS - 1), player.stage])
+    for (const row of [rows.first(), rows.nth(MIN_ROWS - 1), player.diagram])
       await expect(row).toBeInViewport({ ratio: 0.99 });
     expect(await player.log.evaluate((log) => log.scrollHeight - log.clientHeight)).toBe(0);
     const count = await rows.count();
     await expect(player.eventsButton).toHaveText(`Events (${count})`);
 
     // Going back to an event keeps the later rows, so that the list does not move.
-    const row = player.entry(expected.sentence('node-declared-down').text);
+    const row = player.logEntry(expected.sentence('node-declared-down').text);
     await row.getByRole('button', { name: 'Go to this moment' }).press('Enter');
     await player.expectState({ instant: expected.first('node-declared-down').at });
     await expect(row).toHaveAttribute('data-current', 'true');
@@ -89,14 +89,19 @@ for (const { tag, width, height } of SCREENS) {
     await page.goto('articles/local-continuous-replication/');
     const player = new PlayerDriver(page, 'lcr');
     await player.ready();
-    await player.sentence('suspend-copy SG1').press('Enter');
+    await player.actionLink('suspend-copy SG1').press('Enter');
     await player.slider.press('End');
     await player.root.locator('.impact').first().press('Enter');
     await player.slider.press('End');
     await player.eventsButton.press('Enter');
     const rows = player.log.locator('.log-entry');
-    for (const part of [rows.first(), rows.nth(MIN_ROWS - 1), player.stage, player.eventsButton])
-      await expect(part).toBeInViewport({ ratio: 0.95 });
+    for (const element of [
+      rows.first(),
+      rows.nth(MIN_ROWS - 1),
+      player.diagram,
+      player.eventsButton,
+    ])
+      await expect(element).toBeInViewport({ ratio: 0.95 });
     expect(await player.log.evaluate((log) => log.scrollHeight - log.clientHeight)).toBe(0);
   });
 }
@@ -111,11 +116,12 @@ test('On a laptop, the embed code is reachable and the event log leaves the stat
   await player.ready();
   const embed = page.locator('figure#lcr .embed-code');
   await embed.locator('summary').focus();
-  for (const part of [embed, player.stage]) await expect(part).toBeInViewport({ ratio: 0.9 });
+  for (const element of [embed, player.diagram])
+    await expect(element).toBeInViewport({ ratio: 0.9 });
 
   await player.eventsButton.press('Enter');
-  for (const part of [player.root.locator('.status'), player.log])
-    await expect(part).toBeInViewport({ ratio: 0.99 });
+  for (const element of [player.root.locator('.status'), player.log])
+    await expect(element).toBeInViewport({ ratio: 0.99 });
 
   await embed.locator('summary').press('Enter');
   await expect(embed).toContainText('calc(');
@@ -124,17 +130,17 @@ test('On a laptop, the embed code is reachable and the event log leaves the stat
 
 test('The recovery action is offered while the run is still playing @desktop', async ({ page }) => {
   const player = await openPlayerWithClockPaused(page);
-  await player.sentence(POWER_OFF_NODE1).press('Enter');
+  await player.actionLink(POWER_OFF_NODE1).press('Enter');
   await page.clock.runFor(500);
   await player.button('Break something').press('Enter');
   await page.clock.runFor(500);
   await player.actions.locator('[data-action="power-off NODE2"]').press('Enter');
   await expect(async () => {
     await page.clock.runFor(500);
-    expect(await player.now.textContent()).toContain('Waiting for an administrator');
+    expect(await player.narration.textContent()).toContain('Waiting for an administrator');
   }).toPass({ timeout: 20_000 });
   await player.expectState({ playing: true });
-  await expect(player.now).toContainText('To recover, power on NODE');
+  await expect(player.narration).toContainText('To recover, power on NODE');
   await expect(
     player.button(/^Power on NODE\d$/).and(page.locator('.suggestions *')),
   ).toBeVisible();

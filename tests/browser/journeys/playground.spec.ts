@@ -45,7 +45,7 @@ async function pasteTwoNodesAndDr(page: Page): Promise<void> {
   await page.getByRole('button', { name: 'Analyse this cluster' }).click();
 }
 
-test('A pasted cluster shows what takes it down, and its link gives the same result @desktop', async ({
+test('A pasted cluster gets a failure analysis, and its link reproduces it @desktop', async ({
   page,
   browser,
 }) => {
@@ -69,15 +69,15 @@ test('A pasted cluster shows what takes it down, and its link gives the same res
   await expect(page).toHaveURL(new RegExp(`novote-first;run=cluster@1;at=${end};`));
 
   const context = await browser.newContext({ reducedMotion: 'reduce', serviceWorkers: 'block' });
-  const other = await openPlayground(await context.newPage(), page.url());
-  await other.expectState({ service: 'down', instant: end });
-  expect(await finishedRows(other.page)).toEqual(rows);
+  const sharedPlayer = await openPlayground(await context.newPage(), page.url());
+  await sharedPlayer.expectState({ service: 'down', instant: end });
+  expect(await finishedRows(sharedPlayer.page)).toEqual(rows);
   await context.close();
 
   await worst.getByRole('link', { name: 'Simulate the recovery' }).click();
   await player.slider.press('End');
   await player.expectState({ service: 'online', owner: 'SRV-DR' });
-  await expect(player.now).toContainText(/is missing \d+ committed transactions/);
+  await expect(player.narration).toContainText(/is missing \d+ committed transactions/);
   await expect(page.locator('.quorum-overview')).toContainText('Votes (quorum forced)');
 });
 
@@ -112,11 +112,11 @@ test('A keyboard user changes the cluster, plays a failure and copies the analys
     '| NODE1 fails | May stay down |',
   );
 
-  const survivor = row.getByRole('link', { name: 'Simulate the best case' });
-  await tabTo(page, survivor);
+  const bestCaseLink = row.getByRole('link', { name: 'Simulate the best case' });
+  await tabTo(page, bestCaseLink);
   await page.keyboard.press('Enter');
   await player.expectState({ service: 'down' });
-  await expect(survivor).toBeFocused();
+  await expect(bestCaseLink).toBeFocused();
   await tabTo(page, player.slider, 'Shift+Tab');
   await page.keyboard.press('End');
   await player.expectState({ service: 'online', owner: 'NODE2' });
@@ -127,7 +127,7 @@ test('A keyboard user changes the cluster, plays a failure and copies the analys
   await expect(row).toHaveAttribute('data-outcome', 'recovers');
 });
 
-test('Bad input is explained as text, and the current cluster stays @desktop', async ({ page }) => {
+test('Bad input gets a plain-text error and changes nothing @desktop', async ({ page }) => {
   const player = await openPlayground(page, 'playground/#cluster=files-A,B-first');
   const rows = await finishedRows(page);
   await paste(page, 'Name State\n---- -----\n<i>X</i> Up\nY Up');
@@ -145,25 +145,25 @@ test('Bad input is explained as text, and the current cluster stays @desktop', a
     await page.getByText('Paste PowerShell output').click();
     const toggle = page.locator('summary', { hasText: 'Node settings' });
     await toggle.scrollIntoViewIfNeeded();
-    const closed = await toggle.boundingBox();
+    const boxWhenClosed = await toggle.boundingBox();
     await toggle.click();
-    expect(await toggle.boundingBox()).toEqual(closed);
+    expect(await toggle.boundingBox()).toEqual(boxWhenClosed);
   });
 });
 
 test('An article’s run opens in the playground, where its thresholds can change @desktop', async ({
   page,
 }) => {
-  const scripts: string[] = [];
-  page.on('request', (request) => scripts.push(request.url()));
-  const article = await openPlayer(page);
-  await article.sentence('power-off NODE1').click();
-  await article.slider.press('End');
-  await article.expectState({ owner: 'NODE2' });
-  const instant = Number(await article.root.getAttribute('data-instant'));
-  expect(scripts.filter((url) => /playground|analysis/i.test(url))).toEqual([]);
+  const requestedUrls: string[] = [];
+  page.on('request', (request) => requestedUrls.push(request.url()));
+  const articlePlayer = await openPlayer(page);
+  await articlePlayer.actionLink('power-off NODE1').click();
+  await articlePlayer.slider.press('End');
+  await articlePlayer.expectState({ owner: 'NODE2' });
+  const instant = Number(await articlePlayer.root.getAttribute('data-instant'));
+  expect(requestedUrls.filter((url) => /playground|analysis/i.test(url))).toEqual([]);
 
-  await page.locator(`[data-playground-link="${article.id}"]`).click();
+  await page.locator(`[data-playground-link="${articlePlayer.id}"]`).click();
   const player = new PlayerDriver(page, 'playground');
   await player.expectState({ owner: 'NODE2', instant });
   await expect(player.log).toBeVisible();
@@ -175,7 +175,7 @@ test('An article’s run opens in the playground, where its thresholds can chang
   // Ten more heartbeats of 1.2 s add 12 s to the outage of about 44 s.
   await expect(player.root.locator('.outage')).toContainText(/0:5[67]/);
   await page.getByLabel('Nodes').selectOption('4');
-  await expect(player.cabinet('NODE4')).toBeVisible();
+  await expect(player.nodeBox('NODE4')).toBeVisible();
 
   await test.step('a design with too many synchronous replicas causes a warning', async () => {
     await page.getByLabel('Design', { exact: true }).selectOption('ag-two-replicas');
@@ -191,7 +191,7 @@ test('An article’s run opens in the playground, where its thresholds can chang
     await expect(player.root.locator('.copy-steps')).toBeVisible();
     await player.openActions();
     await player.actions.locator('[data-action="hang NODE1"]').click();
-    await expect(player.now.locator('.why')).toBeInViewport({ ratio: 1 });
+    await expect(player.narration.locator('.why')).toBeInViewport({ ratio: 1 });
     await player.button('Next step').click({ trial: true });
   });
 
@@ -200,13 +200,13 @@ test('An article’s run opens in the playground, where its thresholds can chang
     await page.emulateMedia({ media: 'print' });
     await expect(page.locator('.cluster-summary')).toBeVisible();
     await expect(page.locator('.cluster-summary')).toContainText(/CCR.*Heartbeat threshold/);
-    await expect(player.now.locator('.why')).toBeVisible();
+    await expect(player.narration.locator('.why')).toBeVisible();
   });
 });
 
 test.describe('without JavaScript', () => {
   // A browser with JavaScript disabled refuses the page's script preloads.
-  test.use({ javaScriptEnabled: false, allowedComplaints: [/^failed: \S+\.js csp$/] });
+  test.use({ javaScriptEnabled: false, expectedErrors: [/^failed: \S+\.js csp$/] });
 
   test('The playground shows the default cluster and its analysis @desktop', async ({ page }) => {
     await page.goto('playground/');

@@ -15,9 +15,9 @@ async function openFreeze(page: Page, fragment = '') {
   const { root } = freeze;
   return {
     freeze,
-    told: root.locator('.what'),
+    narration: root.locator('.what'),
     status: root.locator('.status'),
-    length: root.getByRole('slider', { name: 'Freeze duration' }),
+    durationSlider: root.getByRole('slider', { name: 'Freeze duration' }),
     heightOf: async () => (await root.boundingBox())?.height ?? 0,
   };
 }
@@ -43,8 +43,8 @@ for (const deviceTag of ['@phone', '@desktop @deep'])
   test(`Freezing SQL1 for 25 s and then 15 s shows which timeout determines the outcome ${deviceTag}`, async ({
     page,
   }, { project }) => {
-    const { freeze, told, status, length, heightOf } = await openFreeze(page);
-    await expect(told).toHaveText('Which timeout takes the group offline?');
+    const { freeze, narration, status, durationSlider, heightOf } = await openFreeze(page);
+    await expect(narration).toHaveText('Which timeout takes the group offline?');
     await expectUsable(page, project);
     const height = await heightOf();
     if (project.name === 'phone') expect(height).toBeLessThanOrEqual(620);
@@ -53,7 +53,7 @@ for (const deviceTag of ['@phone', '@desktop @deep'])
     await expect(freeze.button('Server')).toHaveAttribute('aria-pressed', 'true');
     await expect(async () => {
       await freeze.button('Next step').click();
-      await expect(told).toHaveText('The heartbeat threshold determines the outcome', {
+      await expect(narration).toHaveText('The heartbeat threshold determines the outcome', {
         timeout: 100,
       });
     }).toPass();
@@ -61,70 +61,73 @@ for (const deviceTag of ['@phone', '@desktop @deep'])
     await freeze.expectState({ service: 'online', owner: 'SQL2', playing: false });
     await expectUsable(page, project);
 
-    await length.fill('15');
-    await expect(told).toHaveText('The lease timeout determines the outcome');
+    await durationSlider.fill('15');
+    await expect(narration).toHaveText('The lease timeout determines the outcome');
     await expect(status).toContainText('AG1 restarts on SQL1');
     const outcome = freeze.root.locator('.zones [data-here="true"]');
     const range = await outcome.locator('rect').boundingBox();
     const label = await outcome.locator('text:visible').boundingBox();
     expect(label?.x, 'the label is on its own range').toBeGreaterThan(range?.x ?? Infinity);
     if (project.name === 'phone') await expectFitsSmallPhone(page, freeze.root);
-    await length.press('End');
+    await durationSlider.press('End');
     await expect(status).toContainText('SQL2 takes over');
     await freeze.button('Health check').press('Enter');
-    await expect(told).toHaveText('The health check timeout determines the outcome');
-    expect(await heightOf(), 'no button has moved').toBe(height);
+    await expect(narration).toHaveText('The health check timeout determines the outcome');
+    expect(await heightOf(), 'the simulation keeps its height').toBe(height);
     await expectAccessible(page, '[data-simulation="ag-three-replicas"]');
   });
 
 test('The freeze duration slider can be dragged repeatedly with a mouse @desktop', async ({
   page,
 }) => {
-  const { told, length } = await openFreeze(page);
+  const { narration, durationSlider } = await openFreeze(page);
   const drag = async (from: number, to: number): Promise<void> => {
-    const { x, y, width, height } = await scrollToAndMeasure(length);
+    const { x, y, width, height } = await scrollToAndMeasure(durationSlider);
     // The track is inset by half the thumb's width at each end.
-    const middleAt = (seconds: number): number => x + 28 + ((seconds - 5) / 55) * (width - 56);
-    await page.mouse.move(middleAt(from), y + height / 2);
+    const thumbCentreAt = (seconds: number): number => x + 28 + ((seconds - 5) / 55) * (width - 56);
+    await page.mouse.move(thumbCentreAt(from), y + height / 2);
     await page.mouse.down();
-    await page.mouse.move(middleAt((from + to) / 2), y + 2 * height, { steps: 4 });
-    await page.mouse.move(middleAt(to), y + height / 2, { steps: 4 });
+    await page.mouse.move(thumbCentreAt((from + to) / 2), y + 2 * height, { steps: 4 });
+    await page.mouse.move(thumbCentreAt(to), y + height / 2, { steps: 4 });
     await page.mouse.up();
-    await expect(length).toHaveValue(String(to));
+    await expect(durationSlider).toHaveValue(String(to));
   };
   await drag(25, 40);
-  await expect(told).toHaveText('The heartbeat threshold determines the outcome');
+  await expect(narration).toHaveText('The heartbeat threshold determines the outcome');
   await drag(40, 7);
-  await expect(told).toHaveText('The result depends on when the freeze starts');
+  await expect(narration).toHaveText('The result depends on when the freeze starts');
   expect(await page.evaluate(() => getSelection()?.toString())).toBe('');
 });
 
 test('A vertical swipe over the slider scrolls the page, and a horizontal swipe changes the duration @phone', async ({
   page,
 }) => {
-  const { told, length } = await openFreeze(page);
-  const touch = await page.context().newCDPSession(page);
-  const swipe = async (across: number, down: number): Promise<void> => {
-    const { x, y, width, height } = await scrollToAndMeasure(length);
+  const { narration, durationSlider } = await openFreeze(page);
+  const cdpSession = await page.context().newCDPSession(page);
+  const swipe = async (deltaX: number, deltaY: number): Promise<void> => {
+    const { x, y, width, height } = await scrollToAndMeasure(durationSlider);
     const from = { x: x + width / 2, y: y + height / 2 };
-    await touch.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [from] });
+    await cdpSession.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [from] });
     for (let step = 1; step <= 10; step += 1) {
-      const point = { x: from.x + (across * step) / 10, y: from.y + (down * step) / 10 };
-      await touch.send('Input.dispatchTouchEvent', { type: 'touchMove', touchPoints: [point] });
+      const point = { x: from.x + (deltaX * step) / 10, y: from.y + (deltaY * step) / 10 };
+      await cdpSession.send('Input.dispatchTouchEvent', {
+        type: 'touchMove',
+        touchPoints: [point],
+      });
     }
-    await touch.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
+    await cdpSession.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
   };
-  const { y: before } = await scrollToAndMeasure(length);
+  const { y: before } = await scrollToAndMeasure(durationSlider);
   await scrollWithGesture(page, () => swipe(0, -200));
-  expect((await length.boundingBox())?.y).toBeLessThan(before);
-  await expect(length).toHaveValue('25');
-  await expect(told).toHaveText('Which timeout takes the group offline?');
+  expect((await durationSlider.boundingBox())?.y).toBeLessThan(before);
+  await expect(durationSlider).toHaveValue('25');
+  await expect(narration).toHaveText('Which timeout takes the group offline?');
 
   // The first touch may only stop the page's momentum scrolling.
-  const swipeTo = (across: number, words: string): Promise<void> =>
+  const swipeTo = (deltaX: number, expectedText: string): Promise<void> =>
     expect(async () => {
-      await swipe(across, 0);
-      await expect(told).toHaveText(words, { timeout: 2_000 });
+      await swipe(deltaX, 0);
+      await expect(narration).toHaveText(expectedText, { timeout: 2_000 });
     }).toPass();
   await swipeTo(140, 'The heartbeat threshold determines the outcome');
   await swipeTo(-140, 'The result depends on when the freeze starts');
@@ -133,23 +136,23 @@ test('A vertical swipe over the slider scrolls the page, and a horizontal swipe 
 test('Play runs through a 25 s freeze and stops at the outcome @deep', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'no-preference' });
   await installClock(page);
-  const { freeze, told } = await openFreeze(page);
+  const { freeze, narration } = await openFreeze(page);
   await page.clock.pauseAt(Date.now() + 60_000);
   await freeze.button('Play').click();
   await advanceClock(page, 15_000);
   await expect(freeze.button('Pause')).toBeVisible();
   await advanceClock(page, 15_000);
-  await expect(told).toHaveText('The heartbeat threshold determines the outcome');
+  await expect(narration).toHaveText('The heartbeat threshold determines the outcome');
   await expect(freeze.button('Play')).toBeVisible();
 });
 
 test('A share link restores the freeze duration and playback position', async ({ page }) => {
-  const { told, length } = await openFreeze(
+  const { narration, durationSlider } = await openFreeze(
     page,
     '#run=ag-three-replicas@1;at=70000;do=60201:hang+SQL1,72201:wake+SQL1',
   );
-  await expect(length).toHaveValue('12');
-  await expect(told).toHaveText('The lease for AG1 expires while SQL1 is frozen');
+  await expect(durationSlider).toHaveValue('12');
+  await expect(narration).toHaveText('The lease for AG1 expires while SQL1 is frozen');
 });
 
 test('Freezing SQL Server from the replica’s menu in the embedded simulation blocks writes', async ({

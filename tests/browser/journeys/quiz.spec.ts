@@ -6,7 +6,7 @@ const heightOf = (element: Locator): Promise<number> =>
   element.evaluate(({ clientHeight }) => clientHeight);
 
 /** Answers the first quiz question of the article and plays the first second of its run. */
-async function guess(page: Page, answer: string) {
+async function answerFirstQuiz(page: Page, answer: string) {
   const player = await openPlayerWithClockPaused(page);
   const question = page.locator('.predict').first();
   await question.getByRole('button', { name: answer, exact: true }).press('Enter');
@@ -20,13 +20,13 @@ async function guess(page: Page, answer: string) {
 test('A guess is pinned on the timeline, and the result appears in reserved space when the run reaches it @desktop', async ({
   page,
 }) => {
-  const { player, question, result, pin } = await guess(page, '5 seconds');
+  const { player, question, result, pin } = await answerFirstQuiz(page, '5 seconds');
   await expect(pin).toHaveText('Your guess: 5 seconds');
   await expect(pin).toHaveAttribute('data-marked', 'true');
   await expect(question.locator('[data-correct]')).toHaveCount(0);
   const heights = [await heightOf(question), await heightOf(player.root)];
 
-  // Jumping the clock paints one frame for each jump instead of fifteen.
+  // fastForward paints one frame per 250 ms, whereas runFor would paint about fifteen.
   let elapsed = 1_000;
   for (; elapsed < 15_000 && !(await result.isVisible()); elapsed += 250)
     await page.clock.fastForward(250);
@@ -36,7 +36,7 @@ test('A guess is pinned on the timeline, and the result appears in reserved spac
   await player.expectState({ service: 'online', owner: 'NODE2' });
   await expect(result).toContainText('45 seconds. You answered: 5 seconds.');
   await expect(pin).toHaveText('Incorrect guess: 5 seconds');
-  await expect(player.now.getByLabel('Downtime: 45 s').getByRole('listitem')).toHaveText([
+  await expect(player.narration.getByLabel('Downtime: 45 s').getByRole('listitem')).toHaveText([
     '7 s to detect the fault',
     '3 s to regroup',
     '10 s to check quorum',
@@ -48,7 +48,7 @@ test('A guess is pinned on the timeline, and the result appears in reserved spac
 test('The question offers to skip to the result, and the focus moves to the result @desktop', async ({
   page,
 }) => {
-  const { player, question, result } = await guess(page, '45 seconds');
+  const { player, question, result } = await answerFirstQuiz(page, '45 seconds');
   await question.getByRole('button', { name: 'Skip to the result' }).press('Enter');
   await expect(result).toContainText('Your answer is correct.');
   await expect(question.locator('[aria-live]')).toBeFocused();
@@ -59,14 +59,14 @@ test('The question offers to skip to the result, and the focus moves to the resu
 test('The player offers to skip to the result, and a guess beyond the timeline points past its end @phone', async ({
   page,
 }) => {
-  const { player, result, pin } = await guess(page, '1 hour');
+  const { player, result, pin } = await answerFirstQuiz(page, '1 hour');
   await expect(pin).toHaveText('Your guess: 1 hour →');
   await player.button('Skip to the result').press('Enter');
   await expect(result).toBeVisible();
 });
 
 test('Pausing keeps the result hidden, and Reset reveals it @desktop', async ({ page }) => {
-  const { player, result, pin } = await guess(page, '5 minutes');
+  const { player, result, pin } = await answerFirstQuiz(page, '5 minutes');
   await player.button('Pause').press('Enter');
   await page.clock.runFor(100);
   await player.expectState({ playing: false });
@@ -77,8 +77,8 @@ test('Pausing keeps the result hidden, and Reset reveals it @desktop', async ({ 
   await expect(pin).toHaveCount(0);
 });
 
-test('Scrolling on from a paused run reveals the result @desktop', async ({ page }) => {
-  const { player, result } = await guess(page, '5 minutes');
+test('Scrolling down while the run is paused reveals the result @desktop', async ({ page }) => {
+  const { player, result } = await answerFirstQuiz(page, '5 minutes');
   await player.button('Pause').press('Enter');
   await page.evaluate(() => window.scrollBy({ top: 300 }));
   await expect(result).toBeVisible();

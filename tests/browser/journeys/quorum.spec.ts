@@ -2,10 +2,13 @@ import type { Locator, Page } from '@playwright/test';
 import { expectNothingClipped, expectReadable } from '../support/layout.ts';
 import { expect, test } from '../support/test.ts';
 
-/** Opens the quorum simulation and waits until it has hydrated. Its script waits for `early`. */
+/**
+ * Opens the quorum simulation and waits until it has hydrated. `beforeHydration` runs while the
+ * widget's script is held back.
+ */
 async function openVotes(
   page: Page,
-  early?: (votes: Locator) => Promise<unknown>,
+  beforeHydration?: (votes: Locator) => Promise<unknown>,
 ): Promise<Locator> {
   let release = (): void => {};
   const released = new Promise<void>((resolve) => (release = resolve));
@@ -15,7 +18,7 @@ async function openVotes(
   await page.goto('articles/votes/#quorum-simulator', { waitUntil: 'domcontentloaded' });
   const votes = page.getByRole('region', { name: 'Quorum simulation', exact: true });
   await votes.scrollIntoViewIfNeeded();
-  await early?.(votes);
+  await beforeHydration?.(votes);
   release();
   await expect(votes.getByRole('button', { name: 'Reset' })).toBeEnabled();
   return votes;
@@ -24,9 +27,9 @@ async function openVotes(
 test('The reader guesses which site loses quorum, sees the result and forces quorum', async ({
   page,
 }) => {
-  const votes = await openVotes(page, async (early) => {
-    await early.getByLabel('Cluster product').selectOption('patroni');
-    await expect(early.getByRole('button', { name: 'Reset' })).toBeDisabled();
+  const votes = await openVotes(page, async (staticWidget) => {
+    await staticWidget.getByLabel('Cluster product').selectOption('patroni');
+    await expect(staticWidget.getByRole('button', { name: 'Reset' })).toBeDisabled();
   });
   await test.step('a product that was chosen before hydration is applied', async () => {
     await expect(votes).toContainText('The primary holds the leader lease');
@@ -39,11 +42,11 @@ test('The reader guesses which site loses quorum, sees the result and forces quo
   await expect(headline).toHaveText('The second site keeps quorum');
   await expect(votes.getByRole('status')).toContainText('First site: 2 votes, no quorum');
   // The full simulation has four nodes, so only a cluster of that size links to it.
-  const seen = votes.getByRole('link', { name: 'Watch this in the full simulation' });
+  const fullSimulationLink = votes.getByRole('link', { name: 'Watch this in the full simulation' });
   await votes.getByRole('button', { name: /^2-node cluster/ }).press('Enter');
-  await expect(seen).toHaveCount(0);
+  await expect(fullSimulationLink).toHaveCount(0);
   await votes.getByRole('button', { name: /^4-node cluster/ }).press('Enter');
-  await expect(seen).toHaveAttribute(
+  await expect(fullSimulationLink).toHaveAttribute(
     'href',
     /embed\/witness-in-second-site-today\/#run=.*:cut\+link$/,
   );
@@ -74,25 +77,25 @@ test('The reader guesses which site loses quorum, sees the result and forces quo
   });
 
   await test.step('Reset restores the nodes, the witness, the product and the node action', async () => {
-    const second = votes.getByRole('group', { name: 'Second site' });
+    const secondSite = votes.getByRole('group', { name: 'Second site' });
     await votes.getByRole('button', { name: 'Move', exact: true }).press('Enter');
-    await second.getByRole('button', { name: 'NODE3' }).press('m');
-    await expect(second).not.toContainText('NODE3');
+    await secondSite.getByRole('button', { name: 'NODE3' }).press('m');
+    await expect(secondSite).not.toContainText('NODE3');
     await votes.getByRole('button', { name: 'Reset' }).press('Enter');
-    await expect(second).toContainText(/NODE3.*NODE4.*Witness/);
+    await expect(secondSite).toContainText(/NODE3.*NODE4.*Witness/);
     await expect(votes.getByLabel('Cluster product')).toHaveValue('windows-today');
     await expect(votes.getByRole('button', { name: 'Power on/off', pressed: true })).toBeVisible();
   });
 });
 
-test('Servers can be moved by keyboard and mouse, and keep focus @deep @desktop', async ({
+test('A node can be moved by keyboard, keeping focus, or by dragging @deep @desktop', async ({
   page,
 }) => {
   const votes = await openVotes(page);
   const node = votes.getByRole('button', { name: 'NODE1' });
-  const second = votes.getByRole('group', { name: 'Second site' });
+  const secondSite = votes.getByRole('group', { name: 'Second site' });
   await node.press('m');
-  await expect(second.getByRole('button', { name: 'NODE1' })).toBeFocused();
+  await expect(secondSite.getByRole('button', { name: 'NODE1' })).toBeFocused();
   await node.dragTo(votes.getByRole('group', { name: 'Third site' }));
   await expect(votes.getByRole('group', { name: 'Third site' })).toContainText('NODE1');
   await expect(node).toContainText('Power off');
@@ -130,7 +133,7 @@ test('A reader uses the quorum diagram on a phone @phone', async ({ page }) => {
 
 test.describe('Without scripts', () => {
   // A browser with JavaScript disabled refuses the page's script preloads.
-  test.use({ javaScriptEnabled: false, allowedComplaints: [/^failed: \S+\.js csp$/] });
+  test.use({ javaScriptEnabled: false, expectedErrors: [/^failed: \S+\.js csp$/] });
   test('without JavaScript, a link that controls the quorum simulation leads to a static explanation', async ({
     page,
   }) => {

@@ -6,10 +6,10 @@ import { expect, test } from '../support/test.ts';
 
 const POWER_OFF_NODE1 = 'power-off NODE1';
 
-const inputMethods: Readonly<Record<string, (sentence: Locator) => Promise<void>>> = {
-  'by mouse @desktop': (sentence) => sentence.click(),
-  'by touch @phone': (sentence) => sentence.tap(),
-  'by Enter @desktop': (sentence) => sentence.press('Enter'),
+const inputMethods: Readonly<Record<string, (link: Locator) => Promise<void>>> = {
+  'by mouse @desktop': (link) => link.click(),
+  'by touch @phone': (link) => link.tap(),
+  'by Enter @desktop': (link) => link.press('Enter'),
 };
 
 for (const [inputMethod, activate] of Object.entries(inputMethods)) {
@@ -19,16 +19,16 @@ for (const [inputMethod, activate] of Object.entries(inputMethods)) {
       page,
     }) => {
       const player = await openPlayerWithClockPaused(page);
-      const processor = await page.context().newCDPSession(page);
-      await processor.send('Emulation.setCPUThrottlingRate', { rate: 4 });
-      await activate(player.sentence(POWER_OFF_NODE1));
+      const cdpSession = await page.context().newCDPSession(page);
+      await cdpSession.send('Emulation.setCPUThrottlingRate', { rate: 4 });
+      await activate(player.actionLink(POWER_OFF_NODE1));
       await advanceClock(page, pause);
-      await activate(player.sentence(POWER_OFF_NODE1));
+      await activate(player.actionLink(POWER_OFF_NODE1));
       // Throttling keeps a CPU core busy, and the rest of the test only observes the result.
-      await processor.send('Emulation.setCPUThrottlingRate', { rate: 1 });
+      await cdpSession.send('Emulation.setCPUThrottlingRate', { rate: 1 });
       await advanceClock(page, 3_000);
       await player.expectState({ service: 'down', playing: true });
-      await expect(player.now).toContainText('You power off NODE1');
+      await expect(player.narration).toContainText('You power off NODE1');
       await player.openEvents();
       await expect(player.log.locator('[data-action="true"]')).toHaveCount(1);
     });

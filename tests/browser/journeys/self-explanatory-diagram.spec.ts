@@ -47,9 +47,9 @@ test('The diagram of a healthy cluster shows nothing in red and explains its sym
     Math.round((await player.root.boundingBox())?.height ?? 0);
   const heightWithLegend = await height();
 
-  await player.stage.locator('.storage').dispatchEvent('click');
-  await expect(player.now).toContainText('Shared storage is connected to every node');
-  await player.now.getByRole('button', { name: 'Back' }).press('Enter');
+  await player.diagram.locator('.storage').dispatchEvent('click');
+  await expect(player.narration).toContainText('Shared storage is connected to every node');
+  await player.narration.getByRole('button', { name: 'Back' }).press('Enter');
 
   const answers = page.locator('.predict').first().getByRole('button');
   const layout = await layoutOf(answers);

@@ -15,7 +15,7 @@ async function openSetUp(page: Page, fragment = ''): Promise<PlayerDriver> {
   return player;
 }
 
-const answer = (page: Page, words: string): Locator => page.getByRole('radio', { name: words });
+const answer = (page: Page, name: string): Locator => page.getByRole('radio', { name });
 
 /** Expects the element to be in the viewport, with no sticky bar over its top or bottom edge. */
 async function expectUncovered(target: Locator): Promise<void> {
@@ -63,9 +63,9 @@ test('A reader installs a cluster that survives a power-off but fails a planned 
   await player.expectState({ service: 'online', owner: 'NODE1', ready: true });
 
   const runClusterTest = async (name: string, narration: string): Promise<void> => {
-    await player.pressFor(
+    await player.clickUntilVisible(
       player.root.locator('.tests').getByRole('button', { name, exact: true }),
-      player.now.getByText(narration),
+      player.narration.getByText(narration),
     );
     await player.slider.press('End');
   };
@@ -80,28 +80,31 @@ test('A reader installs a cluster that survives a power-off but fails a planned 
   await player.button('Find the cause').press('Enter');
   await expectUncovered(verdictHeading);
   await expect(player.root).toContainText('The “Move the mailbox server to NODE2” test failed.');
-  await player.pressFor(
+  await player.clickUntilVisible(
     player.button(/^Cluster domain account/),
     player.root.getByText('This step did not cause the failure'),
   );
-  await player.pressFor(
+  await player.clickUntilVisible(
     player.button(/^After Setup/),
     player.root.getByText('leaves the disks in a separate group.'),
   );
   await expectUncovered(verdictHeading);
   await expect(installationSteps).toBeVisible();
-  await player.pressFor(
+  await player.clickUntilVisible(
     player.button('Apply the fix'),
     player.root.getByText('Test the cluster again'),
   );
   // After the fix, each click on the primary button repeats one of the failover tests.
-  const again = [
+  const retestNarrations = [
     'You move EXMBX to NODE2',
     'You disconnect NODE1 from the public network',
     'You move EXMBX to NODE2',
   ];
-  for (const narration of again) {
-    await player.pressFor(player.button('Run next test'), player.now.getByText(narration));
+  for (const narration of retestNarrations) {
+    await player.clickUntilVisible(
+      player.button('Run next test'),
+      player.narration.getByText(narration),
+    );
     await player.slider.press('End');
     await player.expectState({ service: 'online' });
   }
@@ -113,9 +116,9 @@ test('A shared URL restores the cluster configuration for the article’s simula
   page,
 }) => {
   const player = await openSetUp(page, '#built=networks:2,disks:left');
-  await player.pressFor(
-    player.sentence('move EXMBX NODE2'),
-    player.now.getByText('You move EXMBX to NODE2'),
+  await player.clickUntilVisible(
+    player.actionLink('move EXMBX NODE2'),
+    player.narration.getByText('You move EXMBX to NODE2'),
   );
   await page.goto('about:blank');
   await openSetUp(page, '#built=networks:9');
@@ -132,19 +135,19 @@ test('The setup wizard is accessible while asking a question and after diagnosis
   await expectAccessible(page);
   await page.goto('about:blank');
   await openSetUp(page, '#built=disks:left');
-  await player.pressFor(
+  await player.clickUntilVisible(
     player.root.getByRole('button', { name: 'Move the mailbox server to NODE2', exact: true }),
-    player.now.getByText('You move EXMBX to NODE2'),
+    player.narration.getByText('You move EXMBX to NODE2'),
   );
   await player.slider.press('End');
   await expect(player.root).toContainText('Which installation step caused the problem?');
   await expectAccessible(page);
-  await player.pressFor(
+  await player.clickUntilVisible(
     player.button(/^After Setup/),
     player.root.getByText('Cause: a required step was skipped after Setup'),
   );
   // axe cannot find the background of a label that has scrolled out of the stage.
-  await player.stage.scrollIntoViewIfNeeded();
+  await player.diagram.scrollIntoViewIfNeeded();
   await expectAccessible(page);
 });
 

@@ -12,10 +12,10 @@ test('A share link restores the same run at the same playback position', async (
 }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   const player = await openPlayer(page);
-  await player.sentence(POWER_OFF_NODE1).click();
+  await player.actionLink(POWER_OFF_NODE1).click();
   await player.step();
-  const instant = await player.instant();
-  const narration = await player.now.locator('.what').textContent();
+  const instant = await player.playbackPosition();
+  const narration = await player.narration.locator('.what').textContent();
   await player.button('Share').press('Enter');
   await expect(page).toHaveURL(/#run=/);
   await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toBe(page.url());
@@ -23,23 +23,23 @@ test('A share link restores the same run at the same playback position', async (
 
   await page.goto('about:blank');
   await page.goto(`${ARTICLE_PATH}${hash}`);
-  const again = new PlayerDriver(page, FIRST_SIMULATION_ID);
-  await again.expectState({ ready: true, instant, service: 'down' });
-  await expect(again.now.locator('.what')).toHaveText(narration ?? '');
-  await expect(again.now).toBeInViewport();
+  const restoredPlayer = new PlayerDriver(page, FIRST_SIMULATION_ID);
+  await restoredPlayer.expectState({ ready: true, instant, service: 'down' });
+  await expect(restoredPlayer.narration.locator('.what')).toHaveText(narration ?? '');
+  await expect(restoredPlayer.narration).toBeInViewport();
 });
 
 test('A run is restored after navigating away and back', async ({ page }) => {
   const player = await openPlayer(page);
-  await player.sentence(POWER_OFF_NODE1).click();
+  await player.actionLink(POWER_OFF_NODE1).click();
   await player.step();
-  const instant = await player.instant();
+  const instant = await player.playbackPosition();
   await page.getByRole('contentinfo').getByRole('link').first().click();
   await page.waitForURL((url) => !url.pathname.endsWith(ARTICLE_PATH));
   await page.goBack();
-  const again = new PlayerDriver(page, FIRST_SIMULATION_ID);
-  await again.root.scrollIntoViewIfNeeded();
-  await again.expectState({ ready: true, instant, service: 'down' });
+  const restoredPlayer = new PlayerDriver(page, FIRST_SIMULATION_ID);
+  await restoredPlayer.root.scrollIntoViewIfNeeded();
+  await restoredPlayer.expectState({ ready: true, instant, service: 'down' });
 });
 
 test('A link to an older scenario version warns that the simulation has changed', async ({
@@ -47,8 +47,8 @@ test('A link to an older scenario version warns that the simulation has changed'
 }) => {
   const run = 'scc-heartbeat@1;at=97200;do=60200:cut+private';
   await page.goto(`embed/scc-heartbeat/#run=${run}`);
-  const { now } = new PlayerDriver(page, 'scc-heartbeat');
-  await expect(now).toContainText('This simulation has changed since the link was created');
+  const { narration } = new PlayerDriver(page, 'scc-heartbeat');
+  await expect(narration).toContainText('This simulation has changed since the link was created');
 });
 
 test('A symptom on the troubleshooting page links to a simulation that reproduces it', async ({
@@ -61,10 +61,10 @@ test('A symptom on the troubleshooting page links to a simulation that reproduce
     .click();
   const player = new PlayerDriver(page, 'two-sites');
   await player.expectState({ ready: true });
-  await expect(player.now).toContainText('You disconnect the link');
+  await expect(player.narration).toContainText('You disconnect the link');
   const { end } = ExpectedRun.of('two-sites', 'cut link');
   await player.slider.press('End');
-  expect(Math.abs((await player.instant()) - end)).toBeLessThan(2_000);
+  expect(Math.abs((await player.playbackPosition()) - end)).toBeLessThan(2_000);
   await player.openEvents();
   await expect(player.log).toContainText('The cluster service stops on');
 });
@@ -72,13 +72,13 @@ test('A symptom on the troubleshooting page links to a simulation that reproduce
 test('Old links to a section or a simulation redirect to the article that now contains it', async ({
   page,
 }) => {
-  const old = 'articles/high-availability-fundamentals/';
-  await page.goto(`${old}#what-a-witness-is-for`);
+  const oldArticlePath = 'articles/high-availability-fundamentals/';
+  await page.goto(`${oldArticlePath}#what-a-witness-is-for`);
   await expect(page).toHaveURL(/articles\/votes\/#what-a-witness-is-for$/);
   const run = 'two-sites@1;at=90000;do=60200:cut+link';
   for (const link of [`run=${run}`, `two-sites=${run}`, encodeURIComponent(`run=${run}`)]) {
     await page.goto('about:blank');
-    await page.goto(`${old}#${link}`);
+    await page.goto(`${oldArticlePath}#${link}`);
     await expect(page).toHaveURL(/articles\/votes\/#/);
     await new PlayerDriver(page, 'two-sites').expectState({ ready: true, instant: 90_000 });
   }

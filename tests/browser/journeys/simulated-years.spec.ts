@@ -14,52 +14,52 @@ test('Selecting a simulated year lists its faults, which link to a simulation', 
 }) => {
   const years = await openYears(page);
   const slider = years.getByRole('slider', { name: /select a year/ }).first();
-  const opened = years.locator('.open-year');
-  const before = await opened.textContent();
+  const yearDetails = years.locator('.open-year');
+  const before = await yearDetails.textContent();
   // The first key press may arrive before the script has loaded.
   await expect(async () => {
     await slider.press('PageUp');
-    await expect(opened).not.toHaveText(before ?? '', { timeout: 10_000 });
+    await expect(yearDetails).not.toHaveText(before ?? '', { timeout: 10_000 });
   }).toPass();
-  await expect(opened).toHaveAttribute('aria-busy', 'false');
-  const selected = await opened.textContent();
+  await expect(yearDetails).toHaveAttribute('aria-busy', 'false');
+  const selectedText = await yearDetails.textContent();
 
   await test.step('a button below the plot moves to the selected year', async () => {
     await years.getByRole('button', { name: 'Show the selected year’s failures' }).click();
-    await expect(opened.getByRole('status')).toBeFocused();
-    await expect(opened.getByRole('link').first()).toBeInViewport();
+    await expect(yearDetails.getByRole('status')).toBeFocused();
+    await expect(yearDetails.getByRole('link').first()).toBeInViewport();
   });
 
-  await opened.getByRole('link').first().click();
+  await yearDetails.getByRole('link').first().click();
   await expect(page.locator('[data-simulation]')).toHaveAttribute('data-ready', 'true');
   await expect(page.locator('[data-simulation]')).not.toHaveAttribute('data-instant', '60200');
 
   await test.step('Back restores the selected year', async () => {
     await page.goBack();
     await years.scrollIntoViewIfNeeded();
-    await expect(opened).toHaveText(selected ?? '', { timeout: 60_000 });
+    await expect(yearDetails).toHaveText(selectedText ?? '', { timeout: 60_000 });
   });
 });
 
-test('Another 1,000 years can be simulated, and the details of the worst year fit every viewport width @deep', async ({
+test('Another 1,000 years can be simulated, and the worst year fits 320 and 1440 px @deep', async ({
   page,
 }) => {
   const years = await openYears(page);
-  const news = years.getByText(/^Finished simulating 1,000 years/);
+  const finishedMessage = years.getByText(/^Finished simulating 1,000 years/);
   const progress = years.getByRole('button', { name: 'Simulating 1,000 years' });
   // A click before hydration has no effect.
   await expect(async () => {
     await years.getByRole('button', { name: 'Simulate another 1,000 years' }).click();
-    await expect(progress.or(news).first()).toBeAttached({ timeout: 5_000 });
+    await expect(progress.or(finishedMessage).first()).toBeAttached({ timeout: 5_000 });
   }).toPass();
-  await expect(news).toBeAttached({ timeout: 120_000 });
-  const opened = years.locator('.open-year');
-  const before = await opened.textContent();
+  await expect(finishedMessage).toBeAttached({ timeout: 120_000 });
+  const yearDetails = years.locator('.open-year');
+  const before = await yearDetails.textContent();
   await years
     .getByRole('slider', { name: /select a year/ })
     .first()
     .press('End');
-  await expect(opened).not.toHaveText(before ?? '');
+  await expect(yearDetails).not.toHaveText(before ?? '');
   for (const width of [320, 1440]) {
     await page.setViewportSize({ width, height: 900 });
     await expectNothingClipped(page);

@@ -59,7 +59,7 @@ test('A reader cuts the cluster link, replays the fault with other settings and 
 
   await test.step('the options of a setting stay on one row at 320 px', async () => {
     await page.setViewportSize({ width: 320, height: 640 });
-    const rows = await page
+    const rowCounts = await page
       .locator('.two-masters fieldset')
       .evaluateAll((settings) =>
         settings.map(
@@ -67,7 +67,7 @@ test('A reader cuts the cluster link, replays the fault with other settings and 
             new Set([...setting.querySelectorAll('button')].map((option) => option.offsetTop)).size,
         ),
       );
-    expect(new Set(rows)).toEqual(new Set([1]));
+    expect(new Set(rowCounts)).toEqual(new Set([1]));
   });
 
   await test.step('the timeline labels the final state at 320 px', async () => {
@@ -87,13 +87,13 @@ test('A reader cuts the cluster link, replays the fault with other settings and 
       await page.setViewportSize({ width, height: 640 });
       await keepalived.getByRole('button', { name: 'Freeze NODE1 for 6 s' }).press('Enter');
       await expect(keepalived).toContainText('NODE1 did not detect the failover');
-      const longest = await height();
+      const maxHeight = await height();
       await keepalived.getByRole('button', { name: 'Previous step' }).press('Enter');
       await expect(keepalived).toContainText('NODE2 misses three VRRP advertisements');
-      expect(await height()).toBe(longest);
+      expect(await height()).toBe(maxHeight);
       await keepalived.getByRole('button', { name: 'Reset' }).press('Enter');
       await expect(keepalived.locator('.predict')).toBeVisible();
-      expect(await height()).toBe(longest);
+      expect(await height()).toBe(maxHeight);
     }
   });
 });

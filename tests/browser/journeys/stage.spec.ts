@@ -15,7 +15,7 @@ const visiblePlayers = (page: Page): Locator =>
   page.locator('[data-simulation]').filter({ visible: true });
 
 /** Scrolls until the top of the text is just above the reading line. */
-const read = (text: Locator): Promise<void> =>
+const scrollToReadingLine = (text: Locator): Promise<void> =>
   text.evaluate((element) =>
     window.scrollBy({
       top: element.getBoundingClientRect().top - 0.4 * window.innerHeight + 10,
@@ -25,58 +25,58 @@ const read = (text: Locator): Promise<void> =>
 test.describe('With animation', () => {
   test.use({ contextOptions: { reducedMotion: 'no-preference' } });
 
-  test('After a quiz answer, scrolling takes over and shows each of the seven failover steps @desktop', async ({
+  test('After a guess, scrolling pauses playback and shows each failover step @desktop', async ({
     page,
   }) => {
     const player = await openPlayer(page);
     await firstGuessButton(page).click();
     await player.expectState({ playing: true });
-    const entries = await page.evaluate(() => history.length);
+    const historyLength = await page.evaluate(() => history.length);
     const url = page.url();
     for (const index of [0, 1, 2, 3, 4, 5, 6, 2]) {
-      await read(phase(page, index));
+      await scrollToReadingLine(phase(page, index));
       const moment = (await phase(page, index).getAttribute('data-moment')) ?? '';
       await player.expectState({ instant: Number(/at=(\d+)/.exec(moment)?.[1]), playing: false });
-      await expect(player.now).toContainText(`Step ${index + 1} of 7`);
+      await expect(player.narration).toContainText(`Step ${index + 1} of 7`);
       await expect(phase(page, index)).toHaveAttribute('data-now');
     }
-    expect(await page.evaluate(() => history.length)).toBe(entries);
+    expect(await page.evaluate(() => history.length)).toBe(historyLength);
     expect(page.url()).toBe(url);
   });
 });
 
-test('Scrolling does not take over from a reader who is using the stage until "Follow the text" is selected @desktop', async ({
+test('Using the stage stops it following the text until the reader resumes it @desktop', async ({
   page,
 }) => {
   const player = await openPlayer(page);
   const clock = player.root.locator('.outage');
-  await read(phase(page, 1));
+  await scrollToReadingLine(phase(page, 1));
   await expect(clock).toContainText('0:08');
   await player.step();
-  const instant = await player.instant();
-  await read(phase(page, 3));
+  const instant = await player.playbackPosition();
+  await scrollToReadingLine(phase(page, 3));
   await expect(followButton(page)).toBeVisible();
   await player.expectState({ instant });
   await followButton(page).click();
   await expect(clock).toContainText('0:22');
   await expect(followButton(page)).toBeHidden();
 
-  await player.cabinet('NODE2').click();
-  await read(paragraph(page, 'Next, try a different fault'));
+  await player.nodeBox('NODE2').click();
+  await scrollToReadingLine(paragraph(page, 'Next, try a different fault'));
   await expect(followButton(page)).toBeVisible();
-  await expect(player.now.getByText('NODE2: ')).toBeVisible();
+  await expect(player.narration.getByText('NODE2: ')).toBeVisible();
 });
 
 test('The stage follows the text as the reader scrolls @desktop', async ({ page }) => {
   await openPlayer(page);
 
-  await test.step('an unanswered quiz holds back its own run until the reader scrolls past it', async () => {
+  await test.step('an unanswered quiz hides its run until it is scrolled past', async () => {
     const player = new PlayerDriver(page, 'scc-heartbeat');
-    await read(paragraph(page, 'First, disconnect the private network'));
+    await scrollToReadingLine(paragraph(page, 'First, disconnect the private network'));
     await expect(player.root).toBeVisible();
     await player.expectState({ ready: true, phase: 'rest' });
-    await read(paragraph(page, 'A node is declared down only when'));
-    await expect(player.now).toContainText('private network');
+    await scrollToReadingLine(paragraph(page, 'A node is declared down only when'));
+    await expect(player.narration).toContainText('private network');
   });
 
   await test.step('one stage shows the simulation and the state that each paragraph describes', async () => {
@@ -86,13 +86,13 @@ test('The stage follows the text as the reader scrolls @desktop', async ({ page 
       ['NODE2 is healthy, but it cannot', 'scc-storage', { service: 'down' }],
       ['A failover does help when', 'scc-storage', { owner: 'NODE2' }],
     ] as const) {
-      await read(paragraph(page, text));
+      await scrollToReadingLine(paragraph(page, text));
       const player = new PlayerDriver(page, id);
       await player.expectState(state);
       await expect(player.root).toBeInViewport({ ratio: 1 });
       await expect(visiblePlayers(page)).toHaveCount(1);
     }
-    await read(page.getByRole('heading', { name: 'Modern equivalents' }));
+    await scrollToReadingLine(page.getByRole('heading', { name: 'Modern equivalents' }));
     await expect(visiblePlayers(page)).not.toBeInViewport();
   });
 });
@@ -108,12 +108,12 @@ test('An anchor or a share link selects its simulation, which then stops followi
   const storage = new PlayerDriver(page, 'scc-storage');
   await page.goto(`${ARTICLE_PATH}#run=scc-storage@2;at=61000;do=60201:power-off+NODE1`);
   await expect(storage.root).toBeVisible();
-  await read(paragraph(page, 'NODE2 is healthy, but it cannot'));
+  await scrollToReadingLine(paragraph(page, 'NODE2 is healthy, but it cannot'));
   await expect(followButton(page)).toBeVisible();
   await storage.expectState({ instant: 61_000 });
 });
 
-test('The Tab key reaches every simulation in document order @desktop', async ({ page }) => {
+test('The Tab key reaches a simulation from its section heading @desktop', async ({ page }) => {
   await openPlayer(page);
   await page.getByRole('heading', { name: 'Heartbeats and cluster' }).getByRole('link').focus();
   const focused = page.locator('[data-simulation="scc-heartbeat"]:focus-within');
@@ -151,16 +151,16 @@ for (const article of pagePaths.filter((one) => /^.articles.[^/]+.$/.test(one)))
     page,
   }) => {
     await page.goto(article);
-    const [gap, order] = await page.evaluate(() => {
-      const place = (one?: Element | null) => one?.getBoundingClientRect() ?? new DOMRect();
-      const words = document.querySelector('.prose')?.querySelectorAll('p, li') ?? [];
-      const text = [...words].findLast((one) => !one.closest('figure'));
-      const onward = place(document.querySelector('.adjacent-articles li'));
-      const sources = place(document.querySelector('.footnotes'));
-      return [onward.top - place(text).bottom, sources.top - onward.bottom];
+    const [gap, gapToSources] = await page.evaluate(() => {
+      const boxOf = (one?: Element | null) => one?.getBoundingClientRect() ?? new DOMRect();
+      const textBlocks = document.querySelector('.prose')?.querySelectorAll('p, li') ?? [];
+      const lastTextBlock = [...textBlocks].findLast((one) => !one.closest('figure'));
+      const adjacentLinks = boxOf(document.querySelector('.adjacent-articles li'));
+      const sources = boxOf(document.querySelector('.footnotes'));
+      return [adjacentLinks.top - boxOf(lastTextBlock).bottom, sources.top - adjacentLinks.bottom];
     });
     expect(gap, article).toBeLessThanOrEqual(100);
     expect(gap, article).toBeGreaterThan(0);
-    expect(order, article).toBeGreaterThan(0);
+    expect(gapToSources, article).toBeGreaterThan(0);
   });
 }

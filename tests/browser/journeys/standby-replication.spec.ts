@@ -11,24 +11,24 @@ for (const deviceTag of ['@phone', '@desktop @deep'])
     await page.goto('embed/scr/');
     const player = new PlayerDriver(page, 'scr');
     await player.ready();
-    const { stage } = player;
+    const { diagram } = player;
     const heightOf = (): Promise<number> => player.root.evaluate((root) => root.clientHeight);
-    const heightAtRest = await heightOf();
-    const check = async (): Promise<void> => {
+    const initialHeight = await heightOf();
+    const expectStableLayout = async (): Promise<void> => {
       await expectUsable(page, project);
-      expect(await heightOf()).toBe(heightAtRest);
+      expect(await heightOf()).toBe(initialHeight);
     };
-    await expect(stage).toContainText('Replay lag on STANDBY: 24 h (5,760 logs)');
-    await check();
+    await expect(diagram).toContainText('Replay lag on STANDBY: 24 h (5,760 logs)');
+    await expectStableLayout();
     await player.button('Permanently delete a mailbox').click();
     await player.step();
-    await expect(player.now).toContainText('A user reports that their mailbox is missing');
-    expect(await heightOf()).toBe(heightAtRest);
-    const kept = stage.getByText('To recover the mailbox, replay 4,560 logs (38 min)');
-    await player.pressFor(player.button('Suspend copy'), kept);
-    await expect(stage.getByText('Kim')).toHaveCount(1);
-    await expect(stage.getByText('✓ 4,560 logs')).toBeVisible();
-    await check();
+    await expect(player.narration).toContainText('A user reports that their mailbox is missing');
+    expect(await heightOf()).toBe(initialHeight);
+    const recoveryHint = diagram.getByText('To recover the mailbox, replay 4,560 logs (38 min)');
+    await player.clickUntilVisible(player.button('Suspend copy'), recoveryHint);
+    await expect(diagram.getByText('Kim')).toHaveCount(1);
+    await expect(diagram.getByText('✓ 4,560 logs')).toBeVisible();
+    await expectStableLayout();
   });
 
 test('With a replay lag of 0, the standby copy still waits for 50 more logs before replaying a mailbox deletion @phone', async ({
@@ -37,13 +37,13 @@ test('With a replay lag of 0, the standby copy still waits for 50 more logs befo
   await page.goto('articles/standby-continuous-replication/');
   const player = new PlayerDriver(page, 'scr');
   await player.ready();
-  const { stage, now } = player;
+  const { diagram, narration } = player;
   await page.getByLabel('Choose another value').selectOption('0 s');
-  await expect(now).toContainText('You permanently delete a mailbox');
-  await expect(stage).toContainText('13 min');
+  await expect(narration).toContainText('You permanently delete a mailbox');
+  await expect(diagram).toContainText('13 min');
   await expectUsable(page, project);
   await player.step();
-  await expect(now).toContainText('Even if ReplayLagTime is 0');
-  await expect(now).toContainText('holds back the newest 50 logs');
-  await expect(stage.getByText('Kim')).toHaveCount(0);
+  await expect(narration).toContainText('Even if ReplayLagTime is 0');
+  await expect(narration).toContainText('holds back the newest 50 logs');
+  await expect(diagram.getByText('Kim')).toHaveCount(0);
 });

@@ -62,7 +62,7 @@ test('The quorum diagram shows each named state in any order, without changing i
   await expectConstantQuorumHeight(page);
 });
 
-test('A split-brain simulation that loads late shows the end of the current state @desktop', async ({
+test('A split-brain simulation that loads late shows the selected state @desktop', async ({
   page,
 }) => {
   await page.goto('articles/two-masters/');

@@ -47,22 +47,22 @@ const isInView = (top: number, page: Page): boolean =>
 const skipClickGuard = (page: Page): Promise<void> => page.clock.fastForward(2_000);
 
 interface InlineActionClick {
-  readonly word: Locator;
+  readonly link: Locator;
   /** The action link's vertical position before and after the click. */
-  readonly from: number;
-  readonly to: number;
+  readonly topBefore: number;
+  readonly topAfter: number;
   readonly back: Locator;
 }
 
 /** Clicks an action link until its run has started. */
-async function startRunWith(word: Locator, player: Locator): Promise<void> {
+async function startRunWith(link: Locator, player: Locator): Promise<void> {
   const hasStarted = async (): Promise<boolean> => {
-    if ((await word.getAttribute('class'))?.includes('done')) return true;
+    if ((await link.getAttribute('class'))?.includes('done')) return true;
     // With reduced motion, a click advances one step, which is all of a one-step run.
     return (await player.locator('.narration').textContent())?.includes('Step 1 of 1 ') ?? false;
   };
   await expect(async () => {
-    await word.click();
+    await link.click();
     await expect.poll(hasStarted, { timeout: 2_000 }).toBe(true);
   }).toPass();
 }
@@ -75,58 +75,58 @@ async function* clickInlineActions(page: Page, article: string): AsyncGenerator<
   const ids = await inlineActions.evaluateAll((all) => all.map((one) => one.dataset['in'] ?? ''));
   for (const [index, id] of ids.entries()) {
     if (index - ids.indexOf(id) >= LINKS_PER_SIMULATION) continue;
-    const word = inlineActions.nth(index);
+    const link = inlineActions.nth(index);
     if (id !== ids[index - 1]) await waitForSimulation(page, id);
     await skipClickGuard(page);
-    const { y: from } = await scrollToAndMeasure(word);
+    const { y: topBefore } = await scrollToAndMeasure(link);
     const status = locate(page, `[data-simulation="${id}"] .status`).first();
     const heightOfStatus = (): Promise<number> => status.evaluate((bar) => bar.clientHeight);
     const heightBefore = await heightOfStatus();
-    await startRunWith(word, locate(page, `[data-simulation="${id}"]`));
+    await startRunWith(link, locate(page, `[data-simulation="${id}"]`));
     await expect.poll(async () => isInView(await topOf(status), page)).toBe(true);
-    // Beside the text, a figure that is off stage has no height.
+    // In the side-by-side layout, a simulation that is not on the stage has no height.
     if (heightBefore > 0)
       expect(await heightOfStatus(), 'the height of the status bar').toBe(heightBefore);
     yield {
-      word,
-      from,
-      to: await topOf(word),
+      link,
+      topBefore,
+      topAfter: await topOf(link),
       back: locate(page, '.sticky-toggle').filter({ hasText: 'Back' }),
     };
   }
 }
 
 for (const article of ARTICLES) {
-  const deepAt = (width: number): string => (DEFAULT_WIDTHS[article] === width ? '' : ' @deep');
+  const deepTagFor = (width: number): string => (DEFAULT_WIDTHS[article] === width ? '' : ' @deep');
   for (const [width, height] of WIDE) {
-    test(`${article} at ${width}×${height}: an action link keeps its screen position when clicked${deepAt(width)} @desktop`, async ({
+    test(`${article} at ${width}×${height}: clicked links move at most 80 px on average${deepTagFor(width)} @desktop`, async ({
       page,
     }) => {
       await page.setViewportSize({ width, height });
-      const moved: number[] = [];
-      for await (const { from, to } of clickInlineActions(page, article))
-        moved.push(Math.abs(to - from));
-      expect(moved).not.toEqual([]);
-      expect(moved.reduce((sum, one) => sum + one, 0) / moved.length).toBeLessThanOrEqual(80);
+      const shifts: number[] = [];
+      for await (const { topBefore, topAfter } of clickInlineActions(page, article))
+        shifts.push(Math.abs(topAfter - topBefore));
+      expect(shifts).not.toEqual([]);
+      expect(shifts.reduce((sum, one) => sum + one, 0) / shifts.length).toBeLessThanOrEqual(80);
     });
   }
   for (const [width, height] of NARROW) {
-    test(`${article} at ${width}×${height}: Back returns to an action link that scrolled out of view${deepAt(width)} @desktop`, async ({
+    test(`${article} at ${width}×${height}: Back returns to an action link that scrolled out of view${deepTagFor(width)} @desktop`, async ({
       page,
     }) => {
       await page.setViewportSize({ width, height });
-      let returns = 0;
-      for await (const { word, from, to, back } of clickInlineActions(page, article)) {
-        if (isInView(to, page)) continue;
-        returns += 1;
+      let backClicks = 0;
+      for await (const { link, topBefore, topAfter, back } of clickInlineActions(page, article)) {
+        if (isInView(topAfter, page)) continue;
+        backClicks += 1;
         await skipClickGuard(page);
         await expect(async () => {
           if (await back.isVisible()) await back.click();
-          expect(Math.abs((await topOf(word)) - from)).toBeLessThanOrEqual(24);
+          expect(Math.abs((await topOf(link)) - topBefore)).toBeLessThanOrEqual(24);
         }).toPass();
       }
       // The default case must exercise the Back button.
-      if (!deepAt(width)) expect(returns).toBeGreaterThan(0);
+      if (!deepTagFor(width)) expect(backClicks).toBeGreaterThan(0);
     });
   }
 }

@@ -1,15 +1,15 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from '../support/test.ts';
 
-const sheet = ['tokens', 'base', 'prose'].map((name) =>
+const stylesheets = ['tokens', 'base', 'prose'].map((name) =>
   readFileSync(`src/styles/${name}.css`, 'utf8'),
 );
-const squares =
+const imageUrl =
   'data:image/svg+xml,<svg xmlns="http://www.w3.org/2000/svg" width="1500" height="600"><rect width="1500" height="600"/></svg>';
 
 test('An image wider than the text column keeps its aspect ratio', async ({ page }) => {
   await page.setContent(
-    `<style>${sheet.join('')}</style><main class="prose"><p><img width="1500" height="600" alt="Squares" src='${squares}'></p></main>`,
+    `<style>${stylesheets.join('')}</style><main class="prose"><p><img width="1500" height="600" alt="Squares" src='${imageUrl}'></p></main>`,
   );
   const box = await page.getByRole('img', { name: 'Squares' }).boundingBox();
   expect(box?.width).toBeGreaterThan(300);

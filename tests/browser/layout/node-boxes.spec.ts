@@ -15,21 +15,21 @@ for (const width of [320, 390, 768, 1440]) {
     await page.goto('embed/two-sites/');
     const player = new PlayerDriver(page, 'two-sites');
     await player.ready();
-    const inside = player.cabinet('NODE3').locator('.inside');
-    await player.cabinet('NODE3').click();
+    const inside = player.nodeBox('NODE3').locator('.inside');
+    await player.nodeBox('NODE3').click();
     await expect(inside).toBeVisible();
-    await expect(player.now.getByRole('button', { name: 'Freeze NODE3' })).toBeVisible();
+    await expect(player.narration.getByRole('button', { name: 'Freeze NODE3' })).toBeVisible();
     await expectReadable(page);
     await expectNothingClipped(page);
-    await player.stage.getByText('Cut the link').click();
-    await expect(player.now).toContainText('You disconnect the link between the sites');
+    await player.diagram.getByText('Cut the link').click();
+    await expect(player.narration).toContainText('You disconnect the link between the sites');
     await player.slider.press('End');
     await expect(player.root.locator('.vote-count')).toContainText('3 of 5 votes');
     await expectReadable(page);
     await expectNothingClipped(page);
     await expectAccessible(page);
-    await player.stage.getByText('Restore link').click();
-    await expect(player.now).toContainText('You reconnect the link between the sites');
+    await player.diagram.getByText('Restore link').click();
+    await expect(player.narration).toContainText('You reconnect the link between the sites');
   });
 }
 
@@ -43,8 +43,8 @@ test('Both sides of a network partition fit side by side in the diagram after qu
   const player = new PlayerDriver(page, 'two-sites');
   await player.ready();
   await player.slider.press('End');
-  await expect(player.stage.locator('[data-open="true"]')).toHaveCount(2);
-  const row = player.stage.locator('.row');
+  await expect(player.diagram.locator('[data-open="true"]')).toHaveCount(2);
+  const row = player.diagram.locator('.row');
   expect(await row.evaluate((box) => box.scrollWidth - box.clientWidth)).toBeLessThan(2);
 });
 

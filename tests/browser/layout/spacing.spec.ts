@@ -12,14 +12,14 @@ const WCAG_TEXT_SPACING =
 /** Returns text outside simulations that overflows the viewport, is clipped or overlaps in an SVG. */
 function findClippedText(page: Page): Promise<readonly string[]> {
   return page.evaluate(() => {
-    const hides = (element: Element): boolean =>
+    const hidesOverflow = (element: Element): boolean =>
       /hidden|clip/.test(getComputedStyle(element).overflowX);
-    const cut: string[] = [];
+    const clipped: string[] = [];
     const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
     while (walker.nextNode()) {
       const { textContent, parentElement: parent } = walker.currentNode;
-      const words = textContent?.trim() ?? '';
-      if (!words || !parent?.checkVisibility({ visibilityProperty: true })) continue;
+      const text = textContent?.trim() ?? '';
+      if (!text || !parent?.checkVisibility({ visibilityProperty: true })) continue;
       if (parent.closest('.simulation, .static-run, .visually-hidden, pre, .table, script, style'))
         continue;
       // Like `.visually-hidden` text, the labels of the header's icon buttons are for screen readers only.
@@ -28,20 +28,21 @@ function findClippedText(page: Page): Promise<readonly string[]> {
       range.selectNodeContents(walker.currentNode);
       const { left, right } = range.getBoundingClientRect();
       const box = parent.closest('a, p, li, figure, button');
-      const edge = box && hides(box) ? box.getBoundingClientRect().right : innerWidth;
-      if (right - left > 1 && (left < 1 || right > edge + 1)) cut.push(words);
+      const edge = box && hidesOverflow(box) ? box.getBoundingClientRect().right : innerWidth;
+      if (right - left > 1 && (left < 1 || right > edge + 1)) clipped.push(text);
     }
-    const drawn = [...document.querySelectorAll('.home-figure svg text')];
-    for (const [index, one] of drawn.entries()) {
-      const a = one.getBoundingClientRect();
-      for (const other of drawn.slice(index + 1)) {
-        const b = other.getBoundingClientRect();
-        const across = Math.min(a.right, b.right) - Math.max(a.left, b.left);
-        const down = Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top);
-        if (across > 0 && down > 2) cut.push(`${one.textContent} on ${other.textContent}`);
+    const svgLabels = [...document.querySelectorAll('.home-figure svg text')];
+    for (const [index, label] of svgLabels.entries()) {
+      const a = label.getBoundingClientRect();
+      for (const otherLabel of svgLabels.slice(index + 1)) {
+        const b = otherLabel.getBoundingClientRect();
+        const overlapX = Math.min(a.right, b.right) - Math.max(a.left, b.left);
+        const overlapY = Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top);
+        if (overlapX > 0 && overlapY > 2)
+          clipped.push(`${label.textContent} on ${otherLabel.textContent}`);
       }
     }
-    return cut;
+    return clipped;
   });
 }
 
@@ -53,7 +54,7 @@ async function expectNoClippedText(page: Page): Promise<void> {
 }
 
 async function expectTallLinks(page: Page): Promise<void> {
-  const low = await page.locator('main :is(p, li, dd, h3) > a').evaluateAll((links) =>
+  const shortLinks = await page.locator('main :is(p, li, dd, h3) > a').evaluateAll((links) =>
     links
       .filter((link) => link.checkVisibility() && !link.closest('.static-run, .visually-hidden'))
       // Ignore a heading's link to its own anchor.
@@ -68,13 +69,13 @@ async function expectTallLinks(page: Page): Promise<void> {
       })
       .map(({ textContent }) => textContent.trim()),
   );
-  expect(low, 'links under 44 px high').toEqual([]);
+  expect(shortLinks, 'links under 44 px high').toEqual([]);
 }
 
 async function expectNumbersNextToUnits(page: Page): Promise<void> {
   for (const width of [320, 347, 390]) {
     await page.setViewportSize({ width, height: 800 });
-    const broken = await page
+    const wrappedValues = await page
       .locator('.reading, .reading-fixed, .parameter')
       .evaluateAll((values) =>
         values
@@ -86,7 +87,7 @@ async function expectNumbersNextToUnits(page: Page): Promise<void> {
           })
           .map(({ textContent }) => textContent),
       );
-    expect(broken).toEqual([]);
+    expect(wrappedValues).toEqual([]);
   }
 }
 

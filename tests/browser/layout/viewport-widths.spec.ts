@@ -8,10 +8,10 @@ test.use({ contextOptions: { reducedMotion: 'reduce' } });
 const MIN_TARGET_SIZE = { desktop: 24, phone: 44 };
 
 /** Steps from the initial state through a failover to a failed array and disconnected networks. */
-const moments: readonly ((player: PlayerDriver) => Promise<void>)[] = [
+const steps: readonly ((player: PlayerDriver) => Promise<void>)[] = [
   async () => undefined,
   async (player) => {
-    await player.sentence('power-off NODE1').click();
+    await player.actionLink('power-off NODE1').click();
     await player.expectState({ service: 'down' });
   },
   async (player) => {
@@ -37,8 +37,8 @@ for (const width of [320, 390, 768, 1440, 2560]) {
   }, { project }) => {
     await page.setViewportSize({ width, height: 900 });
     const player = await openPlayer(page);
-    for (const reach of moments) {
-      await reach(player);
+    for (const performStep of steps) {
+      await performStep(player);
       await expectReadable(page);
       await expectNothingClipped(page);
       await expectMinTargetSize(

@@ -21,8 +21,8 @@ test('A reader goes from a tag page to an article, and on to its category', asyn
     await expect(foot.locator('[aria-current="page"]')).toHaveText(/^\s*Single copy clusters/);
     await expect(foot).toContainText('You are here');
     await expect(foot).toContainText('Last updated');
-    const onward = page.getByRole('navigation', { name: 'Next and previous articles' });
-    await expect(onward.locator('[rel="prev"]')).toBeVisible();
+    const adjacentLinks = page.getByRole('navigation', { name: 'Next and previous articles' });
+    await expect(adjacentLinks.locator('[rel="prev"]')).toBeVisible();
     await expect(foot.getByRole('link', { name: 'SCC', exact: true })).toHaveAttribute(
       'href',
       /\/tags\/scc\/$/,
@@ -38,11 +38,11 @@ test('The home page lists each article once with its diagram, and links to the s
   page,
 }) => {
   await page.goto('/');
-  const listed = page.locator('.thumbnail-list > li');
-  const names = await listed.getByRole('heading').allInnerTexts();
+  const tiles = page.locator('.thumbnail-list > li');
+  const names = await tiles.getByRole('heading').allInnerTexts();
   expect(new Set(names).size).toBe(names.length);
-  const one = listed.filter({ hasText: 'Single copy clusters' });
-  await expect(one.getByRole('img')).toHaveAccessibleName(/NODE2: .* 0 of 240 users/);
+  const sccTile = tiles.filter({ hasText: 'Single copy clusters' });
+  await expect(sccTile.getByRole('img')).toHaveAccessibleName(/NODE2: .* 0 of 240 users/);
 
   const parts = page.locator('ol.series > li');
   await page.getByRole('link', { name: 'Exchange Server 2007 high availability' }).click();
@@ -54,19 +54,19 @@ test('The home page lists each article once with its diagram, and links to the s
 
 test('Following the "next" links visits the articles of a series in order', async ({ page }) => {
   await page.goto('/series/exchange-2007-high-availability/');
-  const written = await page.locator('.series .title a').allInnerTexts();
+  const titles = await page.locator('.series .title a').allInnerTexts();
   await page.getByRole('link', { name: 'Start with part 1' }).click();
   const heading = page.getByRole('heading', { level: 1 });
-  const onward = page.getByRole('navigation', { name: 'Next and previous articles' });
-  expect(written.at(-1)).toMatch(/^Standby continuous replication/);
+  const adjacentLinks = page.getByRole('navigation', { name: 'Next and previous articles' });
+  expect(titles.at(-1)).toMatch(/^Standby continuous replication/);
   // Without --deep, only the first link is followed.
-  for (const title of written.slice(1, process.env['DEEP'] ? undefined : 2)) {
-    await onward.locator('[rel="next"]').click();
+  for (const title of titles.slice(1, process.env['DEEP'] ? undefined : 2)) {
+    await adjacentLinks.locator('[rel="next"]').click();
     await expect(heading).toHaveText(title);
   }
 });
 
-test('The archive has every post by year, every tag and every category', async ({ page }) => {
+test('The archive lists articles by year, and links to tags and categories', async ({ page }) => {
   await page.goto('/archive/');
   const years = page.locator('.year');
   await expect(years.getByRole('heading').first()).toHaveText(/^All articles from \d{4}$/);

@@ -17,14 +17,14 @@ for (const path of pagePaths) {
     const width = (): Promise<number> => page.evaluate(() => document.documentElement.scrollWidth);
     // Equivalent to 400% zoom.
     await page.setViewportSize({ width: 320, height: 256 });
-    expect(await width(), 'on a small screen').toBeLessThanOrEqual(320);
+    expect(await width(), 'page width on a small screen').toBeLessThanOrEqual(320);
 
     // A4 less its margins, in CSS pixels.
     await page.setViewportSize({ width: 673, height: 976 });
     await page.emulateMedia({ media: 'print' });
     await expect(page.getByRole('heading', { level: 1 })).toBeVisible();
     await expect(page.locator('.site-header nav, .site-footer nav, .theme').first()).toBeHidden();
-    expect(await width(), 'on paper').toBeLessThanOrEqual(673);
+    expect(await width(), 'page width in print').toBeLessThanOrEqual(673);
   });
 
   test(`${path} is accessible in the dark theme @deep`, async ({ page }) => {

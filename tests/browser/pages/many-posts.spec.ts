@@ -8,20 +8,20 @@ import { readBuiltSite } from '../../hosting/support/site.ts';
 // Run in one worker, so that these tests share a single build.
 test.describe.configure({ mode: 'default' });
 
-const isPost = /^Continue reading ?: Post \d+$/;
+const postLinkName = /^Continue reading ?: Post \d+$/;
 
 test('A tag with many posts is paginated, and each post appears exactly once @desktop', async ({
   page,
 }) => {
   await page.goto('/tags/scc/');
   const titles: string[] = [];
-  for (let number = 1; ; number += 1) {
-    await expect(page.getByText(`Page ${number} of 3`, { exact: true })).toBeVisible();
-    titles.push(...(await page.getByRole('link', { name: isPost }).allInnerTexts()));
+  for (let pageNumber = 1; ; pageNumber += 1) {
+    await expect(page.getByText(`Page ${pageNumber} of 3`, { exact: true })).toBeVisible();
+    titles.push(...(await page.getByRole('link', { name: postLinkName }).allInnerTexts()));
     const older = page.getByRole('link', { name: 'Older articles' });
     if ((await older.count()) === 0) break;
     await older.click();
-    await expect(page).toHaveURL(new RegExp(`/tags/scc/${number + 1}/$`));
+    await expect(page).toHaveURL(new RegExp(`/tags/scc/${pageNumber + 1}/$`));
   }
   expect(new Set(titles).size).toBe(POST_COUNT);
   expect(titles).toHaveLength(POST_COUNT);
@@ -50,11 +50,14 @@ test('An alias URL redirects to its article, which has copy buttons on code and 
   expect(copied).toBe('title: Post 7 # as in the file');
   await expect(page.locator('pre .tk-comment')).toHaveText('# as in the file');
 
-  const onward = page.getByRole('navigation', { name: 'Next and previous articles' });
-  await expect(onward.getByRole('listitem')).toHaveText([/^Older article: /, /^Newer article: /]);
-  const older = await onward.getByRole('link').first().innerText();
-  await onward.getByRole('link').first().click();
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText(older);
+  const adjacentLinks = page.getByRole('navigation', { name: 'Next and previous articles' });
+  await expect(adjacentLinks.getByRole('listitem')).toHaveText([
+    /^Older article: /,
+    /^Newer article: /,
+  ]);
+  const olderTitle = await adjacentLinks.getByRole('link').first().innerText();
+  await adjacentLinks.getByRole('link').first().click();
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(olderTitle);
 });
 
 test('An Arabic article is laid out right to left, except for its code @desktop', async ({
@@ -64,7 +67,7 @@ test('An Arabic article is laid out right to left, except for its code @desktop'
   const main = page.getByRole('main');
   const heading = main.getByRole('heading', { name: 'أولًا' });
   const item = main.getByRole('listitem').filter({ hasText: 'أولًا' });
-  for (const part of [heading, item]) await expect(part).toHaveCSS('direction', 'rtl');
+  for (const element of [heading, item]) await expect(element).toHaveCSS('direction', 'rtl');
   await expect(main.locator('pre')).toHaveCSS('direction', 'ltr');
 });
 
@@ -126,8 +129,8 @@ test('Content from the first release still builds, and its scenarios replace the
 }) => {
   const site = readBuiltSite(fixtureSite.folder);
   // Links on the 404 page include the base path, which this check does not resolve.
-  const inFolder = /^\/404\.html: \/blog\//;
-  expect(brokenLinks(site).filter((broken) => !inFolder.test(broken))).toEqual([]);
+  const basePathLinkOn404Page = /^\/404\.html: \/blog\//;
+  expect(brokenLinks(site).filter((broken) => !basePathLinkOn404Page.test(broken))).toEqual([]);
   const titleOf = (address: string): string | undefined =>
     site.pages.find((page) => page.address === address)?.tree.querySelector('title')?.text;
   expect(titleOf('/embed/scc-two-nodes/')).toBe('Two nodes, one array · Pull the Plug');

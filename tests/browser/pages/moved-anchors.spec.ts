@@ -12,7 +12,7 @@ for (const javaScriptEnabled of [true, false]) {
     // A browser without JavaScript refuses to preload the simulation scripts.
     test.use({
       javaScriptEnabled,
-      allowedComplaints: javaScriptEnabled ? [] : [/^failed: \S+\.js csp$/],
+      expectedErrors: javaScriptEnabled ? [] : [/^failed: \S+\.js csp$/],
     });
 
     test('an old anchor scrolls to its renamed section, below the site header', async ({
@@ -22,9 +22,9 @@ for (const javaScriptEnabled of [true, false]) {
       const heading = page.getByRole('heading', { name: 'Failover step by step' });
       await expect(heading).toBeInViewport({ ratio: 1 });
       const header = await page.locator('.site-header').boundingBox();
-      const top = async (): Promise<number> => (await heading.boundingBox())?.y ?? NaN;
-      await expect.poll(top).toBeLessThan(200);
-      expect(await top()).toBeGreaterThanOrEqual(header?.height ?? NaN);
+      const headingTop = async (): Promise<number> => (await heading.boundingBox())?.y ?? NaN;
+      await expect.poll(headingTop).toBeLessThan(200);
+      expect(await headingTop()).toBeGreaterThanOrEqual(header?.height ?? NaN);
     });
 
     test('an anchor near the end of an article is in view after the fonts load late', async ({

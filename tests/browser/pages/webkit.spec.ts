@@ -30,8 +30,8 @@ test('Underlines use longhand CSS properties, and the empty timeline keeps its h
   page,
 }) => {
   const response = await page.goto('articles/single-copy-clusters/');
-  for (const word of ['.term', '.parameter']) {
-    const first = page.locator(word).first();
+  for (const selector of ['.term', '.parameter']) {
+    const first = page.locator(selector).first();
     await expect(first).toHaveCSS('text-decoration-line', 'underline');
     await expect(first).toHaveCSS('text-decoration-style', 'dotted');
   }

@@ -9,13 +9,13 @@ test('The page is idle before the first action, while paused and after a run @de
   const player = await openPlayer(page);
   await expectIdle(page);
 
-  await player.setPace(1);
-  await player.sentence('power-off NODE1').click();
+  await player.setPlaybackSpeed(1);
+  await player.actionLink('power-off NODE1').click();
   await player.button('Pause').click();
   await expectIdle(page);
 
-  await player.setPace(30);
+  await player.setPlaybackSpeed(30);
   await player.button('Play').click();
-  await player.expectPlayedOut();
+  await player.expectPlaybackFinished();
   await expectIdle(page);
 });

@@ -20,7 +20,7 @@ test('A reader looks up a parameter from an article', async ({ page }) => {
     const texts = new Map(rows);
     for (const name of PARAMETER_NAMES) {
       const { label, confidence, note } = PARAMETER_REGISTRY[name];
-      for (const part of [label, note]) expect(texts.get(name), name).toContain(part);
+      for (const text of [label, note]) expect(texts.get(name), name).toContain(text);
       const level = CONFIDENCE_LEVELS[confidence];
       expect(texts.get(name), name).toContain(`${level.mark} ${level.name}`);
     }
@@ -32,9 +32,9 @@ test('A reader looks up a parameter from an article', async ({ page }) => {
     ]);
     await expect(page.locator('#retryPeriodOnFailure .value')).toHaveText('disabled');
 
-    const change = page.locator('#restartThreshold .change', { hasText: 'fundamentals' });
-    await expect(change).toContainText('This value is 0 in a simulation');
-    await change.getByRole('link').first().click();
+    const scenarioOverride = page.locator('#restartThreshold .change', { hasText: 'fundamentals' });
+    await expect(scenarioOverride).toContainText('This value is 0 in a simulation');
+    await scenarioOverride.getByRole('link').first().click();
     await expect(page).toHaveURL(/\/articles\/high-availability-fundamentals\/#one-server$/);
   });
 });

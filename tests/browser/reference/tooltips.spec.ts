@@ -9,13 +9,18 @@ const PAGE = 'authors/#component-Term';
 const explanation = findTerm(readGlossary().terms, 'quorum disk')?.tip ?? '';
 
 /**
- * Returns locators for glossary terms. `disk` and `again` are two differently worded links to the
- * "quorum disk" entry.
+ * Returns locators for glossary terms. `disk` and `secondDiskLink` are differently worded links to
+ * the "quorum disk" entry.
  */
-function termsOn(page: Page): { disk: Locator; again: Locator; quorum: Locator; tip: Locator } {
+function termsOn(page: Page): {
+  disk: Locator;
+  secondDiskLink: Locator;
+  quorum: Locator;
+  tip: Locator;
+} {
   return {
     disk: page.getByRole('link', { name: 'one shared disk' }),
-    again: page.getByRole('link', { name: 'quorum disk', exact: true }),
+    secondDiskLink: page.getByRole('link', { name: 'quorum disk', exact: true }),
     quorum: page.getByRole('link', { name: 'quorum', exact: true }),
     tip: page.getByRole('tooltip'),
   };
@@ -37,7 +42,7 @@ test('Hovering over a term shows its tooltip, which stays open under the pointer
   const { disk, quorum, tip } = termsOn(page);
   await expect(tip).toBeHidden();
   await page.mouse.move(5, 5);
-  expect(requests, 'before somebody wants a tip').toEqual([]);
+  expect(requests, 'tips.json requests before the first hover').toEqual([]);
   await disk.hover();
   await expect(tip).toHaveText(explanation);
   await expect(disk).toHaveAccessibleDescription(explanation);
@@ -52,7 +57,7 @@ test('Hovering over a term shows its tooltip, which stays open under the pointer
 
   await quorum.hover();
   await expect(tip).not.toHaveText(explanation);
-  expect(requests, 'after the second tip').toHaveLength(1);
+  expect(requests, 'tips.json requests after the second tooltip').toHaveLength(1);
   await page.keyboard.press('Escape');
   await expect(tip).toBeHidden();
 });
@@ -60,7 +65,7 @@ test('Hovering over a term shows its tooltip, which stays open under the pointer
 test('A tooltip follows keyboard focus, Escape closes it and Enter opens the glossary @desktop', async ({
   page,
 }) => {
-  const { disk, quorum, again, tip } = termsOn(page);
+  const { disk, quorum, secondDiskLink, tip } = termsOn(page);
   await tabTo(page, disk);
   await expect(tip).toHaveText(explanation);
   await page.mouse.move(5, 5);
@@ -72,7 +77,7 @@ test('A tooltip follows keyboard focus, Escape closes it and Enter opens the glo
   await expect(quorum).toBeFocused();
   await expect(tip).not.toHaveText(explanation);
   await page.keyboard.press('Tab');
-  await expect(again).toBeFocused();
+  await expect(secondDiskLink).toBeFocused();
   await expect(tip).toHaveText(explanation);
   await page.keyboard.press('Enter');
   await expect(page).toHaveURL(/\/glossary\/#quorum-disk$/);
@@ -98,7 +103,7 @@ test('A tooltip causes no layout shift, fits the viewport, is accessible and has
   page,
 }) => {
   const { disk, tip } = termsOn(page);
-  const places = () =>
+  const measureLayout = () =>
     page.evaluate(() => ({
       height: document.documentElement.scrollHeight,
       width: document.documentElement.scrollWidth,
@@ -107,30 +112,30 @@ test('A tooltip causes no layout shift, fits the viewport, is accessible and has
       ),
     }));
   await disk.scrollIntoViewIfNeeded();
-  const before = await places();
+  const before = await measureLayout();
   await disk.focus();
   await expect(tip).toBeVisible();
-  expect(await places()).toEqual(before);
+  expect(await measureLayout()).toEqual(before);
   const box = await tip.boundingBox();
-  const window = page.viewportSize();
-  if (!box || !window) throw new Error('there is nothing to measure');
+  const viewport = page.viewportSize();
+  if (!box || !viewport) throw new Error('the tooltip or the viewport has no size');
   expect(box.x).toBeGreaterThanOrEqual(0);
-  expect(box.x + box.width).toBeLessThanOrEqual(window.width);
+  expect(box.x + box.width).toBeLessThanOrEqual(viewport.width);
   expect(box.y).toBeGreaterThanOrEqual(0);
-  expect(box.y + box.height).toBeLessThanOrEqual(window.height);
+  expect(box.y + box.height).toBeLessThanOrEqual(viewport.height);
   await expectAccessible(page);
 
   await page.emulateMedia({ forcedColors: 'active' });
-  const [edge, ground] = await tip.evaluate((element) => {
+  const [borderColour, background] = await tip.evaluate((element) => {
     const { borderTopColor, borderTopWidth, backgroundColor } = getComputedStyle(element);
     return [borderTopWidth === '0px' ? '' : borderTopColor, backgroundColor];
   });
-  expect(edge).not.toBe('');
-  expect(edge).not.toBe(ground);
+  expect(borderColour).not.toBe('');
+  expect(borderColour).not.toBe(background);
 });
 
 test.describe('When tooltips fail to load', () => {
-  test.use({ allowedComplaints: [/tips\.json/] });
+  test.use({ expectedErrors: [/tips\.json/] });
 
   test('if tooltips fail to load, the first tap on a term opens the glossary @phone', async ({
     page,

@@ -2,12 +2,12 @@ import type { Page } from '@playwright/test';
 import { ARTICLE_PATH, PlayerDriver } from '../support/player.ts';
 import { expect, test } from '../support/test.ts';
 
-const broken = 'scc-heartbeat';
+const brokenId = 'scc-heartbeat';
 
-test.use({ allowedComplaints: [/JSON/] });
+test.use({ expectedErrors: [/JSON/] });
 
 async function corruptScenario(page: Page): Promise<void> {
-  const propsPrefix = `[0,&quot;${broken}&quot;],&quot;scenario&quot;:[0,&quot;`;
+  const propsPrefix = `[0,&quot;${brokenId}&quot;],&quot;scenario&quot;:[0,&quot;`;
   await page.route(`**/${ARTICLE_PATH}`, async (route) => {
     const response = await route.fetch();
     const html = await response.text();
@@ -21,16 +21,16 @@ test('A crashed simulation shows an error, and the other simulations keep workin
 }) => {
   await corruptScenario(page);
   await page.goto(ARTICLE_PATH);
-  const figure = page.locator(`figure#${broken}`);
+  const figure = page.locator(`figure#${brokenId}`);
   await figure.scrollIntoViewIfNeeded();
   await expect(figure.getByRole('alert')).toContainText(
     'This simulation stopped because of an internal error',
   );
   await figure.getByRole('alert').getByRole('link').click();
-  await expect(page.locator(`#${broken}-story`)).toBeVisible();
+  await expect(page.locator(`#${brokenId}-story`)).toBeVisible();
 
   const healthy = new PlayerDriver(page, 'scc-storage');
   await healthy.ready();
-  await healthy.sentence('fail array').click();
+  await healthy.actionLink('fail array').click();
   await healthy.expectState({ service: 'down' });
 });

@@ -28,37 +28,37 @@ test('A click before hydration is queued and then run', async ({ page }) => {
   await openWithClockPaused(page);
   const player = new PlayerDriver(page);
   await page.locator('.guess').first().click();
-  await expect(player.sentence(POWER_OFF_NODE1)).toHaveAttribute('aria-busy', 'true');
+  await expect(player.actionLink(POWER_OFF_NODE1)).toHaveAttribute('aria-busy', 'true');
   await player.expectState({ ready: false, phase: 'rest' });
 
   releaseScripts();
   await waitForHydration(player);
   await page.clock.runFor(1_000);
   await player.expectState({ service: 'down', playing: true });
-  await expect(player.sentence(POWER_OFF_NODE1)).not.toHaveAttribute('aria-busy', 'true');
-  await expect(player.sentence(POWER_OFF_NODE1)).toHaveRole('button');
+  await expect(player.actionLink(POWER_OFF_NODE1)).not.toHaveAttribute('aria-busy', 'true');
+  await expect(player.actionLink(POWER_OFF_NODE1)).toHaveRole('button');
 });
 
 test('Clicking an action link hydrates a simulation that is far off screen', async ({ page }) => {
   await openWithClockPaused(page);
-  const far = new PlayerDriver(page, 'scc-storage');
-  await far.expectState({ ready: false });
-  await far.sentence('fail array').evaluate((link: HTMLElement) => link.click());
-  await waitForHydration(far);
+  const offScreenPlayer = new PlayerDriver(page, 'scc-storage');
+  await offScreenPlayer.expectState({ ready: false });
+  await offScreenPlayer.actionLink('fail array').evaluate((link: HTMLElement) => link.click());
+  await waitForHydration(offScreenPlayer);
   await page.clock.runFor(1_000);
-  await far.expectState({ service: 'down' });
+  await offScreenPlayer.expectState({ service: 'down' });
 });
 
 test.describe('When the simulation script fails to load', () => {
-  test.use({ allowedComplaints: [/SimulationIsland/] });
+  test.use({ expectedErrors: [/SimulationIsland/] });
 
   test('if the script fails to load, a click opens the static version of the simulation', async ({
     page,
   }) => {
     await page.route(/SimulationIsland/, (route) => route.abort());
     await page.addInitScript(() => {
-      const failed = () => document.documentElement.setAttribute('data-failed', '');
-      document.addEventListener('simulation-missing', failed);
+      const markFailed = () => document.documentElement.setAttribute('data-failed', '');
+      document.addEventListener('simulation-missing', markFailed);
     });
     await page.goto(ARTICLE_PATH);
     await expect(page.locator('html[data-failed]')).toBeAttached();
@@ -66,9 +66,9 @@ test.describe('When the simulation script fails to load', () => {
     const fallback = page.locator(`#${FIRST_SIMULATION_ID}-story`);
     await expect(fallback).toBeVisible();
     await expect(fallback).toBeInViewport();
-    const verdict = ExpectedRun.of(FIRST_SIMULATION_ID, POWER_OFF_NODE1).sentence(
+    const nodeDownMessage = ExpectedRun.of(FIRST_SIMULATION_ID, POWER_OFF_NODE1).sentence(
       'node-declared-down',
     );
-    await expect(fallback).toContainText(verdict.text);
+    await expect(fallback).toContainText(nodeDownMessage.text);
   });
 });

@@ -9,7 +9,7 @@ declare global {
   }
 }
 
-const rules = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'];
+const ruleTags = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'];
 
 const axeSource = readFileSync(new URL(import.meta.resolve('axe-core/axe.min.js')), 'utf8');
 
@@ -17,11 +17,11 @@ const axeSource = readFileSync(new URL(import.meta.resolve('axe-core/axe.min.js'
  * Fails if axe reports a violation of WCAG 2.2 AA or of its best practices. Pass a selector to
  * check only part of the page, because a long page takes several seconds.
  */
-export async function expectAccessible(page: Page, part?: string): Promise<void> {
+export async function expectAccessible(page: Page, scopeSelector?: string): Promise<void> {
   for (const frame of page.frames()) {
     if (!(await frame.evaluate(() => 'axe' in window))) await frame.evaluate(axeSource);
   }
-  const found = await page.evaluate(
+  const problems = await page.evaluate(
     async ({ selector, tags }) => {
       if (!window.axe) throw new Error('axe did not load');
       // Until the list of sources is laid out, its links appear to overlap the content after it.
@@ -37,7 +37,7 @@ export async function expectAccessible(page: Page, part?: string): Promise<void>
         nodes.map(({ target }) => `${id}: ${help} (${target.join(' ')})`),
       );
     },
-    { selector: part, tags: rules },
+    { selector: scopeSelector, tags: ruleTags },
   );
-  expect(found, 'accessibility violations').toEqual([]);
+  expect(problems, 'accessibility violations').toEqual([]);
 }

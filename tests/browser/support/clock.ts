@@ -4,7 +4,7 @@ import { limitFrameRate } from './frame-rate.ts';
 /** Twenty frames per second. The fake clock would otherwise render sixty. */
 const FRAME_INTERVAL_MS = 50;
 
-/** The longest gap between frames that playback accepts as elapsed time is 500 ms. */
+/** The size of each clock jump. Playback counts at most 500 ms for one frame. */
 const JUMP_MS = 250;
 
 /** Gives the page a fake clock, which runs until it is paused. Call this before opening the page. */
@@ -18,6 +18,6 @@ export async function installClock(page: Page): Promise<void> {
  * this is much faster than `page.clock.runFor`.
  */
 export async function advanceClock(page: Page, duration: number): Promise<void> {
-  for (let left = duration; left > 0; left -= JUMP_MS)
-    await page.clock.fastForward(Math.min(left, JUMP_MS));
+  for (let remaining = duration; remaining > 0; remaining -= JUMP_MS)
+    await page.clock.fastForward(Math.min(remaining, JUMP_MS));
 }

@@ -6,10 +6,10 @@ import type { PhaseKey, RunMetricName, NarratedRun } from '#presentation';
 
 /** Computes expected values from the model, so that tests do not hard-code times or messages. */
 export class ExpectedRun {
-  readonly recording: NarratedRun;
+  readonly narratedRun: NarratedRun;
 
-  private constructor(recording: NarratedRun) {
-    this.recording = recording;
+  private constructor(narratedRun: NarratedRun) {
+    this.narratedRun = narratedRun;
   }
 
   /**
@@ -34,33 +34,33 @@ export class ExpectedRun {
   }
 
   get end(): Instant {
-    return this.recording.end;
+    return this.narratedRun.end;
   }
 
   first(kind: EventKind): SimulationEvent {
-    const found = this.recording.execution.occurrences.find((event) => event.kind === kind);
+    const found = this.narratedRun.execution.occurrences.find((event) => event.kind === kind);
     return getOrThrow({ [kind]: found }, kind) as SimulationEvent;
   }
 
   sentence(kind: EventKind): Sentence {
-    return sentenceFor(this.recording.plan, this.first(kind));
+    return sentenceFor(this.narratedRun.plan, this.first(kind));
   }
 
   phase(at: Instant): PhaseKey {
-    return phaseAt(this.recording.chronicle, at);
+    return phaseAt(this.narratedRun.chronicle, at);
   }
 
-  reading(name: RunMetricName, at: Instant = this.end): string {
-    return formatRunMetric(name, this.recording, at);
+  metric(name: RunMetricName, at: Instant = this.end): string {
+    return formatRunMetric(name, this.narratedRun, at);
   }
 
   refusals(): readonly string[] {
-    return this.recording.execution.refusals.map(({ reason }) => reason.text);
+    return this.narratedRun.execution.refusals.map(({ reason }) => reason.text);
   }
 
   /** Returns the messages of the events in which the cluster makes a decision, in order. */
   decisions(): readonly string[] {
-    const { plan, execution } = this.recording;
+    const { plan, execution } = this.narratedRun;
     return execution.occurrences
       .filter((event) => logLevelOf(plan, event) === 'decision')
       .map((event) => `${sentenceFor(plan, event).text}.`);

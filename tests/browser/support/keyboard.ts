@@ -9,7 +9,7 @@ export async function tabTo(page: Page, target: Locator, key = 'Tab'): Promise<v
   const element = await target.elementHandle();
   for (let presses = 0; presses < MAX_STOPS; presses += 1) {
     await page.keyboard.press(key);
-    if (await page.evaluate((sought) => document.activeElement === sought, element)) return;
+    if (await page.evaluate((expected) => document.activeElement === expected, element)) return;
   }
   throw new Error(`${MAX_STOPS} presses of ${key} do not reach ${target.toString()}`);
 }
@@ -26,12 +26,12 @@ async function currentStop(page: Page): Promise<TabStop | null> {
     const element = document.activeElement;
     if (!element || element === document.body) return null;
     const style = getComputedStyle(element);
-    const drawn = style.outlineStyle !== 'none' && Number.parseFloat(style.outlineWidth) >= 2;
+    const hasOutline = style.outlineStyle !== 'none' && Number.parseFloat(style.outlineWidth) >= 2;
     const { top, bottom, left, right, width, height } = element.getBoundingClientRect();
-    const inside = top < innerHeight && bottom > 0 && left < innerWidth && right > 0;
+    const isInViewport = top < innerHeight && bottom > 0 && left < innerWidth && right > 0;
     const label = element.getAttribute('aria-label') ?? element.textContent ?? '';
     const name = `${element.tagName.toLowerCase()} ${label.replaceAll(/\s+/g, ' ').trim()}`;
-    return { name, visible: drawn && inside && width > 0 && height > 0 };
+    return { name, visible: hasOutline && isInViewport && width > 0 && height > 0 };
   });
 }
 

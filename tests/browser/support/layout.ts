@@ -7,17 +7,17 @@ interface TextLine {
   readonly size: number;
   readonly box: { left: number; top: number; right: number; bottom: number };
   /** The horizontal bounds of the containing simulation, or of the page. */
-  readonly frame: { left: number; right: number };
+  readonly bounds: { left: number; right: number };
   readonly inSimulation: boolean;
   /** The index of the sticky element that contains the text, or -1 if there is none. */
-  readonly pinned: number;
+  readonly stickyIndex: number;
 }
 
 /** Returns all visible text on the page, line by line. */
 async function visibleTextLinesOf(page: Page): Promise<readonly TextLine[]> {
   const json = await page.evaluate(() => {
-    const words: TextLine[] = [];
-    const pinned = [...document.querySelectorAll('.simulation *')].filter(
+    const lines: TextLine[] = [];
+    const stickyElements = [...document.querySelectorAll('.simulation *')].filter(
       (element) => getComputedStyle(element).position === 'sticky',
     );
     const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
@@ -34,38 +34,39 @@ async function visibleTextLinesOf(page: Page): Promise<readonly TextLine[]> {
         continue;
       // Skip text that is only for screen readers.
       if (getComputedStyle(parentElement).clipPath !== 'none') continue;
-      const drawn =
+      const svgTransform =
         parentElement instanceof SVGGraphicsElement ? parentElement.getScreenCTM() : null;
-      const size = Number.parseFloat(getComputedStyle(parentElement).fontSize) * (drawn?.a ?? 1);
+      const size =
+        Number.parseFloat(getComputedStyle(parentElement).fontSize) * (svgTransform?.a ?? 1);
       const range = document.createRange();
       range.selectNodeContents(walker.currentNode);
-      const scrolls = parentElement.closest('.prose :has(> table), pre');
+      const scrollContainer = parentElement.closest('.prose :has(> table), pre');
       const simulation = parentElement.closest('.simulation');
-      const frame = (simulation ?? document.body).getBoundingClientRect();
+      const containerBox = (simulation ?? document.body).getBoundingClientRect();
       // A scrollable explanation shows only part of its text.
-      const shown = parentElement.closest('.why')?.getBoundingClientRect();
+      const explanationBox = parentElement.closest('.why')?.getBoundingClientRect();
       for (const { left, top, right, bottom, width } of range.getClientRects()) {
         // Skip collapsed white space and text in scrollable tables and code blocks.
-        if (width < 1 || scrolls) continue;
+        if (width < 1 || scrollContainer) continue;
         // A line box is taller than its letters.
-        const slack = (bottom - top) / 5;
-        words.push({
+        const inset = (bottom - top) / 5;
+        lines.push({
           text,
           size,
           box: {
             left,
-            top: top + slack,
+            top: top + inset,
             right,
-            bottom: Math.min(bottom - slack, shown?.bottom ?? Number.POSITIVE_INFINITY),
+            bottom: Math.min(bottom - inset, explanationBox?.bottom ?? Number.POSITIVE_INFINITY),
           },
-          frame: { left: frame.left, right: frame.right },
+          bounds: { left: containerBox.left, right: containerBox.right },
           inSimulation: simulation !== null,
-          pinned: pinned.findIndex((element) => element.contains(parentElement)),
+          stickyIndex: stickyElements.findIndex((element) => element.contains(parentElement)),
         });
       }
     }
     // Playwright takes much longer to transfer thousands of objects than one string.
-    return JSON.stringify(words);
+    return JSON.stringify(lines);
   });
   return JSON.parse(json) as TextLine[];
 }
@@ -77,26 +78,26 @@ function overlaps({ box: one }: TextLine, { box: other }: TextLine): boolean {
   );
 }
 
-function overlapsAmong(words: readonly TextLine[]): readonly string[] {
-  return words.flatMap((one, index) =>
-    words
+function overlapsAmong(lines: readonly TextLine[]): readonly string[] {
+  return lines.flatMap((line, index) =>
+    lines
       .slice(index + 1)
-      .filter((other) => one.pinned === other.pinned && overlaps(one, other))
-      .map((other) => `"${one.text}" overlaps "${other.text}"`),
+      .filter((other) => line.stickyIndex === other.stickyIndex && overlaps(line, other))
+      .map((other) => `"${line.text}" overlaps "${other.text}"`),
   );
 }
 
 /** Expects all text to be at least 12 px and within bounds, with no overlaps in simulations. */
 export async function expectReadable(page: Page): Promise<void> {
-  const words = await visibleTextLinesOf(page);
-  const small = words.filter(({ size }) => size < 11.99).map(({ text, size }) => `${size} ${text}`);
-  expect(small, 'words under 12 px').toEqual([]);
-  const outside = words
-    .filter(({ box, frame }) => box.left < frame.left - 1 || box.right > frame.right + 1)
+  const lines = await visibleTextLinesOf(page);
+  const small = lines.filter(({ size }) => size < 11.99).map(({ text, size }) => `${size} ${text}`);
+  expect(small, 'text smaller than 12 px').toEqual([]);
+  const outside = lines
+    .filter(({ box, bounds }) => box.left < bounds.left - 1 || box.right > bounds.right + 1)
     .map(({ text }) => text);
-  expect(outside, 'words outside their frame').toEqual([]);
+  expect(outside, 'text outside its simulation or the page').toEqual([]);
   expect(
-    overlapsAmong(words.filter(({ inSimulation }) => inSimulation)),
+    overlapsAmong(lines.filter(({ inSimulation }) => inSimulation)),
     'overlapping text',
   ).toEqual([]);
 }
@@ -131,9 +132,9 @@ function findCutLines(page: Page): Promise<readonly string[]> {
   return page.evaluate(() =>
     [...document.querySelectorAll('.when ~ .why')]
       .filter((why) => {
-        const line = Number.parseFloat(getComputedStyle(why).lineHeight);
+        const lineHeight = Number.parseFloat(getComputedStyle(why).lineHeight);
         const { height } = why.getBoundingClientRect();
-        const isCut = Math.abs(height - Math.round(height / line) * line) > 1;
+        const isCut = Math.abs(height - Math.round(height / lineHeight) * lineHeight) > 1;
         return isCut && why.scrollHeight > why.clientHeight + 1;
       })
       .map(({ textContent }) => textContent),
@@ -144,51 +145,53 @@ function findCutLines(page: Page): Promise<readonly string[]> {
 export async function expectNothingClipped(page: Page): Promise<void> {
   expect(await findBrokenWords(page), 'words broken in the middle').toEqual([]);
   expect(await findCutLines(page), 'explanations that end in part of a line').toEqual([]);
-  const cut = await page.evaluate(() => {
-    const boxes =
+  const clipped = await page.evaluate(() => {
+    const boxSelector =
       '.machine, .machine-head, .inside, .identity, .disk, .storage, .heartbeats, .status > p,' +
       '.narration, .why, .count, .sum, .downtime-bar, .simulation button, .log-entry, .static-run,' +
       '.witness, .bus-names, .site-link, .vote-row, .dials li, .mailboxes';
-    const found = [...document.querySelectorAll(boxes)]
+    const overflowing = [...document.querySelectorAll(boxSelector)]
       .filter((box) => box.checkVisibility() && box.scrollWidth > box.clientWidth + 1)
       .map((box) => `${box.className}: ${box.textContent?.trim() ?? ''}`);
     const { scrollWidth, clientWidth } = document.documentElement;
-    return scrollWidth > clientWidth ? [`page ${scrollWidth} in ${clientWidth}`, ...found] : found;
+    return scrollWidth > clientWidth
+      ? [`page ${scrollWidth} in ${clientWidth}`, ...overflowing]
+      : overflowing;
   });
-  expect(cut, 'clipped elements').toEqual([]);
+  expect(clipped, 'clipped elements').toEqual([]);
 }
 
 /** Expects every simulation button to fit inside its figure, and its label to fit inside the button. */
 export async function expectButtonsFit(page: Page): Promise<void> {
-  const outside = await page.evaluate(() =>
+  const misfits = await page.evaluate(() =>
     [...document.querySelectorAll('.simulation button')]
       .filter((button) => button.checkVisibility())
       .filter((button) => {
         const figure = button.closest('.simulation')?.getBoundingClientRect();
         const { left, right, bottom } = button.getBoundingClientRect();
-        const holds = button.scrollWidth <= button.clientWidth + 1;
+        const labelFits = button.scrollWidth <= button.clientWidth + 1;
         const isInside =
           figure && left >= figure.left && right <= figure.right && bottom <= figure.bottom;
-        return !holds || !isInside;
+        return !labelFits || !isInside;
       })
       .map((button) => button.textContent),
   );
-  expect(outside, 'buttons that are clipped or outside their figure').toEqual([]);
+  expect(misfits, 'buttons that are clipped or outside their figure').toEqual([]);
 }
 
 /** Expects simulation controls to be at least `minSize` px wide and high, and action links 24 px. */
 export async function expectMinTargetSize(page: Page, minSize: number): Promise<void> {
-  const small = await page.evaluate((wanted) => {
-    const pressable = '.simulation :is(button, select, summary, input), .do';
-    return [...document.querySelectorAll<HTMLElement>(pressable)].flatMap((element) => {
+  const small = await page.evaluate((controlMinSize) => {
+    const controlSelector = '.simulation :is(button, select, summary, input), .do';
+    return [...document.querySelectorAll<HTMLElement>(controlSelector)].flatMap((element) => {
       if (!element.checkVisibility()) return [];
       // A control's label or stretched overlay counts as its click target.
       const stretched = getComputedStyle(element, '::after').position === 'absolute';
       const target =
         element.closest('label') ?? (stretched ? element.offsetParent : null) ?? element;
       const { width, height } = target.getBoundingClientRect();
-      const enough = element.matches('.do') ? 24 : wanted;
-      if (width >= enough - 0.5 && height >= enough - 0.5) return [];
+      const requiredSize = element.matches('.do') ? 24 : controlMinSize;
+      if (width >= requiredSize - 0.5 && height >= requiredSize - 0.5) return [];
       return [`${Math.round(width)} × ${Math.round(height)}: ${element.textContent?.trim() ?? ''}`];
     });
   }, minSize);

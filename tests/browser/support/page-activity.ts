@@ -4,9 +4,9 @@ import { expect } from './test.ts';
 declare global {
   interface Window {
     /** The number of animation frames and timers requested since the page loaded. */
-    asked: { frames: number; timers: number };
+    requestCounts: { frames: number; timers: number };
     /** The number of DOM mutations in each painted frame. */
-    changes: number[];
+    mutationsPerFrame: number[];
     announced: string[];
   }
 }
@@ -14,80 +14,92 @@ declare global {
 /** Counts requests for animation frames and timers. Call this before opening the page. */
 export async function countFramesAndTimers(page: Page): Promise<void> {
   await page.addInitScript(() => {
-    window.asked = { frames: 0, timers: 0 };
+    window.requestCounts = { frames: 0, timers: 0 };
     const requestAnimationFrame = window.requestAnimationFrame.bind(window);
     const setTimeout = window.setTimeout.bind(window);
     const setInterval = window.setInterval.bind(window);
     window.requestAnimationFrame = (callback) => {
-      window.asked.frames += 1;
+      window.requestCounts.frames += 1;
       return requestAnimationFrame(callback);
     };
-    const counted = <Timer extends typeof setTimeout | typeof setInterval>(timer: Timer): Timer =>
+    const withCounting = <Timer extends typeof setTimeout | typeof setInterval>(
+      timer: Timer,
+    ): Timer =>
       ((...parameters: Parameters<Timer>) => {
-        window.asked.timers += 1;
+        window.requestCounts.timers += 1;
         return (timer as (...all: unknown[]) => unknown)(...parameters);
       }) as Timer;
-    window.setTimeout = counted(setTimeout);
-    window.setInterval = counted(setInterval);
+    window.setTimeout = withCounting(setTimeout);
+    window.setInterval = withCounting(setInterval);
   });
 }
 
 /** Measures frames, timers, network requests, animations and DOM mutations over two seconds. */
 async function measureActivity(page: Page): Promise<object> {
   const addresses: string[] = [];
-  const note = (request: { url(): string }): void => void addresses.push(request.url());
-  page.on('request', note);
-  const done = await page.evaluate(async () => {
-    const before = { ...window.asked };
+  const recordRequest = (request: { url(): string }): void => void addresses.push(request.url());
+  page.on('request', recordRequest);
+  const activity = await page.evaluate(async () => {
+    const before = { ...window.requestCounts };
     let changes = 0;
     const observer = new MutationObserver((records) => (changes += records.length));
-    const everything = { attributes: true, characterData: true, childList: true, subtree: true };
-    observer.observe(document, everything);
+    const observerOptions = {
+      attributes: true,
+      characterData: true,
+      childList: true,
+      subtree: true,
+    };
+    observer.observe(document, observerOptions);
     // This timer belongs to the test, so it is subtracted below.
     await new Promise((resolve) => void setTimeout(resolve, 2_000));
     observer.disconnect();
     return {
-      frames: window.asked.frames - before.frames,
-      timers: window.asked.timers - before.timers - 1,
+      frames: window.requestCounts.frames - before.frames,
+      timers: window.requestCounts.timers - before.timers - 1,
       animations: document.getAnimations().length,
       changes,
     };
   });
-  page.off('request', note);
-  return { ...done, addresses };
+  page.off('request', recordRequest);
+  return { ...activity, addresses };
 }
 
 /** Waits until the page is completely idle for two seconds. */
 export async function expectIdle(page: Page): Promise<void> {
-  const nothing = { frames: 0, timers: 0, animations: 0, changes: 0, addresses: [] };
-  await expect.poll(() => measureActivity(page)).toEqual(nothing);
+  const noActivity = { frames: 0, timers: 0, animations: 0, changes: 0, addresses: [] };
+  await expect.poll(() => measureActivity(page)).toEqual(noActivity);
 }
 
 /** Starts counting the DOM mutations per frame within `selector`. */
 export async function countDomMutations(page: Page, selector: string): Promise<void> {
-  await page.evaluate((watched) => {
-    window.changes = [];
+  await page.evaluate((rootSelector) => {
+    window.mutationsPerFrame = [];
     let changes = 0;
-    const element = document.querySelector(watched);
-    if (!element) throw new Error(`there is no ${watched}`);
-    const everything = { attributes: true, characterData: true, childList: true, subtree: true };
+    const element = document.querySelector(rootSelector);
+    if (!element) throw new Error(`no element matches ${rootSelector}`);
+    const observerOptions = {
+      attributes: true,
+      characterData: true,
+      childList: true,
+      subtree: true,
+    };
     new MutationObserver((records) => {
       changes += records.reduce(
         (sum, { addedNodes, removedNodes }) =>
           sum + Math.max(1, addedNodes.length + removedNodes.length),
         0,
       );
-    }).observe(element, everything);
-    const frame = (): void => {
-      if (changes > 0) window.changes.push(changes);
+    }).observe(element, observerOptions);
+    const recordFrame = (): void => {
+      if (changes > 0) window.mutationsPerFrame.push(changes);
       changes = 0;
-      requestAnimationFrame(frame);
+      requestAnimationFrame(recordFrame);
     };
-    requestAnimationFrame(frame);
+    requestAnimationFrame(recordFrame);
   }, selector);
 }
 
-export async function recordAnnouncements(page: Page, simulation: string): Promise<void> {
+export async function recordAnnouncements(page: Page, simulationId: string): Promise<void> {
   await page.evaluate((id) => {
     window.announced = [];
     const region = document.querySelector(`[data-simulation="${id}"] [role="status"]`);
@@ -96,5 +108,5 @@ export async function recordAnnouncements(page: Page, simulation: string): Promi
       const text = region.textContent ?? '';
       if (text) window.announced.push(text);
     }).observe(region, { characterData: true, childList: true, subtree: true });
-  }, simulation);
+  }, simulationId);
 }

@@ -24,9 +24,9 @@ export class PlayerDriver {
   readonly page: Page;
   readonly id: string;
   readonly root: Locator;
-  readonly stage: Locator;
+  readonly diagram: Locator;
   /** The panel that shows the narration, a rejected action or the selected component's actions. */
-  readonly now: Locator;
+  readonly narration: Locator;
   /** The event log, visible after {@link openEvents}. */
   readonly log: Locator;
   /** The action list, visible after {@link openActions}. */
@@ -39,8 +39,8 @@ export class PlayerDriver {
     this.page = page;
     this.id = id;
     this.root = locate(page, `[data-simulation="${id}"]`);
-    this.stage = this.root.locator('.diagram');
-    this.now = this.root.locator('.narration');
+    this.diagram = this.root.locator('.diagram');
+    this.narration = this.root.locator('.narration');
     this.log = this.root.locator('.log');
     this.actions = this.root.getByRole('group', { name: 'Break something' });
     this.slider = this.root.getByRole('slider', { name: 'Timeline' });
@@ -52,7 +52,7 @@ export class PlayerDriver {
   }
 
   /** Returns the action link (or its button) in the article that runs `action` in this simulation. */
-  sentence(action: string): Locator {
+  actionLink(action: string): Locator {
     return locate(this.page, `[data-do="${action}"][data-in="${this.id}"]`).first();
   }
 
@@ -62,21 +62,21 @@ export class PlayerDriver {
 
   /** The highlighted power plug in the diagram. */
   get plug(): Locator {
-    return this.stage.locator('[data-plug="invites"]');
+    return this.diagram.locator('[data-plug="invites"]');
   }
 
-  cabinet(node: string): Locator {
-    return this.stage.locator(`.machine[data-part="${node}"]`);
+  nodeBox(node: string): Locator {
+    return this.diagram.locator(`.machine[data-part="${node}"]`);
   }
 
   /** Returns the row of the event log that has exactly this text. */
-  entry(text: string): Locator {
+  logEntry(text: string): Locator {
     const has = this.page.locator('.log-text').and(this.page.getByText(text, { exact: true }));
     return this.log.locator('.log-entry').filter({ has });
   }
 
   whyButton(text: string): Locator {
-    return this.entry(text).getByRole('button', { name: 'Why?' });
+    return this.logEntry(text).getByRole('button', { name: 'Why?' });
   }
 
   get eventsButton(): Locator {
@@ -84,7 +84,7 @@ export class PlayerDriver {
   }
 
   /** Clicks until `target` is visible, because clicks are ignored during and just after scrolling. */
-  async pressFor(button: Locator, target: Locator): Promise<void> {
+  async clickUntilVisible(button: Locator, target: Locator): Promise<void> {
     await expect(async () => {
       if (!(await target.isVisible())) await button.click({ timeout: 5_000 });
       expect(await target.isVisible()).toBe(true);
@@ -92,28 +92,28 @@ export class PlayerDriver {
   }
 
   async openEvents(): Promise<void> {
-    await this.pressFor(this.eventsButton, this.log);
+    await this.clickUntilVisible(this.eventsButton, this.log);
   }
 
   async openActions(): Promise<void> {
-    await this.pressFor(this.button('Break something'), this.actions);
+    await this.clickUntilVisible(this.button('Break something'), this.actions);
   }
 
-  async setPace(pace: PlaybackSpeed): Promise<void> {
-    await this.root.getByLabel('Playback speed').selectOption(String(pace));
+  async setPlaybackSpeed(speed: PlaybackSpeed): Promise<void> {
+    await this.root.getByLabel('Playback speed').selectOption(String(speed));
   }
 
   /** Returns the playback position, in milliseconds of scenario time. */
-  async instant(): Promise<number> {
+  async playbackPosition(): Promise<number> {
     return Number(await this.root.getAttribute('data-instant'));
   }
 
   /** Advances one step, clicking again if the click was ignored during scrolling. */
   async step(): Promise<void> {
-    const before = await this.instant();
+    const before = await this.playbackPosition();
     await expect(async () => {
-      if ((await this.instant()) === before) await this.button('Next step').click();
-      expect(await this.instant()).not.toBe(before);
+      if ((await this.playbackPosition()) === before) await this.button('Next step').click();
+      expect(await this.playbackPosition()).not.toBe(before);
     }).toPass();
   }
 
@@ -125,7 +125,7 @@ export class PlayerDriver {
   }
 
   /** Waits until the run has been played to its end. */
-  async expectPlayedOut(): Promise<void> {
+  async expectPlaybackFinished(): Promise<void> {
     await this.expectState({ phase: 'done', playing: false });
   }
 }

@@ -11,9 +11,9 @@ interface BoundingBox {
 /** Centres an element in the viewport, cancelling any smooth scroll, and returns its box. */
 export async function scrollToAndMeasure(target: Locator): Promise<BoundingBox> {
   await target.evaluate((element) => element.scrollIntoView({ block: 'center' }));
-  const place = await target.boundingBox();
-  if (!place) throw new Error(`${target.toString()} is not to be seen`);
-  return place;
+  const box = await target.boundingBox();
+  if (!box) throw new Error(`${target.toString()} is not visible`);
+  return box;
 }
 
 /** Performs a scrolling gesture and waits until scrolling ends. */

@@ -8,7 +8,7 @@ Error.stackTraceLimit = 20;
 
 interface Options {
   /** Patterns for the browser errors that a test expects, such as a 404. Any other error fails it. */
-  allowedComplaints: readonly RegExp[];
+  expectedErrors: readonly RegExp[];
 }
 
 interface ErrorWatchFixture {
@@ -20,9 +20,9 @@ interface ErrorWatchFixture {
  * or a request to another site.
  */
 export const test = base.extend<Options & ErrorWatchFixture>({
-  allowedComplaints: [[], { option: true }],
+  expectedErrors: [[], { option: true }],
   watch: [
-    async ({ context, baseURL, allowedComplaints }, use) => {
+    async ({ context, baseURL, expectedErrors }, use) => {
       await limitFrameRate(context);
       const errors: string[] = [];
       context.on('console', (message) => {
@@ -42,7 +42,7 @@ export const test = base.extend<Options & ErrorWatchFixture>({
       });
       await use();
       const unexpected = errors.filter(
-        (error) => !allowedComplaints.some((allowed) => allowed.test(error)),
+        (error) => !expectedErrors.some((allowed) => allowed.test(error)),
       );
       expect(unexpected, 'unexpected browser errors').toEqual([]);
     },

@@ -11,29 +11,29 @@ const THUMB_WIDTH = 18;
 /** Returns the screen position of the centre of the thumb at a given time in the run. */
 export async function thumbPositionAt(
   { slider }: PlayerDriver,
-  recording: NarratedRun,
+  narratedRun: NarratedRun,
   at: Instant,
 ): Promise<{ readonly x: number; readonly y: number }> {
   const { x, y, width, height } = await scrollToAndMeasure(slider);
-  const from = recording.firstActionAt ?? 0;
-  const end = timelineStepsOf(recording, 'parts').at(-1)?.to ?? recording.end;
-  const most = Number(await slider.getAttribute('max'));
-  const share = ((Math.min(at, end) - from) / (end - from)) * (100 / most);
-  return { x: x + THUMB_WIDTH / 2 + share * (width - THUMB_WIDTH), y: y + height / 2 };
+  const from = narratedRun.firstActionAt ?? 0;
+  const end = timelineStepsOf(narratedRun, 'parts').at(-1)?.to ?? narratedRun.end;
+  const sliderMax = Number(await slider.getAttribute('max'));
+  const fraction = ((Math.min(at, end) - from) / (end - from)) * (100 / sliderMax);
+  return { x: x + THUMB_WIDTH / 2 + fraction * (width - THUMB_WIDTH), y: y + height / 2 };
 }
 
 /** Drags the timeline with the mouse to within half a second of `at`. */
 export async function dragTimelineTo(
   player: PlayerDriver,
-  recording: NarratedRun,
+  narratedRun: NarratedRun,
   at: Instant,
 ): Promise<void> {
   const { page } = player;
-  const from = await thumbPositionAt(player, recording, await player.instant());
-  const to = await thumbPositionAt(player, recording, at);
+  const from = await thumbPositionAt(player, narratedRun, await player.playbackPosition());
+  const to = await thumbPositionAt(player, narratedRun, at);
   await page.mouse.move(from.x, from.y);
   await page.mouse.down();
   await page.mouse.move(to.x, to.y, { steps: 8 });
   await page.mouse.up();
-  expect(Math.abs((await player.instant()) - at)).toBeLessThan(500);
+  expect(Math.abs((await player.playbackPosition()) - at)).toBeLessThan(500);
 }

@@ -3,8 +3,8 @@ import { locate } from './light-dom.ts';
 import { expect } from './test.ts';
 
 /** Scrolls a simulation into view, which may be needed to hydrate it, and waits until it is ready. */
-export async function waitForSimulation(page: Page, simulation: string): Promise<void> {
-  const root = locate(page, `[data-simulation="${simulation}"]`);
+export async function waitForSimulation(page: Page, simulationId: string): Promise<void> {
+  const root = locate(page, `[data-simulation="${simulationId}"]`);
   // Retry, because loading a run from the URL can replace the element.
   await expect(() => root.scrollIntoViewIfNeeded()).toPass();
   await expect(root).toHaveAttribute('data-ready', 'true');

@@ -12,8 +12,8 @@ export interface FontFile {
  * alphabets because of their `unicode-range`.
  */
 export function nonItalicFontsOf(page: MeasuredPage): FontFile[] {
-  const own = page.tree.querySelectorAll('style').map(({ rawText }) => rawText);
-  const styles = [...own, ...page.sheets].join('\n');
+  const inlineStyles = page.tree.querySelectorAll('style').map(({ rawText }) => rawText);
+  const styles = [...inlineStyles, ...page.sheets].join('\n');
   const faces = [...styles.matchAll(/@font-face\s*\{([^}]*)\}/g)].map((match) => match[1] ?? '');
   const references = faces
     .filter((face) => !/font-style:\s*(?:italic|oblique)/.test(face) && coversEnglish(face))

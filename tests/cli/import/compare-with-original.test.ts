@@ -67,9 +67,9 @@ test.each([
 });
 
 test('the import summary groups and counts warnings, while the report file lists each one', () => {
-  const posts = Array.from({ length: 6 }, (_, at) => [
-    `posts/${at}.md`,
-    `---\ntitle: Post ${at}\ndate: 2020-01-0${at + 1}\n---\nText.\n\n{{< button "Press me" >}}\n\n[x]{y}: {:z\n`,
+  const posts = Array.from({ length: 6 }, (_, index) => [
+    `posts/${index}.md`,
+    `---\ntitle: Post ${index}\ndate: 2020-01-0${index + 1}\n---\nText.\n\n{{< button "Press me" >}}\n\n[x]{y}: {:z\n`,
   ]);
   const { output, report } = importFixture(Object.fromEntries(posts));
   expect(output).toMatch(

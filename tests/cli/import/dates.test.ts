@@ -8,9 +8,11 @@ const post = (...lines: readonly string[]): string =>
 
 /** Imports one post for each date into the same folder, and returns the dates and the report. */
 function importPostsWithDates(...dates: readonly string[]) {
-  const files = dates.map((date, at) => [`posts/${at + 1}.md`, post(`date: ${date}`)] as const);
+  const files = dates.map(
+    (date, index) => [`posts/${index + 1}.md`, post(`date: ${date}`)] as const,
+  );
   const { read, report } = importFixture(Object.fromEntries(files));
-  const days = dates.map((_, at) => /^date: (.*)$/m.exec(read(`${at + 1}.md`))?.[1]);
+  const days = dates.map((_, index) => /^date: (.*)$/m.exec(read(`${index + 1}.md`))?.[1]);
   return { days, report };
 }
 
@@ -98,17 +100,19 @@ test('a post with an empty or placeholder date is imported with today’s date',
 });
 
 test('update and expiry dates are parsed in the same way as publication dates', () => {
-  const changed = importFixture({ 'one.md': post('date: 13/12/2009', 'updated: 07/01/2010') });
-  expect(changed.read('one.md')).toContain('date: 2009-12-13\nupdated: 2010-01-07\n');
-  const grouped = importFixture({
+  const updated = importFixture({ 'one.md': post('date: 13/12/2009', 'updated: 07/01/2010') });
+  expect(updated.read('one.md')).toContain('date: 2009-12-13\nupdated: 2010-01-07\n');
+  const nestedUpdate = importFixture({
     'one.md': post('date: 2009-12-13', 'last_update:', '  date: January 7, 2010'),
   });
-  expect(grouped.read('one.md')).toContain('updated: 2010-01-07\n');
-  const gone = importFixture({ 'one.md': post('date: 2009-12-13', 'expiryDate: 13/01/2010') });
-  expect(gone.read('one.md')).toContain('draft: true\n');
-  const unknown = importFixture({ 'one.md': post('date: 2009-12-13', 'expiryDate: next year') });
-  expect(unknown.read('one.md')).toContain('draft: true\n');
-  expect(unknown.report).toContain(
+  expect(nestedUpdate.read('one.md')).toContain('updated: 2010-01-07\n');
+  const expired = importFixture({ 'one.md': post('date: 2009-12-13', 'expiryDate: 13/01/2010') });
+  expect(expired.read('one.md')).toContain('draft: true\n');
+  const invalidExpiry = importFixture({
+    'one.md': post('date: 2009-12-13', 'expiryDate: next year'),
+  });
+  expect(invalidExpiry.read('one.md')).toContain('draft: true\n');
+  expect(invalidExpiry.report).toContain(
     `${INVALID_DATE_MESSAGE}    old/one.md:4  expiryDate: next year\n`,
   );
 });

@@ -3,8 +3,8 @@ import { expect, test } from 'vitest';
 import { today } from '#authoring';
 import { importFixture } from '../support/import.ts';
 
-const post = (matter: string): string =>
-  `---\ntitle: One\ndate: 2020-01-01\n${matter}\n---\nText.\n`;
+const post = (frontMatter: string): string =>
+  `---\ntitle: One\ndate: 2020-01-01\n${frontMatter}\n---\nText.\n`;
 
 test.each([
   ['published: no', post('published: no')],
@@ -43,9 +43,9 @@ test.each([
 });
 
 test('a post with a future Hugo publishDate gets that date and is not a draft', () => {
-  const ahead = `${Number(today().slice(0, 4)) + 1}-03-04`;
-  const { read, report } = importFixture({ 'posts/one.md': post(`publishDate: ${ahead}`) });
-  expect(read('one.md')).toContain(`date: ${ahead}\n`);
+  const futureDate = `${Number(today().slice(0, 4)) + 1}-03-04`;
+  const { read, report } = importFixture({ 'posts/one.md': post(`publishDate: ${futureDate}`) });
+  expect(read('one.md')).toContain(`date: ${futureDate}\n`);
   expect(read('one.md')).not.toContain('draft');
   expect(report).toContain(
     `The post has a future date and will not be published until that date (1)`,

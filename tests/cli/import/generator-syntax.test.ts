@@ -7,8 +7,8 @@ import { importFixture } from '../support/import.ts';
 
 const image = readFileSync('public/picture.png');
 
-const post = (text: string, more = ''): string =>
-  `---\ntitle: One\ndate: 2020-01-01\n${more}---\n${text}\n`;
+const post = (text: string, extraFrontMatter = ''): string =>
+  `---\ntitle: One\ndate: 2020-01-01\n${extraFrontMatter}---\n${text}\n`;
 
 function convert(generator: SiteGenerator, text: string, settings = {}) {
   return convertPostBody(

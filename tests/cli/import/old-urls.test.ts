@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest';
 import { importFixture } from '../support/import.ts';
 
-const post = (more = '', day = 'date: 2020-01-02\n'): string =>
-  `---\ntitle: One post\n${day}${more}---\nText.\n`;
+const post = (extraFrontMatter = '', dateLine = 'date: 2020-01-02\n'): string =>
+  `---\ntitle: One post\n${dateLine}${extraFrontMatter}---\nText.\n`;
 const hugo = { 'hugo.toml': 'baseURL = "https://old.example"\n' };
 
 test.each([

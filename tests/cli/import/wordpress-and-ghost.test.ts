@@ -9,8 +9,8 @@ import { importFixture } from '../support/import.ts';
 
 const image = readFileSync('public/picture.png');
 
-const item = (more: string): string =>
-  `<item><title>Hello &amp; more</title><link>https://old.example/2009/07/hello/</link><dc:creator>ann</dc:creator><wp:post_name>hello</wp:post_name><wp:post_date>2009-07-14 10:22:00</wp:post_date><wp:status>publish</wp:status><wp:post_type>post</wp:post_type><category domain="category"><![CDATA[News]]></category><category domain="post_tag"><![CDATA[SCC]]></category>${more}</item>`;
+const item = (extraXml: string): string =>
+  `<item><title>Hello &amp; more</title><link>https://old.example/2009/07/hello/</link><dc:creator>ann</dc:creator><wp:post_name>hello</wp:post_name><wp:post_date>2009-07-14 10:22:00</wp:post_date><wp:status>publish</wp:status><wp:post_type>post</wp:post_type><category domain="category"><![CDATA[News]]></category><category domain="post_tag"><![CDATA[SCC]]></category>${extraXml}</item>`;
 
 test('a WordPress export is imported with its captions, code and uploaded images', () => {
   const text =
@@ -37,8 +37,8 @@ test('a WordPress export is imported with its captions, code and uploaded images
   ]);
 });
 
-const wordpressExport = (text: string, more = ''): string =>
-  `<?xml version="1.0"?><rss><channel><link>https://old.example</link><wp:author><wp:author_login>ann</wp:author_login><wp:author_display_name>Ann &amp;amp; Ben</wp:author_display_name></wp:author>${item(`<content:encoded><![CDATA[${text}]]></content:encoded>${more}`)}</channel></rss>`;
+const wordpressExport = (text: string, extraXml = ''): string =>
+  `<?xml version="1.0"?><rss><channel><link>https://old.example</link><wp:author><wp:author_login>ann</wp:author_login><wp:author_display_name>Ann &amp;amp; Ben</wp:author_display_name></wp:author>${item(`<content:encoded><![CDATA[${text}]]></content:encoded>${extraXml}`)}</channel></rss>`;
 
 /** Imports a WordPress post and returns the body of the article. */
 const articleOf = (text: string): string =>
@@ -47,13 +47,13 @@ const articleOf = (text: string): string =>
     .replace(/^---\n[\s\S]*?\n---\n/, '')
     .trim();
 
-const rack = '<img src="https://x.example/r.png" alt="A rack" />';
+const rackImage = '<img src="https://x.example/r.png" alt="A rack" />';
 
 test.each([
-  ['after the image', `[caption id="1" width="9"]${rack} Ours[/caption]`],
-  ['as an attribute', `[caption width="9" caption="Ours"]${rack}[/caption]`],
-  ['in the older wp_caption shortcode', `[wp_caption width="9"]${rack} Ours[/wp_caption]`],
-  ['as HTML', `<div class="wp-caption">${rack}<p class="wp-caption-text">Ours</p></div>`],
+  ['after the image', `[caption id="1" width="9"]${rackImage} Ours[/caption]`],
+  ['as an attribute', `[caption width="9" caption="Ours"]${rackImage}[/caption]`],
+  ['in the older wp_caption shortcode', `[wp_caption width="9"]${rackImage} Ours[/wp_caption]`],
+  ['as HTML', `<div class="wp-caption">${rackImage}<p class="wp-caption-text">Ours</p></div>`],
 ])('a caption %s stays with its image', (_, text) => {
   const article = articleOf(`Before.\n\n${text}\n\nAfter.`);
   expect(article).toContain('![A rack](https://x.example/r.png "Ours")');
@@ -61,7 +61,7 @@ test.each([
 
 test('a caption keeps its link', () => {
   const link = 'See <a href="https://y.example/">this</a>';
-  expect(articleOf(`[caption width="9"]${rack} ${link}[/caption]`)).toContain(
+  expect(articleOf(`[caption width="9"]${rackImage} ${link}[/caption]`)).toContain(
     `<figcaption>${link}</figcaption>`,
   );
 });
@@ -73,29 +73,29 @@ test('single newlines become line breaks, and tags with no Markdown equivalent a
 });
 
 test('an export saved from a browser’s XML view is imported correctly', () => {
-  const view = wordpressExport('Text.')
+  const savedXmlView = wordpressExport('Text.')
     .replaceAll('<![CDATA[', '<![CDATA[ ')
     .replaceAll(']]>', ' ]]>')
     .replaceAll('publish<', ' publish <');
   const { read } = importFixture({
-    'export.html': `This XML file has no style information.\n${view}\n`,
+    'export.html': `This XML file has no style information.\n${savedXmlView}\n`,
   });
   expect(read('hello.md')).toContain("author: ['Ann & Ben']\ndate: 2009-07-14\n");
   expect(read('hello.md')).not.toContain('draft');
 });
 
 test('a scheduled WordPress post keeps its future date, and comments and pages are reported', () => {
-  const ahead = `${Number(today().slice(0, 4)) + 1}-01-02`;
+  const futureDate = `${Number(today().slice(0, 4)) + 1}-01-02`;
   const comment = '<wp:comment><wp:comment_approved>1</wp:comment_approved></wp:comment>';
   const text = wordpressExport('Text.', comment)
-    .replace('2009-07-14 10:22:00', `${ahead} 10:22:00`)
+    .replace('2009-07-14 10:22:00', `${futureDate} 10:22:00`)
     .replace('>publish<', '>future<')
     .replace(
       '</channel>',
       '<item><title>About</title><wp:post_type>page</wp:post_type></item></channel>',
     );
   const { read, report } = importFixture({ 'export.xml': text });
-  expect(read('hello.md')).toContain(`date: ${ahead}\n`);
+  expect(read('hello.md')).toContain(`date: ${futureDate}\n`);
   expect(read('hello.md')).not.toContain('draft');
   expect(report).toContain('Reader comments were not imported (1)\n');
   expect(report).toContain(
@@ -103,14 +103,14 @@ test('a scheduled WordPress post keeps its future date, and comments and pages a
   );
 });
 
-const ghostPost = (slug: string, more: object = {}): object => ({
+const ghostPost = (slug: string, overrides: object = {}): object => ({
   id: slug,
   title: slug,
   slug,
   html: '<p>Text.</p>',
   status: 'published',
   published_at: 1_466_661_419_122,
-  ...more,
+  ...overrides,
 });
 
 test('Ghost posts keep their tags and authors, and members-only posts become drafts', () => {
@@ -208,19 +208,22 @@ test('a damaged entry is reported and does not affect the other entries', () => 
 });
 
 test('an ambiguous date takes its day and month order from the rest of the export, or else is reported', () => {
-  const dated = (name: string, date: string): string =>
+  const entryWithDate = (name: string, date: string): string =>
     entry(name).replace('2009-07-14 10:22:00', date);
   const importEntries = (...entries: readonly string[]) =>
     importFixture({ 'export.xml': `<rss><channel>${entries.join('')}</channel></rss>` });
-  const decided = importEntries(dated('one', '07/12/2009'), dated('two', '12/13/2009'));
-  expect(decided.read('one.md')).toContain('date: 2009-07-12\n');
-  expect(importEntries(dated('one', '07/12/2009')).report).toContain(
+  const unambiguous = importEntries(
+    entryWithDate('one', '07/12/2009'),
+    entryWithDate('two', '12/13/2009'),
+  );
+  expect(unambiguous.read('one.md')).toContain('date: 2009-07-12\n');
+  expect(importEntries(entryWithDate('one', '07/12/2009')).report).toContain(
     'old/export.xml:1  date: 07/12/2009, read as 7 December 2009 (one)\n',
   );
-  const published = entry('one')
+  const entryWithPubDate = entry('one')
     .replace(/<wp:post_date>.*<\/wp:post_date>/, '')
     .replace('<title>', '<pubDate>Tue, 14 Jul 2009 10:22:00 +0000</pubDate><title>');
-  expect(importEntries(published).read('one.md')).toContain('date: 2009-07-14\n');
+  expect(importEntries(entryWithPubDate).read('one.md')).toContain('date: 2009-07-14\n');
 });
 
 test('a Markdown post that quotes text from an export file is not mistaken for an export', () => {
@@ -234,16 +237,17 @@ test('unsupported and oversized files are rejected with advice', () => {
     'feed.xml': '<rss><channel></channel></rss>',
     'x.json': '{ "name": 1 }',
   });
-  const refused = (file: string): string => importPosts([join(root, file)], root).errorOutput;
-  expect(refused('feed.xml')).toContain(
+  const importErrorFor = (file: string): string =>
+    importPosts([join(root, file)], root).errorOutput;
+  expect(importErrorFor('feed.xml')).toContain(
     'a feed, which contains only the latest posts. Export the whole blog',
   );
-  expect(refused('x.json')).toContain(
+  expect(importErrorFor('x.json')).toContain(
     'the file has no front matter and is not in a supported export format',
   );
   writeFileSync(join(root, 'large.xml'), '');
   truncateSync(join(root, 'large.xml'), 200_000_001);
-  expect(refused('large.xml')).toBe(
+  expect(importErrorFor('large.xml')).toBe(
     'large.xml is larger than 200 MB; export a few years of posts at a time, or export without comments',
   );
 });

@@ -25,7 +25,7 @@ export function runSimulate(line: string): CommandResult {
 /** Returns the simulation result for a command line, for testing failure messages. */
 export function simulationOf(line: string): SimulationResult {
   const request = parseSimulateRequest(argumentsOf(line));
-  if (request.type !== 'run') throw new Error(`${line} runs nothing`);
+  if (request.type !== 'run') throw new Error(`"${line}" does not request a simulation`);
   return runRequestedSimulation(request.options, [projectRoot]);
 }
 

@@ -4,6 +4,6 @@ import type { SimulationStore } from '#stores';
 
 /** Creates a simulation without animation, so that only the test changes the playback position. */
 export function createTestSimulation(scenario = 'scc-two-nodes'): SimulationStore {
-  const never = { request: () => 0, cancel: () => undefined };
-  return createSimulation(loadScenario(scenario), never);
+  const idleScheduler = { request: () => 0, cancel: () => undefined };
+  return createSimulation(loadScenario(scenario), idleScheduler);
 }

@@ -84,13 +84,13 @@ export type FileLookup = (
 
 interface ResultServer {
   readonly address: string;
-  readonly answer: Promise<string>;
-  readonly end: () => void;
+  readonly result: Promise<string>;
+  readonly close: () => void;
 }
 
 /** Starts a server that serves the files and waits for the page to post its result. */
 async function startResultServer(files: FileLookup): Promise<ResultServer> {
-  const { promise: answer, resolve, reject } = Promise.withResolvers<string>();
+  const { promise: result, resolve, reject } = Promise.withResolvers<string>();
   const receive = async (request: IncomingMessage): Promise<void> => {
     const body = await text(request);
     if (request.url === '/answer') resolve(body);
@@ -106,11 +106,11 @@ async function startResultServer(files: FileLookup): Promise<ResultServer> {
   });
   await new Promise<void>((listening) => server.listen(0, '127.0.0.1', listening));
   const { port } = server.address() as AddressInfo;
-  const end = (): void => {
+  const close = (): void => {
     server.close();
     server.closeAllConnections();
   };
-  return { address: `http://127.0.0.1:${port}/`, answer, end };
+  return { address: `http://127.0.0.1:${port}/`, result, close };
 }
 
 /** Executes the runs in a browser and returns their traces. */
@@ -157,7 +157,7 @@ export async function runPageInBrowser(
   files: FileLookup,
   timeoutMs = 240_000,
 ): Promise<string> {
-  const { address, answer, end } = await startResultServer(files);
+  const { address, result, close } = await startResultServer(files);
   const folder = mkdtempSync(join(tmpdir(), 'engine-'));
   for (const [name, content] of Object.entries(browser.files ?? {}))
     writeFileSync(join(folder, name), content);
@@ -168,20 +168,20 @@ export async function runPageInBrowser(
   });
   const stderr: string[] = [];
   child.stderr.on('data', (chunk: Buffer) => stderr.push(chunk.toString()));
-  const gone = new Promise<void>((resolve) => child.once('close', () => resolve()));
+  const closed = new Promise<void>((resolve) => child.once('close', () => resolve()));
   const failed = new Promise<never>((_, reject) => {
-    const fail = (what: string): void =>
-      reject(new Error(`${what}\n${stderr.join('').slice(-2_000)}`));
+    const fail = (reason: string): void =>
+      reject(new Error(`${reason}\n${stderr.join('').slice(-2_000)}`));
     child.once('error', (error) => fail(error.message));
-    child.once('exit', (code) => fail(`${browser.path} ended by itself (${String(code)})`));
+    child.once('exit', (code) => fail(`${browser.path} exited early with code ${String(code)}`));
     setTimeout(() => fail(`${browser.path} sent nothing for ${timeoutMs} ms`), timeoutMs).unref();
   });
   try {
-    return await Promise.race([answer, failed]);
+    return await Promise.race([result, failed]);
   } finally {
     stopProcessGroup(child);
-    await gone;
-    end();
+    await closed;
+    close();
     rmSync(folder, { recursive: true, force: true, maxRetries: 5, retryDelay: 200 });
   }
 }

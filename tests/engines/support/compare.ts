@@ -8,15 +8,18 @@ interface Trace {
 }
 
 /** Describes the first difference between two traces, as a starting point for debugging. */
-function firstDifference(here: string, there: string): string {
-  const { occurrences: ours } = JSON.parse(here) as Trace;
-  const { occurrences: theirs } = JSON.parse(there) as Trace;
-  const longest = Math.max(ours.length, theirs.length);
+function firstDifference(nodeTrace: string, engineTrace: string): string {
+  const { occurrences: nodeEvents } = JSON.parse(nodeTrace) as Trace;
+  const { occurrences: engineEvents } = JSON.parse(engineTrace) as Trace;
+  const longest = Math.max(nodeEvents.length, engineEvents.length);
   for (let index = 0; index < longest; index += 1) {
-    const [one, other] = [JSON.stringify(ours[index]), JSON.stringify(theirs[index])];
-    if (one !== other) return `occurrence ${index} is ${other}, in Node ${one}`;
+    const [nodeEvent, engineEvent] = [
+      JSON.stringify(nodeEvents[index]),
+      JSON.stringify(engineEvents[index]),
+    ];
+    if (nodeEvent !== engineEvent) return `event ${index} is ${engineEvent}, in Node ${nodeEvent}`;
   }
-  return 'the occurrences are the same, the refusals or the end are not';
+  return 'the events match, but the refusals or the steady-state time differ';
 }
 
 /**
@@ -25,13 +28,14 @@ function firstDifference(here: string, there: string): string {
  */
 export function describeTraceDifferences(
   names: readonly string[],
-  here: readonly string[],
-  there: readonly string[],
+  nodeTraces: readonly string[],
+  engineTraces: readonly string[],
 ): string[] {
-  if (here.length !== there.length) return [`${there.length} runs instead of ${here.length}`];
+  if (nodeTraces.length !== engineTraces.length)
+    return [`${engineTraces.length} runs instead of ${nodeTraces.length}`];
   return names.flatMap((name, index) => {
-    const [one = '', other = ''] = [here[index], there[index]];
-    if (hashTrace(one) === hashTrace(other)) return [];
-    return [`${name}: ${firstDifference(one, other)}`];
+    const [nodeTrace = '', engineTrace = ''] = [nodeTraces[index], engineTraces[index]];
+    if (hashTrace(nodeTrace) === hashTrace(engineTrace)) return [];
+    return [`${name}: ${firstDifference(nodeTrace, engineTrace)}`];
   });
 }

@@ -11,35 +11,38 @@ export const JOURNEY_PAGE_HTML = `<!doctype html><meta charset="utf-8"><title>A 
       if (found) return found;
       await new Promise((resolve) => setTimeout(resolve, 100));
     }
-    throw new Error('never came: ' + what);
+    throw new Error('timed out waiting for ' + what);
   };
   const simulation = '[data-simulation="scc-two-nodes"]';
   try {
-    const sentence = await until('the sentence', () => find('.do'));
-    sentence.click();
-    await until('the end of mail', () => find(simulation + '[data-service="down"]'));
+    const actionLink = await until('an action link', () => find('.do'));
+    actionLink.click();
+    await until('the outage', () => find(simulation + '[data-service="down"]'));
     const slider = find(simulation + ' input[type="range"]');
     slider.value = slider.max;
     slider.dispatchEvent(new InputEvent('input', { bubbles: true }));
-    const after = await until('its return', () => find(simulation + '[data-service="online"]'));
+    const after = await until('recovery', () => find(simulation + '[data-service="online"]'));
     const outage = find('output[data-reading="outage"]').textContent.trim();
 
-    const search = await until('the search', () => find('.search, button[aria-label^="Search"]'));
+    const search = await until('the Search button', () =>
+      find('.search, button[aria-label^="Search"]'));
     search.click();
-    const field = await until('its field', () => find('.search-dialog input[type="search"]'));
+    const field = await until('the search box', () => find('.search-dialog input[type="search"]'));
     field.value = 'quorum';
     field.dispatchEvent(new InputEvent('input', { bubbles: true }));
     const result = await until('a result', () => find('.search-dialog li a'));
     const bottom = (element) => element.getBoundingClientRect().bottom;
-    const walls = [...frame.contentDocument.querySelectorAll(simulation + ' .machine > .resource-stack')];
+    const stacks =
+      [...frame.contentDocument.querySelectorAll(simulation + ' .machine > .resource-stack')];
     const term = frame.contentWindow.getComputedStyle(find('.term'));
     await send('/answer', JSON.stringify({
       owner: after.dataset.owner,
       outage,
       hasVisibleResults: result.getBoundingClientRect().height > 0,
       underline: term.textDecorationStyle,
-      hasMachines: find(simulation + ' .machine').getBoundingClientRect().height > 100,
-      hasPartsInside: walls.length > 0 && walls.every((wall) => bottom(wall) < bottom(wall.parentElement)),
+      hasNodeBoxes: find(simulation + ' .machine').getBoundingClientRect().height > 100,
+      resourcesFitInNodes:
+        stacks.length > 0 && stacks.every((stack) => bottom(stack) < bottom(stack.parentElement)),
     }));
   } catch (error) {
     await send('/failed', String(error));

@@ -16,13 +16,16 @@ test('every link, fragment and file that a page refers to exists', () => {
 test('every previously released anchor still resolves, so that external links keep working', () => {
   // The file maps each page to a space-separated list of anchors.
   const list = readFileSync(join(import.meta.dirname, '../support/published-places.json'), 'utf8');
-  const lost = Object.entries(JSON.parse(list) as Record<string, string>).flatMap(([page, names]) =>
-    names
-      .split(' ')
-      .filter((name) => !fallbackAnchors(`#${name}`).some((place) => !checkLink(page + place, '/')))
-      .map((name) => `${page}#${name}`),
+  const missingAnchors = Object.entries(JSON.parse(list) as Record<string, string>).flatMap(
+    ([page, names]) =>
+      names
+        .split(' ')
+        .filter(
+          (name) => !fallbackAnchors(`#${name}`).some((anchor) => !checkLink(page + anchor, '/')),
+        )
+        .map((name) => `${page}#${name}`),
   );
-  expect(lost).toEqual([]);
+  expect(missingAnchors).toEqual([]);
 });
 
 const markdownExports = [...files].filter(([path]) => path.endsWith('.md'));
@@ -40,8 +43,8 @@ test('every link in a Markdown export resolves', () => {
 });
 
 test('no Markdown export contains an MDX component', () => {
-  const left = markdownExports.flatMap(([path, text]) =>
+  const leftoverTags = markdownExports.flatMap(([path, text]) =>
     [...text.replace(/`[^`]*`/g, '').matchAll(/<\/?[A-Z]\w*/g)].map(([tag]) => `${path}: ${tag}`),
   );
-  expect(left).toEqual([]);
+  expect(leftoverTags).toEqual([]);
 });

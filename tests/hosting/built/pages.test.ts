@@ -1,7 +1,7 @@
 // Checks the structure and metadata that screen readers, feeds and old links rely on.
 import { readGlossary } from '#authoring';
 import { expect, test } from 'vitest';
-import { PLACEHOLDER_ORIGIN, moved, pages } from '../support/pages.ts';
+import { PLACEHOLDER_ORIGIN, redirects, pages } from '../support/pages.ts';
 
 test('every page has one h1 and skips no heading level', () => {
   for (const { address, tree } of pages) {
@@ -32,12 +32,15 @@ test('every page has a title, a description, Open Graph tags and a feed link', (
 });
 
 test('every redirect page has a fallback link to its target', () => {
-  const found = moved.map(({ address, leadsTo }) => ({ from: address, to: leadsTo }));
-  expect(found).toContainEqual({ from: '/tag/scc/', to: '/tags/scc/' });
-  for (const { address, leadsTo, tree } of moved) {
+  const redirectPairs = redirects.map(({ address, redirectTarget }) => ({
+    from: address,
+    to: redirectTarget,
+  }));
+  expect(redirectPairs).toContainEqual({ from: '/tag/scc/', to: '/tags/scc/' });
+  for (const { address, redirectTarget, tree } of redirects) {
     const links = tree.querySelectorAll('a').map((link) => link.getAttribute('href') ?? '');
-    const places = links.map((link) => new URL(link, PLACEHOLDER_ORIGIN + address).pathname);
-    expect(places, address).toEqual([leadsTo]);
+    const linkTargets = links.map((link) => new URL(link, PLACEHOLDER_ORIGIN + address).pathname);
+    expect(linkTargets, address).toEqual([redirectTarget]);
   }
 });
 

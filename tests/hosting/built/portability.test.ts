@@ -10,12 +10,12 @@ import { dist } from '../support/dist.ts';
 
 const files = readSiteFiles(dist);
 const paths = new Set(files.map(({ path }) => path));
-const text = (path: string): string =>
+const readText = (path: string): string =>
   files.find((file) => file.path === path)?.bytes.toString() ?? '';
 const pages = files
   .filter(({ path }) => path.endsWith('.html'))
   .map(({ path, bytes }) => ({ path, page: parseHtmlPage(bytes.toString()) }));
-const others = pages.filter(({ path }) => path !== '404.html');
+const pagesExcept404 = pages.filter(({ path }) => path !== '404.html');
 
 /** All attributes of a page's elements, as `name="value"`. */
 function attributesOf({ page }: (typeof pages)[number]): string[] {
@@ -27,18 +27,18 @@ function attributesOf({ page }: (typeof pages)[number]): string[] {
 }
 
 test('the dist folder contains a built site with several pages', () => {
-  expect(others.length, 'pages in dist; build the site first').toBeGreaterThan(3);
+  expect(pagesExcept404.length, 'pages in dist; build the site first').toBeGreaterThan(3);
 });
 
 test('no page except the 404 page has a root-relative URL', () => {
-  const found = others.flatMap((page) =>
+  const found = pagesExcept404.flatMap((page) =>
     attributesOf(page)
       .filter((attribute) => attribute !== 'aria-keyshortcuts="/"')
       .filter((attribute) => /="\/(?!\/)/.test(attribute) || /url\(["']?\//.test(attribute))
       .map((attribute) => `${page.path}: ${attribute}`),
   );
   expect(found).toEqual([]);
-  const texts = others.flatMap(({ page }) => page.querySelectorAll('script, style, title'));
+  const texts = pagesExcept404.flatMap(({ page }) => page.querySelectorAll('script, style, title'));
   expect(texts.filter(({ rawText }) => /url\(["']?\/(?!\/)/.test(rawText))).toEqual([]);
 });
 
@@ -54,15 +54,15 @@ test('no script refers to an asset by a root-relative URL', () => {
 });
 
 test('every file that a page loads exists', () => {
-  const missing = others.flatMap(({ path, page }) => {
-    const here = new URL(urlPathOfPage(path) ?? '', 'http://site');
+  const missing = pagesExcept404.flatMap(({ path, page }) => {
+    const pageUrl = new URL(urlPathOfPage(path) ?? '', 'http://site');
     return page.querySelectorAll('*').flatMap((element) => {
       const names = ['src', 'component-url', 'renderer-url', 'data-index'];
       if (element.localName === 'link') names.push('href');
       return names
         .map((name) => element.getAttribute(name))
         .filter((address) => address !== undefined && !/^[a-z]+:/.test(address))
-        .map((address) => decodeURI(new URL(address ?? '', here).pathname))
+        .map((address) => decodeURI(new URL(address ?? '', pageUrl).pathname))
         .filter((file) => !existsSync(join(dist, file)))
         .map((file) => `${path}: ${file}`);
     });
@@ -96,7 +96,7 @@ test('every page has a strict Content Security Policy with exactly its own inlin
 });
 
 test('the 404 page loads no files and includes a search control', () => {
-  const page = parseHtmlPage(text('404.html'));
+  const page = parseHtmlPage(readText('404.html'));
   expect(page.querySelector('a')).not.toBeNull();
   expect(page.querySelectorAll('[src], [srcset]')).toEqual([]);
   expect(page.querySelector('.search[data-index]')).not.toBeNull();
@@ -106,91 +106,93 @@ test('the 404 page loads no files and includes a search control', () => {
 });
 
 test('every section in the search index exists on its page', () => {
-  const { pages: found } = JSON.parse(text('search.json')) as { pages: IndexedPage[] };
-  expect(found.map(({ address }) => address)).toContain('glossary/');
-  expect(found.map(({ address }) => address)).toContain('parameters/');
-  expect(found.filter(({ address }) => address.startsWith('articles/'))).not.toEqual([]);
-  for (const { address, sections } of found) {
-    const html = text(`${address}index.html`);
-    const lost = sections.filter(([id]) => id !== '' && !html.includes(`id="${id}"`));
-    expect(lost, address).toEqual([]);
+  const { pages: indexedPages } = JSON.parse(readText('search.json')) as { pages: IndexedPage[] };
+  expect(indexedPages.map(({ address }) => address)).toContain('glossary/');
+  expect(indexedPages.map(({ address }) => address)).toContain('parameters/');
+  expect(indexedPages.filter(({ address }) => address.startsWith('articles/'))).not.toEqual([]);
+  for (const { address, sections } of indexedPages) {
+    const html = readText(`${address}index.html`);
+    const missingSections = sections.filter(([id]) => id !== '' && !html.includes(`id="${id}"`));
+    expect(missingSections, address).toEqual([]);
     expect(new Set(sections.map(([id]) => id)).size, address).toBe(sections.length);
   }
 });
 
 test('the site and every tag and category have a feed whose links resolve', () => {
-  const listed = [...paths].filter((path) =>
+  const listPages = [...paths].filter((path) =>
     /^(?:tags|categories)\/[^/]+\/index\.html$/.test(path),
   );
-  const feeds = ['index.html', ...listed].map((path) => path.replace('index.html', 'feed.xml'));
+  const feeds = ['index.html', ...listPages].map((path) => path.replace('index.html', 'feed.xml'));
   expect([...paths].filter((path) => /(?:^|\/)feed\.xml$/.test(path)).sort()).toEqual(feeds.sort());
   for (const path of feeds) {
-    const feed = parseHtmlPage(text(path));
+    const feed = parseHtmlPage(readText(path));
     const base = feed.querySelector('feed')?.getAttribute('xml:base') ?? '';
-    const here = new URL(base, `http://site/${path}`);
+    const baseUrl = new URL(base, `http://site/${path}`);
     const links = feed.querySelectorAll('link').map((link) => link.getAttribute('href') ?? '');
     expect(links.length, path).toBeGreaterThan(2);
-    const lost = links.filter((link) => {
-      const file = new URL(link, here).pathname.slice(1).replace(/(?:^|(?<=\/))$/, 'index.html');
+    const brokenLinks = links.filter((link) => {
+      const file = new URL(link, baseUrl).pathname.slice(1).replace(/(?:^|(?<=\/))$/, 'index.html');
       return !paths.has(decodeURI(file));
     });
-    expect(lost, path).toEqual([]);
+    expect(brokenLinks, path).toEqual([]);
   }
 });
 
 test('an article has JSON-LD metadata with its series, and links to its Markdown export', () => {
-  const article = parseHtmlPage(text('articles/single-copy-clusters/index.html'));
+  const article = parseHtmlPage(readText('articles/single-copy-clusters/index.html'));
   const data = article.querySelector('[type="application/ld+json"]')?.rawText ?? '';
   expect(JSON.parse(data)).toMatchObject({
     '@graph': [{ '@type': 'BlogPosting', isPartOf: {} }, { '@type': 'BreadcrumbList' }],
   });
   expect(article.querySelector('link[type="text/markdown"]')).not.toBeNull();
-  expect(text('articles/single-copy-clusters/index.md')).toContain('> **Simulation.**');
+  expect(readText('articles/single-copy-clusters/index.md')).toContain('> **Simulation.**');
 });
 
 test('the host configuration files exist, and no other file name starts with a dot or an underscore', () => {
   for (const path of ['_headers', '_redirects', '.nojekyll', 'sw.js'])
     expect(paths).toContain(path);
-  const odd = [...paths].filter((path) => /(?:^|\/)[._]/.test(path));
-  expect(odd).toEqual(['.nojekyll', '_headers', '_redirects']);
+  const specialFiles = [...paths].filter((path) => /(?:^|\/)[._]/.test(path));
+  expect(specialFiles).toEqual(['.nojekyll', '_headers', '_redirects']);
 });
 
 test('no file contains the path of the build folder', () => {
-  const project = join(dist, '..');
-  expect(files.filter(({ bytes }) => bytes.includes(project)).map(({ path }) => path)).toEqual([]);
+  const projectRoot = join(dist, '..');
+  expect(files.filter(({ bytes }) => bytes.includes(projectRoot)).map(({ path }) => path)).toEqual(
+    [],
+  );
 });
 
 test('an embed page loads no files and registers no service worker', () => {
-  const html = text('embed/scc-two-nodes/index.html');
+  const html = readText('embed/scc-two-nodes/index.html');
   expect(html).toContain('<body');
   expect(parseHtmlPage(html).querySelectorAll('[src], [srcset], [component-url]')).toEqual([]);
   expect(html).not.toContain('serviceWorker');
 });
 
 test('every redirect points to an existing page', () => {
-  const lines = text('_redirects')
+  const lines = readText('_redirects')
     .trim()
     .split('\n')
     .filter((line) => !line.startsWith('#'));
   expect(lines).toContain('/tag/scc/ /tags/scc/ 301');
-  const lost = lines
+  const missingTargets = lines
     .map((line) => line.split(' ')[1] ?? '')
     .filter((to) => !paths.has(`${to.slice(1)}index.html`));
-  expect(lost).toEqual([]);
+  expect(missingTargets).toEqual([]);
 });
 
 test('the service worker manifest has a revision hash for every page except embed pages', () => {
-  const workerSource = text('sw.js');
-  const unknown = pages.filter(({ path, page }) => {
+  const workerSource = readText('sw.js');
+  const pagesWithoutRevision = pages.filter(({ path, page }) => {
     if (path.startsWith('embed/')) return false;
     const revision = page.querySelector('html')?.getAttribute('data-revision');
     return !workerSource.includes(`"${path.replace(/index\.html$/, '')}":"${revision}"`);
   });
-  expect(unknown.map(({ path }) => path)).toEqual([]);
+  expect(pagesWithoutRevision.map(({ path }) => path)).toEqual([]);
 });
 
 test('the service worker lists every page and asset except embeds', () => {
-  const workerSource = text('sw.js');
+  const workerSource = readText('sw.js');
   const unlisted = [...paths]
     .filter((path) => path.endsWith('.html') || path.startsWith('assets/'))
     .map((path) => path.replace(/index\.html$/, ''))

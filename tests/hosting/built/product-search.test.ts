@@ -1,4 +1,4 @@
-// Checks that questions about today's products find their answers in the built site.
+// Checks that searches about the compared products find the right section of the built site.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -6,9 +6,9 @@ import { prepareSearchIndex, search } from '#search';
 import { dist } from '../support/dist.ts';
 import { PRODUCT_QUESTIONS } from '../support/product-questions.ts';
 
-const library = prepareSearchIndex(JSON.parse(readFileSync(join(dist, 'search.json'), 'utf8')));
+const searchIndex = prepareSearchIndex(JSON.parse(readFileSync(join(dist, 'search.json'), 'utf8')));
 const addressesFor = (query: string): string[] =>
-  search(library, query).results.map(({ address }) => address);
+  search(searchIndex, query).results.map(({ address }) => address);
 
 test.each([...PRODUCT_QUESTIONS, ['safe_to_bootstrap', 'galera/#quorum-loss'] as const])(
   '“%s” finds %s in the top three results',

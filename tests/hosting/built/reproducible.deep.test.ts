@@ -7,21 +7,23 @@ import { afterAll, expect, test } from 'vitest';
 import { readSiteFiles } from '../../../src/hosting/site-files.ts';
 import { dist } from '../support/dist.ts';
 
-const project = fileURLToPath(new URL('../../../', import.meta.url));
-const second = mkdtempSync(join(tmpdir(), 'second-build-'));
+const projectRoot = fileURLToPath(new URL('../../../', import.meta.url));
+const secondBuildFolder = mkdtempSync(join(tmpdir(), 'second-build-'));
 
-afterAll(() => rmSync(second, { recursive: true }));
+afterAll(() => rmSync(secondBuildFolder, { recursive: true }));
 
 test('a second build in another time zone and without a cache is byte-identical', () => {
-  const build = ['src/cli/astro.mjs', 'build', '--force', '--outDir', second];
-  const { status, stdout, stderr } = spawnSync(process.execPath, build, {
-    cwd: project,
+  const buildArgs = ['src/cli/astro.mjs', 'build', '--force', '--outDir', secondBuildFolder];
+  const { status, stdout, stderr } = spawnSync(process.execPath, buildArgs, {
+    cwd: projectRoot,
     encoding: 'utf8',
     env: { ...process.env, TZ: 'Pacific/Auckland', LC_ALL: 'C', NODE_ENV: 'production' },
   });
   expect(status, stdout + stderr).toBe(0);
-  const [one, other] = [readSiteFiles(dist), readSiteFiles(second)];
-  expect(other.map(({ path }) => path)).toEqual(one.map(({ path }) => path));
-  const different = other.filter(({ bytes }, index) => !one[index]?.bytes.equals(bytes));
+  const [firstFiles, secondFiles] = [readSiteFiles(dist), readSiteFiles(secondBuildFolder)];
+  expect(secondFiles.map(({ path }) => path)).toEqual(firstFiles.map(({ path }) => path));
+  const different = secondFiles.filter(
+    ({ bytes }, index) => !firstFiles[index]?.bytes.equals(bytes),
+  );
   expect(different.map(({ path }) => path)).toEqual([]);
 }, 300_000);

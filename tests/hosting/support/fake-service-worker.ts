@@ -43,16 +43,16 @@ class FakeCaches {
 export class FakeWorker {
   readonly caches: FakeCaches;
   /** The URLs that the worker fetched, with the options of each request. */
-  readonly asked = new Map<string, RequestInit | undefined>();
+  readonly requests = new Map<string, RequestInit | undefined>();
   network: (requestUrl: string) => Promise<Response>;
   /** The current time in milliseconds. */
   now = 0;
   /** The path of the open page, from the site root. */
-  reading = '';
+  openPath = '';
   savesData = false;
   readonly #listeners = new Map<string, (event: object) => void>();
   #timers: (() => void)[] = [];
-  #afterwards: Promise<unknown> = Promise.resolve();
+  #backgroundWork: Promise<unknown> = Promise.resolve();
 
   constructor(
     version: string,
@@ -67,7 +67,7 @@ export class FakeWorker {
       registration: { scope: ROOT },
       clients: {
         claim: () => Promise.resolve(),
-        matchAll: () => Promise.resolve([{ url: ROOT + this.reading }]),
+        matchAll: () => Promise.resolve([{ url: ROOT + this.openPath }]),
       },
       navigator: {
         connection: Object.defineProperty({}, 'saveData', { get: () => this.savesData }),
@@ -75,7 +75,7 @@ export class FakeWorker {
       caches,
       fetch: (target: string | Request, options?: RequestInit) => {
         const requestUrl = typeof target === 'string' ? target : target.url;
-        this.asked.set(requestUrl, options);
+        this.requests.set(requestUrl, options);
         return this.network(requestUrl);
       },
       Date: { now: () => this.now },
@@ -87,20 +87,20 @@ export class FakeWorker {
     // hashes.
     const isPage = ([name]: [string, string]): boolean => /(?:^|\/)$|\.html$/.test(name);
     const entries = Object.entries(files);
-    const isCounted = ([name]: [string, string]): boolean => !/^404|\.js$/.test(name);
+    const countsTowardsLimit = ([name]: [string, string]): boolean => !/^404|\.js$/.test(name);
     const deployment = {
       version,
       pages: Object.fromEntries(entries.filter(isPage)),
       files: Object.fromEntries(entries.filter((entry) => !isPage(entry))),
       sizes: Object.fromEntries(
-        entries.filter(isCounted).map(([name, text]) => [name, text.length]),
+        entries.filter(countsTowardsLimit).map(([name, text]) => [name, text.length]),
       ),
       cacheLimitBytes: limit,
       notFoundPage: '404.html',
       immutableFolder: 'assets/',
     };
-    const fetchBuilt = createVerifiedFetch(scope, deployment);
-    const store = createOfflineStore(scope, deployment, fetchBuilt);
+    const verifiedFetch = createVerifiedFetch(scope, deployment);
+    const store = createOfflineStore(scope, deployment, verifiedFetch);
     const policy = createCachePolicy(scope, deployment, store);
     addWorkerEventHandlers(scope, deployment, store, policy, () =>
       install(scope, deployment, store, policy),
@@ -108,35 +108,35 @@ export class FakeWorker {
   }
 
   install(): Promise<unknown> {
-    return this.#work('install');
+    return this.#dispatchLifecycleEvent('install');
   }
 
   activate(): Promise<unknown> {
-    return this.#work('activate');
+    return this.#dispatchLifecycleEvent('activate');
   }
 
   /** True if the worker handles the request itself. */
-  answers(requestUrl: string, method = 'GET'): boolean {
-    return this.#ask(requestUrl, method) !== undefined;
+  handles(requestUrl: string, method = 'GET'): boolean {
+    return this.#dispatchFetch(requestUrl, method) !== undefined;
   }
 
   /** Returns the worker's response body for a path from the site root. */
   async get(path: string): Promise<string | undefined> {
-    return (await this.#ask(ROOT + path, 'GET'))?.text();
+    return (await this.#dispatchFetch(ROOT + path, 'GET'))?.text();
   }
 
   /** Navigates to a page and returns `status: body`, or undefined if it is not handled. */
   async open(path: string): Promise<string | undefined> {
-    const response = await this.#ask(ROOT + path, 'GET', 'navigate');
+    const response = await this.#dispatchFetch(ROOT + path, 'GET', 'navigate');
     const text = response && `${response.status}: ${await response.text()}`;
-    await this.#afterwards;
+    await this.#backgroundWork;
     return text;
   }
 
   /** Returns the cached paths. */
-  async kept(): Promise<string[]> {
-    const [newest = ''] = (await this.caches.keys()).filter((key) => !key.endsWith(' failed'));
-    const cache = (await this.caches.open(newest)) as Cache;
+  async cachedPaths(): Promise<string[]> {
+    const [cacheName = ''] = (await this.caches.keys()).filter((key) => !key.endsWith(' failed'));
+    const cache = (await this.caches.open(cacheName)) as Cache;
     return (await cache.keys()).map(({ url }) => url.slice(ROOT.length)).sort();
   }
 
@@ -145,19 +145,23 @@ export class FakeWorker {
     for (const action of this.#timers.splice(0)) action();
   }
 
-  #work(type: string): Promise<unknown> {
+  #dispatchLifecycleEvent(type: string): Promise<unknown> {
     let work: Promise<unknown> = Promise.resolve();
     this.#listeners.get(type)?.({ waitUntil: (promise: Promise<unknown>) => (work = promise) });
     return work;
   }
 
-  #ask(requestUrl: string, method: string, mode = 'no-cors'): Promise<Response> | undefined {
+  #dispatchFetch(
+    requestUrl: string,
+    method: string,
+    mode = 'no-cors',
+  ): Promise<Response> | undefined {
     let response: Promise<Response> | undefined;
     this.#listeners.get('fetch')?.({
       // Only a browser can create a real navigation request, so use a plain object.
       request: { url: requestUrl, method, mode },
       respondWith: (promise: Promise<Response>) => (response = promise),
-      waitUntil: (promise: Promise<unknown>) => (this.#afterwards = promise),
+      waitUntil: (promise: Promise<unknown>) => (this.#backgroundWork = promise),
     });
     // Avoid an unhandled rejection when the caller does not await the response.
     response?.catch(() => undefined);

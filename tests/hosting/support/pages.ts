@@ -4,4 +4,4 @@ import { readBuiltSite } from './site.ts';
 export { PLACEHOLDER_ORIGIN } from './site.ts';
 
 export const site = readBuiltSite(dist);
-export const { files, moved, pages } = site;
+export const { files, redirects, pages } = site;

@@ -1,4 +1,4 @@
-/** Questions that readers ask about today's products, and the section that answers each. */
+/** Questions that readers ask about the compared products, and the section that answers each. */
 export const PRODUCT_QUESTIONS: readonly (readonly [question: string, section: string])[] = [
   ['proxmox two nodes one restarts', 'proxmox/#two-nodes'],
   ['sentinel master changed do I need a new client', 'redis-sentinel/#client-reconnection'],

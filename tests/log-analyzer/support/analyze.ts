@@ -3,17 +3,20 @@ import { readSymptoms, simulateSymptom } from '#authoring';
 import { analyzeLogs, formatEventTimes, parseEventIdTable, parseLog } from '#log-analyzer';
 import type { LogEvidenceKey, ParsedLog, UserAnswersAndSettings } from '#log-analyzer';
 
-const table = parseEventIdTable(readFileSync('src/log-analyzer/event-ids.md', 'utf8'));
+const eventIdTable = parseEventIdTable(readFileSync('src/log-analyzer/event-ids.md', 'utf8'));
 export const knowledgeBase = {
   causes: readSymptoms().symptoms.map(simulateSymptom),
-  meaning: (evidenceKey: LogEvidenceKey) => table.get(evidenceKey)?.meaning,
-  usualCauses: (evidenceKey: LogEvidenceKey) => table.get(evidenceKey)?.usualCauses ?? [],
+  meaning: (evidenceKey: LogEvidenceKey) => eventIdTable.get(evidenceKey)?.meaning,
+  usualCauses: (evidenceKey: LogEvidenceKey) => eventIdTable.get(evidenceKey)?.usualCauses ?? [],
 };
 
-/** Analyses pasted text or parsed files, and adds the results as the page words them. */
-export function analyze(input: string | readonly ParsedLog[], reader: UserAnswersAndSettings = {}) {
+/** Analyses pasted text or parsed files, and adds the results as the page displays them. */
+export function analyze(
+  input: string | readonly ParsedLog[],
+  userInput: UserAnswersAndSettings = {},
+) {
   const logs = typeof input === 'string' ? [parseLog(input)] : input;
-  const analysis = analyzeLogs(logs, knowledgeBase, reader);
+  const analysis = analyzeLogs(logs, knowledgeBase, userInput);
   const { eventIds, timeline, rankedCauses } = analysis;
   return {
     ...analysis,

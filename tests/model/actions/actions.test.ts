@@ -18,13 +18,13 @@ import { lcrScenario } from '../support/lcr-scenario.ts';
 import { clusterPlan } from '../support/scenario.ts';
 
 const plan = clusterPlan();
-const withCopy = planOf(lcrScenario());
-const withReplicas = planOf(loadScenario('ag-three-replicas'));
-const withDatabases = planOf(loadScenario('dag'));
+const lcrPlan = planOf(lcrScenario());
+const availabilityGroupPlan = planOf(loadScenario('ag-three-replicas'));
+const dagPlan = planOf(loadScenario('dag'));
 
 test('parseDuration is exact to the millisecond', () => {
-  const read = ['500ms', '1.2s', '0.001s', '5m', '2h', '1d', '1.005s'].map(parseDuration);
-  expect(read).toEqual([500, 1_200, 1, 300_000, 7_200_000, 86_400_000, 1_005]);
+  const parsed = ['500ms', '1.2s', '0.001s', '5m', '2h', '1d', '1.005s'].map(parseDuration);
+  expect(parsed).toEqual([500, 1_200, 1, 300_000, 7_200_000, 86_400_000, 1_005]);
 });
 
 test('parseDuration rejects a missing unit, compound values and fractions of a millisecond', () => {
@@ -42,7 +42,7 @@ test('every duration round-trips through formatDuration and parseDuration', () =
   );
 });
 
-test.each([plan, withCopy, withReplicas, withDatabases])(
+test.each([plan, lcrPlan, availabilityGroupPlan, dagPlan])(
   'every action round-trips through formatAction and parseAction',
   (plan) => {
     for (const action of everyAction(plan)) {
@@ -56,7 +56,7 @@ test.each([plan, withCopy, withReplicas, withDatabases])(
 );
 
 test('the generated test actions cover every verb', () => {
-  const actions = [plan, withCopy, withReplicas, withDatabases].flatMap(everyAction);
+  const actions = [plan, lcrPlan, availabilityGroupPlan, dagPlan].flatMap(everyAction);
   expect(new Set(actions.map(({ verb }) => verb))).toEqual(new Set(actionVerbs()));
 });
 

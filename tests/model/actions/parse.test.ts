@@ -33,7 +33,7 @@ const valueFor = (property: PropertyName): fc.Arbitrary<number | string> => {
   return from === 0 ? fc.oneof(lists, fc.constant('none')) : lists;
 };
 
-const settings = fc
+const setActions = fc
   .constantFrom(...(Object.keys(CLUSTER_PROPERTIES) as PropertyName[]))
   .chain((property): fc.Arbitrary<Action> => {
     const { of } = CLUSTER_PROPERTIES[property];
@@ -46,13 +46,13 @@ const settings = fc
     });
   });
 
-const moves = fc.record({
+const moveActions = fc.record({
   verb: fc.constant('move' as const),
   part: fc.constantFrom(...idsOf('group')),
   to: fc.option(fc.constantFrom(...idsOf('node'))),
 });
 
-const others = fc
+const plainActions = fc
   .constantFrom(
     ...Object.keys(plainVerbs()).filter((verb) => idsOf(...(plainVerbs()[verb] ?? [])).length > 0),
   )
@@ -68,7 +68,7 @@ const others = fc
     return option === undefined ? action : { ...action, option };
   });
 
-const actions: fc.Arbitrary<Action> = fc.oneof(others, moves, settings);
+const actions: fc.Arbitrary<Action> = fc.oneof(plainActions, moveActions, setActions);
 
 describe('parsing actions', () => {
   test('a formatted action parses back to the same action', () => {
@@ -83,8 +83,8 @@ describe('parsing actions', () => {
     fc.assert(
       fc.property(actions, (action) => {
         const [verb = '', ...words] = formatAction(action).split(' ');
-        const shouted = words.map((word) => (/^\d/.test(word) ? word : word.toUpperCase()));
-        expect(parseAction(plan, ` ${[verb, ...shouted].join('   ')} `)).toEqual(action);
+        const upperCased = words.map((word) => (/^\d/.test(word) ? word : word.toUpperCase()));
+        expect(parseAction(plan, ` ${[verb, ...upperCased].join('   ')} `)).toEqual(action);
       }),
     );
   });
@@ -144,13 +144,13 @@ describe('setting a property', () => {
   });
 
   test('a component ID can contain dots', () => {
-    const dotted = planOf({
+    const planWithDottedId = planOf({
       ...scenario,
       groups: scenario.groups.map((group) =>
         group.id === 'MAIL2' ? { ...group, id: 'mail.two' } : group,
       ),
     });
-    expect(parseAction(dotted, 'set mail.two.FailoverThreshold 1')).toMatchObject({
+    expect(parseAction(planWithDottedId, 'set mail.two.FailoverThreshold 1')).toMatchObject({
       part: 'mail.two',
     });
   });
@@ -160,8 +160,8 @@ describe('setting a property', () => {
 function parseOutcomeOf(text: string): string {
   try {
     const { action } = parseTimedAction(plan, `0s ${text}`);
-    const again = parseAction(plan, formatAction(action));
-    return JSON.stringify(again) === JSON.stringify(action) ? 'read' : 'read as something else';
+    const reparsed = parseAction(plan, formatAction(action));
+    return JSON.stringify(reparsed) === JSON.stringify(action) ? 'parsed' : 'did not round-trip';
   } catch (error) {
     return error instanceof ActionError ? 'refused' : String(error);
   }
@@ -291,7 +291,7 @@ describe('invalid actions', () => {
           fc.array(words).map((list) => list.join(' ')),
         ),
         (text) => {
-          expect(parseOutcomeOf(text)).toMatch(/^(read|refused)$/);
+          expect(parseOutcomeOf(text)).toMatch(/^(parsed|refused)$/);
         },
       ),
     );

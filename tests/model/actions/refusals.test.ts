@@ -98,8 +98,8 @@ test.each<[string, readonly string[], string, ClusterOptions?]>([
     ['0s back-up disk-E'],
     'disk-E is not a database. This action applies only to databases.',
   ],
-])('refuses %s', (_title, actions, reason, difference) => {
-  expect(lastRefusalText(cluster(difference).do(...actions))).toBe(reason);
+])('refuses %s', (_title, actions, reason, options) => {
+  expect(lastRefusalText(cluster(options).do(...actions))).toBe(reason);
 });
 
 test('cluster actions are refused on a standalone server', () => {

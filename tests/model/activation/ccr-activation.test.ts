@@ -13,8 +13,8 @@ describe('activating a passive copy in cluster continuous replication (Exchange 
   test('waits for the old active node, and so loses no data, if the passive copy is ten logs behind', () => {
     const { at } = run(['10m power-off NODE1', '40m power-on NODE1'], true);
     expect(at('39m').service).toBe('down');
-    const nothing = { logsLost: 0, openLogLost: false, editsLost: 0, reseed: 'none' };
-    expect(at('2h')).toMatchObject({ service: 'online', ...nothing });
+    const noLoss = { logsLost: 0, openLogLost: false, editsLost: 0, reseed: 'none' };
+    expect(at('2h')).toMatchObject({ service: 'online', ...noLoss });
   });
 
   test('lets the old active node discard up to ten diverged logs without a full reseed', () => {
@@ -29,8 +29,8 @@ describe('activating a passive copy in cluster continuous replication (Exchange 
   test('copies every log during a handoff, and stays offline until the last one arrives', () => {
     const { at } = run(['10m move EXMBX NODE2'], true);
     expect(at('12m').service).toBe('down');
-    const nothing = { logsLost: 0, openLogLost: false, mailSentAgain: 0, editsLost: 0 };
-    expect(at('30m')).toMatchObject({ service: 'online', ...nothing });
+    const noLoss = { logsLost: 0, openLogLost: false, mailSentAgain: 0, editsLost: 0 };
+    expect(at('30m')).toMatchObject({ service: 'online', ...noLoss });
   });
 
   test('loses logs that could still have been copied if an administrator forces the activation', () => {

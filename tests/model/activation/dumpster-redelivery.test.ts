@@ -6,19 +6,19 @@ import { loadScenarios } from '#authoring';
 import { actionLists, everyAction } from '../support/random-runs.ts';
 import { runReplication } from '../support/run-replication.ts';
 
-const HOURS = 4 * 3_600_000;
+const FOUR_HOURS = 4 * 3_600_000;
 
 /** Totals the messages that a run's events report as due for redelivery, redelivered and lost. */
 function reportedMailOf({ occurrences }: Execution) {
-  const totals = { promised: 0, arrived: 0, gone: 0, isOld: false };
+  const totals = { due: 0, redelivered: 0, lost: 0, restoredWithoutLogs: false };
   const restored = new Map<string, { readonly mailSentAgain: number; readonly mailLost: number }>();
   for (const { kind, subject, values } of occurrences) {
     if (kind === 'copy-restored') restored.set(subject, values);
-    if (kind === 'mail-sent-again') totals.arrived += values.messages;
-    if (kind === 'restore-ended') totals.isOld ||= !values.hasLogs;
+    if (kind === 'mail-sent-again') totals.redelivered += values.messages;
+    if (kind === 'restore-ended') totals.restoredWithoutLogs ||= !values.hasLogs;
     if (kind !== 'copy-activated') continue;
-    totals.promised += restored.get(subject)?.mailSentAgain ?? 0;
-    totals.gone += restored.get(subject)?.mailLost ?? 0;
+    totals.due += restored.get(subject)?.mailSentAgain ?? 0;
+    totals.lost += restored.get(subject)?.mailLost ?? 0;
   }
   return totals;
 }
@@ -27,8 +27,11 @@ function reportedMailOf({ occurrences }: Execution) {
 function candidateActionsFor(plan: Plan): readonly Action[] {
   const verbs = 'power-off power-on cut mend fail repair hang wake move write'.split(' ');
   const faultActions = everyAction(plan).filter(({ verb }) => verbs.includes(verb));
-  const rescues = plan.copies.map(({ id }): Action => ({ verb: 'activate-copy', part: id }));
-  return [...faultActions, ...faultActions.flatMap((_, index) => (index % 3 === 0 ? rescues : []))];
+  const activations = plan.copies.map(({ id }): Action => ({ verb: 'activate-copy', part: id }));
+  return [
+    ...faultActions,
+    ...faultActions.flatMap((_, index) => (index % 3 === 0 ? activations : [])),
+  ];
 }
 
 /** The ID and compiled form of every scenario whose main service is a mailbox server. */
@@ -41,26 +44,26 @@ describe('mail awaiting redelivery from the transport dumpster', () => {
     const lines = ['20s cut public', '50s mend public'];
     const { execution } = runReplication(lines, { scenario: 'ccr' });
     const { run, steadyAt } = execution;
-    expect(reportedMailOf(execution)).toMatchObject({ promised: 2, arrived: 2 });
+    expect(reportedMailOf(execution)).toMatchObject({ due: 2, redelivered: 2 });
     const mail = countMail(run.plan, worldAt(execution, steadyAt), steadyAt);
     expect(mail).toMatchObject({ waiting: 0, lost: 0 });
   });
 
   test.each(PLANS)(
-    'is redelivered or counted as lost in %s after any sequence of actions',
+    'is redelivered or counted as lost in %s after random sequences of actions',
     (_, plan) => {
       fc.assert(
         fc.property(actionLists(plan, candidateActionsFor(plan)), (actions) => {
           const execution = execute({ plan, actions });
-          const at = execution.steadyAt + HOURS;
+          const at = execution.steadyAt + FOUR_HOURS;
           const world = worldAt(execution, at);
           const mail = countMail(plan, world, at);
-          const { promised, arrived, gone, isOld } = reportedMailOf(execution);
-          const isBack = world.service.value === 'online';
-          expect({ ...mail, arrived }).toMatchObject({
+          const { due, redelivered, lost, restoredWithoutLogs } = reportedMailOf(execution);
+          const isOnline = world.service.value === 'online';
+          expect({ ...mail, redelivered }).toMatchObject({
             duplicated: 0,
-            ...(isBack && { waiting: 0, arrived: promised }),
-            ...(!isOld && { lost: gone }),
+            ...(isOnline && { waiting: 0, redelivered: due }),
+            ...(!restoredWithoutLogs && { lost }),
           });
         }),
         { numRuns: 40, seed: 37 },

@@ -3,11 +3,15 @@ import { runReplication as run, eventKindsOf } from '../support/run-replication.
 
 describe('manually activating a passive copy', () => {
   test('loses data if the active copy is only unreachable because of a cut storage cable', () => {
-    const loose = '0s cut SERVER1.path-1';
-    const hasty = run([loose, '10m activate-copy SG1']).at('1h');
-    expect(hasty.openLogLost).toBe(true);
-    const patient = run([loose, '10m mend SERVER1.path-1', '10m bring-online mailbox-database']);
-    expect(patient.at('1h')).toMatchObject({ service: 'online', logsLost: 0, openLogLost: false });
+    const cutCable = '0s cut SERVER1.path-1';
+    const activated = run([cutCable, '10m activate-copy SG1']).at('1h');
+    expect(activated.openLogLost).toBe(true);
+    const repaired = run([
+      cutCable,
+      '10m mend SERVER1.path-1',
+      '10m bring-online mailbox-database',
+    ]);
+    expect(repaired.at('1h')).toMatchObject({ service: 'online', logsLost: 0, openLogLost: false });
   });
 
   test('cleanly dismounts a mounted database first, so no data is lost', () => {
@@ -39,22 +43,22 @@ describe('manually activating a passive copy', () => {
     expect(run(lines).at('20m')).toMatchObject({ copyStatus: 'Disabled', reseed: 'full' });
     const mounted = run([...lines, '20m bring-online mailbox-database']).at('1h');
     expect(mounted).toMatchObject({ service: 'online', copyStatus: 'Disabled', reseed: 'full' });
-    const later = run([...lines, '19m fail L', '20m activate-copy SG1']).at('1h');
-    expect(later).toMatchObject({ service: 'online', mailSentAgain: 0, editsLost: 0 });
+    const activatedAgain = run([...lines, '19m fail L', '20m activate-copy SG1']).at('1h');
+    expect(activatedAgain).toMatchObject({ service: 'online', mailSentAgain: 0, editsLost: 0 });
   });
 
   test('keeps the logs that a restore needs, unless the copy was seeded after the backup', () => {
-    const restored = (lines: readonly string[]) =>
+    const runWithRestore = (lines: readonly string[]) =>
       run([...lines, '2h fail E-copy', '2h repair E-copy', '2h restore-backup mailbox-database']);
-    const old = restored(['0s fail E', '1m activate-copy SG1']).execution;
-    const young = restored([
+    const seededBeforeBackup = runWithRestore(['0s fail E', '1m activate-copy SG1']).execution;
+    const seededAfterBackup = runWithRestore([
       '0s fail L-copy',
       '0s repair L-copy',
       '1s seed-copy SG1',
       '1h fail E',
       '1h activate-copy SG1',
     ]).execution;
-    const hasLogs = [old, young].map(
+    const hasLogs = [seededBeforeBackup, seededAfterBackup].map(
       ({ occurrences }) => occurrences.find((one) => one.kind === 'restore-ended')?.values.hasLogs,
     );
     expect(hasLogs).toEqual([true, false]);

@@ -34,10 +34,10 @@ describe('standby continuous replication (TechNet bb691321)', () => {
   });
 
   test('copies the remaining logs from the source before an activation, but loses them if it is forced', () => {
-    const lines = (word: string) => ['0s fail E', `10m activate-copy SG1${word}`];
+    const lines = (option: string) => ['0s fail E', `10m activate-copy SG1${option}`];
     expect(run(lines(' force')).at('1d')).toMatchObject({ service: 'online', openLogLost: true });
-    const nothing = { logsLost: 0, openLogLost: false, editsLost: 0 };
-    expect(run(lines('')).at('1d')).toMatchObject({ service: 'online', ...nothing });
+    const noLoss = { logsLost: 0, openLogLost: false, editsLost: 0 };
+    expect(run(lines('')).at('1d')).toMatchObject({ service: 'online', ...noLoss });
   });
 });
 

@@ -5,14 +5,14 @@ import { actionsOfScriptedRun, execute, planOf, worldAt } from '#model';
 import { checkScenario } from '#model/schema';
 import { sentenceFor, witnessIntervalsOf } from '#presentation';
 
-const builtIn = (id: string): object =>
+const readBuiltInFile = (id: string): object =>
   parse(
     readFileSync(new URL(`../../../src/scenarios/${id}.yaml`, import.meta.url), 'utf8'),
   ) as object;
 
 /** A two-node availability group with one node in each site. */
-const FILE = {
-  ...builtIn('ag-two-replicas'),
+const CLOUD_SCENARIO_FILE = {
+  ...readBuiltInFile('ag-two-replicas'),
   profile: 'windows-server-2016',
   quorum: 'node-and-cloud-majority',
   witness: { id: 'cloud', network: 'public' },
@@ -26,8 +26,8 @@ const problemsIn = (file: object): readonly string[] =>
   checkScenario('cloud', file).problems.map(({ message }) => message);
 
 function run(...actionLines: readonly string[]) {
-  const { scenario } = checkScenario('cloud', FILE);
-  if (!scenario) throw new Error(problemsIn(FILE).join('\n'));
+  const { scenario } = checkScenario('cloud', CLOUD_SCENARIO_FILE);
+  if (!scenario) throw new Error(problemsIn(CLOUD_SCENARIO_FILE).join('\n'));
   const plan = planOf(scenario);
   const execution = execute({ plan, actions: actionsOfScriptedRun(plan, { do: actionLines }) });
   const { nodes, service } = worldAt(execution, execution.steadyAt);
@@ -69,22 +69,24 @@ test('messages, event IDs and the diagram describe a cloud witness, not a file s
 test.each(['windows-server-2003', 'windows-server-2008'])(
   'a cloud witness is refused on %s',
   (profile) => {
-    expect(problemsIn({ ...FILE, profile })).toContain(
+    expect(problemsIn({ ...CLOUD_SCENARIO_FILE, profile })).toContain(
       'node-and-cloud-majority requires Windows Server 2016 or later; choose another quorum model or change "profile"',
     );
   },
 );
 
 test('a cloud witness cannot be placed in a site', () => {
-  const sites = [{ id: 'east', parts: ['SQL1', 'cloud'] }, FILE.sites[1]];
-  expect(problemsIn({ ...FILE, sites })).toEqual([
+  const sites = [{ id: 'east', parts: ['SQL1', 'cloud'] }, CLOUD_SCENARIO_FILE.sites[1]];
+  expect(problemsIn({ ...CLOUD_SCENARIO_FILE, sites })).toEqual([
     'a cloud witness is not located in either site; remove cloud from this list',
   ]);
 });
 
 test('a DAG cannot use a cloud witness (Microsoft: Exchange 2019 preferred architecture)', () => {
   const witness = { id: 'cloud', network: 'network' };
-  expect(problemsIn({ ...builtIn('dag'), quorum: FILE.quorum, witness })).toEqual([
+  expect(
+    problemsIn({ ...readBuiltInFile('dag'), quorum: CLOUD_SCENARIO_FILE.quorum, witness }),
+  ).toEqual([
     'Exchange does not support a cloud witness for a database availability group; use a file share witness',
   ]);
 });

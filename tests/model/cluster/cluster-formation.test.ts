@@ -14,7 +14,7 @@ test('when a cluster forms, the nodes whose votes gave it quorum join before any
     .do('0s power-off NODE1', '1m cut NODE2.private')
     .do('2m cut NODE3.public', '3m cut NODE5.public')
     .run();
-  expect(run.the('cluster-formed').subject).toBe('NODE4');
+  expect(run.single('cluster-formed').subject).toBe('NODE4');
   expect(run.all('node-joined').map(({ subject }) => subject)).toEqual(['NODE3', 'NODE5']);
   expect(run.resource('app').state.value).toBe('online');
   expect(run.execution.unfinished).toBe(false);
@@ -28,7 +28,7 @@ test('when all nodes start together after a power cut, those whose votes gave th
     .do('10s cut NODE2.private', '10s cut NODE3.public', '10s cut NODE4.public')
     .do('1m power-on NODE1', '1m power-on NODE2', '1m power-on NODE3', '1m power-on NODE4')
     .run();
-  expect(run.the('cluster-formed').subject).toBe('NODE1');
+  expect(run.single('cluster-formed').subject).toBe('NODE1');
   expect(run.all('node-joined').map(({ subject }) => subject)).toEqual(['NODE3', 'NODE4']);
 });
 

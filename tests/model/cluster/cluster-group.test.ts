@@ -11,8 +11,8 @@ const withDisk: ClusterOptions = {
 const withoutDisk: ClusterOptions = { ...withDisk, quorum: 'node-majority' };
 const moves = ['0s move ClusterGroup NODE4', '1m move ClusterGroup NODE2'] as const;
 
-function ownerAfter(difference: ClusterOptions, ...faults: readonly string[]): string {
-  const run = cluster(difference)
+function ownerAfter(options: ClusterOptions, ...faults: readonly string[]): string {
+  const run = cluster(options)
     .do(...moves, ...faults)
     .run();
   expect(run.all('failback-started')).toEqual([]);
@@ -26,8 +26,8 @@ describe('the Cluster Group moves to the previous quorum owner (Microsoft KB 299
     ['loses its path to the disk', withDisk, 'cut NODE2.path-1'],
     ['leaves the cluster cleanly', withDisk, 'stop-cluster-service NODE2'],
     ['shuts down cleanly in a node majority cluster', withoutDisk, 'shut-down NODE2'],
-  ])('when its current owner %s', (_what, difference, fault) => {
-    expect(ownerAfter(difference, `2m ${fault}`)).toBe('NODE4');
+  ])('when its current owner %s', (_title, options, fault) => {
+    expect(ownerAfter(options, `2m ${fault}`)).toBe('NODE4');
   });
 
   test('an earlier owner is chosen if the previous owner is down or cannot reach the disk', () => {

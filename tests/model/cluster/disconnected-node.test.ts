@@ -16,22 +16,22 @@ test('on Windows Server 2008, SameSubnetDelay determines how long a node with no
   const cut = cluster(server2008).at('0s', 'cut NODE1.private').at('0s', 'cut NODE1.public');
   const slower = cut.at('1s', 'set SameSubnetDelay 2s').run('1m');
   expect(slower.when('cluster-service-stopped', 'NODE1')).toBe(7_000);
-  expect(slower.the('cluster-service-stopped', 'NODE1').because).toContain(
-    slower.the('property-set').id,
+  expect(slower.single('cluster-service-stopped', 'NODE1').because).toContain(
+    slower.single('property-set').id,
   );
   const faster = cut.at('1s', 'set SameSubnetDelay 250ms').run('1m');
   expect(faster.when('cluster-service-stopped', 'NODE1')).toBe(3_500);
 });
 
 test('on Windows Server 2008, a disconnected node keeps running if a network returns in time, or if it has another network', () => {
-  const back = cluster(server2008)
+  const reconnected = cluster(server2008)
     .at('0s', 'cut NODE1.private')
     .at('0s', 'cut NODE1.public')
     .at('3s', 'mend NODE1.public')
     .run('1m');
-  expect(back.all('cluster-service-stopped', 'NODE1')).toEqual([]);
-  const one = cluster(server2008).at('0s', 'cut NODE1.public').run('1m');
-  expect(one.all('cluster-service-stopped')).toEqual([]);
+  expect(reconnected.all('cluster-service-stopped', 'NODE1')).toEqual([]);
+  const oneNetworkCut = cluster(server2008).at('0s', 'cut NODE1.public').run('1m');
+  expect(oneNetworkCut.all('cluster-service-stopped')).toEqual([]);
 });
 
 test('on Windows Server 2008, a hung node with no network stops its cluster service as soon as it resumes', () => {
@@ -41,16 +41,19 @@ test('on Windows Server 2008, a hung node with no network stops its cluster serv
     .at('0s', 'cut NODE1.public')
     .at('20s', 'wake NODE1')
     .run('1m');
-  const stopped = run.the('cluster-service-stopped', 'NODE1');
+  const stopped = run.single('cluster-service-stopped', 'NODE1');
   expect(run.when('cluster-service-stopped', 'NODE1')).toBe(20_000);
   expect(stopped.values.reason).toBe('no-connectivity');
 });
 
 test('on Windows Server 2003, the owner keeps the quorum disk if clients can reach the owner, or if no node challenges it (Microsoft KB 286342)', () => {
-  const reached = cluster(ownerYields).at('0s', 'cut private').run();
-  expect(reached.the('quorum-defended').values.node).toBe('NODE1');
-  const alone = cluster(ownerYields).at('0s', 'cut NODE1.public').at('0s', 'power-off NODE2').run();
-  expect(alone.the('quorum-defended').values.node).toBe('NODE1');
+  const reachable = cluster(ownerYields).at('0s', 'cut private').run();
+  expect(reachable.single('quorum-defended').values.node).toBe('NODE1');
+  const unchallenged = cluster(ownerYields)
+    .at('0s', 'cut NODE1.public')
+    .at('0s', 'power-off NODE2')
+    .run();
+  expect(unchallenged.single('quorum-defended').values.node).toBe('NODE1');
 });
 
 test('on Windows Server 2003, the owner keeps the quorum disk if the cluster has no client network (Microsoft KB 286342)', () => {
@@ -59,5 +62,5 @@ test('on Windows Server 2003, the owner keeps the quorum disk if the cluster has
     .at('0s', 'cut public')
     .run();
   expect(run.all('quorum-given-up')).toEqual([]);
-  expect(run.the('quorum-defended').values.node).toBe('NODE1');
+  expect(run.single('quorum-defended').values.node).toBe('NODE1');
 });

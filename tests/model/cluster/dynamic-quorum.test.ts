@@ -8,7 +8,7 @@ const withoutWitness: ClusterOptions = { profile: 'windows-server-2019', quorum:
 const withWitness: ClusterOptions = { ...withoutWitness, quorum: 'node-and-file-share-majority' };
 
 const voters = (run: TestRun, when?: string): readonly string[] => run.world(when).voters.value;
-const running = (run: TestRun): readonly string[] =>
+const runningNodes = (run: TestRun): readonly string[] =>
   run
     .world()
     .nodes.filter(({ power, service }) => power.value === 'on' && service.value === 'running')
@@ -31,18 +31,22 @@ test('an unreachable witness loses its vote and regains it when it returns', () 
 });
 
 test('the cluster survives losing the witness and a node in sequence, but not simultaneously', () => {
-  const lost = (second: string): readonly string[] =>
-    running(cluster(withWitness).do('0s fail witness', `${second} power-off NODE2`).run());
-  expect(lost('30s')).toEqual(['NODE1']);
-  expect(lost('0s')).toEqual([]);
+  const survivorsAfter = (nodeLossTime: string): readonly string[] =>
+    runningNodes(
+      cluster(withWitness).do('0s fail witness', `${nodeLossTime} power-off NODE2`).run(),
+    );
+  expect(survivorsAfter('30s')).toEqual(['NODE1']);
+  expect(survivorsAfter('0s')).toEqual([]);
 });
 
 test('a five-node cluster survives down to its last node, and all nodes regain their votes on return', () => {
-  const ends = ['NODE5', 'NODE4', 'NODE3', 'NODE2'];
-  const lost = ends.map((node, index) => `${index * 5}m power-off ${node}`);
-  const run = cluster({ ...withoutWitness, nodes: 5 }).do(...lost);
-  expect(running(run.run())).toEqual(['NODE1']);
-  expect(voters(run.do(...ends.map((node) => `30m power-on ${node}`)).run())).toHaveLength(5);
+  const failingNodes = ['NODE5', 'NODE4', 'NODE3', 'NODE2'];
+  const powerCuts = failingNodes.map((node, index) => `${index * 5}m power-off ${node}`);
+  const script = cluster({ ...withoutWitness, nodes: 5 }).do(...powerCuts);
+  expect(runningNodes(script.run())).toEqual(['NODE1']);
+  expect(
+    voters(script.do(...failingNodes.map((node) => `30m power-on ${node}`)).run()),
+  ).toHaveLength(5);
   const on2008 = cluster({ ...withoutWitness, profile: 'windows-server-2008', nodes: 5 });
-  expect(running(on2008.do(...lost).run())).toEqual([]);
+  expect(runningNodes(on2008.do(...powerCuts).run())).toEqual([]);
 });

@@ -42,27 +42,30 @@ test.each(PROFILES)(
 );
 
 test('a node left out of the force-quorum node list cannot join on Windows Server 2003, but can on 2008 (TechNet cc780798, dd197500)', () => {
-  const joins = PROFILES.map(
+  const joinCounts = PROFILES.map(
     (profile) =>
       forcedSecondSite(profile).at('10m', 'power-on NODE1').run('20m').all('node-joined', 'NODE1')
         .length,
   );
-  expect(joins).toEqual([0, 1]);
+  expect(joinCounts).toEqual([0, 1]);
 });
 
 test('forced quorum ends once there is a majority, so a later loss of votes stops the cluster (TechNet dd197500)', () => {
-  const run = forcedSecondSite('windows-server-2008')
+  const script = forcedSecondSite('windows-server-2008')
     .at('10m', 'power-on NODE1')
     .at('20m', 'power-off NODE4');
-  expect(run.run('19m').node('NODE3', '19m').forced).toBe(false);
-  expect(run.run('30m').node('NODE3', '30m').service.value).toBe('stopped');
+  expect(script.run('19m').node('NODE3', '19m').forced).toBe(false);
+  expect(script.run('30m').node('NODE3', '30m').service.value).toBe('stopped');
 });
 
 test('force-quorum is refused if any listed node is ineligible, or for several nodes with a quorum disk (Microsoft KB 258078)', () => {
-  const off = forcedSecondSite('windows-server-2008')
+  const ineligible = forcedSecondSite('windows-server-2008')
     .at('10m', 'force-quorum NODE4 NODE1')
     .run('11m');
-  expect(off.refusals).toEqual(['has-quorum']);
-  const fixed = cluster().at('0s', 'fail Q').at('2m', 'force-quorum NODE1 NODE2').run('3m');
-  expect(fixed.refusals).toEqual(['forced-alone']);
+  expect(ineligible.refusals).toEqual(['has-quorum']);
+  const withQuorumDisk = cluster()
+    .at('0s', 'fail Q')
+    .at('2m', 'force-quorum NODE1 NODE2')
+    .run('3m');
+  expect(withQuorumDisk.refusals).toEqual(['forced-alone']);
 });

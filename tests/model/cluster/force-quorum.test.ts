@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { cluster } from '../support/cluster.ts';
 
-const fixed = cluster().at('0s', 'fail Q').at('2m', 'force-quorum NODE1');
+const withFixQuorum = cluster().at('0s', 'fail Q').at('2m', 'force-quorum NODE1');
 
 test('after /fixquorum, an administrator can bring the repaired quorum disk online (Microsoft KB 258078)', () => {
-  const run = fixed.at('3m', 'repair Q').at('4m', 'bring-online disk-Q').run('10m');
+  const run = withFixQuorum.at('3m', 'repair Q').at('4m', 'bring-online disk-Q').run('10m');
   expect(run.resource('disk-Q', '10m').state.value).toBe('online');
   expect(run.outcome('10m')).toBe('down on NODE1');
 });

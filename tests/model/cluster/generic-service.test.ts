@@ -10,12 +10,12 @@ test('neither health check detects a hung generic service (Microsoft KB 914458)'
   const run = cluster(withAgent).at('0s', 'hang-service agent').run('1h');
   expect(run.all('resource-failed')).toEqual([]);
   expect(run.resource('agent', '1h').state.value).toBe('online');
-  expect(sentenceFor(run.plan, run.the('resource-hung')).why).toContain(
+  expect(sentenceFor(run.plan, run.single('resource-hung')).why).toContain(
     'it does not detect the hang',
   );
 });
 
 test('a health check detects a generic service that crashes after hanging (Microsoft KB 914458)', () => {
   const run = cluster(withAgent).at('0s', 'hang-service agent').at('10m', 'crash agent').run();
-  expect(run.the('resource-failed', 'agent').values.how).toBe('poll');
+  expect(run.single('resource-failed', 'agent').values.how).toBe('poll');
 });

@@ -6,7 +6,7 @@ const ONE_FAILOVER = { parameters: { groupFailoverThreshold: 1 } };
 test('a group move to a failed node is accepted if that node has not yet been declared down', () => {
   const run = cluster().at('0s', 'power-off NODE2').at('1s', 'move EXMBX NODE2').run();
   expect(run.refusals).toEqual([]);
-  expect(run.the('group-moved').rule).toBe('take-back');
+  expect(run.single('group-moved').rule).toBe('take-back');
   expect(run.outcome()).toBe('online on NODE1');
 });
 
@@ -26,9 +26,9 @@ test('bringing a group online restarts its failed IP address after the dependent
     .at('150s', 'mend public')
     .at('200s', 'bring-online EXMBX')
     .run();
-  const lowered = run.the('group-brought-online');
-  const raised = run.all('resource-going-online', 'ip-address').at(-1);
-  expect(raised?.at).toBe(lowered.at);
+  const broughtOnline = run.single('group-brought-online');
+  const lastIpAddressStart = run.all('resource-going-online', 'ip-address').at(-1);
+  expect(lastIpAddressStart?.at).toBe(broughtOnline.at);
   expect(run.outcome()).toBe('online on NODE2');
 });
 
@@ -38,7 +38,7 @@ test('a failed group is started again by the next node that takes it over', () =
     .at('5m', 'mend public')
     .at('6m', 'power-off NODE2')
     .run();
-  expect(run.the('group-failed').values.group).toBe('EXMBX');
+  expect(run.single('group-failed').values.group).toBe('EXMBX');
   expect(run.outcome()).toBe('online on NODE1');
 });
 
@@ -63,15 +63,15 @@ test('a group does not fail over to a paused node whose power loss is still unde
     .at('1s', 'power-off NODE2')
     .at('1s', 'crash service')
     .run();
-  const failed = run.the('group-failed', 'APP');
+  const failed = run.single('group-failed', 'APP');
   expect(failed.values.obstacle).toBe('no-member');
-  expect(failed.at).toBeLessThan(run.the('node-declared-down', 'NODE2').at);
+  expect(failed.at).toBeLessThan(run.single('node-declared-down', 'NODE2').at);
   expect(run.all('failover-started')).toEqual([]);
 });
 
 test('a move leaves an offline group offline, but restarts a failed group', () => {
   const offline = cluster().at('0s', 'take-offline EXMBX').at('1m', 'move EXMBX NODE2').run();
-  expect(offline.the('group-moved').values.to).toBe('NODE2');
+  expect(offline.single('group-moved').values.to).toBe('NODE2');
   expect(offline.all('resource-going-online')).toEqual([]);
   expect(offline.outcome()).toBe('down on NODE2');
   const failed = cluster({ parameters: { restartThreshold: 0 } })
@@ -90,8 +90,8 @@ test('a resource that was left failed restarts when RestartThreshold is raised',
     .at('5m', 'set information-store.RestartThreshold 4')
     .run();
   const attempts = run.all('resource-going-online', 'information-store');
-  expect(attempts.at(-1)?.at).toBe(run.the('property-set').at);
-  expect(attempts.at(-1)?.because).toContain(run.the('property-set').id);
+  expect(attempts.at(-1)?.at).toBe(run.single('property-set').at);
+  expect(attempts.at(-1)?.because).toContain(run.single('property-set').id);
   expect(run.outcome()).toBe('online on NODE1');
 });
 
@@ -105,7 +105,7 @@ test('a failed resource restarts without stopping a dependent that has an OR dep
     .at('0s', 'crash one')
     .run();
   expect(run.all('resource-failed')).toHaveLength(1);
-  expect(run.the('resource-online', 'one').values.node).toBe('NODE1');
+  expect(run.single('resource-online', 'one').values.node).toBe('NODE1');
   expect(run.order('resource-going-offline', 'resource-offline')).toEqual([]);
 });
 
@@ -117,6 +117,6 @@ test('a group fails back to a paused preferred owner when that node is resumed',
     .at('1s', 'move EXMBX NODE2')
     .at('5m', 'resume-node NODE1')
     .run();
-  expect(run.the('failback-started').at - run.the('node-resumed').at).toBe(0);
+  expect(run.single('failback-started').at - run.single('node-resumed').at).toBe(0);
   expect(run.outcome()).toBe('online on NODE1');
 });

@@ -9,8 +9,8 @@ const powerCut = cluster().at('0s', 'power-off NODE1');
 
 test('each network interface sends a heartbeat every 1.2 s, at its own time offset (Microsoft KB 892422)', () => {
   const misses = powerCut.run().all('heartbeat-missed');
-  const last = misses.map(({ at, subject }) => [subject, at - 1_200 - START]);
-  expect(last).toEqual([
+  const lastHeartbeats = misses.map(({ at, subject }) => [subject, at - 1_200 - START]);
+  expect(lastHeartbeats).toEqual([
     ['NODE1.public', -595],
     ['NODE1.private', -491],
   ]);
@@ -35,22 +35,22 @@ test('a node is declared down 6.0 to 7.2 s after it loses power (six missed hear
   );
 });
 
-test('a heartbeat that is due at the instant of a cable cut is not sent', () => {
-  const misses = (when: string): number[] =>
+test('a heartbeat that is due at the instant of a cable cut is lost', () => {
+  const missTimes = (when: string): number[] =>
     cluster().at(when, 'cut NODE1.private').run().times('heartbeat-missed', 'NODE1.private');
-  const [before = 0] = misses('0s');
-  const sent = before - 1;
-  expect(misses(`${sent}ms`)).toEqual([before]);
-  expect(misses(`${sent + 1}ms`)).toEqual([before]);
-  expect(misses(`${sent + 2}ms`)).toEqual([before + 1_200]);
+  const [firstMiss = 0] = missTimes('0s');
+  const dueAt = firstMiss - 1;
+  expect(missTimes(`${dueAt}ms`)).toEqual([firstMiss]);
+  expect(missTimes(`${dueAt + 1}ms`)).toEqual([firstMiss]);
+  expect(missTimes(`${dueAt + 2}ms`)).toEqual([firstMiss + 1_200]);
 });
 
 test('a heartbeat in transit still arrives when its sender loses power', () => {
-  const misses = (when: string): number[] =>
+  const missTimes = (when: string): number[] =>
     cluster().at(when, 'power-off NODE1').run().times('heartbeat-missed', 'NODE1.private');
-  const [before = 0] = misses('0s');
-  expect(misses(`${before - 1}ms`)).toEqual([before]);
-  expect(misses(`${before}ms`)).toEqual([before + 1_200]);
+  const [firstMiss = 0] = missTimes('0s');
+  expect(missTimes(`${firstMiss - 1}ms`)).toEqual([firstMiss]);
+  expect(missTimes(`${firstMiss}ms`)).toEqual([firstMiss + 1_200]);
 });
 
 test('a heartbeat in transit is lost when the switch loses power together with the sender', () => {
@@ -59,11 +59,11 @@ test('a heartbeat in transit is lost when the switch loses power together with t
     switches: { private: ['switch-1'] },
     feeds: { NODE1: ['feed-1'], 'switch-1': ['feed-1'] },
   });
-  const misses = (when: string, fault: string): number[] =>
+  const missTimes = (when: string, fault: string): number[] =>
     script.at(when, fault).run().times('heartbeat-missed', 'NODE1.private');
-  const [arrives = 0] = misses('0s', 'power-off NODE1');
-  expect(misses(`${arrives}ms`, 'power-off NODE1')).toEqual([arrives + 1_200]);
-  expect(misses(`${arrives}ms`, 'fail feed-1')).toEqual([arrives]);
+  const [arrivalTime = 0] = missTimes('0s', 'power-off NODE1');
+  expect(missTimes(`${arrivalTime}ms`, 'power-off NODE1')).toEqual([arrivalTime + 1_200]);
+  expect(missTimes(`${arrivalTime}ms`, 'fail feed-1')).toEqual([arrivalTime]);
 });
 
 test('a heartbeat is delivered if its cable is reconnected at the instant that the heartbeat is due', () => {
@@ -83,19 +83,19 @@ test('a heartbeat is delivered if its cable is reconnected at the instant that t
 test('the contact-lost event is skipped if the threshold for declaring a node down is reached first', () => {
   const parameters = { missedHeartbeatsUntilContactLost: 9, missedHeartbeatsUntilNodeDown: 2 };
   const run = cluster({ parameters }).at('0s', 'power-off NODE1').run();
-  expect(run.the('node-declared-down').values.silentMs).toBe(2_400);
+  expect(run.single('node-declared-down').values.silentMs).toBe(2_400);
   expect(run.all('contact-lost')).toEqual([]);
 });
 
 test('SameSubnetThreshold: lowering it during an outage takes effect at the next missed heartbeat', () => {
-  const off = cluster({ profile: 'windows-server-2008' }).at('0s', 'power-off NODE1');
-  const usual = off.run().the('node-declared-down');
-  const run = off.at('3s', 'set SameSubnetThreshold 3').run();
-  const down = run.the('node-declared-down');
-  expect(usual.values).toMatchObject({ missed: 5, silentMs: 5_000 });
+  const powerOff = cluster({ profile: 'windows-server-2008' }).at('0s', 'power-off NODE1');
+  const baseline = powerOff.run().single('node-declared-down');
+  const run = powerOff.at('3s', 'set SameSubnetThreshold 3').run();
+  const down = run.single('node-declared-down');
+  expect(baseline.values).toMatchObject({ missed: 5, silentMs: 5_000 });
   expect(down.values.silentMs).toBeLessThan(5_000);
-  expect(down.at - run.the('property-set').at).toBeLessThanOrEqual(1_000);
-  expect(down.because).toContain(run.the('property-set').id);
+  expect(down.at - run.single('property-set').at).toBeLessThanOrEqual(1_000);
+  expect(down.because).toContain(run.single('property-set').id);
 });
 
 test('SameSubnetDelay: shortening it during an outage takes effect at the next missed heartbeat', () => {
@@ -103,10 +103,10 @@ test('SameSubnetDelay: shortening it during an outage takes effect at the next m
     .at('0s', 'power-off NODE1')
     .at('2s', 'set SameSubnetDelay 250ms')
     .run();
-  const waitedMs = run.the('node-declared-down').at - run.the('property-set').at;
+  const waitedMs = run.single('node-declared-down').at - run.single('property-set').at;
   expect(waitedMs).toBeGreaterThan(0);
   expect(waitedMs).toBeLessThanOrEqual(1_000);
-  expect(run.the('node-declared-down').because).toContain(run.the('property-set').id);
+  expect(run.single('node-declared-down').because).toContain(run.single('property-set').id);
 });
 
 /** Two Windows Server 2008 nodes in different subnets. */
@@ -114,33 +114,40 @@ const crossSubnet = cluster({ profile: 'windows-server-2008', node: { NODE2: { s
 
 test('CrossSubnetDelay: a new interval applies to sender and receiver from the next heartbeat', () => {
   for (const when of ['0s', '1s', '2s', '3s']) {
-    const next = crossSubnet
+    const nextHeartbeatAt = crossSubnet
       .at(when, 'power-off NODE1')
       .run()
       .when('heartbeat-missed', 'NODE1.private');
     const run = crossSubnet
       .at(when, 'set CrossSubnetDelay 4s')
-      .at(`${next + 1}ms`, 'power-off NODE1')
+      .at(`${nextHeartbeatAt + 1}ms`, 'power-off NODE1')
       .run();
-    expect(run.when('heartbeat-missed', 'NODE1.private')).toBe(next + 4_000);
+    expect(run.when('heartbeat-missed', 'NODE1.private')).toBe(nextHeartbeatAt + 4_000);
   }
 });
 
 test('SameSubnetDelay does not affect heartbeats to other subnets, however often it is set', () => {
-  const script = (settings: readonly string[]) =>
+  const scriptWith = (settings: readonly string[]) =>
     settings
-      .reduce((before, setting, index) => before.at(`${index * 130}ms`, setting), crossSubnet)
+      .reduce(
+        (partialScript, setting, index) => partialScript.at(`${index * 130}ms`, setting),
+        crossSubnet,
+      )
       .at('10s', 'power-off NODE1');
-  const set = ['set SameSubnetDelay 250ms', 'set SameSubnetDelay 1s', 'set SameSubnetDelay 700ms'];
-  const missed = script([]).run().times('heartbeat-missed');
+  const delayChanges = [
+    'set SameSubnetDelay 250ms',
+    'set SameSubnetDelay 1s',
+    'set SameSubnetDelay 700ms',
+  ];
+  const missed = scriptWith([]).run().times('heartbeat-missed');
   expect(missed).toHaveLength(2);
-  expect(script(set).run().times('heartbeat-missed')).toEqual(missed);
+  expect(scriptWith(delayChanges).run().times('heartbeat-missed')).toEqual(missed);
 });
 
 /** Returns how long a node takes to win the quorum disk after the given `set` action. */
 function arbitrationTimeAfter(setting: string, script = crossSubnet): number {
   const run = script.at('0s', setting).at('10s', 'power-off NODE1').run();
-  return run.the('quorum-taken').values.tookMs;
+  return run.single('quorum-taken').values.tookMs;
 }
 
 test('the node that wins arbitration waits for the longest heartbeat interval in the cluster before taking over (an assumed safety margin)', () => {
@@ -150,9 +157,9 @@ test('the node that wins arbitration waits for the longest heartbeat interval in
   expect(arbitrationTimeAfter('set SameSubnetDelay 2s')).toBe(
     arbitrationTimeAfter('set SameSubnetDelay 1s'),
   );
-  const together = cluster({ profile: 'windows-server-2008' });
-  const slowerHere = arbitrationTimeAfter('set SameSubnetDelay 2s', together);
-  expect(slowerHere - arbitrationTimeAfter('set SameSubnetDelay 1s', together)).toBe(1_000);
+  const sameSubnet = cluster({ profile: 'windows-server-2008' });
+  const slowerSameSubnet = arbitrationTimeAfter('set SameSubnetDelay 2s', sameSubnet);
+  expect(slowerSameSubnet - arbitrationTimeAfter('set SameSubnetDelay 1s', sameSubnet)).toBe(1_000);
 });
 
 test('the majority side of a network partition waits for the longest heartbeat interval in the cluster before taking over groups', () => {
@@ -161,7 +168,7 @@ test('the majority side of a network partition waits for the longest heartbeat i
     .at('10s', 'power-off NODE1')
     .run('1m');
   const [counted] = run.all('votes-counted');
-  expect(run.the('group-taken', 'EXMBX').at - (counted?.at ?? 0)).toBe(2_000);
+  expect(run.single('group-taken', 'EXMBX').at - (counted?.at ?? 0)).toBe(2_000);
 });
 
 test('a node declares its peers down in the order that the scenario lists them, even if their names are numbers', () => {

@@ -7,7 +7,7 @@ import type { TestRun } from '../support/cluster.ts';
 import { findStuckStates } from '../support/stuck-states.ts';
 import { firstInvariantViolation } from '../support/invariants.ts';
 
-const stopped = (run: TestRun): readonly unknown[] =>
+const serviceStops = (run: TestRun): readonly unknown[] =>
   run.all('cluster-service-stopped').map(({ values }) => values);
 
 test('a hung node on the side that lost disk arbitration stops its cluster service only after it resumes', () => {
@@ -16,8 +16,8 @@ test('a hung node on the side that lost disk arbitration stops its cluster servi
   const split = cluster({ nodes: 3, publicRole: 'client' }).at('0s', 'cut NODE1.private');
   const run = split.at('12s', 'hang NODE3').at('40s', 'wake NODE3').run();
   const refused = run.all('quorum-reserve-refused', 'NODE2')[0];
-  expect(refused?.at).toBeLessThan(run.the('node-woke').at);
-  expect(stopped(run)).toEqual([
+  expect(refused?.at).toBeLessThan(run.single('node-woke').at);
+  expect(serviceStops(run)).toEqual([
     { node: 'NODE2', reason: 'arbitration-lost' },
     { node: 'NODE3', reason: 'arbitration-lost' },
   ]);
@@ -26,7 +26,7 @@ test('a hung node on the side that lost disk arbitration stops its cluster servi
     .all('node-declared-down')
     .filter(({ values }) => values.by === 'NODE3')
     .slice(-1);
-  expect((declared?.at ?? 0) - run.the('node-woke').at).toBe(7_200);
+  expect((declared?.at ?? 0) - run.single('node-woke').at).toBe(7_200);
 });
 
 test('a hung cluster service on the losing side of a network partition is stopped by the watchdog (ClusSvcHangTimeout)', () => {
@@ -34,7 +34,7 @@ test('a hung cluster service on the losing side of a network partition is stoppe
     .at('0s', 'cut NODE1.private')
     .at('12s', 'hang-service NODE3')
     .run();
-  expect(stopped(run)).toEqual([
+  expect(serviceStops(run)).toEqual([
     { node: 'NODE2', reason: 'arbitration-lost' },
     { node: 'NODE3', reason: 'hung' },
   ]);
@@ -49,10 +49,10 @@ test('when the quorum disk fails, no service stop is recorded for a hung or powe
       .at('0s', fault)
       .at('1s', 'fail Q')
       .run();
-    expect(run.the('group-failed', 'ClusterGroup').at).toBeLessThan(
+    expect(run.single('group-failed', 'ClusterGroup').at).toBeLessThan(
       run.plan.scenario.start + 7_000,
     );
-    expect(stopped(run)).toEqual([{ node: 'NODE1', reason: 'quorum-lost' }]);
+    expect(serviceStops(run)).toEqual([{ node: 'NODE1', reason: 'quorum-lost' }]);
   }
 });
 
@@ -63,16 +63,19 @@ test('a hung cluster service stays hung after its operating system hangs and res
     .at('12s', 'hang NODE2')
     .at('13s', 'wake NODE2')
     .run();
-  const ended = run.the('cluster-service-stopped');
-  expect(ended.values).toEqual({ node: 'NODE2', reason: 'hung' });
+  const stopped = run.single('cluster-service-stopped');
+  expect(stopped.values).toEqual({ node: 'NODE2', reason: 'hung' });
   expect(run.times('quorum-challenged')[0]).toBeLessThan(11_000);
   const [reserved] = run.all('quorum-reserved');
-  expect(reserved?.at).toBeGreaterThan(ended.at);
+  expect(reserved?.at).toBeGreaterThan(stopped.at);
   // The watchdog timer restarted when the operating system resumed.
-  expect(ended.because).toEqual([run.the('cluster-service-hung').id, run.the('node-woke').id]);
+  expect(stopped.because).toEqual([
+    run.single('cluster-service-hung').id,
+    run.single('node-woke').id,
+  ]);
 });
 
-test('a node that resumes from a hang counts only the votes of running members (TechNet bb676571)', () => {
+test('no invariant breaks when a node resumes from a hang while the others form a new cluster (TechNet bb676571)', () => {
   // NODE3 still considers NODE2 a member, but NODE2 lost quorum and forms a new cluster with NODE1.
   const run = cluster({ nodes: 3, quorum: 'node-and-file-share-majority' })
     .do('0s power-off NODE1', '30s hang NODE3', '2m power-on NODE1', '241s wake NODE3')

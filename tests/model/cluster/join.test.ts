@@ -28,10 +28,10 @@ test('an isolated node challenges for the quorum disk while the disk is briefly 
     .at('0s', 'cut NODE3.private')
     .at('75s', 'move ClusterGroup NODE2')
     .run();
-  const started = run.the('cluster-service-started', 'NODE3');
+  const started = run.single('cluster-service-started', 'NODE3');
   expect(started.values.to).toBe('form');
-  expect(started.at).toBeGreaterThan(run.the('resource-offline', 'disk-Q').at);
-  expect(started.at).toBeLessThan(run.the('resource-online', 'disk-Q').at);
+  expect(started.at).toBeGreaterThan(run.single('resource-offline', 'disk-Q').at);
+  expect(started.at).toBeLessThan(run.single('resource-online', 'disk-Q').at);
   expect(run.all('quorum-reserve-refused', 'NODE3').at(-1)?.values.holder).toBe('NODE2');
   expect(run.outcome()).toBe('online on NODE1');
 });
@@ -41,7 +41,7 @@ test('a restarted node does not report interface changes for heartbeats missed b
     .at('0.8s', 'cut NODE2.private')
     .at('10.4s', 'restart NODE1')
     .run();
-  const joined = run.the('node-joined', 'NODE1');
-  const schedule = run.all('interface-state-changed').filter(({ at }) => at > joined.at);
-  expect(schedule.map(({ subject, values }) => [subject, values.state])).toEqual([]);
+  const joined = run.single('node-joined', 'NODE1');
+  const changesAfterJoin = run.all('interface-state-changed').filter(({ at }) => at > joined.at);
+  expect(changesAfterJoin.map(({ subject, values }) => [subject, values.state])).toEqual([]);
 });

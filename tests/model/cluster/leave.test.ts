@@ -3,20 +3,20 @@ import { cluster } from '../support/cluster.ts';
 
 describe('a node that leaves the cluster cleanly', () => {
   const preferredOwners = ['NODE1', 'NODE3', 'NODE2'];
-  const five = cluster({
+  const fiveNodes = cluster({
     nodes: 5,
     quorum: 'node-majority',
     group: { EXMBX: { preferredOwners } },
   });
 
   test('moves a group to another node if the first target is removed during the move', () => {
-    const run = five.at('0s', 'hang NODE3').at('4s', 'stop-cluster-service NODE1').run();
+    const run = fiveNodes.at('0s', 'hang NODE3').at('4s', 'stop-cluster-service NODE1').run();
     const moves = run.all('group-moved', 'EXMBX').map(({ values, rule }) => [rule, values.to]);
     expect(moves).toEqual([
       ['take-back', 'NODE1'],
       ['hand-over', 'NODE2'],
     ]);
-    expect(run.the('node-left').at).toBeGreaterThanOrEqual(
+    expect(run.single('node-left').at).toBeGreaterThanOrEqual(
       run.all('group-moved', 'EXMBX').at(-1)?.at ?? Infinity,
     );
     // The group was moved, so no takeover is needed.
@@ -42,9 +42,9 @@ describe('a node that leaves the cluster cleanly', () => {
       .at('0s', 'cut private')
       .at('9.6s', 'shut-down NODE1')
       .run();
-    expect(run.the('quorum-reserve-refused', 'NODE2').values.holder).toBe('NODE1');
+    expect(run.single('quorum-reserve-refused', 'NODE2').values.holder).toBe('NODE1');
     expect(run.all('resource-going-offline', 'disk-Q')).toEqual([]);
-    expect(run.the('quorum-defended', 'NODE1').at).toBeLessThan(run.the('node-left').at);
+    expect(run.single('quorum-defended', 'NODE1').at).toBeLessThan(run.single('node-left').at);
   });
 
   test('moves no groups until quorum arbitration has finished', () => {
@@ -57,7 +57,7 @@ describe('a node that leaves the cluster cleanly', () => {
       .at('0s', 'shut-down NODE3')
       .at('2s', 'shut-down NODE1')
       .run();
-    const defended = run.the('quorum-defended', 'NODE1');
+    const defended = run.single('quorum-defended', 'NODE1');
     for (const move of run.all('move-started')) expect(move.at).toBeGreaterThanOrEqual(defended.at);
     expect(run.all('group-moved').map(({ values }) => values.to)).toEqual(['NODE2', 'NODE2']);
   });
@@ -68,9 +68,9 @@ describe('a node that leaves the cluster cleanly', () => {
       .at('30s', 'shut-down NODE1')
       .at('30.1s', 'fail Q')
       .run();
-    expect(run.the('cluster-service-stopped', 'NODE1').values.reason).toBe('quorum-lost');
-    expect(run.the('node-shut-down', 'NODE1').at).toBeGreaterThan(
-      run.the('cluster-service-stopped', 'NODE1').at,
+    expect(run.single('cluster-service-stopped', 'NODE1').values.reason).toBe('quorum-lost');
+    expect(run.single('node-shut-down', 'NODE1').at).toBeGreaterThan(
+      run.single('cluster-service-stopped', 'NODE1').at,
     );
   });
 
@@ -81,7 +81,7 @@ describe('a node that leaves the cluster cleanly', () => {
       .at('30.1s', 'fail Q')
       .at('2m', 'repair Q')
       .run();
-    expect(run.the('cluster-service-stopped', 'NODE1').values.reason).toBe('quorum-lost');
+    expect(run.single('cluster-service-stopped', 'NODE1').values.reason).toBe('quorum-lost');
     expect(run.all('cluster-service-started')).toEqual([]);
   });
 });
@@ -100,8 +100,8 @@ test('a paused node that is the only possible target takes over a group when it 
     .at('10s', 'power-off NODE1')
     .at('4m', 'resume-node NODE2')
     .run();
-  expect(run.the('group-taken', 'EXMBX').values.to).toBe('NODE2');
-  expect(run.the('group-taken', 'EXMBX').at).toBe(run.the('node-resumed').at);
+  expect(run.single('group-taken', 'EXMBX').values.to).toBe('NODE2');
+  expect(run.single('group-taken', 'EXMBX').at).toBe(run.single('node-resumed').at);
   expect(run.outcome()).toBe('online on NODE2');
 });
 
@@ -114,26 +114,28 @@ test('a group cannot be moved to a node that is about to leave', () => {
 });
 
 describe('a node that leaves while quorum is still being decided', () => {
-  const three = cluster({
+  const threeNodes = cluster({
     profile: 'windows-server-2008',
     nodes: 3,
     quorum: 'node-majority',
   }).at('0s', 'power-off NODE1');
 
   test('causes the other nodes to restart a regroup that it was leading (Microsoft KB 892422)', () => {
-    const run = three.at('6.3s', 'shut-down NODE2').run();
+    const run = threeNodes.at('6.3s', 'shut-down NODE2').run();
     expect(run.order('regroup-started', 'node-left')).toEqual([
       'regroup-started NODE2',
       'node-left NODE2',
       'regroup-started NODE3',
     ]);
-    expect(run.the('cluster-service-stopped', 'NODE3').values.reason).toBe('quorum-lost');
-    const back = three.do('6.3s shut-down NODE2', '10m power-on NODE1', '10m power-on NODE2').run();
-    expect(back.outcome()).toMatch(/^online/);
+    expect(run.single('cluster-service-stopped', 'NODE3').values.reason).toBe('quorum-lost');
+    const restarted = threeNodes
+      .do('6.3s shut-down NODE2', '10m power-on NODE1', '10m power-on NODE2')
+      .run();
+    expect(restarted.outcome()).toMatch(/^online/);
   });
 
   test('no longer counts towards quorum, even if its vote was already counted (TechNet bb676571)', () => {
-    const run = three.at('8s', 'stop-cluster-service NODE3').run();
+    const run = threeNodes.at('8s', 'stop-cluster-service NODE3').run();
     expect(run.all('votes-counted', 'NODE2').map(({ values }) => values.votes)).toEqual([2, 1]);
     expect(run.when('cluster-service-stopped', 'NODE2')).toBe(8_000);
     expect(run.all('group-taken')).toEqual([]);

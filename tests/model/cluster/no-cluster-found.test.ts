@@ -4,9 +4,9 @@ import { cluster } from '../support/cluster.ts';
 import type { Script } from '../support/cluster.ts';
 import type { ClusterOptions } from '../support/scenario.ts';
 
-/** Everything loses power. The servers return after 10 minutes, and the array after 20. */
-function blackout(difference: ClusterOptions = {}): Script {
-  return cluster(difference).do(
+/** The nodes and the array go down. The nodes return after 10 minutes, and the array after 20. */
+function blackout(options: ClusterOptions = {}): Script {
+  return cluster(options).do(
     '0s power-off NODE1',
     '0s power-off NODE2',
     '0s fail array',
@@ -19,8 +19,8 @@ function blackout(difference: ClusterOptions = {}): Script {
 test('on Windows Server 2003, a cluster service that finds neither the quorum disk nor a running member logs event 1009 and retries (Microsoft KB 266274)', () => {
   const run = blackout().run();
   for (const node of ['NODE1', 'NODE2']) {
-    const failed = run.the('cluster-not-found', node);
-    expect(failed.at).toBe(run.the('node-booted', node).at);
+    const failed = run.single('cluster-not-found', node);
+    expect(failed.at).toBe(run.single('node-booted', node).at);
     expect(failed.values.obstacle).toBe('no-quorum-disk');
     expect(windowsEventIdsForEvent(failed, 'windows-server-2003')).toEqual([1009]);
     expect(sentenceFor(run.plan, failed).why).toContain('every minute');
@@ -33,9 +33,9 @@ test('on Windows Server 2008, a cluster service that finds no cluster stays in t
     .at('15m', 'start-cluster-service NODE1')
     .run();
   expect(run.refusals).toEqual(['already-so']);
-  const waits = run.the('cluster-not-found', 'NODE1');
-  expect(windowsEventIdsForEvent(waits, 'windows-server-2008')).not.toContain(1009);
-  expect(sentenceFor(run.plan, waits).text).toBe('NODE1 stays in the Joining state');
+  const notFound = run.single('cluster-not-found', 'NODE1');
+  expect(windowsEventIdsForEvent(notFound, 'windows-server-2008')).not.toContain(1009);
+  expect(sentenceFor(run.plan, notFound).text).toBe('NODE1 stays in the Joining state');
   expect(run.outcome()).toBe('online on NODE1');
 });
 
@@ -43,11 +43,11 @@ test('an isolated node that lost arbitration logs one failure for all its automa
   const run = cluster()
     .do('0s cut NODE1.private', '0s cut NODE2.public', '3m start-cluster-service NODE2')
     .run();
-  const [itself, byHand, another] = run.all('cluster-not-found', 'NODE2');
-  expect(another).toBeUndefined();
-  expect(itself?.at).toBe(run.the('cluster-service-stopped', 'NODE2').at + 60_000);
-  expect(byHand?.at).toBe(run.the('cluster-service-start-requested').at);
-  expect(byHand?.values).toMatchObject({ obstacle: 'quorum-disk-held' });
+  const [automatic, manual, third] = run.all('cluster-not-found', 'NODE2');
+  expect(third).toBeUndefined();
+  expect(automatic?.at).toBe(run.single('cluster-service-stopped', 'NODE2').at + 60_000);
+  expect(manual?.at).toBe(run.single('cluster-service-start-requested').at);
+  expect(manual?.values).toMatchObject({ obstacle: 'quorum-disk-held' });
   expect(run.outcome()).toBe('online on NODE1');
 });
 
@@ -55,7 +55,7 @@ test('a node that starts alone in a majority cluster reports too few votes', () 
   const run = cluster({ quorum: 'node-majority', nodes: 3 })
     .do('0s power-off NODE1', '0s power-off NODE2', '0s power-off NODE3', '1m power-on NODE1')
     .run();
-  expect(run.the('cluster-not-found', 'NODE1').values.obstacle).toBe('too-few-votes');
+  expect(run.single('cluster-not-found', 'NODE1').values.obstacle).toBe('too-few-votes');
 });
 
 test('nodes that start at the same instant find each other without reporting too few votes', () => {

@@ -18,7 +18,7 @@ function runChecked(scenario: Scenario, ...lines: readonly string[]): TestRun {
   return run;
 }
 
-const servicesOf = (run: TestRun): string[] =>
+const serviceStatesOf = (run: TestRun): string[] =>
   run.world().nodes.map(({ service }) => service.value);
 
 describe('only one side of a network partition has quorum', () => {
@@ -36,7 +36,7 @@ describe('only one side of a network partition has quorum', () => {
         `263s wake ${prefix}3`,
       );
       expect(run.all('votes-counted', `${prefix}3`)[0]?.values.votes).toBe(1);
-      expect(servicesOf(run)).toEqual(['running', 'running', 'running']);
+      expect(serviceStatesOf(run)).toEqual(['running', 'running', 'running']);
     },
   );
 
@@ -47,8 +47,8 @@ describe('only one side of a network partition has quorum', () => {
       '10s stop-cluster-service SQL2',
       '14s start-cluster-service SQL2',
     );
-    const stopped = run.the('cluster-service-stopped', 'SQL1');
-    expect(run.the('cluster-formed', 'SQL2').id).toBeGreaterThan(stopped.id);
+    const stopped = run.single('cluster-service-stopped', 'SQL1');
+    expect(run.single('cluster-formed', 'SQL2').id).toBeGreaterThan(stopped.id);
   });
 });
 
@@ -57,7 +57,7 @@ describe('a node that resumes after a hang', () => {
     const scenario = { ...loadScenario('ag-three-replicas'), seed: 1 };
     const run = runChecked(scenario, '120s hang SQL1', '140.6s wake SQL1');
     expect(run.outcome()).toBe('online on SQL2');
-    expect(run.the('service-restored').at - 120_000).toBeLessThan(27_000);
+    expect(run.single('service-restored').at - 120_000).toBeLessThan(27_000);
   });
 
   test('is treated as having hung even if the hang began at time 0', () => {
@@ -75,7 +75,7 @@ describe('a node that resumes after a hang', () => {
     );
     const [lost] = run.all('reservation-lost');
     expect(lost?.values.node).toBe('NODE1');
-    expect(lost?.at).toBeLessThanOrEqual(run.the('resource-online', 'disk-L').at + 3_000);
+    expect(lost?.at).toBeLessThanOrEqual(run.single('resource-online', 'disk-L').at + 3_000);
   });
 });
 
@@ -89,23 +89,27 @@ test('a node that shuts down on the minority side of a network partition does no
     '20m mend link',
     '20m mend M1.network',
   );
-  expect(servicesOf(run)).toEqual(['running', 'running', 'running', 'running']);
+  expect(serviceStatesOf(run)).toEqual(['running', 'running', 'running', 'running']);
   expect(run.world().service.value).toBe('online');
 });
 
 describe('stopping a cluster service that is in the Joining state', () => {
-  const waiting = cluster({ profile: 'windows-server-2008', quorum: 'node-majority', nodes: 3 })
+  const stoppedWhileJoining = cluster({
+    profile: 'windows-server-2008',
+    quorum: 'node-majority',
+    nodes: 3,
+  })
     .do('0s power-off NODE1', '0s power-off NODE3')
     .do('10m stop-cluster-service NODE2');
 
   test('keeps the service stopped when other nodes return', () => {
-    const run = waiting.do('11m power-on NODE1').run();
+    const run = stoppedWhileJoining.do('11m power-on NODE1').run();
     expect(run.refusals).toEqual([]);
-    expect(servicesOf(run)).toEqual(['stopped', 'stopped', 'stopped']);
+    expect(serviceStatesOf(run)).toEqual(['stopped', 'stopped', 'stopped']);
   });
 
   test('allows quorum to be forced afterwards (Microsoft KB 947713)', () => {
-    const run = waiting.do('11m force-quorum NODE2').run();
+    const run = stoppedWhileJoining.do('11m force-quorum NODE2').run();
     expect(run.refusals).toEqual([]);
     expect(run.node('NODE2').service.value).toBe('running');
   });
@@ -128,6 +132,6 @@ test('a partitioned network is reported as up only after it is repaired (Microso
     '50m power-on NODE2',
     '2h mend link',
   );
-  const up = run.all('network-state-changed').filter(({ values }) => values.state === 'up');
-  expect(up.map(({ at }) => at > run.the('link-mended').at)).toEqual([true, true]);
+  const upEvents = run.all('network-state-changed').filter(({ values }) => values.state === 'up');
+  expect(upEvents.map(({ at }) => at > run.single('link-mended').at)).toEqual([true, true]);
 });

@@ -9,18 +9,18 @@ function unreproducedEvents({ execution, occurrences }: TestRun): readonly unkno
 }
 
 describe('a node that hangs during a regroup', () => {
-  const five = cluster({ nodes: 5, quorum: 'node-majority' });
+  const fiveNodes = cluster({ nodes: 5, quorum: 'node-majority' });
 
   test('has no vote (TechNet bb676571)', () => {
-    const run = five
+    const run = fiveNodes
       .at('0s', 'power-off NODE4')
       .at('0s', 'power-off NODE5')
       .at('9s', 'hang NODE3')
       .run();
-    expect(run.the('regroup-ended').values.members).toBe('NODE1 NODE2');
-    expect(run.the('votes-counted').values).toMatchObject({ votes: 2, needed: 3 });
-    expect(run.the('cluster-service-stopped', 'NODE1').because).toEqual([
-      run.the('votes-counted').id,
+    expect(run.single('regroup-ended').values.members).toBe('NODE1 NODE2');
+    expect(run.single('votes-counted').values).toMatchObject({ votes: 2, needed: 3 });
+    expect(run.single('cluster-service-stopped', 'NODE1').because).toEqual([
+      run.single('votes-counted').id,
     ]);
     expect(unreproducedEvents(run)).toEqual([]);
   });
@@ -37,7 +37,11 @@ describe('the leader of a regroup fails before the regroup ends', () => {
       'NODE1 NODE2 NODE3 NODE4',
       'NODE2 NODE3 NODE4',
     ]);
-    expect(run.the('votes-counted').values).toMatchObject({ node: 'NODE2', votes: 3, needed: 3 });
+    expect(run.single('votes-counted').values).toMatchObject({
+      node: 'NODE2',
+      votes: 3,
+      needed: 3,
+    });
     expect(run.all('cluster-service-stopped')).toEqual([]);
     expect(run.world().service.value).toBe('online');
   });
@@ -75,14 +79,14 @@ describe('a node that is removed although its heartbeats have resumed', () => {
     .run();
 
   test('learns of its removal from the next heartbeat and later rejoins the cluster', () => {
-    const removed = run.the('node-removed', 'NODE3');
-    expect(run.the('contact-restored', 'NODE3.private').at).toBeLessThan(removed.at);
-    const [, heeded] = run.all('regroup-started');
-    expect(heeded).toMatchObject({ subject: 'NODE3', rule: 'heed-exclusion' });
-    const waitedMs = (heeded?.at ?? 0) - removed.at;
+    const removed = run.single('node-removed', 'NODE3');
+    expect(run.single('contact-restored', 'NODE3.private').at).toBeLessThan(removed.at);
+    const [, secondRegroup] = run.all('regroup-started');
+    expect(secondRegroup).toMatchObject({ subject: 'NODE3', rule: 'heed-exclusion' });
+    const waitedMs = (secondRegroup?.at ?? 0) - removed.at;
     expect(waitedMs).toBeGreaterThan(0);
     expect(waitedMs).toBeLessThan(1_200);
-    expect(run.the('cluster-service-stopped').values).toEqual({
+    expect(run.single('cluster-service-stopped').values).toEqual({
       node: 'NODE3',
       reason: 'arbitration-lost',
     });
@@ -95,14 +99,14 @@ describe('a node that is removed although its heartbeats have resumed', () => {
   });
 });
 
-test('if the cluster splits into equal halves, the half with the quorum owner survives, whichever detects the failure first (an assumption)', () => {
+test('if two fully connected sets of nodes are the same size, the set with the quorum owner survives, whichever detects the failure first (an assumption)', () => {
   for (let seed = 1; seed <= 12; seed += 1) {
-    const stay = (quorumOwner: string): string =>
+    const survivorsWith = (quorumOwner: string): string =>
       cluster({ nodes: 3, quorumOwner, seed })
         .do('0s cut NODE1.private', '0s cut NODE2.public')
         .run()
-        .the('regroup-ended').values.members;
-    expect(stay('NODE1')).toBe('NODE1 NODE3');
-    expect(stay('NODE2')).toBe('NODE2 NODE3');
+        .single('regroup-ended').values.members;
+    expect(survivorsWith('NODE1')).toBe('NODE1 NODE3');
+    expect(survivorsWith('NODE2')).toBe('NODE2 NODE3');
   }
 });

@@ -38,6 +38,6 @@ test('a hung file share witness health check restarts the groups on its node, bu
 });
 
 test('on Windows Server 2003, the file share witness is not a resource and has no health check (Microsoft KB 921181)', () => {
-  const run = cluster({ ...withShare, profile: 'windows-server-2003' });
-  expect(run.at('0s', 'hang-check witness').run().refusals).toEqual(['no-resource']);
+  const script = cluster({ ...withShare, profile: 'windows-server-2003' });
+  expect(script.at('0s', 'hang-check witness').run().refusals).toEqual(['no-resource']);
 });

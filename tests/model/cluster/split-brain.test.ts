@@ -35,20 +35,20 @@ test('a group that the node with forced quorum cannot own comes online when a po
     .at('6m', 'mend private')
     .at('7m', 'power-on NODE1')
     .run();
-  expect(run.the('resource-online', 'spooler').values.node).toBe('NODE1');
-  expect(run.the('resource-online', 'spooler').at).toBeGreaterThan(run.the('node-joined').at);
+  expect(run.single('resource-online', 'spooler').values.node).toBe('NODE1');
+  expect(run.single('resource-online', 'spooler').at).toBeGreaterThan(run.single('node-joined').at);
 });
 
 test('during a split-brain, each side lists the resources in the same order, even after one side replaces the other', () => {
   const { execution } = split.at('5m', 'power-off NODE1').at('7m', 'power-on NODE1').run();
-  let parts = 0;
+  let maxSides = 0;
   forEachStateChange(execution, (_, world) => {
-    parts = Math.max(parts, 1 + world.partitions.length);
+    maxSides = Math.max(maxSides, 1 + world.partitions.length);
     for (const { resources } of [world, ...world.partitions])
       for (const { id, number } of Object.values(execution.run.plan.resources))
         expect(resources[number]).toBe(getById(resources, id));
   });
-  expect(parts).toBeGreaterThan(1);
+  expect(maxSides).toBeGreaterThan(1);
 });
 
 test('when a node with forced quorum loses a disk, the disk resource fails only on that side of the split-brain (Microsoft KB 309186)', () => {
@@ -57,7 +57,7 @@ test('when a node with forced quorum loses a disk, the disk resource fails only 
     .do('30s cut private', '1m force-quorum NODE2')
     .at('5m', 'fail E')
     .run();
-  expect(run.the('reservation-lost').values).toEqual({ node: 'NODE2', disk: 'E' });
+  expect(run.single('reservation-lost').values).toEqual({ node: 'NODE2', disk: 'E' });
   const failed = run.all('resource-failed', 'disk-E').map(({ values }) => values.node);
   expect(new Set(failed)).toEqual(new Set(['NODE2']));
 });
@@ -67,10 +67,10 @@ test('a hung node that is left as the only side of a split-brain starts no resou
     .do('0s stop-cluster-service NODE2', '60s force-quorum NODE2', '60001ms hang NODE2')
     .do('90s power-off NODE1', '120s wake NODE2')
     .run();
-  const instants = run.occurrences.map(({ at }) => at);
-  expect(instants).toEqual(instants.toSorted((one, other) => one - other));
-  const woke = run.the('node-woke').at;
-  const steps = run.all('resource-online').filter(({ values }) => values.node === 'NODE2');
-  expect(steps.length).toBeGreaterThan(0);
-  for (const { at } of steps) expect(at).toBeGreaterThan(woke);
+  const eventTimes = run.occurrences.map(({ at }) => at);
+  expect(eventTimes).toEqual(eventTimes.toSorted((one, other) => one - other));
+  const resumedAt = run.single('node-woke').at;
+  const onlineEvents = run.all('resource-online').filter(({ values }) => values.node === 'NODE2');
+  expect(onlineEvents.length).toBeGreaterThan(0);
+  for (const { at } of onlineEvents) expect(at).toBeGreaterThan(resumedAt);
 });

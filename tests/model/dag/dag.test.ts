@@ -5,17 +5,22 @@ import { actionsOfScriptedRun, execute, planOf, worldAt } from '#model';
 import type { EventKind, Scenario } from '#model';
 import { sentenceFor } from '#presentation';
 
-type Copies = readonly (readonly [node: string, lacks?: number])[];
+type Copies = readonly (readonly [node: string, logsBehind?: number])[];
 const database = (id: string, copies: Copies) => ({
   id,
-  copies: copies.map(([node, lacks = 0]) => ({ node, lacks, lag: 0, blocked: false })),
+  copies: copies.map(([node, logsBehind = 0]) => ({
+    node,
+    lacks: logsBehind,
+    lag: 0,
+    blocked: false,
+  })),
 });
 
 /** A list of actions, and the nodes expected to have each database mounted at later times. */
 interface Case {
   readonly scenario: Scenario;
   readonly do: readonly string[];
-  readonly mounted: readonly (readonly [seconds: number, by: Record<string, string>])[];
+  readonly mounted: readonly (readonly [seconds: number, nodes: Record<string, string>])[];
 }
 
 function run({ scenario, do: actionLines }: Pick<Case, 'scenario' | 'do'>) {
@@ -40,11 +45,12 @@ const twoServers = {
   witness: share,
   databases: [database('DB1', [['MBX2'], ['MBX1']])],
 } satisfies Partial<Scenario>;
-const sites = loadBuiltInScenario('dag-two-sites');
+const twoSites = loadBuiltInScenario('dag-two-sites');
 const dac = loadBuiltInScenario('dag-dac');
-const doOf = ({ tries }: Scenario, id: string) => tries.find((one) => one.id === id)?.do ?? [];
+const actionLinesOf = ({ tries }: Scenario, id: string) =>
+  tries.find((one) => one.id === id)?.do ?? [];
 
-const lossless = { ...dag.parameters, autoDatabaseMountDial: 0 };
+const losslessParameters = { ...dag.parameters, autoDatabaseMountDial: 0 };
 const LOSE_DB1 = ['0s fail DB1.MBX1', '1m fail DB1.MBX3', '2m fail DB1.MBX2'];
 
 /**
@@ -57,22 +63,22 @@ const CASES: Record<string, Case> = {
     do: ['0s stop-cluster-service MBX1'],
     mounted: [[60, { DB1: 'MBX3' }]],
   },
-  'with a Lossless dial, copies are tried in order of activation preference': {
-    scenario: { ...dag, parameters: lossless },
+  'with a Lossless mount dial, copies are tried in order of activation preference': {
+    scenario: { ...dag, parameters: losslessParameters },
     do: ['0s stop-cluster-service MBX1'],
     mounted: [[60, { DB1: 'MBX2' }]],
   },
-  'with a Lossless dial, a copy queue of 10 logs still ranks a copy lower': {
+  'with a Lossless mount dial, a copy queue of 10 logs still ranks a copy lower': {
     scenario: {
       ...dag,
-      parameters: lossless,
+      parameters: losslessParameters,
       databases: [database('DB1', [['MBX1'], ['MBX2', 10], ['MBX3']])],
     },
     do: ['0s stop-cluster-service MBX1'],
     mounted: [[60, { DB1: 'MBX3' }]],
   },
-  'if the dial refuses a copy, the next best copy is tried': {
-    scenario: { ...dag, parameters: lossless },
+  'if AutoDatabaseMountDial rules out a copy, the next best copy is tried': {
+    scenario: { ...dag, parameters: losslessParameters },
     do: ['0s fail DB1.MBX1'],
     mounted: [[12, { DB1: 'MBX3' }]],
   },
@@ -104,8 +110,8 @@ const CASES: Record<string, Case> = {
     ],
   },
   'a site that regains power before its link mounts its databases, causing split-brain': {
-    scenario: sites,
-    do: doOf(sites, 'power-before-line'),
+    scenario: twoSites,
+    do: actionLinesOf(twoSites, 'power-before-line'),
     mounted: [
       [300, { DB1: '', DB2: '' }],
       [660, { DB1: 'MBX3', DB2: 'MBX4' }],
@@ -114,7 +120,7 @@ const CASES: Record<string, Case> = {
   },
   'DAC mode stops a site that regains power before its link from mounting databases': {
     scenario: dac,
-    do: doOf(sites, 'power-before-line'),
+    do: actionLinesOf(twoSites, 'power-before-line'),
     mounted: [
       [660, { DB1: 'MBX3' }],
       [7_500, { DB1: 'MBX3', DB2: 'MBX4' }],
@@ -148,7 +154,7 @@ const CASES: Record<string, Case> = {
     mounted: [[330, { DB4: 'MBX2' }]],
   },
   'servers evicted in a datacentre switchover stay out until an administrator adds them back': {
-    scenario: sites,
+    scenario: twoSites,
     do: [
       '0s power-off MBX1',
       '0s power-off MBX2',
@@ -180,14 +186,14 @@ const CASES: Record<string, Case> = {
   },
 };
 
-test.each(Object.entries(CASES))('%s', (_name, { mounted, ...done }) => {
-  const after = run(done);
-  for (const [seconds, by] of mounted)
-    for (const [id, nodes] of Object.entries(by))
-      expect(mountedIn(after(seconds), id), `${id} after ${seconds} s`).toBe(nodes);
+test.each(Object.entries(CASES))('%s', (_name, { mounted, ...setup }) => {
+  const worldAfter = run(setup);
+  for (const [seconds, nodesByDatabase] of mounted)
+    for (const [id, nodes] of Object.entries(nodesByDatabase))
+      expect(mountedIn(worldAfter(seconds), id), `${id} after ${seconds} s`).toBe(nodes);
 });
 
-function executed(scenario: Scenario, actionLines: readonly string[]) {
+function runForMessages(scenario: Scenario, actionLines: readonly string[]) {
   const plan = planOf(scenario);
   const { occurrences, refusals } = execute({
     plan,
@@ -199,7 +205,7 @@ function executed(scenario: Scenario, actionLines: readonly string[]) {
 }
 
 test('a database with no usable copy is reported once, with the reason for each copy (Microsoft: Active Manager)', () => {
-  const { messages } = executed(dag, [
+  const { messages } = runForMessages(dag, [
     '0s suspend-copy DB1.MBX2',
     '0s suspend-copy DB1.MBX3',
     '5m power-off MBX1',
@@ -213,7 +219,7 @@ test('a database with no usable copy is reported once, with the reason for each 
 });
 
 test('every change in the number of available databases is reported', () => {
-  const { messages } = executed(dag, [
+  const { messages } = runForMessages(dag, [
     '0s remove-copy DB4.MBX3',
     '1m power-off MBX1',
     '10m hang MBX3',
@@ -227,8 +233,8 @@ test('every change in the number of available databases is reported', () => {
 });
 
 test('a backup is restored only to a new disk of the active copy, after every copy is lost', () => {
-  const early = ['30s repair DB1.MBX1'];
-  const late = ['5m repair DB1.MBX1', '6m restore-backup DB1.MBX2'];
-  const { refusalCodes } = executed(dag, [...LOSE_DB1, ...early, ...late]);
+  const earlyRepair = ['30s repair DB1.MBX1'];
+  const lateActions = ['5m repair DB1.MBX1', '6m restore-backup DB1.MBX2'];
+  const { refusalCodes } = runForMessages(dag, [...LOSE_DB1, ...earlyRepair, ...lateActions]);
   expect(refusalCodes).toEqual(['has-copy', 'not-active', 'disk-failed']);
 });

@@ -79,9 +79,9 @@ test('removing a copy with a failed disk frees space on the other copies immedia
 });
 
 test('a lagged copy is activated only as a last resort and if not blocked, after replaying seven days of logs', () => {
-  const dead = ['0s fail DB1.MBX1', '1h fail DB1.MBX2', '2h fail DB1.MBX3'];
-  expect(hoursOf('copy-refused', dead)).toEqual([[2, 'DB1.MBX4']]);
-  const mounted = hoursOf('copy-mounted', [...dead, '3h resume-copy DB1.MBX4']);
+  const failures = ['0s fail DB1.MBX1', '1h fail DB1.MBX2', '2h fail DB1.MBX3'];
+  expect(hoursOf('copy-refused', failures)).toEqual([[2, 'DB1.MBX4']]);
+  const mounted = hoursOf('copy-mounted', [...failures, '3h resume-copy DB1.MBX4']);
   // One log is generated every 15 s.
   expect(mounted.at(-1)).toEqual([3 + (7 * 24) / 15 / 2 + MOUNT_HOURS, 'DB1.MBX4']);
 });

@@ -48,9 +48,9 @@ describe('a network name that depends on either of two IP addresses (Windows Ser
 describe('a disk that is missing from the dependencies of a database', () => {
   test('makes the mounted database fail when the disk moves to another node', () => {
     const run = withForgottenDisk().at('0s', 'move AvailableStorage').run();
-    const gone = run.all('resource-offline', 'disk-E')[0];
+    const diskOffline = run.all('resource-offline', 'disk-E')[0];
     expect(run.all('resource-failed', DATABASE)[0]).toMatchObject({
-      at: gone?.at,
+      at: diskOffline?.at,
       values: { how: 'access' },
     });
     expect(run.outcome()).toBe('down on NODE1');
@@ -68,13 +68,13 @@ describe('a disk that is missing from the dependencies of a database', () => {
 
 describe('a group without databases', () => {
   const generic = [{ id: 'FILES', owner: 'NODE1', resources: { app: [], share: ['app'] } }];
-  const files = clusterWithSubject('FILES', { generic });
+  const fileServer = clusterWithSubject('FILES', { generic });
 
   test('is available only when all its resources are online and healthy', () => {
-    const run = files.at('0s', 'crash app').run();
+    const run = fileServer.at('0s', 'crash app').run();
     expect(run.times('service-lost')).toEqual([0]);
-    const online = run.all('resource-online', 'share').at(-1)?.at;
-    expect(run.the('service-restored').at).toBe(online);
+    const onlineAt = run.all('resource-online', 'share').at(-1)?.at;
+    expect(run.single('service-restored').at).toBe(onlineAt);
   });
 
   test('is unavailable when the quorum disk fails, if it is the Cluster Group', () => {
@@ -85,34 +85,34 @@ describe('a group without databases', () => {
 
 describe('a split-brain after a forced quorum', () => {
   const quorum = 'node-majority' as const;
-  const apart = cluster({ quorum, nodes: 3, owner: 'NODE3' })
+  const splitBrain = cluster({ quorum, nodes: 3, owner: 'NODE3' })
     .at('0s', 'cut NODE1.private')
     .at('0s', 'cut NODE1.public')
     .at('1m', 'force-quorum NODE1');
 
   test('clients are served by the working side, regardless of the resource states on the other side', () => {
-    const run = apart.run();
+    const run = splitBrain.run();
     expect(run.world().partitions).toHaveLength(1);
     expect(run.world().service.value).toBe('online');
     expect(run.all('service-lost')).toEqual([]);
   });
 
   test('the database needs no recovery, because only one side ever mounted it', () => {
-    const run = apart.run();
+    const run = splitBrain.run();
     expect(run.kinds).not.toContain('recovery-started');
-    const ended = apart.at('10m', 'power-off NODE1').run();
-    expect(ended.world().databases[0]).toMatchObject({
+    const forcedNodeOff = splitBrain.at('10m', 'power-off NODE1').run();
+    expect(forcedNodeOff.world().databases[0]).toMatchObject({
       state: { value: 'mounted' },
       mountedBy: 'NODE3',
     });
-    expect(ended.all('service-lost')).toEqual([]);
+    expect(forcedNodeOff.all('service-lost')).toEqual([]);
   });
 
   test('a side that has the public network but not the disks serves no clients', () => {
-    const run = apart.at('5m', 'cut NODE3.public').at('5m', 'mend NODE1.public').run();
+    const run = splitBrain.at('5m', 'cut NODE3.public').at('5m', 'mend NODE1.public').run();
     expect(run.when('service-lost')).toBe(300_000);
-    const [rival] = run.world().partitions;
-    expect(getById(rival?.resources ?? [], DATABASE).state.value).not.toBe('online');
+    const [forcedSide] = run.world().partitions;
+    expect(getById(forcedSide?.resources ?? [], DATABASE).state.value).not.toBe('online');
   });
 
   test('a mount attempt on one side does not affect the database that is mounted on the other', () => {
@@ -131,8 +131,8 @@ describe('a split-brain after a forced quorum', () => {
       .at('0s', 'cut NODE1.public')
       .at('1m', 'force-quorum NODE1')
       .run();
-    expect(run.the('resource-going-online', DATABASE).values.node).toBe('NODE1');
-    expect(run.the('resource-offline', DATABASE).values.node).toBe('NODE1');
+    expect(run.single('resource-going-online', DATABASE).values.node).toBe('NODE1');
+    expect(run.single('resource-offline', DATABASE).values.node).toBe('NODE1');
     expect(run.world().databases[0]?.state.value).toBe('mounted');
     expect(run.all('service-lost')).toEqual([]);
   });
@@ -147,8 +147,8 @@ describe('forcing quorum on one node while the owner hangs', () => {
 
   test('the forced node takes the disks, recovers the database and serves clients', () => {
     const run = forced.run();
-    expect(run.the('recovery-started').values.logs).toBe(20);
-    expect(run.the('service-restored').at).toBe(run.all('resource-online', DATABASE)[0]?.at);
+    expect(run.single('recovery-started').values.logs).toBe(20);
+    expect(run.single('service-restored').at).toBe(run.all('resource-online', DATABASE)[0]?.at);
     expect(run.world().databases[0]?.mountedBy).toBe('NODE2');
     expect(run.resource(DATABASE).state.value).toBe('online');
   });
@@ -164,19 +164,19 @@ describe('forcing quorum on one node while the owner hangs', () => {
 
   test('an action on a service targets the node that is actually running the service', () => {
     const run = forced.at('10m', 'crash information-store').run();
-    expect(run.the('resource-crashed').values.node).toBe('NODE2');
+    expect(run.single('resource-crashed').values.node).toBe('NODE2');
     expect(run.all('service-lost')).toHaveLength(2);
   });
 });
 
 test('clients lose access to a database as soon as the other side of the split-brain starts to mount it', () => {
-  const plain = clusterScenario({
+  const baseScenario = clusterScenario({
     profile: 'windows-server-2008',
     parameters: { publicNetworkLossFailsAddress: 0 },
   });
   const withoutDisks = planOf({
-    ...plain,
-    groups: plain.groups.map((group) => ({
+    ...baseScenario,
+    groups: baseScenario.groups.map((group) => ({
       ...group,
       resources: group.resources
         .filter(({ id }) => id !== 'disk-E' && id !== 'disk-L')
@@ -187,12 +187,12 @@ test('clients lose access to a database as soon as the other side of the split-b
         ),
     })),
   });
-  const ran = new Script(withoutDisks)
+  const run = new Script(withoutDisks)
     .do('0s stop-cluster-service NODE2', '30s cut NODE1.public', '30s firewall private')
     .do('60s force-quorum NODE2')
     .do('200s take-offline mailbox-database', '300s bring-online mailbox-database')
     .run();
-  expect(ran.world('299s').service.value).toBe('online');
-  expect(ran.world('300s').service.value).toBe('down');
-  expect(ran.world('300s').databases[0]?.state.value).not.toBe('mounted');
+  expect(run.world('299s').service.value).toBe('online');
+  expect(run.world('300s').service.value).toBe('down');
+  expect(run.world('300s').databases[0]?.state.value).not.toBe('mounted');
 });

@@ -19,8 +19,8 @@ describe('a backup', () => {
     const run = backup.at('10m', fault).run();
     expect(run.all('backup-aborted')).toHaveLength(1);
     expect(run.all('backup-ended')).toEqual([]);
-    const ids = run.the('backup-aborted').because;
-    expect(run.occurrences[ids[0] ?? -1]?.kind).toBe('backup-started');
+    const causeIds = run.single('backup-aborted').because;
+    expect(run.occurrences[causeIds[0] ?? -1]?.kind).toBe('backup-started');
   });
 
   test('pauses while its node hangs', () => {
@@ -35,13 +35,13 @@ describe('a backup', () => {
 });
 
 describe('backups of two databases', () => {
-  const both = cluster({ secondDatabase: true }).do(
+  const twoBackups = cluster({ secondDatabase: true }).do(
     `0s back-up ${DATABASE}`,
     '1s back-up database-2',
   );
 
   test('taking one database offline aborts only its own backup', () => {
-    const run = both.at('10m', 'take-offline database-2').run();
+    const run = twoBackups.at('10m', 'take-offline database-2').run();
     expect(run.order('backup-aborted', 'backup-ended')).toEqual([
       'backup-aborted database-2',
       `backup-ended ${DATABASE}`,
@@ -49,7 +49,7 @@ describe('backups of two databases', () => {
   });
 
   test('a power loss aborts both backups', () => {
-    const run = both.at('10m', 'power-off NODE1').run();
+    const run = twoBackups.at('10m', 'power-off NODE1').run();
     expect(run.order('backup-aborted', 'backup-ended')).toEqual([
       `backup-aborted ${DATABASE}`,
       'backup-aborted database-2',
@@ -70,8 +70,8 @@ describe('backups of two databases', () => {
 });
 
 describe('a restore from a recent backup', () => {
-  const lost = backup.at('50m', 'fail E').at('60m', 'repair E');
-  const restored = lost.at('61m', `restore-backup ${DATABASE}`).run();
+  const diskReplaced = backup.at('50m', 'fail E').at('60m', 'repair E');
+  const restored = diskReplaced.at('61m', `restore-backup ${DATABASE}`).run();
 
   test('loses only the mail delivered since the backup if the logs are gone', () => {
     const run = backup
@@ -88,10 +88,10 @@ describe('a restore from a recent backup', () => {
   });
 
   test('keeps delayed mail that was delivered before the backup', () => {
-    const late = cluster().at('0s', 'hang NODE1').at('6s', 'wake NODE1');
-    const before = late.run().mail('5m').late;
-    expect(before).toBeGreaterThan(0);
-    const run = late
+    const briefHang = cluster().at('0s', 'hang NODE1').at('6s', 'wake NODE1');
+    const lateBeforeBackup = briefHang.run().mail('5m').late;
+    expect(lateBeforeBackup).toBeGreaterThan(0);
+    const run = briefHang
       .at('5m', `back-up ${DATABASE}`)
       .at('50m', 'fail E')
       .at('50m', 'fail L')
@@ -100,10 +100,10 @@ describe('a restore from a recent backup', () => {
       .at('61m', `restore-backup ${DATABASE}`)
       .run();
     const { messagePeriod, backupDuration } = run.plan.scenario.parameters;
-    const away = (3_000_000 - 300_000 - backupDuration) / messagePeriod;
-    expect(Math.abs(run.mail().lost - away)).toBeLessThanOrEqual(1);
-    expect(run.mail('55m').late).toBe(before);
-    expect(run.mail().late).toBeGreaterThan(before);
+    const expectedLost = (3_000_000 - 300_000 - backupDuration) / messagePeriod;
+    expect(Math.abs(run.mail().lost - expectedLost)).toBeLessThanOrEqual(1);
+    expect(run.mail('55m').late).toBe(lateBeforeBackup);
+    expect(run.mail().late).toBeGreaterThan(lateBeforeBackup);
   });
 
   test('is refused while another node owns the disk', () => {
@@ -120,33 +120,33 @@ describe('a restore from a recent backup', () => {
       .at('1m', `restore-backup ${DATABASE}`)
       .at('10m', 'move EXMBX')
       .run();
-    expect(run.the('restore-interrupted').at).toBe(run.the('group-moved').at);
+    expect(run.single('restore-interrupted').at).toBe(run.single('group-moved').at);
     expect(run.all('restore-ended')).toEqual([]);
   });
 
   test('is interrupted if its disk or its server fails', () => {
-    const again = lost.at('61m', `restore-backup ${DATABASE}`);
-    const broken = again.at('70m', 'fail E').at('80m', 'repair E').run();
-    expect(broken.the('restore-interrupted').because).toContain(
-      broken.all('disk-repaired').at(-1)?.id,
+    const restoring = diskReplaced.at('61m', `restore-backup ${DATABASE}`);
+    const diskReplacedAgain = restoring.at('70m', 'fail E').at('80m', 'repair E').run();
+    expect(diskReplacedAgain.single('restore-interrupted').because).toContain(
+      diskReplacedAgain.all('disk-repaired').at(-1)?.id,
     );
-    expect(broken.all('restore-ended')).toEqual([]);
-    const gone = again.at('70m', 'fail E').run();
-    expect(gone.all('restore-interrupted')).toHaveLength(1);
-    const owner = again.run('70m').group('EXMBX', '70m').owner.value;
-    const moved = again.at('70m', `power-off ${owner}`).run();
-    expect(moved.when('restore-interrupted')).toBe(4_200_000);
+    expect(diskReplacedAgain.all('restore-ended')).toEqual([]);
+    const diskFailed = restoring.at('70m', 'fail E').run();
+    expect(diskFailed.all('restore-interrupted')).toHaveLength(1);
+    const owner = restoring.run('70m').group('EXMBX', '70m').owner.value;
+    const ownerOff = restoring.at('70m', `power-off ${owner}`).run();
+    expect(ownerOff.when('restore-interrupted')).toBe(4_200_000);
   });
 
   test('pauses while its node hangs', () => {
-    const usual = restored.when('restore-ended');
+    const baselineEnd = restored.when('restore-ended');
     const owner = restored.group('EXMBX', '61m').owner.value;
-    const run = lost
+    const run = diskReplaced
       .at('61m', `restore-backup ${DATABASE}`)
       .at('70m', `hang ${owner}`)
       .at('4203s', `wake ${owner}`)
       .run();
-    expect(run.when('restore-ended')).toBe(usual + 3_000);
+    expect(run.when('restore-ended')).toBe(baselineEnd + 3_000);
   });
 
   test('prevents the database from being mounted while it runs', () => {

@@ -11,8 +11,12 @@ vi.setConfig({ testTimeout: 300_000 });
 
 test('if a network name depends on either of two IP addresses, only the first is recorded as a cause of the service being restored', () => {
   const run = withTwoAddresses().at('0s', 'power-off NODE1').run();
-  const because = run.the('service-restored').because.map((id) => run.occurrences[id]?.subject);
-  expect(because.filter((subject) => subject?.startsWith('ip-address'))).toEqual(['ip-address']);
+  const causeSubjects = run
+    .single('service-restored')
+    .because.map((id) => run.occurrences[id]?.subject);
+  expect(causeSubjects.filter((subject) => subject?.startsWith('ip-address'))).toEqual([
+    'ip-address',
+  ]);
 });
 
 test('in random runs, the cached service state always matches a fresh check of client connectivity', () => {

@@ -12,50 +12,50 @@ import { START } from '../support/scenario.ts';
 
 const powerCut = cluster().at('0s', 'power-off NODE1').run();
 
-const count = (run: TestRun, after: number): ClientCount =>
+const clientCountAt = (run: TestRun, after: number): ClientCount =>
   countClients(run.plan, run.world(`${after}ms`), START + after);
 
 test('by default, 24 clients use Outlook Web Access, 24 use online mode and 192 use cached mode', () => {
   const kinds = Array.from({ length: 240 }, (_, client) => clientKindOf(powerCut.plan, client));
-  const number = (wanted: string): number => kinds.filter((kind) => kind === wanted).length;
-  expect([number('web'), number('online'), number('cached')]).toEqual([24, 24, 192]);
+  const countOfKind = (wanted: string): number => kinds.filter((kind) => kind === wanted).length;
+  expect([countOfKind('web'), countOfKind('online'), countOfKind('cached')]).toEqual([24, 24, 192]);
 });
 
 test('only Outlook clients without cached mode have to wait during an outage', () => {
-  expect(count(powerCut, 1_000)).toEqual({ connected: 0, onLocalCopy: 192, waiting: 48 });
+  expect(clientCountAt(powerCut, 1_000)).toEqual({ connected: 0, onLocalCopy: 192, waiting: 48 });
 });
 
 test('every mail client reconnects automatically within one retry interval', () => {
   const restored = powerCut.when('service-restored');
   const { clientRetryPeriod, webRetryPeriod } = powerCut.plan.scenario.parameters;
-  expect(powerCut.the('clients-reconnected').values.clients).toBe(240);
+  expect(powerCut.single('clients-reconnected').values.clients).toBe(240);
   expect(powerCut.when('clients-reconnected')).toBeLessThanOrEqual(restored + webRetryPeriod);
-  const half = count(powerCut, restored + clientRetryPeriod / 2);
-  expect(half.connected).toBeGreaterThan(60);
-  expect(half.connected).toBeLessThan(180);
-  const outlook = count(powerCut, restored + clientRetryPeriod);
-  expect(outlook.onLocalCopy).toBe(0);
-  expect(outlook.waiting).toBeGreaterThan(0);
-  expect(count(powerCut, restored + webRetryPeriod).connected).toBe(240);
+  const halfway = clientCountAt(powerCut, restored + clientRetryPeriod / 2);
+  expect(halfway.connected).toBeGreaterThan(60);
+  expect(halfway.connected).toBeLessThan(180);
+  const afterOutlookRetry = clientCountAt(powerCut, restored + clientRetryPeriod);
+  expect(afterOutlookRetry.onLocalCopy).toBe(0);
+  expect(afterOutlookRetry.waiting).toBeGreaterThan(0);
+  expect(clientCountAt(powerCut, restored + webRetryPeriod).connected).toBe(240);
 });
 
 test('every client is counted exactly once throughout a run', () => {
   for (let after = 0; after <= 70_000; after += 1_234) {
-    const { connected, onLocalCopy, waiting } = count(powerCut, after);
+    const { connected, onLocalCopy, waiting } = clientCountAt(powerCut, after);
     expect(connected + onLocalCopy + waiting).toBe(240);
     const at = START + after;
     const world = powerCut.world(`${after}ms`);
-    const one = [...Array(240).keys()].filter((id) =>
+    const connectedIds = [...Array(240).keys()].filter((id) =>
       isClientConnected(powerCut.plan, world, id, at),
     );
-    expect(one).toHaveLength(connected);
+    expect(connectedIds).toHaveLength(connected);
   }
 });
 
 test('client counts are capped at the number of mailboxes', () => {
   const parameters = { mailboxes: 10, webAccessClients: 8, onlineModeClients: 8 };
   const run = cluster({ parameters }).at('0s', 'cut public').run('1s');
-  expect(count(run, 1_000)).toEqual({ connected: 0, onLocalCopy: 0, waiting: 10 });
+  expect(clientCountAt(run, 1_000)).toEqual({ connected: 0, onLocalCopy: 0, waiting: 10 });
 });
 
 test('a service without mailboxes has no mail clients and no mail', () => {
@@ -64,13 +64,13 @@ test('a service without mailboxes has no mail clients and no mail', () => {
   expect(run.all('service-restored')).toHaveLength(1);
   expect([...run.kinds]).not.toContain('clients-reconnected');
   expect([...run.kinds]).not.toContain('queue-delivered');
-  expect(count(run, 1_000)).toEqual({ connected: 0, onLocalCopy: 0, waiting: 0 });
+  expect(clientCountAt(run, 1_000)).toEqual({ connected: 0, onLocalCopy: 0, waiting: 0 });
   expect(run.mail()).toMatchObject({ delivered: 0, waiting: 0, lost: 0 });
 });
 
 test('a failover of a second mailbox server does not delay mail for the mailbox server being measured', () => {
   const run = cluster({ nodes: 3, mailboxServers: 2 }).at('0s', 'power-off NODE2').run();
-  expect(run.the('group-taken', 'EXMBX-2').values.to).toBe('NODE3');
+  expect(run.single('group-taken', 'EXMBX-2').values.to).toBe('NODE3');
   expect([...run.kinds]).not.toContain('service-lost');
   expect(run.mail()).toMatchObject({ late: 0, waiting: 0 });
 });

@@ -28,9 +28,9 @@ describe('the suggested recovery action restores service', () => {
   ])('in scenario %s, after the faults %j, the suggestion is "%s"', (name, lines, verb) => {
     const plan = planOf(loadScenario(name));
     const faultActions = timedActionsOf(plan, lines);
-    const broken = execute({ plan, actions: faultActions });
-    const at = broken.steadyAt + HOUR;
-    const recovery = firstRecoveryActionFor(broken)?.action ?? 'none';
+    const afterFaults = execute({ plan, actions: faultActions });
+    const at = afterFaults.steadyAt + HOUR;
+    const recovery = firstRecoveryActionFor(afterFaults)?.action ?? 'none';
     expect(recovery.split(' ')[0]).toBe(verb);
     const { action } = parseTimedAction(plan, `0s ${recovery}`);
     const recovered = execute({ plan, actions: [...faultActions, { at, action }] });

@@ -29,12 +29,12 @@ describe('a standalone server', () => {
 
 test('random actions on a standalone server break no invariant and give a deterministic run', () => {
   const { plan } = standaloneServer();
-  const timed = fc.record({
+  const timedAction = fc.record({
     at: fc.integer({ min: START, max: START + 4_000_000 }),
     action: fc.constantFrom(...everyAction(plan)),
   });
   fc.assert(
-    fc.property(fc.array(timed, { maxLength: 12 }), (actions) => {
+    fc.property(fc.array(timedAction, { maxLength: 12 }), (actions) => {
       const execution = execute({ plan, actions });
       expect(firstInvariantViolation(execution)).toBeNull();
       expect(execute({ plan, actions }).occurrences).toEqual(execution.occurrences);

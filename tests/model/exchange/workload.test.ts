@@ -11,17 +11,17 @@ function mailOf(lines: readonly string[], when: string) {
   const { execution } = runReplication(lines);
   const at = START + parseDuration(when);
   const { plan } = execution.run;
-  const before = countMail(plan, worldAt(execution, START), START).delivered;
+  const deliveredAtStart = countMail(plan, worldAt(execution, START), START).delivered;
   const count = countMail(plan, worldAt(execution, at), at);
-  return { ...count, delivered: count.delivered - before };
+  return { ...count, delivered: count.delivered - deliveredAtStart };
 }
 
 describe('with a period of no user activity', () => {
   test('no messages arrive or are lost during that period', () => {
     const lines = ['1h stop-writing SG1', '9h start-writing SG1'];
-    const none = { late: 0, waiting: 0, lost: 0, duplicated: 0 };
-    expect(mailOf(lines, '9h')).toEqual({ delivered: MESSAGES_PER_HOUR, ...none });
-    expect(mailOf(lines, '10h')).toEqual({ delivered: 2 * MESSAGES_PER_HOUR, ...none });
+    const noProblems = { late: 0, waiting: 0, lost: 0, duplicated: 0 };
+    expect(mailOf(lines, '9h')).toEqual({ delivered: MESSAGES_PER_HOUR, ...noProblems });
+    expect(mailOf(lines, '10h')).toEqual({ delivered: 2 * MESSAGES_PER_HOUR, ...noProblems });
   });
 
   test('an outage delays only the mail sent while users were active', () => {

@@ -20,12 +20,12 @@ const CLUSTERS: Readonly<Record<string, ClusterOptions>> = {
   },
 };
 
-const lines: string[] = [];
+const coverageLines: string[] = [];
 
 afterAll(() => {
   const folder = new URL('../../../reports/', import.meta.url);
   mkdirSync(folder, { recursive: true });
-  writeFileSync(new URL('exhaustive.txt', folder), `${lines.join('\n')}\n`);
+  writeFileSync(new URL('exhaustive.txt', folder), `${coverageLines.join('\n')}\n`);
 });
 
 describe.each(Object.entries(CLUSTERS))(
@@ -36,19 +36,19 @@ describe.each(Object.entries(CLUSTERS))(
 
     test('invariants hold for every single action, whether or not it coincides with a periodic task', () => {
       const report = exploreSingleActions(plan);
-      lines.push(`  ${name}: one action, ${formatCoverage(report)}`);
+      coverageLines.push(`  ${name}: one action, ${formatCoverage(report)}`);
       expect(formatFailures(report)).toEqual([]);
     });
 
-    test('invariants hold for every pair of actions, whenever the second one is performed', () => {
+    test('invariants hold for every pair of actions, with the second in each gap between the events of the first', () => {
       const report = exploreActionPairs(plan);
-      lines.push(`  ${name}: two actions, ${formatCoverage(report)}`);
+      coverageLines.push(`  ${name}: two actions, ${formatCoverage(report)}`);
       expect(formatFailures(report)).toEqual([]);
     });
 
-    test('invariants hold for two faults followed by a repair', () => {
+    test('invariants hold for a sample of two faults followed by a repair', () => {
       const report = exploreFaultsAndRepair(plan, MAX_THREE_ACTION_RUNS);
-      lines.push(`  ${name}: two faults and a repair, ${formatCoverage(report)}`);
+      coverageLines.push(`  ${name}: two faults and a repair, ${formatCoverage(report)}`);
       expect(formatFailures(report)).toEqual([]);
     });
   },

@@ -17,7 +17,7 @@ const MAX_SETTLING_MS = 12 * 3_600_000;
 
 /** Thrown when a simulation run violates an invariant or never runs out of pending tasks. */
 class InvariantError extends Error {
-  override readonly name = 'Broken';
+  override readonly name = 'InvariantError';
 }
 
 /** Returns a run with no actions, advanced to just before `at`. */
@@ -43,8 +43,9 @@ export function advanceChecked(progress: RunProgress, until: Instant): void {
   advanceRun(progress, until, () => {
     if (nextScheduledTime(progress) === state.at) return;
     for (const { name, broken } of INVARIANTS) {
-      const what = broken(plan, state.world);
-      if (what !== null) throw new InvariantError(`${name}: ${what} (instant ${state.at})`);
+      const violation = broken(plan, state.world);
+      if (violation !== null)
+        throw new InvariantError(`${name}: ${violation} (instant ${state.at})`);
     }
   });
 }
@@ -62,17 +63,17 @@ export function acceptedActions(
   at: Instant,
   actions: readonly Action[],
 ): Action[] {
-  let untouched: RunProgress | null = null;
+  let cleanFork: RunProgress | null = null;
   return actions.filter((action) => {
-    untouched ??= forkRun(from);
-    const { plan, state, trace } = untouched;
+    cleanFork ??= forkRun(from);
+    const { plan, state, trace } = cleanFork;
     const context = Object.assign(new RunContextImpl(plan, state, trace), { at });
     try {
       if (performAction(context, action) !== null) return false;
     } catch {
       // Ignore the error: the caller gets it again when it performs the action, and reports it.
     }
-    untouched = null;
+    cleanFork = null;
     return true;
   });
 }
@@ -82,10 +83,10 @@ export function advanceUntilSteady(progress: RunProgress): void {
   const { actions, plan } = progress;
   advanceChecked(progress, (actions.at(-1)?.at ?? plan.scenario.start) + MAX_SETTLING_MS);
   const next = nextScheduledTime(progress);
-  if (next !== undefined) throw new InvariantError(`it does not become steady: more at ${next}`);
+  if (next !== undefined) throw new InvariantError(`not settled: a task is due at ${next}`);
 }
 
-/** Returns the distinct times of a run's events, skipping the first `happened` events. */
-export function instantsSince({ trace }: RunProgress, happened: number): Instant[] {
-  return [...new Set(trace.slice(happened).map(({ at }) => at))];
+/** Returns the distinct times of a run's events, skipping the first `skipCount` events. */
+export function instantsSince({ trace }: RunProgress, skipCount: number): Instant[] {
+  return [...new Set(trace.slice(skipCount).map(({ at }) => at))];
 }

@@ -43,7 +43,7 @@ function idleCycleOf(plan: Plan): IdleCycle {
   return cycleOf(plan, idleRunBefore(plan, start).state.world, start);
 }
 
-/** Performs an action and runs until no tasks are pending. Records a failure and returns null. */
+/** Performs an action and lets the run settle. On failure, records it and returns null. */
 function tryAction(
   report: SearchReport,
   from: RunProgress,
@@ -85,12 +85,12 @@ function* statesAfter(
 ): Generator<readonly [RunProgress, Instant]> {
   const { start } = plan.scenario;
   const from = idleRunBefore(plan, start);
-  const whole = tryAction(report, from, start, first);
-  if (!whole) return;
-  const going = forkWithAction(from, start, first);
-  for (const at of sampleInstants(plan, instantsSince(whole, 0))) {
-    advanceChecked(going, at - 1);
-    yield [going, at];
+  const finishedRun = tryAction(report, from, start, first);
+  if (!finishedRun) return;
+  const runInProgress = forkWithAction(from, start, first);
+  for (const at of sampleInstants(plan, instantsSince(finishedRun, 0))) {
+    advanceChecked(runInProgress, at - 1);
+    yield [runInProgress, at];
   }
 }
 
@@ -120,15 +120,15 @@ function pairsOfFaults(report: SearchReport, plan: Plan): FaultPair[] {
   const { start } = plan.scenario;
   const pairs: FaultPair[] = [];
   for (const first of acceptedActions(idleRunBefore(plan, start), start, faults)) {
-    for (const [going, at] of statesAfter(report, plan, first)) {
-      const from = forkRun(going);
+    for (const [runInProgress, at] of statesAfter(report, plan, first)) {
+      const from = forkRun(runInProgress);
       for (const fault of acceptedActions(from, at, faults)) pairs.push({ from, at, fault });
     }
   }
   return pairs;
 }
 
-/** The step through the list of combinations: a large prime, so a capped search samples it all. */
+/** The step through the fault pairs: a large prime, so that a capped search samples evenly. */
 const STRIDE = 7_919;
 
 /**
@@ -141,14 +141,14 @@ export function exploreFaultsAndRepair(plan: Plan, limit: number): SearchReport 
   const pairs = pairsOfFaults(report, plan);
   for (let count = 0; count < pairs.length && report.runs < limit; count += 1) {
     const { from, at, fault } = pairs[(count * STRIDE) % pairs.length] as FaultPair;
-    const whole = tryAction(report, from, at, fault);
-    if (!whole) continue;
-    const going = forkWithAction(from, at, fault);
-    for (const next of sampleInstants(plan, instantsSince(whole, from.trace.length))) {
-      advanceChecked(going, next - 1);
+    const finishedRun = tryAction(report, from, at, fault);
+    if (!finishedRun) continue;
+    const runInProgress = forkWithAction(from, at, fault);
+    for (const repairAt of sampleInstants(plan, instantsSince(finishedRun, from.trace.length))) {
+      advanceChecked(runInProgress, repairAt - 1);
       report.states += 1;
-      for (const repair of acceptedActions(going, next, repairs))
-        tryAction(report, going, next, repair);
+      for (const repair of acceptedActions(runInProgress, repairAt, repairs))
+        tryAction(report, runInProgress, repairAt, repair);
     }
   }
   return report;

@@ -29,29 +29,29 @@ export function sampleInstants(plan: Plan, instants: readonly Instant[]): Instan
   });
 }
 
-interface Process {
+interface PeriodicProcess {
   readonly base: Instant;
   readonly period: Milliseconds;
 }
 
 /** Returns the periodic processes of an idle cluster: heartbeats, renewals and health checks. */
-function processesOf({ scenario }: Plan, world: World): Process[] {
+function processesOf({ scenario }: Plan, world: World): PeriodicProcess[] {
   const { heartbeatPeriod, reservationRenewalPeriod, looksAlivePollPeriod, isAlivePollPeriod } =
     scenario.parameters;
-  const each = (bases: readonly Instant[], period: Milliseconds): Process[] =>
+  const withPeriod = (bases: readonly Instant[], period: Milliseconds): PeriodicProcess[] =>
     bases.map((base) => ({ base, period }));
-  const polls = world.resources.map(({ pollBase }) => pollBase);
+  const pollBases = world.resources.map(({ pollBase }) => pollBase);
   return [
     ...world.nodes.flatMap(({ heartbeatBases, acrossBases }) => [
-      ...each(heartbeatBases, heartbeatPeriod),
-      ...each(acrossBases, heartbeatPeriod),
+      ...withPeriod(heartbeatBases, heartbeatPeriod),
+      ...withPeriod(acrossBases, heartbeatPeriod),
     ]),
-    ...each(
+    ...withPeriod(
       world.disks.map(({ renewalBase }) => renewalBase),
       reservationRenewalPeriod,
     ),
-    ...each(polls, looksAlivePollPeriod),
-    ...each(polls, isAlivePollPeriod),
+    ...withPeriod(pollBases, looksAlivePollPeriod),
+    ...withPeriod(pollBases, isAlivePollPeriod),
   ];
 }
 

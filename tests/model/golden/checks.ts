@@ -15,13 +15,13 @@ type TimeText = string;
 
 type Values = Readonly<Record<string, string | number | boolean | null>>;
 
-function ensure(passes: boolean, wanted: string, got: unknown): void {
-  if (!passes) throw new Error(`${wanted}; got ${JSON.stringify(got)}`);
+function ensure(passes: boolean, expected: string, actual: unknown): void {
+  if (!passes) throw new Error(`${expected}; got ${JSON.stringify(actual)}`);
 }
 
 function matchesPattern({ kind, subject }: SimulationEvent, pattern: EventPattern): boolean {
-  const [wantedKind, wantedSubject] = pattern.split(' ');
-  return kind === wantedKind && (wantedSubject === undefined || subject === wantedSubject);
+  const [expectedKind, expectedSubject] = pattern.split(' ');
+  return kind === expectedKind && (expectedSubject === undefined || subject === expectedSubject);
 }
 
 /** Returns the events that match the pattern and have the given values. */
@@ -31,10 +31,10 @@ function matchingEvents(
   values: Values = {},
 ): readonly SimulationEvent[] {
   return run.occurrences.filter((event) => {
-    const all = event.values as Values;
+    const eventValues = event.values as Values;
     return (
       matchesPattern(event, pattern) &&
-      Object.entries(values).every(([key, value]) => all[key] === value)
+      Object.entries(values).every(([key, value]) => eventValues[key] === value)
     );
   });
 }
@@ -63,27 +63,31 @@ export function happensOnce(
   };
 }
 
-/** Checks that the k-th matching event (by default the first) happens between `from` and `to`. */
-export function happensFirst(
+/** Checks that the nth matching event (by default the first) happens between `from` and `to`. */
+export function firstHappensAt(
   pattern: EventPattern,
   from: TimeText,
   to: TimeText = from,
   values?: Values,
-  k = 1,
+  nth = 1,
 ): Check {
   return (run) => {
     const times = timesOf(run, pattern, values);
-    const at = times[k - 1];
+    const at = times[nth - 1];
     const passes = at !== undefined && isBetween(at, from, to);
-    ensure(passes, `${describePattern(pattern, values)} number ${k} from ${from} to ${to}`, times);
+    ensure(
+      passes,
+      `${describePattern(pattern, values)} number ${nth} from ${from} to ${to}`,
+      times,
+    );
   };
 }
 
 /** Checks that the event happens exactly this many times. */
-export function happensTimes(number: number, pattern: EventPattern, values?: Values): Check {
+export function happensTimes(count: number, pattern: EventPattern, values?: Values): Check {
   return (run) => {
     const times = timesOf(run, pattern, values);
-    ensure(times.length === number, `${number} times ${describePattern(pattern, values)}`, times);
+    ensure(times.length === count, `${count} times ${describePattern(pattern, values)}`, times);
   };
 }
 
@@ -101,8 +105,12 @@ export const neverWith = (pattern: EventPattern, values: Values): Check =>
 /** Checks that the event happens at least once with these values. */
 export function happensWith(pattern: EventPattern, values: Values): Check {
   return (run) => {
-    const all = matchingEvents(run, pattern).map((one) => one.values);
-    ensure(matchingEvents(run, pattern, values).length > 0, describePattern(pattern, values), all);
+    const actualValues = matchingEvents(run, pattern).map((one) => one.values);
+    ensure(
+      matchingEvents(run, pattern, values).length > 0,
+      describePattern(pattern, values),
+      actualValues,
+    );
   };
 }
 
@@ -110,15 +118,15 @@ export function happensWith(pattern: EventPattern, values: Values): Check {
 export function timeBetween(
   first: EventPattern,
   second: EventPattern,
-  least: TimeText,
-  most: TimeText = least,
+  min: TimeText,
+  max: TimeText = min,
 ): Check {
   return (run) => {
     const [from] = timesOf(run, first);
     const [to] = timesOf(run, second);
     const gap = from === undefined || to === undefined ? null : to - from;
-    const passes = gap !== null && isBetween(gap, least, most);
-    ensure(passes, `${second} ${least} to ${most} after ${first}`, [from, to]);
+    const passes = gap !== null && isBetween(gap, min, max);
+    ensure(passes, `${second} ${min} to ${max} after ${first}`, [from, to]);
   };
 }
 
@@ -127,11 +135,15 @@ export function inOrder(...patterns: readonly EventPattern[]): Check {
   return (run) => {
     let from = 0;
     for (const pattern of patterns) {
-      const found = run.occurrences.findIndex(
+      const matchIndex = run.occurrences.findIndex(
         (one, index) => index >= from && matchesPattern(one, pattern),
       );
-      ensure(found >= 0, `${patterns.join(', then ')}`, `no ${pattern} after number ${from}`);
-      from = found + 1;
+      ensure(
+        matchIndex >= 0,
+        `${patterns.join(', then ')}`,
+        `no ${pattern} from event ${from} onwards`,
+      );
+      from = matchIndex + 1;
     }
   };
 }
@@ -140,11 +152,11 @@ export function inOrder(...patterns: readonly EventPattern[]): Check {
 export function isCausedBy(effect: EventPattern, cause: EventPattern): Check {
   return (run) => {
     const [first] = matchingEvents(run, effect);
-    ensure(first !== undefined, effect, 'nothing of the kind');
+    ensure(first !== undefined, effect, 'no matching event');
     const chain = new Set<number>([first?.id ?? -1]);
     for (let id = first?.id ?? -1; id >= 0; id -= 1) {
       if (!chain.has(id)) continue;
-      for (const earlier of run.occurrences[id]?.because ?? []) chain.add(earlier);
+      for (const causeId of run.occurrences[id]?.because ?? []) chain.add(causeId);
     }
     const passes = run.occurrences.some((one) => chain.has(one.id) && matchesPattern(one, cause));
     ensure(passes, `${effect} because of ${cause}`, [...chain]);
@@ -152,20 +164,20 @@ export function isCausedBy(effect: EventPattern, cause: EventPattern): Check {
 }
 
 /** Checks the service state and owner, such as `online on NODE1`, before the first action. */
-export function initialOutcome(outcome: string): Check {
+export function initialOutcome(expected: string): Check {
   return (run) => {
     const world = worldAt(run.execution, START - 1);
     const got = `${world.service.value} on ${getById(world.groups, run.plan.subject.id).owner.value}`;
-    ensure(got === outcome, `${outcome} before`, got);
+    ensure(got === expected, `${expected} before`, got);
   };
 }
 
 /** Checks the service state and owner at a given time, or by default at the end of the run. */
-export function outcome(wanted: string, when?: TimeText): Check {
+export function outcome(expected: string, when?: TimeText): Check {
   return (run) => {
     const world = run.world(when);
     const got = `${world.service.value} on ${getById(world.groups, run.plan.subject.id).owner.value}`;
-    ensure(got === wanted, `${wanted} at ${when ?? 'the end'}`, got);
+    ensure(got === expected, `${expected} at ${when ?? 'the end'}`, got);
   };
 }
 
@@ -178,9 +190,9 @@ export function outage(from: TimeText, to: TimeText = from): Check {
   return (run) => {
     const outages = outagesOf(run);
     const total = outages.reduce((sum, one) => sum + one, 0);
-    const lost = run.all('service-lost').length;
-    const passes = outages.length === lost && isBetween(total, from, to);
-    ensure(passes, `outage of ${from} to ${to}`, { lost, outages });
+    const outageCount = run.all('service-lost').length;
+    const passes = outages.length === outageCount && isBetween(total, from, to);
+    ensure(passes, `outage of ${from} to ${to}`, { lost: outageCount, outages });
   };
 }
 
@@ -226,15 +238,15 @@ export function resourceStates(states: Readonly<Record<string, string>>, when?: 
 }
 
 /** Checks the owner of each listed group. */
-export function groupOwners(wanted: Readonly<Record<string, string>>, when?: TimeText): Check {
+export function groupOwners(expected: Readonly<Record<string, string>>, when?: TimeText): Check {
   return (run) => {
     const { groups } = run.world(when);
     const got = Object.fromEntries(
-      Object.keys(wanted).map((id) => [id, getById(groups, id).owner.value]),
+      Object.keys(expected).map((id) => [id, getById(groups, id).owner.value]),
     );
     ensure(
-      isDeepStrictEqual(got, wanted),
-      `owners ${JSON.stringify(wanted)} at ${when ?? 'the end'}`,
+      isDeepStrictEqual(got, expected),
+      `owners ${JSON.stringify(expected)} at ${when ?? 'the end'}`,
       got,
     );
   };
@@ -250,26 +262,26 @@ export function ownerAmong(group: string, nodes: readonly string[], when?: TimeT
 
 /** Checks which node has reserved each listed disk. Null means that the disk is not reserved. */
 export function diskReservations(
-  wanted: Readonly<Record<string, string | null>>,
+  expected: Readonly<Record<string, string | null>>,
   when?: TimeText,
 ): Check {
   return (run) => {
     const { disks } = run.world(when);
     const got = Object.fromEntries(
-      Object.keys(wanted).map((id) => [id, getById(disks, id).reservation.value]),
+      Object.keys(expected).map((id) => [id, getById(disks, id).reservation.value]),
     );
-    ensure(isDeepStrictEqual(got, wanted), `reservations ${JSON.stringify(wanted)}`, got);
+    ensure(isDeepStrictEqual(got, expected), `reservations ${JSON.stringify(expected)}`, got);
   };
 }
 
 /** Checks the mail counts at a given time, or by default 90 s after the run has settled. */
-export function mailCounts(wanted: Partial<MailCount>, when?: TimeText): Check {
+export function mailCounts(expected: Partial<MailCount>, when?: TimeText): Check {
   return (run) => {
-    const all = run.mail(when);
+    const counts = run.mail(when);
     const got = Object.fromEntries(
-      Object.keys(wanted).map((key) => [key, all[key as keyof MailCount]]),
+      Object.keys(expected).map((key) => [key, counts[key as keyof MailCount]]),
     );
-    ensure(isDeepStrictEqual(got, wanted), `mail ${JSON.stringify(wanted)}`, got);
+    ensure(isDeepStrictEqual(got, expected), `mail ${JSON.stringify(expected)}`, got);
   };
 }
 

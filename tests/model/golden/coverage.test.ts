@@ -14,23 +14,23 @@ const actions = goldens.flatMap((golden) => golden.actions.map((action) => actio
 
 /** Returns the wanted values that were not found. */
 function missing(wanted: readonly string[], found: Iterable<string>): readonly string[] {
-  const all = new Set(found);
-  return wanted.filter((one) => !all.has(one));
+  const foundSet = new Set(found);
+  return wanted.filter((one) => !foundSet.has(one));
 }
 
 const keys = <Key extends string>(byKey: Readonly<Record<Key, true>>): readonly string[] =>
   Object.keys(byKey);
 
 test('every cluster property that the `set` action supports is set in at least one golden test case', () => {
-  const set = actions.map(([, , name = '']) => name.split('.').at(-1) ?? '');
-  expect(missing(Object.keys(CLUSTER_PROPERTIES), set)).toEqual([]);
+  const propertyNames = actions.map(([, , name = '']) => name.split('.').at(-1) ?? '');
+  expect(missing(Object.keys(CLUSTER_PROPERTIES), propertyNames)).toEqual([]);
 });
 
 test('every event kind occurs in a golden case or an action example', () => {
-  const tried = ACTION_EXAMPLES.flatMap(
+  const exampleEvents = ACTION_EXAMPLES.flatMap(
     (example) => executeGoldenRun(toGoldenRun(example)).occurrences,
   );
-  const kinds = [...events, ...tried].map(({ kind }) => kind);
+  const kinds = [...events, ...exampleEvents].map(({ kind }) => kind);
   expect(missing(ALL_EVENT_KINDS, kinds)).toEqual([]);
 });
 

@@ -158,14 +158,14 @@ function withParameter({ cluster }: GoldenCase, name: ParameterName, value: numb
  * Returns a different valid value. A boolean is inverted. A number is raised by 50%, or halved if
  * that would be invalid.
  */
-function alternativeValue(name: ParameterName, now: number): number {
+function alternativeValue(name: ParameterName, current: number): number {
   const { unit, range } = PARAMETER_REGISTRY[name];
-  if (unit === 'switch') return 1 - now;
-  const tried = ALTERNATIVE_VALUES[name];
-  if (tried !== undefined && tried !== now) return tried;
-  const [least, most] = range;
-  const more = now + Math.max(1, Math.floor(now / 2));
-  return more <= most ? more : Math.max(least, Math.floor(now / 2));
+  if (unit === 'switch') return 1 - current;
+  const listedValue = ALTERNATIVE_VALUES[name];
+  if (listedValue !== undefined && listedValue !== current) return listedValue;
+  const [min, max] = range;
+  const increased = current + Math.max(1, Math.floor(current / 2));
+  return increased <= max ? increased : Math.max(min, Math.floor(current / 2));
 }
 
 function transcriptWith(golden: GoldenCase, scenario: Scenario): string {
@@ -179,10 +179,10 @@ const scenarioOf = memoise(({ cluster }: GoldenCase): Scenario =>
 /** Returns a function that tells whether changing a parameter changes the result of the case. */
 const sensitivityOf = memoise((golden: GoldenCase) => {
   const scenario = scenarioOf(golden);
-  const before = transcriptWith(golden, scenario);
+  const baseline = transcriptWith(golden, scenario);
   return memoise((name: ParameterName) => {
     const value = alternativeValue(name, scenario.parameters[name]);
-    return transcriptWith(golden, withParameter(golden, name, value)) !== before;
+    return transcriptWith(golden, withParameter(golden, name, value)) !== baseline;
   });
 });
 
@@ -196,21 +196,21 @@ const isAffectedBy = (golden: GoldenCase, name: ParameterName): boolean =>
  */
 const CANDIDATE_CASES = [...GOLDEN_CASES, ...ACTION_EXAMPLES];
 
-const isNamedFor = (name: ParameterName, golden: GoldenCase): boolean =>
+const isListedCaseFor = (name: ParameterName, golden: GoldenCase): boolean =>
   golden.name.startsWith(CASE_PREFIX_BY_PARAMETER[name] ?? '?');
 
 function findAffectedCase(
   name: ParameterName,
   goldens: readonly GoldenCase[],
 ): GoldenCase | undefined {
-  const first = goldens.filter((golden) => isNamedFor(name, golden));
+  const listed = goldens.filter((golden) => isListedCaseFor(name, golden));
   const likely = goldens.filter((golden) => LIKELY_CASE_NAMES.has(golden.name));
-  return [...first, ...likely, ...goldens].find((golden) => isAffectedBy(golden, name));
+  return [...listed, ...likely, ...goldens].find((golden) => isAffectedBy(golden, name));
 }
 
 test.each(PARAMETER_NAMES)('changing %s affects a golden case', (name) => {
   const found = findAffectedCase(name, CANDIDATE_CASES);
-  expect(found, `no golden changes with ${name}: the parameter has no effect`).toBeDefined();
+  expect(found, `changing ${name} affects no golden case`).toBeDefined();
 });
 
 /** Availability groups are modelled only for later Windows versions. */
@@ -218,26 +218,27 @@ const AVAILABILITY_GROUP_PARAMETERS = PARAMETER_SECTIONS.flatMap(({ id, names })
   id === 'sql-server' || id === 'dag' ? names : [],
 );
 
-const assumed = (['windows-server-2003', 'windows-server-2008'] as const).flatMap((profile) =>
-  PARAMETER_NAMES.filter(
-    (name) =>
-      parameterDefaultOf(name, profile).confidence === 'assumption' &&
-      !AVAILABILITY_GROUP_PARAMETERS.includes(name),
-  ).map((name): [ParameterName, Profile] => [name, profile]),
+const assumedParameters = (['windows-server-2003', 'windows-server-2008'] as const).flatMap(
+  (profile) =>
+    PARAMETER_NAMES.filter(
+      (name) =>
+        parameterDefaultOf(name, profile).confidence === 'assumption' &&
+        !AVAILABILITY_GROUP_PARAMETERS.includes(name),
+    ).map((name): [ParameterName, Profile] => [name, profile]),
 );
 
-test.each(assumed)(
+test.each(assumedParameters)(
   'changing the assumed parameter %s affects a golden case on %s',
   (name, profile) => {
     const goldens = CANDIDATE_CASES.filter((golden) => scenarioOf(golden).profile === profile);
     const found = findAffectedCase(name, goldens);
-    expect(found, `no golden of ${profile} changes with ${name}`).toBeDefined();
+    expect(found, `changing ${name} affects no golden case on ${profile}`).toBeDefined();
   },
 );
 
 test('changing each listed parameter changes the result of its associated golden test case', () => {
   const names = Object.keys(CASE_PREFIX_BY_PARAMETER) as ParameterName[];
-  const isShown = (name: ParameterName): boolean =>
-    GOLDEN_CASES.some((golden) => isNamedFor(name, golden) && isAffectedBy(golden, name));
-  expect(names.filter((name) => !isShown(name))).toEqual([]);
+  const affectsListedCase = (name: ParameterName): boolean =>
+    GOLDEN_CASES.some((golden) => isListedCaseFor(name, golden) && isAffectedBy(golden, name));
+  expect(names.filter((name) => !affectsListedCase(name))).toEqual([]);
 });

@@ -9,7 +9,7 @@ export function executeGoldenRun({ scenario, actions, until }: GoldenRun): TestR
   return new Script(planOf(scenario)).do(...actions).run(until);
 }
 
-function list(entries: readonly (readonly [string, unknown])[]): string {
+function formatPairs(entries: readonly (readonly [string, unknown])[]): string {
   return entries.map(([id, value]) => `${id} ${String(value)}`).join(', ');
 }
 
@@ -17,24 +17,26 @@ function list(entries: readonly (readonly [string, unknown])[]): string {
 function describeCluster(scenario: Scenario): string[] {
   const { profile, quorum, nodes, networks, groups, feeds, switches, arrays } = scenario;
   const controllers = arrays.flatMap((array) => array.controllers);
-  const more = [
+  const extraHardware = [
     ...(feeds.length > 0 ? [`${feeds.length} power feeds`] : []),
     ...(switches.length > 0 ? [`${switches.length} switches`] : []),
     ...(controllers.length > 0 ? [`${controllers.length} controllers`] : []),
   ];
   return [
     `${profile}, quorum: ${quorum ?? 'none'}, ${nodes.length} nodes`,
-    `Networks: ${list(networks.map(({ id, role }) => [id, role]))}`,
-    `Groups: ${list(groups.map(({ id, owner }) => [id, owner]))}`,
-    ...(more.length > 0 ? [more.join(', ')] : []),
+    `Networks: ${formatPairs(networks.map(({ id, role }) => [id, role]))}`,
+    `Groups: ${formatPairs(groups.map(({ id, owner }) => [id, owner]))}`,
+    ...(extraHardware.length > 0 ? [extraHardware.join(', ')] : []),
   ];
 }
 
 function valuesOf<Key extends string>(
-  things: readonly (Readonly<Record<Key, { readonly value: unknown }>> & { readonly id: string })[],
+  components: readonly (Readonly<Record<Key, { readonly value: unknown }>> & {
+    readonly id: string;
+  })[],
   key: Key,
 ): [string, unknown][] {
-  return things.map((one) => [one.id, one[key].value]);
+  return components.map((one) => [one.id, one[key].value]);
 }
 
 /** Describes the final state of the cluster, the mail and the clients. */
@@ -45,10 +47,10 @@ function describeFinalState(run: TestRun): string[] {
   const clients = countClients(run.plan, run.world(), Math.max(run.execution.steadyAt, START));
   return [
     `Service: ${run.outcome()}`,
-    `Cluster services: ${list(nodes.map(({ id, service }) => [id, service.value]))}`,
-    `Groups: ${list(valuesOf(groups, 'owner'))}`,
-    `Resources: ${list(valuesOf(resources, 'state'))}`,
-    `Disks reserved by: ${list(reserved)}`,
+    `Cluster services: ${formatPairs(nodes.map(({ id, service }) => [id, service.value]))}`,
+    `Groups: ${formatPairs(valuesOf(groups, 'owner'))}`,
+    `Resources: ${formatPairs(valuesOf(resources, 'state'))}`,
+    `Disks reserved by: ${formatPairs(reserved)}`,
     `Mail: ${delivered} delivered, ${late} of them late, ${waiting} waiting, ${lost} lost`,
     `Clients: ${clients.connected} connected, ${clients.onLocalCopy} on a local copy, ${clients.waiting} waiting`,
   ];
@@ -58,11 +60,14 @@ function describeFinalState(run: TestRun): string[] {
 function formatEvents({ occurrences }: TestRun): string[] {
   const lines: { readonly before: string; readonly subjects: string[]; readonly after: string }[] =
     [];
-  for (const one of occurrences) {
-    const { kind, subject } = one;
-    const line = formatEventLine(one, occurrences);
-    const place = line.indexOf(` ${kind} `) + kind.length + 2;
-    const [before, after] = [line.slice(0, place), line.slice(place + subject.length)];
+  for (const event of occurrences) {
+    const { kind, subject } = event;
+    const line = formatEventLine(event, occurrences);
+    const subjectStart = line.indexOf(` ${kind} `) + kind.length + 2;
+    const [before, after] = [
+      line.slice(0, subjectStart),
+      line.slice(subjectStart + subject.length),
+    ];
     const last = lines.at(-1);
     if (last?.before === before && last.after === after) last.subjects.push(subject);
     else lines.push({ before, subjects: [subject], after });

@@ -139,9 +139,9 @@ export type Claims = Readonly<Record<`${string} (${ClaimSource})`, Check>>;
 
 /** Returns the citation in brackets at the end of a sentence that states an expected behaviour. */
 export function claimSourceOf(sentence: string): string {
-  const own = /.* \(((?:assumption|rule): .+)\)$/.exec(sentence)?.[1];
-  const source = own ?? CITED_DOCUMENTS.find((text) => sentence.endsWith(` (${text})`));
-  if (source === undefined) throw new Error(`no source: ${sentence}`);
+  const modelSource = /.* \(((?:assumption|rule): .+)\)$/.exec(sentence)?.[1];
+  const source = modelSource ?? CITED_DOCUMENTS.find((text) => sentence.endsWith(` (${text})`));
+  if (source === undefined) throw new Error(`the claim cites no known source: ${sentence}`);
   return source;
 }
 

@@ -10,10 +10,10 @@ describe('a frozen operating system', () => {
       .at('10s', 'wake NODE1')
       .run();
     expect(run.all('contact-lost', 'NODE2.private')).toHaveLength(1);
-    const down = run.the('node-declared-down', 'NODE2');
-    expect(down.values.by).toBe('NODE1');
-    expect(down.at - run.the('node-woke').at).toBe(7_200);
-    expect(reproduces(replayOfCauses(run.execution, down), down)).toBe(true);
+    const declaredDown = run.single('node-declared-down', 'NODE2');
+    expect(declaredDown.values.by).toBe('NODE1');
+    expect(declaredDown.at - run.single('node-woke').at).toBe(7_200);
+    expect(reproduces(replayOfCauses(run.execution, declaredDown), declaredDown)).toBe(true);
   });
 
   test('a frozen node boots and rejoins the cluster after a power cycle', () => {

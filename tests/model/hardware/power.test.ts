@@ -15,14 +15,14 @@ describe('power feeds', () => {
     expect(run.all('node-powered-on')).toEqual([]);
   });
 
-  test('a power feed that fails and recovers during a restart does not power on the node twice', () => {
+  test('a restarting node is powered on only once if one of its two power feeds fails and recovers', () => {
     const run = cluster(withFeeds)
       .at('0s', 'restart NODE1')
       .at('1s', 'fail feed-1')
       .at('2s', 'repair feed-1')
       .run();
     expect(run.all('node-powered-on', 'NODE1')).toHaveLength(1);
-    expect(run.the('node-powered-on', 'NODE1').rule).toBe('restart');
+    expect(run.single('node-powered-on', 'NODE1').rule).toBe('restart');
   });
 });
 
@@ -31,8 +31,11 @@ describe('shutting down (Microsoft KB Q252974)', () => {
     const run = cluster().at('0s', 'restart NODE1').at('10s', 'power-off NODE1').run();
     expect(run.all('node-shut-down')).toEqual([]);
     expect(run.all('node-powered-on')).toEqual([]);
-    const off = cluster().at('0s', 'restart NODE1').at('10s', 'power-off NODE1');
-    const again = off.at('1m', 'power-on NODE1').at('5m', 'shut-down NODE1').run();
-    expect(again.times('node-powered-on')).toEqual([60_000]);
+    const interruptedRestart = cluster().at('0s', 'restart NODE1').at('10s', 'power-off NODE1');
+    const laterShutdown = interruptedRestart
+      .at('1m', 'power-on NODE1')
+      .at('5m', 'shut-down NODE1')
+      .run();
+    expect(laterShutdown.times('node-powered-on')).toEqual([60_000]);
   });
 });

@@ -5,7 +5,7 @@ import { FULL_REDUNDANCY } from '../support/cluster-variants.ts';
 const redundantCluster = cluster(FULL_REDUNDANCY);
 
 describe('redundant hardware: teamed adapters, switches, power feeds and storage paths', () => {
-  const singles = [
+  const singleFaults = [
     'fail feed-1',
     'fail feed-2',
     'cut switch-1',
@@ -18,7 +18,7 @@ describe('redundant hardware: teamed adapters, switches, power feeds and storage
     'fail controller-2',
   ];
 
-  test.each(singles)('with full redundancy, %s causes no outage and no failover', (fault) => {
+  test.each(singleFaults)('with full redundancy, %s causes no outage and no failover', (fault) => {
     const run = redundantCluster.at('0s', fault).run();
     expect(run.order('service-lost', 'resource-failed', 'group-moved')).toEqual([]);
     expect(run.refusals).toEqual([]);

@@ -7,16 +7,20 @@ import { planOf } from '#model';
 import { brokenInvariants, checkExpectations, loadScenarioFile, runTry } from '#authoring';
 
 const folder = import.meta.dirname;
-const tries = readdirSync(folder)
+const scriptedRuns = readdirSync(folder)
   .filter((file) => file.endsWith('.yaml'))
   .flatMap((file) => {
     const plan = planOf(loadScenarioFile(`${folder}/${file}`, file));
-    return plan.scenario.tries.map((attempt) => ({ name: `${file} ${attempt.id}`, plan, attempt }));
+    return plan.scenario.tries.map((scriptedRun) => ({
+      name: `${file} ${scriptedRun.id}`,
+      plan,
+      scriptedRun: scriptedRun,
+    }));
   });
 
-test.each(tries)('$name', ({ plan, attempt }) => {
-  const execution = runTry(plan, attempt);
-  const failed = checkExpectations(execution, attempt).filter(({ holds }) => !holds);
+test.each(scriptedRuns)('$name', ({ plan, scriptedRun }) => {
+  const execution = runTry(plan, scriptedRun);
+  const failed = checkExpectations(execution, scriptedRun).filter(({ holds }) => !holds);
   expect(failed).toEqual([]);
   expect(execution.refusals).toEqual([]);
   expect(brokenInvariants(execution)).toEqual([]);

@@ -25,6 +25,6 @@ try:
     do: [0s cut SQL2.public, 1s mend SQL2.public]
     expect: [{ at: 5m, service: online, owner: SQL2 }, { never: two-owners }]
   - id: away-for-longer
-    label: SQL2 finds the share only when it is too late
+    label: SQL2 reconnects too late to lock the file share witness
     do: [0s cut SQL2.public, 7s mend SQL2.public]
     expect: [{ at: 5m, service: online, owner: SQL1 }, { never: two-owners }]

@@ -1,6 +1,6 @@
 # The target of a move fails, and the replica that still owns the group is not allowed to run it,
 # so the group stays offline.
-title: Three replicas and a share
+title: An availability group is stranded on an ineligible replica
 version: 1
 subject: AG1
 profile: windows-server-2019
@@ -20,7 +20,7 @@ groups:
 replicas: [{ node: SQL1 }, { node: SQL2 }, { node: SQL3 }]
 try:
   - id: nobody-is-left
-    label: Lose everybody who may have the group while it moves
+    label: Lose every eligible replica while the group moves
     do:
       - 0s hang-check SQL2.sql
       - 1s stop-cluster-service SQL1

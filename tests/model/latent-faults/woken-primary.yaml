@@ -1,6 +1,6 @@
 # The replica that owns the group is not allowed to run it. Once both nodes are members again, the
 # resumed primary takes it back.
-title: A primary that wakes, and a replica that takes over by hand only
+title: A primary resumes from a hang, with a manual-failover secondary
 version: 1
 subject: AG1
 profile: windows-server-2016
@@ -25,7 +25,7 @@ replicas:
   - { node: SQL2, failover: manual }
 try:
   - id: all-is-mended
-    label: Part the nodes, wake the primary, and mend everything
+    label: Partition the nodes, hang the primary, then repair everything
     do:
       - 20s firewall public
       - 12m hang SQL1

@@ -16,21 +16,21 @@ import type {
 } from '../../../src/model/replication/log-stream.ts';
 import { logNumbersAroundRateChanges } from '../../../src/model/replication/copy-progress.ts';
 
-const FIRST = 100;
+const FIRST_LOG = 100;
 
 /** A reference implementation: processes each log once it has arrived and the last one is done. */
-function logByLog(
+function simulateLogByLog(
   { from, next }: LogProgress,
   { durationPerLog, arrival }: LogProcessingTimes,
   newest: number,
 ): readonly number[] {
-  const done: number[] = [];
-  let free = from ?? Number.POSITIVE_INFINITY;
+  const finishTimes: number[] = [];
+  let idleAt = from ?? Number.POSITIVE_INFINITY;
   for (let log = next; log <= newest; log += 1) {
-    free = Math.max(free, arrival(log)) + durationPerLog;
-    done.push(free);
+    idleAt = Math.max(idleAt, arrival(log)) + durationPerLog;
+    finishTimes.push(idleAt);
   }
-  return done;
+  return finishTimes;
 }
 
 /** Generates log streams with rate changes, bursts and log rolls. */
@@ -47,7 +47,7 @@ const streams = fc
     ),
   })
   .map(({ period, changes }): LogStream => {
-    let stream: LogStream = [{ from: 0, until: FIRST, log: FIRST, filled: 0, period }];
+    let stream: LogStream = [{ from: 0, until: FIRST_LOG, log: FIRST_LOG, filled: 0, period }];
     let at = 0;
     for (const change of changes) {
       at += change.after;
@@ -62,9 +62,9 @@ const streams = fc
 test('a transaction log becomes the current log when the previous one closes, and stays current until it closes', () => {
   fc.assert(
     fc.property(streams, fc.integer({ min: 0, max: 600_000 }), (stream, at) => {
-      const open = currentLogAtTime(stream, at);
-      expect(logStartTime(stream, open)).toBeLessThanOrEqual(at);
-      expect(logCloseTime(stream, open)).toBeGreaterThan(at);
+      const currentLog = currentLogAtTime(stream, at);
+      expect(logStartTime(stream, currentLog)).toBeLessThanOrEqual(at);
+      expect(logCloseTime(stream, currentLog)).toBeGreaterThan(at);
     }),
     { seed: 7, numRuns: 500 },
   );
@@ -84,19 +84,19 @@ test('copy and replay progress calculated by formula matches a log-by-log simula
       }),
       fc.array(fc.integer({ min: 0, max: 900_000 }), { minLength: 5, maxLength: 20 }),
       (stream, { copy, replay, from, behind, lagLogs, lagTime }, instants) => {
-        const corners = logNumbersAroundRateChanges(stream);
-        const copying = { from, next: FIRST - behind };
+        const rateChangeLogs = logNumbersAroundRateChanges(stream);
+        const copying = { from, next: FIRST_LOG - behind };
         const copyWork = {
           durationPerLog: copy,
           arrival: (log: number) => logCloseTime(stream, log),
-          rateChangeLogs: corners,
+          rateChangeLogs,
         };
         const newest = currentLogAtTime(stream, 900_000) - 1;
-        const inspected = logByLog(copying, copyWork, newest + lagLogs);
+        const inspectionTimes = simulateLogByLog(copying, copyWork, newest + lagLogs);
         const inspectedAt = (log: number): number =>
           log < copying.next
             ? Number.NEGATIVE_INFINITY
-            : (inspected[log - copying.next] ?? Number.POSITIVE_INFINITY);
+            : (inspectionTimes[log - copying.next] ?? Number.POSITIVE_INFINITY);
         const replaying = { from, next: copying.next - behind };
         const replayWork = {
           durationPerLog: replay,
@@ -106,21 +106,21 @@ test('copy and replay progress calculated by formula matches a log-by-log simula
               lagTime > 0 ? logCloseTime(stream, log) + lagTime : 0,
             ),
           rateChangeLogs: [
-            ...corners,
-            ...corners.map((log) => log - lagLogs),
+            ...rateChangeLogs,
+            ...rateChangeLogs.map((log) => log - lagLogs),
             copying.next - lagLogs,
           ],
         };
-        const replayed = logByLog(replaying, replayWork, newest);
-        const counted = (done: readonly number[], at: number): number =>
-          done.filter((when) => when <= at).length;
+        const replayTimes = simulateLogByLog(replaying, replayWork, newest);
+        const countFinishedBy = (finishTimes: readonly number[], at: number): number =>
+          finishTimes.filter((when) => when <= at).length;
         for (const at of instants) {
-          const closed = currentLogAtTime(stream, at) - 1;
-          expect(lastLogProcessedByTime(copying, copyWork, closed, at)).toBe(
-            copying.next - 1 + counted(inspected, at),
+          const lastClosedLog = currentLogAtTime(stream, at) - 1;
+          expect(lastLogProcessedByTime(copying, copyWork, lastClosedLog, at)).toBe(
+            copying.next - 1 + countFinishedBy(inspectionTimes, at),
           );
-          expect(lastLogProcessedByTime(replaying, replayWork, closed, at)).toBe(
-            replaying.next - 1 + counted(replayed, at),
+          expect(lastLogProcessedByTime(replaying, replayWork, lastClosedLog, at)).toBe(
+            replaying.next - 1 + countFinishedBy(replayTimes, at),
           );
         }
       },

@@ -12,21 +12,21 @@ import { slowCcrScenario } from '../support/ccr-scenario.ts';
 import { replayOfCauses, reproduces } from '../support/replay.ts';
 import { START } from '../support/scenario.ts';
 
-const byDay = planOf(lcrScenario());
-const atNight = planOf(lcrScenario('windows-server-2008', '{ usersWrite: off }'));
+const busyPlan = planOf(lcrScenario());
+const idlePlan = planOf(lcrScenario('windows-server-2008', '{ usersWrite: off }'));
 const twoNodePlan = planOf(slowCcrScenario());
 const twoNodePlan2008 = planOf(
   slowCcrScenario('windows-server-2008', { autoDatabaseMountDial: 0 }),
 );
 
 const CLUSTERS = [
-  ['a server with a copy', [byDay, atNight]],
+  ['a server with a copy', [busyPlan, idlePlan]],
   ['two servers with a copy each', [twoNodePlan, twoNodePlan2008]],
 ] as const;
 
 const runsOf = (actions: readonly Action[]) =>
   fc.record({
-    isSecond: fc.boolean(),
+    usesSecondPlan: fc.boolean(),
     actions: fc.array(
       fc.record({
         at: fc.integer({ min: START, max: START + 6_000_000 }),
@@ -40,10 +40,10 @@ test.each(CLUSTERS)(
   'random actions on %s break no invariant, and every event has a message',
   (_, plans) => {
     fc.assert(
-      fc.property(runsOf(everyAction(plans[0])), ({ isSecond, actions }) => {
-        const plan = plans[isSecond ? 1 : 0];
+      fc.property(runsOf(everyAction(plans[0])), ({ usesSecondPlan, actions }) => {
+        const plan = plans[usesSecondPlan ? 1 : 0];
         const execution = execute({ plan, actions });
-        const broken = [firstInvariantViolation(execution)].filter((one) => one !== null);
+        const violations = [firstInvariantViolation(execution)].filter((one) => one !== null);
         forEachStateChange(execution, (at, world) => {
           for (const copy of plan.copies) {
             const { open, inspected, replayed } = logPositionOf(
@@ -51,12 +51,12 @@ test.each(CLUSTERS)(
               at,
             );
             if (replayed > inspected || inspected >= open)
-              broken.push(`${at}: ${replayed} replayed, ${inspected} inspected, ${open} open`);
+              violations.push(`${at}: ${replayed} replayed, ${inspected} inspected, ${open} open`);
           }
         });
-        expect(broken).toEqual([]);
-        for (const one of execution.occurrences)
-          expect(sentenceFor(plan, one).why, one.kind).toMatch(/[.!]$/);
+        expect(violations).toEqual([]);
+        for (const event of execution.occurrences)
+          expect(sentenceFor(plan, event).why, event.kind).toMatch(/[.!]$/);
         expect(execute({ plan, actions }).occurrences).toEqual(execution.occurrences);
       }),
       { numRuns: runCount(300), seed: 11 },
@@ -69,26 +69,28 @@ test.each(CLUSTERS)(
   (_, plans) => {
     // Exclude `set` actions, because changing a property can prevent an event, and prevention is
     // not recorded as a cause.
-    const causing = everyAction(plans[0]).filter(({ verb }) => verb !== 'set');
+    const actionsWithoutSet = everyAction(plans[0]).filter(({ verb }) => verb !== 'set');
     fc.assert(
-      fc.property(runsOf(causing), ({ isSecond, actions }) => {
-        const plan = plans[isSecond ? 1 : 0];
+      fc.property(runsOf(actionsWithoutSet), ({ usesSecondPlan, actions }) => {
+        const plan = plans[usesSecondPlan ? 1 : 0];
         const execution = execute({ plan, actions });
-        const known = new Set(execution.occurrences.map(({ at, kind }) => `${at} ${kind}`));
-        const missing = execution.occurrences
+        const originalEvents = new Set(
+          execution.occurrences.map(({ at, kind }) => `${at} ${kind}`),
+        );
+        const notReproduced = execution.occurrences
           .filter(({ subject }) => subject === 'SG1')
-          .filter((one) => {
-            const replay = replayOfCauses(execution, one);
+          .filter((event) => {
+            const replay = replayOfCauses(execution, event);
             // The replay may differ because an omitted action had prevented an event. That event
             // then appears only in the replay, and the difference does not mean that a cause is
             // missing.
-            const isNew = replay.occurrences.some(
-              ({ at, kind }) => at <= one.at && !known.has(`${at} ${kind}`),
+            const hasExtraEvent = replay.occurrences.some(
+              ({ at, kind }) => at <= event.at && !originalEvents.has(`${at} ${kind}`),
             );
-            return !isNew && !reproduces(replay, one);
+            return !hasExtraEvent && !reproduces(replay, event);
           })
           .map(({ at, kind }) => `${at} ${kind}`);
-        expect(missing).toEqual([]);
+        expect(notReproduced).toEqual([]);
       }),
       { numRuns: 150, seed: 11 },
     );

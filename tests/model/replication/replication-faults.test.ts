@@ -40,32 +40,35 @@ describe('a passive copy that has stopped replicating', () => {
 
 test('delivering queued mail fills many logs at once and lengthens the copy queue', () => {
   const { at } = run(['0s power-off SERVER1', '1h power-on SERVER1']);
-  const first = run([]).at('1h').openLog ?? 0;
-  const behind = Array.from({ length: 60 }, (_, index) => at(`${60 + index}m`).copyQueue ?? 0);
-  expect(Math.max(...behind)).toBeGreaterThan(100);
+  const baselineLog = run([]).at('1h').openLog ?? 0;
+  const copyQueueLengths = Array.from(
+    { length: 60 },
+    (_, index) => at(`${60 + index}m`).copyQueue ?? 0,
+  );
+  expect(Math.max(...copyQueueLengths)).toBeGreaterThan(100);
   expect(at('4h').copyQueue).toBeLessThanOrEqual(1);
-  expect(at('1d').openLog).toBeGreaterThan(first);
+  expect(at('1d').openLog).toBeGreaterThan(baselineLog);
 });
 
 describe('mail that was written to many logs in one burst', () => {
-  const away = ['0s power-off SERVER1', '20m power-on SERVER1'];
+  const outageActions = ['0s power-off SERVER1', '20m power-on SERVER1'];
 
   test('is redelivered up to the capacity of the transport dumpster if some of the logs are lost', () => {
-    const lost = run([...away, '23m fail L', '24m activate-copy SG1']).at('1h');
-    expect(lost).toMatchObject({ service: 'online', mailSentAgain: 245 });
-    expect(lost.logsLost).toBeGreaterThan(50);
-    expect(lost.mailLost).toBeLessThan(150);
+    const afterActivation = run([...outageActions, '23m fail L', '24m activate-copy SG1']).at('1h');
+    expect(afterActivation).toMatchObject({ service: 'online', mailSentAgain: 245 });
+    expect(afterActivation.logsLost).toBeGreaterThan(50);
+    expect(afterActivation.mailLost).toBeLessThan(150);
   });
 
   test('is at risk only until the passive copy receives it', () => {
-    const { at, execution } = run(away);
+    const { at, execution } = run(outageActions);
     const delivery = execution.occurrences.find(({ kind }) => kind === 'queue-delivered');
-    const delivered = (delivery?.at ?? 0) - START;
-    const risks = [0, 20, 40, 60].map(
-      (seconds) => at(`${delivered + seconds * 1_000}ms`).changesAtRisk ?? 0,
+    const deliveredAt = (delivery?.at ?? 0) - START;
+    const changesAtRisk = [0, 20, 40, 60].map(
+      (seconds) => at(`${deliveredAt + seconds * 1_000}ms`).changesAtRisk ?? 0,
     );
-    expect(risks.toSorted((one, other) => other - one)).toEqual(risks);
-    expect(new Set(risks).size).toBe(risks.length);
+    expect(changesAtRisk.toSorted((one, other) => other - one)).toEqual(changesAtRisk);
+    expect(new Set(changesAtRisk).size).toBe(changesAtRisk.length);
   });
 });
 
@@ -91,28 +94,33 @@ test.each([
 );
 
 describe('a restored backup', () => {
-  const restored = (...lines: readonly string[]) => {
+  const runRestore = (...lines: readonly string[]) => {
     const { execution, at } = run([...lines, '21m restore-backup mailbox-database']);
     const find = (kind: string) => execution.occurrences.find((one) => one.kind === kind);
     return { ended: find('restore-ended'), recovered: find('recovery-ended'), end: at('3h') };
   };
 
   test('replays the logs of the passive copy if those of the active copy are lost', () => {
-    const { ended, end } = restored('8s fail L', '20m repair L');
+    const { ended, end } = runRestore('8s fail L', '20m repair L');
     expect(ended?.why).toContain('from the passive copy instead');
     expect(ended?.values).toMatchObject({ logs: 2_879, hasLogs: false });
     expect(end).toMatchObject({ service: 'online', copyStatus: 'Failed', reseed: 'full' });
   });
 
   test('loses all later data if the passive copy has lost its logs too', () => {
-    const { ended } = restored('0s fail L', '0s fail L-copy', '20m repair L', '20m repair L-copy');
+    const { ended } = runRestore(
+      '0s fail L',
+      '0s fail L-copy',
+      '20m repair L',
+      '20m repair L-copy',
+    );
     expect(ended?.values).toMatchObject({ logs: 0, hasLogs: false });
   });
 
   test('is not reported as complete if a later log is corrupt (ESE error -501)', () => {
-    const { recovered } = restored('0s damage-log SG1', '10m fail E', '20m repair E');
+    const { recovered } = runRestore('0s damage-log SG1', '10m fail E', '20m repair E');
     expect(recovered?.values).toMatchObject({ hasNewest: false });
-    expect(restored('10m fail E', '20m repair E').recovered?.values).toMatchObject({
+    expect(runRestore('10m fail E', '20m repair E').recovered?.values).toMatchObject({
       hasNewest: true,
     });
   });

@@ -12,30 +12,30 @@ import type { Action, RunHistory } from '#model';
 import { clusterScenario } from '../support/scenario.ts';
 
 const plan = planOf({ ...clusterScenario(), start: 0 });
-const untouched = createRunHistory(plan);
+const emptyHistory = createRunHistory(plan);
 const cut: Action = { verb: 'cut', part: 'private' };
-const off: Action = { verb: 'power-off', part: 'NODE1' };
+const powerOff: Action = { verb: 'power-off', part: 'NODE1' };
 
 function act(history: RunHistory, cursor: number, action: Action = cut): RunHistory {
   return addActions(history, cursor, { at: cursor + 1, action });
 }
 
 test('an action added without rewinding extends the current run instead of starting an alternative run', () => {
-  const history = act(markViewedUpToTime(untouched, 50), 50);
+  const history = act(markViewedUpToTime(emptyHistory, 50), 50);
   expect(history.branches).toHaveLength(1);
   expect(currentAlternativeRun(history).actions).toEqual([{ at: 51, action: cut }]);
 });
 
 test('an action added after rewinding starts an alternative run and keeps the original run', () => {
-  const first = markViewedUpToTime(act(untouched, 0), 100);
-  const second = act(first, 40, off);
+  const first = markViewedUpToTime(act(emptyHistory, 0), 100);
+  const second = act(first, 40, powerOff);
   expect(second.branches).toHaveLength(2);
   expect(second.branches[0]).toEqual(first.branches[0]);
   expect(currentAlternativeRun(second)).toEqual({
     plan,
     actions: [
       { at: 1, action: cut },
-      { at: 41, action: off },
+      { at: 41, action: powerOff },
     ],
     seenUntil: 40,
     from: { branch: 0, at: 40 },
@@ -43,20 +43,23 @@ test('an action added after rewinding starts an alternative run and keeps the or
 });
 
 test('a new action replaces later actions that playback has not yet reached', () => {
-  const ahead = act(act(untouched, 0), 200);
+  const ahead = act(act(emptyHistory, 0), 200);
   const rewound = { ...ahead, branches: ahead.branches.map((one) => ({ ...one, seenUntil: 20 })) };
-  const history = act(rewound, 20, off);
+  const history = act(rewound, 20, powerOff);
   expect(history.branches).toHaveLength(1);
   expect(currentAlternativeRun(history).actions.map(({ at }) => at)).toEqual([1, 21]);
 });
 
 test('actions keep the order in which they were added', () => {
-  const history = act(act(untouched, 10, cut), 11, off);
-  expect(currentAlternativeRun(history).actions.map(({ action }) => action)).toEqual([cut, off]);
+  const history = act(act(emptyHistory, 10, cut), 11, powerOff);
+  expect(currentAlternativeRun(history).actions.map(({ action }) => action)).toEqual([
+    cut,
+    powerOff,
+  ]);
 });
 
 test('rewinding remembers the latest time viewed, and selecting a run that does not exist throws', () => {
-  const history = markViewedUpToTime(markViewedUpToTime(untouched, 90), 30);
+  const history = markViewedUpToTime(markViewedUpToTime(emptyHistory, 90), 30);
   expect(currentAlternativeRun(history).seenUntil).toBe(90);
   expect(() => selectAlternativeRun(history, 1)).toThrow(RangeError);
 });
@@ -69,8 +72,8 @@ test('no sequence of actions and rewinds discards a run that the reader has alre
   );
   fc.assert(
     fc.property(fc.array(move, { maxLength: 30 }), (moves) => {
-      let history = untouched;
-      const known: { actions: string; until: number }[] = [];
+      let history = emptyHistory;
+      const viewedRuns: { actions: string; until: number }[] = [];
       for (const { kind, at } of moves) {
         if (kind === 'look') history = markViewedUpToTime(history, at);
         else if (kind === 'act') {
@@ -78,16 +81,16 @@ test('no sequence of actions and rewinds discards a run that the reader has alre
           history = act(history, cursor);
         } else if (at < history.branches.length) history = selectAlternativeRun(history, at);
         const { actions, seenUntil } = currentAlternativeRun(history);
-        const shown = actions.filter((action) => action.at <= seenUntil);
-        known.push({ actions: JSON.stringify(shown), until: seenUntil });
+        const viewedActions = actions.filter((action) => action.at <= seenUntil);
+        viewedRuns.push({ actions: JSON.stringify(viewedActions), until: seenUntil });
       }
-      for (const { actions, until } of known) {
-        const kept = history.branches.some(
+      for (const { actions, until } of viewedRuns) {
+        const isKept = history.branches.some(
           (branch) =>
             branch.seenUntil >= until &&
             JSON.stringify(branch.actions.filter(({ at }) => at <= until)) === actions,
         );
-        expect(kept).toBe(true);
+        expect(isKept).toBe(true);
       }
       for (const [index, { from }] of history.branches.entries()) {
         expect(from?.branch ?? -1).toBeLessThan(index);

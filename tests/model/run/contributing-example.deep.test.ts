@@ -22,24 +22,25 @@ test('the example fault in CONTRIBUTING.md works after adding one file and regis
   for (const name of ['src', 'components', 'content', 'package.json'])
     cpSync(name, join(copy, name), { recursive: true });
   symlinkSync(join(process.cwd(), 'node_modules'), join(copy, 'node_modules'), 'junction');
-  const [, fan = ''] = /```ts\n(.*?)```/s.exec(readFileSync('CONTRIBUTING.md', 'utf8')) ?? [];
-  writeFileSync(join(copy, 'src/model/hardware/fan.ts'), fan);
-  const list = join(copy, 'src/model/subsystems.ts');
-  const named = readFileSync(list, 'utf8')
+  const [, exampleSource = ''] =
+    /```ts\n(.*?)```/s.exec(readFileSync('CONTRIBUTING.md', 'utf8')) ?? [];
+  writeFileSync(join(copy, 'src/model/hardware/fan.ts'), exampleSource);
+  const subsystemsPath = join(copy, 'src/model/subsystems.ts');
+  const patchedSubsystems = readFileSync(subsystemsPath, 'utf8')
     .replace(/\[\s*hardwareSubsystem,/, '[hardwareSubsystem, fan,')
     .replace('...hardwareEventMessages,', '...hardwareEventMessages, ...fanEventMessages,')
     .replace(
       'parameters: hardwareParameters',
       'parameters: { ...hardwareParameters, ...fanParameters }',
     );
-  const names = "import { fan, fanParameters, fanEventMessages } from './hardware/fan.ts';\n";
-  writeFileSync(list, names + named);
-  const types = {
+  const importLine = "import { fan, fanParameters, fanEventMessages } from './hardware/fan.ts';\n";
+  writeFileSync(subsystemsPath, importLine + patchedSubsystems);
+  const tsconfig = {
     extends: join(process.cwd(), 'tsconfig.json'),
     include: ['src/model'],
     compilerOptions: { types: [] },
   };
-  writeFileSync(join(copy, 'tsconfig.json'), JSON.stringify(types));
+  writeFileSync(join(copy, 'tsconfig.json'), JSON.stringify(tsconfig));
   // oxlint uses the native TypeScript compiler, and exits with an error if a type is wrong.
   run('node_modules/oxlint/bin/oxlint', '--type-aware', '--type-check', '--allow=all', 'src/model');
   const output = run('src/cli/simulate.ts', 'scc-two-nodes', '--do', '60.2s stop-fan NODE1');

@@ -6,18 +6,19 @@ import { cloneSimulationState } from '../../../src/model/run/clone-simulation-st
 import { everyAction, randomRuns } from '../support/random-runs.ts';
 
 /** Serialises the simulation state without its cached derived data. */
-const text = (world: World): string => JSON.stringify({ ...world, known: null });
+const serialise = (world: World): string => JSON.stringify({ ...world, known: null });
 
 test('a copy of the simulation state is unaffected by later changes to the original', () => {
   fc.assert(
-    fc.property(randomRuns(everyAction, 12), fc.nat(40), (run, which) => {
-      const kept: { copy: World; was: string }[] = [];
+    fc.property(randomRuns(everyAction, 12), fc.nat(40), (run, changeIndex) => {
+      const copies: { copy: World; original: string }[] = [];
       let visited = 0;
       forEachStateChange(execute(run), (_, world) => {
-        if (visited === which) kept.push({ copy: cloneSimulationState(world), was: text(world) });
+        if (visited === changeIndex)
+          copies.push({ copy: cloneSimulationState(world), original: serialise(world) });
         visited += 1;
       });
-      for (const { copy, was } of kept) expect(text(copy)).toBe(was);
+      for (const { copy, original } of copies) expect(serialise(copy)).toBe(original);
     }),
     { numRuns: 300 },
   );

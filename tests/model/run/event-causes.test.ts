@@ -47,8 +47,9 @@ test('in random runs, replaying only the actions that caused an event reproduces
   fc.assert(
     fc.property(randomRuns(), (run) => {
       const execution = execute(run);
-      const nameOf = ({ kind, subject, at }: SimulationEvent): string => `${kind} ${subject} ${at}`;
-      const known = new Set(execution.occurrences.map(nameOf));
+      const eventKey = ({ kind, subject, at }: SimulationEvent): string =>
+        `${kind} ${subject} ${at}`;
+      const originalEvents = new Set(execution.occurrences.map(eventKey));
       const notReproduced = new Set<number>();
       for (const event of execution.occurrences) {
         total += 1;
@@ -58,10 +59,10 @@ test('in random runs, replaying only the actions that caused an event reproduces
         if (event.because.some((cause) => notReproduced.has(cause))) continue;
         prevented += 1;
         const line = formatEventLine(event, execution.occurrences);
-        const isNew = replay.occurrences.some(
-          (one) => one.at <= event.at && !known.has(nameOf(one)),
+        const hasExtraEvent = replay.occurrences.some(
+          (one) => one.at <= event.at && !originalEvents.has(eventKey(one)),
         );
-        expect(isNew, `a cause is missing: ${line}`).toBe(true);
+        expect(hasExtraEvent, `a cause is missing: ${line}`).toBe(true);
       }
     }),
     { numRuns: 300 },

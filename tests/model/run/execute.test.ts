@@ -9,11 +9,11 @@ const cut = (at: number): TimedAction => ({ at, action: { verb: 'cut', part: 'pr
 const reconnect = (at: number): TimedAction => ({ at, action: { verb: 'mend', part: 'private' } });
 
 test('a simulation run without actions has no pending tasks from the start', () => {
-  const still = execute({ plan, actions: [] });
-  expect(still.occurrences).toEqual([]);
-  expect(still.steadyAt).toBe(0);
-  expect(still.unfinished).toBe(false);
-  expect(endOf(still)).toBe(START + 60_000);
+  const idle = execute({ plan, actions: [] });
+  expect(idle.occurrences).toEqual([]);
+  expect(idle.steadyAt).toBe(0);
+  expect(idle.unfinished).toBe(false);
+  expect(endOf(idle)).toBe(START + 60_000);
 });
 
 test('ten years without a fault record no events', () => {
@@ -37,14 +37,14 @@ test('the cluster settles, with no tasks pending, within five minutes of each co
 });
 
 test('a resource that was recovered manually leaves no pending retry (RetryPeriodOnFailure)', () => {
-  const givenUp = cluster({ profile: 'windows-server-2008' })
+  const leftFailed = cluster({ profile: 'windows-server-2008' })
     .at('0s', 'crash information-store')
     .at('60s', 'crash information-store');
-  expect(givenUp.run().all('resource-retried')).toHaveLength(1);
-  const recovered = givenUp.at('200s', 'bring-online EXMBX');
-  const gone = recovered.at('500s', 'power-off NODE1');
-  const moved = givenUp.at('200s', 'move EXMBX').at('500s', 'power-off NODE2');
-  for (const { execution } of [recovered.run(), gone.run(), moved.run()]) {
+  expect(leftFailed.run().all('resource-retried')).toHaveLength(1);
+  const recovered = leftFailed.at('200s', 'bring-online EXMBX');
+  const poweredOff = recovered.at('500s', 'power-off NODE1');
+  const moved = leftFailed.at('200s', 'move EXMBX').at('500s', 'power-off NODE2');
+  for (const { execution } of [recovered.run(), poweredOff.run(), moved.run()]) {
     expect(execution.unfinished).toBe(false);
     expect(execution.steadyAt - START).toBeLessThan(700_000);
   }
@@ -55,9 +55,9 @@ test('a run includes events at exactly its `until` time, and sets `unfinished` i
   const first = script.run('0s');
   expect([...first.kinds]).toEqual(['node-powered-off', 'resource-offline', 'service-lost']);
   expect(first.execution.unfinished).toBe(true);
-  const down = script.run().when('node-declared-down');
-  expect(script.run(`${down}ms`).all('regroup-started')).toHaveLength(1);
-  expect(script.run(`${down - 1}ms`).all('regroup-started')).toHaveLength(0);
+  const declaredDownAt = script.run().when('node-declared-down');
+  expect(script.run(`${declaredDownAt}ms`).all('regroup-started')).toHaveLength(1);
+  expect(script.run(`${declaredDownAt - 1}ms`).all('regroup-started')).toHaveLength(0);
 });
 
 test('actions are sorted by time, and simultaneous actions keep their order', () => {
@@ -73,8 +73,8 @@ test('actions are sorted by time, and simultaneous actions keep their order', ()
 });
 
 test('too many actions or an invalid time throw an error with the scenario, seed and time', () => {
-  const many = Array.from({ length: LIMITS.actionsInARun + 1 }, (_, index) => cut(index));
-  expect(() => execute({ plan, actions: many })).toThrow(RunLimitError);
+  const tooManyActions = Array.from({ length: LIMITS.actionsInARun + 1 }, (_, index) => cut(index));
+  expect(() => execute({ plan, actions: tooManyActions })).toThrow(RunLimitError);
   for (const at of [-1, 0.5, Number.NaN, LIMITS.longestRun + 1]) {
     expect(() => execute({ plan, actions: [cut(at)] })).toThrow(
       /scenario two-nodes, seed 1, instant/,
@@ -82,7 +82,7 @@ test('too many actions or an invalid time throw an error with the scenario, seed
   }
 });
 
-test('many actions can occur at one instant without exceeding the event limit', () => {
+test('200 actions can occur at one instant without exceeding the event limit', () => {
   const flapping = Array.from({ length: 200 }, (_, index) => (index % 2 ? reconnect(9) : cut(9)));
   expect(execute({ plan, actions: flapping }).occurrences).toHaveLength(200);
   expect(LIMITS.occurrencesInAnInstant).toBeGreaterThan(LIMITS.actionsInARun);

@@ -12,27 +12,27 @@ import { clusterScenario } from '../support/scenario.ts';
 /** Returns the first violated invariant with a command and link that reproduce it, or ''. */
 function firstViolation(script: Script, intended: Plan = script.plan): string {
   const { execution } = script.run();
-  let found = '';
+  let violation = '';
   forEachStateChange(execution, (at, world) => {
     for (const { name, broken } of INVARIANTS) {
-      if (found !== '' || broken(intended, world) === null) continue;
-      found = `${name}\n  ${buildSimulateShellCommand(execution.run)}\n  ${buildShareLinkFragment(execution.run, at)}`;
+      if (violation !== '' || broken(intended, world) === null) continue;
+      violation = `${name}\n  ${buildSimulateShellCommand(execution.run)}\n  ${buildShareLinkFragment(execution.run, at)}`;
     }
   });
-  return found;
+  return violation;
 }
 
 function keepsInvariants(script: Script, intended: Plan = script.plan): boolean {
   return firstViolation(script, intended) === '';
 }
 
-const restore: (() => void)[] = [];
+const cleanups: (() => void)[] = [];
 afterEach(() => {
-  for (const undo of restore.splice(0)) undo();
+  for (const undo of cleanups.splice(0)) undo();
 });
 
 /** Builds a network partition on a built-in scenario, so that anyone can reproduce the run. */
-const split = (): Script => {
+const partitionScript = (): Script => {
   const scenario = loadScenarios().find(({ id }) => id === 'scc-split');
   if (!scenario) throw new Error('there is no scenario scc-split');
   return new Script(planOf(scenario)).at('0s', 'cut private');
@@ -40,31 +40,31 @@ const split = (): Script => {
 
 describe('invariants catch each deliberate bug in a reproducible run', () => {
   test('an owner that stops renewing its reservations (Microsoft KB 309186)', () => {
-    expect(keepsInvariants(split())).toBe(true);
+    expect(keepsInvariants(partitionScript())).toBe(true);
     const renewal = allTasks.find(({ name }) => name === 'renewal-due');
     const run = renewal?.run;
     Object.assign(renewal ?? {}, { run: () => undefined });
-    restore.push(() => void Object.assign(renewal ?? {}, { run }));
-    const shown = firstViolation(split());
-    expect(shown).toMatch(/^a running owner that can reach the quorum disk keeps it/);
-    process.stdout.write(`an owner that stops renewing breaks an invariant: ${shown}\n`);
-    expect(shown).toContain('npm run --silent simulate -- scc-split --seed 1');
-    expect(shown).toContain('#run=scc-split@1;');
+    cleanups.push(() => void Object.assign(renewal ?? {}, { run }));
+    const violation = firstViolation(partitionScript());
+    expect(violation).toMatch(/^a running owner that can reach the quorum disk keeps it/);
+    process.stdout.write(`an owner that stops renewing breaks an invariant: ${violation}\n`);
+    expect(violation).toContain('npm run --silent simulate -- scc-split --seed 1');
+    expect(violation).toContain('#run=scc-split@1;');
   });
 
   test('a challenger that ignores a refused reservation (Microsoft KB 309186)', () => {
     const { conditions } = reserveQuorumDiskRule;
-    const refusal = 'nobody has renewed';
-    const before = conditions[refusal];
-    Reflect.deleteProperty(conditions, refusal);
-    restore.push(() => void Object.assign(conditions, { [refusal]: before }));
-    expect(before).toBeDefined();
-    const shown = firstViolation(split());
-    process.stdout.write(`a challenger that ignores a refusal breaks an invariant: ${shown}\n`);
-    expect(shown).toMatch(/^a running owner that can reach the quorum disk keeps it/);
+    const conditionName = 'nobody has renewed';
+    const originalCondition = conditions[conditionName];
+    Reflect.deleteProperty(conditions, conditionName);
+    cleanups.push(() => void Object.assign(conditions, { [conditionName]: originalCondition }));
+    expect(originalCondition).toBeDefined();
+    const violation = firstViolation(partitionScript());
+    process.stdout.write(`a challenger that ignores a refusal breaks an invariant: ${violation}\n`);
+    expect(violation).toMatch(/^a running owner that can reach the quorum disk keeps it/);
   });
 
-  const withResources = (change: (scenario: Scenario) => Scenario): [Script, Plan] => {
+  const withMutatedScenario = (change: (scenario: Scenario) => Scenario): [Script, Plan] => {
     // Slows the Information Store so that a database that does not wait for it starts first.
     const intended = clusterScenario({ parameters: { informationStoreOnlineDuration: 60_000 } });
     const mutated = planOf(change(intended));
@@ -72,7 +72,7 @@ describe('invariants catch each deliberate bug in a reproducible run', () => {
   };
 
   test('resources that start before their dependencies (Microsoft KB Q171791)', () => {
-    const [script, intended] = withResources((scenario) => ({
+    const [script, intended] = withMutatedScenario((scenario) => ({
       ...scenario,
       groups: scenario.groups.map((group) => ({
         ...group,
@@ -85,15 +85,15 @@ describe('invariants catch each deliberate bug in a reproducible run', () => {
   });
 
   test('a group that moves to a node that is not a possible owner (Microsoft KB 299631)', () => {
-    const plain = clusterScenario();
+    const defaultScenario = clusterScenario();
     const intended = planOf({
-      ...plain,
-      groups: plain.groups.map((group) => ({
+      ...defaultScenario,
+      groups: defaultScenario.groups.map((group) => ({
         ...group,
         resources: group.resources.map((resource) => ({ ...resource, possibleOwners: ['NODE1'] })),
       })),
     });
-    const script = new Script(planOf(plain)).at('0s', 'power-off NODE1');
+    const script = new Script(planOf(defaultScenario)).at('0s', 'power-off NODE1');
     expect(firstViolation(script, intended)).toMatch(
       /^a resource stays offline on a node that is not a possible owner/,
     );
@@ -101,7 +101,7 @@ describe('invariants catch each deliberate bug in a reproducible run', () => {
   });
 });
 
-test('the model passes all invariants again after the deliberate bugs are removed', () => {
-  expect(keepsInvariants(split())).toBe(true);
-  expect(execute({ plan: split().plan, actions: [] }).occurrences).toEqual([]);
+test('the network partition run passes all invariants again after the deliberate bugs are removed', () => {
+  expect(keepsInvariants(partitionScript())).toBe(true);
+  expect(execute({ plan: partitionScript().plan, actions: [] }).occurrences).toEqual([]);
 });

@@ -11,13 +11,13 @@ import { clusterPlan, START } from '../support/scenario.ts';
 // These tests execute many runs, so allow extra time on a busy machine.
 vi.setConfig({ testTimeout: 300_000 });
 
-const text = ({ occurrences, refusals, steadyAt }: Execution): string =>
+const serialise = ({ occurrences, refusals, steadyAt }: Execution): string =>
   JSON.stringify({ occurrences, refusals, steadyAt });
 
 test('executing the same run twice produces byte-identical events', () => {
   fc.assert(
     fc.property(randomRuns(), (run) => {
-      expect(text(execute(run))).toBe(text(execute(structuredClone(run))));
+      expect(serialise(execute(run))).toBe(serialise(execute(structuredClone(run))));
     }),
   );
 });
@@ -41,12 +41,12 @@ const nodeActionsOf = (plan: Plan): readonly Action[] =>
 test.each([
   ['node actions', nodeActionsOf],
   ['actions of any kind', everyAction],
-])('no node, resource or group is stuck in a pending state after random %s', (_, choose) => {
+])('no node, resource or group is stuck in a pending state after random %s', (_, actionsFor) => {
   fc.assert(
-    fc.property(randomRuns(choose, 6), (run) => {
-      const whole = execute(run);
-      fc.pre(!whole.unfinished);
-      expect(findStuckStates(run.plan, worldAt(whole, whole.steadyAt))).toEqual([]);
+    fc.property(randomRuns(actionsFor, 6), (run) => {
+      const execution = execute(run);
+      fc.pre(!execution.unfinished);
+      expect(findStuckStates(run.plan, worldAt(execution, execution.steadyAt))).toEqual([]);
     }),
     { numRuns: runCount(1_000) },
   );
@@ -84,16 +84,18 @@ test('the state that worldAt returns for a time equals the final state of a run 
     fc.property(
       randomRuns(everyAction, 12),
       fc.double({ min: 0, max: 1, noNaN: true }),
-      (run, part) => {
-        const whole = execute(run);
-        const span = whole.steadyAt + 1_000 - START;
-        const instants = [START + Math.floor(part * span)];
-        const near = whole.occurrences[Math.floor(part * whole.occurrences.length)];
-        if (near) instants.push(near.at - 1, near.at, near.at + 1);
+      (run, fraction) => {
+        const fullRun = execute(run);
+        const span = fullRun.steadyAt + 1_000 - START;
+        const instants = [START + Math.floor(fraction * span)];
+        const nearbyEvent = fullRun.occurrences[Math.floor(fraction * fullRun.occurrences.length)];
+        if (nearbyEvent) instants.push(nearbyEvent.at - 1, nearbyEvent.at, nearbyEvent.at + 1);
         for (const at of instants) {
-          const cut = execute(run, at);
-          expect(worldAt(whole, at)).toEqual(worldAt(cut, at));
-          expect(cut.occurrences).toEqual(whole.occurrences.filter((one) => one.at <= at));
+          const truncatedRun = execute(run, at);
+          expect(worldAt(fullRun, at)).toEqual(worldAt(truncatedRun, at));
+          expect(truncatedRun.occurrences).toEqual(
+            fullRun.occurrences.filter((one) => one.at <= at),
+          );
         }
       },
     ),
@@ -103,13 +105,13 @@ test('the state that worldAt returns for a time equals the final state of a run 
 
 test('reading the simulation state at an earlier time (worldAt) is repeatable and does not modify the run', () => {
   fc.assert(
-    fc.property(randomRuns(), fc.array(fc.nat(600_000), { maxLength: 4 }), (run, instants) => {
-      const whole = execute(run);
-      const before = text(whole);
-      const worlds = instants.map((after) => JSON.stringify(worldAt(whole, START + after)));
-      const again = instants.map((after) => JSON.stringify(worldAt(whole, START + after)));
+    fc.property(randomRuns(), fc.array(fc.nat(600_000), { maxLength: 4 }), (run, offsets) => {
+      const execution = execute(run);
+      const before = serialise(execution);
+      const worlds = offsets.map((after) => JSON.stringify(worldAt(execution, START + after)));
+      const again = offsets.map((after) => JSON.stringify(worldAt(execution, START + after)));
       expect(again).toEqual(worlds);
-      expect(text(whole)).toBe(before);
+      expect(serialise(execution)).toBe(before);
     }),
     { numRuns: 50 },
   );
@@ -121,40 +123,40 @@ test('an action does not affect earlier events', () => {
       const last = run.actions.at(-1);
       if (!last) return;
       const earlier = execute({ plan: run.plan, actions: run.actions.slice(0, -1) }, last.at - 1);
-      const both = execute(run).occurrences.filter(({ at }) => at < last.at);
-      expect(both).toEqual(earlier.occurrences);
+      const eventsBeforeLast = execute(run).occurrences.filter(({ at }) => at < last.at);
+      expect(eventsBeforeLast).toEqual(earlier.occurrences);
     }),
   );
 });
 
 test('an unrelated action does not change the random timing of other events', () => {
-  const passive: Action = { verb: 'cut', part: 'NODE2.path-1' };
+  const unrelatedAction: Action = { verb: 'cut', part: 'NODE2.path-1' };
   fc.assert(
     fc.property(
       fc.integer({ min: 1, max: 1_000 }),
       fc.integer({ min: 1, max: 50_000 }),
-      (seed, early) => {
+      (seed, leadTime) => {
         const plan = clusterPlan({ seed });
-        const off = { at: START, action: { verb: 'power-off' as const, part: 'NODE2' } };
-        const alone = execute({ plan, actions: [off] }).occurrences;
-        const extra = { at: START - early, action: passive };
-        const both = execute({ plan, actions: [extra, off] }).occurrences;
-        const withoutIds = (all: typeof alone): unknown[] =>
-          all.map(({ at, kind, subject, values }) => ({ at, kind, subject, values }));
-        expect(withoutIds(both.slice(1))).toEqual(withoutIds(alone));
+        const powerOff = { at: START, action: { verb: 'power-off' as const, part: 'NODE2' } };
+        const baselineEvents = execute({ plan, actions: [powerOff] }).occurrences;
+        const extra = { at: START - leadTime, action: unrelatedAction };
+        const eventsWithExtra = execute({ plan, actions: [extra, powerOff] }).occurrences;
+        const withoutIds = (events: typeof baselineEvents): unknown[] =>
+          events.map(({ at, kind, subject, values }) => ({ at, kind, subject, values }));
+        expect(withoutIds(eventsWithExtra.slice(1))).toEqual(withoutIds(baselineEvents));
       },
     ),
     { numRuns: 50 },
   );
 });
 
-test('every accepted message is in a mailbox or in the queue at the end of a run', () => {
+test('no mail is still queued at the end of a run that settles with the service online', () => {
   fc.assert(
     fc.property(randomRuns(), (run) => {
-      const whole = execute(run);
-      const { mail, service } = worldAt(whole, whole.steadyAt);
+      const execution = execute(run);
+      const { mail, service } = worldAt(execution, execution.steadyAt);
       expect(mail.filter(({ to }) => to === null)).toHaveLength(1);
-      const mayWait = service.value !== 'online' || whole.unfinished;
+      const mayWait = service.value !== 'online' || execution.unfinished;
       expect(mayWait || mail.every(({ fate }) => fate !== 'waiting')).toBe(true);
     }),
   );

@@ -10,24 +10,24 @@ vi.setConfig({ testTimeout: 600_000 });
 
 const HOUR = 3_600_000;
 
-test.each(everyScenario)('a refused command changes nothing: %s', (_, prepare) => {
-  const plan = prepare();
+test.each(everyScenario)('a refused action changes nothing: %s', (_, loadPlan) => {
+  const plan = loadPlan();
   fc.assert(
     fc.property(actionLists(plan), fc.integer({ min: 1, max: 60_000 }), (actions, pause) => {
-      const before = IncrementalRun.of(plan);
-      for (const { at, action } of actions) before.perform(action, at);
-      const at = before.at + pause;
-      const after = (commands: readonly Action[]): string => {
-        const incremental = before.copy();
+      const baseRun = IncrementalRun.of(plan);
+      for (const { at, action } of actions) baseRun.perform(action, at);
+      const at = baseRun.at + pause;
+      const stateAfter = (commands: readonly Action[]): string => {
+        const incremental = baseRun.copy();
         for (const command of commands) incremental.perform(command, at);
         incremental.goOn(at + 5 * HOUR);
         return JSON.stringify([incremental.occurrences, incremental.world]);
       };
-      const refused = everyAction(plan).filter((action) => before.copy().perform(action, at));
-      const without = after([]);
-      if (after(refused) === without) return;
-      const guilty = refused.filter((command) => after([command]) !== without);
-      expect(guilty.map(formatAction)).toEqual([]);
+      const refused = everyAction(plan).filter((action) => baseRun.copy().perform(action, at));
+      const baseline = stateAfter([]);
+      if (stateAfter(refused) === baseline) return;
+      const refusedWithEffect = refused.filter((command) => stateAfter([command]) !== baseline);
+      expect(refusedWithEffect.map(formatAction)).toEqual([]);
     }),
     { numRuns: process.env['DEEP'] ? 100 : 3 },
   );

@@ -5,7 +5,7 @@ import type { Execution } from '#model';
 import { cluster } from '../support/cluster.ts';
 import { START } from '../support/scenario.ts';
 
-const eight = cluster({ nodes: 8, mailboxServers: 4, publicRole: 'client' }).do(
+const eightNodeScript = cluster({ nodes: 8, mailboxServers: 4, publicRole: 'client' }).do(
   '0s power-off NODE1',
   '40s hang NODE2',
   '70s wake NODE2',
@@ -15,25 +15,25 @@ const eight = cluster({ nodes: 8, mailboxServers: 4, publicRole: 'client' }).do(
 );
 
 /** Returns the simulation state at an instant, without its cached derived data. */
-function factsAt(execution: Execution, at: number): object {
+function stateAt(execution: Execution, at: number): object {
   return { ...worldAt(execution, at), known: null };
 }
 
 test('replaying from a snapshot gives the same state as replaying from the start', () => {
-  const execution = eight.run().execution;
+  const execution = eightNodeScript.run().execution;
   expect(execution.snapshots.length).toBeGreaterThan(1);
-  const fromTheBeginning: Execution = { ...execution, snapshots: [] };
+  const withoutSnapshots: Execution = { ...execution, snapshots: [] };
   const instants = execution.occurrences.map(({ at }) => at);
   for (const at of new Set([...instants, ...instants.map((one) => one + 700)]))
-    expect(factsAt(execution, at)).toEqual(factsAt(fromTheBeginning, at));
+    expect(stateAt(execution, at)).toEqual(stateAt(withoutSnapshots, at));
 });
 
 test('continuing a run does not modify its earlier snapshots', () => {
-  const { plan, actions } = eight;
-  const half = execute({ plan, actions }, START + 100_000);
-  const whole = execute({ plan, actions });
-  for (const [index, { at, world }] of half.snapshots.entries()) {
-    expect(whole.snapshots[index]?.at).toBe(at);
-    expect(whole.snapshots[index]?.world).toEqual(world);
+  const { plan, actions } = eightNodeScript;
+  const partialRun = execute({ plan, actions }, START + 100_000);
+  const fullRun = execute({ plan, actions });
+  for (const [index, { at, world }] of partialRun.snapshots.entries()) {
+    expect(fullRun.snapshots[index]?.at).toBe(at);
+    expect(fullRun.snapshots[index]?.world).toEqual(world);
   }
 });

@@ -24,8 +24,8 @@ function step(progress: RunProgress): boolean {
 
 test('interleaved runs record the same events as separate runs', () => {
   const runs = scripts.map(({ plan, actions }) => startRun({ plan, actions }));
-  let isGoing = true;
-  while (isGoing) isGoing = runs.map(step).includes(true);
+  let hasMoreSteps = true;
+  while (hasMoreSteps) hasMoreSteps = runs.map(step).includes(true);
   for (const [index, { trace }] of runs.entries())
     expect(trace).toEqual(scripts[index]?.run().occurrences);
 });

@@ -25,13 +25,13 @@ interface PeriodicTask {
  * Tasks that make cluster decisions have no schedule and must be safe to repeat at any time, so the
  * test runs them at an arbitrary interval.
  */
-const ANY_TIME = { base: 0, period: 700 };
+const ARBITRARY_SCHEDULE = { base: 0, period: 700 };
 
 function periodicTasksIn({ plan }: RunProgress, world: World): PeriodicTask[] {
   const { parameters, witness } = plan.scenario;
   const { nodes, disks, resources, groups, heartbeatLinks } = world;
-  const { looksAlivePollPeriod: poll, isAlivePollPeriod, nodeMessageDelay } = parameters;
-  const holder = nodes.find(({ id }) => id === world.witnessHolder.value);
+  const { looksAlivePollPeriod: pollPeriod, isAlivePollPeriod, nodeMessageDelay } = parameters;
+  const witnessHolder = nodes.find(({ id }) => id === world.witnessHolder.value);
   return [
     ...disks.map(({ number, renewalBase }): PeriodicTask => ({
       task: 'renewal-due',
@@ -40,7 +40,7 @@ function periodicTasksIn({ plan }: RunProgress, world: World): PeriodicTask[] {
       period: parameters.reservationRenewalPeriod,
     })),
     ...resources.flatMap(({ pollBase }, subject) =>
-      [poll, isAlivePollPeriod].map((period): PeriodicTask => ({
+      [pollPeriod, isAlivePollPeriod].map((period): PeriodicTask => ({
         task: 'poll-due',
         subject,
         base: pollBase,
@@ -56,29 +56,41 @@ function periodicTasksIn({ plan }: RunProgress, world: World): PeriodicTask[] {
     })),
     ...plan.heartbeatLinks.flatMap(({ number, sender, networkNumber }) => {
       const base = (nodes[sender]?.heartbeatBases[networkNumber] ?? 0) + nodeMessageDelay;
-      const heard = { subject: sender, index: number, period: parameters.heartbeatPeriod };
+      const heartbeatFields = {
+        subject: sender,
+        index: number,
+        period: parameters.heartbeatPeriod,
+      };
       return [
-        { ...heard, task: 'heartbeat-arrives' as const, base },
+        { ...heartbeatFields, task: 'heartbeat-arrives' as const, base },
         {
-          ...heard,
+          ...heartbeatFields,
           task: 'heartbeats-missing' as const,
           base: heartbeatLinks[number]?.lastHeard ?? 0,
         },
       ];
     }),
-    ...(witness && holder
+    ...(witness && witnessHolder
       ? [
           {
             task: 'share-check-due' as const,
-            subject: holder.number,
+            subject: witnessHolder.number,
             base: plan.witnessOffsets[witness.id] ?? 0,
-            period: poll,
+            period: pollPeriod,
           },
         ]
       : []),
-    ...nodes.map(({ number }) => ({ ...ANY_TIME, task: 'node-decides' as const, subject: number })),
-    ...groups.map((_, subject) => ({ ...ANY_TIME, task: 'group-decides' as const, subject })),
-    { ...ANY_TIME, task: 'clients-look', subject: plan.subject.number },
+    ...nodes.map(({ number }) => ({
+      ...ARBITRARY_SCHEDULE,
+      task: 'node-decides' as const,
+      subject: number,
+    })),
+    ...groups.map((_, subject) => ({
+      ...ARBITRARY_SCHEDULE,
+      task: 'group-decides' as const,
+      subject,
+    })),
+    { ...ARBITRARY_SCHEDULE, task: 'clients-look', subject: plan.subject.number },
     {
       task: 'queue-retries',
       subject: plan.subject.number,
@@ -92,13 +104,13 @@ function periodicTasksIn({ plan }: RunProgress, world: World): PeriodicTask[] {
 function runSkippedTicks(progress: RunProgress, to: Instant): void {
   const { plan, state, trace } = progress;
   const context = new RunContextImpl(plan, state, trace);
-  for (const { task, subject, index = 0, ...process } of periodicTasksIn(progress, state.world)) {
-    const kind = allTasks.find(({ name }) => name === task);
-    const first = firstTickAtOrAfter(process, state.at + 1);
-    for (const at of [first, first + process.period]) {
-      if (!kind || at >= to) continue;
-      Object.assign(context, { at, rank: kind.rank });
-      kind.run(context, subject, index);
+  for (const { task, subject, index = 0, ...schedule } of periodicTasksIn(progress, state.world)) {
+    const definition = allTasks.find(({ name }) => name === task);
+    const first = firstTickAtOrAfter(schedule, state.at + 1);
+    for (const at of [first, first + schedule.period]) {
+      if (!definition || at >= to) continue;
+      Object.assign(context, { at, rank: definition.rank });
+      definition.run(context, subject, index);
     }
   }
 }

@@ -3,14 +3,14 @@ import { loadScenario } from '#authoring';
 import { configurationWarningsFor, checkScenario } from '#model/schema';
 import { largeFile, validFile, withValue } from './support.ts';
 
-function adviceOn(file: object): readonly string[] {
+function warningsFor(file: object): readonly string[] {
   const { scenario, problems } = checkScenario('x', file);
   expect(problems).toEqual([]);
   return scenario ? configurationWarningsFor(scenario) : [];
 }
 
 /** Returns a Windows Server 2003 cluster that gets no warnings. */
-function wellBuilt() {
+function bestPracticeFile() {
   const file = withValue(validFile(), 'nodes', [
     { id: 'NODE1', paths: 2 },
     { id: 'NODE2', paths: 2 },
@@ -19,18 +19,21 @@ function wellBuilt() {
 }
 
 /** Returns the same cluster on Windows Server 2008, with node and disk majority. */
-const wellBuilt2008 = () =>
-  Object.assign(wellBuilt(), { profile: 'windows-server-2008', quorum: 'node-and-disk-majority' });
+const bestPracticeFile2008 = () =>
+  Object.assign(bestPracticeFile(), {
+    profile: 'windows-server-2008',
+    quorum: 'node-and-disk-majority',
+  });
 
 test('a cluster that follows best practice gets no configuration warnings', () => {
-  expect(adviceOn(wellBuilt())).toEqual([]);
-  expect(adviceOn(wellBuilt2008())).toEqual([]);
+  expect(warningsFor(bestPracticeFile())).toEqual([]);
+  expect(warningsFor(bestPracticeFile2008())).toEqual([]);
 });
 
 test('a standalone server gets no warnings', () => {
   const file = withValue(validFile(), 'storage.disks.0.holds', 'data');
-  const alone = withValue(file, 'try', undefined);
-  expect(adviceOn({ ...alone, nodes: [{ id: 'NODE1' }] })).toEqual([]);
+  const withoutScriptedRuns = withValue(file, 'try', undefined);
+  expect(warningsFor({ ...withoutScriptedRuns, nodes: [{ id: 'NODE1' }] })).toEqual([]);
 });
 
 test('servers with local disks get no warnings about shared storage', () => {
@@ -43,19 +46,19 @@ test('servers with local disks get no warnings about shared storage', () => {
 
 describe('network validation', () => {
   test('warns about a single heartbeat network (Microsoft KB 258750)', () => {
-    const file = withValue(wellBuilt(), 'networks.1.role', 'client');
-    expect(adviceOn(file)).toEqual([
+    const file = withValue(bestPracticeFile(), 'networks.1.role', 'client');
+    expect(warningsFor(file)).toEqual([
       'Heartbeats use only one network (private). A cluster needs two independent networks between its nodes (KB 258750)',
     ]);
   });
 
   test('warns about teaming on a Windows Server 2003 heartbeat network, but not on the public network (Microsoft KB 258750)', () => {
-    const file = withValue(wellBuilt(), 'networks.1.teamed', true);
-    expect(adviceOn(file)).toEqual([]);
-    expect(adviceOn(withValue(file, 'networks.0.teamed', true))).toEqual([
+    const file = withValue(bestPracticeFile(), 'networks.1.teamed', true);
+    expect(warningsFor(file)).toEqual([]);
+    expect(warningsFor(withValue(file, 'networks.0.teamed', true))).toEqual([
       'The heartbeat network private uses teamed network adapters, which is not supported (KB 258750)',
     ]);
-    expect(adviceOn(withValue(wellBuilt2008(), 'networks.0.teamed', true))).toEqual([]);
+    expect(warningsFor(withValue(bestPracticeFile2008(), 'networks.0.teamed', true))).toEqual([]);
   });
 
   test('warns about a client-only network on Windows Server 2008 (Failover Cluster API)', () => {
@@ -64,35 +67,37 @@ describe('network validation', () => {
       { id: 'spare', role: 'internal' },
       { id: 'public', role: 'client' },
     ];
-    expect(adviceOn({ ...wellBuilt(), networks })).toEqual([]);
-    expect(adviceOn({ ...wellBuilt2008(), networks })[0]).toMatch(
+    expect(warningsFor({ ...bestPracticeFile(), networks })).toEqual([]);
+    expect(warningsFor({ ...bestPracticeFile2008(), networks })[0]).toMatch(
       /^Network public has the client-only role/,
     );
   });
 
   test('warns about networks that depend on a single switch (Microsoft KB 258750)', () => {
     const file = {
-      ...wellBuilt(),
+      ...bestPracticeFile(),
       switches: [{ id: 'switch-1' }, { id: 'switch-2' }],
       networks: [
         { id: 'private', role: 'internal', switches: ['switch-1'] },
         { id: 'public', role: 'mixed', switches: ['switch-1'] },
       ],
     };
-    expect(adviceOn(file)).toEqual([
+    expect(warningsFor(file)).toEqual([
       'All networks between the nodes use switch-1, so they are not independent (KB 258750)',
     ]);
-    expect(adviceOn(withValue(file, 'networks.0.switches', ['switch-2']))).toEqual([
+    expect(warningsFor(withValue(file, 'networks.0.switches', ['switch-2']))).toEqual([
       expect.stringMatching(
         /^Network public depends on a single switch \(switch-1\)\. .*Cunningham/,
       ),
     ]);
-    expect(adviceOn(withValue(file, 'networks.1.switches', ['switch-1', 'switch-2']))).toEqual([]);
+    expect(warningsFor(withValue(file, 'networks.1.switches', ['switch-1', 'switch-2']))).toEqual(
+      [],
+    );
   });
 
   test('warns about nodes in different subnets before Windows Server 2008 (TechNet bb676571)', () => {
-    expect(adviceOn(withValue(wellBuilt2008(), 'nodes.1.subnet', 'B'))).toEqual([]);
-    expect(adviceOn(withValue(wellBuilt(), 'nodes.1.subnet', 'B'))).toEqual([
+    expect(warningsFor(withValue(bestPracticeFile2008(), 'nodes.1.subnet', 'B'))).toEqual([]);
+    expect(warningsFor(withValue(bestPracticeFile(), 'nodes.1.subnet', 'B'))).toEqual([
       'The nodes are in different subnets. According to Microsoft, this configuration requires Windows Server 2008 or later (see TechNet article bb676571)',
     ]);
   });
@@ -101,65 +106,72 @@ describe('network validation', () => {
 describe('power and storage validation', () => {
   test('warns if all nodes or the storage array depend on a single power feed', () => {
     const file = withValue(
-      { ...wellBuilt(), feeds: [{ id: 'feed-1' }, { id: 'feed-2' }] },
+      { ...bestPracticeFile(), feeds: [{ id: 'feed-1' }, { id: 'feed-2' }] },
       'nodes',
       [
         { id: 'NODE1', paths: 2, feeds: ['feed-1'] },
         { id: 'NODE2', paths: 2, feeds: ['feed-1'] },
       ],
     );
-    expect(adviceOn(file)).toEqual([
+    expect(warningsFor(file)).toEqual([
       expect.stringMatching(/^A failure of feed-1 cuts power to every node\. .*Cunningham/),
     ]);
-    expect(adviceOn(withValue(file, 'storage.feeds', ['feed-1']))[0]).toMatch(
+    expect(warningsFor(withValue(file, 'storage.feeds', ['feed-1']))[0]).toMatch(
       /cuts power to every node and the array\./,
     );
-    expect(adviceOn(withValue(file, 'nodes.1.feeds', ['feed-2']))[0]).toMatch(
+    expect(warningsFor(withValue(file, 'nodes.1.feeds', ['feed-2']))[0]).toMatch(
       /cuts power to the array\./,
     );
-    expect(adviceOn(withValue(file, 'storage.feeds', ['feed-1', 'feed-2']))).toEqual([]);
+    expect(warningsFor(withValue(file, 'storage.feeds', ['feed-1', 'feed-2']))).toEqual([]);
   });
 
   test('warns if every switch of a network depends on the same power feed', () => {
     const file = { ...largeFile(), quorum: 'disk' };
-    const warnings = (data: object) =>
-      adviceOn(data).filter((one) => one.startsWith('A failure of'));
-    expect(warnings(file)).toEqual([]);
-    expect(warnings(withValue(file, 'switches.1.feeds', ['feed-1']))[0]).toMatch(
+    const feedWarnings = (data: object) =>
+      warningsFor(data).filter((one) => one.startsWith('A failure of'));
+    expect(feedWarnings(file)).toEqual([]);
+    expect(feedWarnings(withValue(file, 'switches.1.feeds', ['feed-1']))[0]).toMatch(
       /cuts power to network public\./,
     );
   });
 
   test('warns about a single storage path or controller', () => {
-    expect(adviceOn(withValue(wellBuilt(), 'nodes.1.paths', 1))).toEqual([
+    expect(warningsFor(withValue(bestPracticeFile(), 'nodes.1.paths', 1))).toEqual([
       expect.stringMatching(/^NODE2 has only one storage path, .*Experts Exchange 19639/),
     ]);
-    expect(adviceOn(withValue(wellBuilt(), 'storage.controllers', ['A']))).toEqual([
+    expect(warningsFor(withValue(bestPracticeFile(), 'storage.controllers', ['A']))).toEqual([
       expect.stringMatching(/^All storage paths use the same controller \(A\)\. /),
     ]);
-    expect(adviceOn(withValue(wellBuilt(), 'storage.controllers', ['A', 'B']))).toEqual([]);
+    expect(warningsFor(withValue(bestPracticeFile(), 'storage.controllers', ['A', 'B']))).toEqual(
+      [],
+    );
   });
 
   test('warns if all mount points are on one disk (Tim McMichael’s TechNet blog, 21 September 2009)', () => {
     const file = largeFile();
-    const warnings = (data: object) => adviceOn(data).filter((one) => one.includes('mount point'));
-    expect(warnings(file)).toEqual([]);
+    const mountPointWarnings = (data: object) =>
+      warningsFor(data).filter((one) => one.includes('mount point'));
+    expect(mountPointWarnings(file)).toEqual([]);
     const letter = String.raw`R:\SG1-logs`;
     const disk = { id: 'L1', letter, holds: 'logs', root: 'R' };
-    const second = withValue(file, 'storage.disks.3', disk);
-    expect(warnings(withValue(second, 'groups.1.resources.2.depends-on', ['disk-R']))).toEqual([
+    const withSecondMountPoint = withValue(file, 'storage.disks.3', disk);
+    expect(
+      mountPointWarnings(
+        withValue(withSecondMountPoint, 'groups.1.resources.2.depends-on', ['disk-R']),
+      ),
+    ).toEqual([
       'All mount points are on disk R. If that disk fails, every mount point becomes unavailable (Tim McMichael, TechNet blog, 21 September 2009)',
     ]);
   });
 });
 
 describe('database disk validation', () => {
-  const database = 'groups.1.resources.4';
+  const databasePath = 'groups.1.resources.4';
 
   test('warns if a database does not depend on a disk that holds its files (TechNet blogs: "SCC changes"; Tim McMichael, 21 September 2009)', () => {
-    const file = withValue(wellBuilt(), `${database}.disks`, ['E']);
-    expect(adviceOn(file)).toEqual([]);
-    expect(adviceOn(withValue(file, `${database}.depends-on`, ['store']))).toEqual([
+    const file = withValue(bestPracticeFile(), `${databasePath}.disks`, ['E']);
+    expect(warningsFor(file)).toEqual([]);
+    expect(warningsFor(withValue(file, `${databasePath}.depends-on`, ['store']))).toEqual([
       expect.stringMatching(
         /^Database database has files on disk E but has no dependency on that disk.*Single Copy Cluster Changes/,
       ),
@@ -167,23 +179,23 @@ describe('database disk validation', () => {
   });
 
   test('warns if a database has files on a disk in another group', () => {
-    const file = withValue(wellBuilt(), `${database}.disks`, ['E', 'Q']);
-    expect(adviceOn(file)).toEqual([
+    const file = withValue(bestPracticeFile(), `${databasePath}.disks`, ['E', 'Q']);
+    expect(warningsFor(file)).toEqual([
       expect.stringMatching(/^Database database has files on disk Q/),
     ]);
   });
 
   test('warns if a database has only an OR dependency (depends-on-any) on its disk', () => {
-    const file = withValue(wellBuilt2008(), `${database}.depends-on`, undefined);
-    const any = withValue(file, `${database}.depends-on-any`, ['store', 'disk-E']);
-    expect(adviceOn(any)).toEqual([
+    const file = withValue(bestPracticeFile2008(), `${databasePath}.depends-on`, undefined);
+    const withOrDependency = withValue(file, `${databasePath}.depends-on-any`, ['store', 'disk-E']);
+    expect(warningsFor(withOrDependency)).toEqual([
       expect.stringMatching(/^Database database has files on disk E/),
     ]);
   });
 
   test('warns if a database has no disk dependency', () => {
-    const file = withValue(wellBuilt(), `${database}.depends-on`, ['store']);
-    expect(adviceOn(file)).toEqual([
+    const file = withValue(bestPracticeFile(), `${databasePath}.depends-on`, ['store']);
+    expect(warningsFor(file)).toEqual([
       expect.stringMatching(/^Database database has no disk dependency/),
     ]);
   });
@@ -191,15 +203,15 @@ describe('database disk validation', () => {
 
 describe('group validation', () => {
   test('warns if the Cluster Group contains resources other than its quorum disk, IP address and network name (Microsoft KB Q168948)', () => {
-    const file = wellBuilt();
-    const own = [
+    const file = bestPracticeFile();
+    const coreResources = [
       { id: 'cluster-address', type: 'ip-address', network: 'public', address: '10.0.0.9' },
       { id: 'cluster-name', type: 'network-name', 'depends-on': ['cluster-address'] },
     ];
-    file.groups[0]?.resources.push(...(own as never[]));
-    expect(adviceOn(file)).toEqual([]);
+    file.groups[0]?.resources.push(...(coreResources as never[]));
+    expect(warningsFor(file)).toEqual([]);
     file.groups[0]?.resources.push({ id: 'spooler', type: 'generic' } as never);
-    expect(adviceOn(file)).toEqual([
+    expect(warningsFor(file)).toEqual([
       expect.stringMatching(
         /^Cluster contains resources other than .* \(spooler\)\. .* \(KB Q168948\)$/,
       ),
@@ -207,63 +219,67 @@ describe('group validation', () => {
   });
 
   test('warns that a group with one possible owner cannot fail over (Microsoft KB Q197047)', () => {
-    const file = withValue(wellBuilt(), 'groups.1.resources.0.possible-owners', ['NODE1']);
-    expect(adviceOn(file)).toEqual([
+    const file = withValue(bestPracticeFile(), 'groups.1.resources.0.possible-owners', ['NODE1']);
+    expect(warningsFor(file)).toEqual([
       'Only NODE1 can host all the resources in MAIL, so the group cannot fail over automatically (KB Q197047)',
     ]);
   });
 });
 
 describe('quorum validation', () => {
-  const third = { id: 'NODE3', paths: 2 };
+  const thirdNode = { id: 'NODE3', paths: 2 };
   const share = { id: 'share', network: 'public' };
 
   test('warns about a disk-only quorum on Windows Server 2008 (TechNet bb676571)', () => {
-    expect(adviceOn({ ...wellBuilt2008(), quorum: 'disk' })).toEqual([
+    expect(warningsFor({ ...bestPracticeFile2008(), quorum: 'disk' })).toEqual([
       'The cluster uses a disk-only quorum, which is supported but not recommended in Windows Server 2008 and later (see TechNet article bb676571)',
     ]);
   });
 
   test('warns about a file share witness in a single copy cluster (TechNet bb676571)', () => {
-    const file = withValue(wellBuilt2008(), 'storage.disks.0.holds', 'data');
-    const warnings = adviceOn({ ...file, quorum: 'node-and-file-share-majority', witness: share });
+    const file = withValue(bestPracticeFile2008(), 'storage.disks.0.holds', 'data');
+    const warnings = warningsFor({
+      ...file,
+      quorum: 'node-and-file-share-majority',
+      witness: share,
+    });
     expect(warnings).toEqual([
       expect.stringMatching(/node-and-disk-majority.* A file share witness is intended/),
     ]);
   });
 
   test('warns that a two-node majority cannot survive a node failure (Microsoft KB 921181)', () => {
-    const file = withValue(wellBuilt(), 'storage.disks.0.holds', 'data');
-    expect(adviceOn({ ...file, quorum: 'node-majority' })).toEqual([
+    const file = withValue(bestPracticeFile(), 'storage.disks.0.holds', 'data');
+    expect(warningsFor({ ...file, quorum: 'node-majority' })).toEqual([
       'With two nodes and no witness, the cluster loses quorum if either node fails (KB 921181)',
     ]);
-    const three = { ...file, quorum: 'node-majority', nodes: [...file.nodes, third] };
-    expect(adviceOn(three)).toEqual([]);
+    const threeNodes = { ...file, quorum: 'node-majority', nodes: [...file.nodes, thirdNode] };
+    expect(warningsFor(threeNodes)).toEqual([]);
   });
 
   test('warns that with dynamic quorum and no witness, one of two nodes has no vote', () => {
-    const file = withValue(wellBuilt(), 'storage.disks.0.holds', 'data');
+    const file = withValue(bestPracticeFile(), 'storage.disks.0.holds', 'data');
     const on2019 = { ...file, quorum: 'node-majority', profile: 'windows-server-2019' };
-    expect(adviceOn(on2019)).toEqual([
+    expect(warningsFor(on2019)).toEqual([
       expect.stringMatching(
         /^The cluster has 2 nodes and no witness\..* dynamic quorum removes one node’s vote/,
       ),
     ]);
-    expect(adviceOn({ ...on2019, nodes: [...file.nodes, third] })).toEqual([]);
+    expect(warningsFor({ ...on2019, nodes: [...file.nodes, thirdNode] })).toEqual([]);
   });
 
   test('warns if a witness makes the total number of votes even', () => {
-    const file = wellBuilt2008();
-    expect(adviceOn({ ...file, nodes: [...file.nodes, third] })).toEqual([
+    const file = bestPracticeFile2008();
+    expect(warningsFor({ ...file, nodes: [...file.nodes, thirdNode] })).toEqual([
       expect.stringMatching(/^With 3 nodes, a witness .* adds no fault tolerance/),
     ]);
   });
 });
 
-test('every warning cites its source', () => {
+test('each warning for a cluster with several design flaws cites its source', () => {
   const file = withValue(largeFile(), 'groups.0.resources.0.possible-owners', ['NODE3']);
-  const warnings = adviceOn(withValue(file, 'networks.1.role', 'client'));
+  const warnings = warningsFor(withValue(file, 'networks.1.role', 'client'));
   expect(warnings.length).toBeGreaterThan(2);
-  for (const one of warnings)
-    expect(one).toMatch(/\([^()]*(KB|bb\d|cc\d|API|timmcmic|\d{4})[^()]*\)$/);
+  for (const warning of warnings)
+    expect(warning).toMatch(/\([^()]*(KB|bb\d|cc\d|API|timmcmic|\d{4})[^()]*\)$/);
 });

@@ -49,8 +49,8 @@ describe('clustered mailbox servers', () => {
     const file = largeFile();
     file.nodes.pop();
     const withNewOwner = withValue(file, 'groups.0.owner', 'NODE2');
-    const others = withValue(withNewOwner, 'groups.1.preferred-owners', ['NODE1']);
-    expect(problemsWith('groups.2.resources.1.possible-owners', undefined, others)).toEqual([
+    const twoNodeFile = withValue(withNewOwner, 'groups.1.preferred-owners', ['NODE1']);
+    expect(problemsWith('groups.2.resources.1.possible-owners', undefined, twoNodeFile)).toEqual([
       'groups: the cluster has 2 clustered mailbox servers on 2 nodes, so no node is passive; add a node or remove a clustered mailbox server',
     ]);
   });
@@ -64,22 +64,22 @@ describe('clustered mailbox servers', () => {
 });
 
 test('the retry period must be at least the restart period (RetryPeriodOnFailure)', () => {
-  const scanner = 'groups.2.resources.2.retry-period';
-  expect(problemsWith(scanner, '9m', largeFile())).toEqual([
-    `${scanner}: the retry period (9m) is shorter than the restart period; use 10m or more, or 4294967295ms to turn off retries`,
+  const retryPeriodPath = 'groups.2.resources.2.retry-period';
+  expect(problemsWith(retryPeriodPath, '9m', largeFile())).toEqual([
+    `${retryPeriodPath}: the retry period (9m) is shorter than the restart period; use 10m or more, or 4294967295ms to turn off retries`,
   ]);
-  expect(problemsWith(scanner, '10m', largeFile())).toEqual([]);
+  expect(problemsWith(retryPeriodPath, '10m', largeFile())).toEqual([]);
   expect(problemsWith('parameters.retryPeriodOnFailure', '14m', validFile())).toHaveLength(1);
-  const counted = 'groups.2.resources.2.restart-period';
-  const alone = withValue(largeFile(), scanner, undefined);
-  expect(problemsWith(counted, '2h', alone)).toEqual([
-    `${counted}: the restart period (2h) is longer than the retry period (1h); use 1h or less, or set "retry-period" to 2h or more`,
+  const restartPeriodPath = 'groups.2.resources.2.restart-period';
+  const withDefaultRetry = withValue(largeFile(), retryPeriodPath, undefined);
+  expect(problemsWith(restartPeriodPath, '2h', withDefaultRetry)).toEqual([
+    `${restartPeriodPath}: the restart period (2h) is longer than the retry period (1h); use 1h or less, or set "retry-period" to 2h or more`,
   ]);
-  expect(problemsWith(counted, '1h', alone)).toEqual([]);
+  expect(problemsWith(restartPeriodPath, '1h', withDefaultRetry)).toEqual([]);
 });
 
 describe('dependencies', () => {
-  const database = 'groups.2.resources.1';
+  const databasePath = 'groups.2.resources.1';
 
   test('depends-on-any requires Windows Server 2008 or later (TechNet bb629581)', () => {
     const file = withValue(validFile(), 'groups.1.resources.2.depends-on', undefined);
@@ -89,19 +89,21 @@ describe('dependencies', () => {
   });
 
   test('depends-on and depends-on-any cannot be combined', () => {
-    expect(problemsWith(`${database}.depends-on-any`, ['scanner'], largeFile())).toEqual([
-      `${database}.depends-on-any: "depends-on" and "depends-on-any" cannot be used together; remove one of them`,
+    expect(problemsWith(`${databasePath}.depends-on-any`, ['scanner'], largeFile())).toEqual([
+      `${databasePath}.depends-on-any: "depends-on" and "depends-on-any" cannot be used together; remove one of them`,
     ]);
   });
 
   test('depends-on-any is checked for unknown IDs, other groups and cycles', () => {
-    const any = 'groups.1.resources.5.depends-on-any';
-    expect(problemsWith(any, ['adress-1'], largeFile())[0]).toContain('did you mean "address-1"?');
-    expect(problemsWith(any, ['scanner'], largeFile())).toEqual([
-      `${any}.0: resource scanner is in another group; a resource can depend only on resources in its own group`,
+    const dependsOnAnyPath = 'groups.1.resources.5.depends-on-any';
+    expect(problemsWith(dependsOnAnyPath, ['adress-1'], largeFile())[0]).toContain(
+      'did you mean "address-1"?',
+    );
+    expect(problemsWith(dependsOnAnyPath, ['scanner'], largeFile())).toEqual([
+      `${dependsOnAnyPath}.0: resource scanner is in another group; a resource can depend only on resources in its own group`,
     ]);
-    expect(problemsWith(any, ['address-1', 'store-1'], largeFile())).toEqual([
-      `${any}: circular dependency: name-1 → store-1 → name-1; remove one of these dependencies`,
+    expect(problemsWith(dependsOnAnyPath, ['address-1', 'store-1'], largeFile())).toEqual([
+      `${dependsOnAnyPath}: circular dependency: name-1 → store-1 → name-1; remove one of these dependencies`,
     ]);
   });
 

@@ -11,9 +11,9 @@ describe('overriding the profile (the Windows version)', () => {
   test('uses the defaults of the new profile for values that the file does not set', () => {
     const file = { ...validFile(), parameters: { heartbeatPeriod: '900ms' } };
     const { scenario } = checkScenario('x', file, on2008);
-    const ofGroups = Object.keys({ ...sqlServerParameters, ...dagParameters });
+    const sqlAndDagParameters = Object.keys({ ...sqlServerParameters, ...dagParameters });
     for (const name of PARAMETER_NAMES) {
-      if (name === 'heartbeatPeriod' || ofGroups.includes(name)) continue;
+      if (name === 'heartbeatPeriod' || sqlAndDagParameters.includes(name)) continue;
       expect([name, scenario?.parameters[name]]).toEqual([
         name,
         parameterDefaultOf(name, 'windows-server-2008').default,
@@ -26,8 +26,8 @@ describe('overriding the profile (the Windows version)', () => {
     const file = { ...validFile(), parameters: { restartThreshold: 3 } };
     expect(checkScenario('x', file).scenario?.parameters.restartThreshold).toBe(3);
     expect(checkScenario('x', file, on2008).scenario?.parameters.restartThreshold).toBe(3);
-    const silent = checkScenario('x', validFile(), on2008);
-    expect(silent.scenario?.parameters.restartThreshold).toBe(1);
+    const withoutExplicitValue = checkScenario('x', validFile(), on2008);
+    expect(withoutExplicitValue.scenario?.parameters.restartThreshold).toBe(1);
   });
 
   test('reports features that the new profile does not support', () => {
@@ -61,7 +61,7 @@ describe('overriding parameters', () => {
 
 describe('parameter conflicts', () => {
   const defaults = checkScenario('x', validFile()).scenario?.parameters;
-  if (!defaults) throw new Error('the file is not sound');
+  if (!defaults) throw new Error('the scenario file is invalid');
 
   test('a value that conflicts with a default is reported with a fix', () => {
     const values = { ...defaults, arbitrationOnlineDelay: 6_000 };
@@ -91,9 +91,11 @@ describe('parameter conflicts', () => {
   test('each parameter is reported at most once', () => {
     const values = { ...defaults, missedHeartbeatsUntilContactLost: 7 };
     expect(findParameterConflicts(values, ['missedHeartbeatsUntilContactLost'])).toHaveLength(1);
-    const same = { ...values, missedHeartbeatsUntilNodeDown: 8 };
-    const [other] = findParameterConflicts(same, ['missedHeartbeatsUntilContactLost']);
-    expect(other?.pair[0]).toBe('crossSubnetMissedHeartbeatsUntilNodeDown');
+    const withHigherThreshold = { ...values, missedHeartbeatsUntilNodeDown: 8 };
+    const [conflict] = findParameterConflicts(withHigherThreshold, [
+      'missedHeartbeatsUntilContactLost',
+    ]);
+    expect(conflict?.pair[0]).toBe('crossSubnetMissedHeartbeatsUntilNodeDown');
   });
 
   test.each(['windows-server-2003', 'windows-server-2008'] as const)(

@@ -3,9 +3,9 @@ import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { checkScenario } from '#model/schema';
 
-const text = readFileSync(new URL('../../../src/scenarios/ccr.yaml', import.meta.url), 'utf8');
+const ccrYaml = readFileSync(new URL('../../../src/scenarios/ccr.yaml', import.meta.url), 'utf8');
 const problemsWith = (from: string, to: string): readonly string[] =>
-  checkScenario('x', parse(text.replace(from, to))).problems.map(({ message }) => message);
+  checkScenario('x', parse(ccrYaml.replace(from, to))).problems.map(({ message }) => message);
 
 test.each([
   [

@@ -65,12 +65,12 @@ describe('quorum model validation', () => {
 
   test('the "without-vote" key requires dynamic quorum and must name an existing node', () => {
     const file = withQuorum('node-majority', 'data', { profile: 'windows-server-2019' });
-    const named = { ...file, 'without-vote': 'NODE1' };
-    expect(checkScenario('x', named).scenario?.withoutVote).toBe('NODE1');
+    const withoutVoteFile = { ...file, 'without-vote': 'NODE1' };
+    expect(checkScenario('x', withoutVoteFile).scenario?.withoutVote).toBe('NODE1');
     expect(problemsWith('without-vote', 'NODE3', file)).toEqual([
       'without-vote: there is no node "NODE3"; did you mean "NODE1"? (valid values: NODE1, NODE2)',
     ]);
-    expect(problemsWith('profile', 'windows-server-2008', named)).toEqual([
+    expect(problemsWith('profile', 'windows-server-2008', withoutVoteFile)).toEqual([
       'without-vote: the profile "windows-server-2008" does not support dynamic quorum; remove this key, or use "windows-server-2016" or "windows-server-2019"',
     ]);
     expect(problemsWith('without-vote', 'NODE1')).toEqual([
@@ -80,9 +80,9 @@ describe('quorum model validation', () => {
 
   test('a node weight of 0 requires majority quorum and another node that votes', () => {
     const file = withQuorum('node-majority', 'data', { profile: 'windows-server-2019' });
-    const one = withValue(file, 'nodes.1.weight', 0);
-    expect(checkScenario('x', one).scenario?.nodes[1]?.weight).toBe(0);
-    expect(problemsWith('nodes.0.weight', 0, one)).toEqual([
+    const withOneVoter = withValue(file, 'nodes.1.weight', 0);
+    expect(checkScenario('x', withOneVoter).scenario?.nodes[1]?.weight).toBe(0);
+    expect(problemsWith('nodes.0.weight', 0, withOneVoter)).toEqual([
       'nodes.1.weight: no node has a vote; give at least one node a weight of 1',
     ]);
     expect(problemsWith('nodes.0.weight', 0)).toEqual([
@@ -91,17 +91,17 @@ describe('quorum model validation', () => {
   });
 
   test('a standalone server cannot have a quorum model', () => {
-    const alone = {
+    const standalone = {
       ...withQuorum('node-majority', 'data'),
       nodes: [{ id: 'NODE1' }],
       try: undefined,
     };
-    Reflect.deleteProperty(alone, 'try');
-    expect(problemsWith('title', 'x', alone)).toEqual([
+    Reflect.deleteProperty(standalone, 'try');
+    expect(problemsWith('title', 'x', standalone)).toEqual([
       'quorum: a standalone server has no quorum; remove this key',
     ]);
-    expect(problemsWith('quorum', undefined, alone)).toEqual([]);
-    expect(checkScenario('x', alone).scenario?.quorum).toBeNull();
+    expect(problemsWith('quorum', undefined, standalone)).toEqual([]);
+    expect(checkScenario('x', standalone).scenario?.quorum).toBeNull();
   });
 
   test('an unknown quorum model does not cause a second error about disks', () => {

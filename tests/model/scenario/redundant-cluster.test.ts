@@ -225,19 +225,19 @@ describe('unique IDs', () => {
   });
 
   test('an action can target a second cable only on a network with teamed adapters', () => {
-    const named = problemsWith('groups.0.id', 'NODE1.private-2', largeFile());
-    expect(named).toEqual([]);
-    expect(problemsWith('try', [attempt('cut NODE1.private-2')], largeFile())[0]).toContain(
+    const problems = problemsWith('groups.0.id', 'NODE1.private-2', largeFile());
+    expect(problems).toEqual([]);
+    expect(problemsWith('try', [scriptedRunOf('cut NODE1.private-2')], largeFile())[0]).toContain(
       '"NODE1.private-2" is not a valid target for `cut`; did you mean "NODE1.private"?',
     );
   });
 });
 
-function attempt(action: string) {
+function scriptedRunOf(action: string) {
   return { id: 'one', label: 'One', do: [`0s ${action}`] };
 }
 
-test('a scripted run can target every kind of component that the scenario declares', () => {
+test('a scripted run can target teamed cables, storage paths, switches, controllers, feeds, groups and resources', () => {
   const actions = [
     'cut NODE3.public-2',
     'cut NODE1.path-2',
@@ -251,19 +251,19 @@ test('a scripted run can target every kind of component that the scenario declar
   expect(
     problemsWith(
       'try',
-      actions.map((one, id) => ({ ...attempt(one), id: `t${id}` })),
+      actions.map((one, id) => ({ ...scriptedRunOf(one), id: `t${id}` })),
       largeFile(),
     ),
   ).toEqual([]);
 });
 
 test('an invalid component definition causes no follow-on error in actions that target it', () => {
-  const file = withValue(largeFile(), 'try', [attempt('fail feed-2')]);
+  const file = withValue(largeFile(), 'try', [scriptedRunOf('fail feed-2')]);
   expect(problemsWith('feeds.1.id', 'feed 2', file).filter((one) => one.startsWith('try'))).toEqual(
     [],
   );
-  const paths = withValue(largeFile(), 'try', [attempt('cut NODE1.path-2')]);
-  expect(problemsWith('nodes.0.paths', 'two', paths)).toEqual([
+  const withPathAction = withValue(largeFile(), 'try', [scriptedRunOf('cut NODE1.path-2')]);
+  expect(problemsWith('nodes.0.paths', 'two', withPathAction)).toEqual([
     'nodes.0.paths: expected a whole number from 1 to 2 but found "two"',
   ]);
 });

@@ -54,15 +54,15 @@ describe('scripted runs in a scenario file', () => {
       'try.0.expect.0.owner: there is no node "NODE3"; did you mean "NODE1"? (valid values: NODE1, NODE2, none)',
     ],
   ])('rejects %s set to %j', (key, value, message) => {
-    const found = problemsWith(`try.0.${key}`, value).map((text) =>
+    const problems = problemsWith(`try.0.${key}`, value).map((text) =>
       text.replace(/\? \(valid values: power-off.*/, '?'),
     );
-    expect(found).toEqual([message]);
+    expect(problems).toEqual([message]);
   });
 
   test('each scripted run must have a unique ID', () => {
-    const found = problemsAfter(({ try: tries }) => tries.push(...structuredClone(tries)));
-    expect(found).toEqual([
+    const problems = problemsAfter(({ try: tries }) => tries.push(...structuredClone(tries)));
+    expect(problems).toEqual([
       'try.1.id: another "try" entry already has the ID "plug"; choose another ID',
     ]);
   });

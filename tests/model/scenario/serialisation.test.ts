@@ -10,21 +10,21 @@ const files = {
 };
 
 test.each(Object.entries(files))(
-  'packing and unpacking scenario %s preserves everything except its expected test results',
+  'packing and unpacking %s preserves everything except its change descriptions and expected results',
   (_, file) => {
     const { scenario } = checkScenario('x', file);
-    if (!scenario) throw new Error('the file is not sound');
+    if (!scenario) throw new Error('the scenario file is invalid');
     expect(unpackScenario(packScenario(scenario))).toEqual({
       ...scenario,
       changes: {},
-      tries: scenario.tries.map((attempt) => ({ ...attempt, expect: [] })),
+      tries: scenario.tries.map((scriptedRun) => ({ ...scriptedRun, expect: [] })),
     });
   },
 );
 
 test('a packed scenario omits default values', () => {
   const { scenario } = checkScenario('x', validFile());
-  if (!scenario) throw new Error('the file is not sound');
+  if (!scenario) throw new Error('the scenario file is invalid');
   const packed = packScenario(scenario);
   for (const word of ['possibleOwners', 'bootDelay', 'teamed', 'feeds', '"witness"', 'failback']) {
     expect(packed).not.toContain(word);

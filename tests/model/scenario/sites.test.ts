@@ -3,35 +3,35 @@ import { planOf } from '#model';
 import { checkScenario } from '#model/schema';
 import { largeFile, problemsWith, validFile, withValue } from './support.ts';
 
-const first = { id: 'here', parts: ['NODE1'] };
-const sites = [first, { id: 'there', parts: ['NODE2'] }];
+const firstSite = { id: 'here', parts: ['NODE1'] };
+const sites = [firstSite, { id: 'there', parts: ['NODE2'] }];
 
 test('the site link exists only in a scenario with two sites', () => {
   const { scenario, problems } = checkScenario('x', withValue(validFile(), 'sites', sites));
   expect(problems).toEqual([]);
   expect(scenario && planOf(scenario).parts['link']?.kind).toBe('link');
-  const inOnePlace = checkScenario('x', validFile()).scenario;
-  expect(inOnePlace && planOf(inOnePlace).parts['link']).toBeUndefined();
+  const withoutSites = checkScenario('x', validFile()).scenario;
+  expect(withoutSites && planOf(withoutSites).parts['link']).toBeUndefined();
 });
 
 test.each([
   [
     'a single site',
-    [first],
+    [firstSite],
     'sites: expected 2 sites but found 1; add a second site or remove "sites"',
   ],
   [
     'an unknown node',
-    [first, { id: 'there', parts: ['NODE2', 'NODE3'] }],
+    [firstSite, { id: 'there', parts: ['NODE2', 'NODE3'] }],
     'sites.1.parts.1: there is no node or witness "NODE3"; did you mean "NODE1"? (valid values: NODE1, NODE2)',
   ],
   [
     'a node in both sites',
-    [first, { id: 'there', parts: ['NODE2', 'NODE1'] }],
+    [firstSite, { id: 'there', parts: ['NODE2', 'NODE1'] }],
     'sites.1.parts.1: NODE1 is already in another site; list it in only one site',
   ],
-])('rejects %s', (_, wrong, message) => {
-  expect(problemsWith('sites', wrong)).toContain(message);
+])('rejects %s', (_, invalidSites, message) => {
+  expect(problemsWith('sites', invalidSites)).toContain(message);
 });
 
 test('a node that is in neither site is reported', () => {

@@ -174,7 +174,7 @@ export function problemsWith(path: string, value: unknown, file: object = validF
 export function withValue<File extends object>(file: File, path: string, value: unknown): File {
   const keys = path.split('.');
   const last = keys.pop() ?? '';
-  const parent = keys.reduce<object>((at, key) => Reflect.get(at, key), file);
+  const parent = keys.reduce<object>((current, key) => Reflect.get(current, key), file);
   if (value === undefined) Reflect.deleteProperty(parent, last);
   else Reflect.set(parent, last, value);
   return file;

@@ -3,20 +3,20 @@ import { runAvailabilityGroup } from '../support/run-availability-group.ts';
 
 // Administrators report that the port and the certificate matter only when replicas connect.
 describe.each(['port', 'certificate'])('a fault in the endpoint %s', (reason) => {
-  const broken = `0s refuse SQL2.sql ${reason}`;
+  const endpointFault = `0s refuse SQL2.sql ${reason}`;
 
   test('has no effect while the replicas stay connected', () => {
-    const run = runAvailabilityGroup([broken]);
-    expect([run.withoutWrites, run.missingOn('SQL2', '1h')]).toEqual([0, 0]);
+    const run = runAvailabilityGroup([endpointFault]);
+    expect([run.writeDowntimeSeconds, run.missingCommitsOn('SQL2', '1h')]).toEqual([0, 0]);
   });
 
   test('stops a restarted replica from catching up until the endpoint is fixed', () => {
-    const run = runAvailabilityGroup([broken, '10m restart SQL2', '1h repair SQL2.sql']);
-    expect(run.missingOn('SQL2', '59m')).toBeGreaterThan(100_000);
+    const run = runAvailabilityGroup([endpointFault, '10m restart SQL2', '1h repair SQL2.sql']);
+    expect(run.missingCommitsOn('SQL2', '59m')).toBeGreaterThan(100_000);
     expect(run.execution.occurrences.filter(({ kind }) => kind === 'start-refused')).toHaveLength(
       1,
     );
-    expect(run.missingOn('SQL2', '2h')).toBe(0);
+    expect(run.missingCommitsOn('SQL2', '2h')).toBe(0);
   });
 
   test('is reported if it is limited to the node of the primary replica', () => {
@@ -25,8 +25,8 @@ describe.each(['port', 'certificate'])('a fault in the endpoint %s', (reason) =>
   });
 
   test('stops the old primary from catching up after a failover', () => {
-    const run = runAvailabilityGroup([broken, '10m fail-over SQL2.sql']);
+    const run = runAvailabilityGroup([endpointFault, '10m fail-over SQL2.sql']);
     expect(run.primaryAt('1h')).toBe('SQL2');
-    expect(run.missingOn('SQL1', '1h')).toBeGreaterThan(100_000);
+    expect(run.missingCommitsOn('SQL1', '1h')).toBeGreaterThan(100_000);
   });
 });

@@ -19,8 +19,10 @@ describe('choosing a failover target (Microsoft: Failover and failover modes)', 
 
   test('a paused node does not take over, and the message says why', () => {
     const { execution } = runAvailabilityGroup(['0s pause-node SQL2', '10s power-off SQL1']);
-    const left = execution.occurrences.find(({ kind }) => kind === 'group-left-offline');
-    expect(left && sentenceFor(planOf(loadScenario('ag-three-replicas')), left)).toEqual({
+    const leftOffline = execution.occurrences.find(({ kind }) => kind === 'group-left-offline');
+    expect(
+      leftOffline && sentenceFor(planOf(loadScenario('ag-three-replicas')), leftOffline),
+    ).toEqual({
       text: 'No node can take over AG1',
       why: 'SQL2 is paused. SQL3 is not a possible owner. The resource group stays offline until SQL1 rejoins the cluster or until you resume SQL2.',
     });
@@ -38,7 +40,7 @@ describe('choosing a failover target (Microsoft: Failover and failover modes)', 
   test('a synchronised replica accepts a manual failover', () => {
     const run = runAvailabilityGroup(['0s fail-over SQL2.sql']);
     expect(run.primaryAt('1m')).toBe('SQL2');
-    expect(run.missingOn('SQL1', '1m')).toBe(0);
+    expect(run.missingCommitsOn('SQL1', '1m')).toBe(0);
   });
 });
 
@@ -47,7 +49,7 @@ test('an isolated primary confirms no commits that the failover target does not 
   // The session times out after 10 s, but the isolated primary cannot record that SQL2 is behind.
   expect(run.when('session-lost')).toBe(10);
   expect(run.when('replica-left-behind')).toBeUndefined();
-  expect(run.missingOn('SQL2', '20s')).toBe(0);
+  expect(run.missingCommitsOn('SQL2', '20s')).toBe(0);
 });
 
 test('a crashed SQL Server starts again when its node restarts', () => {
@@ -57,6 +59,6 @@ test('a crashed SQL Server starts again when its node restarts', () => {
 
 test('a group that was taken offline manually is not reported as having failed', () => {
   const { execution } = runAvailabilityGroup(['0s take-offline AG1', '1m bring-online AG1']);
-  const back = execution.occurrences.find(({ kind }) => kind === 'became-primary');
-  expect(back?.values).toMatchObject({ node: 'SQL1', hadFailed: false });
+  const becamePrimary = execution.occurrences.find(({ kind }) => kind === 'became-primary');
+  expect(becamePrimary?.values).toMatchObject({ node: 'SQL1', hadFailed: false });
 });

@@ -41,8 +41,8 @@ describe('a forced quorum also requires a forced failover (Microsoft: Perform a 
 });
 
 test('with quorum, forcing a failover to a synchronised replica performs a planned failover', () => {
-  const twice = ['0s crash SQL1.sql', '10m start-service SQL1.sql', '2h crash SQL2.sql'];
-  const run = runAvailabilityGroup([...twice, '150m force-failover SQL1.sql'], {
+  const twoCrashes = ['0s crash SQL1.sql', '10m start-service SQL1.sql', '2h crash SQL2.sql'];
+  const run = runAvailabilityGroup([...twoCrashes, '150m force-failover SQL1.sql'], {
     scenario: 'ag-two-replicas',
   });
   expect(run.when('failover-forced')).toBeUndefined();

@@ -7,17 +7,17 @@ const TOLERANCE_SECONDS = 1.5;
 
 function expectAbout(
   measured: number | undefined,
-  wanted: number,
+  expected: number,
   tolerance = TOLERANCE_SECONDS,
 ): void {
-  expect(measured, `about ${wanted} s`).toBeGreaterThanOrEqual(wanted - tolerance);
-  expect(measured, `about ${wanted} s`).toBeLessThanOrEqual(wanted + tolerance);
+  expect(measured, `about ${expected} s`).toBeGreaterThanOrEqual(expected - tolerance);
+  expect(measured, `about ${expected} s`).toBeLessThanOrEqual(expected + tolerance);
 }
 
 describe('the node of the primary replica stops responding', () => {
   test('after a 15 s freeze, the lease has expired and the group restarts on the same node', () => {
     const run = runAvailabilityGroup(['0s hang SQL1', '15s wake SQL1']);
-    expectAbout(run.withoutWrites, 16, 1);
+    expectAbout(run.writeDowntimeSeconds, 16, 1);
     expect([run.primaryAt('14s'), run.primaryAt('15.2s'), run.primaryAt('17s')]).toEqual([
       'SQL1',
       null,
@@ -27,7 +27,7 @@ describe('the node of the primary replica stops responding', () => {
 
   test('after a power loss, the group fails over in about 26 s, as in a recorded run on a real cluster', () => {
     const run = runAvailabilityGroup(['0s power-off SQL1']);
-    expectAbout(run.withoutWrites, 26.3);
+    expectAbout(run.writeDowntimeSeconds, 26.3);
     expect(run.primaryAt('1m')).toBe('SQL2');
   });
 });
@@ -38,8 +38,8 @@ describe('a synchronous secondary stops responding (Microsoft: Availability mode
     const run = runAvailabilityGroup(['0s hang-service SQL2.sql', '30s wake SQL2.sql'], {
       parameters,
     });
-    expect(run.withoutWrites).toBeGreaterThan(30);
-    expect(run.missingOn('SQL2', '30s')).toBe(0);
+    expect(run.writeDowntimeSeconds).toBeGreaterThan(30);
+    expect(run.missingCommitsOn('SQL2', '30s')).toBe(0);
   });
 });
 

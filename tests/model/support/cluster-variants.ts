@@ -37,12 +37,12 @@ export function withForgottenDisk(options: ClusterOptions = {}): Script {
       'mailbox-database': { dependsOn: ['information-store', 'disk-L'], disks: ['E', 'L'] },
     },
   });
-  const disk = scenario.groups
+  const diskResources = scenario.groups
     .flatMap(({ resources }) => resources)
     .filter(({ id }) => id === 'disk-E');
   const groups = scenario.groups.map((group) => {
     const others = group.resources.filter(({ id }) => id !== 'disk-E');
-    return { ...group, resources: group.id === 'AvailableStorage' ? disk : others };
+    return { ...group, resources: group.id === 'AvailableStorage' ? diskResources : others };
   });
   return scriptFor({ ...scenario, groups });
 }

@@ -38,16 +38,16 @@ export class TestRun {
   }
 
   /** Returns the only matching event. Throws unless there is exactly one. */
-  the<Kind extends EventKind>(kind: Kind, subject?: string): EventOf<Kind> {
+  single<Kind extends EventKind>(kind: Kind, subject?: string): EventOf<Kind> {
     const [found, another] = this.all(kind, subject);
     if (!found || another)
-      throw new Error(`not exactly one ${kind} ${subject ?? ''}\n${this.text}`);
+      throw new Error(`expected exactly one ${kind} ${subject ?? ''}\n${this.text}`);
     return found;
   }
 
   /** Returns the time of the only matching event, in milliseconds. */
   when(kind: EventKind, subject?: string): number {
-    return this.the(kind, subject).at - START;
+    return this.single(kind, subject).at - START;
   }
 
   /** Returns the times of all matching events, in milliseconds. */
@@ -124,11 +124,13 @@ const secondsOf = (at: number): string => ((at - START) / 1_000).toFixed(3);
  * Returns a label for a causing event: its kind and subject, plus its time if a later event has the
  * same label. Using event IDs would renumber a whole golden file whenever one event was added.
  */
-function causeLabel(cause: SimulationEvent, before: readonly SimulationEvent[]): string {
-  const isAlike = ({ kind, subject }: SimulationEvent): boolean =>
+function causeLabel(cause: SimulationEvent, earlierEvents: readonly SimulationEvent[]): string {
+  const hasSameLabel = ({ kind, subject }: SimulationEvent): boolean =>
     kind === cause.kind && subject === cause.subject;
   const name = `${cause.kind} ${cause.subject}`;
-  return before.findLast(isAlike) === cause ? name : `${name} at ${secondsOf(cause.at)}`;
+  return earlierEvents.findLast(hasSameLabel) === cause
+    ? name
+    : `${name} at ${secondsOf(cause.at)}`;
 }
 
 /** Formats an event as a line of a golden file. */
@@ -139,13 +141,13 @@ export function formatEventLine(
   const fields = Object.entries(values)
     .filter(([, value]) => value !== subject && value !== null)
     .map(([name, value]) => `${name}=${String(value)}`);
-  const before = events.slice(0, id);
+  const earlierEvents = events.slice(0, id);
   const causes = because
-    .flatMap((cause) => before[cause] ?? [])
-    .map((one) => causeLabel(one, before));
-  const why = causes.length > 0 ? ` because ${causes.join(', ')}` : '';
-  const by = rule === null ? '' : ` (${rule})`;
-  return `${[`${secondsOf(at).padStart(9)}  ${kind} ${subject}`, ...fields].join(' ')}${by}${why}`;
+    .flatMap((cause) => earlierEvents[cause] ?? [])
+    .map((one) => causeLabel(one, earlierEvents));
+  const causeSuffix = causes.length > 0 ? ` because ${causes.join(', ')}` : '';
+  const ruleSuffix = rule === null ? '' : ` (${rule})`;
+  return `${[`${secondsOf(at).padStart(9)}  ${kind} ${subject}`, ...fields].join(' ')}${ruleSuffix}${causeSuffix}`;
 }
 
 /** An immutable builder for a run, with actions written in command-line syntax. */

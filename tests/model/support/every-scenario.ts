@@ -3,7 +3,7 @@ import { planOf } from '#model';
 import type { Plan } from '#model';
 import { builtInScenarioIds, loadBuiltInScenario, loadScenarioFile } from '#authoring';
 
-const reported = new URL('../latent-faults/', import.meta.url).pathname;
+const latentFaultsFolder = new URL('../latent-faults/', import.meta.url).pathname;
 
 /**
  * The name and loader function of every built-in scenario and of every scenario based on an
@@ -11,7 +11,10 @@ const reported = new URL('../latent-faults/', import.meta.url).pathname;
  */
 export const everyScenario: readonly (readonly [string, () => Plan])[] = [
   ...builtInScenarioIds().map((id) => [id, () => planOf(loadBuiltInScenario(id))] as const),
-  ...readdirSync(reported)
+  ...readdirSync(latentFaultsFolder)
     .filter((file) => file.endsWith('.yaml'))
-    .map((file) => [file, () => planOf(loadScenarioFile(`${reported}${file}`, file))] as const),
+    .map(
+      (file) =>
+        [file, () => planOf(loadScenarioFile(`${latentFaultsFolder}${file}`, file))] as const,
+    ),
 ];

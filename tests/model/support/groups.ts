@@ -1,6 +1,6 @@
 import type { DiskDefinition, GroupDefinition, Parameters, ResourceDefinition } from '#model';
 
-type Extra = Partial<
+type ResourceOptions = Partial<
   Pick<
     ResourceDefinition,
     'disk' | 'network' | 'address' | 'onlineDuration' | 'offlineDuration' | 'dependsOnAny'
@@ -22,7 +22,7 @@ function resource(
   id: string,
   type: ResourceDefinition['type'],
   dependsOn: readonly string[] = [],
-  extra: Extra = {},
+  extra: ResourceOptions = {},
 ): ResourceDefinition {
   return {
     id,
@@ -60,8 +60,8 @@ export function defaultRestartAction(
   type: ResourceDefinition['type'],
   { exchangeServicesAffectGroup, databaseAffectsGroup }: Parameters,
 ): ResourceDefinition['restartAction'] {
-  const services = type === 'system-attendant' || type === 'information-store';
-  if (services) return exchangeServicesAffectGroup ? 'fail-over' : 'restart';
+  const isExchangeService = type === 'system-attendant' || type === 'information-store';
+  if (isExchangeService) return exchangeServicesAffectGroup ? 'fail-over' : 'restart';
   if (type === 'mailbox-database') return databaseAffectsGroup ? 'fail-over' : 'restart';
   return 'fail-over';
 }
@@ -77,15 +77,18 @@ export function clusterGroup(owner: string, withDisk: boolean): GroupDefinition 
   return group('ClusterGroup', 'Cluster Group', owner, resources);
 }
 
-const suffix = (number: number): string => (number === 1 ? '' : `-${number}`);
+const idSuffixOf = (serverNumber: number): string => (serverNumber === 1 ? '' : `-${serverNumber}`);
 
 /** Creates the disks of the k-th mailbox server: `E` and `L`, then `E-2` and `L-2`, and so on. */
-export function mailboxServerDisks(number: number, secondDatabase: boolean): DiskDefinition[] {
-  const end = suffix(number);
+export function mailboxServerDisks(
+  serverNumber: number,
+  secondDatabase: boolean,
+): DiskDefinition[] {
+  const suffix = idSuffixOf(serverNumber);
   return [
-    { id: `L${end}`, letter: `${'LMNO'[number - 1] ?? 'P'}:`, holds: 'logs' },
-    { id: `E${end}`, letter: `${'EGHI'[number - 1] ?? 'J'}:`, holds: 'database' },
-    ...(number === 1 && secondDatabase
+    { id: `L${suffix}`, letter: `${'LMNO'[serverNumber - 1] ?? 'P'}:`, holds: 'logs' },
+    { id: `E${suffix}`, letter: `${'EGHI'[serverNumber - 1] ?? 'J'}:`, holds: 'database' },
+    ...(serverNumber === 1 && secondDatabase
       ? [{ id: 'F', letter: 'F:', holds: 'database' as const }]
       : []),
   ];
@@ -93,41 +96,41 @@ export function mailboxServerDisks(number: number, secondDatabase: boolean): Dis
 
 /** Creates the k-th mailbox server: `EXMBX` with `disk-E`, then `EXMBX-2` with `disk-E-2`. */
 export function mailboxServer(
-  number: number,
+  serverNumber: number,
   owner: string,
   secondDatabase: boolean,
 ): GroupDefinition {
-  const end = suffix(number);
+  const suffix = idSuffixOf(serverNumber);
   const disk = (letter: string) =>
-    resource(`disk-${letter}${end}`, 'physical-disk', [], { disk: `${letter}${end}` });
-  const on = (...ids: readonly string[]): string[] => ids.map((id) => `${id}${end}`);
-  const address = `10.0.0.${49 + number}`;
+    resource(`disk-${letter}${suffix}`, 'physical-disk', [], { disk: `${letter}${suffix}` });
+  const withSuffix = (...ids: readonly string[]): string[] => ids.map((id) => `${id}${suffix}`);
+  const address = `10.0.0.${49 + serverNumber}`;
   const resources = [
     disk('E'),
     disk('L'),
-    resource(`ip-address${end}`, 'ip-address', [], { network: 'public', address }),
-    resource(`network-name${end}`, 'network-name', on('ip-address')),
-    resource(`system-attendant${end}`, 'system-attendant', on('network-name')),
-    resource(`information-store${end}`, 'information-store', on('network-name')),
+    resource(`ip-address${suffix}`, 'ip-address', [], { network: 'public', address }),
+    resource(`network-name${suffix}`, 'network-name', withSuffix('ip-address')),
+    resource(`system-attendant${suffix}`, 'system-attendant', withSuffix('network-name')),
+    resource(`information-store${suffix}`, 'information-store', withSuffix('network-name')),
     resource(
-      `mailbox-database${end}`,
+      `mailbox-database${suffix}`,
       'mailbox-database',
-      on('information-store', 'disk-E', 'disk-L'),
+      withSuffix('information-store', 'disk-E', 'disk-L'),
     ),
-    ...(number === 1 && secondDatabase
+    ...(serverNumber === 1 && secondDatabase
       ? [
           disk('F'),
           resource('database-2', 'mailbox-database', ['information-store', 'disk-F', 'disk-L']),
         ]
       : []),
   ];
-  const id = `EXMBX${end}`;
+  const id = `EXMBX${suffix}`;
   return { ...group(id, id, owner, resources), antiAffinity: 'exchange' };
 }
 
 export function genericGroup({ id, owner, resources }: GenericGroup): GroupDefinition {
-  const members = Object.entries(resources).map(([one, providers]) =>
-    resource(one, 'generic', providers),
+  const members = Object.entries(resources).map(([resourceId, providers]) =>
+    resource(resourceId, 'generic', providers),
   );
   return group(id, id, owner, members);
 }

@@ -6,8 +6,8 @@ export function firstInvariantViolation(execution: Execution): string | null {
   let first: string | null = null;
   forEachStateChange(execution, (at, world) => {
     for (const { name, broken } of INVARIANTS) {
-      const found = first === null ? broken(execution.run.plan, world) : null;
-      if (found !== null) first = `${at}: ${name}: ${found}`;
+      const violation = first === null ? broken(execution.run.plan, world) : null;
+      if (violation !== null) first = `${at}: ${name}: ${violation}`;
     }
   });
   return first;

@@ -16,12 +16,12 @@ function sampleSetActions(plan: Plan): readonly Action[] {
   const group = plan.subject.id;
   const [resource = ''] = Object.keys(plan.resources);
   const [first = '', second] = plan.nodes;
-  const of2008: Action[] = [
+  const heartbeatSettings: Action[] = [
     { verb: 'set', part: null, property: 'SameSubnetThreshold', value: 10 },
     { verb: 'set', part: null, property: 'SameSubnetDelay', value: 500 },
   ];
   return [
-    ...of2008,
+    ...heartbeatSettings,
     { verb: 'set', part: group, property: 'FailoverThreshold', value: 2 },
     { verb: 'set', part: group, property: 'AutoFailbackType', value: 'allow' },
     {
@@ -39,14 +39,14 @@ function sampleSetActions(plan: Plan): readonly Action[] {
 
 /** Returns every action that takes a numeric argument, with a value that takes effect quickly. */
 function sampleAmountActions(plan: Plan): readonly Action[] {
-  const usual = { size: 2 ** 20, duration: 2_000, percent: 60 };
+  const amountByUnit = { size: 2 ** 20, duration: 2_000, percent: 60 };
   return actionVerbs().flatMap((verb) => {
     const unit = numericArgumentUnitOf(verb);
     if (!unit) return [];
     const parts = Object.values(plan.parts).filter(({ kind }) =>
       targetKindsForVerb(verb).includes(kind),
     );
-    return parts.map(({ id }) => ({ verb, part: id, amount: usual[unit] }));
+    return parts.map(({ id }) => ({ verb, part: id, amount: amountByUnit[unit] }));
   });
 }
 
@@ -90,20 +90,22 @@ const pause = fc.oneof(
 
 /**
  * Returns the first time at or after `at` when the heartbeat, reservation renewal or health check
- * selected by `which` is due.
+ * selected by `scheduleIndex` is due.
  */
-function tickFrom(plan: Plan, which: number, at: number): number {
+function nextTickTime(plan: Plan, scheduleIndex: number, at: number): number {
   const { heartbeatPeriod, reservationRenewalPeriod, looksAlivePollPeriod } =
     plan.scenario.parameters;
-  const processes = [
+  const periodicTasks = [
     [Object.values(plan.heartbeatOffsets), heartbeatPeriod],
     [Object.values(plan.renewalOffsets), reservationRenewalPeriod],
     [plan.allResources.map(({ pollOffset }) => pollOffset), looksAlivePollPeriod],
     [Object.values(plan.witnessOffsets), looksAlivePollPeriod],
   ] as const;
-  const all = processes.flatMap(([offsets, period]) => offsets.map((base) => ({ base, period })));
-  const process = all[which % all.length];
-  return process ? firstTickAtOrAfter(process, at) : at;
+  const schedules = periodicTasks.flatMap(([offsets, period]) =>
+    offsets.map((base) => ({ base, period })),
+  );
+  const schedule = schedules[scheduleIndex % schedules.length];
+  return schedule ? firstTickAtOrAfter(schedule, at) : at;
 }
 
 /** Generates action lists sorted by time. A fifth of the actions coincide with a periodic task. */
@@ -116,14 +118,14 @@ export function actionLists(
     pause,
     action: fc.constantFrom(...actions),
     isOnTick: fc.integer({ min: 0, max: 4 }).map((one) => one === 0),
-    which: fc.nat(1_000),
+    scheduleIndex: fc.nat(1_000),
   });
   return fc.array(step, { minLength: 1, maxLength }).map((steps) => {
     let at = START;
-    return steps.map((one) => {
-      at += one.pause;
-      if (one.isOnTick) at = tickFrom(plan, one.which, at);
-      return { at, action: { ...one.action } };
+    return steps.map((chosenStep) => {
+      at += chosenStep.pause;
+      if (chosenStep.isOnTick) at = nextTickTime(plan, chosenStep.scheduleIndex, at);
+      return { at, action: { ...chosenStep.action } };
     });
   });
 }
@@ -145,13 +147,13 @@ function formatCounterexample(
 
 /** Generates random runs over all test clusters and several seeds. */
 export function randomRuns(
-  choose: (plan: Plan) => readonly Action[] = everyAction,
+  actionsFor: (plan: Plan) => readonly Action[] = everyAction,
   maxLength = 8,
 ): fc.Arbitrary<RandomRun> {
   const runsOn = memoise((options: ClusterOptions) =>
     memoise((seed: number) => {
       const plan = planWithSeed(options, seed);
-      return actionLists(plan, choose(plan), maxLength).map((actions) =>
+      return actionLists(plan, actionsFor(plan), maxLength).map((actions) =>
         Object.defineProperty({ plan, actions }, fc.toStringMethod, {
           value: () => formatCounterexample(options, seed, actions),
           enumerable: false,

@@ -2,29 +2,31 @@ import { execute } from '#model';
 import type { Execution, SimulationEvent, TimedAction } from '#model';
 
 /** Maps the ID of each event that an action caused directly to that action. */
-function actionsBehind(execution: Execution): ReadonlyMap<number, TimedAction> {
-  const effects = execution.occurrences.filter(({ rule }) => rule === null);
-  const done = withoutRefused(execution);
-  if (done.length !== effects.length) {
-    throw new Error(`${effects.length} effects of ${done.length} actions`);
+function actionsByEventId(execution: Execution): ReadonlyMap<number, TimedAction> {
+  const actionEvents = execution.occurrences.filter(({ rule }) => rule === null);
+  const acceptedActions = withoutRefused(execution);
+  if (acceptedActions.length !== actionEvents.length) {
+    throw new Error(
+      `expected ${acceptedActions.length} events, one per action, but found ${actionEvents.length}`,
+    );
   }
-  return new Map(effects.map(({ id }, index) => [id, done[index] as TimedAction]));
+  return new Map(actionEvents.map(({ id }, index) => [id, acceptedActions[index] as TimedAction]));
 }
 
 /** Returns the actions that were not refused. Assumes that refusals are listed in action order. */
 function withoutRefused({ run, refusals }: Execution): readonly TimedAction[] {
-  const left = [...refusals];
+  const remainingRefusals = [...refusals];
   return run.actions
     .toSorted((one, other) => one.at - other.at)
     .filter(({ at, action }) => {
-      if (left[0]?.at !== at || left[0].action !== action) return true;
-      left.shift();
+      if (remainingRefusals[0]?.at !== at || remainingRefusals[0].action !== action) return true;
+      remainingRefusals.shift();
       return false;
     });
 }
 
 /** Returns the IDs of an event and all its direct and indirect causes. */
-function chainOf(events: readonly SimulationEvent[], id: number): ReadonlySet<number> {
+function causalChainOf(events: readonly SimulationEvent[], id: number): ReadonlySet<number> {
   const chain = new Set([id]);
   for (let index = id; index >= 0; index -= 1) {
     if (!chain.has(index)) continue;
@@ -38,16 +40,16 @@ const replays = new WeakMap<Execution, Map<string, Execution>>();
 
 /** Replays only the actions that caused an event, up to the end of the original run. */
 export function replayOfCauses(execution: Execution, event: SimulationEvent): Execution {
-  const chain = chainOf(execution.occurrences, event.id);
-  const behind = [...actionsBehind(execution)].filter(([id]) => chain.has(id));
-  const key = behind.map(([id]) => id).join(' ');
-  const known = replays.get(execution) ?? new Map<string, Execution>();
-  replays.set(execution, known);
-  const actions = behind.map(([, action]) => action);
+  const chain = causalChainOf(execution.occurrences, event.id);
+  const causingActions = [...actionsByEventId(execution)].filter(([id]) => chain.has(id));
+  const key = causingActions.map(([id]) => id).join(' ');
+  const cache = replays.get(execution) ?? new Map<string, Execution>();
+  replays.set(execution, cache);
+  const actions = causingActions.map(([, action]) => action);
   const replay =
-    known.get(key) ??
+    cache.get(key) ??
     execute({ plan: execution.run.plan, actions }, execution.occurrences.at(-1)?.at ?? 0);
-  known.set(key, replay);
+  cache.set(key, replay);
   return replay;
 }
 

@@ -22,9 +22,9 @@ interface AvailabilityGroupRun {
   /** Returns the primary node at a time, or null if there is none. */
   readonly primaryAt: (when: string) => string | null;
   /** Returns the number of commits that a replica is missing at a time. */
-  readonly missingOn: (node: string, when: string) => number;
+  readonly missingCommitsOn: (node: string, when: string) => number;
   /** The total write downtime in seconds, or Infinity if the service does not recover. */
-  readonly withoutWrites: number;
+  readonly writeDowntimeSeconds: number;
   /** Returns the time of the first event of a kind, in seconds since the start. */
   readonly when: (kind: string) => number | undefined;
 }
@@ -47,12 +47,13 @@ export function runAvailabilityGroup(
     return replicaReportsAt(plan, worldAt(execution, at), at);
   };
   const { downtimeMs } = outcomeOf(execution);
-  const isBack = worldAt(execution, execution.steadyAt).service.value === 'online';
+  const hasRecovered = worldAt(execution, execution.steadyAt).service.value === 'online';
   return {
     execution,
     primaryAt: (when) => reportsAt(when).find(({ role }) => role === 'primary')?.node ?? null,
-    missingOn: (node, when) => reportsAt(when).find((one) => one.node === node)?.missing ?? 0,
-    withoutWrites: isBack ? downtimeMs / 1_000 : Infinity,
+    missingCommitsOn: (node, when) =>
+      reportsAt(when).find((one) => one.node === node)?.missing ?? 0,
+    writeDowntimeSeconds: hasRecovered ? downtimeMs / 1_000 : Infinity,
     when(kind) {
       const found = execution.occurrences.find((one) => one.kind === kind);
       return found && (found.at - start) / 1_000;

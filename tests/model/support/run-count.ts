@@ -1,4 +1,4 @@
-/** Returns how many random runs a property test tries: all of them with --deep, else the first third. */
-export function runCount(all: number): number {
-  return process.env['DEEP'] ? all : Math.ceil(all / 3);
+/** Returns the number of runs for a property test: all if DEEP is set, otherwise a third. */
+export function runCount(fullCount: number): number {
+  return process.env['DEEP'] ? fullCount : Math.ceil(fullCount / 3);
 }

@@ -13,7 +13,7 @@ interface ReplicationRunOptions {
   /** The instant that times are relative to. */
   readonly from?: number;
   /** True to simulate an idle server, on which only the test's actions generate mail. */
-  readonly atNight?: boolean;
+  readonly isIdle?: boolean;
   readonly parameters?: Partial<Parameters>;
 }
 
@@ -21,8 +21,8 @@ interface ReplicationRunOptions {
 export function runReplication(
   lines: readonly string[],
   {
-    atNight = false,
-    scenario: id = atNight ? 'lcr-night' : 'lcr',
+    isIdle = false,
+    scenario: id = isIdle ? 'lcr-night' : 'lcr',
     from = START,
     parameters = {},
   }: ReplicationRunOptions = {},

@@ -24,7 +24,8 @@ type Node = World['nodes'][number];
 function serviceProblemsOf(context: RunContext, node: Node): string[] {
   const { plan, world } = context;
   const { agreement, service, system, leaving, startsItself, claims } = node;
-  const isReady = system.value === 'up' && service.value === 'stopped' && startsItself.value;
+  const isAwaitingAutoStart =
+    system.value === 'up' && service.value === 'stopped' && startsItself.value;
   const mayStart = [joinClusterRule, getQuorumStrategy(context).formRule].some(
     (rule) => evaluateRule(rule, { context, node }).holds,
   );
@@ -32,9 +33,9 @@ function serviceProblemsOf(context: RunContext, node: Node): string[] {
     (other) =>
       other !== node && isServiceResponsive(other) && canReachNode(plan, world, node, other).holds,
   );
-  const isIgnored = (other: Node): boolean =>
+  const isConsideredDown = (other: Node): boolean =>
     other.partition === node.partition && peerStateOf(node, other).value === 'down';
-  const isAlone =
+  const lacksQuorum =
     agreement.value === 'settled' &&
     plan.quorum?.model !== 'disk' &&
     !hasQuorumVotes(context, membershipViewOfNode(context, node));
@@ -44,20 +45,22 @@ function serviceProblemsOf(context: RunContext, node: Node): string[] {
       : []),
     ...(isServiceResponsive(node) && leaving.value !== 'no' ? ['is about to leave'] : []),
     ...(isServiceResponsive(node) && claims.length > 0
-      ? [`believes to have ${claims.join(', ')}`]
+      ? [`still claims to host ${claims.join(', ')}`]
       : []),
-    ...(isServiceResponsive(node) && isAlone ? ['goes on without the votes'] : []),
+    ...(isServiceResponsive(node) && lacksQuorum ? ['is running without quorum'] : []),
     ...(isServiceResponsive(node)
-      ? reachable.filter(isIgnored).map(({ id }) => `counts out ${id}`)
+      ? reachable.filter(isConsideredDown).map(({ id }) => `considers reachable node ${id} down`)
       : []),
     ...(system.value === 'up' && /joining|forming/.test(service.value) ? [service.value] : []),
-    ...(isReady && mayStart && !isStartBlockedByNetworkLoss(context, node) ? ['could start'] : []),
-  ].map((what) => `${node.id}: ${what}`);
+    ...(isAwaitingAutoStart && mayStart && !isStartBlockedByNetworkLoss(context, node)
+      ? ['could start']
+      : []),
+  ].map((problem) => `${node.id}: ${problem}`);
 }
 
 /** Describes the resources and group moves that are still pending, ignoring frozen nodes. */
-function pendingIn({ plan, world }: RunContext, number: number): string[] {
-  const view = partitionOf(world, number);
+function pendingIn({ plan, world }: RunContext, partitionNumber: number): string[] {
+  const view = partitionOf(world, partitionNumber);
   return plan.allGroups.flatMap((group) => {
     const { movingTo } = getGroupState(view, group);
     if (ownerOf(world, getGroupState(view, group)).system.value === 'hung') return [];
@@ -75,10 +78,12 @@ function pendingIn({ plan, world }: RunContext, number: number): string[] {
  */
 export function findStuckStates(plan: Plan, world: World): string[] {
   const context = { plan, world, parameters: plan.scenario.parameters } as RunContext;
-  const copies = world.copies.filter(({ seeding, activation }) => seeding ?? activation);
+  const busyCopies = world.copies.filter(({ seeding, activation }) => seeding ?? activation);
   return [
     ...(plan.quorum ? world.nodes.flatMap((node) => serviceProblemsOf(context, node)) : []),
-    ...[{}, ...world.partitions].flatMap((_, number) => pendingIn(context, number)),
-    ...copies.map(({ id }) => `${id}: is being seeded or activated`),
+    ...[{}, ...world.partitions].flatMap((_, partitionNumber) =>
+      pendingIn(context, partitionNumber),
+    ),
+    ...busyCopies.map(({ id }) => `${id}: is being seeded or activated`),
   ];
 }

@@ -2,7 +2,7 @@ import type { Plan } from '#model';
 import { clusterPlan } from './scenario.ts';
 import type { ClusterOptions } from './scenario.ts';
 
-const three = {
+const threeNodes = {
   nodes: 3,
   generic: [{ id: 'APP', owner: 'NODE3', resources: { a: [], b: ['a'] } }],
 };
@@ -24,9 +24,14 @@ export const TEST_CLUSTERS: readonly ClusterOptions[] = [
   { profile: 'windows-server-2008', publicRole: 'client' },
   { profile: 'windows-server-2008', quorum: 'node-and-file-share-majority' },
   { quorum: 'node-and-file-share-majority', publicRole: 'client' },
-  { ...three, quorum: 'node-majority' },
-  { ...three, publicRole: 'client', mailboxServers: 2 },
-  { ...three, profile: 'windows-server-2008', quorum: 'node-and-disk-majority', mailboxServers: 2 },
+  { ...threeNodes, quorum: 'node-majority' },
+  { ...threeNodes, publicRole: 'client', mailboxServers: 2 },
+  {
+    ...threeNodes,
+    profile: 'windows-server-2008',
+    quorum: 'node-and-disk-majority',
+    mailboxServers: 2,
+  },
   {
     nodes: 4,
     quorum: 'node-and-file-share-majority',

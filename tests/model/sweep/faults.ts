@@ -84,7 +84,7 @@ function faultsAndRepairs(draw: Draw, plan: Plan): readonly TimedAction[] {
   const faults: TimedAction[] = [];
   const repairs: TimedAction[] = [];
   let at = pick(draw, [0, plan.scenario.start]);
-  for (let left = 2 + draw(2); left > 0; left -= 1) {
+  for (let remaining = 2 + draw(2); remaining > 0; remaining -= 1) {
     at += pause();
     const action = pickFault(draw, actions);
     faults.push({ at, action });
@@ -92,13 +92,13 @@ function faultsAndRepairs(draw: Draw, plan: Plan): readonly TimedAction[] {
     const repair = actions.find((one) => one.verb === verb && one.part === action.part);
     if (repair) repairs.push({ at: at + pause() + pause(), action: repair });
   }
-  const all = [...faults, ...repairs].toSorted((one, other) => one.at - other.at);
+  const timedActions = [...faults, ...repairs].toSorted((one, other) => one.at - other.at);
   // A repair can be refused, for example during a shutdown, so each is tried twice more.
-  const last = all.at(-1)?.at ?? at;
-  const again = [1, 2].flatMap((round) =>
-    repairs.map(({ action }) => ({ at: last + round * SECOND_REPAIR_DELAY_MS, action })),
+  const lastActionAt = timedActions.at(-1)?.at ?? at;
+  const repairRetries = [1, 2].flatMap((round) =>
+    repairs.map(({ action }) => ({ at: lastActionAt + round * SECOND_REPAIR_DELAY_MS, action })),
   );
-  return [...all, ...again];
+  return [...timedActions, ...repairRetries];
 }
 
 /** One randomly generated run of faults and repairs, and the name of the cluster it runs on. */
@@ -107,10 +107,10 @@ export interface FaultRun extends Run {
 }
 
 /** Returns the run with this number. It depends only on the arguments. */
-export function faultRun(sweepSeed: number, number: number): FaultRun {
+export function faultRun(sweepSeed: number, runNumber: number): FaultRun {
   let draws = 0;
   const draw: Draw = (limit) =>
-    seededRandomIntegerBelow(limit, sweepSeed, `run ${number}`, (draws += 1));
+    seededRandomIntegerBelow(limit, sweepSeed, `run ${runNumber}`, (draws += 1));
   const { name, planWith } = pick(draw, pick(draw, FAMILIES));
   const plan = planWith(1 + draw(1_000));
   return { name, plan, actions: faultsAndRepairs(draw, plan) };

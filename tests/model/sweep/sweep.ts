@@ -21,7 +21,7 @@ function nodesOutsideCluster({ state: { world } }: RunProgress): readonly string
   });
 }
 
-/** Returns the messages, reasons, event values and refusals that contain a missing value. */
+/** Returns the messages, event values and refusals that contain "undefined" or "NaN". */
 function brokenTexts({ plan, trace, refusals }: RunProgress): readonly string[] {
   const texts = [
     ...trace.flatMap((event) => [
@@ -58,11 +58,11 @@ function describeRun({ name, plan, actions }: FaultRun): string {
  * fail. A run must keep every invariant, end with all nodes in one cluster and have no broken text.
  */
 export function sweep(first: number, count: number): readonly string[] {
-  return Array.from({ length: count }, (_, index) => first + index).flatMap((number) => {
-    const run = faultRun(SWEEP_SEED, number);
+  return Array.from({ length: count }, (_, index) => first + index).flatMap((runNumber) => {
+    const run = faultRun(SWEEP_SEED, runNumber);
     const problems = problemsOf(run);
     return problems.length > 0
-      ? [`run ${number}: ${problems.join('; ')}\n${describeRun(run)}`]
+      ? [`run ${runNumber}: ${problems.join('; ')}\n${describeRun(run)}`]
       : [];
   });
 }

@@ -44,10 +44,10 @@ export async function fetchFromInstalledSite(folder: string, path: string): Prom
   try {
     const url = await new Promise<string>((resolve, reject) => {
       server.stdout.on('data', (text: Buffer) => {
-        const found = /http:\S+/.exec(text.toString())?.[0];
-        if (found !== undefined) resolve(found);
+        const printedUrl = /http:\S+/.exec(text.toString())?.[0];
+        if (printedUrl !== undefined) resolve(printedUrl);
       });
-      server.on('exit', (code) => reject(new Error(`the server ended with ${code}`)));
+      server.on('exit', (code) => reject(new Error(`the server exited with code ${code}`)));
     });
     return await (await fetch(new URL(path, url))).text();
   } finally {

@@ -125,11 +125,15 @@ const CASES: readonly Case[] = [
   ],
 ];
 
-const RESTORED = ['0s fail E', '10m repair E', '12m restore-backup mailbox-database'] as const;
+const RESTORE_FROM_BACKUP = [
+  '0s fail E',
+  '10m repair E',
+  '12m restore-backup mailbox-database',
+] as const;
 
 const STANDALONE_CASES: readonly (readonly string[])[] = [
-  RESTORED,
-  [...RESTORED, '13m power-off SERVER1'],
+  RESTORE_FROM_BACKUP,
+  [...RESTORE_FROM_BACKUP, '13m power-off SERVER1'],
   ['0s power-off SERVER1', '10m power-on SERVER1'],
   ['0s shut-down SERVER1', '10m power-on SERVER1', '20m hang SERVER1', '25m wake SERVER1'],
   ['0s cut SERVER1.public', '1m mend SERVER1.public', '2m fail array', '3m repair array'],
@@ -137,8 +141,8 @@ const STANDALONE_CASES: readonly (readonly string[])[] = [
 
 /** Runs that together contain every event kind. */
 export const SAMPLE_RUNS: readonly TestRun[] = [
-  ...CASES.map(([difference, ...actions]) =>
-    cluster(difference)
+  ...CASES.map(([overrides, ...actions]) =>
+    cluster(overrides)
       .do(...actions)
       .run(),
   ),

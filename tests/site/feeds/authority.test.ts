@@ -7,7 +7,7 @@ test.each(['pull-the-plug.example,2026', 'example.org,2026', 'me@blog.example.co
   'the placeholder domain %s in feed IDs causes a warning if the site URL is set',
   (authority) => {
     expect(exampleFeedDomainWarning(site, authority)).toContain(authority);
-    expect(exampleFeedDomainWarning(undefined, authority), 'only being tried').toBeUndefined();
+    expect(exampleFeedDomainWarning(undefined, authority), 'no site URL').toBeUndefined();
   },
 );
 

@@ -66,10 +66,10 @@ describe('Atom', () => {
   ])('links in the Atom feed resolve correctly for a site %s', (_, site, root) => {
     const parsed = parse(renderAtomFeed(feed, site));
     const base = parsed.documentElement.getAttribute('xml:base') ?? '';
-    const at = new URL(base, root + feedPath(feed.page).slice(1));
+    const baseUrl = new URL(base, root + feedPath(feed.page).slice(1));
     const links = [...parsed.querySelectorAll('link')].map((link) => [
       link.getAttribute('rel'),
-      new URL(link.getAttribute('href') ?? '', at).href.replace(root, '/'),
+      new URL(link.getAttribute('href') ?? '', baseUrl).href.replace(root, '/'),
     ]);
     expect(links.slice(0, 4)).toEqual([
       ['self', '/tags/scc/feed.xml'],
@@ -91,14 +91,14 @@ describe('Atom', () => {
     ]);
   });
 
-  test('the Atom feed includes only the 40 newest articles', () => {
+  test('the Atom feed includes only the first 40 articles', () => {
     const articles = Array.from({ length: 100 }, (_, index) => articleFixture(`post-${index}`));
     const ids = texts(parse(renderAtomFeed({ ...feed, articles }, undefined)), 'entry > id');
     expect(ids).toHaveLength(40);
     expect(ids[0]).toContain('post-0');
   });
 
-  test('the Atom feed is valid without any articles', () => {
+  test('an Atom feed without articles is well-formed and has an updated time', () => {
     const empty = parse(renderAtomFeed({ ...feed, articles: [] }, undefined));
     expect(texts(empty, 'feed > updated')).toEqual(['1970-01-01T00:00:00Z']);
   });

@@ -12,21 +12,21 @@ const summary = articleFixture('one', { title: 'One: "a"', description: 'First #
 /** Exports an article that has one simulation. */
 function exportArticle(
   body: string,
-  shown: { scenario: string; first?: string } = { scenario },
+  simulation: { scenario: string; first?: string } = { scenario },
 ): string {
-  const simulationIndex = { simulations: [{ id: scenario, ...shown, actions: [], runs: [] }] };
+  const simulationIndex = { simulations: [{ id: scenario, ...simulation, actions: [], runs: [] }] };
   return articleToMarkdown({ article: summary, series: undefined, body, simulationIndex });
 }
 
 /** Returns the exported body without the front matter, title and introductory note. */
-const text = (body: string): string =>
+const exportedBody = (body: string): string =>
   exportArticle(body).split('[the web version of this article](./).\n\n')[1] ?? '';
 
 function firstRun() {
   const plan = planOf(loadScenario(scenario));
-  const [attempt] = plan.scenario.tries;
-  if (!attempt) throw new Error(`${scenario} has no try`);
-  return { attempt, execution: runTry(plan, attempt) };
+  const [scriptedRun] = plan.scenario.tries;
+  if (!scriptedRun) throw new Error(`${scenario} has no scripted run`);
+  return { scriptedRun, execution: runTry(plan, scriptedRun) };
 }
 
 test('the Markdown export is index.md in the folder of the article', () => {
@@ -47,9 +47,9 @@ test('the export starts with valid YAML front matter and the title', () => {
 });
 
 test('a simulation is exported with the scripted run that the article selects', () => {
-  const shown = { scenario: 'two-sites', first: 'lose-the-first-site' };
+  const simulation = { scenario: 'two-sites', first: 'lose-the-first-site' };
   const body = `<Simulation scenario="${scenario}" caption="Two sites." />`;
-  expect(exportArticle(body, shown)).toContain(
+  expect(exportArticle(body, simulation)).toContain(
     '> _Take down the first site, then force quorum in the second site:_',
   );
   expect(exportArticle(body, { scenario: 'two-sites' })).toContain(
@@ -58,35 +58,35 @@ test('a simulation is exported with the scripted run that the article selects', 
 });
 
 test('if an article shows a scenario twice, the second simulation is exported with the first run that the text links to', () => {
-  const shown = { scenario: 'two-sites', actions: [], runs: ['lose-the-first-site'] };
-  const simulationIndex = { simulations: ['a', 'b'].map((id) => ({ id, ...shown })) };
-  const printed = (id: string): string =>
+  const simulation = { scenario: 'two-sites', actions: [], runs: ['lose-the-first-site'] };
+  const simulationIndex = { simulations: ['a', 'b'].map((id) => ({ id, ...simulation })) };
+  const exportSimulation = (id: string): string =>
     articleToMarkdown({
       article: summary,
       series: undefined,
       body: `<Simulation id="${id}" />`,
       simulationIndex,
     });
-  expect(printed('a')).toContain('> _Disconnect the link between the sites:_');
-  expect(printed('b')).toContain(
+  expect(exportSimulation('a')).toContain('> _Disconnect the link between the sites:_');
+  expect(exportSimulation('b')).toContain(
     '> _Take down the first site, then force quorum in the second site:_',
   );
 });
 
 test('a quiz ends with its answer and explanation', () => {
-  expect(text('<Predict question="Up?" right="Yes" wrong="No" because="It runs." />')).toMatch(
-    /\n\n\*\*Answer:\*\* Yes\. It runs\.\n$/,
-  );
+  expect(
+    exportedBody('<Predict question="Up?" right="Yes" wrong="No" because="It runs." />'),
+  ).toMatch(/\n\n\*\*Answer:\*\* Yes\. It runs\.\n$/);
 });
 
 describe('the Markdown export', () => {
-  const { attempt, execution } = firstRun();
+  const { scriptedRun, execution } = firstRun();
   const outage = describeDuration(outcomeOf(execution).downtimeMs);
 
   test('the Markdown export replaces a simulation with its caption and the transcript of its first run', () => {
-    const exported = text(`<Simulation scenario="${scenario}" caption="Two nodes." />`);
+    const exported = exportedBody(`<Simulation scenario="${scenario}" caption="Two nodes." />`);
     expect(exported).toContain('> **Simulation.** Two nodes.');
-    expect(exported).toContain(`> _${attempt.label}:_ Mail was unavailable for ${outage},`);
+    expect(exported).toContain(`> _${scriptedRun.label}:_ Mail was unavailable for ${outage},`);
     const lines = exported.split('\n').filter((line) => line.startsWith('> - '));
     expect(lines).toHaveLength(transcriptOf(execution).length);
     expect(lines[0]).toMatch(/^> - 0:00 \*\*You power off NODE1\.\*\*/);
@@ -99,38 +99,43 @@ describe('the Markdown export', () => {
   });
 
   test('the Markdown export replaces an inline simulation result with its value', () => {
-    expect(text('After <Reading of="outage" />.')).toBe(`After ${outage}.\n`);
-    expect(text(`After <Reading of="outage" run="${attempt.id}" />.`)).toBe(`After ${outage}.\n`);
-    const elsewhere = '<Reading of="logs-lost" run="lose-the-office" scenario="scr-slow-link" />';
-    expect(text(`It costs ${elsewhere} logs.`)).toBe('It costs 481 logs.\n');
+    expect(exportedBody('After <Reading of="outage" />.')).toBe(`After ${outage}.\n`);
+    expect(exportedBody(`After <Reading of="outage" run="${scriptedRun.id}" />.`)).toBe(
+      `After ${outage}.\n`,
+    );
+    const otherScenarioValue =
+      '<Reading of="logs-lost" run="lose-the-office" scenario="scr-slow-link" />';
+    expect(exportedBody(`It costs ${otherScenarioValue} logs.`)).toBe('It costs 481 logs.\n');
   });
 
   test('the Markdown export replaces a static diagram with a text description', () => {
-    expect(text('<Still run="pull-the-plug" at="25s" caption="Back soon." />')).toMatch(
+    expect(exportedBody('<Still run="pull-the-plug" at="25s" caption="Back soon." />')).toMatch(
       /^> \*\*At 0:25\.\*\* Back soon\. .*NODE1: powered off, NODE2: active\. NODE2 runs EXMBX\./,
     );
   });
 
   test('the Markdown export replaces an outage waterfall chart with a list of the phases and their durations', () => {
     const list = '1. **Silence.** Six heartbeats.\n2. **Regroup.** One is left.';
-    expect(text(`<Waterfall run="pull-the-plug">\n\n${list}\n\n</Waterfall>`)).toBe(
+    expect(exportedBody(`<Waterfall run="pull-the-plug">\n\n${list}\n\n</Waterfall>`)).toBe(
       '1. **Silence.** (Duration: 6.7 s.) Six heartbeats.\n2. **Regroup.** (Duration: 3 s.) One is left.\n',
     );
-    expect(text('<Waterfall run="pull-the-plug" />')).toMatch(
+    expect(exportedBody('<Waterfall run="pull-the-plug" />')).toMatch(
       /\n7\. \*\*.+\*\* \(Duration: 15 s\.\)/,
     );
   });
 
   test('the Markdown export replaces a parameter with its value and unit', () => {
-    expect(text('Every <Parameter of="heartbeatPeriod" />.')).toBe('Every 1.2 s.\n');
+    expect(exportedBody('Every <Parameter of="heartbeatPeriod" />.')).toBe('Every 1.2 s.\n');
   });
 
   test('the Markdown export replaces a simulation link or a glossary term with plain text', () => {
-    expect(text('Now <Do action="cut private">cut <Term>it</Term></Do>.')).toBe('Now cut it.\n');
+    expect(exportedBody('Now <Do action="cut private">cut <Term>it</Term></Do>.')).toBe(
+      'Now cut it.\n',
+    );
   });
 
   test('the Markdown export makes site links relative to the exported file', () => {
-    expect(text('[a](/tags/scc/) [b](https://example.org/) [c](#d)')).toBe(
+    expect(exportedBody('[a](/tags/scc/) [b](https://example.org/) [c](#d)')).toBe(
       '[a](../../tags/scc/) [b](https://example.org/) [c](#d)\n',
     );
   });

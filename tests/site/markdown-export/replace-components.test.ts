@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { replaceComponents } from '../../../src/site/markdown-export/replace-components.ts';
 
 /** Converts MDX, replacing each component with its name, attributes and content. */
-function plain(text: string): string {
+function convert(text: string): string {
   return replaceComponents(text, {
     component: ({ name, attributes, childrenMarkdown }) =>
       `[${[name, ...Object.entries(attributes).map((pair) => pair.join('=')), childrenMarkdown].join('|')}]`,
@@ -35,7 +35,7 @@ describe('replaceComponents', () => {
     ['a link', 'See [*here*](/glossary/ "x").', 'See [*here*](to:/glossary/ "x").'],
     ['a link around a component', '[<Term>a</Term>](/b/)', '[[Term|a]](to:/b/)'],
   ])('replaceComponents replaces %s', (_, text, expected) => {
-    expect(plain(text)).toBe(`${expected}\n`);
+    expect(convert(text)).toBe(`${expected}\n`);
   });
 
   test.each([
@@ -48,16 +48,16 @@ describe('replaceComponents', () => {
   });
 
   test('replaceComponents removes MDX comments', () => {
-    expect(plain('a\n\n{/* not for readers */}\n\nb {/* nor this */}c')).toBe('a\n\nb c\n');
+    expect(convert('a\n\n{/* not for readers */}\n\nb {/* nor this */}c')).toBe('a\n\nb c\n');
   });
 
   test('replaceComponents indents a multi-line replacement inside a list item', () => {
     const text = '- a\n\n  <Simulation />\n\n- b';
-    const written = replaceComponents(text, { component: () => 'x\ny', link: (url) => url });
-    expect(written).toBe('- a\n\n  x\n  y\n\n- b\n');
+    const converted = replaceComponents(text, { component: () => 'x\ny', link: (url) => url });
+    expect(converted).toBe('- a\n\n  x\n  y\n\n- b\n');
   });
 
   test('replaceComponents throws on invalid MDX', () => {
-    expect(() => plain('a < b {')).toThrow(/before name|Unexpected|Could not parse/);
+    expect(() => convert('a < b {')).toThrow(/before name|Unexpected|Could not parse/);
   });
 });

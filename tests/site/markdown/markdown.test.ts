@@ -2,7 +2,7 @@ import { satteri } from '@astrojs/markdown-satteri';
 import { describe, expect, test } from 'vitest';
 import { codeMetaTransformer, tokenClassTransformer, markdownOptions } from '#site';
 
-const shared = {
+const rendererOptions = {
   syntaxHighlight: 'shiki' as const,
   shikiConfig: {
     theme: 'css-variables' as const,
@@ -11,13 +11,13 @@ const shared = {
 };
 
 async function htmlOf(text: string): Promise<string> {
-  const renderer = await satteri(markdownOptions).createRenderer({ ...shared, image: {} });
+  const renderer = await satteri(markdownOptions).createRenderer({ ...rendererOptions, image: {} });
   return (await renderer.render(text, { frontmatter: {} })).code.trim();
 }
 
 /** Compiles MDX and returns the module source. */
 async function moduleOf(text: string): Promise<string> {
-  const renderer = await satteri(markdownOptions).createMdxRenderer?.(shared, {} as never);
+  const renderer = await satteri(markdownOptions).createMdxRenderer?.(rendererOptions, {} as never);
   return (await renderer?.process(text, '/a.mdx', {}))?.code ?? '';
 }
 
@@ -32,10 +32,10 @@ test('a note shows its title, or its type if it has no title', async () => {
 });
 
 test('a sentence split around an inline component compiles like the unsplit sentence', async () => {
-  const whole = '<Do action="fail E">Lose a disk</Do>, then wait. Or <Do action="x">stop</Do>.';
-  const broken =
+  const unsplit = '<Do action="fail E">Lose a disk</Do>, then wait. Or <Do action="x">stop</Do>.';
+  const split =
     '<Do action="fail E">\n  Lose a disk\n</Do>\n, then wait. Or\n<Do action="x">\n  stop\n</Do>\n.';
-  expect(await moduleOf(broken)).toBe(await moduleOf(whole));
+  expect(await moduleOf(split)).toBe(await moduleOf(unsplit));
 });
 
 test.each([

@@ -5,7 +5,7 @@ import { markdownOptions } from '#site';
 const SIMULATION = '<Simulation scenario="one-server" caption="A server." />';
 const CODE = '```text\nGet-Cluster\n```';
 
-/** Compiles MDX and lists, in order, where each stage starts and ends and the upper-case words. */
+/** Compiles MDX and returns its stage boundaries and upper-case marker words, in order. */
 async function outlineOf(...blocks: string[]): Promise<string[]> {
   const renderer = await satteri(markdownOptions).createMdxRenderer?.(
     { syntaxHighlight: false, shikiConfig: {} },
@@ -43,7 +43,7 @@ test('consecutive simulations share one stage, which starts with the first of th
   ]);
 });
 
-test('the stage ends after the last section that names a state', async () => {
+test('the stage ends after the last section that refers to a simulation run', async () => {
   const named = 'NAMED <Show run="cut-the-power" />';
   expect(await outlineOf(SIMULATION, '## a', named, '## b', 'SUMMARY')).toEqual([
     'with-stage opening',
@@ -54,7 +54,7 @@ test('the stage ends after the last section that names a state', async () => {
   ]);
 });
 
-test('a section with code that does not use the stage interrupts it', async () => {
+test('a section with a code block and no simulation ends the stage', async () => {
   expect(await outlineOf(SIMULATION, '## a', 'PROCEDURE', CODE, '## b', SIMULATION)).toEqual([
     'with-stage opening',
     'data-on-stage',

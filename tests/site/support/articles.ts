@@ -1,7 +1,7 @@
 import { withTopicUrls } from '#site';
 import type { ArticleSummary, Topic } from '#site';
 
-const declare = (id: string) => ({
+const topicDefinition = (id: string) => ({
   id,
   slug: id.toLowerCase().replaceAll(' ', '-'),
   title: id,
@@ -9,14 +9,14 @@ const declare = (id: string) => ({
 });
 
 export function tagFixture(id: string): Topic {
-  const [topic] = withTopicUrls('tag', [declare(id)]);
-  if (!topic) throw new Error(id);
+  const [topic] = withTopicUrls('tag', [topicDefinition(id)]);
+  if (!topic) throw new Error(`could not create the tag ${id}`);
   return topic;
 }
 
 export function categoryFixture(id: string): Topic {
-  const [topic] = withTopicUrls('category', [declare(id)]);
-  if (!topic) throw new Error(id);
+  const [topic] = withTopicUrls('category', [topicDefinition(id)]);
+  if (!topic) throw new Error(`could not create the category ${id}`);
   return topic;
 }
 
@@ -52,9 +52,14 @@ export function articleFixture(
 /** Creates a summary of an article in the "availability" series. */
 export function seriesArticleFixture(
   slug: string,
-  number: number,
+  partNumber: number,
   day = '2026-11-22',
   order = 1,
 ): ArticleSummary {
-  return articleFixture(slug, { series: 'availability', part: number, order, date: new Date(day) });
+  return articleFixture(slug, {
+    series: 'availability',
+    part: partNumber,
+    order,
+    date: new Date(day),
+  });
 }

@@ -1,7 +1,7 @@
 import ts from 'typescript';
 import type { SourceFile } from './source-file.ts';
 
-const parsed = new WeakMap<SourceFile, ts.SourceFile>();
+const treeCache = new WeakMap<SourceFile, ts.SourceFile>();
 
 /** True for TypeScript, JavaScript and Astro files. */
 export function hasCode({ path }: SourceFile): boolean {
@@ -10,11 +10,11 @@ export function hasCode({ path }: SourceFile): boolean {
 
 /** Returns a file's syntax tree, which is cached. */
 function syntaxOf(file: SourceFile): ts.SourceFile {
-  const known = parsed.get(file);
-  if (known) return known;
+  const cached = treeCache.get(file);
+  if (cached) return cached;
   const kind = file.path.endsWith('.tsx') ? ts.ScriptKind.TSX : ts.ScriptKind.TS;
   const tree = ts.createSourceFile(file.path, codeOf(file), ts.ScriptTarget.Latest, true, kind);
-  parsed.set(file, tree);
+  treeCache.set(file, tree);
   return tree;
 }
 

@@ -108,12 +108,12 @@ test('valid input always gives a result without NaN, Infinity or an exponent', (
 });
 
 test('the Markdown export shows the worked example and says that failures are assumed to be independent', () => {
-  const use = {
+  const component = {
     name: 'AvailabilityCalculator',
     attributes: { caption: 'An example.' },
     childrenMarkdown: '',
   };
-  const markdown = AvailabilityCalculator.toMarkdown(use);
+  const markdown = AvailabilityCalculator.toMarkdown(component);
   expect(totalsOf(DEFAULT_INPUT.arrangement, DEFAULT_INPUT.entries)).toEqual([
     '99.8001%',
     '2',

@@ -34,7 +34,7 @@ const allAnswerCombinations = QUESTION_IDS.reduce<readonly RequirementAnswers[]>
 );
 
 /** Lists the requirements that a design fails, independently of the code under test. */
-function contradictions(
+function unmetRequirements(
   design: DesignId,
   { alone, lost, site, storage, cluster }: RequirementAnswers,
 ): string[] {
@@ -56,10 +56,12 @@ test('recommendations agree with the comparison table for every combination of a
   expect(allAnswerCombinations).toHaveLength(4 * 4 * 3 * 3 * 3);
   for (const answers of allAnswerCombinations) {
     const { simplest, others, exclusionReasons } = recommendDesigns(answers, table);
-    const left = [...simplest, ...others].flatMap((found) => (found.length === 1 ? found : []));
-    const unopposed = DESIGN_IDS.filter((id) => contradictions(id, answers).length === 0);
-    expect([...left].sort(), JSON.stringify(answers)).toEqual([...unopposed].sort());
-    expect(DESIGN_IDS.filter((id) => exclusionReasons[id] === undefined)).toEqual(unopposed);
+    const recommended = [...simplest, ...others].flatMap((designs) =>
+      designs.length === 1 ? designs : [],
+    );
+    const suitable = DESIGN_IDS.filter((id) => unmetRequirements(id, answers).length === 0);
+    expect([...recommended].sort(), JSON.stringify(answers)).toEqual([...suitable].sort());
+    expect(DESIGN_IDS.filter((id) => exclusionReasons[id] === undefined)).toEqual(suitable);
   }
 });
 
@@ -92,28 +94,28 @@ test.each<[string, RequirementAnswers, string]>([
     { alone: 'disks' },
     'No Exchange 2007 design meets all your requirements',
   ],
-])('the expected cluster designs are recommended when %s', (_need, answers, head) => {
-  expect(describeRecommendation(recommendDesigns(answers, table), answers).headline).toBe(head);
+])('the expected cluster designs are recommended when %s', (_need, answers, headline) => {
+  expect(describeRecommendation(recommendDesigns(answers, table), answers).headline).toBe(headline);
 });
 
-test('standby continuous replication (SCR) is recommended only for a cluster that would otherwise miss the requirements', () => {
+test('SCR is added to SCC, but not to CCR, which meets the requirements on its own', () => {
   const { simplest, others } = recommendDesigns({ alone: 'server', lost: 'newest' }, table);
   expect([simplest, others]).toEqual([[['ccr']], [['scc', 'scr']]]);
 });
 
 test('when no design meets the requirements, the recommendation explains why and suggests alternatives', () => {
   const answers: RequirementAnswers = { alone: 'server', cluster: 'no' };
-  const choice = recommendDesigns(answers, table);
-  expect(choice.exclusionReasons.lcr).toEqual({
+  const recommendation = recommendDesigns(answers, table);
+  expect(recommendation.exclusionReasons.lcr).toEqual({
     question: 'alone',
     fault: 'server-without-power',
     text: 'Power failure lasting 4 hours: the service stays down until the fault is repaired',
   });
-  expect(describeRecommendation(choice, answers).explanation).toBe(
+  expect(describeRecommendation(recommendation, answers).explanation).toBe(
     'If you can accept manual recovery from every failure, you can use a single server. If you bring in a Windows cluster administrator, you can use SCC or CCR.',
   );
-  const all: RequirementAnswers = { lost: 'nothing' };
-  expect(findModernAlternatives(recommendDesigns(all, table), all)).toHaveLength(1);
+  const noDataLoss: RequirementAnswers = { lost: 'nothing' };
+  expect(findModernAlternatives(recommendDesigns(noDataLoss, table), noDataLoss)).toHaveLength(1);
 });
 
 test.each<[RequirementAnswers, string]>([

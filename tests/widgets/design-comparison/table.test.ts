@@ -26,9 +26,9 @@ const cells = DESIGN_IDS.flatMap((design) =>
 /** Executes the run in a cell's link, as the linked page does. */
 function resultOfLinkedRun({ scenario, fragment }: SimulationRunLink): FaultResult {
   const plan = planOf(loadBuiltInScenario(scenario));
-  const linked = parseShareLink(plan, fragment.replace('#run=', ''));
-  if (linked.actions === null) throw new Error(linked.objection);
-  return faultResultOf(execute({ plan, actions: linked.actions }));
+  const parsed = parseShareLink(plan, fragment.replace('#run=', ''));
+  if (parsed.actions === null) throw new Error(parsed.objection);
+  return faultResultOf(execute({ plan, actions: parsed.actions }));
 }
 
 const isComputed = (
@@ -50,17 +50,17 @@ describe('the design comparison table', () => {
 
   test('the table’s results for hardware faults and SCR site loss come from the simulator, except for CCR storage faults', () => {
     const documented = cells.filter((one) => !isComputed(one)).map(({ name }) => name);
-    const disks = ['storage-cable', 'database-disk', 'both-disks', 'array-away'];
+    const storageFaults = ['storage-cable', 'database-disk', 'both-disks', 'array-away'];
     expect(documented.filter((name) => !/site-lost|mailbox-purged/.test(name))).toEqual(
-      disks.map((fault) => `ccr, ${fault}`),
+      storageFaults.map((fault) => `ccr, ${fault}`),
     );
     expect(documented).not.toContain('scr, site-lost');
   });
 
   test('the comparison table assumes that an administrator responds after 10 minutes and a repair takes 4 hours', () => {
     const instants = DESIGN_IDS.flatMap((design) =>
-      loadBuiltInScenario(`all-faults-${design}`).tries.flatMap((attempt) =>
-        attempt.do.map((action) => action.split(' ')[0]),
+      loadBuiltInScenario(`all-faults-${design}`).tries.flatMap((scriptedRun) =>
+        scriptedRun.do.map((action) => action.split(' ')[0]),
       ),
     );
     expect(new Set(instants)).toEqual(new Set(['0s', '10m', '4h', '250m']));

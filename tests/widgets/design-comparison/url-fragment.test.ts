@@ -6,8 +6,8 @@ import {
 import type { RequirementAnswers } from '#widgets/design-comparison/index.ts';
 
 const parseErrorOf = (fragment: string): string | undefined => {
-  const linked = parseRequirementsFragment(fragment);
-  return linked?.answers === null ? linked.error : undefined;
+  const parsed = parseRequirementsFragment(fragment);
+  return parsed?.answers === null ? parsed.error : undefined;
 };
 
 test('the URL fragment is empty when there are no answers', () => {

@@ -42,9 +42,9 @@ test('if the data disks stay in the default "Cluster Group", failover after a po
 
 test('a planned failover takes longer if the database resource does not depend on its log disk', () => {
   // The missing disk dependency is described by T. McMichael (21 September 2009).
-  const moved = (answers: Partial<InstallConfiguration>) =>
+  const moveDowntime = (answers: Partial<InstallConfiguration>) =>
     runFailoverTest(fromAnswers(answers), 'planned-move').downtime;
-  expect(moved({ disks: 'E' })).toBeGreaterThan(moved({}) ?? 0);
+  expect(moveDowntime({ disks: 'E' })).toBeGreaterThan(moveDowntime({}) ?? 0);
 });
 
 test('every valid configuration can be simulated, and each of its failover tests finishes', () => {
@@ -58,19 +58,19 @@ test('every valid configuration can be simulated, and each of its failover tests
   }
 });
 
-const finished = initialDiagramFrame(
+const finalFrame = initialDiagramFrame(
   scenarioForConfiguration(documented, { ...DOCUMENTED_CONFIGURATION, disks: 'left' }),
 );
 const frameAtStage = (stage: InstallStage) =>
-  partialInstallDiagramFrame(finished, {
+  partialInstallDiagramFrame(finalFrame, {
     stage,
     loggedOnNode: 'NODE1',
     isSecondNodeOff: false,
     showsPlaceholders: false,
   });
 
-test('nothing disappears from the cluster diagram between one installation stage and the next', () => {
-  const things = INSTALL_STAGES.map((stage) => {
+test('the number of diagram elements never decreases as the installation progresses', () => {
+  const elementCounts = INSTALL_STAGES.map((stage) => {
     const { nodes, heartbeats, storage } = frameAtStage(stage);
     return (
       heartbeats.length +
@@ -79,8 +79,8 @@ test('nothing disappears from the cluster diagram between one installation stage
       nodes.filter(({ strayDisks }) => strayDisks).length
     );
   });
-  expect(things).toEqual(things.toSorted((one, other) => one - other));
-  expect(things[0]).toBe(0);
+  expect(elementCounts).toEqual(elementCounts.toSorted((one, other) => one - other));
+  expect(elementCounts[0]).toBe(0);
 });
 
 test('after Setup, the diagram shows the disks in Cluster Group on the same node as the mailbox server', () => {
@@ -101,7 +101,7 @@ test('the diagrams of the six installation steps include durations from the simu
 });
 
 describe.each(singleMistakeConfigurations())(
-  'a cluster with one installation mistake: $told',
+  'a cluster with one installation mistake: $summary',
   ({ answers }) => {
     const cluster = scenarioForConfiguration(documented, answers);
     const failed = cluster.tries.filter(({ id }) =>
@@ -154,8 +154,8 @@ function impactOf(
   cluster: Scenario,
   actions: readonly string[],
 ): { downtime: number; lost: number } {
-  const attempt = { id: '', label: '', do: actions, expect: [] };
-  const { downtimeMs, messagesLost } = outcomeOf(runTry(planOf(cluster), attempt));
+  const scriptedRun = { id: '', label: '', do: actions, expect: [] };
+  const { downtimeMs, messagesLost } = outcomeOf(runTry(planOf(cluster), scriptedRun));
   return { downtime: downtimeMs, lost: messagesLost };
 }
 

@@ -27,34 +27,36 @@ import { BASE_SCENARIOS, allValidConfigurations } from './support/clusters.ts';
 
 /** Selects the option on the current page that has the given detail text. */
 function answer(wizard: WizardState, detail: string): WizardState {
-  for (const asked of currentStepOf(wizard)?.questions ?? [])
-    for (const option of asked.options)
-      if (option.detail === detail) return selectOption(wizard, asked, option);
-  throw new Error(`nothing on this page says "${detail}"`);
+  for (const question of currentStepOf(wizard)?.questions ?? [])
+    for (const option of question.options)
+      if (option.detail === detail) return selectOption(wizard, question, option);
+  throw new Error(`no option on this page has the detail text "${detail}"`);
 }
 
 test('a page is complete only when all of its questions are answered', () => {
-  const half = answer(INITIAL_WIZARD_STATE, 'the public network and a heartbeat network');
-  expect(isPageComplete(half)).toBe(false);
-  expect(isPageComplete(answer(half, 'no heartbeats'))).toBe(true);
+  const halfAnswered = answer(INITIAL_WIZARD_STATE, 'the public network and a heartbeat network');
+  expect(isPageComplete(halfAnswered)).toBe(false);
+  expect(isPageComplete(answer(halfAnswered, 'no heartbeats'))).toBe(true);
 });
 
 test('a rejected option is recorded once and does not replace the previous answer', () => {
   const atDisks = changeWizardPage(INITIAL_WIZARD_STATE, 1);
   const chosen = answer(atDisks, 'NODE2 is powered off');
-  const tried = answer(chosen, 'NODE1 and NODE2 stay powered on');
-  expect(tried.answers['power']).toBe('one');
-  expect(tried.refused).toEqual(['power/both']);
-  expect(answer(tried, 'NODE1 and NODE2 stay powered on').refused).toHaveLength(1);
+  const afterRejection = answer(chosen, 'NODE1 and NODE2 stay powered on');
+  expect(afterRejection.answers['power']).toBe('one');
+  expect(afterRejection.refused).toEqual(['power/both']);
+  expect(answer(afterRejection, 'NODE1 and NODE2 stay powered on').refused).toHaveLength(1);
 });
 
 test('an unanswered question asks for a different option only if one of its options was rejected', () => {
-  const tried = answer(
+  const afterRejection = answer(
     changeWizardPage(INITIAL_WIZARD_STATE, 1),
     'NODE1 and NODE2 stay powered on',
   );
   expect(
-    currentStepOf(tried)?.questions.map((asked) => missingAnswerMessage(tried, asked)),
+    currentStepOf(afterRejection)?.questions.map((question) =>
+      missingAnswerMessage(afterRejection, question),
+    ),
   ).toEqual(['Select a different option to continue.', 'Select an option to continue.']);
 });
 
@@ -70,16 +72,23 @@ test('a name or IP address that is already in use leaves the page incomplete', (
 });
 
 test('going back from the review step discards its answer', () => {
-  const looking = changeWizardPage(completeRemainingSteps(INITIAL_WIZARD_STATE), 1);
-  const given = answer(looking, 'the database will depend on the database disk and the log disk');
-  expect(configurationOf(given).disks).toBe('both');
-  expect(configurationOf(changeWizardPage(given, -1)).disks).toBe('left');
+  const atReview = changeWizardPage(completeRemainingSteps(INITIAL_WIZARD_STATE), 1);
+  const answered = answer(
+    atReview,
+    'the database will depend on the database disk and the log disk',
+  );
+  expect(configurationOf(answered).disks).toBe('both');
+  expect(configurationOf(changeWizardPage(answered, -1)).disks).toBe('left');
 });
 
 test('with the database on the quorum disk, the review step offers to move only the log disk', () => {
-  const look = REVIEW_STEP.questions[0] as WizardQuestion;
-  expect(availableOptionsOf(look, {}).map(({ value }) => value)).toEqual(['left', 'E', 'both']);
-  expect(availableOptionsOf(look, { path: 'Q' }).map(({ value }) => value)).toEqual([
+  const reviewQuestion = REVIEW_STEP.questions[0] as WizardQuestion;
+  expect(availableOptionsOf(reviewQuestion, {}).map(({ value }) => value)).toEqual([
+    'left',
+    'E',
+    'both',
+  ]);
+  expect(availableOptionsOf(reviewQuestion, { path: 'Q' }).map(({ value }) => value)).toEqual([
     'left',
     'both',
   ]);
@@ -92,14 +101,16 @@ test('with the database on the quorum disk, the review step offers to move only 
 });
 
 test('a saved wizard state is restored unless it is invalid', () => {
-  const left = changeWizardPage(
+  const saved = changeWizardPage(
     answer(INITIAL_WIZARD_STATE, 'the public network and a heartbeat network'),
     1,
   );
-  expect(restoreWizardState(structuredClone(left))).toEqual(left);
+  expect(restoreWizardState(structuredClone(saved))).toEqual(saved);
   expect(restoreWizardState(null)).toEqual(INITIAL_WIZARD_STATE);
-  expect(restoreWizardState({ ...left, answers: { networks: '7' } })).toEqual(INITIAL_WIZARD_STATE);
-  expect(restoreWizardState({ ...left, page: 12 })).toEqual(INITIAL_WIZARD_STATE);
+  expect(restoreWizardState({ ...saved, answers: { networks: '7' } })).toEqual(
+    INITIAL_WIZARD_STATE,
+  );
+  expect(restoreWizardState({ ...saved, page: 12 })).toEqual(INITIAL_WIZARD_STATE);
 });
 
 test('skipping the rest of the wizard applies the documented settings but leaves the data disks in the default "Cluster Group"', () => {
@@ -112,11 +123,11 @@ test('skipping the rest of the wizard applies the documented settings but leaves
 });
 
 test('drive Q: is not offered when the quorum is on the database disk', () => {
-  const page = WIZARD_STEPS[3]?.questions[1];
-  const words = (answers: object): string[] =>
-    page ? availableOptionsOf(page, answers).map((option) => option.label) : [];
-  expect(words({})).toContain('Q:');
-  expect(words({ quorum: 'shared' })).not.toContain('Q:');
+  const question = WIZARD_STEPS[3]?.questions[1];
+  const labelsFor = (answers: object): string[] =>
+    question ? availableOptionsOf(question, answers).map((option) => option.label) : [];
+  expect(labelsFor({})).toContain('Q:');
+  expect(labelsFor({ quorum: 'shared' })).not.toContain('Q:');
 });
 
 describe('heartbeat network validation', () => {
@@ -128,11 +139,11 @@ describe('heartbeat network validation', () => {
   )(
     'networks %s, public %s: the wizard and the scenario file validator agree',
     (networks, publicRole) => {
-      const own = { '2': 'internal', unused: 'none', '1': 'none' }[networks];
+      const privateRole = { '2': 'internal', unused: 'none', '1': 'none' }[networks];
       const text = `title: Networks
 version: 1
 extends: scc-base
-networks: [{ id: private, role: ${own} }, { id: public, role: ${roles[publicRole]} }]`;
+networks: [{ id: private, role: ${privateRole} }, { id: public, role: ${roles[publicRole]} }]`;
       const isRefused = (): boolean => {
         try {
           parseScenarioFile(text, 'networks.yaml', BASE_SCENARIOS);
@@ -155,12 +166,12 @@ test('the wizard shows command-line equivalents of the answers given so far', ()
     String.raw`/CMSDataPath:E:\EXMBX`,
   );
   expect(installCommandsFor('second-server', { second: 'later' })).toEqual([]);
-  // Windows Server 2003 cannot add a dependency to a resource that is online.
   expect(installCommandsFor('cluster', { quorum: 'shared' }).join()).toContain('/quorum:"Disk E:"');
-  const given = installCommandsFor('look', { ...DOCUMENTED_CONFIGURATION, disks: 'both' });
-  expect(given[0]).toContain('/offline');
-  expect(given.at(-1)).toContain('/online');
-  expect(given.filter((one) => one.includes('/adddep'))).toHaveLength(2);
+  // Windows Server 2003 cannot add a dependency to a resource that is online.
+  const commands = installCommandsFor('look', { ...DOCUMENTED_CONFIGURATION, disks: 'both' });
+  expect(commands[0]).toContain('/offline');
+  expect(commands.at(-1)).toContain('/online');
+  expect(commands.filter((one) => one.includes('/adddep'))).toHaveLength(2);
 });
 
 test('every completed step has a summary of its answers', () => {
@@ -177,8 +188,10 @@ test('a configuration is encoded as readable key:value pairs', () => {
 test('every configuration survives a round trip through its link', () => {
   for (const answers of allValidConfigurations()) {
     const renamed = { ...answers, name: 'MAIL-1', address: '10.0.0.77' };
-    for (const one of [answers, renamed])
-      expect(parseConfiguration(encodeConfiguration(one))).toEqual({ answers: one });
+    for (const configuration of [answers, renamed])
+      expect(parseConfiguration(encodeConfiguration(configuration))).toEqual({
+        answers: configuration,
+      });
   }
 });
 

@@ -24,9 +24,9 @@ function play(cluster: Cluster, run: LinkedRun) {
   const state = parsePlaygroundLink(runLinkFor(cluster, run).slice(1));
   if (!state || !('cluster' in state)) throw new Error('the link has no cluster');
   const plan = planOf(clusterScenario(state.cluster, DEFAULTS, state.pick));
-  const linked = parseShareLink(plan, state.run ?? '');
-  if (!linked.actions) throw new Error(linked.objection);
-  return narrateRun({ plan, actions: linked.actions });
+  const parsed = parseShareLink(plan, state.run ?? '');
+  if (!parsed.actions) throw new Error(parsed.objection);
+  return narrateRun({ plan, actions: parsed.actions });
 }
 
 test.each(['ag-HQ+1,HQ+2-DR_1.async.novote-first', 'dag-DB1-DAG1-none', 'hyperv-Q,E-disk'])(
@@ -53,7 +53,7 @@ test('a DAG that loses quorum needs a datacentre switchover only if a site has f
   expect(rows.get('two MBX1 MBX3')).toContain('To restore service, force quorum.');
 });
 
-test('a row that stays down says what forcing quorum would lose', () => {
+test('a row for a lasting outage states the data loss from forcing quorum', () => {
   const rows = descriptionsOf('ag-2-1.async-third');
   expect(rows.get('site site-1')).toMatch(
     /loses quorum.*failover to SQL3.*lose \d+ committed transactions/,

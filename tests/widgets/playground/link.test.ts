@@ -26,7 +26,7 @@ describe('links to a cluster', () => {
     'dag-EX1+HQ,EX_2-EX3+DR-second',
     'disks-8-disk;windows=2008',
     'hyperv-2-none;windows=2016;SameSubnetThreshold=40;CrossSubnetDelay=2000;without-vote=NODE1',
-  ])('%s is written as it was read', (code) => {
+  ])('%s is unchanged after parsing and formatting', (code) => {
     expect(codeOf(clusterOf(code))).toBe(code);
   });
 
@@ -56,11 +56,11 @@ describe('links to a cluster', () => {
     ['files-2-cloud;windows=2012r2', /requires Windows Server 2016/],
     ['ag-2-none;SameSubnetThreshold=0', /from 3 to 120/],
     [`ag-${'A'.repeat(2_000)}-none`, /limit is 2,000/],
-  ])('an invalid link is refused with its cause (%#)', (code, message) => {
+  ])('an invalid link is rejected with the reason (%#)', (code, message) => {
     expect(() => clusterOf(code)).toThrow(message);
   });
 
-  test('an arbitrary fragment is either read or refused with a message', () => {
+  test('an arbitrary fragment is either parsed or rejected with an InputError', () => {
     const text = fc.string({
       unit: fc.constantFrom('ag', '-', '2', 'A', ',', '.', ';', '=', 'none', 'pick', '%', '<'),
     });
@@ -77,7 +77,7 @@ describe('links to a cluster', () => {
   });
 });
 
-test('the form renumbers default node names and keeps the reader’s own', () => {
+test('the form renumbers default node names and keeps custom names', () => {
   expect(codeOf(withNodeCount(clusterOf('ag-2-1.async-third'), 'first', 3))).toBe(
     'ag-3-SQL4.async-third',
   );

@@ -35,14 +35,14 @@ test.each([
   [6, 'NODE1 NODE2 NODE3 NODE4', 'workload version active witness votes'],
   [7, 'HV-BIG-01 HV-SML-01', 'workload version active sites votes'],
   [8, 'SQLHQ1 SQLH2 DR1', 'workload version active sites witness votes'],
-])('sample %i has the nodes %s, and the reader is asked for: %s', (number, names, asked) => {
+])('sample %i has the nodes %s, and the reader is asked for: %s', (number, names, questionIds) => {
   const { questions, cluster } = completeFindings(readClusterOutput(sample(number)), {});
   expect(namesIn(sample(number))).toBe(names);
-  expect(questions.map(({ id }) => id).join(' ')).toBe(asked);
+  expect(questions.map(({ id }) => id).join(' ')).toBe(questionIds);
   expect(cluster).toBeNull();
 });
 
-const usual = {
+const defaultAnswers = {
   workload: 'files',
   version: '2019',
   sites: 'suggested',
@@ -68,7 +68,7 @@ test.each([
   [7, { active: 'HV-BIG-01', sites: 'one' }, 'files-HV+BIG+01,HV+SML+01-none'],
   [8, { active: 'SQLHQ1' }, 'files-SQLHQ1,SQLH2-DR1-first'],
 ])('sample %i and the answers %j give %s', (number, answers, code) => {
-  expect(codeFor(sample(number), { ...usual, ...answers })).toBe(code);
+  expect(codeFor(sample(number), { ...defaultAnswers, ...answers })).toBe(code);
 });
 
 test('a node that is down is reported', () => {
@@ -80,7 +80,7 @@ test('a node that is down is reported', () => {
 test('DynamicWeight says which node has lost its vote', () => {
   const text =
     'Name State NodeWeight DynamicWeight\n---- ----- ---------- -------------\nA Up 1 0\nB Up 1 1\n\nQuorumResource :';
-  expect(codeFor(text, { ...usual, active: 'A', sites: 'one' })).toBe(
+  expect(codeFor(text, { ...defaultAnswers, active: 'A', sites: 'one' })).toBe(
     'files-A,B-none;without-vote=A',
   );
 });
@@ -195,11 +195,11 @@ test.each([
   ['two clusters', `${sample(2)}\n\n${sample(7)}`, /more than one cluster/],
   ['a disk-only quorum', sample(3).replace('NodeAndDiskMajority', 'DiskOnly'), /disk-only quorum/],
   ['more than 1 MB', 'é'.repeat(600_000), /1 MB limit/],
-])('a paste that contains %s is refused with the cause', (_, text, message) => {
+])('a paste that contains %s is rejected with the reason', (_, text, message) => {
   expect(() => readClusterOutput(text)).toThrow(message);
 });
 
-test('any mixture of lines is either read or refused with a message', () => {
+test('any mixture of lines is either parsed or rejected with an InputError', () => {
   const lines = fc.array(fc.constantFrom(...samples.flatMap((text) => text.split('\n'))), {
     size: 'medium',
   });
@@ -211,6 +211,6 @@ test('any mixture of lines is either read or refused with a message', () => {
     }
   };
   expect(
-    fc.check(fc.property(lines, (some) => isHandled(some.join('\n')))).counterexample,
+    fc.check(fc.property(lines, (mixedLines) => isHandled(mixedLines.join('\n')))).counterexample,
   ).toBeNull();
 });

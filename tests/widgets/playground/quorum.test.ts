@@ -27,11 +27,11 @@ const CELLS = { 'no-outage': 'Yes', recovers: 'Yes', 'may-stay-down': '50/50', '
 /** Simulates the table's three columns, with the given nodes failing. */
 function simulatedRow(code: string, first: string, second: string): readonly string[] {
   const simulator = new FailureSimulator(clusterOf(code), DEFAULTS);
-  const [one, other] = [`power-off ${first}`, `power-off ${second}`];
+  const [firstFailure, secondFailure] = [`power-off ${first}`, `power-off ${second}`];
   const steps: readonly Pick<Failure, 'earlierAction' | 'actions'>[] = [
-    { actions: [one] },
-    { earlierAction: one, actions: [other] },
-    { actions: [one, other] },
+    { actions: [firstFailure] },
+    { earlierAction: firstFailure, actions: [secondFailure] },
+    { actions: [firstFailure, secondFailure] },
   ];
   return steps.map(
     (step) =>
@@ -90,7 +90,7 @@ describe('sites and removed votes follow the rules in "Manage quorum" (Microsoft
   });
 });
 
-test('a result that depends on dynamic quorum’s choice has one run for each outcome', () => {
+test('a result that depends on which node loses its vote has one run for each outcome', () => {
   const { runs } = rowOf('ag-2-none', 'server SQL1');
   expect(runs.map(({ pick, outcome }) => [pick, outcome])).toEqual([
     ['SQL2', 'stays-down'],
@@ -98,7 +98,7 @@ test('a result that depends on dynamic quorum’s choice has one run for each ou
   ]);
 });
 
-test('a known DynamicWeight of 0 settles dynamic quorum’s choice', () => {
+test('a known DynamicWeight of 0 determines which node has no vote', () => {
   const code = 'ag-2-none;without-vote=SQL1';
   expect(rowOf(code, 'server SQL1').outcome).toBe('recovers');
   expect(rowOf(code, 'server SQL2').outcome).toBe('stays-down');

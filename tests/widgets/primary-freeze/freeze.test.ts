@@ -44,32 +44,36 @@ test('once SQL2 takes over, a longer freeze does not lengthen the outage', () =>
 
 test('a longer freeze has a more severe outcome each time it exceeds another timeout, and never a milder one', () => {
   const { machine, process, queries } = findFreezeThresholds(plan);
-  const endsOf = ({ zones }: typeof machine): string[] => zones.map(({ kind }) => kind);
-  expect(endsOf(machine)).toEqual(['pause', 'restart', 'moves']);
-  expect(endsOf(process).slice(0, 2)).toEqual(['pause', 'restart']);
-  expect(endsOf(queries)).toEqual(['pause', 'restart']);
-  const ringOf = (id: string) => machine.expiries.find((expiry) => expiry.id === id)?.seconds;
-  expect(machine.zones[1]?.from).toBeCloseTo(ringOf('lease') ?? 0, 0);
-  // The remaining timeout depends on when the freeze starts (lease, cluster, and health check
-  // timeouts).
+  const outcomesOf = ({ zones }: typeof machine): string[] => zones.map(({ kind }) => kind);
+  expect(outcomesOf(machine)).toEqual(['pause', 'restart', 'moves']);
+  expect(outcomesOf(process).slice(0, 2)).toEqual(['pause', 'restart']);
+  expect(outcomesOf(queries)).toEqual(['pause', 'restart']);
+  const expiryOf = (id: string) => machine.expiries.find((expiry) => expiry.id === id)?.seconds;
+  expect(machine.zones[1]?.from).toBeCloseTo(expiryOf('lease') ?? 0, 0);
+  // The freeze duration that causes a restart is a range, because it depends on when the freeze
+  // starts (Microsoft, Lease, cluster, and health check timeouts).
   expect(machine.zones[1]?.startRange).toEqual([5, 10]);
   expect(queries.zones[1]?.startRange).toEqual([20, 30]);
-  expect(machine.zones[2]?.from).toBeCloseTo(ringOf('heartbeat') ?? 0, 0);
+  expect(machine.zones[2]?.from).toBeCloseTo(expiryOf('heartbeat') ?? 0, 0);
 });
 
 test('the text says that the result depends on timing only for durations at which it can vary', () => {
   const thresholds = findFreezeThresholds(plan);
-  const describe = (target: FreezeTarget, seconds: number) => {
+  const descriptionOf = (target: FreezeTarget, seconds: number) => {
     const run = simulateFreeze(plan, { target, seconds });
     return describeFreezeOutcome(run, freezeOutcomeOf(run), thresholds);
   };
-  const varying = (what: FreezeTarget, durations: number[]): number[] =>
-    durations.filter((seconds) => describe(what, seconds).text.includes('depends on when'));
-  expect(varying('machine', [5, 9, 10, 21])).toEqual([5, 9]);
-  expect(varying('process', [55, 56, 60])).toEqual([56, 60]);
-  expect(varying('queries', [19, 20, 29, 30])).toEqual([20, 29]);
-  expect(describe('queries', 25).why).toMatch(/^In this run, no restart or failover occurs\. SQL1/);
-  expect(describe('queries', 26).why).toMatch(/^In this run, the health check timeout determines/);
+  const timingDependent = (what: FreezeTarget, durations: number[]): number[] =>
+    durations.filter((seconds) => descriptionOf(what, seconds).text.includes('depends on when'));
+  expect(timingDependent('machine', [5, 9, 10, 21])).toEqual([5, 9]);
+  expect(timingDependent('process', [55, 56, 60])).toEqual([56, 60]);
+  expect(timingDependent('queries', [19, 20, 29, 30])).toEqual([20, 29]);
+  expect(descriptionOf('queries', 25).why).toMatch(
+    /^In this run, no restart or failover occurs\. SQL1/,
+  );
+  expect(descriptionOf('queries', 26).why).toMatch(
+    /^In this run, the health check timeout determines/,
+  );
 });
 
 test('12 s into a server freeze, the session timeout has expired, but the frozen server is not checking its lease or health check timeouts', () => {
@@ -89,73 +93,76 @@ const DIAL_NAMES = ['Lease', 'Session', 'Heartbeat', 'Health check'];
 
 test.each([
   {
-    so: 'after SQL Server crashes, the dials monitor SQL2 and show that the session has ended',
+    title: 'after SQL Server crashes, the dials monitor SQL2 and show that the session has ended',
     done: ['0 crash SQL1.sql'],
     at: 15,
     says: ['not triggered', 'connection closed', 'not triggered', 'not triggered'],
   },
   {
-    so: 'after a power failure, the lease and health check are unmonitored',
+    title: 'after a power failure, the lease and health check are unmonitored',
     done: ['0 power-off SQL1'],
     at: 12,
     says: ['not enforced', 'expired at 0:10', 'on every node', 'not enforced'],
   },
   {
-    so: 'when the only other voter is off, heartbeats expire and there is no primary to hold a lease',
+    title: 'when the only other voter is off, heartbeats expire and there is no primary to hold a lease',
     scenario: 'ag-no-witness',
     done: ['0 power-off SQL2'],
     at: 60,
     says: ['does not apply', 'expired at 0:10', 'expired at 0:20', 'does not apply'],
   },
   {
-    so: 'after a second crash, heartbeats are healthy but there is no primary',
+    title: 'after a second crash, heartbeats are healthy but there is no primary',
     scenario: 'ag-two-replicas',
     done: ['0 crash SQL1.sql', '600 start-service SQL1.sql', '7200 crash SQL2.sql'],
     at: 7_210,
     says: ['does not apply', 'connection closed', 'not triggered', 'does not apply'],
   },
   {
-    so: 'an expired session timeout is still shown once the replica has resynchronised',
+    title: 'an expired session timeout is still shown once the replica has resynchronised',
     scenario: 'ag-silent-secondary',
     done: ['0 hang-service SQL2.sql', '30 wake SQL2.sql'],
     at: 40,
     says: ['not triggered', 'expired at 0:10', 'not triggered', 'not triggered'],
   },
   {
-    so: 'after a failover, a timeout that expired without causing it is still shown',
+    title: 'after a failover, a timeout that expired without causing it is still shown',
     done: ['0 hang-service SQL1.sql', '60 wake SQL1.sql'],
     at: 70,
     says: ['triggered at 0:09', 'expired at 0:10', 'not triggered', 'not triggered'],
   },
   {
-    so: 'an expiry is timed from the first action, even if the outage began later',
+    title: 'an expiry is timed from the first action, even if the outage began later',
     done: ['0 suspend-copy SQL3.sql', '60 power-off SQL1'],
     at: 72,
     says: ['not enforced', 'expired at 1:10', 'on every node', 'not enforced'],
   },
   {
-    so: 'a session that is closed long after the outage did not time out',
+    title: 'a session that is closed long after the outage did not time out',
     done: ['0 move AG1 SQL2', '60 restart SQL3'],
     at: 200,
     says: ['not triggered', 'connection closed', 'not triggered', 'not triggered'],
   },
   {
-    so: 'a node that loses its network does not trigger the heartbeat timeout at once',
+    title: 'a node that loses its network does not trigger the heartbeat timeout at once',
     scenario: 'ag-two-replicas',
     done: ['0 cut SQL2.public'],
     at: 0.5,
     says: ['not triggered', 'on SQL1', 'on every node', 'not triggered'],
   },
 ])(
-  'the timeout indicators show the expected status: $so',
+  'the timeout indicators show the expected status: $title',
   ({ scenario = 'ag-three-replicas', done, at, says }) => {
-    const group = planOf(loadScenario(scenario));
-    const from = group.scenario.start + 1;
+    const scenarioPlan = planOf(loadScenario(scenario));
+    const from = scenarioPlan.scenario.start + 1;
     const actions = done.map((line) => {
       const [seconds, ...action] = line.split(' ');
-      return { at: from + Number(seconds) * 1_000, action: parseAction(group, action.join(' ')) };
+      return {
+        at: from + Number(seconds) * 1_000,
+        action: parseAction(scenarioPlan, action.join(' ')),
+      };
     });
-    const { replicas } = narrateRun({ plan: group, actions }).frameAt(from + at * 1_000);
+    const { replicas } = narrateRun({ plan: scenarioPlan, actions }).frameAt(from + at * 1_000);
     const dialLabels = replicas?.dials.map(
       (dial) => `${dial.name}: ${dial.says.replace('\u00a0', ' ')}`,
     );

@@ -21,9 +21,9 @@ const stateAfter = (count: number, witness: SiteLocation | null, actions: Quorum
 /** Returns every way to divide a number of nodes among some sites. */
 function layoutsOf(count: number, [site, ...others] = SITES): SiteLocation[][] {
   if (site === undefined) return count === 0 ? [[]] : [];
-  return Array.from({ length: count + 1 }, (_, here) =>
-    layoutsOf(count - here, others).map((rest) => [
-      ...Array.from({ length: here }, () => site),
+  return Array.from({ length: count + 1 }, (_, nodesInSite) =>
+    layoutsOf(count - nodesInSite, others).map((rest) => [
+      ...Array.from({ length: nodesInSite }, () => site),
       ...rest,
     ]),
   ).flat();
@@ -43,7 +43,7 @@ test.each(Object.keys(QUORUM_PRODUCTS) as QuorumProductId[])(
   },
 );
 
-test('a tie names the property that shows the vote, and only half of the nodes are called half', () => {
+test('a tie is explained with DynamicWeight, and a later failure refers back to the tie', () => {
   const [tied] = explainQuorumPerSite(stateAfter(4, null, [cut]));
   expect(tied?.why).toMatch(/exactly half.*DynamicWeight/);
   const [later] = explainQuorumPerSite(stateAfter(4, null, [cut, off(1)]));
@@ -92,9 +92,9 @@ test.each<[number, SiteLocation | null, QuorumAction[], string | undefined]>([
   'a recalculation names the votes that change: %i nodes, witness %s, %j',
   (count, witness, actions, changes) => {
     const text = describeVoters(stateAfter(count, witness, actions));
-    const found = /recalculates the votes because (.*) can no longer vote(.*) The new total/.exec(
+    const match = /recalculates the votes because (.*) can no longer vote(.*) The new total/.exec(
       text,
     );
-    expect(found?.slice(1).join('')).toBe(changes);
+    expect(match?.slice(1).join('')).toBe(changes);
   },
 );

@@ -25,8 +25,8 @@ function availableQuorumActions(quorumState: QuorumState): readonly QuorumAction
     servers.some(({ place, isOn }) => isOn && place === site);
   const forceable = MAIN_SITES.filter((site) =>
     evaluatedPartitionsOf(quorumState).some(
-      ({ verdict, servers: there }) =>
-        verdict === 'stops' && there.some(({ place }) => place === site),
+      ({ verdict, servers: members }) =>
+        verdict === 'stops' && members.some(({ place }) => place === site),
     ),
   );
   return [
@@ -42,11 +42,11 @@ function availableQuorumActions(quorumState: QuorumState): readonly QuorumAction
 
 /** Simulates the run in a link, and returns the final running nodes and mailbox server owner. */
 function endOfRun(plan: Plan, run: string): { running: readonly string[]; owner: string } {
-  const linked = parseShareLink(plan, `${plan.scenario.id}@${plan.scenario.version};${run}`);
-  if (linked.actions === null) throw new Error(linked.objection);
-  const execution = execute({ plan, actions: linked.actions });
+  const parsed = parseShareLink(plan, `${plan.scenario.id}@${plan.scenario.version};${run}`);
+  if (parsed.actions === null) throw new Error(parsed.objection);
+  const execution = execute({ plan, actions: parsed.actions });
   expect(execution.refusals, run).toEqual([]);
-  expect(buildShareLinkFragment(execution.run, linked.at)).toContain(run);
+  expect(buildShareLinkFragment(execution.run, parsed.at)).toContain(run);
   const { nodes, groups } = worldAt(execution, endOf(execution));
   const running = nodes
     .filter(({ power, service }) => power.value === 'on' && service.value === 'running')
@@ -66,18 +66,22 @@ test.each(CASES)(
   'the same nodes stay online in the linked full simulation: $product, witness in the $witness site',
   ({ product, witness, scenario }) => {
     const plan = planOf(loadScenario(scenario));
-    const whole = initialQuorumState(evenlySplitDesign(4, witness, product));
-    const once = availableQuorumActions(whole).map((action) => applyQuorumAction(whole, action));
-    const twice = once.flatMap((one) =>
+    const healthy = initialQuorumState(evenlySplitDesign(4, witness, product));
+    const afterOneAction = availableQuorumActions(healthy).map((action) =>
+      applyQuorumAction(healthy, action),
+    );
+    const afterTwoActions = afterOneAction.flatMap((one) =>
       availableQuorumActions(one).map((action) => applyQuorumAction(one, action)),
     );
-    for (const quorumState of [...once, ...twice].filter((one) => !dependsOnChance(one))) {
-      const seen = linkToFullSimulation(quorumState);
-      expect(seen?.scenario).toBe(scenario);
+    for (const quorumState of [...afterOneAction, ...afterTwoActions].filter(
+      (one) => !dependsOnChance(one),
+    )) {
+      const link = linkToFullSimulation(quorumState);
+      expect(link?.scenario).toBe(scenario);
       const onlineNodes = evaluatedPartitionsOf(quorumState)
         .filter(({ verdict }) => verdict === 'goes on')
         .flatMap(({ servers }) => servers.map(({ id }) => id));
-      expect(endOfRun(plan, seen?.run ?? '').running, seen?.run).toEqual(onlineNodes);
+      expect(endOfRun(plan, link?.run ?? '').running, link?.run).toEqual(onlineNodes);
     }
   },
 );
@@ -103,29 +107,34 @@ test.each(CASES)(
 );
 
 test('there is no link to the full simulation if no scenario matches or the surviving nodes cannot be predicted', () => {
-  const halved: QuorumAction[] = [
+  const loseWitnessAndSite: QuorumAction[] = [
     { kind: 'witness', isOn: false },
     { kind: 'site', site: 'second', isOn: false },
   ];
   expect(
     linkToFullSimulation(
-      halved.reduce(applyQuorumAction, initialQuorumState(evenlySplitDesign(4, 'second'))),
+      loseWitnessAndSite.reduce(
+        applyQuorumAction,
+        initialQuorumState(evenlySplitDesign(4, 'second')),
+      ),
     ),
   ).toBeNull();
   const cut: QuorumAction = { kind: 'link', isCut: true };
-  const whole = evenlySplitDesign(4, 'second', 'windows-2008');
-  expect(linkToFullSimulation(initialQuorumState(whole))).toBeNull();
-  for (const other of [
+  const design = evenlySplitDesign(4, 'second', 'windows-2008');
+  expect(linkToFullSimulation(initialQuorumState(design))).toBeNull();
+  for (const unsupportedDesign of [
     evenlySplitDesign(5, 'second', 'windows-2008'),
     evenlySplitDesign(4, 'third', 'windows-2008'),
     evenlySplitDesign(4, null, 'windows-2008'),
     evenlySplitDesign(4, 'second', 'etcd'),
-    { ...whole, servers: ['first', 'second', 'second', 'second'] as const },
+    { ...design, servers: ['first', 'second', 'second', 'second'] as const },
   ])
-    expect(linkToFullSimulation(applyQuorumAction(initialQuorumState(other), cut))).toBeNull();
+    expect(
+      linkToFullSimulation(applyQuorumAction(initialQuorumState(unsupportedDesign), cut)),
+    ).toBeNull();
   const forced = [cut, { kind: 'force', place: 'first' } as const].reduce(
     applyQuorumAction,
-    initialQuorumState(whole),
+    initialQuorumState(design),
   );
   expect(linkToFullSimulation(forced)).not.toBeNull();
   expect(

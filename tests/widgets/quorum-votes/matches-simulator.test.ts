@@ -26,11 +26,11 @@ const NETWORKS: Readonly<Record<SiteLocation, readonly string[]>> = {
  * Builds a scenario in which every node is attached to every network. The test then disconnects the
  * networks that a node's site lacks. A failed witness is retried before the next action.
  */
-function scenario({ servers, witness, product }: QuorumDesign, isCut: boolean): string {
+function scenarioYaml({ servers, witness, product }: QuorumDesign, isCut: boolean): string {
   const ids = servers.map((_, index) => `NODE${index + 1}`);
   // While the link is up, every node can reach the witness in any site.
   const network = isCut && witness && witness !== 'third' ? `in-${witness}` : 'outside';
-  const inner = [...new Set(Object.values(NETWORKS).flat())];
+  const internalNetworks = [...new Set(Object.values(NETWORKS).flat())];
   return `title: Votes
 version: 1
 subject: G
@@ -41,7 +41,7 @@ parameters: { witnessRetryPeriod: 5m }
 quorum: ${witness ? 'node-and-file-share-majority' : 'node-majority'}
 nodes: [${ids.map((id) => `{ id: ${id} }`).join(', ')}]
 networks:
-${inner.map((id) => `  - { id: ${id}, role: internal }`).join('\n')}
+${internalNetworks.map((id) => `  - { id: ${id}, role: internal }`).join('\n')}
   - { id: outside, role: client }
 ${witness ? `witness: { id: share, network: ${network} }` : ''}
 storage: { id: array, disks: [{ id: D, letter: 'D:', holds: data }] }
@@ -60,12 +60,12 @@ function actionsFor(quorumAction: QuorumAction): readonly string[] {
     case 'witness':
       return [`${quorumAction.isOn ? 'repair' : 'fail'} share`];
     default:
-      throw new Error(`the test does not know ${quorumAction.kind}`);
+      throw new Error(`unsupported quorum action: ${quorumAction.kind}`);
   }
 }
 
 /** Returns the nodes whose cluster service is running at the end. */
-function running(plan: Plan, actions: readonly string[]): string[] {
+function runningNodesAfter(plan: Plan, actions: readonly string[]): string[] {
   const run = runTry(plan, { do: actions });
   const { nodes } = worldAt(run, endOf(run));
   return nodes
@@ -76,23 +76,23 @@ function running(plan: Plan, actions: readonly string[]): string[] {
 /** Returns the nodes that stay online in the full simulator, with ten minutes between actions. */
 function onlineNodesInSimulator(design: QuorumDesign, actions: readonly QuorumAction[]): string[] {
   const isCut = actions.some(({ kind }) => kind === 'link');
-  const plan = planOf(parseScenarioFile(scenario(design, isCut), 'votes.yaml'));
-  const apart = design.servers.flatMap((place, index) =>
+  const plan = planOf(parseScenarioFile(scenarioYaml(design, isCut), 'votes.yaml'));
+  const setupActions = design.servers.flatMap((place, index) =>
     plan.scenario.networks
       .filter(({ id }) => id !== 'outside' && !NETWORKS[place].includes(id))
       .map(({ id }) => `0s cut NODE${index + 1}.${id}`),
   );
-  const done = actions.flatMap((quorumAction, index) =>
+  const timedActions = actions.flatMap((quorumAction, index) =>
     actionsFor(quorumAction).map((action) => `${1 + index * 10}m ${action}`),
   );
-  return running(plan, [...apart, ...done]);
+  return runningNodesAfter(plan, [...setupActions, ...timedActions]);
 }
 
 function onlineNodesByQuorum(design: QuorumDesign, actions: readonly QuorumAction[]): string[] {
-  const sides = evaluatedPartitionsOf(
+  const partitions = evaluatedPartitionsOf(
     actions.reduce(applyQuorumAction, initialQuorumState(design)),
   );
-  return sides
+  return partitions
     .filter(({ verdict }) => verdict === 'goes on')
     .flatMap(({ servers }) => servers.map(({ id }) => id));
 }
@@ -111,8 +111,8 @@ test.each(SIZES)(
   ({ servers, witness }) => {
     const design = evenlySplitDesign(servers, witness, 'windows-2008');
     const lost = Array.from({ length: servers - 1 }, (_, index) => servers - index);
-    const dying = lost.map((_, index) => off(...lost.slice(0, index + 1)));
-    const cases = [[], [CUT], [...off(1), CUT], [...off(servers), CUT], ...dying];
+    const sequentialFailures = lost.map((_, index) => off(...lost.slice(0, index + 1)));
+    const cases = [[], [CUT], [...off(1), CUT], [...off(servers), CUT], ...sequentialFailures];
     for (const actions of cases)
       expect(onlineNodesInSimulator(design, actions), JSON.stringify(actions)).toEqual(
         onlineNodesByQuorum(design, actions),
@@ -143,9 +143,13 @@ function availablePowerActions({ cluster }: QuorumState): readonly QuorumAction[
 }
 
 /** Returns seeded random failures and recoveries, stopping before any uncertain result. */
-function randomActions(design: QuorumDesign, many: number, seed: number): readonly QuorumAction[] {
+function randomActions(
+  design: QuorumDesign,
+  maxActions: number,
+  seed: number,
+): readonly QuorumAction[] {
   let quorumState = initialQuorumState(design);
-  for (let step = 0; step < many; step += 1) {
+  for (let step = 0; step < maxActions; step += 1) {
     const actions = availablePowerActions(quorumState);
     const next = applyQuorumAction(
       quorumState,
@@ -198,12 +202,12 @@ test.each(SIZES)(
   ({ servers, witness }) => {
     const design = evenlySplitDesign(servers, witness, 'windows-2008');
     const plan = planOf(parseScenarioFile(twoSiteScenario(servers, witness), 'votes.yaml'));
-    expect(running(plan, ['0s cut link'])).toEqual(onlineNodesByQuorum(design, [CUT]));
+    expect(runningNodesAfter(plan, ['0s cut link'])).toEqual(onlineNodesByQuorum(design, [CUT]));
     // The nodes fail simultaneously, so the votes are counted only once.
-    for (let dead = 0; dead < servers; dead += 1) {
-      const lost = off(...Array.from({ length: dead }, (_, index) => servers - index));
+    for (let failedCount = 0; failedCount < servers; failedCount += 1) {
+      const lost = off(...Array.from({ length: failedCount }, (_, index) => servers - index));
       const timedActions = lost.flatMap(actionsFor).map((action) => `0s ${action}`);
-      expect(running(plan, timedActions), timedActions.join()).toEqual(
+      expect(runningNodesAfter(plan, timedActions), timedActions.join()).toEqual(
         onlineNodesByQuorum(design, lost),
       );
     }

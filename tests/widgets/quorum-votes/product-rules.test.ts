@@ -15,7 +15,9 @@ import type { QuorumState } from '#widgets/quorum-votes/index.ts';
 
 /** Applies actions, written as in a share link, to a cluster that is split evenly between sites. */
 function stateAfter(product: string, count: number, witness: string, actions: string): QuorumState {
-  const nodes = Array.from({ length: count }, (_, at) => (at < count / 2 ? 'first' : 'second'));
+  const nodes = Array.from({ length: count }, (_, index) =>
+    index < count / 2 ? 'first' : 'second',
+  );
   const run = parseQuorumRun(
     `${product};nodes=${nodes.join()};witness=${witness};do=${actions};step=${actions.split(',').length}`,
   );
@@ -100,7 +102,7 @@ test('two Pacemaker nodes can force quorum only while one waits for the other to
   expect(canForceQuorum(waiting, 'first')).toBe(true);
 });
 
-test.each(['etcd', 'patroni'])('a replayed action does not force quorum in %s', (product) => {
+test.each(['etcd', 'patroni'])('the force-quorum action has no effect in %s', (product) => {
   const state = stateAfter(product, 4, 'none', 'cut+link,force-quorum+first');
   expect(quorumHeadline(state)).toBe('The cluster loses quorum');
 });

@@ -49,12 +49,14 @@ function stateAfter(
 }
 
 /** Returns the numbers of the online nodes, or `toss` or `open` if the result is uncertain. */
-function onlineNodes(of: QuorumState): string {
-  const sides = evaluatedPartitionsOf(of);
-  const unsure = sides.find(({ verdict }) => verdict === 'toss' || verdict === 'open');
-  if (unsure) return unsure.verdict;
-  const left = sides.filter(({ verdict }) => verdict === 'goes on').flatMap((side) => side.servers);
-  return left.map(({ id }) => id.replace('NODE', '')).join(' ');
+function onlineNodes(quorumState: QuorumState): string {
+  const partitions = evaluatedPartitionsOf(quorumState);
+  const uncertain = partitions.find(({ verdict }) => verdict === 'toss' || verdict === 'open');
+  if (uncertain) return uncertain.verdict;
+  const online = partitions
+    .filter(({ verdict }) => verdict === 'goes on')
+    .flatMap((partition) => partition.servers);
+  return online.map(({ id }) => id.replace('NODE', '')).join(' ');
 }
 
 type Case = [string, number | SiteLocation[], SiteLocation | null, QuorumAction[], string];
@@ -98,8 +100,8 @@ test.each<Case>([
   ],
 ])(
   'the expected nodes stay online under Windows Server 2008 quorum rules: %s',
-  (_, servers, witness, actions, left) => {
-    expect(onlineNodes(stateAfter(servers, witness, actions, 'windows-2008'))).toBe(left);
+  (_, servers, witness, actions, expected) => {
+    expect(onlineNodes(stateAfter(servers, witness, actions, 'windows-2008'))).toBe(expected);
   },
 );
 
@@ -176,8 +178,8 @@ test.each<Case>([
   ],
 ])(
   'the expected nodes stay online under the quorum rules of Windows Server 2012 R2 and later: %s',
-  (_, servers, witness, actions, left) => {
-    expect(onlineNodes(stateAfter(servers, witness, actions, 'windows-today'))).toBe(left);
+  (_, servers, witness, actions, expected) => {
+    expect(onlineNodes(stateAfter(servers, witness, actions, 'windows-today'))).toBe(expected);
   },
 );
 
@@ -213,17 +215,17 @@ test.each<Case>([
   ],
 ])(
   'the expected nodes stay online under Pacemaker quorum rules: %s',
-  (_, servers, witness, actions, left) => {
-    expect(onlineNodes(stateAfter(servers, witness, actions, 'pacemaker'))).toBe(left);
+  (_, servers, witness, actions, expected) => {
+    expect(onlineNodes(stateAfter(servers, witness, actions, 'pacemaker'))).toBe(expected);
   },
 );
 
 // votequorum(5): without two_node, a cluster of two nodes needs both votes.
 test('the explanation for a two-node Pacemaker cluster without a witness mentions the two_node option', () => {
-  const needed = (witness: SiteLocation | null): string | undefined =>
+  const majorityExplanation = (witness: SiteLocation | null): string | undefined =>
     explainVoteTotals(stateAfter(2, witness, off(2), 'pacemaker'))[1]?.why;
-  expect(needed(null)).toMatch(/“two_node” option.*Proxmox VE.*both nodes are needed/);
-  expect(needed('third')).not.toContain('two_node');
+  expect(majorityExplanation(null)).toMatch(/“two_node” option.*Proxmox VE.*both nodes are needed/);
+  expect(majorityExplanation('third')).not.toContain('two_node');
 });
 
 test('etcd has no witness, and MongoDB has at most seven voting members', () => {
@@ -256,16 +258,16 @@ test('changing the design replays the same actions on the new cluster', () => {
   );
 });
 
-test('votes never exceed the total, and only forced quorum lets both sides of a network partition have quorum', () => {
+test('votes never exceed the total, and at most one partition has quorum unless forced', () => {
   for (const product of Object.keys(QUORUM_PRODUCTS) as QuorumProductId[])
     for (const servers of [1, 2, 3, 4, 5, 6, 7, 8])
       for (const witness of [null, 'first', 'second', 'third'] as const)
-        for (const dead of [[], [1], [2], [1, 2], [4], [4, 3]]) {
-          const sides = evaluatedPartitionsOf(
-            stateAfter(servers, witness, [...off(...dead), cut], product),
+        for (const failedNodes of [[], [1], [2], [1, 2], [4], [4, 3]]) {
+          const partitions = evaluatedPartitionsOf(
+            stateAfter(servers, witness, [...off(...failedNodes), cut], product),
           );
-          expect(sides.filter(({ verdict }) => verdict === 'goes on').length).toBeLessThan(2);
-          for (const { votes, minVotes, total } of sides) {
+          expect(partitions.filter(({ verdict }) => verdict === 'goes on').length).toBeLessThan(2);
+          for (const { votes, minVotes, total } of partitions) {
             expect(votes).toBeLessThanOrEqual(total);
             expect(minVotes).toBeGreaterThanOrEqual(0);
           }
@@ -306,16 +308,16 @@ function explanationLines(
   );
 }
 
-test('the explanation always lists the total, the majority and the votes of each site in that order', () => {
-  const sums = ['5 votes in total', '3 votes needed for quorum'];
+test('the explanation lists the total, the majority and each site’s votes, in that order', () => {
+  const totals = ['5 votes in total', '3 votes needed for quorum'];
   const power: QuorumAction = { kind: 'power', server: 'NODE1', isOn: true };
   expect(explanationLines('second', [power])).toEqual([
-    ...sums,
+    ...totals,
     'First site: 2 votes, has quorum',
     'Second site: 3 votes, has quorum',
   ]);
   expect(explanationLines('second', [cut])).toEqual([
-    ...sums,
+    ...totals,
     'First site: 2 votes, no quorum',
     'Second site: 3 votes, has quorum',
   ]);
@@ -330,13 +332,16 @@ test.each<[string, SiteLocation | null, QuorumAction[], RegExp]>([
   ],
   ['the other partition is online', 'second', [cut, force('first')], /caused split-brain/],
   ['the other partition has stopped', null, [cut, force('first')], /unreachable nodes had stopped/],
-])('the explanation says whether forcing quorum was safe when %s', (_, witness, actions, words) => {
-  const quorumState = actions.reduce(
-    applyQuorumAction,
-    initialQuorumState(evenlySplitDesign(4, witness, 'windows-2008')),
-  );
-  expect(explainQuorumPerSite(quorumState)[0]?.why).toMatch(words);
-});
+])(
+  'the explanation says whether forcing quorum was safe when %s',
+  (_, witness, actions, expected) => {
+    const quorumState = actions.reduce(
+      applyQuorumAction,
+      initialQuorumState(evenlySplitDesign(4, witness, 'windows-2008')),
+    );
+    expect(explainQuorumPerSite(quorumState)[0]?.why).toMatch(expected);
+  },
+);
 
 test('the answer to the prediction question names the sites that lose quorum', () => {
   const answerFor = (witness: SiteLocation | null, product: QuorumProductId): string =>
@@ -363,15 +368,17 @@ test.each([
     'The service runs in the first site because you forced quorum',
   ],
   ['4 none patroni cut-the-link', 'The cluster loses quorum'],
-])('the action link "%s" produces the headline "%s"', (words, outcome) => {
-  expect(quorumHeadline(runQuorumActionSequence(words))).toBe(outcome);
+])('the action link "%s" produces the headline "%s"', (sequence, headline) => {
+  expect(quorumHeadline(runQuorumActionSequence(sequence))).toBe(headline);
 });
 
 test('after a failure, the summary shows the original vote count and the explanation adds the recalculated one', () => {
-  const cut = runQuorumActionSequence('4 second windows-today cut-the-link');
-  expect(quorumSubheading(cut)).toBe('3 of 5 votes available, 3 needed');
-  expect(explainVoteTotals(cut)[0]?.text).toBe('votes before recalculation');
-  expect(explainVoteTotals(cut)[0]?.why).toMatch(/new total is 3 votes, and quorum requires 2/);
+  const afterLinkCut = runQuorumActionSequence('4 second windows-today cut-the-link');
+  expect(quorumSubheading(afterLinkCut)).toBe('3 of 5 votes available, 3 needed');
+  expect(explainVoteTotals(afterLinkCut)[0]?.text).toBe('votes before recalculation');
+  expect(explainVoteTotals(afterLinkCut)[0]?.why).toMatch(
+    /new total is 3 votes, and quorum requires 2/,
+  );
 });
 
 test('the Markdown export uses the quorum rules of the product that the "product" attribute names', () => {

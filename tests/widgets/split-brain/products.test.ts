@@ -26,7 +26,7 @@ interface Case {
   readonly product: SplitBrainProductId;
   readonly fault: SplitBrainFault;
   /** The setting values that differ from the defaults. */
-  readonly set?: readonly string[];
+  readonly settings?: readonly string[];
   readonly serves: readonly (readonly [second: number, who: string])[];
   /** The node that serves clients within the given number of seconds after the repair. */
   readonly repaired?: readonly [who: string, within: number];
@@ -64,28 +64,28 @@ const CASES: Readonly<Record<string, Case>> = {
   'Pacemaker: with a fencing delay, NODE2 is fenced before it can fence NODE1 (observed)': {
     product: 'pacemaker',
     fault: 'cut',
-    set: ['15 s later'],
+    settings: ['15 s later'],
     serves: [[0, 'NODE1']],
   },
   'Pacemaker: if the fence device does not respond, failover waits for manual confirmation (observed)':
     {
       product: 'pacemaker',
       fault: 'power',
-      set: ['is silent'],
+      settings: ['is silent'],
       serves: [[0, 'nobody']],
       repaired: ['NODE2', 1],
     },
   'Pacemaker: wrongly confirming that a running node is off causes split-brain': {
     product: 'pacemaker',
     fault: 'cut',
-    set: ['is silent'],
+    settings: ['is silent'],
     serves: [[0, 'NODE1']],
     repaired: ['both', 1],
   },
   'Pacemaker: without fencing, a link failure causes split-brain (observed)': {
     product: 'pacemaker',
     fault: 'cut',
-    set: ['none'],
+    settings: ['none'],
     serves: [
       [0, 'NODE1'],
       [6.6, 'both'],
@@ -129,14 +129,14 @@ const CASES: Readonly<Record<string, Case>> = {
   'Sentinel: two of four Sentinels detect the failure but cannot promote a replica (observed)': {
     product: 'sentinel',
     fault: 'cut',
-    set: ['2 of 4'],
+    settings: ['2 of 4'],
     serves: [[0, 'NODE1']],
     repaired: ['NODE1', 1],
   },
   'Sentinel: if both nodes require a replica, neither accepts writes in a partition (observed)': {
     product: 'sentinel',
     fault: 'cut',
-    set: ['stop'],
+    settings: ['stop'],
     serves: [
       [0, 'NODE1'],
       [10, 'nobody'],
@@ -146,30 +146,34 @@ const CASES: Readonly<Record<string, Case>> = {
 };
 
 /** Builds a run from the same text that an inline action would use. */
-function runFor({ product, fault, set = [] }: Case): SplitBrainRun {
-  expect(SPLIT_BRAIN_PRODUCTS[product].choices.flat()).toEqual(expect.arrayContaining([...set]));
-  return parseSplitBrainRun(product, [fault, ...set].join('; '));
+function runFor({ product, fault, settings = [] }: Case): SplitBrainRun {
+  expect(SPLIT_BRAIN_PRODUCTS[product].choices.flat()).toEqual(
+    expect.arrayContaining([...settings]),
+  );
+  return parseSplitBrainRun(product, [fault, ...settings].join('; '));
 }
 
 test.each(Object.entries(CASES))(
   'the split-brain simulation shows the expected serving nodes over time: %s',
-  (_name, one) => {
-    const run = runFor(one);
+  (_name, testCase) => {
+    const run = runFor(testCase);
     const events = simulateSplitBrain(run);
     // If several events have the same time, the last one applies.
-    const last = new Map(
+    const servingByTime = new Map(
       events.map(({ at, nodes }) => [at, SERVING_LABELS[nodesServingClients(nodes)]]),
     );
-    const changes = [...last].filter(([, who], index, all) => who !== all[index - 1]?.[1]);
-    expect(changes).toEqual(one.serves);
+    const changes = [...servingByTime].filter(
+      ([, serving], index, all) => serving !== all[index - 1]?.[1],
+    );
+    expect(changes).toEqual(testCase.serves);
 
-    const { repaired: [who, within] = [changes.at(-1)?.[1], 0] } = one;
-    const isRepaired = one.repaired !== undefined;
-    expect(SPLIT_BRAIN_PRODUCTS[one.product].canRepair(run) || !isRepaired).toBe(true);
+    const { repaired: [expectedServing, within] = [changes.at(-1)?.[1], 0] } = testCase;
+    const isRepaired = testCase.repaired !== undefined;
+    expect(SPLIT_BRAIN_PRODUCTS[testCase.product].canRepair(run) || !isRepaired).toBe(true);
     const end = simulateSplitBrain({ ...run, isRepaired }).at(-1);
-    expect(end && SERVING_LABELS[nodesServingClients(end.nodes)]).toBe(who);
-    const begun = Math.ceil(events.at(-1)?.at ?? 0) + 10;
-    expect((end?.at ?? 0) - begun).toBeLessThanOrEqual(within);
+    expect(end && SERVING_LABELS[nodesServingClients(end.nodes)]).toBe(expectedServing);
+    const repairedAt = Math.ceil(events.at(-1)?.at ?? 0) + 10;
+    expect((end?.at ?? 0) - repairedAt).toBeLessThanOrEqual(within);
   },
 );
 
@@ -177,7 +181,10 @@ test.each([
   ['cut', ['failed', 'failed']],
   ['cut; 15 s later', ['online']],
   ['power', ['online', 'online']],
-])('simultaneous Pacemaker events have the colour of their combined result: %s', (words, tones) => {
-  const events = simulateSplitBrain(parseSplitBrainRun('pacemaker', words));
-  expect(events.filter(({ at }) => at === 8.6).map(({ tone }) => tone)).toEqual(tones);
-});
+])(
+  'simultaneous Pacemaker events have the colour of their combined result: %s',
+  (runText, tones) => {
+    const events = simulateSplitBrain(parseSplitBrainRun('pacemaker', runText));
+    expect(events.filter(({ at }) => at === 8.6).map(({ tone }) => tone)).toEqual(tones);
+  },
+);

@@ -20,19 +20,19 @@ const loopbackAddresses = Object.values(networkInterfaces())
   .filter(({ address }) => address === '127.0.0.1' || address === '::1')
   .map(({ address, family }) => (family === 'IPv6' ? `[${address}]` : address));
 
-const listenOn = (port: number, more = ''): string =>
-  loopbackAddresses.map((address) => `listen ${address}:${port}${more};`).join(' ');
+const listenOn = (port: number, flags = ''): string =>
+  loopbackAddresses.map((address) => `listen ${address}:${port}${flags};`).join(' ');
 
 /**
  * Returns two nginx server blocks. The first is the project's example configuration, with this
  * test's folder, port and path. The second is Debian's default site, which handles unmatched
  * requests.
  */
-export function shippedAndDefaultSites(place: NginxSiteOptions, welcome: string): string {
-  return `${shippedServerBlock(place)}
+export function shippedAndDefaultSites(options: NginxSiteOptions, defaultSiteRoot: string): string {
+  return `${shippedServerBlock(options)}
 server {
-  ${listenOn(place.port, ' default_server')}
-  root ${welcome};
+  ${listenOn(options.port, ' default_server')}
+  root ${defaultSiteRoot};
   index index.html index.htm index.nginx-debian.html;
   server_name _;
   location / {
@@ -47,30 +47,35 @@ server {
  * self-signed certificate in `scratch`. The redirect from HTTP listens on `httpPort`.
  */
 export function shippedHttpsSite(
-  place: NginxSiteOptions,
+  options: NginxSiteOptions,
   httpPort: number,
   scratch: string,
 ): string {
-  const files = ['-keyout', join(scratch, 'privkey.pem'), '-out', join(scratch, 'fullchain.pem')];
-  const request = ['req', '-x509', '-newkey', 'rsa:2048', '-nodes', '-subj', '/CN=localhost'];
-  execFileSync('openssl', [...request, ...files], { stdio: 'pipe' });
-  return shippedServerBlock({ ...place, port: httpPort })
+  const outputArgs = [
+    '-keyout',
+    join(scratch, 'privkey.pem'),
+    '-out',
+    join(scratch, 'fullchain.pem'),
+  ];
+  const requestArgs = ['req', '-x509', '-newkey', 'rsa:2048', '-nodes', '-subj', '/CN=localhost'];
+  execFileSync('openssl', [...requestArgs, ...outputArgs], { stdio: 'pipe' });
+  return shippedServerBlock({ ...options, port: httpPort })
     .replaceAll(/^ *#https /gm, '')
-    .replace('listen 443 ssl;\nlisten [::]:443 ssl;', listenOn(place.port, ' ssl'))
+    .replace('listen 443 ssl;\nlisten [::]:443 ssl;', listenOn(options.port, ' ssl'))
     .replaceAll('/etc/letsencrypt/live/example.org', scratch);
 }
 
 function shippedServerBlock({ port, folder, path }: NginxSiteOptions): string {
-  const changes: readonly (readonly [string, string])[] = [
+  const replacements: readonly (readonly [string, string])[] = [
     ['listen 80;\n    listen [::]:80;', listenOn(port)],
     ['root /srv/pull-the-plug;', `root ${folder};`],
     ['\n    ~^/assets/', `\n    ~^${path}assets/`],
     ['404 /404.html;', `404 ${path}404.html;`],
     ['=404 /404.html;', `=404 ${path}404.html;`],
   ];
-  return changes.reduce(
+  return replacements.reduce(
     (text, [before, after]) => {
-      if (!text.includes(before)) throw new Error(`hosting/nginx.conf no longer says ${before}`);
+      if (!text.includes(before)) throw new Error(`hosting/nginx.conf does not contain ${before}`);
       return text.replace(before, after);
     },
     readFileSync(shippedFile, 'utf8'),
@@ -107,7 +112,7 @@ export function serverBlockWith(
  * of nginx's temporary files go in `scratch`.
  */
 export function writeNginxConfig(program: string, scratch: string, sites: string): string {
-  const uses = ['client_body', 'proxy', 'fastcgi', 'uwsgi', 'scgi'];
+  const tempPathKinds = ['client_body', 'proxy', 'fastcgi', 'uwsgi', 'scgi'];
   const file = join(scratch, 'nginx.conf');
   mkdirSync(join(scratch, 'nginx'));
   writeFileSync(
@@ -115,10 +120,10 @@ export function writeNginxConfig(program: string, scratch: string, sites: string
     `daemon off; master_process off; pid ${scratch}/nginx/pid; error_log stderr;
 events {}
 http {
-  include ${mediaTypes(program)};
+  include ${mimeTypesPath(program)};
   default_type application/octet-stream;
   access_log off;
-  ${uses.map((use) => `${use}_temp_path ${scratch}/nginx/${use};`).join('\n  ')}
+  ${tempPathKinds.map((use) => `${use}_temp_path ${scratch}/nginx/${use};`).join('\n  ')}
 ${sites}
 }
 `,
@@ -127,7 +132,7 @@ ${sites}
 }
 
 /** Returns the path of nginx's mime.types file, which is next to its default configuration. */
-function mediaTypes(program: string): string {
+function mimeTypesPath(program: string): string {
   const { stderr } = spawnSync(program, ['-V'], { encoding: 'utf8' });
   const configuration = /--conf-path=(\S+)/.exec(stderr)?.[1] ?? '/etc/nginx/nginx.conf';
   return join(dirname(configuration), 'mime.types');

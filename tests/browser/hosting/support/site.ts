@@ -22,28 +22,28 @@ export interface HostedSite {
 }
 
 interface Fixtures {
-  way: HostingSetup;
+  setup: HostingSetup;
   site: HostedSite;
 }
 
 /**
- * Extends `test` to serve a copy of the built site with service workers enabled. The `way` option
+ * Extends `test` to serve a copy of the built site with service workers enabled. The `setup` option
  * selects the web server and base path.
  */
 export const test = base.extend<Fixtures>({
-  way: [{ server: 'ours', path: '/' }, { option: true }],
+  setup: [{ server: 'ours', path: '/' }, { option: true }],
   serviceWorkers: 'allow',
-  site: async ({ way }, use) => {
+  site: async ({ setup }, use) => {
     const root = mkdtempSync(join(tmpdir(), 'site-'));
-    const folder = join(root, 'served', way.path);
+    const folder = join(root, 'served', setup.path);
     mkdirSync(folder, { recursive: true });
     // The embedded pages are three quarters of the site, and no hosting test opens them.
     cpSync(dist, folder, { recursive: true, filter: (path) => path !== join(dist, 'embed') });
     let running: RunningServer | undefined;
     try {
-      running = await startServer(way, join(root, 'served'), root);
+      running = await startServer(setup, join(root, 'served'), root);
       const { origin, stop } = running;
-      await use({ address: origin + way.path, folder, stop });
+      await use({ address: origin + setup.path, folder, stop });
     } finally {
       await running?.stop();
       rmSync(root, { recursive: true, force: true });
@@ -57,6 +57,6 @@ export function editSiteFile(folder: string, path: string, edit: (text: string) 
   const file = join(folder, path);
   const before = readFileSync(file, 'utf8');
   const after = edit(before);
-  if (after === before) throw new Error(`${path} stays as it is`);
+  if (after === before) throw new Error(`the edit did not change ${path}`);
   writeFileSync(file, after);
 }

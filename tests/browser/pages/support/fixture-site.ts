@@ -13,7 +13,7 @@ export const POST_COUNT = 23;
 
 /** The number of the post that is in Arabic but starts with a word in Latin script. */
 export const ARABIC_POST_NUMBER = 8;
-const arabic = `
+const arabicText = `
 ## أولًا
 
 PIER1 انقطع الكابل في الساعة 10:30. ثم انتقل كل شيء إلى الخادم الثاني في الميناء.
@@ -32,7 +32,7 @@ aliases: [/2001/post-${number}/]
 ---
 
 The text of post ${number}.
-${number === ARABIC_POST_NUMBER ? arabic : ''}
+${number === ARABIC_POST_NUMBER ? arabicText : ''}
 \`\`\`yaml
 title: Post ${number} # as in the file
 \`\`\`
@@ -44,7 +44,7 @@ const firstReleaseContent = JSON.parse(
 ) as Record<string, string>;
 
 /** An article with one custom scenario: two replicas and a file share witness. */
-const oneCluster = {
+const oneClusterContent = {
   'content/scenarios/two-and-a-share.yaml': `title: Two replicas and a file share
 version: 1
 extends: ag-two-replicas
@@ -71,7 +71,7 @@ ${'One of them may go. '.repeat(60)}
 
 const content = {
   ...firstReleaseContent,
-  ...oneCluster,
+  ...oneClusterContent,
   ...Object.fromEntries(
     Array.from({ length: POST_COUNT }, (_, index) => [
       `content/articles/post-${index + 1}.mdx`,
@@ -82,7 +82,7 @@ const content = {
 
 export interface FixtureSite {
   readonly folder: string;
-  readonly address: string;
+  readonly url: string;
 }
 
 /** Extends `test` to serve a site built from the first release's content plus the generated posts. */
@@ -96,11 +96,11 @@ export const test = base.extend<object, { fixtureSite: FixtureSite }>({
       );
       await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
       const { port } = server.address() as AddressInfo;
-      await use({ folder, address: `http://127.0.0.1:${port}/` });
+      await use({ folder, url: `http://127.0.0.1:${port}/` });
       server.close();
       remove();
     },
     { scope: 'worker', timeout: BUILD_TIMEOUT_MS },
   ],
-  baseURL: async ({ fixtureSite }, use) => use(fixtureSite.address),
+  baseURL: async ({ fixtureSite }, use) => use(fixtureSite.url),
 });

@@ -19,16 +19,17 @@ export function readSiteFile(path: string, folder: string = distFolder): string 
 
 const isRedirect = (path: string): boolean => /http-equiv="?refresh/i.test(readSiteFile(path));
 
-const documents = listSiteFiles().filter((path) => path.endsWith('/index.html'));
+const indexFiles = listSiteFiles().filter((path) => path.endsWith('/index.html'));
 
 /** The paths of all pages except redirects. */
-export const pagePaths: readonly string[] = documents
+export const pagePaths: readonly string[] = indexFiles
   .filter((path) => !isRedirect(path))
   .map((path) => path.replace(/index\.html$/, ''));
 
-const kindOf = (pagePath: string): string => pagePath.split('/')[1] ?? '';
+const topFolderOf = (pagePath: string): string => pagePath.split('/')[1] ?? '';
 
 /** The first page in each top-level folder, as a sample of the pages that share its template. */
 export const samplePagePaths: readonly string[] = pagePaths.filter(
-  (pagePath) => pagePaths.find((other) => kindOf(other) === kindOf(pagePath)) === pagePath,
+  (pagePath) =>
+    pagePaths.find((other) => topFolderOf(other) === topFolderOf(pagePath)) === pagePath,
 );

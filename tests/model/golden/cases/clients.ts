@@ -2,7 +2,7 @@ import type { GoldenCase } from '../sourced-claim.ts';
 import {
   all,
   happensOnce,
-  happensFirst,
+  firstHappensAt,
   mailCounts,
   never,
   outage,
@@ -32,9 +32,9 @@ export const clientCases: readonly GoldenCase[] = [
     actions: ['0s move EXMBX NODE2', '5m move EXMBX NODE1'],
     claims: {
       'Routers learn the new MAC address 70 s after the first move (assumption: arpCacheDuration)':
-        happensFirst('address-learned EXMBX', '70s'),
+        firstHappensAt('address-learned EXMBX', '70s'),
       'Routers learn the original MAC address 70 s after the move back (assumption: arpCacheDuration)':
-        happensFirst('address-learned EXMBX', '370s', '370s', undefined, 2),
+        firstHappensAt('address-learned EXMBX', '370s', '370s', undefined, 2),
       'Clients see two outages of 70 s (rule: answer-clients)': outage('140s'),
     },
   },
@@ -62,7 +62,7 @@ export const clientCases: readonly GoldenCase[] = [
     cluster: {},
     actions: ['0s move EXMBX NODE2', '26s crash information-store'],
     claims: {
-      'Clients that were still reconnecting have to wait again (rule: reconnect)': happensFirst(
+      'Clients that were still reconnecting have to wait again (rule: reconnect)': firstHappensAt(
         'clients-reconnected',
         '46s',
         '90s',

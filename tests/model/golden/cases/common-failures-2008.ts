@@ -5,7 +5,7 @@ import {
   initialOutcome,
   happensTimes,
   happensOnce,
-  happensFirst,
+  firstHappensAt,
   inOrder,
   mailCounts,
   never,
@@ -89,7 +89,7 @@ export const commonFailure2008Cases: readonly GoldenCase[] = [
     actions: ['0s cut NODE1.path-1'],
     claims: {
       'With disk-only quorum, the disk owner stops within 3 s (assumption: lostQuorumReservationStopsService)':
-        happensFirst('cluster-service-stopped NODE1', '0s', '3s', { reason: 'quorum-lost' }),
+        firstHappensAt('cluster-service-stopped NODE1', '0s', '3s', { reason: 'quorum-lost' }),
       'The outage is up to 3 s until NODE1 stops, plus a normal failover of 39 to 40 s (rule: answer-clients)':
         outage('39s', '43s'),
       'The mailbox server fails over to NODE2 (rule: take-group)': outcome('online on NODE2'),
@@ -109,7 +109,7 @@ export const commonFailure2008Cases: readonly GoldenCase[] = [
         happensWith('group-failed EXMBX', { obstacle: 'used-up' }),
       ),
       'The hourly retry succeeds just after the array is repaired (Failover Cluster API: RetryPeriodOnFailure)':
-        all(happensFirst('resource-retried disk-E', '3615s', '3618s'), outage('3640s', '3643s')),
+        all(firstHappensAt('resource-retried disk-E', '3615s', '3618s'), outage('3640s', '3643s')),
       'Queued mail is delivered and none is lost, because the model assumes that the array keeps its contents (rule: retry-queue)':
         mailCounts({ waiting: 0, lost: 0 }),
     },

@@ -1,5 +1,12 @@
 import type { GoldenCase } from '../sourced-claim.ts';
-import { happensTimes, happensOnce, happensFirst, never, outcome, timeBetween } from '../checks.ts';
+import {
+  happensTimes,
+  happensOnce,
+  firstHappensAt,
+  never,
+  outcome,
+  timeBetween,
+} from '../checks.ts';
 
 /** Test cases in which a disk is marked dirty, so chkdsk runs before the disk comes online. */
 export const diskCheckCases: readonly GoldenCase[] = [
@@ -36,7 +43,7 @@ export const diskCheckCases: readonly GoldenCase[] = [
         '20m',
         '21m',
       ),
-      'Arbitration does not time out during chkdsk (rule: take-quorum)':
+      'NODE2 does not lose arbitration during chkdsk (rule: take-quorum)':
         never('quorum-reserve-refused'),
     },
   },
@@ -54,7 +61,7 @@ export const diskCheckCases: readonly GoldenCase[] = [
     ],
     claims: {
       'With DiskRunChkDsk 4, the disk comes online without a check (Failover Cluster API: DiskRunChkDsk)':
-        happensFirst('service-restored', '1m', '2m'),
+        firstHappensAt('service-restored', '1m', '2m'),
       'With DiskRunChkDsk 5, the disk fails on both nodes instead of being checked (Failover Cluster API: DiskRunChkDsk)':
         happensTimes(4, 'resource-failed disk-E'),
       'With DiskRunChkDsk 0, chkdsk runs (Failover Cluster API: DiskRunChkDsk)': happensOnce(

@@ -176,7 +176,7 @@ export const dynamicQuorumCases: readonly GoldenCase[] = [
         ),
       'NODE2 rejoins when the two-hour quarantine ends (Microsoft, June 2015: Virtual Machine Compute Resiliency in Windows Server 2016)':
         inOrder('quarantine-ended NODE2', 'node-joined NODE2', 'quarantine-cleared NODE2'),
-      'NODE2 rejoins as soon as an administrator clears the quarantine (Microsoft, June 2015: Virtual Machine Compute Resiliency in Windows Server 2016)':
+      'NODE2 rejoins after an administrator clears the quarantine (Microsoft, June 2015: Virtual Machine Compute Resiliency in Windows Server 2016)':
         inOrder('quarantine-cleared NODE2', 'node-joined NODE2'),
     },
   },

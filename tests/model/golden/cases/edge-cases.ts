@@ -5,7 +5,7 @@ import {
   isCausedBy,
   happensTimes,
   happensOnce,
-  happensFirst,
+  firstHappensAt,
   inOrder,
   mailCounts,
   never,
@@ -87,13 +87,13 @@ export const edgeCases: readonly GoldenCase[] = [
     claims: {
       'NODE2 declares NODE1 down because they share no network, while both still reach NODE3 (KB 892422)':
         all(
-          happensFirst('node-declared-down NODE1', '6s', '7.2s', { by: 'NODE2' }),
+          firstHappensAt('node-declared-down NODE1', '6s', '7.2s', { by: 'NODE2' }),
           happensTimes(0, 'node-declared-down NODE3'),
         ),
       'The largest fully connected set stays, and the model breaks the tie in favour of the quorum owner (rule: regroup)':
         happensWith('regroup-ended', { members: 'NODE1 NODE3' }),
       'NODE2 learns the result through NODE3 and stops when the regroup ends (rule: regroup)':
-        happensFirst('cluster-service-stopped NODE2', '9s', '10.2s', { reason: 'evicted' }),
+        firstHappensAt('cluster-service-stopped NODE2', '9s', '10.2s', { reason: 'evicted' }),
       'Clients see no outage (rule: answer-clients)': noOutage,
       'NODE2 rejoins after the network is repaired (assumption: joinDuration)':
         clusterServiceStates({
@@ -109,11 +109,11 @@ export const edgeCases: readonly GoldenCase[] = [
     actions: ['0s power-off NODE4', '1.5s cut NODE2.private', '1.5s cut NODE3.public'],
     claims: {
       'Losing NODE4 starts a regroup of the other three nodes, all reachable from NODE1 (KB 892422)':
-        happensFirst('regroup-started NODE1', '6s', '7.2s', { members: 'NODE1 NODE2 NODE3' }),
+        firstHappensAt('regroup-started NODE1', '6s', '7.2s', { members: 'NODE1 NODE2 NODE3' }),
       'NODE2 and NODE3 lose contact during the regroup, and the model keeps the pair with the lower node numbers (rule: regroup)':
         happensWith('regroup-ended', { members: 'NODE1 NODE2' }),
       'NODE3 is removed and stops its cluster service, as the model assumes (rule: regroup)':
-        happensFirst('cluster-service-stopped NODE3', '9s', '10.2s', { reason: 'evicted' }),
+        firstHappensAt('cluster-service-stopped NODE3', '9s', '10.2s', { reason: 'evicted' }),
       'Clients see no outage (rule: answer-clients)': noOutage,
     },
   },
@@ -137,7 +137,7 @@ export const edgeCases: readonly GoldenCase[] = [
     actions: ['0s fail E', '100ms repair E', '10m restore-backup mailbox-database'],
     claims: {
       'The mounted database fails on its next write, because the new disk is empty (rule: fail-resource)':
-        happensFirst('resource-failed mailbox-database', '0.1s', '0.1s', { how: 'access' }),
+        firstHappensAt('resource-failed mailbox-database', '0.1s', '0.1s', { how: 'access' }),
       'The disk resource stays online, because the model assumes that the new disk has the old signature (otherwise event 1034) (rule: fail-resource)':
         never('resource-failed disk-E'),
       'The outage lasts until the restore ends at 2,400 s, 2,880 logs are replayed and the database mounts (assumption: restoreDuration)':

@@ -5,7 +5,7 @@ import {
   initialOutcome,
   happensTimes,
   happensOnce,
-  happensFirst,
+  firstHappensAt,
   never,
   outage,
   outcome,
@@ -30,8 +30,8 @@ export const exchange2008Cases: readonly GoldenCase[] = [
       'The mailbox server is initially online on NODE1 (rule: answer-clients)':
         initialOutcome('online on NODE1'),
       'The move takes 9 s to go offline and 15 s to come online (assumption: informationStoreOnlineDuration)':
-        happensFirst('service-restored', '24s'),
-      'A crash 276 to 281 s after the mount leaves 19 logs of 15 s to replay (assumption: logGenerationPeriod)':
+        firstHappensAt('service-restored', '24s'),
+      'A crash 276 to 281 s after the mount leaves 19 logs to replay, at one log every 15 s (assumption: logGenerationPeriod)':
         happensWith('recovery-started mailbox-database', { logs: 19 }),
       'The crash adds an outage of 20 to 25 s for detection, restart, log replay and mount (rule: answer-clients)':
         outage('44s', '49s'),
@@ -89,7 +89,7 @@ export const exchange2008Cases: readonly GoldenCase[] = [
     claims: {
       'The database fails when the damaged page is read after 30 s, and fails again on remount (assumption: damagedPageReadDelay)':
         all(
-          happensFirst('resource-failed mailbox-database', '30s', '30s', { how: 'damage' }),
+          firstHappensAt('resource-failed mailbox-database', '30s', '30s', { how: 'damage' }),
           happensTimes(2, 'resource-failed mailbox-database'),
         ),
       'The group does not move (assumption: databaseAffectsGroup)': never('failover-started'),

@@ -4,7 +4,7 @@ import {
   initialOutcome,
   happensTimes,
   happensOnce,
-  happensFirst,
+  firstHappensAt,
   inOrder,
   mailCounts,
   never,
@@ -176,7 +176,7 @@ export const exchangeServiceCases: readonly GoldenCase[] = [
         }),
       'No resource fails (KB Q171791)': never('resource-failed'),
       'The System Attendant goes offline cleanly in 2 s (assumption: systemAttendantOfflineDuration)':
-        happensFirst('resource-offline system-attendant', '6s'),
+        firstHappensAt('resource-offline system-attendant', '6s'),
     },
   },
 ];

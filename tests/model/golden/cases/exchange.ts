@@ -5,7 +5,7 @@ import {
   isCausedBy,
   happensTimes,
   happensOnce,
-  happensFirst,
+  firstHappensAt,
   inOrder,
   mailCounts,
   never,
@@ -93,7 +93,7 @@ export const exchangeCases: readonly GoldenCase[] = [
         outcome('online on NODE1', '29s'),
       'The database fails after 30 s and cannot be mounted again (assumption: damagedDatabaseMounts)':
         all(
-          happensFirst('resource-failed mailbox-database', '30s', '30s', { how: 'damage' }),
+          firstHappensAt('resource-failed mailbox-database', '30s', '30s', { how: 'damage' }),
           resourceStates({ 'mailbox-database': 'failed', 'database-2': 'online' }, '9m'),
         ),
       'The service is degraded, and one failed database does not move the group (assumption: databaseAffectsGroup)':
@@ -128,7 +128,7 @@ export const exchangeCases: readonly GoldenCase[] = [
     claims: {
       'The database remounts and fails again 30 s after each mount (assumption: damagedDatabaseMounts)':
         all(
-          happensFirst('resource-failed mailbox-database', '30s', '30s', { how: 'damage' }),
+          firstHappensAt('resource-failed mailbox-database', '30s', '30s', { how: 'damage' }),
           happensTimes(3, 'resource-online mailbox-database'),
           happensTimes(4, 'resource-failed mailbox-database', { how: 'damage' }),
         ),
@@ -163,7 +163,7 @@ export const exchangeCases: readonly GoldenCase[] = [
         run,
       ) => {
         if (run.refusals.join() !== 'cannot-restore,no-database')
-          throw new Error(run.refusals.join());
+          throw new Error(`unexpected refusals: [${run.refusals.join()}]`);
       },
       'Clients see no outage (rule: restore-backup)': noOutage,
       'No restore begins (rule: restore-backup)': never('restore-started'),

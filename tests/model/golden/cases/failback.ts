@@ -5,7 +5,7 @@ import {
   initialOutcome,
   happensTimes,
   happensOnce,
-  happensFirst,
+  firstHappensAt,
   never,
   outage,
   outcome,
@@ -55,7 +55,7 @@ export const failbackCases: readonly GoldenCase[] = [
     actions: failAndRejoin,
     until: '11h',
     claims: {
-      'The mailbox server stays on NODE2 outside the failback window, as the model assumes (assumption: hourAtStart)':
+      'The mailbox server stays on NODE2 outside the failback window (assumption: hourAtStart)':
         outcome('online on NODE2', '9h'),
       'Failback starts when the window opens at 22:00, 10 h after the scenario starts at noon (assumption: hourAtStart)':
         happensOnce('failback-started EXMBX', '35939.8s'),
@@ -93,7 +93,7 @@ export const failbackCases: readonly GoldenCase[] = [
     claims: {
       'There is no failback without a preferred owner list (Failover Cluster API: AutoFailbackType)':
         outcome('online on NODE2', '599s'),
-      'With a preferred owner and a window from 13:00 to 14:00, failback waits until 13:00, as the model assumes (assumption: hourAtStart)':
+      'With a preferred owner and a window from 13:00 to 14:00, failback waits until 13:00 (assumption: hourAtStart)':
         happensOnce('failback-started EXMBX', '3539.8s'),
       'The mailbox server returns to NODE1 (Failover Cluster API: AutoFailbackType)':
         outcome('online on NODE1'),
@@ -105,7 +105,7 @@ export const failbackCases: readonly GoldenCase[] = [
     actions: [...failAndRejoin, '430s power-off NODE1'],
     claims: {
       'Without a window, failback starts at 425 s when NODE1 rejoins, as the model assumes (rule: fail-back)':
-        happensFirst('failback-started EXMBX', '425s', '426s'),
+        firstHappensAt('failback-started EXMBX', '425s', '426s'),
       'NODE2 brings the group online again when NODE1 fails before receiving it (rule: take-back)':
         outcome('online on NODE2'),
       'The failed failback adds an outage of 37.2 to 38.4 s (rule: answer-clients)': outage(

@@ -4,7 +4,7 @@ import {
   all,
   initialOutcome,
   happensTimes,
-  happensFirst,
+  firstHappensAt,
   never,
   neverWith,
   noOutage,
@@ -48,7 +48,7 @@ export const fileShareWitnessCases: readonly GoldenCase[] = [
         happensWith('votes-counted NODE2', { votes: 1, of: 3, needed: 2 }),
       'The outage is 6 to 7.2 s for detection, 3 s to regroup, 6 s to lock the witness, a 1.2 s margin and 25 s to come online (assumption: witnessLockDelay)':
         outage('41.2s', '42.4s'),
-      'No bus is reset (KB 921181)': all(
+      'No SCSI bus reset is needed (KB 921181)': all(
         never('reservation-renewed'),
         neverWith('quorum-challenged', { by: 'reset' }),
       ),
@@ -80,7 +80,7 @@ export const fileShareWitnessCases: readonly GoldenCase[] = [
       'NODE2 stops after a 3 s regroup and a 6 s wait (documented for 2012), because NODE1 owns the witness (Failover Cluster API: ArbitrationDelay (2012))':
         all(
           happensTimes(1, 'cluster-service-stopped'),
-          happensFirst('cluster-service-stopped NODE2', '9s'),
+          firstHappensAt('cluster-service-stopped NODE2', '9s'),
         ),
       'Clients see no outage (TechNet bb676571)': noOutage,
     },
@@ -99,7 +99,7 @@ export const fileShareWitnessCases: readonly GoldenCase[] = [
         outcome('down on NODE1', '1m'),
       ),
       'NODE1 stops after 4 to 5 s for detection, 3 s to regroup and 6 s of trying the witness (assumption: witnessLockDelay)':
-        happensFirst('cluster-service-stopped NODE1', '43s', '44s', { reason: 'quorum-lost' }),
+        firstHappensAt('cluster-service-stopped NODE1', '43s', '44s', { reason: 'quorum-lost' }),
     },
   },
   {
@@ -108,15 +108,15 @@ export const fileShareWitnessCases: readonly GoldenCase[] = [
     actions: ['0s fail witness', '5m repair witness'],
     claims: {
       'The next poll detects the witness failure within 5 s, and its vote is lost (event 1562 of failover clusters)':
-        happensFirst('witness-state-changed', '0s', '5s', { state: 'lost', votes: 2, needed: 2 }),
-      'The witness is left failed after a minute (expta.com, 12 June 2009)': happensFirst(
+        firstHappensAt('witness-state-changed', '0s', '5s', { state: 'lost', votes: 2, needed: 2 }),
+      'The witness is left failed after a minute (expta.com, 12 June 2009)': firstHappensAt(
         'witness-state-changed',
         '60s',
         '65s',
         { state: 'failed' },
       ),
       'The repaired witness regains its vote only at the retry an hour later (T. McMichael, 22 January 2009)':
-        happensFirst('witness-state-changed', '3660s', '3665s', { state: 'there' }),
+        firstHappensAt('witness-state-changed', '3660s', '3665s', { state: 'there' }),
       'The two nodes keep quorum meanwhile (TechNet bb676571)': noOutage,
     },
   },
@@ -132,7 +132,7 @@ export const fileShareWitnessCases: readonly GoldenCase[] = [
     ],
     claims: {
       'A witness that is brought online manually regains its vote at the next poll (T. McMichael, 22 January 2009)':
-        happensFirst('witness-state-changed', '600s', '605s', { state: 'there' }),
+        firstHappensAt('witness-state-changed', '600s', '605s', { state: 'there' }),
       'Bringing the witness online a second time is refused (rule: refuse)':
         refuses('nothing-failed'),
       'NODE1 keeps quorum with the witness, and clients see no outage (TechNet bb676571)': noOutage,
@@ -145,7 +145,7 @@ export const fileShareWitnessCases: readonly GoldenCase[] = [
     claims: {
       'One node and the witness keep quorum (TechNet bb676571)': outcome('online on NODE1', '299s'),
       'NODE1 stops within 5 s of losing the witness, at the lock check that the model assumes (rule: keep-witness)':
-        happensFirst('cluster-service-stopped NODE1', '300s', '305s', { reason: 'quorum-lost' }),
+        firstHappensAt('cluster-service-stopped NODE1', '300s', '305s', { reason: 'quorum-lost' }),
       'NODE1 forms the cluster again after the witness is repaired (Microsoft clustering blog 2010, quorum model)':
         outcome('online on NODE1', '12m'),
     },

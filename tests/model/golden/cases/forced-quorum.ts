@@ -4,7 +4,7 @@ import {
   all,
   happensTimes,
   happensOnce,
-  happensFirst,
+  firstHappensAt,
   neverWith,
   noOutage,
   outage,
@@ -32,7 +32,7 @@ export const forcedQuorumCases: readonly GoldenCase[] = [
       '8m start-cluster-service NODE2',
     ],
     claims: {
-      'NODE1 stops after 9 to 10.2 s with one of three votes (KB 921181)': happensFirst(
+      'NODE1 stops after 9 to 10.2 s with one of three votes (KB 921181)': firstHappensAt(
         'cluster-service-stopped NODE1',
         '9s',
         '10.2s',
@@ -96,7 +96,7 @@ export const forcedQuorumCases: readonly GoldenCase[] = [
     claims: {
       'Both majority nodes stop when they reach the forced node (event 5396 of failover clusters)':
         all(
-          happensFirst('cluster-service-stopped NODE2', '300s', '301s', {
+          firstHappensAt('cluster-service-stopped NODE2', '300s', '301s', {
             reason: 'forced-elsewhere',
           }),
           happensWith('cluster-service-stopped NODE3', { reason: 'forced-elsewhere' }),
@@ -176,7 +176,7 @@ export const forcedQuorumCases: readonly GoldenCase[] = [
     ],
     claims: {
       'NODE1 stops 13 to 14 s after losing NODE2 and the file share witness together (assumption: witnessLockDelay)':
-        happensFirst('cluster-service-stopped NODE1', '13s', '14s', { reason: 'quorum-lost' }),
+        firstHappensAt('cluster-service-stopped NODE1', '13s', '14s', { reason: 'quorum-lost' }),
       'NODE1 serves clients 25 s after quorum is forced (KB 947713)': outcome(
         'online on NODE1',
         '86s',

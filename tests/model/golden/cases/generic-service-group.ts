@@ -1,11 +1,11 @@
 import type { ClusterOptions } from '../../support/scenario.ts';
 
 /** Adds a Jobs group in which the service `job` depends on the service `base`. */
-export const withJobsGroup = (more: ClusterOptions = {}): ClusterOptions => ({
+export const withJobsGroup = (options: ClusterOptions = {}): ClusterOptions => ({
   generic: [{ id: 'Jobs', owner: 'NODE1', resources: { base: [], job: ['base'] } }],
-  ...more,
+  ...options,
 });
 
 /** Returns actions that crash `job` at each of the given times. */
-export const crashJobAt = (...when: readonly string[]): string[] =>
-  when.map((one) => `${one} crash job`);
+export const crashJobAt = (...times: readonly string[]): string[] =>
+  times.map((one) => `${one} crash job`);

@@ -25,7 +25,8 @@ const fourNodesWithJob = (
   resource: { job: { properties: { RestartThreshold: 0 } } },
 });
 
-const crashJobAt = (...when: readonly string[]): string[] => when.map((one) => `${one} crash job`);
+const crashJobAt = (...times: readonly string[]): string[] =>
+  times.map((one) => `${one} crash job`);
 
 /** Selection of the next owner of a group (KB 299631). */
 export const groupOwnerCases: readonly GoldenCase[] = [
@@ -136,9 +137,8 @@ export const groupOwnerCases: readonly GoldenCase[] = [
           groupOwners({ ClusterGroup: 'NODE2' }),
           happensWith('group-taken ClusterGroup', { to: 'NODE2' }),
         ),
-      'The quorum disk comes online on the lowest surviving node, as the model assumes (the source says only a previous owner) (KB 299631)':
-        resourceStates({ 'disk-Q': 'online' }),
-      'The mailbox server has no preferred owners and moves to a random node (KB 299631)':
+      'The quorum disk comes online again (KB 299631)': resourceStates({ 'disk-Q': 'online' }),
+      'The mailbox server has no preferred owners and moves to a surviving node (KB 299631)':
         ownerAmong('EXMBX', ['NODE2', 'NODE3', 'NODE4']),
     },
   },
@@ -153,7 +153,7 @@ export const groupOwnerCases: readonly GoldenCase[] = [
         'online on NODE3',
         '4m',
       ),
-      'The System Attendant of the second mailbox server does not come online beside the first (Exchange 2007 help: Move-ClusteredMailboxServer)':
+      'The System Attendant of the second mailbox server does not come online on the same node as the first (Exchange 2007 help: Move-ClusteredMailboxServer)':
         all(
           neverWith('resource-online system-attendant-2', { node: 'NODE3' }),
           outcome('online on NODE3', '20m'),

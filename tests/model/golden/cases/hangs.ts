@@ -4,7 +4,7 @@ import {
   all,
   initialOutcome,
   happensOnce,
-  happensFirst,
+  firstHappensAt,
   never,
   neverWith,
   outage,
@@ -28,7 +28,7 @@ export const hangCases: readonly GoldenCase[] = [
     actions: ['0s hang-check disk-E'],
     claims: {
       'The service stays online for the five minutes that the health check may take (Failover Cluster API: DeadlockTimeout)':
-        all(outcome('online on NODE1', '5m'), happensFirst('resource-host-ended', '5m', '6m')),
+        all(outcome('online on NODE1', '5m'), firstHappensAt('resource-host-ended', '5m', '6m')),
       'The resource host process is then terminated, which also takes healthy resources offline (TechNet dd354047)':
         happensWith('resource-offline network-name', { node: 'NODE1' }),
       'All resources restart on the same node after 36 s, including log replay (rule: answer-clients)':
@@ -47,7 +47,7 @@ export const hangCases: readonly GoldenCase[] = [
       'The resources start again 11 s after their host process is terminated (assumption: resourceHostRestart)':
         timeBetween('resource-host-ended', 'resource-going-online', '11s', '11s'),
       'The host process is terminated after the one-minute timeout that the scenario sets (assumption: deadlockTimeout)':
-        happensFirst('resource-host-ended', '1m', '2m'),
+        firstHappensAt('resource-host-ended', '1m', '2m'),
       'The mailbox server comes back online on the same node (rule: answer-clients)':
         outcome('online on NODE1'),
     },
@@ -63,7 +63,7 @@ export const hangCases: readonly GoldenCase[] = [
       'The bus reset breaks the reservations of the hung node, and NODE2 takes them (KB 309186)':
         diskReservations({ Q: 'NODE2', E: 'NODE2', L: 'NODE2' }, '1m'),
       'NODE1 stops within 3 s of resuming, because NODE2 has reserved its disks (KB 309186)':
-        happensFirst('cluster-service-stopped NODE1', '180s', '183s'),
+        firstHappensAt('cluster-service-stopped NODE1', '180s', '183s'),
       'NODE1 restarts its cluster service after 60 s and rejoins (assumption: clusterServiceRestartDelay)':
         all(
           happensOnce('node-joined NODE1', '245s', '248s'),
@@ -77,7 +77,7 @@ export const hangCases: readonly GoldenCase[] = [
     cluster: {},
     actions: ['0s hang NODE1', '5s wake NODE1'],
     claims: {
-      'A 5 s hang loses contact but stays under the threshold of six heartbeats of 1.2 s (KB 892422)':
+      'A 5 s hang causes a loss of contact, but stays under the threshold of six heartbeats of 1.2 s (KB 892422)':
         all(
           happensOnce('contact-lost NODE1.private', '1.2s', '2.4s'),
           never('node-declared-down', 'regroup-started'),
@@ -97,10 +97,10 @@ export const hangCases: readonly GoldenCase[] = [
         '10.2s',
       ),
       'NODE1 renews its reservation within 3 s of resuming, inside the 7 s that the challenger waits (KB 309186)':
-        happensFirst('reservation-renewed Q', '12s', '15s'),
+        firstHappensAt('reservation-renewed Q', '12s', '15s'),
       'NODE2 loses arbitration and stops (KB 309186)': all(
         timeBetween('quorum-challenged NODE2', 'quorum-reserve-refused NODE2', '7s'),
-        happensFirst('cluster-service-stopped', '16s', '17.2s', { node: 'NODE2' }),
+        firstHappensAt('cluster-service-stopped', '16s', '17.2s', { node: 'NODE2' }),
       ),
       'The outage is only the 12 s of the hang (rule: answer-clients)': outage('12s'),
     },
@@ -116,7 +116,9 @@ export const hangCases: readonly GoldenCase[] = [
         '7.2s',
       ),
       'NODE2 is told to stop when it resumes, because it has been removed from the cluster (Il Poison Packet, Microsoft Italy, 26 July 2009)':
-        happensFirst('cluster-service-stopped NODE2', '120s', '121.2s', { reason: 'counted-out' }),
+        firstHappensAt('cluster-service-stopped NODE2', '120s', '121.2s', {
+          reason: 'counted-out',
+        }),
       'NODE2 eventually rejoins (assumption: joinDuration)': clusterServiceStates({
         NODE2: 'running',
       }),
@@ -129,7 +131,7 @@ export const hangCases: readonly GoldenCase[] = [
     actions: ['0s hang-service NODE1'],
     claims: {
       'The network driver keeps sending heartbeats for 60 s (Failover Cluster API: ClusSvcHangTimeout)':
-        all(outcome('online on NODE1', '59s'), happensFirst('heartbeat-missed', '60s', '61.2s')),
+        all(outcome('online on NODE1', '59s'), firstHappensAt('heartbeat-missed', '60s', '61.2s')),
       'The watchdog terminates the cluster service after 60 s and, as the model assumes for 2003, leaves the node running (Failover Cluster API: ClusSvcHangTimeout)':
         happensOnce('cluster-service-stopped NODE1', '60s', '60s', { reason: 'hung' }),
       'The outage is the same as after a power loss (rule: answer-clients)': outage('44s', '45.2s'),
@@ -143,7 +145,7 @@ export const hangCases: readonly GoldenCase[] = [
     actions: ['0s hang-service NODE1'],
     claims: {
       'The service stays online and no heartbeat is missed for 60 s (Failover Cluster API: ClusSvcHangTimeout)':
-        all(outcome('online on NODE1', '59s'), happensFirst('heartbeat-missed', '60s', '61s')),
+        all(outcome('online on NODE1', '59s'), firstHappensAt('heartbeat-missed', '60s', '61s')),
       'The driver then crashes the whole node (bugcheck 0x9E) instead of stopping the service (Failover Cluster API: HangRecoveryAction (2008 R2))':
         all(happensOnce('node-crashed NODE1', '60s'), never('cluster-service-stopped')),
       'The outage is 4 to 5 s for detection, 3 s to regroup, 7 s of arbitration and 25 s to come online (TechNet dd197562)':
@@ -157,7 +159,7 @@ export const hangCases: readonly GoldenCase[] = [
     cluster: diskMajority2008,
     actions: ['0s hang NODE1', '3m wake NODE1'],
     claims: {
-      'NODE2 takes the disk after 6 s, because the hung NODE1 does not remove its registration key (assumption: arbitrationReserveDelay)':
+      'NODE2 takes the disk after 6 s, because the hung NODE1 does not remove the registration key of NODE2 (assumption: arbitrationReserveDelay)':
         all(
           timeBetween('quorum-challenged NODE2', 'quorum-reserved NODE2', '6s'),
           neverWith('registration-removed', { node: 'NODE1' }),
@@ -165,7 +167,7 @@ export const hangCases: readonly GoldenCase[] = [
       'The outage is 4 to 5 s for detection, 3 s to regroup, 7 s of arbitration and 25 s to come online (rule: answer-clients)':
         outage('39s', '40s'),
       'After resuming, NODE1 learns of its removal, regroups alone, loses arbitration and stops (rule: heed-exclusion)':
-        happensFirst('cluster-service-stopped NODE1', '189s', '190s', {
+        firstHappensAt('cluster-service-stopped NODE1', '189s', '190s', {
           reason: 'arbitration-lost',
         }),
       'Both nodes end up as members (rule: join-cluster)': clusterServiceStates({

@@ -3,7 +3,7 @@ import {
   all,
   isCausedBy,
   happensOnce,
-  happensFirst,
+  firstHappensAt,
   inOrder,
   mailCounts,
   never,
@@ -101,11 +101,8 @@ export const lcrCases: readonly GoldenCase[] = [
     cluster: idleLcrServer,
     actions: ['0s write SG1', '1h purge-mailbox SG1'],
     claims: {
-      'The current log is closed 15 minutes after the last write (TechNet bb288910)': happensFirst(
-        'quiet-log-closed SG1',
-        '15m',
-        '15m',
-      ),
+      'The current log is closed 15 minutes after the last write (TechNet bb288910)':
+        firstHappensAt('quiet-log-closed SG1', '15m', '15m'),
       'A deletion reaches the passive copy when its log is replayed (TechNet bb288910)': inOrder(
         'mailbox-purged SG1',
         'quiet-log-closed SG1',

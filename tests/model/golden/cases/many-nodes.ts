@@ -4,7 +4,7 @@ import {
   all,
   initialOutcome,
   happensTimes,
-  happensFirst,
+  firstHappensAt,
   inOrder,
   neverWith,
   noOutage,
@@ -31,7 +31,7 @@ const threeMailboxServers: ClusterOptions = { nodes: 4, mailboxServers: 3, quoru
 
 const extraResource = scenarioFromYaml(
   'extra-resource',
-  `${twoNodeYamlHeader('Something extra in the Cluster Group')}
+  `${twoNodeYamlHeader('An extra resource in the Cluster Group')}
     - { id: E, letter: 'E:', holds: database }
     - { id: L, letter: 'L:', holds: logs }
 groups:
@@ -63,10 +63,10 @@ export const manyNodeCases: readonly GoldenCase[] = [
         ...[1, 2, 3, 4, 5, 6, 7].map((number) => happensTimes(1, `node-removed NODE${number}`)),
       ),
       'Losing NODE4, which owns nothing, causes no challenge for the quorum disk (KB 309186)': all(
-        happensFirst('quorum-defended NODE1', '0s', '1m'),
-        happensFirst('quorum-challenged', '5m', '6m'),
+        firstHappensAt('quorum-defended NODE1', '0s', '1m'),
+        firstHappensAt('quorum-challenged', '5m', '6m'),
       ),
-      'Each later failure is of the quorum owner and causes arbitration (KB 309186)': all(
+      'Each later failure removes the quorum owner and causes arbitration (KB 309186)': all(
         happensTimes(6, 'quorum-challenged'),
         happensWith('quorum-taken NODE8', {}),
       ),
@@ -98,8 +98,12 @@ export const manyNodeCases: readonly GoldenCase[] = [
         ),
       'The remaining nodes stop 7 to 8 s after the fifth failure (Microsoft clustering blog 2010, quorum model)':
         all(
-          happensFirst('cluster-service-stopped NODE1', '307s', '308s', { reason: 'quorum-lost' }),
-          happensFirst('cluster-service-stopped NODE3', '307s', '308s', { reason: 'quorum-lost' }),
+          firstHappensAt('cluster-service-stopped NODE1', '307s', '308s', {
+            reason: 'quorum-lost',
+          }),
+          firstHappensAt('cluster-service-stopped NODE3', '307s', '308s', {
+            reason: 'quorum-lost',
+          }),
         ),
     },
   },
@@ -128,7 +132,8 @@ export const manyNodeCases: readonly GoldenCase[] = [
     claims: {
       'A move to a node that already hosts a mailbox server is refused (Exchange 2007 help: Move-ClusteredMailboxServer)':
         (run) => {
-          if (run.refusals[0] !== 'hosts-another') throw new Error(run.refusals.join());
+          if (run.refusals[0] !== 'hosts-another')
+            throw new Error(`expected hosts-another first; got [${run.refusals.join()}]`);
         },
       'A move without a target picks the free node (KB 299631)': groupOwners(
         { EXMBX: 'NODE4' },

@@ -4,7 +4,7 @@ import {
   isCausedBy,
   happensTimes,
   happensOnce,
-  happensFirst,
+  firstHappensAt,
   inOrder,
   mailCounts,
   never,
@@ -68,7 +68,7 @@ export const membership2003Cases: readonly GoldenCase[] = [
         happensWith('recovery-started mailbox-database', { logs: 20 }),
       'The outage is 6 to 7.2 s for detection, 3 s to regroup, 8.2 s to defend the quorum and 25 s to come online (rule: answer-clients)':
         outage('42.2s', '43.4s'),
-      'Afterwards NODE2 runs everything alone (TechNet bb676571)': outcome('online on NODE2'),
+      'The mailbox server ends up on NODE2 (TechNet bb676571)': outcome('online on NODE2'),
     },
   },
   {
@@ -180,7 +180,7 @@ export const membership2003Cases: readonly GoldenCase[] = [
         'down on NODE1',
         '4m',
       ),
-      'NODE2 boots at 420 s and forms the cluster from the quorum disk (KB 309186)': happensFirst(
+      'NODE2 boots at 420 s and forms the cluster from the quorum disk (KB 309186)': firstHappensAt(
         'quorum-taken NODE2',
         '430s',
       ),

@@ -4,7 +4,7 @@ import {
   all,
   happensTimes,
   happensOnce,
-  happensFirst,
+  firstHappensAt,
   never,
   outage,
   outcome,
@@ -33,7 +33,7 @@ export const networkLoss2008Cases: readonly GoldenCase[] = [
       'The cluster service stops after 5 s: 2 missed heartbeats and 3 s to identify the failed interfaces (assumption: regroupDuration)':
         happensOnce('cluster-service-stopped NODE1', '5s'),
       'Neither cluster service starts without a network, even though the witness disk is reachable (event 1553 of failover clusters)':
-        happensFirst('cluster-service-started', '300s', '365s'),
+        firstHappensAt('cluster-service-started', '300s', '365s'),
       'NODE1 serves clients 27 s after the repair: 5 s to start, 7 s to arbitrate and 15 s to come online without log replay (assumption: clusterServiceRestartDelay)':
         all(outage('327s'), never('recovery-started'), outcome('online on NODE1')),
       'The mailbox server does not move (KB Q197047)': never('group-moved EXMBX'),

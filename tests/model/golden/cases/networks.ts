@@ -5,7 +5,7 @@ import {
   initialOutcome,
   isCausedBy,
   happensOnce,
-  happensFirst,
+  firstHappensAt,
   inOrder,
   never,
   neverWith,
@@ -146,7 +146,7 @@ export const networkCases: readonly GoldenCase[] = [
           clusterServiceStates({ NODE1: 'running', NODE2: 'stopped' }, '1m'),
           outcome('down on NODE1', '1m'),
         ),
-      'NODE2 loses arbitration and stops (KB 309186)': happensFirst(
+      'NODE2 loses arbitration and stops (KB 309186)': firstHappensAt(
         'cluster-service-stopped NODE2',
         '16s',
         '17.2s',

@@ -5,7 +5,7 @@ import {
   initialOutcome,
   isCausedBy,
   happensTimes,
-  happensFirst,
+  firstHappensAt,
   inOrder,
   mailCounts,
   never,
@@ -17,17 +17,19 @@ import {
   happensWith,
 } from '../checks.ts';
 
-const majority = (nodes: number, more: ClusterOptions = {}): ClusterOptions => ({
+const nodeMajority = (nodes: number, options: ClusterOptions = {}): ClusterOptions => ({
   quorum: 'node-majority',
   nodes,
-  ...more,
+  ...options,
 });
 
 /** Majority Node Set on Windows Server 2003 and Node Majority on 2008. */
 export const nodeMajorityCases: readonly GoldenCase[] = [
   {
     name: 'majority-of-three-loses-the-active-node-then-another',
-    cluster: majority(3, { group: { EXMBX: { preferredOwners: ['NODE1', 'NODE2', 'NODE3'] } } }),
+    cluster: nodeMajority(3, {
+      group: { EXMBX: { preferredOwners: ['NODE1', 'NODE2', 'NODE3'] } },
+    }),
     actions: ['0s power-off NODE1', '5m power-off NODE3'],
     claims: {
       'The mailbox server is initially online on NODE1 (rule: answer-clients)':
@@ -40,11 +42,12 @@ export const nodeMajorityCases: readonly GoldenCase[] = [
         (run) => {
           const [first] = run.all('service-restored');
           const took = first?.values.outageMs ?? 0;
-          if (took < 35_200 || took > 36_400) throw new Error(`${took}`);
+          if (took < 35_200 || took > 36_400)
+            throw new Error(`expected an outage of 35.2 to 36.4 s; got ${took} ms`);
           outcome('online on NODE2', '4m')(run);
         },
       'NODE2 stops after the second failure with one of three votes (KB 921181)': all(
-        happensFirst('cluster-service-stopped NODE2', '309s', '310.2s', {
+        firstHappensAt('cluster-service-stopped NODE2', '309s', '310.2s', {
           reason: 'quorum-lost',
         }),
         outcome('down on NODE2', '6m'),
@@ -53,11 +56,11 @@ export const nodeMajorityCases: readonly GoldenCase[] = [
   },
   {
     name: 'two-node-majority-survives-no-failure',
-    cluster: majority(2),
+    cluster: nodeMajority(2),
     actions: ['0s power-off NODE2', '5m power-on NODE2'],
     claims: {
       'The surviving node stops, because one of two votes is not a majority (KB 921181)':
-        happensFirst('cluster-service-stopped NODE1', '9s', '10.2s', { reason: 'quorum-lost' }),
+        firstHappensAt('cluster-service-stopped NODE1', '9s', '10.2s', { reason: 'quorum-lost' }),
       'The mailbox server goes down even though NODE1 is healthy (KB 921181)': all(
         isCausedBy('service-lost', 'cluster-service-stopped NODE1'),
         outcome('down on NODE1', '5m'),
@@ -71,7 +74,7 @@ export const nodeMajorityCases: readonly GoldenCase[] = [
   },
   {
     name: 'majority-of-five-loses-two-nodes-then-a-third-2008',
-    cluster: majority(5, { profile: 'windows-server-2008' }),
+    cluster: nodeMajority(5, { profile: 'windows-server-2008' }),
     actions: ['0s power-off NODE4', '0s power-off NODE5', '5m power-off NODE3'],
     claims: {
       'The cluster keeps quorum with three of five votes (TechNet bb676571)': all(
@@ -79,15 +82,15 @@ export const nodeMajorityCases: readonly GoldenCase[] = [
         outcome('online on NODE1', '299s'),
       ),
       'The last two nodes stop 7 to 8 s after the third failure (TechNet bb676571)': all(
-        happensFirst('cluster-service-stopped NODE1', '307s', '308s', { reason: 'quorum-lost' }),
-        happensFirst('cluster-service-stopped NODE2', '307s', '308s', { reason: 'quorum-lost' }),
+        firstHappensAt('cluster-service-stopped NODE1', '307s', '308s', { reason: 'quorum-lost' }),
+        firstHappensAt('cluster-service-stopped NODE2', '307s', '308s', { reason: 'quorum-lost' }),
       ),
       'The service is down (TechNet bb676571)': outcome('down on NODE1', '6m'),
     },
   },
   {
     name: 'majority-of-four-loses-one-node-then-another',
-    cluster: majority(4),
+    cluster: nodeMajority(4),
     actions: ['0s power-off NODE4', '5m power-off NODE3'],
     claims: {
       'The cluster keeps quorum with three of four votes (TechNet bb676571)': outcome(
@@ -100,10 +103,10 @@ export const nodeMajorityCases: readonly GoldenCase[] = [
           outcome('down on NODE1', '6m'),
         ),
       'Both remaining nodes stop 9 to 10.2 s after the second failure (KB 921181)': all(
-        happensFirst('cluster-service-stopped NODE1', '309s', '310.2s', {
+        firstHappensAt('cluster-service-stopped NODE1', '309s', '310.2s', {
           reason: 'quorum-lost',
         }),
-        happensFirst('cluster-service-stopped NODE2', '309s', '310.2s', {
+        firstHappensAt('cluster-service-stopped NODE2', '309s', '310.2s', {
           reason: 'quorum-lost',
         }),
       ),
@@ -111,10 +114,10 @@ export const nodeMajorityCases: readonly GoldenCase[] = [
   },
   {
     name: 'majority-of-three-cuts-off-the-active-node-2008',
-    cluster: majority(3, { profile: 'windows-server-2008', publicRole: 'client' }),
+    cluster: nodeMajority(3, { profile: 'windows-server-2008', publicRole: 'client' }),
     actions: ['0s cut NODE1.private', '5m mend NODE1.private'],
     claims: {
-      'NODE1 stops after 3 s with one of three votes (TechNet bb676571)': happensFirst(
+      'NODE1 stops after 3 s with one of three votes (TechNet bb676571)': firstHappensAt(
         'cluster-service-stopped NODE1',
         '3s',
         '3s',
@@ -132,7 +135,7 @@ export const nodeMajorityCases: readonly GoldenCase[] = [
   },
   {
     name: 'majority-of-three-cuts-off-a-passive-node',
-    cluster: majority(3, { publicRole: 'client' }),
+    cluster: nodeMajority(3, { publicRole: 'client' }),
     actions: ['0s cut NODE3.private', '3m mend NODE3.private'],
     claims: {
       'Clients see no outage (KB 921181)': noOutage,
@@ -146,7 +149,9 @@ export const nodeMajorityCases: readonly GoldenCase[] = [
   },
   {
     name: 'majority-of-three-loses-all-power',
-    cluster: majority(3, { feeds: { NODE1: ['feed-1'], NODE2: ['feed-1'], NODE3: ['feed-1'] } }),
+    cluster: nodeMajority(3, {
+      feeds: { NODE1: ['feed-1'], NODE2: ['feed-1'], NODE3: ['feed-1'] },
+    }),
     actions: ['0s fail feed-1', '1m repair feed-1'],
     claims: {
       'All three nodes boot and form the cluster without a quorum disk (KB 921181)': all(

@@ -1,5 +1,5 @@
 import type { GoldenCase } from '../sourced-claim.ts';
-import { happensOnce, happensFirst, never, outage, outcome, happensWith } from '../checks.ts';
+import { happensOnce, firstHappensAt, never, outage, outcome, happensWith } from '../checks.ts';
 
 /** Networks that drop traffic while the link stays up. */
 export const packetLossCases: readonly GoldenCase[] = [
@@ -22,7 +22,7 @@ export const packetLossCases: readonly GoldenCase[] = [
     actions: ['0s isolate NODE1.public', '10m mend NODE1.public'],
     claims: {
       'The interface of NODE1 is marked as failed, because NODE2 can still reach the router (TechNet cc738028)':
-        happensFirst('interface-state-changed NODE1.public', '3s', '8s', { state: 'failed' }),
+        firstHappensAt('interface-state-changed NODE1.public', '3s', '8s', { state: 'failed' }),
       'The mailbox server fails over to the node that clients can reach (KB 914458)': outcome(
         'online on NODE2',
         '5m',
@@ -59,7 +59,7 @@ export const packetLossCases: readonly GoldenCase[] = [
         { node: 'NODE2' },
       ),
       'NODE2 is removed and rejoins automatically at least twice (askcore 2012-07-09, removed nodes)':
-        happensFirst('node-joined NODE2', '0s', '2h', undefined, 2),
+        firstHappensAt('node-joined NODE2', '0s', '2h', undefined, 2),
     },
   },
 ];

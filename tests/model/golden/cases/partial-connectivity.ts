@@ -3,7 +3,7 @@ import {
   all,
   initialOutcome,
   happensTimes,
-  happensFirst,
+  firstHappensAt,
   noOutage,
   outcome,
   clusterServiceStates,
@@ -20,8 +20,8 @@ export const partialConnectivityCases: readonly GoldenCase[] = [
       'Only one of the two nodes misses six heartbeats and declares the other down (KB 892422)':
         happensTimes(1, 'node-declared-down'),
       'On Windows Server 2003, NODE2 learns from NODE1 that it has been removed and starts a regroup (assumption: countedOutIsAvoided)':
-        happensFirst('regroup-started NODE2', '6.6s', '7.8s'),
-      'NODE1 keeps the quorum disk, and clients notice nothing (KB 309186)': noOutage,
+        firstHappensAt('regroup-started NODE2', '6.6s', '7.8s'),
+      'Clients see no outage (KB 309186)': noOutage,
     },
   },
   {
@@ -43,7 +43,7 @@ export const partialConnectivityCases: readonly GoldenCase[] = [
         ),
       'Only NODE2 is removed, and it cannot rejoin until it reaches every member (rule: regroup)':
         all(
-          happensFirst('cluster-service-stopped NODE2', '9s', '10.2s', { reason: 'evicted' }),
+          firstHappensAt('cluster-service-stopped NODE2', '9s', '10.2s', { reason: 'evicted' }),
           clusterServiceStates({
             NODE1: 'running',
             NODE2: 'stopped',
@@ -67,8 +67,8 @@ export const partialConnectivityCases: readonly GoldenCase[] = [
     ],
     claims: {
       'NODE1 forms the cluster by counting the vote of NODE2, which is waiting to join (KB 921181)':
-        happensFirst('cluster-formed NODE1', '180s'),
-      'NODE1 loses quorum when NODE2 loses power before joining (KB 921181)': happensFirst(
+        firstHappensAt('cluster-formed NODE1', '180s'),
+      'NODE1 loses quorum when NODE2 loses power before joining (KB 921181)': firstHappensAt(
         'cluster-service-stopped NODE1',
         '185s',
         '185s',

@@ -3,7 +3,7 @@ import {
   all,
   isCausedBy,
   happensTimes,
-  happensFirst,
+  firstHappensAt,
   never,
   neverWith,
   noOutage,
@@ -70,7 +70,7 @@ export const pausedNodeCases: readonly GoldenCase[] = [
         resourceStates({ 'disk-Q': 'online' }, '2m'),
       ),
       'The service returns at 229 s, after NODE1 has shut down, booted and rejoined (assumption: bootDuration)':
-        happensFirst('service-restored', '229s'),
+        firstHappensAt('service-restored', '229s'),
       'NODE2 is still paused after a restart, so a move to it is refused (Failover Cluster API: PauseClusterNode)':
         all(refuses('paused'), outcome('online on NODE1')),
     },

@@ -4,7 +4,7 @@ import {
   all,
   happensTimes,
   happensOnce,
-  happensFirst,
+  firstHappensAt,
   never,
   outage,
   outcome,
@@ -30,9 +30,9 @@ export const policyCases: readonly GoldenCase[] = [
     ],
     claims: {
       'The LooksAlive poll, set to 0.2 s, detects the crash, as the model assumes (Failover Cluster API: LooksAlivePollInterval)':
-        happensFirst('resource-failed information-store', '120s', '120.2s'),
+        firstHappensAt('resource-failed information-store', '120s', '120.2s'),
       'The IsAlive poll, set to 1 s, detects the hang, as the model assumes (Failover Cluster API: IsAlivePollInterval)':
-        happensFirst('resource-failed information-store', '300s', '301s', undefined, 2),
+        firstHappensAt('resource-failed information-store', '300s', '301s', undefined, 2),
       'The two outages total 36.5 to 38.2 s, of which at most 1.2 s is detection (rule: answer-clients)':
         outage('36.5s', '38.2s'),
     },
@@ -150,9 +150,9 @@ export const policyCases: readonly GoldenCase[] = [
           '299s',
         ),
       'Bringing the database online starts the store first, which takes 10 s in total (Failover Cluster API: Failover)':
-        happensFirst('service-restored', '310s'),
+        firstHappensAt('service-restored', '310s'),
       'An offline group stays offline until it is brought online, by analogy with Stop-ClusteredMailboxServer (Exchange 2007 help: Stop-ClusteredMailboxServer)':
-        happensFirst('service-restored', '915s', '915s', undefined, 2),
+        firstHappensAt('service-restored', '915s', '915s', undefined, 2),
       'Clients see outages of 310 s and 315 s (rule: answer-clients)': outage('625s'),
       'The cluster does not restart resources that were taken offline manually (KB 947712)': never(
         'resource-failed',

@@ -3,7 +3,7 @@ import {
   all,
   happensTimes,
   happensOnce,
-  happensFirst,
+  firstHappensAt,
   inOrder,
   mailCounts,
   never,
@@ -19,7 +19,7 @@ const ipAddressFailsClaim: Claims = {
   'The interface of NODE1 fails after contact is lost, and the next LooksAlive poll fails the IP address (KB 914458)':
     all(
       inOrder('contact-lost', 'interface-state-changed NODE1.public', 'resource-failed ip-address'),
-      happensFirst('resource-failed ip-address', '4s', '11s', { how: 'poll' }),
+      firstHappensAt('resource-failed ip-address', '4s', '11s', { how: 'poll' }),
     ),
 };
 
@@ -29,11 +29,11 @@ const ipAddressFailsClaim: Claims = {
  */
 const networkNameClaims: Claims = {
   'The IP address comes online on NODE2 without a network, as on Windows NT 4.0 (KB Q257925)':
-    happensFirst('resource-online ip-address', '20s'),
+    firstHappensAt('resource-online ip-address', '20s'),
   'The network name cannot come online, because registration and the duplicate check need a network (KB Q171277)':
     never('resource-online network-name'),
   'Each attempt to bring the network name online fails after 5 s (assumption: failedNetworkNameAttemptDuration)':
-    happensFirst('resource-failed network-name', '25s', '25s', { how: 'attempt' }),
+    firstHappensAt('resource-failed network-name', '25s', '25s', { how: 'attempt' }),
 };
 
 /** Failures of the client network: cables, switches and the whole public network. */
@@ -119,7 +119,7 @@ export const publicNetworkCases: readonly GoldenCase[] = [
     actions: ['0s cut switch-1', '1m cut NODE1.public-2', '5m mend switch-1'],
     claims: {
       'Adapter teaming, which is tolerated on the public network, hides the switch failure from clients (KB Q254101)':
-        all(outcome('online on NODE1', '59s'), happensFirst('service-lost', '1m')),
+        all(outcome('online on NODE1', '59s'), firstHappensAt('service-lost', '1m')),
       'The group fails over when NODE1 loses its second adapter (KB Q176320)': outage('35s', '42s'),
       'NODE1 reconnects after five minutes (event 1125), and the group stays on NODE2 (KB 892422)':
         all(
@@ -135,7 +135,7 @@ export const publicNetworkCases: readonly GoldenCase[] = [
     claims: {
       ...networkNameClaims,
       'The group moves back after three failed restarts of the network name (KB 947712)':
-        happensFirst('failover-started EXMBX', '41500ms'),
+        firstHappensAt('failover-started EXMBX', '41500ms'),
     },
   },
   {
@@ -144,10 +144,8 @@ export const publicNetworkCases: readonly GoldenCase[] = [
     actions: ['0s cut public', '10s move EXMBX NODE2'],
     claims: {
       ...networkNameClaims,
-      'The group moves back after one failed restart of the network name (KB 947712)': happensFirst(
-        'failover-started EXMBX',
-        '30500ms',
-      ),
+      'The group moves back after one failed restart of the network name (KB 947712)':
+        firstHappensAt('failover-started EXMBX', '30500ms'),
     },
   },
 ];

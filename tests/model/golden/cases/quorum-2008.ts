@@ -4,7 +4,7 @@ import {
   all,
   initialOutcome,
   happensOnce,
-  happensFirst,
+  firstHappensAt,
   never,
   noOutage,
   outcome,
@@ -27,9 +27,11 @@ export const quorum2008Cases: readonly GoldenCase[] = [
     actions: ['0s fail Q'],
     claims: {
       'The disk owner stops within 3 s of losing the disk, as the model assumes (assumption: lostQuorumReservationStopsService)':
-        happensFirst('cluster-service-stopped NODE1', '0s', '3s', { reason: 'quorum-lost' }),
+        firstHappensAt('cluster-service-stopped NODE1', '0s', '3s', { reason: 'quorum-lost' }),
       'NODE2 loses arbitration for the failed disk and stops after 13 to 17 s (assumption: arbitrationReserveDelay)':
-        happensFirst('cluster-service-stopped NODE2', '13s', '17s', { reason: 'arbitration-lost' }),
+        firstHappensAt('cluster-service-stopped NODE2', '13s', '17s', {
+          reason: 'arbitration-lost',
+        }),
       'The service is down, because the disk is a single point of failure with disk-only quorum (TechNet bb676571)':
         outcome('down on NODE1', '2m'),
     },
@@ -46,8 +48,10 @@ export const quorum2008Cases: readonly GoldenCase[] = [
           outcome('online on NODE1', '9m'),
           clusterServiceStates({ NODE1: 'running', NODE2: 'running' }, '9m'),
         ),
-      'The witness disk is only a failed resource (Failover Cluster API: RestartAction)':
-        resourceStates({ 'disk-Q': 'failed' }, '9m'),
+      'The witness disk resource has failed (Failover Cluster API: RestartAction)': resourceStates(
+        { 'disk-Q': 'failed' },
+        '9m',
+      ),
       'The vote of the witness disk is reported as lost and is missing when NODE2 fails (TechNet cc773510)':
         all(
           happensOnce('witness-state-changed', '0s', '3s', { state: 'lost' }),
@@ -55,7 +59,7 @@ export const quorum2008Cases: readonly GoldenCase[] = [
         ),
       'NODE1, left with one of three votes, tries to take the disk for 6 s and stops (Microsoft clustering blog 2010, quorum model)':
         all(
-          happensFirst('cluster-service-stopped NODE1', '613s', '614s'),
+          firstHappensAt('cluster-service-stopped NODE1', '613s', '614s'),
           outcome('down on NODE1', '12m'),
         ),
     },
@@ -82,8 +86,12 @@ export const quorum2008Cases: readonly GoldenCase[] = [
         ),
       'Both remaining nodes stop 7 to 8 s after the fourth failure (Microsoft clustering blog 2010, quorum model)':
         all(
-          happensFirst('cluster-service-stopped NODE1', '307s', '308s', { reason: 'quorum-lost' }),
-          happensFirst('cluster-service-stopped NODE2', '307s', '308s', { reason: 'quorum-lost' }),
+          firstHappensAt('cluster-service-stopped NODE1', '307s', '308s', {
+            reason: 'quorum-lost',
+          }),
+          firstHappensAt('cluster-service-stopped NODE2', '307s', '308s', {
+            reason: 'quorum-lost',
+          }),
         ),
     },
   },
@@ -117,7 +125,7 @@ export const quorum2008Cases: readonly GoldenCase[] = [
           outcome('online on NODE1', '299s'),
         ),
       'NODE1 loses quorum when the disk fails, because two of four votes are not a majority (rule: count-votes)':
-        happensFirst('cluster-service-stopped NODE1', '300s', '305s', { reason: 'quorum-lost' }),
+        firstHappensAt('cluster-service-stopped NODE1', '300s', '305s', { reason: 'quorum-lost' }),
       'The service is down (rule: answer-clients)': outcome('down on NODE1', '6m'),
     },
   },
@@ -135,13 +143,13 @@ export const quorum2008Cases: readonly GoldenCase[] = [
         '6m',
       ),
       'NODE1 stops after 4 to 5 s for detection, 3 s to regroup and 6 s of trying the disk (assumption: arbitrationReserveDelay)':
-        happensFirst('cluster-service-stopped NODE1', '313s', '314s'),
+        firstHappensAt('cluster-service-stopped NODE1', '313s', '314s'),
     },
   },
   {
     name: 'five-of-six-nodes-lose-power-disk-only',
     cluster: { profile: 'windows-server-2008', nodes: 6 },
-    actions: [2, 3, 4, 5, 6].map((number) => `0s power-off NODE${number}`),
+    actions: [2, 3, 4, 5, 6].map((nodeNumber) => `0s power-off NODE${nodeNumber}`),
     claims: {
       'With disk-only quorum, one of six nodes keeps the cluster running (TechNet bb676571)':
         clusterServiceStates({

@@ -5,7 +5,7 @@ import {
   isCausedBy,
   happensTimes,
   happensOnce,
-  happensFirst,
+  firstHappensAt,
   inOrder,
   mailCounts,
   never,
@@ -46,8 +46,8 @@ export const quorumDisk2003Cases: readonly GoldenCase[] = [
     actions: ['0s cut NODE1.path-1'],
     claims: {
       'Each disk of NODE1 loses its reservation within 3 s (KB 309186)': all(
-        happensFirst('reservation-lost L', '0s', '3s'),
-        happensFirst('reservation-lost E', '0s', '3s'),
+        firstHappensAt('reservation-lost L', '0s', '3s'),
+        firstHappensAt('reservation-lost E', '0s', '3s'),
       ),
       'Three attempts to bring the disk online fail, then the group moves (KB 947712)': timeBetween(
         'reservation-lost',
@@ -69,7 +69,7 @@ export const quorumDisk2003Cases: readonly GoldenCase[] = [
     claims: {
       'The quorum disk fails like any other disk (assumption: lostQuorumReservationStopsService)':
         all(
-          happensFirst('resource-failed disk-Q', '0s', '3s', { how: 'reservation' }),
+          firstHappensAt('resource-failed disk-Q', '0s', '3s', { how: 'reservation' }),
           never('cluster-service-stopped'),
         ),
       'Both groups fail over to the node that reaches the array (KB 947712)': groupOwners({
@@ -107,7 +107,7 @@ export const quorumDisk2003Cases: readonly GoldenCase[] = [
       'NODE2 loses arbitration, because its bus reset never reached the disk and the old reservation remains (KB 309186)':
         all(
           happensOnce('quorum-reserve-refused NODE2', '26s', '27.2s', { reason: 'held' }),
-          happensFirst('cluster-service-stopped NODE2', '26s', '27.2s'),
+          firstHappensAt('cluster-service-stopped NODE2', '26s', '27.2s'),
         ),
       'NODE2 restarts after 60 s, resets the bus again and reserves the disk 7 s later (assumption: clusterServiceRestartDelay)':
         happensOnce('quorum-reserved NODE2', '93s', '94.2s'),
@@ -136,9 +136,9 @@ export const quorumDisk2003Cases: readonly GoldenCase[] = [
     actions: ['0s fail Q', '5m repair Q'],
     claims: {
       'The quorum owner stops within 3 s of losing the disk, as the model assumes (assumption: lostQuorumReservationStopsService)':
-        happensFirst('cluster-service-stopped NODE1', '0s', '3s', { reason: 'quorum-lost' }),
+        firstHappensAt('cluster-service-stopped NODE1', '0s', '3s', { reason: 'quorum-lost' }),
       'NODE2 cannot reserve the failed disk either and stops after 16 to 20.2 s (KB 309186)':
-        happensFirst('cluster-service-stopped NODE2', '16s', '20.2s', {
+        firstHappensAt('cluster-service-stopped NODE2', '16s', '20.2s', {
           reason: 'arbitration-lost',
         }),
       'The mailbox server is down although its own disks are healthy, because the quorum disk is a single point of failure (TechNet bb676571)':
@@ -147,7 +147,7 @@ export const quorumDisk2003Cases: readonly GoldenCase[] = [
         (run) => {
           const world = run.world();
           if (world.service.value !== 'online') throw new Error(world.service.value);
-          happensFirst('quorum-taken', '310s', '370s')(run);
+          firstHappensAt('quorum-taken', '310s', '370s')(run);
         },
     },
   },

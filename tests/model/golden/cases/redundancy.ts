@@ -6,7 +6,7 @@ import {
   isCausedBy,
   happensTimes,
   happensOnce,
-  happensFirst,
+  firstHappensAt,
   never,
   noOutage,
   outage,
@@ -66,7 +66,7 @@ export const redundancyCases: readonly GoldenCase[] = [
         '299s',
       ),
       'NODE1 stops its cluster service within 3 s of losing the second path (assumption: lostQuorumReservationStopsService)':
-        happensFirst('cluster-service-stopped NODE1', '300s', '303s', { reason: 'quorum-lost' }),
+        firstHappensAt('cluster-service-stopped NODE1', '300s', '303s', { reason: 'quorum-lost' }),
       'The outage is up to 3 s until NODE1 stops, plus a normal failover of 44 to 45.2 s (rule: answer-clients)':
         outage('44s', '48.2s'),
     },
@@ -115,8 +115,8 @@ export const redundancyCases: readonly GoldenCase[] = [
       'No node loses power (rule: lose-power)': never('node-powered-off'),
       'The cluster forms at the next start attempt after the array is back (assumption: clusterServiceRestartDelay)':
         (run) => {
-          happensFirst('service-restored', '325s', '400s')(run);
-          if (run.world().service.value !== 'online') throw new Error('down');
+          firstHappensAt('service-restored', '325s', '400s')(run);
+          if (run.world().service.value !== 'online') throw new Error('the service is not online');
         },
     },
   },

@@ -4,7 +4,7 @@ import {
   all,
   happensTimes,
   happensOnce,
-  happensFirst,
+  firstHappensAt,
   never,
   outage,
   outcome,
@@ -17,16 +17,16 @@ import {
 const minute = 60_000;
 
 /** Returns a cluster with a one-service group that takes `onlineDuration` to come online. */
-const withSlowJob = (onlineDuration: number, more: ClusterOptions = {}): ClusterOptions => ({
+const withSlowJob = (onlineDuration: number, overrides: ClusterOptions = {}): ClusterOptions => ({
   generic: [{ id: 'Jobs', owner: 'NODE1', resources: { job: [] } }],
-  ...more,
+  ...overrides,
   resource: {
-    ...more.resource,
+    ...overrides.resource,
     job: {
       onlineDuration,
       restartAction: 'restart',
-      ...more.resource?.['job'],
-      properties: { RestartThreshold: 0, ...more.resource?.['job']?.properties },
+      ...overrides.resource?.['job'],
+      properties: { RestartThreshold: 0, ...overrides.resource?.['job']?.properties },
     },
   },
 });
@@ -90,7 +90,7 @@ export const resourceTimeoutCases: readonly GoldenCase[] = [
         '234s',
         '235.2s',
       ),
-      'A failover takes from seconds to a few minutes, depending on the logs to replay (itprotoday, Identifying Cluster Failover Times)':
+      'The outage is within the published range of seconds to a few minutes (itprotoday, Identifying Cluster Failover Times)':
         outage('5s', '5m'),
       'The mailbox server comes online on NODE2 (TechNet bb124063)': outcome('online on NODE2'),
     },
@@ -204,7 +204,7 @@ export const resourceTimeoutCases: readonly GoldenCase[] = [
           other: 'online',
           both: 'offline',
         }),
-      'The next poll detects the crash, as the model assumes (rule: fail-resource)': happensFirst(
+      'The next poll detects the crash, as the model assumes (rule: fail-resource)': firstHappensAt(
         'resource-failed one',
         '0s',
         '5s',

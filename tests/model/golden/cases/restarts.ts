@@ -3,7 +3,7 @@ import {
   all,
   happensTimes,
   happensOnce,
-  happensFirst,
+  firstHappensAt,
   inOrder,
   never,
   neverWith,
@@ -23,8 +23,8 @@ export const restartCases: readonly GoldenCase[] = [
     claims: {
       'The next LooksAlive poll detects each crash within 5 s, as the model assumes (rule: fail-resource)':
         all(
-          happensFirst('resource-failed job', '0s', '5s'),
-          happensFirst('resource-failed job', '60s', '65s', undefined, 4),
+          firstHappensAt('resource-failed job', '0s', '5s'),
+          firstHappensAt('resource-failed job', '60s', '65s', undefined, 4),
         ),
       'The resource is restarted three times on NODE1 (KB 947712)': all(
         happensTimes(4, 'resource-failed job'),

@@ -4,7 +4,7 @@ import {
   initialOutcome,
   isCausedBy,
   happensOnce,
-  happensFirst,
+  firstHappensAt,
   inOrder,
   mailCounts,
   never,
@@ -151,7 +151,7 @@ export const shutdownCases: readonly GoldenCase[] = [
           inOrder('resource-offline mailbox-database', 'node-shut-down NODE1'),
         ),
       'NODE1 boots at 720 s, forms the cluster in 10 s and brings the groups online in 15 s (KB 309186)':
-        happensFirst('service-restored', '745s'),
+        firstHappensAt('service-restored', '745s'),
       'No logs are replayed after a clean stop, as documented for Exchange 2003 (TechNet bb124063)':
         never('recovery-started'),
     },

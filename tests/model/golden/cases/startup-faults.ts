@@ -1,5 +1,5 @@
 import type { GoldenCase } from '../sourced-claim.ts';
-import { happensTimes, happensOnce, happensFirst, inOrder, outcome } from '../checks.ts';
+import { happensTimes, happensOnce, firstHappensAt, inOrder, outcome } from '../checks.ts';
 
 /** Latent faults that show only when a resource next starts. */
 export const startFaultCases: readonly GoldenCase[] = [
@@ -29,7 +29,7 @@ export const startFaultCases: readonly GoldenCase[] = [
     cluster: {},
     actions: ['0s refuse information-store hangs NODE2', '1m move EXMBX NODE2'],
     claims: {
-      'The store fails after a pending timeout of three minutes (TechNet bb124063)': happensFirst(
+      'The store fails after a pending timeout of three minutes (TechNet bb124063)': firstHappensAt(
         'resource-failed information-store',
         '4m',
         '4.5m',

@@ -3,7 +3,7 @@ import {
   all,
   happensTimes,
   happensOnce,
-  happensFirst,
+  firstHappensAt,
   mailCounts,
   never,
   outage,
@@ -26,8 +26,8 @@ export const storageCases: readonly GoldenCase[] = [
         clusterServiceStates({ NODE1: 'stopped', NODE2: 'stopped' }, '1m'),
       'NODE1 stops within 3 s, as the model assumes, and NODE2 loses arbitration after 16 to 20.2 s (assumption: lostQuorumReservationStopsService)':
         all(
-          happensFirst('cluster-service-stopped NODE1', '0s', '3s'),
-          happensFirst('cluster-service-stopped NODE2', '16s', '20.2s', {
+          firstHappensAt('cluster-service-stopped NODE1', '0s', '3s'),
+          firstHappensAt('cluster-service-stopped NODE2', '16s', '20.2s', {
             reason: 'arbitration-lost',
           }),
         ),
@@ -56,7 +56,7 @@ export const storageCases: readonly GoldenCase[] = [
           happensWith('recovery-started mailbox-database', { logs: 2_880, after: 'backup' }),
           timeBetween('recovery-started', 'recovery-ended', '1440s'),
         ),
-      'Outage: 720 s, restore 1,800 s, 13 s to the store online, replay 1,440 s, mount 2 s (assumption: restoreDuration)':
+      'The outage is 720 s until the restore starts, 1,800 s to restore, 13 s to bring the store online, 1,440 s to replay logs and 2 s to mount (assumption: restoreDuration)':
         outage('3975s'),
       'No message is lost, because the logs are on another disk (rule: recover-database)':
         mailCounts({
@@ -80,7 +80,8 @@ export const storageCases: readonly GoldenCase[] = [
       'No logs are replayed (TechNet aa997195)': never('recovery-started'),
       'Half a day of mail is lost, at one message every 3 s (assumption: messagePeriod)': (run) => {
         const { lost } = run.mail();
-        if (lost < 14_400 || lost > 14_450) throw new Error(`${lost}`);
+        if (lost < 14_400 || lost > 14_450)
+          throw new Error(`expected 14,400 to 14,450 lost messages; got ${lost}`);
       },
       'The mailbox server comes online again (rule: bring-online)': outcome('online on NODE1'),
     },
@@ -113,7 +114,7 @@ export const storageCases: readonly GoldenCase[] = [
         resourceStates({ 'db-3': 'online', 'disk-S': 'online' }),
       'The service is degraded (timmcmic 2009-09-21, mount points)': outcome('degraded on NODE1'),
       'The mounted disks keep their reservations when the root disk loses its own (KB 309186)': all(
-        happensFirst('reservation-lost R', '0s', '3s'),
+        firstHappensAt('reservation-lost R', '0s', '3s'),
         never('reservation-lost SG1', 'reservation-lost SG2'),
       ),
     },

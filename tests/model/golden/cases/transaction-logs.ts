@@ -3,7 +3,7 @@ import type { GoldenCase } from '../sourced-claim.ts';
 import {
   happensTimes,
   happensOnce,
-  happensFirst,
+  firstHappensAt,
   inOrder,
   mailCounts,
   never,
@@ -40,7 +40,7 @@ export const transactionLogCases: readonly GoldenCase[] = [
     actions: ['0s fill L 1GB', '1h back-up mailbox-database'],
     until: '6h',
     claims: {
-      'The backup truncates the logs written since the previous backup (TechNet bb219028)':
+      'The backup truncates the logs when it finishes, at 90 minutes (TechNet bb219028)':
         happensOnce('logs-deleted mailbox-database', '90m'),
       'The log disk, which would have filled after 4.25 hours, never fills (TechNet bb219028)':
         never('database-dismounted'),
@@ -65,7 +65,7 @@ export const transactionLogCases: readonly GoldenCase[] = [
         'copying-started SG1',
         'copy-healthy SG1',
       ),
-      'Log copying first stops after 45 to 65 s (TechNet aa997676)': happensFirst(
+      'Log copying first stops after 45 to 65 s (TechNet aa997676)': firstHappensAt(
         'copying-stopped SG1',
         '45s',
         '65s',

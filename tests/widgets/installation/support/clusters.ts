@@ -10,8 +10,8 @@ import type { InstallConfiguration } from '#widgets/installation/index.ts';
 /** Returns every combination of settings, including invalid ones. */
 function allSettingCombinations(): readonly InstallConfiguration[] {
   return INSTALL_SETTINGS.reduce<readonly InstallConfiguration[]>(
-    (known, question) =>
-      known.flatMap((answers) =>
+    (combinations, question) =>
+      combinations.flatMap((answers) =>
         INSTALL_SETTING_VALUES[question].map((value) => ({ ...answers, [question]: value })),
       ),
     [DOCUMENTED_CONFIGURATION],
@@ -29,10 +29,13 @@ export function allValidConfigurations(): readonly InstallConfiguration[] {
   );
 }
 
-const text = readFileSync(
+const baseScenarioYaml = readFileSync(
   new URL('../../../../src/scenarios/scc-base.yaml', import.meta.url),
   'utf8',
 );
 
 /** The base scenarios that a test's scenario file can extend. */
-export const BASE_SCENARIOS = { ids: ['scc-base'], file: () => ({ path: 'scc-base.yaml', text }) };
+export const BASE_SCENARIOS = {
+  ids: ['scc-base'],
+  file: () => ({ path: 'scc-base.yaml', text: baseScenarioYaml }),
+};
