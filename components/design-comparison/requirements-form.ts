@@ -102,7 +102,7 @@ function showRecommendation(recommendation: Recommendation, answers: Requirement
 
 /** Gives the stylesheet the recommendation's height, so that the column headers stick below it. */
 function trackHeightOf(recommendationPanel: HTMLElement): void {
-  const layout = recommendationPanel.closest<HTMLElement>('.choosing');
+  const layout = recommendationPanel.closest<HTMLElement>('.compare-layout');
   new ResizeObserver(() => {
     layout?.style.setProperty(
       '--answer-height',
@@ -119,9 +119,9 @@ function markLinkedCard(section: HTMLElement | null): void {
 
 /** Keeps the requirements form, the comparison table and the URL fragment in sync. */
 export function initRequirementsForm(): void {
-  const form = document.querySelector<HTMLFormElement>('.needs');
+  const form = document.querySelector<HTMLFormElement>('.requirements-form');
   const recommendationPanel = document.querySelector<HTMLElement>('.answer');
-  const linkError = document.querySelector<HTMLElement>('.objection');
+  const linkError = document.querySelector<HTMLElement>('.error');
   const table = readTable();
   if (!form || !recommendationPanel || !linkError) return;
 

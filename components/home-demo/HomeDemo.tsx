@@ -30,7 +30,7 @@ function HomeDemoNarration({
   if (moment && breakdown && !refusal)
     return (
       <div class="narration">
-        <p class="what">
+        <p class="headline">
           Downtime: {totalDowntimeSeconds(breakdown)} seconds.{guess && ` You guessed ${guess}.`}
         </p>
         <DowntimeBreakdown breakdown={breakdown} />
@@ -38,11 +38,11 @@ function HomeDemoNarration({
     );
   return (
     <div class="narration">
-      <p class="what">
+      <p class="headline">
         {refusal || withNonBreakingUnits(moment?.text ?? `${owner} serves ${clients.count} users.`)}
       </p>
       {!refusal && (
-        <p class="why">
+        <p class="explanation">
           {withNonBreakingUnits(
             moment?.why ??
               `How long is mail unavailable if ${owner} loses power? Make a guess, then watch.`,
@@ -109,7 +109,7 @@ export function HomeDemo(props: HomeDemoProps): VNode {
       />
       <span data-first-frame-end hidden />
       <HomeDemoNarration view={view} guess={guess} />
-      <div ref={container} class="in-hand">
+      <div ref={container} class="demo-controls">
         <div
           hidden={!isBeforeFirstAction}
           class="guesses"

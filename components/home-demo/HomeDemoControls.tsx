@@ -37,10 +37,10 @@ export function HomeDemoControls(props: HomeDemoControlsProps): VNode {
           </button>
         );
       })}
-      <button type="button" class="button middle" disabled={!ready} onClick={startOver}>
+      <button type="button" class="button second-action" disabled={!ready} onClick={startOver}>
         Start over
       </button>
-      <a class="button right" href={nextPage.href}>
+      <a class="button main-action" href={nextPage.href}>
         {nextPage.label}
       </a>
     </div>

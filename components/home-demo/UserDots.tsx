@@ -26,7 +26,7 @@ export function UserDots({ drawn, count }: Frame['clients']): VNode {
         );
         return (
           <svg key={half} viewBox={`0 0 ${columns} ${ROWS}`}>
-            <path class="away" d={dotsPath(0, dotCount)} />
+            <path class="disconnected" d={dotsPath(0, dotCount)} />
             <path d={dotsPath(from ?? 0, to ?? 0)} />
           </svg>
         );

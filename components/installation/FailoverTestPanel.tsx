@@ -257,7 +257,8 @@ export function FailoverTestPanel(props: TestPanelProps): VNode {
     const player = root.current?.closest('.simulation');
     if (player) scrollToPlayer(player);
   };
-  const showVerdict = (): void => scrollToVerdict(root.current?.querySelector('.which'), 'start');
+  const showVerdict = (): void =>
+    scrollToVerdict(root.current?.querySelector('.diagnosis'), 'start');
   const nextTest = tries.find(needsRunning);
   let suggestedAction: PlaybackButton | null = nextTest
     ? { label: 'Run next test', onClick: () => playScriptedRun(nextTest.id) }

@@ -68,7 +68,7 @@ function CauseAndFix({
   if (!mistake || !wizardQuestion) return null;
   const isSkippedStep = suspect === 'disks' && answers.disks === 'left';
   return (
-    <div ref={box} class="which">
+    <div ref={box} class="diagnosis">
       <p class="heading" tabIndex={-1}>
         {isSkippedStep
           ? 'Cause: a required step was skipped after Setup'
@@ -82,7 +82,7 @@ function CauseAndFix({
           again to find the next mistake.
         </p>
       )}
-      <button type="button" class="button right" onClick={() => fix(suspect)}>
+      <button type="button" class="button main-action" onClick={() => fix(suspect)}>
         {mistake.fixLabel}
       </button>
     </div>
@@ -114,7 +114,7 @@ export function FailureDiagnosis(props: FailureDiagnosisProps): VNode {
     setFeedback({ ...feedback, [step.id]: text });
   };
   return (
-    <div class="which">
+    <div class="diagnosis">
       <p class="heading" tabIndex={-1}>
         Which installation step caused the problem?
       </p>
@@ -154,7 +154,7 @@ export function RemainingRisksList({ cluster, answers }: RemainingRisksProps): V
     ...configurationWarningsFor(cluster),
   ];
   return (
-    <div class="which">
+    <div class="diagnosis">
       <p class="heading" tabIndex={-1}>
         Your cluster passes every test
       </p>

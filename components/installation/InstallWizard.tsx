@@ -56,7 +56,7 @@ const lastInstalledNode = (wizardState: WizardState): string =>
 function CompletionPage({ wizardState, navigate, goLive }: WizardNavigationProps): VNode {
   return (
     <div class="set-up-page">
-      <p class="screen">
+      <p class="logon-bar">
         Logged on to <b>{lastInstalledNode(wizardState)}</b>
       </p>
       <div class="set-up-text">
@@ -67,7 +67,7 @@ function CompletionPage({ wizardState, navigate, goLive }: WizardNavigationProps
           Setup reports 0 errors and 0 warnings. Your 240 users are waiting for their mail.
         </p>
         <div class="finish">
-          <button type="button" class="button right" onClick={goLive}>
+          <button type="button" class="button main-action" onClick={goLive}>
             Go live
           </button>
           <button
@@ -79,7 +79,7 @@ function CompletionPage({ wizardState, navigate, goLive }: WizardNavigationProps
           </button>
         </div>
       </div>
-      <p class="turn">
+      <p class="wizard-buttons">
         <button
           type="button"
           class="button"
@@ -214,7 +214,7 @@ export function InstallWizard({ referenceScenario, error, ...props }: InstallWiz
       <span data-first-frame-end hidden />
       <div ref={root} class="set-up-panel">
         {error && (
-          <p class="objection" role="alert">
+          <p class="error" role="alert">
             This link does not describe a valid cluster. {error} You can install a new cluster here
             instead.
           </p>

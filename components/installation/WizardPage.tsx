@@ -53,7 +53,7 @@ function NameAndAddressFields({ wizardState, navigate }: WizardNavigationProps):
                 navigate(setTextField(wizardState, field, currentTarget.value))
               }
             />
-            {error && <span class="objection">{error}</span>}
+            {error && <span class="error">{error}</span>}
           </label>
         );
       })}
@@ -92,7 +92,7 @@ function QuestionField({
     <fieldset class="question" data-invalid={isMissing}>
       <legend>{prompt}</legend>
       {isMissing && (
-        <p id={messageId} class="objection" role="alert">
+        <p id={messageId} class="error" role="alert">
           <b>{missingAnswerMessage(wizardState, wizardQuestion)}</b>
         </p>
       )}
@@ -117,7 +117,7 @@ function QuestionField({
             <span>
               <b>{label}</b> <span class="detail">({detail})</span>
               {error && (
-                <span class="objection">
+                <span class="error">
                   {rejectionPrefixOf(option)} {error}
                 </span>
               )}
@@ -143,7 +143,7 @@ function EquivalentCommands({ commands }: { readonly commands: readonly string[]
     }
   };
   return (
-    <details class="typed">
+    <details class="commands">
       <summary>Equivalent commands</summary>
       <pre>{text}</pre>
       <button type="button" class="small" onClick={() => void copy()}>
@@ -159,7 +159,7 @@ interface WizardButtonsProps extends Pick<WizardNavigationProps, 'wizardState' |
 
 function WizardButtons({ wizardState, navigate, isReviewStep }: WizardButtonsProps): VNode {
   return (
-    <p class="turn">
+    <p class="wizard-buttons">
       <button
         type="button"
         class="button"
@@ -171,7 +171,7 @@ function WizardButtons({ wizardState, navigate, isReviewStep }: WizardButtonsPro
           ‹ <u>B</u>ack
         </span>
       </button>
-      <button type="submit" class="button right" data-key="KeyN">
+      <button type="submit" class="button main-action" data-key="KeyN">
         {isReviewStep ? (
           'Go live'
         ) : (
@@ -227,7 +227,7 @@ export function WizardPage({ step, ...props }: WizardPageProps): VNode {
   }, []);
   return (
     <form ref={form} class="set-up-page" noValidate onSubmit={submit}>
-      <p class="screen">
+      <p class="logon-bar">
         Logged on to <b>{step.loggedOnNode}</b>
       </p>
       <div class="set-up-text">

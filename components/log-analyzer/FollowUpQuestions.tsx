@@ -21,7 +21,7 @@ export function FollowUpQuestions(props: Props): VNode {
         </p>
       ))}
       {question && (
-        <div class="ask" role="group" aria-labelledby="log-question">
+        <div class="finding" role="group" aria-labelledby="log-question">
           <h2 id="log-question" tabIndex={-1}>
             {question.title}
           </h2>
@@ -34,7 +34,7 @@ export function FollowUpQuestions(props: Props): VNode {
         </div>
       )}
       {answerLabels.length > 0 && (
-        <p class="given">
+        <p class="given-answers">
           Your answers:
           {answerLabels.map((label, index) => (
             <button key={label} type="button" onClick={() => onUndo(index)}>

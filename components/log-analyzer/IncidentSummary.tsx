@@ -18,7 +18,7 @@ export function IncidentSummary({ analysis, onIncident }: Props): VNode {
   return (
     <>
       {incidents.length > 1 && (
-        <p class="ask">
+        <p class="finding">
           The log contains {incidents.length} incidents that are hours or days apart.
           <label>
             Incident to diagnose:{' '}
@@ -37,7 +37,7 @@ export function IncidentSummary({ analysis, onIncident }: Props): VNode {
       )}
       {!isStopFirst && statedCauses}
       {plannedStops.length > 0 && (
-        <section class="ask" aria-labelledby="planned-stops">
+        <section class="finding" aria-labelledby="planned-stops">
           <h2 id="planned-stops">Requested stop or failover</h2>
           {plannedStops.map((statement) => (
             <p key={statement}>{statement}</p>

@@ -25,7 +25,7 @@ export function ProductLogMessageList({ messages, isDiagnosed }: Props): VNode |
     return (
       <>
         {[...new Map(messages.map(({ product, url }) => [product, url]))].map(([product, url]) => (
-          <p key={product} class="given">
+          <p key={product} class="given-answers">
             See also: <a href={url}>{product}</a>
           </p>
         ))}
@@ -33,7 +33,7 @@ export function ProductLogMessageList({ messages, isDiagnosed }: Props): VNode |
     );
   }
   return (
-    <section class="ask" aria-labelledby="product-messages">
+    <section class="finding" aria-labelledby="product-messages">
       <h2 id="product-messages">Recognised product messages</h2>
       {messages.map(({ product, url, pattern, meaning }) => (
         <p key={`${product} ${pattern.join()}`}>

@@ -44,7 +44,7 @@ function Explanation({
 export function StatedCauses({ findings: [first, ...others], symptomTitle }: Props): VNode | null {
   if (!first) return null;
   return (
-    <section class="ask stated" aria-labelledby="stated-cause">
+    <section class="finding stated" aria-labelledby="stated-cause">
       <p class="aside">
         {first.isCause ? 'Cause stated in the log' : 'Problem reported in the log'}
       </p>

@@ -40,10 +40,10 @@ class LogAnalyzer {
   readonly #knowledgeBase = readKnowledgeBaseFromPage();
   readonly #field = requireElement<HTMLTextAreaElement>('textarea');
   readonly #followUpPanel = requireElement('.answers');
-  readonly #causesPanel = requireElement('.found');
-  readonly #searchResults = requireElement('.searched');
-  readonly #showMoreButton = requireElement<HTMLButtonElement>('.found > button');
-  readonly #showEventIdRows = createElementReorderer(requireElement('.means'));
+  readonly #causesPanel = requireElement('.possible-causes');
+  readonly #searchResults = requireElement('.search-results');
+  readonly #showMoreButton = requireElement<HTMLButtonElement>('.possible-causes > button');
+  readonly #showEventIdRows = createElementReorderer(requireElement('.matched-events'));
   readonly #showCauses = createElementReorderer(requireElement('.causes'));
   readonly #productMessages = readProductMessagesFromPage();
   readonly #patterns = this.#productMessages.map(({ pattern }) => pattern);
@@ -177,7 +177,7 @@ class LogAnalyzer {
       notes: isTooLong ? [LOG_TOO_LONG_MESSAGE, ...notes] : notes,
     });
     this.#search(rankedCauses.length + statedCauses.length === 0 && !question ? text.trim() : '');
-    requireElement('.others').hidden = !analysis.isFromOtherProduct;
+    requireElement('.other-product').hidden = !analysis.isFromOtherProduct;
     this.#field.toggleAttribute('data-full', logs.length > 0);
     this.#field.toggleAttribute('data-long', text.includes('\n'));
     // Older browsers do not resize the field to fit its text.
@@ -233,7 +233,7 @@ class LogAnalyzer {
     this.#causesPanel.hidden = shown.length === 0;
     this.#showMoreButton.hidden = shown.length === candidates.length;
     this.#showMoreButton.textContent = `Show more possible causes (${candidates.length - shown.length})`;
-    requireElement<HTMLAnchorElement>('.found > a').href =
+    requireElement<HTMLAnchorElement>('.possible-causes > a').href =
       `#events=${eventIds.filter(isEventId).join(',')}`;
   }
 

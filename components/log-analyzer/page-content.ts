@@ -31,7 +31,7 @@ export function readKnowledgeBaseFromPage(): KnownCausesAndEventIds<LogCauseWith
       isWindows2003: 'old' in element.dataset,
     })),
     meaning: (evidenceKey) =>
-      findEventIdRow(evidenceKey)?.querySelector('.says')?.textContent ?? undefined,
+      findEventIdRow(evidenceKey)?.querySelector('.event-meaning')?.textContent ?? undefined,
     usualCauses: (evidenceKey) => splitOnSpaces(findEventIdRow(evidenceKey)?.dataset['usually']),
   };
 }
@@ -82,15 +82,15 @@ export function showEventTimes({
     const isShown = isEventId(id) && !(inferredIds.includes(id) && eventIds.includes(id));
     row.querySelector('dt')?.replaceChildren(isShown ? id : 'No ID');
   }
-  for (const old of document.querySelectorAll('.log .when')) old.remove();
+  for (const old of document.querySelectorAll('.log .event-times')) old.remove();
   for (const eventId of eventIds) {
     const timesElement = document.createElement('span');
-    timesElement.className = 'when';
+    timesElement.className = 'event-times';
     for (const [index, text] of formatEventTimes(timeline, eventId).entries()) {
       const entry = document.createElement('span');
       entry.textContent = text;
       timesElement.append(index > 0 ? ' · ' : '', entry);
     }
-    findEventIdRow(eventId)?.querySelector('.says')?.after(timesElement);
+    findEventIdRow(eventId)?.querySelector('.event-meaning')?.after(timesElement);
   }
 }

@@ -67,7 +67,7 @@ function DurationSlider({ seconds, outcomeText, ready, onChange }: DurationSlide
   return (
     <label>
       <span>Freeze duration</span>
-      <svg class="rod" aria-hidden="true">
+      <svg class="duration-slider" aria-hidden="true">
         <line x2={secondsToAxisPercent(seconds)} y1="50%" y2="50%" />
         <svg x={secondsToAxisPercent(seconds)} overflow="visible">
           <rect />
@@ -78,7 +78,7 @@ function DurationSlider({ seconds, outcomeText, ready, onChange }: DurationSlide
       </svg>
       <input
         type="range"
-        class="over-line"
+        class="slider-overlay"
         aria-label="Freeze duration"
         min={MIN_FREEZE_SECONDS}
         max={MAX_FREEZE_SECONDS}
@@ -159,7 +159,7 @@ function formatSpan([earliest, latest]: SecondsRange): string {
 /** Marks on the time axis the latest point at which each timeout can expire. */
 function TimeoutMarkers({ expiries }: Pick<FreezeThresholds, 'expiries'>): VNode {
   return (
-    <svg class="rings">
+    <svg class="timeout-markers">
       <text class="scale-name" x="100%" y="1em">
         freeze duration
       </text>
@@ -218,7 +218,7 @@ export function FreezeDurationAxis(props: FreezeAxisProps): VNode {
         ) : (
           <>
             <TimeoutMarkers expiries={thresholds.expiries} />
-            <svg class="zones">
+            <svg class="outcome-row">
               {thresholds.zones.flatMap(
                 ({ kind, primary, startRange }, index, { [index + 1]: next }) => [
                   <AxisSegment

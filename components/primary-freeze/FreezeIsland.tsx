@@ -116,12 +116,12 @@ function FreezeNarration({ thresholds, view, outcome }: FreezeNarrationProps): V
       QUESTION);
   return (
     <div class="freeze-narration">
-      <p class="what">{withNonBreakingUnits(text)}</p>
+      <p class="headline">{withNonBreakingUnits(text)}</p>
       {/* The key makes a new explanation start at its first line. */}
-      <p class="why" key={why}>
+      <p class="explanation" key={why}>
         {withNonBreakingUnits(why)}
       </p>
-      <ol class="so-far" aria-label="Events so far">
+      <ol class="past-events" aria-label="Events so far">
         {pastEvents.slice(-5).map(({ id, happened, text: eventText }) => (
           <li key={id}>
             <span>{describeElapsedTime(happened, narratedRun.firstActionAt ?? 0)}</span> {eventText}

@@ -92,7 +92,7 @@ export function QuorumControls({ controller }: QuorumControllerProps): VNode {
           <button
             key={site}
             type="button"
-            class={isSiteDown ? '' : 'breaks'}
+            class={isSiteDown ? '' : 'fault'}
             disabled={siteServers.length === 0}
             onClick={() => act({ kind: 'site', site, isOn: isSiteDown })}
           >
@@ -189,7 +189,11 @@ export function FailureToleranceChart({
   const { hasDynamicQuorum, hasTwoNodeMode, witness } = QUORUM_PRODUCTS[product];
   const witnessName = witness?.toLowerCase();
   return (
-    <div class="staircase" role="group" aria-label="Node failures that the cluster can survive">
+    <div
+      class="tolerance-chart"
+      role="group"
+      aria-label="Node failures that the cluster can survive"
+    >
       <p>
         <b>Node failures that the cluster can survive</b>
         <br />

@@ -48,7 +48,7 @@ export function QuorumExplanation(props: QuorumExplanationProps): VNode {
     result.current?.focus({ preventScroll: true });
   };
   return (
-    <div class="votes-why">
+    <div class="votes-explanation">
       {showsQuestion && (
         <PredictionQuestion
           question={QUESTION}

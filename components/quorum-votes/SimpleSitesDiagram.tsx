@@ -26,16 +26,16 @@ export function SimpleSitesDiagram({ quorumState }: { readonly quorumState: Quor
   const { cluster, design } = quorumState;
   const thirdSiteMembers = membersOf(quorumState, 'third');
   return (
-    <div class="places">
+    <div class="sites">
       {MAIN_SITES.map((site) => (
         <div key={site} class="site-summary" data-tone={siteColourOf(quorumState, site)}>
           <p class="heading">
             <StateIcon tone={siteColourOf(quorumState, site)} /> {SITE_NAMES[site]}
           </p>
           <p class="members">{membersOf(quorumState, site)}</p>
-          <p class="said">{siteStatusOf(quorumState, site)}</p>
+          <p class="site-status">{siteStatusOf(quorumState, site)}</p>
           {activeSitesOf(quorumState).includes(site) && (
-            <p class="served">{QUORUM_PRODUCTS[design.product].serviceLabel}</p>
+            <p class="service-badge">{QUORUM_PRODUCTS[design.product].serviceLabel}</p>
           )}
         </div>
       ))}

@@ -180,9 +180,11 @@ function Service({ controller, site }: SiteProps): VNode {
   const { serviceLabel } = QUORUM_PRODUCTS[quorumState.design.product];
   return (
     <p class="service">
-      {activeSitesOf(quorumState).includes(site) && <span class="served">{serviceLabel}</span>}
+      {activeSitesOf(quorumState).includes(site) && (
+        <span class="service-badge">{serviceLabel}</span>
+      )}
       {canForceQuorum(quorumState, site) && (
-        <button type="button" class="breaks" onClick={() => act({ kind: 'force', place: site })}>
+        <button type="button" class="fault" onClick={() => act({ kind: 'force', place: site })}>
           Force quorum
         </button>
       )}
@@ -195,7 +197,7 @@ function SiteBox({ controller, site }: SiteProps & { readonly site: MainSite }):
   return (
     <fieldset class="votes-site" data-place={site} data-tone={siteColourOf(quorumState, site)}>
       <legend>{SITE_NAMES[site]}</legend>
-      <p class="said">{siteStatusOf(quorumState, site)}</p>
+      <p class="site-status">{siteStatusOf(quorumState, site)}</p>
       <Voters controller={controller} site={site} />
       <Service controller={controller} site={site} />
     </fieldset>
@@ -211,13 +213,13 @@ function ThirdSite({ controller }: QuorumControllerProps): VNode {
   return (
     <fieldset class="votes-third" data-place="third">
       <legend>{SITE_NAMES.third}</legend>
-      {hasServers && <p class="said">{siteStatusOf(quorumState, 'third')}</p>}
+      {hasServers && <p class="site-status">{siteStatusOf(quorumState, 'third')}</p>}
       {isUsed ? <Voters controller={controller} site="third" /> : <p>No servers at this site</p>}
       {hasServers && <Service controller={controller} site="third" />}
       {(hasServers || isThirdSiteCut) && (
         <button
           type="button"
-          class={isThirdSiteCut ? '' : 'breaks'}
+          class={isThirdSiteCut ? '' : 'fault'}
           onClick={() => act({ kind: 'third-link', isCut: !isThirdSiteCut })}
         >
           {isThirdSiteCut ? 'Reconnect this site' : 'Disconnect this site'}
@@ -230,13 +232,13 @@ function ThirdSite({ controller }: QuorumControllerProps): VNode {
 export function SitesDiagram({ controller }: QuorumControllerProps): VNode {
   const { isCut } = controller.quorumState.cluster;
   return (
-    <div class="places">
+    <div class="sites">
       <SiteBox controller={controller} site="first" />
       <SiteBox controller={controller} site="second" />
       <div class="link" data-cut={isCut}>
         <button
           type="button"
-          class={isCut ? '' : 'breaks'}
+          class={isCut ? '' : 'fault'}
           onClick={() => controller.act({ kind: 'link', isCut: !isCut })}
         >
           {isCut ? 'Reconnect sites' : 'Disconnect sites'}

@@ -37,7 +37,7 @@ export function VoteBar({ quorumState }: { readonly quorumState: QuorumState }):
           </li>
         ))}
       </ol>
-      <p class="reach">
+      <p class="partition-votes">
         {partitions.map((partition) => (
           <span
             key={partition.places.join()}

@@ -4,7 +4,7 @@ export function keepPunctuationWithLinks(): void {
     const punctuation = link.nextSibling;
     if (!(punctuation instanceof Text) || !/^[.,:;!?)]/.test(punctuation.data)) continue;
     punctuation.splitText(1);
-    const wrapper = Object.assign(document.createElement('span'), { className: 'whole' });
+    const wrapper = Object.assign(document.createElement('span'), { className: 'nowrap' });
     link.before(wrapper);
     wrapper.append(link, punctuation);
   }

@@ -49,7 +49,7 @@ function addJumpButton(figure: HTMLElement): () => () => void {
     const headerHeight = Number.parseFloat(getComputedStyle(figure).scrollMarginTop) || 0;
     const label = goBack ? 'Back' : 'Show';
     return () => {
-      if (!isSideBySide) figure.style.setProperty('--above', `${statusHeight - height}px`);
+      if (!isSideBySide) figure.style.setProperty('--sticky-offset', `${statusHeight - height}px`);
       figure.toggleAttribute('data-tall', headerHeight + height + 2 * GAP_PX > window.innerHeight);
       if (!goBack) figure.removeAttribute('data-visited');
       if (button.textContent !== label) button.textContent = label;

@@ -64,17 +64,17 @@ function Lane({ events, elapsed, end, describe }: LaneProps): VNode {
 export function NodeTimelines({ isLinked, ...run }: NodeTimelinesProps): VNode {
   const nodeStates = nodeStatesAtTime(run.events, run.elapsed);
   return (
-    <div class="race" data-cut={!isLinked}>
+    <div class="node-timelines" data-cut={!isLinked}>
       {(['first', 'second'] as const).map((node) => (
         <>
-          <p class="rival" data-tone={NODE_STATE_DISPLAY[nodeStates[node]][0]}>
+          <p class="node-label" data-tone={NODE_STATE_DISPLAY[nodeStates[node]][0]}>
             <StateIcon tone={NODE_STATE_DISPLAY[nodeStates[node]][0]} />{' '}
             <b>{SERVING_NODE_LABELS[node]}</b> {NODE_STATE_DISPLAY[nodeStates[node]][1]}
           </p>
           <Lane {...run} describe={({ nodes }) => NODE_STATE_DISPLAY[nodes[node]]} />
         </>
       ))}
-      <p class="sum">Serving clients</p>
+      <p class="serving-label">Serving clients</p>
       <Lane
         {...run}
         describe={({ nodes, tone }) => [tone, SERVING_NODE_LABELS[nodesServingClients(nodes)]]}

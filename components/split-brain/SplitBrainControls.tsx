@@ -18,7 +18,7 @@ export function SplitBrainControls({ run, isOver, startRun }: SplitBrainControls
         <button
           key={fault}
           type="button"
-          class="breaks"
+          class="fault"
           onClick={() => startRun({ fault: fault as SplitBrainFault })}
         >
           {label}

@@ -39,7 +39,7 @@ export function SplitBrainSimulation({
   const ariaLive = player.isFromArticleText ? 'off' : 'polite';
   return (
     <section
-      class="votes two-masters"
+      class="votes split-brain"
       data-widget={product}
       aria-label={`Split-brain simulation: ${name}`}
       ref={root}
@@ -64,7 +64,7 @@ export function SplitBrainSimulation({
         elapsed={elapsed}
         end={end}
       />
-      <div class="votes-why">
+      <div class="votes-explanation">
         {run.fault ? (
           <ExplanationList reasons={pastEvents.filter(({ at }) => at === pastEvents.at(-1)?.at)} />
         ) : (

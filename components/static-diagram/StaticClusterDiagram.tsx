@@ -198,7 +198,12 @@ function StaticNode({ node, replica, x, width }: StaticNodeProps): VNode {
   const partWidthPercent = 90 / Math.max(1, node.parts.length);
   return (
     <svg role="none" x={percentOfWidth(x)} y="54" width={percentOfWidth(width)}>
-      <rect class={node.hasPower ? 'machine' : 'machine dark'} width="100%" height="68" rx="8" />
+      <rect
+        class={node.hasPower ? 'machine' : 'machine powered-off'}
+        width="100%"
+        height="68"
+        rx="8"
+      />
       <text x="8" y="20">
         {node.id}
       </text>
@@ -237,13 +242,13 @@ function StaticResourceGroup({
   return (
     <svg
       role="none"
-      class={isHeld ? 'group' : 'group left'}
+      class={isHeld ? 'group' : 'group unowned'}
       x={percentOfWidth(x)}
       width={percentOfWidth(width)}
     >
       <line x1="50%" x2="50%" y1="36" y2="51" />
       {reach > 0.5 && <line x1="50%" x2="50%" y1="125" y2="146" />}
-      <rect class="around" y="51" height="74" rx="11" />
+      <rect class="group-outline" y="51" height="74" rx="11" />
       <rect
         class="name"
         x="50%"
@@ -271,7 +276,7 @@ export function StaticClusterDiagram({ frame, time }: StaticClusterDiagramProps)
   const { nodes, identity, clients, service, publicNetwork, heartbeats, replicas } = frame;
   if (frame.databases)
     return (
-      <div class="still-room" role="img" aria-label={describeFrame(frame)}>
+      <div class="static-diagram" role="img" aria-label={describeFrame(frame)}>
         {time} · {frame.databases.words[0]}
         <DagDatabases frame={frame} />
       </div>
@@ -279,7 +284,7 @@ export function StaticClusterDiagram({ frame, time }: StaticClusterDiagramProps)
   const { width, left } = layOutNodes(nodes.length);
   const hasHeartbeatFailure = heartbeats.some(({ whole, missed }) => !whole || missed > 0);
   return (
-    <div class="still-room">
+    <div class="static-diagram">
       <svg role="img" aria-label={describeFrame(frame)}>
         <text x="5" y="15">
           {time}

@@ -35,7 +35,7 @@ function PlaybackButtons(props: PlaybackButtonsProps): VNode {
       </button>
       <button
         type="button"
-        class="button middle"
+        class="button second-action"
         disabled={!ready}
         onClick={isPlaying ? pause : play}
       >
@@ -44,7 +44,7 @@ function PlaybackButtons(props: PlaybackButtonsProps): VNode {
       </button>
       <button
         type="button"
-        class="button right"
+        class="button main-action"
         disabled={!ready}
         aria-disabled={!next}
         onClick={() => next?.()}

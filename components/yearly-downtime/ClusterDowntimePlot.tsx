@@ -125,7 +125,7 @@ function Dots({
         />
         <path class="average" d={`M${columnPositionOf(averageMs)} 0V${baseline}`} />
         {previousHeights.length > 0 && (
-          <path class="before" d={outlineOf(previousHeights, baseline)} />
+          <path class="previous-plot" d={outlineOf(previousHeights, baseline)} />
         )}
         {AVAILABILITY_NINES_COLUMN_RANGES.map(({ name, tone, from, to }) => (
           <path
@@ -185,7 +185,7 @@ export function ClusterDowntimePlot({
 }: ClusterDowntimePlotProps): VNode {
   return (
     <div class="cluster-years">
-      <div class="cluster-sum">
+      <div class="cluster-totals">
         <p class="heading">{title}</p>
         <p class="availability">{formatAvailabilityPercent(row.availability)}</p>
         <p>{formatPlotDowntime(row.averageMs)} of downtime per year, on average</p>

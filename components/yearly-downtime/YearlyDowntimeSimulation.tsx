@@ -136,13 +136,13 @@ function YearDetails({
 }: YearDetailsProps): VNode {
   const { number, summary, faults } = year;
   return (
-    <div class="open-year" aria-busy={isLoading}>
+    <div class="selected-year" aria-busy={isLoading}>
       <p ref={headingRef} class="heading" role="status" tabIndex={-1}>
         {title}, simulated year {(number + 1).toLocaleString('en-GB')}.
         <span> {withNonBreakingUnits(summary)}</span>
       </p>
-      <svg class="strip" width="100%" height={HEIGHT} aria-hidden="true">
-        <line class="ground" x2="100%" y1={BASELINE} y2={BASELINE} />
+      <svg class="year-timeline" width="100%" height={HEIGHT} aria-hidden="true">
+        <line class="baseline" x2="100%" y1={BASELINE} y2={BASELINE} />
         {MONTHS.map((month, index) => (
           <text
             key={month}

@@ -64,7 +64,7 @@ describe.each(pages)('$address', (page) => {
     reportLines.push(page.address);
     // The limit allows for four interactive figures and rises with each additional one, because
     // readers can start a long article while it loads.
-    const interactiveFigureCount = page.tree.querySelectorAll('figure:not(.still)').length;
+    const interactiveFigureCount = page.tree.querySelectorAll('figure:not(.static-figure)').length;
     const extraFigureCount = Math.max(0, interactiveFigureCount - 4);
     expectAtMost(
       'page and styles, bytes, brotli',

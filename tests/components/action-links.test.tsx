@@ -12,7 +12,7 @@ const ARTICLE = `
   <a id="move" data-in="test" data-do="move EXMBX NODE2" href="#presentation">move it</a>
   <div class="predict">
     <a class="guess" data-in="test" data-do="move EXMBX NODE2" data-try="planned-move" href="#presentation">see it</a>
-    <details id="why" data-in="test" data-explains="planned-move"><b>24 s.</b><i class="said"></i></details>
+    <details id="why" data-in="test" data-explains="planned-move"><b>24 s.</b><i class="guess-feedback"></i></details>
   </div>
   <a class="parameter" data-in="test" data-turns="missedHeartbeatsUntilNodeDown" data-choices="6=6,10=10"
     href="/parameters/">6</a>`;
@@ -58,7 +58,7 @@ const selectValue = (select: HTMLSelectElement, value: string): Promise<void> =>
 const narrationText = (): string => find('.narration').textContent ?? '';
 /** Seeks to the end of the run, as the End key does. */
 const seekToEnd = (): Promise<void> =>
-  actAndFlush(() => fireEvent.input(find('.over-line'), { target: { value: '102' } }));
+  actAndFlush(() => fireEvent.input(find('.slider-overlay'), { target: { value: '102' } }));
 
 async function openArticle(article = ARTICLE): Promise<void> {
   document.body.insertAdjacentHTML('afterbegin', article);

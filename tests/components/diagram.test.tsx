@@ -29,7 +29,7 @@ test('Diagram is a single image, labelled with the current event, with no focusa
 test('a disconnected storage path is not covered by the line from the owner to its disks', () => {
   const simulation = createTestSimulation();
   const ownerLine = (): Element | null =>
-    renderDiagram(simulation.$view.get().frame).container.querySelector('.hold line');
+    renderDiagram(simulation.$view.get().frame).container.querySelector('.disk-link line');
   expect(ownerLine()).not.toBeNull();
   simulation.act('cut NODE1.path-1');
   expect(ownerLine()).toBeNull();

@@ -41,7 +41,7 @@ describe.each(['lcr', 'ccr'])('the %s diagram', (scenario) => {
 
   test('marks a damaged page on the active copy only', () => {
     const frame = frameOf(scenario, '1s', '0s damage-page SG1');
-    const [active, passive] = textsOf(draw(frame), '.own-disks');
+    const [active, passive] = textsOf(draw(frame), '.copy-disks');
     expect(active).toContain('✕ damaged page');
     expect(passive).not.toContain('damaged');
     expect(

@@ -14,7 +14,7 @@ function renderStillAt(at: string) {
     />,
   );
   return {
-    poweredOffNode: container.querySelector('.dark')?.parentElement?.textContent,
+    poweredOffNode: container.querySelector('.powered-off')?.parentElement?.textContent,
     disks: container.querySelector('.disks')?.textContent,
     altText: container.querySelector('[role="img"]')?.getAttribute('aria-label'),
   };

@@ -69,14 +69,14 @@ function renderWidget(): void {
 }
 
 const selectedYearHeading = (): string =>
-  document.querySelector('.open-year .heading')?.textContent ?? '';
+  document.querySelector('.selected-year .heading')?.textContent ?? '';
 
 test('the widget opens with one year selected and links its failures to a simulation', () => {
   renderWidget();
   expect(selectedYearHeading()).toMatch(
     /^One server, simulated year \d+\. \d+ failures? caused .+ of downtime\./,
   );
-  const [faultLink] = document.querySelectorAll('.open-year a');
+  const [faultLink] = document.querySelectorAll('.selected-year a');
   expect(faultLink?.getAttribute('href')).toMatch(
     /^\.\.\/\.\.\/embed\/one-server\/#run=one-server@\d+;play;at=\d+;do=/,
   );
@@ -119,7 +119,7 @@ test('a share link keeps its year selected after the plot has been simulated', a
   renderWidget();
   await waitForResponse();
   expect(selectedYearHeading()).toContain(`year ${(linked?.number ?? 0) + 1}.`);
-  expect(document.querySelector('.open-year')?.getAttribute('aria-busy')).toBe('false');
+  expect(document.querySelector('.selected-year')?.getAttribute('aria-busy')).toBe('false');
 });
 
 test('a share link with a setting that the sliders do not offer shows an error', () => {

@@ -2,7 +2,7 @@ import { globSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 
 /** Matches the container query for narrow diagrams, which also applies in print. */
-const NARROW_DIAGRAM_QUERY = /@container stage \(max-width: 42\.99rem\) \{\n([\s\S]*?)\n\}/g;
+const NARROW_DIAGRAM_QUERY = /@container diagram \(max-width: 42\.99rem\) \{\n([\s\S]*?)\n\}/g;
 
 test('container queries for narrow diagrams do not reveal, clip or move content, because Firefox would not print it', () => {
   const files = globSync(['src/styles/simulation/*.css', 'components/**/*.css']);

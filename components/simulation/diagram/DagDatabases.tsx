@@ -13,7 +13,7 @@ export function DagDatabases({ frame }: { readonly frame: Frame }): VNode | null
   const siteBoundaryAt = (server: string | undefined): string | undefined =>
     server === sites[1]?.nodes[0] ? (isLinked ? 'open' : 'cut') : undefined;
   return (
-    <div class="of-databases">
+    <div class="dag-databases">
       <table aria-label="Database copies on each server">
         <thead>
           {sites.length > 0 && (

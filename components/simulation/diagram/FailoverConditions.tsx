@@ -15,7 +15,7 @@ export function FailoverConditions({
   readonly conditions: readonly FailoverConditionView[];
 }): VNode {
   return (
-    <div class="inside conditions" data-term="failover conditions">
+    <div class="node-body conditions" data-term="failover conditions">
       <b>
         <span class="wide">Failover conditions</span>
         <span class="narrow">Conditions:</span>

@@ -33,7 +33,7 @@ function CopyDisks({ disks: { array, database, logs }, ...props }: CopyDisksProp
     `${fillingDisk.letter} ${timeUntilFull === 'full' ? timeUntilFull : `full in ${timeUntilFull}`}`;
   const note = [spaceWarning, props.note].filter(Boolean).join(', ');
   return (
-    <span class="own-disks" data-part={array}>
+    <span class="copy-disks" data-part={array}>
       {[database, logs].map(({ id, letter, holds, tone }) => (
         <b key={id} data-disk={id} data-tone={tone}>
           <span class="disk-role">{holds === 'logs' ? 'Logs' : 'Database'} </span>
@@ -134,7 +134,7 @@ export function LogShipping({ copy, logs, children }: LogShippingProps): VNode {
           <LogGenerationRow key={generation.log} generation={generation} />
         ))}
       </div>
-      <div class="below-logs">
+      <div class="disk-row">
         {columns.map((disks, column) => (
           <CopyDisks
             key={column}

@@ -69,7 +69,7 @@ function ReplayQueue({ logStream }: { readonly logStream: LogStreamView }): VNod
 function UncopiedLogs({ logStream }: { readonly logStream: LogStreamView }): VNode {
   const { uncopiedBatches, uncopiedLogs, hasUncopiedDeletion } = logStream;
   return (
-    <div class="written" data-term="log at risk">
+    <div class="unshipped" data-term="log at risk">
       <span>{hasUncopiedDeletion ? 'mailbox deletion' : 'current log'}</span>
       {uncopiedLogs > 1 && <b>{describeCount(uncopiedLogs, 'log')} not copied</b>}
       <svg aria-hidden="true">

@@ -19,7 +19,7 @@ interface MailboxServerBoxProps {
 function MailboxServerBox({ summary, replacesResources = false }: MailboxServerBoxProps): VNode {
   return (
     <div
-      class={replacesResources ? 'inside mail as-one' : 'inside mail'}
+      class={replacesResources ? 'node-body mail combined' : 'node-body mail'}
       data-term="all resources"
       data-tone={summary.tone}
     >
@@ -29,7 +29,7 @@ function MailboxServerBox({ summary, replacesResources = false }: MailboxServerB
       <b>{summary.role ?? 'Mail service'}</b>
       <span>{summary.word}</span>
       {summary.done !== null && (
-        <svg class="mail-done" height="5" aria-hidden="true">
+        <svg class="mail-progress" height="5" aria-hidden="true">
           <rect width={`${summary.done * 100}%`} height="5" rx="2" />
         </svg>
       )}
@@ -67,7 +67,7 @@ export function NodeContents({ node, detail, isSmall, isInSite }: NodeContentsPr
         }
       />
     );
-  return <div class="inside empty">{note}</div>;
+  return <div class="node-body empty">{note}</div>;
 }
 
 /** Lists the disks that the mailbox server needs but that belong to another resource group. */

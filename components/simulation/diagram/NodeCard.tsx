@@ -14,7 +14,7 @@ function HeartbeatConnection({ connection }: { readonly connection: NodeConnecti
   // The heartbeat dot's position on its way from the node to the network line.
   const beatPosition = `${100 - (beat ?? 0) * 100}%`;
   return (
-    <svg class="tap" data-heard={isHeard}>
+    <svg class="private-cable" data-heard={isHeard}>
       {beat !== null && <circle class="beat" cx={beatPosition} cy={beatPosition} r="4.5" />}
       {!isHeard && <MissedHeartbeatIcon x="50%" y="50%" />}
     </svg>

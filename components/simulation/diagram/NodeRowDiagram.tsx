@@ -130,7 +130,7 @@ export function NodeRowDiagram(props: NodeRowDiagramProps): VNode {
         )}
       </div>
       {!sites.some(({ hasWitness }) => hasWitness) && witnessCard}
-      <div class="floor">
+      <div class="storage-row">
         <SharedDisks
           storage={storage}
           nodes={nodes}

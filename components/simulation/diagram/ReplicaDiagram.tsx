@@ -21,7 +21,7 @@ function Dial({
       <svg viewBox="0 0 60 60" aria-hidden="true">
         <circle class="dial-face" cx="30" cy="30" r={RADIUS} />
         <circle
-          class="dial-left"
+          class="dial-remaining"
           cx="30"
           cy="30"
           r={RADIUS}

@@ -17,7 +17,7 @@ interface WitnessFolderProps {
 function WitnessFolder({ witness, lockNodeIndex }: WitnessFolderProps): VNode {
   const { id, icon, tone } = witness;
   return (
-    <span class="between-share" data-part={id} data-tone={tone} data-by={lockNodeIndex}>
+    <span class="pair-witness" data-part={id} data-tone={tone} data-by={lockNodeIndex}>
       <svg viewBox="0 0 28 22" aria-hidden="true">
         <path d={icon} />
       </svg>

@@ -34,13 +34,13 @@ export function ResourceGroupOutline(props: ResourceGroupOutlineProps): VNode | 
           <line y2={`${callers * 100}%`} />
         </svg>
       )}
-      <i class="stem" />
-      <span class="identity" data-part={group}>
+      <i class="name-link" />
+      <span class="group-name" data-part={group}>
         <b>{name}</b>
         {address && <span class="wide"> · {address}</span>}
       </span>
       {isMoving && <NodeContents {...rest} />}
-      <svg class="hold" aria-hidden="true">
+      <svg class="disk-link" aria-hidden="true">
         {reach > 0 && rest.node.path !== 'cut' && (
           <>
             <line x1="50%" x2="50%" y2={`${reach * 100}%`} />

@@ -8,25 +8,25 @@ export function ResourceRow({ node }: { readonly node: NodeView }): VNode {
   const pendingCondition = conditions.find(({ state }) => state === 'pending');
   if (pendingCondition)
     return (
-      <div class="inside beside">
+      <div class="node-body resource-row">
         <StateIcon tone="pending" />
         <span>{pendingCondition.activity}</span>
       </div>
     );
-  if (!mail) return <div class="inside beside">{note}</div>;
+  if (!mail) return <div class="node-body resource-row">{note}</div>;
   return (
-    <div class="inside beside" data-whole={mail.done === null}>
+    <div class="node-body resource-row" data-whole={mail.done === null}>
       {parts.map(({ id, label, tone, done }) => (
-        <span key={id} class="part" data-term={id} data-tone={tone}>
+        <span key={id} class="resource-chip" data-term={id} data-tone={tone}>
           <b>{label}</b>
           {done !== null && (
-            <svg class="mail-done" height="3" aria-hidden="true">
+            <svg class="mail-progress" height="3" aria-hidden="true">
               <rect width={`${done * 100}%`} height="3" />
             </svg>
           )}
         </span>
       ))}
-      <span class="part as-one" data-term="all resources" data-tone={mail.tone}>
+      <span class="resource-chip combined" data-term="all resources" data-tone={mail.tone}>
         Service {mail.word}
       </span>
     </div>

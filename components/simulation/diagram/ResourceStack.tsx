@@ -71,7 +71,7 @@ function ResourceBox({ box, columns, rows }: ResourceBoxProps): VNode {
       transform={below > 0 ? `translate(0 ${RISE_PX * below})` : undefined}
     >
       <rect class="face" width="100%" height="100%" />
-      {done !== null && <rect class="done" width={`${done * 100}%`} />}
+      {done !== null && <rect class="progress" width={`${done * 100}%`} />}
       <svg x={isTall ? '50%' : '0'} y="50%" class="resource-labels">
         <path class="mark" fill-rule="evenodd" d={STATE_ICON_PATHS[tone]} />
         {isTall ? (

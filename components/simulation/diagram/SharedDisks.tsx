@@ -37,7 +37,7 @@ function ProgressRing({ progress }: { readonly progress: number }): VNode {
   return (
     <>
       <circle class="due" r="11" />
-      <circle class="waited" r="11" pathLength="1" stroke-dasharray={`${progress} 1`} />
+      <circle class="wait-progress" r="11" pathLength="1" stroke-dasharray={`${progress} 1`} />
     </>
   );
 }

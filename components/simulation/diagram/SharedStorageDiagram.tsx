@@ -31,7 +31,7 @@ export function SharedStorageDiagram({
           ))}
         </div>
       )}
-      <div class="floor">
+      <div class="storage-row">
         {nodes.map(({ id, plug, tone }) => (
           <PowerPlug
             key={id}

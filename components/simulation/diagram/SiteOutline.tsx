@@ -29,7 +29,7 @@ export function InterSiteNetworkLink({ isConnected, isLive }: SiteLinkProps): VN
   return (
     <div class="site-link" data-part="link" data-whole={isConnected}>
       {isLive ? (
-        <span class="handle" data-part="link" data-press={`${verb} link`}>
+        <span class="link-toggle" data-part="link" data-press={`${verb} link`}>
           {isConnected ? 'Cut the link' : 'Restore link'}
         </span>
       ) : (

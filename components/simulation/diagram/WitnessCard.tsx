@@ -14,7 +14,7 @@ export const WitnessCard = memo(({ witness, vote, isHighlighted }: WitnessCardPr
   return (
     <div class="witness" data-part={id} data-tone={tone} data-lit={isHighlighted || undefined}>
       <svg
-        class="share"
+        class="witness-icon"
         viewBox="0 0 28 22"
         data-tone={isBack ? 'online' : undefined}
         aria-hidden="true"

@@ -30,7 +30,7 @@ function createParameterSelect(
  */
 function createSourceLink({ href }: HTMLAnchorElement): HTMLAnchorElement {
   const source = document.createElement('a');
-  source.className = 'number-source';
+  source.className = 'parameter-source';
   source.href = href;
   source.textContent = '?';
   source.title = 'See where this value comes from';

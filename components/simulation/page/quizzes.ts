@@ -19,7 +19,7 @@ const textOf = (button: Element): string => button.textContent.trim();
  * both cases, so that revealing it moves nothing. Returns true if the guess is correct.
  */
 function showGuess(question: HTMLElement, guess: HTMLElement, isRevealed: boolean): boolean {
-  const [correctAnswer, feedback] = question.querySelectorAll('details :is(b, .said)');
+  const [correctAnswer, feedback] = question.querySelectorAll('details :is(b, .guess-feedback)');
   const isCorrect = (button: Element): boolean =>
     correctAnswer?.textContent === `${textOf(button)}.`;
   for (const answerButton of question.querySelectorAll<HTMLElement>('.guess'))
@@ -27,7 +27,7 @@ function showGuess(question: HTMLElement, guess: HTMLElement, isRevealed: boolea
   question.dataset['answered'] = 'true';
   if (isRevealed) question.dataset['revealed'] = 'true';
   question.querySelector('details')?.toggleAttribute('open', true);
-  question.querySelector('.ask-on')?.removeAttribute('hidden');
+  question.querySelector('.question-link')?.removeAttribute('hidden');
   const waitNotice = question.querySelector('.quiz-wait');
   if (isRevealed && waitNotice?.contains(document.activeElement))
     question.querySelector<HTMLElement>('[aria-live]')?.focus({ preventScroll: true });
@@ -105,7 +105,9 @@ export function connectQuizzes(id: string, simulation: SimulationStore): Quizzes
   };
   const skip = (): void => simulation.seek($guess.get()?.skipTo ?? 0);
 
-  for (const link of document.querySelectorAll<HTMLAnchorElement>(`${explanationSelector} .ask-on`))
+  for (const link of document.querySelectorAll<HTMLAnchorElement>(
+    `${explanationSelector} .question-link`,
+  ))
     enableQuestionLinkCopy(link);
   for (const button of document.querySelectorAll(`${explanationSelector} .quiz-wait button`))
     button.addEventListener('click', skip, { signal });

@@ -35,10 +35,10 @@ function ActionButtonList({ buttons, act }: PartActionsProps): VNode {
 function PartActions({ buttons, act }: PartActionsProps): VNode {
   const latentFaults = buttons.filter(({ isQuiet }) => isQuiet);
   return (
-    <div class="of-part">
+    <div class="part-actions">
       <ActionButtonList buttons={buttons.filter(({ isQuiet }) => !isQuiet)} act={act} />
       {latentFaults.length > 0 && (
-        <details class="quiet">
+        <details class="silent-faults">
           <summary>Faults with no immediate symptoms</summary>
           <ActionButtonList buttons={latentFaults} act={act} />
         </details>
@@ -57,13 +57,13 @@ interface PartMenuPanelProps {
 export function ComponentMenuPanel({ menu, act, close }: PartMenuPanelProps): VNode {
   return (
     <div class="part-menu" role="group" aria-label={menu.name}>
-      <p class="what">
+      <p class="headline">
         {menu.name}: {menu.word}
       </p>
       <button type="button" class="small close" onClick={close}>
         Back
       </button>
-      <p class="why">{menu.definition}</p>
+      <p class="explanation">{menu.definition}</p>
       <PartActions buttons={menu.presses} act={act} />
     </div>
   );
@@ -91,7 +91,7 @@ export function ActionList({ simulation, view, menus, commands }: ActionListProp
   return (
     <div ref={list} class="actions" role="group" aria-label="Break something">
       <p class="heading">Break something</p>
-      <ul class="action-buttons tries">
+      <ul class="action-buttons scripted-runs">
         {tries.map(({ id, label }) => (
           <li key={id}>
             <button
@@ -105,7 +105,7 @@ export function ActionList({ simulation, view, menus, commands }: ActionListProp
         ))}
       </ul>
       {branches.length > 1 && (
-        <div class="attempts" role="group" aria-label="Your runs">
+        <div class="run-buttons" role="group" aria-label="Your runs">
           {branches.map((branch, index) => (
             <button
               key={`${index} ${branch.actions.length}`}

@@ -24,7 +24,7 @@ export const CauseChain = memo(({ narratedRun, narratedEvent }: CauseChainProps)
   const shown =
     causeEvents.length > 4 ? [...causeEvents.slice(0, 2), ...causeEvents.slice(-1)] : causeEvents;
   return (
-    <div class="because">
+    <div class="cause-chain">
       {shown.length > 0 && (
         <>
           <p>Causes, most recent first</p>

@@ -21,7 +21,7 @@ interface OutageBarProps {
 function OutageBar({ letter, downtimeSteps, seconds, scale }: OutageBarProps): VNode {
   const endPercent = scale.toPercent(downtimeSteps.at(-1)?.to ?? 0);
   return (
-    <svg class="attempt-line" aria-hidden="true">
+    <svg class="run-timeline" aria-hidden="true">
       {downtimeSteps.map(({ key, service, from, to }) => (
         <TimelineSegment
           key={from}
@@ -31,7 +31,7 @@ function OutageBar({ letter, downtimeSteps, seconds, scale }: OutageBarProps): V
           to={scale.toPercent(to)}
         />
       ))}
-      <svg x={`${endPercent}%`} class="attempt-end">
+      <svg x={`${endPercent}%`} class="run-end">
         <text x="8" y="16">
           {letter} {seconds === null ? 'ongoing' : describeSeconds(seconds)}
         </text>
@@ -46,7 +46,7 @@ function SharedPhases({
   scale,
 }: Pick<RunDifference, 'shared'> & { readonly scale: TimelineScale }): VNode {
   return (
-    <svg class="shared" aria-hidden="true">
+    <svg class="shared-spans" aria-hidden="true">
       <svg viewBox="0 0 100 100" preserveAspectRatio="none">
         {shared.map(({ length, from: [first, second] }) => (
           <path
@@ -95,7 +95,7 @@ export function ComparisonTimelines({
     />
   ));
   return (
-    <div class="attempt-lines">
+    <div class="run-timelines">
       <FillPatterns />
       {first}
       <SharedPhases shared={shared} scale={scale} />
@@ -107,13 +107,13 @@ export function ComparisonTimelines({
           </text>
         ))}
       </svg>
-      <svg class="both-at" aria-hidden="true">
+      <svg class="playhead" aria-hidden="true">
         <line x1={`${scale.toPercent(at)}%`} x2={`${scale.toPercent(at)}%`} y2="100%" />
         <circle cx={`${scale.toPercent(at)}%`} r="6" />
       </svg>
       <input
         type="range"
-        class="over-line"
+        class="slider-overlay"
         aria-label="Timeline for both runs"
         min={0}
         max={end}

@@ -80,12 +80,12 @@ export const CurrentEvent = memo((props: CurrentEventProps): VNode => {
     );
   return (
     <div class="narration" data-place={arrowTarget}>
-      <p class="when">
+      <p class="event-header">
         <span class="step-label">{step}</span>
         {suggestions}
       </p>
-      <p class="what">{withNonBreakingUnits(narratedEvent.text)}</p>
-      <p class="why">
+      <p class="headline">{withNonBreakingUnits(narratedEvent.text)}</p>
+      <p class="explanation">
         {withNonBreakingUnits(narratedEvent.why)}
         {recovery && <b> {withNonBreakingUnits(recovery)}</b>}
       </p>

@@ -54,7 +54,7 @@ export function Narration(props: NarrationProps): VNode {
       {menu ? (
         <ComponentMenuPanel menu={menu} act={act} close={close} />
       ) : refusal ? (
-        <p class="what">{refusal}</p>
+        <p class="headline">{refusal}</p>
       ) : (
         moment === null && (
           <StartPrompt

@@ -38,7 +38,7 @@ export function PlaybackControls(props: PlaybackControlsProps): VNode {
         </button>
         <button
           type="button"
-          class="button middle"
+          class="button second-action"
           disabled={!ready}
           onClick={() => middle.onClick?.()}
         >
@@ -47,7 +47,7 @@ export function PlaybackControls(props: PlaybackControlsProps): VNode {
         </button>
         <button
           type="button"
-          class="button right"
+          class="button main-action"
           disabled={!ready}
           aria-disabled={!right.onClick}
           onClick={() => right.onClick?.()}

@@ -28,7 +28,7 @@ function ComparedDiagrams({ view, shownRun, setShownRun }: ComparedDiagramsProps
   const { frames, difference } = view;
   return (
     <>
-      <div class="attempt-names" role="group" aria-label="Choose the run to show in the diagram">
+      <div class="run-tabs" role="group" aria-label="Choose the run to show in the diagram">
         {RUN_INDEXES.map((runIndex) => (
           <button
             key={runIndex}
@@ -44,8 +44,8 @@ function ComparedDiagrams({ view, shownRun, setShownRun }: ComparedDiagramsProps
       {RUN_INDEXES.map((runIndex) => {
         const { tone, label } = SERVICE_STATUS_LABELS[frames[runIndex].service];
         return (
-          <div key={runIndex} class="diagram-area attempt" data-shown={runIndex === shownRun}>
-            <p class="attempt-name">
+          <div key={runIndex} class="diagram-area compared-run" data-shown={runIndex === shownRun}>
+            <p class="run-name">
               <b>{RUN_LABELS[runIndex]}</b> {difference.names[runIndex]}
               <span data-tone={tone}>
                 <StateIcon tone={tone} /> {label}
@@ -105,14 +105,14 @@ export function RunComparison({ comparison, view }: CompareProps): VNode {
         </button>
         <button
           type="button"
-          class="button middle"
+          class="button second-action"
           onClick={() => (playing ? comparison.pause() : comparison.play(prefersReducedMotion()))}
         >
           <Icon name={playing ? 'pause' : 'play'} />
           {playing ? 'Pause' : 'Play both'}
         </button>
-        <button type="button" class="button right" onClick={comparison.nextDifference}>
-          Next <span class="on-laptop-only">difference</span>
+        <button type="button" class="button main-action" onClick={comparison.nextDifference}>
+          Next <span class="wide-only">difference</span>
           <Icon name="next" />
         </button>
         <i />
@@ -120,7 +120,7 @@ export function RunComparison({ comparison, view }: CompareProps): VNode {
           <button
             key={runIndex}
             type="button"
-            class="button only"
+            class="button open-run"
             data-shown={runIndex === shownRun}
             onClick={() => comparison.showOnly(runIndex)}
           >

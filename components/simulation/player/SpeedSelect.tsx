@@ -10,7 +10,7 @@ function speedLabel(speed: PlaybackSpeed): string {
 export function SpeedSelect({ simulation }: { readonly simulation: SimulationStore }): VNode {
   const speed = useStore(simulation.$speed);
   return (
-    <label class="pace">
+    <label class="speed">
       <span>Speed</span>
       <select
         class="button"

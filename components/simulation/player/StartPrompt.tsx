@@ -22,8 +22,8 @@ export function StartPrompt(props: StartPromptProps): VNode {
   if (hasLocalCopy)
     return (
       <>
-        <p class="what">{question ?? 'How much data would you lose if a disk failed now?'}</p>
-        <p class="why">
+        <p class="headline">{question ?? 'How much data would you lose if a disk failed now?'}</p>
+        <p class="explanation">
           Logs in amber have not been copied yet. Select Play to watch log shipping. To simulate a
           failure, use the buttons below.
         </p>
@@ -32,7 +32,7 @@ export function StartPrompt(props: StartPromptProps): VNode {
     );
   return (
     <div class="shows-prompt">
-      <p class="what">{question ?? 'How will a failure affect users?'}</p>
+      <p class="headline">{question ?? 'How will a failure affect users?'}</p>
       {firstScriptedRun && (
         <button
           type="button"
@@ -43,7 +43,7 @@ export function StartPrompt(props: StartPromptProps): VNode {
           {firstScriptedRun.label}
         </button>
       )}
-      <p class="why">Select any component in the diagram to see its actions.</p>
+      <p class="explanation">Select any component in the diagram to see its actions.</p>
       <StatusLegend frame={frame} />
     </div>
   );

@@ -191,7 +191,7 @@ export function Timeline(props: TimelineProps): VNode {
       )}
       <input
         type="range"
-        class="over-line"
+        class="slider-overlay"
         aria-label="Timeline"
         min={0}
         max={102}

@@ -16,7 +16,9 @@ export function useFocusRecovery(): RefObject<HTMLElement> {
   useEffect(() => {
     const wasRemoved = lastClicked.current?.isConnected === false;
     if (wasRemoved && document.activeElement === document.body)
-      root.current?.querySelector<HTMLElement>('.button.middle')?.focus({ preventScroll: true });
+      root.current
+        ?.querySelector<HTMLElement>('.button.second-action')
+        ?.focus({ preventScroll: true });
     if (wasRemoved) lastClicked.current = null;
   });
   return root;

@@ -28,7 +28,7 @@ test('In forced-colours mode, status marks, borders and the focus outline stay v
       .filter(({ fill, stroke }) => isInvisible(fill) && isInvisible(stroke)).length;
   });
   expect(invisibleMarkCount, 'marks that have the background colour').toBe(0);
-  for (const selector of ['.machine', '.storage', '.button.middle', '.button.right']) {
+  for (const selector of ['.machine', '.storage', '.button.second-action', '.button.main-action']) {
     const { borderStyle, borderWidth } = await player.root
       .locator(selector)
       .first()

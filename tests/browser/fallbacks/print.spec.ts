@@ -36,7 +36,7 @@ test('The SCC article can be printed @desktop', async ({ page }) => {
   await test.step('captions omit interaction hints, and labels keep their background colour', async () => {
     await expect(interactionHint).toBeHidden();
     await expect(figure.getByText('A two-node SCC with 240 users.')).toBeVisible();
-    await expect(figure.locator('.static-run .identity').first()).toHaveCSS(
+    await expect(figure.locator('.static-run .group-name').first()).toHaveCSS(
       'print-color-adjust',
       'exact',
     );

@@ -18,7 +18,7 @@ test('With reduced motion the player advances one step at a time without animati
   const { moments } = expected.narratedRun.chronicle;
   for (const [index, { text }] of moments.slice(1).entries()) {
     await player.button(index === 0 ? 'Play' : 'Next step').press('Enter');
-    await expect(player.narration.locator('.what')).toHaveText(text);
+    await expect(player.narration.locator('.headline')).toHaveText(text);
     await player.expectState({ playing: false });
   }
   await player.expectState({ phase: 'done', service: 'online', owner: 'NODE2' });

@@ -21,7 +21,7 @@ test('Choosing requirements filters the cluster designs and updates the URL, and
     await expect(page).toHaveURL(/#needs=alone:server,lost:newest&section=scc$/);
     await page.reload();
     await expect(page.getByLabel('Only the most recent changes')).toBeChecked();
-    await expect(page.locator('#scc .is')).toBeInViewport();
+    await expect(page.locator('#scc .description')).toBeInViewport();
   });
   await page.locator('td[data-design="scc"][data-decides] a').click();
   await expect(page).toHaveURL(/\/embed\/all-faults-scc\/#run=all-faults-scc@/);

@@ -37,14 +37,18 @@ test('A question in the home page lookup field leads to the product’s answer @
   await page.goto('./');
   await page.locator('.log-field input').fill('proxmox two nodes one restarts');
   await page.getByRole('button', { name: 'Look up' }).click();
-  await page.locator('.searched').getByRole('link', { name: 'Two-node clusters' }).first().click();
+  await page
+    .locator('.search-results')
+    .getByRole('link', { name: 'Two-node clusters' })
+    .first()
+    .click();
   await expect(page).toHaveURL(/products\/proxmox\/#two-nodes$/);
   await expect(page.getByText('third vote from a QDevice')).toBeInViewport();
 
   await page.goBack();
   for (const [question, section] of PRODUCT_QUESTIONS) {
     await page.locator('.log textarea').first().fill(question);
-    await expect(page.locator(`.searched a[href$="products/${section}"]`)).toBeVisible();
+    await expect(page.locator(`.search-results a[href$="products/${section}"]`)).toBeVisible();
   }
 });
 

@@ -13,7 +13,7 @@ for (const [index, [problem, heading]] of PROCEDURES.entries()) {
     await page.goto('./');
     await page.locator('.log-field input').fill(problem);
     await page.getByRole('button', { name: 'Look up' }).click();
-    await page.locator('.searched').getByRole('link').first().click();
+    await page.locator('.search-results').getByRole('link').first().click();
     await expect(page.getByRole('heading', { name: heading, exact: true })).toBeInViewport();
   });
 }

@@ -47,7 +47,7 @@ test('Pasted text is not rendered as HTML, sent over the network or stored', asy
   await expect(
     page.getByRole('heading', { name: 'Nodes could not authenticate each other' }),
   ).toBeVisible();
-  await expect(page.locator('.means')).toContainText('quorum was lost');
+  await expect(page.locator('.matched-events')).toContainText('quorum was lost');
   expect(requestedUrls).toEqual([]);
   expect(page.url()).not.toContain('1570');
   expect(await page.evaluate(() => JSON.stringify([localStorage, sessionStorage]))).not.toContain(
@@ -73,13 +73,16 @@ test('Published URLs still open their event ID or cause', async ({ page }) => {
   await page.goto('symptoms/#event-1122');
   await expect(page.getByLabel(FIELD_LABEL)).toHaveValue('1122');
   await expect(
-    page.locator('.means').getByText('communication with another node was restored'),
+    page.locator('.matched-events').getByText('communication with another node was restored'),
   ).toBeInViewport();
   await test.step('a result names its evidence without source letters', async () => {
     await page.getByLabel(FIELD_LABEL).fill('5120');
-    await expect(page.locator('.means')).toHaveText(/harmless\.\s+Documented by the vendor\.\s*$/, {
-      useInnerText: true,
-    });
+    await expect(page.locator('.matched-events')).toHaveText(
+      /harmless\.\s+Documented by the vendor\.\s*$/,
+      {
+        useInnerText: true,
+      },
+    );
   });
   await page.goto('symptoms/#lease-expired');
   await expect(page.locator('#lease-expired').getByText('How to confirm')).toBeInViewport();
@@ -102,7 +105,7 @@ test('The entered text is restored after opening a simulation and navigating bac
     const file = { name: 'London.csv', mimeType: '', buffer: Buffer.from(row) };
     const restoredNotice = page.getByText('Only their event IDs were kept');
     await page.getByLabel('Log files').setInputFiles(file);
-    await expect(page.locator('.means')).toContainText('1135');
+    await expect(page.locator('.matched-events')).toContainText('1135');
     await page.goto('accessibility/');
     await page.goBack();
     await expect(restoredNotice).toBeVisible();
@@ -124,7 +127,7 @@ test('Events from two nodes are listed chronologically and fit a narrow phone', 
   const twoNodeCase = cases.given.find(({ form }) => form.endsWith('each node names the other'));
   const name = 'EXCHANGE-MAILBOX-SERVER-IN-FRANKFURT-01';
   await page.getByLabel(FIELD_LABEL).fill(twoNodeCase?.paste.replaceAll('N1', name) ?? '');
-  await expect(page.locator('.means .row')).toContainText([
+  await expect(page.locator('.matched-events .row')).toContainText([
     `03:12:03 ${name} (logged by N2) · 03:12:04 N2 (logged by ${name})`,
     `03:12:11 (logged by ${name})`,
     'Two nodes removed each other',
@@ -146,10 +149,10 @@ test('A large log is analysed without being displayed, and a log over 5 MB is re
   };
   await paste(50_000);
   await expect(page.getByText('Pasted log (4 MB) analysed')).toBeVisible();
-  await expect(page.locator('.means')).toContainText('quorum was lost');
+  await expect(page.locator('.matched-events')).toContainText('quorum was lost');
   await expect(page.getByLabel(FIELD_LABEL)).toHaveValue('');
   await page.getByRole('button', { name: 'Remove Pasted log' }).click();
-  await expect(page.locator('.means')).not.toContainText('quorum was lost');
+  await expect(page.locator('.matched-events')).not.toContainText('quorum was lost');
   await paste(70_000);
   await expect(page.getByText('at most 5,000,000 characters')).toBeVisible();
 });
@@ -170,7 +173,7 @@ test('Chosen and dropped files are merged into one timeline, each in its own tim
     { name: 'N1_cluster.log', mimeType: '', buffer: Buffer.from(clusterLog, 'utf16le') },
     { name: 'System.evtx', mimeType: '', buffer: Buffer.from('ElfFile\0') },
   ]);
-  const rows = page.locator('.means .row');
+  const rows = page.locator('.matched-events .row');
   await expect(rows).toContainText(['04:05:11 N2 (logged by N1)', '04:05:21']);
   await expect(page.getByText('Times in ERRORLOG are in UTC+2')).toBeVisible();
   await expect(page.getByText('This is a binary event log.')).toBeVisible();
@@ -199,6 +202,6 @@ test('Chosen and dropped files are merged into one timeline, each in its own tim
     await page
       .getByLabel(FIELD_LABEL)
       .fill('2026-09-14 03:00:00.10 Server      UTC adjustment: 2:00');
-    await expect(page.locator('.asking')).toContainText(/contains no .*Timeline/);
+    await expect(page.locator('.log-input')).toContainText(/contains no .*Timeline/);
   });
 });

@@ -130,7 +130,7 @@ test('A query typed on the home page opens the troubleshooting page, which falls
   await page.getByRole('button', { name: 'Look up' }).click();
   const field = page.getByLabel('Event ID, symptom or log entries');
   await expect(field).toHaveValue('transport dumpster');
-  const results = page.locator('.searched');
+  const results = page.locator('.search-results');
   await expect(results.getByRole('link').first()).toBeVisible();
   expect(requested.filter((url) => url.includes('dumpster'))).toEqual([]);
 

@@ -191,7 +191,7 @@ test('An article’s run opens in the playground, where its thresholds can chang
     await expect(player.root.locator('.copy-steps')).toBeVisible();
     await player.openActions();
     await player.actions.locator('[data-action="hang NODE1"]').click();
-    await expect(player.narration.locator('.why')).toBeInViewport({ ratio: 1 });
+    await expect(player.narration.locator('.explanation')).toBeInViewport({ ratio: 1 });
     await player.button('Next step').click({ trial: true });
   });
 
@@ -200,7 +200,7 @@ test('An article’s run opens in the playground, where its thresholds can chang
     await page.emulateMedia({ media: 'print' });
     await expect(page.locator('.cluster-summary')).toBeVisible();
     await expect(page.locator('.cluster-summary')).toContainText(/CCR.*Heartbeat threshold/);
-    await expect(player.narration.locator('.why')).toBeVisible();
+    await expect(player.narration.locator('.explanation')).toBeVisible();
   });
 });
 

@@ -15,7 +15,7 @@ async function openFreeze(page: Page, fragment = '') {
   const { root } = freeze;
   return {
     freeze,
-    narration: root.locator('.what'),
+    narration: root.locator('.headline'),
     status: root.locator('.status'),
     durationSlider: root.getByRole('slider', { name: 'Freeze duration' }),
     heightOf: async () => (await root.boundingBox())?.height ?? 0,
@@ -28,12 +28,12 @@ async function expectFitsSmallPhone(page: Page, root: Locator): Promise<void> {
   await page.setViewportSize({ width: 320, height: 640 });
   const overflowOf = (selector: string): Promise<number> =>
     root.locator(selector).evaluate((box) => box.scrollHeight - box.clientHeight);
-  expect(await overflowOf('.why'), 'the explanation scrolls').toBeGreaterThan(1);
+  expect(await overflowOf('.explanation'), 'the explanation scrolls').toBeGreaterThan(1);
   expect(await overflowOf('.freeze-narration'), 'its heading stays in view').toBeLessThanOrEqual(1);
   await expect(root.getByText('all clients were disconnected')).toBeVisible();
   await expectReadable(page);
   await root.getByRole('button', { name: 'Health check', exact: true }).click();
-  const selected = root.locator('.zones [data-here="true"]');
+  const selected = root.locator('.outcome-row [data-here="true"]');
   await expect(selected.locator('text:visible'), 'the longest label that fits').toHaveText('pause');
   await root.getByRole('button', { name: 'Server', exact: true }).click();
   if (viewport) await page.setViewportSize(viewport);
@@ -64,7 +64,7 @@ for (const deviceTag of ['@phone', '@desktop @deep'])
     await durationSlider.fill('15');
     await expect(narration).toHaveText('The lease timeout determines the outcome');
     await expect(status).toContainText('AG1 restarts on SQL1');
-    const outcome = freeze.root.locator('.zones [data-here="true"]');
+    const outcome = freeze.root.locator('.outcome-row [data-here="true"]');
     const range = await outcome.locator('rect').boundingBox();
     const label = await outcome.locator('text:visible').boundingBox();
     expect(label?.x, 'the label is on its own range').toBeGreaterThan(range?.x ?? Infinity);

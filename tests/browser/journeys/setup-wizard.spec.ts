@@ -46,7 +46,7 @@ async function completeWizard(page: Page): Promise<void> {
   await answer(page, 'a small, dedicated disk').check();
   await expect(page.getByRole('alert')).toHaveCount(0);
   await next.click();
-  await expectUncovered(page.locator('.set-up .screen'));
+  await expectUncovered(page.locator('.set-up .logon-bar'));
   await expectUncovered(page.locator('.set-up .diagram-area'));
   await page.getByRole('button', { name: 'Complete the remaining steps' }).click();
   await expect(page.getByText('Setup reports 0 errors and 0 warnings.')).toBeVisible();
@@ -76,7 +76,7 @@ test('A reader installs a cluster that survives a power-off but fails a planned 
   await expect(player.root.locator('.results')).toContainText('until repaired');
   await expect(installationSteps).toBeHidden();
 
-  const verdictHeading = player.root.locator('.which .heading');
+  const verdictHeading = player.root.locator('.diagnosis .heading');
   await player.button('Find the cause').press('Enter');
   await expectUncovered(verdictHeading);
   await expect(player.root).toContainText('The “Move the mailbox server to NODE2” test failed.');

@@ -15,7 +15,7 @@ test('A share link restores the same run at the same playback position', async (
   await player.actionLink(POWER_OFF_NODE1).click();
   await player.step();
   const instant = await player.playbackPosition();
-  const narration = await player.narration.locator('.what').textContent();
+  const narration = await player.narration.locator('.headline').textContent();
   await player.button('Share').press('Enter');
   await expect(page).toHaveURL(/#run=/);
   await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toBe(page.url());
@@ -25,7 +25,7 @@ test('A share link restores the same run at the same playback position', async (
   await page.goto(`${ARTICLE_PATH}${hash}`);
   const restoredPlayer = new PlayerDriver(page, FIRST_SIMULATION_ID);
   await restoredPlayer.expectState({ ready: true, instant, service: 'down' });
-  await expect(restoredPlayer.narration.locator('.what')).toHaveText(narration ?? '');
+  await expect(restoredPlayer.narration.locator('.headline')).toHaveText(narration ?? '');
   await expect(restoredPlayer.narration).toBeInViewport();
 });
 

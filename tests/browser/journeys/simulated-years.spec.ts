@@ -14,7 +14,7 @@ test('Selecting a simulated year lists its faults, which link to a simulation', 
 }) => {
   const years = await openYears(page);
   const slider = years.getByRole('slider', { name: /select a year/ }).first();
-  const yearDetails = years.locator('.open-year');
+  const yearDetails = years.locator('.selected-year');
   const before = await yearDetails.textContent();
   // The first key press may arrive before the script has loaded.
   await expect(async () => {
@@ -53,7 +53,7 @@ test('Another 1,000 years can be simulated, and the worst year fits 320 and 1440
     await expect(progress.or(finishedMessage).first()).toBeAttached({ timeout: 5_000 });
   }).toPass();
   await expect(finishedMessage).toBeAttached({ timeout: 120_000 });
-  const yearDetails = years.locator('.open-year');
+  const yearDetails = years.locator('.selected-year');
   const before = await yearDetails.textContent();
   await years
     .getByRole('slider', { name: /select a year/ })

@@ -60,7 +60,7 @@ test('A reader cuts the cluster link, replays the fault with other settings and 
   await test.step('the options of a setting stay on one row at 320 px', async () => {
     await page.setViewportSize({ width: 320, height: 640 });
     const rowCounts = await page
-      .locator('.two-masters fieldset')
+      .locator('.split-brain fieldset')
       .evaluateAll((settings) =>
         settings.map(
           (setting) =>
@@ -82,7 +82,7 @@ test('A reader cuts the cluster link, replays the fault with other settings and 
   await test.step('the controls do not move between the question and the longest event', async () => {
     const keepalived = page.locator('[data-widget="keepalived"]');
     const height = (): Promise<number> =>
-      keepalived.locator('.votes-why').evaluate((text) => text.clientHeight);
+      keepalived.locator('.votes-explanation').evaluate((text) => text.clientHeight);
     for (const width of [320, 360]) {
       await page.setViewportSize({ width, height: 640 });
       await keepalived.getByRole('button', { name: 'Freeze NODE1 for 6 s' }).press('Enter');

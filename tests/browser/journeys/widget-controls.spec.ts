@@ -64,7 +64,7 @@ test('A reader shares and resets a freeze of the primary replica', async ({ page
   await page.goto('articles/why-did-my-availability-group-fail-over/');
   const widget = page.locator('[data-simulation="ag-three-replicas"]');
   const duration = widget.getByRole('slider', { name: 'Freeze duration' });
-  const narration = widget.locator('.what');
+  const narration = widget.locator('.headline');
   await expectControls(widget, [...PLAYBACK, 'Reset', 'Share']);
   await duration.fill('15');
   await shareAndReload(page, widget, /#run=ag-three-replicas@/);
@@ -90,7 +90,7 @@ test('A reader shares and resets the calculator and the yearly downtime plot', a
 
   const years = page.locator('[data-widget="years"]');
   const crashes = years.getByRole('slider', { name: 'Each server crashes' });
-  const selectedYear = years.locator('.open-year .heading');
+  const selectedYear = years.locator('.selected-year .heading');
   await expectControls(years, ['Reset', 'Share']);
   const firstYear = await selectedYear.innerText();
   await button(years, 'Share').press('Enter');

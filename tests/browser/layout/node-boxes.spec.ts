@@ -15,7 +15,7 @@ for (const width of [320, 390, 768, 1440]) {
     await page.goto('embed/two-sites/');
     const player = new PlayerDriver(page, 'two-sites');
     await player.ready();
-    const inside = player.nodeBox('NODE3').locator('.inside');
+    const inside = player.nodeBox('NODE3').locator('.node-body');
     await player.nodeBox('NODE3').click();
     await expect(inside).toBeVisible();
     await expect(player.narration.getByRole('button', { name: 'Freeze NODE3' })).toBeVisible();

@@ -12,7 +12,7 @@ test('A reader looks up a parameter from an article', async ({ page }) => {
 
   await test.step('the reference lists every parameter and links to the scenarios that override it', async () => {
     const rows = await page
-      .locator('.number')
+      .locator('.parameter-entry')
       .evaluateAll((all) =>
         all.map(({ id, textContent }) => [id, textContent?.replaceAll(/\s+/g, ' ')] as const),
       );

@@ -44,7 +44,7 @@ async function visibleTextLinesOf(page: Page): Promise<readonly TextLine[]> {
       const simulation = parentElement.closest('.simulation');
       const containerBox = (simulation ?? document.body).getBoundingClientRect();
       // A scrollable explanation shows only part of its text.
-      const explanationBox = parentElement.closest('.why')?.getBoundingClientRect();
+      const explanationBox = parentElement.closest('.explanation')?.getBoundingClientRect();
       for (const { left, top, right, bottom, width } of range.getClientRects()) {
         // Skip collapsed white space and text in scrollable tables and code blocks.
         if (width < 1 || scrollContainer) continue;
@@ -130,7 +130,7 @@ function findBrokenWords(page: Page): Promise<readonly string[]> {
 /** Returns the scrollable explanations whose bottom edge cuts through a line of text. */
 function findCutLines(page: Page): Promise<readonly string[]> {
   return page.evaluate(() =>
-    [...document.querySelectorAll('.when ~ .why')]
+    [...document.querySelectorAll('.event-header ~ .explanation')]
       .filter((why) => {
         const lineHeight = Number.parseFloat(getComputedStyle(why).lineHeight);
         const { height } = why.getBoundingClientRect();
@@ -147,8 +147,8 @@ export async function expectNothingClipped(page: Page): Promise<void> {
   expect(await findCutLines(page), 'explanations that end in part of a line').toEqual([]);
   const clipped = await page.evaluate(() => {
     const boxSelector =
-      '.machine, .machine-head, .inside, .identity, .disk, .storage, .heartbeats, .status > p,' +
-      '.narration, .why, .count, .sum, .downtime-bar, .simulation button, .log-entry, .static-run,' +
+      '.machine, .machine-head, .node-body, .group-name, .disk, .storage, .heartbeats, .status > p,' +
+      '.narration, .explanation, .count, .serving-label, .downtime-bar, .simulation button, .log-entry, .static-run,' +
       '.witness, .bus-names, .site-link, .vote-row, .dials li, .mailboxes';
     const overflowing = [...document.querySelectorAll(boxSelector)]
       .filter((box) => box.checkVisibility() && box.scrollWidth > box.clientWidth + 1)

@@ -105,7 +105,8 @@ test.each([
     says: ['not enforced', 'expired at 0:10', 'on every node', 'not enforced'],
   },
   {
-    title: 'when the only other voter is off, heartbeats expire and there is no primary to hold a lease',
+    title:
+      'when the only other voter is off, heartbeats expire and there is no primary to hold a lease',
     scenario: 'ag-no-witness',
     done: ['0 power-off SQL2'],
     at: 60,
