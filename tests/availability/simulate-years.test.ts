@@ -77,10 +77,14 @@ function reproducedOutageOf(scenario: string, { run }: Fault): number {
 test.each(['one-server', 'scc-two-nodes', 'lcr'])(
   '%s: replaying the actions of one fault in a new run reproduces the outage that it caused',
   (scenario) => {
-    for (const fault of yearsOf(scenario, 12).flatMap(({ faults }) => faults)) {
+    const allFaults = yearsOf(scenario, 12).flatMap(({ faults }) => faults);
+    const faultsWithOutage = allFaults.filter(({ outageMs }) => outageMs > 0);
+    expect(faultsWithOutage).not.toEqual([]);
+    for (const fault of faultsWithOutage) {
       // The replay can differ by seconds because of heartbeat and health check timing, or by a
       // minute if the cluster service restarts.
-      const replayedOutageMs = fault.outageMs === 0 ? 0 : reproducedOutageOf(scenario, fault);
+      const replayedOutageMs = reproducedOutageOf(scenario, fault);
+      expect(replayedOutageMs, fault.run.join(', ')).toBeGreaterThan(0);
       expect(Math.abs(replayedOutageMs - fault.outageMs), fault.run.join(', ')).toBeLessThan(
         62_000,
       );

@@ -1,4 +1,12 @@
-import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  cpSync,
+  existsSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
@@ -84,10 +92,11 @@ test.each(['article', 'scenario'] as const)(
 test.each([[[]], [['???']], [['two', 'titles']], [['--help']]])(
   'the invalid title arguments %j are rejected and no file is written',
   (args) => {
+    const filesBefore = readdirSync(root, { recursive: true });
     const { code, errorOutput } = runCommand('article', ...args);
     expect(code).toBe(2);
     expect(errorOutput).toContain('npm run new:article -- "Title"');
-    expect(existsSync(join(root, 'content/articles/two.mdx'))).toBe(false);
+    expect(readdirSync(root, { recursive: true })).toEqual(filesBefore);
   },
 );
 

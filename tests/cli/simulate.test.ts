@@ -90,7 +90,7 @@ describe('simulate options', () => {
 
   test('--until with a plus sign is measured from the first action', () => {
     expect(runSimulateForJson('scc-two-nodes --until +10s').end.at).toBe(70_200);
-    expect(runSimulate('scc-two-nodes --until +0s').output).not.toContain('The run stopped');
+    expect(runSimulate('scc-two-nodes --until +0s').output).not.toContain('no actions ran');
   });
 
   test('the output explains an --until time that is before the first action', () => {

@@ -56,7 +56,7 @@ test('the detection phase ends after the heartbeat threshold, even in a longer r
   const { execution } = cluster().at('0s', 'cut private').at('5m', 'power-off NODE1').run();
   const { phases } = buildTimeline(execution, execution.steadyAt + 1);
   const [detection] = phases.filter(({ value }) => value === 'detection');
-  expect((detection?.to ?? 0) - (detection?.from ?? 0)).toBeLessThan(10_000);
+  expect((detection?.to ?? Infinity) - (detection?.from ?? 0)).toBeLessThan(10_000);
 });
 
 test('the timeline of a standalone server restart has no cluster membership phases', () => {

@@ -66,7 +66,7 @@ test('invalid action text is refused with a suggestion', () => {
   simulation.act('power-of NODE1');
   expect(simulation.$view.get().refusal).toContain('power-off');
   simulation.act('power-off NODE3');
-  expect(simulation.$view.get().refusal).toContain('NODE');
+  expect(simulation.$view.get().refusal).toContain('NODE1');
   simulation.act('');
   expect(simulation.$view.get().refusal).not.toBe('');
   expect(displayedEventKinds(simulation)).toEqual([]);

@@ -102,8 +102,8 @@ test('the / shortcut can be disabled and does not interfere with typing @desktop
   await page.keyboard.press('/');
   await expect(dialogOf(page)).toBeHidden();
   await page.reload();
-  await page.keyboard.press('/');
-  await expect(dialogOf(page)).toBeHidden();
+  await page.getByRole('button', { name: 'Search' }).click();
+  await expect(dialogOf(page).getByRole('checkbox')).not.toBeChecked();
 });
 
 test('the search dialog is accessible with and without results @deep', async ({ page }) => {

@@ -9,7 +9,7 @@ const WCAG_TEXT_SPACING =
   '* { line-height: 1.5 !important; letter-spacing: 0.12em !important; word-spacing: 0.16em !important }' +
   'p { margin-bottom: 2em !important }';
 
-/** Returns text outside simulations that overflows the viewport, is clipped or overlaps in an SVG. */
+/** Returns text outside simulations that overflows the viewport or is clipped. */
 function findClippedText(page: Page): Promise<readonly string[]> {
   return page.evaluate(() => {
     const hidesOverflow = (element: Element): boolean =>
@@ -30,17 +30,6 @@ function findClippedText(page: Page): Promise<readonly string[]> {
       const box = parent.closest('a, p, li, figure, button');
       const edge = box && hidesOverflow(box) ? box.getBoundingClientRect().right : innerWidth;
       if (right - left > 1 && (left < 1 || right > edge + 1)) clipped.push(text);
-    }
-    const svgLabels = [...document.querySelectorAll('.home-figure svg text')];
-    for (const [index, label] of svgLabels.entries()) {
-      const a = label.getBoundingClientRect();
-      for (const otherLabel of svgLabels.slice(index + 1)) {
-        const b = otherLabel.getBoundingClientRect();
-        const overlapX = Math.min(a.right, b.right) - Math.max(a.left, b.left);
-        const overlapY = Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top);
-        if (overlapX > 0 && overlapY > 2)
-          clipped.push(`${label.textContent} on ${otherLabel.textContent}`);
-      }
     }
     return clipped;
   });

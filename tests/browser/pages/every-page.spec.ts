@@ -23,7 +23,8 @@ for (const path of pagePaths) {
     await page.setViewportSize({ width: 673, height: 976 });
     await page.emulateMedia({ media: 'print' });
     await expect(page.getByRole('heading', { level: 1 })).toBeVisible();
-    await expect(page.locator('.site-header nav, .site-footer nav, .theme').first()).toBeHidden();
+    const screenOnly = page.locator('.site-header nav, .site-footer nav, .theme');
+    await expect(screenOnly.filter({ visible: true })).toHaveCount(0);
     expect(await width(), 'page width in print').toBeLessThanOrEqual(673);
   });
 

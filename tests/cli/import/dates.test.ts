@@ -34,7 +34,7 @@ test('dates with a month name in any supported language, or with the year first,
     '20090714',
   );
   expect(days).toEqual(days.map(() => '2009-07-14'));
-  expect(report).not.toMatch(/The date|no readable date/);
+  expect(report).not.toMatch(/The date|date is missing or invalid/);
 });
 
 test('one unambiguous date, with a day above 12, sets the day and month order for its whole folder', () => {

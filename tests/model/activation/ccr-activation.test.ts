@@ -50,6 +50,7 @@ describe('activating a passive copy in cluster continuous replication (Exchange 
   test('stops the cluster service on the old active node before discarding its diverged logs', () => {
     const { execution } = run(['0s hang NODE1', '37s wake NODE1']);
     const kinds = eventKindsOf(execution);
+    expect(kinds).toContain('cluster-service-stopped');
     expect(kinds.indexOf('tail-discarded')).toBeGreaterThan(
       kinds.indexOf('cluster-service-stopped'),
     );

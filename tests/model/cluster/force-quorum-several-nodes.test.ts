@@ -59,9 +59,10 @@ test('forced quorum ends once there is a majority, so a later loss of votes stop
 });
 
 test('force-quorum is refused if any listed node is ineligible, or for several nodes with a quorum disk (Microsoft KB 258078)', () => {
-  const ineligible = forcedSecondSite('windows-server-2008')
-    .at('10m', 'force-quorum NODE4 NODE1')
-    .run('11m');
+  // NODE3 is eligible, but NODE1 is still part of a running cluster.
+  const ineligible = cluster({ nodes: 3, quorum: 'node-majority' })
+    .do('0s stop-cluster-service NODE3', '1m force-quorum NODE3 NODE1')
+    .run('2m');
   expect(ineligible.refusals).toEqual(['has-quorum']);
   const withQuorumDisk = cluster()
     .at('0s', 'fail Q')

@@ -110,7 +110,7 @@ test('a group cannot be moved to a node that is about to leave', () => {
     .at('0s', 'shut-down NODE2')
     .at('1s', 'move EXMBX NODE2')
     .run();
-  expect(run.refusals).toHaveLength(1);
+  expect(run.refusals).toEqual(['not-a-member']);
 });
 
 describe('a node that leaves while quorum is still being decided', () => {

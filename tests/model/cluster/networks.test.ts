@@ -4,7 +4,7 @@ import { cluster } from '../support/cluster.ts';
 test('the thorough IsAlive health check detects a lost network if it runs before the next LooksAlive check (IsAlivePollInterval, 60 s)', () => {
   const parameters = { looksAlivePollPeriod: 600_000, isAlivePollPeriod: 60_000 };
   const run = cluster({ parameters }).at('0s', 'cut NODE1.public').run();
-  const [first = 0] = run.times('resource-failed', 'ip-address');
+  const [first = Infinity] = run.times('resource-failed', 'ip-address');
   expect(first).toBeLessThanOrEqual(60_000);
 });
 

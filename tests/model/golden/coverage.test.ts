@@ -58,8 +58,12 @@ test('golden cases cover every cluster service stop reason and every resource fa
     lease: true,
     health: true,
   });
-  const values = events.flatMap((one) => Object.values(one.values).map(String));
-  expect(missing([...reasons, ...failureModes], values)).toEqual([]);
+  const valuesOf = (kind: string): string[] =>
+    events
+      .filter((one) => one.kind === kind)
+      .flatMap((one) => Object.values(one.values).map(String));
+  expect(missing(reasons, valuesOf('cluster-service-stopped'))).toEqual([]);
+  expect(missing(failureModes, valuesOf('resource-failed'))).toEqual([]);
 });
 
 test('golden cases cover every quorum model of Windows Server 2003 and 2008', () => {

@@ -83,7 +83,7 @@ describe('closing a partly filled transaction log (log roll)', () => {
   ) => {
     const { execution } = run(lines, { isIdle: true, parameters });
     const closed = execution.occurrences.find(({ kind }) => kind === 'quiet-log-closed');
-    return (closed?.at ?? 0) - START;
+    return (closed?.at ?? Infinity) - START;
   };
 
   test('happens 15 min after the first write with the timing that Tim McMichael describes (quietLogReading = 2)', () => {

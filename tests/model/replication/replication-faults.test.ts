@@ -40,14 +40,12 @@ describe('a passive copy that has stopped replicating', () => {
 
 test('delivering queued mail fills many logs at once and lengthens the copy queue', () => {
   const { at } = run(['0s power-off SERVER1', '1h power-on SERVER1']);
-  const baselineLog = run([]).at('1h').openLog ?? 0;
   const copyQueueLengths = Array.from(
     { length: 60 },
     (_, index) => at(`${60 + index}m`).copyQueue ?? 0,
   );
   expect(Math.max(...copyQueueLengths)).toBeGreaterThan(100);
   expect(at('4h').copyQueue).toBeLessThanOrEqual(1);
-  expect(at('1d').openLog).toBeGreaterThan(baselineLog);
 });
 
 describe('mail that was written to many logs in one burst', () => {

@@ -50,10 +50,11 @@ test('a planned failover takes longer if the database resource does not depend o
 test('every valid configuration can be simulated, and each of its failover tests finishes', () => {
   for (const answers of allValidConfigurations()) {
     const cluster = scenarioForConfiguration(documented, answers);
-    expect(execute({ plan: planOf(cluster), actions: [] }).unfinished).toBe(false);
-    for (const { id } of cluster.tries) {
-      const { downtime } = runFailoverTest(cluster, id);
-      expect(downtime === null || downtime >= 0, `${JSON.stringify(answers)} ${id}`).toBe(true);
+    const plan = planOf(cluster);
+    expect(execute({ plan, actions: [] }).unfinished).toBe(false);
+    for (const scriptedRun of cluster.tries) {
+      const label = `${JSON.stringify(answers)} ${scriptedRun.id}`;
+      expect(runTry(plan, scriptedRun).unfinished, label).toBe(false);
     }
   }
 });

@@ -166,13 +166,18 @@ test.each(Object.entries(CASES))(
       ([, serving], index, all) => serving !== all[index - 1]?.[1],
     );
     expect(changes).toEqual(testCase.serves);
+  },
+);
 
-    const { repaired: [expectedServing, within] = [changes.at(-1)?.[1], 0] } = testCase;
-    const isRepaired = testCase.repaired !== undefined;
-    expect(SPLIT_BRAIN_PRODUCTS[testCase.product].canRepair(run) || !isRepaired).toBe(true);
-    const end = simulateSplitBrain({ ...run, isRepaired }).at(-1);
+test.each(Object.entries(CASES).filter(([, { repaired }]) => repaired))(
+  'after the repair, the split-brain simulation shows the expected serving nodes: %s',
+  (_name, testCase) => {
+    const run = runFor(testCase);
+    const [expectedServing, within = 0] = testCase.repaired ?? [];
+    expect(SPLIT_BRAIN_PRODUCTS[testCase.product].canRepair(run)).toBe(true);
+    const end = simulateSplitBrain({ ...run, isRepaired: true }).at(-1);
     expect(end && SERVING_LABELS[nodesServingClients(end.nodes)]).toBe(expectedServing);
-    const repairedAt = Math.ceil(events.at(-1)?.at ?? 0) + 10;
+    const repairedAt = Math.ceil(simulateSplitBrain(run).at(-1)?.at ?? 0) + 10;
     expect((end?.at ?? 0) - repairedAt).toBeLessThanOrEqual(within);
   },
 );
