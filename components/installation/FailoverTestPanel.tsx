@@ -58,7 +58,7 @@ export interface OriginalAndFixedConfigurations {
   readonly original: InstallConfiguration;
   readonly current: InstallConfiguration;
   /** True if the cluster came from the URL instead of the wizard. */
-  readonly isLinked?: boolean;
+  readonly isFromUrl?: boolean;
 }
 
 interface TestPanelProps {

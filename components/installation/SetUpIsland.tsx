@@ -47,7 +47,7 @@ function clusterFromUrl(id: string): {
   if (linked && linked.answers === null) return { built: null, error: linked.error };
   const answers =
     linked?.answers ?? (runFromUrlFragment(id) === undefined ? null : DOCUMENTED_CONFIGURATION);
-  return { built: answers && { original: answers, current: answers, isLinked: true }, error: '' };
+  return { built: answers && { original: answers, current: answers, isFromUrl: true }, error: '' };
 }
 
 function useInstalledCluster(id: string) {
@@ -101,7 +101,7 @@ function InstalledClusterPlayer({
   onChange,
   startOver,
 }: InstalledClusterPlayerProps): VNode {
-  const { current, isLinked = false } = configurations;
+  const { current, isFromUrl = false } = configurations;
   const [suggestedAction, setSuggestedAction] = useState<PlaybackButton | null>(null);
   const encodedConfiguration = encodeConfiguration(current);
   const scenario = useMemo(
@@ -114,9 +114,9 @@ function InstalledClusterPlayer({
     if (!player) return;
     scrollToPlayer(player);
     // The clicked button has been removed, so the keyboard focus moves to the tests.
-    if (!isLinked && document.activeElement === document.body)
+    if (!isFromUrl && document.activeElement === document.body)
       player.querySelector<HTMLElement>('.tests .heading')?.focus({ preventScroll: true });
-  }, [id, encodedConfiguration, isLinked]);
+  }, [id, encodedConfiguration, isFromUrl]);
   return (
     <SimulationPlayer
       key={encodedConfiguration}

@@ -5,7 +5,7 @@ import {
   MAX_NODES,
   MIN_NODES,
   replicaLimitWarning,
-  thresholdsOf,
+  designParametersOf,
 } from '#widgets/playground/index.ts';
 import type { DesignSettings } from '#widgets/playground/index.ts';
 import { CountField, InputField, SelectField } from './fields.tsx';
@@ -28,7 +28,7 @@ export function describeDesign(
   return [
     ['Design', designs.find(([name]) => name === design.scenario)?.[1] ?? scenario.title],
     ['Servers', scenario.nodes.map(({ id }) => id).join(', ')],
-    ...thresholdsOf(scenario).map(({ parameter, label, scale }) => [
+    ...designParametersOf(scenario).map(({ parameter, label, scale }) => [
       label,
       String(scenario.parameters[parameter] / scale),
     ]),
@@ -57,7 +57,7 @@ export function DesignForm({ designs, design, scenario, onChange }: DesignFormPr
           onChange={(nodes) => onChange({ ...design, nodes })}
         />
       )}
-      {thresholdsOf(scenario).map(({ parameter, label, scale }) => (
+      {designParametersOf(scenario).map(({ parameter, label, scale }) => (
         <InputField
           key={parameter}
           label={label}

@@ -163,11 +163,16 @@ function TimeoutMarkers({ expiries }: Pick<FreezeThresholds, 'expiries'>): VNode
       <text class="scale-name" x="100%" y="1em">
         freeze duration
       </text>
-      {expiries.map(({ id, span }) => {
+      {expiries.map(({ id, timeLeftRange }) => {
         const isOnLowerRow = id === 'heartbeat' || id === 'health';
         const isLabelOnLeft = id === 'lease' || id === 'heartbeat';
         return (
-          <svg key={id} data-timeout={id} x={secondsToAxisPercent(span[1])} overflow="visible">
+          <svg
+            key={id}
+            data-timeout={id}
+            x={secondsToAxisPercent(timeLeftRange[1])}
+            overflow="visible"
+          >
             <line y1={isOnLowerRow ? '1.2em' : '0.1em'} y2="2.6em" />
             <text
               x={isLabelOnLeft ? -4 : 4}
@@ -175,7 +180,10 @@ function TimeoutMarkers({ expiries }: Pick<FreezeThresholds, 'expiries'>): VNode
               data-before={isLabelOnLeft}
             >
               {id === 'heartbeat' ? 'beats' : id}
-              <tspan {...(id === 'lease' && { x: -4, y: '2.2em' })}> {formatSpan(span)}</tspan>
+              <tspan {...(id === 'lease' && { x: -4, y: '2.2em' })}>
+                {' '}
+                {formatSpan(timeLeftRange)}
+              </tspan>
             </text>
           </svg>
         );

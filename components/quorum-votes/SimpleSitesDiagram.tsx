@@ -4,7 +4,7 @@ import {
   MAIN_SITES,
   QUORUM_PRODUCTS,
   SITE_NAMES,
-  siteColourOf,
+  siteToneOf,
   siteStatusOf,
 } from '#widgets/quorum-votes/index.ts';
 import type { QuorumState, SiteLocation } from '#widgets/quorum-votes/index.ts';
@@ -28,9 +28,9 @@ export function SimpleSitesDiagram({ quorumState }: { readonly quorumState: Quor
   return (
     <div class="sites">
       {MAIN_SITES.map((site) => (
-        <div key={site} class="site-summary" data-tone={siteColourOf(quorumState, site)}>
+        <div key={site} class="site-summary" data-tone={siteToneOf(quorumState, site)}>
           <p class="heading">
-            <StateIcon tone={siteColourOf(quorumState, site)} /> {SITE_NAMES[site]}
+            <StateIcon tone={siteToneOf(quorumState, site)} /> {SITE_NAMES[site]}
           </p>
           <p class="members">{membersOf(quorumState, site)}</p>
           <p class="site-status">{siteStatusOf(quorumState, site)}</p>

@@ -2,12 +2,12 @@ import type { VNode } from 'preact';
 import {
   SITE_NAMES,
   QUORUM_PRODUCTS,
-  siteColourOf,
+  siteToneOf,
   siteStatusOf,
   activeSitesOf,
   canForceQuorum,
   partitionContainingSite,
-  partitionColourOf,
+  partitionToneOf,
 } from '#widgets/quorum-votes/index.ts';
 import type {
   QuorumAction,
@@ -142,7 +142,7 @@ interface SiteProps extends QuorumControllerProps {
 function Voters({ controller, site }: SiteProps): VNode {
   const { quorumState, act } = controller;
   const { servers, witness, isWitnessOn } = quorumState.cluster;
-  const tone = partitionColourOf(partitionContainingSite(quorumState, site));
+  const tone = partitionToneOf(partitionContainingSite(quorumState, site));
   return (
     <div class="voters">
       {servers
@@ -195,7 +195,7 @@ function Service({ controller, site }: SiteProps): VNode {
 function SiteBox({ controller, site }: SiteProps & { readonly site: MainSite }): VNode {
   const { quorumState } = controller;
   return (
-    <fieldset class="votes-site" data-place={site} data-tone={siteColourOf(quorumState, site)}>
+    <fieldset class="votes-site" data-place={site} data-tone={siteToneOf(quorumState, site)}>
       <legend>{SITE_NAMES[site]}</legend>
       <p class="site-status">{siteStatusOf(quorumState, site)}</p>
       <Voters controller={controller} site={site} />

@@ -2,7 +2,7 @@ import type { VNode } from 'preact';
 import {
   sitesWithRunningNodes,
   voteBarItemsOf,
-  partitionColourOf,
+  partitionToneOf,
   evaluatedPartitionsOf,
 } from '#widgets/quorum-votes/index.ts';
 import type { EvaluatedPartition, QuorumState } from '#widgets/quorum-votes/index.ts';
@@ -41,7 +41,7 @@ export function VoteBar({ quorumState }: { readonly quorumState: QuorumState }):
         {partitions.map((partition) => (
           <span
             key={partition.places.join()}
-            data-tone={partitionColourOf(partition)}
+            data-tone={partitionToneOf(partition)}
             data-end={labelPositionOf(partition)}
           >
             {partition.minVotes < partition.votes ? `${partition.minVotes} or ` : ''}

@@ -60,10 +60,10 @@ function addJumpButton(figure: HTMLElement): () => () => void {
 
 /** Adds a button to each simulation's sticky status bar that scrolls to the simulation and back. */
 export function initStickySimulations(figures: readonly HTMLElement[]): void {
-  const measurements = figures.map(addJumpButton);
+  const measureFunctions = figures.map(addJumpButton);
   // All measurements precede all changes, so that the page is laid out only once.
   const updateAll = (): void =>
-    measurements.map((measure) => measure()).forEach((change) => change());
+    measureFunctions.map((measure) => measure()).forEach((change) => change());
   document.addEventListener('scroll', updateAll, { passive: true });
   const resizeObserver = new ResizeObserver(updateAll);
   figures.forEach((figure) => resizeObserver.observe(figure));

@@ -54,11 +54,11 @@ function scriptReproducing(
 }
 
 /** Returns every fault of a year with the downtime that it caused. */
-function faultsOf(cache: SteadyStateCache, simulatedYear: YearSimulation): Fault[] {
-  const outages = outagesIn(simulatedYear);
-  return simulatedYear.failures.map((failure) => {
+function faultsOf(cache: SteadyStateCache, yearSimulation: YearSimulation): Fault[] {
+  const outages = outagesIn(yearSimulation);
+  return yearSimulation.failures.map((failure) => {
     const { outageMs = 0, stepCount = failure.step + 1 } = outages.get(failure) ?? {};
-    const script = scriptReproducing(cache, simulatedYear, failure, stepCount);
+    const script = scriptReproducing(cache, yearSimulation, failure, stepCount);
     return { atMs: failure.at, kind: failure.failureMode.kind, outageMs, ...script };
   });
 }
@@ -90,11 +90,11 @@ export function createYearSimulator(
   return {
     year(yearIndex) {
       const cache = clusterCacheOf(scenario);
-      const simulatedYear = new YearSimulation(
+      const yearSimulation = new YearSimulation(
         { cache, failureModes, recoveryActions },
         seededRandom(seed, 'year', yearIndex),
       );
-      const faults = faultsOf(cache, simulatedYear);
+      const faults = faultsOf(cache, yearSimulation);
       const downtimeMs = faults.reduce((sum, { outageMs }) => sum + outageMs, 0);
       return { number: yearIndex, downtimeMs, faults };
     },

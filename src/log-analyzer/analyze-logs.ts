@@ -7,7 +7,7 @@ import {
 } from './incidents.ts';
 import type { LogEntryEvidence } from './evidence/entry-evidence.ts';
 import type { Incident } from './incidents.ts';
-import { findPlannedShutdowns } from './planned-shutdowns.ts';
+import { analyzePlannedStopsAndMoves } from './planned-shutdowns.ts';
 import type { PlannedShutdownAnalysis } from './planned-shutdowns.ts';
 import { matchesOnlyGenericEvents, rankCauses } from './rank-causes.ts';
 import type { KnownFailureCause, RankedCause } from './rank-causes.ts';
@@ -221,7 +221,7 @@ function collectEvidence(
   const incidentIndex = incidents[chosenIndex] ? chosenIndex : chooseIncident(incidents, hasCause);
   const timed = evidenceOf(timeline.entries);
   const untimed = listUntimedEvidence(logs, timed, isKnown);
-  const stops = findPlannedShutdowns(incidents[incidentIndex] ?? [], untimed, timeline);
+  const stops = analyzePlannedStopsAndMoves(incidents[incidentIndex] ?? [], untimed, timeline);
   const derived = deriveEvidence(stops, timeline);
   const evidence = evidenceOf([
     ...stops.unexplained,

@@ -44,7 +44,7 @@ export const isDiagnosticEvidence = (evidenceKey: LogEvidenceKey): boolean =>
 export const isEventId = (evidenceKey: LogEvidenceKey): boolean => /^\d+$/.test(evidenceKey);
 
 /** True if a piece of log evidence says what failed, such as a cluster resource type. */
-export const isResourceType = (evidenceKey: LogEvidenceKey): boolean =>
+export const identifiesWhatFailed = (evidenceKey: LogEvidenceKey): boolean =>
   evidenceKey in RESOURCE_TYPE_NAMES ||
   ['health-silent', 'sql-server-missed'].includes(evidenceKey) ||
   evidenceKey.startsWith('type ');

@@ -3,7 +3,7 @@ import type { KnownFailureCause, RankedCause } from './rank-causes.ts';
 import {
   GROUP_MOVED_EVENT_ID,
   isEventId,
-  isResourceType,
+  identifiesWhatFailed,
   describeEvidenceList,
   RESOURCE_TYPE_NAMES,
 } from './evidence-keys.ts';
@@ -33,9 +33,9 @@ function chooseFollowUpEventId(
   const topCauses = ranked.slice(0, TOP_CAUSE_COUNT).map(({ cause }) => cause);
   const countCausesLogging = (
     evidenceKey: LogEvidenceKey,
-    matchingCauses: readonly KnownFailureCause[],
+    causesToCount: readonly KnownFailureCause[],
   ): number =>
-    matchingCauses.filter(({ expectedEvidence }) => expectedEvidence.includes(evidenceKey)).length;
+    causesToCount.filter(({ expectedEvidence }) => expectedEvidence.includes(evidenceKey)).length;
   const orderOf = (evidenceKey: LogEvidenceKey): number[] => [
     Number(evidenceKey !== GROUP_MOVED_EVENT_ID),
     Number(isSqlServerId(evidenceKey) === asked.some(isSqlServerId)),
@@ -118,7 +118,7 @@ export function chooseFollowUpQuestion(
         : `Is ${list} a cluster event ID?`;
     return { title, choices: yesOrNo(unconfirmedIds) };
   }
-  const hasType = evidence.some(isResourceType) || no.includes(UNKNOWN_TYPE);
+  const hasType = evidence.some(identifiesWhatFailed) || no.includes(UNKNOWN_TYPE);
   if (evidence.includes('1069') && !hasType) return RESOURCE_TYPE_QUESTION;
   const nextId = chooseFollowUpEventId(ranked, causes, [...evidence, ...no]);
   if (nextId === undefined) return undefined;

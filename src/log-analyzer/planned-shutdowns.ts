@@ -139,7 +139,7 @@ export interface PlannedShutdownAnalysis {
  * Finds the requested stops in an incident and the events that they account for.
  * @param untimed Evidence without a timestamp, which cannot be related to other events.
  */
-export function findPlannedShutdowns(
+export function analyzePlannedStopsAndMoves(
   incident: Incident,
   untimed: readonly LogEntryEvidence[],
   timeline: Timeline,

@@ -1,7 +1,7 @@
 import {
   GROUP_MOVED_EVENT_ID,
   isDiagnosticEvidence,
-  isResourceType,
+  identifiesWhatFailed,
   RESOURCE_TYPE_NAMES,
 } from './evidence-keys.ts';
 import type { LogEvidenceKey } from './evidence-keys.ts';
@@ -49,7 +49,7 @@ export const matchesOnlyGenericEvents = (
 
 /** Counts matching evidence. Event 1069 (resource failed) and its resource type count once. */
 function countMatches(matchedEvidence: readonly LogEvidenceKey[]): number {
-  const hasType = matchedEvidence.some(isResourceType);
+  const hasType = matchedEvidence.some(identifiesWhatFailed);
   return matchedEvidence.filter((evidenceKey) => !(hasType && evidenceKey === '1069')).length;
 }
 
@@ -84,7 +84,7 @@ export function rankCauses<Cause extends KnownFailureCause>(
   const isRelevant = (evidenceKey: LogEvidenceKey): boolean =>
     isDiagnosticEvidence(evidenceKey) || evidenceKey === GROUP_MOVED_EVENT_ID;
   const present = evidence.some(isDiagnosticEvidence) ? evidence.filter(isRelevant) : [];
-  const types = present.filter(isResourceType);
+  const types = present.filter(identifiesWhatFailed);
   const isWindows2003Log = WINDOWS_2003_IDS.some((evidenceKey) => evidence.includes(evidenceKey));
   return causes
     .map((cause) => {

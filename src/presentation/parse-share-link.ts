@@ -46,7 +46,11 @@ function parseLinkActions(plan: Plan, text: string): readonly TimedAction[] | st
 }
 
 /** Returns the delay to add to an old link's actions if the scenario now starts later. */
-function delayOf({ scenario }: Plan, version: number, actions: readonly TimedAction[]): number {
+function delayForOlderLink(
+  { scenario }: Plan,
+  version: number,
+  actions: readonly TimedAction[],
+): number {
   const first = actions[0]?.at ?? scenario.start;
   return version < scenario.version && first < scenario.start ? scenario.start + 1 - first : 0;
 }
@@ -78,7 +82,7 @@ export function parseShareLink(
     );
   const parsedActions = parseLinkActions(plan, actionsText);
   if (typeof parsedActions === 'string') return invalidLink(parsedActions);
-  const delay = delayOf(plan, Number(version), parsedActions);
+  const delay = delayForOlderLink(plan, Number(version), parsedActions);
   const actions = parsedActions.map(({ at: when, action }) => ({ at: when + delay, action }));
   if (actions.some((action) => action.at > LIMITS.longestRun))
     return invalidLink('An action in this link is later than the simulation can run.');

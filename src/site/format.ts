@@ -42,7 +42,7 @@ export function formatCountWithNoun(count: number, noun: string): string {
 }
 
 /** Formats a clock time such as `5:00` as "After 5 min". A time in days is kept as it is. */
-export function formatElapsedTime(clock: string): string {
+export function formatThumbnailTimeLabel(clock: string): string {
   if (!/^\d+(?::\d\d){1,2}$/.test(clock)) return `After ${clock}`;
   const seconds = clock.split(':').reduce((sum, part) => sum * 60 + Number(part), 0);
   return `After ${describeDuration(seconds * 1_000)}`;

@@ -1,4 +1,4 @@
-import { formatElapsedTime } from '#site';
+import { formatThumbnailTimeLabel } from '#site';
 import { expect, test } from 'vitest';
 
 test.each([
@@ -7,5 +7,5 @@ test.each([
   ['2:00:00', 'After 2 h'],
   ['3 days', 'After 3 days'],
 ])('the clock time %s is formatted as "%s"', (clock, text) => {
-  expect(formatElapsedTime(clock)).toBe(text);
+  expect(formatThumbnailTimeLabel(clock)).toBe(text);
 });

@@ -77,24 +77,24 @@ export function connectEditableParameters(
     const mentions = document.querySelectorAll(
       `a.parameter[href$="#${name}"]:not([data-turns])${simulationSelector}`,
     );
-    return { link, name, choice: select, undo, both: wrapper, mentions };
+    return { link, name, select, undo, wrapper, mentions };
   });
   let shownPlan: typeof plan | null = null;
   const update = (): void => {
     const { plan: current } = $view.get().narratedRun;
     if (current === shownPlan) return;
     shownPlan = current;
-    for (const { name, choice, undo, mentions } of controls) {
+    for (const { name, select, undo, mentions } of controls) {
       const value = current.scenario.parameters[name];
-      choice.value = String(value);
+      select.value = String(value);
       undo.hidden = value === plan.scenario.parameters[name];
       for (const mention of mentions)
-        mention.textContent = choice.options[choice.selectedIndex]?.text ?? String(value);
+        mention.textContent = select.options[select.selectedIndex]?.text ?? String(value);
     }
   };
   update();
   const disconnect = (): void => {
-    for (const { link, both } of controls) both.replaceWith(link);
+    for (const { link, wrapper } of controls) wrapper.replaceWith(link);
   };
   return { update, disconnect };
 }

@@ -15,7 +15,7 @@ import type { YamlMapping } from './merge.ts';
  * Finds the key in a derived scenario that makes a value in its base scenario invalid, by removing
  * one key at a time. Returns undefined if the base scenario is invalid by itself.
  */
-function causeOf(
+function locationOfCausingKey(
   message: string,
   { own, base }: { readonly own: YamlMapping; readonly base: YamlMapping },
   check: (data: YamlTree) => Pick<CheckedScenario, 'problems'>,
@@ -152,7 +152,7 @@ export function parseScenarioFile(
   const scenarioProblems = withBaseSuggestion(checked.problems, tree, bases).map((problem) => {
     const location = locationAtPath(tree, problem.path, problem.of);
     const isInherited = layers !== undefined && location.file !== path;
-    const cause = isInherited ? causeOf(problem.message, layers, check) : undefined;
+    const cause = isInherited ? locationOfCausingKey(problem.message, layers, check) : undefined;
     return { ...(cause ?? location), message: problem.message };
   });
   if (checked.scenario && problems.length === 0) return checked.scenario;

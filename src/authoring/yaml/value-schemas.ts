@@ -32,9 +32,9 @@ export const dateSchema = v.pipe(
   v.rawTransform<string, string>(({ dataset: { value }, addIssue, NEVER }) => {
     const day = parseDay(value);
     if (day !== undefined) return day;
-    const hasDateFormat =
+    const isNonexistentDate =
       /^\d{4}-\d\d-\d\d/.test(value) && parseDay(value.slice(0, 10)) === undefined;
-    const problem = hasDateFormat
+    const problem = isNonexistentDate
       ? `the date ${value} does not exist`
       : `${describeValue(value)} is not a valid date`;
     addIssue({ message: `${problem}; ${DATE_FORMAT_HINT}` });

@@ -250,14 +250,14 @@ function oldUrlOf(post: Post, { title, date, categories }: KnownMetadata): strin
   const { sourceSite, name } = post;
   const permalink = firstFrontMatterText(post, 'permalink', 'url');
   const slug = firstFrontMatterText(post, 'slug');
-  const derivesSlugFromTitle = sourceSite.generator === 'hugo';
+  const usesTitleForTitlePlaceholder = sourceSite.generator === 'hugo';
   const parts = {
     date,
     name,
     slug:
       slug ??
       (/^(?:hugo|mkdocs|pelican)$/.test(sourceSite.generator) ? slugOf(title, Infinity) : name),
-    title: derivesSlugFromTitle ? slugOf(title, Infinity) : (slug ?? name),
+    title: usesTitleForTitlePlaceholder ? slugOf(title, Infinity) : (slug ?? name),
     categories: categories.map((category) => category.toLowerCase()),
     folders: foldersBelow(post, URL_SCHEMES[sourceSite.generator].roots ?? []),
     frontMatter: post.frontMatter,

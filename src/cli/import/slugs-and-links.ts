@@ -146,7 +146,7 @@ export function assignSlugs(
 } {
   const [postsToImport, reportEntries]: [PostToImport[], ImportReportEntry[]] = [[], []];
   const taken = new Set(existing);
-  const oldUrls = new Set<string>([...staticPagePaths(), ...ARCHIVE_REDIRECT_PATHS]);
+  const takenUrls = new Set<string>([...staticPagePaths(), ...ARCHIVE_REDIRECT_PATHS]);
   for (const post of sortTranslationsLast(posts)) {
     const metadata = readPostMetadata(post);
     const name = slugOf(post.name, Infinity) || slugOf(metadata.title) || 'post';
@@ -168,11 +168,13 @@ export function assignSlugs(
     if (slug !== name)
       reportEntries.push({ message: RENAMED_MESSAGE, detail: `/articles/${slug}/`, place: file });
     const isArticleUrl = (alias: string): boolean => alias === `/articles/${slug}/`;
-    const aliases = metadata.aliases.filter((alias) => !oldUrls.has(alias) && !isArticleUrl(alias));
+    const aliases = metadata.aliases.filter(
+      (alias) => !takenUrls.has(alias) && !isArticleUrl(alias),
+    );
     const takenAliases = metadata.aliases.filter(
       (alias) => !aliases.includes(alias) && !isArticleUrl(alias),
     );
-    for (const alias of aliases) oldUrls.add(alias);
+    for (const alias of aliases) takenUrls.add(alias);
     const warnings = [
       ...metadata.warnings,
       ...takenAliases.map((detail) => ({ message: URL_TAKEN_MESSAGE, detail })),

@@ -21,7 +21,7 @@ export interface LogEntryEvidence {
   readonly quote?: string;
 }
 
-interface EntryEvidence {
+interface TimedAndUntimedEvidence {
   /** The evidence that the entry's timestamp applies to. */
   readonly timed?: LogEntryEvidence | undefined;
   /** Other events that the entry only mentions. */
@@ -87,7 +87,7 @@ export const isWindowsEntry = ({ text, time, source = '' }: RawEntry): boolean =
   extractEvidenceFromMessage(text, () => false).length > 0;
 
 /** Returns the event IDs, known messages and resource types in an entry. */
-function findEvidenceKeys(entry: RawEntry, isTyped: boolean): EntryEvidence {
+function findEvidenceKeys(entry: RawEntry, isTyped: boolean): TimedAndUntimedEvidence {
   const { text, source, kind } = entry;
   const isFromWindows = (): boolean => isTyped || isWindowsEntry(entry);
   const messages = extractEvidenceFromMessage(text, isFromWindows).filter(
@@ -122,7 +122,7 @@ function findEvidenceKeys(entry: RawEntry, isTyped: boolean): EntryEvidence {
 }
 
 /** Returns the evidence and the stated causes in an entry. */
-export function findEvidence(entry: RawEntry, isTyped: boolean): EntryEvidence {
+export function findEvidence(entry: RawEntry, isTyped: boolean): TimedAndUntimedEvidence {
   const found = findEvidenceKeys(entry, isTyped);
   const { text, source } = entry;
   const evidence = found.timed?.evidence ?? [];

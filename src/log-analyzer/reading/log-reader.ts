@@ -8,7 +8,7 @@ import {
   isShortSearchQuery,
 } from '../evidence/free-text.ts';
 import { extractFailedResourceType } from '../evidence/resource-types.ts';
-import { isEventId, isResourceType } from '../evidence-keys.ts';
+import { isEventId, identifiesWhatFailed } from '../evidence-keys.ts';
 import type { LogEvidenceKey } from '../evidence-keys.ts';
 import { quoteEntry } from '../stated-causes/match-causes.ts';
 import { EntrySplitter } from './entry-splitter.ts';
@@ -20,7 +20,7 @@ import type { UnresolvedLogDate, UnresolvedLogTimestamp } from './timestamps.ts'
 /** The maximum length of pasted text in characters. Pasted text is read on the main thread. */
 export const MAX_LOG_LENGTH = 5_000_000;
 /** The number of occurrences of an event to keep from each end of a log, to limit memory use. */
-export const MAX_STORED_EVENT_OCCURRENCES = 500;
+export const OCCURRENCES_KEPT_AT_EACH_END = 500;
 const MAX_LINE_LENGTH = 32_000;
 /** With more timestamps than this, the text is a log and not a person's description of one. */
 const MAX_TIMESTAMPS_IN_DESCRIPTION = 50;
@@ -249,7 +249,7 @@ export class LogReader {
   #withResourceType(evidence: LogEntryEvidence): LogEntryEvidence {
     const { evidence: evidenceKeys } = evidence;
     const error = this.#lastError;
-    if (!error || !evidenceKeys.includes('1069') || evidenceKeys.some(isResourceType))
+    if (!error || !evidenceKeys.includes('1069') || evidenceKeys.some(identifiesWhatFailed))
       return evidence;
     const isRecent = this.#entryCount - error.position <= MAX_ENTRIES_AFTER_ERROR;
     return isRecent ? { ...evidence, evidence: [...evidenceKeys, error.type] } : evidence;
@@ -283,10 +283,10 @@ export class LogReader {
     if (bucket.count === 0) this.#events.set(detach(key), bucket);
     // A repeated event without a timestamp adds no information, unless it names a requester.
     else if (!event.time && !event.requester) return;
-    const isFull = bucket.count >= 2 * MAX_STORED_EVENT_OCCURRENCES;
+    const isFull = bucket.count >= 2 * OCCURRENCES_KEPT_AT_EACH_END;
     bucket.kept[
       isFull
-        ? MAX_STORED_EVENT_OCCURRENCES + (bucket.count % MAX_STORED_EVENT_OCCURRENCES)
+        ? OCCURRENCES_KEPT_AT_EACH_END + (bucket.count % OCCURRENCES_KEPT_AT_EACH_END)
         : bucket.count
     ] = detach(event);
     bucket.count += 1;

@@ -103,9 +103,10 @@ export class LogSectionTracker {
     const [, sign, hours, minutes] = (mayStateOffset && UTC_ADJUSTMENT.exec(text)) || [];
     if (hours !== undefined) {
       const isNewestFirst = format === 'other' && open.trend < 0;
-      const startsSection =
+      const isAtStartOfOpenSection =
         open.section.serverOffset === undefined && isSameHeader(open.first ?? time, time);
-      if (!isNewestFirst && !startsSection) open = this.#startSection(key, grepFile, format);
+      if (!isNewestFirst && !isAtStartOfOpenSection)
+        open = this.#startSection(key, grepFile, format);
       const offset = Number(hours) * 60 + Number(minutes);
       Object.assign(open.section, { serverOffset: sign === '-' ? 0 - offset : offset });
       open.section.statedAt = time;

@@ -127,9 +127,10 @@ function parseAtClock(line: string, clock: RegExpExecArray): TimestampMatch | un
   // Format-Table can cut off the AM or PM.
   if (date.style && !meridiem && hour <= 12 && CUT_OFF.test(after)) return undefined;
   const trailingYear = date.year === undefined ? YEAR_AFTER_CLOCK.exec(after) : null;
-  const isYearFirst = date.style === undefined && date.year !== undefined;
-  const isClusterLog = isYearFirst && gap[0] === '-' && before.at(-4) === '/';
-  const isErrorLog = isYearFirst && (clock[6]?.length === 2 || ERRORLOG_PROCESS.test(after));
+  const hasYearAndKnownDateOrder = date.style === undefined && date.year !== undefined;
+  const isClusterLog = hasYearAndKnownDateOrder && gap[0] === '-' && before.at(-4) === '/';
+  const isErrorLog =
+    hasYearAndKnownDateOrder && (clock[6]?.length === 2 || ERRORLOG_PROCESS.test(after));
   const milliseconds = Math.floor(Number(`0.${clock[6] ?? 0}`) * 1000);
   const time: UnresolvedLogTimestamp = {
     year: date.year ?? fullYear(trailingYear?.[1]),

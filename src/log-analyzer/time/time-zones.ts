@@ -80,7 +80,7 @@ function inferOffset(
   return best && best.count >= Math.max(minMatches, 2 * (runnerUp?.count ?? 0)) ? best : undefined;
 }
 
-const isUtcClusterLog = ({ section }: TimestampsWithoutUtcOffset): boolean =>
+const mayBeUtcClusterLog = ({ section }: TimestampsWithoutUtcOffset): boolean =>
   section.format === 'cluster-log' && section.writtenIn !== 'local';
 const describeMatchCount = (count: number): string =>
   count === 1 ? 'one event that coincides' : `${count} events that coincide`;
@@ -115,7 +115,7 @@ class TimeZoneResolver {
     this.shownOffset ??= timesWithOffset.localOffset;
     const unresolvedClocks = (): TimestampsWithoutUtcOffset[] =>
       clocks.filter((one) => !this.offsets.has(one) && one.times.length > 0);
-    const headerless = unresolvedClocks().filter(isUtcClusterLog);
+    const headerless = unresolvedClocks().filter(mayBeUtcClusterLog);
     for (const clock of headerless) this.#resolveHeaderlessClusterLog(clock);
     for (const clock of unresolvedClocks()) this.#inferFromMatchingEvents(clock);
     for (const clock of headerless) this.#describeHeaderlessClusterLog(clock);
@@ -160,7 +160,7 @@ class TimeZoneResolver {
         `are in UTC, as ${override === 0 ? 'you selected' : 'its header states'}.`,
       );
     } else if (override !== undefined) this.#setLocalOffset(clock, override, 'as you selected');
-    else if (offset !== undefined && others.length === 0 && !isUtcClusterLog(clock)) {
+    else if (offset !== undefined && others.length === 0 && !mayBeUtcClusterLog(clock)) {
       const offsetSource =
         clock.section.format === 'cluster-log' ? 'header' : '“UTC adjustment” entry';
       this.#setLocalOffset(clock, offset, `as its ${offsetSource} states`);
@@ -185,7 +185,7 @@ class TimeZoneResolver {
     const inferred = inferOffset(clock.times, this.#knownUtcTimes(), candidates);
     if (!inferred) return;
     const assumedUtcClocks = [...this.offsets.keys()].filter(
-      (other) => isUtcClusterLog(other) && !other.section.writtenIn,
+      (other) => mayBeUtcClusterLog(other) && !other.section.writtenIn,
     );
     const hasOnlyAssumedUtc =
       assumedUtcClocks.length === this.offsets.size && !this.#timesWithOffset.instants.length;

@@ -1,5 +1,5 @@
 import type { LogEntryEvidence } from '../evidence/entry-evidence.ts';
-import { MAX_STORED_EVENT_OCCURRENCES } from '../reading/log-reader.ts';
+import { OCCURRENCES_KEPT_AT_EACH_END } from '../reading/log-reader.ts';
 import type { LogEvent, ParsedLog } from '../reading/log-reader.ts';
 import type { LogSection } from '../reading/log-sections.ts';
 import type { UnresolvedLogTimestamp } from '../reading/timestamps.ts';
@@ -88,7 +88,7 @@ function describeTimeline(
       'Daylight saving time may have started or ended during the period that the logs cover. If so, some times in the timeline can differ from the server’s clock by one hour.',
     hasUntimed && 'The timeline omits events that have no readable timestamp.',
     omitted > 0 &&
-      `Only the first ${MAX_STORED_EVENT_OCCURRENCES} and the last ${MAX_STORED_EVENT_OCCURRENCES} occurrences of each event in a file are analysed, so ${omitted.toLocaleString('en-GB')} ${omitted === 1 ? 'entry was' : 'entries were'} omitted.`,
+      `Only the first ${OCCURRENCES_KEPT_AT_EACH_END} and the last ${OCCURRENCES_KEPT_AT_EACH_END} occurrences of each event in a file are analysed, so ${omitted.toLocaleString('en-GB')} ${omitted === 1 ? 'entry was' : 'entries were'} omitted.`,
     entries.some(({ at, evidence }, index) => {
       const next = entries[index + 1];
       return next && Math.abs(next.at - at) < 1_000 && next.evidence.join() !== evidence.join();

@@ -131,7 +131,7 @@ export function markCopyDiskFull(context: RunContext, copy: DatabaseCopy): void 
   copy.disk = { value: 'full', since: context.record('copy-disk-filled', copy.id, values, reason) };
 }
 
-export function truncateFullCopyDisk(context: RunContext, copy: DatabaseCopy): void {
+export function truncateLogsOnFullDisk(context: RunContext, copy: DatabaseCopy): void {
   const { world, at } = context;
   if (copy.disk.value !== 'full') return;
   if (caughtUpAt(context, copiesBlockingTruncation(context, copy)) > at) return;

@@ -17,7 +17,7 @@ import {
   withLogRoll,
   withBurstOfLogWrites,
 } from './log-stream.ts';
-import type { ConstantRateLogPeriod } from './log-stream.ts';
+import type { LogStreamSegment } from './log-stream.ts';
 
 /*
  * Handles writes to the current log, which is not copied until it is closed, and the log roll that
@@ -120,7 +120,7 @@ function writesInCurrentLog({
   world,
   group: { stream, deeds },
 }: PassiveCopyRunContext): readonly LogWrite[] {
-  const { from, log: open, filled } = stream.at(-1) as ConstantRateLogPeriod;
+  const { from, log: open, filled } = stream.at(-1) as LogStreamSegment;
   const earlierActivity = filled > 0 ? [{ at: from, since: world.service.since }] : [];
   return [...earlierActivity, ...deeds.filter(({ log }) => log === open)];
 }
@@ -132,7 +132,7 @@ const LOG_ROLL_CHECK_INTERVAL = 10_000;
 function logRollTimeOf(copyContext: PassiveCopyRunContext): Instant | null {
   const { quietLogPeriod, quietLogReading } = copyContext.context.parameters;
   const { stream } = copyContext.group;
-  const { period, log: open } = stream.at(-1) as ConstantRateLogPeriod;
+  const { period, log: open } = stream.at(-1) as LogStreamSegment;
   const writes = writesInCurrentLog(copyContext);
   const [first, last] = [writes[0], writes.at(-1)];
   if (!first || !last || period !== null) return null;

@@ -20,7 +20,7 @@ import type {
 } from './state.ts';
 import { canReadActiveLogs, copyStatusOf } from './copy-status.ts';
 import { logStartTime, logProcessingEndTime, currentLogAtTime } from './log-stream.ts';
-import type { LogNumber, ConstantRateLogPeriod } from './log-stream.ts';
+import type { LogNumber, LogStreamSegment } from './log-stream.ts';
 
 /* Calculates which changes each transaction log contains, and the data lost by activating a copy. */
 
@@ -35,7 +35,7 @@ export function mailPositionBeforeLog(
   { stream, deliveries }: StorageGroup,
   log: LogNumber,
 ): MailSequencePosition {
-  const [{ from, filled }] = stream as readonly [ConstantRateLogPeriod];
+  const [{ from, filled }] = stream as readonly [LogStreamSegment];
   const logOpenedAt = logStartTime(stream, log);
   // A log that was open before the run began has no start time, so use the stream's start.
   const at = logOpenedAt === Number.NEGATIVE_INFINITY ? from - filled : logOpenedAt;

@@ -5,7 +5,7 @@ import type { Parameters } from '../parameters/types.ts';
 export type LogNumber = number;
 
 /** A period in which logs fill at a constant rate. */
-export interface ConstantRateLogPeriod {
+export interface LogStreamSegment {
   readonly from: Instant;
   /** The number of the log that was open just before this segment began. */
   readonly until: LogNumber;
@@ -18,10 +18,10 @@ export interface ConstantRateLogPeriod {
 }
 
 /** The history of log generation, in time order. The first segment covers all earlier times. */
-export type LogStream = readonly ConstantRateLogPeriod[];
+export type LogStream = readonly LogStreamSegment[];
 
-function segmentAt(stream: LogStream, at: Instant): ConstantRateLogPeriod {
-  return (stream.findLast(({ from }) => from <= at) ?? stream[0]) as ConstantRateLogPeriod;
+function segmentAt(stream: LogStream, at: Instant): LogStreamSegment {
+  return (stream.findLast(({ from }) => from <= at) ?? stream[0]) as LogStreamSegment;
 }
 
 /** Returns the current log at a given time: the one being written, which is not yet copied. */
@@ -42,7 +42,7 @@ export function logCloseTime(stream: LogStream, log: LogNumber): Instant {
     0,
     stream.findLastIndex((segment) => segment.log <= log),
   );
-  const { from, filled, period, log: first } = stream[index] as ConstantRateLogPeriod;
+  const { from, filled, period, log: first } = stream[index] as LogStreamSegment;
   const isBeforeSegment = log < first;
   const closesAt =
     period === null

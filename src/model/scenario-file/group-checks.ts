@@ -45,7 +45,7 @@ const checkMailboxServers: ScenarioConsistencyCheck = (file) => {
 };
 
 /** Maps each resource to its dependencies, including the optional one on the System Attendant. */
-function providersIn(
+function dependenciesByResource(
   file: PartialScenarioFile,
   group: PartialGroup,
 ): ReadonlyMap<string, readonly string[]> {
@@ -92,7 +92,7 @@ function findCycleFrom(
 
 const checkDependencyCycles: ScenarioConsistencyCheck = (file) =>
   definedItemsWithIndex(file.groups).flatMap(([index, group]) => {
-    const providers = providersIn(file, group);
+    const providers = dependenciesByResource(file, group);
     return definedItemsWithIndex(group.resources).flatMap(([position, resource]) => {
       const cycle = resource.id === undefined ? undefined : findCycleFrom(providers, resource.id);
       if (!cycle) return [];

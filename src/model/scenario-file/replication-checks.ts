@@ -97,7 +97,7 @@ const checkReplicas: ScenarioConsistencyCheck = (file) => {
 };
 
 /** Checks that each database copy in a database availability group is on a known node. */
-const databaseCopies: ScenarioConsistencyCheck = (file) => {
+const checkDatabaseCopyNodes: ScenarioConsistencyCheck = (file) => {
   const nodes = idsIfAllValid(file.nodes);
   return definedItemsWithIndex(file.databases).flatMap(([index, { copies }]) =>
     definedItemsWithIndex(copies).flatMap(([position, { node }]) =>
@@ -110,7 +110,7 @@ export const replicaChecks: readonly ScenarioConsistencyCheck[] = [
   checkStorage,
   checkAvailabilityGroup,
   checkReplicas,
-  databaseCopies,
+  checkDatabaseCopyNodes,
 ];
 
 /** Returns the IDs of the mailbox databases in the client-facing group (`subject`). */

@@ -56,7 +56,7 @@ const isBlockedBySqlServer = (
   plan: Plan,
 ): boolean => hasAvailabilityGroup(plan) && paused === '';
 
-const groupName = (plan: Plan): string => availabilityGroupResourceOf(plan).group.name;
+const availabilityGroupName = (plan: Plan): string => availabilityGroupResourceOf(plan).group.name;
 
 /**
  * The SQL Server error numbers for an expired lease (19407), late renewal by SQL Server (19419) or
@@ -107,11 +107,11 @@ export const sqlServerEventMessages = {
     tell: ({ values: { node, isHeard, isWritten } }, plan) =>
       isHeard
         ? {
-            text: `The lease for ${groupName(plan)} expires`,
+            text: `The lease for ${availabilityGroupName(plan)} expires`,
             why: `SQL Server can stay the primary replica only while it keeps renewing a lease with the cluster service. On ${node}, the lease was not renewed within ${describeDuration(plan.scenario.parameters.leaseTimeout / 2)} (half of the LeaseTimeout setting).${isWritten ? describeErrors(CLUSTER_LATE_ERRORS) : ' SQL Server will log the error when it responds again.'}`,
           }
         : {
-            text: `The lease for ${groupName(plan)} expires while ${node} is frozen`,
+            text: `The lease for ${availabilityGroupName(plan)} expires while ${node} is frozen`,
             why: `The lease is monitored by SQL Server and the cluster service on ${node}. Both are frozen, so neither detects that the lease has expired.`,
           },
   },
@@ -119,7 +119,7 @@ export const sqlServerEventMessages = {
     explains: true,
     errors: () => SQL_SERVER_LATE_ERRORS,
     tell: ({ values }, plan) => ({
-      text: `${values.node} responds again and gives up the primary role for ${groupName(plan)}`,
+      text: `${values.node} responds again and gives up the primary role for ${availabilityGroupName(plan)}`,
       why: `${values.node}’s lease expired ${describeDuration(values.lateMs)} ago. Since then, another replica might have become the primary.${describeErrors(SQL_SERVER_LATE_ERRORS)}`,
     }),
   },
@@ -177,7 +177,7 @@ export const sqlServerEventMessages = {
         }
       : before === ''
         ? {
-            text: `${groupName(plan)} is online again on ${node}`,
+            text: `${availabilityGroupName(plan)} is online again on ${node}`,
             why: hadFailed
               ? 'The cluster restarted the availability group on the same node, so there was no failover. The restart disconnected all clients.'
               : `${node} was already the primary replica, so no commits are lost.`,

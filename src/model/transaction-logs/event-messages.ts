@@ -28,7 +28,7 @@ const letterOf = (plan: Plan, disk: string): string =>
   withoutDriveLetterColon(getOrThrow(plan.diskOf, disk).letter);
 
 /** Returns the name of a database, or the ID of a storage group. */
-function nameIn({ resources }: Plan, part: string): string {
+function databaseOrStorageGroupName({ resources }: Plan, part: string): string {
   const database = resources[part];
   return database ? nameForUseMidSentence(database.name) : part;
 }
@@ -57,14 +57,14 @@ export const transactionLogEventMessages = {
     why: 'Exchange can write logs again. If a database was dismounted, you still need to mount it.',
   }),
   'log-removed': defineUndetectedFaultMessage(({ values: { part, which } }, plan) => ({
-    text: `You remove ${which === 'open' ? 'the current log' : 'the newest closed log'} of ${nameIn(plan, part)}`,
+    text: `You remove ${which === 'open' ? 'the current log' : 'the newest closed log'} of ${databaseOrStorageGroupName(plan, part)}`,
     why:
       which === 'open'
         ? 'Antivirus software can remove a log by quarantining it. Exchange does not notice that the log is missing until it tries to close that log.'
         : 'Exchange does not notice that the log is missing until it needs the log for crash recovery, a restore or replication.',
   })),
   'log-returned': ({ values }, plan) => ({
-    text: `You restore the missing log of ${nameIn(plan, values.part)}`,
+    text: `You restore the missing log of ${databaseOrStorageGroupName(plan, values.part)}`,
     why: 'Exchange can read the log again. If the database was dismounted, you still need to mount it.',
   }),
   'database-dismounted': {

@@ -42,7 +42,7 @@ import {
 } from './missing-log.ts';
 import {
   truncateUnreplicatedLogs,
-  updateLogGeneration,
+  updateUnreplicatedLogGeneration,
   hasPassiveCopy,
   recordLogsInBackup,
   writeQueuedMailToLogs,
@@ -156,7 +156,7 @@ declare module '../subsystem.ts' {
 }
 
 function recheck(context: RunContext): void {
-  updateLogGeneration(context);
+  updateUnreplicatedLogGeneration(context);
   for (const disk of context.world.disks) scheduleDiskFull(context, disk);
   for (const database of context.plan.allDatabases) scheduleMissingLogDetection(context, database);
 }

@@ -57,7 +57,7 @@ export function logStreamOf({ plan, world }: ReadContext, database: ResolvedReso
 }
 
 /** Returns how many logs are full at a given time, and how long the current one has been filling. */
-function logProgressAt(
+function logFillStateAt(
   { scenario }: Plan,
   { id }: ResolvedResource,
   at: Instant,
@@ -81,7 +81,7 @@ export function startLogStream(
     const open = log ?? INITIAL_OPEN_LOG_NUMBER;
     return [{ from: at, until: open, log: open, filled: 0, period: null }];
   }
-  const { logs, filled } = logProgressAt(plan, database, at, period);
+  const { logs, filled } = logFillStateAt(plan, database, at, period);
   const open = log ?? INITIAL_OPEN_LOG_NUMBER + logs;
   return [{ from: at, until: open, log: open, filled, period }];
 }
@@ -108,7 +108,7 @@ export function startTrackingLogs(context: RunContext, database: ResolvedResourc
 }
 
 /** Starts or stops log generation, since logs fill only while users are writing. */
-export function updateLogGeneration(context: RunContext): void {
+export function updateUnreplicatedLogGeneration(context: RunContext): void {
   const { plan, world, at } = context;
   for (const database of plan.allDatabases) {
     const unreplicated = unreplicatedLogsOf(world, database);

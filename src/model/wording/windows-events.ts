@@ -4,7 +4,7 @@
  */
 
 /** Returns the Windows event IDs that are logged for a simulation event. */
-type WindowsEventIds = (event: unknown, is2008: boolean) => readonly number[];
+type WindowsEventIds = (event: unknown, is2008OrLater: boolean) => readonly number[];
 
 /** The event IDs that Microsoft documents, each with its source. */
 export const DOCUMENTED_EVENT_IDS: Readonly<Record<number, string>> = {
@@ -41,10 +41,10 @@ export const eventIdsForAllVersions =
 
 export const eventIdsForWindows2003 =
   (...eventIds: readonly number[]): WindowsEventIds =>
-  (_, is2008) =>
-    is2008 ? [] : eventIds;
+  (_, is2008OrLater) =>
+    is2008OrLater ? [] : eventIds;
 
-export const eventIdsForWindows2008 =
+export const eventIdsForWindows2008OrLater =
   (...eventIds: readonly number[]): WindowsEventIds =>
-  (_, is2008) =>
-    is2008 ? eventIds : [];
+  (_, is2008OrLater) =>
+    is2008OrLater ? eventIds : [];

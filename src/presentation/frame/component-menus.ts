@@ -81,7 +81,7 @@ function storageParts(plan: Plan, world: World): readonly SelectableDiagramEleme
 }
 
 /** Returns the menu entries for the networks, the link between sites and the file share witness. */
-function sharedParts(plan: Plan, world: World): readonly SelectableDiagramElement[] {
+function networkAndWitnessParts(plan: Plan, world: World): readonly SelectableDiagramElement[] {
   const { networks, sites, witness } = plan.scenario;
   return [
     ...networks.map(({ id, name, switches }) => ({
@@ -141,7 +141,7 @@ export function componentMenusOf(
   const diagramParts: readonly SelectableDiagramElement[] = [
     ...plan.nodes.map((node) => nodePart(plan, world, node)),
     ...storageParts(plan, world),
-    ...sharedParts(plan, world),
+    ...networkAndWitnessParts(plan, world),
     ...replicationParts(plan, world, at),
     ...world.databaseCopies.map(({ id, state }) => ({
       id,

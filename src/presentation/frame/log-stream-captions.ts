@@ -23,7 +23,7 @@ interface LogStreamSummary extends Pick<
 }
 
 /** Formats a duration in whole minutes, or in whole seconds below one minute. */
-export const describeTimeRemaining = (left: Milliseconds): string =>
+export const describeRoundedDuration = (left: Milliseconds): string =>
   describeDuration(
     left < 60_000 ? Math.ceil(left / 1_000) * 1_000 : Math.round(left / 60_000) * 60_000,
   );
@@ -40,7 +40,7 @@ export function describeLogStream(
   const [source, standby] = [activeCopyHostOf(context).id, passiveCopyHostOf(context).id];
   const waitingLogsText = describeCount(waiting, 'log');
   const describeReplayTime = (count: number): string =>
-    describeTimeRemaining(count * plan.scenario.parameters.recoveryDurationPerLog);
+    describeRoundedDuration(count * plan.scenario.parameters.recoveryDurationPerLog);
   const replayTime = describeReplayTime(waiting);
   if (motion === 'activating')
     return `${source} is replaying ${waitingLogsText}: ${replayTime} left`;
@@ -58,15 +58,15 @@ export function describeLogStream(
     const when =
       isByCount && logsUntilReplay > 0
         ? `after ${describeCount(logsUntilReplay, 'more log')} ${logsUntilReplay === 1 ? 'is' : 'are'} written`
-        : `in ${describeTimeRemaining(timeUntilReplay)}`;
+        : `in ${describeRoundedDuration(timeUntilReplay)}`;
     return `The standby copy will replay the deletion ${when}`;
   }
   if (purges.length > 0) return 'The deleted mailbox now exists only in a backup';
   if (motion === 'stopped')
     return `${describeCount(uncopiedLogs, 'log')} not yet copied from ${source}`;
   return isByCount
-    ? `Minimum replay lag on ${standby}: ${waitingLogsText} (${describeTimeRemaining(lag)})`
-    : `Replay lag on ${standby}: ${describeTimeRemaining(lag)} (${waitingLogsText})`;
+    ? `Minimum replay lag on ${standby}: ${waitingLogsText} (${describeRoundedDuration(lag)})`
+    : `Replay lag on ${standby}: ${describeRoundedDuration(lag)} (${waitingLogsText})`;
 }
 
 /** Sample mailboxes, in the order in which deletions remove them. */

@@ -15,7 +15,7 @@ import type { LostData } from '../describe-loss.ts';
 import { partitionHostingGroup } from '../service-state.ts';
 import type { LogStreamView, LogBatchView, DatabaseContentsView } from './log-stream-view.ts';
 import { mailboxesAfterLogReplay, describeCopyAge } from './log-stream-captions.ts';
-import { describeLogStream, describeTimeRemaining } from './log-stream-captions.ts';
+import { describeLogStream, describeRoundedDuration } from './log-stream-captions.ts';
 import { countLogsReplayedDuringMount } from './resource-boxes.ts';
 import { animationProgress } from './animation-progress.ts';
 import type { Fraction } from './types.ts';
@@ -151,7 +151,7 @@ export function logStreamView(
     motion,
     isCopying: passiveCopy.copying.from !== null && world.service.value !== 'down',
     waiting,
-    ages: ['now', describeTimeRemaining(lag / 2), describeTimeRemaining(lag)],
+    ages: ['now', describeRoundedDuration(lag / 2), describeRoundedDuration(lag)],
     batches: hasReplayQueue
       ? logBatchesOf(scale, replication, oldestCloseTime, newestCloseTime)
       : [],

@@ -18,7 +18,7 @@ import { transitionProgress, eventTimeOf } from './animation-progress.ts';
 import { diskReservedByNode, reservationCommandView } from './storage.ts';
 import { findDisksInWrongGroup } from './disks-in-wrong-group.ts';
 import { arbitratingNodeOf } from './witness.ts';
-import type { NodeView, DisplayStatus, StorageCableState } from './types.ts';
+import type { NodeView, DisplayStatus, CableState } from './types.ts';
 
 /** The status colour, label and short label of each node state. */
 const NODE_LABELS: Readonly<Record<NodeActivity, readonly [DisplayStatus, string, string]>> = {
@@ -85,12 +85,7 @@ function copyNote(plan: Plan, world: World, node: string): string | null {
 const PLUG_DURATION: Milliseconds = 250;
 
 /** Returns the state of a node's first cable to the client network. */
-function clientCableStateOf(
-  plan: Plan,
-  world: World,
-  node: string,
-  network: string,
-): StorageCableState {
+function clientCableStateOf(plan: Plan, world: World, node: string, network: string): CableState {
   const id = getOrThrow(plan.uplinks, cableId(node, network))[0]?.cable ?? '';
   const nodeState = getById(world.nodes, node);
   if (getOrThrow(world.cables, id).value !== 'connected') return 'cut';
@@ -104,7 +99,7 @@ function clientCableStateOf(
 }
 
 /** Returns the state of a node's first storage path, or `idle` if it has none. */
-function storagePathStateOf(plan: Plan, world: World, node: string): StorageCableState {
+function storagePathStateOf(plan: Plan, world: World, node: string): CableState {
   const [path] = getOrThrow(plan.paths, node);
   if (!path) return 'idle';
   const nodeState = getById(world.nodes, node);

@@ -79,8 +79,8 @@ export interface NodeView {
   /** The position of the power plug, from 0 (pulled out) to 1 (inserted). */
   readonly plug: Fraction;
   /** The state of the client network cable. `path` is the state of the storage path. */
-  readonly cable: StorageCableState;
-  readonly path: StorageCableState;
+  readonly cable: CableState;
+  readonly path: CableState;
   readonly signal: DiskReservationCommandView | null;
   /** One box per cluster resource on this node. `parts` merges them for narrow screens. */
   readonly bricks: readonly ResourceBoxView[];
@@ -98,7 +98,7 @@ export interface NodeView {
  * The state of a network cable or storage path. `used`: it carries traffic. `asks`: it carries a
  * quorum disk challenge. `dead`: it is plugged in, but has no link. `cut`: it is disconnected.
  */
-export type StorageCableState = 'idle' | 'used' | 'asks' | 'dead' | 'cut';
+export type CableState = 'idle' | 'used' | 'asks' | 'dead' | 'cut';
 
 export interface DiskSpaceView {
   readonly used: Fraction;

@@ -18,7 +18,7 @@ function hasVoteCount(plan: Plan): boolean {
 }
 
 /** True if a cluster needs the multi-node diagram instead of the two-node one. */
-export function needsLargeDiagram(plan: Plan): boolean {
+export function planNeedsRowLayout(plan: Plan): boolean {
   if (plan.storageGroups.length > 0 || hasReplicas(plan) || hasDagDatabases(plan)) return false;
   return plan.nodes.length > 2 || plan.siteOf.length > 0 || hasVoteCount(plan);
 }

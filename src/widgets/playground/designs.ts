@@ -26,7 +26,7 @@ export const STARTING_DESIGNS = [
 export type ParameterRanges = Readonly<Record<string, readonly [number, number]>>;
 
 /** A parameter that the design form offers. */
-export interface Threshold {
+export interface DesignParameter {
   readonly parameter: ParameterName;
   readonly label: string;
   /** The number of parameter units in one unit of the form field, such as 1,000 ms in a second. */
@@ -37,7 +37,7 @@ export interface Threshold {
 const isCluster = ({ quorum }: Scenario): boolean => quorum !== null;
 const hasReplicas = ({ replicas }: Scenario): boolean => replicas.length > 0;
 
-const THRESHOLDS: readonly Threshold[] = [
+const DESIGN_PARAMETERS: readonly DesignParameter[] = [
   {
     parameter: 'missedHeartbeatsUntilNodeDown',
     label: 'Heartbeat threshold',
@@ -71,8 +71,8 @@ const THRESHOLDS: readonly Threshold[] = [
   },
 ];
 
-export function thresholdsOf(scenario: Scenario): readonly Threshold[] {
-  return THRESHOLDS.filter(({ appliesTo }) => appliesTo(scenario));
+export function designParametersOf(scenario: Scenario): readonly DesignParameter[] {
+  return DESIGN_PARAMETERS.filter(({ appliesTo }) => appliesTo(scenario));
 }
 
 /** True if the design is a single-site cluster of identical nodes, whose number can change. */
@@ -129,7 +129,8 @@ function checkParameter(scenario: Scenario, name: string, value: number, ranges:
   const range = Object.hasOwn(scenario.parameters, name) ? ranges[name] : undefined;
   if (!range) throw new InputError(`This design has no parameter named ${quoted(name)}.`);
   if (Number.isInteger(value) && value >= range[0] && value <= range[1]) return;
-  const { label = name, scale = 1 } = THRESHOLDS.find(({ parameter }) => parameter === name) ?? {};
+  const { label = name, scale = 1 } =
+    DESIGN_PARAMETERS.find(({ parameter }) => parameter === name) ?? {};
   const kind = scale === 1 ? 'a whole number' : 'a number';
   throw new InputError(`${label} must be ${kind} from ${range[0] / scale} to ${range[1] / scale}.`);
 }

@@ -36,7 +36,7 @@ export {
   witnessChoiceOf,
 } from './cluster.ts';
 export type { Cluster, ClusterNode, ReplicaMode } from './cluster.ts';
-export { applyDesignSettings, canResize, STARTING_DESIGNS, thresholdsOf } from './designs.ts';
+export { applyDesignSettings, canResize, STARTING_DESIGNS, designParametersOf } from './designs.ts';
 export type { DesignSettings, ParameterRanges } from './designs.ts';
 export { withNodeCount, withNodeSettings, withWitness, withWorkload } from './edit-cluster.ts';
 export { InputError, quoted } from './input-error.ts';

@@ -49,7 +49,7 @@ export interface FreezeThresholds {
   readonly expiries: readonly {
     readonly id: TimeoutExpiry['id'];
     readonly seconds: number;
-    readonly span: SecondsRange;
+    readonly timeLeftRange: SecondsRange;
   }[];
 }
 
@@ -59,7 +59,11 @@ export interface FreezeThresholds {
  * third of the health check timeout. Source: "Mechanics and guidelines of lease, cluster, and
  * health check timeouts".
  */
-function spanOf({ scenario }: Plan, id: TimeoutExpiry['id'], seconds: number): SecondsRange {
+function timeLeftRangeOf(
+  { scenario }: Plan,
+  id: TimeoutExpiry['id'],
+  seconds: number,
+): SecondsRange {
   const { leaseTimeout, healthCheckTimeout } = scenario.parameters;
   if (id === 'lease') return [leaseTimeout / 4_000, leaseTimeout / 2_000];
   if (id === 'health') return [healthCheckTimeout / 1_500, healthCheckTimeout / 1_000];
@@ -94,7 +98,7 @@ function runningTimeoutsOf(plan: Plan, target: FreezeTarget): FreezeThresholds['
   return timeoutReportsAt(plan, run.worldAt(from), from).flatMap(({ id, left }) => {
     if (left === null) return [];
     const seconds = Math.round(left / 100) / 10;
-    return [{ id, seconds, span: spanOf(plan, id, seconds) }];
+    return [{ id, seconds, timeLeftRange: timeLeftRangeOf(plan, id, seconds) }];
   });
 }
 
@@ -111,7 +115,7 @@ function thresholdsOf(plan: Plan, target: FreezeTarget): FreezeThresholds {
   ): SecondsRange => {
     const expiry = expiries.find(({ id }) => id === decidingTimeout);
     if (!expiry) return [from, from];
-    const [earliest, latest] = expiry.span;
+    const [earliest, latest] = expiry.timeLeftRange;
     return [from - expiry.seconds + earliest, from - expiry.seconds + latest];
   };
   const boundaries = [shortest, ...findThresholdsBetween(shortest, longest, probe), longest];

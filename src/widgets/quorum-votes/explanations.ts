@@ -11,9 +11,9 @@ import {
   sitesWithRunningNodes,
   SITE_NAMES,
   partitionContainingSite,
-  partitionColourOf,
+  partitionToneOf,
 } from './status-text.ts';
-import type { PartitionColour } from './status-text.ts';
+import type { PartitionTone } from './status-text.ts';
 
 const witnessNameOf = ({ design }: QuorumState): string | undefined =>
   QUORUM_PRODUCTS[design.product].witness?.toLowerCase();
@@ -110,7 +110,7 @@ export interface NumberWithExplanation {
   readonly number?: string;
   readonly text: string;
   readonly why: string;
-  readonly tone: PartitionColour;
+  readonly tone: PartitionTone;
 }
 
 /** Returns a sentence such as "4 nodes and the witness have one vote each." */
@@ -238,7 +238,7 @@ function explainSite(quorumState: QuorumState, place: SiteLocation): NumberWithE
   return {
     text: `${name}: ${count} ${count === '1' ? 'vote' : 'votes'}, ${status}`,
     why: explainPartition(quorumState, partition, place),
-    tone: partitionColourOf(partition),
+    tone: partitionToneOf(partition),
   };
 }
 
@@ -255,7 +255,7 @@ export function explainVoteTotals(quorumState: QuorumState): readonly NumberWith
       ? 'A partition with exactly half of the votes does not have quorum.'
       : 'The cluster has an odd number of votes, so a tie is not possible.';
   const tieNote =
-    product.isWitnessForLarger && quorumState.assignment.witness
+    product.witnessPrefersLargerPartition && quorumState.assignment.witness
       ? 'The simulated quorum device uses the ffsplit algorithm, so it votes for the largest partition that can reach it. In a tie, it prefers the partition that already had quorum, and then the partition that contains the node with the lowest ID.'
       : evenSplitNote;
   return [

@@ -27,12 +27,12 @@ export {
   quorumHeadline,
   sitesWithRunningNodes,
   SITE_NAMES,
-  siteColourOf,
+  siteToneOf,
   siteStatusOf,
   voteBarItemsOf,
   partitionContainingSite,
   quorumSubheading,
-  partitionColourOf,
+  partitionToneOf,
 } from './status-text.ts';
 export {
   applyQuorumAction,

@@ -5,7 +5,7 @@ export interface QuorumRules {
   /** True if one node of a two-node cluster has quorum alone, once it has fenced the other. */
   readonly hasTwoNodeMode: boolean;
   /** True if the witness votes for the larger side of a network split, not the active side. */
-  readonly isWitnessForLarger: boolean;
+  readonly witnessPrefersLargerPartition: boolean;
   /** True if the product fences unreachable nodes, which must be off before quorum is forced. */
   readonly hasFencing: boolean;
   /** The maximum number of voting members. */
@@ -46,7 +46,7 @@ export interface QuorumProduct extends QuorumRules {
 const STATIC_MAJORITY = {
   hasDynamicQuorum: false,
   hasTwoNodeMode: false,
-  isWitnessForLarger: false,
+  witnessPrefersLargerPartition: false,
   hasFencing: false,
   maxVotes: Infinity,
 } as const satisfies QuorumRules;
@@ -122,7 +122,7 @@ export const QUORUM_PRODUCTS = {
   pacemaker: {
     ...STATIC_MAJORITY,
     hasTwoNodeMode: true,
-    isWitnessForLarger: true,
+    witnessPrefersLargerPartition: true,
     hasFencing: true,
     name: 'Pacemaker',
     witness: 'Quorum device',

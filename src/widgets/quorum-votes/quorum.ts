@@ -175,7 +175,7 @@ function partitionWithWitnessVote(
   rules: QuorumRules,
 ): SitePartition | undefined {
   const reaching = partitionsReachingWitness(cluster, partitions);
-  if (rules.isWitnessForLarger) return chosenByQuorumDevice(reaching, assignment);
+  if (rules.witnessPrefersLargerPartition) return chosenByQuorumDevice(reaching, assignment);
   const { needed, witnessVotes } = voteTotalsOf(assignment, rules);
   const needingWitness = reaching.filter(
     (partition) => votersIn(partition, assignment) + witnessVotes === needed,

@@ -11,9 +11,9 @@ export const SITE_NAMES: Readonly<Record<SiteLocation, string>> = {
   third: 'Third site',
 };
 
-export type PartitionColour = 'online' | 'failed' | 'pending' | 'offline';
+export type PartitionTone = 'online' | 'failed' | 'pending' | 'offline';
 
-const TONES: Readonly<Record<QuorumVerdict, PartitionColour>> = {
+const TONES: Readonly<Record<QuorumVerdict, PartitionTone>> = {
   'goes on': 'online',
   stops: 'failed',
   toss: 'pending',
@@ -22,7 +22,7 @@ const TONES: Readonly<Record<QuorumVerdict, PartitionColour>> = {
 };
 
 /** Returns a network partition's status colour. Forced quorum is shown as a warning. */
-export function partitionColourOf(partition: EvaluatedPartition | undefined): PartitionColour {
+export function partitionToneOf(partition: EvaluatedPartition | undefined): PartitionTone {
   if (!partition) return 'offline';
   return partition.isForced ? 'pending' : TONES[partition.verdict];
 }
@@ -36,9 +36,9 @@ export function partitionContainingSite(
 }
 
 /** Returns a site's status colour, which is that of its partition while it has a running node. */
-export function siteColourOf(quorumState: QuorumState, site: SiteLocation): PartitionColour {
+export function siteToneOf(quorumState: QuorumState, site: SiteLocation): PartitionTone {
   const isRunning = quorumState.cluster.servers.some(({ isOn, place }) => isOn && place === site);
-  return isRunning ? partitionColourOf(partitionContainingSite(quorumState, site)) : 'offline';
+  return isRunning ? partitionToneOf(partitionContainingSite(quorumState, site)) : 'offline';
 }
 
 /** Returns the sites in a network partition that have running nodes. */
@@ -118,7 +118,7 @@ export function siteStatusOf(quorumState: QuorumState, place: SiteLocation): str
 interface VoteBarItem {
   readonly id: string;
   readonly name: string;
-  readonly tone: PartitionColour;
+  readonly tone: PartitionTone;
   readonly isLost: boolean;
 }
 
@@ -155,7 +155,7 @@ export function voteBarItemsOf(quorumState: QuorumState): readonly VoteBarItem[]
       return {
         id,
         name: id === 'witness' ? (QUORUM_PRODUCTS[design.product].witness ?? '') : id,
-        tone: partitionColourOf(partition),
+        tone: partitionToneOf(partition),
         isLost: !partition,
       };
     });

@@ -14,7 +14,7 @@ import {
 } from './html-tags.ts';
 import { convertMkDocsBlocks } from './mkdocs-blocks.ts';
 import {
-  removeAttributeLists,
+  convertAttributeListsAndShortcodes,
   convertInlineFootnotes,
   convertMicrosoftLearnSyntax,
   convertWikiSyntax,
@@ -69,7 +69,10 @@ function convertGeneratorSyntax(post: Post): ConversionResult {
     ...(isMdxPost ? [(before: string) => convertMdxComponents(before, file)] : []),
     (before) => convertTemplateTags(before, post),
     (before) => convertMicrosoftLearnSyntax(before, file),
-    (before) => ({ text: replaceIframesWithLinks(removeAttributeLists(before)), warnings: [] }),
+    (before) => ({
+      text: replaceIframesWithLinks(convertAttributeListsAndShortcodes(before)),
+      warnings: [],
+    }),
     convertWikiSyntax,
     (before) => ({ text: convertInlineSyntax(before, post), warnings: [] }),
   ];

@@ -170,7 +170,7 @@ function fixBoldNextToPunctuation(text: string): string {
 }
 
 /** Removes attribute lists in braces, as used by kramdown, Hugo, MkDocs and Docusaurus. */
-export function removeAttributeLists(text: string): string {
+export function convertAttributeListsAndShortcodes(text: string): string {
   const plain = text
     .replace(TOC_PLACEHOLDER, '')
     .replace(COMMENT, '')

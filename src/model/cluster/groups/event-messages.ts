@@ -1,7 +1,7 @@
 import { getOrThrow } from '../../kernel/lookup.ts';
 import { describeList } from '../../wording/counts-and-lists.ts';
 import { capitalised, groupName } from '../../wording/names.ts';
-import { eventIdsForWindows2008 } from '../../wording/windows-events.ts';
+import { eventIdsForWindows2008OrLater } from '../../wording/windows-events.ts';
 import type { Plan } from '../../scenario/plan.ts';
 import type { EventOf, Sentence, EventMessagesByKind } from '../../subsystem.ts';
 import type { GroupEvents } from './events.ts';
@@ -78,7 +78,7 @@ function describeLeftOffline(
 
 export const groupEventMessages = {
   'group-taken': {
-    logged: eventIdsForWindows2008(1153),
+    logged: eventIdsForWindows2008OrLater(1153),
     tell: ({ values, rule, why }, plan) => ({
       text:
         rule === 'keep-group'
@@ -105,7 +105,7 @@ export const groupEventMessages = {
           },
   },
   'failover-started': {
-    logged: eventIdsForWindows2008(1153),
+    logged: eventIdsForWindows2008OrLater(1153),
     tell: ({ values, why }, plan) => ({
       text: `${capitalised(groupName(plan, values.group))} fails over to ${values.to}`,
       why:
@@ -145,14 +145,14 @@ export const groupEventMessages = {
   'group-left-offline': ({ values }, plan) =>
     describeLeftOffline(values, groupName(plan, values.group)),
   'group-brought-online': {
-    logged: eventIdsForWindows2008(1200),
+    logged: eventIdsForWindows2008OrLater(1200),
     tell: ({ values }, plan) => ({
       text: `You bring ${groupName(plan, values.group)} online`,
       why: 'The cluster resets the failure counts and tries again to start any failed resources.',
     }),
   },
   'group-taken-offline': {
-    logged: eventIdsForWindows2008(1203),
+    logged: eventIdsForWindows2008OrLater(1203),
     tell: ({ values }, plan) => ({
       text: `You take ${groupName(plan, values.group)} offline`,
       why: 'The resources in the group stop one after another. They stay offline until an administrator brings them online.',

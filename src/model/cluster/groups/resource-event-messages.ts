@@ -7,7 +7,10 @@ import { getOrThrow } from '../../kernel/lookup.ts';
 import { describeList, describeOrdinal } from '../../wording/counts-and-lists.ts';
 import { capitalised, resourceName } from '../../wording/names.ts';
 import { describeAssumedDuration, describeDuration } from '../../wording/time.ts';
-import { eventIdsForAllVersions, eventIdsForWindows2008 } from '../../wording/windows-events.ts';
+import {
+  eventIdsForAllVersions,
+  eventIdsForWindows2008OrLater,
+} from '../../wording/windows-events.ts';
 import type { Plan } from '../../scenario/plan.ts';
 import type { ResourceType } from '../../scenario/types.ts';
 import type { EventOf, EventPayloads, EventMessagesByKind, LogLevel } from '../../subsystem.ts';
@@ -138,7 +141,7 @@ export const resourceEventMessages = {
     why: `Only the health check stops responding. The resource keeps working. ${describeCheckTimeout(plan)}`,
   }),
   'resource-host-ended': {
-    logged: eventIdsForWindows2008(1230, 1146),
+    logged: eventIdsForWindows2008OrLater(1230, 1146),
     tell: ({ values }, plan) => ({
       text: `${values.node} terminates the process that hosts ${values.isAlone ? resourceName(plan, values.resource) : 'its resources'}`,
       why: `The health check of ${resourceName(plan, values.resource)} did not finish within the DeadlockTimeout of ${describeDuration(values.waitedMs)}. ${

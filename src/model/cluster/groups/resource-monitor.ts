@@ -53,8 +53,8 @@ export function recheckResourceMonitors(context: RunContext): void {
     const view = partitionOf(world, partition);
     for (const resource of plan.allResources) {
       const { state, health } = getResourceState(view, resource);
-      const isHealthy = resource.network === undefined && health.value === 'well';
-      if (state.value === 'online' && !isHealthy) {
+      const cannotFailPoll = resource.network === undefined && health.value === 'well';
+      if (state.value === 'online' && !cannotFailPoll) {
         const at = nextDetectedFault(getResourceContext(context, resource, partition))?.at;
         if (at !== undefined) context.schedule(at, 'poll-due', resource, partition);
       } else if (state.value === 'failed') {

@@ -178,7 +178,7 @@ function stopAfterLeaving(
   node: Node,
   afterwards: ActionAfterLeavingCluster,
   since: EventId,
-  after?: ServiceStopTrigger,
+  stopTrigger?: ServiceStopTrigger,
 ): void {
   if (!context.plan.quorum) cleanUpStoppedService(context, node, since);
   else if (node.service.value !== 'stopped')
@@ -187,7 +187,7 @@ function stopAfterLeaving(
       node,
       afterwards === 'stop' ? 'stopped-by-administrator' : 'node-shut-down',
       [since],
-      after,
+      stopTrigger,
     );
   finishServiceStopOrNodeShutdown(context, node, afterwards, since);
 }

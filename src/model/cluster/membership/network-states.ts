@@ -95,7 +95,7 @@ export function updateLinkInterfaceStates(
   const node = heartbeatReceiverOf(context, link);
   if (!isServiceResponsive(node)) return;
   const peer = heartbeatSenderOf(context, link);
-  const receiverInterface = isInterfaceHealthy(plan, world, node, network);
+  const receiverInterfaceHealthy = isInterfaceHealthy(plan, world, node, network);
   const { level } = heartbeatLinkStateOf(context, link);
   // Regaining contact on one network makes the node check all of them.
   const heartbeatLinks = heartbeatLinksBetweenNodes(context, node, peer);
@@ -104,9 +104,9 @@ export function updateLinkInterfaceStates(
     heartbeatLinks.filter((one) => !isContactLost(context, one)),
   );
   const hasFailed = interfaceStateOf(node, networkNumber).value === 'failed';
-  if (receiverInterface.holds === hasFailed)
-    setInterfaceState(context, node, link, receiverInterface.holds ? 'up' : 'failed', [
-      ...receiverInterface.since,
+  if (receiverInterfaceHealthy.holds === hasFailed)
+    setInterfaceState(context, node, link, receiverInterfaceHealthy.holds ? 'up' : 'failed', [
+      ...receiverInterfaceHealthy.since,
       level.since,
       ...interfaceCheckCauses(context, node, networkNumber),
     ]);
@@ -117,12 +117,12 @@ export function updateLinkInterfaceStates(
       isMember && !isUp ? doOthersReceiveHeartbeats(context, link) : CONDITION_NOT_MET;
     if (receivedByOthers.holds)
       setInterfaceState(context, peer, link, 'up', [
-        ...receiverInterface.since,
+        ...receiverInterfaceHealthy.since,
         ...contactCauses,
         ...receivedByOthers.since,
       ]);
   } else if (
-    receiverInterface.holds &&
+    receiverInterfaceHealthy.holds &&
     interfaceStateOf(peer, networkNumber).value !== 'unreachable'
   ) {
     if (
@@ -130,7 +130,7 @@ export function updateLinkInterfaceStates(
       !heartbeatLinks.every((one) => isContactLost(context, one))
     )
       markPeerUnreachable(context, link, [
-        ...receiverInterface.since,
+        ...receiverInterfaceHealthy.since,
         ...heartbeatLevelCauses(context, heartbeatLinks),
         regroupEndEvent,
       ]);
@@ -154,11 +154,14 @@ function markPeerUnreachable(
 ): void {
   const peer = heartbeatSenderOf(context, link);
   const responsive = checkServiceResponsive(peer);
-  const peerInterface = responsive.holds
+  const peerInterfaceHealthy = responsive.holds
     ? isInterfaceHealthy(context.plan, context.world, peer, link.network)
     : responsive;
-  if (peerInterface.holds || !responsive.holds)
-    setInterfaceState(context, peer, link, 'unreachable', [...because, ...peerInterface.since]);
+  if (peerInterfaceHealthy.holds || !responsive.holds)
+    setInterfaceState(context, peer, link, 'unreachable', [
+      ...because,
+      ...peerInterfaceHealthy.since,
+    ]);
 }
 
 /** Returns the IDs of the events that caused a node to test its own network interface. */

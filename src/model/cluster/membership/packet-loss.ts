@@ -121,8 +121,8 @@ function beginBurst(context: RunContext, networkIndex: number, scope: number): v
     plan.internalNetworks.every((path) => lossRateOn(context, path) > 0);
   if (isSuperseded || paths.some((path) => lossRateOn(context, path) === 0)) return;
   const [period, threshold] = [sameSubnetDelay(context), sameSubnetThreshold(context)];
-  const way = paths[0] ?? '';
-  const counter = burstCounterFor(way);
+  const firstPath = paths[0] ?? '';
+  const counter = burstCounterFor(firstPath);
   const burstCount = world.silencesTold[counter] + 1;
   if (burstCount > MAX_BURSTS) return;
   world.silencesTold = { ...world.silencesTold, [counter]: burstCount };
@@ -135,13 +135,13 @@ function beginBurst(context: RunContext, networkIndex: number, scope: number): v
     period,
     threshold,
   );
-  const since = context.record('heartbeats-unanswered', way, values, {
+  const since = context.record('heartbeats-unanswered', firstPath, values, {
     because,
     rule: 'lose-some',
   });
   setLossBurst(context, paths, true, since);
   const until = context.at + intervalsUntilHeartbeatMiss(plan, threshold.value) * period.value;
-  context.schedule(until, 'losses-end', getOrThrow(plan.parts, way), scope);
+  context.schedule(until, 'losses-end', getOrThrow(plan.parts, firstPath), scope);
 }
 
 function endBurst(context: RunContext, networkIndex: number, scope: number): void {

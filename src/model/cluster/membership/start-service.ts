@@ -223,7 +223,7 @@ function startBlockerOf(context: RunContext, node: Node): ServiceStartBlocker {
  * Records that a starting service can neither join a cluster nor get quorum (KB 266274). Later
  * attempts have the same result until something changes, so only the first is recorded.
  */
-export function recordFailedJoin(context: RunContext, node: Node): void {
+export function recordClusterNotFound(context: RunContext, node: Node): void {
   const subject = { context, node };
   const readyToStart = isReadyToStart(subject);
   // The quarantine event already explains why a quarantined node cannot join.

@@ -11,7 +11,7 @@ import { describeReservationRenewalPeriod } from '../disks/event-messages.ts';
 import type { WitnessState } from '../state.ts';
 import { usesDynamicQuorum } from './dynamic-quorum.ts';
 import { usesFixQuorumSwitch } from './forced-quorum-state.ts';
-import { describeWitnessLockAvailability } from './file-share-witness.ts';
+import { describeWitnessLockEffect } from './file-share-witness.ts';
 import { remoteWitnessTypeOf } from '../../witnesses/index.ts';
 
 interface QuorumEvents {
@@ -239,7 +239,7 @@ const REFUSAL_VERBS = {
 } as const;
 
 function reserveReason({ node, disk }: EventPayloads['quorum-reserved'], plan: Plan): string {
-  if (isShare(plan, disk)) return describeWitnessLockAvailability(plan);
+  if (isShare(plan, disk)) return describeWitnessLockEffect(plan);
   return hasPersistentReservations(plan)
     ? `${node}’s reservation key is still registered, so the node can reserve the disk.`
     : 'No other node claimed the disk during arbitration.';

@@ -61,7 +61,7 @@ function describeOwnerPriority(plan: Plan): string {
     : 'This node already owns the witness resource, so it locks the witness without the usual arbitration delay.';
 }
 
-export function describeWitnessLockAvailability(plan: Plan): string {
+export function describeWitnessLockEffect(plan: Plan): string {
   return isAlwaysLocked(plan)
     ? 'No other node can use the witness’s vote while the lock is held.'
     : 'The node also updates the sequence number that is stored on the witness. Other nodes use this number to check whether their cluster configuration is up to date.';
