@@ -61,7 +61,7 @@ export class StickyFigureScrollSync {
   /** The text whose inline action or quiz answer started the run on display. */
   #clicked: Pick<ScrollTrigger, 'block' | 'figure'> | null = null;
   /** True if the reader has scrolled to a new trigger while scroll sync was paused. */
-  isBehind = false;
+  #isBehind = false;
 
   constructor(stageElement: Element) {
     this.stageElement = stageElement;
@@ -70,7 +70,7 @@ export class StickyFigureScrollSync {
   /** Shows the state that the text describes, unless the reader is using the stage. */
   follow(): void {
     if (!isOnScreen(this.stageElement)) {
-      this.isBehind = false;
+      this.#isBehind = false;
       return;
     }
     const triggers = listScrollTriggers(this.stageElement);
@@ -84,6 +84,17 @@ export class StickyFigureScrollSync {
     if (stateKey === this.#shownStateKey) return;
     this.#shownStateKey = stateKey;
     this.#show(trigger, marker);
+  }
+
+  /**
+   * True if the reader should be offered the "Follow the text" button. In the single-column layout it
+   * waits until no figure is in view, because it would cover the figure's controls.
+   */
+  get canResume(): boolean {
+    return (
+      this.#isBehind &&
+      ![...this.stageElement.querySelectorAll('.scene-figure')].some(isBeingWatched)
+    );
   }
 
   /** Gives control of every figure back to the text. */
@@ -103,7 +114,7 @@ export class StickyFigureScrollSync {
     this.#clicked = { block: textBlockOfMarker(marker), figure };
     this.#triggerIndex = activeScrollTriggerIndex(listScrollTriggers(this.stageElement));
     this.#shownStateKey = '';
-    this.isBehind = false;
+    this.#isBehind = false;
     moveAttribute(this.stageElement, 'data-now', this.#clicked.block);
   }
 
@@ -137,9 +148,9 @@ export class StickyFigureScrollSync {
       isScrollSyncPaused(displayed) &&
       displayed.querySelector(IN_USE) !== null;
     if (!isInUse) displayFigure(figure);
-    this.isBehind = isInUse || isScrollSyncPaused(figure);
+    this.#isBehind = isInUse || isScrollSyncPaused(figure);
     // `data-visited` marks a figure that the reader has jumped to with its Show button.
-    const isFollowing = !this.isBehind && !this.stageElement.querySelector('[data-visited]');
+    const isFollowing = !this.#isBehind && !this.stageElement.querySelector('[data-visited]');
     moveAttribute(this.stageElement, 'data-current', isFollowing ? marker : null);
     moveAttribute(this.stageElement, 'data-now', isFollowing && marker ? block : null);
     if (!isFollowing) return;

@@ -14,7 +14,7 @@ function createFollowButton(followers: readonly StickyFigureScrollSync[]): () =>
   button.className = 'button follow-text';
   button.textContent = 'Follow the text';
   const followerBehind = (): StickyFigureScrollSync | undefined =>
-    followers.find(({ isBehind }) => isBehind);
+    followers.find(({ canResume }) => canResume);
   const update = (): void => {
     const follower = followerBehind();
     // The button comes directly after the figure in the tab order.
