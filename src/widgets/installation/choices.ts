@@ -70,7 +70,7 @@ const CHOICE_DEFINITIONS = {
   'public-clients-only': {
     choice: 'Disabling heartbeats on the public network',
     verdict: 'bites later',
-    why: 'Microsoft requires two networks for heartbeats, but this configuration uses only the private network. If that network fails, the two nodes compete for the quorum disk. The node that does not get the disk stops its cluster service.',
+    why: 'Heartbeats should use two networks, but in this configuration they use only the private network. If that network fails, the two nodes compete for the quorum disk. The node that does not get the disk stops its cluster service.',
     revealedBy: 'you move the mailbox server to NODE2 and the private network then fails',
     sources: ['kb258750', 'q176320', 'roles'],
     basis: 'model',
@@ -84,7 +84,7 @@ const CHOICE_DEFINITIONS = {
   'private-not-for-cluster': {
     choice: 'Preventing the cluster from using the private network',
     verdict: 'bites later',
-    why: 'Microsoft requires two networks for heartbeats, but this configuration uses only the public network. That network is a single point of failure.',
+    why: 'Heartbeats should use two networks, but in this configuration they use only the public network. That network is a single point of failure.',
     revealedBy: 'NODE1’s network cable is disconnected',
     sources: ['kb258750', 'roles'],
     basis: 'model',

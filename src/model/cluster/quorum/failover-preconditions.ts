@@ -40,9 +40,9 @@ const MAJORITY_PRECONDITION: FailoverPrecondition = {
   activity: 'counting votes',
 };
 
-const arbitrationPrecondition = (resourceName: string): FailoverPrecondition => ({
+const arbitrationPrecondition = (resourceName: string, words: string): FailoverPrecondition => ({
   during: ['challenging', 'defending'],
-  words: `No other node holds the ${resourceName}`,
+  words,
   short: `${resourceName} available`,
   activity: 'arbitrating',
 });
@@ -50,7 +50,11 @@ const arbitrationPrecondition = (resourceName: string): FailoverPrecondition => 
 const WITNESS_PRECONDITIONS = Object.fromEntries(
   WITNESS_TYPES.map(({ quorumModel, shortName }) => [
     quorumModel,
-    [...MEMBERSHIP_PRECONDITIONS, arbitrationPrecondition(shortName), MAJORITY_PRECONDITION],
+    [
+      ...MEMBERSHIP_PRECONDITIONS,
+      arbitrationPrecondition(shortName, 'No other node has the witness vote'),
+      MAJORITY_PRECONDITION,
+    ],
   ]),
 ) as Record<WitnessQuorumModel, FailoverPrecondition[]>;
 
@@ -60,7 +64,7 @@ export const FAILOVER_PRECONDITIONS: Readonly<
 > = {
   disk: [
     ...MEMBERSHIP_PRECONDITIONS,
-    arbitrationPrecondition('disk'),
+    arbitrationPrecondition('disk', 'No other node holds the disk'),
     {
       during: ['reserved'],
       words: 'The quorum disk is online',
