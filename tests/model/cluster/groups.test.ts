@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest';
+import { loadScenarioFile } from '#authoring';
 import { cluster } from '../support/cluster.ts';
+import { runScenario } from '../support/run-scenario.ts';
 
 const ONE_FAILOVER = { parameters: { groupFailoverThreshold: 1 } };
 
@@ -119,4 +121,11 @@ test('a group fails back to a paused preferred owner when that node is resumed',
     .run();
   expect(run.single('failback-started').at - run.single('node-resumed').at).toBe(0);
   expect(run.outcome()).toBe('online on NODE1');
+});
+
+test('a network name with an OR dependency needs the network of only one IP address', () => {
+  const scenario = loadScenarioFile('tests/model/cluster/or-dependency.yaml', 'or-dependency.yaml');
+  const run = runScenario(scenario, ['0s take-offline ip-b', '5s cut b', '60s move APP NODE2']);
+  expect(run.all('resource-failed', 'nn')).toEqual([]);
+  expect(run.all('resource-online', 'nn')).toMatchObject([{ values: { node: 'NODE2' } }]);
 });

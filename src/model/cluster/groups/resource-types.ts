@@ -116,8 +116,8 @@ const ipAddress: ResourceBehaviour = {
 /** A network name needs the network to register itself and to check for duplicates. */
 const networkName: ResourceBehaviour = {
   canComeOnline: () => CONDITION_MET,
-  canBegin: ({ plan, world }, { dependsOn }, node) =>
-    checkConditionForEveryItem(dependsOn, (provider) => {
+  canBegin: ({ plan, world }, { dependsOn, dependsOnAny }, node) =>
+    (dependsOnAny ? anyOf : checkConditionForEveryItem)(dependsOn, (provider) => {
       const { network } = getOrThrow(plan.resources, provider);
       return network === undefined
         ? CONDITION_MET
