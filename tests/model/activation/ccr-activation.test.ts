@@ -56,3 +56,13 @@ describe('activating a passive copy in cluster continuous replication (Exchange 
     );
   });
 });
+
+test.each(['1m move EXMBX', '1m power-off NODE1'])(
+  'a database that was taken offline stays offline after %s until it is brought online',
+  (action) => {
+    const lines = ['0s take-offline mailbox-database', action, '30m bring-online mailbox-database'];
+    const { at } = run(lines);
+    expect(at('29m').service).toBe('down');
+    expect(at('40m')).toMatchObject({ service: 'online', owner: 'NODE2' });
+  },
+);
