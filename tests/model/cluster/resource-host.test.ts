@@ -41,3 +41,17 @@ test('on Windows Server 2003, the file share witness is not a resource and has n
   const script = cluster({ ...withShare, profile: 'windows-server-2003' });
   expect(script.at('0s', 'hang-check witness').run().refusals).toEqual(['no-resource']);
 });
+
+test('a hung health check ends when its resource stops, even if the resource starts again', () => {
+  const run = cluster(on2008)
+    .do('0s hang-check disk-L', '10s take-offline EXMBX', '100s bring-online EXMBX')
+    .run('10m');
+  expect(run.all('resource-host-ended')).toEqual([]);
+});
+
+test('another health check can hang after the resource with a hung check has moved', () => {
+  const run = cluster()
+    .do('0s hang-check disk-L', '10s move EXMBX', '200s move EXMBX', '400s hang-check disk-E')
+    .run('10m');
+  expect(run.refusals).toEqual([]);
+});

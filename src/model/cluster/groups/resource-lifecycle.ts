@@ -52,12 +52,17 @@ export function recordResourceEvent<Kind extends NodeResourceEventKind>(
 }
 
 function setResourceState(
-  { context, resourceState }: ResourceContext,
+  { context, resource, resourceState, owner, partition }: ResourceContext,
   value: ResourceState,
   since: EventId,
 ): void {
   resourceState.state = { value, since };
   resourceState.stateSince = context.at;
+  // Only an online resource can have a hung health check, so any change of state ends the call.
+  if (owner.hungCheck?.part === resource.id && owner.partition === partition) {
+    owner.hungCheck = null;
+    context.cancel('resource-host-ends', owner);
+  }
 }
 
 function cancelResourceTasks(
