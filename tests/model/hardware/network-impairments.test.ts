@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest';
+import { loadBuiltInScenario } from '#authoring';
 import { cluster } from '../support/cluster.ts';
+import { runScenario } from '../support/run-scenario.ts';
 
 test('blocking heartbeats does not undo a block of all traffic', () => {
   const run = cluster().do('0s isolate public', '1m firewall public').run('2m');
@@ -11,3 +13,22 @@ test('packet loss causes missed heartbeats if the cluster has only one heartbeat
   const run = cluster({ publicRole: 'client' }).do('0s lose private 70%').run('1h');
   expect(run.kinds).toContain('heartbeats-unanswered');
 });
+
+test.each([
+  [['NODE3', 'NODE4'], 8],
+  [['NODE4'], 5],
+])(
+  'with %j in another subnet, a burst of loss on the site link is %i heartbeats long',
+  (moved, inARow) => {
+    const base = loadBuiltInScenario('two-sites-today');
+    const nodes = base.nodes.map((node) =>
+      moved.includes(node.id) ? { ...node, subnet: 'other' } : node,
+    );
+    const run = runScenario({ ...base, nodes }, [
+      '0s set SameSubnetThreshold 5',
+      '0s set CrossSubnetThreshold 8',
+      '1s lose link 90%',
+    ]);
+    expect(run.all('heartbeats-unanswered')[0]).toMatchObject({ values: { inARow } });
+  },
+);

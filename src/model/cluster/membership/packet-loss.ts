@@ -5,8 +5,11 @@ import { getOrThrow } from '../../kernel/lookup.ts';
 import { causeIdsOf } from '../../kernel/rule.ts';
 import { SITE_LINK_ID } from '../../scenario/site-plan.ts';
 import type { RunContext, TaskKind, World } from '../../subsystem.ts';
-import { sameSubnetDelay, sameSubnetThreshold } from '../properties/read.ts';
-import { intervalsUntilHeartbeatMiss } from './heartbeats.ts';
+import {
+  heartbeatPeriodFor,
+  heartbeatThresholdFor,
+  intervalsUntilHeartbeatMiss,
+} from './heartbeats.ts';
 
 /*
  * Simulates random heartbeat loss. Only a burst that reaches the heartbeat threshold matters, so
@@ -27,10 +30,24 @@ function meanHeartbeatsUntilBurst(inARow: number, lossRate: number): number {
   return (1 / burstProbability - 1) / (1 - lossRate);
 }
 
+/** Returns the heartbeat settings for a burst: cross-subnet if all its heartbeats cross subnets. */
+function burstSettings(context: RunContext, scope: number) {
+  const { heartbeatLinks, siteOf } = context.plan;
+  const links = heartbeatLinks.filter(
+    ({ sender, receiver }) => scope !== BURST_SCOPE.link || siteOf[sender] !== siteOf[receiver],
+  );
+  const route = { acrossSubnets: links.length > 0 && links.every((link) => link.acrossSubnets) };
+  return {
+    period: heartbeatPeriodFor(context, route),
+    threshold: heartbeatThresholdFor(context, route),
+  };
+}
+
 function scheduleBurst(context: RunContext, path: string, scope: number, lossRate: number): void {
   if (lossRate === 0) return;
   const { at, plan } = context;
-  const inARow = sameSubnetThreshold(context).value;
+  const { period, threshold } = burstSettings(context, scope);
+  const inARow = threshold.value;
   const meanWait = Math.max(1, meanHeartbeatsUntilBurst(inARow, lossRate) - inARow);
   const heartbeatsUntilBurst = seededExponential(
     meanWait,
@@ -38,7 +55,7 @@ function scheduleBurst(context: RunContext, path: string, scope: number, lossRat
     `losses ${path} ${scope}`,
     at,
   );
-  const due = at + Math.ceil(heartbeatsUntilBurst * sameSubnetDelay(context).value);
+  const due = at + Math.ceil(heartbeatsUntilBurst * period.value);
   context.schedule(due, 'losses-begin', getOrThrow(plan.parts, path), scope);
 }
 
@@ -120,7 +137,7 @@ function beginBurst(context: RunContext, networkIndex: number, scope: number): v
     plan.internalNetworks.length > 1 &&
     plan.internalNetworks.every((path) => lossRateOn(context, path) > 0);
   if (isSuperseded || paths.some((path) => lossRateOn(context, path) === 0)) return;
-  const [period, threshold] = [sameSubnetDelay(context), sameSubnetThreshold(context)];
+  const { period, threshold } = burstSettings(context, scope);
   const firstPath = paths[0] ?? '';
   const counter = burstCounterFor(firstPath);
   const burstCount = world.silencesTold[counter] + 1;
