@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { execute, parseTimedAction } from '#model';
 import { runReplication } from '../support/run-replication.ts';
+import { runScenario } from '../support/run-scenario.ts';
 
 const run = (lines: readonly string[], parameters = {}) =>
   runReplication(lines, { scenario: 'scr', parameters });
@@ -60,4 +61,9 @@ describe('log truncation with SCR (Goodacre, Standby Continuous Replication)', (
   test('the source keeps logs that a suspended target has not received', () => {
     expect(truncationIn(['0s suspend-copy SG1', '1h back-up SG1'])?.keptForCopy).toBe(60 * 4);
   });
+});
+
+test('no button offers to bring the original server online after the standby is activated', () => {
+  const { buttons } = runScenario('scr', ['308s power-off SERVER1', '320s activate-copy SG1'], 3);
+  expect(buttons('EXCH')).not.toContain('Bring SERVER1 online');
 });

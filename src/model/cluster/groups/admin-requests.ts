@@ -282,7 +282,9 @@ export function isGroupLeftOffline(
   const groupContext = groupContextForAdminRequest(buttonContext, group);
   const { state, view } = groupContext;
   const isLeftOffline = checkManualOffline
-    ? group.resources.some((one) => getResourceState(view, one).desiredState.value === 'offline')
+    ? resourcesRunByOwner(view, group).some(
+        (one) => getResourceState(view, one).desiredState.value === 'offline',
+      )
     : state.desiredState.value !== 'online';
   return (
     isLeftOffline &&
