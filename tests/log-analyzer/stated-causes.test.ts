@@ -120,3 +120,14 @@ test('after a crash and a loss of quorum, the causes of quorum loss rank above a
     'failed-over-by-itself',
   ]);
 });
+
+test.each([
+  ['error 5', 1],
+  ["error '5'", 1],
+  ['error 55', 0],
+  ['status 164', 0],
+  ['error 11326', 0],
+])('a witness error number must match in full: %s', (error, causes) => {
+  const line = errorLogLine('04:05:10', `File share witness resource 'FSW' failed with ${error}.`);
+  expect(analyze(line).statedSlugs).toHaveLength(causes);
+});

@@ -6,7 +6,7 @@ export const CLUSTER_CAUSES: StatedCauses = {
   'witness-denied': {
     level: 'root',
     message:
-      /file share witness…(?:(?:error|status|with|code was):? .?(?:0x)?5\b|access is denied)/,
+      /file share witness…(?:(?:error|status|with|code was):? \W?(?:0x)?5\b|access is denied)/,
     title: 'The cluster is denied access to the file share witness',
     meaning:
       'The file server denied access to the cluster’s account (error 5). This account is the cluster name object (CNO), unless the witness was configured with a local account on the file server.',
@@ -17,7 +17,7 @@ export const CLUSTER_CAUSES: StatedCauses = {
   'witness-password': {
     level: 'root',
     message:
-      /file share witness…(?:(?:error|status|with|code was):? .?(?:0x)?(?:1326|52e)\b|user name or password is incorrect)/,
+      /file share witness…(?:(?:error|status|with|code was):? \W?(?:0x)?(?:1326|52e)\b|user name or password is incorrect)/,
     title: 'The file share witness rejected the cluster’s user name or password',
     meaning:
       'The cluster could not log on to the file server (error 1326). It normally logs on as the cluster name object (CNO). In Windows Server 2019 and later, it can use a local account on the file server instead.',
@@ -73,7 +73,7 @@ export const CLUSTER_CAUSES: StatedCauses = {
   'witness-unreachable': {
     level: 'failure',
     message:
-      /file share witness…(?:(?:error|status|with|code was):? .?(?:53|64|67|121|0x35|0x43)\b|network (?:path|name) (?:was not|cannot be) found)/,
+      /file share witness…(?:(?:error|status|with|code was):? \W?(?:53|64|67|121|0x35|0x43)\b|network (?:path|name) (?:was not|cannot be) found)/,
     title: 'The file share witness could not be reached',
     meaning:
       'Errors 53 and 67 mean that the file server or share was not found. Errors 64 and 121 mean that the connection was lost or timed out.',

@@ -219,7 +219,7 @@ export const HOST_CAUSES: StatedCauses = {
   },
   'volume-timeout': {
     level: 'failure',
-    message: /shared volume…(?:status_io_timeout|c00000b5|error .?\(?1460|error_timeout)/,
+    message: /shared volume…(?:status_io_timeout|c00000b5|error \W?\(?1460|error_timeout)/,
     title: 'I/O to a Cluster Shared Volume timed out',
     meaning:
       'A request to the volume took too long, so the node’s access to the volume was paused or lost.',
