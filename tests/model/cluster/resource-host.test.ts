@@ -55,3 +55,14 @@ test('another health check can hang after the resource with a hung check has mov
     .run('10m');
   expect(run.refusals).toEqual([]);
 });
+
+test('a resource in its own process is not terminated with the shared process', () => {
+  const run = cluster(on2008)
+    .do('0s hang-check information-store', '10m hang-check disk-E')
+    .run('30m');
+  expect(run.all('resource-host-ended')).toHaveLength(2);
+  expect(run.all('resource-offline', 'information-store').map(({ rule }) => rule)).not.toContain(
+    'end-with-host',
+  );
+  expect(run.outcome('30m')).toBe('online on NODE1');
+});

@@ -238,6 +238,7 @@ export function terminateResourceHost(context: RunContext, node: Node): void {
         failResource(resourceContext, failure);
         continue;
       }
+      if (world.separate.includes(groupResource.id)) continue;
       recordAbruptResourceStop(
         resourceContext,
         since,
