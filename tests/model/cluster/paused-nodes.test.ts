@@ -3,6 +3,7 @@ import { sentenceFor } from '#presentation';
 import { cluster } from '../support/cluster.ts';
 import type { TestRun } from '../support/cluster.ts';
 import type { ClusterOptions } from '../support/scenario.ts';
+import { runScenario } from '../support/run-scenario.ts';
 
 /** Returns the log messages about groups that were left offline. */
 function leftOfflineMessages(run: TestRun): readonly string[] {
@@ -112,4 +113,14 @@ describe('a group that no node can take over', () => {
     const run = cluster().do('0s pause-node NODE2', '1m restart NODE1', '10m restart NODE1').run();
     expect(leftOfflineMessages(run)).toHaveLength(2);
   });
+});
+
+test('the button that mounts a database is hidden while its node is paused', () => {
+  const offline = '0s take-offline mailbox-database';
+  const mountButtons = (...lines: string[]) =>
+    runScenario('scc-base', lines)
+      .buttons('mailbox-database')
+      .filter((label) => /^Mount|online$/.test(label));
+  expect(mountButtons(offline)).toHaveLength(1);
+  expect(mountButtons(offline, '2m pause-node NODE1')).toEqual([]);
 });

@@ -260,12 +260,14 @@ export function isResourceDownInOnlineGroup(
 ): boolean {
   const groupContext = groupContextForAdminRequest(context, resource.group);
   const { state, view } = groupContext;
+  const chain = dependencyChainOf(groupContext, resource);
   return (
     state.desiredState.value === 'online' &&
     resourcesRunByOwner(view, resource.group).includes(resource) &&
     isResourceDown(getResourceState(view, resource)) &&
-    failedOrTakenOffline(view, dependencyChainOf(groupContext, resource)).length > 0 &&
-    ownerNotReadyRefusal(groupContext) === null
+    failedOrTakenOffline(view, chain).length > 0 &&
+    ownerNotReadyRefusal(groupContext) === null &&
+    bringOnlineRefusal(groupContext, chain, [resource]) === null
   );
 }
 
