@@ -129,3 +129,15 @@ test('a network name with an OR dependency needs the network of only one IP addr
   expect(run.all('resource-failed', 'nn')).toEqual([]);
   expect(run.all('resource-online', 'nn')).toMatchObject([{ values: { node: 'NODE2' } }]);
 });
+
+test('a start after a clean stop is not a restart attempt, despite an earlier failure', () => {
+  const run = runScenario('scc-base', [
+    '0s crash information-store',
+    '20m take-offline network-name',
+    '30m bring-online network-name',
+  ]);
+  expect(run.all('resource-going-online', 'information-store')).toMatchObject([
+    { values: { attempt: 2 } },
+    { values: { attempt: 1 } },
+  ]);
+});

@@ -128,7 +128,7 @@ export function beginResourceOnline(
   const { context, resource, resourceState, owner } = resourceContext;
   const { parameters } = context;
   const type = context.resourceTypes[resource.type];
-  const attempt = resourceState.failures.length + 1;
+  const attempt = resourceState.state.value === 'failed' ? resourceState.failures.length + 1 : 1;
   const reason = { because, rule: 'bring-online' };
   const since = recordResourceEvent(resourceContext, 'resource-going-online', reason, { attempt });
   // This attempt replaces any retry scheduled for an earlier failure.
