@@ -141,3 +141,8 @@ test('a start after a clean stop is not a restart attempt, despite an earlier fa
     { values: { attempt: 1 } },
   ]);
 });
+
+test('bringing a standalone server online does not mention a cluster', () => {
+  const run = runScenario('one-server', ['0s take-offline EXCH', '1m bring-online EXCH']);
+  expect(run.messages('group-brought-online')[0]?.why).toMatch(/^The server /);
+});

@@ -148,7 +148,9 @@ export const groupEventMessages = {
     logged: eventIdsForWindows2008OrLater(1200),
     tell: ({ values }, plan) => ({
       text: `You bring ${groupName(plan, values.group)} online`,
-      why: 'The cluster resets the failure counts and tries again to start any failed resources.',
+      why: plan.quorum
+        ? 'The cluster resets the failure counts and tries again to start any failed resources.'
+        : 'The server tries to start any resources that are offline or have failed.',
     }),
   },
   'group-taken-offline': {
