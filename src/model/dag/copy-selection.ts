@@ -33,7 +33,11 @@ function activeCopy(context: RunContext, members: readonly Node[], database: num
       members.some(({ number }) => number === node),
   );
   const activeServerIndex = getActiveServerIndex(members, database);
-  return mounted ?? (copies.find(({ node }) => node === activeServerIndex) as DatabaseCopy);
+  // A server that was absent can still record a removed copy as the active one.
+  const recorded = context.world.databaseCopies.find(
+    (copy) => copy.database === database && copy.node === activeServerIndex,
+  );
+  return mounted ?? (recorded as DatabaseCopy);
 }
 
 /** The replay and copy queue lengths, in logs, at which a copy gets a lower failover priority. */
@@ -116,7 +120,7 @@ export function selectBestCopy(
   const isHostMember = members.some((member) => peerStateOf(member, host).value === 'up');
   // No copy is activated until the active server has been removed from the cluster.
   if (isHostMember && !members.includes(host)) return undefined;
-  if (isHostMember && active.disk.value === 'works')
+  if (isHostMember && active.disk.value === 'works' && active.movement.value !== 'removed')
     return active.state.value === 'passive'
       ? { copy: active, missingLogs: null, isActiveUnreachable: false }
       : undefined;

@@ -4,6 +4,7 @@ import { loadBuiltInScenario } from '#authoring';
 import { actionsOfScriptedRun, execute, planOf, worldAt } from '#model';
 import type { EventKind, Scenario } from '#model';
 import { sentenceFor } from '#presentation';
+import { runScenario } from '../support/run-scenario.ts';
 
 type Copies = readonly (readonly [node: string, logsBehind?: number])[];
 const database = (id: string, copies: Copies) => ({
@@ -237,4 +238,17 @@ test('a backup is restored only to a new disk of the active copy, after every co
   const lateActions = ['5m repair DB1.MBX1', '6m restore-backup DB1.MBX2'];
   const { refusalCodes } = runForMessages(dag, [...LOSE_DB1, ...earlyRepair, ...lateActions]);
   expect(refusalCodes).toEqual(['has-copy', 'not-active', 'disk-failed']);
+});
+
+test('a removed copy is not mounted when quorum is forced on its server', () => {
+  const { all } = runScenario('dag', [
+    '0s power-off MBX1',
+    '5m remove-copy DB1.MBX1',
+    '6m power-off MBX2',
+    '6m power-off MBX3',
+    '7m power-on MBX1',
+    '15m force-quorum MBX1',
+  ]);
+  expect(all('quorum-forced')).toHaveLength(1);
+  expect(all('copy-mounted', 'DB1.MBX1')).toEqual([]);
 });
