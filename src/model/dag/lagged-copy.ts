@@ -1,7 +1,7 @@
 import type { Instant, Milliseconds } from '../kernel/instant.ts';
 import { causeIdsOf } from '../kernel/rule.ts';
 import type { ReadContext, RunContext } from '../subsystem.ts';
-import { databaseCopiesOf, logSourceOf } from './state.ts';
+import { databaseCopiesOf, logSourceOf, serverHostingCopy } from './state.ts';
 import type { DatabaseCopy } from './state.ts';
 
 /**
@@ -24,6 +24,10 @@ function laggedReplayTimeOf(
   return Math.min(writtenAt + lag, hurriesFrom + queuedLogs * replayDurationPerLog);
 }
 
+/** True if a copy is suspended or its server is not running. */
+const isReplayPaused = ({ world }: ReadContext, copy: DatabaseCopy): boolean =>
+  copy.movement.value === 'suspended' || serverHostingCopy(world, copy).system.value !== 'up';
+
 /** True if a copy has not yet replayed a mailbox deletion. Null if no mailbox was deleted. */
 export function stillHasPurgedMailbox(
   readContext: ReadContext,
@@ -32,10 +36,10 @@ export function stillHasPurgedMailbox(
 ): boolean | null {
   const purge = readContext.world.purges[copy.database];
   if (!purge) return null;
-  const isSuspended = copy.lag > 0 && copy.movement.value === 'suspended';
+  const isPaused = copy.lag > 0 && isReplayPaused(readContext, copy);
   return (
     copy.purged !== purge.since &&
-    (isSuspended || laggedReplayTimeOf(readContext, copy, purge.at) > at)
+    (isPaused || laggedReplayTimeOf(readContext, copy, purge.at) > at)
   );
 }
 
@@ -47,7 +51,10 @@ export function recheckLaggedCopy(context: RunContext, copy: DatabaseCopy): void
   const nonLaggedCopies = databaseCopiesOf(world, copy.database).filter(({ lag }) => lag === 0);
   const hasTooFewCopies =
     nonLaggedCopies.filter((other) => logSourceOf(context, other)).length < MIN_HEALTHY_COPIES;
-  const isReplaying = copy.movement.value === 'on';
+  const isReplaying =
+    copy.movement.value !== 'removed' &&
+    copy.disk.value !== 'failed' &&
+    !isReplayPaused(context, copy);
   copy.hurriesFrom =
     hasTooFewCopies && isReplaying ? (copy.hurriesFrom ?? at + PLAY_DOWN_DELAY) : null;
   if (copy.hurriesFrom !== null && copy.hurriesFrom > at)

@@ -85,3 +85,17 @@ test('a lagged copy is activated only as a last resort and if not blocked, after
   // One log is generated every 15 s.
   expect(mounted.at(-1)).toEqual([3 + (7 * 24) / 15 / 2 + MOUNT_HOURS, 'DB1.MBX4']);
 });
+
+test.each(['0s power-off MBX4', '0s fail DB1.MBX4'])(
+  'a lagged copy replays nothing after %s',
+  (fault) => {
+    const actionLines = [fault, '1m suspend-copy DB1.MBX2', '5m purge-mailbox DB1'];
+    expect(hoursOf('late-copy-hurried', actionLines)).toEqual([]);
+    expect(hoursOf(PURGE_REPLAYED, actionLines)).toEqual([]);
+  },
+);
+
+test('a lagged copy replays an overdue mailbox purge when its server starts again', () => {
+  const actionLines = ['0s purge-mailbox DB1', '1h power-off MBX4', '200h power-on MBX4'];
+  expect(hoursOf(PURGE_REPLAYED, actionLines).map(([hour]) => Math.floor(hour))).toEqual([200]);
+});
