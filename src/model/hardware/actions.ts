@@ -7,7 +7,7 @@ import { setConnected } from './connection-state.ts';
 import { freezeNode, unfreezeNode } from './freeze-node.ts';
 import { restoreConnection } from './network-impairments.ts';
 import { pressPowerButton } from './power.ts';
-import { hasWorkingPowerFeed } from './reachability.ts';
+import { hasWorkingPowerFeed } from './uplinks.ts';
 import { impairmentActions } from './impairment-actions.ts';
 
 const CONNECTION_KINDS = ['network', 'cable', 'path', 'switch', 'link'] as const;

@@ -1,17 +1,12 @@
 import { getOrThrow } from '../kernel/lookup.ts';
-import {
-  anyOf,
-  every,
-  conditionResultFromEvent,
-  checkStateHasValue,
-  CONDITION_MET,
-} from '../kernel/rule.ts';
+import { anyOf, every, conditionResultFromEvent, CONDITION_MET } from '../kernel/rule.ts';
 import type { ConditionResult } from '../kernel/rule.ts';
 import { SITE_LINK_ID } from '../scenario/site-plan.ts';
 import { networkInterfaceIdOf } from '../scenario/plan.ts';
 import type { Plan } from '../scenario/plan.ts';
 import type { World } from '../subsystem.ts';
 import type { NodeHardware, ImpairmentsByComponent } from './state.ts';
+import { isUplinkWorking } from './uplinks.ts';
 
 /** The initial, unimpaired network state. It is shared, so that `===` is a fast test for it. */
 export const NO_IMPAIRMENTS: ImpairmentsByComponent = {};
@@ -38,11 +33,8 @@ function canPassCable(
 ): ConditionResult {
   return anyOf(
     getOrThrow(plan.uplinks, networkInterfaceIdOf(plan, node.number, network)),
-    ({ cable }) =>
-      every(
-        checkStateHasValue(getOrThrow(world.cables, cable), 'connected'),
-        canPassPart(world, cable, packets),
-      ),
+    (uplink) =>
+      every(isUplinkWorking(plan, world, uplink), canPassPart(world, uplink.cable, packets)),
   );
 }
 

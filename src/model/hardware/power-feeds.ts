@@ -13,7 +13,7 @@ import type { Rule } from '../kernel/rule.ts';
 import type { Node, RunContext } from '../subsystem.ts';
 import { bootTime, hasPower, powerOff, powerOn } from './power.ts';
 import type { NodeRuleContext } from './power.ts';
-import { hasWorkingPowerFeed } from './reachability.ts';
+import { hasWorkingPowerFeed } from './uplinks.ts';
 
 /** A node loses power as soon as all its power feeds have failed. */
 const losePowerRule: Rule<NodeRuleContext> = {

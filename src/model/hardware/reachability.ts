@@ -7,26 +7,12 @@ import type { ArrayDefinition } from '../scenario/types.ts';
 import type { World } from '../subsystem.ts';
 import { canPacketsPass, NO_IMPAIRMENTS } from './packet-delivery.ts';
 import type { NodeHardware, PhysicalDisk } from './state.ts';
-
-/** Holds if a node, switch or array has a working power feed, or does not depend on one. */
-export function hasWorkingPowerFeed(plan: Plan, world: World, part: string): ConditionResult {
-  const feeds = getOrThrow(plan.feedsOf, part);
-  if (feeds.length === 0) return CONDITION_MET;
-  return anyOf(feeds, (feed) => checkStateHasValue(getOrThrow(world.feeds, feed), 'working'));
-}
+import { hasWorkingPowerFeed, isUplinkWorking } from './uplinks.ts';
 
 /** Holds if one of an interface's cables leads to a working switch. */
 function hasLink(plan: Plan, world: World, node: NodeHardware, network: string): ConditionResult {
   const uplinks = getOrThrow(plan.uplinks, networkInterfaceIdOf(plan, node.number, network));
-  return anyOf(uplinks, ({ cable, switch: switchId }) => {
-    const connected = checkStateHasValue(getOrThrow(world.cables, cable), 'connected');
-    if (switchId === null) return connected;
-    return every(
-      connected,
-      checkStateHasValue(getOrThrow(world.switches, switchId), 'connected'),
-      hasWorkingPowerFeed(plan, world, switchId),
-    );
-  });
+  return anyOf(uplinks, (uplink) => isUplinkWorking(plan, world, uplink));
 }
 
 /** Holds if a node is connected to a network: a cable, its switch and the network all work. */

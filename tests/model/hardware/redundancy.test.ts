@@ -51,3 +51,9 @@ describe('redundant hardware: teamed adapters, switches, power feeds and storage
     ]);
   });
 });
+
+test('a teamed adapter carries no traffic if one cable is blocked and the other has no working switch', () => {
+  const run = redundantCluster.do('0s cut switch-2', '1s isolate NODE1.public').run();
+  expect(run.kinds).toContain('service-lost');
+  expect(run.outcome()).toBe('online on NODE2');
+});

@@ -1,0 +1,27 @@
+import { getOrThrow } from '../kernel/lookup.ts';
+import { anyOf, every, checkStateHasValue, CONDITION_MET } from '../kernel/rule.ts';
+import type { ConditionResult } from '../kernel/rule.ts';
+import type { Plan } from '../scenario/plan.ts';
+import type { World } from '../subsystem.ts';
+
+/** Holds if a node, switch or array has a working power feed, or does not depend on one. */
+export function hasWorkingPowerFeed(plan: Plan, world: World, part: string): ConditionResult {
+  const feeds = getOrThrow(plan.feedsOf, part);
+  if (feeds.length === 0) return CONDITION_MET;
+  return anyOf(feeds, (feed) => checkStateHasValue(getOrThrow(world.feeds, feed), 'working'));
+}
+
+/** Holds if a cable is connected and its switch, if it has one, is working. */
+export function isUplinkWorking(
+  plan: Plan,
+  world: World,
+  { cable, switch: switchId }: Plan['uplinks'][string][number],
+): ConditionResult {
+  const connected = checkStateHasValue(getOrThrow(world.cables, cable), 'connected');
+  if (switchId === null) return connected;
+  return every(
+    connected,
+    checkStateHasValue(getOrThrow(world.switches, switchId), 'connected'),
+    hasWorkingPowerFeed(plan, world, switchId),
+  );
+}
