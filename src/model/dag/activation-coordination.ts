@@ -31,12 +31,14 @@ export function grantMountPermissionManually(
   const forcedNode = getById(world.nodes, values.node);
   const namedIds = [forcedNode.id, ...(values.others?.split(' ') ?? [])];
   for (const id of namedIds) getById(world.nodes, id).mayMount = { value: true, since };
-  const unreachableNodes = world.nodes.filter(
+  const evictedNodes = world.nodes.filter(
     (node) =>
       !namedIds.includes(node.id) &&
-      (node.system.value !== 'up' || !canReachNode(plan, world, forcedNode, node).holds),
+      (forcedNode.evicted.value.includes(node.id) ||
+        node.system.value !== 'up' ||
+        !canReachNode(plan, world, forcedNode, node).holds),
   );
-  forcedNode.evicted = { value: unreachableNodes.map(({ id }) => id), since };
+  forcedNode.evicted = { value: evictedNodes.map(({ id }) => id), since };
 }
 
 function qualifiesToMount(context: RunContext, node: Node): boolean {

@@ -252,3 +252,18 @@ test('a removed copy is not mounted when quorum is forced on its server', () => 
   expect(all('quorum-forced')).toHaveLength(1);
   expect(all('copy-mounted', 'DB1.MBX1')).toEqual([]);
 });
+
+test('an excluded server stays out of the DAG after quorum is forced', () => {
+  const { all } = runScenario('dag-dac', [
+    '0s power-off MBX4',
+    '5m leave-out MBX4',
+    '6m power-on MBX4',
+    '10m power-off MBX1',
+    '10m power-off MBX2',
+    '10m power-off MBX3',
+    '11m power-on MBX1',
+    '20m force-quorum MBX1',
+  ]);
+  expect(all('quorum-forced')).toHaveLength(1);
+  expect(all('node-joined', 'MBX4')).toEqual([]);
+});
