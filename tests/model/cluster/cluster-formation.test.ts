@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { cluster } from '../support/cluster.ts';
+import { runScenario } from '../support/run-scenario.ts';
 
 test('when a cluster forms, the nodes whose votes gave it quorum join before any other node', () => {
   // NODE3, NODE4 and NODE5 can reach each other, and NODE4 can reach the witness, so they have 4 of
@@ -52,4 +53,16 @@ test('a node that is still waiting to join does not count towards the quorum of 
   const running = run.world().nodes.filter(({ service }) => service.value === 'running');
   expect(running.map(({ id }) => id)).toEqual(['NODE3', 'NODE4', 'NODE5']);
   expect(run.all('cluster-formed')).toHaveLength(1);
+});
+
+test('a node without a vote is not described as the only voter', () => {
+  const { messages } = runScenario('ag-no-witness', [
+    '0s power-off SQL1',
+    '0s power-off SQL2',
+    '1m power-on SQL2',
+    '1m power-on SQL1',
+  ]);
+  expect(messages('votes-counted').map(({ text }) => text)).toContain(
+    'SQL1’s partition has the only vote',
+  );
 });

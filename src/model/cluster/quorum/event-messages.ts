@@ -173,7 +173,7 @@ function isShare({ scenario }: Plan, resourceId: string): boolean {
 function describeVoteCount({ node, votes, of }: EventPayloads['votes-counted']): string {
   if (votes === 0) return `No node in ${node}’s partition has a vote`;
   return of === 1
-    ? `${node} is the only node that has a vote`
+    ? `${node}’s partition has the only vote`
     : votes === 1
       ? `${node} has only 1 of the ${of} votes`
       : `${node}’s partition has ${votes} of the ${of} votes`;
