@@ -267,3 +267,16 @@ test('an excluded server stays out of the DAG after quorum is forced', () => {
   expect(all('quorum-forced')).toHaveLength(1);
   expect(all('node-joined', 'MBX4')).toEqual([]);
 });
+
+test('data loss can be accepted on a suspended copy only after it is resumed', () => {
+  const { refusals, all } = runScenario('dag', [
+    '0s power-off MBX3',
+    '5m fail DB4.MBX1',
+    '6m suspend-copy DB4.MBX2',
+    '10m accept-loss DB4.MBX2',
+    '11m resume-copy DB4.MBX2',
+    '12m accept-loss DB4.MBX2',
+  ]);
+  expect(refusals).toMatchObject([{ code: 'not-waiting' }]);
+  expect(all('database-copy-resumed')[0]?.at).toBeLessThan(all('loss-accepted')[0]?.at ?? 0);
+});
