@@ -280,3 +280,13 @@ test('data loss can be accepted on a suspended copy only after it is resumed', (
   expect(refusals).toMatchObject([{ code: 'not-waiting' }]);
   expect(all('database-copy-resumed')[0]?.at).toBeLessThan(all('loss-accepted')[0]?.at ?? 0);
 });
+
+test('a server cannot be excluded while no cluster service is running', () => {
+  const { refusals } = runScenario('dag', [
+    '0s power-off MBX1',
+    '0s power-off MBX2',
+    '0s power-off MBX3',
+    '1m leave-out MBX1',
+  ]);
+  expect(refusals).toMatchObject([{ code: 'no-cluster' }]);
+});
