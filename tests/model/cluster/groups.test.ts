@@ -146,3 +146,14 @@ test('bringing a standalone server online does not mention a cluster', () => {
   const run = runScenario('one-server', ['0s take-offline EXCH', '1m bring-online EXCH']);
   expect(run.messages('group-brought-online')[0]?.why).toMatch(/^The server /);
 });
+
+test.each([
+  ['EXMBX.FailbackWindowStart', '-1'],
+  ['EXMBX.FailoverPeriod', '2h'],
+])('setting %s to %s twice is refused with the value as typed', (key, value) => {
+  const { refusals } = runScenario('scc-base', [
+    `0s set ${key} ${value}`,
+    `1s set ${key} ${value}`,
+  ]);
+  expect(JSON.stringify(refusals)).toContain(`${key} is already set to ${value}.`);
+});
