@@ -23,6 +23,6 @@ export const impairmentEventMessages = {
   })),
   'traffic-freed': ({ values }, plan) => ({
     text: `You clear the network faults on ${connectionName(plan, values.part)}`,
-    why: 'Packets are no longer blocked, dropped or delayed. The physical link was connected the whole time.',
+    why: 'Packets are no longer blocked, dropped or delayed.',
   }),
 } satisfies EventMessagesByKind<keyof ImpairmentEvents>;

@@ -32,3 +32,10 @@ test.each([
     expect(run.all('heartbeats-unanswered')[0]).toMatchObject({ values: { inARow } });
   },
 );
+
+test('clearing the faults of a reconnected network does not say that it stayed connected', () => {
+  const run = runScenario('scc-base', ['0s firewall private', '1s cut private', '2s mend private']);
+  expect(run.messages('traffic-freed')[0]?.why).toBe(
+    'Packets are no longer blocked, dropped or delayed.',
+  );
+});
