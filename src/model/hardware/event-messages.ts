@@ -157,7 +157,7 @@ export const hardwareEventMessages = {
     text: `You reconnect ${describePath(plan, values, 'to')}`,
     why: hasSeveralPaths(plan, values)
       ? `${values.node} can use this path for disk reads and writes again.`
-      : `${values.node} can reach the disks again.${plan.quorum ? ' Reconnecting does not change which node owns the disks.' : ''}`,
+      : `${values.node} is connected to the storage again.${plan.quorum ? ' Reconnecting does not change which node owns the disks.' : ''}`,
   }),
   'controller-failed': defineUndetectedFaultMessage(({ values, why }, plan) => ({
     text: `You simulate a failure of ${nameOf(plan, values.controller)}`,

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { cluster } from '../support/cluster.ts';
 import { FULL_REDUNDANCY } from '../support/cluster-variants.ts';
+import { runScenario } from '../support/run-scenario.ts';
 
 const redundantCluster = cluster(FULL_REDUNDANCY);
 
@@ -56,4 +57,13 @@ test('a teamed adapter carries no traffic if one cable is blocked and the other 
   const run = redundantCluster.do('0s cut switch-2', '1s isolate NODE1.public').run();
   expect(run.kinds).toContain('service-lost');
   expect(run.outcome()).toBe('online on NODE2');
+});
+
+test('reconnecting a path to a failed array does not say that the disks are reachable', () => {
+  const run = runScenario('scc-base', [
+    '0s fail array',
+    '1s cut NODE2.path-1',
+    '2s mend NODE2.path-1',
+  ]);
+  expect(run.messages('path-mended')[0]?.why).toMatch(/^NODE2 is connected to the storage again/);
 });
