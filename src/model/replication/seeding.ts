@@ -77,6 +77,10 @@ export function startSeeding(copyContext: PassiveCopyRunContext): Refusal | null
   copyState.files = { value: 'unusable', since };
   copyState.copying = { from: null, next: from };
   copyState.replaying = { from: null, next: from };
+  // The seeded database already contains the changes in all earlier logs.
+  group.deeds = group.deeds.map((change) =>
+    change.kind === 'purge' && change.log < from ? { ...change, isReplayed: true } : change,
+  );
   context.schedule(at + takesMs, 'seeding-ends', copy);
   return null;
 }
