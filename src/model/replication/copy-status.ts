@@ -70,6 +70,13 @@ function canShipLogs({ plan, world }: PassiveCopyContext, from: Node, to: Node):
   return anyOf(clientNetworks, ({ id }) => canReachOnNetwork(plan, world, from, to, id));
 }
 
+/** Holds if the hosts of the two copies are the same server, or can reach each other. */
+export function canReachActiveCopyHost(copyContext: PassiveCopyContext): ConditionResult {
+  const activeHost = activeCopyHostOf(copyContext);
+  const copyHost = passiveCopyHostOf(copyContext);
+  return activeHost === copyHost ? CONDITION_MET : canShipLogs(copyContext, activeHost, copyHost);
+}
+
 function canAccessDisks(
   { plan, world }: PassiveCopyContext,
   node: Node,
@@ -110,13 +117,12 @@ export function canAccessPassiveDisks(copyContext: PassiveCopyContext): Conditio
 export function canReadActiveLogs(copyContext: PassiveCopyContext): ConditionResult {
   const { database } = copyContext.copy.group;
   const { logs } = databaseFilesOf(copyContext.world, database);
-  const copyHost = passiveCopyHostOf(copyContext);
   const activeHost = activeCopyHostOf(copyContext);
   const result = every(
     checkStateHasValue(logs, 'kept'),
     checkStateHasValue(activeHost.system, 'up', 'shutting-down'),
     canAccessDisks(copyContext, activeHost, databaseDisksOf(copyContext, database, 'logs')),
-    activeHost === copyHost ? CONDITION_MET : canShipLogs(copyContext, activeHost, copyHost),
+    canReachActiveCopyHost(copyContext),
   );
   return withFailureReason(result, 'The active copy’s logs cannot be read.');
 }

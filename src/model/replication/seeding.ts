@@ -11,7 +11,12 @@ import type { ConditionResult } from '../kernel/rule.ts';
 import type { EventOf, RunContext } from '../subsystem.ts';
 import { createRefusal, refuseAlreadyInState } from '../wording/refusals.ts';
 import type { Refusal } from '../wording/refusals.ts';
-import { canAccessPassiveDisks, isReplicationRunning, logShippingRule } from './copy-status.ts';
+import {
+  canAccessPassiveDisks,
+  canReachActiveCopyHost,
+  isReplicationRunning,
+  logShippingRule,
+} from './copy-status.ts';
 import { currentLogAtTime } from './log-stream.ts';
 import { isCopyMountable, listPassiveCopyContexts } from './state.ts';
 import type { PassiveCopyRunContext } from './state.ts';
@@ -37,7 +42,7 @@ export function invalidateCopiesAfterRestore(
       copyState.files = { value: 'unusable', since };
 }
 
-/** Holds if seeding is possible: the database is mounted and the passive copy is writable. */
+/** Holds if seeding is possible: the database is mounted, and the copy is reachable and writable. */
 function canSeed(copyContext: PassiveCopyRunContext): ConditionResult {
   return every(
     withFailureReason(
@@ -46,6 +51,10 @@ function canSeed(copyContext: PassiveCopyRunContext): ConditionResult {
     ),
     isReplicationRunning(copyContext),
     canAccessPassiveDisks(copyContext),
+    withFailureReason(
+      canReachActiveCopyHost(copyContext),
+      'The two servers cannot reach each other over the network that is used for replication.',
+    ),
   );
 }
 
