@@ -37,7 +37,7 @@ const checkQuorumDisk: ScenarioConsistencyCheck = (file) => {
   const quorumModel = quorumModelOf(file);
   const disks = definedItemsWithIndex(file.storage?.disks);
   const usesDisk = usesQuorumDisk(quorumModel);
-  if (usesDisk && !('storage' in file) && 'replicas' in file) {
+  if (usesDisk && !('storage' in file) && ('replicas' in file || 'databases' in file)) {
     const message = `the scenario has no quorum disk; use "quorum: node-majority" or configure a file share witness`;
     return invalidValueProblem(['quorum'], message);
   }
@@ -144,7 +144,11 @@ const checkDiskResources: ScenarioConsistencyCheck = (file) => {
   const areResourcesValid =
     definedItemsWithIndex(file.groups).every(([, group]) => group.resources !== undefined) &&
     resources.every(([, { type }]) => type !== undefined);
-  if (!areResourcesValid || usedDisks.length === 0) return [];
+  const lacksQuorumResource =
+    file.groups !== undefined &&
+    usesQuorumDisk(quorumModelOf(file)) &&
+    !resources.some(([, { type }]) => type === 'physical-disk');
+  if (!areResourcesValid || (usedDisks.length === 0 && !lacksQuorumResource)) return [];
   return definedItemsWithIndex(file.storage?.disks).flatMap(
     ([index, { id, holds }]): ScenarioProblem[] => {
       if (id === undefined) return [];

@@ -1,0 +1,28 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { parse } from 'yaml';
+import { checkScenario } from '#model/schema';
+
+/** Reads a built-in scenario file without its scripted runs and the given keys. */
+function fileWithout(id: string, ...keys: readonly string[]) {
+  const file = parse(
+    readFileSync(new URL(`../../../src/scenarios/${id}.yaml`, import.meta.url), 'utf8'),
+  );
+  for (const key of ['try', ...keys]) delete file[key];
+  return file;
+}
+
+const problemsOf = (file: object): string =>
+  checkScenario('x', file)
+    .problems.map(({ message }) => message)
+    .join();
+
+test('a DAG cannot use the default quorum model, because it has no quorum disk', () => {
+  expect(problemsOf(fileWithout('dag', 'quorum'))).toContain('the scenario has no quorum disk');
+});
+
+test('a quorum disk needs a resource even if no other disk has one', () => {
+  const file = fileWithout('ccr', 'quorum', 'witness');
+  file.storage.disks.push({ id: 'Q', letter: 'Q:', holds: 'quorum' });
+  expect(problemsOf(file)).toContain('no resource uses quorum disk Q');
+});
