@@ -3,6 +3,7 @@ import { componentsById } from '../scenario/components.ts';
 import { isWindows2008OrLater, isWindows2016OrLater } from '../scenario/windows-versions.ts';
 import type { GroupDefinition, NetworkDefinition, Scenario } from '../scenario/types.ts';
 import { usesRemoteWitness, witnessTypeOf } from '../witnesses/index.ts';
+import { describeCount } from '../wording/counts-and-lists.ts';
 
 /** Returns warnings about a configuration that is valid but unsupported or unwise. */
 type WarningCheck = (scenario: Scenario) => string | readonly string[];
@@ -165,16 +166,18 @@ const clusterGroup: WarningCheck = (scenario) => {
 };
 
 const quorumModel: WarningCheck = ({ quorum, profile, nodes, arrays: [array] }) => {
-  const isEven = nodes.length % 2 === 0;
+  const voters = nodes.filter(({ weight }) => weight !== 0).length;
+  const nodeCount = describeCount(voters, voters === nodes.length ? 'node' : 'voting node');
+  const isEven = voters % 2 === 0;
   if (quorum === 'disk' && isWindows2008OrLater(profile)) {
     return 'The cluster uses a disk-only quorum, which is supported but not recommended in Windows Server 2008 and later (see TechNet article bb676571)';
   }
   if (isWindows2016OrLater(profile)) {
     return quorum === 'node-majority' && isEven
-      ? `The cluster has ${nodes.length} nodes and no witness. With an even number of voting nodes, dynamic quorum removes one node’s vote. Whether the cluster survives a failure can then depend on which node fails (see “Understanding quorum”, Microsoft Learn)`
+      ? `The cluster has ${nodeCount} and no witness. With an even number of voting nodes, dynamic quorum removes one node’s vote. Whether the cluster survives a failure can then depend on which node fails (see “Understanding quorum”, Microsoft Learn)`
       : [];
   }
-  if (quorum === 'node-majority' && nodes.length === 2) {
+  if (quorum === 'node-majority' && nodes.length === 2 && voters === 2) {
     return 'With two nodes and no witness, the cluster loses quorum if either node fails (KB 921181)';
   }
   const isShared = array && array.node === undefined;
@@ -182,7 +185,7 @@ const quorumModel: WarningCheck = ({ quorum, profile, nodes, arrays: [array] }) 
     return `Microsoft recommends a disk witness ("node-and-disk-majority") for a single copy cluster. A ${witnessTypeOf(quorum)?.name} is intended for clusters in which each node has its own copy of the data (see TechNet article bb676571)`;
   }
   return witnessTypeOf(quorum) && !isEven
-    ? `With ${nodes.length} nodes, a witness makes the total number of votes even, so it adds no fault tolerance. A failed witness then reduces the number of node failures that the cluster can survive (based on TechNet article cc773510)`
+    ? `With ${nodeCount}, a witness makes the total number of votes even, so it adds no fault tolerance. A failed witness then reduces the number of node failures that the cluster can survive (based on TechNet article cc773510)`
     : [];
 };
 

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { checkScenario } from '#model/schema';
+import { checkScenario, configurationWarningsFor } from '#model/schema';
 
 /** Reads a built-in scenario file without its scripted runs and the given keys. */
 function fileWithout(id: string, ...keys: readonly string[]) {
@@ -25,4 +25,16 @@ test('a quorum disk needs a resource even if no other disk has one', () => {
   const file = fileWithout('ccr', 'quorum', 'witness');
   file.storage.disks.push({ id: 'Q', letter: 'Q:', holds: 'quorum' });
   expect(problemsOf(file)).toContain('no resource uses quorum disk Q');
+});
+
+test('quorum warnings count only the nodes that have a vote', () => {
+  const file = fileWithout('dag');
+  const warnings = () => {
+    const { scenario } = checkScenario('x', file);
+    return scenario && configurationWarningsFor(scenario).join();
+  };
+  file.nodes.push({ id: 'MBX4', weight: 0 });
+  expect(warnings()).not.toContain('no witness');
+  file.nodes.push({ id: 'MBX5' });
+  expect(warnings()).toContain('The cluster has 4 voting nodes and no witness');
 });
