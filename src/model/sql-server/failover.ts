@@ -4,6 +4,7 @@ import {
   eventReasonForUserAction,
   causeIdsOf,
   every,
+  conditionResult,
   conditionResultFromEvent,
   checkStateHasValue,
   withFailureReason,
@@ -125,7 +126,8 @@ function stepDown(context: RunContext, { id, system }: Node, since: EventId): vo
 /** The cluster resource behaviour of an availability group. Its owner is the primary replica. */
 export const availabilityGroupBehaviour: ResourceBehaviour = {
   canComeOnline(context, _resource, { id }) {
-    const replica = replicaOnNode(context, id) as Replica;
+    const replica = replicaOnNode(context, id);
+    if (!replica) return conditionResult(false, [], `${id} does not host a replica.`);
     const roleCheck = canTakePrimaryRole(replica);
     if (!roleCheck.holds)
       return withFailureReason(roleCheck, `The replica on ${id} is not synchronised.`);
