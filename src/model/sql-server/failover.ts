@@ -101,6 +101,9 @@ function becomePrimary(replica: Replica, onlineEvent: EventId): void {
   });
   for (const secondary of getSecondaryReplicas(context)) {
     const { sql: other } = secondary;
+    // An asynchronous replica counts as synchronised only while it is the primary.
+    if (other.commits === 'asynchronous' && other.isSynchronized.value)
+      other.isSynchronized = { value: false, since };
     // A secondary keeps its session only if it can open a new connection to the new primary.
     if (
       other.session.value === 'open' &&

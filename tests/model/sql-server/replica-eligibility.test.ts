@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { loadScenario, runTimedActions } from '#authoring';
-import { planOf } from '#model';
+import { planOf, replicaReportsAt } from '#model';
 
 const scenario = loadScenario('ag-three-replicas');
 
@@ -11,4 +11,18 @@ test('the group does not come online on a possible owner that has no replica', (
     '1s power-off SQL1',
   ]);
   expect(JSON.stringify(execution.occurrences)).toContain('SQL3 does not host a replica.');
+});
+
+test('an asynchronous replica is not synchronised after it gives up the primary role', () => {
+  const run = runTimedActions(planOf(scenario), [
+    '0s crash SQL1.sql',
+    '0s crash SQL2.sql',
+    '5m force-failover SQL3.sql',
+    '6m start-service SQL1.sql',
+    '7m resume-copy SQL1.sql',
+    '10m fail-over SQL1.sql',
+  ]);
+  const [first, , third] = replicaReportsAt(run.plan, run.worldAt(run.end), run.end);
+  expect(first?.role).toBe('primary');
+  expect(Object.values(third ?? {})).toContain('synchronizing');
 });
