@@ -246,7 +246,9 @@ export function performManualFailover({
   if (!isSynchronizedReplica(sql))
     return createRefusal(
       'not-synchronized',
-      `${node} is not synchronised, so a failover could lose commits. Wait until it has caught up, or choose another replica.`,
+      sql.commits === 'asynchronous'
+        ? `${node} uses asynchronous commit, so it can become the primary replica only through a forced failover. For a planned failover, choose a synchronous replica.`
+        : `${node} is not synchronised, so a failover could lose commits. Wait until it has caught up, or choose another replica.`,
     );
   const { group } = availabilityGroupResourceOf(plan);
   const { properties } = world;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { loadScenario, runTimedActions } from '#authoring';
-import { planOf, replicaReportsAt } from '#model';
+import { actionsOfScriptedRun, execute, planOf, replicaReportsAt } from '#model';
 
 const scenario = loadScenario('ag-three-replicas');
 
@@ -25,4 +25,12 @@ test('an asynchronous replica is not synchronised after it gives up the primary 
   const [first, , third] = replicaReportsAt(run.plan, run.worldAt(run.end), run.end);
   expect(first?.role).toBe('primary');
   expect(Object.values(third ?? {})).toContain('synchronizing');
+});
+
+test('a planned failover to an asynchronous replica is refused because of its commit mode', () => {
+  const plan = planOf(scenario);
+  const actions = actionsOfScriptedRun(plan, { do: ['0s fail-over SQL3.sql'] });
+  expect(JSON.stringify(execute({ plan, actions }).refusals)).toContain(
+    'SQL3 uses asynchronous commit',
+  );
 });
