@@ -30,3 +30,13 @@ describe.each(['port', 'certificate'])('a fault in the endpoint %s', (reason) =>
     expect(run.missingCommitsOn('SQL1', '1h')).toBeGreaterThan(100_000);
   });
 });
+
+test('an endpoint fault that is limited to one secondary does not block the other', () => {
+  const run = runAvailabilityGroup([
+    '0s refuse SQL1.sql port SQL3',
+    '1s restart SQL2',
+    '20m restart SQL3',
+  ]);
+  expect(run.missingCommitsOn('SQL2', '1h')).toBe(0);
+  expect(run.missingCommitsOn('SQL3', '1h')).toBeGreaterThan(0);
+});
