@@ -40,3 +40,8 @@ test('an endpoint fault that is limited to one secondary does not block the othe
   expect(run.missingCommitsOn('SQL2', '1h')).toBe(0);
   expect(run.missingCommitsOn('SQL3', '1h')).toBeGreaterThan(0);
 });
+
+test('a disconnected cable is recorded as the cause of the writes that it blocks', () => {
+  const { occurrences: events } = runAvailabilityGroup(['0s cut SQL2.public']).execution;
+  expect(events.find(({ kind }) => kind === 'service-lost')?.because).toContain(events[0]?.id);
+});
