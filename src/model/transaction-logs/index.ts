@@ -46,6 +46,7 @@ import {
   hasPassiveCopy,
   recordLogsInBackup,
   writeQueuedMailToLogs,
+  setLastTruncatedLog,
   startLogStream,
 } from './log-generation.ts';
 
@@ -195,6 +196,8 @@ export const transactionLogSubsystem: Subsystem = {
       return { stream, deleted: 0, inBackup: 0 };
     });
     const world = { ...baseWorld, ownLogs };
+    for (const database of plan.allDatabases)
+      setLastTruncatedLog({ plan, world }, database, plan.scenario.start);
     const disks = baseWorld.disks.map((disk, number) => {
       const bytes = plan.scenario.disks[number]?.free;
       const room =

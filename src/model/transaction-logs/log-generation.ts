@@ -94,6 +94,22 @@ function isWrittenTo(context: RunContext, database: ResolvedResource): boolean {
   return currentUserActivity(context.world).value && isMounted && isReachable;
 }
 
+/** Calculates the newest log that the last backup truncated, if the database's logs are tracked. */
+export function setLastTruncatedLog(
+  context: ReadContext,
+  database: ResolvedResource,
+  at: Instant,
+): void {
+  const { plan, world } = context;
+  const unreplicated = unreplicatedLogsOf(world, database);
+  if (unreplicated.stream.length === 0) return;
+  const logsSinceBackup = countLogsFilled(context, databaseFilesOf(world, database).backupAt, at);
+  unreplicated.deleted =
+    currentLogAtTime(unreplicated.stream, at) -
+    logsSinceBackup -
+    plan.scenario.parameters.checkpointDepthLogs;
+}
+
 export function startTrackingLogs(context: RunContext, database: ResolvedResource): void {
   const { plan, world, at, parameters } = context;
   const unreplicated = unreplicatedLogsOf(world, database);
@@ -102,9 +118,11 @@ export function startTrackingLogs(context: RunContext, database: ResolvedResourc
     at,
     isWritten: isWrittenTo(context, database),
   });
-  const logsSinceBackup = countLogsFilled(context, databaseFilesOf(world, database).backupAt, at);
-  unreplicated.deleted =
-    currentLogAtTime(unreplicated.stream, at) - logsSinceBackup - parameters.checkpointDepthLogs;
+  setLastTruncatedLog(context, database, at);
+  const { backingUpSince, jobEndsAt } = databaseFilesOf(world, database);
+  if (backingUpSince === null) return;
+  const logsDuringBackup = countLogsFilled(context, jobEndsAt - parameters.backupDuration, at);
+  unreplicated.inBackup = currentLogAtTime(unreplicated.stream, at) - logsDuringBackup - 1;
 }
 
 /** Starts or stops log generation, since logs fill only while users are writing. */
