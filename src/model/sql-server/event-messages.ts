@@ -134,7 +134,7 @@ export const sqlServerEventMessages = {
     explains: true,
     tell: ({ values }) => ({
       text: `The cluster detects that SQL Server on ${values.node} has stopped`,
-      why: 'The cluster service checks every second whether SQL Server is running.',
+      why: 'The cluster service checks whether SQL Server is running once per heartbeat interval (every second by default).',
     }),
   },
   'session-lost': {

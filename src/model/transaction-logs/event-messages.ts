@@ -54,7 +54,7 @@ export const transactionLogEventMessages = {
   })),
   'disk-freed': ({ values }, plan) => ({
     text: `You free up ${describeSize(values.bytes)} on disk ${letterOf(plan, values.disk)}`,
-    why: 'Exchange can write logs again. If a database was dismounted, you still need to mount it.',
+    why: 'Exchange can write logs if at least 1 MB is free. If a database was dismounted, you still need to mount it.',
   }),
   'log-removed': defineUndetectedFaultMessage(({ values: { part, which } }, plan) => ({
     text: `You remove ${which === 'open' ? 'the current log' : 'the newest closed log'} of ${databaseOrStorageGroupName(plan, part)}`,
