@@ -5,12 +5,22 @@ import { hasReplicas } from './frame/replicas/index.ts';
 import { outcomeOf } from './outcome.ts';
 import type { NarratedRun } from './narrated-run.ts';
 import { describeRecovery, findLeastCostlyRecovery } from './recovery-actions.ts';
-import { describeLostTransactions } from './recovery-cost.ts';
+import { dataLostInEvents, describeLostTransactions } from './recovery-cost.ts';
 
 function describeDismountedTime(downtime: Milliseconds): string {
   return downtime === 0
     ? 'Every database stayed mounted.'
     : `At least one database was unavailable for ${describeDuration(downtime)}.`;
+}
+
+function describeDagOutcome(run: NarratedRun, downtime: Milliseconds): string {
+  // A DAG is degraded while any of its databases is dismounted.
+  if (!run.isBack)
+    return 'At least one database stays dismounted until an administrator recovers it.';
+  const { logs } = dataLostInEvents(run.execution.occurrences, 0);
+  const loss =
+    logs === 0 ? '' : ` ${describeCount(logs, 'log')} ${logs === 1 ? 'was' : 'were'} lost.`;
+  return describeDismountedTime(downtime) + loss;
 }
 
 function describeWriteOutage(downtime: Milliseconds): string {
@@ -45,7 +55,8 @@ function withMessageCounts(
 }
 
 /** Summarises the outcome of a run. An unresolved outage is described without a duration. */
-export function describeOutcome({ plan, execution, chronicle: timeline }: NarratedRun): string {
+export function describeOutcome(run: NarratedRun): string {
+  const { plan, execution, chronicle: timeline } = run;
   const { downtimeMs, messages } = outcomeOf(execution);
   const finalStatus = timeline.service.at(-1)?.value;
   const isRestored = finalStatus === 'online' || finalStatus === 'degraded';
@@ -53,11 +64,7 @@ export function describeOutcome({ plan, execution, chronicle: timeline }: Narrat
     return isRestored
       ? describeWriteOutage(downtimeMs) + describeLostTransactions(execution.occurrences)
       : 'Writes are unavailable until an administrator restores service.';
-  // A DAG is degraded while any of its databases is dismounted.
-  if (hasDagDatabases(plan))
-    return finalStatus === 'online'
-      ? describeDismountedTime(downtimeMs)
-      : 'At least one database stays dismounted until an administrator recovers it.';
+  if (hasDagDatabases(plan)) return describeDagOutcome(run, downtimeMs);
   const hasMail = plan.mailboxServers.includes(plan.subject);
   const service = hasMail ? 'Mail' : capitalised(groupName(plan, plan.subject.id));
   const recovery = isRestored ? null : findLeastCostlyRecovery(execution);

@@ -1,0 +1,24 @@
+import { expect, test } from 'vitest';
+import { loadScenario, runTimedActions } from '#authoring';
+import { planOf } from '#model';
+import { describeOutcome, describeResultBriefly } from '#presentation';
+
+const runOf = (id: string, ...lines: readonly string[]) =>
+  runTimedActions(planOf(loadScenario(id)), lines);
+
+test('the summaries of a DAG run give the number of lost logs', () => {
+  const run = runOf('dag', '0s power-off MBX3', '5m fail DB4.MBX1', '10m accept-loss DB4.MBX2');
+  expect(describeResultBriefly(run)).toMatch(/; 8 logs lost$/);
+  expect(describeOutcome(run)).toMatch(/ 8 logs were lost\.$/);
+});
+
+test('the brief result of a forced failover gives the number of lost commits', () => {
+  const run = runOf(
+    'ag-three-replicas',
+    '0s power-off SQL1',
+    '0s power-off SQL2',
+    '10m force-quorum SQL3',
+    '11m force-failover SQL3.sql',
+  );
+  expect(describeResultBriefly(run)).toMatch(/; fails over to SQL3; \d+ commits lost$/);
+});
