@@ -17,6 +17,8 @@ function describeDagOutcome(run: NarratedRun, downtime: Milliseconds): string {
   // A DAG is degraded while any of its databases is dismounted.
   if (!run.isBack)
     return 'At least one database stays dismounted until an administrator recovers it.';
+  if (run.frameAt(run.end).databases?.rows.some(({ owners }) => owners > 1))
+    return 'At least one database is mounted on two servers at once (split-brain).';
   const { logs } = dataLostInEvents(run.execution.occurrences, 0);
   const loss =
     logs === 0 ? '' : ` ${describeCount(logs, 'log')} ${logs === 1 ? 'was' : 'were'} lost.`;

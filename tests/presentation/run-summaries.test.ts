@@ -22,3 +22,8 @@ test('the brief result of a forced failover gives the number of lost commits', (
   );
   expect(describeResultBriefly(run)).toMatch(/; fails over to SQL3; \d+ commits lost$/);
 });
+
+test('the summary of a DAG that ends in split-brain says so', () => {
+  const run = runOf('dag-two-sites', '0s cut link', '10m force-quorum MBX3 MBX4');
+  expect(describeOutcome(run)).toContain('(split-brain)');
+});
