@@ -58,10 +58,8 @@ function withMessageCounts(
 
 /** Summarises the outcome of a run. An unresolved outage is described without a duration. */
 export function describeOutcome(run: NarratedRun): string {
-  const { plan, execution, chronicle: timeline } = run;
+  const { plan, execution, chronicle: timeline, isBack: isRestored } = run;
   const { downtimeMs, messages } = outcomeOf(execution);
-  const finalStatus = timeline.service.at(-1)?.value;
-  const isRestored = finalStatus === 'online' || finalStatus === 'degraded';
   if (hasReplicas(plan))
     return isRestored
       ? describeWriteOutage(downtimeMs) + describeLostTransactions(execution.occurrences)
@@ -70,9 +68,10 @@ export function describeOutcome(run: NarratedRun): string {
   const hasMail = plan.mailboxServers.includes(plan.subject);
   const service = hasMail ? 'Mail' : capitalised(groupName(plan, plan.subject.id));
   const recovery = isRestored ? null : findLeastCostlyRecovery(execution);
+  const extent = timeline.service.at(-1)?.value === 'degraded' ? 'partly ' : '';
   const outage = isRestored
     ? describeDowntime(service, downtimeMs)
-    : `${service} is unavailable${recovery ? '' : ' until an administrator restores service'}`;
+    : `${service} is ${extent}unavailable${recovery ? '' : ' until an administrator restores service'}`;
   const summary = hasMail ? withMessageCounts(outage, messages, isRestored) : `${outage}.`;
   return recovery ? `${summary} ${describeRecovery(recovery)}` : summary;
 }

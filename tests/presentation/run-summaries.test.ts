@@ -27,3 +27,15 @@ test('the summary of a DAG that ends in split-brain says so', () => {
   const run = runOf('dag-two-sites', '0s cut link', '10m force-quorum MBX3 MBX4');
   expect(describeOutcome(run)).toContain('(split-brain)');
 });
+
+test('a partial outage that does not end is summarised without a duration', () => {
+  const scenario = loadScenario('scc-two-nodes');
+  const groups = scenario.groups.map((group) => {
+    const database = group.resources.find(({ type }) => type === 'mailbox-database');
+    return database
+      ? { ...group, resources: [...group.resources, { ...database, id: 'db2', name: 'DB2' }] }
+      : group;
+  });
+  const run = runTimedActions(planOf({ ...scenario, groups }), ['0s take-offline db2']);
+  expect(describeOutcome(run)).toMatch(/^Mail is partly unavailable/);
+});
