@@ -113,7 +113,8 @@ export function formatRunMetric(name: RunMetricName, run: NarratedRun, at: Insta
 
 /**
  * Returns the value that a sentence about a run shows, and the time that it describes: `after` the
- * first action, or else the end of the run. A total always covers the whole run.
+ * first action, or else the end of the run. A total always covers the whole run. The returned
+ * `instant` is limited to the timeline, so that a diagram can show it.
  */
 export function runMetricForDisplay(
   name: RunMetricName,
@@ -124,11 +125,13 @@ export function runMetricForDisplay(
   const requestedAt = after === undefined ? narratedRun.end : start + after;
   const run = narratedRun.isEndless ? narratedRun.watchedUntil(requestedAt) : narratedRun;
   const instant = Math.min(requestedAt, run.end);
+  // The state of a finished run is also known after the end of its timeline.
+  const measuredAt = run.execution.unfinished ? instant : requestedAt;
   const isAtGivenTime = after !== undefined && isPointInTimeMetric(name);
   return {
     run,
     instant,
-    text: formatRunMetric(name, run, isAtGivenTime ? instant : run.execution.steadyAt),
+    text: formatRunMetric(name, run, isAtGivenTime ? measuredAt : run.execution.steadyAt),
   };
 }
 

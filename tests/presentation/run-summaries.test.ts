@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { loadScenario, runTimedActions } from '#authoring';
 import { planOf } from '#model';
-import { describeOutcome, describeResultBriefly } from '#presentation';
+import { describeOutcome, describeResultBriefly, runMetricForDisplay } from '#presentation';
 
 const runOf = (id: string, ...lines: readonly string[]) =>
   runTimedActions(planOf(loadScenario(id)), lines);
@@ -38,4 +38,12 @@ test('a partial outage that does not end is summarised without a duration', () =
   });
   const run = runTimedActions(planOf({ ...scenario, groups }), ['0s take-offline db2']);
   expect(describeOutcome(run)).toMatch(/^Mail is partly unavailable/);
+});
+
+test('a reading after the end of the timeline is measured at the requested time', () => {
+  const run = runOf('lcr', '0s suspend-copy SG1');
+  expect(runMetricForDisplay('copy-queue', run, 3_600_000)).toMatchObject({
+    text: '240',
+    instant: run.end,
+  });
 });
