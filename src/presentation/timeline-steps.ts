@@ -53,7 +53,8 @@ const STEP_KIND_BY_PHASE: Readonly<Record<PhaseKey, TimelineStepKind>> = {
 /** Returns the timeline step while a passive copy is activating, suspended or catching up. */
 function copyStep({ copies: [copy], service, databaseCopies }: World): TimelineStepKind | null {
   if (databaseCopies.some(({ state }) => state.value === 'mounting')) return 'database';
-  if (databaseCopies.some(({ movement }) => movement.value === 'suspended')) return 'apart';
+  const isSuspended = databaseCopies.some(({ movement }) => movement.value === 'suspended');
+  if (isSuspended && service.value === 'online') return 'apart';
   if (!copy) return null;
   if (copy.activation !== null) return 'activation';
   if (service.value !== 'online' || copy.files.value === 'none') return null;

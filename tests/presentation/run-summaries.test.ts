@@ -47,3 +47,8 @@ test('a reading after the end of the timeline is measured at the requested time'
     instant: run.end,
   });
 });
+
+test('a suspended DAG copy does not hide the failover steps of other databases', () => {
+  const { steps } = runOf('dag', '0s suspend-copy DB2.MBX3', '10s power-off MBX1').chronicle;
+  expect(steps.map(({ key }) => key)).toEqual(expect.arrayContaining(['apart', 'silence']));
+});
