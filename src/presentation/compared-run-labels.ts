@@ -17,7 +17,9 @@ function actionTextsOf(
   return events
     .filter(({ rule }) => rule === null)
     .map((event) => {
-      const { text } = eventMessageWithoutEventIds(run.plan, event);
+      const isForced = event.kind === 'activation-started' && !event.values.asked;
+      const text =
+        eventMessageWithoutEventIds(run.plan, event).text + (isForced ? ' by force' : '');
       const delay = event.at - (firstActionAt ?? 0);
       return withDelays && delay > 0 ? `${text} after ${describeDuration(delay)}` : text;
     });

@@ -1,7 +1,12 @@
 import { expect, test } from 'vitest';
 import { loadScenario, runTimedActions } from '#authoring';
 import { planOf } from '#model';
-import { describeOutcome, describeResultBriefly, runMetricForDisplay } from '#presentation';
+import {
+  compareRunOutages,
+  describeOutcome,
+  describeResultBriefly,
+  runMetricForDisplay,
+} from '#presentation';
 
 const runOf = (id: string, ...lines: readonly string[]) =>
   runTimedActions(planOf(loadScenario(id)), lines);
@@ -51,4 +56,12 @@ test('a reading after the end of the timeline is measured at the requested time'
 test('a suspended DAG copy does not hide the failover steps of other databases', () => {
   const { steps } = runOf('dag', '0s suspend-copy DB2.MBX3', '10s power-off MBX1').chronicle;
   expect(steps.map(({ key }) => key)).toEqual(expect.arrayContaining(['apart', 'silence']));
+});
+
+test('a comparison distinguishes a forced activation from an unforced one', () => {
+  const unforced = runOf('scr-force', '0s fail E', '10m activate-copy SG1');
+  const forced = runOf('scr-force', '0s fail E', '10m activate-copy SG1 force');
+  expect(compareRunOutages([unforced, forced], forced.plan)).toMatchObject({
+    names: [expect.stringMatching(/copy of SG1$/), expect.stringMatching(/copy of SG1 by force$/)],
+  });
 });
