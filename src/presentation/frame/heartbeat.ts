@@ -2,6 +2,8 @@ import {
   canReachOnNetwork,
   seededRandomIntegerBelow,
   canHeartbeatsPass,
+  heartbeatPeriodFor,
+  heartbeatThresholdFor,
   intervalsUntilHeartbeatMiss,
   describeDuration,
   getById,
@@ -21,6 +23,7 @@ interface ReceivedHeartbeats {
   readonly level: string;
   readonly lastHeard: Instant;
   readonly flows: boolean;
+  readonly acrossSubnets: boolean;
   /** True if the receiver considers the sender a cluster member. */
   readonly isMember: boolean;
 }
@@ -37,21 +40,32 @@ function heartbeatsReceivedOn(
 ): readonly ReceivedHeartbeats[] {
   return plan.heartbeatLinks
     .filter((link) => link.network === network && isListening(world, link.node))
-    .flatMap(({ node, sender, number }) => {
+    .flatMap(({ node, sender, number, acrossSubnets }) => {
       const link = world.heartbeatLinks[number];
       if (!link) return [];
       const { level, lastHeard, flowing } = link;
       const isMember = getById(world.nodes, node).peers[sender]?.value === 'up';
-      return { sender, level: level.value, lastHeard, flows: flowing.value, isMember };
+      return {
+        sender,
+        level: level.value,
+        lastHeard,
+        flows: flowing.value,
+        acrossSubnets,
+        isMember,
+      };
     });
 }
 
-/** Returns the configured same-subnet heartbeat interval and threshold. */
-function heartbeatSettingsOf(plan: Plan, world: World): { period: Milliseconds; limit: number } {
-  const { heartbeatPeriod, missedHeartbeatsUntilNodeDown } = plan.scenario.parameters;
+/** Returns the heartbeat interval and threshold: the cross-subnet ones if every link needs them. */
+function heartbeatSettingsOf(
+  plan: Plan,
+  world: World,
+  links: readonly ReceivedHeartbeats[],
+): { period: Milliseconds; limit: number } {
+  const link = { acrossSubnets: links.length > 0 && links.every((one) => one.acrossSubnets) };
   return {
-    period: Number(world.properties['SameSubnetDelay']?.value ?? heartbeatPeriod),
-    limit: Number(world.properties['SameSubnetThreshold']?.value ?? missedHeartbeatsUntilNodeDown),
+    period: heartbeatPeriodFor({ plan, world }, link).value,
+    limit: heartbeatThresholdFor({ plan, world }, link).value,
   };
 }
 
@@ -87,8 +101,9 @@ function laneFrom(
   const state = link && world.heartbeatLinks[link.number];
   if (!sender || !receiver || !state)
     return { flows: false, beat: null, arrives: false, misses: false };
-  const { period } = heartbeatSettingsOf(plan, world);
-  const base = sender.heartbeatBases[link.networkNumber] ?? 0;
+  const period = heartbeatPeriodFor({ plan, world }, link).value;
+  const base =
+    (link.acrossSubnets ? sender.acrossBases : sender.heartbeatBases)[link.networkNumber] ?? 0;
   const isSent =
     isListening(world, sender.id) &&
     canReachOnNetwork(plan, world, sender, receiver, network).holds;
@@ -127,11 +142,15 @@ function describeNetworkWithoutMembers(
 
 /** Returns the heartbeat status of one network, as the cluster members on it see it. */
 function heartbeatView(plan: Plan, world: World, network: string, at: Instant): HeartbeatView {
-  const { period, limit } = heartbeatSettingsOf(plan, world);
   const { name } = getById(plan.scenario.networks, network);
   const received = heartbeatsReceivedOn(plan, world, network);
   const members = received.filter(({ isMember }) => isMember);
   const silentMembers = members.filter(({ level }) => level !== 'heard');
+  const { period, limit } = heartbeatSettingsOf(
+    plan,
+    world,
+    silentMembers.length > 0 ? silentMembers : received,
+  );
   const lastHeardAt = Math.min(at, ...silentMembers.map(({ lastHeard }) => lastHeard));
   const missedCount =
     Math.floor((at - lastHeardAt) / period) - intervalsUntilHeartbeatMiss(plan, 0);
