@@ -8,12 +8,16 @@ export interface QueueSample {
   readonly toReplay: number;
 }
 
-/** Samples the first passive copy's queues at `sampleCount` evenly spaced times, if it exists. */
+/**
+ * Samples the first passive copy's queues at `sampleCount` evenly spaced times, if it exists.
+ * `includesPeaks` adds samples just before and at each state change, where a queue stops growing.
+ */
 export function sampleQueueLengths(
   execution: Execution,
   from: Instant,
   to: Instant,
   sampleCount: number,
+  includesPeaks = false,
 ): readonly QueueSample[] {
   const { plan } = execution.run;
   const [copy] = plan.copies;
@@ -27,15 +31,23 @@ export function sampleQueueLengths(
   });
   const [first] = changes;
   if (!first) return [];
-  return Array.from({ length: sampleCount }, (_, index) => {
-    const at = Math.round(from + ((to - from) * index) / (sampleCount - 1));
-    const { replication } = changes.findLast((one) => one.from <= at) ?? first;
-    const { open, inspected, replayed } = logPositionOf(replication, at);
-    const isMountable = isCopyMountable(replication.copy);
-    return {
-      at,
-      toCopy: isMountable ? open - 1 - inspected : 0,
-      toReplay: isMountable ? inspected - replayed : 0,
-    };
-  });
+  const evenTimes = Array.from({ length: sampleCount }, (_, index) =>
+    Math.round(from + ((to - from) * index) / (sampleCount - 1)),
+  );
+  const changeTimes = new Set(
+    includesPeaks ? changes.flatMap((one) => [one.from - 1, one.from]) : [],
+  );
+  const times = [...evenTimes, ...[...changeTimes].filter((at) => at > from && at < to)];
+  return times
+    .toSorted((one, other) => one - other)
+    .map((at) => {
+      const { replication } = changes.findLast((one) => one.from <= at) ?? first;
+      const { open, inspected, replayed } = logPositionOf(replication, at);
+      const isMountable = isCopyMountable(replication.copy);
+      return {
+        at,
+        toCopy: isMountable ? open - 1 - inspected : 0,
+        toReplay: isMountable ? inspected - replayed : 0,
+      };
+    });
 }

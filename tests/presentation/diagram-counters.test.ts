@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { loadScenario, runTimedActions } from '#authoring';
 import { planOf } from '#model';
+import { sampleQueueLengths } from '#presentation';
 
 test('the missed heartbeat counter uses the cross-subnet threshold between subnets', () => {
   const original = planOf(loadScenario('two-sites-today'));
@@ -15,4 +16,14 @@ test('the missed heartbeat counter uses the cross-subnet threshold between subne
   const [view] = run.frameAt(original.scenario.start + 35_000).heartbeats;
   expect(view?.limit).toBe(40);
   expect(view?.missed).toBeGreaterThan(30);
+});
+
+test('the queue samples can include a peak that lies between the evenly spaced times', () => {
+  const { execution, end } = runTimedActions(planOf(loadScenario('lcr')), [
+    '0s suspend-copy SG1',
+    '1h resume-copy SG1',
+  ]);
+  const samples = sampleQueueLengths(execution, 0, end, 2, true);
+  expect(Math.max(...samples.map(({ toCopy }) => toCopy))).toBe(240);
+  expect(sampleQueueLengths(execution, 0, end, 2)).toHaveLength(2);
 });

@@ -20,7 +20,7 @@ interface CopyQueueChartProps {
 export function CopyQueueChart({ narratedRun, scale, until }: CopyQueueChartProps): VNode {
   const { from, to } = scale;
   const samples = useMemo(
-    () => sampleQueueLengths(narratedRun.execution, from, to, SAMPLE_COUNT),
+    () => sampleQueueLengths(narratedRun.execution, from, to, SAMPLE_COUNT, true),
     [narratedRun, from, to],
   );
   const maxQueueLength = Math.max(0, ...samples.map(({ toCopy }) => toCopy));
