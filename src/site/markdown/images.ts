@@ -34,6 +34,11 @@ export const imageUrlsPlugin = defineMdastPlugin({
   },
 });
 
+function isInsideLink(node: Readonly<HastElement>, context: HastVisitorContext): boolean {
+  const parent = context.parent(node);
+  return parent.type === 'element' && (parent.tagName === 'a' || isInsideLink(parent, context));
+}
+
 /** Returns the first `src` or `data` URL of an element or its descendants. */
 function mediaUrlOf(node: Readonly<HastElement>): string | undefined {
   const { src, data } = node.properties;
@@ -55,11 +60,14 @@ export const mediaToLinksPlugin = defineHastPlugin({
   element: [
     {
       filter: ['img'],
-      visit(node) {
+      visit(node, context) {
         const { src, alt, title } = node.properties;
-        return isExternalUrl(src)
-          ? hastElement('a', { href: src }, [linkTextFor(src, alt, title)])
-          : undefined;
+        if (!isExternalUrl(src)) return undefined;
+        const text = [linkTextFor(src, alt, title)];
+        // Links cannot be nested, so a linked image becomes the text of the author's link.
+        return isInsideLink(node, context)
+          ? hastElement('span', {}, text)
+          : hastElement('a', { href: src }, text);
       },
     },
     {

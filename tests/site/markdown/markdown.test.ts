@@ -128,3 +128,11 @@ test('a heading that contains a link is not wrapped in a second link', async () 
     '<h2 id="using-it">Using <em><a href="/it/">it</a></em></h2>',
   );
 });
+
+test.each(['', '*'])('a linked external image becomes the text of its link (%j)', async (mark) => {
+  const html = await htmlOf(
+    `[${mark}![Diagram](https://example.org/a.png)${mark}](https://example.org/page)`,
+  );
+  expect(html.match(/<a href="[^"]*"/g)).toEqual(['<a href="https://example.org/page"']);
+  expect(html).toContain('Diagram');
+});
