@@ -46,9 +46,12 @@ export function replaceComponents(
     if (isMdxScript(node)) return '';
     if (isComponent(node))
       return indentReplacement(node, component({ ...widgetUsageOf(node), childrenMarkdown }));
-    if (node.type !== 'link' || node.url === undefined) return undefined;
-    // Replace the URL only after the link text, which may contain the same string.
-    const end = nodeMarkdown.indexOf(childrenMarkdown) + childrenMarkdown.length;
+    if (node.url === undefined) return undefined;
+    // Replace the URL only after the text or label, which may contain the same string.
+    const end =
+      node.type === 'link'
+        ? nodeMarkdown.indexOf(childrenMarkdown) + childrenMarkdown.length
+        : nodeMarkdown.search(/\][(:]/);
     return nodeMarkdown.slice(0, end) + nodeMarkdown.slice(end).replace(node.url, link(node.url));
   });
   return `${transformOutsideCodeFences(markdown, (prose) => prose.replace(/\n{3,}/g, '\n\n')).trim()}\n`;
