@@ -5,7 +5,7 @@ test.each([
   ['0:08', 'After 8 s'],
   ['5:00', 'After 5 min'],
   ['2:00:00', 'After 2 h'],
-  ['3 days', 'After 3 days'],
+  ['Day 2, 2:00:00', 'Day 2, 2:00:00'],
 ])('the clock time %s is formatted as "%s"', (clock, text) => {
   expect(formatThumbnailTimeLabel(clock)).toBe(text);
 });
