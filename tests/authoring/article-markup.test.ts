@@ -183,3 +183,11 @@ test('a broken link in raw HTML is a warning, so that an existing article still 
 test.each(['/glossary/?from=article', '/gl%6Fssary/'])('the link %s is valid', (url) => {
   expect(problemsForArticle(articleSource(`See [this](${url}).`), 'a.md')).toEqual([]);
 });
+
+test.each([
+  ['!!! warning\n    two', '> [!WARNING]'],
+  ['> two', '> two'],
+])('an indented note does not absorb %j', (next, start) => {
+  const text = articleSource(`!!! note\n    one\n\n${next}`);
+  expect(preprocessArticle({ path: 'a.md', text }, 'a').text).toContain(`one\n\n${start}`);
+});

@@ -58,9 +58,10 @@ class NoteConverter {
     return this.#openNotes.flatMap(({ syntax, line }) => (syntax === 'colons' ? line : []));
   }
 
-  convertLine(line: string): BlockquoteLine {
+  /** `nextText` is the first line that is not blank, starting from this one. */
+  convertLine(line: string, nextText: string | undefined): BlockquoteLine {
     this.#lineNumber += 1;
-    if (line.trim() !== '') this.#closeIndentedNotes(line);
+    if (nextText !== undefined) this.#closeIndentedNotes(nextText);
     if (this.#trackCodeFence(line)) return this.#toBlockquoteLine(line);
     if (COLON_CLOSER.test(line) && this.#openNotes.at(-1)?.syntax === 'colons') {
       this.#openNotes.pop();
@@ -120,5 +121,10 @@ class NoteConverter {
 /** Converts `:::note` and `!!! note` blocks to `> [!NOTE]` blockquotes, keeping line numbers. */
 export function convertNotesToBlockquotes(lines: readonly string[]): ConvertedAdmonitions {
   const converter = new NoteConverter();
-  return { lines: lines.map((line) => converter.convertLine(line)), unclosed: converter.unclosed };
+  let nextTextIndex = 0;
+  const converted = lines.map((line, index) => {
+    while (nextTextIndex < index || lines[nextTextIndex]?.trim() === '') nextTextIndex += 1;
+    return converter.convertLine(line, lines[nextTextIndex]);
+  });
+  return { lines: converted, unclosed: converter.unclosed };
 }
