@@ -78,3 +78,13 @@ test('<Parameter> takes its value from the simulation in the article', () => {
   ).toBe(1_000);
   expect(articleParameterValue(undefined, 'heartbeatPeriod')).toBe(1_200);
 });
+
+test.each(['index.mdx', 'index.md'])('reference-style images are checked in %s', (name) => {
+  const text =
+    '![a][p] ![b][q] ![c][r] ![d][s] [e][s]\n\n[P]: ./rack.png\n[q]: /missing.png\n[r]: rak.png\n[s]: rack.png';
+  expect(checkWithImages(text, name)).toEqual([
+    expect.stringContaining(':11:1: warning: cannot find the image "/missing.png"'),
+    expect.stringContaining(':12:1: cannot find the image "rak.png"'),
+    expect.stringContaining(':13:1: "rack.png" is not a supported link'),
+  ]);
+});
