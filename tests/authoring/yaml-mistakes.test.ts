@@ -104,3 +104,12 @@ describe('curly quotes around a YAML value', () => {
     ]);
   });
 });
+
+test.each(['title: A\nversion 1\nx: 2\n', 'title: A\n nodes:\n  - id: A\n'])(
+  'the advice for %j is the same with Windows line endings',
+  (text) => {
+    expect(parseYaml({ path: 'a.yaml', text: text.replaceAll('\n', '\r\n') }).problems).toEqual(
+      parseYaml({ path: 'a.yaml', text }).problems,
+    );
+  },
+);
