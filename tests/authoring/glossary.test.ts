@@ -107,3 +107,11 @@ test('a mention links to its own section, even after a heading inside a quotatio
   const term = { slug: 'widget', term: 'widget' } as Parameters<typeof findTermMentions>[1][number];
   expect(findTermMentions('a', [term], content).get('widget')).toBe('voting');
 });
+
+test('terms are found at the edges of list items, table cells and quoted paragraphs', () => {
+  const text = '- quorum\n- witness\n\n| node | lease |\n| - | - |\n\n> vote\n>\n> **dis**k';
+  const content = createTempContent({ 'content/articles/a.mdx': articleSource(text) });
+  const names = ['quorum', 'witness', 'node', 'lease', 'vote', 'disk'];
+  const sought = names.map((slug) => ({ slug, term: slug }) as (typeof terms)[number]);
+  expect([...findTermMentions('a', sought, content).keys()]).toEqual(names);
+});
