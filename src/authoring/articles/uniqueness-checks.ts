@@ -39,12 +39,15 @@ export function urlsAndSeriesPositionOf({
 
 /**
  * Reports articles that claim a series position or URL that another article or the site already
- * uses. For a position, the message suggests a free `order`.
+ * uses. For a position, the message suggests a free `order`. An alias that is one of `pagePaths`,
+ * but is not reserved, gets only a warning.
  */
 export function duplicateUrlOrPositionProblems(
   articles: ReadonlyMap<string, { readonly uniqueValues: readonly UniqueUrlOrSeriesPosition[] }>,
   reservedPaths: readonly string[],
+  pagePaths: readonly string[],
 ): Problem[] {
+  const usedByPages = new Set(pagePaths.map((url) => `uses the URL ${url}`));
   const ownerByValue = new Map<string, string>([
     ...reservedPaths.map((url) => [`uses the URL ${url}`, 'the site'] as const),
     ...[...articles.keys()].map((slug) => [`uses the URL /articles/${slug}/`, slug] as const),
@@ -62,12 +65,12 @@ export function duplicateUrlOrPositionProblems(
     return `set "order: ${order}" in one of the two articles`;
   };
   return [...articles].flatMap(([slug, { uniqueValues }]) =>
-    uniqueValues.flatMap(({ description, location, part }) => {
+    uniqueValues.flatMap(({ description, location, part }): Problem[] => {
       const owner = ownerByValue.get(description);
       ownerByValue.set(description, owner ?? slug);
-      return owner === undefined
-        ? []
-        : [{ ...location, message: `${owner} already ${description}; ${adviceFor(part)}` }];
+      if (owner === undefined && !usedByPages.has(description)) return [];
+      const message = `${owner ?? 'the site'} already ${description}; ${adviceFor(part)}`;
+      return [{ ...location, message, ...(owner === undefined && { isWarning: true }) }];
     }),
   );
 }
