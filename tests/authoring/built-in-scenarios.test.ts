@@ -54,3 +54,11 @@ test('an author can extend a built-in scenario under the same name without affec
   expect(loadScenario('scc-two-nodes', content).parameters.regroupDuration).not.toBe(5_000);
   expect(() => loadScenario('alone', content)).toThrow('a scenario cannot extend itself');
 });
+
+test('the advice for "extends" never suggests a name with the built-in prefix', () => {
+  const content = createTempContent({
+    'content/scenarios/scc-base.yaml': customScenario('Mine', 'scc-base'),
+    'content/scenarios/other.yaml': customScenario('Other', 'built-in/scc-base'),
+  });
+  expect(() => loadScenario('other', content)).toThrow(/to extend; (?!.*built-in\/)/);
+});
