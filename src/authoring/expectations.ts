@@ -1,4 +1,12 @@
-import { endOf, formatDuration, INVARIANTS, runTry, forEachStateChange, worldAt } from '#model';
+import {
+  describeCount,
+  endOf,
+  formatDuration,
+  INVARIANTS,
+  runTry,
+  forEachStateChange,
+  worldAt,
+} from '#model';
 import type { Execution, Expectation, Instant, Plan, Try } from '#model';
 import {
   ownershipClaimIntervals,
@@ -86,7 +94,7 @@ const checkOutage: ExpectationCheck = ({ outage: expected }, { execution, until 
 const checkMessagesLost: ExpectationCheck = ({ messagesLost }, { execution, until }) => {
   if (messagesLost === undefined) return [];
   const found = outcomeOf(execution, until).messagesLost;
-  const expected = `${messagesLost} messages lost`;
+  const expected = `${describeCount(messagesLost, 'message')} lost`;
   return [{ holds: found === messagesLost, expected, found: String(found) }];
 };
 
