@@ -1,10 +1,10 @@
 import { diffArrays } from 'diff';
-import { nameToEmoji } from 'gemoji';
 import { markdownToMdast } from 'satteri';
 import type { MdastNode } from 'satteri';
 import { admonitionStyleOf } from '#authoring';
 import { decodeHtmlEntities } from './plain-text.ts';
 import { findLiteralText } from './text/literal-text.ts';
+import { replaceEmojiShortcodes } from './text/markdown-dialects.ts';
 import type { ImportReportEntry, Post, ImportWarning } from './types.ts';
 
 /** Matches fenced code blocks and inline code. */
@@ -55,9 +55,7 @@ const lineBreaksOf = (text: string): string => text.replace(/[^\n]/g, '');
 
 /** Returns the text that readers see, preserving line numbers. */
 function visibleText(text: string): string {
-  let remaining = text.replace(/:([\w+-]+):/g, (match, name: string) =>
-    name in nameToEmoji ? ' ' : match,
-  );
+  let remaining = replaceEmojiShortcodes(text, () => ' ');
   for (const pattern of INVISIBLE_MARKUP)
     remaining = remaining.replace(pattern, (match) => ` ${lineBreaksOf(match)}`);
   for (const tag of TAGS) {

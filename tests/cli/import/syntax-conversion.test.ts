@@ -141,3 +141,8 @@ test('the report lists an escaped tag, but not HTML in capital letters', () => {
   expect(report).toContain('will appear as plain text (1)\n    old/one.md:5  <ServerName>\n');
   expect(report).not.toMatch(/<B>|missing/);
 });
+
+test('emoji shortcodes are converted, but not inside addresses and URLs', () => {
+  const text = '00:15:5d:ab:cd:01 2001:db8:a:b::1 [x](https://e.org/Help:link:x) :constructor:';
+  expect(importedBodyOf(post(`${text} :link::link:`))).toBe(`${text} 🔗🔗`);
+});

@@ -169,6 +169,16 @@ function fixBoldNextToPunctuation(text: string): string {
   });
 }
 
+/** Matches `:name:`, but not inside a MAC address, an IPv6 address or a word. */
+const EMOJI_SHORTCODE = /(?<![a-z\d]):([\w+-]+):(?![a-z\d])/gi;
+
+/** Replaces each known shortcode, such as `:smile:`, with the text returned for its emoji. */
+export function replaceEmojiShortcodes(text: string, replace: (emoji: string) => string): string {
+  return text.replace(EMOJI_SHORTCODE, (match, name: string) =>
+    Object.hasOwn(nameToEmoji, name) ? replace(nameToEmoji[name] ?? match) : match,
+  );
+}
+
 /** Removes attribute lists in braces, as used by kramdown, Hugo, MkDocs and Docusaurus. */
 export function convertAttributeListsAndShortcodes(text: string): string {
   const plain = text
@@ -181,7 +191,6 @@ export function convertAttributeListsAndShortcodes(text: string): string {
         : `${prefix}<span id="${anchor}"></span>${title}`;
     })
     .replace(ATTRIBUTES, '')
-    .replace(ICONS, '')
-    .replace(/:([\w+-]+):/g, (match, name: string) => nameToEmoji[name] ?? match);
-  return fixBoldNextToPunctuation(plain);
+    .replace(ICONS, '');
+  return fixBoldNextToPunctuation(replaceEmojiShortcodes(plain, (emoji) => emoji));
 }
