@@ -4,7 +4,7 @@ import type { MdastNode } from 'satteri';
 import { admonitionStyleOf } from '#authoring';
 import { decodeHtmlEntities } from './plain-text.ts';
 import { findLiteralText } from './text/literal-text.ts';
-import { replaceEmojiShortcodes } from './text/markdown-dialects.ts';
+import { replaceAuthorComments, replaceEmojiShortcodes } from './text/markdown-dialects.ts';
 import type { ImportReportEntry, Post, ImportWarning } from './types.ts';
 
 /** Matches fenced code blocks and inline code. */
@@ -18,7 +18,6 @@ const INVISIBLE_MARKUP: readonly RegExp[] = [
   /<!--[\s\S]*?-->|\{\/\*[\s\S]*?\*\/\}|\{\{\/\*[\s\S]*?\*\/\}\}/g,
   /\{%-?\s*comment\s*-?%\}[\s\S]*?\{%-?\s*endcomment\s*-?%\}/g,
   /\{::comment\}[\s\S]*?\{:\/(?:comment)?\}/g,
-  /(?<![\p{L}\p{N}%])%%(?:[^%\n]+|\s[\s\S]*?)%%/gu,
   // Wiki syntax: the target of a link that has its own text, image sizes and block IDs.
   /(?<=\[\[)[^\][|\n]+(?=\|)|(?<=!\[\[)[^\][|\n]+|\|\d+(?:x\d+)?(?=\])|#?\^[a-z\d-]{2,}[ \t]*(?=$|\]\])/gim,
   /<(script|style)\b[\s\S]*?<\/\1>/gi,
@@ -55,9 +54,12 @@ const lineBreaksOf = (text: string): string => text.replace(/[^\n]/g, '');
 
 /** Returns the text that readers see, preserving line numbers. */
 function visibleText(text: string): string {
-  let remaining = replaceEmojiShortcodes(text, () => ' ');
-  for (const pattern of INVISIBLE_MARKUP)
-    remaining = remaining.replace(pattern, (match) => ` ${lineBreaksOf(match)}`);
+  const blankOut = (match: string): string => ` ${lineBreaksOf(match)}`;
+  let remaining = replaceAuthorComments(
+    replaceEmojiShortcodes(text, () => ' '),
+    blankOut,
+  );
+  for (const pattern of INVISIBLE_MARKUP) remaining = remaining.replace(pattern, blankOut);
   for (const tag of TAGS) {
     remaining = remaining.replace(tag, (match: string, attributeText: string) => {
       // Ignore an image's title, which most generators fill with the file name.

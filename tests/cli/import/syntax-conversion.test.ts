@@ -146,3 +146,12 @@ test('emoji shortcodes are converted, but not inside addresses and URLs', () => 
   const text = '00:15:5d:ab:cd:01 2001:db8:a:b::1 [x](https://e.org/Help:link:x) :constructor:';
   expect(importedBodyOf(post(`${text} :link::link:`))).toBe(`${text} 🔗🔗`);
 });
+
+test.each([
+  ['Run for %%i in (a b) do echo %%~ni now.', 'Run for %%i in (a b) do echo %%~ni now.'],
+  ['Use %%i or %%j.%% secret %%', 'Use %%i or %%j.'],
+  ['Yes. %%secret%%I agree.', 'Yes. I agree.'],
+  ['Yes.%%a secret%% Good.', 'Yes. Good.'],
+])('private comments are removed and batch variables are kept in "%s"', (text, expected) => {
+  expect(importedBodyOf(post(text))).toBe(expected);
+});

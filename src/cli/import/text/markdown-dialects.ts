@@ -8,6 +8,8 @@ import type { ConversionResult, ImportWarning } from '../types.ts';
 
 /** Matches a private comment: `%% … %%`. */
 const AUTHORS_COMMENT = /(?<![\p{L}\p{N}%])%%(?:[^%\n]+|\s[\s\S]*?)%%/gu;
+/** Matches the start of a loop variable in a Windows batch file, such as `%%i` or `%%~ni`. */
+const BATCH_VARIABLE = /^%%(?:~[a-z]|[a-z](?![\p{L}\p{N}'’]))/iu;
 /** Matches `[[Page#Heading|text]]` and `![[embeds]]`, but not shell tests like `[[ -f x ]]`. */
 const LINK =
   /(!?)\[\[(?![\s_]|\d+\]\])([^\][|#\n]*?)(?:#([^\][|\n]+?))?(?:\\?\|([^\][\n]*))?\]\](?![([])/g;
@@ -40,13 +42,21 @@ function convertWikiLink(
   return `[${linkText}](<${page}${isFile ? '' : '.md'}${anchor}>)`;
 }
 
+/** Replaces each private comment. The text between two batch variables is not a comment. */
+export function replaceAuthorComments(text: string, replace: (comment: string) => string): string {
+  const isVariableAt = (index: number): boolean =>
+    BATCH_VARIABLE.test(text.slice(index, index + 4));
+  return text.replace(AUTHORS_COMMENT, (match, at: number) =>
+    isVariableAt(at) && isVariableAt(at + match.length - 2) ? match : replace(match),
+  );
+}
+
 /** Converts the syntax of wikis and note-taking apps, such as Obsidian, to Markdown. */
 export function convertWikiSyntax(text: string): ConversionResult {
   const message = 'A private author comment was removed';
-  const warnings: ImportWarning[] =
-    text.search(AUTHORS_COMMENT) === -1 ? [] : [{ message, detail: '%%' }];
-  const changed = text
-    .replace(AUTHORS_COMMENT, '')
+  const publicText = replaceAuthorComments(text, () => '');
+  const warnings: ImportWarning[] = publicText === text ? [] : [{ message, detail: '%%' }];
+  const changed = publicText
     .replace(LINK, convertWikiLink)
     .replace(IMAGE_SIZE_SUFFIX, '$1')
     .replace(HIGHLIGHT, '<mark>$1</mark>')
