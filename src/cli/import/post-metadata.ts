@@ -111,11 +111,12 @@ function labelsOf({ frontMatter }: Post, ...keys: readonly string[]): PostTagOrC
 const textsOf = (post: Post, ...keys: readonly string[]): string[] =>
   labelsOf(post, ...keys).map(({ name }) => name);
 
-/** Returns the first date found in the strings, such as one in a file path. */
+/** Matches the first date in a text or, in a path, in the innermost name that starts one. */
+const DATE = /^(?:.*\/)?[^/]*?(\d{4}[-/]\d\d?[-/]\d\d?)/;
+
+/** Returns the date of the first string that has one, such as a file path. */
 function dayIn(...texts: readonly string[]): string | undefined {
-  return texts
-    .map((text) => parseDay(/\d{4}[-/]\d\d?[-/]\d\d?/.exec(text)?.[0] ?? ''))
-    .find((day) => day !== undefined);
+  return texts.map((text) => parseDay(DATE.exec(text)?.[1] ?? '')).find((day) => day !== undefined);
 }
 
 const DATE_KEYS = [

@@ -127,3 +127,12 @@ test('posts on the same date are ordered by time, including 12-hour times', () =
   const orders = ['a', 'b', 'c', 'd'].map((name) => /^order: (.*)$/m.exec(read(`${name}.md`))?.[1]);
   expect(orders).toEqual(['3', '2', '1', undefined]);
 });
+
+test.each([
+  '_posts/2009-07-14-a.md',
+  '_posts/2009-07-14-outage-of-2009-07-01.md',
+  'posts/2009/07/14/a.md',
+])('the date in %s takes precedence over a date in a parent folder', (path) => {
+  const { read, names } = importFixture({ [`backup-2024-05-01/${path}`]: post() });
+  expect(read(names[0] ?? '')).toContain('\ndate: 2009-07-14\n');
+});
