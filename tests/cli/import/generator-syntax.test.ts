@@ -188,3 +188,11 @@ test('an inline footnote in an Obsidian note becomes a footnote', () => {
     'Text.[^inline-1] `^[a-z]`\n\n[^inline-1]: See [this](https://x.example).',
   );
 });
+
+test('a Microsoft Learn image does not extend to the end of a later complex image', () => {
+  const { text } = convert(
+    'microsoft',
+    ':::image source="a.png" alt-text="A":::\n\nBetween.\n\n:::image type="complex" source="b.png" alt-text="B":::\nLong.\n:::image-end:::',
+  );
+  expect(text).toBe('(A)\n\nBetween.\n\n(B)');
+});

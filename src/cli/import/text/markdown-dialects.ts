@@ -81,7 +81,7 @@ export function convertInlineFootnotes(text: string): string {
 
 const INCLUDE = /\[!INCLUDE\s*\[[^\]]*\]\(([^)]+)\)\]/gi;
 const VIDEO = /^>\s*\[!VIDEO\s+(\S+?)\]\s*$/gim;
-const IMAGE = /^([ \t]*):::image\s([\s\S]*?):::(?:[\s\S]*?:::image-end:::)?/gm;
+const IMAGE = /^([ \t]*):::image\s([\s\S]*?):::(?:(?:(?!:::image\s)[\s\S])*?:::image-end:::)?/gm;
 const CODE = /^([ \t]*):::code\s([^\n]*?):::/gm;
 /** Matches the older syntax for included code: `[!code-sql[text](file.sql#L2-L9)]`. */
 const LEGACY_CODE_INCLUDE = /\[!code-?([\w+#-]*)\s*\[[^\]]*\]\(([^)]+)\)\]/gi;
