@@ -196,3 +196,15 @@ test('a Microsoft Learn image does not extend to the end of a later complex imag
   );
   expect(text).toBe('(A)\n\nBetween.\n\n(B)');
 });
+
+test.each([
+  ['snippet1', 'one\ntwo\nthree'],
+  ['L2-L3', 'two\nthree'],
+])('a Microsoft Learn code include with #%s has the right lines', (fragment, code) => {
+  const { read } = importFixture({
+    'docfx.json': '{}',
+    'p.cs': 'one\ntwo\nthree\n',
+    'one.md': post(`[!code-csharp[](p.cs#${fragment})]`),
+  });
+  expect(read('one.md')).toContain(`csharp\n${code}\n\`\`\``);
+});

@@ -136,7 +136,7 @@ export function convertMicrosoftLearnSyntax(text: string, file: string): Convers
       );
     })
     .replace(LEGACY_CODE_INCLUDE, (_whole, language: string, path: string) =>
-      includeCode('', language, path, /#(.*)$/.exec(path)?.[1] ?? ''),
+      includeCode('', language, path, /#(L?\d[\dL, -]*)(?:\s+".*")?$/i.exec(path)?.[1] ?? ''),
     )
     .replace(NO_LOC, '$1')
     .replace(LAYOUT_BLOCK, '')
