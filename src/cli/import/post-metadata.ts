@@ -24,8 +24,16 @@ const isNeverBuilt = (value: unknown): boolean =>
   value !== null &&
   Object.entries(value).some(([key, setting]) => /^(?:render|list)$/i.test(key) && isNo(setting));
 
+/** True for a list of the page elements that Material for MkDocs can hide on a public page. */
+const isListOfPageElements = (value: unknown): boolean =>
+  Array.isArray(value) &&
+  value.every((item) =>
+    /^(?:navigation|toc|path|footer|tags|feedback)$/.test(scalarToString(item)),
+  );
+
 function isHidden(name: string, value: unknown): boolean {
   const key = name.toLowerCase().replaceAll(/[-_. ]/g, '');
+  if (key === 'hide' && isListOfPageElements(value)) return false;
   if (HIDE_IF_TRUE_KEYS.test(key)) return isYes(value);
   if (HIDE_IF_FALSE_KEYS.test(key)) return value !== null && isNo(value);
   if (/^(?:post)?(?:status|visibility)$/.test(key))

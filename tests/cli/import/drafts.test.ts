@@ -83,3 +83,12 @@ test.each([
   });
   expect(read('one.md').includes('draft: true')).toBe(applies);
 });
+
+test.each([
+  ['[navigation, toc]', false],
+  ['[toc, page]', true],
+  ['true', true],
+])('"hide: %s" makes a post a draft: %s', (value, isDraft) => {
+  const { read } = importFixture({ 'posts/one.md': post(`hide: ${value}`) });
+  expect(read('one.md').includes('draft: true')).toBe(isDraft);
+});
