@@ -1,6 +1,7 @@
 import { maskCode, parseDay, today } from '#authoring';
 import { findOldUrls } from './old-urls.ts';
 import { scalarToString, decodeHtmlEntities } from './plain-text.ts';
+import { isInConfiguredSite } from './read/source-site.ts';
 import type { PostFrontMatter, Post, ImportWarning } from './types.ts';
 
 /** Front matter keys (lower case, no hyphens) that hide a post when they are true. */
@@ -51,12 +52,23 @@ function expiryOf(frontMatter: PostFrontMatter): readonly [name: string, text: s
   return key === undefined || text === '' || isNo(text) ? undefined : [key, text];
 }
 
+/** Returns a drafts folder in the post's path, unless it is known to be above the site. */
+function draftsFolderOf({ file, sourceSite }: Post): string | undefined {
+  const isRootKnown = Object.keys(sourceSite.settings).length > 0;
+  return [...file.matchAll(/\/(_?drafts)(?=\/)/gi)].find(({ 0: match, index }) => {
+    const folder = file.slice(0, index + match.length);
+    const isAboveRoot = isRootKnown && sourceSite.folder.startsWith(`${folder}/`);
+    return match.includes('_') || !isAboveRoot || isInConfiguredSite(folder);
+  })?.[1];
+}
+
 /**
  * Returns the front matter setting that hides a post on the given day, such as `published: no`. A
  * future date is not returned, because this site also holds an article back until its date.
  */
-function whyHidden({ frontMatter, file }: Post, day: string): string | undefined {
-  const folder = /\/(_?drafts)\//i.exec(file)?.[1];
+function whyHidden(post: Post, day: string): string | undefined {
+  const { frontMatter } = post;
+  const folder = draftsFolderOf(post);
   if (folder !== undefined) return `${folder}/`;
   const found = Object.entries(frontMatter).find(([name, value]) => isHidden(name, value));
   if (found) {

@@ -92,3 +92,18 @@ test.each([
   const { read } = importFixture({ 'posts/one.md': post(`hide: ${value}`) });
   expect(read('one.md').includes('draft: true')).toBe(isDraft);
 });
+
+test.each([
+  ['drafts/blog/_posts', ['drafts/blog'], false],
+  ['drafts/blog/drafts', ['drafts/blog'], true],
+  ['drafts/blog/_posts', [], true],
+  ['drafts/_posts', ['drafts'], true],
+  ['_drafts/blog/_posts', ['_drafts/blog'], true],
+  ['site/drafts/demo/_posts', ['site', 'site/drafts/demo'], true],
+])('a post in %s with site roots %j is a draft: %s', (folder, roots, isDraft) => {
+  const { read } = importFixture({
+    ...Object.fromEntries(roots.map((root) => [`${root}/_config.yml`, 'title: Blog\n'])),
+    [`${folder}/2020-01-01-one.md`]: post('layout: post'),
+  });
+  expect(read('one.md').includes('draft: true')).toBe(isDraft);
+});

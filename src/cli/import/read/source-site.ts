@@ -95,6 +95,12 @@ export class SourceSiteFinder {
   }
 }
 
+/** True if a configuration file in this folder or above it makes the folder part of a site. */
+export function isInConfiguredSite(folder: string): boolean {
+  const parent = dirname(folder);
+  return detectSiteIn(folder) !== undefined || (parent !== folder && isInConfiguredSite(parent));
+}
+
 /** Returns the folders between the site root and a post, outermost first. */
 function foldersTo(file: string, { folder }: SourceSite): string[] {
   const names = relative(folder, dirname(file)).split(/[\\/]/);
