@@ -1,12 +1,6 @@
-import {
-  appendFileSync,
-  cpSync,
-  existsSync,
-  mkdirSync,
-  readFileSync,
-  writeFileSync,
-} from 'node:fs';
+import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { isSeq, parseDocument } from 'yaml';
 import { quoteYamlString, readTopics, SLUG_PATTERN, slugOf, today } from '#authoring';
 import type { PostTagOrCategory } from './post-metadata.ts';
 import { compareWithOriginal } from './compare-with-original.ts';
@@ -27,6 +21,17 @@ const normaliseTopicName = (name: string): string =>
     .normalize('NFKC')
     .toLowerCase()
     .replaceAll(/[\s_-]+/g, ' ');
+
+/** Rewrites a YAML list in brackets, such as `[]`, so that `- item` lines can follow it. */
+function toBlockSequence(text: string): string {
+  const document = parseDocument(text);
+  const { contents, errors } = document;
+  if (!isSeq(contents) || !contents.flow || errors.length > 0) return text;
+  const [start, end] = contents.range;
+  if (contents.items.length === 0) return text.slice(0, start) + text.slice(end);
+  contents.flow = false;
+  return document.toString();
+}
 
 /** The site's tags or categories, extended with those that imported posts use. */
 class TopicList {
@@ -69,10 +74,14 @@ class TopicList {
       const description = quoteYamlString(`Posts about ${id}.`);
       return `- id: ${quoteYamlString(id)}\n  slug: ${quoteYamlString(slug)}\n  title: ${quoteYamlString(id)}\n  description: ${description}\n`;
     });
-    const existingText = existsSync(this.#file) ? readFileSync(this.#file, 'utf8') : '';
-    appendFileSync(
+    const existingText = existsSync(this.#file)
+      ? toBlockSequence(readFileSync(this.#file, 'utf8'))
+      : '';
+    writeFileSync(
       this.#file,
-      (existingText === '' || existingText.endsWith('\n') ? '' : '\n') + lines.join(''),
+      existingText +
+        (existingText === '' || existingText.endsWith('\n') ? '' : '\n') +
+        lines.join(''),
     );
     return this.#newTopics.length;
   }
