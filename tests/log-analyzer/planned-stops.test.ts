@@ -55,3 +55,11 @@ test('incidents on different days are diagnosed separately, the latest first', (
   expect(analyze(text).slugs[0]).toBe('failed-over-by-itself');
   expect(analyze(text, { incidentIndex: 0 }).slugs[0]).toBe('lease-expired');
 });
+
+test.each(['NT AUTHORITY\\NETWORK SERVICE', 'CONTOSO\\John Smith'])(
+  'the requester %s is named in full',
+  (account) => {
+    const text = restart('9/14/2026 4:04:30 AM').replace('CONTOSO\\ann', account);
+    expect(analyze(text).plannedStops[0]).toContain(`by ${account} with shutdown.exe`);
+  },
+);

@@ -46,7 +46,10 @@ function findRequester(text: string): string | undefined {
   const program = /[\w.-]{1,60}\.exe\b/i.exec(text)?.[0];
   const accountPattern =
     /(?<![\w\\:.-])(?:NT[ -]AUT\p{L}+|AUTORITE NT|[\p{L}\d.-]{1,40})\\[\p{L}\d._$-]{0,40}[\p{L}\d$](?![\w\\]|\.exe)/iu;
-  const user = accountPattern.exec(text.replaceAll(/[a-z]:\\[^\n]{0,200}?\.exe/gi, ' '))?.[0];
+  // An account name can contain spaces, so only the words after it show where it ends.
+  const user =
+    /of user (\S.{0,80}?) for the following/i.exec(text)?.[1] ??
+    accountPattern.exec(text.replaceAll(/[a-z]:\\[^\n]{0,200}?\.exe/gi, ' '))?.[0];
   return user !== undefined && program !== undefined
     ? `${user} with ${program}`
     : (user ?? program);
