@@ -1,0 +1,15 @@
+import { describeDuration, endOf } from '#model';
+import type { Execution } from '#model';
+import { NarratedRun, outcomeOf } from '#presentation';
+
+/** Describes the outage that users experience when a symptom is simulated. */
+export function describeImpact(execution: Execution): string {
+  const isExchange = execution.run.plan.scenario.replicas.length === 0;
+  const { downtimeMs } = outcomeOf(execution);
+  if (downtimeMs === 0)
+    return isExchange ? 'Simulation: no mail outage' : 'Simulation: no database outage';
+  const duration = new NarratedRun(execution, endOf(execution)).isEndless
+    ? 'until an administrator intervenes'
+    : `for ${describeDuration(downtimeMs)}`;
+  return `Simulation: ${isExchange ? 'mail is down' : 'writes fail'} ${duration}`;
+}

@@ -1,0 +1,16 @@
+import { expect, test } from 'vitest';
+import { loadScenario } from '#authoring';
+import { execute, parseTimedAction, planOf } from '#model';
+import { describeImpact } from '#components/log-analyzer/symptom-text.ts';
+
+function impactOf(text: string): string {
+  const plan = planOf(loadScenario('scc-two-nodes'));
+  const { after, action } = parseTimedAction(plan, text);
+  return describeImpact(execute({ plan, actions: [{ at: after, action }] }));
+}
+
+test('an outage has a duration only if the service recovers automatically', () => {
+  expect(impactOf('1m power-off NODE2')).toBe('Simulation: no mail outage');
+  expect(impactOf('1m power-off NODE1')).toMatch(/^Simulation: mail is down for \d/);
+  expect(impactOf('1m fail Q')).toBe('Simulation: mail is down until an administrator intervenes');
+});
