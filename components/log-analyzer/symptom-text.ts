@@ -13,3 +13,8 @@ export function describeImpact(execution: Execution): string {
     : `for ${describeDuration(downtimeMs)}`;
   return `Simulation: ${isExchange ? 'mail is down' : 'writes fail'} ${duration}`;
 }
+
+/** Splits text into code spans, links and the text between them. A URL can contain brackets. */
+export function splitInlineMarkdown(text: string): readonly string[] {
+  return text.split(/(`[^`]+`|\[[^\]]+\]\((?:[^()]|\([^()]*\))+\))/);
+}

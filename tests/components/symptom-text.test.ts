@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { loadScenario } from '#authoring';
 import { execute, parseTimedAction, planOf } from '#model';
-import { describeImpact } from '#components/log-analyzer/symptom-text.ts';
+import { describeImpact, splitInlineMarkdown } from '#components/log-analyzer/symptom-text.ts';
 
 function impactOf(text: string): string {
   const plan = planOf(loadScenario('scc-two-nodes'));
@@ -13,4 +13,15 @@ test('an outage has a duration only if the service recovers automatically', () =
   expect(impactOf('1m power-off NODE2')).toBe('Simulation: no mail outage');
   expect(impactOf('1m power-off NODE1')).toMatch(/^Simulation: mail is down for \d/);
   expect(impactOf('1m fail Q')).toBe('Simulation: mail is down until an administrator intervenes');
+});
+
+test('a link keeps the brackets in its URL, but not the brackets around it', () => {
+  const link = '[Eseutil](https://example.com/aa997195(v=exchg.80))';
+  expect(splitInlineMarkdown(`Run \`a\` (see ${link}).`)).toEqual([
+    'Run ',
+    '`a`',
+    ' (see ',
+    link,
+    ').',
+  ]);
 });
