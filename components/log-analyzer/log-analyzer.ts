@@ -1,6 +1,7 @@
 import { Fragment, h, render } from 'preact';
 import { analyzeLogs, isEventId, describeAnswer, MAX_LOG_LENGTH, parseLog } from '#log-analyzer';
 import type { FollowUpChoice, LogAnalysis, DateAndTimeZoneOverrides } from '#log-analyzer';
+import { replaceUrlFragment } from '../widget-controls/form-in-url.ts';
 import { AddedLogList } from './AddedLogList.tsx';
 import { AddedLogStore, LOG_TOO_LONG_MESSAGE } from './added-logs.ts';
 import type { AddedLog } from './added-logs.ts';
@@ -33,6 +34,11 @@ function requireElement<Found extends HTMLElement>(selector: string): Found {
   const found = document.querySelector<Found>(`.log ${selector}`);
   if (!found) throw new Error(`The page has no ${selector}`);
   return found;
+}
+
+/** Removes a lookup from the URL, so that going back does not replace the reader's own input. */
+function clearLookupFromUrl(): void {
+  if (parseLookupUrlFragment(location.hash) !== undefined) replaceUrlFragment('');
 }
 
 /** Analyses the text in the field and the added files. Neither leaves the browser. */
@@ -103,6 +109,7 @@ class LogAnalyzer {
   }
 
   #onInput(): void {
+    clearLookupFromUrl();
     const previousDigits = this.#fieldDigits;
     this.#fieldDigits = this.#field.value.replaceAll(/\D+/g, ' ').trim();
     // Answers to follow-up questions and time corrections are kept if the reader appends text, and
@@ -145,6 +152,7 @@ class LogAnalyzer {
   }
 
   #onLogsChanged(): void {
+    if (this.#addedLogs.all.some(({ isRestored }) => !isRestored)) clearLookupFromUrl();
     this.#followUpAnswers = [];
     this.#incident = undefined;
     if (this.#addedLogs.all.length === 0) this.#timeSettings = {};
