@@ -36,6 +36,8 @@ function requireElement<Found extends HTMLElement>(selector: string): Found {
   return found;
 }
 
+const digitsOf = (text: string): string => text.replaceAll(/\D+/g, ' ').trim();
+
 /** Removes a lookup from the URL, so that going back does not replace the reader's own input. */
 function clearLookupFromUrl(): void {
   if (parseLookupUrlFragment(location.hash) !== undefined) replaceUrlFragment('');
@@ -111,7 +113,7 @@ class LogAnalyzer {
   #onInput(): void {
     clearLookupFromUrl();
     const previousDigits = this.#fieldDigits;
-    this.#fieldDigits = this.#field.value.replaceAll(/\D+/g, ' ').trim();
+    this.#fieldDigits = digitsOf(this.#field.value);
     // Answers to follow-up questions and time corrections are kept if the reader appends text, and
     // cleared if the log is replaced.
     if (!this.#fieldDigits.startsWith(previousDigits)) {
@@ -161,6 +163,8 @@ class LogAnalyzer {
 
   #analyzeAndRender(): void {
     const text = this.#field.value;
+    // A lookup in the URL and back navigation both fill the field without an input event.
+    this.#fieldDigits = digitsOf(text);
     const isTooLong = text.length > MAX_LOG_LENGTH;
     const parsedAddedLogs = this.#addedLogs.all.flatMap(({ log }) => log ?? []);
     const logs = [

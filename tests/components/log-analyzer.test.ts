@@ -1,5 +1,6 @@
 import { fireEvent } from '@testing-library/preact';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { FollowUpQuestions } from '#components/log-analyzer/FollowUpQuestions.tsx';
 import { initLogAnalyzer } from '#components/log-analyzer/log-analyzer.ts';
 
 /** Opens the elements that the analyser needs with a lookup in the URL, and returns the field. */
@@ -17,6 +18,9 @@ function openLookup(): HTMLTextAreaElement {
 }
 
 vi.mock('#components/log-analyzer/site-search.tsx', () => ({ searchSite: () => undefined }));
+vi.mock('#components/log-analyzer/FollowUpQuestions.tsx', () => ({
+  FollowUpQuestions: vi.fn<() => null>(() => null),
+}));
 
 beforeEach(() => {
   vi.useFakeTimers();
@@ -38,4 +42,17 @@ test('a lookup stays in the URL until the reader edits the text', () => {
 test('adding a log removes the lookup from the URL', () => {
   openLookup().dispatchEvent(new InputEvent('beforeinput', { data: 'a line\n'.repeat(15_000) }));
   expect(location.hash).toBe('');
+});
+
+test('answers about a lookup are kept if text is added, and cleared if it is replaced', () => {
+  const questions = () => vi.mocked(FollowUpQuestions).mock.lastCall?.[0];
+  const answersAfterEntering = (value: string) => {
+    const field = openLookup();
+    questions()?.onAnswer({ label: 'Yes', yes: ['1177'] });
+    fireEvent.input(field, { target: { value } });
+    vi.runOnlyPendingTimers();
+    return questions()?.answerLabels;
+  };
+  expect(answersAfterEntering('1135 1069')).toHaveLength(1);
+  expect(answersAfterEntering('9518')).toEqual([]);
 });
