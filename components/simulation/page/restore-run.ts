@@ -70,5 +70,9 @@ export function restoreRunOnBackNavigation(id: string, simulation: SimulationSto
     );
   };
   window.addEventListener('pagehide', save);
-  return () => window.removeEventListener('pagehide', save);
+  return () => {
+    window.removeEventListener('pagehide', save);
+    // The next player with this ID may show a different cluster.
+    withSessionStorage((storage) => storage.removeItem(key));
+  };
 }
