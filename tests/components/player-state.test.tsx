@@ -1,5 +1,8 @@
+import { act, renderHook } from '@testing-library/preact';
 import { afterEach, expect, test, vi } from 'vitest';
 import { restoreRunOnBackNavigation } from '#components/simulation/page/restore-run.ts';
+import type { PlayerCommands } from '#components/simulation/player/commands.ts';
+import { useSelectedPart } from '#components/simulation/player/panel-state.ts';
 import { createTestSimulation } from './support/test-simulation.ts';
 
 afterEach(() => vi.restoreAllMocks());
@@ -19,4 +22,18 @@ test('a saved run is restored on going back, but not in a player that replaces t
   expect(restored.actions).toHaveLength(1);
   restored.close();
   expect(openPlayer().actions).toEqual([]);
+});
+
+test('a selection does not return when the playback position does', async () => {
+  const simulation = createTestSimulation();
+  simulation.act('power-off NODE1');
+  const { cursor } = simulation.$view.get();
+  const { result, rerender } = renderHook(() => useSelectedPart(simulation, {} as PlayerCommands));
+  await act(() => result.current.choose('NODE2'));
+  expect(result.current.part).toBe('NODE2');
+  for (const at of [cursor + 5_000, cursor]) {
+    simulation.seek(at);
+    rerender();
+    expect(result.current.part).toBe('');
+  }
 });

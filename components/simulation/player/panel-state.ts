@@ -31,6 +31,7 @@ export function useSelectedPart(
     [simulation],
   );
   const part = at === simulation.$view.get().cursor ? id : '';
+  if (part !== id) setSelectedPart('');
   const choose = useCallback(
     (partId: string) => {
       simulation.pause();
