@@ -10,10 +10,11 @@ interface EventCausesProps {
   readonly event: SimulationEvent;
 }
 
-function EventCauses({ narratedRun, event }: EventCausesProps): VNode {
+function EventCauses({ narratedRun, event }: EventCausesProps): VNode | null {
   const { plan, execution, firstActionAt } = narratedRun;
   const chain = causeChainOf(execution.occurrences, event.id).slice(0, -1);
   if (chain.length === 0) {
+    if (event.rule !== null) return null;
     return <p class="chain-note">This event is your own action, so it has no earlier cause.</p>;
   }
   return (
