@@ -137,6 +137,14 @@ function installStageOf(wizardState: WizardState): InstallStage {
   return stage === 'passive role' && isSecondNodePostponed(wizardState) ? 'database' : stage;
 }
 
+/** Lists the components that the previous step added to the diagram. Empty if there are none. */
+function describeAddedComponents(wizardState: WizardState): string {
+  const { page } = wizardState;
+  if (page === 0 || page > WIZARD_STEPS.length) return '';
+  const added = describeInstalledComponents(installStageOf(wizardState), STAGE_BY_PAGE[page - 1]);
+  return added && `Added: ${added}.`;
+}
+
 function useInstallFrame(referenceScenario: Scenario, wizardState: WizardState) {
   const { answers } = wizardState;
   const stage = useAnimatedStage(installStageOf(wizardState));
@@ -222,9 +230,7 @@ export function InstallWizard({ referenceScenario, error, ...props }: InstallWiz
         {step ? <WizardPage key={step.id} step={step} {...props} /> : <CompletionPage {...props} />}
       </div>
       <p class="visually-hidden" role="status">
-        {page > 0 &&
-          page <= WIZARD_STEPS.length &&
-          `Added: ${describeInstalledComponents(installStageOf(wizardState), STAGE_BY_PAGE[page - 1])}.`}
+        {describeAddedComponents(wizardState)}
       </p>
       <WizardProgress wizardState={wizardState} />
       <WidgetControls reset={() => navigate(INITIAL_WIZARD_STATE)}>
