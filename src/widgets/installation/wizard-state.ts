@@ -123,7 +123,8 @@ export function completeRemainingSteps(wizard: WizardState): WizardState {
   const { name, address } = DOCUMENTED_CONFIGURATION;
   const answers: Record<string, string> = {
     ...wizard.answers,
-    ...(hasValidNameAndAddress(wizard.answers) ? {} : { name, address }),
+    ...(networkNameError(wizard.answers['name'] ?? '') !== '' && { name }),
+    ...(ipAddressError(wizard.answers['address'] ?? '') !== '' && { address }),
   };
   for (const { question, options } of WIZARD_STEPS.flatMap(({ questions }) => questions)) {
     const documented = (DOCUMENTED_CONFIGURATION as Readonly<Record<string, string>>)[question];

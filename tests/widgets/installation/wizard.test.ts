@@ -221,3 +221,11 @@ test.each([
     error: expect.stringContaining(why),
   });
 });
+
+test('completing the remaining steps replaces only an invalid name or address', () => {
+  const completed = (name: string, address: string) =>
+    completeRemainingSteps({ ...INITIAL_WIZARD_STATE, answers: { name, address } }).answers;
+  const { name, address } = DOCUMENTED_CONFIGURATION;
+  expect(completed('MAIL1', '10.0.0.')).toMatchObject({ name: 'MAIL1', address });
+  expect(completed('', '10.0.0.77')).toMatchObject({ name, address: '10.0.0.77' });
+});
