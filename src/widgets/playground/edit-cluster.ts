@@ -49,7 +49,8 @@ export function withNodeSettings(
   const servers = cluster.servers.map((node) =>
     nodes.includes(node) ? { ...node, ...change } : node,
   );
-  return { ...cluster, servers };
+  const indexWithoutVote = cluster.servers.findIndex(({ id }) => id === cluster.withoutVote);
+  return { ...cluster, servers, withoutVote: servers[indexWithoutVote]?.id ?? null };
 }
 
 /**
