@@ -145,3 +145,11 @@ test('an outage that starts when the witness fails is not attributed to patching
   const row = analyse(cluster, DEFAULTS).rows.find(({ fault }) => fault === 'witness-server');
   expect(row && describeRow(cluster, row)).toContain('stops as soon as the witness fails');
 });
+
+test('a lasting outage says if quorum depends on the node without a vote', () => {
+  const firstRowOf = (code: string) => [...descriptionsOf(code).values()][0];
+  expect(firstRowOf('ag-1-1.async-none')).toMatch(
+    /If it is SQL1, the cluster keeps quorum.*If it is SQL2, the cluster loses quorum.*force quorum/,
+  );
+  expect(firstRowOf('ag-1-1.async-none;without-vote=SQL1')).toMatch(/^The cluster keeps quorum/);
+});

@@ -35,13 +35,17 @@ const CAUSES: Readonly<Record<OutageCause, string>> = {
 };
 
 function describeRun(
-  { outcome, cause, wasDown, owners, downtime }: RunResult,
-  { fault }: AnalysisRow,
+  { outcome, cause, wasDown, owners, downtime, pick }: RunResult,
+  { fault, pickKeepingQuorum }: AnalysisRow,
 ): string {
   const firstEvent =
     fault === 'witness-server' ? 'the witness fails' : 'the node is shut down for patching';
-  if (cause !== null)
-    return wasDown ? `The service stops as soon as ${firstEvent}. ${CAUSES[cause]}` : CAUSES[cause];
+  if (cause !== null) {
+    const reason = pickKeepingQuorum
+      ? `Quorum depends on which node loses its vote under dynamic quorum. If it is ${pickKeepingQuorum}, the cluster keeps quorum, but no remaining node can take over automatically. If it is ${pick}, the cluster loses quorum.`
+      : CAUSES[cause];
+    return wasDown ? `The service stops as soon as ${firstEvent}. ${reason}` : reason;
+  }
   if (outcome === 'no-outage') return '';
   const [before, after] = owners;
   const duration = describeDuration(downtime);

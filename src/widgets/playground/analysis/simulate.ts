@@ -51,6 +51,8 @@ export interface RunResult extends LinkedRun {
 export interface AnalysisRow extends Failure {
   readonly outcome: Outcome;
   readonly runs: readonly [RunResult, ...RunResult[]];
+  /** If the service stays down either way, a node whose lost vote would let the cluster keep quorum. */
+  readonly pickKeepingQuorum?: string | undefined;
 }
 
 export const severityOf = ({ outcome }: { readonly outcome: Outcome }): number =>
@@ -177,12 +179,21 @@ export class FailureSimulator {
     const [first, ...others] = this.#picksFor(failure);
     let worst = this.#run(failure, first, withRecovery);
     let best = worst;
-    for (const run of others.map((pick) => this.#run(failure, pick, withRecovery))) {
+    const runs = [worst, ...others.map((pick) => this.#run(failure, pick, withRecovery))];
+    for (const run of runs) {
       if (severityOf(run) > severityOf(worst)) worst = run;
       if (severityOf(run) < severityOf(best)) best = run;
     }
-    return worst.outcome === 'stays-down' && best.outcome !== 'stays-down'
-      ? { ...failure, outcome: 'may-stay-down', runs: [worst, best] }
-      : { ...failure, outcome: worst.outcome, runs: [worst] };
+    if (worst.outcome === 'stays-down' && best.outcome !== 'stays-down')
+      return { ...failure, outcome: 'may-stay-down', runs: [worst, best] };
+    const withoutQuorum = runs.find(({ cause }) => cause === 'quorum');
+    const pickKeepingQuorum =
+      withoutQuorum && runs.find(({ cause }) => cause === 'no-failover-target')?.pick;
+    return {
+      ...failure,
+      outcome: worst.outcome,
+      runs: [withoutQuorum ?? worst],
+      pickKeepingQuorum,
+    };
   }
 }
