@@ -120,10 +120,12 @@ function databasesOf(cluster: Cluster): Scenario['databases'] {
 }
 
 function replicasOf({ servers }: Cluster): Scenario['replicas'] {
+  // An asynchronous-commit primary does not wait for any secondary replica.
+  const isPrimaryAsync = servers[0]?.replica === 'async';
   return servers.map(({ id, replica }) => ({
     node: id,
-    commits: replica === 'async' ? 'asynchronous' : 'synchronous',
-    failover: replica === 'automatic' ? 'automatic' : 'manual',
+    commits: isPrimaryAsync || replica === 'async' ? 'asynchronous' : 'synchronous',
+    failover: !isPrimaryAsync && replica === 'automatic' ? 'automatic' : 'manual',
   }));
 }
 

@@ -153,3 +153,10 @@ test('a lasting outage says if quorum depends on the node without a vote', () =>
   );
   expect(firstRowOf('ag-1-1.async-none;without-vote=SQL1')).toMatch(/^The cluster keeps quorum/);
 });
+
+test('an asynchronous primary does not wait for a synchronous secondary', () => {
+  const [primaryFails, secondaryFails] = analysisOf('ag-1.async,1-first').rows;
+  expect(primaryFails?.runs[0].recovery?.failover).toBe('forced');
+  expect(primaryFails?.runs[0].recovery?.commitsLost).toBeGreaterThan(0);
+  expect(secondaryFails?.outcome).toBe('no-outage');
+});
