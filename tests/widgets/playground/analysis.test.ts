@@ -160,3 +160,10 @@ test('an asynchronous primary does not wait for a synchronous secondary', () => 
   expect(primaryFails?.runs[0].recovery?.commitsLost).toBeGreaterThan(0);
   expect(secondaryFails?.outcome).toBe('no-outage');
 });
+
+test('recovery uses an asynchronous primary that is still running', () => {
+  const row = analysisOf('ag-1.async-1,1.novote-cloud').rows.find(
+    ({ title }) => title === 'SQL2 fails while the witness is down',
+  );
+  expect(row?.runs[0].recovery).toMatchObject({ owner: 'SQL1', commitsLost: 0 });
+});

@@ -119,7 +119,9 @@ export class FailureSimulator {
   #recover({ fault }: Failure, failed: Trial, pick: string | undefined): ManualRecovery | null {
     const reachable = fault === 'link' ? nodesIn(this.#cluster, 'first') : this.#cluster.servers;
     const survivors = reachable.filter(({ id }) => failed.runningNodes.includes(id));
-    const target = survivors.find(({ replica }) => replica !== 'async') ?? survivors[0];
+    const [primary] = this.#cluster.servers;
+    const target =
+      survivors.find((node) => node === primary || node.replica !== 'async') ?? survivors[0];
     if (!target) return null;
     const forcesQuorum = failed.members.length === 0;
     const startOrder = namesOf([target, ...survivors.filter((node) => node !== target)]);
