@@ -46,12 +46,13 @@ function explainForcedQuorum(quorumState: QuorumState, forced: EvaluatedPartitio
 }
 
 function explainUndocumentedCase(
-  { cluster }: QuorumState,
+  { cluster, assignment }: QuorumState,
   { servers }: EvaluatedPartition,
 ): string {
-  return servers.length === 1 && !cluster.isWitnessOn
+  const witnessNote = cluster.witness === null ? '' : ', even if they can reach the witness';
+  return servers.some(({ id }) => assignment.servers.includes(id))
     ? 'This node may lose quorum. Sources disagree about whether a two-node cluster still counts the witness’s vote after the witness fails.'
-    : 'The nodes in this site lost their votes when they left the cluster. They might be unable to restart the cluster, even if they can reach the witness. Microsoft does not fully document what happens in this situation.';
+    : `The nodes in this site lost their votes when they left the cluster. They might be unable to restart the cluster${witnessNote}. Microsoft does not fully document what happens in this situation.`;
 }
 
 function explainChanceResult(

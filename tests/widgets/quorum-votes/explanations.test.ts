@@ -98,3 +98,19 @@ test.each<[number, SiteLocation | null, QuorumAction[], string | undefined]>([
     expect(match?.slice(1).join('')).toBe(changes);
   },
 );
+
+test('an undocumented result is explained by whether the node still has a vote', () => {
+  const stayed = stateAfter(2, 'third', [{ kind: 'third-link', isCut: true }, off(1)]);
+  expect(explainQuorumPerSite(stayed)[1]?.why).toContain('Sources disagree');
+  const restartedAlone = (count: number, witness: SiteLocation | null) =>
+    explainQuorumPerSite(
+      stateAfter(count, witness, [
+        off(1),
+        { kind: 'site', site: 'first', isOn: false },
+        { kind: 'site', site: 'second', isOn: false },
+        { kind: 'power', server: 'NODE1', isOn: true },
+      ]),
+    )[0]?.why;
+  expect(restartedAlone(6, 'second')).toMatch(/lost their votes.*reach the witness/);
+  expect(restartedAlone(5, null)).toMatch(/lost their votes.*restart the cluster\./);
+});
