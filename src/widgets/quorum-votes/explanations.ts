@@ -205,7 +205,10 @@ function voteCountFor(
   const siteVoters = partition.servers.filter(
     (server) => server.place === place && assignment.servers.includes(server.id),
   );
-  return String(siteVoters.length + (hasWitness && cluster.witness === place ? witnessVotes : 0));
+  const count = siteVoters.length + (hasWitness && cluster.witness === place ? witnessVotes : 0);
+  if (!partition.isVoteRemoved || count === 0) return String(count);
+  // The removed vote is certain to be in this site only if all the voting nodes are.
+  return count === assignment.servers.length ? String(count - 1) : `${count - 1}–${count}`;
 }
 
 function explainSite(quorumState: QuorumState, place: SiteLocation): NumberWithExplanation {

@@ -114,3 +114,13 @@ test('an undocumented result is explained by whether the node still has a vote',
   expect(restartedAlone(6, 'second')).toMatch(/lost their votes.*reach the witness/);
   expect(restartedAlone(5, null)).toMatch(/lost their votes.*restart the cluster\./);
 });
+
+test('connected sites show a range if either could have the node without a vote', () => {
+  const headingsOf = (witness: SiteLocation | null) =>
+    explainQuorumPerSite(stateAfter(4, witness, [])).map(({ text }) => text);
+  expect(headingsOf(null)).toEqual([
+    'First site: 1–2 votes, has quorum',
+    'Second site: 1–2 votes, has quorum',
+  ]);
+  expect(headingsOf('third')[0]).toBe('First site: 2 votes, has quorum');
+});
