@@ -87,7 +87,11 @@ function explainPartition(
   const membersText = `This site has ${describeCount(partition.servers.length, 'running node')}${witness ? ` and the vote of ${witness}` : ''}`;
   if (otherSites.length > 0) {
     const names = otherSites.map((one) => SITE_NAMES[one].toLowerCase()).join(' and the ');
-    return `Together, this site and the ${names} have ${votes} of the ${total} votes${witness ? `, including the vote of ${witness}` : ''}.`;
+    const share =
+      total === 1 && votes === 1
+        ? 'the only vote'
+        : `${votes} of the ${describeCount(total, 'vote')}`;
+    return `Together, this site and the ${names} have ${share}${witness ? `, including the vote of ${witness}` : ''}.`;
   }
   if (partition.isTwoNodeMode)
     return verdict === 'stops'

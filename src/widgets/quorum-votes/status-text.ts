@@ -1,3 +1,4 @@
+import { describeCount } from '#model';
 import type { SiteLocation } from './cluster.ts';
 import { QUORUM_PRODUCTS } from './products.ts';
 import type { QuorumProduct } from './products.ts';
@@ -89,8 +90,8 @@ export function quorumSubheading(quorumState: QuorumState): string {
   if (total === 1 && partitions.some(({ verdict }) => verdict === 'toss'))
     return 'Only one node has a vote, and the cluster needs that node for quorum';
   return withQuorum && !withQuorum.isForced
-    ? `${withQuorum.votes} of ${total} votes available, ${needed} needed`
-    : `Quorum ${withQuorum ? 'normally ' : ''}requires ${needed} of ${total} votes in one partition`;
+    ? `${withQuorum.votes} of ${describeCount(total, 'vote')} available, ${needed} needed`
+    : `Quorum ${withQuorum ? 'normally ' : ''}requires ${needed} of ${describeCount(total, 'vote')} in one partition`;
 }
 
 /** Returns the status of a site's nodes in the product's own terms. */

@@ -8,6 +8,7 @@ import {
   initialQuorumState,
   predictionAnswersFor,
   QUORUM_PRODUCTS,
+  quorumSubheading,
   replayActionsOnDesign,
 } from '#widgets/quorum-votes/index.ts';
 import type { QuorumAction, QuorumProductId, SiteLocation } from '#widgets/quorum-votes/index.ts';
@@ -123,4 +124,11 @@ test('connected sites show a range if either could have the node without a vote'
     'Second site: 1–2 votes, has quorum',
   ]);
   expect(headingsOf('third')[0]).toBe('First site: 2 votes, has quorum');
+});
+
+test('a total of one vote is described in the singular', () => {
+  const twoNodes = stateAfter(2, null, []);
+  expect(quorumSubheading(twoNodes)).toBe('1 of 1 vote available, 1 needed');
+  expect(explainQuorumPerSite(twoNodes)[0]?.why).toContain('have the only vote.');
+  expect(quorumSubheading(stateAfter(1, null, [off(1)]))).toContain('1 of 1 vote in');
 });
