@@ -74,6 +74,7 @@ export function failureToleranceTable(
     hasWitness,
     product,
   });
+  const witnessOptions = QUORUM_PRODUCTS[product].witness === null ? [false] : [false, true];
   return {
     caption: [
       `For ${QUORUM_PRODUCTS[product].name}, the table shows how many node failures a cluster can survive.`,
@@ -86,17 +87,17 @@ export function failureToleranceTable(
       .join(' '),
     headings: [
       'Nodes',
-      'Sequential failures tolerated',
-      'Sequential failures tolerated (with a witness)',
-      'Simultaneous failures tolerated',
-      'Simultaneous failures tolerated (with a witness)',
+      ...['Sequential', 'Simultaneous'].flatMap((kind) =>
+        witnessOptions.map(
+          (hasWitness) => `${kind} failures tolerated${hasWitness ? ' (with a witness)' : ''}`,
+        ),
+      ),
     ],
     rows: [1, 2, 3, 4, 5, 6, 7, 8].map((servers) => [
       servers,
-      ...[maxSequentialFailures, maxSimultaneousFailures].flatMap((maxFailures) => [
-        maxFailures(queryFor(servers, false)),
-        maxFailures(queryFor(servers, true)),
-      ]),
+      ...[maxSequentialFailures, maxSimultaneousFailures].flatMap((maxFailures) =>
+        witnessOptions.map((hasWitness) => maxFailures(queryFor(servers, hasWitness))),
+      ),
     ]),
   };
 }

@@ -155,3 +155,13 @@ test('each share link on a product page opens the quorum simulation with that pr
     links.map(({ link }) => parseQuorumRun(link.slice(link.indexOf('=') + 1))?.design.product),
   ).toEqual(links.map(({ product }) => product));
 });
+
+test('the table of tolerated failures has no witness columns for a product without a witness', () => {
+  const { headings, rows } = failureToleranceTable('etcd');
+  expect(headings).toEqual([
+    'Nodes',
+    'Sequential failures tolerated',
+    'Simultaneous failures tolerated',
+  ]);
+  expect(rows[2]).toEqual([3, 1, 1]);
+});
