@@ -21,7 +21,9 @@ export type ParsedRequirements =
 /** Decodes the text and drops trailing punctuation or trackers. Undefined if malformed. */
 function decodeAnswers(text: string): string | undefined {
   try {
-    return decodeURIComponent(text).replace(/[^\w:,-].*$/s, '');
+    return decodeURIComponent(text)
+      .replace(/[^\w:,-].*$/s, '')
+      .replace(/,+$/, '');
   } catch {
     return undefined;
   }

@@ -22,7 +22,11 @@ test.each<[RequirementAnswers, string]>([
   expect(parseRequirementsFragment(fragment)).toEqual({ answers });
 });
 
-test.each(['alone%3Aserver%2Clost%3Anewest', 'alone:server,lost:newest).'])(
+test.each([
+  'alone%3Aserver%2Clost%3Anewest',
+  'alone:server,lost:newest).',
+  'alone:server,lost:newest,',
+])(
   'a URL fragment is parsed even if it is percent-encoded or has trailing punctuation: %s',
   (text) => {
     expect(parseRequirementsFragment(`#needs=${text}`)).toEqual({
