@@ -216,7 +216,7 @@ export function ClusterDowntimePlot({
         <p>
           Average downtime per year, by cause
           {row.causes.some(({ isShared }) => isShared) && (
-            <span data-tone="pending"> (■&nbsp;marks a cause that affects both servers)</span>
+            <span data-tone="pending"> (■&nbsp;marks a cause that affects all servers)</span>
           )}
         </p>
         <ul>

@@ -25,7 +25,7 @@ export interface ClusterPlotData {
     readonly name: string;
     /** The average downtime per year. */
     readonly downtimeMs: Milliseconds;
-    /** True if the cause is a single point of failure that both servers depend on. */
+    /** True if the cause is a single point of failure that all servers depend on. */
     readonly isShared: boolean;
   }[];
 }
@@ -50,13 +50,15 @@ function heightsOf(
   return heights;
 }
 
-/** True if the fault affects a single point of failure that both servers depend on. */
-function isSharedFault({ nodes, networks, arrays }: Scenario, kind: FaultKind): boolean {
+/** True if the fault affects a single point of failure that all servers depend on. */
+export function isSharedFault({ nodes, networks, arrays }: Scenario, kind: FaultKind): boolean {
   if (nodes.length < 2) return false;
   if (kind === 'network')
     return networks.some(({ role, switches }) => role !== 'internal' && switches.length < 2);
-  if (kind === 'controller') return arrays.some(({ controllers }) => controllers.length < 2);
-  return kind === 'array' || kind === 'disk' || kind === 'power';
+  const sharedArrays = arrays.filter(({ node }) => !node);
+  if (kind === 'controller') return sharedArrays.some(({ controllers }) => controllers.length < 2);
+  if (kind === 'array' || kind === 'disk') return sharedArrays.length > 0;
+  return kind === 'power';
 }
 
 const MAX_CAUSES = 5;

@@ -8,7 +8,11 @@ import {
   nearestDot,
   sortedIndexOfDot,
 } from '#components/yearly-downtime/dot-plot-grid.ts';
-import { columnForDowntime, SimulatedYears } from '#components/yearly-downtime/simulated-years.ts';
+import {
+  columnForDowntime,
+  isSharedFault,
+  SimulatedYears,
+} from '#components/yearly-downtime/simulated-years.ts';
 import type { ClusterPlotData } from '#components/yearly-downtime/simulated-years.ts';
 import { createWorkerHandler } from '#components/yearly-downtime/simulate-years-in-worker.ts';
 import type { WorkerRequest } from '#components/yearly-downtime/simulate-years-in-worker.ts';
@@ -211,4 +215,16 @@ test('the listed causes add up to the average downtime', () => {
   expect(causes.at(-1)?.name).toBe('Other causes');
   // Each cause is rounded to a whole second.
   expect(Math.abs(totalMs - averageMs)).toBeLessThan(5_000);
+});
+
+test.each(['array', 'disk', 'controller'] as const)(
+  '%s failures are not shared if each node has its own storage',
+  (kind) => {
+    expect(isSharedFault(loadScenario('ccr'), kind)).toBe(false);
+  },
+);
+
+test('disk and array failures are shared in a single copy cluster', () => {
+  const scenario = loadScenario('scc-two-nodes');
+  expect([isSharedFault(scenario, 'array'), isSharedFault(scenario, 'disk')]).toEqual([true, true]);
 });
