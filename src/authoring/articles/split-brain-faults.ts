@@ -1,0 +1,43 @@
+import { parseSplitBrainRun, SPLIT_BRAIN_PRODUCTS } from '#widgets/split-brain/index.ts';
+import type { SplitBrainProductId } from '#widgets/split-brain/index.ts';
+import { Fault } from '#widgets/split-brain/widget.ts';
+import type { Problem } from '../problems.ts';
+import type { MdxComponentUsage } from './mdx-component-usages.ts';
+
+const listAlternatives = (values: readonly string[]): string =>
+  values.map((value) => `"${value}"`).join(' or ');
+
+/** Warns if a `<Fault>` names a fault, setting or repair that its product's simulation lacks. */
+export function unsupportedFaultWarnings({ attributes }: MdxComponentUsage): Problem[] {
+  // A missing attribute or an unknown value is reported by another check.
+  const hasUnknownValue = Object.entries(Fault.choices).some(
+    ([name, values]) => attributes[name] && !values.includes(attributes[name].value),
+  );
+  const { product, does, setting, until } = attributes;
+  if (!product || !does || hasUnknownValue) return [];
+  const run = parseSplitBrainRun(
+    product.value as SplitBrainProductId,
+    [does.value, setting?.value].join('; '),
+  );
+  const { name, faults, choices, canRepair } = SPLIT_BRAIN_PRODUCTS[run.product];
+  const settings = choices.flatMap(([, , ...nonDefaultValues]) => nonDefaultValues);
+  const warningAt = ({ location }: typeof does, text: string): Problem[] => [
+    { ...location, message: `the ${name} simulation ${text}`, isWarning: true },
+  ];
+  if (run.fault && !Object.hasOwn(faults, run.fault))
+    return warningAt(
+      does,
+      `has no fault "${does.value}", so its timeline would be wrong; use ${listAlternatives(Object.keys(faults))}`,
+    );
+  if (setting && !settings.includes(setting.value))
+    return warningAt(
+      setting,
+      `has no setting "${setting.value}", so the setting has no effect; use ${listAlternatives(settings)}`,
+    );
+  if (until && !(run.fault && canRepair(run)))
+    return warningAt(
+      until,
+      'has no repair for this combination of "does" and "setting"; remove the "until" attribute',
+    );
+  return [];
+}

@@ -1,0 +1,38 @@
+import { expect, test } from 'vitest';
+import { articleSource, problemsForArticle } from './support/content.ts';
+
+const problemsForFault = (product: string, attributes: string): string[] =>
+  problemsForArticle(
+    articleSource(
+      `Text <Fault product="${product}" ${attributes}>link</Fault>\n\n<TwoMasters product="${product}" caption="Two nodes." />`,
+    ),
+  );
+
+test.each([
+  ['sentinel', 'does="power"', 'has no fault "power", so its timeline would be wrong; use "cut"'],
+  ['patroni', 'does="stop-etcd" until="mended"', 'has no repair'],
+  ['pacemaker', 'does="cut" until="mended"', 'has no repair'],
+  ['pacemaker', 'does="nothing" setting="is silent" until="mended"', 'has no repair'],
+  ['keepalived', 'does="cut" setting="on"', 'has no setting "on"'],
+])('<Fault> for %s with %s is a warning', (product, attributes, message) => {
+  const problems = problemsForFault(product, attributes);
+  expect(problems).toEqual([expect.stringMatching(/^a\.mdx:8:\d+: warning: /)]);
+  expect(problems[0]).toContain(message);
+});
+
+test.each([
+  ['sentinel', 'does="nothing"'],
+  ['patroni', 'does="cut" setting="on" until="mended"'],
+  ['pacemaker', 'does="power" setting="is silent" until="mended"'],
+])('<Fault> for %s with %s is accepted', (product, attributes) => {
+  expect(problemsForFault(product, attributes)).toEqual([]);
+});
+
+test('a misspelt product or fault is only an error', () => {
+  const problems = [
+    ...problemsForFault('redis', 'does="cut"'),
+    ...problemsForFault('sentinel', 'does="cot"'),
+  ];
+  expect(problems).not.toEqual([]);
+  expect(problems.join()).not.toContain('warning');
+});
