@@ -20,7 +20,7 @@ for (const setup of setups) {
       expectedErrors: [/^request off the site: .*\/a\/b$|favicon\.svg net::ERR_FAILED$/],
     });
 
-    test('an article opened without a trailing slash has a working simulation and links', async ({
+    test('an article opened without a trailing slash has a working simulation and links @deep', async ({
       page,
       site,
     }) => {

@@ -92,7 +92,7 @@ test('The site header can be used halfway down an article on a phone @phone', as
   });
 });
 
-for (const device of ['@desktop', '@phone']) {
+for (const device of ['@desktop @deep', '@phone']) {
   test(`The home page shows the topic of the site and a link to the series without scrolling ${device}`, async ({
     page,
   }) => {

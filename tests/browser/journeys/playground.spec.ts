@@ -93,7 +93,7 @@ test('On a phone, selecting a failure brings its run into view @phone', async ({
   await expectUsable(page, project);
 });
 
-test('A keyboard user changes the cluster, plays a failure and copies the analysis @desktop', async ({
+test('A keyboard user changes the cluster, plays a failure and copies the analysis @desktop @deep', async ({
   page,
   context,
 }) => {

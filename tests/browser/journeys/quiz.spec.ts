@@ -56,7 +56,7 @@ test('The question offers to skip to the result, and the focus moves to the resu
   await player.expectState({ service: 'online', owner: 'NODE2' });
 });
 
-test('The player offers to skip to the result, and a guess beyond the timeline points past its end @phone', async ({
+test('The player offers to skip to the result, and a guess beyond the timeline points past its end @phone @deep', async ({
   page,
 }) => {
   const { player, result, pin } = await answerFirstQuiz(page, '1 hour');

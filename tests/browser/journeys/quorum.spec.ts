@@ -101,7 +101,7 @@ test('A node can be moved by keyboard, keeping focus, or by dragging @deep @desk
   await expect(node).toContainText('Power off');
 });
 
-test('A reader uses the quorum diagram on a phone @phone', async ({ page }) => {
+test('A reader uses the quorum diagram on a phone @phone @deep', async ({ page }) => {
   await page.goto('articles/votes/');
 
   await test.step('the votes, both sites and all answers fit on one screen', async () => {

@@ -69,7 +69,7 @@ test('A symptom on the troubleshooting page links to a simulation that reproduce
   await expect(player.log).toContainText('The cluster service stops on');
 });
 
-test('Old links to a section or a simulation redirect to the article that now contains it', async ({
+test('Old links to a section or a simulation redirect to the article that now contains it @deep', async ({
   page,
 }) => {
   const oldArticlePath = 'articles/high-availability-fundamentals/';

@@ -25,7 +25,7 @@ const scrollToReadingLine = (text: Locator): Promise<void> =>
 test.describe('With animation', () => {
   test.use({ contextOptions: { reducedMotion: 'no-preference' } });
 
-  test('After a guess, scrolling pauses playback and shows each failover step @desktop', async ({
+  test('After a guess, scrolling pauses playback and shows each failover step @desktop @deep', async ({
     page,
   }) => {
     const player = await openPlayer(page);
@@ -142,11 +142,8 @@ test('Answering a quiz question shows the result immediately, but its share link
   await new PlayerDriver(page, FIRST_SIMULATION_ID).expectState({ service: 'online' });
 });
 
-/** One article of each layout: with simulations, with widgets only, and with text only. */
-const SAMPLE_ARTICLES = /single-copy-clusters|two-masters|recovering-etcd/;
-
 for (const article of pagePaths.filter((one) => /^.articles.[^/]+.$/.test(one))) {
-  const deepTag = SAMPLE_ARTICLES.test(article) ? '' : '@deep';
+  const deepTag = article.includes('single-copy-clusters') ? '' : '@deep';
   test(`In ${article} the next and previous links come directly after the text, before the sources @desktop ${deepTag}`, async ({
     page,
   }) => {

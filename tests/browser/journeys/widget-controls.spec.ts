@@ -44,7 +44,9 @@ test('A reader steps through, shares and resets a quorum failure', async ({ page
   await expect(widget.getByRole('alert')).toContainText('incomplete or invalid');
 });
 
-test('A reader steps through, shares and resets a split-brain run @phone', async ({ page }) => {
+test('A reader steps through, shares and resets a split-brain run @phone @deep', async ({
+  page,
+}) => {
   await page.goto('articles/two-masters/#patroni');
   const widget = page.locator('[data-widget="patroni"]');
   await expectControls(widget, [...PLAYBACK, 'Events (0)', 'Reset', 'Share']);
@@ -60,7 +62,7 @@ test('A reader steps through, shares and resets a split-brain run @phone', async
   await expect(widget.getByRole('status')).toHaveText('NODE1 is serving clients');
 });
 
-test('A reader shares and resets a freeze of the primary replica', async ({ page }) => {
+test('A reader shares and resets a freeze of the primary replica @deep', async ({ page }) => {
   await page.goto('articles/why-did-my-availability-group-fail-over/');
   const widget = page.locator('[data-simulation="ag-three-replicas"]');
   const duration = widget.getByRole('slider', { name: 'Freeze duration' });
@@ -77,7 +79,9 @@ test('A reader shares and resets a freeze of the primary replica', async ({ page
   await expect(duration).toHaveValue('25');
 });
 
-test('A reader shares and resets the calculator and the yearly downtime plot', async ({ page }) => {
+test('A reader shares and resets the calculator and the yearly downtime plot @deep', async ({
+  page,
+}) => {
   await page.goto('articles/high-availability-fundamentals/');
   const calculator = page.locator('[data-widget="calculator"]');
   const availability = calculator.getByRole('status').getByRole('definition').first();

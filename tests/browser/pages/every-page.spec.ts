@@ -4,11 +4,11 @@ import { pagePaths, samplePagePaths } from './support/site.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
-/** These pages have only text and lists, like those on other sample pages. */
-const PLAIN_PAGES = /^\/(?:accessibility|archive|categories|parameters|series)\//;
+/** The pages with forms and tables of their own. Other tests cover articles and embedded pages. */
+const DEFAULT_PAGES = ['/', '/playground/', '/products/etcd/', '/symptoms/', '/which-one/'];
 
 for (const path of pagePaths) {
-  const deepTag = samplePagePaths.includes(path) && !PLAIN_PAGES.test(path) ? '' : '@deep';
+  const deepTag = DEFAULT_PAGES.includes(path) ? '' : '@deep';
 
   test(`${path} is accessible, fits 320 pixels and can be printed ${deepTag}`, async ({ page }) => {
     await page.goto(path);

@@ -5,6 +5,7 @@ import type { Action, Execution, Plan } from '#model';
 import { loadScenarios } from '#authoring';
 import { actionLists, everyAction } from '../support/random-runs.ts';
 import { runReplication } from '../support/run-replication.ts';
+import { runCount } from '../support/run-count.ts';
 
 const FOUR_HOURS = 4 * 3_600_000;
 
@@ -66,7 +67,7 @@ describe('mail awaiting redelivery from the transport dumpster', () => {
             ...(!restoredWithoutLogs && { lost }),
           });
         }),
-        { numRuns: 40, seed: 37 },
+        { numRuns: runCount(80), seed: 37 },
       );
     },
   );

@@ -4,6 +4,7 @@ import { execute, forEachStateChange } from '#model';
 import type { World } from '#model';
 import { cloneSimulationState } from '../../../src/model/run/clone-simulation-state.ts';
 import { everyAction, randomRuns } from '../support/random-runs.ts';
+import { runCount } from '../support/run-count.ts';
 
 /** Serialises the simulation state without its cached derived data. */
 const serialise = (world: World): string => JSON.stringify({ ...world, known: null });
@@ -20,6 +21,6 @@ test('a copy of the simulation state is unaffected by later changes to the origi
       });
       for (const { copy, original } of copies) expect(serialise(copy)).toBe(original);
     }),
-    { numRuns: 300 },
+    { numRuns: runCount(500) },
   );
 });
