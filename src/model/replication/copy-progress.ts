@@ -18,6 +18,7 @@ import {
   logProcessingEndTime,
   lastLogProcessedByTime,
   currentLogAtTime,
+  recalculateLogProgress,
 } from './log-stream.ts';
 import type { LogNumber, LogStream, LogProcessingTimes } from './log-stream.ts';
 
@@ -133,6 +134,15 @@ export function logPositionOf(replicationState: ReplicationState, at: Instant): 
 
 export const currentLogPosition = (copyContext: PassiveCopyRunContext): LogPosition =>
   logPositionOf(replicationStateOf(copyContext), copyContext.context.at);
+
+/** Saves a copy's progress, so that a change to a log that it already has cannot undo it. */
+export function saveCopyProgress(state: ReplicationState, at: Instant): void {
+  const { copy } = state;
+  const { open, inspected } = logPositionOf(state, at);
+  // Replay times depend on the copy progress, so they are calculated first.
+  copy.replaying = recalculateLogProgress(copy.replaying, logReplayTimes(state), inspected, at);
+  copy.copying = recalculateLogProgress(copy.copying, logCopyTimes(state), open - 1, at);
+}
 
 /** The maximum number of logs to search ahead: about two years' worth on a busy server. */
 const MAX_LOOKAHEAD_LOGS = 2 ** 22;

@@ -27,7 +27,8 @@ interface ReplicationEvents {
   'log-damaged': { group: string; log: number };
   /** A log has failed inspection on every copy attempt. */
   'log-refused': { group: string; log: number; tries: number };
-  'seeding-started': { group: string; takesMs: number };
+  /** `skippedLogs` counts the uncopied logs that the seed makes unnecessary. */
+  'seeding-started': { group: string; takesMs: number; skippedLogs: number };
   'seeding-ended': { group: string };
   'seeding-interrupted': { group: string };
   /** A completed backup has truncated `logs` on the active copy and `logsOnCopy` on the passive. */

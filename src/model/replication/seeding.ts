@@ -17,7 +17,7 @@ import {
   isReplicationRunning,
   logShippingRule,
 } from './copy-status.ts';
-import { currentLogAtTime } from './log-stream.ts';
+import { currentLogPosition } from './copy-progress.ts';
 import { isCopyMountable, listPassiveCopyContexts } from './state.ts';
 import type { PassiveCopyRunContext } from './state.ts';
 
@@ -80,8 +80,9 @@ export function startSeeding(copyContext: PassiveCopyRunContext): Refusal | null
     copyState.files,
     copyState.suspended,
   );
-  const since = context.record('seeding-started', id, { group: id, takesMs }, reason);
-  const from = currentLogAtTime(group.stream, at);
+  const { open: from, inspected } = currentLogPosition(copyContext);
+  const values = { group: id, takesMs, skippedLogs: from - 1 - inspected };
+  const since = context.record('seeding-started', id, values, reason);
   copyState.seeding = { since, endsAt: at + takesMs, from };
   copyState.files = { value: 'unusable', since };
   copyState.copying = { from: null, next: from };

@@ -1,6 +1,6 @@
 import { defineUndetectedFaultMessage } from '../handlers.ts';
 import { getOrThrow } from '../kernel/lookup.ts';
-import { nameForUseMidSentence, withoutDriveLetterColon } from '../wording/names.ts';
+import { diskName, nameForUseMidSentence, withoutDriveLetterColon } from '../wording/names.ts';
 import { describeSize } from '../wording/size.ts';
 import type { Plan } from '../scenario/plan.ts';
 import type { Sentence, EventMessagesByKind } from '../subsystem.ts';
@@ -48,12 +48,12 @@ export const transactionLogEventMessages = {
   'disk-filled': defineUndetectedFaultMessage(({ values }, plan) => ({
     text:
       values.bytes === 0
-        ? `You fill disk ${letterOf(plan, values.disk)} completely`
-        : `You reduce the free space on disk ${letterOf(plan, values.disk)} to ${describeSize(values.bytes)}`,
+        ? `You fill ${diskName(plan, values.disk)} completely`
+        : `You reduce the free space on ${diskName(plan, values.disk)} to ${describeSize(values.bytes)}`,
     why: 'There is no immediate effect. Exchange continues to write logs until the disk is full.',
   })),
   'disk-freed': ({ values }, plan) => ({
-    text: `You free up ${describeSize(values.bytes)} on disk ${letterOf(plan, values.disk)}`,
+    text: `You free up ${describeSize(values.bytes)} on ${diskName(plan, values.disk)}`,
     why: 'Exchange can write logs if at least 1 MB is free. If a database was dismounted, you still need to mount it.',
   }),
   'log-removed': defineUndetectedFaultMessage(({ values: { part, which } }, plan) => ({

@@ -210,6 +210,17 @@ export function snapshotFreeSpace(context: RunContext): void {
   resetDiskLogCounts(context);
 }
 
+/** Saves the free space when a seed starts. The logs that it skips are never written to disk. */
+export function snapshotFreeSpaceForSeeding(
+  context: RunContext,
+  { values: { group, skippedLogs } }: EventOf<'seeding-started'>,
+): void {
+  for (const disk of context.world.disks)
+    if (disk.room && passiveCopiesUsingLogDisk(context, disk).some(({ id }) => id === group))
+      disk.room = { ...disk.room, logs: disk.room.logs + skippedLogs };
+  snapshotFreeSpace(context);
+}
+
 /** Resets each disk's log count after logs are renumbered, so that free space does not change. */
 export function resetDiskLogCounts(
   context: RunContext,
@@ -234,6 +245,18 @@ function setFreeSpace(context: RunContext, disk: Disk, bytes: number, since: num
     if (copy.lacksRoom)
       Object.assign(copy, { lacksRoom: null, hasRoomSince: causeIdsOf(copy.lacksRoom, since) });
   }
+}
+
+/** Removes the space limit from a replacement disk, which is empty. */
+export function emptyReplacedDisk(
+  context: RunContext,
+  { id: since, values }: EventOf<'disk-repaired'>,
+): void {
+  const disk = getById(context.world.disks, values.disk);
+  if (!disk.room) return;
+  setFreeSpace(context, disk, Number.POSITIVE_INFINITY, since);
+  disk.room = null;
+  context.cancel('log-disk-fills', disk);
 }
 
 /** Frees the disk space of truncated logs, for both the active and the passive copy. */

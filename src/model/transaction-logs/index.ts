@@ -22,6 +22,7 @@ import type {
 import {
   resetDiskLogCounts,
   changeFreeSpace,
+  emptyReplacedDisk,
   handleFullLogDisk,
   passiveCopiesUsingLogDisk,
   diskFreeBytes,
@@ -31,6 +32,7 @@ import {
   freeTruncatedLogSpace,
   scheduleDiskFull,
   snapshotFreeSpace,
+  snapshotFreeSpaceForSeeding,
 } from './full-disk.ts';
 import {
   databaseFilesTargetedByButton,
@@ -170,13 +172,14 @@ const eventHandlers: EventHandlers = {
     writeQueuedMailToLogs(context, values.messages);
     recheck(context);
   },
+  'disk-repaired': emptyReplacedDisk,
   'backup-started': recordLogsInBackup,
   'backup-ended': truncateUnreplicatedLogs,
   'logs-deleted': freeTruncatedLogSpace,
   // Activating or seeding a copy changes its log numbering.
   'copy-restored': snapshotFreeSpace,
   'copy-activated': (context) => resetDiskLogCounts(context),
-  'seeding-started': snapshotFreeSpace,
+  'seeding-started': snapshotFreeSpaceForSeeding,
   'seeding-ended': (context) =>
     resetDiskLogCounts(context, (disk) => passiveCopiesUsingLogDisk(context, disk).length > 0),
 };

@@ -6,7 +6,11 @@ import { getOrThrow } from '../kernel/lookup.ts';
 import { eventReasonForUserAction, causeIdsOf } from '../kernel/rule.ts';
 import { createRefusal } from '../wording/refusals.ts';
 import type { Refusal } from '../wording/refusals.ts';
-import { replicationStateOf, logPositionOf } from '../replication/copy-progress.ts';
+import {
+  replicationStateOf,
+  logPositionOf,
+  saveCopyProgress,
+} from '../replication/copy-progress.ts';
 import { getPassiveCopy } from '../replication/state.ts';
 import { logStartTime, logCloseTime, currentLogAtTime } from '../replication/log-stream.ts';
 import type { ResolvedResource } from '../scenario/group-plan.ts';
@@ -47,6 +51,9 @@ export function removeLog(
   const stream = logStreamOf(context, database);
   const reason = eventReasonForUserAction(world.service, files.logsReturnedSince);
   const since = context.record('log-removed', part, { part, which: missing }, reason);
+  for (const copy of plan.copies)
+    if (copy.group.database === database)
+      saveCopyProgress(replicationStateOf({ plan, world, copy }), at);
   const writtenAt =
     missing === 'open' ? at : logStartTime(stream, currentLogAtTime(stream, at)) - 1;
   files.damagedLogs = [...files.damagedLogs, { at: writtenAt, since, missing }].toSorted(
