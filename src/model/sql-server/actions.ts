@@ -30,7 +30,7 @@ import { relinquishPrimaryRole } from './lease-and-health.ts';
 import { isSqlServerHealthy, replicaOf, replicaOnNode, listReplicas } from './replica.ts';
 import type { Replica } from './replica.ts';
 import {
-  receivedCommitsOf,
+  stopReceivingCommits,
   isPrimaryOnline,
   missingCommitsOf,
   updatePossibleOwners,
@@ -174,8 +174,9 @@ const setDataMovement = (to: 'on' | 'suspended'): ActionDefinition['perform'] =>
     // The replica reconnects in the same way as one that lost its session.
     sql.session = { value: 'lost', since };
     sql.silentSince = context.at;
+    context.cancel('session-ends', sql);
     if (to === 'on') return null;
-    sql.has ??= receivedCommitsOf(replica);
+    stopReceivingCommits(replica);
     sql.isSynchronized = { value: false, since };
     updatePossibleOwners(context, since);
     return null;

@@ -165,9 +165,13 @@ export const sqlServerEventMessages = {
     text: `${by} stops waiting for ${node} to acknowledge commits`,
     why: `${node} is no longer synchronised, so it cannot take over automatically until it catches up.`,
   }),
-  'replica-synchronized': ({ values: { node, by } }) => ({
+  'replica-synchronized': ({ values: { node, by } }, { scenario }) => ({
     text: `${node} is synchronised again`,
-    why: `${node} now has all the changes from ${by} and can take over without losing data.`,
+    why: `${node} now has all the changes from ${by} and can take over without losing data.${
+      scenario.replicas.some((one) => one.node === by && one.commits === 'asynchronous')
+        ? ` The simulation assumes that an administrator has switched ${by} to synchronous commit while it is the primary replica.`
+        : ''
+    }`,
   }),
   'became-primary': ({ values: { node, before, hadFailed, isForced } }, plan) =>
     isForced

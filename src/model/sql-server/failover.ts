@@ -52,6 +52,7 @@ import {
   canConfirmCommits,
   isPrimaryOnline,
   missingCommitsOf,
+  stopReceivingCommits,
   updatePossibleOwners,
   autoFailoverBlockerOf,
   canReachPrimary,
@@ -98,6 +99,7 @@ function becomePrimary(replica: Replica, onlineEvent: EventId): void {
     silentSince: null,
     isSynchronized: { value: true, since },
     has: null,
+    catchUpSince: null,
   });
   for (const secondary of getSecondaryReplicas(context)) {
     const { sql: other } = secondary;
@@ -112,7 +114,7 @@ function becomePrimary(replica: Replica, onlineEvent: EventId): void {
     )
       continue;
     other.session = { value: 'lost', since };
-    other.has ??= world.commits.count;
+    stopReceivingCommits(secondary);
     other.silentSince ??= at;
     if (other.isSynchronized.value && canRecordReplicaSyncState(replica))
       other.isSynchronized = { value: false, since };
@@ -342,6 +344,8 @@ export function performForcedFailover(replica: Replica): Refusal | null {
   const reason = eventReasonForUserAction(node.service, node.agreement, state.desiredState);
   const values = { node: node.id, gone: missingCommitsOf(replica) };
   const since = context.record('failover-forced', sql.id, values, reason);
+  for (const one of getSecondaryReplicas(context))
+    if (one.sql.catchUpSince !== null) stopReceivingCommits(one);
   const sharedCommits = sql.has ?? confirmedCommitCount(context);
   suspendOthers(replica, sharedCommits, since);
   world.commits = { count: sharedCommits + sql.own, since: null };

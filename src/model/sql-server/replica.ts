@@ -41,6 +41,8 @@ export interface SqlServer extends ScheduledTaskTarget, Omit<ReplicaDefinition, 
   isSynchronized: ValueWithCause<boolean>;
   /** The number of commits that the replica has received, or null if it is up to date. */
   has: number | null;
+  /** The start of the current catch-up, whose progress is not yet in `has`. Otherwise null. */
+  catchUpSince: Instant | null;
   /** The number of commits that this replica has but the primary lacks. Undone on reconnection. */
   own: number;
 }
