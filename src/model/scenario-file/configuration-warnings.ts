@@ -14,12 +14,12 @@ const carriesHeartbeats = ({ role }: NetworkDefinition): boolean =>
   role === 'internal' || role === 'mixed';
 
 /**
- * Warns if the networks are not independent. This applies only to shared-disk clusters, because VMs
- * in an availability group usually have one adapter.
+ * Warns if the networks are not independent. Availability groups and DAGs are exempt, because both
+ * are supported with a single network.
  */
-const independentNetworks: WarningCheck = ({ networks, replicas }) => {
+const independentNetworks: WarningCheck = ({ networks, replicas, databases }) => {
   const heartbeatNetworks = networks.filter(carriesHeartbeats);
-  if (heartbeatNetworks.length > 1 || replicas.length > 0) return [];
+  if (heartbeatNetworks.length > 1 || replicas.length > 0 || databases.length > 0) return [];
   return `Heartbeats use only one network (${joinIds(heartbeatNetworks.map(({ id }) => id))}). A cluster needs two independent networks between its nodes (KB 258750)`;
 };
 

@@ -283,3 +283,7 @@ test('each warning for a cluster with several design flaws cites its source', ()
   for (const warning of warnings)
     expect(warning).toMatch(/\([^()]*(KB|bb\d|cc\d|API|timmcmic|\d{4})[^()]*\)$/);
 });
+
+test('a DAG gets no warning about having only one network', () => {
+  expect(configurationWarningsFor(loadScenario('dag')).join()).not.toContain('KB 258750');
+});
