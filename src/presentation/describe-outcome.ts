@@ -13,11 +13,16 @@ function describeDismountedTime(downtime: Milliseconds): string {
     : `At least one database was unavailable for ${describeDuration(downtime)}.`;
 }
 
+/** True if a DAG database is mounted on more than one server at the end of a run. */
+export function endsInSplitBrain(run: NarratedRun): boolean {
+  return run.frameAt(run.end).databases?.rows.some(({ owners }) => owners > 1) ?? false;
+}
+
 function describeDagOutcome(run: NarratedRun, downtime: Milliseconds): string {
   // A DAG is degraded while any of its databases is dismounted.
   if (!run.isBack)
     return 'At least one database stays dismounted until an administrator recovers it.';
-  if (run.frameAt(run.end).databases?.rows.some(({ owners }) => owners > 1))
+  if (endsInSplitBrain(run))
     return 'At least one database is mounted on two servers at once (split-brain).';
   const { logs } = dataLostInEvents(run.execution.occurrences, 0);
   const loss =

@@ -196,6 +196,13 @@ function narrateStepStart(
 /** The delay between the last event and the message that the service will not recover. */
 const FINAL_MESSAGE_DELAY: Milliseconds = 1_000;
 
+/** Replication events that can follow an outage, but do not explain it. */
+const BACKGROUND_EVENTS: readonly (EventKind | undefined)[] = [
+  'quiet-log-closed',
+  'late-copy-hurried',
+  'copying-stopped',
+];
+
 /** True for a repair action, which is never named as the cause of an outage. */
 const isRepair = ({ action }: TimedAction): boolean =>
   actionDefinitionsOf(action.verb).some(({ button }) => button?.repairs);
@@ -304,7 +311,9 @@ export function narratedEventsOf(
   const narratedEvents = withoutRepeats(
     [...decisionMoments, ...stepMoments].toSorted((one, other) => one.at - other.at),
   );
-  const last = decisionMoments.at(-1);
+  const last =
+    decisionMoments.findLast(({ id }) => !BACKGROUND_EVENTS.includes(events[id]?.kind)) ??
+    decisionMoments.at(-1);
   return last && !endsOnline && !execution.unfinished
     ? [...narratedEvents, narrateUnresolvedOutage(execution, last)]
     : narratedEvents;

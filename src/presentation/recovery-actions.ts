@@ -37,7 +37,7 @@ interface Trial {
   /** The time at which the service recovered or the run became idle. */
   readonly at: Instant;
   readonly isRestored: boolean;
-  /** The number of messages, logs, commits and database copies lost permanently. */
+  /** The number of messages, mailbox changes, logs, commits and database copies lost. */
   readonly lossCount: number;
 }
 
@@ -93,11 +93,11 @@ class RecoverySearch {
     end: Pick<Trial, 'at' | 'isRestored'>,
   ): Trial {
     const mail = countMail(this.#plan, incrementalRun.world, end.at);
-    const { messages, logs, commits, copies } = dataLostInEvents(
+    const { messages, edits, logs, commits, copies } = dataLostInEvents(
       incrementalRun.occurrences,
       mail.lost,
     );
-    const lossCount = messages + logs + commits + copies;
+    const lossCount = messages + edits + logs + commits + copies;
     return { incrementalRun, buttons, ...end, lossCount };
   }
 

@@ -3,6 +3,7 @@ import { hasDagDatabases } from './frame/dag-databases.ts';
 import { dataLostInEvents } from './recovery-cost.ts';
 import { ownerOf } from './service-state.ts';
 import { outcomeOf } from './outcome.ts';
+import { endsInSplitBrain } from './describe-outcome.ts';
 import { describeLoss } from './describe-loss.ts';
 import type { NarratedRun } from './narrated-run.ts';
 
@@ -23,6 +24,7 @@ export function describeResultBriefly(run: NarratedRun): string {
   const commitLoss = commits > 0 ? `; ${describeCount(commits, 'commit')} lost` : '';
   if (plan.scenario.replicas.length > 0)
     return isRestored ? `${outage}; ${describePrimary(run)}${commitLoss}` : 'no automatic recovery';
+  if (hasDagDatabases(plan) && isRestored && endsInSplitBrain(run)) return 'ends in split-brain';
   const { copies } = worldAt(execution, execution.steadyAt);
   const editsLost = copies[0]?.loss?.editsLost ?? 0;
   const downtimeText = isRestored || downtimeMs === 0 ? outage : 'no automatic recovery';

@@ -66,8 +66,12 @@ function headlineOf(longer: ComparedRun, shorter: ComparedRun, downtimeLabel: st
     return 'The service does not fully recover in either run';
   if (!longer.isRestored)
     return `The service is fully online after ${shorterRun}, but not after ${longerRun}`;
-  if (longer.seconds === 0) return 'Neither run had an outage';
-  if (shorter.seconds === 0)
+  // An outage of under half a second rounds to 0 s, but still has steps.
+  if (longer.seconds === 0)
+    return longer.downtimeSteps.length + shorter.downtimeSteps.length === 0
+      ? 'Neither run had an outage'
+      : `Neither run had more than 1 s of ${downtimeLabel}`;
+  if (shorter.downtimeSteps.length === 0)
     return `Only ${longerRun} had ${downtimeLabel} (${formatWholeSeconds(longer.seconds)})`;
   const differenceSeconds = longer.seconds - shorter.seconds;
   if (differenceSeconds === 0)

@@ -107,3 +107,11 @@ test('the log stream diagram shows no logs for hours in which nothing was writte
   const hours = logStreamAt('20h').batches.map(({ number }) => number);
   expect(hours.filter((hour) => hour >= 6)).toEqual([6, 7, 8, 16, 17, 18, 19]);
 });
+
+test.each([
+  [['0s purge-mailbox SG1', '10m fail E-2'], 'The copy on STANDBY is unavailable'],
+  [['0s fail L', '5m power-off STANDBY'], 'The copy on STANDBY is unavailable'],
+  [['670s suspend-copy SG1'], 'Log replay on STANDBY has stopped'],
+])('after %j, the caption is "%s"', (lines, caption) => {
+  expect(run(...lines).logStreamAt('671s').caption).toBe(caption);
+});

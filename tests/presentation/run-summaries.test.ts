@@ -5,6 +5,7 @@ import {
   compareRunOutages,
   describeOutcome,
   describeResultBriefly,
+  findLeastCostlyRecovery,
   runMetricForDisplay,
 } from '#presentation';
 
@@ -31,6 +32,7 @@ test('the brief result of a forced failover gives the number of lost commits', (
 test('the summary of a DAG that ends in split-brain says so', () => {
   const run = runOf('dag-two-sites', '0s cut link', '10m force-quorum MBX3 MBX4');
   expect(describeOutcome(run)).toContain('(split-brain)');
+  expect(describeResultBriefly(run)).toBe('ends in split-brain');
 });
 
 test('a partial outage that does not end is summarised without a duration', () => {
@@ -64,4 +66,41 @@ test('a comparison distinguishes a forced activation from an unforced one', () =
   expect(compareRunOutages([unforced, forced], forced.plan)).toMatchObject({
     names: [expect.stringMatching(/copy of SG1$/), expect.stringMatching(/copy of SG1 by force$/)],
   });
+});
+
+test('a comparison does not deny an outage that rounds to 0 s', () => {
+  const brief = runOf('ag-two-replicas', '0s firewall public');
+  const { headline } = compareRunOutages([brief, runOf('ag-two-replicas')], brief.plan);
+  expect(headline).toMatch(/^Neither run had more than 1 s of /);
+});
+
+test.each([
+  ['lcr', '0s cut SERVER1.public', /The service cannot recover automatically\.$/],
+  ['dag-late', '0s cut MBX4.network', /MBX1 is full\.$/],
+])('the final caption of %s after "%s" ignores routine log activity', (id, line, ending) => {
+  const run = runOf(id, line);
+  expect(run.chronicle.moments.at(-1)?.why).toMatch(ending);
+});
+
+test.each([
+  ['lcr', '0s cut SERVER1.path-1'],
+  ['ccr', '0s cut NODE1.path-1'],
+])('the recovery of %s after "%s" loses no mailbox changes', (id, line) => {
+  expect(findLeastCostlyRecovery(runOf(id, line).execution)?.loss.edits).toBe(0);
+});
+
+test('filling a log disk names the server if two servers use the same drive letter', () => {
+  expect(runOf('ccr', '0s fill L-2 160kB').chronicle.moments[0]?.text).toContain('disk L on NODE2');
+});
+
+test('the simulation states that an asynchronous primary is assumed to change its mode', () => {
+  const run = runOf(
+    'ag-three-replicas',
+    '0s crash SQL1.sql',
+    '0s crash SQL2.sql',
+    '5m force-failover SQL3.sql',
+    '6m start-service SQL1.sql',
+    '7m resume-copy SQL1.sql',
+  );
+  expect(run.chronicle.moments.at(-1)?.why).toContain('switched SQL3 to synchronous commit');
 });

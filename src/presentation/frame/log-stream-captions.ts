@@ -1,4 +1,5 @@
 import {
+  canAccessPassiveDisks,
   canActivateCopy,
   passiveCopyHostOf,
   logReplayTime,
@@ -48,6 +49,7 @@ export function describeLogStream(
     return loss ? `Lost during activation: ${loss}` : `${source} has the only copy of the database`;
   if (world.service.value === 'down' && canActivateCopy(context))
     return `${standby} must first replay ${waitingLogsText} (${replayTime})`;
+  if (!canAccessPassiveDisks(context).holds) return `The copy on ${standby} is unavailable`;
   const purges = replication.group.deeds.filter(({ kind }) => kind === 'purge');
   const purge = purges.find(({ isReplayed }) => !isReplayed);
   if (purge) {
@@ -63,7 +65,9 @@ export function describeLogStream(
   }
   if (purges.length > 0) return 'The deleted mailbox now exists only in a backup';
   if (motion === 'stopped')
-    return `${describeCount(uncopiedLogs, 'log')} not yet copied from ${source}`;
+    return uncopiedLogs === 0
+      ? `Log replay on ${standby} has stopped`
+      : `${describeCount(uncopiedLogs, 'log')} not yet copied from ${source}`;
   return isByCount
     ? `Minimum replay lag on ${standby}: ${waitingLogsText} (${describeRoundedDuration(lag)})`
     : `Replay lag on ${standby}: ${describeRoundedDuration(lag)} (${waitingLogsText})`;
