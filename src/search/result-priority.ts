@@ -8,8 +8,9 @@ interface SearchableSection {
   readonly productNames?: ProductNames | undefined;
 }
 
-/** Matches "event 1135", "Event ID: 1135", "error #19407" or "Msg 983" anywhere in a query. */
-const LABELLED_ID = /\b(?:event|error|msg|message|id)(?:\W*(?:id|number|code|no)\b)?\W*([\w-]+)/gi;
+/** Matches "event 1135", "Event ID: 1135", "error #19407" or "error message 983" in a query. */
+const LABELLED_ID =
+  /\b(?:event|error|msg|message|id)(?:\W*(?:id|number|code|no|event|error|message)\b)*\W*([\w-]+)/gi;
 
 const separateLabels = (query: string): string => query.replace(/\beventid/gi, 'event id ');
 

@@ -19,8 +19,9 @@ const ES_PLURAL = /(?:ss|x|sh|(?<!ca)ch|status|\bbus|alias)es$/;
 
 function normalizeWord(word: string): string {
   const plain = word.normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase();
-  if (plain.length < 4 || !/^[a-z]+$/.test(plain)) return plain;
-  if (plain.endsWith('ies')) return `${plain.slice(0, -3)}y`;
+  if (plain.length < 4 || plain === 'alias' || !/^[a-z]+$/.test(plain)) return plain;
+  // Four-letter words such as "ties" and "dies" add only "s".
+  if (plain.length > 4 && plain.endsWith('ies')) return `${plain.slice(0, -3)}y`;
   return ES_PLURAL.test(plain) ? plain.slice(0, -2) : plain.replace(/([^su])s$/, '$1');
 }
 

@@ -37,6 +37,8 @@ test.each([
   'Event ID: 1135',
   'EventID 1135',
   'error #1135',
+  'error message 1135',
+  'error event ID 1135',
   'event1135',
   'what does event id 1135 mean?',
 ])('searching for "%s" returns the entry for that event ID first, as a full match', (query) => {
@@ -55,4 +57,14 @@ test('footnotes and parameter table rows rank below an article that barely menti
 test('a search without results suggests only pages that the site has', () => {
   const pages = fallbackSuggestions(searchIndex).map(({ address }) => address);
   expect(pages).toEqual(['archive/', 'symptoms/', 'glossary/']);
+});
+
+test.each([
+  ['ties', 'tie'],
+  ['aliases', 'alias'],
+  ['copies', 'copy'],
+])('searching for "%s" finds "%s" without a spelling correction', (query, word) => {
+  const sections = ['type', word].map((text) => [text, '', text] as const);
+  const index = prepareSearchIndex({ pages: [{ address: 'page/', title: 'Page', sections }] });
+  expect(search(index, query)).toEqual(search(index, word));
 });
