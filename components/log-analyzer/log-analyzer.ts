@@ -1,10 +1,11 @@
 import { Fragment, h, render } from 'preact';
-import { analyzeLogs, isEventId, describeAnswer, MAX_LOG_LENGTH, parseLog } from '#log-analyzer';
+import { analyzeLogs, describeAnswer, MAX_LOG_LENGTH, parseLog } from '#log-analyzer';
 import type { FollowUpChoice, LogAnalysis, DateAndTimeZoneOverrides } from '#log-analyzer';
 import { replaceUrlFragment } from '../widget-controls/form-in-url.ts';
 import { AddedLogList } from './AddedLogList.tsx';
 import { AddedLogStore, LOG_TOO_LONG_MESSAGE } from './added-logs.ts';
 import type { AddedLog } from './added-logs.ts';
+import { connectEventIdLink } from './event-id-link.ts';
 import { createElementReorderer } from './reorder-elements.ts';
 import { IncidentSummary } from './IncidentSummary.tsx';
 import { FollowUpQuestions } from './FollowUpQuestions.tsx';
@@ -53,6 +54,7 @@ class LogAnalyzer {
   readonly #showMoreButton = requireElement<HTMLButtonElement>('.possible-causes > button');
   readonly #showEventIdRows = createElementReorderer(requireElement('.matched-events'));
   readonly #showCauses = createElementReorderer(requireElement('.causes'));
+  readonly #showEventIdLink = connectEventIdLink(requireElement('.possible-causes > a'));
   readonly #productMessages = readProductMessagesFromPage();
   readonly #patterns = this.#productMessages.map(({ pattern }) => pattern);
   readonly #addedLogs = new AddedLogStore(
@@ -107,6 +109,11 @@ class LogAnalyzer {
     const text = event.data ?? event.dataTransfer?.getData('text/plain') ?? '';
     if (text.length < MAX_FIELD_LENGTH) return;
     event.preventDefault();
+    // Cancelling the event also cancels the removal of the selected text, which only a drop keeps.
+    if (event.inputType !== 'insertFromDrop') {
+      this.#field.setRangeText('');
+      this.#onInput();
+    }
     this.#addedLogs.addText(text);
   }
 
@@ -245,8 +252,7 @@ class LogAnalyzer {
     this.#causesPanel.hidden = shown.length === 0;
     this.#showMoreButton.hidden = shown.length === candidates.length;
     this.#showMoreButton.textContent = `Show more possible causes (${candidates.length - shown.length})`;
-    requireElement<HTMLAnchorElement>('.possible-causes > a').href =
-      `#events=${eventIds.filter(isEventId).join(',')}`;
+    this.#showEventIdLink(eventIds);
   }
 
   #showFindings(analysis: LogAnalysis<LogCauseWithElement>): void {

@@ -12,6 +12,7 @@ function openLookup(): HTMLTextAreaElement {
     <textarea></textarea><input type="file">
     ${panels.replaceAll(/\S+/g, '<div class="$&"></div>')}
     <div class="possible-causes"><p class="caveat"></p><div class="causes"></div><button></button><a></a></div>
+    <dl><div id="event-1135"><dt></dt><dd class="event-meaning">A node was removed.</dd></div></dl>
   </div>`;
   initLogAnalyzer();
   return document.querySelector('textarea') as HTMLTextAreaElement;
@@ -55,4 +56,39 @@ test('answers about a lookup are kept if text is added, and cleared if it is rep
   };
   expect(answersAfterEntering('1135 1069')).toHaveLength(1);
   expect(answersAfterEntering('9518')).toEqual([]);
+});
+
+test.each([
+  ['insertFromPaste', ''],
+  ['insertFromDrop', '1135'],
+])('a long log from %s leaves "%s" of the selected text', (inputType, remaining) => {
+  const field = openLookup();
+  field.select();
+  field.dispatchEvent(
+    new InputEvent('beforeinput', { inputType, data: 'a line\n'.repeat(15_000) }),
+  );
+  expect(field.value).toBe(remaining);
+});
+
+test('the link to the event IDs is copied instead of followed, and hidden without IDs', async () => {
+  const writeText = vi.spyOn(navigator.clipboard, 'writeText').mockResolvedValue();
+  const field = openLookup();
+  const link = document.querySelector('a') as HTMLAnchorElement;
+  const enter = async (value: string) => {
+    fireEvent.input(field, { target: { value } });
+    await vi.runOnlyPendingTimersAsync();
+  };
+  await enter('Event ID: 1135');
+  expect(fireEvent.click(link)).toBe(false);
+  await vi.runOnlyPendingTimersAsync();
+  expect(writeText.mock.lastCall?.[0]).toMatch(/#events=1135$/);
+  expect([link.textContent, link.hidden, location.hash]).toEqual(['Link copied', false, '']);
+
+  writeText.mockRejectedValue(new Error('blocked'));
+  fireEvent.click(link);
+  await vi.runOnlyPendingTimersAsync();
+  expect(link.textContent).toBe(`Copy this link manually: ${link.href}`);
+
+  await enter('diagnostics heartbeat is lost');
+  expect(link.hidden).toBe(true);
 });
