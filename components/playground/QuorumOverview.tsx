@@ -11,10 +11,10 @@ export function QuorumOverview({
 }: {
   readonly simulation: SimulationStore;
 }): VNode | null {
-  const { frame, world } = useStore(simulation.$view);
-  const { replicas, sites, isLinked, witness, votes } = frame;
+  const { frame } = useStore(simulation.$view);
+  const { replicas, sites, isLinked, witness, storage, votes } = frame;
   if (!replicas || !votes) return null;
-  const isDiskFailed = world.disks.some(({ state }) => state.value !== 'working');
+  const isDiskFailed = storage.disks.some(({ tone }) => tone === 'failed');
   const disk: Item = ['Disk witness', isDiskFailed ? 'failed' : 'available', isDiskFailed];
   const voters = votes.voters.map(({ name, state }) =>
     state === 'missing' ? `${name} (not counted)` : name,
@@ -27,7 +27,7 @@ export function QuorumOverview({
     ]),
     ...(sites.length > 0 ? [['Link', isLinked ? 'connected' : 'down', !isLinked] as const] : []),
     ...(witness ? [[witness.name, witness.word, witness.tone === 'failed'] as const] : []),
-    ...(world.disks.length > 0 ? [disk] : []),
+    ...(storage.disks.length > 0 ? [disk] : []),
     [`Votes (${requirement})`, voters.join(', '), votes.tone === 'failed'],
   ];
   return (

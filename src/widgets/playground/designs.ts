@@ -86,6 +86,20 @@ export function canResize({ quorum, sites, copies, nodes, arrays }: Scenario): b
   );
 }
 
+/** Returns the witness settings of a DAG, which uses a witness if it has an even number of members. */
+function dagWitnessFor(
+  { databases, quorum, networks }: Scenario,
+  count: number,
+): Partial<Scenario> {
+  const [network] = networks;
+  if (databases.length === 0 || quorum !== 'node-majority' || count % 2 === 1 || !network)
+    return {};
+  return {
+    quorum: 'node-and-file-share-majority',
+    witness: { id: 'share', name: 'File share', network: network.id },
+  };
+}
+
 /** Adds or removes nodes at the end. A new node gets a replica, or a copy of every database. */
 function resized(scenario: Scenario, count: number): Scenario {
   const { nodes, groups, replicas, databases, tries } = scenario;
@@ -98,6 +112,7 @@ function resized(scenario: Scenario, count: number): Scenario {
   const mentionsRemoved = (action: string): boolean => !action.split(/[ .,]/).every(isKept);
   return {
     ...scenario,
+    ...dagWitnessFor(scenario, count),
     nodes: ids.map((id, index) => nodes[index] ?? { ...first, id, name: id }),
     groups: groups.map((group) => ({
       ...group,

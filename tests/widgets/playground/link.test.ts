@@ -132,6 +132,13 @@ describe('designs', () => {
     expect([run.firstActionAt !== null, run.isBack]).toEqual([true, true]);
   });
 
+  test('a DAG with four members keeps quorum with two members and its witness', () => {
+    const plan = planOf(scenarioOf({ scenario: 'dag', nodes: 4, parameters: {} }));
+    const actions = actionsOfScriptedRun(plan, { do: ['0s power-off MBX1', '0s power-off MBX2'] });
+    expect(narrateRun({ plan, actions }).isBack).toBe(true);
+    expect(scenarioOf({ scenario: 'dag', nodes: 5, parameters: {} }).witness).toBeNull();
+  });
+
   test.each([
     [{ scenario: 'ccr', nodes: 3, parameters: {} }, /fixed number of nodes/],
     [{ scenario: 'dag', nodes: 9, parameters: {} }, /from 2 to 8/],

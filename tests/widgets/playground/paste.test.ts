@@ -214,3 +214,27 @@ test('any mixture of lines is either parsed or rejected with an InputError', () 
     fc.check(fc.property(lines, (mixedLines) => isHandled(mixedLines.join('\n')))).counterexample,
   ).toBeNull();
 });
+
+test.each([
+  ['', ['none']],
+  ['Cluster Disk 1', ['disk']],
+  ['File Share Witness', ['first', 'second', 'third']],
+  ['FSW2', ['first', 'second', 'third']],
+  ['Azure', ['cloud']],
+])('unused witness resources are ignored if the quorum resource is "%s"', (name, witnesses) => {
+  const text = `Name State NodeWeight
+---- ----- ----------
+SQL1    Up          1
+SQL2    Up          1
+
+Name               OwnerNode ResourceType
+----               --------- ------------
+Azure              SQL1      Cloud Witness
+File Share Witness SQL1      File Share Witness
+FSW2               SQL1      File Share Witness
+
+Cluster        : C1
+QuorumResource : ${name}
+QuorumType     : Majority`;
+  expect(readClusterOutput(text).witnesses).toEqual(witnesses);
+});

@@ -64,7 +64,15 @@ function findWitnesses(records: Records): readonly WitnessChoice[] {
     throw new InputError(
       'The playground cannot analyse this cluster, because it uses a disk-only quorum. The playground requires a majority quorum.',
     );
-  const texts = [...quorumTexts, ...records.filter(isResource).map(textOf)];
+  // A cluster can still have the resource of a witness that it no longer uses.
+  const namesInUse = valuesOf(quorumRecords, 'QuorumResource');
+  const mayBeInUse = (record: OutputRecord): boolean =>
+    namesInUse.length === 0 ||
+    namesInUse.some(
+      (name) =>
+        name !== '' && (record.fields.get('name') === name || textOf(record).startsWith(name)),
+    );
+  const texts = [...quorumTexts, ...records.filter(isResource).filter(mayBeInUse).map(textOf)];
   const [type] =
     WITNESS_WORDS.find(([, pattern]) => texts.some((text) => pattern.test(text))) ?? [];
   if (type) return type === 'share' ? ['first', 'second', 'third'] : [type];
