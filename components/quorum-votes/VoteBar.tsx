@@ -1,5 +1,7 @@
 import type { VNode } from 'preact';
+import { describeCount } from '#model';
 import {
+  describePossibleVotes,
   sitesWithRunningNodes,
   voteBarItemsOf,
   partitionToneOf,
@@ -44,8 +46,7 @@ export function VoteBar({ quorumState }: { readonly quorumState: QuorumState }):
             data-tone={partitionToneOf(partition)}
             data-end={labelPositionOf(partition)}
           >
-            {partition.minVotes < partition.votes ? `${partition.minVotes} or ` : ''}
-            {partition.votes} of {total} votes
+            {describePossibleVotes(partition)} of {describeCount(total, 'vote')}
           </span>
         ))}
       </p>

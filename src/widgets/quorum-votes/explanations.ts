@@ -8,6 +8,7 @@ import type { EvaluatedPartition, VoteAssignment } from './quorum.ts';
 import { isSplitBrain, evaluatedPartitionsOf } from './quorum-state.ts';
 import type { QuorumState } from './quorum-state.ts';
 import {
+  describePossibleVotes,
   sitesWithRunningNodes,
   SITE_NAMES,
   partitionContainingSite,
@@ -56,16 +57,18 @@ function explainUndocumentedCase(
 }
 
 function explainChanceResult(
-  { cluster, design, assignment }: QuorumState,
+  { cluster, assignment }: QuorumState,
   partition: EvaluatedPartition,
 ): string {
   if (partition.isTwoNodeMode)
     return 'With Corosync’s “two_node” option, both nodes keep quorum, and each tries to fence (power off) the other. The faster node stays online.';
   if (partition.servers.length * 2 !== assignment.servers.length)
     return 'This partition might not have enough votes for quorum. That depends on which partition kept quorum when the votes were tied earlier.';
-  const isLastOfTwo = design.servers.length === 2 && cluster.servers.some(({ isOn }) => !isOn);
+  const isLastOfTwo =
+    assignment.servers.length === 2 &&
+    cluster.servers.some(({ id, isOn }) => !isOn && assignment.servers.includes(id));
   const tie = isLastOfTwo
-    ? 'Only one of the two nodes had a vote, and only that node can keep quorum alone. A clean shutdown of the other node would have left the vote with this node.'
+    ? `Only one of the ${cluster.servers.length > 2 ? 'last ' : ''}two nodes had a vote, and only that node can keep quorum alone. A clean shutdown of the other node would have left the vote with this node.`
     : `This partition has ${describeCount(partition.servers.length, 'running node')}, exactly half of the cluster. To prevent a tie, dynamic quorum has removed the vote from one node. If that node is in this partition, the partition loses quorum.`;
   return `${tie} By default, the cluster chooses which node loses its vote. To identify that node, run Get-ClusterNode and look for a DynamicWeight of 0.`;
 }
@@ -90,7 +93,7 @@ function explainPartition(
     const share =
       total === 1 && votes === 1
         ? 'the only vote'
-        : `${votes} of the ${describeCount(total, 'vote')}`;
+        : `${describePossibleVotes(partition)} of the ${describeCount(total, 'vote')}`;
     return `Together, this site and the ${names} have ${share}${witness ? `, including the vote of ${witness}` : ''}.`;
   }
   if (partition.isTwoNodeMode)

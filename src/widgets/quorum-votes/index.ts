@@ -24,6 +24,7 @@ export { describeVoters, explainQuorumPerSite, explainVoteTotals } from './expla
 export type { NumberWithExplanation } from './explanations.ts';
 export type { EvaluatedPartition } from './quorum.ts';
 export {
+  describePossibleVotes,
   quorumHeadline,
   sitesWithRunningNodes,
   SITE_NAMES,

@@ -96,12 +96,15 @@ function nextVoteAssignment(
 function resolveSplitBrain(before: QuorumState, cluster: QuorumCluster): QuorumCluster {
   const { activeSite } = before.cluster;
   const forced = evaluatedPartitionsOf(before).find(({ isForced }) => isForced);
-  const winner = forced?.servers[0]?.place;
-  const isReconnected = sitePartitionsOf(cluster).some(
-    ({ places }) => winner !== undefined && places.includes(winner) && places.includes(activeSite),
+  const winner = forced && serviceSiteOf(forced, activeSite);
+  const reachable = sitePartitionsOf(cluster).find(
+    ({ places }) => winner && places.includes(winner),
   );
-  return winner !== undefined && isReconnected && isSplitBrain(before) && winner !== activeSite
-    ? { ...cluster, activeSite: winner, overruledSite: activeSite }
+  const loser = activeSitesOf(before).find(
+    (site) => site !== winner && reachable?.places.includes(site),
+  );
+  return winner && loser
+    ? { ...cluster, activeSite: winner, overruledSite: loser }
     : { ...cluster, overruledSite: null };
 }
 

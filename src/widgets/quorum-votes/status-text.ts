@@ -75,6 +75,11 @@ export function quorumHeadline(quorumState: QuorumState): string {
   return hasVerdict('open') ? 'The cluster may lose quorum' : 'The cluster loses quorum';
 }
 
+/** Returns a count such as "3", or "2 or 3" if the node without a vote may be in the partition. */
+export function describePossibleVotes({ minVotes, votes }: EvaluatedPartition): string {
+  return minVotes < votes ? `${minVotes} or ${votes}` : String(votes);
+}
+
 /** Returns the line below the headline, which usually gives the vote count. */
 export function quorumSubheading(quorumState: QuorumState): string {
   if (isSplitBrain(quorumState))
@@ -90,7 +95,7 @@ export function quorumSubheading(quorumState: QuorumState): string {
   if (total === 1 && partitions.some(({ verdict }) => verdict === 'toss'))
     return 'Only one node has a vote, and the cluster needs that node for quorum';
   return withQuorum && !withQuorum.isForced
-    ? `${withQuorum.votes} of ${describeCount(total, 'vote')} available, ${needed} needed`
+    ? `${describePossibleVotes(withQuorum)} of ${describeCount(total, 'vote')} available, ${needed} needed`
     : `Quorum ${withQuorum ? 'normally ' : ''}requires ${needed} of ${describeCount(total, 'vote')} in one partition`;
 }
 

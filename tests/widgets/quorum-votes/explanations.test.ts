@@ -132,3 +132,29 @@ test('a total of one vote is described in the singular', () => {
   expect(explainQuorumPerSite(twoNodes)[0]?.why).toContain('have the only vote.');
   expect(quorumSubheading(stateAfter(1, null, [off(1)]))).toContain('1 of 1 vote in');
 });
+
+const force = (place: SiteLocation): QuorumAction => ({ kind: 'force', place });
+const witnessPower = (isOn: boolean): QuorumAction => ({ kind: 'witness', isOn });
+
+test.each<[SiteLocation | null, QuorumAction[]]>([
+  [null, [cut, force('first'), force('second')]],
+  [null, [cut, force('second'), force('first')]],
+  ['second', [witnessPower(false), cut, force('first'), witnessPower(true)]],
+])('reconnecting after a split-brain reports the lost writes (%#)', (witness, actions) => {
+  const design = { ...evenlySplitDesign(4, witness), product: 'windows-2008' as const };
+  const split = replayActionsOnDesign({ actions }, design);
+  expect(quorumSubheading(split)).toContain('changes will be lost');
+  const reconnected = applyQuorumAction(split, { kind: 'link', isCut: false });
+  expect(quorumSubheading(reconnected)).toContain('lose the data that they wrote');
+});
+
+test('the vote count is uncertain if the failed node might have been the one without a vote', () => {
+  const state = stateAfter(4, null, [off(1)]);
+  expect(quorumSubheading(state)).toBe('2 or 3 of 3 votes available, 2 needed');
+  expect(explainQuorumPerSite(state)[1]?.why).toContain('have 2 or 3 of the 3 votes');
+});
+
+test('the last running node of a larger cluster is not described as half of the cluster', () => {
+  const [, second] = explainQuorumPerSite(stateAfter(4, null, [off(1), off(2), off(3)]));
+  expect(second?.why).toMatch(/^Only one of the last two nodes had a vote/);
+});
