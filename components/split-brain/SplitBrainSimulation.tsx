@@ -3,6 +3,7 @@ import { useRef, useState } from 'preact/hooks';
 import {
   describeServingNodes,
   formatSplitBrainShareLink,
+  isLinkedAtTime,
   nodeStatesAtTime,
   SERVING_NODE_LABELS,
   nodesServingClients,
@@ -60,7 +61,7 @@ export function SplitBrainSimulation({
       </div>
       <NodeTimelines
         events={events}
-        isLinked={run.fault !== 'cut' || (run.isRepaired && product !== 'pacemaker')}
+        isLinked={isLinkedAtTime(run, elapsed)}
         elapsed={elapsed}
         end={end}
       />

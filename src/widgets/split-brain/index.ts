@@ -1,5 +1,6 @@
 /** Models how four products respond, second by second, when two nodes lose contact. */
 export {
+  isLinkedAtTime,
   nodesServingClients,
   nodeStatesAtTime,
   simulateSplitBrain,

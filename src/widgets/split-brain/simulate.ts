@@ -36,7 +36,7 @@ const FAULT_TEXTS: Readonly<Record<SplitBrainFault, string>> = {
   hang: 'Patroni freezes on NODE1, but PostgreSQL keeps running',
   'stop-etcd': 'etcd stops responding to both nodes',
 };
-/** The seconds between the last automatic event and the repair. */
+/** The minimum number of seconds between the last automatic event and the repair. */
 const REPAIR_DELAY_SECONDS = 10;
 
 export function nodesServingClients({ first, second }: NodePairState): NodesServingClients {
@@ -86,6 +86,12 @@ export function parseSplitBrainRun(product: SplitBrainProductId, text = ''): Spl
   };
 }
 
+/** Returns the time of the repair, which is never before the time that the question asks about. */
+function repairTimeAfter(events: readonly SplitBrainEvent[], { product }: SplitBrainRun): number {
+  const afterLastEvent = Math.ceil(events.at(-1)?.at ?? 0) + REPAIR_DELAY_SECONDS;
+  return Math.max(afterLastEvent, SPLIT_BRAIN_PRODUCTS[product].questionTime);
+}
+
 /** Returns the timeline of a run, starting with the initial state or the fault. */
 export function simulateSplitBrain(run: SplitBrainRun): readonly SplitBrainEvent[] {
   const faultEvent: FaultResponseEvent = {
@@ -98,9 +104,17 @@ export function simulateSplitBrain(run: SplitBrainRun): readonly SplitBrainEvent
     applyStep,
     [],
   );
-  const repairAt = Math.ceil(eventsBeforeRepair.at(-1)?.at ?? 0) + REPAIR_DELAY_SECONDS;
+  const repairAt = repairTimeAfter(eventsBeforeRepair, run);
   const repairs = steps.filter(({ isRepair }) => isRepair && run.isRepaired);
   return repairs
     .map((step) => ({ ...step, at: repairAt + step.at }))
     .reduce(applyStep, eventsBeforeRepair);
+}
+
+/** True if the network between the nodes works at this time. */
+export function isLinkedAtTime(run: SplitBrainRun, seconds: number): boolean {
+  if (run.fault !== 'cut') return true;
+  // Pacemaker's repair is a manual confirmation of fencing, which does not reconnect the nodes.
+  if (!run.isRepaired || run.product === 'pacemaker') return false;
+  return seconds >= repairTimeAfter(simulateSplitBrain({ ...run, isRepaired: false }), run);
 }

@@ -14,7 +14,7 @@ export interface SplitBrainSettings {
   readonly fault: SplitBrainFault | null;
   /** The index of the selected value for each of the product's settings. */
   readonly choices: readonly number[];
-  /** True if an administrator repairs the fault, ten seconds after the last automatic event. */
+  /** True if an administrator repairs the fault, at least ten seconds after the last automatic event. */
   readonly isRepaired: boolean;
 }
 

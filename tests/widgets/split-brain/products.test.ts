@@ -3,6 +3,7 @@
 // software.
 import { expect, test } from 'vitest';
 import {
+  isLinkedAtTime,
   nodesServingClients,
   simulateSplitBrain,
   SPLIT_BRAIN_PRODUCTS,
@@ -177,7 +178,11 @@ test.each(Object.entries(CASES).filter(([, { repaired }]) => repaired))(
     expect(SPLIT_BRAIN_PRODUCTS[testCase.product].canRepair(run)).toBe(true);
     const end = simulateSplitBrain({ ...run, isRepaired: true }).at(-1);
     expect(end && SERVING_LABELS[nodesServingClients(end.nodes)]).toBe(expectedServing);
-    const repairedAt = Math.ceil(simulateSplitBrain(run).at(-1)?.at ?? 0) + 10;
+    const repairedAt = Math.max(
+      Math.ceil(simulateSplitBrain(run).at(-1)?.at ?? 0) + 10,
+      SPLIT_BRAIN_PRODUCTS[testCase.product].questionTime,
+    );
+    expect(end?.at).toBeGreaterThan(repairedAt);
     expect((end?.at ?? 0) - repairedAt).toBeLessThanOrEqual(within);
   },
 );
@@ -193,3 +198,14 @@ test.each([
     expect(events.filter(({ at }) => at === 8.6).map(({ tone }) => tone)).toEqual(tones);
   },
 );
+
+test.each([
+  ['sentinel', 'cut; mended', [false, false, true]],
+  ['sentinel', 'cut', [false, false, false]],
+  ['keepalived', 'cut; mended', [false, true, true]],
+  ['keepalived', 'power', [true, true, true]],
+  ['pacemaker', 'cut; is silent; mended', [false, false, false]],
+] as const)('the %s link is down only until it is reconnected: %s', (product, text, states) => {
+  const run = parseSplitBrainRun(product, text);
+  expect([0, 59, 60].map((seconds) => isLinkedAtTime(run, seconds))).toEqual(states);
+});
