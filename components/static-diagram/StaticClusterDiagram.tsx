@@ -10,6 +10,7 @@ import type {
   DisplayStatus,
 } from '#presentation';
 import { DagDatabases } from '../simulation/diagram/DagDatabases.tsx';
+import { SERVICE_STATUS_LABELS } from '../simulation/player/service-status-labels.ts';
 import {
   SIDE_MARGIN,
   chooseLabelsThatFitNode,
@@ -265,6 +266,13 @@ function StaticResourceGroup({
   );
 }
 
+function describeService({ replicas, clients, identity, service }: Frame): string {
+  if (replicas) return replicas.words[0];
+  return clients.count > 0
+    ? `${clients.connected} of ${clients.count} users connected`
+    : `${identity.name} is ${SERVICE_STATUS_LABELS[service].label}`;
+}
+
 interface StaticClusterDiagramProps {
   readonly frame: Frame;
   /** The formatted time since the first action. */
@@ -273,7 +281,7 @@ interface StaticClusterDiagramProps {
 
 /** Draws a small static diagram of the cluster at one instant, with a text alternative. */
 export function StaticClusterDiagram({ frame, time }: StaticClusterDiagramProps): VNode {
-  const { nodes, identity, clients, service, publicNetwork, heartbeats, replicas } = frame;
+  const { nodes, identity, service, publicNetwork, heartbeats, replicas } = frame;
   if (frame.databases)
     return (
       <div class="static-diagram" role="img" aria-label={describeFrame(frame)}>
@@ -290,9 +298,7 @@ export function StaticClusterDiagram({ frame, time }: StaticClusterDiagramProps)
           {time}
         </text>
         <text x="100%" dx="-5" y="15" class={`end ${service}`}>
-          {replicas
-            ? replicas.words[0]
-            : `${clients.connected} of ${clients.count} users connected`}
+          {describeService(frame)}
         </text>
         <line class={publicNetwork.whole ? 'wire' : 'wire lost'} x2="100%" y1="36" y2="36" />
         {nodes.length > 1 && (

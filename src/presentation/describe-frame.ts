@@ -71,7 +71,7 @@ export function describeFrame(frame: Frame): string {
     ...(copy
       ? [describeReplicationDiagram(frame, copy).slice(0, -1)]
       : [storage.words.join(' ').trim()]),
-    `${clients.connected} of ${clients.count} users are connected`,
+    ...(clients.count > 0 ? [`${clients.connected} of ${clients.count} users are connected`] : []),
   ];
   const designSentences = databases
     ? describeDatabases(databases, nodeStatuses)

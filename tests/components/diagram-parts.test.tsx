@@ -106,3 +106,25 @@ test('selecting a part outlines and defines it, until Escape or the next event',
   rerender(player(frameOf('scc-two-nodes', '1s', '0s power-off NODE1')));
   expect(tooltip.textContent).toBe('');
 });
+
+test('the simplest diagram shows the failure of a disk other than the first', () => {
+  const frame = frameOf('scc-two-nodes', '1m', '0s fail E');
+  const { container } = render(<Diagram frame={frame} detail="first" />);
+  expect(container.querySelector('.disk')?.getAttribute('data-tone')).toBe('failed');
+  expect(container.querySelector('.storage-labels')?.textContent).toBe('Diskfailed');
+});
+
+test('the servers of a DAG and their copies appear under their own site', () => {
+  const frame = frameOf('dag-two-sites');
+  const sites = frame.sites.map((site, index) => ({
+    ...site,
+    nodes: index === 0 ? ['MBX2', 'MBX4'] : ['MBX1', 'MBX3'],
+  }));
+  const diagram = draw({ ...frame, sites });
+  const partsIn = (selector: string) =>
+    [...diagram.querySelectorAll<HTMLElement>(selector)].map(({ dataset }) => dataset['part']);
+  const servers = ['MBX2', 'MBX4', 'MBX1', 'MBX3'];
+  expect(partsIn('thead [data-part]')).toEqual(servers);
+  expect(partsIn('tbody tr:first-child [data-part]')).toEqual(servers.map((id) => `DB1.${id}`));
+  expect(partsIn('thead [data-part][data-wall]')).toEqual(['MBX1']);
+});

@@ -50,3 +50,11 @@ test('a static diagram names the failed hardware in text', () => {
   expect(container.querySelector('.disks')?.textContent).toBe('Active copy disk failed');
   expect(container.querySelector('.state')?.textContent).toContain('Database failed');
 });
+
+test('a static diagram of a service without users shows the state of the service', () => {
+  const still = staticDiagramFrameAt({ scenario: 'failback', run: 'back-at-noon', at: '11h' });
+  const { container } = render(<StaticClusterDiagram {...still} />);
+  const status = `${still.frame.identity.name} is online`;
+  expect(container.querySelector('text.end')?.textContent).toBe(status);
+  expect(container.innerHTML).not.toContain('0 of 0');
+});

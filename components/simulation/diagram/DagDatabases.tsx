@@ -6,6 +6,14 @@ const COPY_TERMS: Readonly<Partial<Record<string, string>>> = {
   late: 'lagged copy',
 };
 
+/** Pairs one item per server with that server's ID, and puts the first site's items first. */
+function inSiteOrder<Item>({ nodes, sites }: Frame, items: readonly Item[]) {
+  const siteIndexOf = (server = ''): number => (sites[1]?.nodes.includes(server) ? 1 : 0);
+  return items
+    .map((item, index) => [item, nodes[index]?.id] as const)
+    .toSorted(([, one], [, other]) => siteIndexOf(one) - siteIndexOf(other));
+}
+
 /** Renders a DAG as a table with a row per database and a column per server. */
 export function DagDatabases({ frame }: { readonly frame: Frame }): VNode | null {
   const { databases, nodes, sites, isLinked, witness, beginning } = frame;
@@ -34,7 +42,7 @@ export function DagDatabases({ frame }: { readonly frame: Frame }): VNode | null
           )}
           <tr>
             <td aria-label="Database" />
-            {nodes.map(({ id, tone, short }) => (
+            {inSiteOrder(frame, nodes).map(([{ id, tone, short }]) => (
               <th key={id} scope="col" data-part={id} data-wall={siteBoundaryAt(id)}>
                 <b>{id}</b>
                 <div data-tone={tone}>{short}</div>
@@ -48,8 +56,8 @@ export function DagDatabases({ frame }: { readonly frame: Frame }): VNode | null
               <th scope="row" data-term="Database">
                 {database}
               </th>
-              {copies.map(({ id, look, word }, index) => (
-                <td key={id} data-wall={siteBoundaryAt(nodes[index]?.id)}>
+              {inSiteOrder(frame, copies).map(([{ id, look, word }, server]) => (
+                <td key={id} data-wall={siteBoundaryAt(server)}>
                   <div
                     data-part={id}
                     data-term={COPY_TERMS[look]}

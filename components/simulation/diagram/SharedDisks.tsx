@@ -77,17 +77,21 @@ interface SharedDisksProps {
 function simplifyStorage({ storage, nodes, ...rest }: SharedDisksProps): SharedDisksProps {
   const { disks, mailHolder } = storage;
   const fillingDisk = disks.find(({ room }) => room !== null);
+  const failedDisk = disks.find(({ tone }) => tone === 'failed');
+  const hasWarning = storage.tone === 'failed' || (!failedDisk && fillingDisk?.room?.left);
+  const diskWords: StorageView['words'] = failedDisk
+    ? ['Disk', 'failed']
+    : ['Disk owner:', mailHolder ?? 'none'];
   const usesOnlyHiddenDisks = ({ id, path }: NodeView): boolean =>
     path === 'used' && id !== mailHolder;
   return {
     ...rest,
     storage: {
       ...storage,
-      words:
-        storage.tone === 'failed' || fillingDisk?.room?.left
-          ? storage.words
-          : ['Disk owner:', mailHolder ?? 'none'],
-      disks: disks.slice(0, 1).map((disk) => ({ ...(fillingDisk ?? disk), letter: '' })),
+      words: hasWarning ? storage.words : diskWords,
+      disks: disks
+        .slice(0, 1)
+        .map((disk) => ({ ...(failedDisk ?? fillingDisk ?? disk), letter: '' })),
     },
     nodes: nodes.map((node) =>
       usesOnlyHiddenDisks(node) ? { ...node, path: 'idle', signal: null } : node,
