@@ -55,8 +55,16 @@ function useInstalledCluster(id: string) {
   const [ready, setReady] = useState(false);
   useEffect(() => {
     const loadFromUrl = (): void => {
-      if (installationAnswersInUrl() !== undefined || runFromUrlFragment(id) !== undefined)
-        setState(clusterFromUrl(id));
+      if (installationAnswersInUrl() === undefined && runFromUrlFragment(id) === undefined) return;
+      const linked = clusterFromUrl(id);
+      // The URL holds only the current configuration, so reloading it would lose the original one.
+      setState((shown) =>
+        shown.built &&
+        linked.built &&
+        encodeConfiguration(shown.built.current) === encodeConfiguration(linked.built.current)
+          ? shown
+          : linked,
+      );
     };
     loadFromUrl();
     setReady(true);

@@ -20,7 +20,16 @@ export function openRunOnUrlChange(id: string, simulation: SimulationStore): () 
     if (currentBlock?.dataset['moment'] !== location.hash) setScrollSyncPaused(player, true);
     scrollToPlayer(player);
   };
+  // A link to the current URL fires no `hashchange` event.
+  const reopen = (event: MouseEvent): void => {
+    if (event.defaultPrevented || event.ctrlKey || event.metaKey || event.shiftKey) return;
+    if ((event.target as Element).closest('a')?.href === location.href) open();
+  };
   open();
   window.addEventListener('hashchange', open);
-  return () => window.removeEventListener('hashchange', open);
+  document.addEventListener('click', reopen);
+  return () => {
+    window.removeEventListener('hashchange', open);
+    document.removeEventListener('click', reopen);
+  };
 }
