@@ -14,6 +14,7 @@ import type { KnownFailureCause, RankedCause } from './rank-causes.ts';
 import type { ParsedLog } from './reading/log-reader.ts';
 import { isDiagnosticEvidence, isEventId, describeEvidenceList } from './evidence-keys.ts';
 import type { LogEvidenceKey } from './evidence-keys.ts';
+import { causesWithNumber } from './stated-causes/match-causes.ts';
 import { orderStatedCauses } from './stated-causes/order-causes.ts';
 import type { StatedFinding } from './stated-causes/order-causes.ts';
 import type { DateAndTimeZoneOverrides } from './time/explain-inferences.ts';
@@ -177,6 +178,37 @@ function describeNoEvents(logs: readonly ParsedLog[]): string {
     : 'The text contains no cluster event ID or error number, such as 1135 or 19407.';
 }
 
+/** Returns the causes stated by typed numbers that neither the table nor their message explains. */
+function lookUpTypedNumbers(
+  { isTyped, writtenIds, events }: ParsedLog,
+  isKnown: (evidenceKey: LogEvidenceKey) => boolean,
+): LogEntryEvidence[] {
+  if (!isTyped || events.some(({ causes }) => causes)) return [];
+  return writtenIds
+    .filter((id) => !isKnown(id))
+    .map((id) => ({ evidence: [id], names: [], causes: causesWithNumber(id) }))
+    .filter(({ causes }) => causes.length > 0);
+}
+
+/** Returns the first unrecognised error that the timeline does not place outside the incident. */
+function findUnrecognisedError(
+  logs: readonly ParsedLog[],
+  {
+    timeline,
+    incidents,
+    incidentIndex,
+  }: Pick<LogAnalysis<KnownFailureCause>, 'timeline' | 'incidents' | 'incidentIndex'>,
+): string | undefined {
+  const incident = incidents[incidentIndex] ?? timeline.entries;
+  return logs
+    .flatMap(({ unrecognisedError }) => unrecognisedError ?? [])
+    .find(
+      (error) =>
+        incident.some(({ quote }) => quote === error) ||
+        !timeline.entries.some(({ quote }) => quote === error),
+    );
+}
+
 /** Returns the evidence without a timestamp, except any that is also in a timestamped entry. */
 function listUntimedEvidence(
   logs: readonly ParsedLog[],
@@ -189,6 +221,7 @@ function listUntimedEvidence(
   return [
     ...logs.flatMap(({ events }) => events.filter(({ time }) => !time)),
     { evidence: mentioned, names: [] },
+    ...logs.flatMap((log) => lookUpTypedNumbers(log, isKnown)),
   ].map((event) => ({
     ...event,
     evidence: event.evidence.filter((evidenceKey) => !timed.includes(evidenceKey)),
@@ -267,7 +300,7 @@ export function analyzeLogs<Cause extends KnownFailureCause>(
   const statedCauses = orderStatedCauses(stops.unexplained, untimed, timeline);
   const diagnostic = evidence.filter(isDiagnosticEvidence);
   const unknownIds = listUnknownIds(diagnostic, [...timeline.entries, ...untimed], isKnown);
-  const error = logs.find((log) => log.unrecognisedError !== undefined)?.unrecognisedError;
+  const error = findUnrecognisedError(logs, incidentsAndTimeline);
   const isLookup = logs.every(({ isTyped }) => isTyped);
   const matching = rankCauses(causes, evidence, no, usualCauses);
   const hasUnexplained = unknownIds.length > 0 || error !== undefined;

@@ -131,3 +131,13 @@ test.each([
   const line = errorLogLine('04:05:10', `File share witness resource 'FSW' failed with ${error}.`);
   expect(analyze(line).statedSlugs).toHaveLength(causes);
 });
+
+test('a lookup explains every number that states a cause', () => {
+  const numbers = Object.values(STATED_CAUSES)
+    .flatMap(({ errors = [], evidenceKeys = [] }) => [...errors.map(String), ...evidenceKeys])
+    .filter((key) => /^\d+$/.test(key));
+  expect(numbers.filter((id) => analyze(id).notes.join().includes('not recognise'))).toEqual([]);
+  expect(analyze('Error: 823').statedSlugs).toEqual(
+    analyze('Error: 823, Severity: 24, State: 2.').statedSlugs,
+  );
+});

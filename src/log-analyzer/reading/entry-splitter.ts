@@ -45,6 +45,8 @@ const PREPOSITION =
 const SENTENCE = /(?:\p{L}{2,20},? ){3}['‘"(]?$|\p{L}: ['‘"]?$|[=(]$/u;
 /** Matches a line that is an entry of its own, although its timestamp is missing or unreadable. */
 const UNDATED_ENTRY = /^.{0,40}?\d:\d\d:\d\d|^\s*(?:DBG|INFO|WARN|ERR) +\S|^\s*event ?id\b/i;
+/** Matches the paragraph in which events 1194 and 1207 give their error. */
+const ERROR_PARAGRAPH = /^\s*The text for the associated error code is/i;
 const DECORATION = /^(?:[\s[\]{},=|+-]*|#TYPE .*|sep=.)$/;
 
 /** True if a timestamp is part of a sentence, such as "quarantined until 2026/09/14-06:05:11". */
@@ -264,7 +266,9 @@ export class EntrySplitter {
         ? this.#isAfterBlank || /[.!?]\s*$/.test(current.text.slice(-20))
         : this.#isAfterBlank && current.text.trim() !== '';
     current.hasLooseText ||= !current.fields?.has('message') && !/^\s|^[^.]{1,40}[:=]/.test(line);
-    if (current.tail || (hasEnded && !isIndented)) current.tail = `${current.tail ?? ''}\n${line}`;
+    const isContinuation = isIndented || ERROR_PARAGRAPH.test(line);
+    if (current.tail || (hasEnded && !isContinuation))
+      current.tail = `${current.tail ?? ''}\n${line}`;
     else current.text += `\n${line}`;
   }
 }

@@ -34,7 +34,7 @@ const UTC_ADJUSTMENT = /^[^:]{0,60}\bUTC\b[^:\d]{0,24}: ?([+-]?)(\d{1,2}):-?([03
 const ADJUSTMENT_WORD = /adjust|anpass|ajust|調整/i;
 const SQL_SERVER_NAME = /(?:Server name|local node that is running the server) is '([\w-]{1,63})/;
 /** Matches the name that Get-ClusterLog gives to a node's log. */
-const NODE_IN_FILE_NAME = /^([a-z\d-]{1,63})(?:\.[\w.-]+)?_cluster\.log$/i;
+const NODE_IN_FILE_NAME = /(?:^|[\\/])([a-z\d-]{1,63})(?:\.[\w.-]+)?_cluster\.log$/i;
 /** SQL Server's threads can write their entries slightly out of order. */
 const MAX_BACKWARD_STEP = 5_000;
 /** SQL Server writes its version banner and then its UTC adjustment within this time. */
@@ -120,8 +120,8 @@ export class LogSectionTracker {
   }
 
   #startSection(key: string, grepFile: string, format: TimestampFormat): OpenSection {
-    const node = format === 'cluster-log' ? NODE_IN_FILE_NAME.exec(this.#name)?.[1] : undefined;
     const file = grepFile === '' ? this.#name : grepFile;
+    const node = format === 'cluster-log' ? NODE_IN_FILE_NAME.exec(file)?.[1] : undefined;
     const section = { file, format, ...(node !== undefined && { computer: node }) };
     const open = { index: this.sections.push(section) - 1, section, trend: 0 };
     this.#openSections.set(key, open);

@@ -67,3 +67,9 @@ export function matchCauses(text: string, evidence: readonly LogEvidenceKey[]): 
       quote: quoteAround(flat, pattern?.exec(lower)?.index ?? 0),
     }));
 }
+
+/** Returns the causes that an event ID or error number states without its message. */
+export const causesWithNumber = (id: LogEvidenceKey): CauseMatch[] =>
+  CAUSES.filter(
+    ({ errors, evidenceKeys }) => errors.includes(Number(id)) || evidenceKeys.includes(id),
+  ).map(({ slug }) => ({ slug, quote: id }));
