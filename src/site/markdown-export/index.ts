@@ -120,9 +120,11 @@ function waterfallMarkdown(
   });
   const durations = phases.map(({ from, to }) => describeDuration(to - from)).values();
   return (childrenMarkdown.trim() || generatedItems.join('\n')).replaceAll(
-    /^(\d+[.)] +)(\*\*.+?\*\* )?/gm,
-    (_item, listMarker: string, title = '') =>
-      `${listMarker}${title}(Duration: ${durations.next().value}.) `,
+    /^(?:\d+[.)]|[*+-]) +(?:\*\*.+?\*\* )?/gm,
+    (markerAndTitle) => {
+      const duration = durations.next().value;
+      return duration === undefined ? markerAndTitle : `${markerAndTitle}(Duration: ${duration}.) `;
+    },
   );
 }
 

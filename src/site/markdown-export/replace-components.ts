@@ -26,11 +26,26 @@ function widgetUsageOf({ name, attributes = [] }: MdxNode): Omit<WidgetUsage, 'c
   return { name: name ?? '', attributes: Object.fromEntries(stringAttributes) };
 }
 
-/** Indents a multi-line replacement so that it stays inside its list item. */
-const indentReplacement = ({ type, position }: MdxNode, text: string): string =>
-  type === 'mdxJsxTextElement'
-    ? text
-    : text.replaceAll('\n', `\n${' '.repeat((position?.start.column ?? 1) - 1)}`);
+/** Returns the indentation and quote markers that continue a node on its later lines. */
+function linePrefixOf(node: MdxNode | undefined, source: string): string {
+  const before = source.slice(0, node?.position?.start.offset ?? 0);
+  return before
+    .slice(before.lastIndexOf('\n') + 1)
+    .replaceAll(/<[^>]*>|[^>\t]/g, (text) => ' '.repeat(text.length));
+}
+
+/** Removes the prefix, or as much of it as is present, from each line after the first. */
+function removeLinePrefix(text: string, prefix: string): string {
+  const pattern = prefix.replaceAll(/./g, (character) => (character === '>' ? '>?' : '[ \t]?'));
+  return text.replaceAll(new RegExp(`\n${pattern}`, 'g'), '\n');
+}
+
+/** Adds the prefix to each line after the first, to keep the text in its list item or quote. */
+const addLinePrefix = (text: string, prefix: string): string =>
+  text.replaceAll(
+    /\n(.*)/g,
+    (_match, line: string) => `\n${line === '' ? prefix.trimEnd() : prefix + line}`,
+  );
 
 /**
  * Converts MDX to plain Markdown by replacing components and link URLs, and by removing comments and
@@ -44,8 +59,15 @@ export function replaceComponents(
   const tree: unknown = createProcessor({ format }).parse(text);
   const markdown = rewriteNodes(text, tree as MdxNode, (node, childrenMarkdown, nodeMarkdown) => {
     if (isMdxScript(node)) return '';
-    if (isComponent(node))
-      return indentReplacement(node, component({ ...widgetUsageOf(node), childrenMarkdown }));
+    if (isComponent(node)) {
+      const usage = widgetUsageOf(node);
+      if (node.type === 'mdxJsxTextElement') return component({ ...usage, childrenMarkdown });
+      const content = removeLinePrefix(childrenMarkdown, linePrefixOf(node.children?.[0], text));
+      return addLinePrefix(
+        component({ ...usage, childrenMarkdown: content }),
+        linePrefixOf(node, text),
+      );
+    }
     if (node.url === undefined) return undefined;
     // Replace the URL only after the text or label, which may contain the same string.
     const end =

@@ -124,6 +124,13 @@ describe('the Markdown export', () => {
     );
   });
 
+  test.each([
+    ['  1. a\n     - c\n  2. b', '1. (Duration: 6.7 s.) a\n   - c\n2. (Duration: 3 s.) b\n'],
+    ['- a\n- b', '- (Duration: 6.7 s.) a\n- (Duration: 3 s.) b\n'],
+  ])('the Markdown export adds durations to the waterfall list %j', (list, expected) => {
+    expect(exportedBody(`<Waterfall run="pull-the-plug">\n${list}\n</Waterfall>`)).toBe(expected);
+  });
+
   test('the Markdown export replaces a parameter with its value and unit', () => {
     expect(exportedBody('Every <Parameter of="heartbeatPeriod" />.')).toBe('Every 1.2 s.\n');
   });

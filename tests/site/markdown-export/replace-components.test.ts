@@ -57,6 +57,18 @@ describe('replaceComponents', () => {
     expect(converted).toBe('- a\n\n  x\n  y\n\n- b\n');
   });
 
+  test.each([
+    ['> [!TIP]\n> <Predict />', '> [!TIP]\n> x\n>\n> y\n'],
+    ['- > <Predict />', '- > x\n  >\n  > y\n'],
+    ['> <Waterfall>\n>   1. a\n>\n>   2. b\n> </Waterfall>', '> 1. a\n>\n> 2. b\n'],
+  ])('replaceComponents keeps the replacement for %j inside its quote', (text, expected) => {
+    const converted = replaceComponents(text, {
+      component: ({ childrenMarkdown }) => childrenMarkdown || 'x\n\ny',
+      link: (url) => url,
+    });
+    expect(converted).toBe(expected);
+  });
+
   test('replaceComponents throws on invalid MDX', () => {
     expect(() => convert('a < b {')).toThrow(/before name|Unexpected|Could not parse/);
   });
