@@ -191,3 +191,27 @@ test.each([
   const text = articleSource(`!!! note\n    one\n\n${next}`);
   expect(preprocessArticle({ path: 'a.md', text }, 'a').text).toContain(`one\n\n${start}`);
 });
+
+test('a link to the anchor of a heading’s unrendered text is only a warning', () => {
+  const links = '[1](#a--b) [2](#a----b) [3](/articles/a/#a----b)';
+  const warning = expect.stringMatching(/warning.*no anchor "#a----b"; did you mean "a--b"/);
+  expect(problemsForArticle(articleSource(`## A -- b\n\n${links}`))).toEqual([warning, warning]);
+  const movedAnchors = 'movedAnchors:\n  a--b: a----b\n  old: a----b\n';
+  expect(problemsForArticle(articleSource('## A -- b', movedAnchors))).toEqual([
+    expect.stringMatching(/warning.*"a--b" is still an anchor/),
+    warning,
+  ]);
+});
+
+test.each([
+  ['!!! note\n    a\n!!! warning\n    b', 10],
+  ['!!! note\n    - a\n!!! warning\n    b', 10],
+  ['!!! note\n    ```\n    a\n    ```\n!!! warning\n    b', 12],
+  ['> quote\n:::note\nx\n:::', 9],
+])('the merged note in %j gets a warning on line %i', (text, line) => {
+  for (const name of ['a.md', 'a.mdx']) {
+    expect(problemsForArticle(articleSource(text), name)).toEqual([
+      expect.stringMatching(new RegExp(`:${line}:1.*warning.*add a blank line`)),
+    ]);
+  }
+});

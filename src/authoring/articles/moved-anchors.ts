@@ -55,19 +55,22 @@ interface ArticleAnchors {
   readonly movedAnchors: readonly MovedAnchor[];
   /** The anchors in the article's text, or null if the text could not be parsed. */
   readonly ownAnchors: readonly string[] | null;
+  /** Heading anchors that earlier releases accepted as old anchors, so they only get a warning. */
+  readonly renderedOnlyAnchors: readonly string[];
 }
 
 /** Reports entries whose old anchor is still in use or whose target does not exist. */
 export function movedAnchorProblems(
-  { movedAnchors, ownAnchors }: ArticleAnchors,
+  { movedAnchors, ownAnchors, renderedOnlyAnchors }: ArticleAnchors,
   explainBrokenLink: (link: string) => string | undefined,
+  isTolerated: (link: string) => boolean,
 ): Problem[] {
   return movedAnchors.flatMap(({ from, to, fromLocation, toLocation }) => {
     if (ownAnchors?.includes(from)) {
       const message = `"${from}" is still an anchor in this article; remove it from "movedAnchors"`;
-      return [{ ...fromLocation, message }];
+      return [{ ...fromLocation, message, isWarning: renderedOnlyAnchors.includes(from) }];
     }
     const message = explainBrokenLink(to);
-    return message === undefined ? [] : [{ ...toLocation, message }];
+    return message === undefined ? [] : [{ ...toLocation, message, isWarning: isTolerated(to) }];
   });
 }

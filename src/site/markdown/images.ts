@@ -93,8 +93,10 @@ function registerLocalImage(node: Readonly<HastElement>, context: HastVisitorCon
   const { src } = node.properties;
   if (typeof src !== 'string' || /^(?:\/|[a-z]+:)/i.test(src)) return;
   const { localImagePaths } = context.data['astro'] as CompilerData;
-  localImagePaths.add(decodeURI(escapeInvalidPercentSigns(src)));
-  context.setProperty(node, 'src', escapeInvalidPercentSigns(src));
+  // Astro cannot import a path that has a query or a fragment.
+  const path = escapeInvalidPercentSigns(src.replace(/[?#].*$/, ''));
+  localImagePaths.add(decodeURI(path));
+  context.setProperty(node, 'src', path);
   context.setProperty(
     node,
     'sizes',

@@ -1,6 +1,9 @@
 import { satteri } from '@astrojs/markdown-satteri';
 import { describe, expect, test } from 'vitest';
 import { codeMetaTransformer, tokenClassTransformer, markdownOptions } from '#site';
+import { preprocessArticle } from '../../../src/authoring/articles/files.ts';
+import { headingAnchors } from '../../../src/authoring/articles/html.ts';
+import { parseMdx } from '../../../src/authoring/articles/mdx.ts';
 
 const rendererOptions = {
   syntaxHighlight: 'shiki' as const,
@@ -135,4 +138,42 @@ test.each(['', '*'])('a linked external image becomes the text of its link (%j)'
   );
   expect(html.match(/<a href="[^"]*"/g)).toEqual(['<a href="https://example.org/page"']);
   expect(html).toContain('Diagram');
+});
+
+test.each(['#center', '?raw=true'])(
+  'a local image is bundled without the suffix %s',
+  async (end) => {
+    const text = `![A rack](rack.png${end})`;
+    expect(await htmlOf(text)).toBe(await htmlOf('![A rack](rack.png)'));
+    expect(await moduleOf(text)).toBe(await moduleOf('![A rack](rack.png)'));
+  },
+);
+
+test('a line break after a note marker ends the title', async () => {
+  expect(await htmlOf('> [!NOTE]  \n> Back up.\n> Then go.')).toContain(
+    '<p class="note-title">Note</p><p>Back up.\nThen go.</p>',
+  );
+});
+
+test.each([':::note\none  \ntwo\n:::', '!!! note\n    one  \n    two'])(
+  'the note %j keeps its line break',
+  async (text) => {
+    expect(await htmlOf(preprocessArticle({ path: 'a.md', text }, 'a').text)).toContain('one<br>');
+  },
+);
+
+test.each([
+  ['Quorum -- basics', 'quorum--basics'],
+  ['Use `--force` --- or not', 'use---force--or-not'],
+  ['Old <a id="o"></a>', 'old-'],
+  ['![i](/a.png) Pic', '-pic'],
+  ['A  B', 'a--b'],
+])('the check and the page both give the heading "%s" the anchor #%s', async (heading, anchor) => {
+  const text = `## ${heading}`;
+  expect(await htmlOf(text)).toContain(`<h2 id="${anchor}"`);
+  expect(await moduleOf(text)).toContain(`id: "${anchor}"`);
+  for (const path of ['a.md', 'a.mdx']) {
+    const { tree } = parseMdx(preprocessArticle({ path, text }, 'a'));
+    expect(tree && headingAnchors(tree)).toEqual([anchor]);
+  }
 });

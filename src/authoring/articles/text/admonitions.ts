@@ -114,7 +114,9 @@ class NoteConverter {
           : `> ${text}`;
       if (!isIndented) prefixLength += 2;
     }
-    return { text: this.#openNotes.length > 0 ? text.trimEnd() : text, prefixLength };
+    // Spaces after text are kept, because two of them make a line break.
+    const isBlankInNote = this.#openNotes.length > 0 && line.trim() === '';
+    return { text: isBlankInNote ? text.trimEnd() : text, prefixLength };
   }
 }
 
