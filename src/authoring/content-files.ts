@@ -1,5 +1,5 @@
 import { isUtf8 } from 'node:buffer';
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, extname, join, posix } from 'node:path';
 import type { Problem } from './problems.ts';
 
@@ -143,9 +143,12 @@ export function hasContent(
   return listBaseNames(content, `content/${kind}`, kind === 'series' ? '.yaml' : '.md').length > 0;
 }
 
+export const isFolder = (diskPath: string): boolean =>
+  existsSync(diskPath) && statSync(diskPath).isDirectory();
+
 /** Reads the file at `diskPath`. `path` is the name to show in messages. */
 export function readSource(diskPath: string, path: string): SourceFile | undefined {
-  if (!existsSync(diskPath)) return undefined;
+  if (!existsSync(diskPath) || isFolder(diskPath)) return undefined;
   const decoded = decodeText(readFileSync(diskPath));
   // Some programs still write CR line endings.
   return typeof decoded === 'string'

@@ -37,7 +37,8 @@ function bodyTextErrors(
 ): string[] {
   if (text === '')
     return [`the ${noun} is missing; write ${expectedLength} below the front matter`];
-  const hasMarkup = /[*_`<>{}[\]]/.test(text);
+  // Underscores inside a name, such as HADR_SYNC_COMMIT, are not emphasis.
+  const hasMarkup = /[*`<>{}[\]]|(?<![\p{L}\p{N}_])_|_(?![\p{L}\p{N}_])/u.test(text);
   return [
     ...(hasMarkup ? [`the ${noun} must be plain text; remove the markup`] : []),
     ...(text.length > MAX_TEXT_LENGTH

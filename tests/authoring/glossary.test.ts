@@ -115,3 +115,15 @@ test('terms are found at the edges of list items, table cells and quoted paragra
   const sought = names.map((slug) => ({ slug, term: slug }) as (typeof terms)[number]);
   expect([...findTermMentions('a', sought, content).keys()]).toEqual(names);
 });
+
+test.each([
+  ['The HADR_SYNC_COMMIT wait type.', false],
+  ['The _wait_ type.', true],
+  ['The __wait__ type.', true],
+])('the definition "%s" is refused as markup: %s', (text, isRefused) => {
+  const content = createTempContent({
+    'content/glossary/wait.md': `---\nterm: wait\n---\n${text}\n`,
+  });
+  const { problems } = readGlossary(content);
+  expect(problems.some(({ message }) => message.includes('plain text'))).toBe(isRefused);
+});

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { parseDowntimeFromAnswer } from '#authoring';
+import { parseDowntimeFromAnswer, sortedAnswers } from '#authoring';
 
 test.each([
   ['45 seconds', 45_000],
@@ -15,4 +15,13 @@ test.each([
 
 test('a duration is not a downtime if the question is about something else', () => {
   expect(parseDowntimeFromAnswer('5 minutes', 'at: 2h, copyStatus: Healthy')).toBeNull();
+});
+
+test('approximate answers are sorted by duration', () => {
+  expect(sortedAnswers('30 s', 'About 1 h; After about 2 min; About 10 s')).toEqual([
+    'About 10 s',
+    '30 s',
+    'After about 2 min',
+    'About 1 h',
+  ]);
 });

@@ -135,6 +135,7 @@ describe('simulate exit codes', () => {
       '': 'no scenario specified; enter a scenario name or file path (use --list to see the scenarios, or --help to see the options)',
       'scc-two-node': 'there is no scenario "scc-two-node"; did you mean "scc-two-nodes"?',
       'nothing.yaml': 'cannot find the file nothing.yaml; check the path',
+      'content/': 'content/ is a folder; enter the path of a scenario file',
       'scc-split x':
         'unexpected argument "x"; put each action in quotes, such as --do "60.2s power-off NODE1"',
       'scc-split --tri x': 'there is no option --tri; did you mean "--try"?',

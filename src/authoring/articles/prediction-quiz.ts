@@ -19,7 +19,8 @@ const LEADING_DURATION_PART = /\s?(\d+(?:\.\d+)?)\s(s|seconds?|min|minutes?|h|ho
 
 /** Returns the duration in seconds that an answer starts with, or NaN if there is none. */
 function secondsIn(answer: string): number {
-  const parts = [...answer.matchAll(LEADING_DURATION_PART)].map(
+  const duration = answer.replace(/^(?:after )?(?:about )?/i, '');
+  const parts = [...duration.matchAll(LEADING_DURATION_PART)].map(
     ([, count, unit = '']) => Number(count) * (SECONDS_PER_UNIT[unit.charAt(0).toLowerCase()] ?? 0),
   );
   return parts.length > 0 ? parts.reduce((sum, seconds) => sum + seconds) : Number.NaN;
@@ -38,7 +39,7 @@ export function sortedAnswers(right: string, wrong: string): readonly string[] {
  * the answer names no duration, or if the question's `expect` attribute is not about an outage.
  */
 export function parseDowntimeFromAnswer(answer: string, expect: string): number | null {
-  const seconds = secondsIn(answer.replace(/^(?:after )?(?:about )?/i, ''));
+  const seconds = secondsIn(answer);
   if (Number.isNaN(seconds) || !/\b(?:outage|service):/.test(expect)) return null;
   return Math.round(seconds * 1_000);
 }
