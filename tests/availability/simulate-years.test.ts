@@ -20,7 +20,9 @@ const yearlyDowntimeMinutes = (scenario: string, conditions?: CrashRateAndRepair
 describe('a simulated year', () => {
   test('atInRunMs points to a fault’s own action, even if its run has earlier faults', () => {
     const plan = planOf(loadScenario('scc-two-nodes'));
-    const faults = yearsOf('scc-two-nodes', 12).flatMap((year) => year.faults);
+    // Frequent crashes and slow repairs make faults overlap.
+    const conditions = { crashesAYear: 12, comesAfterMs: 720 * HOUR };
+    const faults = yearsOf('scc-two-nodes', 12, conditions).flatMap((year) => year.faults);
     const actionsOf = ({ run }: Fault) => run.map((text) => parseTimedAction(plan, text));
     const ownActionOf = (fault: Fault) =>
       actionsOf(fault).find(({ after }) => after === fault.atInRunMs)?.action;

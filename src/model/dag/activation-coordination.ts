@@ -13,7 +13,8 @@ export function resetMountPermission(
   context: RunContext,
   { id: since, values }: EventOf<'node-booted'>,
 ): void {
-  if (context.parameters.datacenterActivationMode === 0) return;
+  // The parameter is absent from a scenario that has no DAG.
+  if (context.parameters.datacenterActivationMode !== 1) return;
   const node = getById(context.world.nodes, values.node);
   if (node.mayMount.value) node.lastPermitted = node.mayMount.since;
   node.mayMount = { value: false, since };
