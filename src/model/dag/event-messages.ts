@@ -33,7 +33,7 @@ interface DagEvents {
   'copy-refused': CopySelectionValues & { readonly isBlocked: boolean };
   'loss-accepted': CopyValues & { readonly missing: number };
   'copy-mounted': CopyValues & { readonly also: string };
-  'copy-dismounted': CopyValues;
+  'copy-dismounted': CopyValues & { readonly wasMounted: boolean };
   'database-copy-suspended': CopyValues;
   'database-copy-blocked': CopyValues;
   'database-copy-resumed': CopyValues & { readonly isSuspended: boolean };
@@ -167,7 +167,9 @@ export const dagEventMessages = {
         : `${node} has not detected that ${database} is also mounted on ${also}. The database now has more than one active copy, a condition called split-brain.`,
   }),
   'copy-dismounted': defineLogOnlyMessage(({ values, why }) => ({
-    text: `${values.database} is no longer mounted on ${values.node}`,
+    text: values.wasMounted
+      ? `${values.database} is no longer mounted on ${values.node}`
+      : `${values.node} stops mounting ${values.database}`,
     why,
   })),
   'database-copy-suspended': ({ values }) => ({
@@ -181,7 +183,7 @@ export const dagEventMessages = {
   'database-copy-resumed': ({ values }) => ({
     text: `You resume the copy of ${values.database} on ${values.node}`,
     why: values.isSuspended
-      ? 'The copy receives the logs that were written while it was suspended.'
+      ? 'If its server and disk are working, the copy receives the logs that were written while it was suspended.'
       : 'Automatic activation of this copy is no longer blocked.',
   }),
   'database-copy-removed': ({ values }) => ({

@@ -1,7 +1,8 @@
 import type { Instant, Milliseconds } from '../kernel/instant.ts';
 import { causeIdsOf } from '../kernel/rule.ts';
 import type { ReadContext, RunContext } from '../subsystem.ts';
-import { databaseCopiesOf, logSourceOf, serverHostingCopy } from './state.ts';
+import { remainingReplayTime } from './log-shipping.ts';
+import { databaseCopiesOf, logSourceOf, newestLogAtTime, serverHostingCopy } from './state.ts';
 import type { DatabaseCopy } from './state.ts';
 
 /**
@@ -43,10 +44,23 @@ export function stillHasPurgedMailbox(
   );
 }
 
+/** Ends or cancels automatic play-down. The logs that it has replayed stay replayed. */
+function endPlayDown(context: RunContext, copy: DatabaseCopy): void {
+  const { at, parameters } = context;
+  if (copy.hurriesFrom !== null && copy.hurriesFrom <= at) {
+    const queuedLogs = remainingReplayTime(context, copy, at) / parameters.replayDurationPerLog;
+    copy.replayedLog = newestLogAtTime(context, copy, at) - Math.ceil(queuedLogs);
+  }
+  copy.hurriesFrom = null;
+}
+
 /** Schedules a lagged copy's automatic play-down and its delayed replay of a mailbox deletion. */
 export function recheckLaggedCopy(context: RunContext, copy: DatabaseCopy): void {
   const { world, at } = context;
   if (copy.lag === 0) return;
+  const purge = world.purges[copy.database];
+  // A mounted copy applies a deletion immediately.
+  if (purge && copy.state.value === 'mounted') copy.purged = purge.since;
   if (copy.state.value !== 'passive') return context.cancel('late-copy-hurries', copy);
   const nonLaggedCopies = databaseCopiesOf(world, copy.database).filter(({ lag }) => lag === 0);
   const hasTooFewCopies =
@@ -55,12 +69,11 @@ export function recheckLaggedCopy(context: RunContext, copy: DatabaseCopy): void
     copy.movement.value !== 'removed' &&
     copy.disk.value !== 'failed' &&
     !isReplayPaused(context, copy);
-  copy.hurriesFrom =
-    hasTooFewCopies && isReplaying ? (copy.hurriesFrom ?? at + PLAY_DOWN_DELAY) : null;
+  if (hasTooFewCopies && isReplaying) copy.hurriesFrom ??= at + PLAY_DOWN_DELAY;
+  else endPlayDown(context, copy);
   if (copy.hurriesFrom !== null && copy.hurriesFrom > at)
     context.schedule(copy.hurriesFrom, 'late-copy-hurries', copy);
   else context.cancel('late-copy-hurries', copy);
-  const purge = world.purges[copy.database];
   if (purge && isReplaying && copy.purged !== purge.since)
     context.schedule(
       Math.max(at, laggedReplayTimeOf(context, copy, purge.at)),

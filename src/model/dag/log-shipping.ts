@@ -58,18 +58,19 @@ export function updateCopyLogPosition(context: RunContext, copy: DatabaseCopy): 
 
 /** Returns the replay time that a copy needs before it can mount, including any replay lag. */
 export function remainingReplayTime(
-  { plan }: ReadContext,
+  readContext: ReadContext,
   copy: DatabaseCopy,
   at: Instant,
 ): Milliseconds {
-  const { logGenerationPeriod, replayDurationPerLog } = plan.scenario.parameters;
-  const { lag, hurriesFrom, replaysUntil } = copy;
-  const replayEndsAt =
-    lag === 0
-      ? replaysUntil
-      : Math.min(hurriesFrom ?? at, at) +
-        Math.floor(lag / logGenerationPeriod) * replayDurationPerLog;
-  return Math.max(0, replayEndsAt - at);
+  const { logGenerationPeriod, replayDurationPerLog } = readContext.plan.scenario.parameters;
+  const { lag, hurriesFrom, replaysUntil, replayedLog } = copy;
+  if (lag === 0) return Math.max(0, replaysUntil - at);
+  const queuedLogs = Math.min(
+    newestLogAtTime(readContext, copy, at) - (replayedLog ?? -Infinity),
+    Math.floor(lag / logGenerationPeriod),
+  );
+  const playedDownFor = at - Math.min(hurriesFrom ?? at, at);
+  return Math.max(0, queuedLogs * replayDurationPerLog - playedDownFor);
 }
 
 /** Returns the other database copies that block log truncation because they still need logs. */

@@ -99,3 +99,30 @@ test('a lagged copy replays an overdue mailbox purge when its server starts agai
   const actionLines = ['0s purge-mailbox DB1', '1h power-off MBX4', '200h power-on MBX4'];
   expect(hoursOf(PURGE_REPLAYED, actionLines).map(([hour]) => Math.floor(hour))).toEqual([200]);
 });
+
+const ACTIVATE_LAGGED_COPY = [
+  '0s fail DB1.MBX2',
+  '0s fail DB1.MBX3',
+  '1s fail DB1.MBX1',
+  '1m resume-copy DB1.MBX4',
+];
+
+test('a lagged copy that has been active does not replay seven days of logs again after a restart', () => {
+  const actionLines = [...ACTIVATE_LAGGED_COPY, '8h power-off MBX4', '481m power-on MBX4'];
+  expect(hoursOf('copy-mounted', actionLines).map(([hour]) => Math.floor(hour))).toEqual([5, 8]);
+});
+
+test('the logs that automatic play-down has replayed stay replayed when it ends', () => {
+  const mounted = hoursOf('copy-mounted', [
+    '0s suspend-copy DB1.MBX2',
+    '30h resume-copy DB1.MBX2',
+    ...['MBX1', 'MBX2', 'MBX3'].map((node) => `31h fail DB1.${node}`),
+    '32h resume-copy DB1.MBX4',
+  ]);
+  expect(mounted).toEqual([[expect.closeTo(32, 1), 'DB1.MBX4']]);
+});
+
+test('a lagged copy that is active applies a mailbox purge immediately', () => {
+  const actionLines = ['0s purge-mailbox DB1', ...ACTIVATE_LAGGED_COPY, '8h purge-mailbox DB1'];
+  expect(hoursOf(PURGE_REPLAYED, actionLines).map(([hour]) => Math.floor(hour))).toEqual([5]);
+});
