@@ -1,10 +1,11 @@
 import {
+  isOfflineByRequest,
+  resetResourceFailures,
   scheduleGroupReconcile,
   setGroupOwner,
   getGroupContext,
 } from '../cluster/groups/group-context.ts';
 import { getGroupState, getResourceState } from '../cluster/partition.ts';
-import type { ClusterResource } from '../cluster/state.ts';
 import { retryFailedResources } from '../exchange/backup.ts';
 import { markMailLostAfterPosition, redeliverMail } from '../exchange/mail.ts';
 import { userActivityEventIds } from '../exchange/workload.ts';
@@ -112,19 +113,11 @@ function passiveCopyFrom(
   };
 }
 
-/** True if a database is offline for an administrator, and not because of the move `awaited`. */
-export function isOfflineByRequest(
-  { desiredState }: ClusterResource,
-  awaited: EventId | null,
-): boolean {
-  return desiredState.value === 'offline' && desiredState.since !== awaited;
-}
-
 /** Makes the passive copy active. In a cluster, the old active copy becomes the passive copy. */
 export function completeActivation(copyContext: PassiveCopyRunContext): void {
   const { context, plan, copy, copyState, group, database, files } = copyContext;
   const { at } = context;
-  const { activation, fetched, awaited } = copyState;
+  const { activation, fetched } = copyState;
   if (!activation || !fetched) return;
   const { log, loss, logsToReplay, lostFrom, owedFrom } = fetched;
   const driveLetters = copyState.disks
@@ -159,8 +152,10 @@ export function completeActivation(copyContext: PassiveCopyRunContext): void {
   if (copy.kind.keptBy === 'standby') moveDatabaseToStandby(context, database, node, since);
   const groupContext = getGroupContext(context, database.group, node.partition);
   const resourceState = getResourceState(groupContext.view, database);
-  if (activation.by !== 'cluster' || !isOfflineByRequest(resourceState, awaited))
+  if (activation.by !== 'cluster' || !isOfflineByRequest(resourceState))
     resourceState.desiredState = { value: 'online', since };
+  // Failures to mount the previous copy do not count against this one.
+  if (keepsOldCopy) resetResourceFailures(resourceState, since);
   // In a cluster, the cluster service decides whether the rest of the group comes online.
   if (keepsOldCopy) scheduleGroupReconcile(groupContext);
   else retryFailedResources(groupContext, since);

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { runReplication, eventKindsOf } from '../support/run-replication.ts';
+import { runScenario } from '../support/run-scenario.ts';
 
 /** Runs a two-node CCR cluster. A log fills in 15 s, and takes 20 s to copy if `isSlow` is set. */
 const run = (lines: readonly string[], isSlow = false) =>
@@ -66,3 +67,27 @@ test.each(['1m move EXMBX', '1m power-off NODE1'])(
     expect(at('40m')).toMatchObject({ service: 'online', owner: 'NODE2' });
   },
 );
+
+describe('a database that waits for missing logs after a failover', () => {
+  const failover = ['0s suspend-copy SG1', '30m power-off NODE1'];
+
+  test('mounts once the logs arrive, even if earlier attempts to mount it failed', () => {
+    const { at } = run([...failover, '35m bring-online EXMBX', '45m power-on NODE1']);
+    expect(at('1h').service).toBe('online');
+  });
+
+  test('has no button that brings its group online', () => {
+    expect(runScenario('ccr', failover).buttons('EXMBX')).not.toContain('Bring EXMBX online');
+  });
+
+  test('stays offline after the logs arrive if an administrator takes it offline', () => {
+    const { at } = run([
+      ...failover,
+      '35m take-offline mailbox-database',
+      '45m power-on NODE1',
+      '70m bring-online mailbox-database',
+    ]);
+    expect(at('69m').service).toBe('down');
+    expect(at('80m').service).toBe('online');
+  });
+});

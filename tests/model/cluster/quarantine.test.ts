@@ -65,3 +65,13 @@ test('no node is quarantined before Windows Server 2016, or by nodes that have l
   expect(run.all('node-removed', 'NODE1').length).toBeGreaterThan(2);
   expect(run.order('node-quarantined')).toEqual(['node-quarantined NODE3']);
 });
+
+test('forcing quorum on a quarantined node ends its quarantine', () => {
+  const lines = [...hangsAt('NODE3', 0, 10, 20), '25m power-off NODE1', '25m power-off NODE2'];
+  const run = cluster(threeNodes)
+    .do(...lines, '30m force-quorum NODE3')
+    .run('4h');
+  expect(run.refusals).toEqual([]);
+  expect(run.all('node-quarantined')).toHaveLength(1);
+  expect(run.all('quarantine-ended')).toEqual([]);
+});

@@ -13,6 +13,7 @@ import type { ClusterResource, Partition } from '../state.ts';
 import {
   beginGroupMove,
   resetResourceFailures,
+  isOfflineByRequest,
   isResourceDown,
   groupContextForAdminRequest,
 } from './group-context.ts';
@@ -284,8 +285,8 @@ export function isGroupLeftOffline(
   const groupContext = groupContextForAdminRequest(buttonContext, group);
   const { state, view } = groupContext;
   const isLeftOffline = checkManualOffline
-    ? resourcesRunByOwner(view, group).some(
-        (one) => getResourceState(view, one).desiredState.value === 'offline',
+    ? resourcesRunByOwner(view, group).some((one) =>
+        isOfflineByRequest(getResourceState(view, one)),
       )
     : state.desiredState.value !== 'online';
   return (
@@ -315,7 +316,8 @@ export function takeOffline(context: RunContext, part: string): Refusal | null {
   const { state, view, owner } = groupContext;
   const resourceState = resource && getResourceState(view, resource);
   const { desiredState } = resourceState ?? state;
-  if (desiredState.value === 'offline') return refuseAlreadyInState(plan, part, 'offline');
+  if (isOfflineByRequest(resourceState ?? state))
+    return refuseAlreadyInState(plan, part, 'offline');
   const reason = eventReasonForUserAction(
     desiredState,
     resourceState?.state ?? [],

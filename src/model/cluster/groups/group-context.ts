@@ -49,7 +49,9 @@ export function getGroupContext<Context extends ReadContext>(
 }
 
 /** Copies a `GroupContext` into a plain object whose `owner` no longer follows group moves. */
-export function copyGroupContext(groupContext: GroupContext): Readonly<GroupContext> {
+export function copyGroupContext<Context extends ReadContext>(
+  groupContext: GroupContext<Context>,
+): Readonly<GroupContext<Context>> {
   const { context, group, state, partition, view, owner } = groupContext;
   return { context, group, state, partition, view, owner };
 }
@@ -172,6 +174,10 @@ export function resetResourceFailures(resourceState: ClusterResource, since: Eve
   resourceState.failures = [];
   if (resourceState.state.value === 'failed') resourceState.state = { value: 'offline', since };
 }
+
+/** True if a group or resource is to stay offline until an administrator brings it online. */
+export const isOfflineByRequest = ({ desiredState }: ClusterResource | ClusterGroup): boolean =>
+  desiredState.value === 'offline' && !('isTemporary' in desiredState);
 
 /** Assigns a group to a node and remembers the previous owner. */
 export function setGroupOwner(group: ClusterGroup, to: string, since: EventId): void {

@@ -112,6 +112,15 @@ export const quarantineSubsystem: Subsystem = {
       for (const node of context.world.nodes)
         if (node.quarantine.value) releaseFromQuarantine(context, node, id);
     },
+    'quorum-forced'(context, { id, values }) {
+      const { nodes } = context.world;
+      const isNewCluster = nodes.every(
+        (node) => node.id === values.node || node.service.value === 'stopped',
+      );
+      for (const node of nodes)
+        if (node.quarantine.value && (isNewCluster || node.id === values.node))
+          releaseFromQuarantine(context, node, id);
+    },
   },
   recheck,
 };
