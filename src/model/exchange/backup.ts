@@ -197,19 +197,22 @@ function survivingLogsOf({
   };
 }
 
-interface RestoreContext extends GroupContext {
+interface RestoreContext<Context extends ReadContext = RunContext> extends GroupContext<Context> {
   readonly database: ResolvedResource;
 }
 
 /** Picks the server for a restore: an owner of the database's group, preferably a running one. */
-function restoreContextOf(context: RunContext, database: ResolvedResource): RestoreContext {
+function restoreContextOf<Context extends ReadContext>(
+  context: Context,
+  database: ResolvedResource,
+): RestoreContext<Context> {
   const groupContexts = groupContextsPerOwner(context, database.group);
   const running = groupContexts.find(({ owner }) => owner.service.value !== 'stopped');
-  return { database, ...copyGroupContext(running ?? (groupContexts[0] as GroupContext)) };
+  return { database, ...copyGroupContext(running ?? (groupContexts[0] as GroupContext<Context>)) };
 }
 
 /** A node can write to a disk that it can reach and that no other node has reserved. */
-function canWrite({ plan, world }: RunContext, node: Node, disk: Disk): ConditionResult {
+function canWrite({ plan, world }: ReadContext, node: Node, disk: Disk): ConditionResult {
   return every(
     canAccessDisk(plan, world, node, disk),
     checkStateHasValue(disk.renewer, node.id, null),
@@ -217,7 +220,7 @@ function canWrite({ plan, world }: RunContext, node: Node, disk: Disk): Conditio
 }
 
 /** The conditions for a restore, which needs a running server and a writable database disk. */
-const restoreRule: Rule<RestoreContext> = {
+const restoreRule: Rule<RestoreContext<ReadContext>> = {
   name: 'restore-backup',
   conditions: {
     'the server runs': ({ owner }) =>
@@ -342,7 +345,7 @@ export function retryFailedResources(groupContext: GroupContext, since: EventId)
   scheduleGroupReconcile(groupContext);
 }
 
-/** True if only a restore can recover the database, because its files are lost or unusable. */
+/** True if the database's files are lost or unusable, and a restore can start now. */
 export function needsRestoreFromBackup(
   readContext: ReadContext,
   database: ResolvedResource,
@@ -356,7 +359,8 @@ export function needsRestoreFromBackup(
     files.restoringSince === null &&
     isUnavailable &&
     !hasMissingLogs &&
-    !areDatabaseFilesMountable(readContext.plan, files).holds
+    !areDatabaseFilesMountable(readContext.plan, files).holds &&
+    evaluateRule(restoreRule, restoreContextOf(readContext, database)).holds
   );
 }
 
