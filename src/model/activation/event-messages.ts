@@ -139,9 +139,9 @@ export const activationEventMessages = {
           : `${steps} ${durationNote}`,
     };
   },
-  'activation-interrupted': ({ values, why }) => ({
-    text: `Activation of the passive copy of ${values.group} is interrupted`,
-    why,
+  'activation-interrupted': ({ values: { group }, why }, plan) => ({
+    text: `Activation of the ${copyRoleOf(plan, group)} copy of ${group} is interrupted`,
+    why: why.replace('passive', copyRoleOf(plan, group)),
   }),
   'copy-weighed': ({ values: { node, missing, accepted, canReadLogs } }) =>
     canReadLogs

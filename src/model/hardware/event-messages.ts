@@ -16,6 +16,14 @@ import { remoteWitnessTypeOf } from '../witnesses/index.ts';
 
 const RECONNECTED_MESSAGE = 'Network traffic can flow again.';
 
+/** Starts a sentence with an array's name and the form of a verb that agrees with it. */
+function arrayWithVerb({ scenario }: Plan, id: string, singular: string, plural: string): string {
+  const { arrays } = scenario;
+  const name = arrays.length > 1 ? getById(arrays, id).name : 'The storage array';
+  const subject = name.replace(/^(First|Second) /, (word) => `The ${word.toLowerCase()}`);
+  return `${subject} ${name.endsWith(' disks') ? plural : singular}`;
+}
+
 function describeNextBootStep(
   { quorum }: Plan,
   { isDisabled }: EventPayloads['node-booted'],
@@ -170,11 +178,8 @@ export const hardwareEventMessages = {
   'array-failed': {
     breaks: true,
     tell({ values }, plan) {
-      const { arrays, copies } = plan.scenario;
-      const name = arrays.length > 1 ? getById(arrays, values.array).name : 'The storage array';
-      const subject = name.replace(/^(First|Second) /, (word) => `The ${word.toLowerCase()}`);
-      const text = `${subject} ${name.endsWith(' disks') ? 'fail' : 'fails'}`;
-      if (copies.length > 0)
+      const text = arrayWithVerb(plan, values.array, 'fails', 'fail');
+      if (plan.scenario.copies.length > 0)
         return {
           text,
           why: 'All disks in the array are unavailable. The simulation assumes that the data on them is intact.',
@@ -187,8 +192,8 @@ export const hardwareEventMessages = {
       };
     },
   },
-  'array-repaired': () => ({
-    text: 'The storage array is available again',
+  'array-repaired': ({ values }, plan) => ({
+    text: `${arrayWithVerb(plan, values.array, 'is', 'are')} available again`,
     why: 'The simulation assumes that the data on the disks survived the failure.',
   }),
   'disk-failed': defineUndetectedFaultMessage(({ values }, plan) => ({

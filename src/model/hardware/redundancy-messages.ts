@@ -23,7 +23,10 @@ export function describeCableLoss(
     return connected.includes(node)
       ? `${node} has two teamed network adapters, so traffic continues over the other cable.`
       : `This was the last working cable from ${node} to this network.`;
-  if (!plan.quorum) return 'The server keeps running, but clients cannot reach it.';
+  if (!plan.quorum)
+    return getById(world.nodes, node).power.value === 'off'
+      ? `${node} is off. When it starts, clients will not be able to reach it.`
+      : 'The server keeps running, but clients cannot reach it.';
   return connected.length > 0
     ? `${describeList(connected)} ${connected.length > 1 ? 'are' : 'is'} still connected to the network.`
     : 'No other running node is connected to this network.';
@@ -47,8 +50,10 @@ export function describeSwitchLoss({ plan, world }: RunContext, switchId: string
 /** States whether a node has another storage path. */
 export function describePathLoss({ plan, world }: RunContext, node: string, path: string): string {
   const { array } = getById(getOrThrow(plan.paths, node), path);
-  if (hasStoragePath(plan, world, node, array).holds)
-    return `${node} uses its other path for disk reads and writes.`;
+  const hasPath = hasStoragePath(plan, world, node, array).holds;
+  if (getById(world.nodes, node).power.value === 'off')
+    return `${node} is off. When it starts, it will ${hasPath ? 'use its other path' : 'not be able to read from or write to the disks'}.`;
+  if (hasPath) return `${node} uses its other path for disk reads and writes.`;
   return getOrThrow(plan.paths, node).filter((one) => one.array === array).length > 1
     ? `This was the last working path, so ${node} can no longer read from or write to the disks.`
     : `${node} keeps running, but it can no longer read from or write to the disks.`;

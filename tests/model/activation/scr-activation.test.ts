@@ -67,3 +67,10 @@ test('no button offers to bring the original server online after the standby is 
   const { buttons } = runScenario('scr', ['308s power-off SERVER1', '320s activate-copy SG1'], 3);
   expect(buttons('EXCH')).not.toContain('Bring SERVER1 online');
 });
+
+test('an interrupted SCR activation refers to the standby copy', () => {
+  const lines = ['0s power-off SERVER1', '1m activate-copy SG1', '70s power-off STANDBY'];
+  const [message] = runScenario('scr', lines).messages('activation-interrupted');
+  expect(message?.text).toBe('Activation of the standby copy of SG1 is interrupted');
+  expect(message?.why).not.toContain('passive');
+});

@@ -67,3 +67,19 @@ test('reconnecting a path to a failed array does not say that the disks are reac
   ]);
   expect(run.messages('path-mended')[0]?.why).toMatch(/^NODE2 is connected to the storage again/);
 });
+
+test.each([
+  ['scc-two-nodes', 'NODE1', 'path-1', 'path-cut'],
+  ['one-server', 'SERVER1', 'public', 'cable-cut'],
+] as const)('in %s, a server that is off is not said to keep running', (id, node, part, kind) => {
+  const run = runScenario(id, [`0s power-off ${node}`, `1s cut ${node}.${part}`]);
+  expect(run.messages(kind)[0]?.why).toContain(`${node} is off.`);
+});
+
+test.each([
+  ['ccr', 'disks-2', 'NODE2’s disks are available again'],
+  ['scc-two-nodes', 'array', 'The storage array is available again'],
+])('in %s, the repair of %s names the storage that failed', (id, array, text) => {
+  const run = runScenario(id, [`0s fail ${array}`, `1m repair ${array}`]);
+  expect(run.messages('array-repaired')[0]?.text).toBe(text);
+});
