@@ -46,8 +46,8 @@ const omitPreactSignals = {
 };
 
 /**
- * Leaves the description of each action (its `does` text) out of the client bundle. Only the author
- * guide shows these descriptions, and it is rendered at build time.
+ * Leaves the description and example of each action (`does` and `example`) out of the client bundle.
+ * Only the author guide shows them, and it is rendered at build time.
  * @type {NonNullable<import('astro').ViteUserConfig['plugins']>[number]}
  */
 const omitActionDescriptions = {
@@ -57,7 +57,7 @@ const omitActionDescriptions = {
   applyToEnvironment: ({ name }) => name === 'client',
   transform: {
     filter: { id: /[\\/]src[\\/]model[\\/].*\.ts$/ },
-    handler: (code) => code.replaceAll(/^ +does: '.*',$/gm, ''),
+    handler: (code) => code.replaceAll(/^ +(?:does|example): '.*',$/gm, ''),
   },
 };
 
