@@ -27,7 +27,6 @@ async function bundle(): Promise<string> {
     input: 'components/embed/start.tsx',
     platform: 'browser',
     plugins: [inlineStyles],
-    transform: { jsx: { runtime: 'automatic', importSource: 'preact' } },
   });
   const { output } = await build.generate({ format: 'iife', minify: true });
   await build.close();
