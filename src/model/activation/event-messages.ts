@@ -184,7 +184,7 @@ export const activationEventMessages = {
       text: `The copy on ${where} is now the active copy`,
       why:
         keptBy === 'cluster'
-          ? `The other copy is now passive. ${values.needsReseed ? `It must be reseeded before it can receive logs from ${values.node}` : `It will receive new logs from ${values.node} when replication resumes`}.`
+          ? `The previous active copy is now passive. ${values.needsReseed ? `It must be reseeded before it can receive logs from ${values.node}` : `It will receive new logs from ${values.node} when replication resumes`}.`
           : `${keptBy === 'standby' ? `Clients must connect to ${values.node} instead of the original server. ` : ''}The database has no passive copy until an administrator seeds a new one.`,
     };
   },

@@ -10,7 +10,7 @@ export const replicationParameters = {
     default: 1_000,
     range: [1, 3_600_000],
     confidence: 'assumption',
-    note: 'This is the time to detect a new 1 MB log file, copy it between disks and inspect it.',
+    note: 'The Replication service needs this time to detect a new 1 MB log file, copy it between disks and inspect it.',
   },
   replayDurationPerLog: {
     label: 'Time to replay one log into the passive copy',

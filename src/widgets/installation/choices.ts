@@ -193,7 +193,7 @@ const CHOICE_DEFINITIONS = {
   'group-in-advance': {
     choice: 'Creating the mailbox server’s group before you run Setup',
     verdict: 'bites later',
-    why: 'In Exchange 2007, Setup creates the resource group for the mailbox server. Do not create this group yourself, although Exchange 2003 required that step. Leave the disks in the default group (Cluster Group) until Setup has finished.',
+    why: 'Do not create the resource group for the mailbox server. Exchange 2003 required this step, but Exchange 2007 Setup creates the group for you. Leave the disks in the default group (Cluster Group) until Setup has finished.',
     revealedBy: 'you run Setup, or an administrator later looks for the disks',
     sources: ['changes'],
   },

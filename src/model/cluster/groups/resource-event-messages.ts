@@ -26,7 +26,7 @@ function describeDependencies(plan: Plan, id: string): string {
   if (resource?.dependsOnAny)
     return `This resource can start as soon as ${names.join(' or ')} is online.`;
   const dependent = resource?.type === 'mailbox-database' ? 'The database' : 'This resource';
-  return `${dependent} requires ${describeList(names)}, which ${names.length > 1 ? 'are' : 'is'} already online.`;
+  return `${dependent} depends on ${describeList(names)}, which came online first.`;
 }
 
 /** The parameter that gives each resource type's normal time to come online. */

@@ -49,13 +49,13 @@ export const membershipParameters = {
       default: 10,
       confidence: 'documented',
       source: SOURCES.thresholds,
-      note: 'This is the SameSubnetThreshold property. By default, a node is declared down 11 s after its last heartbeat: 10 missed heartbeats at intervals of 1 s, plus one more interval.',
+      note: 'This is the SameSubnetThreshold property. By default, heartbeats are sent every second. A node is declared down 1 s after the 10th missed heartbeat, which is 11 s after the last one was received.',
     },
     windowsServer2019: {
       default: 20,
       confidence: 'documented',
       source: SOURCES.thresholds,
-      note: 'This is the SameSubnetThreshold property. By default, a node is declared down 21 s after its last heartbeat: 20 missed heartbeats at intervals of 1 s, plus one more interval.',
+      note: 'This is the SameSubnetThreshold property. By default, heartbeats are sent every second. A node is declared down 1 s after the 20th missed heartbeat, which is 21 s after the last one was received.',
     },
   },
   crossSubnetHeartbeatPeriod: {

@@ -126,8 +126,8 @@ export function serviceStopEventIds(
 /** Messages for a node that shuts down without a running cluster service, by service state. */
 const SHUTDOWN_NOTES_BY_STATE = {
   hung: 'The cluster service is not responding, so it cannot announce the shutdown. The other nodes detect the shutdown from missed heartbeats.',
-  joining: 'The node was still joining the cluster, so it has no resource groups to move.',
-  forming: 'The node was still forming the cluster, so it has no resource groups to move.',
+  joining: 'The node was still joining the cluster, so it had no resource groups to move.',
+  forming: 'The node was still forming the cluster, so it had no resource groups to move.',
   stopped: 'The cluster service is not running, so the node has no resource groups to move.',
 } as const;
 
