@@ -1,28 +1,5 @@
-import { satteri } from '@astrojs/markdown-satteri';
 import { describe, expect, test } from 'vitest';
-import { codeMetaTransformer, tokenClassTransformer, markdownOptions } from '#site';
-import { preprocessArticle } from '../../../src/authoring/articles/files.ts';
-import { headingAnchors } from '../../../src/authoring/articles/html.ts';
-import { parseMdx } from '../../../src/authoring/articles/mdx.ts';
-
-const rendererOptions = {
-  syntaxHighlight: 'shiki' as const,
-  shikiConfig: {
-    theme: 'css-variables' as const,
-    transformers: [tokenClassTransformer, codeMetaTransformer],
-  },
-};
-
-async function htmlOf(text: string): Promise<string> {
-  const renderer = await satteri(markdownOptions).createRenderer({ ...rendererOptions, image: {} });
-  return (await renderer.render(text, { frontmatter: {} })).code.trim();
-}
-
-/** Compiles MDX and returns the module source. */
-async function moduleOf(text: string): Promise<string> {
-  const renderer = await satteri(markdownOptions).createMdxRenderer?.(rendererOptions, {} as never);
-  return (await renderer?.process(text, '/a.mdx', {}))?.code ?? '';
-}
+import { htmlOf, moduleOf } from '../support/render-markdown.ts';
 
 test('a note shows its title, or its type if it has no title', async () => {
   expect(await htmlOf('> [!WARNING]\n> Mind *this*.')).toBe(
@@ -153,27 +130,4 @@ test('a line break after a note marker ends the title', async () => {
   expect(await htmlOf('> [!NOTE]  \n> Back up.\n> Then go.')).toContain(
     '<p class="note-title">Note</p><p>Back up.\nThen go.</p>',
   );
-});
-
-test.each([':::note\none  \ntwo\n:::', '!!! note\n    one  \n    two'])(
-  'the note %j keeps its line break',
-  async (text) => {
-    expect(await htmlOf(preprocessArticle({ path: 'a.md', text }, 'a').text)).toContain('one<br>');
-  },
-);
-
-test.each([
-  ['Quorum -- basics', 'quorum--basics'],
-  ['Use `--force` --- or not', 'use---force--or-not'],
-  ['Old <a id="o"></a>', 'old-'],
-  ['![i](/a.png) Pic', '-pic'],
-  ['A  B', 'a--b'],
-])('the check and the page both give the heading "%s" the anchor #%s', async (heading, anchor) => {
-  const text = `## ${heading}`;
-  expect(await htmlOf(text)).toContain(`<h2 id="${anchor}"`);
-  expect(await moduleOf(text)).toContain(`id: "${anchor}"`);
-  for (const path of ['a.md', 'a.mdx']) {
-    const { tree } = parseMdx(preprocessArticle({ path, text }, 'a'));
-    expect(tree && headingAnchors(tree)).toEqual([anchor]);
-  }
 });
