@@ -13,7 +13,7 @@ test.each([
     const { answers, explanation } = buildDowntimeQuiz({ minutesAYear, medianMs: 0 });
     const correct = answers.filter(({ feedback }) => feedback === 'Correct.');
     expect(correct.map(({ label }) => label)).toEqual([expected]);
-    expect(explanation).toContain(`so the closest answer is ${expected}.`);
+    expect(explanation).toContain(`The closest answer is ${expected}.`);
   },
 );
 
@@ -25,6 +25,6 @@ test('the quiz answer closest to the median downtime gets different feedback fro
     'Incorrect.',
   ]);
   expect(explanation).toContain(
-    'is 1 h 22 min per year, so the closest answer is 1 hour. The median is 3 min 42 s.',
+    'averages 1 h 22 min per year. Half of the years have no more than 3 min 42 s of downtime',
   );
 });

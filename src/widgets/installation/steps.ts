@@ -48,7 +48,7 @@ export const WIZARD_STEPS: readonly WizardStep[] = [
             value: 'client',
             label: 'Clients only',
             detail: 'no heartbeats',
-            summary: 'public network for clients only',
+            summary: 'heartbeats on the private network only',
             choice: 'public-clients-only',
             fixLabel: 'Allow heartbeats on the public network',
             fixedHeading: 'With two heartbeat paths',

@@ -60,6 +60,6 @@ export function buildDowntimeQuiz({
       feedback: feedbackFor(label),
       isCorrect: label === correct,
     })),
-    explanation: `Across 1,000 simulated years, the average downtime is ${formatDowntime(averageMs)} per year, so the closest answer is ${correct}. The median is ${formatDowntime(medianMs)}.${reason}`,
+    explanation: `The closest answer is ${correct}. In a simulation of 1,000 years, downtime averages ${formatDowntime(averageMs)} per year. Half of the years have no more than ${formatDowntime(medianMs)} of downtime (the median).${reason}`,
   };
 }
