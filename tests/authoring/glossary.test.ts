@@ -138,3 +138,30 @@ test.each([
   const term = { slug: 'ha', term: 'high availability', short: 'HA' } as (typeof terms)[number];
   expect(findTermMentions('a', [term], content).has('ha')).toBe(isMention);
 });
+
+test.each([
+  ['sla', 'term: SLA', 'SLA'],
+  ['downtime', 'term: downtime', 'downtime'],
+  ['mine', 'term: zone\nalso: [high-availability]', 'high-availability'],
+  ['mine', 'term: zone\nshort: SAN', 'SANs'],
+  ['mine', 'term: zone\nalso: [cloud witness]', 'cloud witness'],
+  ['uptime', 'term: uptime\nalso: [SLA]', 'SLA'],
+])('an author’s %s.md with %j takes precedence over a newer supplied name', (slug, keys, name) => {
+  const supplied = terms.map((term) => `content/glossary/${term.slug}.md`);
+  const glossary = readGlossary(
+    createTempContent({
+      ...Object.fromEntries(supplied.map((path) => [path, readFileSync(path, 'utf8')])),
+      [`content/glossary/${slug}.md`]: `---\n${keys}\ncommonplace: true\n---\nA definition.\n`,
+    }),
+  );
+  expect(findTerm(glossary.terms, name)?.slug).toBe(slug);
+  expect(glossary.problems).toMatchObject([
+    { isWarning: true, message: expect.stringContaining(`${slug}.md, so <Term> links to that`) },
+  ]);
+});
+
+test('the removed name "sentinel" links to quorum, unless another entry has that name', () => {
+  expect(findTerm(terms, 'Sentinel')?.slug).toBe('quorum');
+  const own = { ...terms[0], slug: 'sentinel' } as (typeof terms)[number];
+  expect(findTerm([...terms, own], 'Sentinel')).toBe(own);
+});
