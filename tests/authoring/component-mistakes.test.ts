@@ -219,3 +219,13 @@ test('a scenario name that is not a valid ID gets a suggestion to add an ID', ()
     expect.stringContaining('add id="…" with only the letters A–Z'),
   );
 });
+
+test.each(['Show', 'YearsQuiz', 'AvailabilityCalculator'])(
+  'an element with the lower-case name of the newer component %s gets only a warning',
+  (component) => {
+    const name = component.toLowerCase();
+    expect(problemsIn(`A <${name}>word</${name}>.`)).toEqual([
+      `a.mdx:8:3: warning: <${name}> is treated as an HTML element; to use the component, write <${component}>`,
+    ]);
+  },
+);

@@ -38,13 +38,15 @@ function componentOf(name: string): MdxComponentName | undefined {
   return MDX_COMPONENT_NAMES.find((component) => component === name);
 }
 
-/** True if a tag is probably meant as a component, including a lower-case one like `<reading>`. */
-function looksLikeComponent(name: string): boolean {
-  const isLowerCaseComponent = MDX_COMPONENT_NAMES.some(
-    (component) => component.toLowerCase() === name,
-  );
-  return isLowerCaseComponent || /^[A-Z]|[.:]/.test(name);
-}
+/** Matches a tag name that MDX never treats as an HTML element. */
+const COMPONENT_NAME = /^[A-Z]|[.:]/;
+
+/**
+ * The lower-case component names that are errors. Do not extend this list: an existing article may
+ * use the name of a newer component as an HTML element, so that name only causes a warning.
+ */
+const RESERVED_ELEMENT_NAME =
+  /^(?:choices|designs|do|fault|freeze|outcomes|parameter|predict|reading|setup|simulation|still|term|trials|twomasters|votes?|waterfall|years)$/;
 
 const isComment = (value: string): boolean => value.replace(/\/\*[\s\S]*?\*\//g, '').trim() === '';
 
@@ -106,12 +108,19 @@ class ComponentCollector {
     const name = node.name ?? '';
     const component = componentOf(name);
     if (component) this.#recordUsage(node, component);
-    else if (looksLikeComponent(name)) {
+    else if (COMPONENT_NAME.test(name) || RESERVED_ELEMENT_NAME.test(name)) {
       this.#reportError(
         node,
         `there is no component <${name}>; ${didYouMean(name, MDX_COMPONENT_NAMES, Infinity)}`,
       );
-    }
+    } else this.#warnOfLowerCaseComponent(node);
+  }
+
+  #warnOfLowerCaseComponent(node: MdxNode): void {
+    const component = MDX_COMPONENT_NAMES.find((name) => name.toLowerCase() === node.name);
+    if (!component) return;
+    const message = `<${node.name}> is treated as an HTML element; to use the component, write <${component}>`;
+    this.problems.push({ ...locationOfNode(this.#file, node), message, isWarning: true });
   }
 
   /** Markdown treats a component as an unknown HTML tag, which browsers ignore. */
