@@ -73,8 +73,12 @@ describe('a mistake is reported once, with its line and the fix', () => {
 
   test.each([
     ['a duplicate topic', TOPICS + TOPICS, /^topics.yaml:5:7: .*choose a different ID/],
-    ['a mapping instead of a list', 'id: quorum\n', /^topics.yaml:1:1: expected a list of topics/],
-    ['an empty topic list', '', /^topics.yaml:1:1: expected a list of topics/],
+    [
+      'a mapping instead of a list',
+      TOPICS.replaceAll(/^../gm, ''),
+      /^topics.yaml:1:1: expected a list of topics/,
+    ],
+    ['an empty topic list', '', /^topics.yaml:1:1: warning: this file has no "id" key/],
   ])('%s', (_name, text, message) => {
     expect(problemsWith({ [TOPICS_PATH]: text })).toEqual([expect.stringMatching(message)]);
   });
@@ -132,4 +136,30 @@ test('a link to a deleted article is only a warning', () => {
   expect(problemsWith(files)).toEqual([
     expect.stringMatching(/^topics.yaml:5:37: warning: there is no page "\/articles\/gone\/"/),
   ]);
+});
+
+describe('an unrelated file in content/products', () => {
+  test.each(['shoes: [boots]\n', '- id: shoes\n  title: Shoes\n', 'not: [yaml'])(
+    'topics.yaml with %j turns the comparison off, and links to it get only a warning',
+    (text) => {
+      const files = {
+        [TOPICS_PATH]: text,
+        'content/articles/a.md': articleSource('[a](/products/)'),
+      };
+      expect(problemsWith(files)).toEqual([
+        expect.stringContaining('warning: there is no page "/products/"'),
+        expect.stringMatching(/^topics.yaml:1:1: warning: .*no products are published/),
+      ]);
+      expect(hasProductComparison(createTempContent({ ...FILES, ...files }))).toBe(false);
+    },
+  );
+
+  test('any other file is skipped with a warning', () => {
+    const files = { 'content/products/shoe.yaml': 'name: Shoe\nprice: 3\n' };
+    expect(problemsWith(files)).toEqual([
+      expect.stringMatching(/^shoe.yaml:1:1: warning: this file has no "answers" key/),
+    ]);
+    const { pages } = readProductComparison(createTempContent({ ...FILES, ...files }));
+    expect([...pages.keys()]).toEqual(['/products/', '/products/example/']);
+  });
 });

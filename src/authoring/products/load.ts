@@ -1,6 +1,6 @@
 import { definedItemsWithIndex, nonEmptyListSchema } from '#model/schema';
 import { listBaseNames, locateProjectContent, readContentFile } from '../content-files.ts';
-import type { ContentFolder } from '../content-files.ts';
+import type { ContentFolder, SourceFile } from '../content-files.ts';
 import { unknownNameProblems } from '../problems.ts';
 import type { Problem } from '../problems.ts';
 import { SLUG_PATTERN, slugOf } from '../slug.ts';
@@ -34,6 +34,8 @@ export interface ProductComparison {
   /** Maps the path of each page to its anchors, including the pages of invalid product files. */
   readonly pages: ReadonlyMap<string, readonly string[]>;
   readonly articleLinks: readonly ArticleLink[];
+  /** True if the folder has unrelated files, which may have replaced the supplied ones. */
+  readonly hasUnrelatedFiles: boolean;
   readonly problems: readonly Problem[];
 }
 
@@ -160,25 +162,59 @@ const NO_COMPARISON: ProductComparison = {
   products: [],
   pages: new Map(),
   articleLinks: [],
+  hasUnrelatedFiles: false,
   problems: [],
 };
 
-/** True if there are topics and at least one product. The files are not read or validated. */
+/**
+ * Earlier releases ignored this folder, so it may hold an author's unrelated YAML files. Returns a
+ * warning for a file without the main keys of its kind. Searching the text instead of parsing it
+ * keeps a syntax error in a real product file an error.
+ */
+function unrelatedFileWarning(name: string, source: SourceFile): Problem | undefined {
+  if (source.unreadable) return asWarning(source.unreadable);
+  const isTopics = name === TOPICS_NAME;
+  const keys = isTopics ? ['id', 'title', 'question', 'description'] : ['answers'];
+  const missing = keys.find((key) => !new RegExp(String.raw`\b${key}["']?\s*:`).test(source.text));
+  if (missing === undefined) return undefined;
+  const result = isTopics ? 'no products are published' : 'it is not published as a product';
+  const message = `this file has no "${missing}" key, so ${result}; add the key, or move the file out of ${FOLDER} if it is unrelated`;
+  return asWarning({ ...startOfFile(source.path), message });
+}
+
+/** Reads the folder's files without parsing them, and separates the unrelated ones. */
+function readFolder(content: ContentFolder) {
+  const sources = new Map<string, SourceFile>();
+  const warnings: Problem[] = [];
+  for (const name of listBaseNames(content, FOLDER, '.yaml')) {
+    const source = readContentFile(content, `${FOLDER}/${name}.yaml`);
+    const warning = source && unrelatedFileWarning(name, source);
+    if (warning) warnings.push(warning);
+    else if (source) sources.set(name, source);
+  }
+  return { sources, warnings };
+}
+
+/** True if there are topics and at least one product. The files are not validated. */
 export function hasProductComparison(content: ContentFolder = locateProjectContent()): boolean {
-  const names = listBaseNames(content, FOLDER, '.yaml');
-  return names.includes(TOPICS_NAME) && names.length > 1;
+  const { sources } = readFolder(content);
+  return sources.has(TOPICS_NAME) && sources.size > 1;
 }
 
 /** Reads and validates the topics and product files in content/products. */
 export function readProductComparison(
   content: ContentFolder = locateProjectContent(),
 ): ProductComparison {
-  const slugs = listBaseNames(content, FOLDER, '.yaml').filter((name) => name !== TOPICS_NAME);
-  if (slugs.length === 0) return NO_COMPARISON;
-  const topicsSource = readContentFile(content, TOPICS_FILE);
+  const { sources, warnings } = readFolder(content);
+  const hasUnrelatedFiles = warnings.length > 0;
+  const slugs = [...sources.keys()].filter((name) => name !== TOPICS_NAME);
+  const topicsSource = sources.get(TOPICS_NAME);
+  if (slugs.length === 0 || (!topicsSource && readContentFile(content, TOPICS_FILE)))
+    return { ...NO_COMPARISON, hasUnrelatedFiles, problems: warnings };
   if (!topicsSource) {
     const message = `the products are not published because ${TOPICS_FILE} is missing; create it with a list of topics`;
-    return { ...NO_COMPARISON, problems: [asWarning({ ...startOfFile(FOLDER), message })] };
+    const problems = [...warnings, asWarning({ ...startOfFile(FOLDER), message })];
+    return { ...NO_COMPARISON, hasUnrelatedFiles, problems };
   }
   const topicsFile = validateYaml(
     parseYaml(topicsSource),
@@ -186,7 +222,7 @@ export function readProductComparison(
   );
   const topicIds = topicsFile.completeData?.map(({ id }) => id);
   const files = slugs.flatMap((slug) => {
-    const source = readContentFile(content, `${FOLDER}/${slug}.yaml`);
+    const source = sources.get(slug);
     return source ? [{ slug, file: validateYaml(parseYaml(source), PRODUCT_SCHEMA) }] : [];
   });
   const paths = ['/products/', ...slugs.map((slug) => `/products/${slug}/`)];
@@ -202,7 +238,9 @@ export function readProductComparison(
       ...simulationLinks(topicsFile),
       ...files.flatMap(({ file }) => procedureLinks(file)),
     ],
+    hasUnrelatedFiles,
     problems: [
+      ...warnings,
       ...topicsFile.problems,
       ...topicProblems(topicsFile, slugs, listBaseNames(content, 'content/glossary', '.md')),
       ...files.flatMap(({ slug, file }) => productProblems(slug, file, topicIds)),
