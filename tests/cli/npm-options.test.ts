@@ -25,9 +25,18 @@ test('availability reports the missing "--"', () => {
 });
 
 test('an npm setting is ignored in another script, or if the option was also passed on', () => {
-  vi.stubEnv('npm_config_json', 'true');
+  vi.stubEnv('npm_config_seed', '2');
   vi.stubEnv('npm_lifecycle_event', 'other');
   expect(runSimulate('scc-two-nodes').code).toBe(0);
   vi.stubEnv('npm_lifecycle_event', 'simulate');
-  expect(runSimulate('scc-two-nodes --json').code).toBe(0);
+  expect(runSimulate('scc-two-nodes --seed 2').code).toBe(0);
+});
+
+test('npm’s own "json" setting does not affect simulate or availability', () => {
+  const expected = runSimulate('scc-two-nodes');
+  vi.stubEnv('npm_config_json', 'true');
+  vi.stubEnv('npm_lifecycle_event', 'simulate');
+  expect(runSimulate('scc-two-nodes')).toEqual(expected);
+  vi.stubEnv('npm_lifecycle_event', 'availability');
+  expect(() => parseAvailabilityOptions(['lcr'])).not.toThrow();
 });

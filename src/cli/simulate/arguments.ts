@@ -57,6 +57,8 @@ export function readSeed(text: string): number {
 /**
  * Throws a UsageError if `npm run` took one of the script's options for itself. npm does this with
  * every option before `--`, and passes it on only as an `npm_config_` environment variable.
+ * `--json` is exempt: it is also an npm setting, so the variable may come from the user's
+ * environment or .npmrc file.
  */
 export function assertNoOptionTakenByNpm(
   script: string,
@@ -66,7 +68,10 @@ export function assertNoOptionTakenByNpm(
   const { env } = process;
   if (env['npm_lifecycle_event'] !== script) return;
   const taken = Object.keys(options).find(
-    (name) => `npm_config_${name.replaceAll('-', '_')}` in env && !args.includes(`--${name}`),
+    (name) =>
+      name !== 'json' &&
+      `npm_config_${name.replaceAll('-', '_')}` in env &&
+      !args.includes(`--${name}`),
   );
   if (taken === undefined) return;
   throw new UsageError(
