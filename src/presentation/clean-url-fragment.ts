@@ -1,6 +1,8 @@
 /** Matches percent-encoded ASCII characters. Some messaging apps encode a URL more than once. */
 const ENCODED_ASCII = /%([0-7][0-9a-f])/gi;
 const MAX_DECODE_PASSES = 3;
+/** Matches the start of a fragment, whose simulation and scenario names may be in any script. */
+const NAMES = /^[\p{L}\p{M}\p{N}_ .%+,:;=-]*[@;]/u;
 
 /**
  * Decodes the URL fragment of a share link and removes text that was appended by accident:
@@ -12,5 +14,14 @@ export function cleanUrlFragment(fragment: string): string {
     text = text.replaceAll(ENCODED_ASCII, (_, code: string) =>
       String.fromCharCode(parseInt(code, 16)),
     );
-  return text.replace(/(?:[^\w\s.%+,:;=@-]|%[89a-f][0-9a-f]).*$/is, '').replace(/[.\s]+$/, '');
+  text = text.replaceAll(/(?:%[89a-f][0-9a-f])+/gi, (bytes) => {
+    try {
+      return decodeURI(bytes);
+    } catch {
+      return '\uFFFD';
+    }
+  });
+  const [names = ''] = NAMES.exec(text) ?? [];
+  const rest = text.slice(names.length).replace(/[^\w .%+,:;=@-].*$/s, '');
+  return names + rest.replace(/[. ]+$/, '');
 }

@@ -17,7 +17,7 @@ export type ParsedShareLink =
     }
   | { readonly actions: null; readonly objection: string };
 
-const LINK_PATTERN = /^([\w.-]{1,100})@(\d{1,6})(;play)?;at=(\d{1,15})(?:;do=(.+))?$/s;
+const LINK_PATTERN = /^([^@;]{1,100})@(\d{1,6})(;play)?;at=(\d{1,15})(?:;do=(.+))?$/s;
 const TIMED_ACTION_PATTERN = /^(\d{1,15}):(.+)$/s;
 /** Matches a comma between two actions, but not a comma inside an action. */
 const ACTION_SEPARATOR = /,(?=\d+:)/;

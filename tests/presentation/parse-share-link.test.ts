@@ -77,3 +77,14 @@ test('parseShareLink does not throw on an arbitrary URL fragment', () => {
     }),
   );
 });
+
+test.each(['größe', 'кластер-2', '集群', 'क्लस्टर', 'two nodes'])(
+  'a link to the scenario "%s" opens, even if text is appended',
+  (id) => {
+    const run = { plan: { ...plan, scenario: { ...plan.scenario, id } }, actions: [] };
+    const link = buildShareLinkFragment(run, 5).replace('#run=', '');
+    for (const text of [link, `${link}”;`, `${link}这是`, `${link}\u00A0a@1`])
+      for (const encoded of [text, encodeURI(text), encodeURIComponent(encodeURI(text))])
+        expect(parseShareLink(run.plan, encoded), encoded).toMatchObject({ actions: [], at: 5 });
+  },
+);

@@ -23,7 +23,8 @@ export function addCurrentRunToPlaygroundLink(id: string, simulation: Simulation
     `[data-playground-link="${CSS.escape(id)}"]`,
   );
   if (!link) return () => undefined;
-  const [design] = link.hash.split(';');
+  // The first field keeps the semicolon that ends a non-ASCII scenario name.
+  const [design] = link.hash.split(/;\b/);
   const update = (): void => {
     link.hash = [design, ...runFieldsOf(simulation)].join(';');
   };

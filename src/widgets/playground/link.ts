@@ -65,7 +65,9 @@ function fieldsOf(state: PlaygroundState): readonly Field[] {
 /** Returns the URL fragment for a state, including the `#`. */
 export function formatPlaygroundLink(state: PlaygroundState): string {
   const fields = [...fieldsOf(state), ['run', state.run] as const];
-  return `#${fields.flatMap(([key, value]) => (value === null || value === undefined ? [] : `${key}=${value}`)).join(';')}`;
+  const link = `#${fields.flatMap(([key, value]) => (value === null || value === undefined ? [] : `${key}=${value}`)).join(';')}`;
+  // Without a semicolon, a non-ASCII name would be removed as text that was appended to the link.
+  return link.replace(/[^ -~][^;@]*$/, '$&;');
 }
 
 /** Converts digits to a number. Any other text gives NaN, which fails the range checks. */

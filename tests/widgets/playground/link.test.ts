@@ -109,6 +109,11 @@ describe('designs', () => {
     expect(parsePlaygroundLink(formatPlaygroundLink(state).slice(1))).toEqual(state);
   });
 
+  test.each([undefined, 'größe@1;at=5'])('a design can have a non-ASCII name (run: %s)', (run) => {
+    const state = { design: { scenario: 'größe', parameters: {} }, run };
+    expect(parsePlaygroundLink(encodeURI(formatPlaygroundLink(state).slice(1)))).toEqual(state);
+  });
+
   test('a plain share link opens its scenario', () => {
     expect(parsePlaygroundLink('run=ccr@1;at=5')).toMatchObject({
       design: { scenario: 'ccr' },
