@@ -135,6 +135,13 @@ describe.each(['a.mdx', 'a.md'])('footnotes in %s', (name) => {
   });
 });
 
+test('a footnote reference in a component’s attribute gets a warning', () => {
+  const text = `${SIMULATION.replace('nodes."', 'nodes.[^a]"')}\n\n<input pattern="[^b]" />\n\n[^a]: A source.`;
+  expect(problemsIn(text)).toEqual([
+    'a.mdx:10:3: warning: the footnote reference [^a] will appear as plain text in the "caption" attribute; move the reference to a paragraph',
+  ]);
+});
+
 describe('the ID of a quorum simulation', () => {
   const votesTag = (id: string): string =>
     `<Votes id="${id}" servers="2" witness="none" caption="Two nodes." />`;

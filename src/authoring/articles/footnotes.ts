@@ -1,6 +1,6 @@
 import { stripFrontMatter } from '../front-matter.ts';
 import type { Problem } from '../problems.ts';
-import { locationOfNode, offsetToLineAndColumn, walk } from './mdx.ts';
+import { isJsxElement, locationOfNode, offsetToLineAndColumn, walk } from './mdx.ts';
 import type { MdxNode } from './mdx.ts';
 import { replaceCodeElementsWithSpaces } from './text/mask-code.ts';
 import { tryParseMarkdownOrMdx } from './text/parse.ts';
@@ -21,6 +21,22 @@ export function footnoteProblems(file: ArticleFile): Problem[] {
     return [...references].map(({ index, 0: reference }) => ({
       ...locationOfNode(file, { position: { start: offsetToLineAndColumn(body, from + index) } }),
       message: `the footnote ${reference} is not defined; add a line that starts with "${reference}: ", or write \\${reference} if this is not a footnote`,
+      isWarning: true,
+    }));
+  });
+}
+
+/** Warns about footnote references in component attributes, which are not parsed as Markdown. */
+export function attributeFootnoteProblems(file: ArticleFile, tree: MdxNode): Problem[] {
+  const attributes = [...walk(tree)]
+    .filter((node) => isJsxElement(node) && /^[A-Z]/.test(node.name ?? ''))
+    .flatMap((node) => node.attributes ?? []);
+  return attributes.flatMap((attribute) => {
+    const { name, value } = attribute;
+    const references = typeof value === 'string' ? (value.match(FOOTNOTE_REFERENCE) ?? []) : [];
+    return references.map((reference) => ({
+      ...locationOfNode(file, attribute),
+      message: `the footnote reference ${reference} will appear as plain text in the "${name}" attribute; move the reference to a paragraph`,
       isWarning: true,
     }));
   });
