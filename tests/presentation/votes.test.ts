@@ -151,7 +151,7 @@ test('the witness is unavailable while every booted node is outdated', () => {
 
 test.each([
   [3, 'not voting (dynamic quorum)', /no vote is lost/],
-  [2, 'owned by NODE1', /can no longer vote/],
+  [2, 'owned by NODE1', /cannot vote while it is unreachable/],
 ])('with %i nodes, the witness status and failure caption match its vote', (nodes, word, why) => {
   const { execution } = cluster({ profile: 'windows-server-2019', quorum, nodes })
     .do('0s fail witness')

@@ -23,7 +23,7 @@ export const cloudWitness: RemoteWitnessType<'node-and-cloud-majority'> = {
   actions: {
     fail: {
       verb: 'disconnect',
-      why: 'The witness can no longer vote. The nodes will detect this the next time they try to reach the Azure storage account.',
+      why: 'The witness cannot vote while it is unreachable. The nodes will detect the failure the next time they try to reach the Azure storage account.',
     },
     repair: {
       verb: 'reconnect',

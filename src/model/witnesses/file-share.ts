@@ -19,7 +19,7 @@ export const fileShareWitness: RemoteWitnessType<'node-and-file-share-majority'>
   actions: {
     fail: {
       verb: 'disconnect',
-      why: 'The witness can no longer vote. The nodes will detect this the next time they try to access the file share.',
+      why: 'The witness cannot vote while it is unreachable. The nodes will detect the failure the next time they try to access the file share.',
     },
     repair: {
       verb: 'reconnect',
