@@ -5,7 +5,7 @@ import { hasReplicas } from './frame/replicas/index.ts';
 import { outcomeOf } from './outcome.ts';
 import type { NarratedRun } from './narrated-run.ts';
 import { describeRecovery, findLeastCostlyRecovery } from './recovery-actions.ts';
-import { commitsLostIn, dataLostInEvents, describeLostTransactions } from './recovery-cost.ts';
+import { commitsLostIn, describeLostTransactions, logsLostIn } from './recovery-cost.ts';
 
 function describeDismountedTime(downtime: Milliseconds): string {
   return downtime === 0
@@ -24,7 +24,7 @@ function describeDagOutcome(run: NarratedRun, downtime: Milliseconds): string {
     return 'At least one database stays dismounted until an administrator recovers it.';
   if (endsInSplitBrain(run))
     return 'At least one database is mounted on two servers at once (split-brain).';
-  const { logs } = dataLostInEvents(run.execution.occurrences, 0);
+  const logs = logsLostIn(run.execution.occurrences);
   const loss =
     logs === 0 ? '' : ` ${describeCount(logs, 'log')} ${logs === 1 ? 'was' : 'were'} lost.`;
   return describeDismountedTime(downtime) + loss;

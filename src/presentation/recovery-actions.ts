@@ -2,7 +2,7 @@ import { countMail, describeList, IncrementalRun, parseAction, availableActions 
 import type { Execution, Instant, Milliseconds, ClusterComponent } from '#model';
 import { causeChainOf } from './cause-chain.ts';
 import type { ComponentMenuView, ActionButton } from './frame/component-menu-view.ts';
-import { describeRecoveryCost, dataLostInEvents } from './recovery-cost.ts';
+import { describeRecoveryCost, dataLostInEvents, logsLostIn } from './recovery-cost.ts';
 import type { RecoveryTimeAndLoss } from './recovery-cost.ts';
 
 /*
@@ -175,11 +175,13 @@ class RecoverySearch {
     const messages =
       countMail(this.#plan, incrementalRun.world, at).lost -
       countMail(this.#plan, start.incrementalRun.world, start.at).lost;
+    const logs =
+      logsLostIn(incrementalRun.occurrences) - logsLostIn(start.incrementalRun.occurrences);
     const events = incrementalRun.occurrences.slice(start.incrementalRun.occurrences.length);
     return {
       actions: [first, ...rest],
       takesMs: Math.max(0, at - start.at - ACTION_DELAY),
-      loss: dataLostInEvents(events, Math.max(0, messages)),
+      loss: { ...dataLostInEvents(events, Math.max(0, messages)), logs: Math.max(0, logs) },
       waitsForRetry: events.some(({ kind }) => kind === 'resource-retried'),
     };
   }

@@ -20,22 +20,35 @@ export interface RecoveryTimeAndLoss {
   readonly waitsForRetry?: boolean;
 }
 
+/**
+ * Counts the logs that a DAG has lost, given all the events of a run. Missing logs are lost only
+ * when the database mounts without them, and a copy that still has them can bring them back.
+ */
+export function logsLostIn(events: readonly SimulationEvent[]): number {
+  const missing = new Map<string, number>();
+  const lost = new Map<string, number>();
+  for (const { kind, values } of events) {
+    if (!('database' in values)) continue;
+    const count = missing.get(values.database) ?? 0;
+    if (kind === 'copy-mounted') lost.set(values.database, count);
+    else if (kind === 'copy-selected')
+      missing.set(values.database, Math.max(0, count - values.regained) + values.missing);
+    else if (kind === 'loss-accepted' || kind === 'database-restore-ended')
+      missing.set(values.database, count + values.missing);
+  }
+  return [...lost.values()].reduce((sum, count) => sum + count, 0);
+}
+
 /** Totals the data loss that events announce. The caller supplies the number of lost messages. */
 export function dataLostInEvents(
   events: readonly SimulationEvent[],
   messages: number,
 ): RecoveryLoss {
-  const loss = { messages, edits: 0, logs: 0, commits: 0, copies: 0 };
+  const loss = { messages, edits: 0, logs: logsLostIn(events), commits: 0, copies: 0 };
   for (const { kind, values } of events) {
     if (kind === 'failover-forced') loss.commits += values.gone;
     else if (kind === 'database-copy-removed') loss.copies += 1;
     else if (kind === 'copy-restored') loss.edits += values.editsLost;
-    else if (
-      kind === 'loss-accepted' ||
-      kind === 'copy-selected' ||
-      kind === 'database-restore-ended'
-    )
-      loss.logs += values.missing;
   }
   return loss;
 }

@@ -75,7 +75,8 @@ function lostIn(execution: Execution): number {
   const at = (run.actions.at(-1)?.at ?? 0) + HOUR;
   const losses = occurrences.map(({ kind, values }) => {
     if (kind === 'failover-forced') return values.gone;
-    return kind === 'loss-accepted' || kind === 'copy-selected' ? values.missing : 0;
+    if (kind === 'copy-selected') return values.missing - values.regained;
+    return kind === 'loss-accepted' ? values.missing : 0;
   });
   const lostMessages = countMail(run.plan, worldAt(execution, at), at).lost;
   return losses.reduce((sum, one) => sum + one, lostMessages);

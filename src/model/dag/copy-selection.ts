@@ -91,6 +91,8 @@ export interface BestCopySelectionResult {
   readonly copy: DatabaseCopy;
   /** The number of logs that mounting this copy would lose. Null if it was already active. */
   readonly missingLogs: number | null;
+  /** The number of logs that this copy has and the active copy lacks, after an earlier failover. */
+  readonly regainedLogs: number;
   /** True if the active copy is mounted but unreachable, so more logs may be missing. */
   readonly isActiveUnreachable: boolean;
 }
@@ -122,7 +124,7 @@ export function selectBestCopy(
   if (isHostMember && !members.includes(host)) return undefined;
   if (isHostMember && active.disk.value === 'works' && active.movement.value !== 'removed')
     return active.state.value === 'passive'
-      ? { copy: active, missingLogs: null, isActiveUnreachable: false }
+      ? { copy: active, missingLogs: null, regainedLogs: 0, isActiveUnreachable: false }
       : undefined;
   // Across a network partition, these servers cannot know which logs the active copy has written.
   const isActiveUnreachable = !isHostMember && active.state.value === 'mounted';
@@ -130,11 +132,11 @@ export function selectBestCopy(
   const usable = databaseCopiesOf(world, database).filter(
     (copy) => !getCopyActivationBlocker(members, copy),
   );
-  const choices = inActivationOrder(context, usable, lastLog).map((copy) => ({
-    copy,
-    missingLogs: Math.max(0, lastLog - newestLogAfterFinalCopy(context, copy)),
-    isActiveUnreachable,
-  }));
+  const choices = inActivationOrder(context, usable, lastLog).map((copy) => {
+    const behind = lastLog - newestLogAfterFinalCopy(context, copy);
+    const regainedLogs = isActiveUnreachable ? 0 : Math.max(0, -behind);
+    return { copy, missingLogs: Math.max(0, behind), regainedLogs, isActiveUnreachable };
+  });
   const byLoss = choices.toSorted((one, other) => one.missingLogs - other.missingLogs);
   return (
     choices.find((choice) => canMountAutomatically(context, choice)) ??

@@ -28,8 +28,15 @@ interface DagEvents {
   'no-copy-found': { readonly database: string; readonly obstacles: string };
   'copy-disk-filled': { readonly copy: string; readonly for: string };
   'copy-disk-emptied': { readonly copy: string };
-  /** A copy is chosen for failover. `from` is the server that supplied its last logs, or empty. */
-  'copy-selected': CopySelectionValues & { readonly replayMs: number; readonly from: string };
+  /**
+   * A copy is chosen for failover. `from` is the server that supplied its last logs, or empty.
+   * `regained` counts the logs that it still has although an earlier failover gave them up.
+   */
+  'copy-selected': CopySelectionValues & {
+    readonly replayMs: number;
+    readonly from: string;
+    readonly regained: number;
+  };
   'copy-refused': CopySelectionValues & { readonly isBlocked: boolean };
   'loss-accepted': CopyValues & { readonly missing: number };
   'copy-mounted': CopyValues & { readonly also: string };
