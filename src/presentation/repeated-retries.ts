@@ -1,23 +1,31 @@
-import type { EventKind } from '#model';
+import type { SimulationEvent } from '#model';
 import type { NarratedRun } from './narrated-run.ts';
 
-const RETRY_EVENTS: readonly (EventKind | undefined)[] = [
-  'resource-going-online',
-  'resource-failed',
-  'failover-started',
-];
+/** Returns a key that is equal for repeats of one retry step, or null for any other event. */
+function retryKeyOf({ kind, subject, values }: SimulationEvent): string | null {
+  if (kind === 'failover-started') return [kind, subject, values.to].join();
+  if (kind === 'resource-failed') return [kind, subject, values.node].join();
+  if (kind !== 'resource-going-online') return null;
+  return [kind, subject, values.node, values.attempt > 1].join();
+}
 
 /**
  * Returns, for each caption, whether it repeats a retry shown since the reader's last action.
  * The last retry of a series is not counted, because it explains why the retries end.
  */
-export function repeatedRetriesOf({ chronicle, execution }: NarratedRun): readonly boolean[] {
+export function repeatedRetriesOf({
+  chronicle,
+  execution,
+}: Pick<NarratedRun, 'chronicle' | 'execution'>): readonly boolean[] {
   const shown = new Set<string>();
-  const repeats = chronicle.moments.map(({ id, text }) => {
+  const repeats = chronicle.moments.map(({ id, at }) => {
     const event = execution.occurrences[id];
     if (event?.rule === null) shown.clear();
-    const isRepeat = shown.has(text) && RETRY_EVENTS.includes(event?.kind);
-    shown.add(text);
+    const retry = event && retryKeyOf(event);
+    // The closing caption refers to an earlier event, but does not repeat it.
+    if (!retry || at > execution.steadyAt) return false;
+    const isRepeat = shown.has(retry);
+    shown.add(retry);
     return isRepeat;
   });
   return repeats.map((isRepeat, index) => isRepeat && repeats[index + 1] === true);
