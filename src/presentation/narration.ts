@@ -288,7 +288,7 @@ function narrateUnresolvedOutage(execution: Execution, last: NarratedEvent): Nar
     .join('. Later, ');
   const repair = describeEachInstant(run.plan, repairs).at(-1);
   const resultPrefix = repair ? `After ${lowercaseFirstWord(repair)}` : 'As a result';
-  // Name the last event as the result, unless it was the reader's own action.
+  // Name the last event as the result, unless it was the reader's own action or part of a restart.
   const lastEvent = events[last.id];
   const lastActionAt = (repairs.at(-1) ?? faults.at(-1))?.at ?? last.happened;
   const stoppedNodes =
@@ -299,7 +299,8 @@ function narrateUnresolvedOutage(execution: Execution, last: NarratedEvent): Nar
     stoppedNodes.length > 1
       ? `the cluster service stops on ${describeList(stoppedNodes)}`
       : lowercaseFirstWord(last.text);
-  const resultSentence = lastEvent?.rule === null ? '' : ` ${resultPrefix}, ${result}.`;
+  const isOwnAction = lastEvent?.rule === null || lastEvent?.kind === 'node-powered-on';
+  const resultSentence = isOwnAction ? '' : ` ${resultPrefix}, ${result}.`;
   return {
     id: last.id,
     at: steadyAt + FINAL_MESSAGE_DELAY,

@@ -193,3 +193,10 @@ test('a fault that was repaired and repeated is named once', () => {
   );
   expect(finalCaptionOf(run)?.why.match(/power off NODE1/g)).toHaveLength(1);
 });
+
+test('the final caption does not give a reboot as the result of the faults', () => {
+  const run = runOf('one-server', '0s take-offline mailbox-database', '1m restart SERVER1');
+  expect(finalCaptionOf(run)?.why).toBe(
+    'You take the mailbox database offline. Later, you restart SERVER1.',
+  );
+});
