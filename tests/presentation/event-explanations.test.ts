@@ -61,7 +61,7 @@ describe('explanations name the actual cause', () => {
     [
       'a disconnected network',
       'ip-address',
-      'interface for this IP address is disconnected',
+      'interface for the IP address is disconnected',
       {},
       '0s cut public',
     ],

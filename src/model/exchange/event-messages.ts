@@ -155,7 +155,7 @@ export const exchangeEventMessages = {
   }),
   'restore-interrupted': ({ values }, plan) => ({
     text: `The restore of ${databaseName(plan, values.resource)} is interrupted`,
-    why: 'The server or one of the database’s disks became unavailable, or the group moved to another node. The restore must be started again.',
+    why: `The server or one of the database’s disks became unavailable${plan.quorum ? ', or the group moved to another node' : ''}. The restore must be started again.`,
   }),
   'restore-ended': ({ values, why }, plan) => ({
     text: `The restore of ${databaseName(plan, values.resource)} is complete`,

@@ -149,7 +149,7 @@ export const groupEventMessages = {
     tell: ({ values }, plan) => ({
       text: `You bring ${groupName(plan, values.group)} online`,
       why: plan.quorum
-        ? 'The cluster resets the failure counts and tries again to start any failed resources.'
+        ? 'The cluster resets the failure counts and tries to start any resources that are offline or have failed.'
         : 'The server tries to start any resources that are offline or have failed.',
     }),
   },

@@ -61,7 +61,7 @@ const physicalDisk: ResourceBehaviour = {
     stopRenewingReservation(context, node, diskOf(context, resource), since),
 };
 
-const NO_NETWORK = 'The network interface for this IP address is disconnected.';
+const NO_NETWORK = 'The network interface for the IP address is disconnected.';
 
 /** Holds if another running node is already using the IP address on this network (event 1049). */
 function hasIpAddressConflict(
