@@ -25,7 +25,7 @@ import {
 } from '../wording/refusals.ts';
 import type { Refusal } from '../wording/refusals.ts';
 import type { CopyStatus } from '../scenario/types.ts';
-import type { ReadContext, Node, EventOf, RunContext } from '../subsystem.ts';
+import type { ReadContext, Node, EventOf, RunContext, World } from '../subsystem.ts';
 import {
   replicationStateOf,
   currentLogPosition,
@@ -312,6 +312,14 @@ export function startReplicationOnBoot(
 }
 
 /** Suspends log copying and replay for a passive copy (TechNet aa998182). */
+/** Returns a refusal if no server is running to accept a replication command, or else null. */
+export function noServerRefusal({ nodes }: World): Refusal | null {
+  const [first] = nodes;
+  return !first || nodes.some(({ system }) => system.value === 'up')
+    ? null
+    : refuseOperatingSystemNotRunning(first.id, first.system.value);
+}
+
 export function suspendCopy({
   context,
   copy: { id },
@@ -320,6 +328,8 @@ export function suspendCopy({
 }: PassiveCopyRunContext): Refusal | null {
   if (copyState.files.value === 'none') return noCopyRefusal(id);
   if (copyState.suspended.value) return refuseAlreadyInState(context.plan, id, 'suspended');
+  const refusal = noServerRefusal(context.world);
+  if (refusal) return refusal;
   const isReplayed = group.deeds.some(({ kind }) => kind === 'purge');
   const purge = pendingMailboxDeletionOf(group)?.log ?? (isReplayed ? 'replayed' : null);
   const reason = eventReasonForUserAction(copyState.suspended, copyState.files);
@@ -339,6 +349,8 @@ export function resumeCopy(copyContext: PassiveCopyRunContext): Refusal | null {
   if (copyState.activation !== null) return refuseAlreadyInState(plan, id, 'being activated');
   if (copyState.files.value !== 'whole' || copyState.fetched) return noCopyRefusal(id);
   if (!copyState.suspended.value) return refuseAlreadyInState(plan, id, 'not suspended');
+  const refusal = noServerRefusal(context.world);
+  if (refusal) return refusal;
   const { open, inspected } = currentLogPosition(copyContext);
   const { since: suspended } = copyState.suspended;
   copyState.suspended = { value: false, since: suspended };

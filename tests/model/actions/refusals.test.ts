@@ -122,3 +122,17 @@ test('a refusal names the Replication service and its node', () => {
     'The Replication service on NODE1 is already running.',
   );
 });
+
+test.each([
+  ['suspended', ['1m power-off SERVER1', '2m suspend-copy SG1']],
+  ['resumed', ['0s suspend-copy SG1', '1m power-off SERVER1', '2m resume-copy SG1']],
+])('replication cannot be %s while the only server is off', (_, actions) => {
+  const script = new Script(planOf(loadBuiltInScenario('lcr')));
+  expect(lastRefusalText(script.do(...actions))).toContain('requires a running operating system');
+});
+
+test('starting the service of a failed resource names the action to use instead', () => {
+  const script = new Script(planOf(loadBuiltInScenario('one-server')));
+  const actions = ['0s stop-service information-store', '5m start-service information-store'];
+  expect(lastRefusalText(script.do(...actions))).toContain('`bring-online information-store`');
+});

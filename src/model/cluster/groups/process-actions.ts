@@ -4,6 +4,7 @@ import { capitalised, witnessName } from '../../wording/names.ts';
 import {
   refuseAlreadyInState,
   createRefusal,
+  refuseWithCommand,
   describeState,
   refuseOperatingSystemNotRunning,
 } from '../../wording/refusals.ts';
@@ -73,6 +74,12 @@ export function applyProcessAction(
   // A resource that is still starting has a process. Only `start` needs the resource online.
   const hasProcess =
     state.value === 'online' || (operation !== 'start' && state.value.endsWith('-pending'));
+  if (operation === 'start' && state.value === 'failed')
+    return refuseWithCommand(
+      'not-online',
+      `${resource.name} has failed. Bring it online instead`,
+      `bring-online ${resource.id}`,
+    );
   if (!hasProcess) return notOnlineRefusal(resource, state.value);
   if (system.value === 'hung') return refuseOperatingSystemNotRunning(id, system.value);
   if (!(from as readonly ResourceProcessState[]).includes(health.value))
