@@ -299,8 +299,8 @@ function narrateUnresolvedOutage(execution: Execution, last: NarratedEvent): Nar
     stoppedNodes.length > 1
       ? `the cluster service stops on ${describeList(stoppedNodes)}`
       : lowercaseFirstWord(last.text);
-  const isOwnAction = lastEvent?.rule === null || lastEvent?.kind === 'node-powered-on';
-  const resultSentence = isOwnAction ? '' : ` ${resultPrefix}, ${result}.`;
+  const isResult = lastEvent?.rule !== null && lastEvent?.kind !== 'node-powered-on';
+  const resultSentence = isResult ? ` ${resultPrefix}, ${result}.` : '';
   return {
     id: last.id,
     at: steadyAt + FINAL_MESSAGE_DELAY,

@@ -311,7 +311,6 @@ export function startReplicationOnBoot(
     node.replicationService = { value: 'running', since };
 }
 
-/** Suspends log copying and replay for a passive copy (TechNet aa998182). */
 /** Returns a refusal if no server is running to accept a replication command, or else null. */
 export function noServerRefusal({ nodes }: World): Refusal | null {
   const [first] = nodes;
@@ -320,6 +319,7 @@ export function noServerRefusal({ nodes }: World): Refusal | null {
     : refuseOperatingSystemNotRunning(first.id, first.system.value);
 }
 
+/** Suspends log copying and replay for a passive copy (TechNet aa998182). */
 export function suspendCopy({
   context,
   copy: { id },
