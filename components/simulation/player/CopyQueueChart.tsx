@@ -30,21 +30,17 @@ export function CopyQueueChart({ narratedRun, scale, until }: CopyQueueChartProp
   const points = visibleSamples.map(
     ({ at, toCopy }) => `${scale.toPercent(at)},${HEIGHT - heightOf(toCopy)}`,
   );
-  // The label goes on the side away from the chart's peak, so that it does not cover the peak.
-  const peakPercent = scale.toPercent(
-    samples.find(({ toCopy }) => toCopy === maxQueueLength)?.at ?? from,
-  );
   const endPercent = scale.toPercent(visibleSamples.at(-1)?.at ?? from);
   return (
     <div class="queue-line" aria-hidden="true">
       <svg viewBox={`0 0 100 ${HEIGHT}`} preserveAspectRatio="none">
         <polygon points={`0,${HEIGHT} ${points.join(' ')} ${endPercent},${HEIGHT}`} />
       </svg>
-      <span data-right={maxQueueLength >= MIN_BACKLOG_LOGS && peakPercent < 50}>
-        {maxQueueLength < MIN_BACKLOG_LOGS
-          ? 'Copy queue: no backlog'
-          : `Peak copy queue length: ${maxQueueLength.toLocaleString('en-GB')}`}
-      </span>
+      Copy queue over time (
+      {maxQueueLength < MIN_BACKLOG_LOGS
+        ? 'no backlog'
+        : `peak: ${maxQueueLength.toLocaleString('en-GB')} logs`}
+      )
     </div>
   );
 }
