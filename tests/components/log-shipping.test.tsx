@@ -19,7 +19,7 @@ describe.each(['lcr', 'ccr'])('the %s diagram', (scenario) => {
     ]);
     const suspended = draw(frameOf(scenario, '5m', '0s suspend-copy SG1'));
     expect(textsOf(suspended, '.copy-steps b')).toEqual(['Suspended', '20', '0']);
-    expect(suspended.textContent).toMatch(/\d+ more queued/);
+    expect(suspended.textContent).toMatch(/\+\d+ queued/);
   });
 
   // The copy queue counts logs that are not yet copied and inspected, and the replay queue counts
