@@ -11,6 +11,7 @@ interface WitnessCardProps {
 /** Draws the witness. Its rounded shape shows that it is not a node. */
 export const WitnessCard = memo(({ witness, vote, isHighlighted }: WitnessCardProps): VNode => {
   const { id, name, icon, tone, word, isBack } = witness;
+  const [state, reason] = word.split(/(?= \()/);
   return (
     <div class="witness" data-part={id} data-tone={tone} data-lit={isHighlighted || undefined}>
       <svg
@@ -23,7 +24,10 @@ export const WitnessCard = memo(({ witness, vote, isHighlighted }: WitnessCardPr
       </svg>
       <b>{name}</b>
       {vote && <i class="vote" data-vote={vote} />}
-      <span class="witness-state">{word}</span>
+      <span class="witness-state">
+        {state}
+        {reason && <span>{reason}</span>}
+      </span>
     </div>
   );
 });
