@@ -43,7 +43,7 @@ function sectionsOf(breakdown: readonly OutageStepDuration[]): readonly Section[
   ];
 }
 
-/** Draws the downtime as a bar with one labelled section for each failover phase. */
+/** Lists the downtime of each failover phase. The list is styled as a bar or as a sum. */
 export function DowntimeBreakdown({ breakdown }: DowntimeBreakdownProps): VNode {
   return (
     <ol
