@@ -40,6 +40,18 @@ test('after recovery, Narration shows a downtime breakdown that adds up to the o
   expect(`${sum} s`).toBe(simulation.formatMetric('outage'));
 });
 
+test('a run that ends with a repair shows the breakdown, unless it had a second outage', () => {
+  const simulation = createTestSimulation();
+  const narrationAfter = (action: string): string => {
+    simulation.act(action);
+    simulation.seek(Number.MAX_SAFE_INTEGER);
+    return renderNarration(simulation);
+  };
+  narrationAfter('power-off NODE1');
+  expect(narrationAfter('power-on NODE1')).toContain('3 s to regroup');
+  expect(narrationAfter('power-off NODE2')).not.toContain('to regroup');
+});
+
 test('an outage that needs manual recovery is explained before the recovery action', () => {
   const simulation = createTestSimulation();
   simulation.act('fail Q');

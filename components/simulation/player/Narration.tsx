@@ -1,9 +1,11 @@
 import type { ComponentChildren, VNode } from 'preact';
+import type { Instant } from '#model';
 import {
   describeRecovery,
   describeRecoveryLoss,
   outageBreakdownOf,
   findLeastCostlyRecovery,
+  findOutages,
 } from '#presentation';
 import type { ComponentMenuView } from '#presentation';
 import type { SimulationView } from '#stores';
@@ -37,6 +39,15 @@ function arrowTargetOf({ frame }: SimulationView): string {
   return frame.moment?.about === frame.storage.id ? 'storage' : 'between';
 }
 
+/**
+ * Returns the instant to break the downtime down at. An action after the outage, such as a repair,
+ * hides the breakdown, so the end of the run shows it again.
+ */
+function breakdownTimeOf({ narratedRun: { chronicle, end }, cursor }: SimulationView): Instant {
+  const [outage, secondOutage] = findOutages(chronicle.service);
+  return outage && !secondOutage && cursor >= end ? outage.to : cursor;
+}
+
 /** Shows the current event, a rejected action's error, an action menu or the start prompt. */
 export function Narration(props: NarrationProps): VNode {
   const { view, question, ready, step, suggestions, menu, act, playScriptedRun, close } = props;
@@ -53,7 +64,7 @@ export function Narration(props: NarrationProps): VNode {
       narratedEvent={moment}
       step={step}
       wait={frame.wait}
-      breakdown={outageBreakdownOf(narratedRun.chronicle, cursor)}
+      breakdown={outageBreakdownOf(narratedRun.chronicle, breakdownTimeOf(view))}
       headlineEnding={loss && ` and will lose ${loss}`}
       recovery={recovery && describeRecovery(recovery, loss !== '')}
       arrowTarget={arrowTargetOf(view)}
