@@ -24,6 +24,7 @@ test('An article can be read without JavaScript', async ({ page, isMobile }) => 
     await expect(controls.filter({ visible: true })).toHaveText(
       isMobile ? ['Contents', 'Menu'] : ['Contents'],
     );
+    await expect(page.getByText('to disconnect a whole network')).toBeHidden();
     await page.getByRole('button', { name: 'Contents' }).click();
     await expect(page.locator('#article-contents')).toBeVisible();
     await page.keyboard.press('Escape');
@@ -63,11 +64,27 @@ test('An article can be read without JavaScript', async ({ page, isMobile }) => 
   });
 });
 
-test('The table of freeze outcomes does not make the page scroll sideways @phone', async ({
-  page,
-}) => {
+/** A sample of the pages with tables or code in details, including the yearly downtime chart. */
+const PATHS_WITH_DETAILS = [
+  'articles/high-availability-fundamentals/',
+  'articles/votes/',
+  'parameters/',
+  'symptoms/',
+];
+
+test('Tables and open details do not make a page scroll sideways @phone', async ({ page }) => {
   await page.setViewportSize({ width: 320, height: 640 });
   await page.goto('articles/why-did-my-availability-group-fail-over/');
   await expect(page.getByRole('columnheader', { name: 'Freeze duration' })).toBeVisible();
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(320);
+
+  await page.setViewportSize({ width: 390, height: 640 });
+  for (const path of PATHS_WITH_DETAILS) {
+    await page.goto(path);
+    const width = await page.evaluate(() => {
+      for (const details of document.querySelectorAll('details')) details.open = true;
+      return document.documentElement.scrollWidth;
+    });
+    expect(width, path).toBe(390);
+  }
 });
