@@ -240,6 +240,19 @@ test('a backup is restored only to a new disk of the active copy, after every co
   expect(refusalCodes).toEqual(['has-copy', 'not-active', 'disk-failed']);
 });
 
+test('the first site’s witness does not end forced quorum after a datacentre switchover', () => {
+  const { all } = runScenario('dag-two-sites', [
+    '0s power-off MBX1',
+    '0s power-off MBX2',
+    '0s fail share',
+    '10m force-quorum MBX3 MBX4',
+    '1h repair share',
+    '3h fail share',
+  ]);
+  expect(all('quorum-reserved')).toEqual([]);
+  expect(all('cluster-service-stopped', 'MBX3')).toHaveLength(1);
+});
+
 test('a removed copy is not mounted when quorum is forced on its server', () => {
   const { all } = runScenario('dag', [
     '0s power-off MBX1',

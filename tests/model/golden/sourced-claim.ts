@@ -51,6 +51,7 @@ export const CITED_DOCUMENTS = [
   'TechNet cc740098',
   'TechNet cc773510',
   'TechNet cc787665',
+  'TechNet dd197500',
   'TechNet dd197562',
   'TechNet dd354047',
   'Microsoft, Active Manager',

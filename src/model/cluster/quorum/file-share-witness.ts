@@ -195,19 +195,30 @@ function stopPartition(context: RunContext, node: Node, because: readonly EventI
   stopClusterServices(context, regroupParticipantsOf(context, node), reason, because);
 }
 
+/** Locks the share on behalf of `members`, and returns the event that records the lock. */
+export function lockShare(
+  context: RunContext,
+  node: Node,
+  members: readonly Node[],
+  because: readonly EventId[],
+): EventId {
+  const values = { node: node.id, disk: shareIdOf(context) };
+  const reason = { because, rule: 'lock-witness' };
+  const since = context.record('quorum-reserved', node.id, values, reason);
+  updateSequenceNumber(context, members, since);
+  context.world.witnessHolder = { value: node.id, since };
+  return since;
+}
+
 /** Makes a node try to lock the file share witness. On failure, its side of the cluster stops. */
 export function tryToLockShare(context: RunContext, node: Node): void {
   const obstacle = obstacleFor(context, node, true);
   if (obstacle) return loseShareArbitration(context, node, obstacle, node.agreement.since);
   const reach = canReachWitness(context.plan, context.world, node);
   const because = causeIdsOf(node.agreement, reach, isLockedByAnotherNode(context, node));
-  const reason = { because, rule: 'lock-witness' };
-  const values = { node: node.id, disk: shareIdOf(context) };
-  const since = context.record('quorum-reserved', node.id, values, reason);
   const members = regroupParticipantsOf(context, node);
+  const since = lockShare(context, node, members, because);
   setMembershipProtocolStage(members, node, 'reserved', since);
-  updateSequenceNumber(context, members, since);
-  context.world.witnessHolder = { value: node.id, since };
   scheduleMembershipStageEnd(
     context,
     node,

@@ -5,23 +5,29 @@ import { causeIdsOf } from '../../kernel/rule.ts';
 import { getQuorumConfig } from '../../scenario/plan.ts';
 import type { Node, RunContext } from '../../subsystem.ts';
 import {
+  canReachAllMembers,
   isServiceResponsive,
   membershipViewCauseIds,
   membershipViewOfNode,
 } from '../membership/members.ts';
 import { stopClusterServices } from '../membership/stop-service.ts';
 import { usesRemoteWitness } from '../../witnesses/index.ts';
+import { scheduleVoteRecalculation } from './dynamic-quorum.ts';
+import { isWitnessAClusterResource } from './failed-share-witness.ts';
 import { hasForcedQuorum } from './forced-quorum-state.ts';
-import { shareWitnessCheckSchedule } from './file-share-witness.ts';
+import { lockShare, shareWitnessCheckSchedule } from './file-share-witness.ts';
 import { needsWitnessVoteForMajority } from './vote-arithmetic.ts';
 
-/** Schedules the check that detects the loss of a file share witness whose vote is needed. */
+/** Schedules the check that detects the loss or return of a file share witness whose vote is needed. */
 export function recheckShareWitness(context: RunContext): void {
   const { plan, world } = context;
   if (!usesRemoteWitness(getQuorumConfig(plan).model)) return;
   const { value } = world.witnessHolder;
   const holder = value === null ? null : getById(world.nodes, value);
   if (holder && lacksRequiredShare(context, holder)) scheduleShareCheck(context, holder);
+  if (!hasForcedQuorum(world.nodes)) return;
+  const node = world.nodes.find((one) => canEndForcedQuorum(context, one));
+  if (node) scheduleShareCheck(context, node);
 }
 
 /**
@@ -59,8 +65,50 @@ function lacksRequiredShare(context: RunContext, node: Node): boolean {
   );
 }
 
+/**
+ * True if the share's vote would give the node's forced cluster a majority, which ends forced quorum
+ * from Windows Server 2008 (dd197500). The model assumes two exceptions. A cluster stays forced
+ * while a non-member is running, so that its configuration still wins when the two meet. It also
+ * stays forced while DAG members are evicted, because the voters still include the old site.
+ */
+function canEndForcedQuorum(context: RunContext, node: Node): boolean {
+  const { plan, world } = context;
+  const members = membershipViewOfNode(context, node);
+  return (
+    isWitnessAClusterResource(plan) &&
+    isServiceResponsive(node) &&
+    hasForcedQuorum(members) &&
+    needsWitnessVoteForMajority(context, members) &&
+    world.witnessState.value === 'there' &&
+    canReachWitness(plan, world, node).holds &&
+    canReachAllMembers(context, node) &&
+    world.nodes.every((one) =>
+      members.includes(one)
+        ? one.agreement.value === 'settled' && one.evicted.value.length === 0
+        : one.service.value === 'stopped',
+    )
+  );
+}
+
+/** Ends forced quorum if the share restores a majority, or stops the members if the share is lost. */
+export function checkShareWitness(context: RunContext, node: Node): void {
+  if (!canEndForcedQuorum(context, node)) return stopIfRequiredShareLost(context, node);
+  const { plan, world } = context;
+  const members = membershipViewOfNode(context, node);
+  const because = causeIdsOf(
+    canReachWitness(plan, world, node),
+    world.witnessState,
+    membershipViewCauseIds(node),
+    node.system,
+    world.nodes.map(({ service }) => service.since),
+  );
+  for (const member of members) member.forced = false;
+  lockShare(context, node, members, because);
+  scheduleVoteRecalculation(context, node);
+}
+
 /** Stops all members if the share is lost while its vote is needed. */
-export function stopIfRequiredShareLost(context: RunContext, node: Node): void {
+function stopIfRequiredShareLost(context: RunContext, node: Node): void {
   if (!lacksRequiredShare(context, node)) return;
   const reach = canReachWitness(context.plan, context.world, node);
   const { since } = context.world.witnessHolder;

@@ -230,4 +230,28 @@ export const forcedQuorumCases: readonly GoldenCase[] = [
       ),
     },
   },
+  {
+    name: 'returning-file-share-ends-forced-quorum-2008',
+    cluster: { profile: 'windows-server-2008', quorum: 'node-and-file-share-majority' },
+    actions: [
+      '0s fail witness',
+      '0s power-off NODE2',
+      '1m force-quorum NODE1',
+      '5m repair witness',
+      '10m fail witness',
+    ],
+    claims: {
+      'NODE1 locks the returning witness and regains a majority (rule: lock-witness)': happensOnce(
+        'quorum-reserved NODE1',
+        '300s',
+        '305s',
+      ),
+      'NODE1 leaves forced quorum mode without a restart (Microsoft Learn, Manage quorum)': all(
+        happensTimes(1, 'cluster-service-started'),
+        outcome('online on NODE1', '10m'),
+      ),
+      'Quorum is no longer forced, so NODE1 stops when it loses the witness again (TechNet dd197500)':
+        clusterServiceStates({ NODE1: 'stopped' }, '605s'),
+    },
+  },
 ];
