@@ -11,17 +11,17 @@ const formatSize = (bytes: number): string =>
   bytes < 1e6 ? `${Math.ceil(bytes / 1e3)} kB` : `${numberFormat.format(bytes / 1e6)} MB`;
 
 function describeStatus({ log, problem, guessedCodePage }: AddedLog): string {
-  if (problem !== undefined) return `not analysed. ${problem}`;
+  if (problem !== undefined) return `was not analysed. ${problem}`;
   if (!log) return 'is being read';
   const hasEvents = log.events.length + log.mentioned.length + log.productMessages.length > 0;
-  const encoding = guessedCodePage ? `. The encoding is assumed to be ${guessedCodePage}.` : '';
-  return `analysed${hasEvents ? '' : ', no events recognised'}${encoding}`;
+  const encoding = guessedCodePage ? ` The encoding is assumed to be ${guessedCodePage}.` : '';
+  return `was analysed${hasEvents ? '' : ', but no events were recognised'}.${encoding}`;
 }
 
 function describeRestored({ log }: AddedLog): string {
   return log?.mentioned.length
-    ? 'were not stored. Only their event IDs were kept, so the results may differ. Add the logs again for a full analysis.'
-    : 'were not stored. Add them again to analyse them.';
+    ? 'were not saved. Only their event IDs were kept, so the results may differ. Add the logs again for a full analysis.'
+    : 'were not saved. Add them again to analyse them.';
 }
 
 /** Lists the added files and long pasted logs, with their progress or problems. */

@@ -32,8 +32,8 @@ export function FollowUpQuestions(props: Props): VNode {
           Your answers:
           {answerLabels.map((label, index) => (
             <button key={label} type="button" onClick={() => onUndo(index)}>
+              <span class="visually-hidden">Remove your answer: </span>
               {label} <span aria-hidden="true">×</span>
-              <span class="visually-hidden">, remove this answer</span>
             </button>
           ))}
         </p>

@@ -44,7 +44,7 @@ export class AddedLogStore {
   /** Adds a placeholder with the event IDs of earlier logs. The next added log replaces it. */
   restore(eventIds: readonly string[]): void {
     const log = { ...parseLog(''), isTyped: true, mentioned: eventIds, writtenIds: eventIds };
-    this.all = [{ name: 'Earlier logs', size: 0, log, isRestored: true }];
+    this.all = [{ name: 'Previously added logs', size: 0, log, isRestored: true }];
     this.#onChange();
   }
 

@@ -50,7 +50,7 @@ function showMatchSummary(
 ): void {
   const confirmationHint =
     missing.length > 0
-      ? ` To confirm it, search your logs for ${describeEvidenceList(missing.slice(0, 4))}, which the simulation also logs.`
+      ? ` To confirm it, search your logs for ${describeEvidenceList(missing.slice(0, 4))}, which this cause also produces in the simulation.`
       : '';
   element
     .querySelector('summary small')

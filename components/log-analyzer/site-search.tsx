@@ -45,7 +45,7 @@ export async function searchSite(element: HTMLElement): Promise<void> {
     <>
       <h2>Site search results for “{response?.correctedQuery ?? query}”</h2>
       {unknownNumbersNote && results.length > 0 && (
-        <p>{unknownNumbersNote} These results are for your other words.</p>
+        <p>{unknownNumbersNote} These results are for your other search terms.</p>
       )}
       {results.length > 0 ? (
         <Results results={results} indexUrl={indexUrl} />

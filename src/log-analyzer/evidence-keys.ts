@@ -19,7 +19,7 @@ export const PLANNED_ACTIONS_BY_EVIDENCE: Readonly<Record<LogEvidenceKey, string
   17147: 'SQL Server stopped because Windows was shutting down',
   1063: 'The cluster service was stopped cleanly',
   6006: 'Windows shut down cleanly',
-  17148: 'SQL Server was stopped on request',
+  17148: 'SQL Server was stopped deliberately',
   'sql-shutdown': 'SQL Server was shut down',
   'manual-move': 'A group move was requested',
   'node-drain': 'A node drain was requested',
@@ -53,26 +53,26 @@ const EVIDENCE_DESCRIPTIONS: Readonly<Record<LogEvidenceKey, string>> = {
   'mailbox-database': 'a failed database resource',
   'information-store': 'a failed Information Store resource',
   'system-attendant': 'a failed System Attendant resource',
-  'health-silent': 'a missing health check result',
+  'health-silent': 'a SQL Server health check timeout',
   'sql-server-missed': 'a stopped SQL Server service',
-  'type other': 'a failed resource of another type',
+  'type other': 'failures of the resource type that your log names',
   split: 'two nodes removing each other from the cluster',
-  dac: 'a DAC mode error',
-  undo: 'a long undo phase',
+  dac: 'a mount failure caused by DAC mode',
+  undo: 'a long database rollback after a failover',
   diverged: 'a diverged database copy',
-  'account-not-replicated': 'a computer account that has not replicated',
+  'account-not-replicated': 'a Setup failure caused by an Active Directory replication delay',
   'bad-checksum': 'a database checksum error',
   'dag-quorum': 'a DAG without quorum',
   'log-disk-full': 'a full disk',
   'missing-log': 'a missing transaction log',
-  'mount-dial': 'too many missing logs',
-  'name-access-denied': 'denied access to a computer object',
-  'name-not-online': 'a network name that did not come online',
-  'stop-then-quorum-loss': 'quorum loss after a requested stop',
+  'mount-dial': 'a database activation failure caused by missing logs',
+  'name-access-denied': 'an “Access is denied” error for a computer object',
+  'name-not-online': 'a failure to bring a network name online',
+  'stop-then-quorum-loss': 'quorum loss after a deliberate shutdown or failover',
   'witness-access': 'an inaccessible witness server',
   'witness-then-quorum-loss': 'quorum loss after an earlier witness failure',
 };
-const listFormat = new Intl.ListFormat('en-GB');
+export const listFormat = new Intl.ListFormat('en-GB');
 const MAX_LISTED = 8;
 
 function describeFailedResource(evidenceKey: LogEvidenceKey): string | undefined {
@@ -81,21 +81,23 @@ function describeFailedResource(evidenceKey: LogEvidenceKey): string | undefined
 }
 
 /**
- * Names pieces of evidence in a sentence.
+ * Names pieces of evidence in a sentence, such as `events 1135 and 1177`.
  * @param inferred The event IDs that were recognised from a message and are not in the log.
  */
 export function describeEvidenceList(
   evidence: readonly LogEvidenceKey[],
   inferred: readonly LogEvidenceKey[] = [],
 ): string {
-  const names = evidence
-    .slice(0, MAX_LISTED)
-    .map(
-      (evidenceKey) =>
-        EVIDENCE_DESCRIPTIONS[evidenceKey] ??
-        describeFailedResource(evidenceKey) ??
-        (inferred.includes(evidenceKey) ? `${evidenceKey} (inferred from a message)` : evidenceKey),
-    );
+  const isIdList = evidence.length > 1 && evidence.every(isEventId);
+  const names = evidence.slice(0, MAX_LISTED).map((evidenceKey) => {
+    if (!isEventId(evidenceKey))
+      return (
+        EVIDENCE_DESCRIPTIONS[evidenceKey] ?? describeFailedResource(evidenceKey) ?? evidenceKey
+      );
+    const note = inferred.includes(evidenceKey) ? ' (identified by its message text)' : '';
+    return `${isIdList ? '' : 'event '}${evidenceKey}${note}`;
+  });
   const omittedCount = evidence.length - names.length;
-  return listFormat.format(omittedCount > 0 ? [...names, `${omittedCount} more`] : names);
+  const list = listFormat.format(omittedCount > 0 ? [...names, `${omittedCount} more`] : names);
+  return isIdList ? `events ${list}` : list;
 }

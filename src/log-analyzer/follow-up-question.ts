@@ -5,6 +5,7 @@ import {
   isEventId,
   identifiesWhatFailed,
   describeEvidenceList,
+  listFormat,
   RESOURCE_TYPE_NAMES,
 } from './evidence-keys.ts';
 import type { LogEvidenceKey } from './evidence-keys.ts';
@@ -84,14 +85,14 @@ const RESOURCE_TYPE_QUESTION: FollowUpQuestion = {
 
 /** Returns a short name for the question that a choice answers. */
 function questionTopicOf(choice: FollowUpChoice): string {
-  if (RESOURCE_TYPE_QUESTION.choices.includes(choice)) return 'Resource type';
-  const list = describeEvidenceList(choice.yes ?? choice.no ?? []);
-  return list === GROUP_MOVED_EVENT_ID ? `Group moved (${list})` : list;
+  if (RESOURCE_TYPE_QUESTION.choices.includes(choice)) return 'resource type';
+  const evidence = choice.yes ?? choice.no ?? [];
+  return evidence.join() === GROUP_MOVED_EVENT_ID ? 'group move' : describeEvidenceList(evidence);
 }
 
-/** Labels an answer that the reader has given, such as `1177: Yes`. */
+/** Labels an answer that the reader has given, such as `Yes (event 1177)`. */
 export function describeAnswer(choice: FollowUpChoice): string {
-  return `${questionTopicOf(choice)}: ${choice.label}`;
+  return `${choice.label} (${questionTopicOf(choice)})`;
 }
 
 const yesOrNo = (evidence: readonly LogEvidenceKey[]): readonly FollowUpChoice[] => [
@@ -111,7 +112,7 @@ export function chooseFollowUpQuestion(
   },
 ): FollowUpQuestion | undefined {
   if (unconfirmedIds.length > 0) {
-    const list = describeEvidenceList(unconfirmedIds);
+    const list = listFormat.format(unconfirmedIds);
     const title =
       unconfirmedIds.length > 1
         ? `Are ${list} cluster event IDs?`
@@ -125,7 +126,7 @@ export function chooseFollowUpQuestion(
   return nextId === GROUP_MOVED_EVENT_ID
     ? { title: 'Did a resource group move to another node?', choices: yesOrNo([nextId]) }
     : {
-        title: `Does your log also contain ${nextId}?`,
+        title: `Does your log also contain event ${nextId}?`,
         description: meaning(nextId),
         choices: yesOrNo([nextId]),
       };

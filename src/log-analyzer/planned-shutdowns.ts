@@ -88,8 +88,9 @@ function explains(stop: TimelineEntry, entry: TimelineEntry, timeline: Timeline)
 
 function describeStop(stop: LogEntryEvidence, where = ''): string {
   const action = actionOf(stop) ?? '';
-  const requester = stop.requester === undefined ? '' : ` by ${stop.requester}`;
-  return `${PLANNED_ACTIONS_BY_EVIDENCE[action]}${requester}${where}.`;
+  const requester =
+    stop.requester === undefined ? '' : ` The request was made by ${stop.requester}.`;
+  return `${PLANNED_ACTIONS_BY_EVIDENCE[action]}${where}.${requester}`;
 }
 
 function describeMissingRequester(stops: readonly LogEntryEvidence[]): string[] {
@@ -190,7 +191,7 @@ export function analyzePlannedStopsAndMoves(
     );
   } else if (stops.length === 0 ? untimedStops.length > 0 && hasFailures : hasUntimedFailures) {
     statements.push(
-      'The log shows errors and a deliberate shutdown or failover. Some entries have no timestamp, so the log analyser cannot tell whether the errors are related to it.',
+      'The log shows errors and a deliberate shutdown or failover. Some entries have no timestamp, so the log analyser cannot tell whether the errors are related to the shutdown or failover.',
     );
   }
   const unexplained = incident.filter((entry) => !explained.has(entry));

@@ -210,13 +210,20 @@ test('evidence grades are spelt out, each with its own sources', () => {
 
 test('a resource type in a list of evidence is described as a failed resource', () => {
   expect(describeEvidenceList(['1069', 'physical-disk', 'type Generic Service'])).toBe(
-    '1069, a failed Physical Disk resource and a failed Generic Service resource',
+    'event 1069, a failed Physical Disk resource and a failed Generic Service resource',
+  );
+});
+
+test('a list of event IDs says that the numbers are events', () => {
+  expect(describeEvidenceList(['1135'])).toBe('event 1135');
+  expect(describeEvidenceList(['1135', '1177'], ['1177'])).toBe(
+    'events 1135 and 1177 (identified by its message text)',
   );
 });
 
 test('an answer about the resource type is labelled with its subject', () => {
   expect(analyze('1069').question?.choices.map(describeAnswer)).toEqual(
-    expect.arrayContaining(['Resource type: Physical Disk', 'Resource type: I don’t know']),
+    expect.arrayContaining(['Physical Disk (resource type)', 'I don’t know (resource type)']),
   );
 });
 

@@ -12,7 +12,7 @@ test('a restart just before a node is removed is reported with its requester, no
   const { slugs, plannedStops } = analyze(restart('9/14/2026 4:04:30 AM') + removal);
   expect(slugs).toEqual([]);
   expect(plannedStops[0]).toBe(
-    'A restart or shutdown of Windows was requested by CONTOSO\\ann with shutdown.exe on N2 (14 Sept 2026, 04:04:30).',
+    'A restart or shutdown of Windows was requested on N2 (14 Sept 2026, 04:04:30). The request was made by shutdown.exe on behalf of CONTOSO\\ann.',
   );
 });
 
@@ -31,7 +31,7 @@ test.each([
   'ユーザー NT-AUTORITÄT\\SYSTEM の代わりに、プロセス C:\\Windows\\a.exe (N2) …',
 ])('the requester is found whatever the language and word order: %s', (message) => {
   const { plannedStops } = analyze(event('2026/09/14 4:04:30', 'N2', 1074, message));
-  expect(plannedStops[0]).toContain('by NT-AUTORITÄT\\SYSTEM with a.exe');
+  expect(plannedStops[0]).toContain('by a.exe on behalf of NT-AUTORITÄT\\SYSTEM.');
 });
 
 test('a requested stop of SQL Server explains the lost connection, and names no requester', () => {
@@ -60,7 +60,7 @@ test.each(['NT AUTHORITY\\NETWORK SERVICE', 'CONTOSO\\John Smith'])(
   'the requester %s is named in full',
   (account) => {
     const text = restart('9/14/2026 4:04:30 AM').replace('CONTOSO\\ann', account);
-    expect(analyze(text).plannedStops[0]).toContain(`by ${account} with shutdown.exe`);
+    expect(analyze(text).plannedStops[0]).toContain(`by shutdown.exe on behalf of ${account}.`);
   },
 );
 
@@ -72,7 +72,7 @@ test.each([' of user', 'user', 'CONTOSO\\John', 'Smith', 'Smith for'])(
       `${words}\n          `,
     );
     const { plannedStops } = analyze(event('9/14/2026 4:04:30 AM', 'N2', 1074, message));
-    expect(plannedStops[0]).toContain('by CONTOSO\\John Smith with shutdown.exe');
+    expect(plannedStops[0]).toContain('by shutdown.exe on behalf of CONTOSO\\John Smith.');
   },
 );
 

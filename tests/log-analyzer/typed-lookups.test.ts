@@ -45,5 +45,5 @@ test.each([
 });
 
 test('the note about an event without a simulation does not deny its usual cause', () => {
-  expect(analyze('5120').notes).toEqual(['The simulations on this page do not cover 5120.']);
+  expect(analyze('5120').notes).toEqual(['The simulations on this page do not cover event 5120.']);
 });

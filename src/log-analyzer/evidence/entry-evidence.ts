@@ -51,7 +51,7 @@ function findRequester(text: string): string | undefined {
     /of user (\S.{0,80}?) for the following/i.exec(text.replaceAll(/\s+/g, ' '))?.[1] ??
     accountPattern.exec(text.replaceAll(/[a-z]:\\[^\n]{0,200}?\.exe/gi, ' '))?.[0];
   return user !== undefined && program !== undefined
-    ? `${user} with ${program}`
+    ? `${program} on behalf of ${user}`
     : (user ?? program);
 }
 

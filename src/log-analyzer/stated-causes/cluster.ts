@@ -189,7 +189,7 @@ export const CLUSTER_CAUSES: StatedCauses = {
     meaning:
       'The Resource Hosting Subsystem (RHS) process was terminated, typically because a resource crashed or stopped responding.',
     nextStep:
-      'Check the entries just before this event for event 1230 or an application crash. These entries name the resource or its DLL.',
+      'Look for event 1230 or an application crash shortly before the process was terminated. Either entry names the resource or its DLL.',
     source: CLUSTER_EVENTS,
   },
   'service-halted': {

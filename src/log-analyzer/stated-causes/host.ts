@@ -201,7 +201,7 @@ export const HOST_CAUSES: StatedCauses = {
     evidenceKeys: ['1038'],
     title: 'A node could not obtain or keep its reservation on a cluster disk',
     meaning:
-      'A node must hold a SCSI reservation to use a cluster disk. Possible causes are a failure of the storage or its path, a reservation held by another node, and storage that does not support persistent reservations.',
+      'A node must hold a SCSI reservation to use a cluster disk. The reservation can fail if the storage or its path fails, if another node holds the reservation, or if the storage does not support persistent reservations.',
     nextStep:
       'Check the System log for disk and Multipath I/O (MPIO) events from the time of the failure. Also check which node owns the disk.',
     source: CLUSTER_DISK,

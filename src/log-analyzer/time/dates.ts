@@ -16,6 +16,7 @@ const PLACEHOLDER_YEAR = 2000;
 
 interface OrderDecision {
   readonly isDayFirst: boolean;
+  /** A clause that justifies the order or, for a warning, a sentence that qualifies it. */
   readonly reason: string;
   readonly isWarning: boolean;
 }
@@ -68,12 +69,12 @@ function decideOrder(
     Math.min(monthFirstSpan, dayFirstSpan) <= MAX_INCIDENT_SPAN_MS &&
     Math.abs(monthFirstSpan - dayFirstSpan) >= MIN_SPAN_DIFFERENCE_MS;
   if (isClear && !hasDayFirst) {
-    const reason = 'which is inferred because the opposite order would put the entries weeks apart';
+    const reason = 'because the opposite order would put the entries weeks apart';
     return { isDayFirst: dayFirstSpan < monthFirstSpan, reason, isWarning: false };
   }
   const reason = hasDayFirst
-    ? 'but the order is ambiguous because the log has both day-first and month-first dates'
-    : 'but the day/month order is ambiguous';
+    ? 'Some dates might be wrong, because the log has both day-first and month-first dates.'
+    : 'The log’s date format is ambiguous, so check that this is correct.';
   return { isDayFirst: !style.endsWith('h12'), reason, isWarning: true };
 }
 
@@ -127,7 +128,8 @@ export function resolveAmbiguousDates(
         notes.push({ text, isWarning: false });
       }
       if (!example) continue;
-      const text = `Dates in ${name} are interpreted as ${isDayFirst ? 'day/month' : 'month/day'}, ${reason}. For example, ${example.first}${style[0]}${example.second} is shown as ${formatDate(toDay(example, isDayFirst), false)}.`;
+      const [justification, warning] = isWarning ? ['', ` ${reason}`] : [`, ${reason}`, ''];
+      const text = `Dates in ${name} are interpreted as ${isDayFirst ? 'day/month' : 'month/day'}${justification}. For example, ${example.first}${style[0]}${example.second} is shown as ${formatDate(toDay(example, isDayFirst), false)}.${warning}`;
       notes.push({ text, isWarning, setting: { kind: 'date-order', key } });
     }
     if (events.some(({ time }) => time && time.year === undefined)) {

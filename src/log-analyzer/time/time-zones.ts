@@ -82,8 +82,8 @@ function inferOffset(
 
 const mayBeUtcClusterLog = ({ section }: TimestampsWithoutUtcOffset): boolean =>
   section.format === 'cluster-log' && section.writtenIn !== 'local';
-const describeMatchCount = (count: number): string =>
-  count === 1 ? 'one event that coincides' : `${count} events that coincide`;
+const describeMatches = (count: number): string =>
+  `because this offset gives ${count === 1 ? 'one event the same time as an event' : `${count} events the same times as events`} in the other logs`;
 
 /** Returns the stated offset, followed by any that daylight saving time may have changed it to. */
 function possibleOffsets(
@@ -136,12 +136,17 @@ class TimeZoneResolver {
     this.#notes.set(clock, { text: `Times in ${clock.label} ${text}`, isWarning, setting });
   }
 
-  #setLocalOffset(clock: TimestampsWithoutUtcOffset, offset: number, reason: string): void {
+  #setLocalOffset(
+    clock: TimestampsWithoutUtcOffset,
+    offset: number,
+    reason: string,
+    verb = 'are',
+  ): void {
     this.offsets.set(clock, offset);
     // A log without events matters only if it gives the timeline its time zone.
     if (clock.times.length === 0 && this.shownOffset !== undefined) return;
     this.shownOffset ??= offset;
-    this.#setNote(clock, `are in ${formatUtcOffset(offset)}, ${reason}.`);
+    this.#setNote(clock, `${verb} in ${formatUtcOffset(offset)}, ${reason}.`);
   }
 
   #knownUtcTimes(): number[] {
@@ -174,8 +179,8 @@ class TimeZoneResolver {
       ? inferOffset(clock.times, this.#knownUtcTimes(), [0, localOffset])
       : undefined;
     if (inferred?.offset) {
-      const reason = `as inferred from ${describeMatchCount(inferred.count)} with the other logs. The cluster log was probably generated with the -UseLocalTime parameter`;
-      this.#setLocalOffset(clock, inferred.offset, reason);
+      const reason = `${describeMatches(inferred.count)}. The cluster log was probably generated with the -UseLocalTime parameter`;
+      this.#setLocalOffset(clock, inferred.offset, reason, 'are assumed to be');
     } else this.offsets.set(clock, 0);
   }
 
@@ -194,14 +199,14 @@ class TimeZoneResolver {
       for (const other of assumedUtcClocks) this.offsets.delete(other);
       return;
     }
-    const reason = `as inferred from ${describeMatchCount(inferred.count)} with the other logs at that offset`;
-    this.#setLocalOffset(clock, inferred.offset, reason);
+    const reason = describeMatches(inferred.count);
+    this.#setLocalOffset(clock, inferred.offset, reason, 'are assumed to be');
   }
 
   #describeHeaderlessClusterLog(clock: TimestampsWithoutUtcOffset): void {
     if (this.clocksShownAsWritten.has(clock)) {
       const text =
-        'coincide with the other logs and are shown as written. Either the cluster log was generated with the -UseLocalTime parameter, or the server uses UTC.';
+        'match the times in the other logs and are shown as written. Either the cluster log was generated with the -UseLocalTime parameter, or the server uses UTC.';
       this.#setNote(clock, text);
     } else if (this.offsets.get(clock) === 0) {
       const text =
