@@ -127,7 +127,7 @@ export const TYPICAL_REQUIREMENTS: readonly {
     answers: { alone: 'nothing', lost: 'backup' },
   },
   {
-    need: 'You can accept manual recovery and the loss of the last few changes, but no other data loss.',
+    need: 'Manual recovery is acceptable. You can afford to lose the most recent changes, but not older data.',
     answers: { alone: 'nothing', lost: 'newest' },
   },
   {

@@ -1,7 +1,7 @@
 import { DESIGN_IDS, DESIGNS, INFRASTRUCTURE_LEVELS } from './designs.ts';
 import type { RequirementAnswers, QuestionId } from './questions.ts';
 import { suggestRelaxedRequirements } from './relax-requirements.ts';
-import { FAULTS, EQUIPMENT_FAULTS, SERVER_FAULTS } from './types.ts';
+import { EQUIPMENT_FAULTS, SERVER_FAULTS } from './types.ts';
 import type {
   RecoveryType,
   DesignId,
@@ -31,6 +31,27 @@ const RECOVERY_DESCRIPTIONS: Readonly<Record<RecoveryType, string>> = {
   never: 'the service does not recover',
 };
 
+const DATA_LOSS_DESCRIPTIONS: Readonly<Record<DataLossLevel, string>> = {
+  nothing: 'no data is lost',
+  newest: 'the most recent changes may be lost',
+  backup: 'everything since the last backup may be lost',
+};
+
+/** Each fault as a clause that follows the word “If”. */
+const FAULT_CONDITIONS: Readonly<Record<FaultId, string>> = {
+  'server-without-power': 'a server loses power',
+  'server-hangs': 'a server hangs',
+  'store-crashes': 'the Information Store crashes',
+  'network-cable': 'a network cable fails',
+  'storage-cable': 'a storage cable fails',
+  'database-disk': 'the database disk fails',
+  'both-disks': 'both the database disk and the log disk fail',
+  'array-away': 'the storage array goes offline',
+  'damaged-page': 'a database page is corrupted',
+  'site-lost': 'the whole site is lost',
+  'mailbox-purged': 'a mailbox is permanently deleted',
+};
+
 /** Returns how a design handles a fault. With a standby server, the better recovery is used. */
 function resultOf(
   table: ComparisonTable<FaultResult>,
@@ -58,7 +79,7 @@ function firstFailing(
   const fault = faults.find((one) => fails(resultFor(one)));
   return fault === undefined
     ? null
-    : { fault, text: `${FAULTS[fault]}: ${describeResult(resultFor(fault))}` };
+    : { fault, text: `If ${FAULT_CONDITIONS[fault]}, ${describeResult(resultFor(fault))}` };
 }
 
 const checkAutomaticRecovery: RequirementCheck = ({ alone }, resultFor) => {
@@ -80,7 +101,7 @@ const checkDataLoss: RequirementCheck = ({ lost, site }, resultFor) => {
     faults,
     resultFor,
     (result) => DATA_LOSS_ORDER.indexOf(result.lost) > maxLossIndex,
-    ({ loss }) => loss,
+    (result) => DATA_LOSS_DESCRIPTIONS[result.lost],
   );
 };
 

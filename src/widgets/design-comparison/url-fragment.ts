@@ -31,6 +31,9 @@ function decodeAnswers(text: string): string | undefined {
 
 const parseFailure = (error: string): ParsedRequirements => ({ answers: null, error });
 
+const quoteAll = (names: readonly string[]): string =>
+  new Intl.ListFormat('en-GB').format(names.map((name) => `“${name}”`));
+
 const isQuestion = (text: string): text is QuestionId =>
   (QUESTION_IDS as readonly string[]).includes(text);
 
@@ -49,16 +52,16 @@ export function parseRequirementsFragment(fragment: string): ParsedRequirements 
       return parseFailure('The link is incomplete. Make sure that you copied all of it.');
     if (!isQuestion(question))
       return parseFailure(
-        `“${question}” is not a valid question. Valid questions: ${QUESTION_IDS.join(', ')}.`,
+        `The link has an unknown parameter, “${question}”. The valid parameters are ${quoteAll(QUESTION_IDS)}.`,
       );
     if (answers.has(question))
       return parseFailure(
-        `The URL contains two answers to the question “${question}”. Remove one of them.`,
+        `The link sets the “${question}” parameter twice. Remove one of the values.`,
       );
     const validAnswers = Object.keys(answerOptionsOf(question));
     if (!validAnswers.includes(answer))
       return parseFailure(
-        `“${answer}” is not a valid answer to “${question}”. Valid answers: ${validAnswers.join(', ')}.`,
+        `“${answer}” is not a valid value for the “${question}” parameter. The valid values are ${quoteAll(validAnswers)}.`,
       );
     answers.set(question, answer);
   }

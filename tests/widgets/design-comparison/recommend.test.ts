@@ -110,7 +110,7 @@ test('when no design meets the requirements, the recommendation explains why and
   expect(recommendation.exclusionReasons.lcr).toEqual({
     question: 'alone',
     fault: 'server-without-power',
-    text: 'Power failure lasting 4 hours: the service stays down until the fault is repaired',
+    text: 'If a server loses power, the service stays down until the fault is repaired',
   });
   expect(describeRecommendation(recommendation, answers).explanation).toBe(
     'If you can accept manual recovery from every failure, you can use a single server. If you bring in a Windows cluster administrator, you can use SCC or CCR.',

@@ -46,11 +46,11 @@ test.each([
   ['#needs=alone:server%', 'The link is incomplete'],
   [
     '#needs=alone:ghosts',
-    '“ghosts” is not a valid answer to “alone”. Valid answers: nothing, server, disks.',
+    '“ghosts” is not a valid value for the “alone” parameter. The valid values are “nothing”, “server” and “disks”.',
   ],
-  ['#needs=alone:toString', '“toString” is not a valid answer to “alone”'],
-  ['#needs=__proto__:x', '“__proto__” is not a valid question'],
-  ['#needs=lost:newest,lost:backup', 'The URL contains two answers to the question “lost”.'],
+  ['#needs=alone:toString', '“toString” is not a valid value for the “alone” parameter'],
+  ['#needs=__proto__:x', 'unknown parameter, “__proto__”'],
+  ['#needs=lost:newest,lost:backup', 'The link sets the “lost” parameter twice.'],
   [`#needs=${'a'.repeat(201)}`, 'The list of answers is too long (201 characters)'],
 ])('the invalid URL fragment %s is rejected with an explanation', (fragment, why) => {
   expect(parseErrorOf(fragment)).toContain(why);
