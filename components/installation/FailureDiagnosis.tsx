@@ -90,12 +90,14 @@ function CauseAndFix({
   );
 }
 
-function describeFailedTest(cluster: Scenario, { id }: Try): string {
+/** Describes the result of a test as a clause, such as `mail is unavailable for 45 s`. */
+function describeOutcome(cluster: Scenario, { id }: Try): string {
   const { refusal, downtime } = runFailoverTest(cluster, id);
-  if (refusal) return 'Your cluster could not move the mailbox server.';
-  return downtime === null
-    ? 'In your cluster, mail stays unavailable until an administrator fixes the problem.'
-    : `Downtime in your cluster: ${describeTestResult(cluster, id)}.`;
+  if (refusal) return 'the mailbox server cannot be moved';
+  if (downtime === null) return 'mail stays unavailable until an administrator fixes the problem';
+  return downtime === 0
+    ? 'mail stays available'
+    : `mail is unavailable for ${describeTestResult(cluster, id)}`;
 }
 
 /** Asks the reader which installation step caused the failure, and then reveals the cause. */
@@ -103,11 +105,11 @@ export function FailureDiagnosis(props: FailureDiagnosisProps): VNode {
   const { referenceScenario, answers, failedTest, suspect, setSuspect } = props;
   // The feedback on each wrong guess, by step ID.
   const [feedback, setFeedback] = useState<Readonly<Record<string, string>>>({});
-  const { faultySettings, result, referenceDowntime } = useMemo(
+  const { faultySettings, result, referenceResult } = useMemo(
     () => ({
       faultySettings: settingsCausingFailure(referenceScenario, answers, failedTest.id),
-      result: describeFailedTest(scenarioForConfiguration(referenceScenario, answers), failedTest),
-      referenceDowntime: describeTestResult(referenceScenario, failedTest.id),
+      result: describeOutcome(scenarioForConfiguration(referenceScenario, answers), failedTest),
+      referenceResult: describeOutcome(referenceScenario, failedTest),
     }),
     [referenceScenario, answers, failedTest],
   );
@@ -127,8 +129,8 @@ export function FailureDiagnosis(props: FailureDiagnosisProps): VNode {
         Which installation step caused the problem?
       </p>
       <p>
-        The “{failedTest.label}” test failed. {result} Downtime in a correctly configured cluster:{' '}
-        {referenceDowntime}.
+        The “{failedTest.label}” test failed. In your cluster, {result}. In a correctly configured
+        cluster, {referenceResult}.
       </p>
       <ol>
         {ALL_WIZARD_STEPS.map((step) => (

@@ -223,8 +223,8 @@ export function InstallWizard({ referenceScenario, error, ...props }: InstallWiz
       <div ref={root} class="set-up-panel">
         {error && (
           <p class="error" role="alert">
-            This link does not describe a valid cluster. {error} You can install a new cluster here
-            instead.
+            The link that you opened was ignored, because it does not describe a valid cluster.{' '}
+            {error}
           </p>
         )}
         {step ? <WizardPage key={step.id} step={step} {...props} /> : <CompletionPage {...props} />}

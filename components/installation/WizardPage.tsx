@@ -61,11 +61,11 @@ function NameAndAddressFields({ wizardState, navigate }: WizardNavigationProps):
   );
 }
 
-/** Returns the start of a rejection message: whether the option is impossible or inadvisable. */
-function rejectionPrefixOf({ error }: WizardOption): string {
+/** Returns a note for a rejected option that is possible but inadvisable. Empty for any other. */
+function inadvisableNoteOf({ error }: WizardOption): string {
   return error && INSTALL_CHOICES[error].verdict !== 'refused'
-    ? 'You cannot continue with this option in this wizard. Windows allows it, but Microsoft advises against it.'
-    : 'You cannot continue with this option.';
+    ? 'Windows allows this option, but Microsoft advises against it.'
+    : '';
 }
 
 interface QuestionFieldProps extends WizardNavigationProps {
@@ -130,9 +130,9 @@ function QuestionField({
             error && (
               <p key={option.value} class="error">
                 <b>
-                  “{option.label} ({option.detail})” was rejected.
+                  You cannot continue with “{option.label} ({option.detail})”.
                 </b>{' '}
-                {rejectionPrefixOf(option)} {error}
+                {error} {inadvisableNoteOf(option)}
               </p>
             ),
         )}

@@ -39,7 +39,7 @@ test('a rejection distinguishes between options that have the same label', () =>
       goLive={() => undefined}
     />,
   );
-  expect(container.textContent).toMatch(/“Two \(.+tape backups\)” was rejected/);
+  expect(container.textContent).toMatch(/You cannot continue with “Two \(.+tape backups\)”/);
 });
 
 test('the diagnosis describes a refused move instead of giving it as a downtime', () => {
@@ -57,6 +57,6 @@ test('the diagnosis describes a refused move instead of giving it as a downtime'
     />,
   );
   expect(container.textContent).toContain(
-    'test failed. Your cluster could not move the mailbox server. Downtime in a correctly',
+    'test failed. In your cluster, the mailbox server cannot be moved. In a correctly',
   );
 });

@@ -168,7 +168,7 @@ const CHOICE_DEFINITIONS = {
     basis: 'model',
   },
   'mount-one-root': {
-    choice: 'Putting the mount point folders for all the other disks on one disk',
+    choice: 'Using one disk to hold the mount points for all the other disks',
     verdict: 'risky',
     why: 'If the disk that holds the mount points fails, all the other disks go offline with it.',
     sources: ['mountPoints'],
@@ -199,7 +199,7 @@ const CHOICE_DEFINITIONS = {
     choice: 'Adding a file share to the default group (Cluster Group)',
     verdict: 'risky',
     why: 'A failure of any resource in Cluster Group can affect the whole group, including the quorum disk.',
-    revealedBy: 'the share fails, for example because its disk is full',
+    revealedBy: 'the file share fails, for example because its disk is full',
     sources: ['q168948'],
   },
   // The clustered mailbox server and the passive node

@@ -89,5 +89,5 @@ export function summarizeStep({ questions }: WizardStep, answers: AnswerValues):
   return questions
     .map((one) => summarizeAnswer(one, answers))
     .filter((summary) => summary !== '')
-    .join(', ');
+    .join('; ');
 }

@@ -10,7 +10,7 @@ export const SOURCES = {
   editions: technetSource('bb232170.aspx', 'editions of Exchange Server 2007'),
   nodes: technetSource('cc787244(v=ws.10).aspx', 'nodes of server clusters (Windows Server 2003)'),
   directoryNode: {
-    title: 'Exchange Server Analyzer: a cluster node is a domain controller',
+    title: 'Exchange Server Analyzer: Using a domain controller as a cluster node',
   },
   planning: {
     title: 'Exchange Server 2007 Help: Planning for Single Copy Clusters',
@@ -24,7 +24,8 @@ export const SOURCES = {
   roles: technetSource('bb125132(EXCHG.80).aspx', 'networks of a cluster for Exchange Server 2007'),
   bindingOrder: technetSource('aa995710(v=exchg.80).aspx', 'binding order of network adapters'),
   updates: {
-    title: 'Exchange Server Analyzer: the heartbeat adapter is first in the binding order',
+    title:
+      'Exchange Server Analyzer: Warning about putting the heartbeat adapter first in the binding order',
   },
   oneServerOn: technetSource(
     'cc758783(v=ws.10).aspx',
@@ -44,14 +45,14 @@ export const SOURCES = {
     title: 'Exchange 2007 Single Copy Cluster Changes (TechNet blog by benw)',
     address: 'https://blogs.technet.microsoft.com/benw/exchange-2007-single-copy-cluster-changes',
   },
-  q168948: { title: 'Microsoft KB Q168948, resources in Cluster Group' },
+  q168948: { title: 'Microsoft KB Q168948: Resources in the default Cluster Group' },
   wizard: {
     title: 'TechGenix: A practical look at migrating to Exchange 2007, part 2',
     address: 'https://techgenix.com/practical-look-migrating-exchange-2003-exchange-2007-part2/',
   },
   wrox: { title: 'Wrox, Professional Windows PowerShell for Exchange Server 2007, chapter 92' },
   dataPath: {
-    title: 'Exchange Server Analyzer: the cluster’s data path points to a file share',
+    title: 'Exchange Server Analyzer: Using a file share as the cluster’s data path',
   },
   modify: { title: 'Exchange Server 2007 Help: How to Modify an Exchange Installation' },
   mailboxServers: {

@@ -1,3 +1,4 @@
+import { describeList } from '#model';
 import {
   INSTALL_SETTING_VALUES,
   DOCUMENTED_CONFIGURATION,
@@ -37,15 +38,18 @@ export type ParsedConfiguration =
 
 const parseFailure = (error: string): ParsedConfiguration => ({ answers: null, error });
 
+const quoteAll = (names: readonly string[]): string =>
+  describeList(names.map((name) => `“${name}”`));
+
 function settingError(key: string, value: string): string {
   if (key === 'name') return networkNameError(value);
   if (key === 'address') return ipAddressError(value);
   if (!(INSTALL_SETTINGS as readonly string[]).includes(key))
-    return `“${key}” is not an installation setting. The settings are ${INSTALL_SETTINGS.join(', ')}, name and address.`;
+    return `“${key}” is not an installation setting. The valid settings are ${quoteAll([...INSTALL_SETTINGS, 'name', 'address'])}.`;
   const validValues: readonly string[] = INSTALL_SETTING_VALUES[key as InstallSetting];
   return validValues.includes(value)
     ? ''
-    : `“${value}” is not a valid value for “${key}”. Use ${validValues.join(' or ')}.`;
+    : `“${value}” is not a valid value for the “${key}” setting. The valid values are ${quoteAll(validValues)}.`;
 }
 
 /** Parses and validates a configuration from an untrusted URL. */

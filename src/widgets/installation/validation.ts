@@ -13,7 +13,7 @@ export function heartbeatNetworkError({
 /** Returns an error if the database drive does not exist, otherwise an empty string. */
 export function databaseDriveError({ quorum, path }: Partial<InstallConfiguration>): string {
   return quorum === 'shared' && path === 'Q'
-    ? 'You cannot store the databases on drive Q, because this configuration has no drive Q. Choose another drive.'
+    ? 'The configuration stores the databases on drive Q, but it has no drive Q.'
     : '';
 }
 

@@ -129,7 +129,9 @@ test('A shared URL restores the cluster configuration for the article’s simula
   );
   await page.goto('about:blank');
   await openSetUp(page, '#built=networks:9');
-  await expect(page.getByRole('alert')).toContainText('“9” is not a valid value for “networks”');
+  await expect(page.getByRole('alert')).toContainText(
+    '“9” is not a valid value for the “networks” setting',
+  );
   await expect(answer(page, 'the public network and a heartbeat network')).toBeVisible();
 });
 

@@ -233,12 +233,15 @@ test('settings that a link omits have their documented values', () => {
 test.each([
   ['', 'The link is incomplete'],
   ['networks:2,', 'The link is incomplete'],
-  ['networks:7', '“7” is not a valid value for “networks”. Use 2 or 1 or unused'],
+  [
+    'networks:7',
+    '“7” is not a valid value for the “networks” setting. The valid values are “2”, “1” and “unused”.',
+  ],
   ['constructor:2', '“constructor” is not an installation setting'],
   ['__proto__:2', 'is not an installation setting'],
   ['disks:left,disks:both', 'twice'],
   ['networks:1,public:client', 'At least one network must carry heartbeats'],
-  ['quorum:shared,path:Q', 'cannot store the databases on drive Q'],
+  ['quorum:shared,path:Q', 'stores the databases on drive Q, but'],
   ['name:<b>,disks:left', '“<b>” is not a valid server name'],
   ['name:NODE1', 'NODE1 is already in use'],
   ['address:10.0.0.11', 'already used by NODE1'],
