@@ -217,7 +217,7 @@ export function ClusterDowntimePlot({
         <p>
           Average downtime per year, by cause
           {row.causes.some(({ isShared }) => isShared) && (
-            <span data-tone="pending"> (this colour marks a cause that affects all servers)</span>
+            <span data-tone="pending"> (causes shown in amber affect all servers)</span>
           )}
         </p>
         <ul>

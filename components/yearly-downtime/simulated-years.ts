@@ -179,20 +179,20 @@ function summaryOf(faults: readonly Fault[]): string {
   const shortOutageCount = faults.length - longOutages.length - noOutageCount - overlapCount;
   const longMs = longOutages.reduce((sum, { outageMs }) => sum + outageMs, 0);
   const groups: readonly (readonly [count: number, outcome: string])[] = [
-    [noOutageCount, 'caused no outage'],
+    [noOutageCount, 'with no downtime'],
+    [shortOutageCount, `with under a minute of downtime${shortOutageCount > 1 ? ' each' : ''}`],
     [
-      shortOutageCount,
-      `caused ${shortOutageCount === 1 ? 'an outage' : 'outages'} of under a minute`,
+      longOutages.length,
+      `with ${longOutages.length > 1 ? 'a total of ' : ''}${formatPlotDowntime(longMs)} of downtime`,
     ],
-    [longOutages.length, `caused ${formatPlotDowntime(longMs)} of downtime`],
-    [overlapCount, 'occurred during another outage'],
+    [overlapCount, 'during another outage'],
   ];
-  if (faults.length === 0) return 'No failures.';
-  const failures = describeCount(faults.length, 'failure');
+  if (faults.length === 0) return 'The year had no failures.';
+  const total = `The year had ${describeCount(faults.length, 'failure')}`;
   const onlyOutcome = groups.find(([count]) => count === faults.length)?.[1];
-  if (onlyOutcome) return `${failures} ${onlyOutcome}.`;
+  if (onlyOutcome) return `${total} ${onlyOutcome}.`;
   const parts = groups.flatMap(([count, outcome]) => (count > 0 ? `${count} ${outcome}` : []));
-  return `Of ${failures}, ${describeList(parts)}.`;
+  return `${total}: ${describeList(parts)}.`;
 }
 
 function summarizeYear(scenario: Scenario, { number, faults }: SimulatedYear): YearSummary {
