@@ -17,14 +17,10 @@ export function describeSearchResponse(response: SearchResponse, query: string):
   }
   const resultCount = count === 1 ? '1 result' : `${count} results`;
   const corrected = correctedQuery === undefined ? '' : `“${correctedQuery}”`;
-  const words = unknownNumbersNote ? 'your other words' : 'your words';
+  const words = unknownNumbersNote ? 'your other search terms' : 'your words';
   const partialMatchPhrase = corrected ? `some of the words in ${corrected}` : `some of ${words}`;
   const subject = isPartial ? partialMatchPhrase : corrected || (unknownNumbersNote ? words : '');
   const truncationNote = count > results.length ? ` (showing the first ${results.length})` : '';
-  return (
-    (unknownNumbersNote ? `${unknownNumbersNote} ` : '') +
-    resultCount +
-    (subject && ` for ${subject}`) +
-    truncationNote
-  );
+  const summary = resultCount + (subject && ` for ${subject}`) + truncationNote;
+  return unknownNumbersNote ? `${unknownNumbersNote} The search found ${summary}.` : summary;
 }
