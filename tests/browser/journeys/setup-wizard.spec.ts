@@ -43,7 +43,7 @@ async function completeWizard(page: Page): Promise<void> {
   const distance = await distanceBetweenOptions();
   await answer(page, 'Both nodes').click();
   await expect(
-    page.getByText('Windows allows it, but Microsoft advises against it.'),
+    page.getByText('Windows allows this option, but Microsoft advises against it.'),
   ).toBeVisible();
   expect(await distanceBetweenOptions(), 'the rejection moves no option').toBe(distance);
   await next.click();
