@@ -42,7 +42,7 @@ test('an inapplicable action is refused with a reason and changes nothing', () =
   const simulation = createTestSimulation();
   simulation.act('mend private');
   const { refusal, cursor, narratedRun, history } = simulation.$view.get();
-  expect(refusal).toMatch(/^Private network is already running\.$/);
+  expect(refusal).toMatch(/^The private network is already running\.$/);
   expect(cursor).toBe(simulation.plan.scenario.start);
   expect(narratedRun.execution.occurrences).toEqual([]);
   expect(history.branches).toHaveLength(1);

@@ -2,7 +2,7 @@ import { initialValueWithoutCause } from '../kernel/value-with-cause.ts';
 import type { ValueWithCause } from '../kernel/value-with-cause.ts';
 import { getOrThrow, getById } from '../kernel/lookup.ts';
 import { eventReasonForUserAction } from '../kernel/rule.ts';
-import { nameOf } from '../wording/names.ts';
+import { inSentence, nameOf } from '../wording/names.ts';
 import { refuseAlreadyInState, createRefusal } from '../wording/refusals.ts';
 import type { Refusal } from '../wording/refusals.ts';
 import type { ButtonContext, RunContext, Subsystem } from '../subsystem.ts';
@@ -14,7 +14,7 @@ function markDiskDirty(context: RunContext, id: string): Refusal | null {
   if (!plan.resourceOfDisk[id])
     return createRefusal(
       'not-of-the-cluster',
-      `Only a cluster disk can be marked as dirty, and ${nameOf(plan, id)} is not a cluster disk.`,
+      `Only a cluster disk can be marked as dirty, and ${inSentence(nameOf(plan, id))} is not a cluster disk.`,
     );
   if (disk.check.value !== 'none') return refuseAlreadyInState(plan, id, 'marked as dirty');
   disk.check = {
@@ -46,7 +46,7 @@ export const diskCheckSubsystem: Subsystem = {
       example: 'dirty E',
       takes: ['disk'],
       button: {
-        label: ({ plan, part }) => `Mark ${nameOf(plan, part)} as dirty`,
+        label: ({ plan, part }) => `Mark ${inSentence(nameOf(plan, part))} as dirty`,
         breaks: true,
         isQuiet: true,
         isThere: canBeMarked,

@@ -18,6 +18,7 @@ import {
   CONDITION_MET,
 } from '../kernel/rule.ts';
 import type { ConditionResult, Rule } from '../kernel/rule.ts';
+import { atSentenceStart } from '../wording/names.ts';
 import { refuseAlreadyInState, createRefusal } from '../wording/refusals.ts';
 import type { Refusal } from '../wording/refusals.ts';
 import type { ResolvedResource } from '../scenario/group-plan.ts';
@@ -127,7 +128,7 @@ export function handleInformationStoreRestart(
 export function notADatabaseRefusal({ name }: ResolvedResource): Refusal {
   return createRefusal(
     'no-database',
-    `${name} is not a database. This action applies only to databases.`,
+    `${atSentenceStart(name)} is not a database. This action applies only to databases.`,
   );
 }
 

@@ -1,6 +1,12 @@
 import type { ValueWithCause } from '../kernel/value-with-cause.ts';
 import { getOrThrow, getById } from '../kernel/lookup.ts';
-import { capitalised, nameForUseMidSentence, nameOf, connectionName } from '../wording/names.ts';
+import {
+  capitalised,
+  inSentence,
+  nameForUseMidSentence,
+  nameOf,
+  connectionName,
+} from '../wording/names.ts';
 import type { ButtonDefinition, ButtonContext } from '../subsystem.ts';
 import { isImpaired } from './network-impairments.ts';
 import { remoteWitnessTypeOf } from '../witnesses/index.ts';
@@ -30,7 +36,7 @@ const isBroken = (buttonContext: ButtonContext): boolean => !isWorking(buttonCon
 
 /** Returns a device's name for a button label, such as "the storage array" if there is only one. */
 function deviceLabel({ plan, part, kind }: ButtonContext): string {
-  if (kind === 'disk') return nameOf(plan, part);
+  if (kind === 'disk') return inSentence(nameOf(plan, part));
   const isOnlyArray = kind === 'array' && plan.scenario.arrays.length === 1;
   return isOnlyArray ? 'the storage array' : nameForUseMidSentence(nameOf(plan, part));
 }

@@ -3,6 +3,7 @@ import { currentUserActivity } from '../exchange/workload.ts';
 import type { EventId } from '../kernel/value-with-cause.ts';
 import type { Instant } from '../kernel/instant.ts';
 import { eventReasonForUserAction, causeIdsOf } from '../kernel/rule.ts';
+import { atSentenceStart } from '../wording/names.ts';
 import { createRefusal } from '../wording/refusals.ts';
 import type { Refusal } from '../wording/refusals.ts';
 import type { RunContext } from '../subsystem.ts';
@@ -31,7 +32,10 @@ function writeToCurrentLog(
 ): EventId | Refusal {
   const { world, at } = context;
   if (world.service.value !== 'online')
-    return createRefusal('not-online', `${database.name} is unavailable, so it cannot be changed.`);
+    return createRefusal(
+      'not-online',
+      `${atSentenceStart(database.name)} is unavailable, so its data cannot be modified.`,
+    );
   const log = currentLogAtTime(group.stream, at);
   const eventKind = kind === 'message' ? 'message-written' : 'mailbox-purged';
   const since = context.record(

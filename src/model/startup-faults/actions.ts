@@ -1,7 +1,7 @@
 import { getOrThrow } from '../kernel/lookup.ts';
 import { eventReasonForUserAction } from '../kernel/rule.ts';
-import { nameOf, withDefiniteArticle } from '../wording/names.ts';
-import { refuseAlreadyInState, createRefusal } from '../wording/refusals.ts';
+import { capitalised, inSentence, nameOf, withDefiniteArticle } from '../wording/names.ts';
+import { createRefusal } from '../wording/refusals.ts';
 import type { Refusal } from '../wording/refusals.ts';
 import type { Plan } from '../scenario/plan.ts';
 import type {
@@ -13,8 +13,6 @@ import type {
 } from '../subsystem.ts';
 import { START_FAULT_NAMES, startFaultReasonsFor, START_FAULT_DEFINITIONS } from './definitions.ts';
 import type { StartFailureReason } from '../scenario/types.ts';
-
-const capitalised = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 
 /** Returns the kinds of startup fault that can be injected into a component. */
 function startFaultReasonsOf(
@@ -32,7 +30,7 @@ function preventStart(context: RunContext, { part, option, on }: NodeScopedActio
   const { plan, world } = context;
   const reasons = startFaultReasonsOf(plan, part);
   const [defaultReason] = reasons;
-  const name = nameOf(plan, part);
+  const name = inSentence(nameOf(plan, part));
   if (defaultReason === undefined)
     return createRefusal('always-starts', `The simulation cannot make ${name} fail at startup.`);
   const reason = reasons.find((one) => one === (option ?? defaultReason));
@@ -49,7 +47,7 @@ function preventStart(context: RunContext, { part, option, on }: NodeScopedActio
   )
     return createRefusal(
       'already-so',
-      `${name} is already set to fail to start or connect${onlyNode === null ? '' : ` on ${onlyNode}`}.`,
+      `A ${reason === 'port' || reason === 'certificate' ? 'connection' : 'startup'} fault is already being simulated for ${name}${onlyNode === null || onlyNode === part ? '' : ` on ${onlyNode}`}.`,
     );
   const values = { part, reason, only: onlyNode };
   const since = context.record('start-prevented', part, values, eventReasonForUserAction());
@@ -62,7 +60,11 @@ function repairStart(context: RunContext, part: string): Refusal | null {
   const { plan, world } = context;
   const partFaults = world.startFaults.filter((one) => one.part === part);
   const [first] = partFaults;
-  if (!first) return refuseAlreadyInState(plan, part, 'able to start');
+  if (!first)
+    return createRefusal(
+      'already-so',
+      `There is no startup or connection fault to repair for ${inSentence(nameOf(plan, part))}.`,
+    );
   context.record(
     'start-repaired',
     part,

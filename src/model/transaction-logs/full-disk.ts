@@ -8,7 +8,7 @@ import type { Instant } from '../kernel/instant.ts';
 import { LIMITS } from '../kernel/limits.ts';
 import { getById } from '../kernel/lookup.ts';
 import { eventReasonForUserAction, causeIdsOf } from '../kernel/rule.ts';
-import { nameOf } from '../wording/names.ts';
+import { atSentenceStart, inSentence, nameOf } from '../wording/names.ts';
 import { createRefusal } from '../wording/refusals.ts';
 import type { Refusal } from '../wording/refusals.ts';
 import { describeSize } from '../wording/size.ts';
@@ -117,7 +117,7 @@ export function changeFreeSpace(
 ): Refusal | null {
   const { plan, world, at } = context;
   const disk = getById(world.disks, id);
-  const name = nameOf(plan, id);
+  const name = inSentence(nameOf(plan, id));
   if (!isLogDisk(context, id))
     return createRefusal(
       'no-logs',
@@ -132,7 +132,7 @@ export function changeFreeSpace(
   if (!isFreeing && free <= amount)
     return createRefusal(
       'already-so',
-      `There is already no more than ${describeSize(amount)} of free space on ${name}.`,
+      `${atSentenceStart(name)} already has ${describeSize(amount)} or less of free space.`,
     );
   const kind = isFreeing ? 'disk-freed' : 'disk-filled';
   const reason = eventReasonForUserAction(disk.room ?? []);

@@ -5,7 +5,7 @@ import { diskTaskHandler, resourceTaskHandler } from '../handlers.ts';
 import { INITIAL_EVENT_ID } from '../kernel/value-with-cause.ts';
 import { TASK_PRIORITY } from '../kernel/instant.ts';
 import { getOrThrow, getById } from '../kernel/lookup.ts';
-import { nameForUseMidSentence, nameOf } from '../wording/names.ts';
+import { inSentence, nameForUseMidSentence, nameOf } from '../wording/names.ts';
 import { formatSize } from '../wording/size.ts';
 import type {
   ActionDefinition,
@@ -71,7 +71,7 @@ const logActions = {
     takes: ['disk'],
     amount: 'size',
     button: {
-      label: ({ plan, part }) => `Fill ${nameOf(plan, part)} almost completely`,
+      label: ({ plan, part }) => `Nearly fill ${inSentence(nameOf(plan, part))}`,
       breaks: true,
       isQuiet: true,
       isThere: (buttonContext) =>
@@ -91,7 +91,7 @@ const logActions = {
     takes: ['disk'],
     amount: 'size',
     button: {
-      label: ({ plan, part }) => `Free up space on ${nameOf(plan, part)}`,
+      label: ({ plan, part }) => `Free up space on ${inSentence(nameOf(plan, part))}`,
       repairs: true,
       isThere: (buttonContext) =>
         diskFreeBytes(

@@ -4,6 +4,7 @@ import type { DatabaseFiles } from '../exchange/state.ts';
 import type { Instant } from '../kernel/instant.ts';
 import { getOrThrow } from '../kernel/lookup.ts';
 import { eventReasonForUserAction, causeIdsOf } from '../kernel/rule.ts';
+import { atSentenceStart, inSentence } from '../wording/names.ts';
 import { createRefusal } from '../wording/refusals.ts';
 import type { Refusal } from '../wording/refusals.ts';
 import {
@@ -40,12 +41,15 @@ export function removeLog(
   const database = databaseOf(plan, part);
   const { name, type } = database;
   if (type !== 'mailbox-database')
-    return createRefusal('no-database', `${name} is not a database, so it has no logs.`);
+    return createRefusal(
+      'no-database',
+      `${atSentenceStart(name)} is not a database, so it has no logs.`,
+    );
   const files = databaseFilesOf(world, database);
   if (missingLogsOf(files).some((one) => one.missing === missing))
     return createRefusal(
       'already-so',
-      `You have already removed ${missing === 'open' ? 'the current log' : 'a closed log'} of ${name}. You cannot remove another one until you put that log back.`,
+      `You have already removed ${missing === 'open' ? 'the current log' : 'a closed log'} of ${inSentence(name)}. Put that log back before you remove another one.`,
     );
   startTrackingLogs(context, database);
   const stream = logStreamOf(context, database);
@@ -69,7 +73,7 @@ export function restoreMissingLogs(context: RunContext, part: string): Refusal |
   const files = database.type === 'mailbox-database' ? databaseFilesOf(world, database) : null;
   const missingLogs = files ? missingLogsOf(files) : [];
   if (!files || missingLogs.length === 0)
-    return createRefusal('already-so', `${database.name} has no missing logs.`);
+    return createRefusal('already-so', `${atSentenceStart(database.name)} has no missing logs.`);
   const reason = eventReasonForUserAction(files.state, missingLogs);
   const since = context.record('log-returned', part, { part }, reason);
   const copies = plan.copies.filter(({ group }) => group.database === database);

@@ -92,13 +92,24 @@ export function capitalised(phrase: string): string {
   return `${phrase.charAt(0).toUpperCase()}${phrase.slice(1)}`;
 }
 
-const NAME_WITH_ARTICLE = /^(?:IP address|Information Store$|System Attendant$)/;
-const COMMON_NOUN_NAME = /^(?:Network name|Mailbox database|File share|File server|Listener)\b/;
+const NAME_WITH_ARTICLE = /^(?:IP address|Information Store$|System Attendant$|Cluster Group$)/;
+const COMMON_NOUN_NAME =
+  /^(?:Network name|Mailbox database|File share|File server|Listener|Availability group)\b/;
 
 /** Adds "the" to a standard name, such as "IP address". Any other name is treated as a proper name. */
 export function withDefiniteArticle(name: string): string {
   if (NAME_WITH_ARTICLE.test(name)) return `the ${name}`;
   return COMMON_NOUN_NAME.test(name) ? nameForUseMidSentence(name) : name;
+}
+
+/** Adapts a component's name for use inside a sentence, such as `disk L` or `the IP address`. */
+export function inSentence(name: string): string {
+  return withDefiniteArticle(withoutDriveLetterColon(name).replace(/^Disk(?= [A-Z]$)/, 'disk'));
+}
+
+/** Adapts a component's name to begin a sentence. A lower-case ID, such as `feed-1`, is unchanged. */
+export function atSentenceStart(name: string): string {
+  return inSentence(name).replace(/^(?:disk|the) /, capitalised);
 }
 
 /** Returns the name of a group for use in the middle of a sentence. */
@@ -109,10 +120,9 @@ export function groupName(plan: Plan, id: string): string {
 
 /** Returns a resource's name for event messages, such as `disk L` or `the IP address`. */
 export function resourceName(plan: Plan, id: string): string {
-  const name = withoutDriveLetterColon(nameOf(plan, id)).replace(/^Disk(?= [A-Z]$)/, 'disk');
   return plan.resources[id]?.type === 'availability-group'
     ? 'the availability group resource'
-    : withDefiniteArticle(name);
+    : inSentence(nameOf(plan, id));
 }
 
 /** Returns a disk's name for event messages, such as `the quorum disk` or `disk L`. */

@@ -1,5 +1,5 @@
 import type { Plan } from '../scenario/plan.ts';
-import { nameOf } from './names.ts';
+import { atSentenceStart, connectionName } from './names.ts';
 
 /** The reason why an action is not possible in the current state. The action changed nothing. */
 export interface Refusal {
@@ -41,9 +41,19 @@ function alreadyPhrase(state: string): string {
   return `is already ${describeState(state).replace(/^still /, '')}`;
 }
 
+/** Returns a singular name for a component. An array's own name can be plural: `NODE1’s disks`. */
+function subjectOf(plan: Plan, part: string): string {
+  const kind = plan.parts[part]?.kind;
+  if (kind === 'array') return 'the storage array';
+  const host = plan.scenario.nodes.find(({ id }) => part.endsWith(`.${id}`))?.id;
+  return kind === 'database-copy' && host
+    ? `the copy of ${part.slice(0, -host.length - 1)} on ${host}`
+    : connectionName(plan, part);
+}
+
 /** Refuses an action because the component is already in `state`, such as `not paused`. */
 export function refuseAlreadyInState(plan: Plan, part: string, state: string): Refusal {
-  const name = nameOf(plan, part).replace(/^[dt](?=isk |he )/, (first) => first.toUpperCase());
+  const name = atSentenceStart(subjectOf(plan, part));
   return createRefusal('already-so', `${name} ${alreadyPhrase(state)}.`);
 }
 

@@ -48,7 +48,7 @@ test.each<[string, readonly string[], string, ClusterOptions?]>([
   [
     'a move to a node that is not a possible owner',
     ['0s move EXMBX NODE2'],
-    'NODE2 is not a possible owner of every resource in EXMBX. Choose another node.',
+    'At least one resource in EXMBX does not list NODE2 as a possible owner. Choose another node.',
     { resource: { 'disk-E': { possibleOwners: ['NODE1'] } } },
   ],
   [
@@ -60,7 +60,7 @@ test.each<[string, readonly string[], string, ClusterOptions?]>([
   [
     'taking the quorum disk offline',
     ['0s take-offline ClusterGroup'],
-    'Cluster Group cannot be taken offline, because the cluster needs it for quorum.',
+    'The Cluster Group cannot be taken offline, because the cluster needs it for quorum.',
   ],
   [
     'bringing an online group online',
@@ -135,4 +135,16 @@ test('starting the service of a failed resource names the action to use instead'
   const script = new Script(planOf(loadBuiltInScenario('one-server')));
   const actions = ['0s stop-service information-store', '5m start-service information-store'];
   expect(lastRefusalText(script.do(...actions))).toContain('`bring-online information-store`');
+});
+
+test.each([
+  ['ccr', 'crash ip-address', 'The IP address does not run as a process.'],
+  ['ccr', 'repair information-store', 'fault to repair for the Information Store.'],
+  ['ccr', 'restore-backup mailbox-database', 'The mailbox database cannot be restored.'],
+  ['scc-two-nodes', 'repair array', 'The storage array is already'],
+  ['scc-two-nodes', 'refuse disk-E', 'The simulation cannot make disk E fail at startup.'],
+  ['dag', 'repair DB1.MBX1', 'The copy of DB1 on MBX1 is not on a failed disk.'],
+])('in %s, the refusal of "%s" adapts the name to the sentence', (scenario, action, text) => {
+  const script = new Script(planOf(loadBuiltInScenario(scenario)));
+  expect(lastRefusalText(script.do(`0s ${action}`))).toContain(text);
 });

@@ -1,5 +1,6 @@
 import { getOrThrow, getById } from '../../kernel/lookup.ts';
 import { eventReasonForUserAction } from '../../kernel/rule.ts';
+import { atSentenceStart, inSentence } from '../../wording/names.ts';
 import { refuseAlreadyInState, createRefusal, refuseWithCommand } from '../../wording/refusals.ts';
 import type { Refusal } from '../../wording/refusals.ts';
 import type { ResolvedResourceGroup, ResolvedResource } from '../../scenario/group-plan.ts';
@@ -38,7 +39,7 @@ export function ownerNotReadyRefusal({
   if (owner.service.value !== 'running' || !isSystemUp)
     return createRefusal(
       'owner-not-running',
-      `${owner.id} owns ${group.name}, but ${context.plan.quorum ? 'its cluster service' : 'the server'} is not running.`,
+      `${owner.id} owns ${inSentence(group.name)}, but ${context.plan.quorum ? 'the cluster service on ' : ''}${owner.id} is not running.`,
     );
   const isBusy =
     state.movingTo.value !== null ||
@@ -47,7 +48,7 @@ export function ownerNotReadyRefusal({
   return isBusy
     ? createRefusal(
         'busy',
-        `${group.name} or its owner node is changing state. Try again when the change is complete.`,
+        `${atSentenceStart(group.name)} or its owner node is changing state. Try again when the change is complete.`,
       )
     : null;
 }
@@ -68,7 +69,7 @@ function targetRefusal(
   if (!isPossibleOwner(context, group, to).holds)
     return createRefusal(
       'not-a-possible-owner',
-      `${to.id} is not a possible owner of every resource in ${group.name}. Choose another node.`,
+      `At least one resource in ${inSentence(group.name)} does not list ${to.id} as a possible owner. Choose another node.`,
     );
   const view = partitionOf(world, from.partition);
   const hostsOtherMailboxServer = plan.mailboxServers.some(
@@ -110,11 +111,12 @@ export function startPlannedGroupMove(
   const others = context.world.nodes.filter((node) => node !== from);
   const noTargetRefusal = createRefusal(
     'no-other-node',
-    `No other node is available to host ${group.name}.`,
+    `No other node is available to host ${inSentence(group.name)}.`,
   );
   if (others.length === 0) return noTargetRefusal;
   if (!context.plan.quorum) return noClusterRefusal(context.plan, 'move');
-  if (to === from.id) return createRefusal('same-owner', `${group.name} is already on ${from.id}.`);
+  if (to === from.id)
+    return createRefusal('same-owner', `${atSentenceStart(group.name)} is already on ${from.id}.`);
   const refusal = ownerNotReadyRefusal(groupContext);
   if (refusal) return refusal;
   const bestOwner = chooseNextGroupOwner(groupContext, 'best-possible');
@@ -161,7 +163,7 @@ function bringOnlineRefusal(
   if (barredResource)
     return refuseWithCommand(
       'not-a-possible-owner',
-      `${owner.id} is not a possible owner of ${barredResource.name}. Add the node to the possible owners first`,
+      `${owner.id} is not a possible owner of ${inSentence(barredResource.name)}. Add the node to the possible owners first`,
       `set ${barredResource.id}.PossibleOwners ${[...ownersOf(barredResource), owner.id].join(',')}`,
     );
   const isAllowedOnNode = requested.some(
@@ -184,14 +186,17 @@ export function bringOnline(context: RunContext, part: string): Refusal | null {
   if (resource && !ownerResources.includes(resource))
     return createRefusal(
       'belongs-elsewhere',
-      `${owner.id} is a standby server. The network name and services of ${group.name} are tied to the original server, so they cannot move. To recover them, rebuild that server with Setup /m:RecoverServer.`,
+      `${owner.id} is a standby server, so it cannot take over the network name or services of ${inSentence(group.name)}. Those resources are tied to the original server. To recover them, rebuild that server with Setup /m:RecoverServer.`,
     );
   const chain = resource ? dependencyChainOf(groupContext, resource) : group.resources;
   const downStates = failedOrTakenOffline(view, resource ? chain : ownerResources);
   if (downStates.length === 0 && state.desiredState.value === 'online')
     return resource
       ? refuseAlreadyInState(plan, part, getResourceState(view, resource).state.value)
-      : createRefusal('nothing-failed', `${group.name} is already online or coming online.`);
+      : createRefusal(
+          'nothing-failed',
+          `${atSentenceStart(group.name)} is already online or coming online.`,
+        );
   const onlineRefusal = bringOnlineRefusal(groupContext, chain, resource ? [resource] : chain);
   if (onlineRefusal) return onlineRefusal;
   const downCauses = downStates.flatMap(({ state: resourceState, desiredState }) => [
@@ -310,7 +315,7 @@ export function takeOffline(context: RunContext, part: string): Refusal | null {
   if (holdsQuorum)
     return createRefusal(
       'holds-quorum',
-      `${(resource ?? group).name} cannot be taken offline, because the cluster needs it for quorum.`,
+      `${atSentenceStart((resource ?? group).name)} cannot be taken offline, because the cluster needs it for quorum.`,
     );
   const groupContext = groupContextForAdminRequest(context, group);
   const refusal = ownerNotReadyRefusal(groupContext);

@@ -1,6 +1,6 @@
 import { firstTickAtOrAfter } from '../../kernel/instant.ts';
 import { eventReasonForUserAction } from '../../kernel/rule.ts';
-import { capitalised, witnessName } from '../../wording/names.ts';
+import { atSentenceStart, witnessName } from '../../wording/names.ts';
 import {
   refuseAlreadyInState,
   createRefusal,
@@ -46,7 +46,7 @@ export function notOnlineRefusal({ name }: Pick<ResolvedResource, 'name'>, state
   const stateText = state === 'failed' ? 'has failed' : `is ${describeState(state)}`;
   return createRefusal(
     'not-online',
-    `${name} ${stateText}. This action requires an online resource.`,
+    `${atSentenceStart(name)} ${stateText}. This action requires an online resource.`,
   );
 }
 
@@ -63,7 +63,7 @@ export function applyProcessAction(
   if (!PROCESS_RESOURCE_TYPES.includes(resource.type))
     return createRefusal(
       'no-process',
-      `${resource.name} does not run as a process. This action applies only to services and generic resources.`,
+      `${atSentenceStart(resource.name)} does not run as a process. This action applies only to services and generic resources.`,
     );
   const resourceContext = resourceContextOf(
     groupContextInRunningPartition(context, resource.group),
@@ -77,7 +77,7 @@ export function applyProcessAction(
   if (operation === 'start' && state.value === 'failed')
     return refuseWithCommand(
       'not-online',
-      `${resource.name} has failed. Bring it online instead`,
+      `${atSentenceStart(resource.name)} has failed. Bring it online instead`,
       `bring-online ${resource.id}`,
     );
   if (!hasProcess) return notOnlineRefusal(resource, state.value);
@@ -119,7 +119,7 @@ export function hangHealthCheck(context: RunContext, part: string): Refusal | nu
   if (resourceContext && value !== 'online')
     return notOnlineRefusal(resourceContext.resource, value);
   if (!resourceContext && value !== 'there')
-    return notOnlineRefusal({ name: capitalised(witnessName(plan)) }, 'failed');
+    return notOnlineRefusal({ name: witnessName(plan) }, 'failed');
   if (!isServiceResponsive(node))
     return node.system.value === 'hung'
       ? refuseOperatingSystemNotRunning(node.id, node.system.value)
