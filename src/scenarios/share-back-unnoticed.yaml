@@ -1,6 +1,6 @@
 # Two nodes and a file share witness have three votes. After a one-minute outage, the witness
 # resource stays failed for an hour, even though the share is reachable.
-title: File share witness that stays failed after the share returns
+title: Delayed recovery of a file share witness after an outage
 version: 2
 changes:
   2: ''
