@@ -10,7 +10,7 @@ export const activationParameters = {
     range: [0, 12],
     only: [0, 3, 6, 12],
     confidence: 'assumption',
-    note: 'A passive copy is mounted automatically only if it is missing no more than this number of logs. Exchange 2007 has three settings: “Lossless” (0 logs), “Good availability” (3 logs, according to one book) and “Best availability” (6 logs, according to TechNet article bb288910). In Exchange 2010 and later, these settings allow 0, 6 and 12 logs, and the default is 6 (see the Set-MailboxServer documentation). The simulation assumes that the default in Exchange 2007 is also 6, and that only closed logs are counted.',
+    note: 'A passive copy is mounted automatically only if the number of missing logs is within this limit. In Exchange 2007, “Lossless” allows 0 logs, “Good availability” allows 3 and “Best availability” allows 6. The value 6 comes from TechNet article bb288910, and the value 3 from the book “Professional Windows PowerShell for Exchange Server 2007 SP1”. In Exchange 2010 and later, the limits are 0, 6 and 12 logs, and the default is 6 (see the Set-MailboxServer documentation). For Exchange 2007, the simulation assumes a default of 6 and counts only closed logs.',
   },
   lostLogResilienceDepth: {
     label: 'Lost log resilience depth',

@@ -35,7 +35,7 @@ export const replicationParameters = {
     range: [1_000, 86_400_000],
     confidence: 'documented',
     source: SOURCES.lostLogResilience,
-    note: 'In Exchange 2007, this interval is 15 minutes on a standalone server, and 90 s for cluster continuous replication with Service Pack 1. Exchange calculates the interval by dividing 15 minutes by the lost log resilience depth (1 or 10 logs). In the simulation, you set the interval and the depth separately. An empty log is never closed, so a storage group with no activity generates no logs.',
+    note: 'Exchange 2007 calculates this idle time by dividing 15 minutes by the lost log resilience depth. The result is 15 minutes on a standalone server (depth 1), and 90 s for cluster continuous replication with Service Pack 1 (depth 10). In the simulation, you set the idle time and the depth separately. An empty log is never closed, so a storage group with no activity generates no logs.',
   },
   quietLogReading: {
     label: 'When the log roll timer starts',
@@ -87,7 +87,7 @@ export const replicationParameters = {
     default: 1,
     range: [0, 100],
     confidence: 'assumption',
-    note: 'Each Hub Transport server keeps recently delivered mail in its transport dumpster. Do not count a Hub Transport role that runs on the mailbox server, because the two fail together.',
+    note: 'Each Hub Transport server keeps recently delivered mail in its transport dumpster. Count only separate servers, because a Hub Transport role on the mailbox server fails when that server fails.',
   },
   messageSize: {
     label: 'Message size',
@@ -125,7 +125,7 @@ export const replicationParameters = {
     note: 'The default is the time to copy 36 GB at 20 MB per second. The data is read through the backup API while the database is in use.',
   },
   seedTimeout: {
-    label: 'Time that seeding waits for a frozen server',
+    label: 'Seeding timeout when a server is frozen',
     unit: 'ms',
     default: 60_000,
     range: [1, 3_600_000],

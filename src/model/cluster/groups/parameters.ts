@@ -85,7 +85,7 @@ export const groupParameters = {
     note: 'By default, a resource times out if it reports no progress for three minutes. In the simulation, a database does not time out while it replays logs. TechNet article bb124063 describes a similar exemption for the Information Store in Exchange Server 2003.',
   },
   deadlockTimeout: {
-    label: 'Timeout for a resource to respond to the resource monitor',
+    label: 'Resource response timeout (DeadlockTimeout)',
     unit: 'ms',
     default: 4_294_967_295,
     range: [1_000, 4_294_967_295],
@@ -141,7 +141,7 @@ export const groupParameters = {
     range: [0, 1],
     confidence: 'documented',
     source: SOURCES.cc740098,
-    note: 'When this setting is on, the cluster takes the whole group offline. When it is off, only the failed resource and the resources that depend on it go offline. The simulation assumes that the setting also applies if no other node can host the group, and that it never takes the quorum disk offline.',
+    note: 'When this setting is on, the cluster takes the whole group offline. When it is off, only the failed resource and the resources that depend on it go offline. The simulation assumes that the setting also applies if no other node can host the group. In the simulation, this setting never takes the quorum disk offline.',
     windowsServer2008: {
       default: 1,
       confidence: 'reported',

@@ -135,7 +135,7 @@ export const membershipParameters = {
     },
   },
   lostConnectionIsSilence: {
-    label: 'Detect the loss of the last network connection immediately',
+    label: 'Immediately detect when a node loses all its network connections',
     unit: 'switch',
     default: 0,
     range: [0, 1],
