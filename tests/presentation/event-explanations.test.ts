@@ -116,7 +116,7 @@ describe('explanations of the restart policy', () => {
       'The cluster will try to restart the resource. The restart policy allows 1 attempt within 15 min.',
     );
     expect(second).toContain(
-      'has reached its restart limit. The simulation assumes that this failure does not trigger a failover.',
+      'The restart limit has been reached, and the simulation assumes that this failure does not trigger a failover.',
     );
     expect(second).toContain(
       'The cluster will wait 1 h before it tries to start the resource again',
@@ -126,7 +126,7 @@ describe('explanations of the restart policy', () => {
   test('Windows Server 2003 does not retry a failed resource', () => {
     const run = runCluster({ parameters: { restartThreshold: 1 } }, ...twoCrashes);
     expect(explanationsOf(run, 'resource-failed').at(-1)).toContain(
-      'so an administrator must intervene.',
+      'An administrator must intervene.',
     );
   });
 

@@ -28,7 +28,7 @@ test('Active Manager’s explanations take into account copies blocked from acti
   );
   expect(
     messageOf('copy-selected', 'dag', ['0s block-copy DB1.MBX3', '1s fail DB1.MBX1']),
-  ).toContain('No better copy can be activated automatically');
+  ).toContain('the best copy available for automatic activation');
 });
 
 test('a copy that is activated across a network partition is not said to have every log', () => {

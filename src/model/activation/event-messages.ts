@@ -97,7 +97,7 @@ function describeDataLoss({
   ];
   const notCopied = asked
     ? `${logs} could not be read from the active copy.`
-    : `${logs} ${logsLost > 0 ? 'were' : 'was'} not copied before you forced the activation.`;
+    : `${logs} had not been copied when you forced the activation.`;
   const cause =
     damaged === null
       ? notCopied
@@ -162,7 +162,7 @@ export const activationEventMessages = {
   },
   'tail-discarded': ({ values: { node, logs } }) => ({
     text: `${node} discards its ${logs === 1 ? 'last log' : `last ${logs} logs`}`,
-    why: `The new active copy never received ${logs === 1 ? 'this log' : 'these logs'} and has since generated its own. ${node} does not need a full reseed, because the discarded changes never reached its database file.`,
+    why: `The new active copy never received ${logs === 1 ? 'this log' : 'these logs'} and has since written different data. ${node} does not need a full reseed, because the changes in the discarded ${logs === 1 ? 'log' : 'logs'} never reached its database file.`,
   }),
   'copy-diverged': ({ values: { node, logs, depth } }) => ({
     text: `The copy on ${node} has diverged and must be reseeded`,

@@ -103,12 +103,12 @@ function describeSelection({
   from,
 }: DagEvents['copy-selected']): string {
   if (replayMs >= 60_000)
-    return `No better copy can be activated automatically. Before this copy can be mounted, it must replay its queued logs, which takes ${describeDuration(replayMs)}.`;
+    return `This is the best copy available for automatic activation. Before it can be mounted, it must replay its queued logs, which takes ${describeDuration(replayMs)}.`;
   if (isApart)
     return 'Active Manager cannot reach the active copy, so it cannot tell how many logs are missing from the selected copy.';
   return missing === 0
     ? `This copy is not missing any logs.${from === '' ? '' : ` ${from} was still reachable, so Exchange copied the most recent logs from that server.`} ${describeSelectionOrder(accepted)}`
-    : `No better copy can be activated automatically. This copy is missing ${describeLogsAgainstLimit(missing, accepted)}.`;
+    : `This is the best copy available for automatic activation. It is missing ${describeLogsAgainstLimit(missing, accepted)}.`;
 }
 
 export const dagEventMessages = {
@@ -176,7 +176,7 @@ export const dagEventMessages = {
   'copy-dismounted': defineLogOnlyMessage(({ values, why }) => ({
     text: values.wasMounted
       ? `${values.database} is no longer mounted on ${values.node}`
-      : `${values.node} stops mounting ${values.database}`,
+      : `${values.node} abandons its attempt to mount ${values.database}`,
     why,
   })),
   'database-copy-suspended': ({ values }) => ({

@@ -45,7 +45,10 @@ export function purgeMailbox(context: RunContext, database: string): Refusal | n
   const copies = databaseCopiesOf(world, number);
   const mounted = copies.find(isMounted);
   if (!mounted)
-    return createRefusal('not-online', `${database} is not mounted, so it cannot be changed.`);
+    return createRefusal(
+      'not-online',
+      `${database} is not mounted, so you cannot delete a mailbox from it.`,
+    );
   const earlier = world.purges[number];
   const isPending = ({ lag, disk, purged }: DatabaseCopy): boolean =>
     lag > 0 && disk.value !== 'failed' && purged !== earlier?.since;

@@ -115,7 +115,7 @@ function describeServiceLevel(
       }
     : {
         text: `${capitalised(groupName(plan, values.group))} is unavailable to clients`,
-        why: 'The simulation assumes that clients cannot connect until all of its resources are online.',
+        why: 'The simulation assumes that clients cannot connect until all the resources in the group are online.',
       };
 }
 

@@ -12,8 +12,8 @@ function listWithHave(nodes: readonly string[]): string {
 
 /** Begins a message about a node that is off or frozen. Returns null for any other node. */
 function describeInactiveNode({ id, power, system }: Node): string | null {
-  if (power.value === 'off') return `${id} is off. When it starts`;
-  return system.value === 'hung' ? `${id} is frozen. When you unfreeze it` : null;
+  if (power.value === 'off') return `${id} is off. After it starts`;
+  return system.value === 'hung' ? `${id} is frozen. After you unfreeze it` : null;
 }
 
 /** Describes the remaining teamed cable, or the nodes that are still connected. */
@@ -33,7 +33,7 @@ export function describeCableLoss(
   const inactive = describeInactiveNode(getById(world.nodes, node));
   if (!plan.quorum)
     return inactive
-      ? `${inactive}, clients will not be able to reach it.`
+      ? `${inactive}, it will still be disconnected, so clients will not be able to reach it.`
       : 'The server keeps running, but clients cannot reach it.';
   return connected.length > 0
     ? `${describeList(connected)} ${connected.length > 1 ? 'are' : 'is'} still connected to the network.`
@@ -62,7 +62,7 @@ export function describePathLoss({ plan, world }: RunContext, node: string, path
   const server = getById(world.nodes, node);
   const inactive = describeInactiveNode(server);
   if (inactive)
-    return `${inactive}, it will ${hasPath ? 'use its other storage path' : 'not be able to read from or write to the disks'}.`;
+    return `${inactive}, it will ${hasPath ? 'use its other storage path' : 'still be disconnected from its disks'}.`;
   if (hasPath)
     return canReachStorageArray(plan, world, server, array).holds
       ? `${node} uses its other path for disk reads and writes.`

@@ -189,7 +189,7 @@ const setDataMovement = (to: 'on' | 'suspended'): ActionDefinition['perform'] =>
 /** Describes the data that a forced failover to a replica would lose. */
 function describeDataLoss(replica: Replica<ButtonContext>): string {
   const lostCommits = missingCommitsOf(replica);
-  return lostCommits === 0 ? 'no data loss' : `lose ${describeCount(lostCommits, 'commit')}`;
+  return lostCommits === 0 ? 'no data loss' : `lose ${describeCount(lostCommits, 'transaction')}`;
 }
 
 export const sqlServerActions: Actions = {
@@ -286,7 +286,7 @@ export const sqlServerActions: Actions = {
       (node, { sql: { own } }) =>
         own === 0
           ? `Resume data movement to ${node}`
-          : `Resume ${node} (rolls back ${describeCount(own, 'commit')})`,
+          : `Resume ${node} (discard ${describeCount(own, 'transaction')})`,
       ({ sql }) => sql.movement.value === 'suspended',
     ),
     perform: setDataMovement('on'),
@@ -303,7 +303,7 @@ export const sqlServerActions: Actions = {
     ),
   },
   'force-failover': {
-    does: 'Forces a failover when there is no primary replica. Commits that have not reached the new primary replica are lost, unless you recover them before you resume data movement.',
+    does: 'Forces a failover when there is no primary replica. Transactions that have not reached the new primary replica are lost, unless you recover them before you resume data movement.',
     example: 'force-failover SQL2.sql',
     takes: ['sql-server'],
     button: sqlButton(

@@ -153,7 +153,7 @@ export const sqlServerEventMessages = {
     explains: true,
     tell: ({ values }) => ({
       text: `The cluster detects that SQL Server on ${values.node} has stopped`,
-      why: 'The cluster service checks whether SQL Server is running once per heartbeat interval (every second by default).',
+      why: 'Once per heartbeat interval (every second by default), the cluster service checks whether SQL Server is running.',
     }),
   },
   'session-lost': {
@@ -174,10 +174,10 @@ export const sqlServerEventMessages = {
   },
   'session-restored': defineLogOnlyMessage(({ values: { node, missing, takesMs, undone } }) => ({
     text: `${node} reconnects to the primary replica`,
-    why: `${undone === 0 ? '' : `${node} rolls back ${describeCount(undone, 'transaction')} that the primary replica never received. `}${
+    why: `${undone === 0 ? node : `${node} rolls back ${describeCount(undone, 'transaction')} that the primary replica never received. After the rollback, it`} ${
       missing === 0
-        ? `${node} is not missing any commits.`
-        : `${node} must copy ${describeCount(missing, 'newer transaction')} from the primary replica. ${describeAssumedDuration('catching up', takesMs)}`
+        ? 'is not missing any transactions.'
+        : `must copy ${describeCount(missing, 'transaction')} that it missed. ${describeAssumedDuration('catching up', takesMs)}`
     }`,
   })),
   'replica-left-behind': ({ values: { by, node } }) => ({
@@ -203,7 +203,7 @@ export const sqlServerEventMessages = {
             text: `${availabilityGroupName(plan)} is online again on ${node}`,
             why: hadFailed
               ? 'The cluster restarted the availability group on the same node, so there was no failover. The restart disconnected all clients.'
-              : `${node} was already the primary replica, so no commits are lost.`,
+              : `${node} was already the primary replica, so no transactions are lost.`,
           }
         : {
             text: `${node} becomes the primary replica`,
@@ -214,7 +214,7 @@ export const sqlServerEventMessages = {
     why:
       gone === 0
         ? `${node} has every committed transaction, so no data is lost. The other replicas receive no updates until an administrator resumes replication.`
-        : `${node} never received the last ${gone === 1 ? 'committed transaction' : describeCount(gone, 'committed transaction')}. Replication to the other replicas is suspended. Before you resume it, recover the missing data from a replica that still has it. Resuming replication discards that data.`,
+        : `${node} never received the last ${gone === 1 ? 'committed transaction' : describeCount(gone, 'committed transaction')}. Replication to the other replicas is suspended. Resuming replication discards the missing data from any replica that still has it, so recover that data first.`,
   }),
   'takeover-refused': {
     explains: true,
@@ -239,7 +239,7 @@ export const sqlServerEventMessages = {
     text: `You resume data movement to ${node}`,
     why:
       own === 0
-        ? `${node} receives the commits that it missed.`
+        ? `${node} receives the transactions that it missed.`
         : `${node} rolls back ${describeCount(own, 'transaction')} that the primary replica does not have, and then receives the transactions that it missed.`,
   }),
   'service-lost': (event, plan) =>

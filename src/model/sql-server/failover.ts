@@ -254,7 +254,7 @@ export function performManualFailover({
       'not-synchronized',
       sql.commits === 'asynchronous'
         ? `${node} uses asynchronous commit, so it can become the primary replica only through a forced failover. For a planned failover, choose a synchronous replica.`
-        : `${node} is not synchronised, so a failover could lose commits. Wait until it has caught up, or choose another replica.`,
+        : `${node} is not synchronised, so a failover could lose committed transactions. Wait until it has caught up, or choose another replica.`,
     );
   const { group } = availabilityGroupResourceOf(plan);
   const { properties } = world;

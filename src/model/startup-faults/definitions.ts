@@ -29,6 +29,9 @@ const SERVICES: readonly ResourceType[] = ['system-attendant', 'information-stor
 const computerObjectOf = (name: string): string =>
   `the computer object for ${name.replace(/^the network name /, '')}`;
 
+/** Returns the node in a name such as `SQL Server on SQL2`. */
+const hostOf = (name: string): string => name.replace('SQL Server on ', '');
+
 const CONNECTION_FAULT_WORDING = {
   blockedOperation: 'connect to the other replicas',
   repairExplanation: 'The replicas will reconnect at the next attempt.',
@@ -48,7 +51,7 @@ export const START_FAULT_DEFINITIONS = {
     injectPhrase: (name) => `delete ${computerObjectOf(name)}`,
     repairPhrase: (name) => `restore ${computerObjectOf(name)}`,
     latentExplanation:
-      'For this fault, the simulation follows Windows Server 2008, so the network name will fail the next time it is brought online. Windows Server 2012 and later can bring the name online without its computer object.',
+      'Without its computer object, the network name will fail the next time it is brought online. The simulation uses this Windows Server 2008 behaviour, although Windows Server 2012 and later can bring the name online without the object.',
     failureExplanation:
       'The computer object for the network name has been deleted from Active Directory.',
     windowsEventIds: [1207],
@@ -76,16 +79,16 @@ export const START_FAULT_DEFINITIONS = {
   fails: {
     targets: SERVICES,
     injectPhrase: (name) => `make ${name} fail at startup`,
-    repairPhrase: (name) => `fix the startup failure of ${name}`,
-    latentExplanation: 'This has no effect until the next time the service starts.',
+    repairPhrase: (name) => `let ${name} start normally`,
+    latentExplanation: 'The fault has no effect until the next time the service starts.',
     failureExplanation: 'The service stops immediately after it starts.',
     windowsEventIds: [],
   },
   hangs: {
     targets: SERVICES,
     injectPhrase: (name) => `make ${name} hang at startup`,
-    repairPhrase: (name) => `fix the startup hang of ${name}`,
-    latentExplanation: 'This has no effect until the next time the service starts.',
+    repairPhrase: (name) => `let ${name} start normally`,
+    latentExplanation: 'The fault has no effect until the next time the service starts.',
     failureExplanation: '',
     windowsEventIds: [],
   },
@@ -102,8 +105,8 @@ export const START_FAULT_DEFINITIONS = {
   },
   port: {
     targets: ['sql-server'],
-    injectPhrase: (name) => `block port 5022 for new connections to ${name}`,
-    repairPhrase: (name) => `unblock port 5022 for ${name}`,
+    injectPhrase: (name) => `block new connections to port 5022 on ${hostOf(name)}`,
+    repairPhrase: (name) => `unblock port 5022 on ${hostOf(name)}`,
     latentExplanation: 'Replicas that are already connected stay connected.',
     failureExplanation:
       'Port 5022 is blocked between the replicas. SQL Server retries the connection every few seconds.',
@@ -112,8 +115,8 @@ export const START_FAULT_DEFINITIONS = {
   },
   certificate: {
     targets: ['sql-server'],
-    injectPhrase: (name) => `let the endpoint certificate of ${name} expire`,
-    repairPhrase: (name) => `renew the endpoint certificate of ${name}`,
+    injectPhrase: (name) => `let ${hostOf(name)}’s endpoint certificate expire`,
+    repairPhrase: (name) => `renew ${hostOf(name)}’s endpoint certificate`,
     latentExplanation:
       'The certificate is checked only when replicas connect, so existing connections stay open.',
     failureExplanation:

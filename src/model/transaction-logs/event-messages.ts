@@ -40,7 +40,7 @@ const DISMOUNT_MESSAGES: Readonly<Record<DismountReason, (letter: string) => Sen
   }),
   'log-missing': (letter) => ({
     text: `The current log on disk ${letter} is missing`,
-    why: 'When the current log fills up, Exchange closes it by renaming the file. Exchange cannot find the file, so it dismounts the database. Database engine (ESE) event ID: 486.',
+    why: 'The current log is full, so Exchange tries to close it by renaming the file. Because the file is missing, Exchange dismounts the database. Database engine (ESE) event ID: 486.',
   }),
 };
 

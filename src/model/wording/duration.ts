@@ -36,7 +36,8 @@ export function parseDuration(text: string): Milliseconds {
   const unitMs = UNITS[unit] ?? 1;
   const thousandths = Number(whole) * 1_000 + Number(decimals.padEnd(3, '0'));
   const milliseconds = (thousandths * unitMs) / 1_000;
-  if (milliseconds > Number.MAX_SAFE_INTEGER) throw new DurationError(`"${text}" is too long`);
+  if (milliseconds > Number.MAX_SAFE_INTEGER)
+    throw new DurationError(`"${text}" exceeds the maximum duration`);
   if (!Number.isInteger(milliseconds)) {
     throw new DurationError(`"${text}" is not a whole number of milliseconds`);
   }

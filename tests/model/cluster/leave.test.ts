@@ -177,7 +177,7 @@ describe('the explanation of a restart', () => {
     ['has already declared NODE1 down', ['0s cut NODE2.private', '1s mend NODE2.private']],
     ['has lost contact with NODE1', ['1s isolate NODE2.private']],
   ])('says that NODE1 is not notified if the node %s', (obstacle, actions) => {
-    const expected = expect.stringContaining(`NODE2 ${obstacle}, so it does not notify NODE1`);
+    const expected = expect.stringContaining(`NODE2 ${obstacle}, so it does not notify that node`);
     expect(explanationsAfter(...actions)).toEqual([expected, expected]);
   });
 });

@@ -37,5 +37,7 @@ test('DAC mode does not apply to a server outside a DAG', () => {
 test('an interrupted mount is not described as a dismount', () => {
   const run = runScenario('dag', ['0s fail DB1.MBX1', '2s power-off MBX3']);
   expect(run.messages('copy-dismounted', 'DB1.MBX1')[0]?.text).toMatch(/no longer mounted/);
-  expect(run.messages('copy-dismounted', 'DB1.MBX3')[0]?.text).toBe('MBX3 stops mounting DB1');
+  expect(run.messages('copy-dismounted', 'DB1.MBX3')[0]?.text).toBe(
+    'MBX3 abandons its attempt to mount DB1',
+  );
 });

@@ -15,7 +15,7 @@ describe('a forced quorum also requires a forced failover (Microsoft: Perform a 
     expect(primaryAt('2h')).toBeNull();
     // SQL3 is asynchronous and assumed to be 1 s behind.
     expect(buttons.filter(({ repairs }) => repairs).map(({ label }) => label)).toEqual([
-      'Force failover to SQL3 (lose 50 commits)',
+      'Force failover to SQL3 (lose 50 transactions)',
     ]);
   });
 
@@ -63,6 +63,6 @@ test('the message for a forced failover says that missing transactions remain un
   const { execution } = runAvailabilityGroup([...SITE_LOSS_ACTIONS, '6m force-failover SQL3.sql']);
   const forced = execution.occurrences.find(({ kind }) => kind === 'failover-forced');
   expect(forced && sentenceFor(execution.run.plan, forced).why).toMatch(
-    /last 50 committed transactions\. .* Before you resume it, recover the missing data from a replica/,
+    /last 50 committed transactions\. .* Resuming replication discards the missing data .* recover that data first/,
   );
 });

@@ -57,7 +57,7 @@ function describeLeftOffline(
   if (barred === owner)
     return {
       text: `${owner} cannot bring ${group} online`,
-      why: `${owner} is not a possible owner of every resource in the group. The group stays offline until another node can host it, or until an administrator adds ${owner} to the possible owners and brings the group online.`,
+      why: `At least one resource in the group does not list ${owner} as a possible owner. The group stays offline until another node can host it, or until an administrator adds ${owner} as a possible owner and brings the group online.`,
     };
   const [node = '', ...others] = [...splitNames(paused), ...splitNames(barred)];
   const staysOfflineNote = `The resource group stays offline until ${owner} rejoins the cluster${paused === '' ? '' : ` or until you resume ${splitNames(paused).join(' or ')}`}.`;

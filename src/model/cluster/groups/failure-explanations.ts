@@ -41,7 +41,7 @@ function describeRestartLimit(
   if (maxRestarts === 0) return `The restart policy of ${name} does not allow automatic restarts`;
   const policy = `The restart policy allows ${describeCount(maxRestarts, 'attempt')} within ${describeDuration(periodMs)}`;
   return failures > maxRestarts
-    ? 'The resource has reached its restart limit'
+    ? 'The restart limit has been reached'
     : `The cluster will try to restart the resource. ${policy}`;
 }
 
@@ -78,10 +78,10 @@ export function describeFailureResponse(
     return `${limitText}, so the cluster tries to fail over the whole resource group.`;
   const isAssumed = action.since === INITIAL_EVENT_ID && isNoFailoverAssumed(context, resource);
   const noFailover = isAssumed
-    ? 'The simulation assumes that this failure does not trigger a failover'
-    : 'The resource is configured not to trigger a failover';
+    ? 'the simulation assumes that this failure does not trigger a failover'
+    : 'the resource is configured not to trigger a failover';
   const retry = describeRetry(context, resource);
-  return `${limitText}. ${noFailover}${retry === '' ? ', so an administrator must intervene' : `. ${retry}`}.`;
+  return `${limitText}, and ${noFailover}. ${retry || 'An administrator must intervene'}.`;
 }
 
 /** Explains why a group cannot fail over: no node is eligible, or it has reached its limit. */
@@ -93,7 +93,7 @@ function describeFailoverObstacle(
   const { nodes } = context.plan;
   if (obstacle === 'no-member')
     return nodes.length > 1
-      ? 'No other node can host the group. A group cannot move to a node that is down, paused, leaving the cluster or not a possible owner.'
+      ? 'No other node can host the group. A group can move only to a possible owner that is running, is not paused and is not leaving the cluster.'
       : 'There is no other node to fail over to.';
   const limit = failoverThresholdOf(context, group).value;
   if (limit === 0)

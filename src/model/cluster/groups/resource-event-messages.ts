@@ -148,10 +148,10 @@ export const resourceEventMessages = {
   'resource-host-ended': {
     logged: eventIdsForWindows2008OrLater(1230, 1146),
     tell: ({ values }, plan) => ({
-      text: `${values.node} terminates the process that hosts ${values.isAlone ? resourceName(plan, values.resource) : 'its resources'}`,
+      text: `${values.node} terminates the ${values.isAlone ? `resource host process for ${resourceName(plan, values.resource)}` : 'process that hosts its resources'}`,
       why: `The health check of ${resourceName(plan, values.resource)} did not finish within the DeadlockTimeout of ${describeDuration(values.waitedMs)}. ${
         values.isAlone
-          ? 'The resource has run in a separate process since its previous hang, so no other resource is terminated.'
+          ? 'The cluster moved this resource to a separate process after an earlier hang, so terminating that process does not stop other resources.'
           : 'All resources in that process stop, and the cluster tries to bring them online again. The cluster also sets the SeparateMonitor property, so that the unresponsive resource runs in its own process.'
       }`,
     }),

@@ -157,7 +157,9 @@ export function describeUnnotifiedPeers(context: RunContext, node: Node): string
   const obstacle = peers.every((peer) => peerStateOf(node, peer).value === 'down')
     ? `has already declared ${names} down`
     : `has lost contact with ${names}`;
-  return `${node.id} ${obstacle}, so it does not notify ${names}, which ${peers.length > 1 ? 'detect' : 'detects'} the shutdown only when heartbeats stop.`;
+  const [object, detects] =
+    peers.length > 1 ? ['those nodes', 'They detect'] : ['that node', `${names} detects`];
+  return `${node.id} ${obstacle}, so it does not notify ${object} of the shutdown. ${detects} the shutdown only when heartbeats stop.`;
 }
 
 function announceDeparture(context: RunContext, node: Node): void {

@@ -102,7 +102,7 @@ const INTERFACE_STATE_MESSAGES = {
   unreachable: {
     event: 1126,
     text: 'is unreachable on',
-    why: 'No heartbeats are arriving from the node on this network, so the cluster marks its adapter as unreachable.',
+    why: 'The cluster receives no heartbeats from the node over this network, so it marks the node’s network adapter as unreachable.',
   },
   failed: {
     event: 1127,
@@ -150,18 +150,18 @@ function describeRegroupResult(
 ): Sentence {
   const nodes = (members || node).split(' ');
   const durationNote = isWindows2016OrLater(scenario.profile)
-    ? `It took ${describeDuration(tookMs)}.`
-    : describeAssumedDuration('it', tookMs);
+    ? `This regroup took ${describeDuration(tookMs)}.`
+    : describeAssumedDuration('a regroup', tookMs);
   const [subject, requirement] =
     quorum?.model === 'disk'
-      ? ['one of these nodes', 'own the quorum disk']
-      : ['these nodes', 'have a majority of the votes'];
+      ? ['one of the members', 'own the quorum disk']
+      : ['the members', 'have a majority of the votes'];
   return {
     text:
       nodes.length > 1
         ? `${describeList(nodes)} agree on the cluster membership`
         : `${node} finds no other cluster members`,
-    why: `The cluster establishes its membership in a process called a regroup. ${durationNote} To keep the cluster running, ${nodes.length > 1 ? subject : node} must ${requirement}.`,
+    why: `A regroup is the process that determines which nodes are cluster members. ${durationNote} To keep the cluster running, ${nodes.length > 1 ? subject : node} must ${requirement}.`,
   };
 }
 

@@ -264,7 +264,7 @@ function forcedReason({ node, others }: EventPayloads['quorum-forced'], plan: Pl
   if (usesFixQuorumSwitch(plan))
     return `${intro}. The cluster service starts with the /fixquorum switch, which prevents other nodes from joining. All resources stay offline except the cluster IP address and cluster name, which the simulation does not show.`;
   return joining.length > 0
-    ? `${intro}. Only the nodes specified with the /forcequorum switch can join: ${describeList(joining)}.`
+    ? `${intro}. Only ${describeList(joining)} can join ${node}, because the /forcequorum switch lists no other nodes.`
     : `${intro}. No other node can join, because ${node} is the only node specified with the /forcequorum switch.`;
 }
 
