@@ -14,6 +14,6 @@ export const LIMITS = {
 export class RunLimitError extends Error {
   override readonly name = 'RunLimitError';
   constructor(problem: string, { id, seed }: { id: string; seed: number }, at: Instant) {
-    super(`${problem} (scenario ${id}, seed ${seed}, instant ${at} ms)`);
+    super(`${problem} (scenario ${id}, seed ${seed}, simulated time ${at} ms)`);
   }
 }

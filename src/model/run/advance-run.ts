@@ -65,7 +65,7 @@ class LimitGuard {
 
   countStep(): void {
     this.#steps += 1;
-    this.#checkLimit(this.#steps, LIMITS.stepsInAnInstant, 'steps at one instant');
+    this.#checkLimit(this.#steps, LIMITS.stepsInAnInstant, 'steps without the clock advancing');
   }
 
   checkEventLimits(): void {
@@ -73,15 +73,19 @@ class LimitGuard {
     this.#checkLimit(
       length - this.#eventCountAtInstantStart,
       LIMITS.occurrencesInAnInstant,
-      'events at one instant',
+      'events without the clock advancing',
     );
-    this.#checkLimit(length, LIMITS.occurrencesInARun, 'events in a run');
+    this.#checkLimit(length, LIMITS.occurrencesInARun, 'events');
   }
 
   #checkLimit(count: number, limit: number, description: string): void {
     const { plan, state } = this.#progress;
     if (count > limit)
-      throw new RunLimitError(`more than ${limit} ${description}`, plan.scenario, state.at);
+      throw new RunLimitError(
+        `the run exceeded the limit of ${limit} ${description}`,
+        plan.scenario,
+        state.at,
+      );
   }
 }
 

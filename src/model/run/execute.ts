@@ -37,13 +37,17 @@ const EVENTS_BETWEEN_SNAPSHOTS = 128;
 function sortedActionsOf(run: Run): readonly TimedAction[] {
   const { scenario } = run.plan;
   if (run.actions.length > LIMITS.actionsInARun)
-    throw new RunLimitError(`more than ${LIMITS.actionsInARun} actions in a run`, scenario, 0);
+    throw new RunLimitError(
+      `the run exceeded the limit of ${LIMITS.actionsInARun} actions`,
+      scenario,
+      0,
+    );
   const invalidAction = run.actions.find(
     ({ at }) => !Number.isSafeInteger(at) || at < 0 || at > LIMITS.longestRun,
   );
   if (invalidAction)
     throw new RunLimitError(
-      'an action is scheduled at an invalid time',
+      'the time of an action must be a whole number of milliseconds, up to 11 years',
       scenario,
       invalidAction.at,
     );

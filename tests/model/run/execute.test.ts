@@ -77,7 +77,7 @@ test('too many actions or an invalid time throw an error with the scenario, seed
   expect(() => execute({ plan, actions: tooManyActions })).toThrow(RunLimitError);
   for (const at of [-1, 0.5, Number.NaN, LIMITS.longestRun + 1]) {
     expect(() => execute({ plan, actions: [cut(at)] })).toThrow(
-      /scenario two-nodes, seed 1, instant/,
+      /scenario two-nodes, seed 1, simulated time/,
     );
   }
 });
