@@ -27,7 +27,7 @@ export const PROPERTY_DESCRIPTIONS: Readonly<Record<PropertyName, string>> = {
     'An ordered list of the group’s preferred owners, such as "NODE1,NODE2". Use "none" to clear the list.',
   PossibleOwners: 'The nodes that can host a resource, such as "NODE1,NODE2".',
   RestartAction:
-    'How the cluster responds when a resource fails: "leave", "restart" or "fail-over". With "leave", the resource stays in the failed state. With "restart", the cluster restarts the resource. With "fail-over", it restarts the resource and moves the group if the restarts fail.',
+    'How the cluster responds when a resource fails. With "leave", the resource stays in the failed state. With "restart", the cluster restarts the resource but never moves its group. With "fail-over", the cluster tries restarts first, and moves the group if they fail.',
   RestartThreshold:
     'The number of times that a resource can restart within RestartPeriod before its group fails over.',
   RestartPeriod:

@@ -16,9 +16,9 @@ export const Fault = {
   },
   optional: {
     setting:
-      'A setting to change before the failure. The valid values depend on the product. Pacemaker accepts "15 s later" (delay fencing), "is silent" (the fence device fails) and "none" (no fence device). Patroni accepts "on" (enable the watchdog). Redis Sentinel accepts "2 of 4" (two of four Sentinels are reachable) and "stop" (reject writes that cannot be replicated). For keepalived, use "and tells NODE1" (NODE2 notifies NODE1 when it releases the address).',
+      'A setting to change before the failure. Each product has its own values. For Pacemaker, setting="15 s later" delays fencing, setting="is silent" makes the fence device fail, and setting="none" removes the fence device. For Patroni, setting="on" enables the watchdog. For Redis Sentinel, setting="2 of 4" leaves two of four Sentinels reachable, and setting="stop" rejects writes that cannot be replicated. For keepalived, setting="and tells NODE1" makes NODE2 notify NODE1 when it releases the address.',
     until:
-      'To also show the recovery after the failure is repaired, set this attribute to "mended".',
+      'Continues the simulation to show how the cluster recovers after the fault is removed. The only valid value is "mended".',
   },
   choices: {
     product: Object.keys(SPLIT_BRAIN_PRODUCTS),

@@ -9,7 +9,7 @@ export const Years = {
     'Shows a chart of yearly downtime for each scenario. Each dot represents one simulated year. The chart initially shows 1,000 simulated years, and readers can simulate more in the browser.',
   required: {
     scenarios:
-      'A comma-separated list of scenario names. The chart has one row for each scenario. Initially, one year in the second row is selected.',
+      'A comma-separated list of scenario names. The chart has one row for each scenario. When the chart loads, one of the simulated years in the second row is selected.',
     caption: 'One or two sentences that describe the chart and suggest what to try.',
   },
   optional: {},

@@ -95,7 +95,7 @@ export const scenarioSchema = strictMappingSchema('a scenario', {
   ],
   'without-vote': [
     optional(idSchema),
-    'The ID of the node whose vote dynamic quorum removes to keep the total number of votes odd. Defaults to the last node. Requires Windows Server 2016 or later.',
+    'The ID of the node that loses its vote when dynamic quorum needs to keep the total number of votes odd. Defaults to the last node. Requires Windows Server 2016 or later.',
   ],
   feeds: [optional(nonEmptyListSchema('feeds', powerFeedSchema)), 'The list of power feeds.'],
   switches: [
@@ -166,16 +166,16 @@ interface Schema {
 function mappingsIn(
   { what, keys, item, wrapped }: Schema,
   path: string,
-  where = path,
+  where = path === '' ? 'the top level of the file' : `the "${path}" key`,
 ): MappingReference[] {
   if (wrapped) return mappingsIn(wrapped, path);
-  if (item) return mappingsIn(item, path, `an item of ${path}`);
+  if (item) return mappingsIn(item, path, `an item in the "${path}" list`);
   if (what === undefined || !keys) return [];
   const entries = Object.entries(keys);
   return [
     {
       what,
-      where: where || 'the file',
+      where,
       keys: Object.fromEntries(entries.map(([key, [, description]]) => [key, description])),
     },
     ...entries.flatMap(([key, [schema]]) => mappingsIn(schema, path ? `${path}.${key}` : key)),
