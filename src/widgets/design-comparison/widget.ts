@@ -18,7 +18,9 @@ export const Designs = {
       FAULTS[fault],
       ...DESIGN_IDS.map((design) => {
         const { kind, text, loss } = table[design][fault];
-        const summary = [text, loss].filter((words) => words !== '').join('; ');
+        const summary = [text, loss.replace(/^./, (first) => first.toLowerCase())]
+          .filter((words) => words !== '')
+          .join('; ');
         return kind === 'documented' ? `_${summary} (from documentation)_` : summary;
       }),
     ]);
