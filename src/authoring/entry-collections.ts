@@ -11,7 +11,7 @@ import type { SourceLocation } from './yaml/tree.ts';
 interface EntryCollection<Data> {
   readonly folder: string;
   /** The main front matter keys, listed in the error message if the front matter is missing. */
-  readonly expectedKeys: string;
+  readonly expectedKeys: readonly string[];
   readonly schema: v.GenericSchema<unknown, Data>;
   readonly bodyDescription: readonly [what: string, wanted: string];
   /** Runs additional checks on an entry. `location` is the start of the body text. */

@@ -19,7 +19,7 @@ import {
 /** The result of checking one expectation against a run. */
 export interface ExpectationResult {
   readonly holds: boolean;
-  /** A description of the expected value. */
+  /** A description of the expected value, to follow the word "expected". */
   readonly expected: string;
   /** The actual value. */
   readonly found: string;
@@ -63,16 +63,16 @@ const checkStateAt: ExpectationCheck = ({ at, service, owner, ...rest }, { execu
   const compare = (name: string, expected: string | undefined, found: string) =>
     expected === undefined
       ? []
-      : [{ holds: expected === found, expected: `${name} ${expected} ${when}`, found }];
+      : [{ holds: expected === found, expected: `${name} to be ${expected} (${when})`, found }];
   const state = new Map(Object.entries(runSnapshotAt(execution, from + at)));
   return [
     ...Object.entries(rest).flatMap(([name, value]) =>
       typeof value === 'object' || !state.has(name)
         ? []
-        : compare(name, String(value), String(state.get(name))),
+        : compare(`"${name}"`, String(value), String(state.get(name))),
     ),
-    ...compare('service', service, serviceOf(plan, world)),
-    ...compare('owner', owner, ownerOf(plan, world)),
+    ...compare('the service', service, serviceOf(plan, world)),
+    ...compare('the owner', owner, ownerOf(plan, world)),
   ];
 };
 
@@ -87,7 +87,13 @@ const checkOutage: ExpectationCheck = ({ outage: expected }, { execution, until 
   ) =>
     limit === undefined
       ? []
-      : [{ holds: holds(limit), expected: `outage ${comparison} ${formatDuration(limit)}`, found }];
+      : [
+          {
+            holds: holds(limit),
+            expected: `an outage of ${comparison} ${formatDuration(limit)}`,
+            found,
+          },
+        ];
   return [
     ...checkBound(expected.atLeast, 'at least', (limit) => downtimeMs >= limit),
     ...checkBound(expected.atMost, 'at most', (limit) => downtimeMs <= limit),
@@ -97,7 +103,7 @@ const checkOutage: ExpectationCheck = ({ outage: expected }, { execution, until 
 const checkMessagesLost: ExpectationCheck = ({ messagesLost }, { execution, until }) => {
   if (messagesLost === undefined) return [];
   const found = outcomeOf(execution, until).messagesLost;
-  const expected = `${describeCount(messagesLost, 'message')} lost`;
+  const expected = describeCount(messagesLost, 'lost message');
   return [{ holds: found === messagesLost, expected, found: String(found) }];
 };
 
@@ -110,8 +116,10 @@ const checkNoSplitBrain: ExpectationCheck = (
   const found =
     splitBrainAt === undefined
       ? 'never'
-      : `two owners ${formatDuration(Math.max(0, splitBrainAt - from))} after the first action`;
-  return [{ holds: splitBrainAt === undefined, expected: 'never two owners', found }];
+      : `two owners (${formatDuration(Math.max(0, splitBrainAt - from))} after the first action)`;
+  return [
+    { holds: splitBrainAt === undefined, expected: 'the group never to have two owners', found },
+  ];
 };
 
 /**

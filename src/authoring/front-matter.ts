@@ -1,3 +1,4 @@
+import { quoteNames } from '#model/schema';
 import type { SourceFile } from './content-files.ts';
 import { parseYaml } from './yaml/read.ts';
 import type { ParsedYaml } from './yaml/read.ts';
@@ -24,12 +25,12 @@ export function frontMatterTextOf(text: string): string | undefined {
   return match ? `\n${match[1] ?? ''}` : undefined;
 }
 
-/** Parses a file's front matter. `expectedKeys` is shown in the error message if it is missing. */
-export function readFrontMatter(file: SourceFile, expectedKeys: string): ParsedYaml {
+/** Parses a file's front matter. `expectedKeys` are shown in the error message if it is missing. */
+export function readFrontMatter(file: SourceFile, expectedKeys: readonly string[]): ParsedYaml {
   if (file.unreadable) return parseYaml(file);
   const text = frontMatterTextOf(file.text);
   if (text === undefined) {
-    const message = `the front matter is missing; start the file with the keys ${expectedKeys} between two "---" lines`;
+    const message = `the front matter is missing; start the file with two "---" lines and put keys such as ${quoteNames(expectedKeys)} between them`;
     const location = startOfFile(file.path);
     return { tree: null, location, problems: [{ ...location, message }] };
   }

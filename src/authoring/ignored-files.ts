@@ -79,10 +79,10 @@ function explainShadowedFile(content: ContentFolder, file: string): string | und
   const usedFile = findContentFile(content, normalizeUnicode(file).replace(/\.yml$/, '.yaml'));
   if (usedFile === undefined || usedFile === file) return undefined;
   const hasSameName = normalizeUnicode(usedFile) === normalizeUnicode(file);
-  const usedFileDescription = hasSameName
-    ? 'a file with the same name but differently encoded accents'
-    : posix.basename(usedFile);
-  return `this file is ignored because ${usedFileDescription} is used instead; keep only one of them`;
+  const reason = hasSameName
+    ? 'another file has the same name (only the Unicode encoding of the accents differs)'
+    : `${posix.basename(usedFile)} is used instead`;
+  return `this file is ignored because ${reason}; keep only one of the two files`;
 }
 
 /** Reports files that look like content but are ignored because of their name or location. */

@@ -26,7 +26,7 @@ export function describeRefusedActions({ run, refusals }: Execution): RefusedAct
     const when = after === 0 ? 'at the start of the run' : `at ${formatDuration(after)}`;
     return {
       index: run.actions.findIndex((timed) => timed.action === action),
-      message: `"${formatAction(action)}" has no effect ${when}, so change or remove it: ${reason.text}`,
+      message: `"${formatAction(action)}" has no effect ${when}. ${reason.text} Change or remove this action.`,
     };
   });
   return [...describeIgnoredWords(run), ...refused];

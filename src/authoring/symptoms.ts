@@ -71,7 +71,7 @@ export interface Symptom extends v.InferOutput<typeof SYMPTOM_SCHEMA> {
 }
 
 const NO_SOURCES_MESSAGE =
-  'this symptom has no sources; add "sources", or use the word "assumption" in the explanation';
+  'this symptom has no sources; add "sources", or state in the explanation that it is an assumption (the check looks for the word "assumption")';
 
 export function readSymptoms(
   content: ContentFolder = locateProjectContent(),
@@ -79,7 +79,7 @@ export function readSymptoms(
 ): { readonly symptoms: readonly Symptom[]; readonly problems: readonly Problem[] } {
   const { entries, problems } = readCollectionEntries(content, {
     folder: 'content/symptoms',
-    expectedKeys: 'symptom, scenario, do …',
+    expectedKeys: ['symptom', 'scenario', 'do'],
     schema: SYMPTOM_SCHEMA,
     bodyDescription: ['explanation', 'one to three sentences'],
     check({ data, locationOf }, explanation) {

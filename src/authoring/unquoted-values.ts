@@ -8,7 +8,7 @@ import { quoteYamlString, withoutCurlyQuotes } from './yaml/quotes.ts';
 function explainCurlyQuotes(value: string): string | undefined {
   const inner = withoutCurlyQuotes(value);
   if (inner === value) return undefined;
-  return `the curly quotes will appear as part of the text; write ${quoteYamlString(inner)} with straight quotes, or write ${quoteYamlString(value)} to keep the curly quotes`;
+  return `the curly quotes will appear as part of the text; to remove them, write ${quoteYamlString(inner)}; to keep them, write ${quoteYamlString(value)}`;
 }
 
 /** A comment normally has a space after "#". Without one, it is probably part of the value. */

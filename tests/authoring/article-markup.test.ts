@@ -30,7 +30,7 @@ test.each(['a.mdx', 'a.md'])('in %s, links to explicit HTML anchors are validate
   const links = '[1](#old-words) [2](#here) [3](#older) [4](/articles/a/#here)';
   expect(problemsForArticle(articleSource(`${anchors}\n\n${links}`), name)).toEqual([]);
   expect(problemsForArticle(articleSource(`${anchors}\n\n[1](#hear)`), name)).toEqual([
-    expect.stringContaining('this article has no anchor "#hear"; did you mean "here"?'),
+    expect.stringContaining('this article has no anchor "#hear"; did you mean "#here"?'),
   ]);
 });
 
@@ -191,7 +191,7 @@ test.each([
 
 test('a link to the anchor of a heading’s unrendered text is only a warning', () => {
   const links = '[1](#a--b) [2](#a----b) [3](/articles/a/#a----b)';
-  const warning = expect.stringMatching(/warning.*no anchor "#a----b"; did you mean "a--b"/);
+  const warning = expect.stringMatching(/warning.*no anchor "#a----b"; did you mean "#a--b"/);
   expect(problemsForArticle(articleSource(`## A -- b\n\n${links}`))).toEqual([warning, warning]);
   const movedAnchors = 'movedAnchors:\n  a--b: a----b\n  old: a----b\n';
   expect(problemsForArticle(articleSource('## A -- b', movedAnchors))).toEqual([

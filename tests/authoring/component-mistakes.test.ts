@@ -77,7 +77,7 @@ describe('<Parameter>', () => {
   test('<Parameter> gets a warning if it offers choices for a parameter that the scenario does not use', () => {
     expect(problemsIn(`${SIMULATION}\n\n<Parameter of="leaseTimeout" choices="30s" />`)).toEqual([
       expect.stringMatching(
-        /^a\.mdx:13:30: warning: .* does not use leaseTimeout.*; remove "choices"/,
+        /^a\.mdx:13:30: warning: .* does not use the parameter "leaseTimeout".*; remove "choices"/,
       ),
     ]);
   });
@@ -91,7 +91,7 @@ describe('<Parameter>', () => {
 
 test.each(['Years', 'Outcomes'])('<%s> needs at least one scenario', (name) => {
   expect(problemsIn(`<${name} scenarios="," caption="x" />`)).toEqual([
-    expect.stringContaining('"scenarios" has no names; list at least one scenario'),
+    expect.stringContaining('the "scenarios" attribute is empty; list at least one scenario'),
   ]);
 });
 
@@ -106,7 +106,7 @@ describe('a <Simulation> question whose scenario had a different default run in 
 
   test('a <Simulation> with a question but no "run" attribute gets a warning if its default run changed since a release', () => {
     expect(problemsIn(text)).toEqual([
-      expect.stringMatching(/^a\.mdx:8:34: warning: .*; add run="lose-the-first-site" or /),
+      expect.stringMatching(/^a\.mdx:8:34: warning: .* by adding run="lose-the-first-site" or /),
     ]);
     expect(problemsIn(text.replace('/>', 'run="lose-the-first-site" />'))).toEqual([]);
   });

@@ -52,7 +52,7 @@ test('a failed scenario expectation is reported as a warning on its line', () =>
   expect(
     checkContent(contentWithOnly({ 'content/scenarios/mine.yaml': file })).map(formatProblem),
   ).toEqual([
-    'content/scenarios/mine.yaml:6:52: warning: expected owner NODE1 5m after the first action, but the result was NODE2',
+    'content/scenarios/mine.yaml:6:52: warning: expected the owner to be NODE1 (5m after the first action), but the result was NODE2',
   ]);
 });
 

@@ -18,13 +18,13 @@ try:
       - 0s power-off NODE1
 `;
   expect(problemsForFiles({ 'content/scenarios/small.yaml': text })).toEqual([
-    'content/scenarios/small.yaml:8:9: warning: "power-off NODE1" has no effect at 5s, so change or remove it: NODE1 is already off.',
+    'content/scenarios/small.yaml:8:9: warning: "power-off NODE1" has no effect at 5s. NODE1 is already off. Change or remove this action.',
   ]);
 });
 
 test('a refused action in <Do> or <Show> is a warning', () => {
   expect(problemsForTag('<Do action="power-on NODE1">on</Do>')).toEqual([
-    'a.mdx:8:10: warning: "power-on NODE1" has no effect at the start of the run, so change or remove it: NODE1 is already on.',
+    'a.mdx:8:10: warning: "power-on NODE1" has no effect at the start of the run. NODE1 is already on. Change or remove this action.',
   ]);
   expect(problemsForTag('<Show do="0s cut private, 1m cut private" />')).toEqual([
     expect.stringContaining('a.mdx:8:12: warning: "cut private" has no effect at 1m'),

@@ -35,10 +35,10 @@ test('the cloud witness example in the guide is valid', () => {
 
 describe('error messages for typing mistakes', () => {
   test.each([
-    ['version: 1', 'version 1', '2:1: a colon is missing after "version"; write version: 1'],
-    ['version: 1', 'version:1', '2:1: a space is missing after "version:"; write version: 1'],
-    ['id: a', 'id a', '5:5: a colon is missing after "id"; write id: a'],
-    ['label: ', 'label ', '6:5: a colon is missing after "label"; write label: Pull the plug'],
+    ['version: 1', 'version 1', '2:1: a colon is missing after "version"; write "version: 1"'],
+    ['version: 1', 'version:1', '2:1: a space is missing after "version:"; write "version: 1"'],
+    ['id: a', 'id a', '5:5: a colon is missing after "id"; write "id: a"'],
+    ['label: ', 'label ', '6:5: a colon is missing after "label"; write "label: Pull the plug"'],
     ['[0s', '[1,5s', '7:11: use a decimal point instead of a comma: 1.5s'],
     [
       '[0s power-off NODE1]',
@@ -64,7 +64,7 @@ describe('error messages for typing mistakes', () => {
   test('a time in the action of <Do> gets a suggestion to remove it', () => {
     const text = articleSource(`Now <Do action="0s power-off NODE1">try</Do>.\n\n${simulation}`);
     expect(problemsForFiles({ [path]: scenario, 'content/articles/a.mdx': text })).toEqual([
-      'a.mdx:8:9: this action cannot have a time; remove "0s" and write "power-off NODE1"',
+      'a.mdx:8:9: a start time is not allowed here; remove "0s" and write "power-off NODE1"',
     ]);
   });
 
@@ -81,11 +81,14 @@ describe('error messages for typing mistakes', () => {
     [
       '{at:1m, owner:NODE2}',
       [
-        '8:15: a space is missing after "at:"; write at: 1m',
-        '8:22: a space is missing after "owner:"; write owner: NODE2',
+        '8:15: a space is missing after "at:"; write "at: 1m"',
+        '8:22: a space is missing after "owner:"; write "owner: NODE2"',
       ],
     ],
-    ['{messagesLost:0}', ['8:15: a space is missing after "messagesLost:"; write messagesLost: 0']],
+    [
+      '{messagesLost:0}',
+      ['8:15: a space is missing after "messagesLost:"; write "messagesLost: 0"'],
+    ],
   ])('%s gets a suggestion to add each space, and no other error', (mapping, messages) => {
     expect(problemsAfterReplacing('NODE1]', `NODE1]\n    expect: [${mapping}]`)).toEqual(messages);
   });
@@ -93,7 +96,7 @@ describe('error messages for typing mistakes', () => {
   test('a line that may continue the previous value gets a suggestion to indent it', () => {
     const text = articleSource().replace("'A sample.'", 'A sample that\ngoes on here');
     expect(problemsForArticle(text)[0]).toContain(
-      ':4:1: a colon is missing after "goes"; write goes: on here, or indent the line by two spaces if it continues the text above',
+      ':4:1: a colon is missing after "goes"; write "goes: on here", or indent the line by two spaces if it continues the text above',
     );
   });
 
@@ -119,7 +122,7 @@ test('a .yml scenario is loaded, but is ignored with a warning if a .yaml file h
   };
   expect(problemsForFiles(files)).toEqual([]);
   expect(problemsForFiles({ ...files, [path]: scenario })).toEqual([
-    'content/scenarios/small.yml:1:1: warning: this file is ignored because small.yaml is used instead; keep only one of them',
+    'content/scenarios/small.yml:1:1: warning: this file is ignored because small.yaml is used instead; keep only one of the two files',
   ]);
 });
 

@@ -79,7 +79,7 @@ describe('curly quotes around a YAML value', () => {
     'curly quotes around a YAML value cause a warning in %s',
     (title) => {
       expect(problemsWithTitle(title)).toEqual([
-        `a.mdx:2:8: warning: the curly quotes will appear as part of the text; write 'Sample' with straight quotes, or write '${title}' to keep the curly quotes`,
+        `a.mdx:2:8: warning: the curly quotes will appear as part of the text; to remove them, write 'Sample'; to keep them, write '${title}'`,
       ]);
     },
   );

@@ -113,9 +113,11 @@ describe('simulate exit codes', () => {
     const result = runSimulate('scc-two-nodes --set recoveryDurationPerLog=5s');
     expect(result.code).toBe(1);
     expect(result.errorOutput).toMatch(
-      /^scc-two-nodes: expected outage at most 45\.2s, but the result was 13\d\.\d+s$/,
+      /^scc-two-nodes: expected an outage of at most 45\.2s, but the result was 13\d\.\d+s$/,
     );
-    expect(result.output).toMatch(/^ {2}FAIL {2}outage at most 45\.2s, but the result was/m);
+    expect(result.output).toMatch(
+      /^ {2}FAIL {2}expected an outage of at most 45\.2s, but the result was/m,
+    );
   });
 
   test('each violated invariant is reported once, at its first violation', () => {
@@ -155,8 +157,8 @@ describe('simulate exit codes', () => {
         'unexpected argument "x"; put each action in quotes, such as --do "60.2s power-off NODE1"',
       'scc-split --tri x': 'there is no option --tri; did you mean "--try"?',
       'scc-split --try cut':
-        'scc-split has no "try" entry named "cut"; did you mean "cut-the-heartbeat"?',
-      'scc-split --do': "Option '--do <value>' argument missing; use --help to see the options",
+        'scenario "scc-split" has no "try" entry named "cut"; did you mean "cut-the-heartbeat"?',
+      'scc-split --do': 'the --do option requires a value; use --help to see the options',
       'scc-split --do "1s cut privat"':
         '--do: "privat" is not a valid target for `cut`; did you mean "private"?',
       'scc-split --do "1 cut private"':
@@ -295,9 +297,11 @@ describe('simulate text output', () => {
     expect([code, errorOutput]).toEqual([0, '']);
     expect(output).toMatch(/^scc-two-nodes@1: Two-node cluster with shared storage\n/);
     expect(output).toMatch(/^\+0:00\.000 {3}\S.*NODE1.* {2,}\S/m);
-    expect(output).toMatch(/^Outage +4\d\.\d+s, \+0:00\.000 to \+0:4/m);
-    expect(output).toMatch(/^Groups .*EXMBX online on NODE2/m);
-    expect(output).toMatch(/^ {2}PASS {2}owner NODE2 5m after the first action$/m);
+    expect(output).toMatch(/^Outage +4\d\.\d+s in total, from \+0:00\.000 to \+0:4/m);
+    expect(output).toMatch(/^Groups .*EXMBX is online on NODE2/m);
+    expect(output).toMatch(
+      /^ {2}PASS {2}expected the owner to be NODE2 \(5m after the first action\)$/m,
+    );
     expect(output.split('\n').filter((line) => line.length > 100)).toEqual([]);
   });
 
@@ -317,7 +321,7 @@ describe('simulate text output', () => {
     const { output } = runSimulate('scc-two-nodes');
     const unwrapped = output.replaceAll(/\n +/g, ' ');
     expect(unwrapped).toContain(
-      'groups ClusterGroup 0, EXMBX 0; nodes NODE1 1, NODE2 0; networks private 3, public 3 (KB 286052; networks: GetClusterNetworkState)',
+      'Groups: ClusterGroup=0, EXMBX=0. Nodes: NODE1=1, NODE2=0. Networks: private=3, public=3. For the meaning of each code, see KB 286052',
     );
     expect(runSimulate('one-server').output).not.toContain('KB 286052');
   });

@@ -22,6 +22,6 @@ export function changedDefaultRunWarnings(
   const currentRunId = plans.get(name)?.scenario.tries[0]?.id;
   const isOverridden = builtInScenarioName(name, ids) !== name;
   if (previousRunId === undefined || currentRunId === undefined || isOverridden) return [];
-  const message = `the default run of ${name} is "${currentRunId}", but in an earlier release it was "${previousRunId}"; add run="${previousRunId}" or run="${currentRunId}" to specify which run this question is about`;
+  const message = `the default run of the scenario "${name}" has changed from "${previousRunId}" to "${currentRunId}"; specify which run this question is about by adding run="${previousRunId}" or run="${currentRunId}"`;
   return [{ ...question.location, message, isWarning: true }];
 }

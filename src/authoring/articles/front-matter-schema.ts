@@ -81,7 +81,7 @@ const ARTICLE_SCHEMA = strictMappingSchema('an article', {
   ],
   still: [
     optional(
-      strictMappingSchema('the "still" setting', {
+      strictMappingSchema('the thumbnail setting ("still")', {
         scenario: [nonEmptyTextSchema, 'The name of the scenario to show in the thumbnail'],
         run: [
           nonEmptyTextSchema,
@@ -107,5 +107,5 @@ export const ARTICLE_FRONT_MATTER_KEYS = describeSchemaKeys(ARTICLE_SCHEMA);
 export type ArticleFrontMatter = v.InferOutput<typeof ARTICLE_SCHEMA>;
 
 export function readArticleFrontMatter(file: SourceFile): ValidatedYaml<ArticleFrontMatter> {
-  return validateYaml(readFrontMatter(file, 'title, description, date, tags …'), ARTICLE_SCHEMA);
+  return validateYaml(readFrontMatter(file, ['title', 'description', 'date']), ARTICLE_SCHEMA);
 }

@@ -71,14 +71,14 @@ function explainInvalidAttribute(
     return `<${component}> does not support spread attributes; write each attribute as name="…"`;
   const attributeNames = attributeNamesOf(definition);
   if (!attributeNames.includes(name)) {
-    return `<${component}> has no attribute "${name}"; ${didYouMean(name, attributeNames)}`;
+    return `<${component}> has no attribute "${name}"; ${didYouMean(name, attributeNames, Infinity, 'attributes')}`;
   }
   if (typeof value === 'string') {
     if (value.trim() === '') return `"${name}" is empty; write a value between the quotes`;
     const choices = definition.choices?.[name];
     return choices === undefined || choices.includes(value)
       ? undefined
-      : `there is no ${name} "${value}"; ${didYouMean(value, choices)}`;
+      : `"${value}" is not a valid value for the "${name}" attribute; ${didYouMean(value, choices)}`;
   }
   return `the value of "${name}" must be text in quotes; write ${name}="…"`;
 }
@@ -111,7 +111,7 @@ class ComponentCollector {
     else if (COMPONENT_NAME.test(name) || RESERVED_ELEMENT_NAME.test(name)) {
       this.#reportError(
         node,
-        `there is no component <${name}>; ${didYouMean(name, MDX_COMPONENT_NAMES, Infinity)}`,
+        `there is no component <${name}>; ${didYouMean(name, MDX_COMPONENT_NAMES, Infinity, 'components')}`,
       );
     } else this.#warnOfLowerCaseComponent(node);
   }

@@ -14,7 +14,7 @@ const NO_TARGET_MESSAGE =
   'this anchor has no target; write the new anchor without "#" (YAML reads "#" as a comment), or a path such as /articles/other/#setup';
 
 const notAMappingMessage = ({ input }: { readonly input: unknown }): string =>
-  `${describeValue(input)} is not a mapping of anchors; write one "old-anchor: new-anchor" per line`;
+  `expected pairs of anchors but found ${describeValue(input)}; write one "old-anchor: new-anchor" pair on each line`;
 
 /** Schema of the `movedAnchors` front matter key. Its output maps each old anchor to a link. */
 export const MOVED_ANCHORS_SCHEMA = v.pipe(

@@ -1,4 +1,5 @@
 import { planOf } from '#model';
+import { quoteNames } from '#model/schema';
 import { describeResultBriefly } from '#presentation';
 import type { Table } from '#widgets/widget.ts';
 import { unknownNameProblems } from '../problems.ts';
@@ -25,7 +26,10 @@ export function scenarioListProblems(
   const names = parseScenarioList(scenarios.value);
   if (names.length === 0) {
     return [
-      { ...scenarios.location, message: '"scenarios" has no names; list at least one scenario' },
+      {
+        ...scenarios.location,
+        message: 'the "scenarios" attribute is empty; list at least one scenario',
+      },
     ];
   }
   return names.flatMap((name) => unknownNameProblems(scenarios.location, name, 'scenario', ids));
@@ -45,7 +49,7 @@ export function outcomesTableProblems(
   const missingRunProblems = names.flatMap((name) => {
     const missing = (requiredRunIds ?? []).filter((id) => runIdsOf(name)?.includes(id) === false);
     if (missing.length === 0) return [];
-    const message = `scenario "${name}" is missing "try" entries that are defined in "${names[0]}"; add ${missing.join(', ')}`;
+    const message = `scenario "${name}" is missing "try" entries that are defined in "${names[0]}"; add ${quoteNames(missing)} to its "try" list`;
     return [{ ...scenarios.location, message }];
   });
   return [...scenarioListProblems(use, ids), ...missingRunProblems];

@@ -100,7 +100,7 @@ function expectationProblems(
   return describeFailedExpectations(plan, { ...scriptedRun, expect: [parsed.expected] }).map(
     (failure) => ({
       ...location,
-      message: `"expect" does not match the simulation, so check the quiz’s answer: ${failure}`,
+      message: `"expect" does not match the simulation: ${failure}; check the quiz’s answer`,
       isWarning: true,
     }),
   );

@@ -32,12 +32,12 @@ export function unsupportedFaultWarnings({ attributes }: MdxComponentUsage): Pro
   if (setting && !settings.includes(setting.value))
     return warningAt(
       setting,
-      `has no setting "${setting.value}", so the setting has no effect; use ${listAlternatives(settings)}`,
+      `ignores setting="${setting.value}"; change the value to ${listAlternatives(settings)}`,
     );
   if (until && !(run.fault && canRepair(run)))
     return warningAt(
       until,
-      'has no repair for this combination of "does" and "setting"; remove the "until" attribute',
+      'cannot show a recovery for these values of "does" and "setting"; remove the "until" attribute',
     );
   return [];
 }

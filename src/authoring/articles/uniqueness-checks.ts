@@ -9,12 +9,12 @@ export interface UniqueUrlOrSeriesPosition {
   /** The wording for error messages, such as "already uses the URL /old/". */
   readonly description: string;
   readonly location: SourceLocation;
-  /** The series part that the article belongs to, such as "part 3 of exchange". */
+  /** The series part that the article belongs to, such as `part 3 of the series "exchange"`. */
   readonly part?: string;
 }
 
 function describePosition(part: string, order: number): string {
-  return order === 1 ? `is already ${part}` : `already has order ${order} in ${part}`;
+  return order === 1 ? `is already ${part}` : `already has "order: ${order}" in ${part}`;
 }
 
 /** Returns the values that must be unique to an article: its series position and URL aliases. */
@@ -32,7 +32,7 @@ export function urlsAndSeriesPositionOf({
     },
   );
   if (part === undefined || series === undefined) return uniqueValues;
-  const name = `part ${part} of ${series}`;
+  const name = `part ${part} of the series "${series}"`;
   const location = locationOf([order === undefined ? 'part' : 'order']);
   return [
     { description: describePosition(name, order ?? 1), location, part: name },
@@ -54,7 +54,7 @@ export function duplicateUrlOrPositionProblems(
   const ownerByValue = new Map<string, string>([
     ...reservedPaths.map((url) => [`already uses the URL ${url}`, 'the site'] as const),
     ...[...articles.keys()].map(
-      (slug) => [`already uses the URL /articles/${slug}/`, slug] as const,
+      (slug) => [`already uses the URL /articles/${slug}/`, `the article "${slug}"`] as const,
     ),
   ]);
   const claimed = new Set(
@@ -67,12 +67,12 @@ export function duplicateUrlOrPositionProblems(
     let order = 1;
     while (claimed.has(describePosition(part, order))) order += 1;
     claimed.add(describePosition(part, order));
-    return `set "order: ${order}" in one of the two articles`;
+    return `set "order: ${order}" in either that article or this one`;
   };
   return [...articles].flatMap(([slug, { uniqueValues }]) =>
     uniqueValues.flatMap(({ description, location, part }): Problem[] => {
       const owner = ownerByValue.get(description);
-      ownerByValue.set(description, owner ?? slug);
+      ownerByValue.set(description, owner ?? `the article "${slug}"`);
       if (owner === undefined && !usedByPages.has(description)) return [];
       const message = `${owner ?? 'the site'} ${description}; ${adviceFor(part)}`;
       return [{ ...location, message, ...(owner === undefined && { isWarning: true }) }];

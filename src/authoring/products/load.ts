@@ -92,7 +92,7 @@ function answerProblems(
     ...(missing.length > unknown.length ? [incomplete] : []),
     ...extraTimings.map((id) => ({
       ...locationOf(['answers', id, 'timing'], 'key'),
-      message: `the chart already uses the timing in "${chartedTopicId}"; remove "timing" from one of the two answers`,
+      message: `only one answer can have a "timing" key, because the chart shows one timing for each product; remove the key here or from "${chartedTopicId}"`,
     })),
   ];
 }

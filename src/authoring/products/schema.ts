@@ -96,7 +96,7 @@ const LOG_MESSAGE_SCHEMA = strictMappingSchema('a log message', {
 });
 
 const notAnswersMessage = ({ input }: { readonly input: unknown }): string =>
-  `expected answers but found ${describeValue(input)}; write each topic ID as a key, with its answer indented below it`;
+  `"answers" must be a mapping, not ${describeValue(input)}; write each topic ID as a key, with its answer indented below it`;
 
 export const PRODUCT_SCHEMA = strictMappingSchema('a product', {
   name: [nonEmptyTextSchema, 'The product name.'],
@@ -150,11 +150,11 @@ const TOPIC_SIMULATION_SCHEMA = strictMappingSchema('a simulation', {
   ],
   product: [
     optional(nonEmptyTextSchema),
-    'The name of the simulated product’s file in content/products. Omit this key if the product has no file.',
+    'The product that the simulation shows. Specify the name of a file in content/products, or omit this key if there is no file for the product.',
   ],
   productPageOnly: [
     optional(booleanSchema),
-    'Set to true to leave the link out of the overview of all products. The link then appears only on the product page.',
+    'Set to true to link to this simulation only from the product page, and not from the product overview.',
   ],
 });
 

@@ -94,7 +94,7 @@ function fixKeySeparator(lines: readonly string[], line: number): LineFix | unde
   const alternative = mayContinueText
     ? ', or indent the line by two spaces if it continues the text above'
     : '';
-  const advice = `a ${missing} is missing after "${key}${colon ?? ''}"; write ${correctedEntry}${alternative}`;
+  const advice = `a ${missing} is missing after "${key}${colon ?? ''}"; write "${correctedEntry}"${alternative}`;
   return { line, correctedLine: prefix + correctedEntry, advice };
 }
 

@@ -104,7 +104,7 @@ export function importPosts(
   const [sourcePath = '', ...extraArgs] = args;
   if (sourcePath === '' || sourcePath.startsWith('-') || extraArgs.length > 0) {
     return invalidInputResult(
-      'expected one folder or file, such as: npm run import -- ../old-blog/_posts',
+      'specify one folder or file, for example: npm run import -- ../old-blog/_posts',
     );
   }
   if (!existsSync(sourcePath))

@@ -40,7 +40,9 @@ export function installAndRunScript(script, args) {
   process.on('SIGTERM', () => child.kill('SIGTERM'));
   onNpmExit(() => child.kill('SIGTERM'));
   child.on('error', (error) => {
-    console.error(`${node} could not be started: ${error.message}`);
+    console.error(
+      `Node.js could not be started from ${node}. The system error was: ${error.message}`,
+    );
     process.exit(1);
   });
   child.on('exit', (code, signal) => process.exit(code ?? (signal === 'SIGINT' ? 130 : 1)));

@@ -81,6 +81,9 @@ export function runNpm(folder, args, options = {}) {
     shell: !isNodeScript && process.platform === 'win32',
     ...options,
   });
-  if (result.error) console.error(`npm could not be started: ${result.error.message}`);
+  if (result.error)
+    console.error(
+      `npm could not be started. Check that it is installed and on your PATH. The system error was: ${result.error.message}`,
+    );
   return result.status ?? 1;
 }

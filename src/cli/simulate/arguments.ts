@@ -21,9 +21,15 @@ export function readArguments<Options extends NonNullable<ParseArgsConfig['optio
     const unknown = /^Unknown option '(-[^']*)'/.exec(message)?.[1];
     if (unknown !== undefined) {
       const names = Object.keys(options).map((name) => `--${name}`);
-      throw new UsageError(`there is no option ${unknown}; ${didYouMean(unknown, names)}`);
+      throw new UsageError(
+        `there is no option ${unknown}; ${didYouMean(unknown, names, Infinity, 'options')}`,
+      );
     }
-    throw new UsageError(`${message.split(/\.?\n|\. /)[0]}; use --help to see the options`);
+    const withoutValue = /(--[\w-]+) <value>' argument missing/.exec(message)?.[1];
+    const problem = withoutValue
+      ? `the ${withoutValue} option requires a value`
+      : message.split(/\.?\n|\. /)[0];
+    throw new UsageError(`${problem}; use --help to see the options`);
   }
 }
 

@@ -44,7 +44,7 @@ function findScriptedRun(
   if (found) return found;
   const names = tries.map((candidate) => candidate.id);
   throw new UsageError(
-    `${id} has no "try" entry named "${scriptedRun}"; ${didYouMean(scriptedRun, names)}`,
+    `scenario "${id}" has no "try" entry named "${scriptedRun}"; ${didYouMean(scriptedRun, names)}`,
   );
 }
 

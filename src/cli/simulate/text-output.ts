@@ -32,7 +32,7 @@ function formatFinalStateCodes({ run }: SimulationResult, finalState: FinalClust
   if (!plan.quorum) return '';
   const world = run.worldAt(run.end);
   const formatCodes = (codes: readonly (readonly [string, number])[]): string =>
-    codes.map(([id, code]) => `${id} ${code}`).join(', ');
+    codes.map(([id, code]) => `${id}=${code}`).join(', ');
   const groups = Object.entries(finalState.groups).map(
     ([id, { state }]) => [id, STATE_CODES.group[state]] as const,
   );
@@ -43,7 +43,7 @@ function formatFinalStateCodes({ run }: SimulationResult, finalState: FinalClust
     ({ value }, networkIndex) =>
       [plan.internalNetworks[networkIndex] ?? '', STATE_CODES.network[value]] as const,
   );
-  return `groups ${formatCodes(groups)}; nodes ${formatCodes(nodes)}; networks ${formatCodes(networks)}`;
+  return `Groups: ${formatCodes(groups)}. Nodes: ${formatCodes(nodes)}. Networks: ${formatCodes(networks)}. For the meaning of each code, see KB 286052 (groups and nodes) and the GetClusterNetworkState documentation (networks).`;
 }
 
 const MAX_EVENT_WIDTH = 62;
@@ -141,12 +141,12 @@ function formatFinalGroupStates(
   return scenario.groups
     .map(({ id, name }) => {
       const { state = '', owner = 'none', believedBy = [] } = groups[id] ?? {};
-      const where = owner === 'none' ? `, and ${noOwnerReason}` : ` on ${owner}`;
+      const where = owner === 'none' ? ` (${noOwnerReason})` : ` on ${owner}`;
       const splitBrainNote =
         believedBy.length > 1 ? ` (${believedBy.join(' and ')} each claim to own it)` : '';
-      return `${name} ${state}${where}${splitBrainNote}`;
+      return `${name} is ${state}${where}${splitBrainNote}`;
     })
-    .join(', ');
+    .join('; ');
 }
 
 function formatSummary(simulation: SimulationResult, from: Instant, columns: number): string[] {
@@ -160,7 +160,7 @@ function formatSummary(simulation: SimulationResult, from: Instant, columns: num
   );
   const outages = outcome.outages.map((outage) => {
     const isOver = outage.to < run.end;
-    return `${formatElapsed(from, outage.from)} ${isOver ? `to ${formatElapsed(from, outage.to)}` : 'onwards (still down when the run ends)'}`;
+    return `from ${formatElapsed(from, outage.from)} to ${isOver ? formatElapsed(from, outage.to) : 'the end of the run (the service is still down)'}`;
   });
   const finalState = finalClusterStateOf(simulation);
   const { nodes, groups } = finalState;
@@ -168,10 +168,10 @@ function formatSummary(simulation: SimulationResult, from: Instant, columns: num
   const isStillDown = outcome.outages.some(({ to }) => to >= run.end) && !run.execution.unfinished;
   const recovery = isStillDown ? findLeastCostlyRecovery(run.execution) : null;
   const rows = [
-    ['Outage', [formatDuration(outcome.downtimeMs), ...outages].join(', ')],
+    ['Outage', [`${formatDuration(outcome.downtimeMs)} in total`, ...outages].join(', ')],
     ...(recovery?.actions ?? []).map(({ label, action }, index) => [
-      index === 0 ? 'To recover' : 'Then',
-      `${label}: ${action}`,
+      index === 0 ? 'How to fix' : '',
+      `Step ${index + 1}: ${label} (${action})`,
     ]),
     ...(recovery ? [['Cost', describeRecoveryCost(recovery)]] : []),
     ['Phases', formatPhases(outcome) || 'none'],
@@ -185,9 +185,9 @@ function formatSummary(simulation: SimulationResult, from: Instant, columns: num
     ],
     ['Groups', formatFinalGroupStates(scenario, groups)],
     ['Nodes', scenario.nodes.map(({ id }) => `${id} ${nodes[id]?.state ?? ''}`).join(', ')],
-    ...(codes === '' ? [] : [['Codes', `${codes} (KB 286052; networks: GetClusterNetworkState)`]]),
+    ...(codes === '' ? [] : [['State codes', codes]]),
   ];
-  const width = timeWidth(simulation, from);
+  const width = Math.max(timeWidth(simulation, from), ...rows.map(([label = '']) => label.length));
   return formatTextTable(rows, [width, Math.max(MIN_REASON_WIDTH, columns - width - 2)]);
 }
 
@@ -221,7 +221,7 @@ export function formatRunAsText(simulation: SimulationResult, columns: number): 
   const from = run.execution.run.actions[0]?.at ?? run.plan.scenario.start;
   const results = expectations.map(
     ({ holds, expected, found }) =>
-      `  ${holds ? 'PASS' : 'FAIL'}  ${expected}${holds ? '' : `, but the result was ${found}`}`,
+      `  ${holds ? 'PASS' : 'FAIL'}  expected ${expected}${holds ? '' : `, but the result was ${found}`}`,
   );
   const heading = `Expected results${hasTimeLimit ? ' (for the whole run, including the time after --until)' : ''}`;
   return [

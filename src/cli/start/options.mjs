@@ -32,9 +32,13 @@ export function parseStartOptions(args) {
     }));
   } catch (error) {
     const firstSentence = String(error instanceof Error ? error.message : error).split(/\n|\. /)[0];
+    const problem = firstSentence?.replace(
+      /^Option '(\S+) <value>' argument missing/,
+      'The $1 option requires a value',
+    );
     return {
       type: 'bad',
-      reason: `${firstSentence}; the options are --port N, --host ADDRESS, --help.`,
+      reason: `${problem}; the options are --port N, --host ADDRESS, --help.`,
     };
   }
   if (values.help) return { type: 'help' };

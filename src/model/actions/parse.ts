@@ -40,7 +40,8 @@ export interface ActionParseContext extends Pick<Plan, 'parts'> {
  */
 export type UnknownNameHintBuilder = (given: string, names: readonly string[]) => string;
 
-const listValidNames: UnknownNameHintBuilder = (_given, names) => `use one of: ${names.join(', ')}`;
+const listValidNames: UnknownNameHintBuilder = (_given, names) =>
+  names.length > 0 ? `use one of: ${names.join(', ')}` : 'this scenario has none';
 
 const PROPERTY_NAMES = Object.keys(CLUSTER_PROPERTIES) as readonly PropertyName[];
 
@@ -58,7 +59,7 @@ function findIgnoringCase<Name extends string>(
 }
 
 const kindWithArticle = (kind: ClusterComponentKind): string =>
-  kind === 'array' ? 'the array' : `a ${kind}`;
+  kind === 'array' ? 'a disk array' : `a ${kind.replace('-', ' ')}`;
 
 class ArgumentParser {
   readonly #parts: readonly ClusterComponent[];
@@ -82,7 +83,7 @@ class ArgumentParser {
       this.#parts.some(({ kind }) => kind === wanted),
     );
     const problem = wrongKindPart
-      ? `"${wrongKindPart.id}" is ${kindWithArticle(wrongKindPart.kind)}, but \`${this.#verb}\` applies to ${describeList(kindsInScenario.map(kindWithArticle)).replace(' and ', ' or ') || 'nothing in this scenario'}`
+      ? `"${wrongKindPart.id}" is ${kindWithArticle(wrongKindPart.kind)}, but \`${this.#verb}\` applies to ${describeList((ids.length > 0 ? kindsInScenario : kinds).map(kindWithArticle)).replace(' and ', ' or ')}`
       : `"${text}" is not a valid target for \`${this.#verb}\``;
     throw new ActionError(`${problem}; ${this.#hint(text, ids)}`);
   }
@@ -134,14 +135,17 @@ class ArgumentParser {
     const property = findIgnoringCase(PROPERTY_NAMES, name.slice(dotIndex + 1));
     if (!property) {
       const given = name.slice(dotIndex + 1);
-      throw new ActionError(`unknown property "${given}"; ${this.#hint(given, PROPERTY_NAMES)}`);
+      throw new ActionError(
+        `\`set\` does not support the property "${given}"; ${this.#hint(given, PROPERTY_NAMES)}`,
+      );
     }
     const { of } = CLUSTER_PROPERTIES[property];
     const isClusterProperty = of === 'cluster';
     if (isClusterProperty !== dotIndex < 0) {
-      const form = isClusterProperty ? property : `${of.toUpperCase()}.${property}`;
       throw new ActionError(
-        `${property} is a property of ${isClusterProperty ? 'the cluster' : kindWithArticle(of)}; write it as ${form}`,
+        isClusterProperty
+          ? `${property} is a cluster property; remove "${name.slice(0, dotIndex + 1)}" before it`
+          : `${property} is a ${of} property; write it as ${of.toUpperCase()}.${property}`,
       );
     }
     const part = isClusterProperty ? null : this.parsePartId(name.slice(0, dotIndex), [of]);

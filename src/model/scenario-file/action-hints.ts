@@ -76,10 +76,10 @@ function hintFor(
       return `for ${part.id}, use ${new Intl.ListFormat('en-GB', { type: 'disjunction' }).format(verbs)}`;
     const keyword = FIRST_API_KEYWORDS.includes(names[0] ?? '') ? names[Number(given)] : undefined;
     if (keyword !== undefined)
-      return `use "${keyword}", which corresponds to the API value ${given}`;
+      return `this property takes a name instead of a number, so use "${keyword}"`;
     const parameter = names.includes('SameSubnetDelay') ? parameterForProperty(given) : undefined;
     if (parameter !== undefined)
-      return `this property is a simulation parameter, so set it with --set ${parameter}=VALUE or the "parameters" key in a scenario file`;
+      return `change the equivalent simulation parameter instead, with --set ${parameter}=VALUE or the "parameters" key in a scenario file`;
     return hintListingValidNames(given, names);
   };
 }
@@ -90,7 +90,9 @@ const isVerb = (word: string): boolean => actionVerbs().some((verb) => verb === 
 export function parseActionWithHints(plan: ActionParseContext, text: string): Action {
   const [, time, action] = /^\s*(\d[\d.]*(?:ms|[smhd])?)\s+(\S.*)$/.exec(text) ?? [];
   if (action !== undefined)
-    throw new ActionError(`this action cannot have a time; remove "${time}" and write "${action}"`);
+    throw new ActionError(
+      `a start time is not allowed here; remove "${time}" and write "${action}"`,
+    );
   return parseAction(plan, text, hintFor(plan.parts, text));
 }
 

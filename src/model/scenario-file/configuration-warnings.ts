@@ -20,7 +20,7 @@ const carriesHeartbeats = ({ role }: NetworkDefinition): boolean =>
 const independentNetworks: WarningCheck = ({ networks, replicas, databases }) => {
   const heartbeatNetworks = networks.filter(carriesHeartbeats);
   if (heartbeatNetworks.length > 1 || replicas.length > 0 || databases.length > 0) return [];
-  return `Heartbeats use only one network (${joinIds(heartbeatNetworks.map(({ id }) => id))}). A cluster needs two independent networks between its nodes (KB 258750)`;
+  return `Heartbeats use only one network ("${joinIds(heartbeatNetworks.map(({ id }) => id))}"). A cluster needs two independent networks between its nodes (KB 258750)`;
 };
 
 const teamedHeartbeat: WarningCheck = ({ profile, networks }) =>
@@ -30,7 +30,7 @@ const teamedHeartbeat: WarningCheck = ({ profile, networks }) =>
         .filter(({ teamed, role }) => teamed && role === 'internal')
         .map(
           ({ id }) =>
-            `The heartbeat network ${id} uses teamed network adapters, which is not supported (KB 258750)`,
+            `The heartbeat network "${id}" uses teamed network adapters. This configuration is not supported (KB 258750)`,
         );
 
 const clientOnlyNetwork: WarningCheck = ({ profile, networks }) =>
@@ -40,7 +40,7 @@ const clientOnlyNetwork: WarningCheck = ({ profile, networks }) =>
         .filter(({ role }) => role === 'client')
         .map(
           ({ id }) =>
-            `Network ${id} has the client-only role, which Windows Server 2008 and later do not support. Choose another role (see the Role property in the Failover Cluster API documentation)`,
+            `The network "${id}" has the client-only role, which Windows Server 2008 and later do not support. Choose another role (see the Role property in the Failover Cluster API documentation)`,
         );
 
 const subnets: WarningCheck = ({ profile, nodes }) =>
@@ -82,12 +82,12 @@ const powerFeeds: WarningCheck = ({ feeds, nodes, switches, arrays: [array], net
     const unpowered = switches.filter(dependsOnFeed).map(({ id }) => id);
     const lost = [
       ...(nodes.every(dependsOnFeed) ? ['every node'] : []),
-      ...(array && dependsOnFeed(array) ? ['the array'] : []),
+      ...(array && dependsOnFeed(array) ? ['the disk array'] : []),
       ...networks
         .filter(
           (one) => one.switches.length > 0 && one.switches.every((id) => unpowered.includes(id)),
         )
-        .map(({ id }) => `network ${id}`),
+        .map(({ id }) => `the network "${id}"`),
     ];
     return lost.length === 0
       ? []
@@ -107,7 +107,7 @@ const commonSwitches: WarningCheck = ({ networks, switches }) =>
           .filter(({ role }) => role === 'client' || role === 'mixed')
           .map(
             (network) =>
-              `Network ${network.id} depends on a single switch (${id}). ${REDUNDANCY} (${REDUNDANCY_SOURCE})`,
+              `The network "${network.id}" depends on a single switch (${id}). ${REDUNDANCY} (${REDUNDANCY_SOURCE})`,
           );
   });
 
@@ -130,14 +130,14 @@ const databaseDisks: WarningCheck = (scenario) => {
   const databases = allResources.filter(({ type }) => type === 'mailbox-database');
   return databases.flatMap(({ id, dependsOn, dependsOnAny, filesOn }) => {
     if (filesOn.length === 0) {
-      return `Database ${id} has no disk dependency. Add a dependency on each disk that holds its files (${DISK_DEPENDENCY_SOURCE})`;
+      return `The database "${id}" has no disk dependency. Add a dependency on each disk that holds its files (${DISK_DEPENDENCY_SOURCE})`;
     }
     return filesOn
       .map((number) => scenario.disks[number]?.id ?? '')
       .filter((disk) => dependsOnAny || !dependsOn.includes(resourceOfDisk[disk]?.id ?? ''))
       .map(
         (disk) =>
-          `Database ${id} has files on disk ${disk} but has no dependency on that disk. The cluster might try to mount the database before the disk is online, or on a node that does not own the disk (${DISK_DEPENDENCY_SOURCE})`,
+          `The database "${id}" has files on disk ${disk} but has no dependency on that disk. The cluster might try to mount the database before the disk is online, or on a node that does not own the disk (${DISK_DEPENDENCY_SOURCE})`,
       );
   });
 };
@@ -185,7 +185,7 @@ const quorumModel: WarningCheck = ({ quorum, profile, nodes, arrays: [array] }) 
     return `Microsoft recommends a disk witness ("node-and-disk-majority") for a single copy cluster. This scenario uses a ${witnessTypeOf(quorum)?.name}, which is intended for clusters in which each node has its own copy of the data (see TechNet article bb676571)`;
   }
   return witnessTypeOf(quorum) && !isEven
-    ? `With ${nodeCount}, a witness makes the total number of votes even, so it adds no fault tolerance. A failed witness then reduces the number of node failures that the cluster can survive (based on TechNet article cc773510)`
+    ? `With ${nodeCount}, a witness makes the total number of votes even, so it adds no fault tolerance. If the witness fails, the cluster survives fewer node failures than a cluster that has no witness (based on TechNet article cc773510)`
     : [];
 };
 

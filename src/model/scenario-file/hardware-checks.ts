@@ -114,9 +114,11 @@ const checkControllers: ScenarioConsistencyCheck = (file) => {
   // Invalid nodes are reported by another check.
   if (pathCounts.length === 0) return [];
   return controllerEntries.slice(Math.max(...pathCounts)).flatMap(([index, id]) => {
-    const remedy =
-      index === 1 ? 'set "paths: 2" on a node or remove the controller' : 'remove the controller';
-    const message = `no storage path connects to controller ${id} (path 1 uses the first controller and path 2 the second); ${remedy}`;
+    const reasonAndRemedy =
+      index === 1
+        ? 'every node has only one storage path; set "paths: 2" on a node or remove the controller'
+        : 'a node has at most two storage paths; remove the controller';
+    const message = `the controller "${id}" is never used, because ${reasonAndRemedy}`;
     return invalidValueProblem(['storage', 'controllers', index], message);
   });
 };
@@ -169,7 +171,7 @@ const checkMountPoints: ScenarioConsistencyCheck = (file) => {
     if (letter.startsWith(`${rootDisk.letter}\\`)) return [];
     return invalidValueProblem(
       path,
-      `${letter} is not a folder on disk ${root}, which is drive ${rootDisk.letter}; correct "letter" or "root"`,
+      `the mount point ${letter} must start with the drive letter of its root disk (${rootDisk.letter}); correct "letter", or set "root" to another disk`,
     );
   });
 };

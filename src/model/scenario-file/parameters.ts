@@ -66,7 +66,7 @@ export function parseParameter(
       throw new ParameterError(`${name} cannot be ${describeValue(value)}; ${hoursProblem}`);
     if (parameter.only && !parameter.only.includes(parsed))
       throw new ParameterError(
-        `${name} cannot be ${describeValue(value)}; use one of: ${parameter.only.join(', ')}`,
+        `${name} cannot be ${describeValue(value)}; use one of these values: ${parameter.only.join(', ')}`,
       );
     if (parsed >= min && parsed <= max) return { name, value: parsed };
   } catch (error) {

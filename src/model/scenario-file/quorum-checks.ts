@@ -29,7 +29,7 @@ const checkQuorumModel: ScenarioConsistencyCheck = (file) => {
   const type = witnessTypeOf(file.quorum);
   if (!type || file.profile === undefined || !isOlderWindowsVersion(file.profile, type.since))
     return [];
-  const message = `${type.quorumModel} requires ${WINDOWS_VERSION_NAMES[type.since]} or later; choose another quorum model or change "profile"`;
+  const message = `the quorum model "${type.quorumModel}" requires ${WINDOWS_VERSION_NAMES[type.since]} or later; choose another quorum model or change "profile"`;
   return invalidValueProblem(['quorum'], message);
 };
 
@@ -60,7 +60,7 @@ const checkQuorumDisk: ScenarioConsistencyCheck = (file) => {
   }
   const suggestion = `storage: { disks: [{ id: ${quorumDisks[0]?.[1].id}, holds: data }] }`;
   return problemWith(
-    `the quorum model ${quorumModel} does not use a quorum disk; write "${suggestion}"`,
+    `the quorum model "${quorumModel}" does not use a quorum disk; write "${suggestion}"`,
   );
 };
 
@@ -76,7 +76,7 @@ const checkWitness: ScenarioConsistencyCheck = (file) => {
   if (quorumModel === undefined) return networkProblems;
   const usesWitness = usesRemoteWitness(quorumModel);
   if (usesWitness && !('witness' in file)) {
-    const message = `${quorumModel} requires a ${witnessTypeOf(quorumModel)?.name}; add the key "witness"`;
+    const message = `the quorum model "${quorumModel}" requires a ${witnessTypeOf(quorumModel)?.name}; add the key "witness"`;
     return invalidValueProblem(['quorum'], message);
   }
   if (usesWitness || !('witness' in file)) return networkProblems;
@@ -94,7 +94,7 @@ const checkWitnessRestrictions: ScenarioConsistencyCheck = (file) => {
   const id = file.witness?.id;
   if (type.canBeInSite || id === undefined) return problems;
   const misplaced = definedItemsWithIndex(file.sites).flatMap(([index, { parts }]) => {
-    const message = `a ${type.name} is not located in either site; remove ${id} from this list`;
+    const message = `a ${type.name} is not located in either site; remove "${id}" from this list`;
     return parts?.includes(id)
       ? invalidValueProblem(['sites', index, 'parts', parts.indexOf(id)], message)
       : [];

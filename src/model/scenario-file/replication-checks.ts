@@ -58,7 +58,7 @@ const checkAvailabilityGroup: ScenarioConsistencyCheck = (file) => {
     ...('possible-owners' in first.resource
       ? invalidKeyProblem(
           [...first.path, 'possible-owners'],
-          'Remove the "possible-owners" key, because SQL Server manages the possible owners of an availability group',
+          'SQL Server manages the possible owners of an availability group; remove "possible-owners"',
         )
       : []),
     ...(first.owner !== undefined &&
@@ -149,7 +149,7 @@ function serverProblems(
     invalidValueProblem([...path, 'server'], message);
   if (nodes.length !== 2)
     return problemWith(
-      `a cluster with a copy on each node must have two nodes, but this cluster has ${nodes.length}`,
+      `a cluster that keeps a database copy on each node must have exactly 2 nodes, but this cluster has ${nodes.length}`,
     );
   const { owner } =
     definedItemsWithIndex(file.groups).find(([, { id }]) => id === file.subject)?.[1] ?? {};

@@ -5,6 +5,7 @@ import { RETRY_DISABLED } from '../cluster/properties/definitions.ts';
 import { startFaultReasonsFor } from '../startup-faults/definitions.ts';
 import { checkReference, checkReferences } from './reference-checks.ts';
 import { resolveFileParameters } from './parameters.ts';
+import { suggestOneOf } from './suggestions.ts';
 import {
   idsIfAllValid,
   idsOf,
@@ -48,11 +49,14 @@ const checkTypeSpecificKeys: ResourceCheck = ({ resource, path }) => {
   return Object.entries(TYPE_SPECIFIC_KEYS).flatMap(([key, [keyType, requirement]]) => {
     const hasKey = key in resource;
     if (hasKey && keyType !== type) {
-      const message = `"${key}" does not apply to a resource of type ${type}; remove this key`;
+      const message = `"${key}" does not apply to a resource of type "${type}"; remove this key`;
       return invalidKeyProblem([...path, key], message);
     }
     return !hasKey && keyType === type && requirement === 'needed'
-      ? invalidValueProblem(path, `a resource of type ${type} is missing the required key "${key}"`)
+      ? invalidValueProblem(
+          path,
+          `a resource of type "${type}" is missing the required key "${key}"`,
+        )
       : [];
   });
 };
@@ -62,7 +66,7 @@ const checkHardwareReferences: ResourceCheck = ({ file, resource, path }) => {
   const diskIds = idsIfAllValid(file.storage?.disks);
   const role = definedItemsWithIndex(file.networks).find(([, { id }]) => id === network)?.[1].role;
   const isClosedToClients = network !== undefined && (role === 'internal' || role === 'none');
-  const message = `clients cannot reach network ${network} because its role is "${role}"; choose a network with the role "client" or "mixed"`;
+  const message = `clients cannot reach the network "${network}" because its role is "${role}"; choose a network with the role "client" or "mixed"`;
   return [
     ...checkReference([...path, 'disk'], disk, 'disk', diskIds),
     ...checkReferences([...path, 'disks'], disks, 'disk', diskIds),
@@ -171,8 +175,8 @@ const checkStartFault: ResourceCheck = ({ file, resource, path }) => {
   const { refuses, type } = resource;
   if (refuses?.reason === undefined || type === undefined || file.profile === undefined) return [];
   const reasons: readonly string[] = startFaultReasonsFor(type, file.profile);
-  const remedy = reasons.length > 0 ? `use one of: ${reasons.join(', ')}` : 'remove "refuses"';
-  const message = `this reason does not apply to a resource of type ${type} on ${file.profile}; ${remedy}`;
+  const remedy = reasons.length > 0 ? suggestOneOf(reasons) : 'remove "refuses"';
+  const message = `a resource of type "${type}" cannot have the start failure "${refuses.reason}" in the profile "${file.profile}"; ${remedy}`;
   const keyPath = [...path, 'refuses'];
   return [
     ...checkReferences([...keyPath, 'on'], refuses.on, 'node', idsIfAllValid(file.nodes)),

@@ -1,7 +1,6 @@
 import * as v from 'valibot';
 import { ActionError } from '../actions/error.ts';
 import { LIMITS } from '../kernel/limits.ts';
-import { formatDuration } from '../wording/duration.ts';
 import type { Plan } from '../scenario/plan.ts';
 import type { Expectation } from '../scenario/types.ts';
 import { camelCaseKeys } from './convert.ts';
@@ -56,7 +55,8 @@ function hasValidPartIds(file: PartialScenarioFile): boolean {
   );
 }
 
-const TOO_LATE = `a run can last at most ${formatDuration(LIMITS.longestRun)}, including the time before "start"; choose an earlier time`;
+const TOO_LATE =
+  'this time is too late, because a run can last at most 11 years, including the initial period set by "start"; choose an earlier time';
 
 const checkActions: ScenarioConsistencyCheck = (file) => {
   if (!hasValidPartIds(file)) return [];
@@ -117,7 +117,9 @@ function expectationProblems(
         )
       : []),
     ...(!isPointInTime && isForWholeRun && 'at' in expected
-      ? problemWith('"outage", "messagesLost" and "never" apply to the whole run; remove "at"')
+      ? problemWith(
+          '"at" has no effect on "outage", "messagesLost" or "never", because they apply to the whole run; remove "at"',
+        )
       : []),
     ...(outage && !('atLeast' in outage) && !('atMost' in outage)
       ? problemWith('an expected outage needs "atLeast", "atMost" or both')

@@ -1,5 +1,6 @@
 import { distance } from 'fastest-levenshtein';
 import type { UnknownNameHintBuilder } from '../actions/parse.ts';
+import { describeList } from '../wording/counts-and-lists.ts';
 
 const MAX_LISTED_NAMES = 14;
 
@@ -37,11 +38,24 @@ function visibleTextOf(name: string): string {
     .trim();
 }
 
+/** Formats names as `"a", "b" and "c"`. */
+export function quoteNames(names: readonly string[]): string {
+  return describeList(names.map((name) => `"${name}"`));
+}
+
+/** Tells the author to use one of the names. A short list is written as part of the sentence. */
+export function suggestOneOf(names: readonly string[], pluralNoun = 'values'): string {
+  return names.length <= 2
+    ? `use ${names.map((name) => `"${name}"`).join(' or ')}`
+    : `use one of these ${pluralNoun}: ${names.join(', ')}`;
+}
+
 /** Returns a hint for an unknown name: the closest valid name, and all of them if there are few. */
 export function didYouMean(
   text: string,
   names: readonly string[],
   maxListed = MAX_LISTED_NAMES,
+  pluralNoun = 'values',
 ): string {
   const [name, isNear] = closestName(text, names);
   if (name === undefined) return 'none are defined';
@@ -50,13 +64,13 @@ export function didYouMean(
   }
   const canListAll = names.length <= maxListed;
   if (!isNear)
-    return canListAll ? `use one of: ${names.join(', ')}` : `the closest match is "${name}"`;
-  return `did you mean "${name}"?${canListAll && names.length > 1 ? ` (valid values: ${names.join(', ')})` : ''}`;
+    return canListAll ? suggestOneOf(names, pluralNoun) : `the closest match is "${name}"`;
+  return `did you mean "${name}"?${canListAll && names.length > 1 ? ` (valid ${pluralNoun}: ${names.join(', ')})` : ''}`;
 }
 
 /** A hint for actions that always lists every valid name, so that users can discover verbs. */
 export const hintListingValidNames: UnknownNameHintBuilder = (text, names) =>
-  didYouMean(text, names, Infinity);
+  names.length > 0 ? didYouMean(text, names, Infinity) : 'this scenario has none';
 
 /** Describes a value from a file for use in an error message. */
 export function describeValue(value: unknown): string {

@@ -88,16 +88,19 @@ export function durationInRangeSchema(
   );
 }
 
-/** Returns a hint to remove the quotes if a value is text that matches a pattern. */
-function removeQuotesHint(input: unknown, unquoted: RegExp): string {
-  return typeof input === 'string' && unquoted.test(input) ? '; remove the quotes' : '';
+/** Describes an invalid value. If it is text that matches a pattern, says to remove the quotes. */
+function describeWithQuotesHint(input: unknown, unquoted: RegExp): string {
+  return typeof input === 'string' && unquoted.test(input)
+    ? `the text "${input}"; remove the quotes`
+    : describeValue(input);
 }
 
 /** Returns a schema for an integer in an inclusive range. */
 export function wholeNumberSchema(min: number, max = Infinity): v.GenericSchema<number> {
   const limits = max === Infinity ? `of ${min} or more` : `from ${min} to ${max}`;
+  const expected = max === min + 1 ? `the number ${min} or ${max}` : `a whole number ${limits}`;
   const message = ({ input }: { readonly input: unknown }): string =>
-    `expected a whole number ${limits} but found ${describeValue(input)}${removeQuotesHint(input, /^-?\d+$/)}`;
+    `expected ${expected} but found ${describeWithQuotesHint(input, /^-?\d+$/)}`;
   return v.pipe(
     v.number(message),
     v.integer(message),
@@ -117,7 +120,7 @@ export const failbackSchema = v.pipe(
     const [, from, to] = HOURS.exec(String(value)) ?? [];
     if (from !== undefined && from !== to) return { from: Number(from), to: Number(to) };
     addIssue({
-      message: `${describeValue(value)} is not a valid failback setting; use "prevent", "immediate" or a range of two different hours, such as "22-5"`,
+      message: `${describeValue(value)} is not a valid failback setting; use "prevent", "immediate" or a start hour and a different end hour, such as "22-5" for 22:00 to 05:00`,
     });
     return NEVER;
   }),
@@ -125,7 +128,7 @@ export const failbackSchema = v.pipe(
 
 export const booleanSchema = v.boolean(
   ({ input }) =>
-    `expected true or false but found ${describeValue(input)}${removeQuotesHint(input, /^(true|false)$/)}`,
+    `expected true or false but found ${describeWithQuotesHint(input, /^(true|false)$/)}`,
 );
 
 export function oneOf<const Word extends string>(words: readonly Word[]): v.GenericSchema<Word> {
@@ -152,7 +155,9 @@ export function nonEmptyListSchema<Item extends v.GenericSchema>(
 ): v.GenericSchema<v.InferInput<Item>[], v.InferOutput<Item>[]> {
   const keys = 'keys' in item ? Object.keys(item.keys as Keys).join(', ') : '';
   const formatHint =
-    keys === '' ? 'use the form [one, two]' : `each item can have these keys: ${keys}`;
+    keys === ''
+      ? 'put the items in square brackets and separate them with commas'
+      : `each item can have these keys: ${keys}`;
   return v.pipe(
     v.array(
       item,
@@ -177,8 +182,8 @@ type Schemas<Entries extends Keys> = { readonly [Key in keyof Entries]: Entries[
 function unknownKeyMessage(given: string, what: string, keys: readonly string[]): string {
   const joined = splitJoinedKey(given);
   return joined
-    ? `a space is missing after "${joined.key}:"; write ${joined.key}: ${joined.value}`
-    : `unknown key ${describeValue(given)} in ${what}; ${didYouMean(given, keys, keys.length)}`;
+    ? `a space is missing after "${joined.key}:"; write "${joined.key}: ${joined.value}"`
+    : `unknown key ${describeValue(given)} in ${what}; ${didYouMean(given, keys, keys.length, 'keys')}`;
 }
 
 /**
@@ -194,17 +199,21 @@ export function strictMappingSchema<const Entries extends Keys>(
   const schemas = Object.fromEntries(keys.map((key) => [key, entries[key]?.[0]]));
   const isMapping = (input: unknown): input is object =>
     typeof input === 'object' && input !== null && !Array.isArray(input);
-  const descriptionOf = (quoted: string): string => entries[quoted.slice(1, -1)]?.[1] ?? '';
+  // The description of a required key must read well after the word "specify".
+  const descriptionOf = (quoted: string): string =>
+    (entries[quoted.slice(1, -1)]?.[1] ?? '')
+      .replace(/^./, (first) => first.toLowerCase())
+      .replace(/\.$/, '');
   const schema = v.pipe(
     v.custom<object>(isMapping, ({ input }) =>
       example
-        ? `${what} cannot be ${describeValue(input)}; use the form "${example}"`
-        : `expected ${what} but found ${describeValue(input)}; use a mapping with the keys ${keys.join(', ')}`,
+        ? `${what} must be a mapping of keys to values, not ${describeValue(input)}; use the form "${example}"`
+        : `${what} must be a mapping of keys to values, not ${describeValue(input)} (valid keys: ${keys.join(', ')})`,
     ),
     v.strictObject(schemas as Schemas<Entries>, ({ expected, input }) =>
       expected === 'never'
         ? unknownKeyMessage(String(input), what, keys)
-        : `${what} is missing the required key ${expected}: ${descriptionOf(expected)}`,
+        : `${what} is missing the required key ${expected}; add this key and specify ${descriptionOf(expected)}`,
     ),
   );
   return Object.assign(schema, { what, keys: entries });

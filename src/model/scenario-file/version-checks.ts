@@ -13,7 +13,10 @@ export const checkScenarioVersionIsDescribed: ScenarioConsistencyCheck = ({
   const problems = Object.entries(changes).flatMap(([key, text]) => {
     const path = ['changes', key];
     if (!/^\d+$/.test(key) || Number(key) < 2 || Number(key) > version) {
-      const message = `"changes" cannot have an entry for version ${key}; use a version from 2 up to the current version (${version})`;
+      const message =
+        Number(key) > version
+          ? `"changes" has an entry for version ${key}, but the current version is ${version}; remove the entry or increase "version"`
+          : `"${key}" is not a valid key in "changes"; use a version number of 2 or more`;
       return invalidKeyProblem(path, message);
     }
     const message =

@@ -187,17 +187,26 @@ describe('invalid actions', () => {
       'shut-down MAIL1',
       '"MAIL1" is a group, but `shut-down` applies to a node; for MAIL1, use take-offline',
     ],
-    ['crash array', '"array" is the array, but `crash` applies to a resource; for array, use fail'],
+    [
+      'crash array',
+      '"array" is a disk array, but `crash` applies to a resource; for array, use fail',
+    ],
     ['hang store-1', 'applies to a node; for store-1, use hang-service,'],
     ['stop-service NODE1', 'applies to a resource; for NODE1, use stop-cluster-service,'],
     ['fail NODE1', 'for NODE1, use power-off,'],
     ['fail public', 'for public, use cut'],
     ['cut E2', 'for E2, use fail'],
-    ['set store-1.RestartAction 1', 'use "restart", which corresponds to the API value 1'],
-    ['set MAIL1.AutoFailbackType 0', 'use "prevent", which corresponds to the API value 0'],
+    [
+      'set store-1.RestartAction 1',
+      'this property takes a name instead of a number, so use "restart"',
+    ],
+    [
+      'set MAIL1.AutoFailbackType 0',
+      'this property takes a name instead of a number, so use "prevent"',
+    ],
     [
       'set QuorumArbitrationTimeMax 20s',
-      'unknown property "QuorumArbitrationTimeMax"; this property is a simulation parameter, so set it with --set arbitrationTimeMax=VALUE',
+      '`set` does not support the property "QuorumArbitrationTimeMax"; change the equivalent simulation parameter instead, with --set arbitrationTimeMax=VALUE',
     ],
     ['set store-1.deadlocktimeout 1m', '--set deadlockTimeout=VALUE'],
     [
@@ -212,15 +221,15 @@ describe('invalid actions', () => {
     ['move MAIL1 NOD2', '"NOD2" is not a valid target for `move`; did you mean "NODE2"?'],
     [
       'set MAIL1.FailoverTreshold 3',
-      'unknown property "FailoverTreshold"; did you mean "FailoverThreshold"?',
+      '`set` does not support the property "FailoverTreshold"; did you mean "FailoverThreshold"?',
     ],
     [
       'set FailoverThreshold 3',
-      'FailoverThreshold is a property of a group; write it as GROUP.FailoverThreshold',
+      'FailoverThreshold is a group property; write it as GROUP.FailoverThreshold',
     ],
     [
       'set MAIL1.SameSubnetDelay 1s',
-      'SameSubnetDelay is a property of the cluster; write it as SameSubnetDelay',
+      'SameSubnetDelay is a cluster property; remove "MAIL1." before it',
     ],
     [
       'set store-1.FailoverThreshold 3',

@@ -70,7 +70,7 @@ test.each(['windows-server-2003', 'windows-server-2008'])(
   'a cloud witness is refused on %s',
   (profile) => {
     expect(problemsIn({ ...CLOUD_SCENARIO_FILE, profile })).toContain(
-      'node-and-cloud-majority requires Windows Server 2016 or later; choose another quorum model or change "profile"',
+      'the quorum model "node-and-cloud-majority" requires Windows Server 2016 or later; choose another quorum model or change "profile"',
     );
   },
 );
@@ -78,7 +78,7 @@ test.each(['windows-server-2003', 'windows-server-2008'])(
 test('a cloud witness cannot be placed in a site', () => {
   const sites = [{ id: 'east', parts: ['SQL1', 'cloud'] }, CLOUD_SCENARIO_FILE.sites[1]];
   expect(problemsIn({ ...CLOUD_SCENARIO_FILE, sites })).toEqual([
-    'a cloud witness is not located in either site; remove cloud from this list',
+    'a cloud witness is not located in either site; remove "cloud" from this list',
   ]);
 });
 

@@ -21,17 +21,17 @@ describe('consistency between the components of a scenario', () => {
     [
       'groups.1.resources.1.network',
       'private',
-      'groups.1.resources.1.network: clients cannot reach network private because its role is "internal"; choose a network with the role "client" or "mixed"',
+      'groups.1.resources.1.network: clients cannot reach the network "private" because its role is "internal"; choose a network with the role "client" or "mixed"',
     ],
     [
       'groups.1.resources.0.disk',
       undefined,
-      'groups.1.resources.0: a resource of type physical-disk is missing the required key "disk"',
+      'groups.1.resources.0: a resource of type "physical-disk" is missing the required key "disk"',
     ],
     [
       'groups.1.resources.2.disk',
       'E',
-      'groups.1.resources.2.disk: "disk" does not apply to a resource of type network-name; remove this key',
+      'groups.1.resources.2.disk: "disk" does not apply to a resource of type "network-name"; remove this key',
     ],
     [
       'groups.1.resources.2.depends-on',

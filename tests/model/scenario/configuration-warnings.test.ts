@@ -48,7 +48,7 @@ describe('network validation', () => {
   test('warns about a single heartbeat network (Microsoft KB 258750)', () => {
     const file = withValue(bestPracticeFile(), 'networks.1.role', 'client');
     expect(warningsFor(file)).toEqual([
-      'Heartbeats use only one network (private). A cluster needs two independent networks between its nodes (KB 258750)',
+      'Heartbeats use only one network ("private"). A cluster needs two independent networks between its nodes (KB 258750)',
     ]);
   });
 
@@ -56,7 +56,7 @@ describe('network validation', () => {
     const file = withValue(bestPracticeFile(), 'networks.1.teamed', true);
     expect(warningsFor(file)).toEqual([]);
     expect(warningsFor(withValue(file, 'networks.0.teamed', true))).toEqual([
-      'The heartbeat network private uses teamed network adapters, which is not supported (KB 258750)',
+      'The heartbeat network "private" uses teamed network adapters. This configuration is not supported (KB 258750)',
     ]);
     expect(warningsFor(withValue(bestPracticeFile2008(), 'networks.0.teamed', true))).toEqual([]);
   });
@@ -69,7 +69,7 @@ describe('network validation', () => {
     ];
     expect(warningsFor({ ...bestPracticeFile(), networks })).toEqual([]);
     expect(warningsFor({ ...bestPracticeFile2008(), networks })[0]).toMatch(
-      /^Network public has the client-only role/,
+      /^The network "public" has the client-only role/,
     );
   });
 
@@ -87,7 +87,7 @@ describe('network validation', () => {
     ]);
     expect(warningsFor(withValue(file, 'networks.0.switches', ['switch-2']))).toEqual([
       expect.stringMatching(
-        /^Network public depends on a single switch \(switch-1\)\. .*Cunningham/,
+        /^The network "public" depends on a single switch \(switch-1\)\. .*Cunningham/,
       ),
     ]);
     expect(warningsFor(withValue(file, 'networks.1.switches', ['switch-1', 'switch-2']))).toEqual(
@@ -117,10 +117,10 @@ describe('power and storage validation', () => {
       expect.stringMatching(/^A failure of feed-1 cuts power to every node\. .*Cunningham/),
     ]);
     expect(warningsFor(withValue(file, 'storage.feeds', ['feed-1']))[0]).toMatch(
-      /cuts power to every node and the array\./,
+      /cuts power to every node and the disk array\./,
     );
     expect(warningsFor(withValue(file, 'nodes.1.feeds', ['feed-2']))[0]).toMatch(
-      /cuts power to the array\./,
+      /cuts power to the disk array\./,
     );
     expect(warningsFor(withValue(file, 'storage.feeds', ['feed-1', 'feed-2']))).toEqual([]);
   });
@@ -131,7 +131,7 @@ describe('power and storage validation', () => {
       warningsFor(data).filter((one) => one.startsWith('A failure of'));
     expect(feedWarnings(file)).toEqual([]);
     expect(feedWarnings(withValue(file, 'switches.1.feeds', ['feed-1']))[0]).toMatch(
-      /cuts power to network public\./,
+      /cuts power to the network "public"\./,
     );
   });
 
@@ -173,7 +173,7 @@ describe('database disk validation', () => {
     expect(warningsFor(file)).toEqual([]);
     expect(warningsFor(withValue(file, `${databasePath}.depends-on`, ['store']))).toEqual([
       expect.stringMatching(
-        /^Database database has files on disk E but has no dependency on that disk.*Single Copy Cluster Changes/,
+        /^The database "database" has files on disk E but has no dependency on that disk.*Single Copy Cluster Changes/,
       ),
     ]);
   });
@@ -181,7 +181,7 @@ describe('database disk validation', () => {
   test('warns if a database has files on a disk in another group', () => {
     const file = withValue(bestPracticeFile(), `${databasePath}.disks`, ['E', 'Q']);
     expect(warningsFor(file)).toEqual([
-      expect.stringMatching(/^Database database has files on disk Q/),
+      expect.stringMatching(/^The database "database" has files on disk Q/),
     ]);
   });
 
@@ -189,14 +189,14 @@ describe('database disk validation', () => {
     const file = withValue(bestPracticeFile2008(), `${databasePath}.depends-on`, undefined);
     const withOrDependency = withValue(file, `${databasePath}.depends-on-any`, ['store', 'disk-E']);
     expect(warningsFor(withOrDependency)).toEqual([
-      expect.stringMatching(/^Database database has files on disk E/),
+      expect.stringMatching(/^The database "database" has files on disk E/),
     ]);
   });
 
   test('warns if a database has no disk dependency', () => {
     const file = withValue(bestPracticeFile(), `${databasePath}.depends-on`, ['store']);
     expect(warningsFor(file)).toEqual([
-      expect.stringMatching(/^Database database has no disk dependency/),
+      expect.stringMatching(/^The database "database" has no disk dependency/),
     ]);
   });
 });

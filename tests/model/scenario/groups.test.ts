@@ -141,17 +141,17 @@ describe('validation of keys for specific resource types', () => {
     [
       'groups.1.resources.0.disks',
       ['R'],
-      '"disks" does not apply to a resource of type physical-disk; remove this key',
+      '"disks" does not apply to a resource of type "physical-disk"; remove this key',
     ],
     [
       'groups.2.resources.1.online',
       '3s',
-      '"online" does not apply to a resource of type mailbox-database; remove this key',
+      '"online" does not apply to a resource of type "mailbox-database"; remove this key',
     ],
     [
       'groups.2.resources.2.address',
       '10.0.0.7',
-      '"address" does not apply to a resource of type generic; remove this key',
+      '"address" does not apply to a resource of type "generic"; remove this key',
     ],
     ['groups.2.resources.2.offline', '0s', '0ms is out of range; use a value from 1ms to 1d'],
   ])('rejects %s set to %j', (path, value, message) => {

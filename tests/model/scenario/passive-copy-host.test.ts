@@ -26,7 +26,7 @@ test.each([
   [
     'messagePeriod: 3.75s',
     'autoDatabaseMountDial: 5',
-    'autoDatabaseMountDial cannot be 5; use one of: 0, 3, 6, 12',
+    'autoDatabaseMountDial cannot be 5; use one of these values: 0, 3, 6, 12',
   ],
 ])('a CCR scenario is rejected if "%s" is replaced with "%s"', (from, to, message) => {
   expect(problemsWith(from, from)).toEqual([]);

@@ -28,7 +28,7 @@ describe('quorum model validation', () => {
 
   test('node-and-disk-majority requires Windows Server 2008 or later (TechNet bb676571)', () => {
     expect(problemsWith('title', 'x', withQuorum('node-and-disk-majority', 'quorum'))).toEqual([
-      'quorum: node-and-disk-majority requires Windows Server 2008 or later; choose another quorum model or change "profile"',
+      'quorum: the quorum model "node-and-disk-majority" requires Windows Server 2008 or later; choose another quorum model or change "profile"',
     ]);
   });
 
@@ -37,7 +37,7 @@ describe('quorum model validation', () => {
     ['node-and-file-share-majority', { witness }],
   ])('%s rejects a quorum disk', (quorum, rest) => {
     expect(problemsWith('title', 'x', withQuorum(quorum, 'quorum', rest))).toEqual([
-      `storage.disks: the quorum model ${quorum} does not use a quorum disk; write "storage: { disks: [{ id: Q, holds: data }] }"`,
+      `storage.disks: the quorum model "${quorum}" does not use a quorum disk; write "storage: { disks: [{ id: Q, holds: data }] }"`,
     ]);
   });
 
@@ -51,7 +51,7 @@ describe('quorum model validation', () => {
   test('a witness is required for file share majority and rejected for other models', () => {
     const file = withQuorum('node-and-file-share-majority', 'data');
     expect(problemsWith('title', 'x', file)).toEqual([
-      'quorum: node-and-file-share-majority requires a file share witness; add the key "witness"',
+      'quorum: the quorum model "node-and-file-share-majority" requires a file share witness; add the key "witness"',
     ]);
     expect(problemsWith('witness', witness)).toEqual([
       'witness: the quorum model does not use this witness; set "quorum: node-and-file-share-majority" or remove "witness"',

@@ -107,7 +107,7 @@ describe('invalid hardware in a redundant cluster', () => {
     [
       'storage.controllers',
       ['controller-A', 'controller-B', 'controller-C'],
-      'storage.controllers.2: no storage path connects to controller controller-C (path 1 uses the first controller and path 2 the second); remove the controller',
+      'storage.controllers.2: the controller "controller-C" is never used, because a node has at most two storage paths; remove the controller',
     ],
     [
       'storage.disks.4.letter',
@@ -132,12 +132,12 @@ describe('invalid hardware in a redundant cluster', () => {
     [
       'storage.disks.2.letter',
       String.raw`S:\SG1`,
-      String.raw`storage.disks.2.root: S:\SG1 is not a folder on disk R, which is drive R:; correct "letter" or "root"`,
+      String.raw`storage.disks.2.root: the mount point S:\SG1 must start with the drive letter of its root disk (R:); correct "letter", or set "root" to another disk`,
     ],
     [
       'groups.1.resources.3.network',
       'backup',
-      'groups.1.resources.3.network: clients cannot reach network backup because its role is "none"; choose a network with the role "client" or "mixed"',
+      'groups.1.resources.3.network: clients cannot reach the network "backup" because its role is "none"; choose a network with the role "client" or "mixed"',
     ],
     [
       'groups.1.resources.8.disks',
@@ -152,7 +152,7 @@ describe('invalid hardware in a redundant cluster', () => {
     const file = largeFile();
     for (const node of file.nodes) node.paths = 1;
     expect(problemsWith('title', 'One path', file)).toEqual([
-      'storage.controllers.1: no storage path connects to controller controller-B (path 1 uses the first controller and path 2 the second); set "paths: 2" on a node or remove the controller',
+      'storage.controllers.1: the controller "controller-B" is never used, because every node has only one storage path; set "paths: 2" on a node or remove the controller',
     ]);
   });
 
@@ -264,6 +264,6 @@ test('an invalid component definition causes no follow-on error in actions that 
   );
   const withPathAction = withValue(largeFile(), 'try', [scriptedRunOf('cut NODE1.path-2')]);
   expect(problemsWith('nodes.0.paths', 'two', withPathAction)).toEqual([
-    'nodes.0.paths: expected a whole number from 1 to 2 but found "two"',
+    'nodes.0.paths: expected the number 1 or 2 but found "two"',
   ]);
 });

@@ -108,7 +108,9 @@ export function parseVariableAssignments(text: string): PostFrontMatter {
 }
 
 /** A post with unreadable front matter may have been private, so it is imported as a draft. */
-const UNREADABLE: PostFrontMatter = { draft: 'its front matter cannot be read' };
+const UNREADABLE: PostFrontMatter = {
+  draft: 'true (assumed because the front matter cannot be read)',
+};
 
 /** Returns the index after the JSON object that starts the text, or -1 if it is unclosed. */
 export function endOfObject(text: string): number {

@@ -55,7 +55,7 @@ const LINKED_FILE_MESSAGE =
   'A link points to a file that was not imported; if this site does not have the file, copy it to the same path in the "public" folder or change the link';
 const MISSING_IMAGE_MESSAGE = 'A missing image was replaced with its alternative text';
 const NOT_AN_IMAGE_MESSAGE =
-  'An image was replaced with its alternative text because its file extension is not that of a supported format, such as PNG, JPEG or SVG';
+  'An image was replaced with its alternative text because its file extension is not supported; use a format such as PNG, JPEG or SVG';
 
 /** Converts inline syntax that is ordinary text in most generators. */
 function convertInlineSyntax(text: string, { sourceSite }: Post): string {
