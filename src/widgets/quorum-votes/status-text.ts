@@ -67,8 +67,8 @@ export function quorumHeadline(quorumState: QuorumState): string {
       : `The service runs in the ${quorumState.cluster.activeSite} site because you forced quorum`;
   const withQuorum = partitions.find(({ verdict }) => verdict === 'goes on');
   const { cluster, design } = quorumState;
-  if (withQuorum?.servers.length === cluster.servers.length)
-    return cluster.witness === null || cluster.isWitnessOn
+  if (withQuorum?.servers.length === cluster.servers.length && !withQuorum.isForced)
+    return cluster.witness === null || withQuorum.hasWitness
       ? 'All nodes are online and connected'
       : `The cluster keeps quorum without the ${QUORUM_PRODUCTS[design.product].witness?.toLowerCase()}`;
   if (withQuorum) {

@@ -8,6 +8,7 @@ import {
   initialQuorumState,
   predictionAnswersFor,
   QUORUM_PRODUCTS,
+  quorumHeadline,
   quorumSubheading,
   replayActionsOnDesign,
 } from '#widgets/quorum-votes/index.ts';
@@ -185,5 +186,26 @@ test.each([
   (site, isExplained) => {
     const [, secondSite] = explainQuorumPerSite(stateAfter(4, site, [cut]));
     expect(secondSite?.why.includes('Both sites can reach the witness')).toBe(isExplained);
+  },
+);
+
+test.each<[SiteLocation[], SiteLocation, QuorumAction[], string]>([
+  [['first', 'first', 'second', 'second'], 'third', [], 'All nodes are online and connected'],
+  [['first', 'second', 'third'], 'third', [], 'All nodes are online and connected'],
+  [
+    ['first', 'first', 'second', 'second'],
+    'third',
+    [{ kind: 'third-link', isCut: true }],
+    'The cluster keeps quorum without the witness',
+  ],
+  [['first', 'first'], 'second', [cut], 'The cluster keeps quorum without the witness'],
+  [['first'], 'second', [cut, force('first')], 'The first site is running with forced quorum'],
+])(
+  'the headline says whether the nodes reach the witness: %j, witness %s, %j',
+  (servers, witness, actions, headline) => {
+    const product = servers.length === 1 ? 'windows-2008' : 'windows-today';
+    expect(quorumHeadline(replayActionsOnDesign({ actions }, { servers, witness, product }))).toBe(
+      headline,
+    );
   },
 );
