@@ -208,9 +208,10 @@ function describeSplitBrainVotes(quorumState: QuorumState): string | null {
   const isDropped = (partition: EvaluatedPartition): boolean =>
     partition.isForced &&
     nonVotersIn(partition, quorumState.nextAssignment).length === partition.servers.length;
-  return active.some(isDropped) && active.some(({ isForced }) => !isForced)
-    ? 'The partition that kept quorum has recalculated the votes and no longer counts the other nodes. Those nodes run as a separate cluster, because you forced quorum.'
-    : null;
+  const dropped = active.filter(isDropped);
+  if (dropped.length === 0 || active.every(({ isForced }) => isForced)) return null;
+  const nodes = dropped.flatMap(({ servers }) => servers.map(({ id }) => id));
+  return `The partition that kept quorum has recalculated the votes and no longer counts ${describeList(nodes)}. Because you forced quorum, ${nodes.length > 1 ? 'those nodes run' : 'that node runs'} as ${dropped.length > 1 ? 'separate clusters' : 'a separate cluster'}.`;
 }
 
 /** Describes which members have a vote. */

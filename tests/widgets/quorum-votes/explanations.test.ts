@@ -209,3 +209,30 @@ test.each<[SiteLocation[], SiteLocation, QuorumAction[], string]>([
     );
   },
 );
+
+test.each<[SiteLocation[], QuorumAction[], string]>([
+  [
+    ['first', 'first', 'second', 'second'],
+    [cut, off(1), force('second')],
+    'NODE3 and NODE4. Because you forced quorum, those nodes run as a separate cluster.',
+  ],
+  [
+    ['first', 'first', 'second'],
+    [cut, force('second')],
+    'NODE3. Because you forced quorum, that node runs as a separate cluster.',
+  ],
+  [
+    ['first', 'first', 'second', 'third'],
+    [cut, { kind: 'third-link', isCut: true }, force('second'), force('third')],
+    'NODE3 and NODE4. Because you forced quorum, those nodes run as separate clusters.',
+  ],
+])(
+  'a split-brain names the nodes that are no longer counted: %j, %j',
+  (servers, actions, ending) => {
+    const state = replayActionsOnDesign(
+      { actions },
+      { servers, witness: 'first', product: 'windows-today' },
+    );
+    expect(describeVoters(state)).toContain(`no longer counts ${ending}`);
+  },
+);
