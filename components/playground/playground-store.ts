@@ -83,10 +83,12 @@ export function createPlaygroundStore(site: SiteData): PlaygroundStore {
       update({ ...view, state: shown, revision: request, problem: '', isLoading: false });
     } catch (error) {
       if (!(error instanceof InputError)) throw error;
-      const messagePrefix =
-        source === 'url' ? 'This link could not be opened.' : 'Your change could not be applied.';
+      const result =
+        source === 'url' ? 'The link could not be opened' : 'Your change was not applied';
+      // An ordinary first word loses its capital letter, but a name such as SameSubnetDelay does not.
+      const reason = error.message.replace(/^[A-Z][a-z]* /, (word) => word.toLowerCase());
       if (request === latestRequest)
-        update({ problem: `${messagePrefix} ${error.message}`, isLoading: false });
+        update({ problem: `${result} because ${reason}`, isLoading: false });
     }
   };
   const readUrl = (): PlaygroundState | null =>

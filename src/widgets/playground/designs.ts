@@ -167,7 +167,8 @@ export function applyDesignSettings(
     checkParameter(scenario, name, value, ranges);
   const changed = { ...scenario, parameters: { ...scenario.parameters, ...parameters } };
   if (nodes === scenario.nodes.length) return changed;
-  if (!canResize(scenario)) throw new InputError('This design has a fixed number of nodes.');
+  if (!canResize(scenario))
+    throw new InputError('The number of nodes cannot be changed in this design.');
   if (!(nodes >= MIN_NODES && nodes <= MAX_NODES))
     throw new InputError(`The number of nodes must be from ${MIN_NODES} to ${MAX_NODES}.`);
   return resized(changed, nodes);

@@ -104,7 +104,9 @@ function parseDesignFields(name: string, fields: readonly (readonly string[])[])
 export function parsePlaygroundLink(fragment: string): PlaygroundState | null {
   if (!/^(?:cluster|design|run)(?:=|%(?:25)*3D)/.test(fragment)) return null;
   if (fragment.length > MAX_LINK_LENGTH)
-    throw new InputError(`The link is ${fragment.length} characters long, but the limit is 2,000.`);
+    throw new InputError(
+      `The length limit is 2,000 characters, and this link has ${fragment.length.toLocaleString('en-GB')}.`,
+    );
   const [settings = '', run] = cleanUrlFragment(fragment).split(/(?:^|;)run=/);
   const [[kind, value = ''] = [], ...fields] = settings
     .split(';')

@@ -138,7 +138,7 @@ test('Bad input gets a plain-text error and changes nothing @desktop', async ({ 
   );
   await page.evaluate(() => (location.hash = '#cluster=ag-5-4-third'));
   await expect(page.getByRole('alert').last()).toContainText(
-    '2 to 8 nodes, but this cluster has 9',
+    'because the playground simulates clusters of 2 to 8 nodes, but this cluster has 9',
   );
   await player.expectState({ owner: 'A' });
   expect(await finishedRows(page)).toEqual(rows);

@@ -154,7 +154,7 @@ describe('designs', () => {
   });
 
   test.each([
-    [{ scenario: 'ccr', nodes: 3, parameters: {} }, /fixed number of nodes/],
+    [{ scenario: 'ccr', nodes: 3, parameters: {} }, /number of nodes cannot be changed/],
     [{ scenario: 'dag', nodes: 9, parameters: {} }, /from 2 to 8/],
     [{ scenario: 'dag', parameters: { heartbeatPeriod: 1 } }, /Heartbeat interval \(ms\) must be/],
     [
