@@ -33,7 +33,7 @@ export function PredictionFeedback({
   return (
     <>
       <b>{result}.</b>{' '}
-      {result === guessed ? 'Your answer is correct.' : `You answered: ${guessed}.`}
+      {result === guessed ? 'You answered correctly.' : `You answered: ${guessed}.`}
     </>
   );
 }

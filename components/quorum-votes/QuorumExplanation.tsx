@@ -58,6 +58,7 @@ export function QuorumExplanation(props: QuorumExplanationProps): VNode {
       )}
       <div role="status" aria-live={isFollowingText ? 'off' : 'polite'}>
         <p class="heading" tabIndex={-1} ref={result}>
+          {guess && 'Correct answer: '}
           {guess && (
             <PredictionFeedback
               result={describeSitesLosingQuorum(quorumState)}
@@ -83,7 +84,9 @@ export function QuorumExplanation(props: QuorumExplanationProps): VNode {
         )}
       </div>
       {link && (
-        <a href={scenarioUrls[link.scenario] + link.run}>Watch this in the full simulation</a>
+        <a href={scenarioUrls[link.scenario] + link.run}>
+          Open this scenario in the full simulation
+        </a>
       )}
     </div>
   );

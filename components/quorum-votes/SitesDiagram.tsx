@@ -95,9 +95,9 @@ const NEXT_SITE: Readonly<Record<SiteLocation, SiteLocation>> = {
 };
 
 const MOVE_LABELS: Readonly<Record<SiteLocation, string>> = {
-  first: 'to first site',
-  second: 'to second site',
-  third: 'to third site',
+  first: 'Move to first site',
+  second: 'Move to second site',
+  third: 'Move to third site',
 };
 
 interface VoterProps extends QuorumControllerProps {
