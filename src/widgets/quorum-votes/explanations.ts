@@ -13,7 +13,6 @@ import {
 } from './quorum-state.ts';
 import type { QuorumState } from './quorum-state.ts';
 import {
-  describePossibleVotes,
   sitesWithRunningNodes,
   SITE_NAMES,
   partitionContainingSite,
@@ -57,7 +56,7 @@ function explainUndocumentedCase(
 ): string {
   const witnessNote = cluster.witness === null ? '' : ', even if they can reach the witness';
   return servers.some(({ id }) => assignment.servers.includes(id))
-    ? 'This node may lose quorum. Sources disagree about whether a two-node cluster still counts the witness’s vote after the witness fails.'
+    ? 'This node might lose quorum. Sources disagree about whether a two-node cluster still counts the witness’s vote after the witness fails.'
     : `The nodes in this site lost their votes when they left the cluster. They might be unable to restart the cluster${witnessNote}. Microsoft does not fully document what happens in this situation.`;
 }
 
@@ -72,15 +71,15 @@ function explainChanceResult(
     return 'With Corosync’s “two_node” option, both nodes keep quorum, and each tries to fence (power off) the other. The faster node stays online.';
   const voterCount = partition.servers.length - nonVotersIn(partition, assignment).length;
   if (voterCount * 2 !== assignment.servers.length)
-    return 'This partition might not have enough votes for quorum. That depends on which partition kept quorum when the votes were tied earlier.';
+    return 'This partition might not have enough votes for quorum. An earlier failure split the voting nodes exactly in half, and the result depends on which half kept quorum.';
   if (voterCount < partition.servers.length)
-    return `To prevent a tie, dynamic quorum removed the vote from one of ${describeList(assignment.servers)}. If that node is in this partition, the partition does not have quorum.`;
-  const isLastOfTwo =
-    assignment.servers.length === 2 &&
-    cluster.servers.some(({ id, isOn }) => !isOn && assignment.servers.includes(id));
-  const tie = isLastOfTwo
-    ? `Only one of the ${cluster.servers.length > 2 ? 'last ' : ''}two nodes had a vote, and only that node can keep quorum alone. A clean shutdown of the other node would have left the vote with this node.`
-    : `This partition has ${describeCount(partition.servers.length, 'running node')}, exactly half of the cluster. To prevent a tie, dynamic quorum has removed the vote from one node. If that node is in this partition, the partition loses quorum.`;
+    return `To prevent a tie, dynamic quorum removed the vote from one node (${new Intl.ListFormat('en-GB', { type: 'disjunction' }).format(assignment.servers)}). If the node that lost its vote is in this partition, the partition does not have quorum.`;
+  const failed = cluster.servers.find(({ id, isOn }) => !isOn && assignment.servers.includes(id));
+  const survivor = partition.servers[0]?.id;
+  const tie =
+    failed && assignment.servers.length === 2
+      ? `Only one of the ${cluster.servers.length > 2 ? 'last ' : ''}two nodes had a vote, so ${survivor} keeps quorum only if it was the voting node. If ${failed.id} had been shut down cleanly, ${survivor} would have had the vote.`
+      : `This partition has ${describeCount(partition.servers.length, 'running node')}, exactly half of the cluster. To prevent a tie, dynamic quorum has removed the vote from one node. If that node is in this partition, the partition loses quorum.`;
   return `${tie} By default, the cluster chooses which node loses its vote. To identify that node, run Get-ClusterNode and look for a DynamicWeight of 0.`;
 }
 
@@ -97,8 +96,16 @@ function explainContestedWitness(
     votes + witnessVotes >= needed &&
     reaching.some(({ places }) => places.includes(place));
   return isContested && !QUORUM_PRODUCTS[design.product].witnessPrefersLargerPartition
-    ? ` Both sites can reach the ${witnessNameOf(quorumState)}, but only one can have its vote. The simulation assumes that the site that was running the service claims the vote first.`
+    ? ` Both sites can reach the ${witnessNameOf(quorumState)}, but only one site can get the ${witnessNameOf(quorumState)}’s vote. In this simulation, the vote goes to the site that was running the service.`
     : '';
+}
+
+/** Returns a phrase such as "all 5 votes" or "at least 2 of the 3 votes". */
+function describeShareOfVotes({ minVotes, votes, total, verdict }: EvaluatedPartition): string {
+  if (votes === 0) return 'no votes';
+  if (minVotes === total) return total === 2 ? 'both votes' : `all ${total} votes`;
+  const bound = verdict === 'stops' ? `at most ${votes}` : `at least ${minVotes}`;
+  return `${minVotes < votes ? bound : votes} of the ${total} votes`;
 }
 
 /** Explains why the network partition that contains a site does or does not have quorum. */
@@ -117,12 +124,10 @@ function explainPartition(
   const witness = describeVotingWitness(quorumState, partition, place);
   const membersText = `This site has ${describeCount(partition.servers.length, 'running node')}${witness ? ` and the vote of ${witness}` : ''}`;
   if (otherSites.length > 0) {
-    const names = otherSites.map((one) => SITE_NAMES[one].toLowerCase()).join(' and the ');
-    const share =
-      total === 1 && votes === 1
-        ? 'the only vote'
-        : `${describePossibleVotes(partition)} of the ${describeCount(total, 'vote')}`;
-    return `Together, this site and the ${names} have ${share}${witness ? `, including the vote of ${witness}` : ''}.`;
+    const sites = describeList(['this site', ...otherSites.map((one) => `the ${one} site`)]);
+    return total === 1 && votes === 1
+      ? `The cluster has only one vote, which belongs to a node in the partition formed by ${sites}.`
+      : `Together, ${sites} have ${describeShareOfVotes(partition)}.${witness ? ` This count includes the vote of ${witness}.` : ''}`;
   }
   if (partition.isTwoNodeMode && partition.servers.length === 1)
     return verdict === 'stops'
@@ -131,16 +136,16 @@ function explainPartition(
   if (verdict === 'stops') {
     const nonVoters = nonVotersIn(partition, quorumState.assignment);
     const exception = nonVoters.length > 0 ? `, but ${describeList(nonVoters)} cannot vote` : '';
-    return `${membersText}${exception}. ${exception ? 'The site does not have' : 'That is not'} a majority of the votes, so ${product.withoutQuorum}.${explainContestedWitness(quorumState, partition, place)}`;
+    return `${membersText}${exception}. The site does not have a majority of the votes, so ${product.withoutQuorum}.${explainContestedWitness(quorumState, partition, place)}`;
   }
-  const outcome = isSplitBrain(quorumState)
-    ? 'stays online even though you forced quorum in another site'
-    : 'stays online';
+  const splitBrain = isSplitBrain(quorumState)
+    ? ' Forcing quorum in another site does not take this site offline, so the result is split-brain.'
+    : '';
   const fencing =
     product.hasFencing && partition.servers.length < cluster.servers.length
       ? ' A real cluster would fence (power off or restart) any unreachable node, but the simulation does not show fencing.'
       : '';
-  return `${membersText}. The site has a majority of the votes, so it ${outcome}.${fencing}`;
+  return `${membersText}. The site has a majority of the votes, so it stays online.${splitBrain}${fencing}`;
 }
 
 /** A number, such as a vote count, with its label and explanation. */
@@ -152,11 +157,13 @@ export interface NumberWithExplanation {
   readonly tone: PartitionTone;
 }
 
-/** Returns a sentence such as "4 nodes and the witness have one vote each." */
-function describeOneVoteEach(count: number, witness?: string): string {
-  const nodes = describeCount(count, 'node');
-  if (witness) return `${nodes} and the ${witness} have one vote each.`;
-  return count === 1 ? '1 node has a vote.' : `${nodes} have one vote each.`;
+/** Returns a sentence such as "Each of the 4 nodes has one vote, and so does the witness." */
+function describeOneVoteEach({ servers }: QuorumCluster, count: number, witness?: string): string {
+  const nodes =
+    count === 1
+      ? 'One node has a vote'
+      : `Each of the ${count} ${count < servers.length ? 'voting ' : ''}nodes has one vote`;
+  return `${nodes}${witness ? `, and so does the ${witness}` : ''}.`;
 }
 
 /** True for two voting nodes whose witness is unavailable. */
@@ -176,12 +183,12 @@ function describeDynamicVoters({ cluster, assignment }: QuorumState): string {
   const departedNodesNote = hasLeft ? ' Nodes that have left the cluster do not vote.' : '';
   if (count % 2 === 0)
     return assignment.witness
-      ? describeOneVoteEach(count, 'witness') + departedNodesNote
+      ? describeOneVoteEach(cluster, count, 'witness') + departedNodesNote
       : `There are ${count} nodes, but dynamic quorum removes one vote to keep the total odd.${departedNodesNote}`;
   const witness = assignment.witness
     ? ` The number of voting nodes is odd, so the witness does not vote${hasLeft ? ' either' : ''}.`
     : '';
-  return describeOneVoteEach(count) + departedNodesNote + witness;
+  return describeOneVoteEach(cluster, count) + departedNodesNote + witness;
 }
 
 /** Describes how dynamic quorum responds to the loss of a voter. Returns null if none was lost. */
@@ -192,14 +199,20 @@ function describeRecalculation(quorumState: QuorumState): string | null {
   const lost = lostVotersOf(quorumState);
   if (lost.length === 0) return null;
   const nodes = `${before.isVoteRemoved ? `${before.total} of the ` : ''}${describeCount(assignment.servers.length, 'node')}`;
-  const cause = `${before.witnessVotes ? 'The witness and ' : ''}${nodes} had one vote each. Dynamic quorum recalculates the votes because ${describeList(lost)} can no longer vote.`;
+  const cause = `Previously, ${nodes}${before.witnessVotes ? ' and the witness' : ''} had one vote each. Dynamic quorum recalculates the votes because ${describeList(lost)} can no longer vote.`;
   if (isTwoNodesWithLostWitness(cluster, nextAssignment)) return `${cause} ${LOST_WITNESS_NOTE}`;
   const witnessChange =
     nextAssignment.witness &&
     after.witnessVotes !== before.witnessVotes &&
     `the witness ${after.witnessVotes ? 'gets a' : 'loses its'} vote`;
   const change = after.isVoteRemoved ? 'one remaining node has no vote' : witnessChange;
-  return `${cause}${change ? ` To keep the total odd, ${change}.` : ''} The new total is ${describeCount(after.total, 'vote')}, and quorum now requires ${after.needed}.`;
+  const restoredVote = before.isVoteRemoved ? ' Every remaining node now has a vote.' : '';
+  const total = describeCount(after.total, 'vote');
+  const result =
+    after.total === before.total
+      ? `The total is still ${total}, and quorum still requires ${after.needed}.`
+      : `The new total is ${total}, and quorum now requires ${after.needed}.`;
+  return `${cause}${change ? ` To keep the total odd, ${change}.` : restoredVote} ${result}`;
 }
 
 /** Says whose count applies in a split-brain. Returns null unless one side has dropped the other. */
@@ -227,6 +240,7 @@ export function describeVoters(quorumState: QuorumState): string {
   const count = assignment.servers.length;
   const nonVoters = cluster.servers.slice(count).map(({ id }) => id);
   const voters = describeOneVoteEach(
+    cluster,
     count,
     assignment.witness ? witnessNameOf(quorumState) : undefined,
   );
@@ -273,7 +287,7 @@ function explainSite(quorumState: QuorumState, place: SiteLocation): NumberWithE
         ? 'This site has no nodes'
         : 'All nodes in this site are powered off';
     return {
-      text: `${name}: 0 votes`,
+      text: `${name} (0 votes)`,
       why: isWitnessVoting
         ? `${nodes}. The ${witnessNameOf(quorumState)} is still available, and its vote counts towards another site’s total.`
         : `${nodes}.`,
@@ -283,13 +297,13 @@ function explainSite(quorumState: QuorumState, place: SiteLocation): NumberWithE
   const status = {
     'goes on': partition.isForced ? 'forced quorum' : 'has quorum',
     stops: 'no quorum',
-    toss: partition.isTwoNodeMode ? 'may be fenced' : 'may lose quorum',
-    open: 'may not have quorum',
+    toss: partition.isTwoNodeMode ? 'might be fenced' : 'might lose quorum',
+    open: 'might not have quorum',
     dead: '',
   }[partition.verdict];
   const count = voteCountFor(quorumState, partition, place);
   return {
-    text: `${name}: ${count} ${count === '1' ? 'vote' : 'votes'}, ${status}`,
+    text: `${name} (${count} ${count === '1' ? 'vote' : 'votes'}): ${status}`,
     why: explainPartition(quorumState, partition, place),
     tone: partitionToneOf(partition),
   };

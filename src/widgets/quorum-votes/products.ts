@@ -113,7 +113,7 @@ export const QUORUM_PRODUCTS = {
       whileForced:
         'The forced reconfiguration removed the unreachable members, so quorum now requires a majority of only the remaining members.',
       afterwards:
-        'The forced reconfiguration removed some members. The simulation assumes that you have added them again.',
+        'The forced reconfiguration removed the unreachable members from the replica set. The simulation assumes that you have since added those members back.',
       reconnected:
         'The simulation assumes that you add the removed members back. Their conflicting writes are then lost.',
     },

@@ -117,7 +117,9 @@ export function quorumSubheading(quorumState: QuorumState): string {
 export function voteBarNoteOf(quorumState: QuorumState): string {
   const isVoteRemoved = evaluatedPartitionsOf(quorumState)[0]?.isVoteRemoved;
   if (isBeforeRecalculation(quorumState))
-    return `(before recalculation${isVoteRemoved ? ', when one node had no vote' : ''})`;
+    return isVoteRemoved
+      ? '(before the votes were recalculated; one node had no vote)'
+      : '(before recalculation)';
   return isVoteRemoved ? '(one node has no vote)' : '';
 }
 

@@ -38,11 +38,15 @@ test('The reader guesses which site loses quorum, sees the result and forces quo
   const headline = votes.locator('.votes-head .heading');
   await expect(votes).not.toContainText(/(first|second) site loses quorum|no quorum/);
   await votes.locator('.guesses').getByRole('button', { name: 'Second site' }).press('Enter');
-  await expect(votes.getByText('First site. You answered: Second site.')).toBeFocused();
+  await expect(
+    votes.getByText('Correct answer: First site. You answered: Second site.'),
+  ).toBeFocused();
   await expect(headline).toHaveText('The second site keeps quorum');
-  await expect(votes.getByRole('status')).toContainText('First site: 2 votes, no quorum');
+  await expect(votes.getByRole('status')).toContainText('First site (2 votes): no quorum');
   // The full simulation has four nodes, so only a cluster of that size links to it.
-  const fullSimulationLink = votes.getByRole('link', { name: 'Watch this in the full simulation' });
+  const fullSimulationLink = votes.getByRole('link', {
+    name: 'Open this scenario in the full simulation',
+  });
   await votes.getByRole('button', { name: /^2-node cluster/ }).press('Enter');
   await expect(fullSimulationLink).toHaveCount(0);
   await expect(votes.getByLabel('Number of nodes')).toHaveValue('2');

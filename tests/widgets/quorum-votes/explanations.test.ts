@@ -49,16 +49,14 @@ test('a tie is explained with DynamicWeight, and a later failure refers back to 
   const [tied] = explainQuorumPerSite(stateAfter(4, null, [cut]));
   expect(tied?.why).toMatch(/exactly half.*DynamicWeight/);
   const [later] = explainQuorumPerSite(stateAfter(4, null, [cut, off(1)]));
-  expect(later?.why).toMatch(
-    /depends on which partition kept quorum when the votes were tied earlier/,
-  );
+  expect(later?.why).toMatch(/earlier failure split the voting nodes exactly in half/);
 });
 
 test('the explanation names the site of a witness that votes for nodes in another site', () => {
   const [first, second] = explainQuorumPerSite(
     initialQuorumState({ servers: ['first', 'first'], witness: 'second', product: 'mongodb' }),
   );
-  expect(first?.text).toBe('First site: 3 votes, has quorum');
+  expect(first?.text).toBe('First site (3 votes): has quorum');
   expect(first?.why).toContain('2 running nodes and the vote of the arbiter in the second site');
   expect(second?.why).toBe(
     'This site has no nodes. The arbiter is still available, and its vote counts towards another site’s total.',
@@ -66,7 +64,7 @@ test('the explanation names the site of a witness that votes for nodes in anothe
 });
 
 test.each<[SiteLocation, QuorumAction[], RegExp]>([
-  ['third', [], /5 of the 5 votes, including the vote of the witness in the third site\.$/],
+  ['third', [], /all 5 votes\. This count includes the vote of the witness in the third site\.$/],
   ['third', [cut], /^This site has 2 running nodes and the vote of the witness in the third site/],
   ['second', [cut, off(2)], /^This site has 1 running node, but NODE1 cannot vote\. /],
   ['first', [off(1), off(2)], /powered off\.$/],
@@ -87,16 +85,15 @@ test.each<[number, SiteLocation | null, QuorumAction[], string | undefined]>([
   [4, 'third', [off(1), off(2)], 'NODE2. To keep the total odd, the witness gets a vote.'],
   [4, 'second', [cut], 'NODE1 and NODE2.'],
   [4, 'third', [noWitness], 'the witness. To keep the total odd, one remaining node has no vote.'],
-  [4, null, [off(1)], 'NODE1.'],
+  [4, null, [off(1)], 'NODE1. Every remaining node now has a vote.'],
   [3, 'third', [noWitness], undefined],
   [4, null, [], undefined],
 ])(
   'a recalculation names the votes that change: %i nodes, witness %s, %j',
   (count, witness, actions, changes) => {
     const text = describeVoters(stateAfter(count, witness, actions));
-    const match = /recalculates the votes because (.*) can no longer vote(.*) The new total/.exec(
-      text,
-    );
+    const match =
+      /recalculates the votes because (.*) can no longer vote(.*) The (?:new )?total/.exec(text);
     expect(match?.slice(1).join('')).toBe(changes);
   },
 );
@@ -121,16 +118,16 @@ test('connected sites show a range if either could have the node without a vote'
   const headingsOf = (witness: SiteLocation | null) =>
     explainQuorumPerSite(stateAfter(4, witness, [])).map(({ text }) => text);
   expect(headingsOf(null)).toEqual([
-    'First site: 1–2 votes, has quorum',
-    'Second site: 1–2 votes, has quorum',
+    'First site (1–2 votes): has quorum',
+    'Second site (1–2 votes): has quorum',
   ]);
-  expect(headingsOf('third')[0]).toBe('First site: 2 votes, has quorum');
+  expect(headingsOf('third')[0]).toBe('First site (2 votes): has quorum');
 });
 
 test('a total of one vote is described in the singular', () => {
   const twoNodes = stateAfter(2, null, []);
   expect(quorumSubheading(twoNodes)).toBe('1 of 1 vote available, 1 needed');
-  expect(explainQuorumPerSite(twoNodes)[0]?.why).toContain('have the only vote.');
+  expect(explainQuorumPerSite(twoNodes)[0]?.why).toContain('The cluster has only one vote');
   expect(quorumSubheading(stateAfter(1, null, [off(1)]))).toContain('1 of 1 vote in');
 });
 
@@ -152,12 +149,14 @@ test.each<[SiteLocation | null, QuorumAction[]]>([
 test('the vote count is uncertain if the failed node might have been the one without a vote', () => {
   const state = stateAfter(4, null, [off(1)]);
   expect(quorumSubheading(state)).toBe('Before recalculation: 2 or 3 of 3 votes, 2 needed');
-  expect(explainQuorumPerSite(state)[1]?.why).toContain('have 2 or 3 of the 3 votes');
+  expect(explainQuorumPerSite(state)[1]?.why).toContain('have at least 2 of the 3 votes');
 });
 
 test('the last running node of a larger cluster is not described as half of the cluster', () => {
   const [, second] = explainQuorumPerSite(stateAfter(4, null, [off(1), off(2), off(3)]));
-  expect(second?.why).toMatch(/^Only one of the last two nodes had a vote/);
+  expect(second?.why).toMatch(
+    /^Only one of the last two nodes had a vote, so NODE4 .* If NODE3 had been shut down/,
+  );
 });
 
 test('a site without quorum names its nodes that have lost their votes', () => {
@@ -175,7 +174,7 @@ test('two connected Pacemaker nodes in one site do not fence each other', () => 
 test('if one of the last two voters fails, the result depends on which had the vote', () => {
   const on: QuorumAction = { kind: 'power', server: 'NODE3', isOn: true };
   const [first] = explainQuorumPerSite(stateAfter(3, null, [off(3), off(1), on]));
-  expect(first?.why).toMatch(/removed the vote from one of NODE1 and NODE2\./);
+  expect(first?.why).toMatch(/removed the vote from one node \(NODE1 or NODE2\)\./);
 });
 
 test.each([

@@ -92,7 +92,7 @@ test('MongoDB nodes beyond the limit of seven voters do not add to the failures 
 test('two Pacemaker nodes can force quorum only while one waits for the other to start', () => {
   const race = stateAfter('pacemaker', 2, 'none', 'cut+link');
   expect(canForceQuorum(race, 'first')).toBe(false);
-  expect(textOf(race)).toContain('First site: 1 vote, may be fenced');
+  expect(textOf(race)).toContain('First site (1 vote): might be fenced');
   const waiting = stateAfter(
     'pacemaker',
     2,
@@ -111,8 +111,8 @@ test('the active Pacemaker node fences a failed passive node but does not take o
 test('nodes without a vote have no quorum while another partition has a majority', () => {
   const actions = 'power-off+second,power-off+NODE2,cut+link,power-on+second';
   const text = textOf(stateAfter('windows-today', 4, 'first', actions));
-  expect(text).toContain('First site: 2 votes, has quorum');
-  expect(text).toContain('Second site: 0 votes, no quorum');
+  expect(text).toContain('First site (2 votes): has quorum');
+  expect(text).toContain('Second site (0 votes): no quorum');
 });
 
 test.each(['etcd', 'patroni'])('the force-quorum action has no effect in %s', (product) => {

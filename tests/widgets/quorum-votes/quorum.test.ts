@@ -313,13 +313,13 @@ test('the explanation lists the total, the majority and each site’s votes, in 
   const power: QuorumAction = { kind: 'power', server: 'NODE1', isOn: true };
   expect(explanationLines('second', [power])).toEqual([
     ...totals,
-    'First site: 2 votes, has quorum',
-    'Second site: 3 votes, has quorum',
+    'First site (2 votes): has quorum',
+    'Second site (3 votes): has quorum',
   ]);
   expect(explanationLines('second', [cut])).toEqual([
     ...totals,
-    'First site: 2 votes, no quorum',
-    'Second site: 3 votes, has quorum',
+    'First site (2 votes): no quorum',
+    'Second site (3 votes): has quorum',
   ]);
 });
 
