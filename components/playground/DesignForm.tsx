@@ -69,11 +69,16 @@ export function DesignForm({ designs, design, scenario, onChange }: DesignFormPr
         />
       ))}
       {scenario.replicas.length > 0 && (
-        <p class="hint">
-          A lease is valid for only half of the lease timeout. For example, with a timeout of 20 s,
-          the lease dial counts down from 10 s. Windows Server 2016 and later wait one extra
-          heartbeat interval before they declare a node down.
-        </p>
+        <>
+          <p class="hint">
+            Windows Server 2016 and later declare a node down one heartbeat interval after the
+            heartbeat threshold is reached.
+          </p>
+          <p class="hint">
+            A lease is valid for only half of the lease timeout. For example, with a timeout of 20
+            s, the lease dial counts down from 10 s.
+          </p>
+        </>
       )}
       {warning && <p class="replica-warning">{warning}</p>}
     </div>

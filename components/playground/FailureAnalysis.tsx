@@ -33,7 +33,7 @@ function Recommendations({
     return (
       <p>
         {rows.some(isLasting)
-          ? 'No changes are recommended. Each simulated change either still needed a manual recovery or made another outage worse.'
+          ? 'No changes are recommended. With each simulated change, either the same failures still required manual recovery or another failure had a worse outcome.'
           : 'The cluster already survives every simulated failure, so no changes are needed.'}
       </p>
     );

@@ -16,9 +16,13 @@ export function QuorumOverview({
   if (!replicas || !votes) return null;
   const isDiskFailed = storage.disks.some(({ tone }) => tone === 'failed');
   const disk: Item = ['Disk witness', isDiskFailed ? 'failed' : 'available', isDiskFailed];
-  const voters = votes.voters.map(({ name, state }) =>
-    state === 'counted' ? name : `${name} (not counted)`,
+  const [counted = [], uncounted = []] = [true, false].map((isCounted) =>
+    votes.voters.filter(({ state }) => (state === 'counted') === isCounted).map(({ name }) => name),
   );
+  const note =
+    uncounted.length > 0
+      ? ` (${describeList(uncounted)} ${uncounted.length > 1 ? 'are' : 'is'} not counted)`
+      : '';
   const requirement = votes.isForced ? 'quorum forced' : `${votes.needed} needed`;
   const items: readonly Item[] = [
     ...sites.map(({ name, nodes, hasWitness }): Item => [
@@ -28,7 +32,7 @@ export function QuorumOverview({
     ...(sites.length > 0 ? [['Link', isLinked ? 'connected' : 'down', !isLinked] as const] : []),
     ...(witness ? [[witness.name, witness.word, witness.tone === 'failed'] as const] : []),
     ...(storage.disks.length > 0 ? [disk] : []),
-    [`Votes (${requirement})`, voters.join(', '), votes.tone === 'failed'],
+    [`Votes (${requirement})`, (counted.join(', ') || 'none') + note, votes.tone === 'failed'],
   ];
   return (
     <dl class="quorum-overview">

@@ -27,7 +27,7 @@ test('the playground does not list an unclaimed witness as a counted vote', () =
   simulation.act('power-off SQL1');
   simulation.seek((simulation.$view.get().narratedRun.firstActionAt ?? 0) + 5_000);
   const { container } = render(<QuorumOverview simulation={simulation} />);
-  expect(container.textContent).toContain('SQL2, Witness (not counted), SQL1 (not counted)');
+  expect(container.textContent).toContain('SQL2 (Witness and SQL1 are not counted)');
 });
 
 test('the vote bar uses the singular for one vote', () => {
@@ -44,7 +44,7 @@ test.each([
   ['4 none windows-today nothing', 'Quorum: 2 of 3 (one node has no vote)'],
   [
     '4 none windows-today lose-one-server',
-    'Quorum: 2 of 3 (before recalculation, when one node had no vote)',
+    'Quorum: 2 of 3 (before the votes were recalculated; one node had no vote)',
   ],
 ])('the vote bar says when its boxes are not the current votes: %s', (sequence, label) => {
   const { container } = render(<VoteBar quorumState={runQuorumActionSequence(sequence)} />);

@@ -67,7 +67,7 @@ test('a row for a lasting outage states the data loss from forcing quorum', () =
 });
 
 test.each([
-  ['ag-1-SQL2.async-third', 'patch-witness SQL2', 'start SQL2 or restore the witness'],
+  ['ag-1-SQL2.async-third', 'patch-witness SQL2', 'start SQL2 or bring the witness back online'],
   // The witness would restore quorum, but the asynchronous replica cannot take over.
   ['ag-1-SQL2.async-third', 'patch-witness SQL1', 'start SQL1'],
   ['ag-2-1.async-third', 'site site-1', 'start SQL1 or SQL2'],
@@ -167,7 +167,7 @@ test('an outage that starts when the witness fails is not attributed to patching
 test('a lasting outage says if quorum depends on the node without a vote', () => {
   const firstRowOf = (code: string) => [...descriptionsOf(code).values()][0];
   expect(firstRowOf('ag-1-1.async-none')).toMatch(
-    /If it is SQL1, the cluster keeps quorum.*If it is SQL2, the cluster loses quorum.*force quorum/,
+    /If SQL1’s vote is removed, the cluster keeps quorum.*If SQL2’s vote is removed, the cluster loses quorum.*force quorum/,
   );
   expect(firstRowOf('ag-1-1.async-none;without-vote=SQL1')).toMatch(/^The cluster keeps quorum/);
 });

@@ -42,7 +42,7 @@ function describeRun(
     fault === 'witness-server' ? 'the witness fails' : 'the node is shut down for patching';
   if (cause !== null) {
     const reason = pickKeepingQuorum
-      ? `Quorum depends on which node loses its vote under dynamic quorum. If it is ${pickKeepingQuorum}, the cluster keeps quorum, but no remaining node can take over automatically. If it is ${pick}, the cluster loses quorum.`
+      ? `Dynamic quorum removes one node’s vote. If ${pickKeepingQuorum}’s vote is removed, the cluster keeps quorum, but no remaining node can take over automatically. If ${pick}’s vote is removed, the cluster loses quorum.`
       : CAUSES[cause];
     return wasDown ? `The service stops as soon as ${firstEvent}. ${reason}` : reason;
   }
@@ -56,7 +56,7 @@ function describeRun(
     : `${after} takes over after ${duration}.`;
 }
 
-/** Describes the repairs as an instruction, such as `start SQL2 or restore the witness`. */
+/** Describes the repairs as an instruction, such as `start SQL2 or bring the witness back online`. */
 function describeRepairs(alternatives: ManualRecovery['alternatives']): string {
   const list = new Intl.ListFormat('en-GB', {
     type: alternatives.length > 1 ? 'disjunction' : 'conjunction',
@@ -65,7 +65,9 @@ function describeRepairs(alternatives: ManualRecovery['alternatives']): string {
   const nodes = repairs.filter(({ verb }) => verb === 'power-on').map(({ part }) => part);
   const others = repairs
     .filter(({ verb }) => verb !== 'power-on')
-    .map(({ verb }) => `restore the ${verb === 'mend' ? 'link between the sites' : 'witness'}`);
+    .map(({ verb }) =>
+      verb === 'mend' ? 'repair the link between the sites' : 'bring the witness back online',
+    );
   // A comma separates the list of nodes from the other repairs.
   const comma = nodes.length > 1 && others.length === 1 ? ',' : '';
   const starts = nodes.length > 0 ? [`start ${list.format(nodes)}${comma}`] : [];
@@ -96,7 +98,7 @@ function describeRecovery(recovery: ManualRecovery, isSwitchover: boolean): stri
 export function describeRow(cluster: Cluster, row: AnalysisRow): string {
   const [worst, best] = row.runs;
   const isSwitchover = procedureFor(cluster, row) === 'switchover';
-  const uncertainOutcome = `The result depends on which node loses its vote under dynamic quorum. If it is ${worst.pick}, the service stays down. If it is ${best?.pick}, the service ${best?.outcome === 'recovers' ? `recovers after ${describeDuration(best.downtime)}` : 'stays online'}.`;
+  const uncertainOutcome = `The result depends on which node’s vote is removed by dynamic quorum. If ${worst.pick}’s vote is removed, the service stays down. If ${best?.pick}’s vote is removed, the service ${best?.outcome === 'recovers' ? `recovers after ${describeDuration(best.downtime)}` : 'stays online'}.`;
   const recovery = worst.recovery ? ` ${describeRecovery(worst.recovery, isSwitchover)}` : '';
   return `${best ? uncertainOutcome : describeRun(worst, row)}${recovery}`;
 }
@@ -110,7 +112,7 @@ export function rowAssumptionOf(cluster: Cluster, { fault, outcome, runs }: Anal
   if (fault === 'link' && workload === 'dag' && runs[0].isInSecondSite)
     return 'Users can still reach the second site, where the databases are now active.';
   if (fault === 'link' && witness === 'third' && isTie)
-    return 'Both sites can still reach the witness, but only one can get its vote. In this simulation, the first site gets it.';
+    return 'Both sites can still reach the witness, but only one site can get the witness’s vote. In this simulation, the vote goes to the first site.';
   if (
     fault === 'site' &&
     (hasSharedDisks || witnessType === 'disk') &&
