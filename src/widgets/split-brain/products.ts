@@ -78,7 +78,7 @@ const pacemaker: SplitBrainProduct = {
           second: 'active',
           text: 'NODE2 takes over after you confirm that NODE1 is off',
           why: isFirstNodeRunning
-            ? 'Your confirmation was wrong. NODE1 is still running, so both nodes now write data.'
+            ? 'You confirmed that NODE1 was off, but it is still running. Both nodes now write data.'
             : 'The takeover is safe because NODE1 is powered off.',
         },
       ];
