@@ -42,7 +42,7 @@ export function listDowntimeCategories(plan: Plan): readonly DowntimeCategory[] 
       nouns: ['failure detection', 'quorum'],
     },
     { stepKinds: ['closing'], purpose: 'to stop resources cleanly', nouns: ['stopping resources'] },
-    { stepKinds: ['blocked'], purpose: 'of failed start attempts', nouns: ['retries'] },
+    { stepKinds: ['blocked'], purpose: 'while resources could not start', nouns: ['retries'] },
     { stepKinds: ['booting'], purpose: 'to start Windows', nouns: ['starting Windows'] },
     { stepKinds: ['restore'], purpose: 'to restore the backup', nouns: ['restoring the backup'] },
     {

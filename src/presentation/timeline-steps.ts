@@ -1,6 +1,7 @@
 import { getResourceState } from '#model';
 import type { Instant, Milliseconds, Plan, World } from '#model';
 import {
+  hostNodeOf,
   isNodeRunning,
   isRehomingMailboxes,
   isStartBlocked,
@@ -119,18 +120,29 @@ function replicaStep(
   return isBehind ? 'replica-behind' : null;
 }
 
+/** True if a failover phase cannot progress, because the nodes that perform it are frozen. */
+function isPhaseFrozen(plan: Plan, world: World, phase: PhaseKey): boolean {
+  const nodes = world.nodes.filter(({ id, agreement }) =>
+    phase === 'regroup' || phase === 'arbitration'
+      ? agreement.value !== 'settled'
+      : STARTUP_STEP_KINDS.includes(STEP_KIND_BY_PHASE[phase]) && id === hostNodeOf(plan, world),
+  );
+  return nodes.length > 0 && nodes.every(({ system }) => system.value === 'hung');
+}
+
 /** Returns the timeline step to show for a failover phase, given the state of the cluster. */
 export function timelineStepOfPhase(plan: Plan, world: World, phase: PhaseKey): TimelineStepKind {
   const replicationStep = copyStep(world) ?? replicaStep(plan, world, phase);
   if (replicationStep) return replicationStep;
   if (isRehomingMailboxes(plan, world)) return 'mailboxes';
+  const isBooting = world.nodes.some(({ system }) => system.value === 'booting');
+  if (isPhaseFrozen(plan, world, phase)) return isBooting ? 'booting' : 'idle';
   const partition = partitionHostingGroup(plan, world);
   const isStopping = plan.subject.resources.some(
     (resource) => getResourceState(partition, resource).state.value === 'offline-pending',
   );
   if (isStopping) return 'closing';
   if (world.databases.some(({ restoringSince }) => restoringSince !== null)) return 'restore';
-  const isBooting = world.nodes.some(({ system }) => system.value === 'booting');
   if (phase === 'services' && isBooting) return 'booting';
   if (STARTUP_STEP_KINDS.includes(STEP_KIND_BY_PHASE[phase]) && isStartBlocked(plan, world))
     return 'blocked';

@@ -1,4 +1,5 @@
 import {
+  actionDefinitionsOf,
   getGroupState,
   partitionOf,
   isReportedAsJoining,
@@ -47,6 +48,8 @@ export interface Timeline {
   readonly steps: readonly TimelineStep[];
   /** The times of the reader's actions. */
   readonly actionTimes: readonly Instant[];
+  /** The times of the actions that can end an outage, such as repairs and manual failovers. */
+  readonly repairTimes: readonly Instant[];
   /** The narrated events. Each is displayed until the next one starts. */
   readonly moments: readonly NarratedEvent[];
   readonly from: Instant;
@@ -101,6 +104,21 @@ class IntervalBuilder<Value extends string> {
   }
 }
 
+/** True for repairs, and for the recovery actions that the player never suggests. */
+const canEndOutage = (verb: string): boolean =>
+  ['force-quorum', 'set'].includes(verb) ||
+  actionDefinitionsOf(verb).some(({ button }) => button?.repairs);
+
+function repairTimesOf({ run, refusals }: Execution): readonly Instant[] {
+  return run.actions
+    .filter(
+      ({ at, action }) =>
+        canEndOutage(action.verb) &&
+        !refusals.some((refused) => refused.at === at && refused.action.verb === action.verb),
+    )
+    .map(({ at }) => at);
+}
+
 /** Builds the timeline of a run from time 0, when the cluster is already running, until `to`. */
 export function buildTimeline(execution: Execution, to: Instant): Timeline {
   const { occurrences: events, run } = execution;
@@ -138,6 +156,7 @@ export function buildTimeline(execution: Execution, to: Instant): Timeline {
   return {
     steps,
     actionTimes,
+    repairTimes: repairTimesOf(execution),
     moments: narratedEventsOf(
       { ...execution, places: elementIds },
       steps,

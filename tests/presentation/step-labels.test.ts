@@ -35,6 +35,40 @@ test('a short wait that ends with a repair is also attributed to an administrato
   expect(breakdownOf(run)[0]).toBe('5 s waiting for an administrator');
 });
 
+test('a second fault does not count as the action of an administrator', () => {
+  const run = runOf('ccr', ['0s crash information-store', '2s fail share']);
+  expect(breakdownOf(run)[0]).toBe('3 s until the fault was noticed');
+});
+
+test('forcing quorum counts as the action of an administrator', () => {
+  const actions = ['0s power-off NODE1', '0s power-off NODE2', '10m force-quorum NODE3'];
+  expect(breakdownOf(runOf('three-nodes', actions)).join()).toMatch(/5\d\d s waiting for an admin/);
+});
+
+test('a wait is split at the repair if the cluster retries some time after it', () => {
+  const run = runOf('scc-two-nodes', ['0s fail Q', '10m repair Q']);
+  expect(breakdownOf(run).filter((line) => /waiting|until/.test(line))).toEqual([
+    '581 s waiting for an administrator',
+    '2 s until recovery could start',
+  ]);
+});
+
+test.each([
+  ['checks quorum', 12],
+  ['starts services', 27],
+  ['mounts the database', 38],
+])('the time for which a node is frozen while it %s counts as waiting', (_, seconds) => {
+  const actions = ['0s power-off NODE1', `${seconds}s hang NODE2`, '5m wake NODE2'];
+  expect(breakdownOf(runOf('scc-two-nodes', actions))).toContain(
+    `${300 - seconds} s waiting for an administrator`,
+  );
+});
+
+test('a start that is blocked but never fails is not described as a failed attempt', () => {
+  const run = runOf('ag-two-replicas', ['0s hang-service SQL1.sql', '20s wake SQL1.sql']);
+  expect(breakdownOf(run).at(-1)).toBe('12 s while resources could not start');
+});
+
 test('the time to reassign mailboxes after an SCR activation is named and explained', () => {
   const run = runOf('scr-site-lost');
   const steps = timelineStepsOf(run, 'parts');

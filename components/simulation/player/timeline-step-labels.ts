@@ -18,7 +18,7 @@ export const TIMELINE_STEP_LABELS: Readonly<
   disks: ['Starting resources', 'to start resources'],
   services: ['Starting services', 'to start services'],
   database: ['Mounting the database', 'to mount the database'],
-  blocked: ['Resources cannot start', 'of failed start attempts'],
+  blocked: ['Resources cannot start', 'while resources could not start'],
   people: ['Clients reconnect', ''],
   activation: ['Activating the copy', 'to activate the copy'],
   mailboxes: ['Reassigning mailboxes', 'to reassign mailboxes'],
