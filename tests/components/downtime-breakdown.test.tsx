@@ -37,7 +37,7 @@ test('repeated phases share a section, and a long mount is described as log repl
   ] as const;
   const { container } = render(<DowntimeBreakdown breakdown={breakdown} />);
   expect([...container.querySelectorAll('li')].map((item) => item.textContent)).toEqual([
-    '27 s of failed start attempts',
+    '27 s while resources could not start',
     '5 s to stop resources',
     '12:02 to replay logs and mount',
   ]);
@@ -52,3 +52,20 @@ test('the phases in which the service is starting are marked, as on the timeline
   expect(container.querySelector('li:first-child[data-recovering]')).toBeNull();
   expect(container.querySelector('li:last-child[data-recovering]')).not.toBeNull();
 });
+
+test.each([
+  [120, 4, false],
+  [4, 120, true],
+])(
+  'a section of %i s down and %i s recovering has the colour of its longer part',
+  (down, recovering, isMarked) => {
+    const phases = [
+      { key: 'booting', seconds: down },
+      { key: 'booting', seconds: recovering, isRecovering: true },
+    ] as const;
+    for (const breakdown of [phases, phases.toReversed()]) {
+      const { container } = render(<DowntimeBreakdown breakdown={breakdown} />);
+      expect(container.querySelector('li')?.hasAttribute('data-recovering')).toBe(isMarked);
+    }
+  },
+);

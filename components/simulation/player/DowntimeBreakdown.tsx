@@ -26,13 +26,13 @@ function labelOf({ key, seconds }: OutageStepDuration): string {
 
 /** Returns one section per cause. If there are too many, the shortest are combined into the last. */
 function sectionsOf(breakdown: readonly OutageStepDuration[]): readonly Section[] {
-  const byLabel = new Map<string, Section>();
-  for (const phase of breakdown) {
-    const label = labelOf(phase);
-    const seconds = phase.seconds + (byLabel.get(label)?.seconds ?? 0);
-    byLabel.set(label, { ...phase, label, seconds });
-  }
-  const sections = [...byLabel.values()];
+  const sections = [...new Set(breakdown.map(labelOf))].map((label): Section => {
+    const phases = breakdown.filter((phase) => labelOf(phase) === label);
+    const seconds = totalDowntimeSeconds(phases);
+    const recoveringSeconds = totalDowntimeSeconds(phases.filter((phase) => phase.isRecovering));
+    // A section has one colour, so it takes that of its longer part.
+    return { label, seconds, ...(recoveringSeconds > seconds / 2 && { isRecovering: true }) };
+  });
   if (sections.length <= MAX_SECTIONS) return sections;
   const shortest = sections
     .toSorted((one, other) => other.seconds - one.seconds)
