@@ -33,7 +33,7 @@ test.each([
 ])('a cleanly closed session is not shown as an expired timeout %s', (_, actions) => {
   const run = runWith(...actions);
   const session = run.frameAt(run.end).replicas?.dials.find(({ id }) => id === 'session');
-  expect(session).toMatchObject({ look: 'idle', says: `closed on ${actions.at(-1)?.slice(-4)}` });
+  expect(session).toMatchObject({ look: 'idle', says: `closed by ${actions.at(-1)?.slice(-4)}` });
 });
 
 test('a session that times out without an outage is shown as expired', () => {

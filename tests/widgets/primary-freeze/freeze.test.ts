@@ -112,7 +112,7 @@ test.each([
     title: 'after SQL Server crashes, the dials monitor SQL2 and show that the session has ended',
     done: ['0 crash SQL1.sql'],
     at: 15,
-    says: ['not triggered', 'closed on SQL1', 'not triggered', 'not triggered'],
+    says: ['not triggered', 'closed by SQL1', 'not triggered', 'not triggered'],
   },
   {
     title: 'after a power failure, the lease and health check are unmonitored',
@@ -133,7 +133,7 @@ test.each([
     scenario: 'ag-two-replicas',
     done: ['0 crash SQL1.sql', '600 start-service SQL1.sql', '7200 crash SQL2.sql'],
     at: 7_210,
-    says: ['does not apply', 'closed on SQL2', 'not triggered', 'does not apply'],
+    says: ['does not apply', 'closed by SQL2', 'not triggered', 'does not apply'],
   },
   {
     title: 'an expired session timeout is still shown once the replica has resynchronised',
@@ -164,7 +164,7 @@ test.each([
     title: 'a session that is closed long after the outage did not time out',
     done: ['0 move AG1 SQL2', '60 restart SQL3'],
     at: 200,
-    says: ['not triggered', 'closed on SQL3', 'not triggered', 'not triggered'],
+    says: ['not triggered', 'closed by SQL3', 'not triggered', 'not triggered'],
   },
   {
     title: 'a node that loses its network does not trigger the heartbeat timeout at once',
