@@ -31,9 +31,7 @@ function CopyDisks({ disks: { array, database, logs }, ...props }: CopyDisksProp
   const spaceWarning =
     fillingDisk &&
     `${fillingDisk.letter} ${timeUntilFull === 'full' ? timeUntilFull : `full in ${timeUntilFull}`}`;
-  // On a phone, "142 more queued" does not fit beside the disks, but "+142 queued" does.
-  const logNote = props.note?.replace(/^(\d+) more/, '+$1');
-  const note = [spaceWarning, logNote].filter(Boolean).join(', ');
+  const note = [spaceWarning, props.note].filter(Boolean).join(', ');
   return (
     <span class="copy-disks" data-part={array}>
       {[database, logs].map(({ id, letter, holds, tone }) => (

@@ -53,7 +53,7 @@ export interface LogShippingView {
   /** The column of the active copy. In CCR, this is also the index of its node. */
   readonly activeIndex: number;
   readonly generations: readonly LogGenerationView[];
-  /** For each column, a note such as "and 3 more" about logs that are not drawn. */
+  /** For each column, a note such as "+3 queued" about logs that are not drawn. */
   readonly notes: readonly string[];
   /** True while a log is being copied and inspected. The model times both steps as one. */
   readonly isCopying: boolean;

@@ -92,7 +92,8 @@ const isWritten = ({ kept, messages, edits, copy }: LogReport): boolean =>
 /** Returns a note about logs that are not drawn, or an empty string if there are none. */
 const describeHiddenLogs = (count: number, state: 'newer' | 'lost' | 'queued'): string => {
   if (count <= 0) return '';
-  return state === 'newer' ? describeCount(count, 'newer log') : `${count} more ${state}`;
+  // On a phone, "142 more queued" would not fit beside the disks.
+  return state === 'newer' ? describeCount(count, 'newer log') : `+${count} ${state}`;
 };
 
 /** Returns the logs of an LCR server or a CCR cluster, or null for a standby copy. */
