@@ -64,7 +64,7 @@ interface DrawnRun {
 }
 
 /** Adds the quiet time after the last step if it contains an action, such as a late repair. */
-function drawnRunOf(run: NarratedRun, steps: readonly TimelineStep[]): DrawnRun {
+export function drawnRunOf(run: NarratedRun, steps: readonly TimelineStep[]): DrawnRun {
   const from = steps.at(-1)?.to ?? run.end;
   const hasLaterAction = run.chronicle.actionTimes.some((at) => at > from);
   return { run, steps: hasLaterAction ? [...steps, { key: 'idle', from, to: run.end }] : steps };
