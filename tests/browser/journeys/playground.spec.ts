@@ -77,6 +77,7 @@ test('A pasted cluster gets a failure analysis, and its link reproduces it @desk
   await context.close();
 
   await worst.getByRole('link', { name: 'Simulate the forced recovery' }).click();
+  await expect(player.root, 'the new run has loaded').not.toHaveAttribute('data-instant', `${end}`);
   await player.slider.press('End');
   await player.expectState({ service: 'online', owner: 'SRV-DR' });
   await expect(player.narration).toContainText(/Data lost in this run: \d+\scommits/);

@@ -52,12 +52,9 @@ for (const deviceTag of ['@phone', '@desktop @deep'])
     else await expect(freeze.root).toBeInViewport({ ratio: 1 });
 
     await expect(freeze.button('Server')).toHaveAttribute('aria-pressed', 'true');
-    await expect(async () => {
-      await freeze.button('Next step').click();
-      await expect(narration).toHaveText('The heartbeat timeout determines the outcome', {
-        timeout: 100,
-      });
-    }).toPass();
+    while (!(await narration.textContent())?.includes('determines the outcome'))
+      await freeze.step();
+    await expect(narration).toHaveText('The heartbeat timeout determines the outcome');
     await expect(status).toContainText('SQL2 takes over');
     await freeze.expectState({ service: 'online', owner: 'SQL2', playing: false });
     await expectUsable(page, project);
