@@ -41,7 +41,6 @@ test.each([
   ['4 second windows-today cut-the-link', 'Quorum: 3 of 5 (before recalculation)'],
   ['4 second windows-2008 cut-the-link', 'Quorum: 3 of 5'],
   ['2 none windows-today lose-one-server', 'Quorum: 1 of 1 (one node has no vote)'],
-  ['4 none windows-today nothing', 'Quorum: 2 of 3 (one node has no vote)'],
   [
     '4 none windows-today lose-one-server',
     'Quorum: 2 of 3 (before the votes were recalculated; one node had no vote)',

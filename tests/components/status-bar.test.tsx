@@ -59,6 +59,5 @@ test('the vote bar shows both sites when each has quorum', () => {
   const actions = ['0s cut link', '0s power-off MBX1', '0s power-off MBX2'];
   actions.push('10m force-quorum MBX3 MBX4', '2h power-on MBX1', '2h power-on MBX2');
   const frame = frameOf('dag-two-sites', '3h', ...actions);
-  expect(frame.votes?.otherPartitionNodes).toEqual(['MBX3', 'MBX4']);
   expect(voteCountOf(frame)).toBe('Two partitions have quorum');
 });

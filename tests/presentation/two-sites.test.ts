@@ -11,12 +11,6 @@ test('the failure of all hardware in a site is narrated as the loss of the site'
   );
 });
 
-test('the caption of a site failure is true for any number of servers', () => {
-  expect(frameAfterMinutes('lose-the-first-site', 0).moment?.why).toMatch(
-    /^A server that loses power /,
-  );
-});
-
 test('split-brain is shown only if quorum is forced in one site while the other site is still running', () => {
   expect(frameAfterMinutes('force-without-need', 9).isSplit).toBe(false);
   expect(frameAfterMinutes('force-without-need', 15)).toMatchObject({

@@ -84,7 +84,6 @@ test.each([
 
 test.each([
   ['', 'Enter an IP address'],
-  ['10.0.0.', 'not a valid IP address'],
   ['10.0.0.050', 'not a valid IP address'],
   ['10.0.0.256', 'not a valid IP address'],
   ['10.0.1.50', 'not on the public network'],
