@@ -31,7 +31,7 @@ function HomeDemoNarration({
     return (
       <div class="narration">
         <p class="headline">
-          Downtime: {totalDowntimeSeconds(breakdown)} seconds.{' '}
+          Downtime: {totalDowntimeSeconds(breakdown)}&nbsp;s.{' '}
           {guess && `You guessed ${guess}.`.replaceAll(' ', '\u00a0')}
         </p>
         <DowntimeBreakdown breakdown={breakdown} />

@@ -1,4 +1,3 @@
-import { formatElapsedClockTime } from '#model';
 import type { Instant, Milliseconds } from '#model';
 import type { Timeline } from './timeline.ts';
 import { findOutages, intervalValueAtTime } from './timeline.ts';
@@ -17,7 +16,11 @@ const toSeconds = (time: Milliseconds): number => Math.round(time / 1_000);
 
 /** Formats whole seconds without further rounding, so that displayed values add up. */
 export function describeSeconds(seconds: number): string {
-  return seconds < 100 ? `${seconds} s` : formatElapsedClockTime(seconds * 1_000, 0);
+  if (seconds < 100) return `${seconds} s`;
+  const parts = { h: seconds / 3_600, min: (seconds / 60) % 60, s: seconds % 60 };
+  return Object.entries(parts)
+    .flatMap(([unit, count]) => (count >= 1 ? [`${Math.floor(count)} ${unit}`] : []))
+    .join(' ');
 }
 
 /** Splits a wait at its last repair, into the wait for an administrator and the automatic rest. */

@@ -2,7 +2,7 @@ import { render } from '@testing-library/preact';
 import { expect, test } from 'vitest';
 import { loadScenario } from '#authoring';
 import { parseAction, planOf } from '#model';
-import { narrateRun, outageBreakdownOf } from '#presentation';
+import { describeSeconds, narrateRun, outageBreakdownOf } from '#presentation';
 import { DowntimeBreakdown } from '#components/simulation/player/DowntimeBreakdown.tsx';
 
 test('a breakdown with more than five phases combines the shortest and keeps the total', () => {
@@ -39,7 +39,7 @@ test('repeated phases share a section, and a long mount is described as log repl
   expect([...container.querySelectorAll('li')].map((item) => item.textContent)).toEqual([
     '27 s while resources could not start',
     '5 s to stop resources',
-    '12:02 to replay logs and mount',
+    '12 min 2 s to replay logs and mount the database',
   ]);
 });
 
@@ -69,3 +69,14 @@ test.each([
     }
   },
 );
+
+test.each([
+  [0, '0 s'],
+  [99, '99 s'],
+  [100, '1 min 40 s'],
+  [2_700, '45 min'],
+  [3_601, '1 h 1 s'],
+  [14_381, '3 h 59 min 41 s'],
+])('%i seconds of downtime are written exactly and with units, as %s', (seconds, text) => {
+  expect(describeSeconds(seconds)).toBe(text);
+});

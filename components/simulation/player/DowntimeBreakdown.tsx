@@ -20,7 +20,7 @@ interface Section extends Omit<OutageStepDuration, 'key'> {
 function labelOf({ key, seconds }: OutageStepDuration): string {
   // A mount that takes more than a minute is mostly log replay.
   return key === 'database' && seconds > 60
-    ? 'to replay logs and mount'
+    ? 'to replay logs and mount the database'
     : TIMELINE_STEP_LABELS[key][1];
 }
 

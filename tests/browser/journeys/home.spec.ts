@@ -43,7 +43,7 @@ test('Answering the opening quiz on a phone starts the outage, and the correct a
     await player.step();
   }
   await player.expectState({ service: 'online', owner: 'NODE2' });
-  await expect(player.root).toContainText('Downtime: 45 seconds. You guessed 5 s.');
+  await expect(player.root).toContainText('Downtime: 45 s. You guessed 5 s.');
   expect(await clippedHeight(), 'the whole result is visible').toBe(0);
   await player.clickUntilVisible(startLink, page.locator('.article-head'));
 });
