@@ -48,7 +48,7 @@ export function nameComparedRuns(
   };
   const parametersKeyOf = ({ scenario }: Plan): string => JSON.stringify(scenario.parameters);
   const [firstSuffix, secondSuffix] = runs.map(({ plan }) =>
-    parametersKeyOf(plan) === parametersKeyOf(originalPlan) ? '' : ', with a changed parameter',
+    parametersKeyOf(plan) === parametersKeyOf(originalPlan) ? '' : ' (parameter changed)',
   );
   return [labelOf(first) + firstSuffix, labelOf(second) + secondSuffix];
 }

@@ -7,7 +7,7 @@ import {
 } from './compared-run-labels.ts';
 import { describeSeconds } from './outage-breakdown.ts';
 import type { NarratedRun } from './narrated-run.ts';
-import { listDowntimeCategories } from './downtime-categories.ts';
+import { DOWNTIME_CATEGORIES } from './downtime-categories.ts';
 import type { DowntimeCategory } from './downtime-categories.ts';
 import { totalDowntimeOf, downtimeStepsOf } from './downtime-steps.ts';
 import type { DowntimeStep } from './downtime-steps.ts';
@@ -85,9 +85,7 @@ function rowOf(
 ): DifferenceRow {
   const isLongerRunSlower = differenceMs > 0;
   const [slowerRun, fasterRun] = isLongerRunSlower ? [longer, shorter] : [shorter, longer];
-  const [slowerSteps, fasterSteps] = isLongerRunSlower
-    ? [longerSteps, shorterSteps]
-    : [shorterSteps, longerSteps];
+  const slowerSteps = isLongerRunSlower ? longerSteps : shorterSteps;
   const letters = [slowerRun.letter, fasterRun.letter];
   const logReplayNote = category.stepKinds.includes('database')
     ? describeLogReplayDifference(
@@ -96,15 +94,17 @@ function rowOf(
         letters,
       )
     : '';
-  const shorterStepNote =
-    fasterSteps.length > 0
-      ? `This step was shorter in run ${fasterRun.letter}.`
-      : `This step was not needed in run ${fasterRun.letter}.`;
+  // Every row describes the run with the longer outage, so that the words match the sign.
+  const comparative = isLongerRunSlower ? 'more' : longerSteps.length > 0 ? 'less' : 'no';
+  const timeSpent =
+    shorterSteps.length === 0
+      ? `Only run ${longer.letter} spent time`
+      : `Run ${longer.letter} spent ${comparative} time`;
   return {
     seconds,
     amount: `${seconds < 0 ? '−' : '+'}${describeSeconds(Math.abs(seconds))}`,
-    text: category.purpose,
-    more: logReplayNote || shorterStepNote,
+    text: `${timeSpent} ${describeList(category.activities)}.`,
+    more: logReplayNote,
     seen: { from: slowerSteps[0]?.from ?? 0, to: slowerSteps.at(-1)?.to ?? 0 },
   };
 }
@@ -114,9 +114,9 @@ export function differenceRowsOf(
   longer: ComparedRun,
   shorter: ComparedRun,
 ): readonly DifferenceRow[] {
-  const compared = listDowntimeCategories(longer.run.plan)
-    .map((category) => compareCategory(category, longer, shorter))
-    .filter(({ longerSteps, shorterSteps }) => longerSteps.length + shorterSteps.length > 0);
+  const compared = DOWNTIME_CATEGORIES.map((category) =>
+    compareCategory(category, longer, shorter),
+  ).filter(({ longerSteps, shorterSteps }) => longerSteps.length + shorterSteps.length > 0);
   const seconds = roundSecondsToSum(
     compared.map(({ differenceMs }) => differenceMs),
     longer.seconds - shorter.seconds,
@@ -126,16 +126,8 @@ export function differenceRowsOf(
     const difference = seconds[index] ?? 0;
     if (difference !== 0) return [rowOf(comparison, difference, [longer, shorter])];
     if (comparison !== equalCategories[0]) return [];
-    const nouns = equalCategories.flatMap(({ category }) => category.nouns);
-    const text = `for ${describeList(nouns)}`;
-    return [
-      {
-        seconds: 0,
-        amount: '0 s',
-        text,
-        more: 'These times are the same in both runs.',
-        seen: null,
-      },
-    ];
+    const activities = equalCategories.flatMap(({ category }) => category.activities);
+    const text = `Both runs spent the same time ${describeList(activities)}.`;
+    return [{ seconds: 0, amount: '0 s', text, more: '', seen: null }];
   });
 }

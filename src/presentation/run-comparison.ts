@@ -72,7 +72,7 @@ function headlineOf(longer: ComparedRun, shorter: ComparedRun, downtimeLabel: st
       ? 'Neither run had an outage'
       : `Neither run had more than 1 s of ${downtimeLabel}`;
   if (shorter.downtimeSteps.length === 0)
-    return `Only ${longerRun} had ${downtimeLabel} (${formatWholeSeconds(longer.seconds)})`;
+    return `Only ${longerRun} had downtime (${formatWholeSeconds(longer.seconds)})`;
   const differenceSeconds = longer.seconds - shorter.seconds;
   if (differenceSeconds === 0)
     return `Both runs had ${formatWholeSeconds(longer.seconds)} of ${downtimeLabel}`;
@@ -90,30 +90,31 @@ function singleRunRow(
     return {
       ...baseRow,
       amount: describeSeconds(seconds),
-      text: `of ${downtimeLabel} in run ${letter}`,
+      text: `of ${downtimeLabel} in run ${letter}.`,
       more: '',
     };
-  const text = `${downtimeLabel} in run ${letter}`;
+  const text = `${downtimeLabel} in run ${letter}.`;
   return run.execution.unfinished
     ? {
         ...baseRow,
         amount: `At least ${describeSeconds(seconds)}`,
         text: `of ${text}`,
-        more: 'The simulation stops here.',
+        more: 'The service had not recovered when the simulation ended.',
       }
     : { ...baseRow, amount: 'Ongoing', text, more: 'The service does not recover automatically.' };
 }
 
 function sumRow(longer: ComparedRun, shorter: ComparedRun, downtimeLabel: string): DifferenceRow {
   const differenceSeconds = longer.seconds - shorter.seconds;
+  const downtime = `${describeSeconds(longer.seconds)} of ${downtimeLabel}`;
   return {
     seconds: differenceSeconds,
-    amount: `= ${describeSeconds(differenceSeconds)}`,
+    amount: `${differenceSeconds > 0 ? '+' : ''}${describeSeconds(differenceSeconds)}`,
     text:
       differenceSeconds === 0
-        ? 'difference between the runs'
-        : `more ${downtimeLabel} in run ${longer.letter}`,
-    more: `Run ${longer.letter} took ${describeSeconds(longer.seconds)}; run ${shorter.letter} took ${describeSeconds(shorter.seconds)}.`,
+        ? `In total, each run had ${downtime}.`
+        : `In total, run ${longer.letter} had ${downtime} and run ${shorter.letter} had ${describeSeconds(shorter.seconds)}.`,
+    more: '',
     seen: null,
   };
 }
@@ -135,7 +136,9 @@ export function compareRunOutages(
   const isPartial = runs.some(({ chronicle: timeline }) =>
     timeline.service.some(({ value }) => value === 'degraded'),
   );
-  const downtimeLabel = `${isPartial ? 'full or partial ' : ''}${serviceName} downtime`;
+  const downtimeLabel = isPartial
+    ? 'downtime (including partial outages)'
+    : `${serviceName} downtime`;
   const areBothRestored = longer.isRestored && shorter.isRestored;
   return {
     headline: headlineOf(longer, shorter, downtimeLabel),

@@ -95,7 +95,7 @@ test('changing a parameter starts a new run that can be compared with the previo
   await selectValue(find('select.parameter') as HTMLSelectElement, '10');
   await seekToEnd();
   await click(playbackButton('Compare runs'));
-  expect(find('.compare').textContent).toContain('with a changed parameter');
+  expect(find('.compare').textContent).toContain('(parameter changed)');
   await click(playbackButton('Open A'));
   expect(document.querySelector('.compare')).toBeNull();
   expect(document.activeElement?.className).toContain('button');

@@ -1,5 +1,5 @@
 import type { VNode } from 'preact';
-import { formatElapsedClockTime } from '#model';
+import { describeDuration, formatElapsedClockTime } from '#model';
 import type { Milliseconds } from '#model';
 import { RUN_LABELS, describeSeconds } from '#presentation';
 import type { RunDifference, DowntimeStep } from '#presentation';
@@ -32,8 +32,11 @@ function OutageBar({ letter, downtimeSteps, seconds, scale }: OutageBarProps): V
         />
       ))}
       <svg x={`${endPercent}%`} class="run-end">
-        <text x="8" y="16">
-          {letter} {seconds === null ? 'ongoing' : describeSeconds(seconds)}
+        <text x="8" y="9">
+          Run {letter}
+        </text>
+        <text x="8" y="21">
+          {seconds === null ? 'ongoing' : describeDuration(seconds * 1_000)}
         </text>
       </svg>
     </svg>

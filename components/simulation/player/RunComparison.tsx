@@ -64,8 +64,10 @@ function DifferenceItem({ row, at }: { readonly row: DifferenceRow; readonly at:
   const isNow = seen !== null && at >= seen.from && at < seen.to;
   return (
     <li data-now={isNow}>
-      <b>{amount}</b> {text}
-      {more && <span>{`${/[.]$/.test(text) ? ' ' : '. '}${more}`}</span>}
+      <b>{withNonBreakingUnits(amount)}</b>{' '}
+      <div>
+        {withNonBreakingUnits(text)} <span class="wide-only">{more}</span>
+      </div>
     </li>
   );
 }
@@ -85,7 +87,7 @@ export function RunComparison({ comparison, view }: CompareProps): VNode {
     <div class="compare">
       <p class="compare-head">
         <b>{withNonBreakingUnits(headline)}</b>{' '}
-        <span>Both runs at {formatElapsedClockTime(Math.round(at / 1_000) * 1_000, 0)}</span>
+        <span>Elapsed time: {formatElapsedClockTime(Math.round(at / 1_000) * 1_000, 0)}</span>
       </p>
       <ComparedDiagrams view={view} shownRun={shownRun} setShownRun={setShownRun} />
       <ComparisonTimelines difference={difference} at={at} end={end} seek={comparison.seek} />
