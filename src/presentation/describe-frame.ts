@@ -47,10 +47,13 @@ function describeReplicas(
   { words, replicas, dials }: ReplicasView,
   witness: WitnessView | null,
 ): readonly string[] {
+  const reason = witness?.outdatedNodes?.length
+    ? ' because of an outdated cluster configuration'
+    : '';
   return [
     words[0],
     replicas.map(({ id, word }) => `${id}: ${word}`).join(', '),
-    ...(witness ? [`Witness: ${witness.word}${describeOutdatedNodes(witness)}`] : []),
+    ...(witness ? [`Witness: ${witness.word}${describeOutdatedNodes(witness)}${reason}`] : []),
     dials.map(({ name, says }) => `${name} timeout: ${says}`).join('; '),
   ];
 }

@@ -37,7 +37,7 @@ describe('CCR', () => {
   test('the diagram gives no data loss for a takeover by a copy whose disk has failed', () => {
     const { copy } = frameAfter('ccr', ['0s fail E-2', '1m power-off NODE1'], 62);
     expect(copy).toMatchObject({
-      dataLoss: { caption: 'NODE2 cannot use its copy now', loss: null },
+      dataLoss: { caption: 'NODE2 cannot currently use its copy', loss: null },
     });
   });
 

@@ -88,7 +88,7 @@ test('the CCR failover caption describes each case: database cannot mount, plann
   expect(dataLossIn(frameOfExecution(damaged, parseDuration('11m'))).caption).toBe(
     'NODE2 copies the remaining usable logs',
   );
-  expect(captionAt('1m power-off NODE2', '2m')).toBe('NODE2 cannot take over from NODE1 now');
+  expect(captionAt('1m power-off NODE2', '2m')).toBe('NODE2 cannot currently take over from NODE1');
 });
 
 test('disks with the same letter are named after their servers', () => {

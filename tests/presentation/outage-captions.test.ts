@@ -18,7 +18,7 @@ const frameAt = (execution: Execution, when: string) =>
 
 test('CCR gives no cost for a forced mount if the passive copy’s disk has failed', () => {
   const { copy } = frameAt(run('ccr', '0s fail E-2', '3m power-off NODE1'), '10m');
-  expect(copy?.dataLoss).toEqual({ caption: 'NODE2 cannot use its copy now', loss: null });
+  expect(copy?.dataLoss).toEqual({ caption: 'NODE2 cannot currently use its copy', loss: null });
 });
 
 test('LCR does not speak of both copies after the passive copy has been activated', () => {

@@ -146,7 +146,9 @@ test('the witness is unavailable while every booted node is outdated', () => {
     '10m power-on SQL3',
   );
   expect(frame.votes?.voters.map(({ state }) => state)).not.toContain('open');
-  expect(describeFrame(frame)).toContain('Witness: not locked, but SQL2 and SQL3 cannot claim it.');
+  expect(describeFrame(frame)).toContain(
+    'Witness: not locked, but SQL2 and SQL3 cannot claim it because of an outdated cluster configuration.',
+  );
 });
 
 test.each([

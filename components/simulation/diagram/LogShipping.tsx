@@ -95,12 +95,13 @@ function DataLossSummary({ caption, loss, isLost, awaitsRedelivery }: DataLossVi
     <p class="pair-impact">
       <b>
         {caption}
-        {isLossless && (isLost ? ': no data loss' : ', no data would be lost')}
+        {isLossless ? (isLost ? ': no data loss' : ', no data would be lost') : loss && ':'}
       </b>
       {mailSentAgain > 0 && (
         <span>
           {isLost ? '○' : <i>○</i>} {describeCount(mailSentAgain, 'message')}{' '}
           {isLost ? awaitsRedelivery && 'will be ' : 'would be '}redelivered
+          {mailLost + editsLost > 0 && ';'}
         </span>
       )}
       {loss && mailLost + editsLost > 0 && (

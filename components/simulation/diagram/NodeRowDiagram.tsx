@@ -21,7 +21,8 @@ function PrivateNetworkLabel({ heartbeat }: { readonly heartbeat: HeartbeatView 
   return (
     <span class="bus-name" data-part={network} data-tone={tone}>
       <span class={whole ? 'wide' : undefined}>
-        {name}: {whole && 'heartbeats'}
+        {name}
+        {whole && ' heartbeats'}:{' '}
       </span>
       {whole && <span class="narrow">Heartbeats: </span>}
       <b>{whole ? (missed > 0 ? `${missed} of ${limit} missed` : word) : 'down'}</b>

@@ -53,7 +53,8 @@ function groupDefinitionOf(plan: Plan): string {
 }
 
 const RESOURCE_DEFINITIONS: Readonly<Record<ResourceType, string>> = {
-  'physical-disk': 'While a disk resource is online, the server can use the files on that disk.',
+  'physical-disk':
+    'A disk resource represents one disk, and must be online before the server can use the disk’s files.',
   'ip-address': 'Clients use this IP address to reach the service.',
   'network-name': 'The network name is the computer name that clients use to find the service.',
   generic: 'A resource is a service or device that the cluster starts, monitors and fails over.',

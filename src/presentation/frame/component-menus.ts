@@ -67,7 +67,7 @@ function nodePart(plan: Plan, world: World, node: string): SelectableDiagramElem
 
 function describeArrayState(plan: Plan, world: World, id: string, arrayIndex: number): string {
   if (getOrThrow(world.arrays, id).value !== 'working') return 'failed';
-  if (failedPowerFeedsOf(plan, world, id).length > 0) return 'without power';
+  if (failedPowerFeedsOf(plan, world, id).length > 0) return 'no power';
   const failedDisks = world.disks.filter(
     ({ state }, disk) => plan.arrayOf[disk] === arrayIndex && state.value !== 'working',
   );

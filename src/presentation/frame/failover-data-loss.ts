@@ -43,7 +43,10 @@ export function failoverDataLossOf(
   const { tail, awaited, waits, owed } = getPassiveCopy(world, copy);
   const [active, passive] = [activeCopyHostOf(context), passiveCopyHostOf(context).id];
   if (discarded)
-    return { caption: `${passive} replaces its diverged logs with ${active.id}’s`, loss: null };
+    return {
+      caption: `${passive} replaces its diverged logs with logs from ${active.id}`,
+      loss: null,
+    };
   if (tail)
     return {
       caption: 'Result of the failover',
@@ -59,7 +62,7 @@ export function failoverDataLossOf(
   const lossIfUsable = (caption: string): DataLossView =>
     hasUsableCopy(context)
       ? { caption, loss }
-      : { caption: `${passive} cannot use its copy now`, loss: null };
+      : { caption: `${passive} cannot currently use its copy`, loss: null };
   if (waits !== null) return lossIfUsable(`If you forced ${passive} to mount the database now`);
   if (awaited !== null && canReadActiveLogs(context).holds) {
     const outcome = replicationStateOf(context).damaged ? 'usable logs' : 'logs: no data loss';
@@ -68,7 +71,7 @@ export function failoverDataLossOf(
   if (awaited !== null || active.system.value !== 'up')
     return lossIfUsable(`If ${passive} took over now`);
   if (!canPassiveTakeOver(context, votes))
-    return { caption: `${passive} cannot take over from ${active.id} now`, loss: null };
+    return { caption: `${passive} cannot currently take over from ${active.id}`, loss: null };
   return loss.logsLost > plan.scenario.parameters.autoDatabaseMountDial
     ? { caption: `${passive} is too far behind for automatic failover`, loss: null }
     : { caption: `If ${active.id} failed now`, loss };

@@ -29,11 +29,11 @@ export function localDataLossOf(
     return captionOnly('No copy is available. Repair the storage or restore a backup.');
   if (!hasPassiveCopy)
     return copy.gone > 0
-      ? { caption: 'After activation, only one copy remains', loss: actualLoss, isLost: true }
+      ? { caption: 'Result of activation (one copy remains)', loss: actualLoss, isLost: true }
       : captionOnly('There is no passive copy, so all data is at risk.');
   return captionOnly(
     areOnline(passiveDisks)
-      ? 'The passive copy cannot be activated now.'
+      ? 'The passive copy cannot currently be activated.'
       : 'The passive copy’s storage is unavailable, so only one copy of the data remains.',
   );
 }

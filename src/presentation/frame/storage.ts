@@ -85,8 +85,8 @@ function storageCaptionOf(plan: Plan, world: World): readonly [string, string] {
 /** Returns the caption of a disk that is filling up. */
 function fillingDiskCaptionOf({ letter, room }: DiskView): readonly [string, string] {
   return room?.left === 'full'
-    ? [`${letter} is`, 'full']
-    : [`${letter} is full in`, room?.left ?? ''];
+    ? [`Disk ${letter}`, 'full']
+    : [`Disk ${letter} full in`, room?.left ?? ''];
 }
 
 /** Returns the owner of the mailbox disks, or the host that won arbitration and is about to own them. */

@@ -92,7 +92,7 @@ test('12 s into a server freeze, the session timeout has expired, but the frozen
   expect(replicas?.dials.map(({ name, look, says }) => `${name} ${look}: ${says}`)).toEqual([
     'Lease unheard: not enforced',
     'Session rang: expired at\u00a00:10',
-    'Heartbeat runs: on every node',
+    'Heartbeat runs: checked by every node',
     'Health check unheard: not enforced',
   ]);
   expect(replicas?.replicas[0]).toEqual({ id: 'SQL1', look: 'still', word: 'frozen' });
@@ -118,7 +118,7 @@ test.each([
     title: 'after a power failure, the lease and health check are unmonitored',
     done: ['0 power-off SQL1'],
     at: 12,
-    says: ['not enforced', 'expired at 0:10', 'on every node', 'not enforced'],
+    says: ['not enforced', 'expired at 0:10', 'checked by every node', 'not enforced'],
   },
   {
     title:
@@ -158,7 +158,7 @@ test.each([
     title: 'an expiry is timed from the first action, even if the outage began later',
     done: ['0 suspend-copy SQL3.sql', '60 power-off SQL1'],
     at: 72,
-    says: ['not enforced', 'expired at 1:10', 'on every node', 'not enforced'],
+    says: ['not enforced', 'expired at 1:10', 'checked by every node', 'not enforced'],
   },
   {
     title: 'a session that is closed long after the outage did not time out',
@@ -171,7 +171,7 @@ test.each([
     scenario: 'ag-two-replicas',
     done: ['0 cut SQL2.public'],
     at: 0.5,
-    says: ['not triggered', 'on SQL1', 'on every node', 'not triggered'],
+    says: ['not triggered', 'checked by SQL1', 'checked by every node', 'not triggered'],
   },
 ])(
   'the timeout indicators show the expected status: $title',

@@ -13,8 +13,8 @@ const TIMEOUT_NAMES: Readonly<Record<TimeoutReport['id'], string>> = {
 
 /** Returns a label that says which node enforces a timeout. `peerNode` enforces the session one. */
 function timeoutLocationLabel({ id }: TimeoutReport, node: string, peerNode: string): string {
-  if (id === 'heartbeat') return 'on every node';
-  return `on ${id === 'session' ? peerNode : node}`;
+  if (id === 'heartbeat') return 'checked by every node';
+  return `checked by ${id === 'session' ? peerNode : node}`;
 }
 
 function dialStateOf(
