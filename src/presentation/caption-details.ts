@@ -91,7 +91,7 @@ export function explainInCaption(
   const { kind, at, values } = event;
   if (kind === 'service-restored') return withTotalDowntime(why, events, at);
   if (kind === 'recovery-started' && values.after !== 'copy' && run.plan.copies.length > 0)
-    return `${why} The replay queue counts only the logs of a passive copy.`;
+    return `${why} These logs are not in the replay queue, which belongs to the passive copy.`;
   if (kind === 'node-powered-off' && run.plan.quorum) {
     const world = worldAt(execution, at);
     // Resources stay online on a node whose cluster service has hung.
@@ -109,7 +109,7 @@ export function explainInCaption(
       (node) => node !== values.node,
     );
     if (others.length > 0)
-      return `${why} The cluster service also stops on ${describeList(others)}.`;
+      return `${why} The cluster service on ${describeList(others)} stops for the same reason.`;
   }
   return why;
 }

@@ -107,5 +107,5 @@ export function describeRecoveryCost(
   const time = takesMs < 1_000 ? 'less than 1 s' : `about ${describeDuration(takesMs)}`;
   const lossClause = lost ? `, and you permanently lose ${lost}` : ' and causes no data loss';
   const removed = loss.copies === 1 ? '1 database copy' : `${loss.copies} database copies`;
-  return `This takes ${time}${waitsForRetry ? ' (including the wait for an automatic retry)' : ''}${omitsLoss ? '' : lossClause}.${loss.copies > 0 ? ` The recovery also removes ${removed}.` : ''}`;
+  return `Recovery takes ${time}${waitsForRetry ? ' (including the wait for an automatic retry)' : ''}${omitsLoss ? '' : lossClause}.${loss.copies > 0 ? ` It also removes ${removed}.` : ''}`;
 }

@@ -12,14 +12,14 @@ function describePrimary({ plan, execution, chronicle: timeline }: NarratedRun):
   const owner = ownerOf(plan, worldAt(execution, execution.steadyAt));
   if (owner !== plan.subject.owner) return `fails over to ${owner}`;
   const hasFailedOver = timeline.owner.some(({ value }) => value !== owner && value !== 'none');
-  return `${hasFailedOver ? 'returns to' : 'stays on'} ${owner}`;
+  return hasFailedOver ? `fails over and back to ${owner}` : `${owner} stays primary`;
 }
 
 /** Summarises the downtime and data loss of a run in a few words, for a table cell. */
 export function describeResultBriefly(run: NarratedRun): string {
   const { plan, execution, isBack: isRestored } = run;
   const { downtimeMs, messagesLost } = outcomeOf(execution);
-  const outage = downtimeMs === 0 ? 'no outage' : describeDuration(downtimeMs);
+  const outage = downtimeMs === 0 ? 'no outage' : `${describeDuration(downtimeMs)} of downtime`;
   const { logs, commits, edits } = dataLostInRun(execution, worldAt(execution, execution.steadyAt));
   const commitLoss = commits > 0 ? `; ${describeCount(commits, 'commit')} lost` : '';
   if (plan.scenario.replicas.length > 0)
