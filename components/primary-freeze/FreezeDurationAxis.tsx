@@ -258,7 +258,7 @@ export function FreezeDurationAxis(props: FreezeAxisProps): VNode {
           <p class="tips">
             {thresholds
               ? 'Try different durations to see where the outcome changes.'
-              : 'This run changes a setting. Choose a duration to return to the original settings.'}
+              : 'This run uses a modified setting. Moving the slider restores the original settings.'}
           </p>
         ) : (
           <>

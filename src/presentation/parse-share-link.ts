@@ -1,4 +1,4 @@
-import { ActionError, LIMITS, parseAction } from '#model';
+import { describeCount, ActionError, LIMITS, parseAction } from '#model';
 import type { Instant, Plan, TimedAction } from '#model';
 import { cleanUrlFragment } from './clean-url-fragment.ts';
 import { MAX_LINK_LENGTH } from './share-link-limit.ts';
@@ -71,7 +71,9 @@ export function parseShareLink(
   maxLength = MAX_LINK_LENGTH,
 ): ParsedShareLink {
   if (text.length > maxLength)
-    return invalidLink(`This link has ${text.length} characters. The limit is 2,000.`);
+    return invalidLink(
+      `This link has ${describeCount(text.length, 'character')}. The limit is 2,000.`,
+    );
   const [, id, version = '', play, at = '', actionsText = ''] =
     LINK_PATTERN.exec(cleanUrlFragment(text)) ?? [];
   if (id === undefined) return invalidLink(INCOMPLETE_LINK_MESSAGE);

@@ -22,7 +22,7 @@ async function share(href: string | null): Promise<Notice> {
     };
   if (href.length > MAX_LINK_LENGTH)
     return {
-      text: `This simulation has too many actions to share. The link would be ${href.length} characters long, and the limit is ${MAX_LINK_LENGTH}. Select Reset, and then try again with fewer actions.`,
+      text: `This simulation has too many actions to share. The link would be ${href.length.toLocaleString('en-GB')} characters long, and the limit is ${MAX_LINK_LENGTH.toLocaleString('en-GB')}. Select Reset, and then try again with fewer actions.`,
     };
   if (await setAndCopyUrl(href)) return COPIED;
   return { text: 'The link could not be copied automatically. Copy it from here:', href };

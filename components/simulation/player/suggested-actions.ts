@@ -21,7 +21,7 @@ const DAY_MS = 86_400_000;
 
 /** Short button labels for recovery actions, by action verb. */
 const RECOVERY_LABELS: Readonly<Record<string, string>> = {
-  'accept-loss': 'Accept loss',
+  'accept-loss': 'Accept data loss',
   'activate-copy': 'Activate copy',
   'bring-online': 'Bring online',
   'fail-over': 'Fail over',
