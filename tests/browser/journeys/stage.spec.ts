@@ -63,7 +63,7 @@ test('Using the stage stops it following the text until the reader resumes it @d
   await expect(followButton(page)).toBeHidden();
 
   await player.nodeBox('NODE2').click();
-  await scrollToReadingLine(paragraph(page, 'Next, try a different fault'));
+  await scrollToReadingLine(paragraph(page, 'Next, start again with a healthy cluster'));
   await expect(followButton(page)).toBeVisible();
   await expect(player.narration.getByText('NODE2: ')).toBeVisible();
 });
@@ -83,7 +83,7 @@ test('The stage follows the text as the reader scrolls @desktop', async ({ page 
   await test.step('one stage shows the simulation and the state that each paragraph describes', async () => {
     for (const [text, id, state] of [
       ['Outlook does not connect to NODE1', FIRST_SIMULATION_ID, { phase: 'rest' }],
-      ['Next, try a different fault', 'scc-heartbeat', { service: 'coming-back' }],
+      ['Next, start again with a healthy cluster', 'scc-heartbeat', { service: 'coming-back' }],
       ['NODE2 is healthy, but it cannot', 'scc-storage', { service: 'down' }],
       ['A failover does help when', 'scc-storage', { owner: 'NODE2' }],
     ] as const) {
