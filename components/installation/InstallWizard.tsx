@@ -64,7 +64,7 @@ function CompletionPage({ wizardState, navigate, goLive }: WizardNavigationProps
           Setup is complete
         </p>
         <p class="about">
-          Setup reports 0 errors and 0 warnings. Your 240 users are waiting for their mail.
+          Setup reports 0 errors and 0 warnings. The server is ready for its 240 users.
         </p>
         <div class="finish">
           <button type="button" class="button main-action" onClick={goLive}>

@@ -64,7 +64,7 @@ function NameAndAddressFields({ wizardState, navigate }: WizardNavigationProps):
 /** Returns a note for a rejected option that is possible but inadvisable. Empty for any other. */
 function inadvisableNoteOf({ error }: WizardOption): string {
   return error && INSTALL_CHOICES[error].verdict !== 'refused'
-    ? 'Windows allows this option, but Microsoft advises against it.'
+    ? 'Microsoft advises against this option, although a real Windows server does not prevent it.'
     : '';
 }
 

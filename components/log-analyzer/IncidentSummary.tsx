@@ -45,7 +45,7 @@ export function IncidentSummary({ analysis, onIncident }: Props): VNode {
       {!isStopFirst && statedCauses}
       {plannedStops.length > 0 && (
         <section class="finding" aria-labelledby="planned-stops">
-          <h2 id="planned-stops">Requested stop or failover</h2>
+          <h2 id="planned-stops">Deliberate shutdown or failover</h2>
           {plannedStops.map((statement) => (
             <p key={statement}>{statement}</p>
           ))}

@@ -50,7 +50,7 @@ function showMatchSummary(
 ): void {
   const confirmationHint =
     missing.length > 0
-      ? ` To confirm it, search your logs for ${describeEvidenceList(missing.slice(0, 4))}, which this cause also produces in the simulation.`
+      ? ` In the simulation, it also produces ${describeEvidenceList(missing.slice(0, 4))}, so check your logs for those entries.`
       : '';
   element
     .querySelector('summary small')

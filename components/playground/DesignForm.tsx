@@ -76,7 +76,7 @@ export function DesignForm({ designs, design, scenario, onChange }: DesignFormPr
           </p>
           <p class="hint">
             A lease is valid for only half of the lease timeout. For example, with a timeout of 20
-            s, the lease dial counts down from 10 s.
+            s, the lease timer in the diagram counts down from 10 s.
           </p>
         </>
       )}

@@ -33,15 +33,15 @@ function Recommendations({
     return (
       <p>
         {rows.some(isLasting)
-          ? 'No changes are recommended. With each simulated change, either the same failures still required manual recovery or another failure had a worse outcome.'
+          ? 'No changes are recommended. None of the simulated changes avoided a manual recovery without making another outage worse.'
           : 'The cluster already survives every simulated failure, so no changes are needed.'}
       </p>
     );
   return (
     <>
       <p class="hint">
-        The playground tested each change separately by rerunning the failures on this page. None of
-        the changes caused a new outage or prevented automatic recovery.
+        The playground tested each change separately against all the listed failures. None of the
+        changes caused a new outage or prevented automatic recovery.
       </p>
       <ol class="recommendations">
         {recommendations.map((change) => (

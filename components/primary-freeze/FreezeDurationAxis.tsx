@@ -258,7 +258,7 @@ export function FreezeDurationAxis(props: FreezeAxisProps): VNode {
           <p class="tips">
             {thresholds
               ? 'Try different durations to see where the outcome changes.'
-              : 'This run uses a modified setting. Moving the slider restores the original settings.'}
+              : 'You changed a setting for this run. If you move the slider, the setting returns to its original value.'}
           </p>
         ) : (
           <>

@@ -90,7 +90,7 @@ function useFreeze(simulation: SimulationStore) {
 }
 
 const QUESTION = {
-  text: 'Which timeout takes the group offline?',
+  text: 'Which timeout takes the availability group offline?',
   why: 'Each dial shows the time left before one of the four timeouts expires. Freeze the primary replica to see which timeout triggers a restart or failover.',
 };
 

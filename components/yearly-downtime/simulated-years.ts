@@ -179,20 +179,23 @@ function summaryOf(faults: readonly Fault[]): string {
   const shortOutageCount = faults.length - longOutages.length - noOutageCount - overlapCount;
   const longMs = longOutages.reduce((sum, { outageMs }) => sum + outageMs, 0);
   const groups: readonly (readonly [count: number, outcome: string])[] = [
-    [noOutageCount, 'with no downtime'],
-    [shortOutageCount, `with under a minute of downtime${shortOutageCount > 1 ? ' each' : ''}`],
+    [noOutageCount, 'caused no downtime'],
+    [
+      shortOutageCount,
+      `caused less than a minute of downtime${shortOutageCount > 1 ? ' each' : ''}`,
+    ],
     [
       longOutages.length,
-      `with ${longOutages.length > 1 ? 'a total of ' : ''}${formatPlotDowntime(longMs)} of downtime`,
+      `caused ${longOutages.length > 1 ? 'a total of ' : ''}${formatPlotDowntime(longMs)} of downtime`,
     ],
-    [overlapCount, 'during another outage'],
+    [overlapCount, 'occurred during another outage'],
   ];
-  if (faults.length === 0) return 'The year had no failures.';
-  const total = `The year had ${describeCount(faults.length, 'failure')}`;
+  if (faults.length === 0) return 'There were no failures.';
+  const total = `There ${faults.length > 1 ? 'were' : 'was'} ${describeCount(faults.length, 'failure')}`;
   const onlyOutcome = groups.find(([count]) => count === faults.length)?.[1];
-  if (onlyOutcome) return `${total} ${onlyOutcome}.`;
+  if (onlyOutcome) return `${total}, which ${onlyOutcome}.`;
   const parts = groups.flatMap(([count, outcome]) => (count > 0 ? `${count} ${outcome}` : []));
-  return `${total}: ${describeList(parts)}.`;
+  return `${total}. Of these, ${describeList(parts)}.`;
 }
 
 function summarizeYear(scenario: Scenario, { number, faults }: SimulatedYear): YearSummary {

@@ -57,7 +57,7 @@ export const RUN_METRIC_DESCRIPTIONS: Readonly<Record<RunMetricName, string>> = 
   services:
     'The time taken to start or stop the Information Store and System Attendant services. This includes the time to mount or dismount a database. A mount that needs recovery is counted separately.',
   recovery:
-    'The time taken to recover a database (by restoring a backup or replaying logs) and mount it.',
+    'The time taken to recover and mount a database. Recovery includes restoring a backup and replaying logs.',
   clients:
     'The time needed for clients to reconnect and for mail delivery to resume after the service is restored.',
   'messages-lost':
@@ -66,7 +66,7 @@ export const RUN_METRIC_DESCRIPTIONS: Readonly<Record<RunMetricName, string>> = 
     'The number of messages that were delivered after waiting in the transport queue.',
   'messages-waiting': 'The number of messages currently in the transport queue.',
   owner:
-    'The node that owns the group. If the group is offline, the value is the last owner. If all nodes are down, the value is "none". In a database availability group, the value is the node that has all the mounted databases, "several" if they are on different nodes, or "none" if no database is mounted.',
+    'The node that owns the group, or the last owner if the group is offline. The value is "none" if all nodes are down. For a database availability group (DAG), the value is the node on which the databases are mounted. It is "several" if they are mounted on different nodes, and "none" if they are all dismounted.',
   service:
     'The service status that clients see: "online", "degraded" (some databases are unavailable), "recovering" (resources are starting, but no database is available yet) or "down". If clients cannot reach the server, the status is always "down".',
   instant: 'The time since the first action, in the format m:ss or h:mm:ss.',

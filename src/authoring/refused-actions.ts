@@ -11,7 +11,7 @@ export interface RefusedActionMessage {
 function describeIgnoredWords({ actions }: Execution['run']): RefusedActionMessage[] {
   return actions.flatMap(({ action }, index) => {
     if (!('ignoredWord' in action)) return [];
-    const message = `"${action.ignoredWord}" after "${formatAction(action)}" is ignored, because only an option can follow the node; correct or remove it`;
+    const message = `"${action.ignoredWord}" after "${formatAction(action)}" is not a valid option and is ignored; correct or remove it`;
     return [{ index, message }];
   });
 }

@@ -15,7 +15,7 @@ function explainCurlyQuotes(value: string): string | undefined {
 function explainAccidentalComment(value: string, textAfterValue: string): string | undefined {
   const rest = /^[ \t]+#[^\s#].*/.exec(textAfterValue)?.[0].trimEnd();
   if (rest === undefined) return undefined;
-  return `YAML reads "${rest.trim()}" as a comment, so the value is only "${value}"; write ${quoteYamlString(value + rest)} in quotes, or add a space after "#" if it is a comment`;
+  return `YAML reads "${rest.trim()}" as a comment, so the value is only "${value}"; write ${quoteYamlString(value + rest)} in quotes, or add a space after "#" if you intended a comment`;
 }
 
 function problemsInFile({ path, text }: SourceFile): Problem[] {

@@ -56,7 +56,7 @@ const EVIDENCE_DESCRIPTIONS: Readonly<Record<LogEvidenceKey, string>> = {
   'health-silent': 'a SQL Server health check timeout',
   'sql-server-missed': 'a stopped SQL Server service',
   'type other': 'failures of the resource type that your log names',
-  split: 'two nodes removing each other from the cluster',
+  split: 'a failure in which two nodes remove each other from the cluster',
   dac: 'a mount failure caused by DAC mode',
   undo: 'a long database rollback after a failover',
   diverged: 'a diverged database copy',

@@ -91,7 +91,7 @@ export function explainInCaption(
   const { kind, at, values } = event;
   if (kind === 'service-restored') return withTotalDowntime(why, events, at);
   if (kind === 'recovery-started' && values.after !== 'copy' && run.plan.copies.length > 0)
-    return `${why} These logs are not in the replay queue, which belongs to the passive copy.`;
+    return `${why} The replay queue does not count these logs, because it applies only to the passive copy.`;
   if (kind === 'node-powered-off' && run.plan.quorum) {
     const world = worldAt(execution, at);
     // Resources stay online on a node whose cluster service has hung.
@@ -103,13 +103,13 @@ export function explainInCaption(
       return `${event.why} No cluster member is left running${effect}.`.trimStart();
   }
   if (kind === 'witness-failed' && !worldAt(execution, at).voters.value.includes(event.subject))
-    return 'Dynamic quorum had already removed the witness’s vote, so no vote is lost. However, the witness cannot regain its vote while it is unavailable.';
+    return 'Dynamic quorum had already removed the witness’s vote, so the number of votes does not change. However, the witness cannot regain its vote while it is unavailable.';
   if (kind === 'cluster-service-stopped') {
     const others = nodesStoppedBetween(execution, at, at, values.reason).filter(
       (node) => node !== values.node,
     );
     if (others.length > 0)
-      return `${why} The cluster service on ${describeList(others)} stops for the same reason.`;
+      return `${why} The cluster service also stops on ${describeList(others)}, for the same reason.`;
   }
   return why;
 }

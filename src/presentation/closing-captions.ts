@@ -72,7 +72,7 @@ function describePurgedLaggedCopies(
     )
     .map(
       (copy) =>
-        `The lagged copy on ${serverHostingCopy(world, copy).id} no longer has the deleted mailbox.`,
+        `The deleted mailbox can no longer be recovered from the lagged copy on ${serverHostingCopy(world, copy).id}.`,
     );
 }
 

@@ -19,7 +19,7 @@ function actionTextsOf(
     .map((event) => {
       const isForced = event.kind === 'activation-started' && !event.values.asked;
       const text =
-        eventMessageWithoutEventIds(run.plan, event).text + (isForced ? ' by force' : '');
+        eventMessageWithoutEventIds(run.plan, event).text + (isForced ? ' with -Force' : '');
       const delay = event.at - (firstActionAt ?? 0);
       return withDelays && delay > 0 ? `${text} after ${describeDuration(delay)}` : text;
     });
@@ -44,7 +44,7 @@ export function nameComparedRuns(
     const differingAction = actionTexts[firstDifferenceIndex];
     return differingAction
       ? `${firstAction}, then ${differingAction.replace(/^You /, 'you ')}`
-      : `${firstAction}, with no further action`;
+      : `${firstAction} and do nothing else`;
   };
   const parametersKeyOf = ({ scenario }: Plan): string => JSON.stringify(scenario.parameters);
   const [firstSuffix, secondSuffix] = runs.map(({ plan }) =>

@@ -48,7 +48,7 @@ function describeReplicas(
   witness: WitnessView | null,
 ): readonly string[] {
   const reason = witness?.outdatedNodes?.length
-    ? ' because of an outdated cluster configuration'
+    ? ' without an up-to-date cluster configuration'
     : '';
   return [
     words[0],

@@ -12,7 +12,7 @@ function describePrimary({ plan, execution, chronicle: timeline }: NarratedRun):
   const owner = ownerOf(plan, worldAt(execution, execution.steadyAt));
   if (owner !== plan.subject.owner) return `fails over to ${owner}`;
   const hasFailedOver = timeline.owner.some(({ value }) => value !== owner && value !== 'none');
-  return hasFailedOver ? `fails over and back to ${owner}` : `${owner} stays primary`;
+  return hasFailedOver ? `fails over, then fails back to ${owner}` : `${owner} stays primary`;
 }
 
 /** Summarises the downtime and data loss of a run in a few words, for a table cell. */

@@ -127,7 +127,7 @@ export function differenceRowsOf(
     if (difference !== 0) return [rowOf(comparison, difference, [longer, shorter])];
     if (comparison !== equalCategories[0]) return [];
     const activities = equalCategories.flatMap(({ category }) => category.activities);
-    const text = `Both runs spent the same time ${describeList(activities)}.`;
+    const text = `No difference in the time spent ${describeList(activities)}.`;
     return [{ seconds: 0, amount: '0 s', text, more: '', seen: null }];
   });
 }

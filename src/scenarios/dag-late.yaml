@@ -14,6 +14,6 @@ databases:
     }
 try:
   - id: one-copy-rests
-    label: Permanently delete a mailbox, then suspend the database copy on MBX2 a day later
+    label: Permanently delete a mailbox, wait a day, then suspend the database copy on MBX2
     do: [0s purge-mailbox DB1, 24h suspend-copy DB1.MBX2]
     expect: [{ at: 231h, service: online }, { at: 233h, service: degraded }]

@@ -11,7 +11,7 @@ try:
       - { at: 47h, service: down, owner: NODE1 }
       - { messagesLost: 0 }
   - id: move-it
-    label: Move the mailbox server after the log disk is full
+    label: Move the mailbox server after the log disk fills up
     do: [0s fill L 11GB, 47h move EXMBX NODE2]
     expect:
       - { at: 48h, service: down, owner: NODE2 }

@@ -17,8 +17,8 @@ export function describeSearchResponse(response: SearchResponse, query: string):
   }
   const resultCount = count === 1 ? '1 result' : `${count} results`;
   const corrected = correctedQuery === undefined ? '' : `“${correctedQuery}”`;
-  const words = unknownNumbersNote ? 'your other search terms' : 'your words';
-  const partialMatchPhrase = corrected ? `some of the words in ${corrected}` : `some of ${words}`;
+  const words = `your ${unknownNumbersNote ? 'other ' : ''}search terms`;
+  const partialMatchPhrase = corrected ? `part of ${corrected}` : `some of ${words}`;
   const subject = isPartial ? partialMatchPhrase : corrected || (unknownNumbersNote ? words : '');
   const truncationNote = count > results.length ? ` (showing the first ${results.length})` : '';
   const summary = resultCount + (subject && ` for ${subject}`) + truncationNote;

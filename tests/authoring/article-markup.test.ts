@@ -195,7 +195,7 @@ test('a link to the anchor of a heading’s unrendered text is only a warning', 
   expect(problemsForArticle(articleSource(`## A -- b\n\n${links}`))).toEqual([warning, warning]);
   const movedAnchors = 'movedAnchors:\n  a--b: a----b\n  old: a----b\n';
   expect(problemsForArticle(articleSource('## A -- b', movedAnchors))).toEqual([
-    expect.stringMatching(/warning.*"a--b" is still an anchor/),
+    expect.stringMatching(/warning.*"a--b" is listed as moved/),
     warning,
   ]);
 });

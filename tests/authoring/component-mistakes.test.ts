@@ -25,12 +25,12 @@ describe('a broken MDX component tag', () => {
     [
       'nodes"',
       'nodes',
-      '9:3: the value of "scenario" has no closing quote; add " at the end of the value',
+      '9:3: the value of "scenario" has no closing quote; add a quotation mark (") at the end of the value',
     ],
     [
       'nodes."',
       'nodes.',
-      '10:3: the value of "caption" has no closing quote; add " at the end of the value',
+      '10:3: the value of "caption" has no closing quote; add a quotation mark (") at the end of the value',
     ],
     ['"scc', 'scc', '9:3: the value of "scenario" has no opening quote; write scenario="…"'],
     [
@@ -41,7 +41,7 @@ describe('a broken MDX component tag', () => {
     [
       'NODE1"',
       'NODE1',
-      '13:5: the value of "action" has no closing quote; add " at the end of the value',
+      '13:5: the value of "action" has no closing quote; add a quotation mark (") at the end of the value',
     ],
     ['NODE1">', 'NODE1" ', '13:29: the <Do> tag is not closed; add ">" here'],
     [

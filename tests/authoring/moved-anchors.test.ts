@@ -22,7 +22,7 @@ test.each([
   ['old: /articles/b/#set-up', /^a\.mdx:8:8: .*"#set-up".*setup/],
   ['old: /articles/missing/', /^a\.mdx:8:8: .*"\/articles\/missing\/"/],
   ['old: #new-heading', /^a\.mdx:8:\d+: this anchor has no target/],
-  ['new-heading: /articles/b/', /^a\.mdx:8:3: "new-heading" is still an anchor in this article/],
+  ['new-heading: /articles/b/', /^a\.mdx:8:3: "new-heading" is listed as moved/],
   ['- old', /^a\.mdx:8:3: expected pairs of anchors but found a list/],
 ])(
   'the invalid movedAnchors entry "%s" gets one error with its file and line',

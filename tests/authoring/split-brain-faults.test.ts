@@ -9,11 +9,11 @@ const problemsForFault = (product: string, attributes: string): string[] =>
   );
 
 test.each([
-  ['sentinel', 'does="power"', 'has no fault "power", so its timeline would be wrong; use "cut"'],
+  ['sentinel', 'does="power"', 'does not support the fault "power"; use "cut"'],
   ['patroni', 'does="stop-etcd" until="mended"', 'cannot show a recovery'],
   ['pacemaker', 'does="cut" until="mended"', 'cannot show a recovery'],
   ['pacemaker', 'does="nothing" setting="is silent" until="mended"', 'cannot show a recovery'],
-  ['keepalived', 'does="cut" setting="on"', 'ignores setting="on"'],
+  ['keepalived', 'does="cut" setting="on"', 'does not support setting="on"'],
 ])('<Fault> for %s with %s is a warning', (product, attributes, message) => {
   const problems = problemsForFault(product, attributes);
   expect(problems).toEqual([expect.stringMatching(/^a\.mdx:8:\d+: warning: /)]);

@@ -212,7 +212,9 @@ test('a no-break space inside a value is preserved', () => {
 test('the error for a link that contains an invisible character tells the author to retype the link', () => {
   const text = articleSource(`[Here](/articles/${ZERO_WIDTH}a/)`);
   expect(problemsForArticle(text)).toEqual([
-    expect.stringContaining('; it contains an invisible character, so retype "/articles/a/"'),
+    expect.stringContaining(
+      '; the name contains an invisible character, so delete it and type "/articles/a/"',
+    ),
   ]);
 });
 

@@ -116,7 +116,7 @@ test.each(['title: A\nversion 1\nx: 2\n', 'title: A\n nodes:\n  - id: A\n'])(
 
 test('an unquoted value that is cut at "#" causes a warning', () => {
   expect(problemsWithTitle('Outage #2 explained')).toEqual([
-    `a.mdx:2:8: warning: YAML reads "#2 explained" as a comment, so the value is only "Outage"; write 'Outage #2 explained' in quotes, or add a space after "#" if it is a comment`,
+    `a.mdx:2:8: warning: YAML reads "#2 explained" as a comment, so the value is only "Outage"; write 'Outage #2 explained' in quotes, or add a space after "#" if you intended a comment`,
   ]);
 });
 

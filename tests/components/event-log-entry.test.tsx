@@ -21,5 +21,5 @@ test.each([
     />,
   );
   fireEvent.click(within(container as HTMLElement).getByText('Why?'));
-  expect(container.textContent?.includes('your own action')).toBe(isAction);
+  expect(container.textContent?.includes('You triggered this event')).toBe(isAction);
 });

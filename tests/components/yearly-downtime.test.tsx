@@ -79,7 +79,7 @@ const selectedYearHeading = (): string =>
 test('the widget opens with one year selected and links its failures to a simulation', () => {
   renderWidget();
   expect(selectedYearHeading()).toMatch(
-    /^Simulated year \d+: One server\. The year had \d+ failures? with .+ of downtime\./,
+    /^Simulated year \d+: One server\. There (was|were) \d+ failures?, which caused .+ of downtime\./,
   );
   const [faultLink] = document.querySelectorAll('.selected-year a');
   expect(faultLink?.getAttribute('href')).toMatch(
@@ -241,16 +241,16 @@ test('a crash during a cable outage is labelled as such, and its replay includes
   const crash = year?.faults.find(({ downtimeMs }) => downtimeMs === 0);
   expect(crash).toMatchObject({ cause: 'Server crash', outcome: 'During another outage' });
   expect(crash?.link).toMatch(/power-on.+mend/);
-  expect(year?.summary).toMatch(/1 during another outage\.$/);
+  expect(year?.summary).toMatch(/1 occurred during another outage\.$/);
 });
 
 test.each([
-  [[], 'The year had no failures.'],
-  [[20_000], 'The year had 1 failure with under a minute of downtime.'],
-  [[0, 0], 'The year had 2 failures with no downtime.'],
+  [[], 'There were no failures.'],
+  [[20_000], 'There was 1 failure, which caused less than a minute of downtime.'],
+  [[0, 0], 'There were 2 failures, which caused no downtime.'],
   [
     [0, 20_000],
-    'The year had 2 failures: 1 with no downtime and 1 with under a minute of downtime.',
+    'There were 2 failures. Of these, 1 caused no downtime and 1 caused less than a minute of downtime.',
   ],
 ])('a year with outages of %j ms is summarised as: %s', (outages, summary) => {
   const fault = {

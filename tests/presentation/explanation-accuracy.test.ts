@@ -157,7 +157,7 @@ describe('explanations claim only what is documented', () => {
   test('the /fixquorum message mentions cluster resources that the simulation omits (KB 258078)', () => {
     const [why] = explanationsOf({}, ['0s fail Q', '2m force-quorum NODE1'], 'quorum-forced');
     expect(why).toContain('the cluster IP address and cluster name');
-    expect(why).toContain('which the simulation does not show');
+    expect(why).toContain('The simulation does not show these two resources');
   });
 });
 

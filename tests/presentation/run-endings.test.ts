@@ -164,7 +164,7 @@ test('the last captions of an SCR run call its copy a standby copy', () => {
 test('the last caption says once that a lagged copy has replayed a mailbox deletion', () => {
   const purge = '0s purge-mailbox DB1';
   expect(finalCaptionOf(runOf('dag-late', purge, '24h suspend-copy DB1.MBX2'))?.why).toMatch(
-    /is full\. The lagged copy on MBX4 no longer has the deleted mailbox\.$/,
+    /is full\. The deleted mailbox can no longer be recovered from the lagged copy on MBX4\.$/,
   );
   for (const actions of [[purge], [purge, '1h suspend-copy DB1.MBX4']])
     expect(finalCaptionOf(runOf('dag-late', ...actions))?.why).not.toContain('no longer has');

@@ -64,7 +64,10 @@ test('a comparison distinguishes a forced activation from an unforced one', () =
   const unforced = runOf('scr-force', '0s fail E', '10m activate-copy SG1');
   const forced = runOf('scr-force', '0s fail E', '10m activate-copy SG1 force');
   expect(compareRunOutages([unforced, forced], forced.plan)).toMatchObject({
-    names: [expect.stringMatching(/copy of SG1$/), expect.stringMatching(/copy of SG1 by force$/)],
+    names: [
+      expect.stringMatching(/copy of SG1$/),
+      expect.stringMatching(/copy of SG1 with -Force$/),
+    ],
   });
 });
 
@@ -102,5 +105,7 @@ test('the simulation states that an asynchronous primary is assumed to change it
     '6m start-service SQL1.sql',
     '7m resume-copy SQL1.sql',
   );
-  expect(run.chronicle.moments.at(-1)?.why).toContain('switched SQL3 to synchronous commit');
+  expect(run.chronicle.moments.at(-1)?.why).toContain(
+    'switched the current primary replica, SQL3, to synchronous commit',
+  );
 });

@@ -99,7 +99,7 @@ describe('captions', () => {
       /the cluster service stops on NODE1 and NODE2\.$/,
     );
     expect(captionOf(runOf('dag-two-sites'), /stops on MBX4/)?.why).toMatch(
-      /on MBX3 stops for the same reason\.$/,
+      /also stops on MBX3, for the same reason\.$/,
     );
   });
 
@@ -122,7 +122,9 @@ describe('captions', () => {
 
   test('tell crash recovery from the replay queue', () => {
     const run = runOf('ccr', '0s crash information-store');
-    expect(captionOf(run, /^Log replay starts/)?.why).toContain('not in the replay queue');
+    expect(captionOf(run, /^Log replay starts/)?.why).toContain(
+      'The replay queue does not count these logs',
+    );
   });
 
   test('explain a blocked mount for as long as it lasts', () => {

@@ -147,12 +147,12 @@ test('the witness is unavailable while every booted node is outdated', () => {
   );
   expect(frame.votes?.voters.map(({ state }) => state)).not.toContain('open');
   expect(describeFrame(frame)).toContain(
-    'Witness: not locked, but SQL2 and SQL3 cannot claim it because of an outdated cluster configuration.',
+    'Witness: not locked, but SQL2 and SQL3 cannot claim it without an up-to-date cluster configuration.',
   );
 });
 
 test.each([
-  [3, 'not voting (dynamic quorum)', /no vote is lost/],
+  [3, 'not voting (dynamic quorum)', /the number of votes does not change/],
   [2, 'owned by NODE1', /cannot vote while it is unreachable/],
 ])('with %i nodes, the witness status and failure caption match its vote', (nodes, word, why) => {
   const { execution } = cluster({ profile: 'windows-server-2019', quorum, nodes })

@@ -17,7 +17,7 @@ const TERM_DEFINITIONS: Readonly<Partial<Record<string, string>>> = {
     'A transaction log records new messages (●) and other changes to mailboxes (■), such as a saved draft.',
   'current log': 'The current log is still being written, and cannot be copied until it is closed.',
   'log at risk':
-    'This data exists only in the active copy, and only the messages marked ○ can be redelivered if that copy is lost.',
+    'This data would be lost if the active copy failed, except for the messages marked ○, which can be redelivered.',
   'lost log': 'This log was not copied before the failover, so the changes marked ✕ are lost.',
   'diverged logs':
     'These logs have the same number but different contents, because the new active node reused the number of a lost log.',
@@ -28,7 +28,8 @@ const TERM_DEFINITIONS: Readonly<Partial<Record<string, string>>> = {
     'The copy status shows whether replication is keeping the passive copy up to date.',
   'copy step': 'The Replication service copies each log after the active copy has closed it.',
   'inspect step': 'Inspection checks that a copied log is not damaged before it is replayed.',
-  'replay step': 'Replay writes the changes from a copied log to the passive copy of the database.',
+  'replay step':
+    'Log replay applies the changes in a copied log to the passive copy of the database.',
   'copy queue': 'The copy queue holds the closed logs that are waiting to be copied or inspected.',
   'replay queue':
     'The replay queue holds the logs that have been copied and inspected but not yet replayed.',

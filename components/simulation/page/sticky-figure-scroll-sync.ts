@@ -87,7 +87,7 @@ export class StickyFigureScrollSync {
   }
 
   /**
-   * True if the reader should be offered the "Sync with article" button. In the single-column layout it
+   * True if the reader should be offered the "Follow the text" button. In the single-column layout it
    * waits until no figure is in view, because it would cover the figure's controls.
    */
   get canResume(): boolean {

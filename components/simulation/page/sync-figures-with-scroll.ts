@@ -7,12 +7,12 @@ const NAVIGATION_KEY = /^(?:Tab|Shift|Page|Arrow(?:Up|Down))/;
 
 let isStarted = false;
 
-/** Creates the "Sync with article" button. Returns a function that shows or hides it. */
+/** Creates the "Follow the text" button. Returns a function that shows or hides it. */
 function createFollowButton(followers: readonly StickyFigureScrollSync[]): () => void {
   const button = document.createElement('button');
   button.type = 'button';
   button.className = 'button follow-text';
-  button.textContent = 'Sync with article';
+  button.textContent = 'Follow the text';
   const followerBehind = (): StickyFigureScrollSync | undefined =>
     followers.find(({ canResume }) => canResume);
   const update = (): void => {

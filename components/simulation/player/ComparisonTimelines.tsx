@@ -65,7 +65,7 @@ function SharedPhases({
           y="50%"
           dy="0.35em"
         >
-          {describeSeconds(Math.round(length / 1_000))} in both
+          {describeSeconds(Math.round(length / 1_000))} in both runs
         </text>
       ))}
     </svg>

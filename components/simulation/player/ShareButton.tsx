@@ -86,7 +86,7 @@ export function ShareButton({ ready, link, confirmation }: ShareButtonProps): VN
             {(notice === COPIED && confirmation) || notice.text}
             {notice.href && (
               <a class="moment-link" href={notice.href}>
-                Link to this moment
+                Link to this point in the simulation
               </a>
             )}
             {notice !== COPIED && (

@@ -22,7 +22,7 @@ function explainQuotes(name: string, text: string): string | undefined {
     return `the value of "${name}" has no opening quote; write ${name}="…"`;
   }
   if (value === undefined || RUNAWAY_VALUE.test(value)) {
-    return `the value of "${name}" has no closing quote; add ${quote ?? '"'} at the end of the value`;
+    return `the value of "${name}" has no closing quote; add a quotation mark (${quote ?? '"'}) at the end of the value`;
   }
   return quote === '"' && REST_OF_VALUE.test(text.slice(value.length))
     ? `the value of "${name}" contains a double quote, which ends the value too early; replace each inner quote with &quot;`

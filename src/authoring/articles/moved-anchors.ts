@@ -11,7 +11,7 @@ const toLink = (target: string): string =>
   /^(?:\/|#|https?:)/.test(target) ? target : `#${target}`;
 
 const NO_TARGET_MESSAGE =
-  'this anchor has no target; write the new anchor without "#" (YAML reads "#" as a comment), or a path such as /articles/other/#setup';
+  'this anchor has no target; enter the new anchor without a leading "#" (which starts a YAML comment), or enter a path such as /articles/other/#setup';
 
 const notAMappingMessage = ({ input }: { readonly input: unknown }): string =>
   `expected pairs of anchors but found ${describeValue(input)}; write one "old-anchor: new-anchor" pair on each line`;
@@ -67,7 +67,7 @@ export function movedAnchorProblems(
 ): Problem[] {
   return movedAnchors.flatMap(({ from, to, fromLocation, toLocation }) => {
     if (ownAnchors?.includes(from)) {
-      const message = `"${from}" is still an anchor in this article; remove it from "movedAnchors"`;
+      const message = `"${from}" is listed as moved, but this article still has an anchor with that name; remove it from "movedAnchors"`;
       return [{ ...fromLocation, message, isWarning: renderedOnlyAnchors.includes(from) }];
     }
     const message = explainBrokenLink(to);

@@ -49,7 +49,7 @@ export function outcomesTableProblems(
   const missingRunProblems = names.flatMap((name) => {
     const missing = (requiredRunIds ?? []).filter((id) => runIdsOf(name)?.includes(id) === false);
     if (missing.length === 0) return [];
-    const message = `scenario "${name}" is missing "try" entries that are defined in "${names[0]}"; add ${quoteNames(missing)} to its "try" list`;
+    const message = `scenario "${name}" needs the same "try" entries as the first scenario, "${names[0]}"; add ${quoteNames(missing)} to its "try" list`;
     return [{ ...scenarios.location, message }];
   });
   return [...scenarioListProblems(use, ids), ...missingRunProblems];

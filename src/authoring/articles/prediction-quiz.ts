@@ -81,7 +81,7 @@ function withExample(message: string, expect: string): string {
 }
 
 /**
- * Runs the simulation to check a quiz question's expected result. A mismatch is only a warning,
+ * Runs the simulation to check a quiz question's expected result. A mismatch causes only a warning,
  * because the model may have changed.
  */
 function expectationProblems(

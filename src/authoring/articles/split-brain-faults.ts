@@ -27,17 +27,17 @@ export function unsupportedFaultWarnings({ attributes }: MdxComponentUsage): Pro
   if (run.fault && !Object.hasOwn(faults, run.fault))
     return warningAt(
       does,
-      `has no fault "${does.value}", so its timeline would be wrong; use ${listAlternatives(Object.keys(faults))}`,
+      `does not support the fault "${does.value}"; use ${listAlternatives(Object.keys(faults))}`,
     );
   if (setting && !settings.includes(setting.value))
     return warningAt(
       setting,
-      `ignores setting="${setting.value}"; change the value to ${listAlternatives(settings)}`,
+      `does not support setting="${setting.value}"; use ${listAlternatives(settings)}`,
     );
   if (until && !(run.fault && canRepair(run)))
     return warningAt(
       until,
-      'cannot show a recovery for these values of "does" and "setting"; remove the "until" attribute',
+      'cannot show a recovery for this combination of the "does" and "setting" attributes; remove the "until" attribute',
     );
   return [];
 }

@@ -92,7 +92,7 @@ function answerProblems(
     ...(missing.length > unknown.length ? [incomplete] : []),
     ...extraTimings.map((id) => ({
       ...locationOf(['answers', id, 'timing'], 'key'),
-      message: `only one answer can have a "timing" key, because the chart shows one timing for each product; remove the key here or from "${chartedTopicId}"`,
+      message: `the answer for "${chartedTopicId}" also has a "timing" key, but the chart can use only one; remove one of the keys`,
     })),
   ];
 }

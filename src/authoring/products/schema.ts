@@ -36,7 +36,7 @@ const TIMING_SCHEMA = strictMappingSchema('a timing', {
   detection: [chartDuration, 'The product’s default failure detection time, such as 30s.'],
   measuredDetection: [
     optional(chartDuration),
-    'The detection time measured in a test. Omit this key if the measured time equals the value of "detection".',
+    'The time taken to detect a failure in a test. Omit this key if the test result matches the product’s default.',
   ],
   writesResume: [
     optional(chartDuration),
@@ -154,7 +154,7 @@ const TOPIC_SIMULATION_SCHEMA = strictMappingSchema('a simulation', {
   ],
   productPageOnly: [
     optional(booleanSchema),
-    'Set to true to link to this simulation only from the product page, and not from the product overview.',
+    'Set to true to hide the link to this simulation in the overview of all products. The link still appears on the product’s own page.',
   ],
 });
 

@@ -34,10 +34,10 @@ export const dateSchema = v.pipe(
     if (day !== undefined) return day;
     const isNonexistentDate =
       /^\d{4}-\d\d-\d\d/.test(value) && parseDay(value.slice(0, 10)) === undefined;
-    const problem = isNonexistentDate
-      ? `the date ${value} does not exist`
-      : `${describeValue(value)} is not a valid date`;
-    addIssue({ message: `${problem}; ${DATE_FORMAT_HINT}` });
+    const message = isNonexistentDate
+      ? `the date ${value} does not exist; check the month and the day (the format is YYYY-MM-DD)`
+      : `${describeValue(value)} is not a valid date; ${DATE_FORMAT_HINT}`;
+    addIssue({ message });
     return NEVER;
   }),
 );

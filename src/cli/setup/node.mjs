@@ -58,7 +58,7 @@ function installNode(root, machine) {
   const remove = () => rmSync(folder, { recursive: true, force: true });
   for (const { name, install } of availableNodeDownloadSources(machine)) {
     console.error(
-      `The installed version of Node.js is not supported. Installing Node.js from ${name} …`,
+      `The installed version of Node.js is not supported. Installing a supported version from ${name} …`,
     );
     remove();
     const executable = install({ root, folder, env: machine.env });

@@ -44,7 +44,7 @@ Runs a scenario and prints each event with its cause. Without --try or --do, run
 first "try" entry in the scenario.
   --do "TIME ACTION"   Perform an action, such as --do "60.2s power-off NODE1". TIME is
                        measured from the beginning of the scenario. Can be repeated.
-  --try ID             Run this "try" entry at the scenario’s "start" time and check its
+  --try ID             Run the specified "try" entry at the scenario’s "start" time and check its
                        expected results. The check is skipped if you also use --do.
   --until TIME         Stop at this time, measured from the beginning of the scenario. To
                        measure from the first action, write +10s. Expected results are

@@ -90,7 +90,7 @@ function formatEarlyStop({ run, hasTimeLimit }: SimulationResult): string[] {
   return [
     `The simulation ended at ${until}, so no actions ran. The first action is scheduled for ${formatDuration(firstAction.at)}.`,
     '--until is measured from the beginning of the scenario. To measure from the first action,',
-    'put "+" before the time, such as --until +10s.',
+    'put "+" before the time. For example: --until +10s',
     '',
   ];
 }

@@ -77,7 +77,7 @@ export const AVAILABILITY_GROUP_EFFECTS: StatedCauses = {
     errors: [18_401, 18_461],
     title: 'SQL Server was accepting only administrator connections',
     meaning:
-      'SQL Server refuses other logins while it runs upgrade scripts after an update. In single-user mode, it accepts only one connection.',
+      'SQL Server restricts logins in two situations: while it runs upgrade scripts after an update, and while it is in single-user mode.',
     nextStep:
       'If upgrade scripts are running, follow their progress in the ERRORLOG and wait for them to finish. If SQL Server is in single-user mode and no administrator is working on it, remove the `-m` or `-f` startup parameter and restart SQL Server.',
     source: SQL_ERRORS,

@@ -213,7 +213,7 @@ export const SQL_SERVER_CAUSES: StatedCauses = {
     meaning:
       'Windows returned an error when SQL Server tried to read or write a data file or log file.',
     nextStep:
-      'Read the operating system error in the message, and check the System log for disk events. Unless the error is 665 or 1450, also check the database with `DBCC CHECKDB`.',
+      'Read the operating system error in the message, and check the System log for disk events. Errors 665 and 1450 indicate a file system or resource limit. For any other error, also check the database with `DBCC CHECKDB`.',
     source: sqlErrorPage(823),
   },
   'log-full': {
@@ -325,7 +325,7 @@ export const SQL_SERVER_CAUSES: StatedCauses = {
     meaning:
       'A connection reached the database mirroring endpoint, but SQL Server could not complete the login.',
     nextStep:
-      'The error message gives the cause. Check that each replica has a login for the other replica’s service account, and that both servers can reach a domain controller.',
+      'Read the error message to find the cause. Then check that each replica has a login for the other replica’s service account, and that both servers can reach a domain controller.',
     source: REPLICA_DISCONNECTED,
   },
 };

@@ -83,7 +83,7 @@ function inferOffset(
 const mayBeUtcClusterLog = ({ section }: TimestampsWithoutUtcOffset): boolean =>
   section.format === 'cluster-log' && section.writtenIn !== 'local';
 const describeMatches = (count: number): string =>
-  `because this offset gives ${count === 1 ? 'one event the same time as an event' : `${count} events the same times as events`} in the other logs`;
+  `because ${count === 1 ? 'one event then matches an event' : `${count} events then match events`} in the other logs`;
 
 /** Returns the stated offset, followed by any that daylight saving time may have changed it to. */
 function possibleOffsets(

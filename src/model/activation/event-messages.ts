@@ -142,13 +142,13 @@ export const activationEventMessages = {
     canReadLogs
       ? {
           text: `${node} copies the remaining logs`,
-          why: 'The logs of the active copy are still readable. If all of them arrive and pass inspection, no data is lost.',
+          why: 'The logs of the active copy are still readable. If they are all copied and none is corrupt, no data is lost.',
         }
       : {
           text: `${node} activates its passive copy automatically`,
           why:
             missing === 0
-              ? 'No administrator is needed, because the passive copy has received every closed log.'
+              ? 'The passive copy has received every closed log, so it can be mounted without an administrator.'
               : describeMissingLogs(missing, accepted),
         },
   'database-waits': {
@@ -161,7 +161,7 @@ export const activationEventMessages = {
     }),
   },
   'tail-discarded': ({ values: { node, logs } }) => ({
-    text: `${node} discards its ${logs === 1 ? 'last log' : `last ${logs} logs`}`,
+    text: `${node} discards its ${logs === 1 ? 'most recent log' : `${logs} most recent logs`}`,
     why: `The new active copy never received ${logs === 1 ? 'this log' : 'these logs'} and has since written different data. ${node} does not need a full reseed, because the changes in the discarded ${logs === 1 ? 'log' : 'logs'} never reached its database file.`,
   }),
   'copy-diverged': ({ values: { node, logs, depth } }) => ({
@@ -185,7 +185,7 @@ export const activationEventMessages = {
   },
   'mailboxes-pointed': ({ values: { server } }, plan) => ({
     text: `The mailboxes are now assigned to ${server}`,
-    why: `${describeAssumedDuration('updating the mailboxes in Active Directory', plan.scenario.parameters.mailboxes * plan.scenario.parameters.mailboxPointDuration)} If the original server is lost, you can rebuild it with Setup /m:RecoverServer instead of reassigning the mailboxes.`,
+    why: `${describeAssumedDuration('reassigning the mailboxes in Active Directory', plan.scenario.parameters.mailboxes * plan.scenario.parameters.mailboxPointDuration)} If the original server is lost, you can instead rebuild it with Setup /m:RecoverServer.`,
   }),
   'mail-sent-again': ({ values }, plan) => ({
     text: `The transport dumpster redelivers ${describeCount(values.messages, 'missing message')}`,

@@ -199,7 +199,7 @@ export const dagEventMessages = {
   }),
   'mount-permitted': ({ values }) => ({
     text: `DAC mode allows ${values.node} to mount databases`,
-    why: `${values.node} has confirmed that it can safely mount databases. To do this, a server usually contacts a member that is already allowed to mount databases, or all the members that are marked as started.`,
+    why: `${values.node} has confirmed that it can safely mount databases. A server usually confirms this in one of two ways: it contacts one member that can already mount databases, or it contacts every member that is marked as started.`,
   }),
   'member-left-out': ({ values }) => ({
     text: `You exclude ${values.node} from the DAG`,
@@ -215,10 +215,10 @@ export const dagEventMessages = {
   })),
   'late-copy-hurried': ({ values }, plan) => ({
     text: `The lagged copy of ${copyName(plan, values.copy)} starts to catch up`,
-    why: 'The database has had fewer than three healthy copies for 24 hours, which triggers automatic play-down. After play-down, you cannot use the lagged copy to recover to an earlier point in time.',
+    why: 'The database has had fewer than three healthy copies for 24 hours, so Exchange replays the lagged copy’s queued logs (automatic play-down). Afterwards, you cannot use that copy to recover to an earlier point in time.',
   }),
   'purge-replayed-late': ({ values }, plan) => ({
     text: `The lagged copy of ${copyName(plan, values.copy)} replays the mailbox deletion`,
-    why: `The mailbox was deleted ${describeDuration(values.afterMs)} ago. It is now gone from this copy too, so you can no longer recover it from there.`,
+    why: `The mailbox was deleted ${describeDuration(values.afterMs)} ago. You can no longer recover it from the lagged copy.`,
   }),
 } satisfies EventMessagesByKind<keyof DagEvents>;

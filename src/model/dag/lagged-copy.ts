@@ -55,7 +55,7 @@ export function purgeMailbox(context: RunContext, database: string): Refusal | n
   if (earlier && copies.some(isPending))
     return createRefusal(
       'already-so',
-      `The simulation tracks one deletion at a time, and the lagged copy of ${database} has not yet replayed the previous one.`,
+      `You can simulate only one deletion at a time. Wait until the lagged copy of ${database} has replayed the previous deletion.`,
     );
   const reason = eventReasonForUserAction();
   const since = context.record('purged-by-mistake', database, { database }, reason);

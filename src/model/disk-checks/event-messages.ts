@@ -24,7 +24,7 @@ export const diskCheckEventMessages = {
     logged: eventIdsForAllVersions(1066),
     tell: ({ values }, plan) => ({
       text: `${values.node} runs Chkdsk on ${diskName(plan, values.disk)}`,
-      why: `The disk is marked as dirty, so Chkdsk runs for ${describeDuration(values.takesMs)}. Resources that depend on the disk must wait.${plan.quorum ? ' The cluster does not time out while Chkdsk is running.' : ''}`,
+      why: `The disk is marked as dirty, so Chkdsk runs for ${describeDuration(values.takesMs)}. Resources that depend on the disk must wait.${plan.quorum ? ' The cluster waits for Chkdsk to finish, however long it takes.' : ''}`,
     }),
   },
   'disk-check-ended': ({ values }, plan) => ({

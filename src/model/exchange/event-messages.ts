@@ -143,7 +143,7 @@ export const exchangeEventMessages = {
   }),
   'backup-ended': ({ values }, plan) => ({
     text: `The backup of ${databaseName(plan, values.resource)} is complete`,
-    why: 'You can now restore the database to the time of this backup, even if the log disk is lost.',
+    why: 'If the log disk is lost, you can still restore the database to its state at the time of this backup.',
   }),
   'backup-aborted': ({ values }, plan) => ({
     text: `The backup of ${databaseName(plan, values.resource)} is interrupted`,
@@ -193,7 +193,7 @@ export const exchangeEventMessages = {
   }),
   'queue-lost': ({ values: { messages } }) => ({
     text: 'The site’s Hub Transport server also fails',
-    why: `${messages === 0 ? 'Its queue was empty, so no queued mail is lost' : `Its queue held the only copy of ${describeCount(messages, 'message')}`}. From now on, new messages wait on the senders’ mail servers.`,
+    why: `${messages === 0 ? 'The server’s queue was empty, so no queued mail is lost' : `The server’s queue held the only copy of ${describeCount(messages, 'message')}`}. From now on, new messages wait on the senders’ mail servers.`,
   }),
   'queue-delivered': ({ values }) => ({
     text: `${values.keptBy === null ? 'The transport queue delivers' : 'The senders’ mail servers deliver'} ${describeCount(values.messages, 'delayed message')}`,

@@ -21,7 +21,7 @@ export const exchangeParameters = {
     default: 15_000,
     range: [100, 3_600_000],
     confidence: 'assumption',
-    note: 'This value determines how quickly a mounted database generates logs. The default is an estimate for 240 mailboxes during a working day. With the default settings, each message generates about 200 kB of log data, so a log holds five messages.',
+    note: 'This value determines how quickly a mounted database generates logs. The default is an estimate for 240 mailboxes during a working day. With the default settings, each message generates about 200 kB of log data, so a 1 MB log holds five messages.',
   },
   recoveryDurationPerLog: {
     label: 'Time to replay one log during database recovery',
@@ -166,7 +166,7 @@ export const exchangeParameters = {
     default: 0,
     range: [0, 1],
     confidence: 'assumption',
-    note: 'When this setting is off, the cluster restarts a failed service on the same node but does not fail over the group. The simulation assumes that Exchange Server 2007 works this way.',
+    note: 'When this setting is off, the cluster restarts a failed service on the same node but does not fail over the group. The simulation assumes that the setting is off in Exchange Server 2007.',
   },
   databaseAffectsGroup: {
     label: 'Fail over when a mailbox database fails',
@@ -174,7 +174,7 @@ export const exchangeParameters = {
     default: 0,
     range: [0, 1],
     confidence: 'assumption',
-    note: 'When this setting is off, a database failure does not trigger a failover. The other databases stay mounted, and an administrator decides whether to move the group. The simulation assumes that Exchange Server 2007 works this way.',
+    note: 'When this setting is off, a database failure does not trigger a failover. The other databases stay mounted, and an administrator decides whether to move the mailbox server. The simulation assumes that the setting is off in Exchange Server 2007.',
   },
   informationStoreNeedsSystemAttendant: {
     label: 'Make the Information Store depend on the System Attendant',

@@ -88,7 +88,7 @@ export const workloadSubsystem: Subsystem = {
   },
   actions: {
     'stop-writing': {
-      does: 'Simulates the end of a working day. No mail arrives and no new logs are generated.',
+      does: 'Stops user activity, as at the end of a working day. Afterwards, no mail arrives and no new logs are generated.',
       example: 'stop-writing SG1',
       takes: ['storage-group'],
       perform: (context, { part }) => setUserActivity(context, part, false),

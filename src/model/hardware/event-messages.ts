@@ -107,7 +107,7 @@ export const hardwareEventMessages = {
   })),
   'node-crashed': defineUndetectedFaultMessage(({ values }) => ({
     text: `${values.node} crashes with a stop error`,
-    why: 'The cluster service did not respond in time, so Windows deliberately stopped the server with error 0x9E, as documented for Windows Server 2008 R2. The simulation assumes that the server then restarts automatically.',
+    why: 'The cluster service did not respond in time, so Windows deliberately stopped the server with error 0x9E. This is the documented behaviour of Windows Server 2008 R2. The simulation assumes that the server then restarts automatically.',
   })),
   'node-woke': ({ values }, plan) => ({
     text: `You unfreeze ${values.node}`,
@@ -185,7 +185,7 @@ export const hardwareEventMessages = {
       return {
         text,
         why: plan.quorum
-          ? `No node can access the disks that hold the only copy of the data. The simulation assumes that the data is not damaged, so you do not need to restore a backup.${plan.mailboxServers.length > 0 ? ' For a total loss of the array, Microsoft estimates about a day of downtime and, with daily backups, 12 hours of lost mail.' : ''}`
+          ? `No node can access the disks that hold the only copy of the data. The simulation assumes that the data is not damaged, so you do not need to restore a backup.${plan.mailboxServers.length > 0 ? ' If the array were destroyed, Microsoft estimates that recovery would take about a day. With daily backups, about 12 hours of mail would be lost.' : ''}`
           : 'The server cannot access the disks that hold the only copy of the data. The simulation assumes that the data is unavailable but not damaged.',
       };
     },

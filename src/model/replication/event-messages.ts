@@ -80,7 +80,7 @@ function whyTruncated(
   const step = isStandby ? 'received and inspected' : 'replayed';
   if (keptForCopy > 0)
     return `Exchange cannot delete logs that ${copy} has not yet ${step}, so ${describeCount(keptForCopy, 'log')} must stay on the disk.`;
-  return `Exchange can delete a log only after its changes have been backed up and written to the database file.${hasCopy ? ` In addition, ${copy} must have ${step} the log.` : ''}`;
+  return `Exchange can delete a log only after the log has been backed up and its changes have been written to the database file.${hasCopy ? ` In addition, ${copy} must have ${step} the log.` : ''}`;
 }
 
 export const replicationEventMessages = {
@@ -110,7 +110,7 @@ export const replicationEventMessages = {
     if (scenario.parameters.exchangeServicePack === 0)
       return {
         text: `Log copying starts for ${group}`,
-        why: `${describeCopyQueue(logsToCopy)}. Without Service Pack 1, Exchange can report the status as Healthy before any log has been copied.`,
+        why: `${describeCopyQueue(logsToCopy)}. If Service Pack 1 is not installed, Exchange can report the passive copy as Healthy before any log has been copied.`,
       };
     return {
       text: `The copy status of ${group} changes to Initializing`,
@@ -151,7 +151,7 @@ export const replicationEventMessages = {
     const { lagLogs = 0, lagTime, keptBy } = copies.find(({ id }) => id === group)?.kind ?? {};
     const lagNote =
       lagLogs > 0 && lagTime === 0
-        ? ` Even if ReplayLagTime is 0, Exchange holds back the newest ${lagLogs} logs from replay.`
+        ? ` The delay occurs because Exchange always holds back the newest ${lagLogs} logs, even if ReplayLagTime is 0.`
         : '';
     return {
       text: `The mailbox is deleted from the ${keptBy === 'standby' ? 'standby' : 'passive'} copy`,

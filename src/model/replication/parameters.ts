@@ -38,14 +38,14 @@ export const replicationParameters = {
     note: 'Exchange 2007 calculates this idle time by dividing 15 minutes by the lost log resilience depth. The result is 15 minutes on a standalone server (depth 1), and 90 s for cluster continuous replication with Service Pack 1 (depth 10). In the simulation, you set the idle time and the depth separately. An empty log is never closed, so a storage group with no activity generates no logs.',
   },
   quietLogReading: {
-    label: 'When the log roll timer starts',
+    label: 'Event that starts the timer for closing an idle log',
     unit: 'count',
     default: 1,
     range: [1, 3],
     valueNames: { 1: 'option 1', 2: 'option 2', 3: 'option 3' },
     confidence: 'documented',
     source: SOURCES.lostLogResilience,
-    note: 'Exchange closes an idle log when a timer expires. Sources disagree about when the timer starts. Option 1 is the last write to the log, as Microsoft documents. Option 2 is the first write, as T. McMichael of Microsoft described in 2009. Option 3 is the creation of the log, as in the current Exchange database engine, which checks the timer every 10 s.',
+    note: 'Exchange closes an idle log when a timer expires. Sources disagree about when the timer starts, so this parameter has three values. With 1, the timer starts at the last write to the log, as Microsoft documents. With 2, it starts at the first write, as T. McMichael of Microsoft described in 2009. With 3, it starts when the log is created, as in the current Exchange database engine, which checks the timer every 10 s.',
   },
   damagedLogTries: {
     label: 'Number of attempts to copy a log that fails inspection',
@@ -62,7 +62,7 @@ export const replicationParameters = {
     default: 18_000_000,
     range: [1_000, 604_800_000],
     confidence: 'assumption',
-    note: 'The default assumes that the user takes five hours to notice the deletion. The event log shows the user’s report only if the mailbox can still be recovered from a standby copy.',
+    note: 'The default assumes that the user takes five hours to notice and report the deletion. The report appears in the event log only if the mailbox can still be recovered from a standby copy.',
   },
   replayLagTime: {
     label: 'Replay lag of the standby copy (ReplayLagTime)',
@@ -79,7 +79,7 @@ export const replicationParameters = {
     default: 1,
     range: [0, 3],
     confidence: 'assumption',
-    note: 'A value of 0 means that no service pack is installed. Service Pack 1 added the “Initializing” and “Service Down” copy statuses. Without it, Exchange can report “Healthy” for a copy that is not yet replicating, and the simulation assumes that it reports “Failed” if the Replication service is not running. Service Pack 1 also added transport dumpster redelivery for local continuous replication (LCR).',
+    note: 'A value of 0 means that no service pack is installed. Service Pack 1 (SP1) added transport dumpster redelivery for local continuous replication (LCR). It also added the “Initializing” and “Service Down” copy statuses. Without SP1, Exchange can report “Healthy” for a copy that is not yet replicating. The simulation assumes that, without SP1, a stopped Replication service gives the status “Failed”.',
   },
   hubTransportServers: {
     label: 'Number of separate Hub Transport servers',
@@ -87,7 +87,7 @@ export const replicationParameters = {
     default: 1,
     range: [0, 100],
     confidence: 'assumption',
-    note: 'Each Hub Transport server keeps recently delivered mail in its transport dumpster. Count only separate servers, because a Hub Transport role on the mailbox server fails when that server fails.',
+    note: 'Each Hub Transport server keeps recently delivered mail in its transport dumpster. This number excludes any Hub Transport role that runs on the mailbox server, because that role fails along with the mailboxes.',
   },
   messageSize: {
     label: 'Message size',

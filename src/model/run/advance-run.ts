@@ -65,7 +65,7 @@ class LimitGuard {
 
   countStep(): void {
     this.#steps += 1;
-    this.#checkLimit(this.#steps, LIMITS.stepsInAnInstant, 'steps without the clock advancing');
+    this.#checkLimit(this.#steps, LIMITS.stepsInAnInstant, 'steps at the same simulated time');
   }
 
   checkEventLimits(): void {
@@ -73,7 +73,7 @@ class LimitGuard {
     this.#checkLimit(
       length - this.#eventCountAtInstantStart,
       LIMITS.occurrencesInAnInstant,
-      'events without the clock advancing',
+      'events at the same simulated time',
     );
     this.#checkLimit(length, LIMITS.occurrencesInARun, 'events');
   }

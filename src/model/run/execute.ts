@@ -47,7 +47,7 @@ function sortedActionsOf(run: Run): readonly TimedAction[] {
   );
   if (invalidAction)
     throw new RunLimitError(
-      'the time of an action must be a whole number of milliseconds, up to 11 years',
+      'an action must be scheduled at a whole number of milliseconds, within the first 11 years of the run',
       scenario,
       invalidAction.at,
     );

@@ -157,7 +157,7 @@ const checkMountPoints: ScenarioConsistencyCheck = (file) => {
       return 'root' in disk ? invalidKeyProblem(path, message) : [];
     }
     if (!('root' in disk)) {
-      const message = `${letter} is a mount point; add "root" with the ID of the disk that contains the folder`;
+      const message = `${letter} is a mount point; set the "root" key to the ID of the disk that contains this folder`;
       return invalidValueProblem(['storage', 'disks', index, 'letter'], message);
     }
     const rootDisk = disks.find(([, { id }]) => id === root)?.[1];
@@ -171,7 +171,7 @@ const checkMountPoints: ScenarioConsistencyCheck = (file) => {
     if (letter.startsWith(`${rootDisk.letter}\\`)) return [];
     return invalidValueProblem(
       path,
-      `the mount point ${letter} must start with the drive letter of its root disk (${rootDisk.letter}); correct "letter", or set "root" to another disk`,
+      `the mount point ${letter} must start with the drive letter of its root disk (${rootDisk.letter}); change the value of "letter", or set "root" to another disk`,
     );
   });
 };

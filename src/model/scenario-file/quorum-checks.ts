@@ -60,7 +60,7 @@ const checkQuorumDisk: ScenarioConsistencyCheck = (file) => {
   }
   const suggestion = `storage: { disks: [{ id: ${quorumDisks[0]?.[1].id}, holds: data }] }`;
   return problemWith(
-    `the quorum model "${quorumModel}" does not use a quorum disk; write "${suggestion}"`,
+    `the quorum model "${quorumModel}" does not use a quorum disk; change the disk to a data disk: "${suggestion}"`,
   );
 };
 

@@ -145,11 +145,11 @@ const checkRetryPeriod: ResourceCheck = ({ file, resource, path }) => {
   if (isValidRetryPeriod(retry, restart)) return [];
   const [restartText, retryText] = [formatDuration(restart), formatDuration(retry)] as const;
   if (resource['retry-period'] !== undefined) {
-    const message = `the retry period (${retryText}) is shorter than the restart period; use ${restartText} or more, or ${RETRY_DISABLED}ms to turn off retries`;
+    const message = `the retry period (${retryText}) is shorter than the restart period (${restartText}); increase the retry period, or set it to ${RETRY_DISABLED}ms to turn off retries`;
     return invalidValueProblem([...path, 'retry-period'], message);
   }
   if (resource['restart-period'] === undefined) return [];
-  const message = `the restart period (${restartText}) is longer than the retry period (${retryText}); use ${retryText} or less, or set "retry-period" to ${restartText} or more`;
+  const message = `the restart period (${restartText}) is longer than the retry period (${retryText}); decrease "restart-period" or increase "retry-period"`;
   return invalidValueProblem([...path, 'restart-period'], message);
 };
 
@@ -176,7 +176,7 @@ const checkStartFault: ResourceCheck = ({ file, resource, path }) => {
   if (refuses?.reason === undefined || type === undefined || file.profile === undefined) return [];
   const reasons: readonly string[] = startFaultReasonsFor(type, file.profile);
   const remedy = reasons.length > 0 ? suggestOneOf(reasons) : 'remove "refuses"';
-  const message = `a resource of type "${type}" cannot have the start failure "${refuses.reason}" in the profile "${file.profile}"; ${remedy}`;
+  const message = `"${refuses.reason}" is not a valid reason in the "refuses" key for a resource of type "${type}" with the profile "${file.profile}"; ${remedy}`;
   const keyPath = [...path, 'refuses'];
   return [
     ...checkReferences([...keyPath, 'on'], refuses.on, 'node', idsIfAllValid(file.nodes)),

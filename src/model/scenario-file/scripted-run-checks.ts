@@ -56,7 +56,7 @@ function hasValidPartIds(file: PartialScenarioFile): boolean {
 }
 
 const TOO_LATE =
-  'this time is too late, because a run can last at most 11 years, including the initial period set by "start"; choose an earlier time';
+  'this time exceeds the maximum run length of 11 years, which includes the "start" delay; choose an earlier time';
 
 const checkActions: ScenarioConsistencyCheck = (file) => {
   if (!hasValidPartIds(file)) return [];
@@ -118,7 +118,7 @@ function expectationProblems(
       : []),
     ...(!isPointInTime && isForWholeRun && 'at' in expected
       ? problemWith(
-          '"at" has no effect on "outage", "messagesLost" or "never", because they apply to the whole run; remove "at"',
+          'the "outage", "messagesLost" and "never" checks cover the whole run, not a specific time; remove the "at" key',
         )
       : []),
     ...(outage && !('atLeast' in outage) && !('atMost' in outage)

@@ -60,7 +60,7 @@ export function didYouMean(
   const [name, isNear] = closestName(text, names);
   if (name === undefined) return 'none are defined';
   if (visibleTextOf(text) === visibleTextOf(name)) {
-    return `it contains an invisible character, so retype "${name}"`;
+    return `the name contains an invisible character, so delete it and type "${name}"`;
   }
   const canListAll = names.length <= maxListed;
   if (!isNear)

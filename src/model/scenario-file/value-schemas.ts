@@ -120,7 +120,7 @@ export const failbackSchema = v.pipe(
     const [, from, to] = HOURS.exec(String(value)) ?? [];
     if (from !== undefined && from !== to) return { from: Number(from), to: Number(to) };
     addIssue({
-      message: `${describeValue(value)} is not a valid failback setting; use "prevent", "immediate" or a start hour and a different end hour, such as "22-5" for 22:00 to 05:00`,
+      message: `${describeValue(value)} is not a valid failback setting; use "prevent", "immediate" or a range of hours, such as "22-5" for 22:00 to 05:00 (the two hours must differ)`,
     });
     return NEVER;
   }),
@@ -213,7 +213,7 @@ export function strictMappingSchema<const Entries extends Keys>(
     v.strictObject(schemas as Schemas<Entries>, ({ expected, input }) =>
       expected === 'never'
         ? unknownKeyMessage(String(input), what, keys)
-        : `${what} is missing the required key ${expected}; add this key and specify ${descriptionOf(expected)}`,
+        : `${what} is missing the required key ${expected}; add the key and set it to ${descriptionOf(expected)}`,
     ),
   );
   return Object.assign(schema, { what, keys: entries });

@@ -188,7 +188,7 @@ export const sqlServerEventMessages = {
     text: `${node} is synchronised again`,
     why: `${node} now has all the changes from ${by} and can take over without losing data.${
       scenario.replicas.some((one) => one.node === by && one.commits === 'asynchronous')
-        ? ` The simulation assumes that an administrator has switched ${by} to synchronous commit while it is the primary replica.`
+        ? ` The simulation assumes that an administrator has switched the current primary replica, ${by}, to synchronous commit.`
         : ''
     }`,
   }),
@@ -214,7 +214,7 @@ export const sqlServerEventMessages = {
     why:
       gone === 0
         ? `${node} has every committed transaction, so no data is lost. The other replicas receive no updates until an administrator resumes replication.`
-        : `${node} never received the last ${gone === 1 ? 'committed transaction' : describeCount(gone, 'committed transaction')}. Replication to the other replicas is suspended. Resuming replication discards the missing data from any replica that still has it, so recover that data first.`,
+        : `${node} never received the last ${gone === 1 ? 'committed transaction' : describeCount(gone, 'committed transaction')}. Replication to the other replicas is suspended. If another replica has this data, recover it first, because resuming replication discards it.`,
   }),
   'takeover-refused': {
     explains: true,

@@ -37,7 +37,7 @@ function preventStart(context: RunContext, { part, option, on }: NodeScopedActio
   if (reason === undefined)
     return createRefusal(
       'other-reason',
-      `The specified fault does not apply to ${name} on this version of Windows. Use one of these options: ${reasons.join(', ')}.`,
+      `You cannot simulate this fault for ${name} on this version of Windows. Use "${reasons.join('" or "')}" instead.`,
     );
   const onlyNode = on ?? null;
   if (
@@ -63,7 +63,7 @@ function repairStart(context: RunContext, part: string): Refusal | null {
   if (!first)
     return createRefusal(
       'already-so',
-      `There is no startup or connection fault to repair for ${inSentence(nameOf(plan, part))}.`,
+      `There is nothing to repair, because ${inSentence(nameOf(plan, part))} has no startup or connection fault.`,
     );
   context.record(
     'start-repaired',

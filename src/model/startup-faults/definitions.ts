@@ -51,7 +51,7 @@ export const START_FAULT_DEFINITIONS = {
     injectPhrase: (name) => `delete ${computerObjectOf(name)}`,
     repairPhrase: (name) => `restore ${computerObjectOf(name)}`,
     latentExplanation:
-      'Without its computer object, the network name will fail the next time it is brought online. The simulation uses this Windows Server 2008 behaviour, although Windows Server 2012 and later can bring the name online without the object.',
+      'Without its computer object, the network name will fail the next time it is brought online. This is how Windows Server 2008 behaves. Later versions, starting with Windows Server 2012, can bring the name online without the object, but the simulation does not model this.',
     failureExplanation:
       'The computer object for the network name has been deleted from Active Directory.',
     windowsEventIds: [1207],
@@ -72,7 +72,7 @@ export const START_FAULT_DEFINITIONS = {
     injectPhrase: (name) => `assign ${name} to another computer as well`,
     repairPhrase: (name) => `remove ${name} from the other computer`,
     latentExplanation:
-      'The IP address resource fails the next time it is brought online on an affected node. Windows might log an address conflict before then.',
+      'The IP address resource will fail the next time an affected node tries to bring it online. Windows might log the address conflict earlier.',
     failureExplanation: 'Another computer is already using the IP address.',
     windowsEventIds: [1049],
   },

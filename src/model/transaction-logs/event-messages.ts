@@ -40,7 +40,7 @@ const DISMOUNT_MESSAGES: Readonly<Record<DismountReason, (letter: string) => Sen
   }),
   'log-missing': (letter) => ({
     text: `The current log on disk ${letter} is missing`,
-    why: 'The current log is full, so Exchange tries to close it by renaming the file. Because the file is missing, Exchange dismounts the database. Database engine (ESE) event ID: 486.',
+    why: 'The current log is full, but Exchange cannot close it because the file is missing. Exchange therefore dismounts the database. Database engine (ESE) event ID: 486.',
   }),
 };
 
@@ -54,7 +54,7 @@ export const transactionLogEventMessages = {
   })),
   'disk-freed': ({ values }, plan) => ({
     text: `You free up ${describeSize(values.bytes)} on ${diskName(plan, values.disk)}`,
-    why: 'Exchange can write logs if at least 1 MB is free. If a database was dismounted, you still need to mount it.',
+    why: 'Exchange can write logs again if the disk has at least 1 MB free. However, a dismounted database stays dismounted until you mount it.',
   }),
   'log-removed': defineUndetectedFaultMessage(({ values: { part, which } }, plan) => ({
     text: `You remove ${which === 'open' ? 'the current log' : 'the newest closed log'} of ${databaseOrStorageGroupName(plan, part)}`,

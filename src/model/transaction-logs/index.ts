@@ -71,7 +71,7 @@ const logActions = {
     takes: ['disk'],
     amount: 'size',
     button: {
-      label: ({ plan, part }) => `Nearly fill ${inSentence(nameOf(plan, part))}`,
+      label: ({ plan, part }) => `Simulate low space on ${inSentence(nameOf(plan, part))}`,
       breaks: true,
       isQuiet: true,
       isThere: (buttonContext) =>

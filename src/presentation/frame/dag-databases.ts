@@ -91,7 +91,7 @@ function describeMountState(
   if (mountedTwiceCount > 0)
     return {
       tone: 'failed',
-      words: [`${subject} mounted twice`, 'split-brain: one active copy in each site'],
+      words: [`${subject} mounted on two servers`, 'split-brain: one active copy in each site'],
     };
   if (dismounted.length === databaseCount)
     return { tone: 'failed', words: ['No database is mounted', 'users cannot access mail'] };

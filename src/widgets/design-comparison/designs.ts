@@ -62,7 +62,7 @@ export const DESIGNS: Readonly<Record<DesignId, Design>> = {
     chooseWhen:
       'You have only one server and want to recover from a disk failure or a corrupted database without restoring a backup.',
     avoidWhen:
-      'You need protection from server failures. Both copies are on the same server, and an administrator must activate the passive copy.',
+      'You need protection from server failures or automatic recovery. LCR keeps both copies on one server, and an administrator must activate the passive copy.',
     recovery: 'If a disk fails, you can activate a second copy of the database on the same server.',
     infrastructure: 'more disks',
     sharesStorage: false,

@@ -127,11 +127,11 @@ export const TYPICAL_REQUIREMENTS: readonly {
     answers: { alone: 'nothing', lost: 'backup' },
   },
   {
-    need: 'Manual recovery is acceptable. You can afford to lose the most recent changes, but not older data.',
+    need: 'Manual recovery is acceptable. You can afford to lose only the most recent changes.',
     answers: { alone: 'nothing', lost: 'newest' },
   },
   {
-    need: 'Manual recovery is acceptable, but the service must survive the loss of a site. Losing the most recent changes is acceptable, but losing older data is not.',
+    need: 'The service must survive the loss of a site. Manual recovery is acceptable, and you can afford to lose only the most recent changes.',
     answers: { alone: 'nothing', lost: 'newest', site: 'yes' },
   },
   {
@@ -139,11 +139,11 @@ export const TYPICAL_REQUIREMENTS: readonly {
     answers: { alone: 'server', lost: 'backup' },
   },
   {
-    need: 'You need automatic failover when a server fails. Losing the most recent changes is acceptable, but losing older data is not.',
+    need: 'You need automatic failover when a server fails. You can afford to lose only the most recent changes.',
     answers: { alone: 'server', lost: 'newest' },
   },
   {
-    need: 'You need automatic failover when a server fails, and the service must survive the loss of a site. Losing the most recent changes is acceptable, but losing older data is not.',
+    need: 'You need automatic failover when a server fails, and the service must survive the loss of a site. You can afford to lose only the most recent changes.',
     answers: { alone: 'server', lost: 'newest', site: 'yes' },
   },
   {

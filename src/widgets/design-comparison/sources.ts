@@ -86,7 +86,7 @@ export const RESULT_NOTES = {
     sources: ['movesForDatabase', 'partlyOnline', 'handoff'],
   },
   'ccr-two-sites': {
-    text: 'CCR survives the loss of a site only if its two nodes are at different sites. The surviving node takes over automatically if it can still reach the file share witness. Otherwise, an administrator must force quorum. Placing the nodes at different sites was supported, but SCR was the recommended way to provide site resilience.',
+    text: 'CCR survives the loss of a site only if its two nodes are at different sites. The surviving node takes over automatically if it can still reach the file share witness. Otherwise, an administrator must force quorum. Microsoft supports placing the nodes at different sites, but recommends SCR for site resilience.',
     sources: ['ccr', 'twoSites'],
   },
   'purge-follows': {

@@ -71,7 +71,7 @@ const CHOICE_DEFINITIONS = {
     choice: 'Disabling heartbeats on the public network',
     verdict: 'risky',
     why: 'Heartbeats should use two networks, but in this configuration they use only the private network. If that network fails, the two nodes compete for the quorum disk. The node that does not get the disk stops its cluster service.',
-    revealedBy: 'the private network fails after you have moved the mailbox server to NODE2',
+    revealedBy: 'the private network fails while the mailbox server is running on NODE2',
     sources: ['kb258750', 'q176320', 'roles'],
     basis: 'model',
   },

@@ -61,7 +61,8 @@ export function availableOptionsOf(
   if (question !== 'disks' || !isDatabaseOnQuorumDisk(answers)) return options;
   return options.flatMap((option) => {
     if (option.value === 'E') return [];
-    const detail = 'the database disk is also the quorum disk, so it stays in Cluster Group';
+    const detail =
+      'the database disk must stay in Cluster Group because it is also the quorum disk';
     return [
       option.value === 'both'
         ? {

@@ -86,7 +86,7 @@ export const WIZARD_STEPS: readonly WizardStep[] = [
             value: 'one',
             label: 'NODE1 only',
             detail: 'NODE2 is powered off',
-            summary: 'disks formatted with NODE2 off',
+            summary: 'disks formatted while NODE2 was off',
           },
         ],
       },
@@ -164,7 +164,7 @@ export const WIZARD_STEPS: readonly WizardStep[] = [
     questions: [
       {
         question: 'roles',
-        prompt: 'Which installation type do you select?',
+        prompt: 'Which installation type do you want to use?',
         options: [
           {
             value: 'typical',
@@ -246,7 +246,7 @@ export const WIZARD_STEPS: readonly WizardStep[] = [
           },
           {
             value: 'beside',
-            label: 'Passive Clustered Mailbox and Client Access roles',
+            label: 'Passive role and Client Access role',
             detail: 'NODE2 also hosts Outlook Web Access',
             error: 'role-beside',
           },

@@ -6,14 +6,14 @@ export function heartbeatNetworkError({
   public: publicRole,
 }: Partial<InstallConfiguration>): string {
   return publicRole === 'client' && (networks === '1' || networks === 'unused')
-    ? 'At least one network must carry heartbeats. Setup accepts a single heartbeat network without a warning, but Microsoft requires two for a supported configuration (see Knowledge Base article 258750).'
+    ? 'No network carries heartbeats. Allow heartbeats on at least one network. For a supported configuration, Microsoft requires two heartbeat networks (see Knowledge Base article 258750).'
     : '';
 }
 
 /** Returns an error if the database drive does not exist, otherwise an empty string. */
 export function databaseDriveError({ quorum, path }: Partial<InstallConfiguration>): string {
   return quorum === 'shared' && path === 'Q'
-    ? 'The configuration stores the databases on drive Q, but it has no drive Q.'
+    ? 'The databases cannot be stored on drive Q, because this cluster has no drive Q.'
     : '';
 }
 
@@ -32,7 +32,7 @@ export function networkNameError(name: string): string {
     return `“${name}” is not a valid server name. Use up to 15 letters, digits and hyphens, such as EXMBX.`;
   if (/^-|-$/.test(name)) return 'The name cannot start or end with a hyphen.';
   return TAKEN_NAMES.includes(name.toUpperCase())
-    ? `${name} is already in use. The clustered mailbox server needs a unique name.`
+    ? `The name ${name} is already in use. Enter a unique name for the clustered mailbox server.`
     : '';
 }
 

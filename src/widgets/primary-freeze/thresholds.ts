@@ -198,7 +198,7 @@ function describeZoneStart([earliest, latest]: SecondsRange): string {
   const [from, to] = [Math.ceil(earliest), Math.ceil(latest)];
   return from === to
     ? `${from} s or more`
-    : `${to} s or more. A freeze of ${from} s can be enough, depending on when it starts.`;
+    : `${to} s or more (sometimes as little as ${from} s, depending on when the freeze starts)`;
 }
 
 function describeOutage({

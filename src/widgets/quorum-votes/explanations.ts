@@ -205,8 +205,10 @@ function describeRecalculation(quorumState: QuorumState): string | null {
     nextAssignment.witness &&
     after.witnessVotes !== before.witnessVotes &&
     `the witness ${after.witnessVotes ? 'gets a' : 'loses its'} vote`;
-  const change = after.isVoteRemoved ? 'one remaining node has no vote' : witnessChange;
-  const restoredVote = before.isVoteRemoved ? ' Every remaining node now has a vote.' : '';
+  const change = after.isVoteRemoved
+    ? 'one of the remaining nodes is left without a vote'
+    : witnessChange;
+  const restoredVote = before.isVoteRemoved ? ' The remaining nodes all get a vote.' : '';
   const total = describeCount(after.total, 'vote');
   const result =
     after.total === before.total

@@ -87,9 +87,10 @@ export function failureToleranceTable(
       .join(' '),
     headings: [
       'Nodes',
-      ...['Sequential', 'Simultaneous'].flatMap((kind) =>
+      ...['sequential', 'simultaneous'].flatMap((kind) =>
         witnessOptions.map(
-          (hasWitness) => `${kind} failures tolerated${hasWitness ? ' (with a witness)' : ''}`,
+          (hasWitness) =>
+            `Number of ${kind} failures tolerated${hasWitness ? ' (with a witness)' : ''}`,
         ),
       ),
     ],

@@ -115,7 +115,7 @@ export const QUORUM_PRODUCTS = {
       afterwards:
         'The forced reconfiguration removed the unreachable members from the replica set. The simulation assumes that you have since added those members back.',
       reconnected:
-        'The simulation assumes that you add the removed members back. Their conflicting writes are then lost.',
+        'The simulation assumes that you return the removed members to the replica set. Any writes that they accepted while disconnected are then lost.',
     },
     serviceLabel: 'Hosts the primary',
   },

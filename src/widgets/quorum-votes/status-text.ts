@@ -63,7 +63,7 @@ export function quorumHeadline(quorumState: QuorumState): string {
   if (isSplitBrain(quorumState)) return 'Split-brain: both partitions are active';
   if (quorumState.cluster.overruledSite !== null)
     return reconfigurationOf(quorumState)
-      ? 'The two sides of the split-brain reconnect'
+      ? 'The two partitions reconnect after split-brain'
       : `The service runs in the ${quorumState.cluster.activeSite} site because you forced quorum`;
   const withQuorum = partitions.find(({ verdict }) => verdict === 'goes on');
   const { cluster, design } = quorumState;

@@ -21,7 +21,7 @@ const productIds = Object.keys(QUORUM_PRODUCTS) as readonly QuorumProductId[];
 
 export const Vote = {
   description:
-    'Displays the text inside this tag as a button that controls the article’s <Votes> simulation. Set the button’s action in the "does" attribute. If JavaScript is off, the button links to a text version of the simulation. If the tag is empty, no button appears, and the action runs when the reader scrolls to that point.',
+    'Creates a button that controls the article’s <Votes> simulation. The tag’s text is the label, and the "does" attribute specifies the action. If JavaScript is off, the button links to a text version of the simulation. If the tag is empty, no button appears, and the action runs when the reader scrolls to the tag.',
   required: {
     servers: 'The number of nodes, from 1 to 8. The nodes are divided between the two sites.',
     witness: WITNESS_DESCRIPTION,
@@ -52,7 +52,7 @@ export const Votes = {
     product: PRODUCT_DESCRIPTION,
     controls:
       'The controls to show. With "full" (the default), readers can change the cluster. With "simple", the diagram updates as the reader scrolls, and only the playback, Reset and Share buttons appear.',
-    id: 'A unique ID, needed only if the article has several quorum simulations. Omit it from the simulation that the <Vote> buttons control, and give each of the others an ID.',
+    id: 'A unique ID for the simulation. If an article has several quorum simulations, set an ID on each one except the one that the <Vote> buttons control.',
   },
   choices: {
     servers: NODE_COUNTS,

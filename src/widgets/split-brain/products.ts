@@ -78,7 +78,7 @@ const pacemaker: SplitBrainProduct = {
           second: 'active',
           text: 'NODE2 takes over after you confirm that NODE1 is off',
           why: isFirstNodeRunning
-            ? 'You confirmed that NODE1 was off, but it is still running. Both nodes now write data.'
+            ? 'You told Pacemaker that NODE1 was off, but it is still running. Both nodes now write data.'
             : 'The takeover is safe because NODE1 is powered off.',
         },
       ];
@@ -110,7 +110,7 @@ const pacemaker: SplitBrainProduct = {
 const patroni: SplitBrainProduct = {
   name: 'Patroni',
   question: () =>
-    'A network partition isolates NODE1 and some of its clients. Which node accepts writes 25 seconds later?',
+    'A network partition separates NODE1 and some of its clients from the rest of the network. Which node accepts writes 25 seconds later?',
   questionTime: 25,
   faults: {
     cut: 'Disconnect NODE1 from both etcd and NODE2',
@@ -161,7 +161,7 @@ const patroni: SplitBrainProduct = {
 const sentinel: SplitBrainProduct = {
   name: 'Redis Sentinel',
   question: () =>
-    'A network partition isolates NODE1 and some of its clients. Which node accepts writes a minute later?',
+    'A network partition separates NODE1 and some of its clients from the rest of the network. Which node accepts writes a minute later?',
   questionTime: 60,
   faults: { cut: 'Disconnect NODE1 from the Sentinels and NODE2' },
   faultTexts: { cut: 'A network failure isolates NODE1 from the Sentinels and NODE2' },

@@ -18,7 +18,7 @@ export const Fault = {
     setting:
       'A setting to change before the failure. Each product has its own values. For Pacemaker, setting="15 s later" delays fencing, setting="is silent" makes the fence device fail, and setting="none" removes the fence device. For Patroni, setting="on" enables the watchdog. For Redis Sentinel, setting="2 of 4" leaves two of four Sentinels reachable, and setting="stop" rejects writes that cannot be replicated. For keepalived, setting="and tells NODE1" makes NODE2 notify NODE1 when it releases the address.',
     until:
-      'Continues the simulation to show how the cluster recovers after the fault is removed. The only valid value is "mended".',
+      'Set to "mended" (the only valid value) to show how the cluster recovers after the fault is fixed.',
   },
   choices: {
     product: Object.keys(SPLIT_BRAIN_PRODUCTS),

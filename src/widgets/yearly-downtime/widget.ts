@@ -9,7 +9,7 @@ export const Years = {
     'Shows a chart of yearly downtime for each scenario. Each dot represents one simulated year. The chart initially shows 1,000 simulated years, and readers can simulate more in the browser.',
   required: {
     scenarios:
-      'A comma-separated list of scenario names. The chart has one row for each scenario. When the chart loads, one of the simulated years in the second row is selected.',
+      'A comma-separated list of scenario names. The chart shows a row of simulated years for each scenario. Initially, a year from the second scenario is selected.',
     caption: 'One or two sentences that describe the chart and suggest what to try.',
   },
   optional: {},
@@ -46,7 +46,8 @@ export const YearsQuiz = {
     'Asks the reader whether a scenario’s average yearly downtime is closest to 5 minutes, 1 hour or 1 day. The correct answer is calculated from 1,000 simulated years when the site is built.',
   required: {
     scenario: 'The name of the scenario to simulate.',
-    question: 'The question to show to the reader. It must be about the average downtime per year.',
+    question:
+      'The question to show to the reader. The question must ask for the average downtime per year.',
   },
   optional: {},
   allowedChildren: 'nothing',

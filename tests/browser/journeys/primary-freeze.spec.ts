@@ -45,7 +45,7 @@ for (const deviceTag of ['@phone', '@desktop @deep'])
     page,
   }, { project }) => {
     const { freeze, narration, status, durationSlider, heightOf } = await openFreeze(page);
-    await expect(narration).toHaveText('Which timeout takes the group offline?');
+    await expect(narration).toHaveText('Which timeout takes the availability group offline?');
     await expectUsable(page, project);
     const height = await heightOf();
     if (project.name === 'phone') expect(height).toBeLessThanOrEqual(620);
@@ -119,7 +119,7 @@ test('A vertical swipe over the slider scrolls the page, and a horizontal swipe 
   await scrollWithGesture(page, () => swipe(0, -200));
   expect((await durationSlider.boundingBox())?.y).toBeLessThan(before);
   await expect(durationSlider).toHaveValue('25');
-  await expect(narration).toHaveText('Which timeout takes the group offline?');
+  await expect(narration).toHaveText('Which timeout takes the availability group offline?');
 
   // The first touch may only stop the page's momentum scrolling.
   const swipeTo = (deltaX: number, expectedText: string): Promise<void> =>

@@ -43,7 +43,9 @@ async function completeWizard(page: Page): Promise<void> {
   const distance = await distanceBetweenOptions();
   await answer(page, 'Both nodes').click();
   await expect(
-    page.getByText('Windows allows this option, but Microsoft advises against it.'),
+    page.getByText(
+      'Microsoft advises against this option, although a real Windows server does not prevent it.',
+    ),
   ).toBeVisible();
   expect(await distanceBetweenOptions(), 'the rejection moves no option').toBe(distance);
   await next.click();
@@ -177,8 +179,8 @@ for (const width of [320, 390, 1440]) {
     }
     await expect(next).toBeVisible();
     // Going back restores the diagram to its earlier state.
-    await expect(page.getByRole('img', { name: /^Installed so far/ }).first()).toHaveAccessibleName(
-      'Installed so far: two Windows servers.',
+    await expect(page.getByRole('img', { name: /^Set up so far/ }).first()).toHaveAccessibleName(
+      'Set up so far: two Windows servers.',
     );
   });
 }

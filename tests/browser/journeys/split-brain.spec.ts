@@ -25,7 +25,7 @@ test('A reader cuts the cluster link, replays the fault with other settings and 
   await expect(result).toHaveText('Split-brain: both nodes are active');
   await expect(
     simulation.getByText(
-      'You confirmed that NODE1 was off, but it is still running. Both nodes now write data.',
+      'You told Pacemaker that NODE1 was off, but it is still running. Both nodes now write data.',
     ),
   ).toBeVisible();
 
@@ -53,7 +53,7 @@ test('A reader cuts the cluster link, replays the fault with other settings and 
 
   await test.step('the status bar keeps its height when the heading wraps beside Back', async () => {
     await page.getByRole('button', { name: 'confirm while NODE1 is still running' }).press('Enter');
-    await expect(simulation.getByText('You confirmed that NODE1 was off')).toBeInViewport();
+    await expect(simulation.getByText('You told Pacemaker that NODE1 was off')).toBeInViewport();
     expect(await headHeight()).toBe(heightBefore);
   });
 

@@ -10,8 +10,7 @@ const firstGuessButton = (page: Page): Locator =>
 const phase = (page: Page, index: number): Locator => page.locator('.waterfall > li').nth(index);
 const paragraph = (page: Page, text: string): Locator =>
   page.locator('.scene-text p', { hasText: text });
-const followButton = (page: Page): Locator =>
-  page.getByRole('button', { name: 'Sync with article' });
+const followButton = (page: Page): Locator => page.getByRole('button', { name: 'Follow the text' });
 const visiblePlayers = (page: Page): Locator =>
   page.locator('[data-simulation]').filter({ visible: true });
 

@@ -75,7 +75,7 @@ test('A reader shares and resets a freeze of the primary replica @deep', async (
   await button(widget, 'Previous step').press('Enter');
   await expect(narration).not.toHaveText('The lease timeout determines the outcome');
   await button(widget, 'Reset').press('Enter');
-  await expect(narration).toHaveText('Which timeout takes the group offline?');
+  await expect(narration).toHaveText('Which timeout takes the availability group offline?');
   await expect(duration).toHaveValue('25');
 });
 

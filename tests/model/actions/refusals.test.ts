@@ -139,7 +139,11 @@ test('starting the service of a failed resource names the action to use instead'
 
 test.each([
   ['ccr', 'crash ip-address', 'The IP address does not run as a process.'],
-  ['ccr', 'repair information-store', 'fault to repair for the Information Store.'],
+  [
+    'ccr',
+    'repair information-store',
+    'because the Information Store has no startup or connection fault.',
+  ],
   ['ccr', 'restore-backup mailbox-database', 'The mailbox database cannot be restored.'],
   ['scc-two-nodes', 'repair array', 'The storage array is already'],
   ['scc-two-nodes', 'refuse disk-E', 'The simulation cannot make disk E fail at startup.'],

@@ -63,6 +63,6 @@ test('a node without a vote is not described as the only voter', () => {
     '1m power-on SQL1',
   ]);
   expect(messages('votes-counted').map(({ text }) => text)).toContain(
-    'SQL1’s partition has the only vote',
+    'SQL1’s partition has the cluster’s only quorum vote',
   );
 });

@@ -66,7 +66,7 @@ describe('clustered mailbox servers', () => {
 test('the retry period must be at least the restart period (RetryPeriodOnFailure)', () => {
   const retryPeriodPath = 'groups.2.resources.2.retry-period';
   expect(problemsWith(retryPeriodPath, '9m', largeFile())).toEqual([
-    `${retryPeriodPath}: the retry period (9m) is shorter than the restart period; use 10m or more, or 4294967295ms to turn off retries`,
+    `${retryPeriodPath}: the retry period (9m) is shorter than the restart period (10m); increase the retry period, or set it to 4294967295ms to turn off retries`,
   ]);
   expect(problemsWith(retryPeriodPath, '10m', largeFile())).toEqual([]);
   expect(problemsWith('parameters.retryPeriodOnFailure', '14m', validFile())).toHaveLength(1);

@@ -37,7 +37,7 @@ describe('quorum model validation', () => {
     ['node-and-file-share-majority', { witness }],
   ])('%s rejects a quorum disk', (quorum, rest) => {
     expect(problemsWith('title', 'x', withQuorum(quorum, 'quorum', rest))).toEqual([
-      `storage.disks: the quorum model "${quorum}" does not use a quorum disk; write "storage: { disks: [{ id: Q, holds: data }] }"`,
+      `storage.disks: the quorum model "${quorum}" does not use a quorum disk; change the disk to a data disk: "storage: { disks: [{ id: Q, holds: data }] }"`,
     ]);
   });
 

@@ -117,7 +117,7 @@ describe('invalid hardware in a redundant cluster', () => {
     [
       'storage.disks.2.root',
       undefined,
-      String.raw`storage.disks.2.letter: R:\SG1 is a mount point; add "root" with the ID of the disk that contains the folder`,
+      String.raw`storage.disks.2.letter: R:\SG1 is a mount point; set the "root" key to the ID of the disk that contains this folder`,
     ],
     [
       'storage.disks.3.root',
@@ -132,7 +132,7 @@ describe('invalid hardware in a redundant cluster', () => {
     [
       'storage.disks.2.letter',
       String.raw`S:\SG1`,
-      String.raw`storage.disks.2.root: the mount point S:\SG1 must start with the drive letter of its root disk (R:); correct "letter", or set "root" to another disk`,
+      String.raw`storage.disks.2.root: the mount point S:\SG1 must start with the drive letter of its root disk (R:); change the value of "letter", or set "root" to another disk`,
     ],
     [
       'groups.1.resources.3.network',

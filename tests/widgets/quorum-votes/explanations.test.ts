@@ -84,8 +84,13 @@ test.each<[number, SiteLocation | null, QuorumAction[], string | undefined]>([
   [4, 'third', [off(1)], 'NODE1. To keep the total odd, the witness loses its vote.'],
   [4, 'third', [off(1), off(2)], 'NODE2. To keep the total odd, the witness gets a vote.'],
   [4, 'second', [cut], 'NODE1 and NODE2.'],
-  [4, 'third', [noWitness], 'the witness. To keep the total odd, one remaining node has no vote.'],
-  [4, null, [off(1)], 'NODE1. Every remaining node now has a vote.'],
+  [
+    4,
+    'third',
+    [noWitness],
+    'the witness. To keep the total odd, one of the remaining nodes is left without a vote.',
+  ],
+  [4, null, [off(1)], 'NODE1. The remaining nodes all get a vote.'],
   [3, 'third', [noWitness], undefined],
   [4, null, [], undefined],
 ])(

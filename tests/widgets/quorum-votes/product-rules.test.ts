@@ -138,7 +138,7 @@ test.each(['cut+link', 'cut+link,force-quorum+first'])(
 );
 
 test.each([
-  ['mongodb', 'assumes that you add the removed members back'],
+  ['mongodb', 'assumes that you return the removed members'],
   ['pacemaker', 'does not merge the data'],
 ])(
   'forcing quorum changes the votes in %s, and the Windows rule for rejoining does not apply',
@@ -173,8 +173,8 @@ test('the table of tolerated failures has no witness columns for a product witho
   const { headings, rows } = failureToleranceTable('etcd');
   expect(headings).toEqual([
     'Nodes',
-    'Sequential failures tolerated',
-    'Simultaneous failures tolerated',
+    'Number of sequential failures tolerated',
+    'Number of simultaneous failures tolerated',
   ]);
   expect(rows[2]).toEqual([3, 1, 1]);
 });

@@ -35,7 +35,7 @@ export const diskEventMessages = {
   'reservation-renewed': defineDetailLevelMessage(({ values }, plan) => ({
     text: `${values.node} renews its SCSI reservation on disk ${letterOf(plan, values.disk)}`,
     why: hasPersistentReservations(plan)
-      ? `The simulation assumes that the disk’s owner confirms its reservation every ${describeReservationRenewalPeriod(plan)}.`
+      ? `The simulation assumes that the node renews the reservation every ${describeReservationRenewalPeriod(plan)}.`
       : `The bus reset cleared the reservation, but the node that owns the disk renews its reservation every ${describeReservationRenewalPeriod(plan)}.`,
   })),
   'reservation-lost': {

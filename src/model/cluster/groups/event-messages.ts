@@ -139,7 +139,7 @@ export const groupEventMessages = {
     logged: groupFailedEventIds,
     tell: ({ values, why }, plan) => ({
       text: `${capitalised(groupName(plan, values.group))} is left in the failed state`,
-      why: `One of its resources has no restart attempts left. ${why}`,
+      why: `A resource in the group has reached its restart limit. ${why}`,
     }),
   },
   'group-left-offline': ({ values }, plan) =>

@@ -76,7 +76,7 @@ function describeHangDetection({ quorum, resources }: Plan, id: string): string 
 
 function describeCheckTimeout({ scenario }: Plan): string {
   return scenario.parameters.deadlockTimeout < RETRY_DISABLED
-    ? `At the next check, the cluster waits up to ${describeDuration(scenario.parameters.deadlockTimeout)} for a response.`
+    ? `At the next health check, the cluster waits up to ${describeDuration(scenario.parameters.deadlockTimeout)} for a response.`
     : 'The simulation assumes that the health check never times out, so the cluster waits indefinitely.';
 }
 
@@ -151,7 +151,7 @@ export const resourceEventMessages = {
       text: `${values.node} terminates the ${values.isAlone ? `resource host process for ${resourceName(plan, values.resource)}` : 'process that hosts its resources'}`,
       why: `The health check of ${resourceName(plan, values.resource)} did not finish within the DeadlockTimeout of ${describeDuration(values.waitedMs)}. ${
         values.isAlone
-          ? 'The cluster moved this resource to a separate process after an earlier hang, so terminating that process does not stop other resources.'
+          ? 'Other resources keep running, because this resource was given its own process after an earlier hang.'
           : 'All resources in that process stop, and the cluster tries to bring them online again. The cluster also sets the SeparateMonitor property, so that the unresponsive resource runs in its own process.'
       }`,
     }),

@@ -49,13 +49,13 @@ export const membershipParameters = {
       default: 10,
       confidence: 'documented',
       source: SOURCES.thresholds,
-      note: 'In Windows, you set this number with the SameSubnetThreshold property. By default, heartbeats are sent every second. A node is declared down 1 s after the 10th missed heartbeat, which is 11 s after the last one was received.',
+      note: 'In Windows, you set this number with the SameSubnetThreshold property. With the default settings, a node is declared down after 11 s without a heartbeat: 10 missed heartbeats at intervals of 1 s, plus one extra interval.',
     },
     windowsServer2019: {
       default: 20,
       confidence: 'documented',
       source: SOURCES.thresholds,
-      note: 'In Windows, you set this number with the SameSubnetThreshold property. By default, heartbeats are sent every second. A node is declared down 1 s after the 20th missed heartbeat, which is 21 s after the last one was received.',
+      note: 'In Windows, you set this number with the SameSubnetThreshold property. With the default settings, a node is declared down after 21 s without a heartbeat: 20 missed heartbeats at intervals of 1 s, plus one extra interval.',
     },
   },
   crossSubnetHeartbeatPeriod: {
@@ -113,7 +113,7 @@ export const membershipParameters = {
     range: [100, 30_000],
     confidence: 'assumption',
     source: SOURCES.regroupTimeout,
-    note: 'The simulation’s default is an estimate. For comparison, Windows Server 2012 allows up to 5 s for one of the several stages of a regroup. The simulation assumes that the lowest-numbered node in each partition leads the regroup and the arbitration. Its rule for breaking a tie between partitions of equal size is also an assumption.',
+    note: 'The simulation’s default is an estimate. For comparison, Windows Server 2012 allows up to 5 s for a single stage of a regroup. The simulation assumes that the lowest-numbered node in each partition leads the regroup and the arbitration. The rule that breaks a tie between partitions of equal size is also an assumption.',
     windowsServer2016: {
       default: 600,
       confidence: 'reported',
@@ -122,12 +122,12 @@ export const membershipParameters = {
     },
   },
   defenceMargin: {
-    label: 'Extra delay before the quorum owner takes over groups',
+    label: 'Extra delay before the owner of the quorum disk takes over resource groups',
     unit: 'ms',
     default: 1_200,
     range: [200, 60_000],
     confidence: 'assumption',
-    note: 'Before a node takes over groups, it must wait for the other nodes to release their disks. The documented minimum wait is 7 s (QuorumArbitrationTimeMin). Because nodes can detect a failure at different times, the simulation adds a safety margin to that wait. The margin is at least as long as the cluster’s longest heartbeat interval.',
+    note: 'Before a node takes over resource groups, it must wait for the other nodes to release the shared disks. The documented minimum wait is 7 s (QuorumArbitrationTimeMin). Because nodes can detect a failure at different times, the simulation adds a safety margin to that wait. The margin is at least as long as the cluster’s longest heartbeat interval.',
     windowsServer2008: {
       default: 1_000,
       confidence: 'assumption',
@@ -145,7 +145,7 @@ export const membershipParameters = {
       default: 1,
       confidence: 'reported',
       source: SOURCES.patched,
-      note: 'On Windows Server 2008 and later, the simulation assumes that a node treats the other nodes as down as soon as it loses its last network connection. This is based on one administrator’s report of a driver update that took a network adapter offline for one second.',
+      note: 'The simulation assumes that a node running Windows Server 2008 or later treats the other nodes as down as soon as it loses its last network connection. This is based on one administrator’s report of a driver update that took a network adapter offline for one second.',
     },
   },
   countedOutIsAvoided: {
@@ -159,7 +159,7 @@ export const membershipParameters = {
       default: 1,
       confidence: 'assumption',
       source: SOURCES.patched,
-      note: 'The other nodes stop sending heartbeats to a removed node without telling it that it was removed. This behaviour is inferred from published cluster logs. The simulation assumes that a failover starts only after the removed node has had time to detect that it is isolated. It also assumes that a frozen node detects its isolation when it unfreezes.',
+      note: 'When a node is removed from the cluster, the other nodes stop sending it heartbeats and do not notify it. This behaviour is inferred from published cluster logs. The simulation assumes that a failover starts only after the removed node has had time to detect that it is isolated. It also assumes that a frozen node detects its isolation when it unfreezes.',
     },
   },
   disconnectedOwnerGivesWay: {
@@ -169,12 +169,12 @@ export const membershipParameters = {
     range: [0, 1],
     confidence: 'assumption',
     source: SOURCES.kb286342,
-    note: 'When this setting is on, a node that clients cannot reach gives up the quorum disk during arbitration. When it is off, the node keeps the disk, as it does in Windows 2000. The setting is off by default for Windows Server 2003, whose behaviour could not be confirmed.',
+    note: 'When this setting is on, a node gives up the quorum disk during arbitration if clients cannot reach the node. When the setting is off, the node keeps the disk, as in Windows 2000. No source confirms how Windows Server 2003 behaves, so the setting is off by default.',
     windowsServer2008: {
       default: 1,
       confidence: 'reported',
       source: SOURCES.eventList,
-      note: 'A node stops its cluster service when it loses all its network connections. This behaviour is inferred from the text of events 1553 and 1554 in a recent version of Windows Server. The simulation assumes that the service stops only after the node detects that heartbeats are missing and that its network interfaces have failed.',
+      note: 'A node stops its cluster service when it loses all its network connections. This behaviour is inferred from the text of events 1553 and 1554 in a recent version of Windows Server. In the simulation, the node must first detect both the missed heartbeats and the failed network interfaces.',
     },
   },
   clusterServiceRestartDelay: {
@@ -183,7 +183,7 @@ export const membershipParameters = {
     default: 60_000,
     range: [1_000, 3_600_000],
     confidence: 'assumption',
-    note: 'The simulation assumes that the Service Control Manager restarts a failed cluster service at this interval on every version of Windows. The simulation does not log repeated failures that have the same cause. According to reports, a real Windows Server 2008 node behaves differently if it can reach neither the quorum disk nor another node: its service keeps running in the “Joining” state.',
+    note: 'The simulation assumes that the Service Control Manager restarts a failed cluster service at this interval on every version of Windows. However, on Windows Server 2008, the service reportedly keeps running in the “Joining” state if the node can reach neither the quorum disk nor another node. Repeated failures with the same cause appear only once in the event log.',
   },
   clusterServiceHangTimeout: {
     label: 'Watchdog timeout for a hung cluster service',
@@ -218,7 +218,7 @@ export const membershipParameters = {
     range: [0, 3_600_000],
     confidence: 'assumption',
     source: SOURCES.q252974,
-    note: 'The simulation terminates any resource that has not stopped within this time. For every Windows version, it uses the default of 15 s that is documented for Windows 2000 Service Pack 2. However, real clusters on Windows Server 2008 R2 and later wait up to 20 minutes by default (the ShutdownTimeoutInMinutes property).',
+    note: 'The simulation terminates any resource that has not stopped within this time. The default of 15 s is documented for Windows 2000 Service Pack 2, and the simulation uses it for all versions. Real clusters on Windows Server 2008 R2 and later wait up to 20 minutes by default (the ShutdownTimeoutInMinutes property).',
   },
   shutdownDuration: {
     label: 'Windows shutdown time (after the cluster service has stopped)',

@@ -9,7 +9,7 @@ export const quarantineEventMessages = {
     logged: eventIdsForAllVersions(1672),
     tell: ({ values }, { scenario }) => ({
       text: `${values.node} is quarantined for ${describeDuration(values.forMs)}`,
-      why: `${values.node} has left the cluster unexpectedly ${describeCount(values.departures, 'time')} within ${describeDuration(scenario.parameters.quarantinePeriod)}. To let it rejoin sooner, run Start-ClusterNode -ClearQuarantine.`,
+      why: `${values.node} has left the cluster unexpectedly ${describeCount(values.departures, 'time')} within ${describeDuration(scenario.parameters.quarantinePeriod)}. To end the quarantine early, run Start-ClusterNode -ClearQuarantine.`,
     }),
   },
   'quarantine-ended': defineLogOnlyMessage(({ values }) => ({

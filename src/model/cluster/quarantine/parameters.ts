@@ -14,7 +14,7 @@ export const quarantineParameters = {
       default: 3,
       confidence: 'documented',
       source: SOURCES.quarantineThreshold,
-      note: 'In Windows, you set this number with the QuarantineThreshold property. A clean shutdown does not count as a failure. At most 25% of the nodes, or one node in a cluster of two or three, can be in quarantine at the same time (urtech.ca, March 2018).',
+      note: 'In Windows, you set this number with the QuarantineThreshold property. A clean shutdown does not count as a failure. At most 25% of the nodes can be in quarantine at the same time. In a cluster of two or three nodes, the limit is one node (urtech.ca, March 2018).',
     },
   },
   quarantinePeriod: {
@@ -25,7 +25,7 @@ export const quarantineParameters = {
     appliesFrom: 'windows-server-2016',
     confidence: 'reported',
     source: SOURCES.quarantine,
-    note: 'By default, the cluster counts the failures of the last hour. Only Windows Server 2016 and later can quarantine a node.',
+    note: 'By default, only failures in the past hour count towards quarantine. Quarantine requires Windows Server 2016 or later.',
   },
   quarantineDuration: {
     label: 'Quarantine duration',

@@ -171,7 +171,7 @@ function isShare({ scenario }: Plan, resourceId: string): boolean {
 function describeVoteCount({ node, votes, of }: EventPayloads['votes-counted']): string {
   if (votes === 0) return `No node in ${node}’s partition has a vote`;
   return of === 1
-    ? `${node}’s partition has the only vote`
+    ? `${node}’s partition has the cluster’s only quorum vote`
     : votes === 1
       ? `${node} has only 1 of the ${of} votes`
       : `${node}’s partition has ${votes} of the ${of} votes`;
@@ -223,7 +223,7 @@ function refusalReason(
   if (reason === 'failed')
     return `After marking the witness as failed, the cluster waits ${describeDuration(plan.scenario.parameters.witnessRetryPeriod)} before it tries to reconnect, even if the ${remoteWitnessTypeOf(plan.scenario).storeName} becomes available sooner.`;
   if (reason === 'outdated')
-    return `The cluster kept running without ${node}, so the cluster configuration on ${node} is out of date. The node detects this because the witness has a newer configuration sequence number than the node. The cluster log records error 5925.`;
+    return `The cluster kept running without ${node}, so the cluster configuration on ${node} is out of date. The node detects this from the higher configuration sequence number on the witness. The cluster log records error 5925.`;
   if (reason === 'unreachable')
     return `Without ${isShare(plan, disk) ? 'the witness’s vote' : 'this disk'}, ${node} does not have quorum, so its cluster service must stop.`;
   return why;
@@ -232,7 +232,7 @@ function refusalReason(
 const REFUSAL_VERBS = {
   held: 'loses arbitration for',
   unreachable: 'cannot reach',
-  'too-late': 'times out in arbitration for',
+  'too-late': 'runs out of time to claim',
   failed: 'cannot use',
   outdated: 'is not allowed to use',
 } as const;
@@ -262,9 +262,9 @@ function forcedReason({ node, others }: EventPayloads['quorum-forced'], plan: Pl
       : `${intro}${joinNote}.`;
   }
   if (usesFixQuorumSwitch(plan))
-    return `${intro}. The cluster service starts with the /fixquorum switch, which prevents other nodes from joining. All resources stay offline except the cluster IP address and cluster name, which the simulation does not show.`;
+    return `${intro}. The cluster service starts with the /fixquorum switch, which prevents other nodes from joining. Only the cluster IP address and cluster name come online. The simulation does not show these two resources.`;
   return joining.length > 0
-    ? `${intro}. Only ${describeList(joining)} can join ${node}, because the /forcequorum switch lists no other nodes.`
+    ? `${intro}. A node must be listed in the /forcequorum switch to join, so only ${describeList(joining)} can join ${node}.`
     : `${intro}. No other node can join, because ${node} is the only node specified with the /forcequorum switch.`;
 }
 
@@ -317,7 +317,7 @@ export const quorumEventMessages = {
   }),
   'quorum-defended': ({ values }, plan) => ({
     text: `${values.node} keeps ownership of ${quorumResourceName(plan, values.disk)}`,
-    why: `${values.node} has won the arbitration, so it still has quorum. ${describeAssumedDuration(`defending the ${isShare(plan, values.disk) ? 'witness' : 'disk'}`, values.tookMs)}`,
+    why: `${values.node} has won the arbitration, so it still has quorum. ${describeAssumedDuration(`keeping the ${isShare(plan, values.disk) ? 'witness' : 'disk'}`, values.tookMs)}`,
   }),
   'quorum-forced': {
     logged: eventIdsForAllVersions(1061),

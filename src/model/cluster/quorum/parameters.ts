@@ -38,7 +38,7 @@ export const quorumParameters = {
     range: [1_000, 3_600_000],
     confidence: 'assumption',
     source: SOURCES.arbitrationTimeMax,
-    note: 'In the simulation, a node stops trying to take over the quorum disk if the disk is not online within this time. The corresponding Windows property is QuorumArbitrationTimeMax, but Microsoft does not document its exact effect. The API reference gives a default of 20 s, which the simulation also uses for Windows Server 2003.',
+    note: 'In the simulation, a node stops trying to take over the quorum disk if the disk is not online within this time. The corresponding Windows property is QuorumArbitrationTimeMax, but Microsoft does not document its exact effect. For Windows Server 2003, the simulation uses 20 s, which is the default in the API reference.',
     windowsServer2008: {
       default: 60_000,
       confidence: 'documented',
@@ -72,7 +72,7 @@ export const quorumParameters = {
       default: 0,
       confidence: 'reported',
       source: SOURCES.patched,
-      note: 'When this setting is off, a node locks the file share only when it needs the witness’s vote. The node then increments a sequence number on the share. Another node can use this number to detect that its cluster configuration is out of date, in which case it stops its cluster service (error 5925). This behaviour was observed on a recent version of Windows Server, and the simulation assumes that it applies to Windows Server 2008 and later.',
+      note: 'When this setting is off, a node locks the file share only when it needs the witness’s vote. The node then increments a sequence number on the share. If the number shows that another node has an outdated cluster configuration, that node stops its cluster service (error 5925). The simulation assumes this behaviour for Windows Server 2008 and later, based on observations of a recent version.',
     },
   },
   witnessRestartAllowance: {
@@ -108,7 +108,7 @@ export const quorumParameters = {
     range: [0, 1],
     confidence: 'assumption',
     source: SOURCES.kb309186,
-    note: 'Microsoft documents that the cluster service on Windows Server 2003 stops if another node takes the reservation. The simulation assumes that the service also stops if the storage is unreachable, and that Windows Server 2008 behaves in the same way. When this setting is off, the quorum disk fails like any other disk.',
+    note: 'When this setting is on, the cluster service stops if another node reserves the quorum disk or the disk becomes unreachable. When it is off, the quorum disk fails like any other disk. Microsoft documents only the case in which another node reserves the disk, and only for Windows Server 2003. The other cases are assumptions.',
   },
 } as const satisfies Record<string, Parameter>;
 

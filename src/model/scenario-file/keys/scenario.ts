@@ -76,7 +76,7 @@ export const scenarioSchema = strictMappingSchema('a scenario', {
   ],
   start: [
     durationSchema,
-    'How long the cluster runs normally before an entry in the "try" list starts, such as 1m. Readers can choose a different time.',
+    'The delay before the first action of each "try" entry, such as 1m. Readers can choose a different time.',
   ],
   parameters: [
     optionalMappingSchema('a mapping of parameter names to values'),
@@ -112,7 +112,7 @@ export const scenarioSchema = strictMappingSchema('a scenario', {
   ],
   storage: [
     optional(storageSchema),
-    'The main disk array. Optional if the scenario has a "replicas" or "databases" key and its quorum model needs no disk. Each storage path to the array has an ID, such as NODE1.path-1.',
+    'The main disk array. You can omit this key if the scenario uses "replicas" or "databases" and does not need a quorum disk. Each storage path to the array has an ID, such as NODE1.path-1.',
   ],
   arrays: [
     optional(nonEmptyListSchema('arrays', arraySchema)),

@@ -56,7 +56,7 @@ function voteChanges(cluster: Cluster): readonly Change[] {
   const recovery = cluster.workload === 'dag' ? 'perform a datacentre switchover' : 'force quorum';
   const remove: Change = {
     subject: 'votes',
-    title: `Remove the vote from ${describeList(namesOf(secondSiteVoters))}`,
+    title: `Remove the ${secondSiteVoters.length > 1 ? 'votes' : 'vote'} from ${describeList(namesOf(secondSiteVoters))}`,
     cost: `To remove a node’s vote, set its NodeWeight property to 0. If the first site then fails, the second site cannot get quorum, so you must ${recovery}.`,
     cluster: withNodeSettings(cluster, secondSiteVoters, { hasVote: false }),
   };

@@ -126,7 +126,7 @@ function simulationNotesFor(nodes: readonly FoundNode[], records: Records): read
       : [],
   );
   const dynamicQuorumNote =
-    'Dynamic quorum is turned off in your cluster, but the simulation always uses it on Windows Server 2012 R2 and later. If nodes fail one after another, your cluster might go offline sooner than the analysis shows.';
+    'Dynamic quorum is turned off in your cluster, but the simulation assumes that it is turned on. Your cluster might therefore survive fewer successive node failures than the analysis shows.';
   return valuesOf(records, 'DynamicQuorum').includes('0')
     ? [...stateNotes, dynamicQuorumNote]
     : stateNotes;

@@ -119,7 +119,7 @@ function askReplicaModes(
         ? [
             [
               'remote',
-              'Synchronous with automatic failover in the first site, asynchronous in the second site',
+              'First site: synchronous, with automatic failover. Second site: asynchronous.',
             ] as const,
           ]
         : []),
@@ -130,7 +130,13 @@ function askReplicaModes(
   return nodes.map(({ name, replica }) => {
     if (replica) return replica;
     if (answer === 'each')
-      return interview.ask(`replica ${name}`, `Which mode does ${name} use?`, modes) ?? 'automatic';
+      return (
+        interview.ask(
+          `replica ${name}`,
+          `Which commit and failover modes does ${name} use?`,
+          modes,
+        ) ?? 'automatic'
+      );
     return answer === 'remote' && secondSiteNodes.includes(name) ? 'async' : 'automatic';
   });
 }
