@@ -73,7 +73,7 @@ test('the retry period must be at least the restart period (RetryPeriodOnFailure
   const restartPeriodPath = 'groups.2.resources.2.restart-period';
   const withDefaultRetry = withValue(largeFile(), retryPeriodPath, undefined);
   expect(problemsWith(restartPeriodPath, '2h', withDefaultRetry)).toEqual([
-    `${restartPeriodPath}: the restart period (2h) is longer than the retry period (1h); use 1h or less, or set "retry-period" to 2h or more`,
+    `${restartPeriodPath}: the restart period (2h) is longer than the retry period (1h); decrease "restart-period" or increase "retry-period"`,
   ]);
   expect(problemsWith(restartPeriodPath, '1h', withDefaultRetry)).toEqual([]);
 });

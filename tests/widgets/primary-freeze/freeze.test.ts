@@ -60,7 +60,7 @@ test('a longer freeze has a more severe outcome each time it exceeds another tim
 
 test('two timeouts that have the same outcome each get a row in the table', () => {
   const [server] = outcomeTableRows(findFreezeThresholds(planOf(loadScenario('ag-two-replicas'))));
-  expect(server?.rows.map((cells) => [cells[0]?.split('.')[0], cells[3]])).toEqual([
+  expect(server?.rows.map((cells) => [cells[0]?.split(' (')[0], cells[3]])).toEqual([
     ['Less than 5 s', 'none'],
     ['10 s or more', 'lease timeout'],
     ['21 s or more', 'heartbeat timeout'],
