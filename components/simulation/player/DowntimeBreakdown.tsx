@@ -45,12 +45,14 @@ function sectionsOf(breakdown: readonly OutageStepDuration[]): readonly Section[
 
 /** Lists the downtime of each failover phase. The list is styled as a bar or as a sum. */
 export function DowntimeBreakdown({ breakdown }: DowntimeBreakdownProps): VNode {
+  const sections = sectionsOf(breakdown);
   return (
     <ol
       class="downtime-bar"
+      data-long={sections.length === MAX_SECTIONS || undefined}
       aria-label={`Downtime: ${describeSeconds(totalDowntimeSeconds(breakdown))}`}
     >
-      {sectionsOf(breakdown).map(({ label, seconds, isRecovering }, index) => (
+      {sections.map(({ label, seconds, isRecovering }, index) => (
         <li key={index} style={{ flexGrow: seconds }} data-recovering={isRecovering}>
           <b>{describeSeconds(seconds)}</b> {label}
         </li>
