@@ -26,10 +26,14 @@ export function describeSeconds(seconds: number): string {
 /** Splits a wait at its last repair, into the wait for an administrator and the automatic rest. */
 function attributeWait(
   step: TimelineStep,
-  repairTimes: readonly Instant[],
+  { actionTimes, repairTimes }: Timeline,
 ): readonly TimelineStep[] {
   const { key, from, to } = step;
   if (key !== 'idle' && key !== 'automatic-wait' && key !== 'unnoticed') return [step];
+  // Any action can end a stalled recovery. For example, powering off a node forces a failover.
+  const endsStall = (time: Instant): boolean =>
+    key === 'idle' && time > from && time <= to && to - time < MIN_STEP_DURATION;
+  if (actionTimes.some(endsStall)) return [step];
   const repairAt = repairTimes.findLast((time) => time > from && time <= to);
   if (repairAt === undefined) return [key === 'idle' ? { ...step, key: 'automatic-wait' } : step];
   // A step includes any very short step after it, so it can end just after the repair.
@@ -47,9 +51,10 @@ function attributeWait(
  * there was exactly one outage, it has ended, and the reader has not acted since.
  */
 export function outageBreakdownOf(
-  { steps, actionTimes, repairTimes, service, to }: Timeline,
+  timeline: Timeline,
   at: Instant,
 ): readonly OutageStepDuration[] | null {
+  const { steps, actionTimes, service, to } = timeline;
   const outages = findOutages(service).filter(({ from }) => from <= at);
   const [outage] = outages;
   if (!outage || outages.length > 1 || outage.to > at || outage.to === to) return null;
@@ -58,7 +63,7 @@ export function outageBreakdownOf(
     .flatMap((step) =>
       attributeWait(
         { key: step.key, from: Math.max(step.from, outage.from), to: Math.min(step.to, outage.to) },
-        repairTimes,
+        timeline,
       ),
     )
     .flatMap(({ key, ...step }) => {

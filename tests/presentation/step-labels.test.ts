@@ -40,6 +40,11 @@ test('a second fault does not count as the action of an administrator', () => {
   expect(breakdownOf(run)[0]).toBe('3 s until the fault was noticed');
 });
 
+test('powering off a node to end a stalled recovery counts as the action of an administrator', () => {
+  const run = runOf('ccr', ['0s fail disks-1', '10m power-off NODE1']);
+  expect(breakdownOf(run).join()).toMatch(/5\d\d s waiting for an administrator/);
+});
+
 test('forcing quorum counts as the action of an administrator', () => {
   const actions = ['0s power-off NODE1', '0s power-off NODE2', '10m force-quorum NODE3'];
   expect(breakdownOf(runOf('three-nodes', actions)).join()).toMatch(/5\d\d s waiting for an admin/);
