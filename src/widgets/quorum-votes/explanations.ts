@@ -205,16 +205,16 @@ function describeRecalculation(quorumState: QuorumState): string | null {
     nextAssignment.witness &&
     after.witnessVotes !== before.witnessVotes &&
     `the witness ${after.witnessVotes ? 'gets a' : 'loses its'} vote`;
-  const change = after.isVoteRemoved
-    ? 'one of the remaining nodes is left without a vote'
-    : witnessChange;
+  const change = after.isVoteRemoved ? 'one node loses its vote' : witnessChange;
+  const rejoined = nextAssignment.servers.filter((id) => !assignment.servers.includes(id));
+  const rejoinedNote = rejoined.length > 0 ? ` ${describeList(rejoined)} can vote again.` : '';
   const restoredVote = before.isVoteRemoved ? ' The remaining nodes all get a vote.' : '';
   const total = describeCount(after.total, 'vote');
   const result =
     after.total === before.total
       ? `The total is still ${total}, and quorum still requires ${after.needed}.`
-      : `The new total is ${total}, and quorum now requires ${after.needed}.`;
-  return `${cause}${change ? ` To keep the total odd, ${change}.` : restoredVote} ${result}`;
+      : `Quorum now requires ${after.needed} of ${total}.`;
+  return `${cause}${rejoinedNote}${change ? ` To keep the total odd, ${change}.` : restoredVote} ${result}`;
 }
 
 /** Says whose count applies in a split-brain. Returns null unless one side has dropped the other. */

@@ -84,13 +84,14 @@ test.each<[number, SiteLocation | null, QuorumAction[], string | undefined]>([
   [4, 'third', [off(1)], 'NODE1. To keep the total odd, the witness loses its vote.'],
   [4, 'third', [off(1), off(2)], 'NODE2. To keep the total odd, the witness gets a vote.'],
   [4, 'second', [cut], 'NODE1 and NODE2.'],
+  [4, 'third', [noWitness], 'the witness. To keep the total odd, one node loses its vote.'],
+  [4, null, [off(1)], 'NODE1. The remaining nodes all get a vote.'],
   [
     4,
-    'third',
-    [noWitness],
-    'the witness. To keep the total odd, one of the remaining nodes is left without a vote.',
+    'first',
+    [cut, off(1), { kind: 'link', isCut: false }],
+    'NODE1. NODE3 and NODE4 can vote again. To keep the total odd, the witness loses its vote.',
   ],
-  [4, null, [off(1)], 'NODE1. The remaining nodes all get a vote.'],
   [3, 'third', [noWitness], undefined],
   [4, null, [], undefined],
 ])(
@@ -98,7 +99,9 @@ test.each<[number, SiteLocation | null, QuorumAction[], string | undefined]>([
   (count, witness, actions, changes) => {
     const text = describeVoters(stateAfter(count, witness, actions));
     const match =
-      /recalculates the votes because (.*) can no longer vote(.*) The (?:new )?total/.exec(text);
+      /recalculates the votes because (.*) can no longer vote(.*) (?:The total is still|Quorum now requires)/.exec(
+        text,
+      );
     expect(match?.slice(1).join('')).toBe(changes);
   },
 );

@@ -379,9 +379,7 @@ test('after a failure, the summary shows the original vote count and the explana
     'votes before recalculation',
     'votes needed before recalculation',
   ]);
-  expect(explainVoteTotals(afterLinkCut)[0]?.why).toMatch(
-    /new total is 3 votes, and quorum now requires 2/,
-  );
+  expect(explainVoteTotals(afterLinkCut)[0]?.why).toMatch(/Quorum now requires 2 of 3 votes/);
 });
 
 test('the Markdown export uses the quorum rules of the product that the "product" attribute names', () => {
