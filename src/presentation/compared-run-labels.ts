@@ -43,8 +43,8 @@ export function nameComparedRuns(
     if (firstDifferenceIndex <= 0) return firstAction;
     const differingAction = actionTexts[firstDifferenceIndex];
     return differingAction
-      ? `${firstAction}, then ${differingAction.replace(/^You /, 'you ')}`
-      : `${firstAction} and do nothing else`;
+      ? `${firstAction}, then ${differingAction.replace(/^(?:You|The|A) /, (word) => word.toLowerCase())}`
+      : `${firstAction} (no further action)`;
   };
   const parametersKeyOf = ({ scenario }: Plan): string => JSON.stringify(scenario.parameters);
   const [firstSuffix, secondSuffix] = runs.map(({ plan }) =>

@@ -108,5 +108,5 @@ export function describeRecoveryCost(
   const lossClause = lost ? `, and you permanently lose ${lost}` : ' and causes no data loss';
   const removed =
     loss.copies === 1 ? '1 fewer database copy' : `${loss.copies} fewer database copies`;
-  return `Recovery takes ${time}${waitsForRetry ? ' (including the wait for an automatic retry)' : ''}${omitsLoss ? '' : lossClause}.${loss.copies > 0 ? ` However, you are left with ${removed}.` : ''}`;
+  return `Recovery takes ${time}${waitsForRetry ? ' (including the wait for an automatic retry)' : ''}${omitsLoss ? '' : lossClause}.${loss.copies > 0 ? ` Afterwards, you have ${removed}.` : ''}`;
 }

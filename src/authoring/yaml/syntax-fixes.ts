@@ -94,7 +94,8 @@ function fixKeySeparator(lines: readonly string[], line: number): LineFix | unde
   const alternative = mayContinueText
     ? ', or indent the line by two spaces if it continues the text above'
     : '';
-  const advice = `a ${missing} is missing after "${key}${colon ?? ''}"; write "${correctedEntry}"${alternative}`;
+  const example = correctedEntry.includes('"') ? correctedEntry : `"${correctedEntry}"`;
+  const advice = `a ${missing} is missing after "${key}${colon ?? ''}"; write ${example}${alternative}`;
   return { line, correctedLine: prefix + correctedEntry, advice };
 }
 

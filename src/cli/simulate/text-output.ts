@@ -144,7 +144,7 @@ function formatFinalGroupStates(
       const where = owner === 'none' ? ` (${noOwnerReason})` : ` on ${owner}`;
       const splitBrainNote =
         believedBy.length > 1 ? ` (${believedBy.join(' and ')} each claim to own it)` : '';
-      return `${name} is ${state}${where}${splitBrainNote}`;
+      return `${name} ${state === 'failed' ? 'has' : 'is'} ${state}${where}${splitBrainNote}`;
     })
     .join('; ');
 }

@@ -77,7 +77,7 @@ export const AVAILABILITY_GROUP_EFFECTS: StatedCauses = {
     errors: [18_401, 18_461],
     title: 'SQL Server was accepting only administrator connections',
     meaning:
-      'SQL Server restricts logins in two situations: while it runs upgrade scripts after an update, and while it is in single-user mode.',
+      'Either SQL Server was running upgrade scripts after an update, or it was in single-user mode, which allows only one connection.',
     nextStep:
       'If upgrade scripts are running, follow their progress in the ERRORLOG and wait for them to finish. If SQL Server is in single-user mode and no administrator is working on it, remove the `-m` or `-f` startup parameter and restart SQL Server.',
     source: SQL_ERRORS,

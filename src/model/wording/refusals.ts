@@ -44,7 +44,8 @@ function alreadyPhrase(state: string): string {
 /** Returns a singular name for a component. An array's own name can be plural: `NODE1’s disks`. */
 function subjectOf(plan: Plan, part: string): string {
   const kind = plan.parts[part]?.kind;
-  if (kind === 'array') return 'the storage array';
+  if (kind === 'array')
+    return `the storage array${plan.scenario.arrays.length > 1 ? ` "${part}"` : ''}`;
   const host = plan.scenario.nodes.find(({ id }) => part.endsWith(`.${id}`))?.id;
   return kind === 'database-copy' && host
     ? `the copy of ${part.slice(0, -host.length - 1)} on ${host}`

@@ -34,7 +34,7 @@ const RECOVERY_DESCRIPTIONS: Readonly<Record<RecoveryType, string>> = {
 const DATA_LOSS_DESCRIPTIONS: Readonly<Record<DataLossLevel, string>> = {
   nothing: 'no data is lost',
   newest: 'the most recent changes may be lost',
-  backup: 'everything since the last backup may be lost',
+  backup: 'everything since the last surviving backup may be lost',
 };
 
 /** Each fault as a clause that follows the word “If”. */

@@ -109,7 +109,7 @@ for (const deviceTag of ['@phone', '@desktop @deep'])
       player.button('Power on NODE1'),
     );
     await player.button('Power on NODE1').click();
-    await stepTo(player, 'NODE1 discards its last log');
+    await stepTo(player, 'NODE1 discards its most recent log');
     await expect(diagram).toContainText('NODE1 replaces its diverged logs with logs from NODE2');
     await expectStableLayout();
   });

@@ -43,7 +43,7 @@ test('With a replay lag of 0, the standby copy still waits for 50 more logs befo
   await expect(diagram).toContainText('13 min');
   await expectUsable(page, project);
   await player.step();
-  await expect(narration).toContainText('Even if ReplayLagTime is 0');
+  await expect(narration).toContainText('even if ReplayLagTime is 0');
   await expect(narration).toContainText('holds back the newest 50 logs');
   await expect(diagram.getByText('Kim')).toHaveCount(0);
 });

@@ -138,7 +138,7 @@ export function startPlannedGroupMove(
 /** The refusal for a normal start or failover of an availability group after a forced quorum. */
 export const FORCED_FAILOVER_REQUIRED_REFUSAL = refuseWithCommand(
   'awaits-force',
-  'The cluster is running with forced quorum, so the availability group stays offline until you force a failover to one of the replicas',
+  'The cluster was started with forced quorum, so the availability group stays offline until you force a failover to one of the replicas',
   'force-failover',
 );
 

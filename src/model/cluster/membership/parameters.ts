@@ -169,7 +169,7 @@ export const membershipParameters = {
     range: [0, 1],
     confidence: 'assumption',
     source: SOURCES.kb286342,
-    note: 'When this setting is on, a node gives up the quorum disk during arbitration if clients cannot reach the node. When the setting is off, the node keeps the disk, as in Windows 2000. No source confirms how Windows Server 2003 behaves, so the setting is off by default.',
+    note: 'When this setting is on, a node gives up the quorum disk during arbitration if clients cannot reach the node. When the setting is off, the node keeps the disk, as in Windows 2000. The behaviour of Windows Server 2003 could not be confirmed, so the setting is off by default.',
     windowsServer2008: {
       default: 1,
       confidence: 'reported',

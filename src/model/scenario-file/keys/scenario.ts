@@ -76,7 +76,7 @@ export const scenarioSchema = strictMappingSchema('a scenario', {
   ],
   start: [
     durationSchema,
-    'The delay before the first action of each "try" entry, such as 1m. Readers can choose a different time.',
+    'The delay before each "try" entry starts, such as 1m. Readers can choose a different time.',
   ],
   parameters: [
     optionalMappingSchema('a mapping of parameter names to values'),
