@@ -29,7 +29,7 @@ function Explanation({
         </blockquote>
       )}
       <p>
-        <b>Check next:</b> <CodeSpans text={cause.nextStep} />
+        <b>What to do:</b> <CodeSpans text={cause.nextStep} />
       </p>
       {symptom !== undefined && (
         <p>

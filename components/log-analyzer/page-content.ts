@@ -50,7 +50,7 @@ function showMatchSummary(
 ): void {
   const confirmationHint =
     missing.length > 0
-      ? ` In the simulation, it also produces ${describeEvidenceList(missing.slice(0, 4))}, so check your logs for ${missing.length > 1 ? 'those entries' : 'that entry'}.`
+      ? ` If this is the cause, your logs may also contain ${describeEvidenceList(missing.slice(0, 4))}, as in the simulation.`
       : '';
   element
     .querySelector('summary small')

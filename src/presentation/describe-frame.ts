@@ -62,11 +62,13 @@ function describeReplicas(
 const describeDatabases = (
   { words, rows }: DagDatabasesView,
   servers: string,
+  nodes: Frame['nodes'],
 ): readonly string[] => [
   words[0],
   servers,
   ...rows.map(
-    ({ id, copies }) => `${id}: ${copies.map(({ word }) => word || 'no copy').join(', ')}`,
+    ({ id, copies }) =>
+      `${id}: ${copies.map(({ word }, index) => `${word || 'no copy'} on ${nodes[index]?.id}`).join(', ')}`,
   ),
 ];
 
@@ -91,7 +93,7 @@ export function describeFrame(frame: Frame): string {
     ...(clients.count > 0 ? [`${clients.connected} of ${clients.count} users are connected`] : []),
   ];
   const designSentences = databases
-    ? describeDatabases(databases, nodeStatuses)
+    ? describeDatabases(databases, nodeStatuses, nodes)
     : replicas && describeReplicas(replicas, frame.witness);
   return [...narration, ...(designSentences ?? defaultSentences)]
     .map((sentence) => `${sentence}.`)

@@ -47,7 +47,7 @@ try:
     expect:
       - { outage: { atLeast: 275m, atMost: 285m }, messagesLost: 11520 }
   - id: array-away
-    label: All disks are offline for 4 hours, with their data intact
+    label: All disks go offline for 4 hours (no data loss)
     do: [0s fail array, 4h repair array, 250m bring-online EXCH]
     expect:
       - { outage: { atLeast: 250m, atMost: 251m }, messagesLost: 0 }

@@ -65,7 +65,7 @@ try:
     expect:
       - { outage: { atLeast: 55m, atMost: 65m } }
   - id: array-away-otherwise
-    label: All the server’s disks are offline for 4 hours, with their data intact
+    label: All the server’s disks go offline for 4 hours (no data loss)
     do: [0s fail disks-1, 4h repair disks-1, 250m bring-online EXCH]
     expect:
       - { outage: { atLeast: 250m, atMost: 251m }, messagesLost: 0 }

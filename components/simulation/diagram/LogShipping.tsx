@@ -99,14 +99,14 @@ function DataLossSummary({ caption, loss, isLost, awaitsRedelivery }: DataLossVi
       </b>
       {mailSentAgain > 0 && (
         <span>
-          {isLost ? '○' : <i>○</i>} {describeCount(mailSentAgain, 'message')}{' '}
+          {describeCount(mailSentAgain, 'message')} ({isLost ? '○' : <i>○</i>}){' '}
           {isLost ? awaitsRedelivery && 'will be ' : 'would be '}redelivered
           {mailLost + editsLost > 0 && ';'}
         </span>
       )}
       {loss && mailLost + editsLost > 0 && (
         <span>
-          {isLost ? <em>✕</em> : <i>{mailLost > 0 ? '●' : '■'}</i>} {describeLoss(loss)}{' '}
+          {describeLoss(loss)} ({isLost ? <em>✕</em> : <i>{mailLost > 0 ? '●' : '■'}</i>}){' '}
           {!isLost && 'would be '}lost
         </span>
       )}

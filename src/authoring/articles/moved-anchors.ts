@@ -11,7 +11,7 @@ const toLink = (target: string): string =>
   /^(?:\/|#|https?:)/.test(target) ? target : `#${target}`;
 
 const NO_TARGET_MESSAGE =
-  'this anchor has no target; enter the new anchor without a leading "#" (which starts a YAML comment), or enter a path such as /articles/other/#setup';
+  'this anchor has no target; enter a replacement anchor or a path, such as /articles/other/#setup (YAML treats a value that starts with "#" as a comment)';
 
 const notAMappingMessage = ({ input }: { readonly input: unknown }): string =>
   `expected pairs of anchors but found ${describeValue(input)}; write one "old-anchor: new-anchor" pair on each line`;

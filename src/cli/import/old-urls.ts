@@ -240,9 +240,9 @@ interface KnownMetadata {
 }
 
 const CANNOT_REDIRECT_MESSAGE =
-  'The built site cannot include a redirect for this URL. Set up the redirect on your web host';
+  'The built site cannot include a redirect for this URL; set up the redirect on your web host';
 const UNKNOWN_URL_MESSAGE =
-  'The post’s old URL could not be determined. Import the post from its original folder in the old site, or add the URL to "aliases" in the front matter';
+  'The post’s old URL could not be determined; import the post from its original folder in the old site, or add the URL to "aliases" in the front matter';
 
 const firstFrontMatterText = (
   { frontMatter }: Post,

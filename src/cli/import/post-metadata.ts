@@ -210,7 +210,7 @@ function authorsOf(post: Post): string[] {
 const MESSAGES = {
   hidden: 'Imported as a draft because the original post is not public',
   expires:
-    'The original post has an expiry date, but the imported article will not expire. Remove the article manually on that date',
+    'The original post has an expiry date, but the imported article will not expire; remove the article manually on that date',
   futureDate: 'The post is dated in the future, so it will not be published yet',
   undated: 'The post’s date is missing or invalid, so it was set to today’s date',
 } as const;

@@ -124,7 +124,7 @@ export const EXCHANGE_CAUSES: StatedCauses = {
     meaning:
       'The database is inconsistent until its transaction logs are replayed. This state is normal for a passive or lagged copy, and after a restore. It does not mean that the database is corrupt.',
     nextStep:
-      'Do not run `eseutil /r` on a passive or lagged copy that is still used for replication. For any other database, run `eseutil /mh` and check that the logs in the “Log Required” range exist. Copy the database and its logs to a safe place before you replay the logs with `eseutil /r`.',
+      'Do not run `eseutil /r` on a passive or lagged copy that is still used for replication. In other cases, first copy the database and its logs to a safe place. Next, run `eseutil /mh` and check that the logs in the “Log Required” range exist. Then replay the logs with `eseutil /r`.',
     source: ESE_ERRORS,
   },
   'forced-restart': {

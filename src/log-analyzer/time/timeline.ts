@@ -88,7 +88,7 @@ function describeTimeline(
       'Daylight saving time may have started or ended during the period that the logs cover. If so, some times in the timeline can differ from the server’s clock by one hour.',
     hasUntimed && 'The timeline omits events that have no readable timestamp.',
     omitted > 0 &&
-      `Only the first ${OCCURRENCES_KEPT_AT_EACH_END} and the last ${OCCURRENCES_KEPT_AT_EACH_END} occurrences of each event in a file are analysed, so ${omitted.toLocaleString('en-GB')} ${omitted === 1 ? 'entry was' : 'entries were'} omitted.`,
+      `${omitted.toLocaleString('en-GB')} ${omitted === 1 ? 'entry was' : 'entries were'} omitted. For each event in a file, only the first ${OCCURRENCES_KEPT_AT_EACH_END} and the last ${OCCURRENCES_KEPT_AT_EACH_END} entries are analysed.`,
     entries.some(({ at, evidence }, index) => {
       const next = entries[index + 1];
       return next && Math.abs(next.at - at) < 1_000 && next.evidence.join() !== evidence.join();

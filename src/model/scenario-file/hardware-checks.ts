@@ -44,7 +44,7 @@ export const checkSites: ScenarioConsistencyCheck = (file) => {
   });
   const areIdsValid = sites.every(([, { parts }]) => parts?.every((id) => id !== undefined));
   const unplacedNodes = areIdsValid ? (nodes ?? []).filter((id) => !placed.includes(id)) : [];
-  const message = `no site contains ${unplacedNodes.join(', ')}; list every node under "parts" in one of the sites`;
+  const message = `every node must be in a site; add ${unplacedNodes.join(', ')} to the "parts" list of one of the sites`;
   return [
     ...problems,
     ...(unplacedNodes.length > 0 ? invalidValueProblem(['sites'], message) : []),

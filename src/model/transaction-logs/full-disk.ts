@@ -8,7 +8,7 @@ import type { Instant } from '../kernel/instant.ts';
 import { LIMITS } from '../kernel/limits.ts';
 import { getById } from '../kernel/lookup.ts';
 import { eventReasonForUserAction, causeIdsOf } from '../kernel/rule.ts';
-import { atSentenceStart, inSentence, nameOf } from '../wording/names.ts';
+import { inSentence, nameOf } from '../wording/names.ts';
 import { createRefusal } from '../wording/refusals.ts';
 import type { Refusal } from '../wording/refusals.ts';
 import { describeSize } from '../wording/size.ts';
@@ -132,7 +132,7 @@ export function changeFreeSpace(
   if (!isFreeing && free <= amount)
     return createRefusal(
       'already-so',
-      `${atSentenceStart(name)} already has ${describeSize(amount)} or less of free space.`,
+      `The free space on ${name} is already at or below ${describeSize(amount)}.`,
     );
   const kind = isFreeing ? 'disk-freed' : 'disk-filled';
   const reason = eventReasonForUserAction(disk.room ?? []);

@@ -135,7 +135,7 @@ export const TYPICAL_REQUIREMENTS: readonly {
     answers: { alone: 'nothing', lost: 'newest', site: 'yes' },
   },
   {
-    need: 'You need automatic failover when a server fails. For a disk failure, restoring from backup is acceptable.',
+    need: 'You need automatic failover when a server fails. You can accept restoring from backup when a disk fails.',
     answers: { alone: 'server', lost: 'backup' },
   },
   {

@@ -144,7 +144,7 @@ test('old URLs that cannot be redirected or are already in use are reported', ()
     '_posts/2020-01-03-b.md': post('permalink: /archive/\n'),
   });
   expect(report).toContain(
-    'The built site cannot include a redirect for this URL. Set up the redirect on your web host (1)\n    old/_posts/2020-01-02-a.md:4  /?p=12',
+    'The built site cannot include a redirect for this URL; set up the redirect on your web host (1)\n    old/_posts/2020-01-02-a.md:4  /?p=12',
   );
   expect(report).toContain(
     'No redirect was created for the old URL, because another page already uses that URL (1)\n    old/_posts/2020-01-03-b.md:4  /archive/',

@@ -214,7 +214,7 @@ export function isWordpressExport(text: string): boolean {
 }
 
 export const SKIPPED_PAGE_MESSAGE = 'Skipped because the entry is a page, not a post';
-const DAMAGED_ENTRY_MESSAGE = 'This entry was skipped because it is damaged. Export the blog again';
+const DAMAGED_ENTRY_MESSAGE = 'Skipped because the entry is damaged; export the blog again';
 const TRUNCATED_EXPORT_MESSAGE =
   'The export file appears to be truncated; export the blog again to get the remaining posts';
 

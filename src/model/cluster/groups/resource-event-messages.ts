@@ -31,7 +31,7 @@ function describeDependencies(
   if (resource?.dependsOnAny)
     return `This resource can start as soon as ${names.join(' or ')} is online.`;
   const dependent = resource?.type === 'mailbox-database' ? 'The database' : 'This resource';
-  return `${dependent} depends on ${describeList(names)}, which came online first.`;
+  return `${dependent} can start only when ${describeList(names)} ${names.length > 1 ? 'are' : 'is'} online.`;
 }
 
 /** The parameter that gives each resource type's normal time to come online. */

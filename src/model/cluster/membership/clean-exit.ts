@@ -155,11 +155,9 @@ export function describeUnnotifiedPeers(context: RunContext, node: Node): string
   if (peers.length === 0) return '';
   const names = describeList(peers.map(({ id }) => id));
   const obstacle = peers.every((peer) => peerStateOf(node, peer).value === 'down')
-    ? `has already declared ${names} down`
-    : `has lost contact with ${names}`;
-  const [object, detects] =
-    peers.length > 1 ? ['those nodes', 'They detect'] : ['that node', `${names} detects`];
-  return `${node.id} ${obstacle}, so it does not notify ${object} of the shutdown. ${detects} the shutdown only when heartbeats stop.`;
+    ? `has already declared ${names} down, so it sends no shutdown notice`
+    : `cannot reach ${names} to announce the shutdown`;
+  return `${node.id} ${obstacle}. ${names} can detect the shutdown only from missed heartbeats.`;
 }
 
 function announceDeparture(context: RunContext, node: Node): void {

@@ -49,13 +49,13 @@ export const membershipParameters = {
       default: 10,
       confidence: 'documented',
       source: SOURCES.thresholds,
-      note: 'In Windows, you set this number with the SameSubnetThreshold property. With the default settings, a node is declared down after 11 s without a heartbeat: 10 missed heartbeats at intervals of 1 s, plus one extra interval.',
+      note: 'In Windows, you set this number with the SameSubnetThreshold property. By default, heartbeats are 1 s apart, and a node is declared down after 10 missed heartbeats plus one more interval (11 s in total).',
     },
     windowsServer2019: {
       default: 20,
       confidence: 'documented',
       source: SOURCES.thresholds,
-      note: 'In Windows, you set this number with the SameSubnetThreshold property. With the default settings, a node is declared down after 21 s without a heartbeat: 20 missed heartbeats at intervals of 1 s, plus one extra interval.',
+      note: 'In Windows, you set this number with the SameSubnetThreshold property. By default, heartbeats are 1 s apart, and a node is declared down after 20 missed heartbeats plus one more interval (21 s in total).',
     },
   },
   crossSubnetHeartbeatPeriod: {

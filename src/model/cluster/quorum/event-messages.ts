@@ -199,7 +199,7 @@ function challengeReason(
     case 'registration':
       return `${node} tries to claim the disk by registering a reservation key. If the node that owns the disk is still running, that node removes the key and keeps the disk. The simulation assumes that the owner looks for new keys every ${describeReservationRenewalPeriod(plan)}, and that ${node} waits ${wait}.`;
     case 'lock':
-      return `The witness’s vote goes to the first node that locks the witness. ${node} waits ${wait} so that the node that owns the witness resource can lock it first.`;
+      return `The first node to lock the witness gets its vote. ${node} waits ${wait} to let the current owner go first.`;
   }
 }
 

@@ -42,7 +42,7 @@ function describeRun(
     fault === 'witness-server' ? 'the witness fails' : 'the node is shut down for patching';
   if (cause !== null) {
     const reason = pickKeepingQuorum
-      ? `Dynamic quorum removes one node’s vote. If ${pickKeepingQuorum}’s vote is removed, the cluster keeps quorum, but no remaining node can take over automatically. If ${pick}’s vote is removed, the cluster loses quorum.`
+      ? `Before the failure, dynamic quorum removes one node’s vote. If ${pickKeepingQuorum} has no vote, the cluster keeps quorum, but no remaining node can take over automatically. If ${pick} has no vote, the cluster loses quorum.`
       : CAUSES[cause];
     return wasDown ? `The service stops as soon as ${firstEvent}. ${reason}` : reason;
   }
