@@ -35,7 +35,7 @@ describe.each(['lcr', 'ccr'])('the %s diagram', (scenario) => {
   test('labels the data that only the active copy has, and does not mark it as lost', () => {
     const diagram = draw(frameOf(scenario));
     expect(textsOf(diagram, '[data-at-risk="true"] > *')).toEqual(['5782○○■', 'not yet copied']);
-    expect(diagram.textContent).toContain('■ 1 mailbox change would be lost');
+    expect(diagram.textContent).toContain('1 mailbox change (■) would be lost');
     expect(diagram.textContent).not.toContain('✕');
   });
 
@@ -69,5 +69,5 @@ test('a mailbox change is marked as lost after a failover or an activation loses
   const failedOver = frameOf('ccr', '5m', '0s power-off NODE1');
   const activated = frameOf('lcr', '1h', '0s fail L', '10m activate-copy SG1');
   for (const frame of [failedOver, activated])
-    expect(draw(frame).textContent).toContain('✕ 1 mailbox change lost');
+    expect(draw(frame).textContent).toContain('1 mailbox change (✕) lost');
 });

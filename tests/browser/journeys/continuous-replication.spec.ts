@@ -95,14 +95,16 @@ for (const deviceTag of ['@phone', '@desktop @deep'])
     };
     await expect(diagram).toContainText('If NODE1 failed now');
     await expect(diagram).toContainText(
-      /○ 2 messages would be redelivered;\s*■ 1 mailbox change would be lost/,
+      /2 messages \(○\) would be redelivered;\s*1 mailbox change \(■\) would be lost/,
     );
     await expectStableLayout();
     await player.button('Power off NODE1').first().click();
     await stepTo(player, 'EXMBX is available again');
     await player.expectState({ service: 'online', owner: 'NODE2' });
     await expect(diagram).toContainText('Result of the failover');
-    await expect(diagram).toContainText(/○ 2 messages redelivered;\s*✕ 1 mailbox change lost/);
+    await expect(diagram).toContainText(
+      /2 messages \(○\) redelivered;\s*1 mailbox change \(✕\) lost/,
+    );
     await expectStableLayout();
     await player.clickUntilVisible(
       player.nodeBox('NODE1').locator('.machine-head'),

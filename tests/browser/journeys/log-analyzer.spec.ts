@@ -29,7 +29,7 @@ test('Looking up an event ID and answering a follow-up question leads to a simul
   await page.getByRole('button', { name: 'Yes (group move)' }).click();
   await expect(
     firstCause.getByText(
-      /^This cause would explain event 1135\. In the simulation, it also produces/,
+      /^This cause would explain event 1135\. If this is the cause, your logs may also contain/,
     ),
   ).toBeVisible();
 

@@ -196,7 +196,7 @@ test('links relative to the old URL of a post resolve to the imported article', 
 test.each([
   ['', "SP1: what's new - v8.1 für Büro?", "aliases: ['/sp1-whats-new-v8.1-für-büro/']"],
   ['removePathAccents = true', 'v8.1 für Büro', "aliases: ['/v8.1-fur-buro/']"],
-  ['', 'C# tips', 'Set up the redirect on your web host (1)'],
+  ['', 'C# tips', 'set up the redirect on your web host (1)'],
 ])('with the setting %j, the title %j follows Hugo’s URL rules', (setting, title, expected) => {
   const { read, report } = importFixture({
     'hugo.toml': `${setting}\n[permalinks]\nposts = "/:title/"\n`,

@@ -203,7 +203,7 @@ test('a damaged entry is reported and does not affect the other entries', () => 
   const { names, report } = importFixture({ 'export.xml': text });
   expect(names).toEqual(['one.md', 'three.md']);
   expect(report).toContain(
-    'This entry was skipped because it is damaged. Export the blog again (1)\n    old/export.xml:2  two\n',
+    'Skipped because the entry is damaged; export the blog again (1)\n    old/export.xml:2  two\n',
   );
 });
 
@@ -240,7 +240,7 @@ test('unsupported and oversized files are rejected with advice', () => {
   const importErrorFor = (file: string): string =>
     importPosts([join(root, file)], root).errorOutput;
   expect(importErrorFor('feed.xml')).toContain(
-    'a feed, which contains only the latest posts. Export the whole blog',
+    'a feed, which contains only the latest posts; export the whole blog',
   );
   expect(importErrorFor('x.json')).toContain(
     'the file has no front matter and is not in a supported export format',

@@ -172,9 +172,9 @@ describe('the explanation of a restart', () => {
 
   test.each([
     ['has already declared NODE1 down', ['0s cut NODE2.private', '1s mend NODE2.private']],
-    ['has lost contact with NODE1', ['1s isolate NODE2.private']],
+    ['cannot reach NODE1', ['1s isolate NODE2.private']],
   ])('says that NODE1 is not notified if the node %s', (obstacle, actions) => {
-    const expected = expect.stringContaining(`NODE2 ${obstacle}, so it does not notify that node`);
+    const expected = expect.stringMatching(`^NODE2 ${obstacle}.* only from missed heartbeats`);
     expect(explanationsAfter(...actions)).toEqual([expected, expected]);
   });
 });

@@ -36,7 +36,7 @@ test.each([
 
 test('a node that is in neither site is reported', () => {
   expect(problemsWith('sites', sites, largeFile())).toEqual([
-    'sites: no site contains NODE3; list every node under "parts" in one of the sites',
+    'sites: every node must be in a site; add NODE3 to the "parts" list of one of the sites',
   ]);
 });
 

@@ -167,7 +167,7 @@ test('an outage that starts when the witness fails is not attributed to patching
 test('a lasting outage says if quorum depends on the node without a vote', () => {
   const firstRowOf = (code: string) => [...descriptionsOf(code).values()][0];
   expect(firstRowOf('ag-1-1.async-none')).toMatch(
-    /If SQL1’s vote is removed, the cluster keeps quorum.*If SQL2’s vote is removed, the cluster loses quorum.*force quorum/,
+    /If SQL1 has no vote, the cluster keeps quorum.*If SQL2 has no vote, the cluster loses quorum.*force quorum/,
   );
   expect(firstRowOf('ag-1-1.async-none;without-vote=SQL1')).toMatch(/^The cluster keeps quorum/);
 });
