@@ -41,7 +41,8 @@ function addJumpButton(figure: HTMLElement): () => () => void {
     const isSideBySide = isSideBySideLayout(wrapper);
     if (isSideBySide && !isFigureDisplayed(wrapper)) return () => undefined;
     const height = find('.simulation, .votes')?.getBoundingClientRect().height ?? 0;
-    const statusHeight = find('.status, .votes-head')?.getBoundingClientRect().height ?? 0;
+    const statusHeight =
+      find('.status, .votes-head, .compare-head')?.getBoundingClientRect().height ?? 0;
     const { top } = figure.getBoundingClientRect();
     const isScrolledPast = top + height < window.innerHeight / 4;
     if (isScrolledPast || top > window.innerHeight) goBack = null;
@@ -52,7 +53,7 @@ function addJumpButton(figure: HTMLElement): () => () => void {
     const isUnpinned =
       !isScrolledPast &&
       headerHeight + height > window.innerHeight &&
-      find('.simulation:not(.set-up, [data-pinned]) > .time-line') !== null;
+      find('.simulation:not(.set-up, [data-pinned]) > :is(.time-line, .compare)') !== null;
     // For the same reason, the site header scrolls away when it would cover the diagram.
     const diagram = isUnpinned && !isSideBySide && find('.diagram-area')?.getBoundingClientRect();
     const isUnderHeader = !!diagram && diagram.top < headerHeight && diagram.bottom > headerHeight;
