@@ -4,6 +4,7 @@ import { nameComparedRuns, serviceNameOf } from './compared-run-labels.ts';
 import { differenceRowsOf, toComparedRun } from './run-comparison-rows.ts';
 import type { DifferenceRow, ComparedRun } from './run-comparison-rows.ts';
 import { describeSeconds } from './outage-breakdown.ts';
+import { dataLostInRun, describeRecoveryLoss } from './recovery-cost.ts';
 import type { NarratedRun } from './narrated-run.ts';
 import type { DowntimeStep } from './downtime-steps.ts';
 
@@ -47,6 +48,8 @@ function findSharedSteps(
 /** The result of comparing the outages of two runs. */
 export interface RunDifference {
   readonly headline: string;
+  /** A sentence for each run that lost data. Empty if neither did. */
+  readonly dataLoss?: string;
   readonly names: readonly [string, string];
   readonly waits: readonly [readonly DowntimeStep[], readonly DowntimeStep[]];
   /** The downtime of each run. Null if the service is still down at the end. */
@@ -77,6 +80,13 @@ function headlineOf(longer: ComparedRun, shorter: ComparedRun, downtimeLabel: st
   if (differenceSeconds === 0)
     return `Both runs had ${formatWholeSeconds(longer.seconds)} of ${downtimeLabel}`;
   return `Run ${longer.letter} had ${formatWholeSeconds(differenceSeconds)} more ${downtimeLabel}`;
+}
+
+/** Returns a sentence about the data that a run lost, or '' if it lost none. */
+function dataLossOf({ letter, run }: ComparedRun): string {
+  const { execution } = run;
+  const loss = describeRecoveryLoss(dataLostInRun(execution, run.worldAt(execution.steadyAt)));
+  return loss && `Run ${letter} lost ${loss}.`;
 }
 
 /** Returns a table row for one run alone, used when an outage never ends and so has no total. */
@@ -142,6 +152,7 @@ export function compareRunOutages(
   const areBothRestored = longer.isRestored && shorter.isRestored;
   return {
     headline: headlineOf(longer, shorter, downtimeLabel),
+    dataLoss: [first, second].map(dataLossOf).join(' ').trim(),
     names: nameComparedRuns(runs, originalPlan),
     waits: [first.downtimeSteps, second.downtimeSteps],
     seconds: [first.isRestored ? first.seconds : null, second.isRestored ? second.seconds : null],

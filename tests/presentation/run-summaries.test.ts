@@ -71,6 +71,15 @@ test('a comparison distinguishes a forced activation from an unforced one', () =
   });
 });
 
+test('a comparison states the data loss of each run that has any', () => {
+  const lossless = runOf('lcr', '0s fail E', '10m activate-copy SG1');
+  const lossy = runOf('lcr', '0s fail L', '10m activate-copy SG1');
+  const { plan } = lossy;
+  expect(compareRunOutages([lossless, lossy], plan).dataLoss).toBe('Run B lost 1 mailbox change.');
+  expect(compareRunOutages([lossy, lossy], plan).dataLoss).toMatch(/^Run A lost .+\. Run B lost /);
+  expect(compareRunOutages([lossless, lossless], plan).dataLoss).toBe('');
+});
+
 test('a comparison does not deny an outage that rounds to 0 s', () => {
   const brief = runOf('ag-two-replicas', '0s firewall public');
   const { headline } = compareRunOutages([brief, runOf('ag-two-replicas')], brief.plan);

@@ -72,6 +72,10 @@ function DifferenceItem({ row, at }: { readonly row: DifferenceRow; readonly at:
   );
 }
 
+/** Returns the text that screen readers announce when the comparison opens. */
+export const summaryOf = ({ difference: { headline, dataLoss } }: ComparisonView): string =>
+  dataLoss ? `${headline}. ${dataLoss}` : headline;
+
 interface CompareProps {
   readonly comparison: RunComparisonStore;
   readonly view: ComparisonView;
@@ -82,11 +86,11 @@ export function RunComparison({ comparison, view }: CompareProps): VNode {
   const [shownRun, setShownRun] = useState<RunIndex>(0);
   const playing = useStore(comparison.$playing);
   const { at, end, difference } = view;
-  const { headline, rows, sum } = difference;
+  const { headline, dataLoss, rows, sum } = difference;
   return (
     <div class="compare">
       <p class="compare-head">
-        <b>{withNonBreakingUnits(headline)}</b>{' '}
+        <b>{withNonBreakingUnits(headline)}</b> {dataLoss && <strong>{dataLoss} </strong>}
         <span>Elapsed time: {formatElapsedClockTime(Math.round(at / 1_000) * 1_000, 0)}</span>
       </p>
       <ComparedDiagrams view={view} shownRun={shownRun} setShownRun={setShownRun} />

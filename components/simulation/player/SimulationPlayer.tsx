@@ -12,7 +12,7 @@ import pinnedStyles from './reveal-panel.css?inline';
 import runStyles from './RunView.css?inline';
 import { adoptStyles } from '../../adopt-styles.ts';
 import { EventAnnouncer } from './EventAnnouncer.tsx';
-import { RunComparison } from './RunComparison.tsx';
+import { RunComparison, summaryOf } from './RunComparison.tsx';
 import { RunView } from './RunView.tsx';
 import type { RunViewProps } from './RunView.tsx';
 import { restoreRunOnBackNavigation } from '../page/restore-run.ts';
@@ -148,7 +148,7 @@ export function SimulationPlayer(props: CustomPlayerProps): VNode {
       {renderBelow?.(simulation, commands)}
       <EventAnnouncer
         view={view}
-        overrideText={comparisonView?.difference.headline ?? announcementFor?.(view) ?? ''}
+        overrideText={comparisonView ? summaryOf(comparisonView) : (announcementFor?.(view) ?? '')}
       />
     </section>
   );
