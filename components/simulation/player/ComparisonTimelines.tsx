@@ -21,35 +21,38 @@ interface OutageBarProps {
 function OutageBar({ letter, downtimeSteps, seconds, scale }: OutageBarProps): VNode {
   const endPercent = scale.toPercent(downtimeSteps.at(-1)?.to ?? 0);
   return (
-    <svg class="run-timeline" aria-hidden="true">
-      {downtimeSteps.map(({ key, service, from, to }) => (
-        <TimelineSegment
-          key={from}
-          name={TIMELINE_STEP_LABELS[key][0]}
-          service={service}
-          from={scale.toPercent(from)}
-          to={scale.toPercent(to)}
-        />
-      ))}
-      <svg x={`${endPercent}%`} class="run-end">
-        <text x="8" y="9">
-          Run {letter}
-        </text>
-        <text x="8" y="21">
-          {seconds === null ? 'ongoing' : describeDuration(seconds * 1_000)}
-        </text>
+    <div class="run-timeline" aria-hidden="true">
+      <svg>
+        {downtimeSteps.map(({ key, service, from, to }) => (
+          <TimelineSegment
+            key={from}
+            name={TIMELINE_STEP_LABELS[key][0]}
+            service={service}
+            from={scale.toPercent(from)}
+            to={scale.toPercent(to)}
+          />
+        ))}
       </svg>
-    </svg>
+      <b style={{ '--at': `${endPercent}%` }}>
+        Run {letter}
+        <br />
+        {seconds === null ? 'ongoing' : describeDuration(seconds * 1_000)}
+      </b>
+    </div>
   );
 }
 
-/** Draws connectors between the failover phases that took equally long in both runs. */
+/**
+ * Draws connectors between the failover phases that took equally long in both runs. Only the
+ * longest has a label, because a label can be wider than its connector and would overlap the next.
+ */
 function SharedPhases({
   shared,
   scale,
 }: Pick<RunDifference, 'shared'> & { readonly scale: TimelineScale }): VNode {
+  const [longest] = shared.toSorted((one, other) => other.length - one.length);
   return (
-    <svg class="shared-spans" aria-hidden="true">
+    <div class="shared-spans" aria-hidden="true">
       <svg viewBox="0 0 100 100" preserveAspectRatio="none">
         {shared.map(({ length, from: [first, second] }) => (
           <path
@@ -58,17 +61,16 @@ function SharedPhases({
           />
         ))}
       </svg>
-      {shared.map(({ length, from: [first, second] }) => (
-        <text
-          key={first}
-          x={`${scale.toPercent((first + second + length) / 2)}%`}
-          y="50%"
-          dy="0.35em"
+      {longest && (
+        <b
+          style={{
+            '--at': `${scale.toPercent((longest.from[0] + longest.from[1] + longest.length) / 2)}%`,
+          }}
         >
-          {describeSeconds(Math.round(length / 1_000))} in both runs
-        </text>
-      ))}
-    </svg>
+          {describeSeconds(Math.round(longest.length / 1_000))} in both runs
+        </b>
+      )}
+    </div>
   );
 }
 
