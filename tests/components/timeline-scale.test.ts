@@ -19,6 +19,10 @@ test('timeline ticks fall at round intervals after the first action', () => {
   ]);
 });
 
+test('there is no tick so close to the end that its label would be cut off', () => {
+  expect(linearScaleOf(0, 62_000).ticks.at(-1)).toBe(45_000);
+});
+
 const arbitraryInterval = fc
   .tuple(fc.nat(1_000_000), fc.integer({ min: 1, max: 20_000_000 }))
   .map(([from, span]) => ({ from, to: from + span }));

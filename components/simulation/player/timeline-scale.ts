@@ -61,14 +61,17 @@ function piecewiseScale(
   };
 }
 
-/** Returns about five evenly spaced ticks at round times, excluding the end. */
-function ticksOf(from: Instant, to: Instant): readonly Instant[] {
+/** Returns about five evenly spaced ticks at round times, with none in the last `endMargin` of the span. */
+function ticksOf(from: Instant, to: Instant, endMargin = 0.02): readonly Instant[] {
   const span = Math.max(1, to - from);
   const step = TICK_INTERVALS.find((candidate) => span / candidate <= 6) ?? span / 5;
   const ticks: Instant[] = [];
-  for (let at = from; at < to - span * 0.02; at += step) ticks.push(at);
+  for (let at = from; at < to - span * endMargin; at += step) ticks.push(at);
   return ticks;
 }
+
+/** The fraction of the width that half a tick label needs at the right-hand edge on a phone. */
+const EDGE_MARGIN = 0.06;
 
 export function linearScaleOf(from: Instant, to: Instant): TimelineScale {
   return piecewiseScale(
@@ -76,7 +79,7 @@ export function linearScaleOf(from: Instant, to: Instant): TimelineScale {
       [from, 0],
       [Math.max(to, from + 1), 100],
     ],
-    ticksOf(from, to),
+    ticksOf(from, to, EDGE_MARGIN),
   );
 }
 
