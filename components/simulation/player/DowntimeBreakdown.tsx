@@ -49,7 +49,6 @@ export function DowntimeBreakdown({ breakdown }: DowntimeBreakdownProps): VNode 
   return (
     <ol
       class="downtime-bar"
-      data-long={sections.length === MAX_SECTIONS || undefined}
       aria-label={`Downtime: ${describeSeconds(totalDowntimeSeconds(breakdown))}`}
     >
       {sections.map(({ label, seconds, isRecovering }, index) => (
