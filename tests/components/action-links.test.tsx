@@ -3,6 +3,7 @@ import { act, cleanup, fireEvent, render, waitFor } from '@testing-library/preac
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { loadScenario } from '#authoring';
 import { packScenario } from '#model';
+import { guessLabelOf } from '#components/simulation/page/quizzes.ts';
 import { SimulationIsland } from '#components/simulation/player/SimulationIsland.tsx';
 
 const packed = packScenario(loadScenario('scc-two-nodes'));
@@ -160,6 +161,14 @@ test('selecting a quiz answer starts the run and reveals the correct answer', as
   expect(answerDetails.textContent).toBe('24 s.You answered: see it.');
   expect(inlineButton('see it').dataset['verdict']).toBe('Your guess');
   expect(narrationText()).toContain('You move EXMBX');
+});
+
+test('the timeline quotes a guess in full or not at all', () => {
+  const short = 'It fails over to NODE2';
+  const long = 'After about 30 seconds, with all 11 logs';
+  expect(guessLabelOf(short, 'Incorrect')).toBe(`Incorrect guess: ${short}`);
+  expect(guessLabelOf(long)).toBe('Your guess is marked in the question');
+  expect(guessLabelOf(long, 'Incorrect')).toBe('Your guess is incorrect');
 });
 
 const MARKER = `<span id="marker" data-names-state="test" data-moment="#run=scc-two-nodes@1;at=75000;do=60201:power-off+NODE1"></span>`;

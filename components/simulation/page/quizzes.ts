@@ -14,6 +14,18 @@ function markQuizAnswer(button: HTMLElement, isGuess: boolean, isCorrect: boolea
 
 const textOf = (button: Element): string => button.textContent.trim();
 
+/** The longest answer that fits in the timeline's label on a phone, in characters. */
+const MAX_QUOTED_LENGTH = 24;
+
+/**
+ * Returns the timeline's label for a guess. A long answer is left out, because its first words
+ * could equally belong to another answer.
+ */
+export function guessLabelOf(answer: string, verdict?: 'Correct' | 'Incorrect'): string {
+  if (answer.length <= MAX_QUOTED_LENGTH) return `${verdict ?? 'Your'} guess: ${answer}`;
+  return `Your guess is ${verdict?.toLowerCase() ?? 'marked in the question'}`;
+}
+
 /**
  * Shows a guess in its quiz question, with or without the result. The explanation is laid out in
  * both cases, so that revealing it moves nothing. Returns true if the guess is correct.
@@ -83,7 +95,7 @@ export function connectQuizzes(id: string, simulation: SimulationStore): Quizzes
     const verdict = showGuess(question, guess, true) ? 'Correct' : 'Incorrect';
     // The correct answer applies only to the original parameter values.
     simulation.revealResult(
-      hasChangedParameters(simulation) ? undefined : `${verdict} guess: ${textOf(guess)}`,
+      hasChangedParameters(simulation) ? undefined : guessLabelOf(textOf(guess), verdict),
     );
   };
   const answer = (guess: HTMLElement): void => {
@@ -93,7 +105,7 @@ export function connectQuizzes(id: string, simulation: SimulationStore): Quizzes
     const isAnswerVisible = !pendingGuess && question.querySelector('details[open]') !== null;
     pendingGuess = { question, guess };
     const { questionTime } = question.dataset;
-    simulation.pinGuess(`Your guess: ${textOf(guess)}`, {
+    simulation.pinGuess(guessLabelOf(textOf(guess)), {
       downtime: downtimeOf(guess),
       questionTime: questionTime ? Number(questionTime) : undefined,
     });

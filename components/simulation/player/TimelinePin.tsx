@@ -2,8 +2,6 @@ import type { VNode } from 'preact';
 import type { QuizAnswer } from '#stores';
 import type { TimelineScale } from './timeline-scale.ts';
 
-/** The longest label that fits on a phone, in characters. */
-const MAX_LABEL_LENGTH = 36;
 /** A character's width, as a percentage of the narrowest timeline that shows a pin and axis labels. */
 const CHARACTER_PERCENT = 1.2;
 /** Half the width of an axis label, with a margin, as a percentage of that timeline. */
@@ -14,17 +12,12 @@ export type TimelinePinData = Pick<QuizAnswer, 'label' | 'at'>;
 const pinPercentOf = ({ at }: TimelinePinData, scale: TimelineScale): number =>
   at === null ? 100 : scale.toPercent(at);
 
-function shortLabelOf({ label }: TimelinePinData): string {
-  if (label.length <= MAX_LABEL_LENGTH) return label;
-  return `${label.slice(0, MAX_LABEL_LENGTH).replace(/,? \S*$/, '')}…`;
-}
-
 /** Returns the instants whose axis labels the pin does not cover. */
 export function axisTicksNotCoveredByPin(
   pin: TimelinePinData,
   scale: TimelineScale,
 ): TimelineScale['ticks'] {
-  const width = (shortLabelOf(pin).length + 3) * CHARACTER_PERCENT;
+  const width = (pin.label.length + 3) * CHARACTER_PERCENT;
   const left = pinPercentOf(pin, scale) * (1 - width / 100);
   return scale.ticks.filter(
     (at) => Math.abs(scale.toPercent(at) - left - width / 2) > width / 2 + AXIS_LABEL_PERCENT,
@@ -38,7 +31,7 @@ interface TimelinePinProps {
 
 /** Shows a label on the time axis. It has a marker only if its time is within the timeline. */
 export function TimelinePin({ pin, scale }: TimelinePinProps): VNode {
-  const { at } = pin;
+  const { at, label } = pin;
   const isPastEnd = at !== null && at > scale.to;
   return (
     <p
@@ -47,7 +40,7 @@ export function TimelinePin({ pin, scale }: TimelinePinProps): VNode {
       style={{ '--at': `${pinPercentOf(pin, scale)}%` }}
     >
       <span>
-        {shortLabelOf(pin)}
+        {label}
         {isPastEnd && ' →'}
       </span>
     </p>
