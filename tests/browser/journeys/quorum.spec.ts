@@ -148,6 +148,16 @@ test('A reader uses the quorum diagram on a phone @phone @deep', async ({ page }
     await page.getByRole('button', { name: 'power off one node' }).first().press('Enter');
     await expect(headline).toHaveText('The outcome is unpredictable');
   });
+
+  await test.step('the diagram keeps its height with the longest heading beside Back', async () => {
+    await page.setViewportSize({ width: 360, height: 740 });
+    const votes = page.getByRole('region', { name: 'Quorum diagram', exact: true });
+    const height = await votes.evaluate((diagram) => diagram.clientHeight);
+    await page.getByRole('button', { name: 'reconnect the link' }).first().press('Enter');
+    await expect(votes).toContainText('because you forced quorum');
+    await expect(page.getByRole('button', { name: 'Back' })).toBeVisible();
+    expect(await votes.evaluate((diagram) => diagram.clientHeight)).toBe(height);
+  });
 });
 
 test.describe('Without scripts', () => {
