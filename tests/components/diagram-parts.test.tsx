@@ -137,3 +137,11 @@ test('the servers of a DAG and their copies appear under their own site', () => 
   expect(partsIn('tbody tr:first-child [data-part]')).toEqual(servers.map((id) => `DB1.${id}`));
   expect(partsIn('thead [data-part][data-wall]')).toEqual(['MBX1']);
 });
+
+test('each of several heartbeat networks has a short label for phones', () => {
+  const { container } = render(
+    <Diagram frame={frameOf('scc-heartbeat')} detail="networks" isLive />,
+  );
+  const labels = [...container.querySelectorAll('.heartbeats-name .narrow')];
+  expect(labels.map(({ textContent }) => textContent)).toEqual(['private', 'public']);
+});

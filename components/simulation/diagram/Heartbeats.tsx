@@ -105,7 +105,16 @@ export const Heartbeats = memo(
         data-lit={isHighlighted || undefined}
       >
         <span class="heartbeats-name">
-          {showsNetworkName ? name : isPublic ? 'heartbeats (public)' : 'heartbeats'}
+          {showsNetworkName ? (
+            <>
+              <span class="wide">{name}</span>
+              <span class="narrow">{network}</span>
+            </>
+          ) : isPublic ? (
+            'heartbeats (public)'
+          ) : (
+            'heartbeats'
+          )}
         </span>
         {forward && back && (
           <svg class="lanes" data-term="heartbeat" height="26">
