@@ -145,3 +145,8 @@ test('each of several heartbeat networks has a short label for phones', () => {
   const labels = [...container.querySelectorAll('.heartbeats-name .narrow')];
   expect(labels.map(({ textContent }) => textContent)).toEqual(['private', 'public']);
 });
+
+test('the LCR legend can wrap only between its entries', () => {
+  const legend = draw(frameOf('lcr')).querySelector('.server-head [data-term="transaction log"]');
+  expect(legend?.textContent.split(' ').map((entry) => entry.charAt(0))).toEqual(['●', '■']);
+});

@@ -8,11 +8,11 @@ import { StateIcon } from './StateIcon.tsx';
 export function LocalCopyDiagram({ node, ...props }: LogShippingProps & { node: NodeView }): VNode {
   return (
     <div class="server" data-activity={node.activity}>
-      <p class="server-head" data-part={node.id}>
+      <p class="server-head" data-part={node.id} data-tone={node.tone}>
         <StateIcon tone={node.tone} />
         <b>{node.id}</b>
         {node.tone !== 'online' && node.word}
-        <span data-term="transaction log">● message ■ other change</span>
+        <span data-term="transaction log">●&nbsp;message ■&nbsp;other&nbsp;change</span>
       </p>
       <p class="copy-names">
         <b data-term="active copy">Active copy</b>
