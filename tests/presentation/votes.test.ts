@@ -158,6 +158,10 @@ test.each([
   const { execution } = cluster({ profile: 'windows-server-2019', quorum, nodes })
     .do('0s fail witness')
     .run();
-  expect(frameOfExecution(execution, START - 1).witness?.word).toBe(word);
+  const { witness } = frameOfExecution(execution, START - 1);
+  expect(witness?.word).toBe(word);
+  expect(witness?.wordParts).toEqual(
+    nodes === 3 ? { state: 'not voting', reason: 'dynamic quorum' } : undefined,
+  );
   expect(narrateRun(execution.run).chronicle.moments[0]?.why).toMatch(why);
 });

@@ -10,8 +10,7 @@ interface WitnessCardProps {
 
 /** Draws the witness. Its rounded shape shows that it is not a node. */
 export const WitnessCard = memo(({ witness, vote, isHighlighted }: WitnessCardProps): VNode => {
-  const { id, name, icon, tone, word, isBack } = witness;
-  const [state, reason] = word.split(/(?= \()/);
+  const { id, name, icon, tone, word, wordParts, isBack } = witness;
   return (
     <div class="witness" data-part={id} data-tone={tone} data-lit={isHighlighted || undefined}>
       <svg
@@ -25,8 +24,8 @@ export const WitnessCard = memo(({ witness, vote, isHighlighted }: WitnessCardPr
       <b>{name}</b>
       {vote && <i class="vote" data-vote={vote} />}
       <span class="witness-state">
-        {state}
-        {reason && <span>{reason}</span>}
+        {wordParts?.state ?? word}
+        {wordParts && <span> ({wordParts.reason})</span>}
       </span>
     </div>
   );

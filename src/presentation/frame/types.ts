@@ -137,6 +137,8 @@ export interface WitnessView {
   readonly by: string | null;
   /** The nodes that cannot claim the unlocked witness, because their configuration is outdated. */
   readonly outdatedNodes?: readonly string[];
+  /** The parts of `word`, if it gives a reason in brackets after the state. */
+  readonly wordParts?: { readonly state: string; readonly reason: string };
   readonly id: string;
   readonly name: string;
   readonly tone: DisplayStatus;
