@@ -83,6 +83,12 @@ test('A reader cuts the cluster link, replays the fault with other settings and 
     const keepalived = page.locator('[data-widget="keepalived"]');
     const height = (): Promise<number> =>
       keepalived.locator('.votes-explanation').evaluate((text) => text.clientHeight);
+    // Scrolling to the widget can apply a setting from the text below it. Reset, which is enabled
+    // after hydration, restores the defaults and stops the widget from following the text.
+    const reset = keepalived.getByRole('button', { name: 'Reset' });
+    await keepalived.scrollIntoViewIfNeeded();
+    await expect(reset).toBeEnabled();
+    await reset.press('Enter');
     for (const width of [320, 360]) {
       await page.setViewportSize({ width, height: 640 });
       await keepalived.getByRole('button', { name: 'Freeze NODE1 for 6 s' }).press('Enter');
@@ -91,7 +97,7 @@ test('A reader cuts the cluster link, replays the fault with other settings and 
       await keepalived.getByRole('button', { name: 'Previous step' }).press('Enter');
       await expect(keepalived).toContainText('NODE2 misses three VRRP advertisements');
       expect(await height()).toBe(maxHeight);
-      await keepalived.getByRole('button', { name: 'Reset' }).press('Enter');
+      await reset.press('Enter');
       await expect(keepalived.locator('.predict')).toBeVisible();
       expect(await height()).toBe(maxHeight);
     }
