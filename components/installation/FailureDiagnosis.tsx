@@ -129,8 +129,8 @@ export function FailureDiagnosis(props: FailureDiagnosisProps): VNode {
         Which installation step caused the problem?
       </p>
       <p>
-        The “{failedTest.label}” test failed. In your cluster, {result}. In a correctly configured
-        cluster, {referenceResult}.
+        This test failed: “{failedTest.label}”. In your cluster, {result}. When the same test runs
+        on a correctly configured cluster, {referenceResult}.
       </p>
       <ol>
         {ALL_WIZARD_STEPS.map((step) => (

@@ -223,8 +223,7 @@ export function InstallWizard({ referenceScenario, error, ...props }: InstallWiz
       <div ref={root} class="set-up-panel">
         {error && (
           <p class="error" role="alert">
-            The link that you opened was ignored, because it does not describe a valid cluster.{' '}
-            {error}
+            The cluster settings in this link could not be loaded. {error}
           </p>
         )}
         {step ? <WizardPage key={step.id} step={step} {...props} /> : <CompletionPage {...props} />}

@@ -20,7 +20,7 @@ function describeStatus({ log, problem, guessedCodePage }: AddedLog): string {
 
 function describeRestored({ log }: AddedLog): string {
   return log?.mentioned.length
-    ? 'were not saved. The results are now based only on the event IDs in those logs. Add the logs again for a full analysis.'
+    ? 'were not saved. Only their event IDs were kept, so the results are less detailed. Add the logs again for a full analysis.'
     : 'were not saved. Add them again to analyse them.';
 }
 

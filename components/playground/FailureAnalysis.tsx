@@ -33,7 +33,7 @@ function Recommendations({
     return (
       <p>
         {rows.some(isLasting)
-          ? 'No changes are recommended. None of the simulated changes avoided a manual recovery without making another outage worse.'
+          ? 'No changes are recommended. Each simulated change either still required a manual recovery or made another outage worse.'
           : 'The cluster already survives every simulated failure, so no changes are needed.'}
       </p>
     );

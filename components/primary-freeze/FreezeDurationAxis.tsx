@@ -258,7 +258,7 @@ export function FreezeDurationAxis(props: FreezeAxisProps): VNode {
           <p class="tips">
             {thresholds
               ? 'Try different durations to see where the outcome changes.'
-              : 'You changed a setting for this run. If you move the slider, the setting returns to its original value.'}
+              : 'This run uses a setting that you changed. Moving the slider undoes that change.'}
           </p>
         ) : (
           <>

@@ -105,7 +105,7 @@ export function QuorumControls({ controller }: QuorumControllerProps): VNode {
   return (
     <div class="votes-controls site-controls">
       <fieldset class="labelled-choice">
-        <legend>{witnessName ?? 'No witness'}</legend>
+        <legend>{witnessName ?? 'Witness (not used)'}</legend>
         <div class="choice">
           {WITNESS_LOCATIONS.map(([site, label]) => (
             <button

@@ -147,7 +147,7 @@ function Dots({
         min="0"
         max={Math.max(0, yearCount - 1)}
         value={selectedDot ? sortedIndexOfDot(heights, selectedDot) : 0}
-        aria-label={`${title}: select a year, from least to most downtime`}
+        aria-label={`${title}: simulated years, sorted by downtime`}
         aria-valuetext={
           selectedDot
             ? `About ${formatPlotDowntime(downtimeAtColumn(selectedDot.column + 0.5))} of downtime`

@@ -169,7 +169,7 @@ function linkTo(plan: Plan, { run, atInRunMs }: Fault): string {
 
 function outcomeOf({ outageMs, isDuringOtherOutage }: Fault): string {
   if (outageMs > 0) return `Down for ${formatPlotDowntime(outageMs)}`;
-  return isDuringOtherOutage ? 'During another outage' : 'No outage';
+  return isDuringOtherOutage ? 'Service was already down' : 'No outage';
 }
 
 function summaryOf(faults: readonly Fault[]): string {
@@ -182,13 +182,15 @@ function summaryOf(faults: readonly Fault[]): string {
     [noOutageCount, 'caused no downtime'],
     [
       shortOutageCount,
-      `caused less than a minute of downtime${shortOutageCount > 1 ? ' each' : ''}`,
+      shortOutageCount > 1
+        ? 'caused outages of less than a minute'
+        : 'caused less than a minute of downtime',
     ],
     [
       longOutages.length,
       `caused ${longOutages.length > 1 ? 'a total of ' : ''}${formatPlotDowntime(longMs)} of downtime`,
     ],
-    [overlapCount, 'occurred during another outage'],
+    [overlapCount, 'occurred while the service was already down'],
   ];
   if (faults.length === 0) return 'There were no failures.';
   const total = `There ${faults.length > 1 ? 'were' : 'was'} ${describeCount(faults.length, 'failure')}`;

@@ -11,7 +11,7 @@ replicas:
   - { node: SQL3, commits: asynchronous }
 try:
   - id: one-by-one
-    label: Shut down each node in turn, then start them again with SQL1 an hour late
+    label: Shut down the nodes in turn, and restart SQL1 an hour after the others
     do:
       - 0s shut-down SQL3
       - 2m shut-down SQL2
@@ -21,7 +21,7 @@ try:
       - 70m power-on SQL1
     expect: [{ at: 69m, service: down }, { at: 80m, service: online, owner: SQL1 }]
   - id: minute-late
-    label: Shut down each node in turn, then start them again with SQL1 a minute late
+    label: Shut down the nodes in turn, and restart SQL1 a minute after the others
     do:
       - 0s shut-down SQL3
       - 2m shut-down SQL2
@@ -31,7 +31,7 @@ try:
       - 11m power-on SQL1
     expect: [{ at: 20m, service: online, owner: SQL1 }]
   - id: only-the-last
-    label: Shut down each node in turn, then start only SQL1
+    label: Shut down the nodes in turn, and restart only SQL1
     do: [0s shut-down SQL3, 2m shut-down SQL2, 4m shut-down SQL1, 10m power-on SQL1]
     expect: [{ at: 20m, service: online, owner: SQL1 }]
   - id: power-cut

@@ -69,7 +69,8 @@ const TOP_LEVEL_RULE: NamingRule = {
 
 /** Suggests a fix for a misnamed file, or returns undefined if it is probably not content. */
 function adviceFor(path: string): string | undefined {
-  if (/\.\w+\.txt$/i.test(path)) return 'remove the ".txt" extension, which Windows might hide';
+  if (/\.\w+\.txt$/i.test(path))
+    return 'remove the ".txt" extension (File Explorer might not show it)';
   if (!/\.(?:mdx?|markdown|ya?ml)$/i.test(path)) return undefined;
   return path.includes('/') ? 'move this file' : 'rename this file';
 }

@@ -55,7 +55,7 @@ export const RUN_METRIC_DESCRIPTIONS: Readonly<Record<RunMetricName, string>> = 
   disks:
     'The total time that the disks, IP address and network name spend coming online or going offline.',
   services:
-    'The time taken to start or stop the Information Store and System Attendant services. This includes the time to mount or dismount a database. A mount that needs recovery is counted separately.',
+    'The time taken to start or stop the Information Store and System Attendant services, including mounting or dismounting a database. Mounts that require database recovery are not included.',
   recovery:
     'The time taken to recover and mount a database. Recovery includes restoring a backup and replaying logs.',
   clients:

@@ -11,7 +11,7 @@ export interface RefusedActionMessage {
 function describeIgnoredWords({ actions }: Execution['run']): RefusedActionMessage[] {
   return actions.flatMap(({ action }, index) => {
     if (!('ignoredWord' in action)) return [];
-    const message = `"${action.ignoredWord}" after "${formatAction(action)}" is not a valid option and is ignored; correct or remove it`;
+    const message = `the option "${action.ignoredWord}" is not valid for "${formatAction(action)}" and is ignored; correct or remove it`;
     return [{ index, message }];
   });
 }

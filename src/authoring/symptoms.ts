@@ -56,7 +56,7 @@ const SYMPTOM_SCHEMA = strictMappingSchema('a symptom', {
   parameters: [parameterNamesSchema, 'The names of related simulation parameters'],
   sources: [
     sourcesSchema,
-    'A list of sources. Each source has a "title" key and an optional "address" key for its URL. If the entry has no source, include the word "assumption" in its explanation',
+    'A list of sources. Each source has a "title" key and an optional "address" key for its URL. If you list no sources, include the word "assumption" in the explanation',
   ],
 });
 

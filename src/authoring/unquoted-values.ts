@@ -8,14 +8,14 @@ import { quoteYamlString, withoutCurlyQuotes } from './yaml/quotes.ts';
 function explainCurlyQuotes(value: string): string | undefined {
   const inner = withoutCurlyQuotes(value);
   if (inner === value) return undefined;
-  return `the curly quotes will appear as part of the text; to remove them, write ${quoteYamlString(inner)}; to keep them, write ${quoteYamlString(value)}`;
+  return `YAML treats curly quotes as part of the text; replace them with straight quotes, as in ${quoteYamlString(inner)}, or write ${quoteYamlString(value)} to keep them`;
 }
 
 /** A comment normally has a space after "#". Without one, it is probably part of the value. */
 function explainAccidentalComment(value: string, textAfterValue: string): string | undefined {
   const rest = /^[ \t]+#[^\s#].*/.exec(textAfterValue)?.[0].trimEnd();
   if (rest === undefined) return undefined;
-  return `YAML reads "${rest.trim()}" as a comment, so the value is only "${value}"; write ${quoteYamlString(value + rest)} in quotes, or add a space after "#" if you intended a comment`;
+  return `YAML reads "${rest.trim()}" as a comment, so the value is only "${value}"; put the whole value in quotes, as in ${quoteYamlString(value + rest)}, or add a space after "#" if you intended a comment`;
 }
 
 function problemsInFile({ path, text }: SourceFile): Problem[] {

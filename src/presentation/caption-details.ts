@@ -91,7 +91,7 @@ export function explainInCaption(
   const { kind, at, values } = event;
   if (kind === 'service-restored') return withTotalDowntime(why, events, at);
   if (kind === 'recovery-started' && values.after !== 'copy' && run.plan.copies.length > 0)
-    return `${why} The replay queue does not count these logs, because it applies only to the passive copy.`;
+    return `${why} These logs are not included in the passive copy’s replay queue length.`;
   if (kind === 'node-powered-off' && run.plan.quorum) {
     const world = worldAt(execution, at);
     // Resources stay online on a node whose cluster service has hung.

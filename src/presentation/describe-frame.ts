@@ -40,7 +40,7 @@ export function describeReplicationDiagram(
 
 /** Returns the clause that follows the witness's status if some nodes cannot claim the witness. */
 export const describeOutdatedNodes = ({ outdatedNodes = [] }: WitnessView): string =>
-  outdatedNodes.length > 0 ? `, but ${describeList(outdatedNodes)} cannot claim it` : '';
+  outdatedNodes.length > 0 ? `; ${describeList(outdatedNodes)} cannot lock it` : '';
 
 /** Describes an availability group, in sentences without final full stops. */
 function describeReplicas(

@@ -53,9 +53,12 @@ function withMessageCounts(
   const clauses = [
     ...clause(late, 'was delivered late', 'were delivered late'),
     ...clause(waiting, 'is waiting for delivery', 'are waiting for delivery'),
-    ...clause(lost, 'was lost', 'were lost'),
+    ...(isRestored
+      ? clause(lost, 'was lost', 'were lost')
+      : clause(lost, 'has been lost', 'have been lost')),
   ];
-  if (clauses.length === 0) return `${outage}. No messages were delayed or lost.`;
+  if (clauses.length === 0)
+    return `${outage}. No messages ${isRestored ? 'were' : 'have been'} delayed or lost.`;
   const noLoss = isRestored && lost === 0 ? ' No messages were lost.' : '';
   const connective = clauses.length === 1 ? ', and' : isRestored ? '. In total,' : '. So far,';
   return `${outage}${connective} ${describeList(clauses)}.${noLoss}`;

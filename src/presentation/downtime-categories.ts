@@ -16,7 +16,7 @@ export const DOWNTIME_CATEGORIES: readonly DowntimeCategory[] = [
     activities: ['detecting the failure', 'confirming quorum'],
   },
   { stepKinds: ['closing'], activities: ['stopping resources cleanly'] },
-  { stepKinds: ['blocked'], activities: ['trying to start resources'] },
+  { stepKinds: ['blocked'], activities: ['waiting for resources that could not start'] },
   { stepKinds: ['booting'], activities: ['starting Windows'] },
   { stepKinds: ['restore'], activities: ['restoring the backup'] },
   { stepKinds: ['activation'], activities: ['activating the passive copy'] },

@@ -106,7 +106,6 @@ export function describeRecoveryCost(
   // The time is approximate because it depends on how soon each action follows the previous one.
   const time = takesMs < 1_000 ? 'less than 1 s' : `about ${describeDuration(takesMs)}`;
   const lossClause = lost ? `, and you permanently lose ${lost}` : ' and causes no data loss';
-  const removed =
-    loss.copies === 1 ? '1 fewer database copy' : `${loss.copies} fewer database copies`;
-  return `Recovery takes ${time}${waitsForRetry ? ' (including the wait for an automatic retry)' : ''}${omitsLoss ? '' : lossClause}.${loss.copies > 0 ? ` Afterwards, you have ${removed}.` : ''}`;
+  const removed = loss.copies === 1 ? 'one database copy' : `${loss.copies} database copies`;
+  return `Recovery takes ${time}${waitsForRetry ? ' (including the wait for an automatic retry)' : ''}${omitsLoss ? '' : lossClause}.${loss.copies > 0 ? ` Redundancy is reduced by ${removed}.` : ''}`;
 }

@@ -111,7 +111,12 @@ function singleRunRow(
         text: `of ${text}`,
         more: 'The service had not recovered when the simulation ended.',
       }
-    : { ...baseRow, amount: 'Ongoing', text, more: 'The service does not recover automatically.' };
+    : {
+        ...baseRow,
+        amount: 'Ongoing',
+        text,
+        more: 'The service does not recover automatically.',
+      };
 }
 
 function sumRow(longer: ComparedRun, shorter: ComparedRun, downtimeLabel: string): DifferenceRow {

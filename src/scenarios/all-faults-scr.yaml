@@ -3,7 +3,7 @@
 title: Failures with standby continuous replication (SCR)
 version: 3
 changes:
-  2: Actions now start at a more typical moment, when the current log contains two messages. Previously, it contained none.
+  2: The current log now contains two messages when the first action occurs. Previously, the log was empty.
   3: You can now wait for a failed cable or disk array to be repaired instead of activating the standby copy.
 extends: scr
 try:

@@ -103,7 +103,7 @@ try:
     expect:
       - { at: 1h, service: down, messagesLost: 0 }
   - id: server-burns
-    label: Simulate a failure of both sets of disks
+    label: Simulate a failure of all four disks
     do: [0s fail E, 0s fail L, 0s fail E-copy, 0s fail L-copy]
     expect:
       - { at: 1h, service: down }

@@ -2,7 +2,7 @@
 title: SCR activation with and without -Force
 version: 2
 changes:
-  2: Actions now start at a more typical moment, when the current log contains two messages. Previously, it contained none.
+  2: The current log now contains two messages when the first action occurs. Previously, the log was empty.
 extends: scr
 try:
   - id: without-force

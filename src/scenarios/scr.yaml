@@ -2,7 +2,7 @@
 title: Standby continuous replication (SCR) with a 24-hour replay lag
 version: 2
 changes:
-  2: Actions now start at a more typical moment, when the current log contains two messages. Previously, it contained none.
+  2: The current log now contains two messages when the first action occurs. Previously, the log was empty.
 profile: windows-server-2003
 seed: 1
 start: 308s

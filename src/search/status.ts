@@ -15,11 +15,11 @@ export function describeSearchResponse(response: SearchResponse, query: string):
     const advice = /\s/.test(query.trim()) ? 'Try fewer words' : 'Try a different word';
     return `No results. ${advice}, or start from one of these pages:`;
   }
-  const resultCount = count === 1 ? '1 result' : `${count} results`;
+  const resultCount = isPartial
+    ? `${count} partial ${count === 1 ? 'match' : 'matches'}`
+    : `${count} ${count === 1 ? 'result' : 'results'}`;
   const corrected = correctedQuery === undefined ? '' : `“${correctedQuery}”`;
-  const words = `your ${unknownNumbersNote ? 'other ' : ''}search terms`;
-  const partialMatchPhrase = corrected ? `part of ${corrected}` : `some of ${words}`;
-  const subject = isPartial ? partialMatchPhrase : corrected || (unknownNumbersNote ? words : '');
+  const subject = corrected || (unknownNumbersNote ? 'your other search terms' : '');
   const truncationNote = count > results.length ? ` (showing the first ${results.length})` : '';
   const summary = resultCount + (subject && ` for ${subject}`) + truncationNote;
   return unknownNumbersNote ? `${unknownNumbersNote} The search found ${summary}.` : summary;

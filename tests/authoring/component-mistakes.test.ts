@@ -191,7 +191,7 @@ test.each([
 ])('a quiz with a repeated answer in wrong="%s" causes a warning', (wrong, message) => {
   const quiz = `<Predict question="Which?" run="pull-the-plug" right="NODE2" expect="at: 1m, owner: NODE2"\nwrong="${wrong}" />`;
   expect(problemsIn(`${SIMULATION}\n\n${quiz}`)).toEqual([
-    `a.mdx:14:1: warning: ${message}; make each answer different`,
+    `a.mdx:14:1: warning: ${message}; remove or change the duplicate`,
   ]);
 });
 

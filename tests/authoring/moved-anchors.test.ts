@@ -23,7 +23,7 @@ test.each([
   ['old: /articles/missing/', /^a\.mdx:8:8: .*"\/articles\/missing\/"/],
   ['old: #new-heading', /^a\.mdx:8:\d+: this anchor has no target/],
   ['new-heading: /articles/b/', /^a\.mdx:8:3: "new-heading" is listed as moved/],
-  ['- old', /^a\.mdx:8:3: expected pairs of anchors but found a list/],
+  ['- old', /^a\.mdx:8:3: expected a mapping of old anchors to new anchors but found a list/],
 ])(
   'the invalid movedAnchors entry "%s" gets one error with its file and line',
   (entry, message) => {

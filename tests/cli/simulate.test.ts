@@ -183,7 +183,7 @@ describe('simulate exit codes', () => {
       'scc-split --profile windows-server-2007':
         '--profile: "windows-server-2007" is not a valid profile; did you mean "windows-server-2003"?',
       'scc-split --set heartbeatPeriod=2s':
-        '--set: defenceMargin (1.2s) must be at least heartbeatPeriod (2s), because one node can detect missing heartbeats up to one heartbeat interval after the other; set defenceMargin to 2s or more, or set heartbeatPeriod to 1.2s or less',
+        '--set: defenceMargin (1.2s) must be at least heartbeatPeriod (2s), because two nodes can detect the same failure up to one heartbeat interval apart; set defenceMargin to 2s or more, or set heartbeatPeriod to 1.2s or less',
       'scc-split --set arbitrationReserveDelay=15s --set arbitrationOnlineDelay=12s':
         '--set: arbitrationOnlineDelay (12s) must be at least arbitrationReserveDelay (15s)',
     }),

@@ -6,7 +6,7 @@ type LogFileState = LogFileView['state'];
 
 /** The placeholder labels for a log that a database copy does not have. */
 const ABSENT_LOG_LABELS: Partial<Readonly<Record<LogFileState, string>>> = {
-  copying: 'copy and inspect',
+  copying: 'being copied',
   missing: 'in copy queue',
   unclosed: 'not yet copied',
   'never-copied': 'never copied',

@@ -50,7 +50,7 @@ function Dial({
 
 function Dials({ dials }: { readonly dials: readonly TimeoutCountdownView[] }): VNode {
   return (
-    <ol class="dials" aria-label="Four timeouts">
+    <ol class="dials" aria-label="Availability group timeouts">
       {dials.map((dial) => (
         <Dial key={dial.id} dial={dial} />
       ))}

@@ -40,11 +40,11 @@ const TERM_DEFINITIONS: Readonly<Partial<Record<string, string>>> = {
   commits:
     'The primary replica sends each commit to the secondaries, and each synchronous secondary acknowledges it.',
   'lease timeout':
-    'The lease is the cluster’s permission for the primary replica to accept writes, and it expires if it is not renewed within half of the lease timeout.',
+    'The lease is the cluster’s permission for the primary replica to accept writes, and must be renewed within half of the lease timeout.',
   'session timeout':
     'If one replica does not respond within the session timeout, the other replica closes the connection.',
   'heartbeat timeout':
-    'The cluster declares a node down after a set number of missed heartbeats, and Windows Server 2016 and later wait for one more heartbeat interval.',
+    'The cluster declares a node down after a set number of missed heartbeats (plus one extra interval on Windows Server 2016 and later).',
   'health timeout':
     'If the cluster receives no health data from SQL Server within this timeout, it considers SQL Server to have failed.',
 };

@@ -34,7 +34,7 @@ export const CauseChain = memo(({ narratedRun, narratedEvent }: CauseChainProps)
                 <span>{describeElapsedTime(happened, firstActionAt ?? 0)}</span>
                 {text}
                 {index === 1 && causeEvents.length > 4 && (
-                  <i> and {causeEvents.length - 3} earlier events</i>
+                  <i> ({causeEvents.length - 3} earlier events not shown)</i>
                 )}
               </li>
             ))}

@@ -65,7 +65,7 @@ export function Narration(props: NarrationProps): VNode {
       step={step}
       wait={frame.wait}
       breakdown={outageBreakdownOf(narratedRun.chronicle, breakdownTimeOf(view))}
-      headlineEnding={loss && ` and will lose ${loss}`}
+      headlineEnding={loss && `: ${loss} will be lost`}
       recovery={recovery && describeRecovery(recovery, loss !== '')}
       arrowTarget={arrowTargetOf(view)}
       suggestions={!menu && suggestions}

@@ -48,7 +48,7 @@ function UserSquares({ connected, count }: Frame['clients']): VNode {
 }
 
 function lostItemsNoun({ mailLost, editsLost }: StorageGroupCopyView['lost']): string {
-  if (mailLost > 0 && editsLost > 0) return 'messages and changes';
+  if (mailLost > 0 && editsLost > 0) return 'mailbox items';
   return `${mailLost > 0 ? 'message' : 'mailbox change'}${mailLost + editsLost === 1 ? '' : 's'}`;
 }
 

@@ -132,7 +132,8 @@ function segmentsOf({ run, steps }: DrawnRun, scale: TimelineScale, until: Insta
 /** Returns the label that identifies the original run, placed at the end of its outage. */
 function originalRunPin({ run }: DrawnRun): TimelinePinData {
   const at = outageEnd(run);
-  if (at === 0) return { label: 'Bottom bar: before the change', at: null };
+  if (at === 0)
+    return { label: `Before the change: no ${run.isEndless ? 'recovery' : 'downtime'}`, at: null };
   return { label: `Before the change: ${formatRunMetric('outage', run, at)}`, at };
 }
 

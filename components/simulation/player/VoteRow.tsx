@@ -43,7 +43,7 @@ export const VoteRow = memo(({ votes }: { readonly votes: VotesView }): VNode =>
           <span>{isForced ? 'quorum forced' : `${needed} needed`}</span>
         </p>
       )}
-      {hasRemovedVote && <p class="vote-note">Dynamic quorum has removed a running node’s vote</p>}
+      {hasRemovedVote && <p class="vote-note">One running node has no vote (dynamic quorum)</p>}
     </div>
   );
 });

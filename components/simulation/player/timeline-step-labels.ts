@@ -18,7 +18,7 @@ export const TIMELINE_STEP_LABELS: Readonly<
   disks: ['Starting resources', 'to start resources'],
   services: ['Starting services', 'to start services'],
   database: ['Mounting the database', 'to mount the database'],
-  blocked: ['Resources cannot start', 'while resources could not start'],
+  blocked: ['Resources cannot start', 'waiting for resources to start'],
   people: ['Clients reconnect', ''],
   activation: ['Activating the copy', 'to activate the copy'],
   mailboxes: ['Reassigning mailboxes', 'to reassign mailboxes'],
@@ -26,7 +26,7 @@ export const TIMELINE_STEP_LABELS: Readonly<
   'catching-up': ['Replication running', ''],
   'replica-behind': ['Replica not synchronised', ''],
   idle: ['Waiting', 'waiting for an administrator'],
-  'automatic-wait': ['Waiting', 'until recovery could start'],
+  'automatic-wait': ['Waiting', 'waiting for recovery to start'],
 };
 
 /** Returns the name of a step. An idle step counts as waiting only while the service is impaired. */

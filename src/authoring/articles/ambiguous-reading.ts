@@ -38,7 +38,7 @@ export function ambiguousReadingWarnings(
     );
     const [buttonRun] = buttonRuns;
     if (!buttonRun || buttonRuns.includes(defaultRun)) return [];
-    const message = `this <Reading> shows a result of the default run, "${defaultRun.id}", but the <Do> before it starts a different run; add run="${buttonRun.id}" or run="${defaultRun.id}" to specify which run you mean`;
+    const message = `<Reading> uses the default run ("${defaultRun.id}"), but the preceding <Do> starts "${buttonRun.id}"; add run="${buttonRun.id}" or run="${defaultRun.id}" to <Reading>`;
     return [{ ...location, message, isWarning: true }];
   });
 }

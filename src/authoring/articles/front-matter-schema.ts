@@ -83,7 +83,7 @@ const ARTICLE_SCHEMA = strictMappingSchema('an article', {
     optional(
       strictMappingSchema('the thumbnail setting ("still")', {
         scenario: [nonEmptyTextSchema, 'The name of the scenario to show in the thumbnail'],
-        run: [nonEmptyTextSchema, 'The ID of the run to show, from the scenario’s "try" list'],
+        run: [nonEmptyTextSchema, 'The ID of an entry in the scenario’s "try" list'],
         at: [
           nonEmptyTextSchema,
           'The simulated time to show, measured from the first action, such as 25s',

@@ -11,10 +11,10 @@ const toLink = (target: string): string =>
   /^(?:\/|#|https?:)/.test(target) ? target : `#${target}`;
 
 const NO_TARGET_MESSAGE =
-  'this anchor has no target; enter a replacement anchor or a path, such as /articles/other/#setup (YAML treats a value that starts with "#" as a comment)';
+  'this anchor has no target; enter a target in quotes, such as "#setup" or "/articles/other/#setup" (YAML treats an unquoted "#" as the start of a comment)';
 
 const notAMappingMessage = ({ input }: { readonly input: unknown }): string =>
-  `expected pairs of anchors but found ${describeValue(input)}; write one "old-anchor: new-anchor" pair on each line`;
+  `expected a mapping of old anchors to new anchors but found ${describeValue(input)}; write one "old-anchor: new-anchor" pair on each line`;
 
 /** Schema of the `movedAnchors` front matter key. Its output maps each old anchor to a link. */
 export const MOVED_ANCHORS_SCHEMA = v.pipe(
@@ -24,7 +24,8 @@ export const MOVED_ANCHORS_SCHEMA = v.pipe(
       v.string(),
       v.regex(
         /^#?[^\s#]+$/,
-        ({ input }) => `${describeValue(input)} is not an anchor; remove its spaces`,
+        ({ input }) =>
+          `${describeValue(input)} is not a valid anchor, because anchors cannot contain spaces; remove the spaces`,
       ),
       v.transform(withoutHash),
     ),

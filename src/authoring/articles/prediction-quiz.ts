@@ -116,8 +116,9 @@ function duplicateAnswerProblems(
   return keys.flatMap((key, index) => {
     const first = keys.indexOf(key);
     if (first === index) return [];
-    const where = first === 0 ? 'is in both "right" and "wrong"' : 'is repeated in "wrong"';
-    const message = `the answer "${answers[index]}" ${where}; make each answer different`;
+    const where =
+      first === 0 ? 'is in both "right" and "wrong"' : 'appears more than once in the "wrong" list';
+    const message = `the answer "${answers[index]}" ${where}; remove or change the duplicate`;
     return [{ ...location, message, isWarning: true }];
   });
 }

@@ -32,12 +32,12 @@ export function unsupportedFaultWarnings({ attributes }: MdxComponentUsage): Pro
   if (setting && !settings.includes(setting.value))
     return warningAt(
       setting,
-      `does not support setting="${setting.value}"; use ${listAlternatives(settings)}`,
+      `does not support setting="${setting.value}"; set it to ${listAlternatives(settings)}`,
     );
   if (until && !(run.fault && canRepair(run)))
     return warningAt(
       until,
-      'cannot show a recovery for this combination of the "does" and "setting" attributes; remove the "until" attribute',
+      'does not support the "until" attribute with these "does" and "setting" values, because there is no recovery to show; remove "until"',
     );
   return [];
 }

@@ -67,7 +67,7 @@ export function duplicateUrlOrPositionProblems(
     let order = 1;
     while (claimed.has(describePosition(part, order))) order += 1;
     claimed.add(describePosition(part, order));
-    return `set "order: ${order}" in either that article or this one`;
+    return `change one of the two articles to the next free position, "order: ${order}"`;
   };
   return [...articles].flatMap(([slug, { uniqueValues }]) =>
     uniqueValues.flatMap(({ description, location, part }): Problem[] => {

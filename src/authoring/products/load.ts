@@ -92,7 +92,7 @@ function answerProblems(
     ...(missing.length > unknown.length ? [incomplete] : []),
     ...extraTimings.map((id) => ({
       ...locationOf(['answers', id, 'timing'], 'key'),
-      message: `the answer for "${chartedTopicId}" also has a "timing" key, but the chart can use only one; remove one of the keys`,
+      message: `the answers for "${chartedTopicId}" and "${id}" both have a "timing" key, but the chart can show only one timing; remove one of the keys`,
     })),
   ];
 }

@@ -164,7 +164,7 @@ export const PRODUCT_TOPIC_SCHEMA = strictMappingSchema('a topic', {
     'The topic ID. Product files use this ID as a key, and product pages use it as an anchor.',
   ],
   title: [nonEmptyTextSchema, 'The heading of the topic.'],
-  question: [nonEmptyTextSchema, 'The question to answer for each product.'],
+  question: [nonEmptyTextSchema, 'The question that the comparison answers for each product.'],
   description: [
     nonEmptyTextSchema,
     'One or two sentences that introduce the topic in the overview.',

@@ -97,8 +97,8 @@ export function parseWithBaseScenario(
     const advice =
       root === undefined
         ? 'choose a base scenario that has no "extends" key'
-        : `write "extends: ${root}" instead, and copy any settings that you need from "${id}"`;
-    return failWith(`"${id}" already extends another scenario; ${advice}`);
+        : `use "extends: ${root}" in this file instead, and copy any settings that you need from "${id}"`;
+    return failWith(`cannot extend "${id}", because it extends another scenario; ${advice}`);
   }
   return {
     tree: mergeWithBaseScenario(base.tree, tree),

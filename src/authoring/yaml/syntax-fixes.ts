@@ -145,7 +145,11 @@ function fixMissingQuotes(lines: readonly string[], line: number): LineFix | und
   const correctedLine = prefix + quoteYamlString(text);
   const reason = text.includes(': ') ? 'contains a colon' : 'contains a special YAML character';
   const correctedEntry = correctedLine.trim().replace(/^- /, '');
-  return { line, correctedLine, advice: `the text ${reason}; put it in quotes: ${correctedEntry}` };
+  return {
+    line,
+    correctedLine,
+    advice: `the text ${reason}; put it in quotes, as in ${correctedEntry}`,
+  };
 }
 
 function parsesWith(lines: readonly string[], fix: LineFix, line: number): boolean {

@@ -118,7 +118,8 @@ function formatFrontMatter(
 }
 
 const NO_CATEGORY_MESSAGE = 'The post has no category, so it was assigned to a default category';
-const EMPTY_ARTICLE_MESSAGE = 'The article is empty; check whether the original post has any text';
+const EMPTY_ARTICLE_MESSAGE =
+  'The imported article is empty; check whether the original post has any text';
 const MERGED_TOPIC_MESSAGE = 'Two spellings of the same tag or category were merged';
 
 /** Writes articles into the project and collects their report entries. */

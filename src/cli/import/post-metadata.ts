@@ -81,7 +81,7 @@ function whyHidden(post: Post, day: string): string | undefined {
   const expiryDay = parseDay(expiry[1]);
   // An unreadable expiry date may have passed, so treat the post as hidden.
   if (expiryDay === undefined) return expiry.join(': ');
-  return expiryDay <= day ? `public until ${expiryDay}` : undefined;
+  return expiryDay <= day ? `expiry date: ${expiryDay}` : undefined;
 }
 
 /** A tag or category of a post, with its slug on the old site if that is known. */

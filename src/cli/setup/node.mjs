@@ -101,7 +101,7 @@ function withoutPathEntry(env, folder) {
 /** @returns {string} the error message for an unsupported Node version */
 export function unsupportedNodeMessage() {
   return (
-    `Node.js ${process.version} is not supported. Install version 22 (${MIN_NODE_VERSION.major}.${MIN_NODE_VERSION.minor} or later) ` +
-    'or 24 from https://nodejs.org, then run the command again.'
+    `Node.js ${process.version} is not supported. Install Node.js 24 (or ${MIN_NODE_VERSION.major}.${MIN_NODE_VERSION.minor} or a later 22.x release) ` +
+    'from https://nodejs.org, then run the command again.'
   );
 }

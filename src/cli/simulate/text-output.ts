@@ -173,11 +173,11 @@ function formatSummary(simulation: SimulationResult, from: Instant, columns: num
       index === 0 ? 'How to fix' : '',
       `Step ${index + 1}: ${label} (${action})`,
     ]),
-    ...(recovery ? [['Cost', describeRecoveryCost(recovery)]] : []),
+    ...(recovery ? [['Impact', describeRecoveryCost(recovery)]] : []),
     ['Phases', formatPhases(outcome) || 'none'],
     [
       'Messages',
-      `${delivered} delivered (${late} late), ${waiting} queued, ${lost} lost, ${hasResubmittedMail ? 'duplicates not counted' : `${duplicated} duplicated`}`,
+      `${delivered} delivered (${late} late), ${waiting} queued, ${lost} lost, ${hasResubmittedMail ? 'duplicates not tracked' : `${duplicated} duplicated`}`,
     ],
     [
       'End',

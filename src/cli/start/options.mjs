@@ -38,7 +38,7 @@ export function parseStartOptions(args) {
     );
     return {
       type: 'bad',
-      reason: `${problem}; the options are --port N, --host ADDRESS, --help.`,
+      reason: `${problem}. Usage: npm start -- [--port N] [--host ADDRESS] [--help]`,
     };
   }
   if (values.help) return { type: 'help' };

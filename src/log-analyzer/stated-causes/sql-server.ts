@@ -90,7 +90,7 @@ export const SQL_SERVER_CAUSES: StatedCauses = {
     meaning:
       'The login named in the message does not have the `CONNECT` permission on the database mirroring endpoint.',
     nextStep:
-      'Check that the login in the error is the account that the other replica uses. If so, make sure that the login exists on the replica that logged the error. Then use `GRANT CONNECT ON ENDPOINT` to allow it to connect.',
+      'Check that the login named in the error is the account that the other replica uses. If so, make sure that this login exists on the replica that logged the error. Then use `GRANT CONNECT ON ENDPOINT` to allow the login to connect.',
     source: GROUP_CONFIGURATION,
     symptom: 'replica-does-not-connect',
   },

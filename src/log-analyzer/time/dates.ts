@@ -69,7 +69,7 @@ function decideOrder(
     Math.min(monthFirstSpan, dayFirstSpan) <= MAX_INCIDENT_SPAN_MS &&
     Math.abs(monthFirstSpan - dayFirstSpan) >= MIN_SPAN_DIFFERENCE_MS;
   if (isClear && !hasDayFirst) {
-    const reason = 'because the opposite order would put the entries weeks apart';
+    const reason = 'because the entries would otherwise be weeks apart';
     return { isDayFirst: dayFirstSpan < monthFirstSpan, reason, isWarning: false };
   }
   const reason = hasDayFirst
@@ -124,7 +124,7 @@ export function resolveAmbiguousDates(
       const eventTimes = events.flatMap(({ time }) => (time?.style === style ? [time] : []));
       const example = eventTimes.find((time) => !isUnambiguous(time));
       if (style[1] === '2' && eventTimes.length > 0) {
-        const text = `Dates in ${name} have a two-digit year. The last number in each date is assumed to be the year.`;
+        const text = `Dates in ${name} have a two-digit year. The year is assumed to come after the day and month.`;
         notes.push({ text, isWarning: false });
       }
       if (!example) continue;

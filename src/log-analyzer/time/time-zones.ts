@@ -83,7 +83,7 @@ function inferOffset(
 const mayBeUtcClusterLog = ({ section }: TimestampsWithoutUtcOffset): boolean =>
   section.format === 'cluster-log' && section.writtenIn !== 'local';
 const describeMatches = (count: number): string =>
-  `because ${count === 1 ? 'one event then matches an event' : `${count} events then match events`} in the other logs`;
+  `based on ${count === 1 ? 'one event that also appears' : `${count} events that also appear`} in the other logs`;
 
 /** Returns the stated offset, followed by any that daylight saving time may have changed it to. */
 function possibleOffsets(
@@ -162,13 +162,13 @@ class TimeZoneResolver {
       this.offsets.set(clock, 0);
       this.#setNote(
         clock,
-        `are in UTC, as ${override === 0 ? 'you selected' : 'its header states'}.`,
+        `are in UTC, ${override === 0 ? 'as you selected' : 'according to the log’s header'}.`,
       );
     } else if (override !== undefined) this.#setLocalOffset(clock, override, 'as you selected');
     else if (offset !== undefined && others.length === 0 && !mayBeUtcClusterLog(clock)) {
       const offsetSource =
         clock.section.format === 'cluster-log' ? 'header' : '“UTC adjustment” entry';
-      this.#setLocalOffset(clock, offset, `as its ${offsetSource} states`);
+      this.#setLocalOffset(clock, offset, `according to the log’s ${offsetSource}`);
     }
   }
 

@@ -42,7 +42,7 @@ const MAX_OFFSET = 14 * 60 * MS_PER_MINUTE;
 const FORMAT_NAMES = {
   'cluster-log': 'the cluster log',
   errorlog: 'the ERRORLOG',
-  other: 'the other entries',
+  other: 'the other log entries',
 };
 
 function labelOf(section: LogSection, siblings: readonly LogSection[]): string {

@@ -41,7 +41,7 @@ export interface ActionParseContext extends Pick<Plan, 'parts'> {
 export type UnknownNameHintBuilder = (given: string, names: readonly string[]) => string;
 
 const listValidNames: UnknownNameHintBuilder = (_given, names) =>
-  names.length > 0 ? `use one of: ${names.join(', ')}` : 'this scenario has none';
+  names.length > 0 ? `use one of: ${names.join(', ')}` : 'this scenario has no valid targets';
 
 const PROPERTY_NAMES = Object.keys(CLUSTER_PROPERTIES) as readonly PropertyName[];
 

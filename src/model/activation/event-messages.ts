@@ -162,7 +162,7 @@ export const activationEventMessages = {
   },
   'tail-discarded': ({ values: { node, logs } }) => ({
     text: `${node} discards its ${logs === 1 ? 'most recent log' : `${logs} most recent logs`}`,
-    why: `The new active copy never received ${logs === 1 ? 'this log' : 'these logs'} and has since written different data. ${node} does not need a full reseed, because the changes in the discarded ${logs === 1 ? 'log' : 'logs'} never reached its database file.`,
+    why: `The new active copy never received the discarded ${logs === 1 ? 'log' : 'logs'} and has since written different data. The discarded changes were never applied to ${node}’s database file, so ${node} does not need a full reseed.`,
   }),
   'copy-diverged': ({ values: { node, logs, depth } }) => ({
     text: `The copy on ${node} has diverged and must be reseeded`,

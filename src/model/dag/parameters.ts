@@ -9,7 +9,7 @@ export const dagParameters = {
     range: [0, 1],
     confidence: 'documented',
     source: {
-      title: 'Microsoft, DAC mode: DatacenterActivationMode',
+      title: 'Microsoft, “Datacenter Activation Coordination mode”',
       address:
         'https://learn.microsoft.com/exchange/high-availability/database-availability-groups/dac-mode',
     },

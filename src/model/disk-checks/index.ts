@@ -14,7 +14,7 @@ function markDiskDirty(context: RunContext, id: string): Refusal | null {
   if (!plan.resourceOfDisk[id])
     return createRefusal(
       'not-of-the-cluster',
-      `Only a cluster disk can be marked as dirty, and ${inSentence(nameOf(plan, id))} is not a cluster disk.`,
+      `The cluster does not manage ${inSentence(nameOf(plan, id))}, so you cannot mark it for a disk check.`,
     );
   if (disk.check.value !== 'none') return refuseAlreadyInState(plan, id, 'marked as dirty');
   disk.check = {

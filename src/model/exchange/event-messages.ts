@@ -193,7 +193,7 @@ export const exchangeEventMessages = {
   }),
   'queue-lost': ({ values: { messages } }) => ({
     text: 'The site’s Hub Transport server also fails',
-    why: `${messages === 0 ? 'The server’s queue was empty, so no queued mail is lost' : `The server’s queue held the only copy of ${describeCount(messages, 'message')}`}. From now on, new messages wait on the senders’ mail servers.`,
+    why: `${messages === 0 ? 'The server’s queue was empty, so no queued mail is lost' : `The server’s queue held ${describeCount(messages, 'message')}, which ${messages === 1 ? 'is' : 'are'} lost`}. From now on, new messages wait on the senders’ mail servers.`,
   }),
   'queue-delivered': ({ values }) => ({
     text: `${values.keptBy === null ? 'The transport queue delivers' : 'The senders’ mail servers deliver'} ${describeCount(values.messages, 'delayed message')}`,

@@ -185,7 +185,7 @@ export const hardwareEventMessages = {
       return {
         text,
         why: plan.quorum
-          ? `No node can access the disks that hold the only copy of the data. The simulation assumes that the data is not damaged, so you do not need to restore a backup.${plan.mailboxServers.length > 0 ? ' If the array were destroyed, Microsoft estimates that recovery would take about a day. With daily backups, an average of 12 hours of mail would be lost.' : ''}`
+          ? `No node can access the disks that hold the only copy of the data. The simulation assumes that the data is not damaged, so you do not need to restore a backup.${plan.mailboxServers.length > 0 ? ' If the data were destroyed, recovery would take about a day (Microsoft’s estimate), and restoring a daily backup would lose 12 hours of mail on average.' : ''}`
           : 'The server cannot access the disks that hold the only copy of the data. The simulation assumes that the data is unavailable but not damaged.',
       };
     },

@@ -13,7 +13,7 @@ function listWithHave(nodes: readonly string[]): string {
 /** Begins a message about a node that is off or frozen. Returns null for any other node. */
 function describeInactiveNode({ id, power, system }: Node): string | null {
   if (power.value === 'off') return `${id} is off. After it starts`;
-  return system.value === 'hung' ? `${id} is frozen. After you unfreeze it` : null;
+  return system.value === 'hung' ? `${id} is frozen. After it unfreezes` : null;
 }
 
 /** Describes the remaining teamed cable, or the nodes that are still connected. */
@@ -33,7 +33,7 @@ export function describeCableLoss(
   const inactive = describeInactiveNode(getById(world.nodes, node));
   if (!plan.quorum)
     return inactive
-      ? `${inactive}, it will still be disconnected, so clients will not be able to reach it.`
+      ? `${inactive}, clients will not be able to reach it until you reconnect the cable.`
       : 'The server keeps running, but clients cannot reach it.';
   return connected.length > 0
     ? `${describeList(connected)} ${connected.length > 1 ? 'are' : 'is'} still connected to the network.`

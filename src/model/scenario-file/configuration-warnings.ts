@@ -185,7 +185,7 @@ const quorumModel: WarningCheck = ({ quorum, profile, nodes, arrays: [array] }) 
     return `Microsoft recommends a disk witness ("node-and-disk-majority") for a single copy cluster. This scenario uses a ${witnessTypeOf(quorum)?.name}, which is intended for clusters in which each node has its own copy of the data (see TechNet article bb676571)`;
   }
   return witnessTypeOf(quorum) && !isEven
-    ? `With ${nodeCount}, a witness makes the total number of votes even, so it adds no fault tolerance. If the witness fails, the cluster survives fewer node failures than a cluster that has no witness (based on TechNet article cc773510)`
+    ? `With ${nodeCount}, a witness adds no fault tolerance, because the total number of votes is then even. If the witness fails, the cluster tolerates fewer node failures than it would with no witness configured (based on TechNet article cc773510)`
     : [];
 };
 

@@ -76,13 +76,13 @@ function idLocationsOf(file: PartialScenarioFile): IdLocation[] {
     ...locationsIn(file.switches, 'a switch', ['switches']),
     ...locationsIn(file.nodes, 'a node', ['nodes']),
     ...locationsIn(file.networks, 'a network', ['networks']),
-    [storage?.id, 'the array', ['storage', 'id']],
+    [storage?.id, 'the disk array', ['storage', 'id']],
     ...definedItemsWithIndex(storage?.controllers).map(([index, id]): IdLocation => [
       id,
       'a controller',
       ['storage', 'controllers', index],
     ]),
-    ...locationsIn(file.arrays, 'an array', ['arrays']),
+    ...locationsIn(file.arrays, 'a disk array', ['arrays']),
     ...locationsIn(storage?.disks, 'a disk', ['storage', 'disks']),
     [file.witness?.id, 'the witness', ['witness', 'id']],
     ...locationsIn(file.sites, 'a site', ['sites']),
@@ -130,7 +130,7 @@ export const checkUniqueIds: ScenarioConsistencyCheck = (file) => {
     }
     return invalidValueProblem(
       path,
-      `${other} already has the ID "${id}"; choose another ID (IDs are not case-sensitive and must be unique in the scenario)`,
+      `the ID "${id}" is already used by ${other}; choose another ID (IDs must be unique in the scenario and are not case-sensitive)`,
     );
   });
 };

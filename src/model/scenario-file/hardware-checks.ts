@@ -140,7 +140,7 @@ const checkDriveLetters: ScenarioConsistencyCheck = (file) => {
         [localNodeOf(earlierDisk), undefined].includes(localNodeOf(disk)),
     );
     if (!conflictingDisk) return [];
-    const message = `disk ${conflictingDisk[1].id} already uses the drive letter ${letter}; choose another letter`;
+    const message = `the drive letter "${letter}" is already assigned to disk ${conflictingDisk[1].id}; choose another letter`;
     return invalidValueProblem(['storage', 'disks', index, 'letter'], message);
   });
 };

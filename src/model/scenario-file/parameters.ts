@@ -129,12 +129,12 @@ const ORDER_CONSTRAINTS: readonly {
   {
     more: 'retryPeriodOnFailure',
     less: 'restartPeriod',
-    why: 'Windows does not allow a RetryPeriodOnFailure that is shorter than the RestartPeriod',
+    why: 'Windows rejects a shorter value',
   },
   {
     more: 'defenceMargin',
     less: 'heartbeatPeriod',
-    why: 'one node can detect missing heartbeats up to one heartbeat interval after the other',
+    why: 'two nodes can detect the same failure up to one heartbeat interval apart',
   },
 ];
 

@@ -175,8 +175,8 @@ const checkStartFault: ResourceCheck = ({ file, resource, path }) => {
   const { refuses, type } = resource;
   if (refuses?.reason === undefined || type === undefined || file.profile === undefined) return [];
   const reasons: readonly string[] = startFaultReasonsFor(type, file.profile);
-  const remedy = reasons.length > 0 ? suggestOneOf(reasons) : 'remove "refuses"';
-  const message = `"${refuses.reason}" is not a valid reason in the "refuses" key for a resource of type "${type}" with the profile "${file.profile}"; ${remedy}`;
+  const remedy = reasons.length > 0 ? suggestOneOf(reasons) : 'remove the key';
+  const message = `the "refuses" key of this "${type}" resource cannot be set to "${refuses.reason}" in the "${file.profile}" profile; ${remedy}`;
   const keyPath = [...path, 'refuses'];
   return [
     ...checkReferences([...keyPath, 'on'], refuses.on, 'node', idsIfAllValid(file.nodes)),

@@ -58,9 +58,9 @@ export function didYouMean(
   pluralNoun = 'values',
 ): string {
   const [name, isNear] = closestName(text, names);
-  if (name === undefined) return 'none are defined';
+  if (name === undefined) return 'there are none to choose from';
   if (visibleTextOf(text) === visibleTextOf(name)) {
-    return `the name contains an invisible character, so delete it and type "${name}"`;
+    return `the name contains an invisible character, so retype it as "${name}"`;
   }
   const canListAll = names.length <= maxListed;
   if (!isNear)
@@ -70,7 +70,7 @@ export function didYouMean(
 
 /** A hint for actions that always lists every valid name, so that users can discover verbs. */
 export const hintListingValidNames: UnknownNameHintBuilder = (text, names) =>
-  names.length > 0 ? didYouMean(text, names, Infinity) : 'this scenario has none';
+  names.length > 0 ? didYouMean(text, names, Infinity) : 'this scenario has no valid targets';
 
 /** Describes a value from a file for use in an error message. */
 export function describeValue(value: unknown): string {

@@ -20,7 +20,7 @@ export const checkScenarioVersionIsDescribed: ScenarioConsistencyCheck = ({
       return invalidKeyProblem(path, message);
     }
     const message =
-      'expected a sentence that describes the change; use "" if only the wording changed';
+      'describe what changed in this version in one sentence, or enter "" if the results did not change';
     return typeof text === 'string' ? [] : invalidValueProblem(path, message);
   });
   if (version === 1 || String(version) in changes) return problems;

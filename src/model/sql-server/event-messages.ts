@@ -80,7 +80,7 @@ const CONNECTION_CLOSED_ERRORS = [35267];
 
 /** Returns a labelled list, with a leading space, of the errors in the SQL Server error log. */
 const describeErrors = (ids: readonly number[]): string =>
-  ` SQL Server error${ids.length > 1 ? 's' : ''}: ${describeList(ids.map(String))}.`;
+  ` SQL Server logs error${ids.length > 1 ? 's' : ''} ${describeList(ids.map(String))}.`;
 
 const FAILOVER_OBSTACLE_MESSAGES = {
   'not-synchronized':
@@ -127,7 +127,7 @@ export const sqlServerEventMessages = {
       isHeard
         ? {
             text: `The lease for ${availabilityGroupName(plan)} expires`,
-            why: `SQL Server can stay the primary replica only while it keeps renewing a lease with the cluster service. On ${node}, the lease was not renewed within ${describeDuration(plan.scenario.parameters.leaseTimeout / 2)} (half of the LeaseTimeout setting).${isWritten ? describeErrors(CLUSTER_LATE_ERRORS) : ' SQL Server is unresponsive, so it cannot log the expiry until it recovers.'}`,
+            why: `A replica remains primary only while SQL Server keeps renewing its lease with the cluster service. On ${node}, the lease was not renewed within ${describeDuration(plan.scenario.parameters.leaseTimeout / 2)} (half of the LeaseTimeout setting).${isWritten ? describeErrors(CLUSTER_LATE_ERRORS) : ' SQL Server is unresponsive, so it cannot log the expiry until it recovers.'}`,
           }
         : {
             text: `The lease for ${availabilityGroupName(plan)} expires while ${node} is frozen`,
@@ -214,7 +214,7 @@ export const sqlServerEventMessages = {
     why:
       gone === 0
         ? `${node} has every committed transaction, so no data is lost. The other replicas receive no updates until an administrator resumes replication.`
-        : `${node} never received the last ${gone === 1 ? 'committed transaction' : describeCount(gone, 'committed transaction')}. Replication to the other replicas is suspended. If another replica has this data, recover it first, because resuming replication discards it.`,
+        : `${node} never received the last ${gone === 1 ? 'committed transaction' : describeCount(gone, 'committed transaction')}. Replication to the other replicas is suspended. Another replica might still have the missing data. Recover that data before you resume replication, or it will be discarded.`,
   }),
   'takeover-refused': {
     explains: true,

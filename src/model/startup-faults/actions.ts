@@ -37,7 +37,7 @@ function preventStart(context: RunContext, { part, option, on }: NodeScopedActio
   if (reason === undefined)
     return createRefusal(
       'other-reason',
-      `You cannot simulate this fault for ${name} on this version of Windows. Use "${reasons.join('" or "')}" instead.`,
+      `This fault type is not available for ${name} on this version of Windows. Use the "${reasons.join('" or "')}" fault type instead.`,
     );
   const onlyNode = on ?? null;
   if (

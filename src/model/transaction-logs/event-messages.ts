@@ -40,7 +40,7 @@ const DISMOUNT_MESSAGES: Readonly<Record<DismountReason, (letter: string) => Sen
   }),
   'log-missing': (letter) => ({
     text: `The current log on disk ${letter} is missing`,
-    why: 'The current log is full, but Exchange cannot close it because the file is missing. Exchange therefore dismounts the database. Database engine (ESE) event ID: 486.',
+    why: 'Exchange tries to close the current log, but the log file has been removed. Exchange therefore dismounts the database. Database engine (ESE) event ID: 486.',
   }),
 };
 
@@ -64,7 +64,7 @@ export const transactionLogEventMessages = {
         : 'Exchange does not notice that the log is missing until it needs the log for crash recovery, a restore or replication.',
   })),
   'log-returned': ({ values }, plan) => ({
-    text: `You restore the missing log of ${databaseOrStorageGroupName(plan, values.part)}`,
+    text: `You restore the missing log file for ${databaseOrStorageGroupName(plan, values.part)}`,
     why: 'Exchange can read the log again. If the database was dismounted, you still need to mount it.',
   }),
   'database-dismounted': {

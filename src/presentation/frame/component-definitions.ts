@@ -49,7 +49,7 @@ function groupDefinitionOf(plan: Plan): string {
   if (plan.scenario.replicas.length > 0) return RESOURCE_DEFINITIONS['availability-group'];
   if (plan.scenario.quorum !== null)
     return 'A resource group is a set of related resources that run on the same node and fail over together.';
-  return 'The mailbox server is the set of resources that users need to reach their mail: a network name, an IP address, services and databases.';
+  return 'The mailbox server is the set of resources that gives users access to their mail: a network name, an IP address, services and databases.';
 }
 
 const RESOURCE_DEFINITIONS: Readonly<Record<ResourceType, string>> = {

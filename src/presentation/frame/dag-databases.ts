@@ -91,7 +91,10 @@ function describeMountState(
   if (mountedTwiceCount > 0)
     return {
       tone: 'failed',
-      words: [`${subject} mounted on two servers`, 'split-brain: one active copy in each site'],
+      words: [
+        `${subject} mounted on two servers at once`,
+        'split-brain: one active copy in each site',
+      ],
     };
   if (dismounted.length === databaseCount)
     return { tone: 'failed', words: ['No database is mounted', 'users cannot access mail'] };

@@ -41,7 +41,7 @@ const hasFailedLocalDisk = ({ nodes, homeOf }: Plan, { disks }: World, node: str
 /** Describes an idle server outside a cluster. SCR activation does not make the source a target. */
 function standaloneNote(plan: Plan, world: World, node: string): string {
   if (hasFailedLocalDisk(plan, world, node)) return 'disk failure';
-  return node === plan.subject.owner ? 'former source' : 'standby server';
+  return node === plan.subject.owner ? 'original server' : 'standby server';
 }
 
 /** Returns the status colour and labels of a node. A DAG member is "up", not active or passive. */
@@ -85,7 +85,7 @@ const NOTES: Partial<Readonly<Record<NodeActivity, string>>> = {
   stopped: 'not a cluster member',
   starting: 'not yet a member',
   hung: 'not responding',
-  paused: 'accepts no groups',
+  paused: 'cannot receive groups',
 };
 
 /** Returns the label of a cluster node that hosts a passive database copy, or null for other nodes. */

@@ -131,7 +131,7 @@ export const TYPICAL_REQUIREMENTS: readonly {
     answers: { alone: 'nothing', lost: 'newest' },
   },
   {
-    need: 'The service must survive the loss of a site. Manual recovery is acceptable, and you can afford to lose only the most recent changes.',
+    need: 'The service must survive the loss of a site. Manual recovery and a small amount of data loss are acceptable.',
     answers: { alone: 'nothing', lost: 'newest', site: 'yes' },
   },
   {

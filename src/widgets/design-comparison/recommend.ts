@@ -123,14 +123,14 @@ function exclusionReasonFor(
 ): ExclusionReason | null {
   const designs = candidate.map((id) => DESIGNS[id]);
   if (answers.storage === 'no' && designs.some(({ sharesStorage }) => sharesStorage))
-    return { question: 'storage', text: 'This design requires shared storage' };
+    return { question: 'storage', text: 'Shared storage is required' };
   if (
     answers.cluster === 'no' &&
     designs.some(({ infrastructure }) => infrastructure === 'a cluster')
   )
     return {
       question: 'cluster',
-      text: 'This design requires an administrator with Windows clustering experience',
+      text: 'An administrator with Windows clustering experience is required',
     };
   const resultFor = (fault: FaultId): FaultResult => resultOf(table, candidate, fault);
   const checks = {

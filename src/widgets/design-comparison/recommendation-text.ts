@@ -114,6 +114,6 @@ export function describeExclusion(
   const reason = exclusionReasons[design];
   const isInMatchingPair = [...simplest, ...others].flat().includes(design);
   return reason
-    ? `Does not meet your requirements${isInMatchingPair ? ' on its own' : ''}. ${reason.text}.`
+    ? `${reason.text}, so ${isInMatchingPair ? 'you must combine this design with another one' : 'this design does not meet your requirements'}.`
     : '';
 }

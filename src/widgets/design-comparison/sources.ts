@@ -82,7 +82,7 @@ export const RESULT_NOTES = {
     sources: ['strategies', 'lcr', 'scc'],
   },
   'ccr-disks': {
-    text: 'The table assumes that an administrator moves the clustered mailbox server after a database failure. One source says that CCR moves the server automatically, but Microsoft’s description of the Partially Online state suggests that the move is manual.',
+    text: 'The table assumes that CCR requires a manual failover after a database failure. Sources disagree: one describes an automatic failover, but Microsoft’s documentation suggests that it is manual.',
     sources: ['movesForDatabase', 'partlyOnline', 'handoff'],
   },
   'ccr-two-sites': {

@@ -21,7 +21,7 @@ export const Designs = {
         const summary = [text, loss.replace(/^./, (first) => first.toLowerCase())]
           .filter((words) => words !== '')
           .join('; ');
-        return kind === 'documented' ? `_${summary} (from documentation)_` : summary;
+        return kind === 'documented' ? `_${summary} (source: product documentation)_` : summary;
       }),
     ]);
     return `${attributes['caption'] ?? ''}\n\n${tableToMarkdown({ headings, rows })}`;

@@ -140,7 +140,7 @@ const CHOICE_DEFINITIONS = {
   'quorum-own': {
     choice: 'Using a dedicated 500 MB quorum disk',
     verdict: 'fine',
-    why: 'The quorum data needs little space, but you should store it on a dedicated disk.',
+    why: 'Store the quorum data on a dedicated disk. A small disk is enough.',
     sources: ['kb280345'],
   },
   'logs-with-database': {
@@ -253,7 +253,7 @@ const CHOICE_DEFINITIONS = {
     sources: ['seed', 'wrox'],
   },
   'passive-later': {
-    choice: 'Not installing Exchange on NODE2',
+    choice: 'Skipping the Exchange installation on NODE2',
     verdict: 'risky',
     why: 'The mailbox server cannot fail over until you install Exchange on NODE2.',
     revealedBy: 'NODE1 loses power',

@@ -9,7 +9,7 @@ const STAGE_DESCRIPTIONS = {
   networks: 'network connections',
   array: 'a disk array',
   disks: 'formatted disks',
-  cluster: 'a cluster on NODE1 (with the disks in Cluster Group)',
+  cluster: 'a one-node cluster on NODE1',
   member: 'NODE2 as the second node',
   address: 'an IP address',
   name: 'a network name',

@@ -286,7 +286,7 @@ export const REVIEW_STEP: WizardStep = {
           value: 'E',
           label: 'Move the disks to the mailbox server’s group',
           detail: 'the database will depend on the database disk only',
-          summary: 'disks moved, no dependency on the log disk',
+          summary: 'disks moved; log disk not added as a dependency',
           choice: 'database-disk-only',
           fixLabel: 'Add a dependency on the log disk',
           fixedHeading: 'With both dependencies',

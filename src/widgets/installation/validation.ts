@@ -13,7 +13,7 @@ export function heartbeatNetworkError({
 /** Returns an error if the database drive does not exist, otherwise an empty string. */
 export function databaseDriveError({ quorum, path }: Partial<InstallConfiguration>): string {
   return quorum === 'shared' && path === 'Q'
-    ? 'The databases cannot be stored on drive Q, because this cluster has no drive Q.'
+    ? 'The databases are assigned to drive Q, which does not exist in this cluster.'
     : '';
 }
 

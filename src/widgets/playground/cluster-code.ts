@@ -89,7 +89,7 @@ export function parseClusterCode(code: string): Cluster {
     );
   if (sites.length > MAIN_SITES.length)
     throw new InputError(
-      `The playground supports nodes in up to 2 sites, but this cluster uses ${sites.length} sites. Hyphens in the URL separate the sites. If a node name contains a hyphen, replace that hyphen with “+”.`,
+      `This cluster has ${sites.length} sites, but the playground supports up to 2. A hyphen in a node name is read as a site separator, so replace any such hyphen in the URL with “+”.`,
     );
   const workload = keyFor('workload', WORKLOAD_IDS, workloadKey);
   const witness = keyFor('witness', WITNESS_CHOICE_IDS, witnessKey);

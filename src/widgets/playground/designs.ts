@@ -154,7 +154,9 @@ function checkParameter(scenario: Scenario, name: string, value: number, ranges:
   const { label = name, scale = 1 } =
     DESIGN_PARAMETERS.find(({ parameter }) => parameter === name) ?? {};
   const kind = scale === 1 ? 'a whole number' : 'a number';
-  throw new InputError(`${label} must be ${kind} from ${range[0] / scale} to ${range[1] / scale}.`);
+  throw new InputError(
+    `The value of “${label}” must be ${kind} from ${range[0] / scale} to ${range[1] / scale}.`,
+  );
 }
 
 /** Applies the reader's settings to a scenario. Throws `InputError` if one is invalid. */
@@ -168,7 +170,7 @@ export function applyDesignSettings(
   const changed = { ...scenario, parameters: { ...scenario.parameters, ...parameters } };
   if (nodes === scenario.nodes.length) return changed;
   if (!canResize(scenario))
-    throw new InputError('The number of nodes cannot be changed in this design.');
+    throw new InputError('The requested number of nodes is not available in this design.');
   if (!(nodes >= MIN_NODES && nodes <= MAX_NODES))
     throw new InputError(`The number of nodes must be from ${MIN_NODES} to ${MAX_NODES}.`);
   return resized(changed, nodes);

@@ -1,4 +1,4 @@
-import { describeCount, describeList } from '#model';
+import { capitalised, describeCount, describeList } from '#model';
 import { partitionsReachingWitness, voteTotalsOf } from './quorum.ts';
 import { MAIN_SITES } from './cluster.ts';
 import type { QuorumCluster, SiteLocation } from './cluster.ts';
@@ -78,7 +78,7 @@ function explainChanceResult(
   const survivor = partition.servers[0]?.id;
   const tie =
     failed && assignment.servers.length === 2
-      ? `Only one of the ${cluster.servers.length > 2 ? 'last ' : ''}two nodes had a vote, so ${survivor} keeps quorum only if it was the voting node. If ${failed.id} had been shut down cleanly, ${survivor} would have had the vote.`
+      ? `Only one of the ${cluster.servers.length > 2 ? 'last ' : ''}two nodes had a vote. ${survivor} keeps quorum if it is that node. A clean shutdown of ${failed.id} would have left the vote with ${survivor}.`
       : `This partition has ${describeCount(partition.servers.length, 'running node')}, exactly half of the cluster. To prevent a tie, dynamic quorum has removed the vote from one node. If that node is in this partition, the partition loses quorum.`;
   return `${tie} By default, the cluster chooses which node loses its vote. To identify that node, run Get-ClusterNode and look for a DynamicWeight of 0.`;
 }
@@ -122,12 +122,12 @@ function explainPartition(
   if (verdict === 'open') return explainUndocumentedCase(quorumState, partition);
   const otherSites = sitesWithRunningNodes(partition).filter((one) => one !== place);
   const witness = describeVotingWitness(quorumState, partition, place);
-  const membersText = `This site has ${describeCount(partition.servers.length, 'running node')}${witness ? ` and the vote of ${witness}` : ''}`;
+  const membersText = `This site has ${describeCount(partition.servers.length, 'running node')}${witness ? ` and also has the vote of ${witness}` : ''}`;
   if (otherSites.length > 0) {
     const sites = describeList(['this site', ...otherSites.map((one) => `the ${one} site`)]);
     return total === 1 && votes === 1
-      ? `The cluster has only one vote, which belongs to a node in the partition formed by ${sites}.`
-      : `Together, ${sites} have ${describeShareOfVotes(partition)}.${witness ? ` This count includes the vote of ${witness}.` : ''}`;
+      ? `${capitalised(sites)} are connected, and one of their nodes has the cluster’s only vote.`
+      : `${capitalised(sites)} form one partition. It has ${describeShareOfVotes(partition)}${witness ? `, including the vote of ${witness}` : ''}.`;
   }
   if (partition.isTwoNodeMode && partition.servers.length === 1)
     return verdict === 'stops'
@@ -161,7 +161,7 @@ export interface NumberWithExplanation {
 function describeOneVoteEach({ servers }: QuorumCluster, count: number, witness?: string): string {
   const nodes =
     count === 1
-      ? 'One node has a vote'
+      ? 'A single node has a vote'
       : `Each of the ${count} ${count < servers.length ? 'voting ' : ''}nodes has one vote`;
   return `${nodes}${witness ? `, and so does the ${witness}` : ''}.`;
 }
@@ -173,7 +173,7 @@ const isTwoNodesWithLostWitness = (
 ): boolean => cluster.witness !== null && !witness && servers.length === 2;
 
 const LOST_WITNESS_NOTE =
-  'Sources disagree about what happens when a two-node cluster loses its witness. The simulation assumes that only one node keeps its vote. A real cluster might still count the votes of both nodes and the witness.';
+  'Sources disagree about what happens when a two-node cluster loses its witness. The simulation assumes that only one node keeps its vote. In a real cluster, the total might remain three votes.';
 
 /** Describes which members have a vote under dynamic quorum. */
 function describeDynamicVoters({ cluster, assignment }: QuorumState): string {
@@ -208,7 +208,7 @@ function describeRecalculation(quorumState: QuorumState): string | null {
   const change = after.isVoteRemoved ? 'one node loses its vote' : witnessChange;
   const rejoined = nextAssignment.servers.filter((id) => !assignment.servers.includes(id));
   const rejoinedNote = rejoined.length > 0 ? ` ${describeList(rejoined)} can vote again.` : '';
-  const restoredVote = before.isVoteRemoved ? ' The remaining nodes all get a vote.' : '';
+  const restoredVote = before.isVoteRemoved ? ' Every remaining node now has a vote.' : '';
   const total = describeCount(after.total, 'vote');
   const result =
     after.total === before.total
@@ -226,7 +226,7 @@ function describeSplitBrainVotes(quorumState: QuorumState): string | null {
   const dropped = active.filter(isDropped);
   if (dropped.length === 0 || active.every(({ isForced }) => isForced)) return null;
   const nodes = dropped.flatMap(({ servers }) => servers.map(({ id }) => id));
-  return `The partition that kept quorum has recalculated the votes and no longer counts ${describeList(nodes)}. Because you forced quorum, ${nodes.length > 1 ? 'those nodes run' : 'that node runs'} as ${dropped.length > 1 ? 'separate clusters' : 'a separate cluster'}.`;
+  return `Because you forced quorum, ${describeList(nodes)} ${nodes.length > 1 ? 'run' : 'runs'} as ${dropped.length > 1 ? 'separate clusters' : 'a separate cluster'}. The original cluster kept quorum and no longer counts ${nodes.length > 1 ? 'their votes' : 'this node’s vote'}.`;
 }
 
 /** Describes which members have a vote. */

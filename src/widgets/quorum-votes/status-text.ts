@@ -101,7 +101,7 @@ export function quorumSubheading(quorumState: QuorumState): string {
   const withQuorum = partitions.find(({ verdict }) => verdict === 'goes on');
   const { total = 0, needed = 0 } = partitions[0] ?? {};
   if (total === 1 && partitions.some(({ verdict }) => verdict === 'toss'))
-    return 'Quorum depends on the only node that has a vote';
+    return 'Only one node has a vote';
   if (!withQuorum || withQuorum.isForced)
     return `Quorum ${withQuorum ? 'normally ' : ''}requires ${needed} of ${describeCount(total, 'vote')} in one partition`;
   const votes = `${describePossibleVotes(withQuorum)} of ${describeCount(total, 'vote')}`;

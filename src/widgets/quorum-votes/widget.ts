@@ -52,7 +52,7 @@ export const Votes = {
     product: PRODUCT_DESCRIPTION,
     controls:
       'The controls to show. With "full" (the default), readers can change the cluster. With "simple", the diagram updates as the reader scrolls, and only the playback, Reset and Share buttons appear.',
-    id: 'A unique ID for the simulation. If an article has several quorum simulations, set an ID on each one except the one that the <Vote> buttons control.',
+    id: 'A unique ID for the simulation. If an article has several quorum simulations, omit the ID from the simulation that the <Vote> buttons control. Set an ID on all the others.',
   },
   choices: {
     servers: NODE_COUNTS,

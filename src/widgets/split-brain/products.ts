@@ -10,7 +10,9 @@ const keepalived: SplitBrainProduct = {
   faults: { cut: 'Disconnect the nodes', freeze: 'Freeze NODE1 for 6 s' },
   repairLabel: 'Reconnect the nodes',
   canRepair: isCut,
-  choices: [['Notify NODE1 when NODE2 releases the address', 'silently', 'and tells NODE1']],
+  choices: [
+    ['NODE2 notifies NODE1 when it releases the IP address', 'silently', 'and tells NODE1'],
+  ],
   // The takeover time is three missed VRRP advertisements at one per second, plus a skew time of
   // 156/256 s for a priority of 100 (RFC 5798).
   steps: ({ choices: [notifiesFirstNode] }) => [
@@ -27,7 +29,7 @@ const keepalived: SplitBrainProduct = {
       text: 'NODE1 resumes, and NODE2 releases the IP address',
       why: notifiesFirstNode
         ? 'NODE2 notifies NODE1 after releasing the IP address. NODE1 then announces the address again, so client traffic returns to NODE1.'
-        : 'NODE1 did not detect the failover, so it does not announce the IP address again. Clients keep sending traffic to NODE2, which no longer has the address.',
+        : 'NODE1 does not know that NODE2 took over the IP address, so it does not tell clients to switch back. Clients keep sending traffic to NODE2, which has since released the address.',
     },
     {
       isRepair: true,

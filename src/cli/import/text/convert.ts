@@ -52,7 +52,7 @@ const MICROSOFT_LEARN_URL = 'https://learn.microsoft.com';
 const FILE_URL = /^\/(?!\/)[^?#]*\.[a-z\d]+(?:[?#]|$)/;
 
 const LINKED_FILE_MESSAGE =
-  'A link points to a file that was not imported; if this site does not have the file, copy it to the same path in the "public" folder or change the link';
+  'A linked file was not imported; if it is missing, copy it to the same path in the "public" folder, or change the link';
 const MISSING_IMAGE_MESSAGE = 'A missing image was replaced with its alternative text';
 const NOT_AN_IMAGE_MESSAGE =
   'An image was replaced with its alternative text because its file extension is not supported; use a format such as PNG, JPEG or SVG';

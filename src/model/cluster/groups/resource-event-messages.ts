@@ -151,7 +151,7 @@ export const resourceEventMessages = {
       text: `${values.node} terminates the ${values.isAlone ? `resource host process for ${resourceName(plan, values.resource)}` : 'process that hosts its resources'}`,
       why: `The health check of ${resourceName(plan, values.resource)} did not finish within the DeadlockTimeout of ${describeDuration(values.waitedMs)}. ${
         values.isAlone
-          ? 'No other resource is terminated, because this resource was given its own process after an earlier hang.'
+          ? 'This resource has run in its own process since an earlier hang, so other resources are not affected.'
           : 'All resources in that process stop, and the cluster tries to bring them online again. The cluster also sets the SeparateMonitor property, so that the unresponsive resource runs in its own process.'
       }`,
     }),

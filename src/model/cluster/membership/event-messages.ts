@@ -227,7 +227,7 @@ export const membershipEventMessages = {
       text: `${describeList(members)} ${members.length > 1 ? 'start' : 'starts'} to regroup`,
       why:
         rule === 'heed-exclusion'
-          ? `${members.length > 1 ? 'One of these nodes' : describeList(members)} was declared down although it is still running, so the nodes must agree on a new cluster membership.`
+          ? `${members.length > 1 ? 'A node' : describeList(members)} was declared down although it is still running, so the nodes must agree on a new cluster membership.`
           : 'During a regroup, the nodes that can still communicate agree on the new cluster membership.',
     };
   }),

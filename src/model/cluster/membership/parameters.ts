@@ -18,13 +18,13 @@ export const membershipParameters = {
     },
   },
   missedHeartbeatsUntilContactLost: {
-    label: 'Missed heartbeats before a node is considered unreachable (per network)',
+    label: 'Missed heartbeats before a node is unreachable on one network',
     unit: 'count',
     default: 2,
     range: [1, 20],
     confidence: 'documented',
     source: SOURCES.kb892422,
-    note: 'According to KB 892422, Windows logs event 1123 after a node misses two heartbeats on a network. At that point, the simulation treats the node as unreachable on that network. Another source, which is less reliable, gives a threshold of three missed heartbeats.',
+    note: 'The simulation treats a node as unreachable on a network after two missed heartbeats, which is when Windows logs event 1123 (KB 892422). An unofficial source gives a threshold of three.',
     windowsServer2008: {
       default: 2,
       confidence: 'assumption',
@@ -113,7 +113,7 @@ export const membershipParameters = {
     range: [100, 30_000],
     confidence: 'assumption',
     source: SOURCES.regroupTimeout,
-    note: 'The simulation’s default is an estimate. For comparison, Windows Server 2012 allows up to 5 s for a single stage of a regroup. The simulation assumes that the lowest-numbered node in each partition leads the regroup and the arbitration. The rule that breaks a tie between partitions of equal size is also an assumption.',
+    note: 'The default is an estimate (Windows Server 2012 allows up to 5 s for each stage of a regroup). In the simulation, the lowest-numbered node in each partition leads the regroup and the arbitration. This behaviour and the tie-breaking rule for equal partitions are assumptions.',
     windowsServer2016: {
       default: 600,
       confidence: 'reported',
@@ -149,7 +149,7 @@ export const membershipParameters = {
     },
   },
   countedOutIsAvoided: {
-    label: 'Heartbeats stop while a node is out of the cluster',
+    label: 'Stop sending heartbeats to a node that is declared down',
     unit: 'switch',
     default: 0,
     range: [0, 1],
@@ -159,7 +159,7 @@ export const membershipParameters = {
       default: 1,
       confidence: 'assumption',
       source: SOURCES.patched,
-      note: 'When a node is removed from the cluster, the other nodes stop sending it heartbeats and do not notify it. This behaviour is inferred from published cluster logs. The simulation assumes that a failover starts only after the removed node has had time to detect that it is isolated. It also assumes that a frozen node detects its isolation when it unfreezes.',
+      note: 'Published cluster logs suggest that a node is not notified when it is declared down. Instead, the other nodes stop sending it heartbeats. The simulation assumes that failover waits until the node has had time to notice the missing heartbeats. A frozen node is assumed to notice when it unfreezes.',
     },
   },
   disconnectedOwnerGivesWay: {
@@ -183,7 +183,7 @@ export const membershipParameters = {
     default: 60_000,
     range: [1_000, 3_600_000],
     confidence: 'assumption',
-    note: 'The simulation assumes that the Service Control Manager restarts a failed cluster service at this interval on every version of Windows. However, on Windows Server 2008, the service reportedly keeps running in the “Joining” state if the node can reach neither the quorum disk nor another node. Repeated failures with the same cause appear only once in the event log.',
+    note: 'The simulation assumes that every version of Windows restarts a failed cluster service at this interval. It logs repeated failures with the same cause only once. On a real Windows Server 2008 node that cannot reach the quorum disk or another node, the service is reported to stay in the “Joining” state instead.',
   },
   clusterServiceHangTimeout: {
     label: 'Watchdog timeout for a hung cluster service',

@@ -118,8 +118,8 @@ function describeDefence(context: RunContext, node: Node): string {
   if (!isUnreachableByClients(context, node).holds)
     return `${node.id} repeatedly renews its SCSI reservation on the disk.`;
   return context.parameters.disconnectedOwnerGivesWay === 1
-    ? `Clients cannot reach ${node.id}, but it still owns the disk.`
-    : `Clients cannot reach ${node.id}, but the node keeps renewing its SCSI reservation on the disk. This is how Windows 2000 behaves, and the simulation assumes the same for Windows Server 2003.`;
+    ? `Clients cannot reach ${node.id}, but it still owns the disk and takes part in the arbitration.`
+    : `Clients cannot reach ${node.id}, but it keeps renewing its SCSI reservation during the arbitration. Windows 2000 behaves this way, and Windows Server 2003 is assumed to do the same.`;
 }
 
 function defend(

@@ -199,7 +199,7 @@ function challengeReason(
     case 'registration':
       return `${node} tries to claim the disk by registering a reservation key. If the node that owns the disk is still running, that node removes the key and keeps the disk. The simulation assumes that the owner looks for new keys every ${describeReservationRenewalPeriod(plan)}, and that ${node} waits ${wait}.`;
     case 'lock':
-      return `The first node to lock the witness gets its vote. ${node} waits ${wait} to let the current owner go first.`;
+      return `The node that locks the witness gains the witness’s vote. ${node} waits ${wait} so that the current owner can lock it first.`;
   }
 }
 
@@ -264,7 +264,7 @@ function forcedReason({ node, others }: EventPayloads['quorum-forced'], plan: Pl
   if (usesFixQuorumSwitch(plan))
     return `${intro}. The cluster service starts with the /fixquorum switch, which prevents other nodes from joining. Only the cluster IP address and cluster name come online. The simulation does not show these two resources.`;
   return joining.length > 0
-    ? `${intro}. A node must be listed in the /forcequorum switch to join, so only ${describeList(joining)} can join ${node}.`
+    ? `${intro}. Only the nodes listed in the /forcequorum switch (${describeList(joining)}) can join ${node}.`
     : `${intro}. No other node can join, because ${node} is the only node specified with the /forcequorum switch.`;
 }
 
@@ -317,7 +317,7 @@ export const quorumEventMessages = {
   }),
   'quorum-defended': ({ values }, plan) => ({
     text: `${values.node} keeps ownership of ${quorumResourceName(plan, values.disk)}`,
-    why: `${values.node} has won the arbitration, so it still has quorum. ${describeAssumedDuration(`keeping the ${isShare(plan, values.disk) ? 'witness' : 'disk'}`, values.tookMs)}`,
+    why: `${values.node} has won the arbitration, so it still has quorum. ${describeAssumedDuration('arbitration', values.tookMs)}`,
   }),
   'quorum-forced': {
     logged: eventIdsForAllVersions(1061),

@@ -58,7 +58,7 @@ export function isShareLocked(plan: Plan, { nodes, witnessHolder }: World): bool
 function describeOwnerPriority(plan: Plan): string {
   return isAlwaysLocked(plan)
     ? 'This node already holds the lock on the witness.'
-    : 'This node already owns the witness resource, so it locks the witness without the usual arbitration delay.';
+    : 'This node already owns the witness resource, so it can lock the witness before any other node tries.';
 }
 
 export function describeWitnessLockEffect(plan: Plan): string {

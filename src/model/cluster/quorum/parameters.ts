@@ -38,7 +38,7 @@ export const quorumParameters = {
     range: [1_000, 3_600_000],
     confidence: 'assumption',
     source: SOURCES.arbitrationTimeMax,
-    note: 'In the simulation, a node stops trying to take over the quorum disk if the disk is not online within this time. The corresponding Windows property is QuorumArbitrationTimeMax, but Microsoft does not document its exact effect. For Windows Server 2003, the simulation uses 20 s, which is the default in the API reference.',
+    note: 'In the simulation, a node stops trying to take over the quorum disk if the disk is not online within this time. The corresponding Windows property is QuorumArbitrationTimeMax, but Microsoft does not document its exact effect. For Windows Server 2003, the simulation uses this property’s documented default of 20 s.',
     windowsServer2008: {
       default: 60_000,
       confidence: 'documented',
@@ -72,7 +72,7 @@ export const quorumParameters = {
       default: 0,
       confidence: 'reported',
       source: SOURCES.patched,
-      note: 'When this setting is off, a node locks the file share only when it needs the witness’s vote. The node then increments a sequence number on the share. If the number shows that another node has an outdated cluster configuration, that node stops its cluster service (error 5925). The simulation assumes this behaviour for Windows Server 2008 and later, based on observations of a recent version.',
+      note: 'When this setting is off, a node locks the file share only when it needs the witness’s vote. The node then increments a sequence number on the share. Other nodes use this number to detect that their cluster configuration is out of date, in which case they stop their cluster service (error 5925). The simulation assumes this behaviour for Windows Server 2008 and later, based on observations of a recent version.',
     },
   },
   witnessRestartAllowance: {

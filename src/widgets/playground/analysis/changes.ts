@@ -57,7 +57,7 @@ function voteChanges(cluster: Cluster): readonly Change[] {
   const remove: Change = {
     subject: 'votes',
     title: `Remove the ${secondSiteVoters.length > 1 ? 'votes' : 'vote'} from ${describeList(namesOf(secondSiteVoters))}`,
-    cost: `To remove a node’s vote, set its NodeWeight property to 0. If the first site then fails, the second site cannot get quorum, so you must ${recovery}.`,
+    cost: `To remove a node’s vote, set its NodeWeight property to 0. Without votes, the second site cannot get quorum if the first site fails. You must then ${recovery}.`,
     cluster: withNodeSettings(cluster, secondSiteVoters, { hasVote: false }),
   };
   const canRemove =

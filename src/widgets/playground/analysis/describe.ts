@@ -42,7 +42,7 @@ function describeRun(
     fault === 'witness-server' ? 'the witness fails' : 'the node is shut down for patching';
   if (cause !== null) {
     const reason = pickKeepingQuorum
-      ? `Before the failure, dynamic quorum removes one node’s vote. If ${pickKeepingQuorum} has no vote, the cluster keeps quorum, but no remaining node can take over automatically. If ${pick} has no vote, the cluster loses quorum.`
+      ? `The result depends on which node dynamic quorum has left without a vote. If ${pickKeepingQuorum} has no vote, the cluster keeps quorum, but no remaining node can take over automatically. If ${pick} has no vote, the cluster loses quorum.`
       : CAUSES[cause];
     return wasDown ? `The service stops as soon as ${firstEvent}. ${reason}` : reason;
   }
@@ -120,7 +120,7 @@ export function rowAssumptionOf(cluster: Cluster, { fault, outcome, runs }: Anal
   )
     return 'The shared storage is replicated between the sites, so it stays available when one site fails.';
   if (fault === 'witness-server' && outcome === 'may-stay-down' && voters.length === 2)
-    return 'In the simulation, only one of the two nodes keeps its vote after the witness fails. If that node then fails, the cluster stops. Sources disagree about whether a real cluster behaves this way, so assume that these two failures cause an outage.';
+    return 'In the simulation, only one of the two nodes keeps its vote after the witness fails. If that node also fails, the cluster stops. Sources disagree about whether real clusters do this, so plan for an outage.';
   if (runs[0].recovery?.commitsLost)
     return 'The simulation uses example values for the write rate and replication delay, so your data loss will differ.';
   if (workload === 'dag' && runs[0].recovery)
