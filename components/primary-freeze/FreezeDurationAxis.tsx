@@ -243,7 +243,7 @@ export function FreezeDurationAxis(props: FreezeAxisProps): VNode {
     ? 0
     : Math.min(AXIS_END_SECONDS, (cursor - (run.firstActionAt ?? 0)) / 1_000);
   const outcomeText = outcome
-    ? `${OUTCOME_LABELS[outcome.kind](outcome.primary)[0]}; writes stop for ${formatDecimalSeconds(outcome.outage)}`
+    ? `${OUTCOME_LABELS[outcome.kind](outcome.primary)[0]} (downtime: ${formatDecimalSeconds(outcome.outage)})`
     : '';
   return (
     <div class="freeze-axis" data-finished={outcome !== null}>

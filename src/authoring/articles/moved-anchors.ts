@@ -25,7 +25,7 @@ export const MOVED_ANCHORS_SCHEMA = v.pipe(
       v.regex(
         /^#?[^\s#]+$/,
         ({ input }) =>
-          `${describeValue(input)} is not a valid anchor, because anchors cannot contain spaces; remove the spaces`,
+          `${describeValue(input)} is not a valid anchor; enter a name that contains no spaces or "#" characters`,
       ),
       v.transform(withoutHash),
     ),

@@ -73,7 +73,7 @@ function hintFor(
     const part = Object.values(parts).find(({ id }) => id.toLowerCase() === given.toLowerCase());
     const verbs = part ? alternativeVerbs(verbIn(text), part.kind) : [];
     if (part && verbs.length > 0)
-      return `use ${new Intl.ListFormat('en-GB', { type: 'disjunction' }).format(verbs.map((verb) => `\`${verb}\``))} instead`;
+      return `for ${part.id}, use ${new Intl.ListFormat('en-GB', { type: 'disjunction' }).format(verbs.map((verb) => `\`${verb}\``))} instead`;
     const keyword = FIRST_API_KEYWORDS.includes(names[0] ?? '') ? names[Number(given)] : undefined;
     if (keyword !== undefined)
       return `this property takes a name instead of a number, so use "${keyword}"`;

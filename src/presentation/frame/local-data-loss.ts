@@ -29,7 +29,7 @@ export function localDataLossOf(
     return captionOnly('No copy is available. Repair the storage or restore a backup.');
   if (!hasPassiveCopy)
     return copy.gone > 0
-      ? { caption: 'Result of activating the passive copy', loss: actualLoss, isLost: true }
+      ? { caption: 'Result of activation (only one copy remains)', loss: actualLoss, isLost: true }
       : captionOnly('There is no passive copy, so all data is at risk.');
   return captionOnly(
     areOnline(passiveDisks)

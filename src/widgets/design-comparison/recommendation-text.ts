@@ -114,6 +114,6 @@ export function describeExclusion(
   const reason = exclusionReasons[design];
   const isInMatchingPair = [...simplest, ...others].flat().includes(design);
   return reason
-    ? `${reason.text}, so ${isInMatchingPair ? 'you must combine this design with another one' : 'this design does not meet your requirements'}.`
+    ? `${reason.text}. ${isInMatchingPair ? 'To meet your requirements, combine this design with another one' : 'This design therefore does not meet your requirements'}.`
     : '';
 }

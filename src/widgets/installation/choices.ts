@@ -119,7 +119,7 @@ const CHOICE_DEFINITIONS = {
     choice: 'Formatting the shared disks with both nodes powered on',
     verdict: 'risky',
     why: 'Without a cluster, nothing prevents both nodes from writing to a shared disk at the same time and corrupting it.',
-    revealedBy: 'the disk is first checked for errors',
+    revealedBy: 'you check the disk for errors',
     sources: ['oneServerOn'],
   },
   'letters-differ': {

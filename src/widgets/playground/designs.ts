@@ -170,7 +170,9 @@ export function applyDesignSettings(
   const changed = { ...scenario, parameters: { ...scenario.parameters, ...parameters } };
   if (nodes === scenario.nodes.length) return changed;
   if (!canResize(scenario))
-    throw new InputError('The requested number of nodes is not available in this design.');
+    throw new InputError(
+      `This design always has ${scenario.nodes.length} ${scenario.nodes.length === 1 ? 'node' : 'nodes'}.`,
+    );
   if (!(nodes >= MIN_NODES && nodes <= MAX_NODES))
     throw new InputError(`The number of nodes must be from ${MIN_NODES} to ${MAX_NODES}.`);
   return resized(changed, nodes);

@@ -60,6 +60,6 @@ export function buildDowntimeQuiz({
       feedback: feedbackFor(label),
       isCorrect: label === correct,
     })),
-    explanation: `The closest answer is ${correct}. In a simulation of 1,000 years, downtime averages ${formatDowntime(averageMs)} per year. Half of the years have no more than ${formatDowntime(medianMs)} of downtime (the median).${reason}`,
+    explanation: `The closest answer is ${correct}. In a simulation of 1,000 years, downtime averages ${formatDowntime(averageMs)} per year. The median is ${formatDowntime(medianMs)}.${reason}`,
   };
 }
