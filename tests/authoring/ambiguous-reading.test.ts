@@ -12,10 +12,10 @@ const problemsFor = (text: string, attributes = ''): string[] =>
 
 test('a <Reading> without a run is a warning after a <Do> that starts another run', () => {
   expect(problemsFor(`${MOVE}. It\ntakes ${READING}.`)).toEqual([
-    'a.mdx:9:7: warning: this <Reading> shows a result of the default run, "pull-the-plug", but the <Do> before it starts a different run; add run="planned-move" or run="pull-the-plug" to specify which run you mean',
+    'a.mdx:9:7: warning: <Reading> uses the default run ("pull-the-plug"), but the preceding <Do> starts "planned-move"; add run="planned-move" or run="pull-the-plug" to <Reading>',
   ]);
   expect(problemsFor(`${POWER_OFF}: ${READING}.`, 'run="planned-move"')).toEqual([
-    expect.stringContaining('the default run, "planned-move"'),
+    expect.stringContaining('the default run ("planned-move")'),
   ]);
 });
 

@@ -187,7 +187,7 @@ describe('a component in a .md article', () => {
 
 test.each([
   ['NODE1; node2', 'the answer "node2" is in both "right" and "wrong"'],
-  ['NODE1; Neither node; NODE1', 'the answer "NODE1" is repeated in "wrong"'],
+  ['NODE1; Neither node; NODE1', 'the answer "NODE1" appears more than once in the "wrong" list'],
 ])('a quiz with a repeated answer in wrong="%s" causes a warning', (wrong, message) => {
   const quiz = `<Predict question="Which?" run="pull-the-plug" right="NODE2" expect="at: 1m, owner: NODE2"\nwrong="${wrong}" />`;
   expect(problemsIn(`${SIMULATION}\n\n${quiz}`)).toEqual([

@@ -33,7 +33,7 @@ test('a refused action in <Do> or <Show> is a warning', () => {
 
 test('a second node in "refuse" is ignored with a warning, as saved content may have one', () => {
   expect(problemsForTag('<Show do="0s refuse ip-address NODE1 NODE2" />')).toEqual([
-    'a.mdx:8:12: warning: "NODE2" after "refuse ip-address NODE1" is not a valid option and is ignored; correct or remove it',
+    'a.mdx:8:12: warning: the option "NODE2" is not valid for "refuse ip-address NODE1" and is ignored; correct or remove it',
   ]);
 });
 

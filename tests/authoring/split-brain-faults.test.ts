@@ -10,9 +10,13 @@ const problemsForFault = (product: string, attributes: string): string[] =>
 
 test.each([
   ['sentinel', 'does="power"', 'does not support the fault "power"; use "cut"'],
-  ['patroni', 'does="stop-etcd" until="mended"', 'cannot show a recovery'],
-  ['pacemaker', 'does="cut" until="mended"', 'cannot show a recovery'],
-  ['pacemaker', 'does="nothing" setting="is silent" until="mended"', 'cannot show a recovery'],
+  ['patroni', 'does="stop-etcd" until="mended"', 'there is no recovery to show'],
+  ['pacemaker', 'does="cut" until="mended"', 'there is no recovery to show'],
+  [
+    'pacemaker',
+    'does="nothing" setting="is silent" until="mended"',
+    'there is no recovery to show',
+  ],
   ['keepalived', 'does="cut" setting="on"', 'does not support setting="on"'],
 ])('<Fault> for %s with %s is a warning', (product, attributes, message) => {
   const problems = problemsForFault(product, attributes);

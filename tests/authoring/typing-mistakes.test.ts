@@ -213,7 +213,7 @@ test('the error for a link that contains an invisible character tells the author
   const text = articleSource(`[Here](/articles/${ZERO_WIDTH}a/)`);
   expect(problemsForArticle(text)).toEqual([
     expect.stringContaining(
-      '; the name contains an invisible character, so delete it and type "/articles/a/"',
+      '; the name contains an invisible character, so retype it as "/articles/a/"',
     ),
   ]);
 });

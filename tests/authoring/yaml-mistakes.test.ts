@@ -79,7 +79,7 @@ describe('curly quotes around a YAML value', () => {
     'curly quotes around a YAML value cause a warning in %s',
     (title) => {
       expect(problemsWithTitle(title)).toEqual([
-        `a.mdx:2:8: warning: the curly quotes will appear as part of the text; to remove them, write 'Sample'; to keep them, write '${title}'`,
+        `a.mdx:2:8: warning: YAML treats curly quotes as part of the text; replace them with straight quotes, as in 'Sample', or write '${title}' to keep them`,
       ]);
     },
   );
@@ -93,14 +93,16 @@ describe('curly quotes around a YAML value', () => {
 
   test('the suggested fix for a YAML value that contains a colon leaves out its curly quotes', () => {
     expect(problemsWithTitle('“Quorum: a guide”')).toEqual([
-      expect.stringContaining("put it in quotes: title: 'Quorum: a guide'"),
+      expect.stringContaining("put it in quotes, as in title: 'Quorum: a guide'"),
     ]);
   });
 
   test('curly quotes around a value in a scenario file cause a warning', () => {
     const text = LINES.with(0, 'title: “Small”').join('\n');
     expect(problemsForFiles({ 'content/scenarios/small.yaml': text })).toEqual([
-      expect.stringMatching(/^content\/scenarios\/small\.yaml:1:8: warning: the curly quotes/),
+      expect.stringMatching(
+        /^content\/scenarios\/small\.yaml:1:8: warning: YAML treats curly quotes/,
+      ),
     ]);
   });
 });
@@ -116,7 +118,7 @@ test.each(['title: A\nversion 1\nx: 2\n', 'title: A\n nodes:\n  - id: A\n'])(
 
 test('an unquoted value that is cut at "#" causes a warning', () => {
   expect(problemsWithTitle('Outage #2 explained')).toEqual([
-    `a.mdx:2:8: warning: YAML reads "#2 explained" as a comment, so the value is only "Outage"; write 'Outage #2 explained' in quotes, or add a space after "#" if you intended a comment`,
+    `a.mdx:2:8: warning: YAML reads "#2 explained" as a comment, so the value is only "Outage"; put the whole value in quotes, as in 'Outage #2 explained', or add a space after "#" if you intended a comment`,
   ]);
 });
 

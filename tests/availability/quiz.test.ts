@@ -24,7 +24,5 @@ test('the quiz answer closest to the median downtime gets different feedback fro
     'Correct.',
     'Incorrect.',
   ]);
-  expect(explanation).toContain(
-    'averages 1 h 22 min per year. Half of the years have no more than 3 min 42 s of downtime',
-  );
+  expect(explanation).toContain('averages 1 h 22 min per year. The median is 3 min 42 s');
 });

@@ -37,7 +37,7 @@ test('repeated phases share a section, and a long mount is described as log repl
   ] as const;
   const { container } = render(<DowntimeBreakdown breakdown={breakdown} />);
   expect([...container.querySelectorAll('li')].map((item) => item.textContent)).toEqual([
-    '27 s while resources could not start',
+    '27 s waiting for resources to start',
     '5 s to stop resources',
     '12 min 2 s to replay logs and mount the database',
   ]);

@@ -57,6 +57,6 @@ test('the diagnosis describes a refused move instead of giving it as a downtime'
     />,
   );
   expect(container.textContent).toContain(
-    'test failed. In your cluster, the mailbox server cannot be moved. In a correctly',
+    'In your cluster, the mailbox server cannot be moved. When the same test runs on a correctly',
   );
 });

@@ -67,7 +67,7 @@ test('the data that a recovery loses is stated once, in the headline', () => {
   simulation.seek(Number.MAX_SAFE_INTEGER);
   expect(renderNarration(simulation)).not.toContain('and you permanently lose');
   expect([...document.querySelectorAll('.headline')].at(-1)?.textContent).toMatch(
-    /^Manual recovery is required and will lose [\d,]+\smessages$/,
+    /^Manual recovery is required: [\d,]+\smessages will be lost$/,
   );
 });
 

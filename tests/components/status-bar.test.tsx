@@ -47,8 +47,10 @@ test('the status bar says when dynamic quorum has removed the vote of a running 
   const textOf = (frame: Frame): string =>
     render(<StatusBar frame={frame} outage={0} needsManualRecovery={false} />).container
       .textContent;
-  expect(textOf(frameOf('dag'))).not.toContain('Dynamic quorum');
-  expect(textOf(frameOf('dag', '5m', '0s power-off MBX3'))).toMatch(/1 of 1 vote.*Dynamic quorum/);
+  expect(textOf(frameOf('dag'))).not.toContain('dynamic quorum');
+  expect(textOf(frameOf('dag', '5m', '0s power-off MBX3'))).toMatch(
+    /1 of 1 vote.*\(dynamic quorum\)/,
+  );
 });
 
 test('the status bar of an availability group shows the votes', () => {

@@ -89,7 +89,7 @@ test('the widget opens with one year selected and links its failures to a simula
 
 test('moving the year slider to its maximum selects one of the worst years', async () => {
   renderWidget();
-  const slider = screen.getByRole('slider', { name: /^One server: select a year/ });
+  const slider = screen.getByRole('slider', { name: /^One server: simulated years/ });
   fireEvent.input(slider, { target: { value: '999' } });
   const downtimes = simulateDefaultYears(scenario).map(({ downtimeMs }) => downtimeMs);
   // Years with similar downtime share a chart column, so accept any within 10% of the worst.
@@ -176,7 +176,7 @@ test('going back from a failure link restores the settings and year, not the URL
   fireEvent.input(repairTime(), { target: { value: '5' } });
   fireEvent.change(repairTime());
   await waitForResponse();
-  fireEvent.input(screen.getByRole('slider', { name: /select a year/ }), {
+  fireEvent.input(screen.getByRole('slider', { name: /simulated years, sorted by downtime/ }), {
     target: { value: '999' },
   });
   await waitForResponse();
@@ -239,9 +239,9 @@ const detailsOf = (year: SimulatedYear | undefined) =>
 test('a crash during a cable outage is labelled as such, and its replay includes the repairs', () => {
   const year = detailsOf(simulateDefaultYears(scenario)[407]);
   const crash = year?.faults.find(({ downtimeMs }) => downtimeMs === 0);
-  expect(crash).toMatchObject({ cause: 'Server crash', outcome: 'During another outage' });
+  expect(crash).toMatchObject({ cause: 'Server crash', outcome: 'Service was already down' });
   expect(crash?.link).toMatch(/power-on.+mend/);
-  expect(year?.summary).toMatch(/1 occurred during another outage\.$/);
+  expect(year?.summary).toMatch(/1 occurred while the service was already down\.$/);
 });
 
 test.each([

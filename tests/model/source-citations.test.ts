@@ -25,14 +25,16 @@ const unitTestTitles = readdirSync(folder, { recursive: true, encoding: 'utf8' }
 const titles = [...unitTestTitles, ...goldenTitles];
 
 /**
- * Returns the strings by which a test title can cite a source: its article number, its property
- * name or its first words.
+ * Returns the strings by which a test title can cite a source: its article number, its quoted
+ * title, its property name or its first words.
  */
 function citationsFor(source: string): readonly string[] {
   const article = /\bKB (Q?\d+)/.exec(source);
   if (article) return [`KB ${article[1]}`];
   const page = /\bTechNet (\w+)/.exec(source);
   if (page?.[1] !== undefined) return [page[1]];
+  const quotedTitle = /“(.+)”/.exec(source);
+  if (quotedTitle?.[1] !== undefined) return [quotedTitle[1]];
   const property = /: (\w+)/.exec(source);
   if (property?.[1] !== undefined) return [property[1], property[1].replace(/^ClusSvc/, '')];
   return [source.split(' ').slice(0, 2).join(' ').toLowerCase()];

@@ -15,8 +15,8 @@ function frameAfter(id: string, lines: readonly string[], seconds: number): Fram
 describe('hardware', () => {
   test.each([
     ['two-of-each', 'fail array', 'the storage array is unavailable'],
-    ['two-of-each', 'hang NODE1', 'After you unfreeze it, it will use its other storage path'],
-    ['scc-two-nodes', 'hang NODE1', 'After you unfreeze it, it will still be disconnected'],
+    ['two-of-each', 'hang NODE1', 'After it unfreezes, it will use its other storage path'],
+    ['scc-two-nodes', 'hang NODE1', 'After it unfreezes, it will still be disconnected'],
   ])('explains a lost storage path in %s after "%s"', (id, fault, expected) => {
     const { messages } = runScenario(id, [`0s ${fault}`, '1s cut NODE1.path-1']);
     expect(messages('path-cut')[0]?.why).toContain(expected);

@@ -140,7 +140,7 @@ describe('explanations claim only what is documented', () => {
     const cutBothCables = ['0s cut NODE1.private', '0s cut NODE1.public'];
     const [whenIsolated] = explanationsOf({}, cutBothCables, 'quorum-defence-started');
     expect(whenIsolated).toMatch(
-      /Windows 2000 behaves, and the simulation assumes the same for Windows Server 2003/,
+      /Windows 2000 behaves this way, and Windows Server 2003 is assumed to do the same/,
     );
     const whenReachable = explanationsOf(
       { publicRole: 'client' },

@@ -123,7 +123,7 @@ describe('captions', () => {
   test('tell crash recovery from the replay queue', () => {
     const run = runOf('ccr', '0s crash information-store');
     expect(captionOf(run, /^Log replay starts/)?.why).toContain(
-      'The replay queue does not count these logs',
+      'These logs are not included in the passive copy’s replay queue length',
     );
   });
 

@@ -21,7 +21,7 @@ const breakdownOf = ({ chronicle, end }: NarratedRun): readonly string[] =>
   );
 
 test('the wait for the cluster service to restart is not attributed to an administrator', () => {
-  expect(breakdownOf(runOf('share-back-unnoticed'))[0]).toBe('60 s until recovery could start');
+  expect(breakdownOf(runOf('share-back-unnoticed'))[0]).toBe('60 s waiting for recovery to start');
 });
 
 test('a wait is attributed to an administrator only if it ends with an action', () => {
@@ -54,7 +54,7 @@ test('a wait is split at the repair if the cluster retries some time after it', 
   const run = runOf('scc-two-nodes', ['0s fail Q', '10m repair Q']);
   expect(breakdownOf(run).filter((line) => /waiting|until/.test(line))).toEqual([
     '581 s waiting for an administrator',
-    '2 s until recovery could start',
+    '2 s waiting for recovery to start',
   ]);
 });
 
@@ -71,7 +71,7 @@ test.each([
 
 test('a start that is blocked but never fails is not described as a failed attempt', () => {
   const run = runOf('ag-two-replicas', ['0s hang-service SQL1.sql', '20s wake SQL1.sql']);
-  expect(breakdownOf(run).at(-1)).toBe('12 s while resources could not start');
+  expect(breakdownOf(run).at(-1)).toBe('12 s waiting for resources to start');
 });
 
 test('the time to reassign mailboxes after an SCR activation is named and explained', () => {

@@ -147,7 +147,7 @@ test('the witness is unavailable while every booted node is outdated', () => {
   );
   expect(frame.votes?.voters.map(({ state }) => state)).not.toContain('open');
   expect(describeFrame(frame)).toContain(
-    'Witness: not locked, but SQL2 and SQL3 cannot claim it without an up-to-date cluster configuration.',
+    'Witness: not locked; SQL2 and SQL3 cannot lock it without an up-to-date cluster configuration.',
   );
 });
 

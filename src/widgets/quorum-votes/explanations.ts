@@ -78,7 +78,7 @@ function explainChanceResult(
   const survivor = partition.servers[0]?.id;
   const tie =
     failed && assignment.servers.length === 2
-      ? `Only one of the ${cluster.servers.length > 2 ? 'last ' : ''}two nodes had a vote. ${survivor} keeps quorum if it is that node. A clean shutdown of ${failed.id} would have left the vote with ${survivor}.`
+      ? `Only one of the ${cluster.servers.length > 2 ? 'last ' : ''}two nodes had a vote. ${survivor} keeps quorum only if it was the voting node. A clean shutdown of ${failed.id} would have left the vote with ${survivor}.`
       : `This partition has ${describeCount(partition.servers.length, 'running node')}, exactly half of the cluster. To prevent a tie, dynamic quorum has removed the vote from one node. If that node is in this partition, the partition loses quorum.`;
   return `${tie} By default, the cluster chooses which node loses its vote. To identify that node, run Get-ClusterNode and look for a DynamicWeight of 0.`;
 }
@@ -127,7 +127,7 @@ function explainPartition(
     const sites = describeList(['this site', ...otherSites.map((one) => `the ${one} site`)]);
     return total === 1 && votes === 1
       ? `${capitalised(sites)} are connected, and one of their nodes has the cluster’s only vote.`
-      : `${capitalised(sites)} form one partition. It has ${describeShareOfVotes(partition)}${witness ? `, including the vote of ${witness}` : ''}.`;
+      : `${capitalised(sites)} form one partition, which has ${describeShareOfVotes(partition)}${witness ? `, including the vote of ${witness}` : ''}.`;
   }
   if (partition.isTwoNodeMode && partition.servers.length === 1)
     return verdict === 'stops'

@@ -13,7 +13,7 @@ test('Selecting a simulated year lists its faults, which link to a simulation', 
   page,
 }) => {
   const years = await openYears(page);
-  const slider = years.getByRole('slider', { name: /select a year/ }).first();
+  const slider = years.getByRole('slider', { name: /simulated years, sorted by downtime/ }).first();
   const yearDetails = years.locator('.selected-year');
   const before = await yearDetails.textContent();
   // The first key press may arrive before the script has loaded.
@@ -56,7 +56,7 @@ test('Another 1,000 years can be simulated, and the worst year fits 320 and 1440
   const yearDetails = years.locator('.selected-year');
   const before = await yearDetails.textContent();
   await years
-    .getByRole('slider', { name: /select a year/ })
+    .getByRole('slider', { name: /simulated years, sorted by downtime/ })
     .first()
     .press('End');
   await expect(yearDetails).not.toHaveText(before ?? '');

@@ -74,10 +74,10 @@ describe('consistency between the components of a scenario', () => {
 
   test('IDs must be unique across all kinds of components, ignoring case', () => {
     expect(problemsWith('storage.id', 'mail')).toEqual([
-      'groups.1.id: the array already has the ID "MAIL"; choose another ID (IDs are not case-sensitive and must be unique in the scenario)',
+      'groups.1.id: the ID "MAIL" is already used by the disk array; choose another ID (IDs must be unique in the scenario and are not case-sensitive)',
     ]);
     expect(problemsWith('storage.id', 'NODE1.public')).toEqual([
-      'storage.id: a cable already has the ID "NODE1.public"; choose another ID (IDs are not case-sensitive and must be unique in the scenario)',
+      'storage.id: the ID "NODE1.public" is already used by a cable; choose another ID (IDs must be unique in the scenario and are not case-sensitive)',
     ]);
   });
 

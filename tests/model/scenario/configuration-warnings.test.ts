@@ -271,7 +271,7 @@ describe('quorum validation', () => {
   test('warns if a witness makes the total number of votes even', () => {
     const file = bestPracticeFile2008();
     expect(warningsFor({ ...file, nodes: [...file.nodes, thirdNode] })).toEqual([
-      expect.stringMatching(/^With 3 nodes, a witness .* adds no fault tolerance/),
+      expect.stringMatching(/^With 3 nodes, a witness adds no fault tolerance/),
     ]);
   });
 });

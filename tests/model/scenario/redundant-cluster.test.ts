@@ -112,7 +112,7 @@ describe('invalid hardware in a redundant cluster', () => {
     [
       'storage.disks.4.letter',
       'L:',
-      'storage.disks.4.letter: disk L1 already uses the drive letter L:; choose another letter',
+      'storage.disks.4.letter: the drive letter "L:" is already assigned to disk L1; choose another letter',
     ],
     [
       'storage.disks.2.root',
@@ -189,32 +189,32 @@ describe('invalid hardware in a redundant cluster', () => {
 
 describe('unique IDs', () => {
   test.each([
-    ['feeds.0.id', 'NODE1', 'nodes.0.id: a feed already has the ID "NODE1"'],
-    ['switches.0.id', 'Private', 'networks.0.id: a switch already has the ID "private"'],
+    ['feeds.0.id', 'NODE1', 'nodes.0.id: the ID "NODE1" is already used by a feed'],
+    ['switches.0.id', 'Private', 'networks.0.id: the ID "private" is already used by a switch'],
     [
       'switches.0.id',
       'NODE2.public-2',
-      'switches.0.id: a cable already has the ID "NODE2.public-2"',
+      'switches.0.id: the ID "NODE2.public-2" is already used by a cable',
     ],
-    ['groups.2.id', 'NODE1.path-2', 'groups.2.id: a path already has the ID "NODE1.path-2"'],
+    ['groups.2.id', 'NODE1.path-2', 'groups.2.id: the ID "NODE1.path-2" is already used by a path'],
     [
       'storage.controllers.0',
       'array',
-      'storage.controllers.0: the array already has the ID "array"',
+      'storage.controllers.0: the ID "array" is already used by the disk array',
     ],
     [
       'groups.2.resources.2.id',
       'CONTROLLER-B',
-      'groups.2.resources.2.id: a controller already has the ID "CONTROLLER-B"',
+      'groups.2.resources.2.id: the ID "CONTROLLER-B" is already used by a controller',
     ],
     [
       'witness',
       { id: 'mail1', network: 'public' },
-      'groups.1.id: the witness already has the ID "MAIL1"',
+      'groups.1.id: the ID "MAIL1" is already used by the witness',
     ],
   ])('rejects %s set to %j', (path, value, message) => {
     expect(problemsWith(path, value, largeFile())).toContain(
-      `${message}; choose another ID (IDs are not case-sensitive and must be unique in the scenario)`,
+      `${message}; choose another ID (IDs must be unique in the scenario and are not case-sensitive)`,
     );
   });
 

@@ -44,6 +44,6 @@ test('the ID "link" is reserved in a scenario with sites', () => {
   const file = withValue(validFile(), 'networks.0.id', 'Link');
   expect(problemsWith('title', 'x', file)).toEqual([]);
   expect(problemsWith('sites', sites, file)).toEqual([
-    'networks.0.id: the link between the sites already has the ID "Link"; choose another ID (IDs are not case-sensitive and must be unique in the scenario)',
+    'networks.0.id: the ID "Link" is already used by the link between the sites; choose another ID (IDs must be unique in the scenario and are not case-sensitive)',
   ]);
 });

@@ -63,6 +63,6 @@ test('the message for a forced failover says that missing transactions remain un
   const { execution } = runAvailabilityGroup([...SITE_LOSS_ACTIONS, '6m force-failover SQL3.sql']);
   const forced = execution.occurrences.find(({ kind }) => kind === 'failover-forced');
   expect(forced && sentenceFor(execution.run.plan, forced).why).toMatch(
-    /last 50 committed transactions\. .* recover it first, because resuming replication discards it/,
+    /last 50 committed transactions\. .* Recover that data before you resume replication, or it will be discarded/,
   );
 });

@@ -180,7 +180,11 @@ test('a design that matches only as part of a pair is ruled out only on its own'
   const recommendation = recommendDesigns({ alone: 'server', lost: 'newest' }, table);
   expect(recommendation.others).toContainEqual(['scc', 'scr']);
   for (const design of ['scc', 'scr'] as const)
-    expect(describeExclusion(recommendation, design)).toContain('requirements on its own.');
-  expect(describeExclusion(recommendation, 'lcr')).toContain('Does not meet your requirements.');
+    expect(describeExclusion(recommendation, design)).toContain(
+      'combine this design with another one.',
+    );
+  expect(describeExclusion(recommendation, 'lcr')).toContain(
+    'therefore does not meet your requirements.',
+  );
   expect(describeExclusion(recommendation, 'ccr')).toBe('');
 });

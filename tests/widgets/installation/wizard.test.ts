@@ -240,7 +240,7 @@ test.each([
   ['__proto__:2', 'is not an installation setting'],
   ['disks:left,disks:both', 'twice'],
   ['networks:1,public:client', 'No network carries heartbeats'],
-  ['quorum:shared,path:Q', 'cannot be stored on drive Q, because'],
+  ['quorum:shared,path:Q', 'assigned to drive Q, which does not exist'],
   ['name:<b>,disks:left', '“<b>” is not a valid server name'],
   ['name:NODE1', 'NODE1 is already in use'],
   ['address:10.0.0.11', 'already used by NODE1'],

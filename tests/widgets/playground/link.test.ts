@@ -43,7 +43,7 @@ describe('links to a cluster', () => {
     ['ag-5-4-third', /2 to 8 nodes, but this cluster has 9/],
     ['ag-99999999999-none', /2 to 8 nodes/],
     ['ag-1-none', /2 to 8 nodes/],
-    ['ag-1-1-1-third', /up to 2 sites/],
+    ['ag-1-1-1-third', /has 3 sites, but the playground supports up to 2/],
     ['ag-0-2-third', /first site needs at least one node/],
     ['ag-2', /not a complete cluster/],
     ['oracle-2-none', /“oracle” is not a known workload/],
@@ -154,9 +154,12 @@ describe('designs', () => {
   });
 
   test.each([
-    [{ scenario: 'ccr', nodes: 3, parameters: {} }, /number of nodes cannot be changed/],
+    [{ scenario: 'ccr', nodes: 3, parameters: {} }, /always has 2 nodes/],
     [{ scenario: 'dag', nodes: 9, parameters: {} }, /from 2 to 8/],
-    [{ scenario: 'dag', parameters: { heartbeatPeriod: 1 } }, /Heartbeat interval \(ms\) must be/],
+    [
+      { scenario: 'dag', parameters: { heartbeatPeriod: 1 } },
+      /“Heartbeat interval \(ms\)” must be/,
+    ],
     [
       { scenario: 'dag', parameters: { leaseTimeout: 20_000 } },
       /no parameter named “leaseTimeout”/,

@@ -57,15 +57,21 @@ test('the explanation names the site of a witness that votes for nodes in anothe
     initialQuorumState({ servers: ['first', 'first'], witness: 'second', product: 'mongodb' }),
   );
   expect(first?.text).toBe('First site (3 votes): has quorum');
-  expect(first?.why).toContain('2 running nodes and the vote of the arbiter in the second site');
+  expect(first?.why).toContain(
+    '2 running nodes and also has the vote of the arbiter in the second site',
+  );
   expect(second?.why).toBe(
     'This site has no nodes. The arbiter is still available, and its vote counts towards another site’s total.',
   );
 });
 
 test.each<[SiteLocation, QuorumAction[], RegExp]>([
-  ['third', [], /all 5 votes\. This count includes the vote of the witness in the third site\.$/],
-  ['third', [cut], /^This site has 2 running nodes and the vote of the witness in the third site/],
+  ['third', [], /all 5 votes, including the vote of the witness in the third site\.$/],
+  [
+    'third',
+    [cut],
+    /^This site has 2 running nodes and also has the vote of the witness in the third site/,
+  ],
   ['second', [cut, off(2)], /^This site has 1 running node, but NODE1 cannot vote\. /],
   ['first', [off(1), off(2)], /powered off\.$/],
   [
@@ -85,7 +91,7 @@ test.each<[number, SiteLocation | null, QuorumAction[], string | undefined]>([
   [4, 'third', [off(1), off(2)], 'NODE2. To keep the total odd, the witness gets a vote.'],
   [4, 'second', [cut], 'NODE1 and NODE2.'],
   [4, 'third', [noWitness], 'the witness. To keep the total odd, one node loses its vote.'],
-  [4, null, [off(1)], 'NODE1. The remaining nodes all get a vote.'],
+  [4, null, [off(1)], 'NODE1. Every remaining node now has a vote.'],
   [
     4,
     'first',
@@ -135,7 +141,7 @@ test('connected sites show a range if either could have the node without a vote'
 test('a total of one vote is described in the singular', () => {
   const twoNodes = stateAfter(2, null, []);
   expect(quorumSubheading(twoNodes)).toBe('1 of 1 vote available, 1 needed');
-  expect(explainQuorumPerSite(twoNodes)[0]?.why).toContain('The cluster has only one vote');
+  expect(explainQuorumPerSite(twoNodes)[0]?.why).toContain('has the cluster’s only vote');
   expect(quorumSubheading(stateAfter(1, null, [off(1)]))).toContain('1 of 1 vote in');
 });
 
@@ -157,13 +163,13 @@ test.each<[SiteLocation | null, QuorumAction[]]>([
 test('the vote count is uncertain if the failed node might have been the one without a vote', () => {
   const state = stateAfter(4, null, [off(1)]);
   expect(quorumSubheading(state)).toBe('Before recalculation: 2 or 3 of 3 votes, 2 needed');
-  expect(explainQuorumPerSite(state)[1]?.why).toContain('have at least 2 of the 3 votes');
+  expect(explainQuorumPerSite(state)[1]?.why).toContain('has at least 2 of the 3 votes');
 });
 
 test('the last running node of a larger cluster is not described as half of the cluster', () => {
   const [, second] = explainQuorumPerSite(stateAfter(4, null, [off(1), off(2), off(3)]));
   expect(second?.why).toMatch(
-    /^Only one of the last two nodes had a vote, so NODE4 .* If NODE3 had been shut down/,
+    /^Only one of the last two nodes had a vote\. NODE4 .* A clean shutdown of NODE3/,
   );
 });
 
@@ -221,17 +227,17 @@ test.each<[SiteLocation[], QuorumAction[], string]>([
   [
     ['first', 'first', 'second', 'second'],
     [cut, off(1), force('second')],
-    'NODE3 and NODE4. Because you forced quorum, those nodes run as a separate cluster.',
+    'NODE3 and NODE4 run as a separate cluster. The original cluster kept quorum and no longer counts their votes.',
   ],
   [
     ['first', 'first', 'second'],
     [cut, force('second')],
-    'NODE3. Because you forced quorum, that node runs as a separate cluster.',
+    'NODE3 runs as a separate cluster. The original cluster kept quorum and no longer counts this node’s vote.',
   ],
   [
     ['first', 'first', 'second', 'third'],
     [cut, { kind: 'third-link', isCut: true }, force('second'), force('third')],
-    'NODE3 and NODE4. Because you forced quorum, those nodes run as separate clusters.',
+    'NODE3 and NODE4 run as separate clusters. The original cluster kept quorum and no longer counts their votes.',
   ],
 ])(
   'a split-brain names the nodes that are no longer counted: %j, %j',
@@ -240,6 +246,6 @@ test.each<[SiteLocation[], QuorumAction[], string]>([
       { actions },
       { servers, witness: 'first', product: 'windows-today' },
     );
-    expect(describeVoters(state)).toContain(`no longer counts ${ending}`);
+    expect(describeVoters(state)).toContain(`Because you forced quorum, ${ending}`);
   },
 );

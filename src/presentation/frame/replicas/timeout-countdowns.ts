@@ -68,7 +68,7 @@ export function timeoutCountdownView(
     id,
     name: TIMEOUT_NAMES[id],
     look: closedOn ? 'idle' : dialState,
-    says: closedOn ? `${closedOn} ended the session` : statusText,
+    says: closedOn ? `closed by ${closedOn}` : statusText,
     // Rounded like the time of the expiry, but never to 0 while the timeout is still running.
     seconds: left > 0 ? Math.max(1, Math.round(left / 1_000)) : 0,
     left: Math.round((left / allowance) * 1_000) / 1_000,
