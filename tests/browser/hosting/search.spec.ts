@@ -58,7 +58,7 @@ test('a reader searches from an article', async ({ page }) => {
     await dialogOf(page).getByRole('searchbox').fill('quorrum');
     await expect(status).toHaveText(/^\d+ results for “quorum”/);
     await dialogOf(page).getByRole('searchbox').fill('quorum zebra');
-    await expect(status).toHaveText(/^\d+ results for some of your search terms/);
+    await expect(status).toHaveText(/^\d+ partial matches/);
     await dialogOf(page).getByRole('searchbox').fill('zebra');
     await expect(status).toHaveText(/^No results\./);
     await dialogOf(page).getByRole('searchbox').fill('');

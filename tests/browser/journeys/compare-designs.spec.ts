@@ -14,7 +14,7 @@ test('Choosing requirements filters the cluster designs and updates the URL, and
   await expect(page.getByText('This is the simplest design').first()).toBeVisible();
   await expect(page).toHaveURL(/#needs=alone:server,lost:newest$/);
   await expect(page.locator('#scc')).toContainText(
-    'Does not meet your combine this design with another one. If both the database disk and the log disk fail',
+    'If both the database disk and the log disk fail, everything since the last surviving backup may be lost. To meet your requirements, combine this design with another one.',
   );
   await test.step('the answers and the linked design survive a reload', async () => {
     await page.locator('th[data-design="scc"] a').click();

@@ -109,7 +109,7 @@ test('The entered text is restored after opening a simulation and navigating bac
   await test.step('only the event IDs of an added file are restored', async () => {
     const row = 'Critical,9/14/2026 3:05:30 AM,Microsoft-Windows-FailoverClustering,1135,None';
     const file = { name: 'London.csv', mimeType: '', buffer: Buffer.from(row) };
-    const restoredNotice = page.getByText('based only on the event IDs in those logs');
+    const restoredNotice = page.getByText('Only their event IDs were kept');
     await page.getByLabel('Log files').setInputFiles(file);
     await expect(page.locator('.matched-events')).toContainText('1135');
     await page.goto('accessibility/');

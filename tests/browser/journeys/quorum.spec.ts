@@ -63,7 +63,7 @@ test('The reader guesses which site loses quorum, sees the result and forces quo
   await expect(headline).toHaveText('The first site keeps quorum');
   await votes.getByLabel('Cluster product').selectOption('etcd');
   await expect(votes).toContainText('Rejects writes and may return stale data');
-  await expect(votes.getByRole('group', { name: 'No witness' })).toBeVisible();
+  await expect(votes.getByRole('group', { name: 'Witness (not used)' })).toBeVisible();
   await expect(votes).toContainText('survives 1 failure, the same as a cluster with 3 nodes.');
   for (const width of [320, 1440]) {
     await page.setViewportSize({ width, height: 900 });

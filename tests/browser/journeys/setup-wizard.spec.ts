@@ -88,7 +88,7 @@ test('A reader installs a cluster that survives a power-off but fails a planned 
   const verdictHeading = player.root.locator('.diagnosis .heading');
   await player.button('Find the cause').press('Enter');
   await expectUncovered(verdictHeading);
-  await expect(player.root).toContainText('The “Move the mailbox server to NODE2” test failed.');
+  await expect(player.root).toContainText('This test failed: “Move the mailbox server to NODE2”.');
   await player.clickUntilVisible(
     player.button(/^Cluster domain account/),
     player.root.getByText('This step did not cause the failure'),

@@ -92,7 +92,9 @@ test('A reader cuts the cluster link, replays the fault with other settings and 
     for (const width of [320, 360]) {
       await page.setViewportSize({ width, height: 640 });
       await keepalived.getByRole('button', { name: 'Freeze NODE1 for 6 s' }).press('Enter');
-      await expect(keepalived).toContainText('NODE1 did not detect the failover');
+      await expect(keepalived).toContainText(
+        'NODE1 does not know that NODE2 took over the IP address',
+      );
       const maxHeight = await height();
       await keepalived.getByRole('button', { name: 'Previous step' }).press('Enter');
       await expect(keepalived).toContainText('NODE2 misses three VRRP advertisements');
