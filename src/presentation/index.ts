@@ -95,3 +95,4 @@ export { timelineStepsAfterFirstAction, buildWaterfallChartBars } from './waterf
 export type { WaterfallBar } from './waterfall-chart.ts';
 export { witnessIntervalsOf } from './witness-intervals.ts';
 export { repeatedRetriesOf } from './repeated-retries.ts';
+export { withUnitsSpelledOut } from './spelled-out-units.ts';

@@ -104,7 +104,7 @@ test('changing a parameter starts a new run that can be compared with the previo
 
 test('a changed parameter recalculates each reading for its own run, and other mentions of it', async () => {
   await openArticle(`${ARTICLE}
-    <output id="total" data-in="test" data-reading="outage" data-begins="power-off NODE1">45 s</output>
+    <output id="total" data-in="test" data-reading="outage" data-begins="power-off NODE1">45 seconds</output>
     <span id="owner" class="reading-fixed" data-in="test" data-value="service" data-run="pull-the-plug" data-after="47000">online</span>
     <span id="other" class="reading-fixed" data-in="test" data-value="owner" data-run="planned-move">NODE2</span>
     <a id="mention" class="parameter" data-in="test" href="/parameters/#missedHeartbeatsUntilNodeDown">6</a>`);
@@ -114,11 +114,11 @@ test('a changed parameter recalculates each reading for its own run, and other m
     );
   // A total shows its final value even while its run is playing.
   await click(inlineButton('pull the plug'));
-  expect(texts()).toEqual(['45 s', 'online', 'NODE2', '6']);
+  expect(texts()).toEqual(['45 seconds', 'online', 'NODE2', '6']);
   await selectValue(find('select.parameter') as HTMLSelectElement, '10');
-  expect(texts()).toEqual(['45 s → 50 s', 'online → recovering', 'NODE2', '10']);
+  expect(texts()).toEqual(['45 seconds → 50 seconds', 'online → recovering', 'NODE2', '10']);
   await click(find('.parameter-undo'));
-  expect(texts()).toEqual(['45 s', 'online', 'NODE2', '6']);
+  expect(texts()).toEqual(['45 seconds', 'online', 'NODE2', '6']);
 });
 
 test('a parameter dropdown contains only values, and the link to its source is outside it', async () => {

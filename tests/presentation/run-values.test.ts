@@ -81,5 +81,5 @@ test('when an article asks for values at a given time, the owner node is the one
   expect([
     calculateInlineRunValue('owner', runReference).text,
     calculateInlineRunValue('outage', runReference).text,
-  ]).toEqual(['NODE1', '45 s']);
+  ]).toEqual(['NODE1', '45 seconds']);
 });

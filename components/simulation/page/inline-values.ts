@@ -6,6 +6,7 @@ import {
   narrateRun,
   parseShareLink,
   buildWaterfallChartBars,
+  withUnitsSpelledOut,
 } from '#presentation';
 import type { RunMetricName } from '#presentation';
 import type { SimulationStore } from '#stores';
@@ -31,11 +32,8 @@ function readingUpdater(element: HTMLElement): (plan: Plan) => void {
     if (!scripted) return;
     const narratedRun = narrateRun({ plan, actions: actionsOfScriptedRun(plan, scripted) });
     const delay = after === undefined ? undefined : Number(after);
-    showValue(
-      element,
-      original,
-      runMetricForDisplay(metricNameOf(element), narratedRun, delay).text,
-    );
+    const { text } = runMetricForDisplay(metricNameOf(element), narratedRun, delay);
+    showValue(element, original, withUnitsSpelledOut(text));
   };
 }
 

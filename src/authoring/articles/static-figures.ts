@@ -1,6 +1,11 @@
 import { DurationError, LIMITS, parseDuration, describeCount } from '#model';
 import type { Instant, Milliseconds, Plan } from '#model';
-import { runMetricForDisplay, describeElapsedTime, buildWaterfallChartBars } from '#presentation';
+import {
+  runMetricForDisplay,
+  withUnitsSpelledOut,
+  describeElapsedTime,
+  buildWaterfallChartBars,
+} from '#presentation';
 import type { Frame, RunMetricName, NarratedRun } from '#presentation';
 import { catchErrorMessage, unknownNameProblems } from '../problems.ts';
 import type { Problem } from '../problems.ts';
@@ -36,7 +41,8 @@ export function calculateInlineRunValue(
   { at, ...reference }: ScriptedRunReference & { readonly at?: string | undefined },
 ): ReturnType<typeof runMetricForDisplay> & { readonly after: Milliseconds | undefined } {
   const after = at === undefined ? undefined : parseTimeAfterFirstAction(at);
-  return { ...runMetricForDisplay(name, executeReferencedRun(reference).run, after), after };
+  const value = runMetricForDisplay(name, executeReferencedRun(reference).run, after);
+  return { ...value, text: withUnitsSpelledOut(value.text), after };
 }
 
 /** Returns the cluster diagram's data at a time in a simulation run, and the formatted time. */

@@ -23,6 +23,7 @@ import {
   describeOutcome,
   transcriptOf,
   buildWaterfallChartBars,
+  withUnitsSpelledOut,
 } from '#presentation';
 import { relativeUrl } from '../urls.ts';
 import { lastModifiedOf } from '../articles.ts';
@@ -86,10 +87,8 @@ function parameterMarkdown(
 ): string {
   const name = attributes['of'] ?? '';
   if (!isParameterName(name)) throw new Error(`there is no parameter ${name}`);
-  return formatParameterWithUnit(
-    PARAMETER_REGISTRY[name].unit,
-    articleParameterValue(simulationIndex, name, attributes['simulation']),
-  );
+  const value = articleParameterValue(simulationIndex, name, attributes['simulation']);
+  return withUnitsSpelledOut(formatParameterWithUnit(PARAMETER_REGISTRY[name].unit, value));
 }
 
 function staticDiagramMarkdown(

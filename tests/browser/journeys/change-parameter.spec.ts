@@ -18,7 +18,7 @@ for (const deviceTag of ['@desktop', '@phone @deep'])
 
     await parameter.selectOption('20');
     await expect(detection).toHaveText('6.7 s → 24 s');
-    await expect(outage).toHaveText('45 s → 1 min 2 s');
+    await expect(outage).toHaveText('45 seconds → 1 minute 2 seconds');
     await player.slider.press('End');
     await expect(player.root.locator('.outage')).toContainText('1:02');
     await expect(player.narration.locator('.downtime-bar b').first()).toHaveText('24 s');
@@ -35,5 +35,5 @@ for (const deviceTag of ['@desktop', '@phone @deep'])
     await parameter.selectOption('2');
     await player.button('Undo change').press('Enter');
     await expect(parameter).toHaveValue('6');
-    await expect(outage).toHaveText('45 s');
+    await expect(outage).toHaveText('45 seconds');
   });

@@ -99,9 +99,9 @@ describe('the Markdown export', () => {
   });
 
   test('the Markdown export replaces an inline simulation result with its value', () => {
-    expect(exportedBody('After <Reading of="outage" />.')).toBe(`After ${outage}.\n`);
+    expect(exportedBody('After <Reading of="outage" />.')).toBe('After 45 seconds.\n');
     expect(exportedBody(`After <Reading of="outage" run="${scriptedRun.id}" />.`)).toBe(
-      `After ${outage}.\n`,
+      'After 45 seconds.\n',
     );
     const otherScenarioValue =
       '<Reading of="logs-lost" run="lose-the-office" scenario="scr-slow-link" />';
@@ -143,7 +143,7 @@ describe('the Markdown export', () => {
   });
 
   test('the Markdown export replaces a parameter with its value and unit', () => {
-    expect(exportedBody('Every <Parameter of="heartbeatPeriod" />.')).toBe('Every 1.2 s.\n');
+    expect(exportedBody('Every <Parameter of="heartbeatPeriod" />.')).toBe('Every 1.2 seconds.\n');
   });
 
   test('the Markdown export replaces a simulation link or a glossary term with plain text', () => {
