@@ -55,7 +55,7 @@ function showMatchSummary(
   element
     .querySelector('summary small')
     ?.replaceChildren(
-      `This cause would explain ${describeEvidenceList(matched, inferred)}.${confirmationHint}`,
+      `This could be the cause of ${describeEvidenceList(matched, inferred)}.${confirmationHint}`,
     );
 }
 

@@ -33,7 +33,7 @@ function Recommendations({
     return (
       <p>
         {rows.some(isLasting)
-          ? 'No changes are recommended. Each simulated change either still required a manual recovery or made another outage worse.'
+          ? 'No changes are recommended. With each change that was simulated, this failure still needed manual recovery, or a different failure caused a worse outage.'
           : 'The cluster already survives every simulated failure, so no changes are needed.'}
       </p>
     );

@@ -258,7 +258,7 @@ export function FreezeDurationAxis(props: FreezeAxisProps): VNode {
           <p class="tips">
             {thresholds
               ? 'Try different durations to see where the outcome changes.'
-              : 'This run uses a setting that you changed. Moving the slider undoes that change.'}
+              : 'You changed a setting for this run. Moving the slider starts a new run with the original settings.'}
           </p>
         ) : (
           <>

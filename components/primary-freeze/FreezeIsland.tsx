@@ -136,7 +136,7 @@ const finalStatusOf = ({ kind, primary }: FreezeOutcome, group: string): FinalRe
   tone: kind === 'moves' ? 'online' : 'pending',
   label: [
     OUTCOME_DESCRIPTIONS[kind](primary, group),
-    kind === 'pause' ? 'clients stayed connected' : 'all clients were disconnected',
+    kind === 'pause' ? 'clients stay connected' : 'all clients are disconnected',
   ],
 });
 

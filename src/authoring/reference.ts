@@ -71,7 +71,7 @@ export const RUN_METRIC_DESCRIPTIONS: Readonly<Record<RunMetricName, string>> = 
     'The service status that clients see: "online", "degraded" (some databases are unavailable), "recovering" (resources are starting, but no database is available yet) or "down". If clients cannot reach the server, the status is always "down".',
   instant: 'The time since the first action, in the format m:ss or h:mm:ss.',
   'copy-status':
-    'The status of the passive copy, as reported by Get-StorageGroupCopyStatus. If the scenario has several passive copies, the status of the first copy is shown.',
+    'The status of the passive copy, as reported by Get-StorageGroupCopyStatus. If the scenario has several passive copies, the status of the first copy in the scenario file is shown.',
   'copy-queue':
     'The copy queue length: the number of closed logs that have not yet been copied and inspected.',
   'replay-queue':

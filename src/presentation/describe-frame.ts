@@ -74,7 +74,7 @@ const describeDatabases = (
 
 function describeHost({ isHeld, name }: ClusteredServerView, host: string): string {
   if (name === host) return `${isHeld ? host : 'No server'} hosts the mailboxes`;
-  return `${isHeld ? host : 'No node'} runs ${name}`;
+  return isHeld ? `${host} runs ${name}` : `${name} is not running on any node`;
 }
 
 /** Returns the text alternative of the cluster diagram, for screen readers. */

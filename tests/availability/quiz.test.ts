@@ -13,14 +13,14 @@ test.each([
     const { answers, explanation } = buildDowntimeQuiz({ minutesAYear, medianMs: 0 });
     const correct = answers.filter(({ feedback }) => feedback === 'Correct.');
     expect(correct.map(({ label }) => label)).toEqual([expected]);
-    expect(explanation).toContain(`The closest answer is ${expected}.`);
+    expect(explanation).toContain(`The best estimate is ${expected}.`);
   },
 );
 
 test('the quiz answer closest to the median downtime gets different feedback from the other answers', () => {
   const { answers, explanation } = buildDowntimeQuiz({ minutesAYear: 82.1, medianMs: 222_000 });
   expect(answers.map(({ feedback }) => feedback)).toEqual([
-    'Your answer is close to the downtime in a typical year (the median), but not to the long-term average.',
+    'Incorrect. Your answer is close to the downtime in a typical year (the median), but the question asks for the average.',
     'Correct.',
     'Incorrect.',
   ]);

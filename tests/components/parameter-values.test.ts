@@ -28,5 +28,5 @@ test('a default is not listed for a version on which the parameter has no effect
 test('long durations are given in days, and special values by name', () => {
   expect(formatParameterRange('quarantineDuration')).toBe('1 s to about 49.7 days');
   expect(formatParameterRange('backupAge')).toBe('0 s to 365 days');
-  expect(formatParameterValue('quietLogReading', 1)).toBe('option 1');
+  expect(formatParameterValue('quietLogReading', 1)).toBe('1 (last write)');
 });

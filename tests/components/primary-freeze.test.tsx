@@ -19,7 +19,7 @@ test('the outcome bands are hidden while a shared run changes a timeout', async 
   );
   await waitFor(() => expect(container.textContent).toContain('AG1 restarts on SQL1'));
   expect(container.querySelector('.outcome-row, .timeout-markers')).toBeNull();
-  expect(container.textContent).toContain('This run uses a setting that you changed');
+  expect(container.textContent).toContain('You changed a setting for this run');
 
   fireEvent.input(getByLabelText('Freeze duration', { selector: 'input' }), {
     target: { value: 30 },

@@ -43,7 +43,7 @@ test.each([
   ['2 none windows-today lose-one-server', 'Quorum: 1 of 1 (one node has no vote)'],
   [
     '4 none windows-today lose-one-server',
-    'Quorum: 2 of 3 (before the votes were recalculated; one node had no vote)',
+    'Quorum: 2 of 3 (before recalculation, when one node had no vote)',
   ],
 ])('the vote bar says when its boxes are not the current votes: %s', (sequence, label) => {
   const { container } = render(<VoteBar quorumState={runQuorumActionSequence(sequence)} />);

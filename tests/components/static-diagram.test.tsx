@@ -24,7 +24,7 @@ test('a static diagram and its alternative text show the powered-off node and th
   const beforeDetection = renderStillAt('3s');
   expect(beforeDetection.poweredOffNode).toBe(POWERED_OFF_TEXT);
   expect(beforeDetection.disks).toBe('Quorum owner: NODE1');
-  expect(beforeDetection.altText).toContain('No node runs EXMBX.');
+  expect(beforeDetection.altText).toContain('EXMBX is not running on any node.');
 
   const afterFailover = renderStillAt('+25s');
   expect(afterFailover.poweredOffNode).toBe(POWERED_OFF_TEXT);

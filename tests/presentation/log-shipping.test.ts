@@ -86,7 +86,7 @@ test('the CCR failover caption describes each case: database cannot mount, plann
   );
   const damaged = run('9m damage-log SG1', '10m move EXMBX NODE2').execution;
   expect(dataLossIn(frameOfExecution(damaged, parseDuration('11m'))).caption).toBe(
-    'NODE2 copies the remaining usable logs',
+    'NODE2 copies the remaining undamaged logs',
   );
   expect(captionAt('1m power-off NODE2', '2m')).toBe('NODE2 cannot currently take over from NODE1');
 });

@@ -35,7 +35,7 @@ export function ReplicaStatus({
     tone: takesWrites ? 'online' : 'failed',
     label: replicas.words,
   };
-  const outageLabel = needsManualRecovery ? 'downtime so far' : 'without writes';
+  const outageLabel = needsManualRecovery ? 'downtime so far' : 'unable to write';
   return (
     <div
       class="status"

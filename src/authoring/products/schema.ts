@@ -182,7 +182,7 @@ export const PRODUCT_TOPIC_SCHEMA = strictMappingSchema('a topic', {
 
 /** The keys of each mapping and their descriptions, for the author guide. */
 export const PRODUCT_FILE_KEYS = {
-  'Product keys': describeSchemaKeys(PRODUCT_SCHEMA),
+  'Top-level keys': describeSchemaKeys(PRODUCT_SCHEMA),
   'Answer keys': describeSchemaKeys(ANSWER_SCHEMA),
   'Timing keys': describeSchemaKeys(TIMING_SCHEMA),
   'Command keys': describeSchemaKeys(COMMAND_SCHEMA),

@@ -172,7 +172,7 @@ export class ArticleWriter {
       .filter(([name, id]) => name !== id && !this.#reportedSpellings.has(name))
       .map(([name, id]): ImportWarning => ({
         message: MERGED_TOPIC_MESSAGE,
-        detail: `${name}: ${id}`,
+        detail: `"${name}" was changed to "${id}"`,
       }));
     for (const { detail } of mergeWarnings)
       this.#reportedSpellings.add(detail?.split(': ')[0] ?? '');

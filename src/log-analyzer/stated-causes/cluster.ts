@@ -106,7 +106,7 @@ export const CLUSTER_CAUSES: StatedCauses = {
     level: 'failure',
     message:
       /node is not a possible owner of the (?:resource|group)|error_host_node_not_(?:resource|group)_owner/,
-    title: 'The node either does not own the resource or is not allowed to host it',
+    title: 'The node is not an owner of the resource or group',
     meaning:
       'An operation on a resource or group failed. Either the node is not the current owner, or it is not on the list of possible owners.',
     nextStep:

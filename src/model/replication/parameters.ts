@@ -42,7 +42,7 @@ export const replicationParameters = {
     unit: 'count',
     default: 1,
     range: [1, 3],
-    valueNames: { 1: 'option 1', 2: 'option 2', 3: 'option 3' },
+    valueNames: { 1: '1 (last write)', 2: '2 (first write)', 3: '3 (log creation)' },
     confidence: 'documented',
     source: SOURCES.lostLogResilience,
     note: 'Exchange closes an idle log when a timer expires. Sources disagree about when the timer starts, so this parameter has three values. With 1, the timer starts at the last write to the log, as Microsoft documents. With 2, it starts at the first write, as T. McMichael of Microsoft described in 2009. With 3, it starts when the log is created, as in the current Exchange database engine, which checks the timer every 10 s.',

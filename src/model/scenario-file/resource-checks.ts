@@ -176,7 +176,7 @@ const checkStartFault: ResourceCheck = ({ file, resource, path }) => {
   if (refuses?.reason === undefined || type === undefined || file.profile === undefined) return [];
   const reasons: readonly string[] = startFaultReasonsFor(type, file.profile);
   const remedy = reasons.length > 0 ? suggestOneOf(reasons) : 'remove the key';
-  const message = `the "refuses" key of this "${type}" resource cannot be set to "${refuses.reason}" in the "${file.profile}" profile; ${remedy}`;
+  const message = `the ${file.profile} profile does not support "refuses: ${refuses.reason}" for ${type} resources; ${remedy}`;
   const keyPath = [...path, 'refuses'];
   return [
     ...checkReferences([...keyPath, 'on'], refuses.on, 'node', idsIfAllValid(file.nodes)),

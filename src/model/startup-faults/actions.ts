@@ -37,7 +37,7 @@ function preventStart(context: RunContext, { part, option, on }: NodeScopedActio
   if (reason === undefined)
     return createRefusal(
       'other-reason',
-      `This fault type is not available for ${name} on this version of Windows. Use the "${reasons.join('" or "')}" fault type instead.`,
+      `The "${option ?? defaultReason}" option is not available for ${name} on this version of Windows. Use "${reasons.join('" or "')}" instead.`,
     );
   const onlyNode = on ?? null;
   if (

@@ -81,7 +81,7 @@ export const START_FAULT_DEFINITIONS = {
     injectPhrase: (name) => `make ${name} fail at startup`,
     repairPhrase: (name) => `let ${name} start normally`,
     latentExplanation: 'The fault has no effect until the next time the service starts.',
-    failureExplanation: 'The service stops immediately after it starts.',
+    failureExplanation: 'The service starts but fails immediately, because of the simulated fault.',
     windowsEventIds: [],
   },
   hangs: {

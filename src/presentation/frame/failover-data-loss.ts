@@ -65,7 +65,7 @@ export function failoverDataLossOf(
       : { caption: `${passive} cannot currently use its copy`, loss: null };
   if (waits !== null) return lossIfUsable(`If you forced ${passive} to mount the database now`);
   if (awaited !== null && canReadActiveLogs(context).holds) {
-    const outcome = replicationStateOf(context).damaged ? 'usable logs' : 'logs: no data loss';
+    const outcome = replicationStateOf(context).damaged ? 'undamaged logs' : 'logs: no data loss';
     return { caption: `${passive} copies the remaining ${outcome}`, loss: null };
   }
   if (awaited !== null || active.system.value !== 'up')

@@ -26,7 +26,7 @@ const DATA_LOSS_ORDER: readonly DataLossLevel[] = ['nothing', 'newest', 'backup'
 
 const RECOVERY_DESCRIPTIONS: Readonly<Record<RecoveryType, string>> = {
   itself: 'the service recovers automatically',
-  hand: 'an administrator must restore the service',
+  hand: 'recovery needs an administrator',
   repair: 'the service stays down until the fault is repaired',
   never: 'the service does not recover',
 };

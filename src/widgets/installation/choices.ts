@@ -85,7 +85,7 @@ const CHOICE_DEFINITIONS = {
     choice: 'Preventing the cluster from using the private network',
     verdict: 'risky',
     why: 'Heartbeats should use two networks, but in this configuration they use only the public network. That network is a single point of failure.',
-    revealedBy: 'NODE1’s network cable is disconnected',
+    revealedBy: 'NODE1’s public network cable is disconnected',
     sources: ['kb258750', 'roles'],
     basis: 'model',
   },
@@ -235,7 +235,7 @@ const CHOICE_DEFINITIONS = {
     basis: 'assumed',
   },
   'far-directory': {
-    choice: 'Rerunning Setup after it fails to find the computer account',
+    choice: 'Rerunning Setup after it fails to find the mailbox server’s computer account',
     verdict: 'fine',
     why: 'Setup times out after about 60 seconds if the new computer account has not yet replicated to the domain controller that Setup uses. Wait for Active Directory replication to finish, and then run “Setup.com /NewCms” again. You do not need to reinstall the Mailbox role.',
     sources: ['accounts'],

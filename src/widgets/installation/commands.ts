@@ -54,7 +54,7 @@ function mailboxServerCommands({
   return [
     INSTALL_MAILBOX_ROLE,
     `Setup.com /NewCms /CMSName:${name} /CMSIPAddress:${address} /CMSSharedStorage /CMSDataPath:${dataPath}`,
-    'rem After you add the disk dependencies, use the Exchange Management Shell to move the logs',
+    'rem After you add the disk dependencies, use the Exchange Management Shell to move the transaction logs',
     `Move-StorageGroupPath "${name}\\First Storage Group" -LogFolderPath L:\\${name} -SystemFolderPath L:\\${name}`,
   ];
 }

@@ -276,7 +276,7 @@ export const REVIEW_STEP: WizardStep = {
         {
           value: 'left',
           label: 'Make no changes',
-          detail: 'keep the groups as Setup created them',
+          detail: 'keep the disks and dependencies as Setup configured them',
           summary: 'disks left in Cluster Group',
           choice: 'finish',
           fixLabel: 'Move the disks and add dependencies',

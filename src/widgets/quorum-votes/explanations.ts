@@ -71,7 +71,7 @@ function explainChanceResult(
     return 'With Corosync’s “two_node” option, both nodes keep quorum, and each tries to fence (power off) the other. The faster node stays online.';
   const voterCount = partition.servers.length - nonVotersIn(partition, assignment).length;
   if (voterCount * 2 !== assignment.servers.length)
-    return 'This partition might not have enough votes for quorum. An earlier failure split the voting nodes exactly in half, and the result depends on which half kept quorum.';
+    return 'An earlier failure split the voting nodes exactly in half, and only one half kept quorum. Whether this partition has enough votes now depends on which half that was.';
   if (voterCount < partition.servers.length)
     return `To prevent a tie, dynamic quorum removed the vote from one node (${new Intl.ListFormat('en-GB', { type: 'disjunction' }).format(assignment.servers)}). If the node that lost its vote is in this partition, the partition does not have quorum.`;
   const failed = cluster.servers.find(({ id, isOn }) => !isOn && assignment.servers.includes(id));
@@ -127,7 +127,7 @@ function explainPartition(
     const sites = describeList(['this site', ...otherSites.map((one) => `the ${one} site`)]);
     return total === 1 && votes === 1
       ? `${capitalised(sites)} are connected, and one of their nodes has the cluster’s only vote.`
-      : `${capitalised(sites)} form one partition, which has ${describeShareOfVotes(partition)}${witness ? `, including the vote of ${witness}` : ''}.`;
+      : `${capitalised(sites)} are connected. Together, they have ${describeShareOfVotes(partition)}${witness ? `, including the vote of ${witness}` : ''}.`;
   }
   if (partition.isTwoNodeMode && partition.servers.length === 1)
     return verdict === 'stops'

@@ -63,7 +63,7 @@ export function quorumHeadline(quorumState: QuorumState): string {
   if (isSplitBrain(quorumState)) return 'Split-brain: both partitions are active';
   if (quorumState.cluster.overruledSite !== null)
     return reconfigurationOf(quorumState)
-      ? 'The two partitions reconnect after split-brain'
+      ? 'The partitions have reconnected after a split-brain'
       : `The service runs in the ${quorumState.cluster.activeSite} site because you forced quorum`;
   const withQuorum = partitions.find(({ verdict }) => verdict === 'goes on');
   const { cluster, design } = quorumState;
@@ -118,7 +118,7 @@ export function voteBarNoteOf(quorumState: QuorumState): string {
   const isVoteRemoved = evaluatedPartitionsOf(quorumState)[0]?.isVoteRemoved;
   if (isBeforeRecalculation(quorumState))
     return isVoteRemoved
-      ? '(before the votes were recalculated; one node had no vote)'
+      ? '(before recalculation, when one node had no vote)'
       : '(before recalculation)';
   return isVoteRemoved ? '(one node has no vote)' : '';
 }

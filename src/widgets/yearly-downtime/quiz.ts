@@ -47,7 +47,7 @@ export function buildDowntimeQuiz({
   const feedbackFor = (label: string): string => {
     if (label === correct) return 'Correct.';
     return label === typical
-      ? 'Your answer is close to the downtime in a typical year (the median), but not to the long-term average.'
+      ? 'Incorrect. Your answer is close to the downtime in a typical year (the median), but the question asks for the average.'
       : 'Incorrect.';
   };
   const reason =
@@ -60,6 +60,6 @@ export function buildDowntimeQuiz({
       feedback: feedbackFor(label),
       isCorrect: label === correct,
     })),
-    explanation: `The closest answer is ${correct}. In a simulation of 1,000 years, downtime averages ${formatDowntime(averageMs)} per year. The median is ${formatDowntime(medianMs)}.${reason}`,
+    explanation: `The best estimate is ${correct}. In a simulation of 1,000 years, downtime averages ${formatDowntime(averageMs)} per year. The median is ${formatDowntime(medianMs)}.${reason}`,
   };
 }

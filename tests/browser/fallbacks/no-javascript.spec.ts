@@ -41,7 +41,9 @@ test('An article can be read without JavaScript', async ({ page, isMobile }) => 
       .filter({ has: page.getByRole('img', { name: 'runs EXMBX' }) });
     await expect(phases).toHaveCount(7);
     await expect(phases.first()).toContainText(`${expected.metric('detection')}Failure detection.`);
-    await expect(phases.first().getByRole('img')).toHaveAccessibleName(/No node runs EXMBX/);
+    await expect(phases.first().getByRole('img')).toHaveAccessibleName(
+      /EXMBX is not running on any node/,
+    );
     await expect(phases.last().getByRole('img')).toHaveAccessibleName(/NODE2 runs EXMBX/);
   });
 

@@ -25,11 +25,13 @@ test('Looking up an event ID and answering a follow-up question leads to a simul
     'the question is with the causes, not below the list of events',
   ).toHaveCount(0);
   await question.getByRole('button', { name: 'Yes' }).click();
-  await expect(firstCause.getByText('This cause would explain events 1135 and 1153')).toBeVisible();
+  await expect(
+    firstCause.getByText('This could be the cause of events 1135 and 1153'),
+  ).toBeVisible();
   await page.getByRole('button', { name: 'Yes (group move)' }).click();
   await expect(
     firstCause.getByText(
-      /^This cause would explain event 1135\. If this is the cause, your logs may also contain/,
+      /^This could be the cause of event 1135\. If this is the cause, your logs may also contain/,
     ),
   ).toBeVisible();
 
@@ -102,9 +104,9 @@ test('The entered text is restored after opening a simulation and navigating bac
   await page.getByRole('link', { name: 'Watch the simulation' }).click();
   await expect(page).toHaveURL(/#run=/);
   await page.goBack();
-  await expect(page.getByText(/^This cause would explain events? 1135/)).toHaveCount(3);
+  await expect(page.getByText(/^This could be the cause of events? 1135/)).toHaveCount(3);
   await page.getByLabel(FIELD_LABEL).fill('');
-  await expect(page.getByText(/^This cause would explain events? 1135/)).toHaveCount(0);
+  await expect(page.getByText(/^This could be the cause of events? 1135/)).toHaveCount(0);
 
   await test.step('only the event IDs of an added file are restored', async () => {
     const row = 'Critical,9/14/2026 3:05:30 AM,Microsoft-Windows-FailoverClustering,1135,None';
@@ -115,7 +117,7 @@ test('The entered text is restored after opening a simulation and navigating bac
     await page.goto('accessibility/');
     await page.goBack();
     await expect(restoredNotice).toBeVisible();
-    await expect(page.getByText(/^This cause would explain events? 1135/)).toHaveCount(3);
+    await expect(page.getByText(/^This could be the cause of events? 1135/)).toHaveCount(3);
     expect(await page.evaluate(() => history.state)).toEqual({ eventIds: ['1135'] });
 
     await page.getByLabel('Log files').setInputFiles(file);

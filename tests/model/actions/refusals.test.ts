@@ -71,7 +71,7 @@ test.each<[string, readonly string[], string, ClusterOptions?]>([
   [
     'restoring a mounted database',
     ['0s restore-backup mailbox-database'],
-    'mailbox-database cannot be restored. The database is in use. Take it offline first: `take-offline mailbox-database`.',
+    'mailbox-database cannot be restored. It is still in use. Take it offline first: `take-offline mailbox-database`.',
   ],
   [
     'forcing quorum on a running node',

@@ -163,7 +163,7 @@ test.each<[SiteLocation | null, QuorumAction[]]>([
 test('the vote count is uncertain if the failed node might have been the one without a vote', () => {
   const state = stateAfter(4, null, [off(1)]);
   expect(quorumSubheading(state)).toBe('Before recalculation: 2 or 3 of 3 votes, 2 needed');
-  expect(explainQuorumPerSite(state)[1]?.why).toContain('has at least 2 of the 3 votes');
+  expect(explainQuorumPerSite(state)[1]?.why).toContain('have at least 2 of the 3 votes');
 });
 
 test('the last running node of a larger cluster is not described as half of the cluster', () => {

@@ -36,7 +36,7 @@ export const diskEventMessages = {
     text: `${values.node} renews its SCSI reservation on disk ${letterOf(plan, values.disk)}`,
     why: hasPersistentReservations(plan)
       ? `The simulation assumes that the node renews the reservation every ${describeReservationRenewalPeriod(plan)}.`
-      : `The bus reset cleared the reservation. The node that owns the disk is still running and reserves it again every ${describeReservationRenewalPeriod(plan)}.`,
+      : `The bus reset cleared the reservation. However, ${values.node} is still running and renews the reservation every ${describeReservationRenewalPeriod(plan)}, so it keeps the disk.`,
   })),
   'reservation-lost': {
     weight: 'step',

@@ -168,7 +168,7 @@ function describeRegroupResult(
 export const membershipEventMessages = {
   'heartbeats-unanswered': ({ values }, plan) => ({
     text: `${values.inARow} consecutive heartbeats are lost`,
-    why: `Packets are being dropped at random on ${describeList(values.ways.split(' ').map((path) => connectionName(plan, path)))}. The number of consecutive lost heartbeats has reached the threshold.${values.isLast ? ' The packet loss continues, but the simulation does not report it again.' : ''}`,
+    why: `Packets are being dropped at random on ${describeList(values.ways.split(' ').map((path) => connectionName(plan, path)))}. The number of consecutive lost heartbeats has reached the cluster’s heartbeat threshold.${values.isLast ? ' The packet loss will continue, but this message will not be repeated.' : ''}`,
   }),
   'heartbeat-missed': defineDetailLevelMessage(({ values }, plan) => ({
     text: `${values.by} misses a heartbeat from ${values.node}`,

@@ -159,7 +159,7 @@ export const membershipParameters = {
       default: 1,
       confidence: 'assumption',
       source: SOURCES.patched,
-      note: 'Published cluster logs suggest that a node is not notified when it is declared down. Instead, the other nodes stop sending it heartbeats. The simulation assumes that failover waits until the node has had time to notice the missing heartbeats. A frozen node is assumed to notice when it unfreezes.',
+      note: 'Published cluster logs suggest that a node is not notified when it is declared down. Instead, the other nodes stop sending it heartbeats. The simulation assumes that failover waits until the node has had time to notice the missing heartbeats. It also assumes that a frozen node detects the missing heartbeats as soon as it resumes.',
     },
   },
   disconnectedOwnerGivesWay: {
@@ -183,7 +183,7 @@ export const membershipParameters = {
     default: 60_000,
     range: [1_000, 3_600_000],
     confidence: 'assumption',
-    note: 'The simulation assumes that every version of Windows restarts a failed cluster service at this interval. It logs repeated failures with the same cause only once. On a real Windows Server 2008 node that cannot reach the quorum disk or another node, the service is reported to stay in the “Joining” state instead.',
+    note: 'The simulation assumes that every version of Windows restarts a failed cluster service at this interval. However, published reports describe different behaviour on Windows Server 2008: if a node cannot reach the quorum disk or another node, its cluster service stays in the “Joining” state. The simulation logs repeated failures with the same cause only once.',
   },
   clusterServiceHangTimeout: {
     label: 'Watchdog timeout for a hung cluster service',

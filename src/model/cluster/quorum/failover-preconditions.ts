@@ -23,7 +23,7 @@ const MEMBERSHIP_PRECONDITIONS: readonly FailoverPrecondition[] = [
   },
   {
     during: ['regrouping'],
-    words: 'Regrouping is complete',
+    words: 'The nodes have agreed on membership',
     short: 'regrouped',
     activity: 'regrouping',
   },

@@ -100,7 +100,7 @@ export const expectationSchema = strictMappingSchema(
 
 export const scriptedRunSchema = strictMappingSchema('a "try" entry', {
   id: [idSchema, 'The ID used for this run in articles and on the command line.'],
-  label: [nonEmptyTextSchema, 'The label of the button that starts the run.'],
+  label: [nonEmptyTextSchema, 'The text to show on the button that starts the run.'],
   do: [
     nonEmptyListSchema('timed actions', nonEmptyTextSchema),
     'A list of timed actions, such as "0s power-off NODE1". Each time is measured from the start of the run.',
