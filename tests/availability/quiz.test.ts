@@ -13,7 +13,7 @@ test.each([
     const { answers, explanation } = buildDowntimeQuiz({ minutesAYear, medianMs: 0 });
     const correct = answers.filter(({ feedback }) => feedback === 'Correct.');
     expect(correct.map(({ label }) => label)).toEqual([expected]);
-    expect(explanation).toContain(`The best estimate is ${expected}.`);
+    expect(explanation).toContain(`The closest of these answers is ${expected}.`);
   },
 );
 
@@ -24,5 +24,7 @@ test('the quiz answer closest to the median downtime gets different feedback fro
     'Correct.',
     'Incorrect.',
   ]);
-  expect(explanation).toContain('averages 1 h 22 min per year. The median is 3 min 42 s');
+  expect(explanation).toContain(
+    '1 hour 22 minutes per year. In half of those years, it is 3 minutes 42 seconds or less',
+  );
 });

@@ -33,7 +33,7 @@ export const WIZARD_STEPS: readonly WizardStep[] = [
             value: 'unused',
             label: 'Two',
             detail: 'the public network and a network used only for tape backups',
-            summary: 'second network not used for heartbeats',
+            summary: 'heartbeats on the public network only',
             choice: 'private-not-for-cluster',
             fixLabel: 'Allow heartbeats on the second network',
             fixedHeading: 'With two heartbeat paths',

@@ -1,6 +1,7 @@
 import type { AvailabilityStats } from '#availability';
 import { describeDuration } from '#model';
 import type { Milliseconds } from '#model';
+import { withUnitsSpelledOut } from '#presentation';
 
 const MINUTE: Milliseconds = 60_000;
 
@@ -54,12 +55,14 @@ export function buildDowntimeQuiz({
     averageMs > 2 * medianMs
       ? ' The average is higher because some years have very long outages.'
       : '';
+  const average = withUnitsSpelledOut(formatDowntime(averageMs));
+  const median = withUnitsSpelledOut(formatDowntime(medianMs));
   return {
     answers: CHOICES.map(({ label }) => ({
       label,
       feedback: feedbackFor(label),
       isCorrect: label === correct,
     })),
-    explanation: `The best estimate is ${correct}. In a simulation of 1,000 years, downtime averages ${formatDowntime(averageMs)} per year. The median is ${formatDowntime(medianMs)}.${reason}`,
+    explanation: `The closest of these answers is ${correct}. Over 1,000 simulated years, the average downtime is ${average} per year. In half of those years, it is ${median} or less (the median).${reason}`,
   };
 }
