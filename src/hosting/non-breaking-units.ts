@@ -1,7 +1,8 @@
 import { HTMLElement, TextNode } from 'node-html-parser';
 
 /** Matches the space between a number and its unit. */
-const SPACE_BEFORE_UNIT = /(\d)\s(?=(?:ms|s|min|h|kB|MB|GB|TB|px|per\scent|%)(?![\p{L}\p{N}]))/gu;
+const SPACE_BEFORE_UNIT =
+  /(\d)\s(?=(?:ms|s|min|h|(?:millisecond|second|minute|hour)s?|kB|MB|GB|TB|px|per\scent|%)(?![\p{L}\p{N}]))/gu;
 
 /** Elements to skip: code must be copied unchanged, and islands render their own text. */
 const SKIPPED_ELEMENTS = /^(?:astro-island|code|pre|script|style|textarea|title)$/;
