@@ -67,7 +67,9 @@ test.describe('Without JavaScript', () => {
       const feedback = page.locator('.years-quiz [data-feedback]:visible');
       await expect(feedback).toHaveCount(0);
       await page.getByRole('radio', { name: '5 minutes' }).check();
-      await expect(feedback).toHaveText(/^Your answer is close to the downtime in a typical year/);
+      await expect(feedback).toHaveText(
+        /^Incorrect\. Your answer is close to the downtime in a typical year/,
+      );
       await page.getByRole('radio', { name: '1 hour' }).check();
       await expect(feedback).toHaveText(/^Correct\./);
     });

@@ -62,7 +62,7 @@ test('Using the stage stops it following the text until the reader resumes it @d
   await expect(followButton(page)).toBeHidden();
 
   await player.nodeBox('NODE2').click();
-  await scrollToReadingLine(paragraph(page, 'Next, start again with a healthy cluster'));
+  await scrollToReadingLine(paragraph(page, 'Next, reset the simulation'));
   await expect(followButton(page)).toBeVisible();
   await expect(player.narration.getByText('NODE2: ')).toBeVisible();
 });
@@ -72,7 +72,7 @@ test('The stage follows the text as the reader scrolls @desktop', async ({ page 
 
   await test.step('an unanswered quiz hides its run until it is scrolled past', async () => {
     const player = new PlayerDriver(page, 'scc-heartbeat');
-    await scrollToReadingLine(paragraph(page, 'First, disconnect the private network'));
+    await scrollToReadingLine(paragraph(page, 'To test the heartbeats in the simulation'));
     await expect(player.root).toBeVisible();
     await player.expectState({ ready: true, phase: 'rest' });
     await scrollToReadingLine(paragraph(page, 'A node is declared down only when'));
@@ -82,7 +82,7 @@ test('The stage follows the text as the reader scrolls @desktop', async ({ page 
   await test.step('one stage shows the simulation and the state that each paragraph describes', async () => {
     for (const [text, id, state] of [
       ['Outlook does not connect to NODE1', FIRST_SIMULATION_ID, { phase: 'rest' }],
-      ['Next, start again with a healthy cluster', 'scc-heartbeat', { service: 'coming-back' }],
+      ['Next, reset the simulation', 'scc-heartbeat', { service: 'coming-back' }],
       ['NODE2 is healthy, but it cannot', 'scc-storage', { service: 'down' }],
       ['A failover does help when', 'scc-storage', { owner: 'NODE2' }],
     ] as const) {

@@ -38,7 +38,7 @@ test('With a replay lag of 0, the standby copy still waits for 50 more logs befo
   const player = new PlayerDriver(page, 'scr');
   await player.ready();
   const { diagram, narration } = player;
-  await page.getByLabel('Select a different value').selectOption('0 s');
+  await page.getByLabel('Select a different value').selectOption('0 seconds');
   await expect(narration).toContainText('You permanently delete a mailbox');
   await expect(diagram).toContainText('13 min');
   await expectUsable(page, project);
