@@ -1,3 +1,4 @@
+import { withUnitsSpelledOut } from '#presentation';
 import { ExpectedRun } from '../support/expected-run.ts';
 import { ARTICLE_PATH, FIRST_SIMULATION_ID, PlayerDriver } from '../support/player.ts';
 import { expect, test } from '../support/test.ts';
@@ -62,7 +63,9 @@ test('An article can be read without JavaScript', async ({ page, isMobile }) => 
       await expect(diagram).toBeVisible();
     const transcript = fallback.getByRole('list', { name: 'Transcript' });
     await expect(transcript).toContainText(expected.sentence('node-declared-down').why);
-    await expect(page.locator('.reading-fixed').first()).toHaveText(expected.metric('outage'));
+    await expect(page.locator('.reading-fixed').first()).toHaveText(
+      withUnitsSpelledOut(expected.metric('outage')),
+    );
   });
 });
 
