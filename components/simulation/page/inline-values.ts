@@ -15,7 +15,9 @@ import { firstUserActionOf } from '../player/current-run-queries.ts';
 /** Shows a value, or both the original and the new value if they differ: "6.7 s → 24 s". */
 function showValue(element: Element, original: string, value: string): void {
   const isChanged = original.replaceAll(/\s/g, ' ').trim() !== value.replaceAll(/\s/g, ' ');
-  const text = isChanged ? `${original.trim()} → ${value.replace(/(?<=\d) /, '\u00a0')}` : original;
+  const text = isChanged
+    ? `${original.trim()} → ${value.replaceAll(/(?<=\d) /g, '\u00a0')}`
+    : original;
   if (element.textContent !== text) element.textContent = text;
   element.toggleAttribute('data-changed', isChanged);
 }

@@ -19,6 +19,7 @@ for (const deviceTag of ['@desktop', '@phone @deep'])
     await parameter.selectOption('20');
     await expect(detection).toHaveText('6.7 s → 24 s');
     await expect(outage).toHaveText('45 seconds → 1 minute 2 seconds');
+    expect(await outage.textContent(), 'each number stays with its unit').not.toMatch(/\d /);
     await player.slider.press('End');
     await expect(player.root.locator('.outage')).toContainText('1:02');
     await expect(player.narration.locator('.downtime-bar b').first()).toHaveText('24 s');
