@@ -23,7 +23,7 @@ const MEMBERSHIP_PRECONDITIONS: readonly FailoverPrecondition[] = [
   },
   {
     during: ['regrouping'],
-    words: 'The nodes have agreed on membership',
+    words: 'Membership is agreed',
     short: 'regrouped',
     activity: 'regrouping',
   },
