@@ -1,5 +1,5 @@
 import type { Milliseconds } from '../kernel/instant.ts';
-import { describeList } from '../wording/counts-and-lists.ts';
+import { describeComponentKinds } from '../wording/component-kinds.ts';
 import {
   validateWholeHours,
   DurationError,
@@ -58,9 +58,6 @@ function findIgnoringCase<Name extends string>(
   return names.find((name) => name.toLowerCase() === text.toLowerCase());
 }
 
-const kindWithArticle = (kind: ClusterComponentKind): string =>
-  kind === 'array' ? 'a disk array' : `a ${kind.replace('-', ' ')}`;
-
 class ArgumentParser {
   readonly #parts: readonly ClusterComponent[];
   readonly #verb: string;
@@ -83,7 +80,7 @@ class ArgumentParser {
       this.#parts.some(({ kind }) => kind === wanted),
     );
     const problem = wrongKindPart
-      ? `"${wrongKindPart.id}" is ${kindWithArticle(wrongKindPart.kind)}, but \`${this.#verb}\` applies to ${describeList((ids.length > 0 ? kindsInScenario : kinds).map(kindWithArticle)).replace(' and ', ' or ')}`
+      ? `"${wrongKindPart.id}" is ${describeComponentKinds([wrongKindPart.kind])}, but \`${this.#verb}\` applies to ${describeComponentKinds(ids.length > 0 ? kindsInScenario : kinds)}`
       : `"${text}" is not a valid target for \`${this.#verb}\``;
     throw new ActionError(`${problem}; ${this.#hint(text, ids)}`);
   }

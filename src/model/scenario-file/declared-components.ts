@@ -3,6 +3,7 @@ import type { DeepPartial } from '../scenario/defaults.ts';
 import { listClusterComponents } from '../scenario/components.ts';
 import type { ClusterComponent } from '../scenario/components.ts';
 import type { Scenario } from '../scenario/types.ts';
+import { describeComponentKinds } from '../wording/component-kinds.ts';
 import { definedItemsWithIndex, invalidValueProblem } from './types.ts';
 import type { ScenarioConsistencyCheck, PartialScenarioFile, KeyPath } from './types.ts';
 
@@ -72,14 +73,14 @@ function idLocationsOf(file: PartialScenarioFile): IdLocation[] {
     ]);
   const { storage } = file;
   return [
-    ...locationsIn(file.feeds, 'a feed', ['feeds']),
+    ...locationsIn(file.feeds, 'a power feed', ['feeds']),
     ...locationsIn(file.switches, 'a switch', ['switches']),
     ...locationsIn(file.nodes, 'a node', ['nodes']),
     ...locationsIn(file.networks, 'a network', ['networks']),
     [storage?.id, 'the disk array', ['storage', 'id']],
     ...definedItemsWithIndex(storage?.controllers).map(([index, id]): IdLocation => [
       id,
-      'a controller',
+      'a storage controller',
       ['storage', 'controllers', index],
     ]),
     ...locationsIn(file.arrays, 'a disk array', ['arrays']),
@@ -106,7 +107,7 @@ function implicitPartsIn(file: PartialScenarioFile): Map<string, string> {
       kind === 'sql-server' ||
       kind === 'database-copy'
     )
-      taken.set(id.toLowerCase(), `a ${kind}`);
+      taken.set(id.toLowerCase(), describeComponentKinds([kind]));
     if (kind === 'link') taken.set(id, 'the link between the sites');
   }
   return taken;

@@ -25,8 +25,8 @@ export function describeOrdinal(position: number): string {
   return ORDINALS[position - 1] ?? `${position}${suffix}`;
 }
 
-/** Formats a list as `A`, `A and B` or `A, B and C`. */
-export function describeList(items: readonly string[]): string {
+/** Formats a list as `A`, `A and B` or `A, B and C`. For alternatives, pass `or`. */
+export function describeList(items: readonly string[], conjunction: 'and' | 'or' = 'and'): string {
   if (items.length < 2) return items.join('');
-  return `${items.slice(0, -1).join(', ')} and ${items.at(-1) ?? ''}`;
+  return `${items.slice(0, -1).join(', ')} ${conjunction} ${items.at(-1) ?? ''}`;
 }

@@ -77,7 +77,7 @@ describe('consistency between the components of a scenario', () => {
       'groups.1.id: the ID "MAIL" is already used by the disk array; choose another ID (IDs must be unique in the scenario and are not case-sensitive)',
     ]);
     expect(problemsWith('storage.id', 'NODE1.public')).toEqual([
-      'storage.id: the ID "NODE1.public" is already used by a cable; choose another ID (IDs must be unique in the scenario and are not case-sensitive)',
+      'storage.id: the ID "NODE1.public" is already used by a network cable; choose another ID (IDs must be unique in the scenario and are not case-sensitive)',
     ]);
   });
 

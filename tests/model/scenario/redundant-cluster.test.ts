@@ -189,14 +189,18 @@ describe('invalid hardware in a redundant cluster', () => {
 
 describe('unique IDs', () => {
   test.each([
-    ['feeds.0.id', 'NODE1', 'nodes.0.id: the ID "NODE1" is already used by a feed'],
+    ['feeds.0.id', 'NODE1', 'nodes.0.id: the ID "NODE1" is already used by a power feed'],
     ['switches.0.id', 'Private', 'networks.0.id: the ID "private" is already used by a switch'],
     [
       'switches.0.id',
       'NODE2.public-2',
-      'switches.0.id: the ID "NODE2.public-2" is already used by a cable',
+      'switches.0.id: the ID "NODE2.public-2" is already used by a network cable',
     ],
-    ['groups.2.id', 'NODE1.path-2', 'groups.2.id: the ID "NODE1.path-2" is already used by a path'],
+    [
+      'groups.2.id',
+      'NODE1.path-2',
+      'groups.2.id: the ID "NODE1.path-2" is already used by a storage path',
+    ],
     [
       'storage.controllers.0',
       'array',
@@ -205,7 +209,7 @@ describe('unique IDs', () => {
     [
       'groups.2.resources.2.id',
       'CONTROLLER-B',
-      'groups.2.resources.2.id: the ID "CONTROLLER-B" is already used by a controller',
+      'groups.2.resources.2.id: the ID "CONTROLLER-B" is already used by a storage controller',
     ],
     [
       'witness',
