@@ -39,10 +39,10 @@ describe.each(['lcr', 'ccr'])('the %s diagram', (scenario) => {
     expect(diagram.textContent).not.toContain('✕');
   });
 
-  test('marks a damaged page on the active copy only', () => {
+  test('marks a damaged page on the active copy only, and names its disk', () => {
     const frame = frameOf(scenario, '1s', '0s damage-page SG1');
     const [active, passive] = textsOf(draw(frame), '.copy-disks');
-    expect(active).toContain('✕ damaged page');
+    expect(active).toContain('✕ damaged page on E:');
     expect(passive).not.toContain('damaged');
     expect(
       render(<StaticClusterDiagram frame={frame} time="0:01" />).container.textContent,

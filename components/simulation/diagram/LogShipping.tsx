@@ -41,7 +41,9 @@ function CopyDisks({ disks: { array, database, logs }, ...props }: CopyDisksProp
         </b>
       ))}
       {props.hasDamagedPage ? (
-        <em data-term="damaged page">✕ damaged page</em>
+        <i>
+          <em data-term="damaged page">✕ damaged page on {database.letter}</em>
+        </i>
       ) : (
         note && <i>{note}</i>
       )}
