@@ -85,10 +85,8 @@ export function createPlaygroundStore(site: SiteData): PlaygroundStore {
       if (!(error instanceof InputError)) throw error;
       const result =
         source === 'url' ? 'The link could not be opened' : 'Your change was not applied';
-      // An ordinary first word loses its capital letter, but a name such as SameSubnetDelay does not.
-      const reason = error.message.replace(/^[A-Z][a-z]* /, (word) => word.toLowerCase());
       if (request === latestRequest)
-        update({ problem: `${result} because ${reason}`, isLoading: false });
+        update({ problem: `${result}. ${error.message}`, isLoading: false });
     }
   };
   const readUrl = (): PlaygroundState | null =>

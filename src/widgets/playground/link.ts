@@ -105,7 +105,7 @@ export function parsePlaygroundLink(fragment: string): PlaygroundState | null {
   if (!/^(?:cluster|design|run)(?:=|%(?:25)*3D)/.test(fragment)) return null;
   if (fragment.length > MAX_LINK_LENGTH)
     throw new InputError(
-      `The length limit is 2,000 characters, and this link has ${fragment.length.toLocaleString('en-GB')}.`,
+      `The link is too long: it has ${fragment.length.toLocaleString('en-GB')} characters, and the limit is 2,000.`,
     );
   const [settings = '', run] = cleanUrlFragment(fragment).split(/(?:^|;)run=/);
   const [[kind, value = ''] = [], ...fields] = settings

@@ -139,7 +139,7 @@ test('Bad input gets a plain-text error and changes nothing @desktop', async ({ 
   );
   await page.evaluate(() => (location.hash = '#cluster=ag-5-4-third'));
   await expect(page.getByRole('alert').last()).toContainText(
-    'because the playground simulates clusters of 2 to 8 nodes, but this cluster has 9',
+    'The link could not be opened. The playground simulates clusters of 2 to 8 nodes, but this cluster has 9',
   );
   await player.expectState({ owner: 'A' });
   expect(await finishedRows(page)).toEqual(rows);
