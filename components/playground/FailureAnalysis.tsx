@@ -33,7 +33,7 @@ function Recommendations({
     return (
       <p>
         {rows.some(isLasting)
-          ? 'No changes are recommended. With each change that was simulated, this failure still needed manual recovery, or a different failure caused a worse outage.'
+          ? 'No changes are recommended. The playground found no change that improves recovery from one failure without making another outage worse.'
           : 'The cluster already survives every simulated failure, so no changes are needed.'}
       </p>
     );

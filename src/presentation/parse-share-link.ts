@@ -72,7 +72,7 @@ export function parseShareLink(
 ): ParsedShareLink {
   if (text.length > maxLength)
     return invalidLink(
-      `This link has ${describeCount(text.length, 'character')}. The limit is 2,000.`,
+      `This link is too long: it has ${describeCount(text.length, 'character')}, and the limit is 2,000.`,
     );
   const [, id, version = '', play, at = '', actionsText = ''] =
     LINK_PATTERN.exec(cleanUrlFragment(text)) ?? [];

@@ -96,25 +96,19 @@ function singleRunRow(
 ): DifferenceRow {
   const interval = { from: downtimeSteps[0]?.from ?? 0, to: downtimeSteps.at(-1)?.to ?? 0 };
   const baseRow = { seconds: null, seen: downtimeSteps.length > 0 ? interval : null };
-  if (isRestored)
-    return {
-      ...baseRow,
-      amount: describeSeconds(seconds),
-      text: `of ${downtimeLabel} in run ${letter}.`,
-      more: '',
-    };
-  const text = `${downtimeLabel} in run ${letter}.`;
+  const text = `of ${downtimeLabel} in run ${letter}.`;
+  if (isRestored) return { ...baseRow, amount: describeSeconds(seconds), text, more: '' };
   return run.execution.unfinished
     ? {
         ...baseRow,
         amount: `At least ${describeSeconds(seconds)}`,
-        text: `of ${text}`,
+        text,
         more: 'The service had not recovered when the simulation ended.',
       }
     : {
         ...baseRow,
         amount: 'Ongoing',
-        text,
+        text: `outage at the end of run ${letter}.`,
         more: 'The service does not recover automatically.',
       };
 }
@@ -127,7 +121,7 @@ function sumRow(longer: ComparedRun, shorter: ComparedRun, downtimeLabel: string
     amount: `${differenceSeconds > 0 ? '+' : ''}${describeSeconds(differenceSeconds)}`,
     text:
       differenceSeconds === 0
-        ? `In total, each run had ${downtime}.`
+        ? `Both runs had ${downtime}.`
         : `In total, run ${longer.letter} had ${downtime} and run ${shorter.letter} had ${describeSeconds(shorter.seconds)}.`,
     more: '',
     seen: null,

@@ -25,6 +25,6 @@ test('the quiz answer closest to the median downtime gets different feedback fro
     'Incorrect.',
   ]);
   expect(explanation).toContain(
-    '1 hour 22 minutes per year. In half of those years, the downtime is 3 minutes 42 seconds or less',
+    '1 hour 22 minutes per year. In a typical year (the median), the downtime is 3 minutes 42 seconds.',
   );
 });

@@ -74,7 +74,7 @@ export function DagDatabases({ frame }: { readonly frame: Frame }): VNode | null
       </table>
       {witness && (
         <span data-part={witness.id} data-tone={witness.tone}>
-          Witness: {witness.name} {witness.tone === 'failed' && 'is unavailable'}
+          Witness: {witness.name} {witness.tone === 'failed' && '(unavailable)'}
         </span>
       )}
     </div>

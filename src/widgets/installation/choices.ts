@@ -206,7 +206,7 @@ const CHOICE_DEFINITIONS = {
   typical: {
     choice: 'Selecting “Typical” as the installation type in Setup',
     verdict: 'refused',
-    why: 'A typical installation includes the Client Access and Hub Transport roles, but a cluster node can run only the Mailbox role.',
+    why: 'The Typical option installs the Client Access and Hub Transport roles, but a cluster node can run only the Mailbox role.',
     sources: ['wizard', 'seed'],
   },
   'path-share': {

@@ -70,7 +70,7 @@ export function installStepDiagrams(documented: Scenario): readonly InstallStepD
       text: 'Create the cluster on NODE1, and then add NODE2. On Windows Server 2003, use a domain account for the cluster service.',
       note: [
         NOTE_LABEL,
-        'The cluster organises disks and services into groups and moves each group as a unit, so a disk must be in the same group as the service that uses it. In this exercise, all the shared disks start in the default group, named Cluster Group.',
+        'The new cluster organises disks and services into groups, each of which moves as a unit. A disk must therefore be in the same group as the service that uses it. In this exercise, all the shared disks start in the default group, named Cluster Group.',
       ],
       frame: frameAtStage('member'),
     },

@@ -63,6 +63,6 @@ export function buildDowntimeQuiz({
       feedback: feedbackFor(label),
       isCorrect: label === correct,
     })),
-    explanation: `The closest of these answers is ${correct}. Over 1,000 simulated years, the average downtime is ${average} per year. In half of those years, the downtime is ${median} or less (the median).${reason}`,
+    explanation: `The closest of these answers is ${correct}. Over 1,000 simulated years, the average downtime is ${average} per year. In a typical year (the median), the downtime is ${median}.${reason}`,
   };
 }
