@@ -55,10 +55,15 @@ function delayForOlderLink(
   return version < scenario.version && first < scenario.start ? scenario.start + 1 - first : 0;
 }
 
-/** True if the actions are in chronological order and none is before the scenario's start. */
-function isInOrder({ scenario }: Plan, actions: readonly TimedAction[]): boolean {
-  const instants = [scenario.start, ...actions.map(({ at }) => at)];
-  return instants.every((at, index) => index === 0 || at >= (instants[index - 1] ?? 0));
+/** Returns an error message if the actions cannot run at their scheduled times, or null. */
+function schedulingProblemOf({ scenario }: Plan, actions: readonly TimedAction[]): string | null {
+  if (actions.some(({ at }) => at > LIMITS.longestRun))
+    return 'This link contains an action that is scheduled after the simulation’s time limit.';
+  if (actions.some(({ at }) => at < scenario.start))
+    return 'This link contains an action that is scheduled before the simulation starts.';
+  if (actions.some(({ at }, index) => at < (actions[index - 1]?.at ?? at)))
+    return 'This link is not valid, because its actions are not in time order.';
+  return null;
 }
 
 /**
@@ -86,12 +91,8 @@ export function parseShareLink(
   if (typeof parsedActions === 'string') return invalidLink(parsedActions);
   const delay = delayForOlderLink(plan, Number(version), parsedActions);
   const actions = parsedActions.map(({ at: when, action }) => ({ at: when + delay, action }));
-  if (actions.some((action) => action.at > LIMITS.longestRun))
-    return invalidLink(
-      'This link contains an action that is scheduled after the simulation’s time limit.',
-    );
-  if (!isInOrder(plan, actions))
-    return invalidLink('This link is not valid, because its actions are not in time order.');
+  const problem = schedulingProblemOf(plan, actions);
+  if (problem !== null) return invalidLink(problem);
   const changeNotes = Object.entries(scenario.changes)
     .filter(([changeVersion, note]) => Number(changeVersion) > Number(version) && note !== '')
     .map(([, note]) => note);

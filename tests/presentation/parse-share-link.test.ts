@@ -38,6 +38,7 @@ test.each([
   ['two-nodes@1;at=5;do=60200:power-off+NODE9,70000:power-on+NODE1', /"power-off NODE9", which/],
   ['two-nodes@1;at=5;do=power-off+NODE1', /is incomplete/],
   ['two-nodes@1;at=5;do=70000:power-off+NODE1,60200:power-on+NODE1', /not in time order/],
+  ['two-nodes@1;at=5;do=5:power-off+NODE1', /before the simulation starts/],
   [
     `two-nodes@1;at=5;do=${LIMITS.longestRun + 1}:power-off+NODE1`,
     /after the simulation’s time limit/,
