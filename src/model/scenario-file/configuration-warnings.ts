@@ -229,5 +229,5 @@ const WARNING_CHECKS: readonly WarningCheck[] = [
  */
 export function configurationWarningsFor(scenario: Scenario): readonly string[] {
   if (scenario.quorum === null) return [];
-  return WARNING_CHECKS.flatMap((check) => check(scenario));
+  return WARNING_CHECKS.flatMap((check) => check(scenario)).map((warning) => `${warning}.`);
 }

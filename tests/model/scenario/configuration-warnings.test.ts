@@ -48,7 +48,7 @@ describe('network validation', () => {
   test('warns about a single heartbeat network (Microsoft KB 258750)', () => {
     const file = withValue(bestPracticeFile(), 'networks.1.role', 'client');
     expect(warningsFor(file)).toEqual([
-      'Heartbeats use only one network ("private"). A cluster needs two independent networks between its nodes (KB 258750)',
+      'Heartbeats use only one network ("private"). A cluster needs two independent networks between its nodes (KB 258750).',
     ]);
   });
 
@@ -56,7 +56,7 @@ describe('network validation', () => {
     const file = withValue(bestPracticeFile(), 'networks.1.teamed', true);
     expect(warningsFor(file)).toEqual([]);
     expect(warningsFor(withValue(file, 'networks.0.teamed', true))).toEqual([
-      'The heartbeat network "private" uses teamed network adapters. This configuration is not supported (KB 258750)',
+      'The heartbeat network "private" uses teamed network adapters. This configuration is not supported (KB 258750).',
     ]);
     expect(warningsFor(withValue(bestPracticeFile2008(), 'networks.0.teamed', true))).toEqual([]);
   });
@@ -83,7 +83,7 @@ describe('network validation', () => {
       ],
     };
     expect(warningsFor(file)).toEqual([
-      'All networks between the nodes use switch-1, so they are not independent (KB 258750)',
+      'All networks between the nodes use switch-1, so they are not independent (KB 258750).',
     ]);
     expect(warningsFor(withValue(file, 'networks.0.switches', ['switch-2']))).toEqual([
       expect.stringMatching(
@@ -98,7 +98,7 @@ describe('network validation', () => {
   test('warns about nodes in different subnets before Windows Server 2008 (TechNet bb676571)', () => {
     expect(warningsFor(withValue(bestPracticeFile2008(), 'nodes.1.subnet', 'B'))).toEqual([]);
     expect(warningsFor(withValue(bestPracticeFile(), 'nodes.1.subnet', 'B'))).toEqual([
-      'The nodes are in different subnets. According to Microsoft, this configuration requires Windows Server 2008 or later (see TechNet article bb676571)',
+      'The nodes are in different subnets. According to Microsoft, this configuration requires Windows Server 2008 or later (see TechNet article bb676571).',
     ]);
   });
 });
@@ -160,7 +160,7 @@ describe('power and storage validation', () => {
         withValue(withSecondMountPoint, 'groups.1.resources.2.depends-on', ['disk-R']),
       ),
     ).toEqual([
-      'All mount points are on disk R. If that disk fails, every mount point becomes unavailable (Tim McMichael, TechNet blog, 21 September 2009)',
+      'All mount points are on disk R. If that disk fails, every mount point becomes unavailable (Tim McMichael, TechNet blog, 21 September 2009).',
     ]);
   });
 });
@@ -213,7 +213,7 @@ describe('group validation', () => {
     file.groups[0]?.resources.push({ id: 'spooler', type: 'generic' } as never);
     expect(warningsFor(file)).toEqual([
       expect.stringMatching(
-        /^Cluster contains resources other than .* \(spooler\)\. .* \(KB Q168948\)$/,
+        /^Cluster contains resources other than .* \(spooler\)\. .* \(KB Q168948\)\.$/,
       ),
     ]);
   });
@@ -221,7 +221,7 @@ describe('group validation', () => {
   test('warns that a group with one possible owner cannot fail over (Microsoft KB Q197047)', () => {
     const file = withValue(bestPracticeFile(), 'groups.1.resources.0.possible-owners', ['NODE1']);
     expect(warningsFor(file)).toEqual([
-      'Group MAIL cannot fail over automatically, because no node other than NODE1 is a possible owner of all its resources (KB Q197047)',
+      'Group MAIL cannot fail over automatically, because no node other than NODE1 is a possible owner of all its resources (KB Q197047).',
     ]);
   });
 });
@@ -232,7 +232,7 @@ describe('quorum validation', () => {
 
   test('warns about a disk-only quorum on Windows Server 2008 (TechNet bb676571)', () => {
     expect(warningsFor({ ...bestPracticeFile2008(), quorum: 'disk' })).toEqual([
-      'The cluster uses a disk-only quorum, which is supported but not recommended in Windows Server 2008 and later (see TechNet article bb676571)',
+      'The cluster uses a disk-only quorum, which is supported but not recommended in Windows Server 2008 and later (see TechNet article bb676571).',
     ]);
   });
 
@@ -251,7 +251,7 @@ describe('quorum validation', () => {
   test('warns that a two-node majority cannot survive a node failure (Microsoft KB 921181)', () => {
     const file = withValue(bestPracticeFile(), 'storage.disks.0.holds', 'data');
     expect(warningsFor({ ...file, quorum: 'node-majority' })).toEqual([
-      'With two nodes and no witness, the cluster loses quorum if either node fails (KB 921181)',
+      'With two nodes and no witness, the cluster loses quorum if either node fails (KB 921181).',
     ]);
     const threeNodes = { ...file, quorum: 'node-majority', nodes: [...file.nodes, thirdNode] };
     expect(warningsFor(threeNodes)).toEqual([]);
@@ -281,7 +281,7 @@ test('each warning for a cluster with several design flaws cites its source', ()
   const warnings = warningsFor(withValue(file, 'networks.1.role', 'client'));
   expect(warnings.length).toBeGreaterThan(2);
   for (const warning of warnings)
-    expect(warning).toMatch(/\([^()]*(KB|bb\d|cc\d|API|timmcmic|\d{4})[^()]*\)$/);
+    expect(warning).toMatch(/\([^()]*(KB|bb\d|cc\d|API|timmcmic|\d{4})[^()]*\)\.$/);
 });
 
 test('a DAG gets no warning about having only one network', () => {
