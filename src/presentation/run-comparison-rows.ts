@@ -98,7 +98,7 @@ function rowOf(
   const comparative = isLongerRunSlower ? 'more' : longerSteps.length > 0 ? 'less' : 'no';
   const timeSpent =
     shorterSteps.length === 0
-      ? `Only run ${longer.letter} spent time`
+      ? `Unlike run ${shorter.letter}, run ${longer.letter} spent time`
       : `Run ${longer.letter} spent ${comparative} time`;
   return {
     seconds,

@@ -3,7 +3,7 @@ title: Site failure with SCR and a 24-hour replay lag
 version: 3
 changes:
   2: The current log now contains two messages when the first action occurs. Previously, the log was empty.
-  3: The standby server now keeps its own name, and the mailboxes are pointed to it. The transport queue is now lost with the main site.
+  3: The standby server now keeps its own name, and the mailboxes are reassigned to it. The transport queue is now lost with the main site.
 extends: scr
 parameters:
   queueIsLostWithServer: on

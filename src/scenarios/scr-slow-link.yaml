@@ -3,7 +3,7 @@
 title: SCR over a link that is too slow for the daytime load
 version: 3
 changes:
-  2: The standby server now keeps its own name, and the mailboxes are pointed to it.
+  2: The standby server now keeps its own name, and the mailboxes are reassigned to it.
   3: The transport queue is now lost with the main site.
 extends: scr
 start: 8h

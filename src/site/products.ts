@@ -29,7 +29,7 @@ export const EVIDENCE_LEVEL_LABELS: Readonly<
   inferred: {
     label: 'Inferred',
     meaning:
-      'Inferred from how the product works. The cited source does not state this behaviour directly.',
+      'This behaviour follows from how the product works, but the cited source does not state it directly.',
   },
 };
 

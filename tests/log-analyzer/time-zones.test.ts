@@ -21,7 +21,7 @@ test('an offset is inferred from two matching events, and a note reports it', ()
     clusterLog + leaseExpiredLine('2026-09-14 07:35:12') + leaseExpiredLine('2026-09-14 07:35:41'),
   );
   expect(times[0]).toBe('1135 07:35:11 N2');
-  expect(timeNotes).toContain('UTC+5:30, because the times of 2 events then match entries');
+  expect(timeNotes).toContain('UTC+5:30, because this offset aligns 2 events with the other logs');
 });
 
 test('events that recur every hour are not enough to infer the offset', () => {

@@ -42,7 +42,9 @@ test('when a power cut is compared with a planned move, the differences per outa
   );
   expect(sum?.seconds).toBe(powerCutSeconds - moveSeconds);
   expect([...rows, sum].map((row) => `${row?.amount} ${row?.text}`)).toEqual([
-    expect.stringMatching(/^\+\d+ s Only run A spent time detecting the failure and confirming/),
+    expect.stringMatching(
+      /^\+\d+ s Unlike run B, run A spent time detecting the failure and confirming/,
+    ),
     expect.stringMatching(/^−\d+ s Run A spent no time stopping resources cleanly\.$/),
     '0 s No difference in the time spent bringing resources online and starting services.',
     expect.stringMatching(/^\+\d+ s Run A spent more time mounting the database\.$/),

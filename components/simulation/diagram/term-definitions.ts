@@ -46,7 +46,7 @@ const TERM_DEFINITIONS: Readonly<Partial<Record<string, string>>> = {
   'heartbeat timeout':
     'The cluster declares a node down after a set number of missed heartbeats (plus one extra interval on Windows Server 2016 and later).',
   'health timeout':
-    'If the cluster receives no health data from SQL Server within this timeout, it considers SQL Server to have failed.',
+    'If the cluster receives no health data from SQL Server within the health check timeout, it considers SQL Server to have failed.',
 };
 
 /** Matches every element of a diagram that has a definition. */

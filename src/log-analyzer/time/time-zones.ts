@@ -83,7 +83,7 @@ function inferOffset(
 const mayBeUtcClusterLog = ({ section }: TimestampsWithoutUtcOffset): boolean =>
   section.format === 'cluster-log' && section.writtenIn !== 'local';
 const describeMatches = (count: number): string =>
-  `because the ${count === 1 ? 'time of one event then matches an entry' : `times of ${count} events then match entries`} in the other logs`;
+  `because this offset aligns ${count === 1 ? 'one event' : `${count} events`} with the other logs`;
 
 /** Returns the stated offset, followed by any that daylight saving time may have changed it to. */
 function possibleOffsets(

@@ -168,7 +168,7 @@ export const replicationEventMessages = {
   }),
   'seeding-started': ({ values }) => ({
     text: `You reseed the passive copy of ${values.group}`,
-    why: `Seeding copies the entire database, which stays online. ${describeAssumedDuration('seeding', values.takesMs)} There is no usable passive copy until seeding finishes.`,
+    why: `Exchange copies the entire database while the active copy stays online. ${describeAssumedDuration('seeding', values.takesMs)} There is no usable passive copy until seeding finishes.`,
   }),
   'seeding-ended': ({ values }) => ({
     text: `Seeding of ${values.group} is complete`,

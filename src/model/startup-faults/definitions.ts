@@ -9,7 +9,7 @@ export interface StartFaultDefinition {
   readonly targets: readonly StartFaultTarget[];
   /** Limits the fault to Windows Server 2008 and later (true) or to Windows Server 2003 (false). */
   readonly since2008?: boolean;
-  /** Returns the phrase for injecting the fault, such as "make X hang at startup". */
+  /** Returns the phrase for injecting the fault, such as "set X to hang at startup". */
   readonly injectPhrase: (name: string) => string;
   readonly repairPhrase: (name: string) => string;
   /** Explains why the fault has no immediate effect. */
@@ -78,7 +78,7 @@ export const START_FAULT_DEFINITIONS = {
   },
   fails: {
     targets: SERVICES,
-    injectPhrase: (name) => `make ${name} fail at startup`,
+    injectPhrase: (name) => `set ${name} to fail at startup`,
     repairPhrase: (name) => `let ${name} start normally`,
     latentExplanation: 'The fault has no effect until the next time the service starts.',
     failureExplanation: 'The service starts but fails immediately, because of the simulated fault.',
@@ -86,7 +86,7 @@ export const START_FAULT_DEFINITIONS = {
   },
   hangs: {
     targets: SERVICES,
-    injectPhrase: (name) => `make ${name} hang at startup`,
+    injectPhrase: (name) => `set ${name} to hang at startup`,
     repairPhrase: (name) => `let ${name} start normally`,
     latentExplanation: 'The fault has no effect until the next time the service starts.',
     failureExplanation: '',

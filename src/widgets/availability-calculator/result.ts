@@ -25,7 +25,7 @@ export interface CalculatorResult {
 }
 
 export const INDEPENDENT_FAILURES_NOTE =
-  'The calculation assumes that failures and repairs are independent. It also assumes that failover between parallel components is instant and always succeeds, and that a year has 365 days.';
+  'The calculation assumes that failures and repairs are independent. It also assumes that failover between parallel components is instant and always succeeds. Annual downtime is based on a year of 365 days.';
 
 function componentStep(component: ComponentReliability, index: number): ResultLine {
   const [mtbf, mttr] = [formatNumber(component.mtbf), formatNumber(component.mttr)];

@@ -162,7 +162,7 @@ const CHOICE_DEFINITIONS = {
   'array-is-redundant': {
     choice: 'Relying on a redundant disk array instead of backups',
     verdict: 'risky',
-    why: 'The cluster has only one copy of the data. If a database is corrupted or the array fails, you must restore from backup.',
+    why: 'The cluster has only one copy of the data. Without a backup, you cannot restore a database that is corrupted or lost in an array failure.',
     revealedBy: 'the array fails',
     sources: ['singleCopy'],
     basis: 'model',
