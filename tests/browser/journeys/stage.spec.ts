@@ -72,7 +72,7 @@ test('The stage follows the text as the reader scrolls @desktop', async ({ page 
 
   await test.step('an unanswered quiz hides its run until it is scrolled past', async () => {
     const player = new PlayerDriver(page, 'scc-heartbeat');
-    await scrollToReadingLine(paragraph(page, 'To test the heartbeats in the simulation'));
+    await scrollToReadingLine(paragraph(page, 'To see how the cluster responds'));
     await expect(player.root).toBeVisible();
     await player.expectState({ ready: true, phase: 'rest' });
     await scrollToReadingLine(paragraph(page, 'A node is declared down only when'));
@@ -84,7 +84,7 @@ test('The stage follows the text as the reader scrolls @desktop', async ({ page 
       ['Outlook does not connect to NODE1', FIRST_SIMULATION_ID, { phase: 'rest' }],
       ['Next, reset the simulation', 'scc-heartbeat', { service: 'coming-back' }],
       ['NODE2 is healthy, but it cannot', 'scc-storage', { service: 'down' }],
-      ['A failover does help when', 'scc-storage', { owner: 'NODE2' }],
+      ['If the active node loses its connection', 'scc-storage', { owner: 'NODE2' }],
     ] as const) {
       await scrollToReadingLine(paragraph(page, text));
       const player = new PlayerDriver(page, id);
