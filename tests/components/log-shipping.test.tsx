@@ -42,7 +42,7 @@ describe.each(['lcr', 'ccr'])('the %s diagram', (scenario) => {
   test('marks a damaged page on the active copy only, and names its disk', () => {
     const frame = frameOf(scenario, '1s', '0s damage-page SG1');
     const [active, passive] = textsOf(draw(frame), '.copy-disks');
-    expect(active).toContain('✕ damaged page on E:');
+    expect(active).toMatch(/✕ damaged page on\sE:/);
     expect(passive).not.toContain('damaged');
     expect(
       render(<StaticClusterDiagram frame={frame} time="0:01" />).container.textContent,

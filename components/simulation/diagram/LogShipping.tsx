@@ -42,7 +42,7 @@ function CopyDisks({ disks: { array, database, logs }, ...props }: CopyDisksProp
       ))}
       {props.hasDamagedPage ? (
         <i>
-          <em data-term="damaged page">✕ damaged page on {database.letter}</em>
+          <em data-term="damaged page">✕ damaged page on&nbsp;{database.letter}</em>
         </i>
       ) : (
         note && <i>{note}</i>
