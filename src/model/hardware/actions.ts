@@ -77,7 +77,7 @@ export const hardwareActions: Actions = {
   },
   ...impairmentActions,
   fail: {
-    does: 'Simulates the failure of a disk, a storage array, a storage controller, the witness or a power feed.',
+    does: 'Simulates the failure of the component.',
     example: 'fail array',
     takes: DEVICE_KINDS,
     button: failButton,
