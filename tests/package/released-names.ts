@@ -1,5 +1,5 @@
 // Every name that a release has exported. The type check fails if one of them is removed.
-// prettier-ignore
+// oxfmt-ignore
 export type {
   Action, ActionError, actionsOf, activityOf, add, Agreement, ArrayDefinition, BeltView, Branch, BrickView,
   BundleView, cableId, canAccess, canActivate, canMount, canReach, canReadOriginal, Card, cardsOf, chainOf,

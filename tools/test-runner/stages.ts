@@ -54,15 +54,6 @@ async function checkTypes(): Promise<StageResult> {
   );
 }
 
-/** oxfmt checks the code and the CSS, because it is much faster. Prettier checks the other files. */
-async function checkFormatting(): Promise<StageResult> {
-  const otherFiles = '**/*.{astro,json,jsonc,md,mdx,yaml,yml}';
-  return mergeResults(
-    toStageResult(await runTool('oxfmt', ['--check'])),
-    toStageResult(await runTool('prettier', ['--check', otherFiles], staticCheck)),
-  );
-}
-
 async function lint(): Promise<StageResult> {
   // The type checker is written in Go. Collecting garbage less often saves a quarter of its time.
   const environment = { GOGC: '400' };
@@ -87,7 +78,7 @@ const lintedPaths = [
 
 /** All stages by name; `stageNames` has their order. */
 export const stages: Readonly<Record<StageName, Stage>> = {
-  format: { run: checkFormatting },
+  format: { run: async () => toStageResult(await runTool('oxfmt', ['--check'])) },
   'dead-code': { run: async () => toStageResult(await runTool('knip', [], staticCheck)) },
   lock: {
     run: async () => {
