@@ -25,7 +25,7 @@ const hydrationDirective = {
     'astro:config:setup': ({ addClientDirective }) =>
       addClientDirective({
         name: 'wanted',
-        entrypoint: './components/simulation/page/hydration-directive.ts',
+        entrypoint: './components/article/hydration-directive.ts',
       }),
   },
 };
@@ -51,7 +51,7 @@ const sharedBundles = [
       'widget-controls/use-',
       'widget-controls/hold-scroll-position',
       'components/use-store',
-      'player/commands',
+      'components/reduced-motion',
       '/StateIcon',
       'parts/Canvas',
       'parts/Changes',

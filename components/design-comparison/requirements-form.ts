@@ -19,7 +19,7 @@ import type {
   FaultResult,
   ComparisonTable,
 } from '#widgets/design-comparison/index.ts';
-import { followFormInUrl, replaceUrlFragment } from '../widget-controls/form-in-url.ts';
+import { followFormInUrl, replaceUrlFragment } from '../article/form-in-url.ts';
 
 /** Reads the comparison results from the HTML table, so that the script needs no copy of them. */
 function readTable(): ComparisonTable<FaultResult> {

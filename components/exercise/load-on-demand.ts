@@ -1,6 +1,6 @@
 import type { ExerciseDefinition } from '#widgets/exercise/index.ts';
-import { showLoadError } from '../simulation/page/load-error.ts';
-import { readFromHistory } from '../widget-controls/history-state.ts';
+import { showLoadError } from '../article/load-error.ts';
+import { readFromHistory } from '../article/history-state.ts';
 import { urlFromArticle } from './url-from-article.ts';
 
 async function fetchExercise(name: string): Promise<ExerciseDefinition> {

@@ -2,8 +2,8 @@ import { useLayoutEffect, useState } from 'preact/hooks';
 import { encodeAttempt, NEW_ATTEMPT, parseAttempt } from '#widgets/exercise/index.ts';
 import type { Attempt, ExerciseDefinition } from '#widgets/exercise/index.ts';
 import { setPageUrl } from '../clipboard.ts';
-import { runFromUrlFragment } from '../simulation/page/url-fragment.ts';
-import { readFromHistory, saveInHistory } from '../widget-controls/history-state.ts';
+import { runFromUrlFragment } from '../article/linked-figure.ts';
+import { readFromHistory, saveInHistory } from '../article/history-state.ts';
 
 interface SavedAttempt {
   readonly attempt: Attempt;

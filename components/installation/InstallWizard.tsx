@@ -18,7 +18,7 @@ import {
 import type { WizardState, InstallStage } from '#widgets/installation/index.ts';
 import { adoptStyles } from '../adopt-styles.ts';
 import { StateIcon } from '../simulation/diagram/StateIcon.tsx';
-import { prefersReducedMotion } from '../simulation/player/commands.ts';
+import { prefersReducedMotion } from '../reduced-motion.ts';
 import { Diagram } from '../simulation/diagram/Diagram.tsx';
 import { usePlaybackClock } from '../widget-controls/use-playback-clock.ts';
 import { WidgetControls } from '../widget-controls/WidgetControls.tsx';

@@ -1,7 +1,7 @@
 import { Fragment, h, render } from 'preact';
 import { analyzeLogs, describeAnswer, MAX_LOG_LENGTH, parseLog } from '#log-analyzer';
 import type { FollowUpChoice, LogAnalysis, DateAndTimeZoneOverrides } from '#log-analyzer';
-import { replaceUrlFragment } from '../widget-controls/form-in-url.ts';
+import { replaceUrlFragment } from '../article/form-in-url.ts';
 import { AddedLogList } from './AddedLogList.tsx';
 import { AddedLogStore, LOG_TOO_LONG_MESSAGE } from './added-logs.ts';
 import type { AddedLog } from './added-logs.ts';

@@ -4,7 +4,7 @@ import { packScenario } from '#model';
 import { parseShareLink } from '#presentation';
 import type { SimulationStore } from '#stores';
 import { formatPlaygroundLink } from '#widgets/playground/index.ts';
-import { scrollToPlayer } from '../simulation/page/scroll-to-player.ts';
+import { scrollToPlayer } from '../article/scroll-to-player.ts';
 import { continuePlayback } from '../simulation/player/commands.ts';
 import { ErrorBoundary } from '../simulation/player/ErrorBoundary.tsx';
 import { RunView } from '../simulation/player/RunView.tsx';

@@ -1,4 +1,4 @@
-import { followFormInUrl, replaceUrlFragment } from '../widget-controls/form-in-url.ts';
+import { followFormInUrl, replaceUrlFragment } from '../article/form-in-url.ts';
 
 const FRAGMENT_PREFIX = '#compare=';
 

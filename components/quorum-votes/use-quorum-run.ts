@@ -13,7 +13,7 @@ import type {
   QuorumRun,
   QuorumState,
 } from '#widgets/quorum-votes/index.ts';
-import { prefersReducedMotion } from '../simulation/player/commands.ts';
+import { prefersReducedMotion } from '../reduced-motion.ts';
 import { usePlaybackClock } from '../widget-controls/use-playback-clock.ts';
 import { useFigure } from '../widget-controls/use-figure.ts';
 import { useShareLink } from '../widget-controls/use-share-link.tsx';

@@ -2,11 +2,11 @@
 // page is parsed, so nothing here may run until `initPage` is called.
 import { currentTheme, nextTheme, setTheme } from '#site/browser';
 import { loadTooltipsOnDemand } from '../prose/lazy-tooltips.ts';
-import { connectArticle } from '../simulation/page/connect-article.ts';
-import { showStageNotices } from '../simulation/page/stage-notices.ts';
-import { showFigureTargetedByUrl } from '../simulation/page/show-anchor-target.ts';
+import { connectArticle } from '../article/connect-article.ts';
+import { showStageNotices } from '../article/stage-notices.ts';
+import { showFigureTargetedByUrl } from '../article/show-anchor-target.ts';
 import { collapseLongLists } from './collapse-long-lists.ts';
-import { initStickySimulations, preserveReadingPosition } from './sticky-simulation.ts';
+import { initStickySimulations, preserveReadingPosition } from '../article/sticky-simulation.ts';
 import { keepPunctuationWithLinks } from './link-punctuation-wrapping.ts';
 import { addCopyButtons } from './copy-code.ts';
 import { markCurrentSection } from './mark-current-section.ts';

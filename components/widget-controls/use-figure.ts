@@ -1,7 +1,7 @@
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { actionButtonsOf } from '../simulation/page/action-links.ts';
-import type { Figure } from '../simulation/page/article-store.ts';
-import { registerFigure } from '../simulation/page/register-figure.ts';
+import { actionButtonsOf } from '../article/action-links.ts';
+import type { Figure } from '../article/article-store.ts';
+import { registerFigure } from '../article/register-figure.ts';
 
 interface WidgetFigure {
   /** Receives the state of the `StateLink` that the reader has scrolled to. */

@@ -1,9 +1,9 @@
 import type { VNode } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { giveControlToReader } from '../simulation/page/article-store.ts';
-import { figureRootOf } from '../simulation/page/figure-elements.ts';
-import { scrollToPlayer } from '../simulation/page/scroll-to-player.ts';
-import { runFromUrlFragment } from '../simulation/page/url-fragment.ts';
+import { giveControlToReader } from '../article/article-store.ts';
+import { figureRootOf } from '../article/figure-elements.ts';
+import { scrollToPlayer } from '../article/scroll-to-player.ts';
+import { runFromUrlFragment } from '../article/linked-figure.ts';
 
 /**
  * Opens the share link `#<id>=…` of the widget whose `data-widget` is `id`, on load and whenever the

@@ -1,6 +1,6 @@
 // Tests which clicks are ignored when a different control has moved under the pointer.
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { ignoreAccidentalClicks } from '#components/simulation/page/accidental-clicks.ts';
+import { ignoreAccidentalClicks } from '#components/article/accidental-clicks.ts';
 
 let now = 0;
 

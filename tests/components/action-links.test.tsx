@@ -3,8 +3,8 @@ import { act, cleanup, fireEvent, render, waitFor } from '@testing-library/preac
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { loadScenario } from '#authoring';
 import { packScenario } from '#model';
-import { $article } from '#components/simulation/page/article-store.ts';
-import { INITIAL_ARTICLE_STATE } from '#components/simulation/page/stage-rules.ts';
+import { $article } from '#components/article/article-store.ts';
+import { INITIAL_ARTICLE_STATE } from '#components/article/stage-rules.ts';
 import { guessLabelOf } from '#components/simulation/page/quizzes.ts';
 import { SimulationIsland } from '#components/simulation/player/SimulationIsland.tsx';
 

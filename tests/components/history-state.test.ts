@@ -1,7 +1,7 @@
 import { beforeEach, expect, test } from 'vitest';
 import { setPageUrl } from '../../components/clipboard.ts';
-import { replaceUrlFragment } from '../../components/widget-controls/form-in-url.ts';
-import { readFromHistory, saveInHistory } from '../../components/widget-controls/history-state.ts';
+import { replaceUrlFragment } from '../../components/article/form-in-url.ts';
+import { readFromHistory, saveInHistory } from '../../components/article/history-state.ts';
 
 beforeEach(() => history.replaceState(null, ''));
 

@@ -11,8 +11,8 @@ import {
   withReaderControl,
   withTextControl,
   withoutSpoiler,
-} from '#components/simulation/page/stage-rules.ts';
-import type { ArticleState, Cue, ScrollFacts } from '#components/simulation/page/stage-rules.ts';
+} from '#components/article/stage-rules.ts';
+import type { ArticleState, Cue, ScrollFacts } from '#components/article/stage-rules.ts';
 
 function cueOf(index: number, figure: string, run: string | null, isIdle = false): Cue {
   return { index, block: index, figure, run, state: run && `${run} at ${index}`, isIdle };

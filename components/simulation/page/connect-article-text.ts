@@ -5,14 +5,14 @@ import {
   hasChangedParameters,
   matchesScriptedRun,
 } from '../player/current-run-queries.ts';
-import { prefersReducedMotion } from '../player/commands.ts';
+import { prefersReducedMotion } from '../../reduced-motion.ts';
 import type { PlayerCommands } from '../player/commands.ts';
-import { actionButtonsOf } from './action-links.ts';
-import { giveControlToReader } from './article-store.ts';
-import { figureRootOf } from './figure-elements.ts';
-import { registerFigure } from './register-figure.ts';
+import { actionButtonsOf } from '../../article/action-links.ts';
+import { giveControlToReader } from '../../article/article-store.ts';
+import { figureRootOf } from '../../article/figure-elements.ts';
+import { registerFigure } from '../../article/register-figure.ts';
 import { showSimulationState } from './show-simulation-state.ts';
-import { scrollToPlayer } from './scroll-to-player.ts';
+import { scrollToPlayer } from '../../article/scroll-to-player.ts';
 import { connectEditableParameters } from './editable-parameters.ts';
 import { connectQuizzes } from './quizzes.ts';
 import { syncInlineValuesWithSimulation } from './inline-values.ts';

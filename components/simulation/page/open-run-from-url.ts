@@ -1,10 +1,10 @@
 import { parseShareLink } from '#presentation';
 import type { SimulationStore } from '#stores';
 import { continuePlayback } from '../player/commands.ts';
-import { runFromUrlFragment } from './url-fragment.ts';
-import { scrollToPlayer } from './scroll-to-player.ts';
-import { $article, giveControlToReader } from './article-store.ts';
-import { figureRootOf } from './figure-elements.ts';
+import { runFromUrlFragment } from '../../article/linked-figure.ts';
+import { scrollToPlayer } from '../../article/scroll-to-player.ts';
+import { $article, giveControlToReader } from '../../article/article-store.ts';
+import { figureRootOf } from '../../article/figure-elements.ts';
 
 /** Loads the shared run from the URL fragment whenever it changes. Returns a cleanup function. */
 export function openRunOnUrlChange(id: string, simulation: SimulationStore): () => void {

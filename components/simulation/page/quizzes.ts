@@ -1,9 +1,9 @@
 import { computed } from 'nanostores';
 import type { SimulationStore } from '#stores';
 import { copyText, setPageUrl } from '../../clipboard.ts';
-import { prefersReducedMotion } from '../player/commands.ts';
+import { prefersReducedMotion } from '../../reduced-motion.ts';
 import { hasChangedParameters } from '../player/current-run-queries.ts';
-import { $quizResult } from './detour.ts';
+import { $quizResult } from '../../article/detour.ts';
 
 /** Labels a quiz answer as the reader's guess, the correct answer, both or neither. */
 function markQuizAnswer(button: HTMLElement, isGuess: boolean, isCorrect: boolean): void {

@@ -3,7 +3,7 @@ import { parseShareLink } from '#presentation';
 import type { ParsedShareLink } from '#presentation';
 import type { SimulationStore } from '#stores';
 import { hasChangedParameters } from '../player/current-run-queries.ts';
-import type { Transition } from './stage-rules.ts';
+import type { Transition } from '../../article/stage-rules.ts';
 
 /** The duration of the animation between two states of the same run, in milliseconds. */
 const TRANSITION_MS = 600;

@@ -8,7 +8,7 @@ import { useStore } from '../../use-store.ts';
 import { ComparisonTimelines } from './ComparisonTimelines.tsx';
 import { StateIcon } from '../diagram/StateIcon.tsx';
 import { PlaybackRow } from '../../widget-controls/PlaybackRow.tsx';
-import { prefersReducedMotion } from './commands.ts';
+import { prefersReducedMotion } from '../../reduced-motion.ts';
 import { SERVICE_STATUS_LABELS } from './service-status-labels.ts';
 import { Diagram } from '../diagram/Diagram.tsx';
 import { withNonBreakingUnits } from '../diagram/non-breaking-units.ts';

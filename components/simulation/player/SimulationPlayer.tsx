@@ -18,7 +18,7 @@ import { createPlayerCommands } from './commands.ts';
 import type { PlayerCommands } from './commands.ts';
 import { useFocusRecovery } from './focus-recovery.ts';
 import { openRunOnUrlChange } from '../page/open-run-from-url.ts';
-import { scrollToPlayer } from '../page/scroll-to-player.ts';
+import { scrollToPlayer } from '../../article/scroll-to-player.ts';
 import type { DetailLevel } from '../diagram/diagram-props.ts';
 
 export interface SimulationPlayerProps {

@@ -1,8 +1,5 @@
 import type { SimulationStore } from '#stores';
-
-export function prefersReducedMotion(): boolean {
-  return window.matchMedia('(prefers-reduced-motion: reduce)').matches;
-}
+import { prefersReducedMotion } from '../../reduced-motion.ts';
 
 /** The commands that a reader can issue from the text, the diagram or the action list. */
 export type PlayerCommands = Pick<

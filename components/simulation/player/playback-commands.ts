@@ -1,6 +1,7 @@
 import type { SimulationStore } from '#stores';
 import type { PlaybackCommands } from '../../widget-controls/PlaybackRow.tsx';
-import { continuePlayback, prefersReducedMotion } from './commands.ts';
+import { continuePlayback } from './commands.ts';
+import { prefersReducedMotion } from '../../reduced-motion.ts';
 
 /** Returns the commands of the playback row. Before the first action, Play shows normal operation. */
 export function playbackCommandsFor(simulation: SimulationStore): PlaybackCommands {

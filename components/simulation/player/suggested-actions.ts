@@ -1,7 +1,8 @@
 import { summariseRecoveryCost } from '#presentation';
 import type { Recovery } from '#presentation';
 import type { RunComparisonStore, SimulationStore } from '#stores';
-import { continuePlayback, prefersReducedMotion } from './commands.ts';
+import { continuePlayback } from './commands.ts';
+import { prefersReducedMotion } from '../../reduced-motion.ts';
 import type { PlayerCommands } from './commands.ts';
 import { hasChangedParameters, pendingRecoveryOf } from './current-run-queries.ts';
 

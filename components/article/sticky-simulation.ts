@@ -1,15 +1,12 @@
-import {
-  saveReadingPosition,
-  scrollToPlayer,
-} from '#components/simulation/page/scroll-to-player.ts';
-import { $article } from '#components/simulation/page/article-store.ts';
+import { saveReadingPosition, scrollToPlayer } from '#components/article/scroll-to-player.ts';
+import { $article } from '#components/article/article-store.ts';
 import {
   FIGURE_ROOT,
   STAGE_FIGURE,
   headerHeightAbove,
   isBesideText,
-} from '#components/simulation/page/figure-elements.ts';
-import { cueToShow, withHeldCue } from '#components/simulation/page/stage-rules.ts';
+} from '#components/article/figure-elements.ts';
+import { cueToShow, withHeldCue } from '#components/article/stage-rules.ts';
 
 /** Adds the status bar's button, which scrolls to the figure in the state that the text describes. */
 function addShowButton(figure: HTMLElement): HTMLElement {

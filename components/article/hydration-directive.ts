@@ -2,7 +2,7 @@ import type { ClientDirective } from 'astro';
 import { FIGURE_ROOT } from './figure-elements.ts';
 import { showLoadError } from './load-error.ts';
 import { loadOnQueuedClick, markFigureUnavailable } from './pre-hydration-clicks.ts';
-import { isSimulationTargetedByUrl } from './url-fragment.ts';
+import { isSimulationTargetedByUrl } from './linked-figure.ts';
 
 /**
  * The `client:wanted` directive. It hydrates a page's opening figure at once, and any other island

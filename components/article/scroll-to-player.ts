@@ -1,6 +1,7 @@
 import { putOnStage } from './article-store.ts';
 import { $detour } from './detour.ts';
 import { STAGE_FIGURE, headerHeightAbove, isBesideText } from './figure-elements.ts';
+import { prefersReducedMotion } from '../reduced-motion.ts';
 
 /** Clicks are ignored until this long after an automatic scroll has stopped. */
 const SCROLL_SETTLE_MS = 500;
@@ -70,7 +71,7 @@ export function scrollToPlayer(player: Element, origin?: HTMLElement): void {
   const isDetour = losesText && figure.matches(STAGE_FIGURE) && !isBesideText(figure);
   if (isDetour) $detour.set({ figure, origin, restorePosition: saveReadingPosition() });
   const isNear = bottom > window.innerHeight / 4 && top < window.innerHeight;
-  const isInstant = !isNear || window.matchMedia('(prefers-reduced-motion: reduce)').matches;
+  const isInstant = !isNear || prefersReducedMotion();
   settledAt = performance.now() + SCROLL_SETTLE_MS;
   document.addEventListener('scroll', extendAutomaticScroll, { passive: true });
   // A detour puts the player at the top, which leaves room for the notice below it.

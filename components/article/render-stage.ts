@@ -1,5 +1,5 @@
 // Applies the article's state to the page. The attributes that it sets are output only.
-import { prefersReducedMotion } from '../player/commands.ts';
+import { prefersReducedMotion } from '../reduced-motion.ts';
 import { figures } from './article-store.ts';
 import { blockOfCue } from './cues.ts';
 import { STAGE_FIGURE, stageFigureOf } from './figure-elements.ts';
