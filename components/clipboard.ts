@@ -7,9 +7,3 @@ export async function copyText(text: string): Promise<boolean> {
     return false;
   }
 }
-
-/** Makes a link the page's URL, without following it. Returns the absolute URL. */
-export function setPageUrl(href: string): string {
-  history.replaceState(history.state, '', href);
-  return location.href;
-}

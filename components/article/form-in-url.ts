@@ -1,3 +1,5 @@
+import { followFragment, replaceUrlFragment, urlFragment } from './url-fragment.ts';
+
 const SECTION_SEPARATOR = '&section=';
 
 interface FormInUrl {
@@ -9,28 +11,22 @@ interface FormInUrl {
   readonly restore: (fragment: string, section: HTMLElement | null) => void;
 }
 
-/** Replaces the URL fragment without scrolling or adding a history entry. */
-export function replaceUrlFragment(fragment: string): void {
-  history.replaceState(history.state, '', location.pathname + location.search + fragment);
-}
-
 /**
  * Restores a form from the URL fragment, now and whenever the fragment changes. A link to a section
  * keeps the form's values in the URL, as in `#compare=etcd,patroni&section=fencing`.
  */
 export function followFormInUrl({ prefix, toFragment, restore }: FormInUrl): void {
   const followUrl = (): void => {
-    if (location.hash.startsWith(prefix)) {
-      const [fragment = '', id = ''] = location.hash.split(SECTION_SEPARATOR);
+    if (urlFragment().startsWith(prefix)) {
+      const [fragment = '', id = ''] = urlFragment().split(SECTION_SEPARATOR);
       const section = document.getElementById(id.split('&')[0] ?? '');
       // Restoring the form can change the layout, so scroll afterwards.
       restore(fragment, section);
       section?.scrollIntoView();
       return;
     }
-    const [fragment, id] = [toFragment(), location.hash.slice(1)];
+    const [fragment, id] = [toFragment(), urlFragment().slice(1)];
     if (fragment !== '') replaceUrlFragment(id ? fragment + SECTION_SEPARATOR + id : fragment);
   };
-  window.addEventListener('hashchange', followUrl);
-  followUrl();
+  followFragment(followUrl);
 }

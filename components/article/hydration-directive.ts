@@ -3,6 +3,7 @@ import { FIGURE_ROOT } from './figure-elements.ts';
 import { showLoadError } from './load-error.ts';
 import { loadOnQueuedClick, markFigureUnavailable } from './pre-hydration-clicks.ts';
 import { isSimulationTargetedByUrl } from './linked-figure.ts';
+import { followFragment } from './url-fragment.ts';
 
 /**
  * The `client:wanted` directive. It hydrates a page's opening figure at once, and any other island
@@ -34,8 +35,7 @@ const hydrateOnDemand: ClientDirective = (load, _options, element) => {
   };
   if (element.closest('.opening > .scene:first-child, .home-demo')) start();
   loadOnQueuedClick(id, start);
-  startIfLinked();
-  window.addEventListener('hashchange', startIfLinked);
+  followFragment(startIfLinked);
 };
 
 export default hydrateOnDemand;

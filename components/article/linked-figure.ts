@@ -1,6 +1,7 @@
 import { cleanUrlFragment } from '#presentation';
+import { urlFragment } from './url-fragment.ts';
 
-const fragment = (): string => cleanUrlFragment(location.hash.slice(1));
+const fragment = (): string => cleanUrlFragment(urlFragment().slice(1));
 
 /** Matches a URL fragment with the installation wizard's answers and an optional simulation run. */
 const INSTALLATION_FRAGMENT = /^built=([^;]*)(?:;run=(.+))?$/;

@@ -2,6 +2,7 @@ import type { ExerciseDefinition } from '#widgets/exercise/index.ts';
 import { showLoadError } from '../article/load-error.ts';
 import { readFromHistory } from '../article/history-state.ts';
 import { urlFromArticle } from './url-from-article.ts';
+import { followFragment, urlFragment } from '../article/url-fragment.ts';
 
 async function fetchExercise(name: string): Promise<ExerciseDefinition> {
   const response = await fetch(urlFromArticle(`/exercises/${name}.json`));
@@ -30,13 +31,12 @@ function prepare(root: HTMLElement): void {
   };
   const resume = (): void => {
     const isLinked = ['=', '%3D'].some((sign) =>
-      location.hash.startsWith(`#${encodeURI(root.id)}${sign}`),
+      urlFragment().startsWith(`#${encodeURI(root.id)}${sign}`),
     );
     if (isLinked || readFromHistory(`exercise:${name}`)) void start();
   };
   button.addEventListener('click', () => void start());
-  window.addEventListener('hashchange', resume);
-  resume();
+  followFragment(resume);
 }
 
 /** Loads an exercise when the reader starts it, opens a link to an attempt, or returns to one. */

@@ -1,7 +1,7 @@
 import { useLayoutEffect, useState } from 'preact/hooks';
 import { encodeAttempt, NEW_ATTEMPT, parseAttempt } from '#widgets/exercise/index.ts';
 import type { Attempt, ExerciseDefinition } from '#widgets/exercise/index.ts';
-import { setPageUrl } from '../clipboard.ts';
+import { followFragment, replaceUrlFragment } from '../article/url-fragment.ts';
 import { runFromUrlFragment } from '../article/linked-figure.ts';
 import { readFromHistory, saveInHistory } from '../article/history-state.ts';
 
@@ -39,14 +39,12 @@ export function useAttempt(
       setSaved((current) => (isLinked ? restore(exercise) : { ...current }));
       if (isLinked) root.scrollIntoView();
     };
-    followUrl();
-    window.addEventListener('hashchange', followUrl);
-    return () => window.removeEventListener('hashchange', followUrl);
+    return followFragment(followUrl);
   }, [exercise, root]);
   const update = (attempt: Attempt): void => {
     // Otherwise, a reload would return to the attempt in the link.
     if (runFromUrlFragment(exercise.anchor) !== undefined)
-      setPageUrl(linkToAttempt(exercise, attempt));
+      replaceUrlFragment(linkToAttempt(exercise, attempt));
     setSaved({ attempt, isLinkInvalid: false });
   };
   return [saved, update];

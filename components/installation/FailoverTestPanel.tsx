@@ -13,7 +13,7 @@ import {
   encodeConfiguration,
 } from '#widgets/installation/index.ts';
 import type { InstallConfiguration, InstallSetting } from '#widgets/installation/index.ts';
-import { setPageUrl } from '../clipboard.ts';
+import { replaceUrlFragment } from '../article/url-fragment.ts';
 import { CopyButton } from '../widget-controls/CopyButton.tsx';
 import { StateIcon } from '../simulation/diagram/StateIcon.tsx';
 import type { SuggestedAction } from '../simulation/player/suggested-actions.ts';
@@ -117,7 +117,7 @@ function Tests({ configurations, simulation, playScriptedRun, startOver }: Tests
       <p class="tests-end">
         <CopyButton
           label="Copy a link to your cluster"
-          text={() => setPageUrl(`#built=${encodeConfiguration(configurations.current)}`)}
+          text={() => replaceUrlFragment(`#built=${encodeConfiguration(configurations.current)}`)}
         />
         <button type="button" class="small" onClick={startOver}>
           Install another cluster

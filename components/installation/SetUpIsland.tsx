@@ -25,6 +25,7 @@ import { InstallWizard } from './InstallWizard.tsx';
 import styles from './FailoverTestPanel.css?inline';
 import { FailoverTestPanel } from './FailoverTestPanel.tsx';
 import type { OriginalAndFixedConfigurations } from './FailoverTestPanel.tsx';
+import { followFragment, replaceUrlFragment } from '../article/url-fragment.ts';
 
 const NO_CLUSTER: { built: OriginalAndFixedConfigurations | null; error: string } = {
   built: null,
@@ -63,20 +64,16 @@ function useInstalledCluster(id: string) {
           : linked,
       );
     };
-    loadFromUrl();
     setReady(true);
-    window.addEventListener('hashchange', loadFromUrl);
-    return () => window.removeEventListener('hashchange', loadFromUrl);
+    return followFragment(loadFromUrl);
   }, [id]);
   // Until a cluster is installed, action links in the article open the static diagrams.
   useEffect(() => {
     if (!built && !clusterFromUrl(id).built) markFigureUnavailable(id);
   }, [id, built]);
   const build = (next: OriginalAndFixedConfigurations | null): void => {
-    const { pathname, search } = location;
-    const url = next ? `#built=${encodeConfiguration(next.current)}` : pathname + search;
     saveInHistory('setUp', undefined);
-    history.replaceState(history.state, '', url);
+    replaceUrlFragment(next ? `#built=${encodeConfiguration(next.current)}` : '');
     setState({ built: next, error: '' });
   };
   return { built, build, error, ready };

@@ -1,7 +1,7 @@
 import { Fragment, h, render } from 'preact';
 import { analyzeLogs, describeAnswer, MAX_LOG_LENGTH, parseLog } from '#log-analyzer';
 import type { FollowUpChoice, LogAnalysis, DateAndTimeZoneOverrides } from '#log-analyzer';
-import { replaceUrlFragment } from '../article/form-in-url.ts';
+import { onFragmentChange, replaceUrlFragment, urlFragment } from '../article/url-fragment.ts';
 import { AddedLogList } from './AddedLogList.tsx';
 import { AddedLogStore, LOG_TOO_LONG_MESSAGE } from './added-logs.ts';
 import type { AddedLog } from './added-logs.ts';
@@ -44,7 +44,7 @@ const digitsOf = (text: string): string => text.replaceAll(/\D+/g, ' ').trim();
 
 /** Removes a lookup from the URL, so that going back does not replace the reader's own input. */
 function clearLookupFromUrl(): void {
-  if (parseLookupUrlFragment(location.hash) !== undefined) replaceUrlFragment('');
+  if (parseLookupUrlFragment(urlFragment()) !== undefined) replaceUrlFragment('');
 }
 
 /** Analyses the text in the field and the added files. Neither leaves the browser. */
@@ -81,7 +81,7 @@ class LogAnalyzer {
       this.#analyzeAndRender();
     });
     this.#listenForFiles();
-    window.addEventListener('hashchange', () => this.#openHistoryEntry());
+    onFragmentChange(() => this.#openHistoryEntry());
     this.#openHistoryEntry();
     // On back navigation, the browser restores the field's value after this constructor has run.
     window.addEventListener('pageshow', () => this.#analyzeAndRender());
@@ -147,7 +147,7 @@ class LogAnalyzer {
 
   /** Expands the cause that the URL fragment names, or analyses the text in the fragment. */
   #applyUrlFragment(): void {
-    const { hash } = location;
+    const hash = urlFragment();
     const cause = this.#knowledgeBase.causes.find(({ slug }) => `#${slug}` === hash)?.element;
     if (cause) {
       cause.open = true;

@@ -17,6 +17,7 @@ import type { AnalysisView } from './analysis-store.ts';
 import type { AnalysisRequest } from './analysis.worker.ts';
 import { seriesDesignOf } from './site-data.ts';
 import type { SiteData } from './site-data.ts';
+import { onFragmentChange, urlFragment } from '../article/url-fragment.ts';
 
 export interface PlaygroundView {
   /** The last valid state, and its scenario. */
@@ -126,8 +127,8 @@ export function createPlaygroundStore(site: SiteData): PlaygroundStore {
       if (request !== latestRequest) return;
       const link = formatPlaygroundLink(view.state);
       // The player would open a plain `#run=` link automatically, before its scenario has loaded.
-      if (location.hash.startsWith('#run')) history.replaceState(null, '', link);
-      else if (source === 'page' && link !== location.hash) history.pushState(null, '', link);
+      if (urlFragment().startsWith('#run')) history.replaceState(null, '', link);
+      else if (source === 'page' && link !== urlFragment()) history.pushState(null, '', link);
       // A link that opens the page is not a change to the opening design.
       analyse(formatPlaygroundLink(configuration), analysis, source === 'page' || request > 1);
       update({ ...view, revision: request, problem: '', isLoading: false });
@@ -140,7 +141,7 @@ export function createPlaygroundStore(site: SiteData): PlaygroundStore {
     }
   };
   const readUrl = (): PlaygroundState | null =>
-    location.hash === '' ? initial.state : parsePlaygroundLink(location.hash.slice(1));
+    urlFragment() === '' ? initial.state : parsePlaygroundLink(urlFragment().slice(1));
   const showUrl = (): void => void show(readUrl, 'url');
   return {
     $view,
@@ -148,9 +149,8 @@ export function createPlaygroundStore(site: SiteData): PlaygroundStore {
     open: (state) => show(() => state, 'page'),
     openLink: (fragment) => show(() => parsePlaygroundLink(fragment.slice(1)), 'page'),
     followUrl() {
-      if (location.hash !== '') showUrl();
-      window.addEventListener('hashchange', showUrl);
-      return () => window.removeEventListener('hashchange', showUrl);
+      if (urlFragment() !== '') showUrl();
+      return onFragmentChange(showUrl);
     },
   };
 }

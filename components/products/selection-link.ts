@@ -1,4 +1,5 @@
-import { followFormInUrl, replaceUrlFragment } from '../article/form-in-url.ts';
+import { followFormInUrl } from '../article/form-in-url.ts';
+import { replaceUrlFragment } from '../article/url-fragment.ts';
 
 const FRAGMENT_PREFIX = '#compare=';
 

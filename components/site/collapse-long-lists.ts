@@ -1,3 +1,5 @@
+import { followFragment } from '../article/url-fragment.ts';
+
 /** Collapses long lists, such as the sources, on a phone. They expand when linked to. */
 export function collapseLongLists(): void {
   const longLists = [
@@ -11,6 +13,5 @@ export function collapseLongLists(): void {
     target?.scrollIntoView();
   };
   if (matchMedia('(width < 40em)').matches) for (const list of longLists) list.open = false;
-  expandTarget();
-  window.addEventListener('hashchange', expandTarget);
+  followFragment(expandTarget);
 }

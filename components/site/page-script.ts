@@ -12,6 +12,7 @@ import { addCopyButtons } from './copy-code.ts';
 import { markCurrentSection } from './mark-current-section.ts';
 import { redirectOutdatedAnchor } from './redirect-anchor.ts';
 import { initSearchButton } from './SearchButton.ts';
+import { followFragment } from '../article/url-fragment.ts';
 
 function initHeader(): void {
   const contents = document.querySelector<HTMLElement>('#article-contents');
@@ -36,8 +37,7 @@ function initArticle(): void {
   showStageNotices();
   initStickySimulations();
   preserveReadingPosition();
-  showFigureTargetedByUrl();
-  window.addEventListener('hashchange', showFigureTargetedByUrl);
+  followFragment(showFigureTargetedByUrl);
 }
 
 /** Starts each feature that the page has. */
@@ -45,7 +45,6 @@ export function initPage(): void {
   initHeader();
   if (document.querySelector('a.term')) loadTooltipsOnDemand();
   addCopyButtons(document);
-  redirectOutdatedAnchor();
-  window.addEventListener('hashchange', redirectOutdatedAnchor);
+  followFragment(redirectOutdatedAnchor);
   if (document.querySelector('.article-head')) initArticle();
 }

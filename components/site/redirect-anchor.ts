@@ -1,3 +1,5 @@
+import { urlFragment } from '../article/url-fragment.ts';
+
 /** The footnotes heading is the fallback for a footnote that has been removed. */
 const FOOTNOTES_ANCHOR = '#footnote-label';
 
@@ -16,11 +18,11 @@ export function fallbackAnchors(anchor: string): readonly string[] {
 export function redirectOutdatedAnchor(): void {
   // The fragment selects a simulation by ID (`#two-sites=two-sites@1;…`) or by scenario
   // (`#run=two-sites@1;…`). Messaging apps may have percent-encoded the separators.
-  const [, name, scenario] = /^#(.+?)(?:=|%3D)([^@;%]*)/i.exec(location.hash) ?? [];
+  const [, name, scenario] = /^#(.+?)(?:=|%3D)([^@;%]*)/i.exec(urlFragment()) ?? [];
   const isShareLink = name !== undefined;
   const candidateAnchors = isShareLink
     ? [`#${name === 'run' ? scenario : name}`]
-    : fallbackAnchors(location.hash);
+    : fallbackAnchors(urlFragment());
   const elementsWithId = [...document.querySelectorAll('[id]')];
   for (const anchor of candidateAnchors) {
     const found = elementsWithId.find(({ id }) => new URL(`#${id}`, location.href).hash === anchor);
@@ -30,9 +32,9 @@ export function redirectOutdatedAnchor(): void {
       : found.closest<HTMLAnchorElement>('.prose a[href]');
     if (link && link.pathname !== location.pathname) {
       const redirectUrl = new URL(link.href);
-      if (isShareLink) redirectUrl.hash = location.hash;
+      if (isShareLink) redirectUrl.hash = urlFragment();
       location.replace(redirectUrl);
-    } else if (!isShareLink && anchor !== location.hash) location.replace(anchor);
+    } else if (!isShareLink && anchor !== urlFragment()) location.replace(anchor);
     return;
   }
 }

@@ -1,7 +1,8 @@
 import type { ComponentChildren, VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import { MAX_LINK_LENGTH } from '#presentation';
-import { copyText, setPageUrl } from '../clipboard.ts';
+import { copyText } from '../clipboard.ts';
+import { replaceUrlFragment } from '../article/url-fragment.ts';
 import { TextToCopy } from './CopyButton.tsx';
 import { Popover } from './Popover.tsx';
 
@@ -21,7 +22,7 @@ async function share(href: string | null, confirmation: string): Promise<Notice>
     return {
       text: `This simulation has too many actions to share. The link would be ${href.length.toLocaleString('en-GB')} characters long, and the limit is ${MAX_LINK_LENGTH.toLocaleString('en-GB')}. Select Reset, and then try again with fewer actions.`,
     };
-  const url = setPageUrl(href);
+  const url = replaceUrlFragment(href);
   if (await copyText(url)) return { text: confirmation };
   return { text: 'The link could not be copied automatically. Copy it from here:', url };
 }

@@ -4,6 +4,7 @@ import { giveControlToReader } from '../article/article-store.ts';
 import { figureRootOf } from '../article/figure-elements.ts';
 import { scrollToPlayer } from '../article/scroll-to-player.ts';
 import { runFromUrlFragment } from '../article/linked-figure.ts';
+import { followFragment } from '../article/url-fragment.ts';
 
 /**
  * Opens the share link `#<id>=…` of the widget whose `data-widget` is `id`, on load and whenever the
@@ -28,9 +29,7 @@ export function useShareLink<State>(
       const widget = figureRootOf(id);
       if (widget) scrollToPlayer(widget);
     };
-    openLinkFromUrl();
-    window.addEventListener('hashchange', openLinkFromUrl);
-    return () => window.removeEventListener('hashchange', openLinkFromUrl);
+    return followFragment(openLinkFromUrl);
   }, [id]);
   if (!isInvalid) return null;
   return (

@@ -1,6 +1,5 @@
 import { beforeEach, expect, test } from 'vitest';
-import { setPageUrl } from '../../components/clipboard.ts';
-import { replaceUrlFragment } from '../../components/article/form-in-url.ts';
+import { replaceUrlFragment } from '#components/article/url-fragment.ts';
 import { readFromHistory, saveInHistory } from '../../components/article/history-state.ts';
 
 beforeEach(() => history.replaceState(null, ''));
@@ -14,7 +13,6 @@ test('a widget that saves its state keeps the state of other widgets', () => {
 
 test('sharing a simulation or changing a form keeps the saved state', () => {
   saveInHistory('years', 'chart');
-  setPageUrl('#run=example');
   replaceUrlFragment('#compare=etcd');
   expect([location.hash, readFromHistory('years')]).toEqual(['#compare=etcd', 'chart']);
 });

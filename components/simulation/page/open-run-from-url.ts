@@ -5,6 +5,7 @@ import { runFromUrlFragment } from '../../article/linked-figure.ts';
 import { scrollToPlayer } from '../../article/scroll-to-player.ts';
 import { $article, giveControlToReader } from '../../article/article-store.ts';
 import { figureRootOf } from '../../article/figure-elements.ts';
+import { followFragment, urlFragment } from '../../article/url-fragment.ts';
 
 /** Loads the shared run from the URL fragment whenever it changes. Returns a cleanup function. */
 export function openRunOnUrlChange(id: string, simulation: SimulationStore): () => void {
@@ -15,20 +16,19 @@ export function openRunOnUrlChange(id: string, simulation: SimulationStore): () 
     simulation.open(linked);
     if (linked.actions && linked.plays) continuePlayback(simulation);
     // A link to the state that its own paragraph describes leaves the text in control.
-    if ($article.get().heldCue?.state !== location.hash) giveControlToReader(id);
+    if ($article.get().heldCue?.state !== urlFragment()) giveControlToReader(id);
     const player = figureRootOf(id);
     if (player) scrollToPlayer(player);
   };
-  // A link to the current URL fires no `hashchange` event.
+  // A link to the current URL does not change the fragment.
   const reopen = (event: MouseEvent): void => {
     if (event.defaultPrevented || event.ctrlKey || event.metaKey || event.shiftKey) return;
     if ((event.target as Element).closest('a')?.href === location.href) open();
   };
-  open();
-  window.addEventListener('hashchange', open);
+  const stopFollowing = followFragment(open);
   document.addEventListener('click', reopen);
   return () => {
-    window.removeEventListener('hashchange', open);
+    stopFollowing();
     document.removeEventListener('click', reopen);
   };
 }

@@ -1,6 +1,7 @@
 import { computed } from 'nanostores';
 import type { SimulationStore } from '#stores';
-import { copyText, setPageUrl } from '../../clipboard.ts';
+import { copyText } from '../../clipboard.ts';
+import { replaceUrlFragment } from '../../article/url-fragment.ts';
 import { prefersReducedMotion } from '../../reduced-motion.ts';
 import { hasChangedParameters } from '../player/current-run-queries.ts';
 import { $quizResult } from '../../article/detour.ts';
@@ -63,7 +64,7 @@ function downtimeOf(guess: HTMLElement): number | undefined {
 }
 
 async function copyQuestionLink(link: HTMLAnchorElement): Promise<void> {
-  if (await copyText(setPageUrl(link.href))) link.textContent = 'Link copied';
+  if (await copyText(replaceUrlFragment(link.hash))) link.textContent = 'Link copied';
 }
 
 interface Quizzes {

@@ -5,6 +5,7 @@ import { checkMachinePaths } from './machine-paths.ts';
 import { checkPurity } from './determinism.ts';
 import type { Rule, Violation } from './source-file.ts';
 import { checkTestModifiers } from './test-hygiene.ts';
+import { checkFragmentAccess } from './url-fragment.ts';
 
 /** The structure rules that oxlint does not cover, keyed by test title. */
 export const rules: Readonly<Record<string, Rule>> = {
@@ -14,6 +15,7 @@ export const rules: Readonly<Record<string, Rule>> = {
   'no file exceeds the line limit': checkFileLength,
   'no test is skipped or focused': checkTestModifiers,
   'no file contains a machine-specific path': checkMachinePaths,
+  'one module reads the URL fragment': checkFragmentAccess,
 };
 
 /** Formats a violation as `file:line: message`, which editors turn into a link. */
