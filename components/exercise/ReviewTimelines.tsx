@@ -50,7 +50,7 @@ function ServiceBar({
   const place = (at: Instant): number => Math.max(0, Math.min(100, scale.toPercent(at)));
   return (
     <svg class="exercise-bar" aria-hidden="true">
-      {run.chronicle.service
+      {run.timeline.service
         .filter(({ from, to }) => place(to) > place(from))
         .map(({ from, to, value }) => (
           <TimelineSegment
@@ -78,7 +78,7 @@ export function ReviewTimelines({
   readonly start: Instant;
 }): VNode {
   const changes = reviews.flatMap(({ run, choices }) => [
-    ...findOutages(run.chronicle.service).flatMap(({ from, to }) => [from, Math.min(to, run.end)]),
+    ...findOutages(run.timeline.service).flatMap(({ from, to }) => [from, Math.min(to, run.end)]),
     ...choices.map(({ at }) => at),
   ]);
   const from = Math.min(start, ...changes);

@@ -45,7 +45,7 @@ export function Workbench({ exercise, steps, update }: WorkbenchProps): VNode {
   const { run, log } = playSteps(exercise, steps);
   const state = clusterStateOf(run);
   const isOver = run.end >= until || steps.length >= MAX_STEPS;
-  const hasRecovered = run.isBack && run.end > start;
+  const hasRecovered = run.isRestored && run.end > start;
   const stepButton = (id: string, label: string, detail: VNode | null): VNode => (
     <button
       key={id}

@@ -30,7 +30,7 @@ function HomeDemoNarration({
 }): VNode {
   const { frame, narratedRun, cursor, refusal } = view;
   const { moment, clients, owner } = frame;
-  const breakdown = outageBreakdownOf(narratedRun.chronicle, cursor);
+  const breakdown = outageBreakdownOf(narratedRun.timeline, cursor);
   if (moment && breakdown && !refusal)
     return (
       <div class="narration">

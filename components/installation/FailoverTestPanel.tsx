@@ -25,10 +25,10 @@ import { RemainingRisksList, FailureDiagnosis, scrollToVerdict } from './Failure
 /** True once the failover test has played to its end, or the cluster has rejected its action. */
 function isTestFinished({ $view }: SimulationStore): boolean {
   const { cursor, narratedRun } = $view.get();
-  const { chronicle, execution, isEndless } = narratedRun;
+  const { timeline, execution, isEndless } = narratedRun;
   if (execution.refusals.length > 0) return true;
   const lastActionAt = execution.run.actions.at(-1)?.at ?? 0;
-  const restoredAt = findOutages(chronicle.service).findLast(({ to }) => to > lastActionAt)?.to;
+  const restoredAt = findOutages(timeline.service).findLast(({ to }) => to > lastActionAt)?.to;
   return cursor >= (isEndless || restoredAt === undefined ? execution.steadyAt : restoredAt);
 }
 

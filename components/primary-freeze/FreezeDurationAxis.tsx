@@ -103,9 +103,9 @@ function WriteAvailability({
   readonly run: NarratedRun;
   readonly until: number;
 }): VNode {
-  const { chronicle, firstActionAt, plan } = run;
+  const { timeline, firstActionAt, plan } = run;
   const secondsSinceFreeze = (instant: Instant): number => (instant - (firstActionAt ?? 0)) / 1_000;
-  const outages = findOutages(chronicle.service).map(({ from, to }) => ({
+  const outages = findOutages(timeline.service).map(({ from, to }) => ({
     from: secondsSinceFreeze(from),
     to: secondsSinceFreeze(to),
     length: to - from,
@@ -122,7 +122,7 @@ function WriteAvailability({
       {outages.flatMap(({ from, to, length }, index) => {
         const end = Math.min(until, outages[index + 1]?.from ?? AXIS_END_SECONDS);
         const primary =
-          intervalValueAtTime(chronicle.owner, (firstActionAt ?? 0) + to * 1_000) ?? '';
+          intervalValueAtTime(timeline.owner, (firstActionAt ?? 0) + to * 1_000) ?? '';
         const hasFailedOver = primary !== plan.subject.owner;
         return [
           <AxisSegment

@@ -55,8 +55,10 @@ function useFreeze(simulation: SimulationStore) {
     const { replicas } = view.frame;
     // The cluster notices that a frozen node has resumed within one heartbeat period.
     const detectedAt = (outcome?.finishedAt ?? 0) + plan.scenario.parameters.heartbeatPeriod;
-    const dials = outcome && narratedRun.frameAt(detectedAt).replicas?.dials;
-    return replicas && dials ? { ...view.frame, replicas: { ...replicas, dials } } : view.frame;
+    const timeouts = outcome && narratedRun.frameAt(detectedAt).replicas?.timeouts;
+    return replicas && timeouts
+      ? { ...view.frame, replicas: { ...replicas, timeouts } }
+      : view.frame;
   }, [view.frame, plan, narratedRun, outcome]);
   // A layout effect skips uninformative playback steps before the browser can paint them.
   useLayoutEffect(() => {
@@ -107,7 +109,7 @@ interface FreezeNarrationProps {
 function FreezeNarration({ thresholds, view, outcome }: FreezeNarrationProps): VNode {
   const { refusal, frame, narratedRun, cursor } = view;
   // A finished run lists only the events that led to its outcome.
-  const pastEvents = narratedRun.chronicle.moments.filter(
+  const pastEvents = narratedRun.timeline.moments.filter(
     ({ at, id }) => at <= (outcome?.finishedAt ?? cursor) && (outcome || id !== frame.moment?.id),
   );
   const { text, why } = refusal

@@ -8,7 +8,7 @@ import './static-diagram.css';
 function describeService({ replicas, databases, mail, identity, displayedService }: Frame): string {
   const service = mail ? 'Mail' : identity.name;
   return (
-    (replicas ?? databases)?.words[0] ??
+    (replicas ?? databases)?.status[0] ??
     `${service} is ${SERVICE_STATUS_LABELS[displayedService].label}`
   );
 }

@@ -67,7 +67,7 @@ export class SteadyStateCache {
     const sinceMount =
       moves.length === 0 ? 0 : MS_PER_MINUTE + checkpointDepthLogs * logGenerationPeriod;
     const readyAt = Math.ceil((start + sinceMount) / MS_PER_MINUTE) * MS_PER_MINUTE;
-    incrementalRun.goOn(readyAt - 1);
+    incrementalRun.advanceTo(readyAt - 1);
     return { incrementalRun, readyAt };
   }
 
@@ -83,7 +83,7 @@ export class SteadyStateCache {
       MS_PER_MINUTE;
     for (const { id: part } of this.plan.allDatabases)
       incrementalRun.perform({ verb: 'back-up', part }, readyAt - sinceBackup);
-    incrementalRun.goOn(readyAt - 1);
+    incrementalRun.advanceTo(readyAt - 1);
     return { incrementalRun, readyAt };
   }
 }

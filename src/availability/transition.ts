@@ -43,7 +43,7 @@ export function performUntilSteadyState(
 ): SteadyStateTransition | null {
   const { length } = incrementalRun.occurrences;
   if (incrementalRun.perform(action, at)) return null;
-  incrementalRun.goOn(at + DAY);
+  incrementalRun.advanceTo(at + DAY);
   const durationMs = incrementalRun.next === undefined ? incrementalRun.at - at : Infinity;
   return {
     changes: findAvailabilityChanges(incrementalRun, length, at),

@@ -44,27 +44,27 @@ export const describeOutdatedNodes = ({ outdatedNodes = [] }: WitnessView): stri
 
 /** Describes an availability group, in sentences without final full stops. */
 function describeReplicas(
-  { words, replicas, dials }: ReplicasView,
+  { status, replicas, timeouts }: ReplicasView,
   witness: WitnessView | null,
 ): readonly string[] {
   const reason = witness?.outdatedNodes?.length
     ? ' without an up-to-date cluster configuration'
     : '';
   return [
-    words[0],
+    status[0],
     replicas.map(({ id, word }) => `${id}: ${word}`).join(', '),
     ...(witness ? [`Witness: ${witness.word}${describeOutdatedNodes(witness)}${reason}`] : []),
-    dials.map(({ name, says }) => `${name} timeout: ${says}`).join('; '),
+    timeouts.map(({ name, says }) => `${name} timeout: ${says}`).join('; '),
   ];
 }
 
 /** Describes the table of database copies in a database availability group (DAG) as text. */
 const describeDatabases = (
-  { words, rows }: DagDatabasesView,
+  { status, rows }: DagDatabasesView,
   servers: string,
   nodes: Frame['nodes'],
 ): readonly string[] => [
-  words[0],
+  status[0],
   servers,
   ...rows.map(
     ({ id, copies }) =>

@@ -20,7 +20,7 @@ export function endsInSplitBrain(run: NarratedRun): boolean {
 
 function describeDagOutcome(run: NarratedRun, downtime: Milliseconds): string {
   // A DAG is degraded while any of its databases is dismounted.
-  if (!run.isBack)
+  if (!run.isRestored)
     return 'At least one database stays dismounted until an administrator recovers it.';
   if (endsInSplitBrain(run))
     return 'At least one database is mounted on two servers at once (split-brain).';
@@ -66,7 +66,7 @@ function withMessageCounts(
 
 /** Summarises the outcome of a run. An unresolved outage is described without a duration. */
 export function describeOutcome(run: NarratedRun): string {
-  const { plan, execution, chronicle: timeline, isBack: isRestored } = run;
+  const { plan, execution, timeline, isRestored } = run;
   const { downtimeMs, messages } = outcomeOf(execution);
   if (hasReplicas(plan))
     return isRestored

@@ -13,10 +13,7 @@ export interface DowntimeStep {
   readonly to: Milliseconds;
 }
 
-export function downtimeStepsOf({
-  chronicle: timeline,
-  firstActionAt,
-}: NarratedRun): readonly DowntimeStep[] {
+export function downtimeStepsOf({ timeline, firstActionAt }: NarratedRun): readonly DowntimeStep[] {
   const origin = firstActionAt ?? 0;
   return findOutages(timeline.service).flatMap((outage) =>
     timeline.steps

@@ -9,13 +9,13 @@ import type { Frame } from './frame/types.ts';
 export class NarratedRun {
   readonly plan: Plan;
   readonly execution: Execution;
-  readonly chronicle: Timeline;
+  readonly timeline: Timeline;
   /** The end of the displayed timeline. */
   readonly end: Instant;
   /** The time of the first action, from which displayed times count. Null without actions. */
   readonly firstActionAt: Instant | null;
   /** True if the service is online at the end. */
-  readonly isBack: boolean;
+  readonly isRestored: boolean;
   /** True if the service is not online at the end and will not recover automatically. */
   readonly isEndless: boolean;
   /** Caches the last simulation state requested, with the interval for which it is valid. */
@@ -26,10 +26,10 @@ export class NarratedRun {
     this.plan = execution.run.plan;
     this.execution = execution;
     this.end = end;
-    this.chronicle = buildTimeline(execution, end);
+    this.timeline = buildTimeline(execution, end);
     this.firstActionAt = execution.occurrences[0]?.at ?? null;
-    this.isBack = this.chronicle.service.at(-1)?.value === 'online';
-    this.isEndless = !this.isBack && !execution.unfinished;
+    this.isRestored = this.timeline.service.at(-1)?.value === 'online';
+    this.isEndless = !this.isRestored && !execution.unfinished;
   }
 
   /** Returns the simulation state after all events at the given time. */
@@ -46,7 +46,7 @@ export class NarratedRun {
   }
 
   frameAt(at: Instant): Frame {
-    return buildDiagramFrame(this.execution, this.chronicle, this.worldAt(at), at);
+    return buildDiagramFrame(this.execution, this.timeline, this.worldAt(at), at);
   }
 
   /** Returns the same run with its timeline extended to `at`, to show that an outage continues. */

@@ -26,7 +26,7 @@ export function totalDurationOf<Value extends string>(
 }
 
 export function finalOutcomeOfRun(run: NarratedRun): Outcome {
-  const { plan, chronicle: timeline, end } = run;
+  const { plan, timeline, end } = run;
   const outages = findOutages(timeline.service);
   const messages = countMail(plan, run.worldAt(end), end);
   return {

@@ -66,7 +66,7 @@ function advanceUntilRecovered(
     const hasTimedOut = next > until && world.service.value !== 'online';
     if (hasTimedOut || incrementalRun.occurrences.length > maxEventCount)
       return { at: incrementalRun.at, isRestored: false };
-    incrementalRun.goOn(next);
+    incrementalRun.advanceTo(next);
   }
 }
 

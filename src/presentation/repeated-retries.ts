@@ -14,11 +14,11 @@ function retryKeyOf({ kind, subject, values }: SimulationEvent): string | null {
  * The last retry of a series is not counted, because it explains why the retries end.
  */
 export function repeatedRetriesOf({
-  chronicle,
+  timeline,
   execution,
-}: Pick<NarratedRun, 'chronicle' | 'execution'>): readonly boolean[] {
+}: Pick<NarratedRun, 'timeline' | 'execution'>): readonly boolean[] {
   const shown = new Set<string>();
-  const repeats = chronicle.moments.map(({ id, at }) => {
+  const repeats = timeline.moments.map(({ id, at }) => {
     const event = execution.occurrences[id];
     if (event?.rule === null) shown.clear();
     const retry = event && retryKeyOf(event);

@@ -8,7 +8,7 @@ import { describeLoss } from './describe-loss.ts';
 import type { NarratedRun } from './narrated-run.ts';
 
 /** Describes whether an availability group failed over, returned or stayed on its primary. */
-function describePrimary({ plan, execution, chronicle: timeline }: NarratedRun): string {
+function describePrimary({ plan, execution, timeline }: NarratedRun): string {
   const owner = ownerOf(plan, worldAt(execution, execution.steadyAt));
   if (owner !== plan.subject.owner) return `fails over to ${owner}`;
   const hasFailedOver = timeline.owner.some(({ value }) => value !== owner && value !== 'none');
@@ -17,7 +17,7 @@ function describePrimary({ plan, execution, chronicle: timeline }: NarratedRun):
 
 /** Summarises the downtime and data loss of a run in a few words, for a table cell. */
 export function describeResultBriefly(run: NarratedRun): string {
-  const { plan, execution, isBack: isRestored } = run;
+  const { plan, execution, isRestored } = run;
   const { downtimeMs, messagesLost } = outcomeOf(execution);
   const outage = downtimeMs === 0 ? 'no outage' : `${describeDuration(downtimeMs)} of downtime`;
   const { logs, commits, edits } = dataLostInRun(execution, worldAt(execution, execution.steadyAt));

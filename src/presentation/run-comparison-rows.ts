@@ -59,7 +59,7 @@ export function toComparedRun(run: NarratedRun, index: number): ComparedRun {
     letter: RUN_LABELS[index] ?? '',
     downtimeSteps,
     seconds: Math.round(totalDowntimeOf(downtimeSteps) / 1_000),
-    isRestored: run.chronicle.service.at(-1)?.value === 'online',
+    isRestored: run.timeline.service.at(-1)?.value === 'online',
   };
 }
 

@@ -142,7 +142,7 @@ export function compareRunOutages(
   const [longer, shorter] =
     effectiveDowntime(second) > effectiveDowntime(first) ? [second, first] : [first, second];
   const serviceName = serviceNameOf(runs[0]);
-  const isPartial = runs.some(({ chronicle: timeline }) =>
+  const isPartial = runs.some(({ timeline }) =>
     timeline.service.some(({ value }) => value === 'degraded'),
   );
   const downtimeLabel = isPartial

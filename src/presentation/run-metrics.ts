@@ -83,7 +83,7 @@ export const isPointInTimeMetric = (name: RunMetricName): boolean =>
 
 /** Formats a value from a run for display in an article's text, such as `43 s`, `0` or `NODE2`. */
 export function formatRunMetric(name: RunMetricName, run: NarratedRun, at: Instant): string {
-  const { plan, execution, chronicle: timeline } = run;
+  const { plan, execution, timeline } = run;
   const world = run.worldAt(at);
   const phases = PHASES_BY_METRIC[name];
   if (phases) return describeDuration(totalDurationOf(timeline.phases, phases, at));

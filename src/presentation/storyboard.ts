@@ -42,7 +42,7 @@ export function transcriptOf(execution: Execution): readonly TranscriptLine[] {
 
 /** Returns up to four key events: the action, the detection, the deciding event and the result. */
 function keyEventsOf(run: NarratedRun): readonly NarratedEvent[] {
-  const { execution, chronicle: timeline, isBack: isRestored, end } = run;
+  const { execution, timeline, isRestored, end } = run;
   const [action, ...later] = timeline.moments;
   if (!action) return [];
   const { occurrences: events } = execution;
@@ -72,7 +72,7 @@ export function eventThatDecidedOutcome(run: NarratedRun): NarratedEvent | undef
 
 /** Returns up to four frames that summarise a run, or none if the run has no events. */
 export function storyboardOf(run: NarratedRun): readonly StoryboardFrame[] {
-  const { execution, chronicle: timeline, firstActionAt } = run;
+  const { execution, timeline, firstActionAt } = run;
   return keyEventsOf(run).map((event) => {
     const next = timeline.moments.find(({ at }) => at > event.at);
     return {

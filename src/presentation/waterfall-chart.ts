@@ -6,7 +6,7 @@ import type { NarratedRun } from './narrated-run.ts';
 
 /** Returns the steps from the first action onwards, without the idle time after a recovery. */
 export function timelineStepsAfterFirstAction({
-  chronicle: timeline,
+  timeline,
   end,
   isEndless: needsIntervention,
 }: NarratedRun): readonly TimelineStep[] {
@@ -28,7 +28,7 @@ export function buildWaterfallChartBars(run: NarratedRun): readonly WaterfallBar
   const origin = run.firstActionAt ?? 0;
   return timelineStepsAfterFirstAction(run).map(({ from, to }) => {
     const middle = Math.round((from + to) / 2);
-    const service = intervalValueAtTime(run.chronicle.service, middle) ?? 'online';
+    const service = intervalValueAtTime(run.timeline.service, middle) ?? 'online';
     return { from: from - origin, to: to - origin, service, middle };
   });
 }

@@ -29,7 +29,7 @@ export function createNavigation({ $view }: ViewStore, jump: ViewUpdater): RunNa
   const stepTimes = (reducedMotion: boolean): readonly Instant[] => {
     const { narratedRun } = $view.get();
     const {
-      chronicle: { moments },
+      timeline: { moments },
       end,
     } = narratedRun;
     const isSkipped = repeatedRetriesOf(narratedRun);

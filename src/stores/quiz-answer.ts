@@ -44,9 +44,9 @@ type ResultTimes = Pick<QuizAnswer, 'resultAt' | 'pausesAtResult' | 'skipTo'>;
  * asks for a decision.
  */
 function resultTimesOf(run: NarratedRun, questionTime = Number.POSITIVE_INFINITY): ResultTimes {
-  const { chronicle, execution, isBack, end, firstActionAt } = run;
-  const { moments, service } = chronicle;
-  const restoredAt = (isBack && findOutages(service).at(-1)?.to) || 0;
+  const { timeline, execution, isRestored, end, firstActionAt } = run;
+  const { moments, service } = timeline;
+  const restoredAt = (isRestored && findOutages(service).at(-1)?.to) || 0;
   const isRestoredAfterLastAction = restoredAt > (execution.run.actions.at(-1)?.at ?? end);
   const playbackStopsAt = moments.find(({ asks }) => asks)?.at ?? end;
   const resultAt = Math.min(
@@ -81,7 +81,7 @@ export function createQuizAnswerStore({ $view }: ViewStore): QuizAnswerStore {
     revealResult,
     pinGuess(label, { downtime, questionTime } = {}) {
       const { narratedRun, cursor } = $view.get();
-      const [outage, secondOutage] = findOutages(narratedRun.chronicle.service);
+      const [outage, secondOutage] = findOutages(narratedRun.timeline.service);
       const at = downtime !== undefined && outage && !secondOutage ? outage.from + downtime : null;
       const times = resultTimesOf(narratedRun, questionTime);
       guessedExecution = narratedRun.execution;

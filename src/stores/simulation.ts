@@ -40,7 +40,7 @@ export function createSimulation(scenario: Scenario, frames?: FrameScheduler): S
   const playback = createPlayback((elapsedMs) => {
     const { cursor, narratedRun } = $view.get();
     const from = exactCursor !== null && Math.floor(exactCursor) === cursor ? exactCursor : cursor;
-    const nextDecision = narratedRun.chronicle.moments.find(({ at, asks }) => asks && at > cursor);
+    const nextDecision = narratedRun.timeline.moments.find(({ at, asks }) => asks && at > cursor);
     const guess = quizAnswerStore.$guess.get();
     const end =
       guess?.isPending && guess.pausesAtResult

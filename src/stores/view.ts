@@ -43,13 +43,13 @@ function viewOf(
   const { start } = narratedRun.plan.scenario;
   const cursor = Math.floor(Math.min(Math.max(at, start), narratedRun.end));
   const history = markViewedUpToTime(previousHistory, cursor);
-  const { seenUntil, isTold } = currentAlternativeRun(history);
+  const { seenUntil, isLoadedByArticle } = currentAlternativeRun(history);
   const frame = narratedRun.frameAt(cursor);
   return {
     cursor,
     narratedRun,
     frame:
-      isTold && frame.moment
+      isLoadedByArticle && frame.moment
         ? { ...frame, moment: inThirdPerson(narratedRun.execution, frame.moment) }
         : frame,
     world: narratedRun.worldAt(cursor),

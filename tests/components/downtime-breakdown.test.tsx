@@ -46,8 +46,8 @@ test('repeated phases share a section, and a long mount is described as log repl
 test('the phases in which the service is starting are marked, as on the timeline', () => {
   const plan = planOf(loadScenario('scc-two-nodes'));
   const actions = [{ at: plan.scenario.start, action: parseAction(plan, 'power-off NODE1') }];
-  const { chronicle, end } = narrateRun({ plan, actions });
-  const breakdown = outageBreakdownOf(chronicle, end) ?? [];
+  const { timeline, end } = narrateRun({ plan, actions });
+  const breakdown = outageBreakdownOf(timeline, end) ?? [];
   const { container } = render(<DowntimeBreakdown breakdown={breakdown} />);
   expect(container.querySelector('li:first-child[data-recovering]')).toBeNull();
   expect(container.querySelector('li:last-child[data-recovering]')).not.toBeNull();

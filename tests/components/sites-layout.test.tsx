@@ -115,8 +115,8 @@ test('a DAG ranks the candidates until the selected copy is mounted', () => {
 
 test('only a synchronous replica acknowledges a commit', () => {
   const frame = frameOf('ag-three-replicas');
-  const commitsAt = (beat: number) =>
-    draw({ ...frame, replicas: frame.replicas && { ...frame.replicas, beat } })(
+  const commitsAt = (commitProgress: number) =>
+    draw({ ...frame, replicas: frame.replicas && { ...frame.replicas, commitProgress } })(
       'rect[data-commit]',
       'commit',
     );

@@ -52,7 +52,7 @@ describe('availability groups', () => {
   const replicasAfter = (lines: readonly string[], seconds: number) =>
     frameAfter('ag-three-replicas', lines, seconds).replicas;
   const sessionDialAfter = (lines: readonly string[], seconds: number) =>
-    replicasAfter(lines, seconds)?.dials.find(({ id }) => id === 'session');
+    replicasAfter(lines, seconds)?.timeouts.find(({ id }) => id === 'session');
 
   test.each([
     [['0s suspend-copy SQL2.sql']],

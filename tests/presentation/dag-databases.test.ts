@@ -14,8 +14,8 @@ function dagViewAt(scenario: string, id: string, seconds: number) {
 }
 
 test('a failed disk affects one database copy, and the other databases stay mounted', () => {
-  const { rows, words } = dagViewAt('dag', 'disk', 5);
-  expect(words).toEqual(['DB1 is unavailable', '3 of 4 databases mounted']);
+  const { rows, status } = dagViewAt('dag', 'disk', 5);
+  expect(status).toEqual(['DB1 is unavailable', '3 of 4 databases mounted']);
   expect(rows[0]?.copies.map(({ word }) => word)).toEqual([
     'disk failed',
     '5 logs behind',
@@ -26,15 +26,15 @@ test('a failed disk affects one database copy, and the other databases stay moun
 });
 
 test('the diagram shows split-brain in a two-site DAG as a failure, and counts only the first site’s votes', () => {
-  const { votes, words, tone } = dagViewAt('dag-two-sites', 'power-before-line', 7_345);
-  expect(words[0]).toBe('Every database is mounted on two servers at once');
+  const { votes, status, tone } = dagViewAt('dag-two-sites', 'power-before-line', 7_345);
+  expect(status[0]).toBe('Every database is mounted on two servers at once');
   expect(tone).toBe('failed');
   expect(votes).toMatchObject({ counted: 3, of: 3 });
 });
 
 test('a DAG member blocked by Datacenter Activation Coordination (DAC) mode is labelled as unable to mount databases', () => {
-  const { nodes, words } = dagViewAt('dag-dac', 'one-away', 1_930);
-  expect(words[0]).toBe('No database is mounted');
+  const { nodes, status } = dagViewAt('dag-dac', 'one-away', 1_930);
+  expect(status[0]).toBe('No database is mounted');
   const blocked = 'blocked by DAC';
   expect(nodes.map(({ word }) => word)).toEqual([blocked, blocked, blocked, 'powered off']);
 });

@@ -20,7 +20,7 @@ test.each([
   ['the old active copy returns', ['1s power-off MBX1', '25s fail DB1.MBX2', '1m power-on MBX1']],
 ])('no logs are lost if %s', (_, actions) => {
   const run = runOf(...actions);
-  expect(`${describeOutcome(run)} ${run.chronicle.moments.at(-1)?.why}`).not.toContain('lost');
+  expect(`${describeOutcome(run)} ${run.timeline.moments.at(-1)?.why}`).not.toContain('lost');
 });
 
 test('logs stay lost if the old active copy returns after the mount', () => {
@@ -30,6 +30,6 @@ test('logs stay lost if the old active copy returns after the mount', () => {
 
 test('a recovery that completes an interrupted mount states the loss', () => {
   const run = runOf('1s fail DB1.MBX1', '2s fail DB1.MBX3', '5s power-off MBX2');
-  expect(run.chronicle.moments.at(-1)?.why).not.toContain('lost');
+  expect(run.timeline.moments.at(-1)?.why).not.toContain('lost');
   expect(findLeastCostlyRecovery(run.execution)?.loss.logs).toBe(5);
 });

@@ -26,9 +26,9 @@ test('watchedUntil extends the timeline of an ongoing outage to the requested pl
     actions: [...runWithAction('power-off NODE1').actions, ...actions],
   });
   const aDayLater = narrated.end + 86_400_000;
-  expect(narrated).toMatchObject({ isBack: false, isEndless: true });
+  expect(narrated).toMatchObject({ isRestored: false, isEndless: true });
   const watched = narrated.watchedUntil(aDayLater);
   expect(watched.end).toBe(aDayLater);
-  expect(watched.chronicle.service.at(-1)).toMatchObject({ value: 'down', to: aDayLater });
+  expect(watched.timeline.service.at(-1)).toMatchObject({ value: 'down', to: aDayLater });
   expect(watched.watchedUntil(narrated.end)).toBe(watched);
 });

@@ -163,7 +163,7 @@ describe('narration', () => {
 
 test('the narration asks the user for a decision only if no later action is already scheduled for the same target', () => {
   const asksForDecision = (run: string) =>
-    executeReferencedRun({ scenario: 'scr', run }).run.chronicle.moments.some(
+    executeReferencedRun({ scenario: 'scr', run }).run.timeline.moments.some(
       (moment) => moment.asks,
     );
   expect([asksForDecision('purge-a-mailbox'), asksForDecision('stop-it-in-time')]).toEqual([

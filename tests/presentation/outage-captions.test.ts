@@ -28,19 +28,19 @@ test('LCR does not speak of both copies after the passive copy has been activate
 
 test('commits are said to wait only while the primary replica waits for a secondary', () => {
   const execution = run('ag-two-replicas', '0s isolate public');
-  expect(frameAt(execution, '5s').replicas?.words[1]).toBe('commits are waiting');
-  expect(frameAt(execution, '1m').replicas?.words[1]).toBe('clients cannot connect');
+  expect(frameAt(execution, '5s').replicas?.status[1]).toBe('commits are waiting');
+  expect(frameAt(execution, '1m').replicas?.status[1]).toBe('clients cannot connect');
 });
 
 test('a later backup is not named as the cause or the result of an outage', () => {
-  const { chronicle } = narrateRun(run('lcr', '0s cut public', '20m back-up SG1 full').run);
-  expect(chronicle.moments.at(-1)?.why).toMatch(/^You disconnect the public network\./);
-  expect(chronicle.moments.at(-1)?.why).not.toMatch(/back ?up/);
+  const { timeline } = narrateRun(run('lcr', '0s cut public', '20m back-up SG1 full').run);
+  expect(timeline.moments.at(-1)?.why).toMatch(/^You disconnect the public network\./);
+  expect(timeline.moments.at(-1)?.why).not.toMatch(/back ?up/);
 });
 
 test('the first second of an outage is not added to an earlier replication step', () => {
   const execution = run('dag-two-sites', '0s suspend-copy DB3.MBX2', '5s hang MBX1');
-  expect(narrateRun(execution.run).chronicle.steps).toContainEqual(
+  expect(narrateRun(execution.run).timeline.steps).toContainEqual(
     expect.objectContaining({ key: 'silence', from: instantOf(execution, '5s') }),
   );
 });
@@ -65,7 +65,7 @@ test('after all four LCR disks fail, the captions admit that data is lost', () =
     '5m restore-backup mailbox-database',
   );
   expect(frameAt(execution, '2m').copy?.dataLoss?.caption).toMatch(/^No copy is available/);
-  expect(narrateRun(execution.run).chronicle.moments.map(({ why }) => why)).toContainEqual(
+  expect(narrateRun(execution.run).timeline.moments.map(({ why }) => why)).toContainEqual(
     expect.stringContaining(
       'The restore could not replay the most recent logs, so any mail in them is lost.',
     ),
@@ -78,13 +78,13 @@ test('after all four LCR disks fail, the captions admit that data is lost', () =
 
 test('a resource that is about to fail is not said to be brought online', () => {
   const execution = run('scc-two-nodes', '0s fail E', '1m power-off NODE1');
-  const texts = narrateRun(execution.run).chronicle.moments.map(({ text }) => text);
+  const texts = narrateRun(execution.run).timeline.moments.map(({ text }) => text);
   expect(texts).toContainEqual(expect.stringMatching(/^NODE2 tries to bring .*disk E/));
 });
 
 test('a shutdown that causes quorum loss at the same instant gets a caption about that loss', () => {
   const execution = run('share-back-unnoticed', '0s fail share', '15m shut-down NODE2');
-  expect(narrateRun(execution.run).chronicle.moments.map(({ text }) => text)).toContain(
+  expect(narrateRun(execution.run).timeline.moments.map(({ text }) => text)).toContain(
     'The cluster service stops on NODE1',
   );
 });
@@ -92,7 +92,7 @@ test('a shutdown that causes quorum loss at the same instant gets a caption abou
 test('the breakdown of an outage is hidden after the reader’s next action', () => {
   const execution = run('scc-two-nodes', '0s power-off NODE1', '10m power-on NODE1');
   const breakdownAt = (when: string) =>
-    outageBreakdownOf(narrateRun(execution.run).chronicle, instantOf(execution, when));
+    outageBreakdownOf(narrateRun(execution.run).timeline, instantOf(execution, when));
   expect(breakdownAt('9m')).not.toBeNull();
   expect(breakdownAt('10m')).toBeNull();
 });
@@ -128,12 +128,12 @@ test('a backup is not offered while the database is going offline', () => {
 });
 
 test('a cluster service that stopped earlier is not named as a result of the last fault', () => {
-  const { chronicle } = narrateRun(run('ccr', '0s shut-down NODE2', '10s cut public').run);
-  expect(chronicle.moments.at(-1)?.why).toMatch(/the cluster service stops on NODE1\.$/);
+  const { timeline } = narrateRun(run('ccr', '0s shut-down NODE2', '10s cut public').run);
+  expect(timeline.moments.at(-1)?.why).toMatch(/the cluster service stops on NODE1\.$/);
 });
 
 test('a fault that a backup postponed is still named after a later recovery action', () => {
   const actions = ['0s fill L-copy 160kB', '10s back-up SG1', '4010s activate-copy SG1'];
-  const { chronicle } = narrateRun(run('lcr', ...actions).run);
-  expect(chronicle.moments.at(-1)?.why).toMatch(/^You reduce the free space/);
+  const { timeline } = narrateRun(run('lcr', ...actions).run);
+  expect(timeline.moments.at(-1)?.why).toMatch(/^You reduce the free space/);
 });

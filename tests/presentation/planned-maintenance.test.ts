@@ -11,7 +11,7 @@ const runWith = (...timedActions: readonly string[]): NarratedRun =>
 
 test('a paused node is shown as paused and named as the reason for no failover', () => {
   const run = runWith('0s pause-node SQL2', '1m power-off SQL1');
-  const { moments } = run.chronicle;
+  const { moments } = run.timeline;
   expect(moments.at(-1)?.why).toMatch(
     /^You pause SQL2\. Later, you power off SQL1\. As a result, no node can take over AG1\.$/,
   );
@@ -32,13 +32,13 @@ test.each([
   ['after an outage', ['0s move AG1 SQL2', '1m shut-down SQL3']],
 ])('a cleanly closed session is not shown as an expired timeout %s', (_, actions) => {
   const run = runWith(...actions);
-  const session = run.frameAt(run.end).replicas?.dials.find(({ id }) => id === 'session');
+  const session = run.frameAt(run.end).replicas?.timeouts.find(({ id }) => id === 'session');
   expect(session).toMatchObject({ look: 'idle', says: `closed by ${actions.at(-1)?.slice(-4)}` });
 });
 
 test('a session that times out without an outage is shown as expired', () => {
   const run = runWith('0s power-off SQL3');
-  const session = run.frameAt(run.end).replicas?.dials.find(({ id }) => id === 'session');
+  const session = run.frameAt(run.end).replicas?.timeouts.find(({ id }) => id === 'session');
   expect(session).toMatchObject({ look: 'rang', says: 'expired' });
 });
 

@@ -34,7 +34,7 @@ const harmlessActionsIn = (
 function repairAll(plan: Plan, run: IncrementalRun): void {
   for (let round = 0; round < 4; round += 1) {
     let at = run.at + 10 * MINUTE;
-    run.goOn(at);
+    run.advanceTo(at);
     const buttons = harmlessActionsIn(plan, run, at).filter(({ action }) =>
       REPAIR_ACTION_PATTERN.test(action),
     );
@@ -62,13 +62,13 @@ test.each(everyScenario)(
         for (const { at, action } of actions) run.perform(action, at);
         repairAll(plan, run);
         const at = run.at + FOUR_HOURS;
-        run.goOn(at);
+        run.advanceTo(at);
         if (hasRecovered(run, at)) return;
         const recoveryActions = harmlessActionsIn(plan, run, at);
         const canRecover = recoveryActions.some(({ action }) => {
           const trial = run.copy();
           trial.perform(parseAction(plan, action), at + 1);
-          trial.goOn(at + FOUR_HOURS);
+          trial.advanceTo(at + FOUR_HOURS);
           return hasRecovered(trial, at);
         });
         const actionLog = actions.map((one) => `${one.at - start}ms ${formatAction(one.action)}`);

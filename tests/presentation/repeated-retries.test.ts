@@ -10,7 +10,7 @@ test('repeated retries are recognised however their captions are worded', () => 
   expect(repeats).toContain(true);
   // The last retry and the closing caption are always shown.
   expect(repeats.slice(-2)).toEqual([false, false]);
-  const moments = run.chronicle.moments.map((moment, index) => ({ ...moment, text: `${index}` }));
-  const reworded = { execution: run.execution, chronicle: { ...run.chronicle, moments } };
+  const moments = run.timeline.moments.map((moment, index) => ({ ...moment, text: `${index}` }));
+  const reworded = { execution: run.execution, timeline: { ...run.timeline, moments } };
   expect(repeatedRetriesOf(reworded)).toEqual(repeats);
 });

@@ -44,9 +44,9 @@ test('a caption states the commits lost in a forced failover only once', () => {
     /^Data lost in this run: 50 commits\. Writes were/,
   );
   const longerRun = runOf('ag-silent-secondary', ...FORCED_FAILOVER, '15m power-on SQL1');
-  expect(
-    longerRun.chronicle.moments.find(({ text }) => text.endsWith('writes again'))?.why,
-  ).toMatch(/^The new primary replica is missing 50 committed transactions\. Writes were/);
+  expect(longerRun.timeline.moments.find(({ text }) => text.endsWith('writes again'))?.why).toMatch(
+    /^The new primary replica is missing 50 committed transactions\. Writes were/,
+  );
 });
 
 test('commits that a forced failover to the old primary regains do not count as lost', () => {
@@ -75,8 +75,8 @@ test.each([
 });
 
 test('failed attempts are not counted as time to mount the database', () => {
-  const { chronicle, end } = runOf('ccr', '0s fail E', '1m move EXMBX NODE2');
-  expect(outageBreakdownOf(chronicle, end)).toContainEqual(
+  const { timeline, end } = runOf('ccr', '0s fail E', '1m move EXMBX NODE2');
+  expect(outageBreakdownOf(timeline, end)).toContainEqual(
     expect.objectContaining({ key: 'blocked', seconds: 31 }),
   );
 });
@@ -98,7 +98,7 @@ test.each([
   ['lcr', '0s fail E', '1m activate-copy SG1'],
   ['lcr', '0s fail L', '1m repair L', '5m restore-backup mailbox-database'],
 ])('%s ends with one caption about the reseed after “%s” (case %#)', (scenario, ...actions) => {
-  const { moments } = runOf(scenario, ...actions).chronicle;
+  const { moments } = runOf(scenario, ...actions).timeline;
   const mentions = moments.slice(-2).map(({ text, why }) => `${text} ${why}`.includes('seed'));
   expect(mentions).toEqual([false, true]);
 });
@@ -155,7 +155,7 @@ test('the summary does not hide the result of a later action', () => {
 });
 
 test('the last captions of an SCR run call its copy a standby copy', () => {
-  const { moments } = runOf('scr', '0s power-off SERVER1', '10m power-on SERVER1').chronicle;
+  const { moments } = runOf('scr', '0s power-off SERVER1', '10m power-on SERVER1').timeline;
   expect(moments.at(-2)?.text).toBe('The standby copy of SG1 has caught up');
   const run = runOf('scr', '0s activate-copy SG1', '3h purge-mailbox SG1');
   expect(finalCaptionOf(run)?.text).toBe('SG1 needs a new standby copy');

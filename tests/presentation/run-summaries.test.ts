@@ -56,7 +56,7 @@ test('a reading after the end of the timeline is measured at the requested time'
 });
 
 test('a suspended DAG copy does not hide the failover steps of other databases', () => {
-  const { steps } = runOf('dag', '0s suspend-copy DB2.MBX3', '10s power-off MBX1').chronicle;
+  const { steps } = runOf('dag', '0s suspend-copy DB2.MBX3', '10s power-off MBX1').timeline;
   expect(steps.map(({ key }) => key)).toEqual(expect.arrayContaining(['apart', 'silence']));
 });
 
@@ -91,7 +91,7 @@ test.each([
   ['dag-late', '0s cut MBX4.network', /MBX1 is full\.$/],
 ])('the final caption of %s after "%s" ignores routine log activity', (id, line, ending) => {
   const run = runOf(id, line);
-  expect(run.chronicle.moments.at(-1)?.why).toMatch(ending);
+  expect(run.timeline.moments.at(-1)?.why).toMatch(ending);
 });
 
 test.each([
@@ -102,7 +102,7 @@ test.each([
 });
 
 test('filling a log disk names the server if two servers use the same drive letter', () => {
-  expect(runOf('ccr', '0s fill L-2 160kB').chronicle.moments[0]?.text).toContain('disk L on NODE2');
+  expect(runOf('ccr', '0s fill L-2 160kB').timeline.moments[0]?.text).toContain('disk L on NODE2');
 });
 
 test('the simulation states that an asynchronous primary is assumed to change its mode', () => {
@@ -114,7 +114,7 @@ test('the simulation states that an asynchronous primary is assumed to change it
     '6m start-service SQL1.sql',
     '7m resume-copy SQL1.sql',
   );
-  expect(run.chronicle.moments.at(-1)?.why).toContain(
+  expect(run.timeline.moments.at(-1)?.why).toContain(
     'switched the current primary replica, SQL3, to synchronous commit',
   );
 });

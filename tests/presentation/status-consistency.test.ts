@@ -23,8 +23,8 @@ function labelAt(run: NarratedRun, seconds: number): string | undefined {
   return formatStepLabel(timelineStepsOf(run, 'parts'), at, service).split(' · ')[1];
 }
 
-const captionOf = ({ chronicle }: NarratedRun, headline: RegExp) =>
-  chronicle.moments.findLast(({ text }) => headline.test(text));
+const captionOf = ({ timeline }: NarratedRun, headline: RegExp) =>
+  timeline.moments.findLast(({ text }) => headline.test(text));
 
 /** Returns the successive statuses that the reader sees after the first action. */
 function statusesOf(run: NarratedRun): readonly string[] {
@@ -65,7 +65,7 @@ describe('the status', () => {
 
   test('does not say that commits are waiting after SQL Server has crashed', () => {
     const { replicas } = frameAt(runOf('ag-two-replicas', '0s crash SQL1.sql'), 0);
-    expect(replicas?.words[1]).toBe('connections are refused');
+    expect(replicas?.status[1]).toBe('connections are refused');
   });
 
   test.each([
@@ -80,7 +80,7 @@ describe('the status', () => {
   test('rounds a countdown in the same way as the time of its expiry', () => {
     const run = runOf('ag-no-witness', '0s power-off SQL2');
     const dialAt = (seconds: number) =>
-      frameAt(run, seconds).replicas?.dials.find(({ id }) => id === 'heartbeat');
+      frameAt(run, seconds).replicas?.timeouts.find(({ id }) => id === 'heartbeat');
     expect(dialAt(30)?.says).toContain(`0:${dialAt(0)?.seconds}`);
   });
 });

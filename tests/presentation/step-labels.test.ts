@@ -15,8 +15,8 @@ function runOf(scenario: string, actions?: readonly string[]): NarratedRun {
   return narrateRun({ plan, actions: actionsOfScriptedRun(plan, script) });
 }
 
-const breakdownOf = ({ chronicle, end }: NarratedRun): readonly string[] =>
-  (outageBreakdownOf(chronicle, end) ?? []).map(
+const breakdownOf = ({ timeline, end }: NarratedRun): readonly string[] =>
+  (outageBreakdownOf(timeline, end) ?? []).map(
     ({ key, seconds }) => `${seconds} s ${TIMELINE_STEP_LABELS[key][1]}`,
   );
 
@@ -128,8 +128,8 @@ test.each([[[]], [['0s pause-node SQL2']]])(
     const actions = actionsOfScriptedRun(plan, {
       do: [...earlier, '10s cut SQL2.public', '11s mend SQL2.public'],
     });
-    const { chronicle } = narrateRun({ plan, actions });
+    const { timeline } = narrateRun({ plan, actions });
     const reconnectedAt = actions.at(-1)?.at ?? 0;
-    expect(outageBreakdownOf(chronicle, reconnectedAt)).toEqual([{ key: 'silence', seconds: 1 }]);
+    expect(outageBreakdownOf(timeline, reconnectedAt)).toEqual([{ key: 'silence', seconds: 1 }]);
   },
 );

@@ -49,7 +49,7 @@ test('a failed witness shows its next retry time, even after the file share is a
     .do('0s fail witness', '5m repair witness')
     .run();
   const frame = frameOfExecution(run.execution, START + 600_000);
-  expect(frame.witness).toMatchObject({ word: 'failed, retry at 1:01:01', isBack: true });
+  expect(frame.witness).toMatchObject({ word: 'failed, retry at 1:01:01', isRetryPending: true });
   expect(frame.votes).toMatchObject({ counted: 2, of: 3, tone: 'online' });
 });
 
@@ -162,5 +162,5 @@ test.each([
     .run();
   const { witness } = frameOfExecution(execution, START - 1);
   expect(witness?.word).toBe(word);
-  expect(narrateRun(execution.run).chronicle.moments[0]?.why).toMatch(why);
+  expect(narrateRun(execution.run).timeline.moments[0]?.why).toMatch(why);
 });

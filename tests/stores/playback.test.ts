@@ -72,7 +72,7 @@ test('playbackSpeedAtTime allows time to read each caption, unless the speed is 
   const { $view, act } = createTestSimulation();
   act('power-off NODE1');
   const { narratedRun } = $view.get();
-  const { moments } = narratedRun.chronicle;
+  const { moments } = narratedRun.timeline;
   for (const [index, moment] of moments.slice(1, -1).entries()) {
     const simulatedMs = (moments[index + 2]?.at ?? 0) - moment.at;
     const displayedMs = simulatedMs / playbackSpeedAtTime('reading', narratedRun, moment.at);

@@ -86,7 +86,7 @@ test('an action beyond the run’s action limit shows a message instead of throw
 test('nextStep and previousStep move between narrated events', () => {
   const simulation = createTestSimulation();
   simulation.act('power-off NODE1');
-  const { moments } = simulation.$view.get().narratedRun.chronicle;
+  const { moments } = simulation.$view.get().narratedRun.timeline;
   const texts = moments.slice(1).map(({ at }) => {
     simulation.nextStep();
     expect(simulation.$view.get().cursor).toBe(at);
@@ -100,7 +100,7 @@ test('nextStep and previousStep move between narrated events', () => {
 test('with reduced motion, nextStep stops at the end of each narrated event', () => {
   const simulation = createTestSimulation();
   simulation.act('power-off NODE1');
-  const [first, second] = simulation.$view.get().narratedRun.chronicle.moments;
+  const [first, second] = simulation.$view.get().narratedRun.timeline.moments;
   simulation.nextStep(true);
   expect(simulation.$view.get().cursor).toBe((second?.at ?? 0) - 1);
   expect(simulation.$view.get().frame.moment?.text).toBe(first?.text);

@@ -37,7 +37,7 @@ function isRunInProgress(
 ): boolean {
   const { cursor, narratedRun, history } = simulation.$view.get();
   // Scrolling opened this run, so the reader has yet to perform its action.
-  if (currentAlternativeRun(history).isTold) return false;
+  if (currentAlternativeRun(history).isLoadedByArticle) return false;
   if (firstUserActionOf(simulation) === '' || cursor >= narratedRun.end) return false;
   return scriptedRunId === undefined
     ? firstUserActionOf(simulation) === action
@@ -69,7 +69,7 @@ function updateInlineButton(button: HTMLElement, simulation: SimulationStore): v
   const isInProgress = isRunInProgress(simulation, button.dataset);
   const startsOver =
     !isInProgress &&
-    !currentAlternativeRun(simulation.$view.get().history).isTold &&
+    !currentAlternativeRun(simulation.$view.get().history).isLoadedByArticle &&
     firstUserActionOf(simulation) !== '';
   button.classList.toggle('done', isInProgress);
   if (button.classList.toggle('restart', startsOver))

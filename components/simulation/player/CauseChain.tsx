@@ -11,11 +11,11 @@ interface CauseChainProps {
 
 /** Lists the causes of the current event, and what would have changed the outcome. */
 export const CauseChain = memo(({ narratedRun, narratedEvent }: CauseChainProps): VNode => {
-  const { chronicle, execution, firstActionAt } = narratedRun;
+  const { timeline, execution, firstActionAt } = narratedRun;
   const causeIds = new Set(
     causeChainOf(execution.occurrences, narratedEvent.id).map(({ id }) => id),
   );
-  const causeEvents = chronicle.moments
+  const causeEvents = timeline.moments
     .filter(
       (one) => one.id !== narratedEvent.id && one.at <= narratedEvent.at && causeIds.has(one.id),
     )

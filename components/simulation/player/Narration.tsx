@@ -35,8 +35,8 @@ interface EventProps extends NarrationProps {
  * Returns the instant to break the downtime down at. An action after the outage, such as a repair,
  * hides the breakdown, so the end of the run shows it again.
  */
-function breakdownTimeOf({ narratedRun: { chronicle, end }, cursor }: SimulationView): Instant {
-  const [outage, secondOutage] = findOutages(chronicle.service);
+function breakdownTimeOf({ narratedRun: { timeline, end }, cursor }: SimulationView): Instant {
+  const [outage, secondOutage] = findOutages(timeline.service);
   return outage && !secondOutage && cursor >= end ? outage.to : cursor;
 }
 
@@ -79,7 +79,7 @@ function CurrentEvent(props: EventProps): VNode {
   const decisions = suggestions.filter(({ isDecision }) => isDecision);
   const hasDecision = decisions.length > 0;
   const isBrief = isFast && !hasDecision;
-  const breakdown = outageBreakdownOf(view.narratedRun.chronicle, breakdownTimeOf(view));
+  const breakdown = outageBreakdownOf(view.narratedRun.timeline, breakdownTimeOf(view));
   const wait = !isFast && view.frame.wait;
   return (
     <div class="narration" data-shows={hasDecision ? 'decision' : 'event'}>

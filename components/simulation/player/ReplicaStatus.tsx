@@ -30,7 +30,7 @@ export function ReplicaStatus({
   const { takesWrites, outage } = replicas;
   const { tone, label } = finalStatus ?? {
     tone: takesWrites ? 'online' : 'failed',
-    label: replicas.words,
+    label: replicas.status,
   };
   const outageLabel = needsManualRecovery ? 'Downtime' : 'Unable to write';
   return (

@@ -19,7 +19,7 @@ interface Downtime {
 
 /** Returns the total downtime up to the playback position, rounded to whole seconds. */
 export function downtimeSoFar({ narratedRun, cursor }: SimulationView): Downtime {
-  const outages = findOutages(narratedRun.chronicle.service).filter(({ from }) => from <= cursor);
+  const outages = findOutages(narratedRun.timeline.service).filter(({ from }) => from <= cursor);
   const total = outages.reduce((sum, { from, to }) => sum + Math.min(to, cursor) - from, 0);
   return { outage: Math.round(total / 1_000) * 1_000, isTotal: outages.length > 1 };
 }
@@ -34,10 +34,10 @@ interface StatusBarProps extends Downtime {
 function describeServiceStatus(
   { displayedService, clients, identity }: Frame,
   isSplit: boolean,
-): Pick<NonNullable<Frame['databases']>, 'tone' | 'words'> {
+): Pick<NonNullable<Frame['databases']>, 'tone' | 'status'> {
   const { tone, label } = SERVICE_STATUS_LABELS[isSplit ? 'down' : displayedService];
-  if (isSplit) return { tone, words: ['Split-brain', 'two partitions are active'] };
-  return { tone, words: [`${clients.count > 0 ? 'Mail' : identity.name} is ${label}`, ''] };
+  if (isSplit) return { tone, status: ['Split-brain', 'two partitions are active'] };
+  return { tone, status: [`${clients.count > 0 ? 'Mail' : identity.name} is ${label}`, ''] };
 }
 
 /** Shows the service state and the downtime so far. */
@@ -48,7 +48,7 @@ export const StatusBar = memo(
     const isUnavailable = service === 'down' || service === 'coming-back';
     const isSplit = frame.isSplit && !isUnavailable;
     const hasOutage = outage > 0 || isUnavailable;
-    const { tone, words: label } = databases ?? describeServiceStatus(frame, isSplit);
+    const { tone, status: label } = databases ?? describeServiceStatus(frame, isSplit);
     return (
       <div
         class="status"

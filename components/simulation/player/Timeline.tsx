@@ -42,7 +42,7 @@ function timelineEndOf(
 }
 
 /** Returns the time at which the last outage ends, or 0 if there is none or it never ends. */
-function outageEnd({ chronicle: { service }, isEndless }: NarratedRun): Instant {
+function outageEnd({ timeline: { service }, isEndless }: NarratedRun): Instant {
   return isEndless ? 0 : (service.findLast(({ value }) => value !== 'online')?.to ?? 0);
 }
 
@@ -66,7 +66,7 @@ interface DrawnRun {
 /** Adds the quiet time after the last step if it contains an action, such as a late repair. */
 export function drawnRunOf(run: NarratedRun, steps: readonly TimelineStep[]): DrawnRun {
   const from = steps.at(-1)?.to ?? run.end;
-  const hasLaterAction = run.chronicle.actionTimes.some((at) => at > from);
+  const hasLaterAction = run.timeline.actionTimes.some((at) => at > from);
   return { run, steps: hasLaterAction ? [...steps, { key: 'idle', from, to: run.end }] : steps };
 }
 
@@ -82,7 +82,7 @@ function useOriginalRun({ simulation: { plan }, view, detail }: TimelineProps): 
 
 /** Returns the time scale and its labels. Both runs fit on it if there are two. */
 function axisOf(current: DrawnRun, original: DrawnRun | null, from: Instant) {
-  const { isEndless, end, execution, chronicle } = current.run;
+  const { isEndless, end, execution, timeline } = current.run;
   const isLongWait = isEndless && end > execution.steadyAt + LONG_WAIT_MS;
   const runs = original ? [current, original] : [current];
   const scale = isLongWait
@@ -93,7 +93,7 @@ function axisOf(current: DrawnRun, original: DrawnRun | null, from: Instant) {
         Math.max(...runs.map(({ run, steps }) => timelineEndOf(run, steps, from))),
       );
   return {
-    scale: widenShortOutages(scale, findOutages(chronicle.service)),
+    scale: widenShortOutages(scale, findOutages(timeline.service)),
     labelOf: (at: Instant) => formatTick(at, scale, isLongWait),
   };
 }
@@ -101,7 +101,7 @@ function axisOf(current: DrawnRun, original: DrawnRun | null, from: Instant) {
 /** Splits an idle step wherever the service state changes, so that an outage is never drawn green. */
 function splitByService(run: NarratedRun, step: TimelineStep): readonly TimelineStep[] {
   if (step.key !== 'idle') return [step];
-  return run.chronicle.service
+  return run.timeline.service
     .filter(({ from, to }) => from < step.to && to > step.from)
     .map(({ from, to }) => ({
       ...step,
@@ -116,7 +116,7 @@ function segmentsOf({ run, steps }: DrawnRun, scale: TimelineScale, until: Insta
     .flatMap((step) => splitByService(run, step))
     .filter(({ from }) => from <= until)
     .map(({ key, from, to }) => {
-      const service = intervalValueAtTime(run.chronicle.service, (from + to) / 2) ?? 'online';
+      const service = intervalValueAtTime(run.timeline.service, (from + to) / 2) ?? 'online';
       return (
         <TimelineSegment
           key={from}

@@ -5,8 +5,8 @@ import type { SimulationStore, SimulationView } from '#stores';
 
 /** Returns the first action that the reader performed in this run, or '' if there is none. */
 export function firstUserActionOf({ $view }: SimulationStore): string {
-  const { actions, isTold } = currentAlternativeRun($view.get().history);
-  return actions[0] && !isTold ? formatAction(actions[0].action) : '';
+  const { actions, isLoadedByArticle } = currentAlternativeRun($view.get().history);
+  return actions[0] && !isLoadedByArticle ? formatAction(actions[0].action) : '';
 }
 
 /** True if the current run has the scripted run's actions in the same order. Times are ignored. */

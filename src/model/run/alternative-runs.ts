@@ -10,7 +10,7 @@ export interface AlternativeRun extends Run {
   /** The timeline that this one forked from and when, or null if it starts from the beginning. */
   readonly from: { readonly branch: number; readonly at: Instant } | null;
   /** True if the article loaded this run and the reader has not acted on it yet. */
-  readonly isTold?: true;
+  readonly isLoadedByArticle?: true;
 }
 
 /** All the alternative timelines (branches) that the user has tried. Viewed ones are kept. */
@@ -56,10 +56,10 @@ export function addActions(
   cursor: Instant,
   ...actions: readonly TimedAction[]
 ): RunHistory {
-  const { isTold, ...branch } = currentAlternativeRun(history);
+  const { isLoadedByArticle, ...branch } = currentAlternativeRun(history);
   const kept = branch.actions.filter(({ at }) => at <= cursor);
   const next = { ...branch, actions: [...kept, ...actions], seenUntil: cursor };
-  if (isTold || branch.seenUntil <= cursor) return replaceCurrent(history, next);
+  if (isLoadedByArticle || branch.seenUntil <= cursor) return replaceCurrent(history, next);
   return addBranch(history, { ...next, from: { branch: history.current, at: cursor } });
 }
 
@@ -71,10 +71,10 @@ export function startAlternativeRun(
 ): RunHistory {
   const branch = {
     ...branchFromStart(run),
-    ...(isLoadedByArticle && { isTold: isLoadedByArticle }),
+    ...(isLoadedByArticle && { isLoadedByArticle }),
   };
   const currentBranch = currentAlternativeRun(history);
-  const isUntouched = currentBranch.isTold || currentBranch.actions.length === 0;
+  const isUntouched = currentBranch.isLoadedByArticle || currentBranch.actions.length === 0;
   return isUntouched ? replaceCurrent(history, branch) : addBranch(history, branch);
 }
 

@@ -65,13 +65,13 @@ export class IncrementalRun {
   }
 
   /** Runs the simulation up to and including the time `until`. */
-  goOn(until: Instant): void {
+  advanceTo(until: Instant): void {
     advanceRun(this.#progress, until, () => undefined);
   }
 
   /** Advances to `at` and performs an action. Returns the refusal, or null on success. */
   perform(action: Action, at: Instant): Refusal | null {
-    this.goOn(at - 1);
+    this.advanceTo(at - 1);
     const { plan, state, trace, firstId = 0 } = this.#progress;
     state.done = 0;
     const refusals: RunProgress['refusals'] = [];

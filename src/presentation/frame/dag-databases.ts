@@ -32,7 +32,7 @@ export interface DagDatabasesView {
     }[];
   }[];
   /** Two caption lines: how many databases are mounted, and what that means for users. */
-  readonly words: readonly [string, string];
+  readonly status: readonly [string, string];
   readonly tone: DisplayStatus;
 }
 
@@ -81,7 +81,7 @@ function copyCellOf(
 /** Summarises how many databases are mounted and, if all are, how many passive copies are behind. */
 function describeMountState(
   rows: DagDatabasesView['rows'],
-): Pick<DagDatabasesView, 'words' | 'tone'> {
+): Pick<DagDatabasesView, 'status' | 'tone'> {
   const databaseCount = rows.length;
   const mountedTwiceCount = rows.filter(({ owners }) => owners > 1).length;
   const dismounted = rows.filter(({ owners }) => owners === 0).map(({ id }) => id);
@@ -93,18 +93,18 @@ function describeMountState(
   if (mountedTwiceCount > 0)
     return {
       tone: 'failed',
-      words: [
+      status: [
         `${subject} mounted on two servers at once`,
         'split-brain: one active copy in each site',
       ],
     };
   if (dismounted.length === databaseCount)
-    return { tone: 'failed', words: ['No database is mounted', 'users cannot access mail'] };
+    return { tone: 'failed', status: ['No database is mounted', 'users cannot access mail'] };
   const mountedCaption = `${databaseCount - dismounted.length} of ${databaseCount} databases mounted`;
   if (dismounted.length > 0)
     return {
       tone: 'pending',
-      words: [
+      status: [
         `${describeList(dismounted)} ${dismounted.length > 1 ? 'are' : 'is'} unavailable`,
         mountedCaption,
       ],
@@ -114,7 +114,7 @@ function describeMountState(
   const copiesPhrase =
     behindCount === 1 ? '1 passive copy is' : `${behindCount} passive copies are`;
   const detail = behindCount === 0 ? 'users can access mail' : `${copiesPhrase} behind`;
-  return { tone: 'online', words: ['All databases are mounted', detail] };
+  return { tone: 'online', status: ['All databases are mounted', detail] };
 }
 
 /** Returns the servers in the order in which Active Manager ranked them for a mount in progress. */

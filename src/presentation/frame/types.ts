@@ -130,7 +130,7 @@ export interface WitnessView {
   /** An SVG path in a box 28 wide and 22 high. */
   readonly icon?: string;
   /** True if the share is available again but the cluster has not retried it yet. */
-  readonly isBack: boolean;
+  readonly isRetryPending: boolean;
   /** The node that has locked the file share witness, or is trying to. */
   readonly by: string | null;
   /** The nodes that cannot claim the unlocked witness, because their configuration is outdated. */

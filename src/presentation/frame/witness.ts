@@ -28,7 +28,7 @@ export function witnessView(
     name: witnessLabel(plan),
     icon,
     by: null,
-    isBack: isWorking && retryAt !== null,
+    isRetryPending: isWorking && retryAt !== null,
   };
   if (retryAt !== null)
     return {

@@ -47,7 +47,7 @@ export const hasArbiter = ({ quorum, scenario }: Plan): boolean =>
 export const sequenceRunsOf = ({ scenario }: Plan): readonly Try[] => scenario.tries.slice(0, 3);
 
 /** Returns the periods from each action to the end of its arbitration. Overlapping periods are joined. */
-function periodsOf({ execution, chronicle: { actionTimes }, plan }: NarratedRun): Period[] {
+function periodsOf({ execution, timeline: { actionTimes }, plan }: NarratedRun): Period[] {
   const starts = actionTimes.length > 0 ? actionTimes : [plan.scenario.start];
   const periods: Period[] = [];
   for (const start of starts) {

@@ -55,7 +55,7 @@ export function reviewSteps(exercise: ExerciseDefinition, steps: readonly string
 }
 
 export const describeDowntime = ({ run, downtime }: Review): string =>
-  `${run.isBack ? '' : 'over '}${describeDuration(Math.round(downtime / 1_000) * 1_000)}`;
+  `${run.isRestored ? '' : 'over '}${describeDuration(Math.round(downtime / 1_000) * 1_000)}`;
 
 export const describeLostMail = (count: number): string =>
   count === 0 ? 'No messages lost' : `${describeCount(count, 'message')} lost`;

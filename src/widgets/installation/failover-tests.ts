@@ -24,12 +24,12 @@ export function runFailoverTest(cluster: Scenario, id: string): FailoverTestResu
   const plan = planOf(cluster);
   const scriptedRun = cluster.tries.find((one) => one.id === id);
   if (!scriptedRun) throw new Error(`This cluster has no test named ${id}`);
-  const { execution, isBack } = narrateRun({
+  const { execution, isRestored } = narrateRun({
     plan,
     actions: actionsOfScriptedRun(plan, scriptedRun),
   });
   return {
-    downtime: isBack ? outcomeOf(execution).downtimeMs : null,
+    downtime: isRestored ? outcomeOf(execution).downtimeMs : null,
     refusal: execution.refusals[0]?.reason.text ?? '',
   };
 }

@@ -32,8 +32,8 @@ export const TIMEOUT_NAMES: Readonly<Record<TimeoutExpiry['id'], string>> = {
 };
 
 /** Returns the time at which writes are available again and the freeze has ended. */
-function finishTimeOf({ chronicle, execution }: NarratedRun): Instant {
-  const restoredAt = findOutages(chronicle.service).at(-1)?.to ?? 0;
+function finishTimeOf({ timeline, execution }: NarratedRun): Instant {
+  const restoredAt = findOutages(timeline.service).at(-1)?.to ?? 0;
   return Math.max(restoredAt, execution.run.actions.at(-1)?.at ?? 0);
 }
 
@@ -60,16 +60,16 @@ function explainOutcome(
 }
 
 export function freezeOutcomeOf(run: NarratedRun): FreezeOutcome {
-  const { plan, chronicle, execution } = run;
+  const { plan, timeline, execution } = run;
   const finishedAt = finishTimeOf(run);
   const primary = ownerOf(plan, run.worldAt(finishedAt));
   const decidingTimeout =
-    timeoutsExpiredInLatestOutage(execution.occurrences, chronicle, finishedAt)?.decides ?? null;
+    timeoutsExpiredInLatestOutage(execution.occurrences, timeline, finishedAt)?.decides ?? null;
   return {
     kind: primary !== plan.subject.owner ? 'moves' : decidingTimeout ? 'restart' : 'pause',
     primary,
     finishedAt,
-    outage: findOutages(chronicle.service).reduce((sum, { from, to }) => sum + to - from, 0),
+    outage: findOutages(timeline.service).reduce((sum, { from, to }) => sum + to - from, 0),
     decidingTimeout: decidingTimeout?.id ?? null,
     text: decidingTimeout
       ? `The ${TIMEOUT_NAMES[decidingTimeout.id]} determines the outcome`

@@ -17,9 +17,9 @@ const FAILOVER_EVENT_KINDS: readonly EventKind[] = ['group-taken', 'failover-sta
 
 /** Returns the time of the next event to show, skipping vote counts and failover details. */
 export function nextKeyEventTime(run: NarratedRun, cursor: Instant): Instant {
-  const { chronicle, execution, end } = run;
+  const { timeline, execution, end } = run;
   if (freezeOutcomeIfFinished(run, cursor)) return end;
-  const { moments } = chronicle;
+  const { moments } = timeline;
   const kinds = moments.map(({ id }) => execution.occurrences[id]?.kind);
   const isKeyEvent = (index: number): boolean =>
     kinds[index] !== 'votes-counted' &&

@@ -14,7 +14,7 @@ test('The polite live region announces complete narration steps, but not clock t
   await player.actionLink(POWER_OFF_NODE1).click();
   await player.setPlaybackSpeed(30);
   await player.expectPlaybackFinished();
-  const { moments } = ExpectedRun.of(FIRST_SIMULATION_ID, POWER_OFF_NODE1).narratedRun.chronicle;
+  const { moments } = ExpectedRun.of(FIRST_SIMULATION_ID, POWER_OFF_NODE1).narratedRun.timeline;
   const sentences = moments.map(({ text, why }) => `${text}. ${why}`);
   await expect(player.status).toContainText(sentences.at(-1) ?? '');
 

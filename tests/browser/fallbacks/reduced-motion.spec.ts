@@ -15,7 +15,7 @@ test('With reduced motion the player advances one step at a time without animati
   await player.expectState({ playing: false, service: 'down' });
   expect(await page.evaluate(() => document.getAnimations().length)).toBe(0);
 
-  const { moments } = expected.narratedRun.chronicle;
+  const { moments } = expected.narratedRun.timeline;
   for (const [index, { text }] of moments.slice(1).entries()) {
     await player.button(index === 0 ? 'Play' : 'Next step').press('Enter');
     await expect(player.narration.locator('.headline')).toHaveText(text);

@@ -47,7 +47,7 @@ export class ExpectedRun {
   }
 
   phase(at: Instant): PhaseKey {
-    return phaseAt(this.narratedRun.chronicle, at);
+    return phaseAt(this.narratedRun.timeline, at);
   }
 
   metric(name: RunMetricName, at: Instant = this.end): string {

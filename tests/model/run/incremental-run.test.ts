@@ -16,7 +16,7 @@ const END = START + 8_000_000;
 test('an incremental run records the same events as a run with all actions given in advance', () => {
   const incremental = IncrementalRun.of(plan);
   for (const { at, action } of actions) expect(incremental.perform(action, at)).toBeNull();
-  incremental.goOn(END);
+  incremental.advanceTo(END);
   expect(incremental.next).toBeUndefined();
   expect(incremental.occurrences).toEqual(execute({ plan, actions }, END).occurrences);
 });
@@ -26,8 +26,8 @@ test('a copy of an incremental run advances independently', () => {
   incremental.perform(parseAction(plan, 'power-off NODE1'), START);
   const copy = incremental.copy();
   copy.perform(parseAction(plan, 'power-off NODE2'), START + 1);
-  copy.goOn(END);
-  incremental.goOn(END);
+  copy.advanceTo(END);
+  incremental.advanceTo(END);
   expect(copy.world.service.value).toBe('down');
   expect(incremental.world.service.value).toBe('online');
   expect(incremental.occurrences).toEqual(
@@ -51,7 +51,7 @@ test('dropping the recorded events does not change later events, even in a copy'
     expect(incremental.occurrences).toEqual([]);
     incremental = incremental.copy();
   }
-  incremental.goOn(END);
+  incremental.advanceTo(END);
   recorded.push(...incremental.occurrences);
   expect(recorded).toEqual(execute({ plan, actions }, END).occurrences);
 });

@@ -20,7 +20,7 @@ test.each(everyScenario)('a refused action changes nothing: %s', (_, loadPlan) =
       const stateAfter = (commands: readonly Action[]): string => {
         const incremental = baseRun.copy();
         for (const command of commands) incremental.perform(command, at);
-        incremental.goOn(at + 5 * HOUR);
+        incremental.advanceTo(at + 5 * HOUR);
         return JSON.stringify([incremental.occurrences, incremental.world]);
       };
       const refused = everyAction(plan).filter((action) => baseRun.copy().perform(action, at));

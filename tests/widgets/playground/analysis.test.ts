@@ -38,10 +38,10 @@ test.each([
 ])('each row of %s links to a run with the same outcome', (code) => {
   const cluster = clusterOf(code);
   for (const run of analysisOf(code).rows.flatMap(({ runs }) => runs)) {
-    const { isBack, execution } = play(cluster, run);
+    const { isRestored, execution } = play(cluster, run);
     expect(execution.refusals).toEqual([]);
-    expect(isBack).toBe(run.outcome !== 'stays-down');
-    expect(!run.recovery || play(cluster, run.recovery).isBack).toBe(true);
+    expect(isRestored).toBe(run.outcome !== 'stays-down');
+    expect(!run.recovery || play(cluster, run.recovery).isRestored).toBe(true);
   }
 });
 

@@ -134,7 +134,7 @@ describe('designs', () => {
       .flatMap((first) => actionsOfScriptedRun(plan, first));
     const run = narrateRun({ plan, actions });
     expect(plan.nodes).toHaveLength(nodes);
-    expect([run.firstActionAt !== null, run.isBack]).toEqual([true, true]);
+    expect([run.firstActionAt !== null, run.isRestored]).toEqual([true, true]);
   });
 
   test.each([
@@ -149,7 +149,7 @@ describe('designs', () => {
   test('a DAG with four members keeps quorum with two members and its witness', () => {
     const plan = planOf(scenarioOf({ scenario: 'dag', nodes: 4, parameters: {} }));
     const actions = actionsOfScriptedRun(plan, { do: ['0s power-off MBX1', '0s power-off MBX2'] });
-    expect(narrateRun({ plan, actions }).isBack).toBe(true);
+    expect(narrateRun({ plan, actions }).isRestored).toBe(true);
     expect(scenarioOf({ scenario: 'dag', nodes: 5, parameters: {} }).witness).toBeNull();
   });
 

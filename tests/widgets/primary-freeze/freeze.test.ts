@@ -89,7 +89,7 @@ test('the text says that the result depends on timing only for durations at whic
 test('12 s into a server freeze, the session timeout has expired, but the frozen server is not checking its lease or health check timeouts', () => {
   const run = simulateFreeze(plan, { target: 'machine', seconds: 25 });
   const { replicas } = run.frameAt((run.firstActionAt ?? 0) + 12_000);
-  expect(replicas?.dials.map(({ name, look, says }) => `${name} ${look}: ${says}`)).toEqual([
+  expect(replicas?.timeouts.map(({ name, look, says }) => `${name} ${look}: ${says}`)).toEqual([
     'Lease unheard: not enforced',
     'Session rang: expired at\u00a00:10',
     'Heartbeat runs: checked by every node',
@@ -103,7 +103,7 @@ test('12 s into a server freeze, the session timeout has expired, but the frozen
     mode: 'synchronous',
     data: { tone: 'offline', word: 'unavailable' },
   });
-  expect(replicas?.words).toEqual(['Writes are unavailable', 'commits are waiting']);
+  expect(replicas?.status).toEqual(['Writes are unavailable', 'commits are waiting']);
 });
 
 test('the outcome of a long server freeze explains why the lease did not determine it', () => {
@@ -193,7 +193,7 @@ test.each([
       };
     });
     const { replicas } = narrateRun({ plan: scenarioPlan, actions }).frameAt(from + at * 1_000);
-    const dialLabels = replicas?.dials.map(
+    const dialLabels = replicas?.timeouts.map(
       (dial) => `${dial.name}: ${dial.says.replace('\u00a0', ' ')}`,
     );
     expect(dialLabels).toEqual(DIAL_NAMES.map((name, index) => `${name}: ${says[index]}`));

@@ -84,10 +84,10 @@ function Contents({ frame, node, detail, isSmall }: ClusterNodeProps): VNode {
   );
 }
 
-function Timeouts({ dials, node }: Pick<ReplicasView, 'dials'> & { node: string }): VNode {
+function Timeouts({ timeouts, node }: Pick<ReplicasView, 'timeouts'> & { node: string }): VNode {
   return (
     <div class="server-timeouts">
-      {dials.map((dial) => dial.node === node && <Timeout key={dial.id} {...dial} />)}
+      {timeouts.map((dial) => dial.node === node && <Timeout key={dial.id} {...dial} />)}
     </div>
   );
 }
@@ -108,7 +108,9 @@ export function ClusterNode(props: ClusterNodeProps): VNode {
         <Contents {...props} />
         {quorum && <Vote state={quorum.votes[node.id]} />}
       </Server>
-      {replicas && detail === 'timeouts' && <Timeouts dials={replicas.dials} node={node.id} />}
+      {replicas && detail === 'timeouts' && (
+        <Timeouts timeouts={replicas.timeouts} node={node.id} />
+      )}
       {showsDisks(frame, isSmall) && <StoragePaths paths={node.paths} signal={node.signal} />}
     </>
   );

@@ -36,7 +36,7 @@ export function Networks({ frame, detail, isSmall }: DiagramLayoutProps): VNode 
   const { publicNetwork, heartbeats, replicas } = frame;
   const publicHeartbeat = heartbeats.find(({ network }) => network === publicNetwork.id);
   const privateNetworks = isSmall ? [] : heartbeats.filter((one) => one !== publicHeartbeat);
-  const dial = detail === 'timeouts' && replicas?.dials.find(({ node }) => node === null);
+  const dial = detail === 'timeouts' && replicas?.timeouts.find(({ node }) => node === null);
   return (
     <div class="network-keys">
       {dial ? (

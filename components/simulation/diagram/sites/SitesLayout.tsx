@@ -41,12 +41,12 @@ const MAX_LISTED_NAMES_LENGTH = 10;
 
 function RemoteWitness({ frame: { witness, quorum } }: FrameProps): VNode | null {
   if (!witness) return null;
-  const { id, word, isBack, outdatedNodes = [] } = witness;
+  const { id, word, isRetryPending, outdatedNodes = [] } = witness;
   const refusal =
     outdatedNodes.join('').length > MAX_LISTED_NAMES_LENGTH
       ? '; outdated nodes cannot lock it'
       : describeOutdatedNodes(witness);
-  const status = isBack ? `reachable, but ${word}` : word + refusal;
+  const status = isRetryPending ? `reachable, but ${word}` : word + refusal;
   return (
     <Witness witness={{ ...witness, word: status }} title="Witness" vote={quorum?.votes[id]} />
   );

@@ -13,16 +13,21 @@ const CABLE_LENGTH = 22;
 interface CommitProps {
   readonly link: ReplicationLinkView;
   readonly route: readonly Point[];
-  readonly beat: Fraction;
+  readonly commitProgress: Fraction;
 }
 
 /** Moves a commit to a secondary replica, and a synchronous replica's acknowledgement back. */
-function Commit({ link: { state, isAnswered }, route, beat }: CommitProps): VNode {
-  const travelled = state === 'waits' ? 0 : isAnswered ? 1 - Math.abs(1 - 2 * beat) : beat;
+function Commit({ link: { state, isAnswered }, route, commitProgress }: CommitProps): VNode {
+  const travelled =
+    state === 'waits' ? 0 : isAnswered ? 1 - Math.abs(1 - 2 * commitProgress) : commitProgress;
   const inCable = Math.max(0, 1 - Math.min(travelled, 1 - travelled) / CABLE_SHARE);
   const [x, y] = pointAlong(route, Math.max(0, (travelled - CABLE_SHARE) / (1 - 2 * CABLE_SHARE)));
   const kind =
-    state === 'waits' ? 'waiting' : isAnswered && beat > 0.5 ? 'acknowledgement' : 'commit';
+    state === 'waits'
+      ? 'waiting'
+      : isAnswered && commitProgress > 0.5
+        ? 'acknowledgement'
+        : 'commit';
   return (
     <Track class={state === 'waits' ? 'steady' : ''} x={x} y={y}>
       <rect
@@ -63,7 +68,14 @@ export function Wiring({ frame, arrangement, isSmall }: WiringProps): VNode {
     const [from, to] = [link.from, link.to].map((index) => replicas.replicas[index]?.id);
     const isBlocked = !frame.isLinked && tapOf(from).site !== tapOf(to).site;
     if (link.state === 'off' || (link.state === 'flows' && isBlocked)) return null;
-    return <Commit key={to} link={link} route={route(from, to)} beat={replicas.beat} />;
+    return (
+      <Commit
+        key={to}
+        link={link}
+        route={route(from, to)}
+        commitProgress={replicas.commitProgress}
+      />
+    );
   });
   return (
     <>

@@ -85,8 +85,8 @@ export function replicasView(
       return system.value === 'booting' ? { ...view, word: 'starting' } : view;
     }),
     wires: replicationLinkViews(ownerIndex, reports, takesWrites || canCommit),
-    beat: commitProgressAt(at),
-    dials: timeoutStatesOf({ execution, timeline }, world, at, monitoredNode, reports).map(
+    commitProgress: commitProgressAt(at),
+    timeouts: timeoutStatesOf({ execution, timeline }, world, at, monitoredNode, reports).map(
       (timeout) =>
         timeoutCountdownView(
           timeout,
@@ -99,7 +99,7 @@ export function replicasView(
           firstActionAt,
         ),
     ),
-    words: takesWrites
+    status: takesWrites
       ? [`${name} accepts writes`, `${host.node} is the primary replica`]
       : ['Writes are unavailable', explainUnavailableWrites(host, canCommit)],
     outage: describeOutage(downtimeUntil(timeline, at)),

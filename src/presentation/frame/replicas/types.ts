@@ -50,10 +50,10 @@ export interface ReplicasView {
   readonly replicas: readonly ReplicaView[];
   readonly wires: readonly ReplicationLinkView[];
   /** The progress of the animated commits along the replication links, from 0 to 1. */
-  readonly beat: number;
-  readonly dials: readonly TimeoutCountdownView[];
+  readonly commitProgress: number;
+  readonly timeouts: readonly TimeoutCountdownView[];
   /** A headline about write availability, and a detail line. */
-  readonly words: readonly [string, string];
+  readonly status: readonly [string, string];
   /** The formatted downtime, such as `26.3 s`. Empty if there was none. */
   readonly outage: string;
 }

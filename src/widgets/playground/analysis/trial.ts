@@ -59,7 +59,7 @@ export class Trial {
     const performed = actionTexts
       .map((text) => ({ at, action: parseAction(plan, text) }))
       .filter(({ action }) => run.perform(action, at) === null);
-    run.goOn(at + STEP_INTERVAL - 1);
+    run.advanceTo(at + STEP_INTERVAL - 1);
     const next = new Trial(plan, run, [...this.actions, ...performed], at + STEP_INTERVAL);
     next.downtime = run.occurrences.reduce(
       (sum, { kind, values }) => (kind === 'service-restored' ? sum + values.outageMs : sum),
