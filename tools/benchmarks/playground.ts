@@ -16,13 +16,19 @@ const CLUSTERS = [
   'files-4-4-none',
 ];
 
-/** Analyses one cluster. Returns CPU milliseconds since the process started, and the peak memory. */
+/**
+ * Analyses one cluster. `firstRow` and `everything` are the CPU milliseconds of the whole process,
+ * including Node's start and its compiler and garbage collector threads. `thread` leaves those out.
+ */
 function sample(code: string) {
+  const threadStart = process.threadCpuUsage();
   const steps = analyseInSteps(clusterOf(code), DEFAULTS);
   steps.next();
   const firstRow = cpuMs();
   while (!steps.next().done);
-  return { firstRow, everything: cpuMs(), megabytes: process.resourceUsage().maxRSS / 1_024 };
+  const { user, system } = process.threadCpuUsage(threadStart);
+  const megabytes = process.resourceUsage().maxRSS / 1_024;
+  return { firstRow, everything: cpuMs(), thread: (user + system) / 1_000, megabytes };
 }
 
 type Sample = ReturnType<typeof sample>;
@@ -43,6 +49,7 @@ function reportCluster(code: string): void {
     'ms',
     'target: at most 2,000',
   );
+  printMeasurement('analysing thread, without Node’s start', median('thread'), 'ms');
   printMeasurement('peak memory, including Node', median('megabytes'), 'MB', 'target: under 100');
 }
 

@@ -96,9 +96,11 @@ function caughtUpAt(context: RunContext, stragglers: readonly DatabaseCopy[]): I
 export function recheckCopyDiskSpace(context: RunContext, copy: DatabaseCopy): void {
   const { at, parameters } = context;
   const { logGenerationPeriod, copyDiskRoom } = parameters;
+  // A capacity of 0 means that the disk never fills, so there is nothing to schedule or cancel.
+  if (copyDiskRoom === 0) return;
   const stragglers = copiesBlockingTruncation(context, copy);
   const isFull = copy.disk.value === 'full';
-  const isFilling = copyDiskRoom > 0 && copy.disk.value === 'works' && copy.logsSince !== null;
+  const isFilling = copy.disk.value === 'works' && copy.logsSince !== null;
   const oldestNeededLog = Math.min(...stragglers.map(({ needs }) => needs ?? Infinity));
   const logsUntilFull = Math.max(
     0,
