@@ -72,7 +72,6 @@ const sharedBundles = [
       'parts/Server',
       'parts/Vote',
       'parts/Witness',
-      'parts/Wire.css',
       'sites/Lines',
       'sites/SiteMap',
       'sites/Tallies',
@@ -81,19 +80,6 @@ const sharedBundles = [
   },
   { name: 'player', test: pathIncludes('player/SimulationPlayer') },
 ];
-
-/**
- * Pages get the diagram's styles from the server build. Astro would inline them a second time for a
- * script that imports diagram parts, as the exercises do.
- */
-const omitDiagramStylesFromScripts = {
-  name: 'omit-diagram-styles-from-scripts',
-  apply: /** @type {const} */ ('build'),
-  /** @param {{ name: string }} environment */
-  applyToEnvironment: ({ name }) => name === 'client',
-  /** @param {string} id */
-  load: (id) => (/simulation\/diagram\/.*\.css$/.test(id) ? '' : null),
-};
 
 /**
  * Asks V8 to compile a whole bundle in the background while it downloads. Otherwise the main thread
@@ -131,7 +117,6 @@ export default defineConfig({
   build: { inlineStylesheets: 'always' },
   devToolbar: { enabled: false },
   vite: {
-    plugins: [omitDiagramStylesFromScripts],
     environments: {
       client: {
         build: {

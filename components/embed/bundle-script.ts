@@ -27,8 +27,6 @@ async function bundle(): Promise<string> {
     input: 'components/embed/start.tsx',
     platform: 'browser',
     plugins: [inlineStyles],
-    // Astro has already put the stylesheets that components import into the page.
-    moduleTypes: { '.css': 'empty' },
   });
   const { output } = await build.generate({ format: 'iife', minify: true });
   await build.close();

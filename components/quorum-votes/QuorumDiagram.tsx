@@ -21,8 +21,6 @@ import { networkLines } from '../simulation/diagram/sites/arrangement.ts';
 import { Lines } from '../simulation/diagram/sites/Lines.tsx';
 import { SiteMap, SiteTitle, ThirdSite } from '../simulation/diagram/sites/SiteMap.tsx';
 import { Tallies } from '../simulation/diagram/sites/Tallies.tsx';
-import '../simulation/diagram/parts/Wire.css';
-import './QuorumDiagram.css';
 
 interface StateProps {
   readonly quorumState: QuorumState;

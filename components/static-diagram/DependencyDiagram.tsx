@@ -3,7 +3,6 @@ import type { Frame } from '#presentation';
 import { Canvas } from '../simulation/diagram/parts/Canvas.tsx';
 import { DependencyStack } from '../simulation/diagram/parts/ResourceGroup.tsx';
 import { Server } from '../simulation/diagram/parts/Server.tsx';
-import './static-diagram.css';
 
 /** Draws only the node that owns the resource group, with each resource above its dependencies. */
 export function DependencyDiagram({ frame: { nodes, identity } }: { frame: Frame }): VNode | null {

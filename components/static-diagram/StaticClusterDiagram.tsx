@@ -3,7 +3,6 @@ import type { Frame } from '#presentation';
 import { Diagram } from '../simulation/diagram/Diagram.tsx';
 import { StateIcon } from '../simulation/diagram/StateIcon.tsx';
 import { SERVICE_STATUS_LABELS } from '../simulation/player/service-status-labels.ts';
-import './static-diagram.css';
 
 function describeService({ replicas, databases, mail, identity, displayedService }: Frame): string {
   const service = mail ? 'Mail' : identity.name;

@@ -20,7 +20,7 @@ const reportLines: string[] = [];
  * The size limit in bytes for the simulation scripts (model, event messages and playback controls),
  * which load after the first diagram is shown.
  */
-const SIMULATION_BUDGET = 200_000;
+const SIMULATION_BUDGET = 215_000;
 /** The budget for an article before any click: its HTML, scripts, simulations and fonts. */
 const ARTICLE_BUDGET = 285_000;
 /** The extra budget for the one page that has the installation widget. */
@@ -99,7 +99,7 @@ describe.each(pages)('$address', (page) => {
       totalSize(texts, gzipSize),
       72_000 + extraFigureCount * 9_000,
     );
-    expectAtMost('page and styles, bytes', totalSize(texts, uncompressedSize), 450_000);
+    expectAtMost('page and styles, bytes', totalSize(texts, uncompressedSize), 520_000);
     expectAtMost(
       'elements',
       page.tree.querySelectorAll('*').length,

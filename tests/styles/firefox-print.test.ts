@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 const NARROW_DIAGRAM_QUERY = /@container (?:canvas|slot) \(width < [\d.]+rem\) \{\n([\s\S]*?)\n\}/g;
 
 test('container queries for narrow diagrams do not reveal, clip or move content, because Firefox would not print it', () => {
-  const files = globSync(['src/styles/simulation/*.css', 'components/**/*.css']);
+  const files = globSync('components/**/*.css');
   const rules = files.flatMap((file) => [
     ...readFileSync(file, 'utf8').matchAll(NARROW_DIAGRAM_QUERY),
   ]);

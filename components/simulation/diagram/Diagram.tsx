@@ -1,6 +1,6 @@
 import type { VNode } from 'preact';
 import { describeFrame } from '#presentation';
-import type { Frame } from '#presentation';
+import { diagramLayoutOf } from './diagram-layout.ts';
 import type { DiagramLayoutProps } from './diagram-props.ts';
 import { Canvas } from './parts/Canvas.tsx';
 import { ReplicationLayout } from './replication/ReplicationLayout.tsx';
@@ -15,16 +15,13 @@ interface DiagramProps
   readonly description?: string | undefined;
 }
 
-const needsSitesLayout = ({ nodes, sites, witness, replicas, databases }: Frame): boolean =>
-  nodes.length > 2 || sites.length > 0 || (witness ?? replicas ?? databases) !== null;
-
 /** Draws the cluster at one instant, in the layout that follows from its structure. */
 export function Diagram(props: DiagramProps): VNode {
   const { frame, detail, isLive = false, isSmall = false } = props;
   const { description = describeFrame(frame) } = props;
   const { copy } = frame;
   const layoutProps = { frame, detail, isLive, isSmall };
-  const Layout = needsSitesLayout(frame) ? SitesLayout : StorageLayout;
+  const Layout = diagramLayoutOf(frame) === 'sites' ? SitesLayout : StorageLayout;
   return (
     <Canvas mode={isLive ? 'live' : isSmall ? 'compact' : 'still'} description={description}>
       {copy ? <ReplicationLayout {...layoutProps} copy={copy} /> : <Layout {...layoutProps} />}

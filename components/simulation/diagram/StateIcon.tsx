@@ -1,6 +1,5 @@
 import type { VNode } from 'preact';
 import type { DisplayStatus } from '#presentation';
-import './StateIcon.css';
 
 /** The SVG path for each state, in a 12 × 12 box. */
 const STATE_ICON_PATHS: Readonly<Record<DisplayStatus | 'done', string>> = {

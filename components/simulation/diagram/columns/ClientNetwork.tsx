@@ -8,7 +8,6 @@ import { Users } from '../parts/Users.tsx';
 import { Wire } from '../parts/Wire.tsx';
 import type { DiagramLayoutProps } from '../diagram-props.ts';
 import { moveOffsetOf } from './move-offset.ts';
-import './ClientNetwork.css';
 
 const Cables = memo(
   ({ cables, place }: { cables: readonly ConnectionView[]; place: number }): VNode => (

@@ -3,7 +3,6 @@ import type { DeliveryView } from '#presentation';
 import { changeSymbolAt } from '../parts/Changes.tsx';
 import { formatCount } from '../parts/format.ts';
 import { Track } from '../parts/Track.tsx';
-import './Delivery.css';
 
 /** The shares of the journey at which mail leaves the network, and enters its copy's column. */
 const LEAVES_NETWORK = 0.5;

@@ -3,7 +3,6 @@ import type { BackupView } from '#presentation';
 import { memo } from '../memo.ts';
 import { Part } from './Part.tsx';
 import { Track } from './Track.tsx';
-import './Backup.css';
 
 const TAPE = 'M1 1h38v24H1zM12 7a4 4 0 1 0 .1 0H28a4 4 0 1 0 .1 0M9 25l3-5h16l3 5';
 /** The number of times that a block of data crosses the line during a backup or restore. */

@@ -1,7 +1,6 @@
 import type { ComponentChildren, VNode } from 'preact';
 import { DiagramModeContext } from './Part.tsx';
 import type { DiagramMode } from './Part.tsx';
-import './Canvas.css';
 
 interface CanvasProps {
   readonly mode: DiagramMode;

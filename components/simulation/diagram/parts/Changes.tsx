@@ -1,5 +1,4 @@
 import type { VNode } from 'preact';
-import './Changes.css';
 
 export type ChangeKind = 'message' | 'edit' | 'deletion';
 

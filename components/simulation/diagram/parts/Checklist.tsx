@@ -3,7 +3,6 @@ import type { FailoverConditionView } from '#presentation';
 import { StateIcon } from '../StateIcon.tsx';
 import { memo } from '../memo.ts';
 import { Label } from './Part.tsx';
-import './Checklist.css';
 
 /** Lists the conditions that a node must meet before it can take over, with the state of each. */
 export const Checklist = memo(

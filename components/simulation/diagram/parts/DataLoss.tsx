@@ -4,7 +4,6 @@ import type { DataLossView } from '#presentation';
 import { memo } from '../memo.ts';
 import { Changes } from './Changes.tsx';
 import type { ChangeKind } from './Changes.tsx';
-import './DataLoss.css';
 
 interface TallyProps {
   readonly kind: ChangeKind;

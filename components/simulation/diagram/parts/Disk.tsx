@@ -3,7 +3,6 @@ import { capitalised } from '#model';
 import type { DiskView, Fraction } from '#presentation';
 import { percent } from './format.ts';
 import { Label, Part } from './Part.tsx';
-import './Disk.css';
 
 /** Returns a problem with the disk, in full and in short, or null if it has none. */
 function describeProblem({

@@ -4,7 +4,6 @@ import { memo } from '../memo.ts';
 import { Disk } from './Disk.tsx';
 import { Label, Part } from './Part.tsx';
 import { Vote } from './Vote.tsx';
-import './DiskArray.css';
 
 /** The purpose of a disk, in full and in short. */
 const DISK_NOTES: Readonly<Record<DiskView['holds'], readonly [string, string]>> = {

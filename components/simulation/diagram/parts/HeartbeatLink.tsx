@@ -5,7 +5,6 @@ import { memo } from '../memo.ts';
 import { withNonBreakingUnits } from '../non-breaking-units.ts';
 import { percent } from './format.ts';
 import { Label, Part } from './Part.tsx';
-import './HeartbeatLink.css';
 
 /** Draws the heartbeats that two nodes exchange, in slow motion, and a cross for a missed one. */
 export function HeartbeatDots({ lanes }: Pick<HeartbeatView, 'lanes'>): VNode {

@@ -4,7 +4,6 @@ import { memo } from '../memo.ts';
 import { Changes } from './Changes.tsx';
 import { formatCount } from './format.ts';
 import { Label } from './Part.tsx';
-import './HubTransport.css';
 
 interface HubTransportProps {
   readonly hub: HubTransportView;

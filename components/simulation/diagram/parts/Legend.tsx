@@ -1,5 +1,4 @@
 import type { ComponentChildren, VNode } from 'preact';
-import './Legend.css';
 
 /** Explains, in one line, the symbols that have no label of their own. */
 export function Legend({ children }: { readonly children: ComponentChildren }): VNode {

@@ -3,7 +3,6 @@ import type { LogFileView, LogStage } from '#presentation';
 import { changeSymbolAt } from './Changes.tsx';
 import type { ChangeKind } from './Changes.tsx';
 import { formatCount } from './format.ts';
-import './LogFile.css';
 
 const SHEET = 'M1 1h33l7 7v45H1z';
 /** The current log is open at the top, like a tray. */

@@ -4,7 +4,6 @@ import type { NodeView } from '#presentation';
 import type { DetailLevel } from '../diagram-props.ts';
 import { Checklist } from './Checklist.tsx';
 import { ResourceGroup } from './ResourceGroup.tsx';
-import './NodeContents.css';
 
 interface NodeContentsProps {
   readonly node: NodeView;

@@ -1,7 +1,6 @@
 import type { VNode } from 'preact';
 import type { Fraction } from '#presentation';
 import { Part } from './Part.tsx';
-import './Plug.css';
 
 interface PlugProps {
   readonly node: string;

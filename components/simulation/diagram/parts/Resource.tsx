@@ -4,7 +4,6 @@ import { StateIcon } from '../StateIcon.tsx';
 import { memo } from '../memo.ts';
 import { percent } from './format.ts';
 import { Label, Part } from './Part.tsx';
-import './Resource.css';
 
 const PADLOCK = 'M2 5h1V4a3 3 0 0 1 6 0v1h1v6H2zm2.500 0h3V4a1.500 1.500 0 0 0-3 0z';
 

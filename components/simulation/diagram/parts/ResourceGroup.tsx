@@ -3,7 +3,6 @@ import type { NodeView, ResourceBoxView } from '#presentation';
 import type { DetailLevel } from '../diagram-props.ts';
 import { memo } from '../memo.ts';
 import { Resource } from './Resource.tsx';
-import './ResourceGroup.css';
 
 /**
  * Draws each resource on top of its dependencies. A table can span rows and columns without the

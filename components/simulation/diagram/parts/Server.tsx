@@ -5,7 +5,6 @@ import { StateIcon } from '../StateIcon.tsx';
 import { memo } from '../memo.ts';
 import { DiagramModeContext, Label, Part } from './Part.tsx';
 import { Plug } from './Plug.tsx';
-import './Server.css';
 
 type ServerState = Pick<NodeView, 'id' | 'tone' | 'word' | 'short' | 'hasPower' | 'plug'>;
 

@@ -1,5 +1,4 @@
 import type { ComponentChildren, VNode } from 'preact';
-import './Site.css';
 
 interface SiteProps {
   readonly name: string;

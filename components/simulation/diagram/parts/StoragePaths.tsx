@@ -4,7 +4,6 @@ import { memo } from '../memo.ts';
 import { Label } from './Part.tsx';
 import { Track } from './Track.tsx';
 import { Wire } from './Wire.tsx';
-import './StoragePaths.css';
 
 /** Draws a node's paths to the array, with the reservation renewal or challenge that it is sending. */
 export const StoragePaths = memo(({ paths, signal }: Pick<NodeView, 'paths' | 'signal'>): VNode => {

@@ -1,7 +1,6 @@
 import type { ComponentChildren, VNode } from 'preact';
 import type { Fraction } from '#presentation';
 import { percent } from './format.ts';
-import './Track.css';
 
 interface TrackProps {
   /** The class that gives the track its position and size. */

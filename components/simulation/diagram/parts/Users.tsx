@@ -3,7 +3,6 @@ import type { ClientsView } from '#presentation';
 import { memo } from '../memo.ts';
 import { formatCount } from './format.ts';
 import { Label } from './Part.tsx';
-import './Users.css';
 
 const FIGURES = 8;
 const FIGURE = 'a3 3 0 1 0 .1 0zm-6 16c0-11 12-11 12 0z';

@@ -1,6 +1,5 @@
 import type { VNode } from 'preact';
 import type { VoteView } from '#presentation';
-import './Vote.css';
 
 /** A vote is `uncertain` if the voter may be the one whose vote dynamic quorum has removed. */
 export type VoteState = VoteView['state'] | 'uncertain';

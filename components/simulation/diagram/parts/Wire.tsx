@@ -1,7 +1,6 @@
 import type { VNode } from 'preact';
 import type { ConnectionView } from '#presentation';
 import { Part } from './Part.tsx';
-import './Wire.css';
 
 /** Draws a vertical network cable or storage path, with a cross if it is disconnected. */
 export function Wire({ id, name, state }: ConnectionView): VNode {

@@ -3,7 +3,6 @@ import type { WitnessView } from '#presentation';
 import { Label, Part } from './Part.tsx';
 import { Vote } from './Vote.tsx';
 import type { VoteState } from './Vote.tsx';
-import './Witness.css';
 
 interface WitnessProps {
   readonly witness: Pick<WitnessView, 'id' | 'icon' | 'tone' | 'word'>;

@@ -8,7 +8,6 @@ import { Resource } from '../parts/Resource.tsx';
 import { DatabaseDisk } from './DatabaseDisk.tsx';
 import { DelayedLogs } from './DelayedLogs.tsx';
 import { LogDisk } from './LogDisk.tsx';
-import './CopyColumn.css';
 
 const ROLES: Readonly<Record<CopySideView['role'], readonly [label: string, term: string]>> = {
   active: ['Active copy', 'active copy'],

@@ -2,7 +2,6 @@ import type { VNode } from 'preact';
 import type { DatabaseFileView } from '#presentation';
 import { memo } from '../memo.ts';
 import { Disk } from '../parts/Disk.tsx';
-import './DatabaseDisk.css';
 
 /** Draws a database disk, with sample mailboxes that show whether a deletion has reached it. */
 export const DatabaseDisk = memo(

@@ -5,7 +5,6 @@ import { memo } from '../memo.ts';
 import { Disk } from '../parts/Disk.tsx';
 import { formatCount, percent } from '../parts/format.ts';
 import { Label } from '../parts/Part.tsx';
-import './DelayedLogs.css';
 
 const batchesPath = (batches: readonly LogBatchView[]): string =>
   batches.map(({ from, to }) => `M0 ${from}H1V${to}H0z`).join('');

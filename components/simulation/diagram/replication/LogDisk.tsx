@@ -5,7 +5,6 @@ import { Disk } from '../parts/Disk.tsx';
 import { LogFile } from '../parts/LogFile.tsx';
 import { Label } from '../parts/Part.tsx';
 import { Track } from '../parts/Track.tsx';
-import './LogDisk.css';
 
 /** The caption below a log in each state, and the term that its tooltip defines. */
 const LOG_STATES: Readonly<Record<LogFileView['state'], readonly [caption: string, term: string]>> =

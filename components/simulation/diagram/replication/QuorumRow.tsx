@@ -3,7 +3,6 @@ import type { VotesView, VoteView, WitnessView } from '#presentation';
 import { memo } from '../memo.ts';
 import { Vote } from '../parts/Vote.tsx';
 import { Witness } from '../parts/Witness.tsx';
-import './QuorumRow.css';
 
 interface QuorumRowProps {
   readonly votes: VotesView;

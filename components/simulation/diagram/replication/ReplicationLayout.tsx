@@ -15,8 +15,6 @@ import { Site } from '../parts/Site.tsx';
 import { CopyColumn } from './CopyColumn.tsx';
 import { QuorumRow } from './QuorumRow.tsx';
 import { ShippingLink } from './ShippingLink.tsx';
-import '../columns/columns.css';
-import './ReplicationLayout.css';
 
 const LogLegend = memo((): VNode => (
   <Legend>

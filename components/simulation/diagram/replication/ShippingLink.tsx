@@ -5,7 +5,6 @@ import { formatCount } from '../parts/format.ts';
 import { LogFile } from '../parts/LogFile.tsx';
 import { Label, Part } from '../parts/Part.tsx';
 import { Track } from '../parts/Track.tsx';
-import './ShippingLink.css';
 
 const LINK_LABELS: Readonly<Record<LogShippingView['link'], readonly [string, string]>> = {
   running: ['copy closed logs', 'copy'],

@@ -6,7 +6,6 @@ import { StateIcon } from '../StateIcon.tsx';
 import { memo } from '../memo.ts';
 import { Part } from '../parts/Part.tsx';
 import { Resource } from '../parts/Resource.tsx';
-import './ServerContents.css';
 
 const COPY_TERMS: Readonly<Partial<Record<string, string>>> = {
   mounted: 'active copy',

@@ -4,8 +4,6 @@ import { DiagramModeContext, Part } from '../parts/Part.tsx';
 import { MAX_SHORT_NAME_LENGTH } from '../parts/Server.tsx';
 import { arrange, WIDTHS } from './arrangement.ts';
 import type { Arrangement, Width } from './arrangement.ts';
-import '../parts/Site.css';
-import './SiteMap.css';
 
 /** The number of servers that fit side by side. */
 const MAX_COLUMNS = {

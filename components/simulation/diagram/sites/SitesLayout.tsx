@@ -14,7 +14,6 @@ import { Networks } from './Networks.tsx';
 import { SiteMap, SiteTitle, ThirdSite } from './SiteMap.tsx';
 import { Tallies } from './Tallies.tsx';
 import { Wiring } from './Wiring.tsx';
-import './SitesLayout.css';
 
 interface FrameProps {
   readonly frame: Frame;

@@ -2,7 +2,6 @@ import type { VNode } from 'preact';
 import { describeCount } from '#model';
 import type { TallyView } from '#presentation';
 import { memo } from '../memo.ts';
-import './Tallies.css';
 
 const MAX_TALLIES = 2;
 const BOX_SPACING = 17;

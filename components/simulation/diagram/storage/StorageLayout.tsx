@@ -12,8 +12,6 @@ import { Resource } from '../parts/Resource.tsx';
 import { Server } from '../parts/Server.tsx';
 import { StoragePaths } from '../parts/StoragePaths.tsx';
 import { StorageFooter } from './StorageFooter.tsx';
-import '../columns/columns.css';
-import './StorageLayout.css';
 
 function Disks({
   frame: { storage, nodes, service, backup },
