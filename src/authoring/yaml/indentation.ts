@@ -54,3 +54,18 @@ export function suggestIndentationsForLine(
     .filter((target) => distance(target) > 0)
     .sort((one, other) => distance(one) - distance(other));
 }
+
+/**
+ * True if a key or list item is aligned with one above it, or is indented by the usual two spaces
+ * below a key that has no value on its own line.
+ */
+export function isAligned(lines: readonly string[], line: number): boolean {
+  const lineText = lines[line - 1] ?? '';
+  const above = lines.slice(0, line - 1);
+  const previous = above.findLast((text) => !/^\s*(?:#|$)/.test(text)) ?? '';
+  const [, parentPrefix] = /^( *(?:- +)?)[\w.-]+:\s*(?:#.*)?$/.exec(previous) ?? [];
+  if (parentPrefix !== undefined) return indentOf(lineText) === parentPrefix.length + 2;
+  const isItem = LIST_ITEM.test(lineText);
+  const targets = above.flatMap((_, index) => targetOn(lines, index + 1, isItem)).reverse();
+  return firstAtEachLevel(targets).some(({ indent }) => indent === indentOf(lineText));
+}

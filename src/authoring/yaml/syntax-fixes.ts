@@ -1,5 +1,5 @@
 import { LineCounter, parseDocument, visit } from 'yaml';
-import { suggestIndentationsForLine, indentOf } from './indentation.ts';
+import { suggestIndentationsForLine, indentOf, isAligned } from './indentation.ts';
 import { quoteYamlString, withoutCurlyQuotes } from './quotes.ts';
 
 /** A decimal comma, which YAML reads as a list separator. */
@@ -74,6 +74,8 @@ interface LineFix {
   readonly line: number;
   readonly correctedLine: string;
   readonly advice: string;
+  /** The whole corrected file, if the advice applies to other lines too. */
+  readonly correctedLines?: readonly string[];
 }
 
 /** True if the YAML has no errors up to and including this line. */
@@ -99,17 +101,57 @@ function fixKeySeparator(lines: readonly string[], line: number): LineFix | unde
   return { line, correctedLine: prefix + correctedEntry, advice };
 }
 
-/** Suggests replacing indentation tabs with spaces, and tests that fix on the whole file. */
+const TAB_INDENT = /^ *\t\s*\S/;
+const SPACE_COUNTS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight'];
+
+function withTabsReplaced(lines: readonly string[], width: number): string[] {
+  const spaces = ' '.repeat(width);
+  return lines.map((each) => each.replace(/^\s+/, (indent) => indent.replaceAll('\t', spaces)));
+}
+
+/**
+ * Finds the number of spaces that each tab stands for. A line with too little indentation is often
+ * valid YAML with another meaning, so the widest tab that aligns every line is preferred.
+ */
+function findTabWidth(
+  lines: readonly string[],
+  tabLines: readonly number[],
+  line: number,
+): number | undefined {
+  const alignedWidths = [8, 7, 6, 5, 4, 3, 2, 1, 0].filter((width) => {
+    const corrected = withTabsReplaced(lines, width);
+    return tabLines.every((each) => isAligned(corrected, each));
+  });
+  const widths = [...new Set([...alignedWidths, 2, 4, 6, 8, 0])];
+  const findValidUpTo = (last: number): number | undefined =>
+    widths.find((width) => parsesUpTo(withTabsReplaced(lines, width), last));
+  return findValidUpTo(Infinity) ?? findValidUpTo(line);
+}
+
+function describeTabChange(width: number | undefined, isOneTab: boolean): string {
+  const tabs = isOneTab ? 'it' : 'each tab';
+  if (width === undefined) return `replace ${tabs} with spaces`;
+  if (width === 0) return `remove ${tabs}`;
+  return `replace ${tabs} with ${SPACE_COUNTS[width]} ${width === 1 ? 'space' : 'spaces'}`;
+}
+
+/** Suggests replacing indentation tabs with spaces, once for the whole file if that repairs it. */
 function fixTab(lines: readonly string[], line: number): LineFix | undefined {
   const lineText = lines[line - 1] ?? '';
   if (!/^ *\t/.test(lineText)) return undefined;
-  const withTabsReplaced = (spaces: string): string[] =>
-    lines.map((each) => each.replace(/^\s+/, (indent) => indent.replaceAll('\t', spaces)));
-  const shouldRemoveTab =
-    parsesUpTo(withTabsReplaced(''), line) && !parsesUpTo(withTabsReplaced('  '), line);
-  const correctedLine = withTabsReplaced(shouldRemoveTab ? '' : '  ')[line - 1] ?? '';
-  const change = shouldRemoveTab ? 'remove it' : 'replace it with two spaces';
-  return { line, correctedLine, advice: `found a tab before "${lineText.trim()}"; ${change}` };
+  const tabLines = lines.flatMap((each, index) => (TAB_INDENT.test(each) ? index + 1 : []));
+  const width = findTabWidth(lines, tabLines, line);
+  const correctedLines = withTabsReplaced(lines, width ?? 2);
+  const fixesOtherLines = tabLines.length > 1 && parsesUpTo(correctedLines, Infinity);
+  const change = fixesOtherLines
+    ? `${describeTabChange(width, false)} in the indentation of this file (${tabLines.length} lines)`
+    : describeTabChange(width, !/^ *\t *\t/.test(lineText));
+  return {
+    line,
+    correctedLine: correctedLines[line - 1] ?? '',
+    advice: `found a tab before "${lineText.trim()}"; ${change}`,
+    ...(fixesOtherLines && { correctedLines }),
+  };
 }
 
 /** Removes a Markdown code fence that was pasted along with the YAML. */
@@ -153,7 +195,7 @@ function fixMissingQuotes(lines: readonly string[], line: number): LineFix | und
 }
 
 function parsesWith(lines: readonly string[], fix: LineFix, line: number): boolean {
-  return parsesUpTo(lines.with(fix.line - 1, fix.correctedLine), line);
+  return parsesUpTo(fix.correctedLines ?? lines.with(fix.line - 1, fix.correctedLine), line);
 }
 
 /** True if the fix removes every syntax error, so that no other error needs to be reported. */
@@ -167,10 +209,10 @@ export function fixesAllSyntaxErrors(lines: readonly string[], fix: LineFix): bo
  */
 export function suggestYamlFix(lines: readonly string[], errorLine: number): LineFix | undefined {
   const nearbyLines = [errorLine, errorLine + 1, errorLine - 1];
-  const certainFixes = nearbyLines.flatMap(
-    (line) => fixTab(lines, line) ?? fixCodeFence(lines, line) ?? [],
-  );
-  if (certainFixes[0]) return certainFixes[0];
+  for (const line of nearbyLines) {
+    const certainFix = fixTab(lines, line) ?? fixCodeFence(lines, line);
+    if (certainFix) return certainFix;
+  }
   const candidateFixes = [
     ...nearbyLines.map((line) => fixKeySeparator(lines, line)),
     ...nearbyLines.flatMap((line) => indentationFixes(lines, line)),

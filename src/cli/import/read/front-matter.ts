@@ -61,11 +61,16 @@ export function parseLenientYaml(text: string): {
       const value: unknown = document.errors.length === 0 ? document.toJS() : undefined;
       return { frontMatter: isPlainObject(value) ? value : {}, errorLines };
     }
-    const { line = errorLine, correctedLine = '' } = suggestYamlFix(lines, errorLine) ?? {};
+    const {
+      line = errorLine,
+      correctedLine = '',
+      correctedLines,
+    } = suggestYamlFix(lines, errorLine) ?? {};
     // If the suggested fix changes nothing, the error is elsewhere: drop the first non-empty line.
     const lineToFix =
       lines[line - 1] === correctedLine ? lines.findIndex((each) => each.trim() !== '') + 1 : line;
     if (lineToFix === 0) return { frontMatter: {}, errorLines };
+    if (correctedLines) lines.splice(0, lines.length, ...correctedLines);
     lines[lineToFix - 1] = lineToFix === line ? correctedLine : '';
     if (!errorLines.includes(lineToFix)) errorLines.push(lineToFix);
   }
