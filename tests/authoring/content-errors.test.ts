@@ -1,16 +1,10 @@
 import { expect, test } from 'vitest';
-import { actionVerbs } from '#model';
 import { authoringIntegration, checkContent, formatProblem } from '#authoring';
-import { MDX_COMPONENT_NAMES } from '../../src/authoring/articles/components.ts';
 import { invalidContent } from './support/invalid-content.ts';
 
 test('checkContent reports all errors at once, each with its location and a suggested fix', async () => {
   const report = checkContent(invalidContent).map(formatProblem).join('\n');
-  // Abbreviate these lists so that a new action or component does not change the snapshot.
-  const abbreviated = report
-    .replaceAll(actionVerbs().join(', '), 'all actions')
-    .replaceAll(MDX_COMPONENT_NAMES.join(', '), 'all components');
-  await expect(`${abbreviated}\n`).toMatchFileSnapshot('golden/mistakes.txt');
+  await expect(`${report}\n`).toMatchFileSnapshot('golden/mistakes.txt');
 });
 
 type Setup = NonNullable<ReturnType<typeof authoringIntegration>['hooks']['astro:config:setup']>;

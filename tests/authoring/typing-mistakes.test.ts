@@ -55,11 +55,42 @@ describe('error messages for typing mistakes', () => {
     [
       '    do',
       '\t\tdo',
-      '7:1: found a tab before "do: [0s power-off NODE1]"; replace it with two spaces',
+      '7:1: found a tab before "do: [0s power-off NODE1]"; replace each tab with two spaces',
+    ],
+    [
+      '    label',
+      '\tlabel',
+      '6:1: found a tab before "label: Pull the plug"; replace it with four spaces',
+    ],
+    ['power-off', 'power-of', '7:10: unknown action "power-of"; did you mean "power-off"?'],
+    [
+      'power-off',
+      'obliterate',
+      '7:10: unknown action "obliterate"; see the list at /authors/#actions',
     ],
   ])('%j mistyped as %j gets a suggested fix', (original, replacement, message) => {
     expect(problemsAfterReplacing(original, replacement)).toEqual([message]);
   });
+
+  test.each([
+    ['0s', '3 min', '3m'],
+    ['0s', '3min', '3m'],
+    ['0s', '2 Hours', '2h'],
+    ['0s', '1h 30m', '1.5h'],
+    ['[0s power-off NODE1]', '["1,500 ms power-off NODE1"]', '1500ms'],
+    ['0s', '3 Minuten', undefined],
+    ['power-off NODE1', 'set EXMBX.FailoverPeriod 6 hours', '6h'],
+    ['try:', 'start: 90 sec\ntry:', '90s'],
+    ['try:', 'parameters: { regroupDuration: 5 seconds }\ntry:', '5s'],
+  ])(
+    '%j mistyped as %j gets the duration %j as a suggestion',
+    (original, replacement, duration) => {
+      const suggestions = problemsAfterReplacing(original, replacement).map(
+        (message) => /did you mean "(.+)"/.exec(message)?.[1],
+      );
+      expect(suggestions).toEqual([duration]);
+    },
+  );
 
   test('a time in the action of <Do> gets a suggestion to remove it', () => {
     const text = articleSource(`Now <Do action="0s power-off NODE1">try</Do>.\n\n${simulation}`);
@@ -229,6 +260,12 @@ describe('pasted or unusually saved files', () => {
     const text = scenario.replace('try:', 'parameters:\n\theartbeatPeriod: 1.1s\n  seed: 1\ntry:');
     expect(problemsForFiles({ [path]: text })).toEqual([
       `${path}:5:1: found a tab before "heartbeatPeriod: 1.1s"; replace it with two spaces`,
+    ]);
+  });
+
+  test('a file that is indented with tabs gets one message', () => {
+    expect(problemsForFiles({ [path]: scenario.replaceAll('  ', '\t') })).toEqual([
+      expect.stringMatching(/:5:1: .* each tab with two spaces .* \(3 lines\)$/),
     ]);
   });
 

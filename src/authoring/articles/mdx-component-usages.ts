@@ -1,4 +1,4 @@
-import { didYouMean } from '#model/schema';
+import { didYouMean, didYouMeanOrSee } from '#model/schema';
 import type { Problem } from '../problems.ts';
 import { attributeNamesOf, MDX_COMPONENT_NAMES, MDX_COMPONENTS } from './components.ts';
 import type { MdxComponentDefinition } from '#widgets/widget.ts';
@@ -111,7 +111,7 @@ class ComponentCollector {
     else if (COMPONENT_NAME.test(name) || RESERVED_ELEMENT_NAME.test(name)) {
       this.#reportError(
         node,
-        `there is no component <${name}>; ${didYouMean(name, MDX_COMPONENT_NAMES, Infinity, 'components')}`,
+        `there is no component <${name}>; ${didYouMeanOrSee(name, MDX_COMPONENT_NAMES, '/authors/#components')}`,
       );
     } else this.#warnOfLowerCaseComponent(node);
   }

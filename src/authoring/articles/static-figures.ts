@@ -1,5 +1,6 @@
-import { DurationError, LIMITS, parseDuration, describeCount } from '#model';
+import { DurationError, LIMITS, describeCount } from '#model';
 import type { Instant, Milliseconds, Plan } from '#model';
+import { parseDurationWithHints } from '#model/schema';
 import {
   runMetricForDisplay,
   withUnitsSpelledOut,
@@ -30,7 +31,7 @@ export interface ScriptedRunTimeReference extends ScriptedRunReference {
 
 /** Parses a time after the first action, such as `25s` or `+25s`. */
 export function parseTimeAfterFirstAction(text: string): Milliseconds {
-  return parseDuration(text.replace(/^\+/, ''));
+  return parseDurationWithHints(text.replace(/^\+/, ''));
 }
 
 const startOf = (run: NarratedRun): Instant => run.firstActionAt ?? run.plan.scenario.start;

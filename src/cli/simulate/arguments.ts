@@ -1,8 +1,8 @@
 import { parseArgs } from 'node:util';
 import type { ParseArgsConfig } from 'node:util';
-import { ActionError, DurationError, parseDuration } from '#model';
+import { ActionError, DurationError } from '#model';
 import type { Milliseconds } from '#model';
-import { didYouMean, ParameterError } from '#model/schema';
+import { didYouMean, ParameterError, parseDurationWithHints } from '#model/schema';
 
 /** An invalid command line. The message is one line that explains how to correct it. */
 export class UsageError extends Error {
@@ -46,7 +46,7 @@ export function readOption<Value>(option: string, read: () => Value): Value {
 }
 
 export function readDurationOption(option: string, text: string): Milliseconds {
-  return readOption(option, () => parseDuration(text));
+  return readOption(option, () => parseDurationWithHints(text));
 }
 
 /** Parses a whole number in an inclusive range. */

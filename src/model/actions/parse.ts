@@ -36,12 +36,23 @@ export interface ActionParseContext extends Pick<Plan, 'parts'> {
 
 /**
  * Builds the hint for an unknown name. Authoring tools suggest the closest valid name; the browser
- * only lists the valid names, which keeps its bundle small.
+ * only lists the valid names, which keeps its bundle small. If the names are too many to list,
+ * `reference` is the URL of their documentation.
  */
-export type UnknownNameHintBuilder = (given: string, names: readonly string[]) => string;
+export type UnknownNameHintBuilder = (
+  given: string,
+  names: readonly string[],
+  reference?: string,
+) => string;
 
-const listValidNames: UnknownNameHintBuilder = (_given, names) =>
-  names.length > 0 ? `use one of: ${names.join(', ')}` : 'this scenario has no valid targets';
+const ACTION_REFERENCE = '/authors/#actions';
+
+const listValidNames: UnknownNameHintBuilder = (_given, names, reference) => {
+  if (reference) return `see the list at ${reference}`;
+  return names.length > 0
+    ? `use one of: ${names.join(', ')}`
+    : 'this scenario has no valid targets';
+};
 
 const PROPERTY_NAMES = Object.keys(CLUSTER_PROPERTIES) as readonly PropertyName[];
 
@@ -133,7 +144,7 @@ class ArgumentParser {
     if (!property) {
       const given = name.slice(dotIndex + 1);
       throw new ActionError(
-        `\`set\` does not support the property "${given}"; ${this.#hint(given, PROPERTY_NAMES)}`,
+        `\`set\` does not support the property "${given}"; ${this.#hint(given, PROPERTY_NAMES, ACTION_REFERENCE)}`,
       );
     }
     const { of } = CLUSTER_PROPERTIES[property];
@@ -206,7 +217,9 @@ export function parseAction(
   const [verbText = '', ...words] = text.trim().split(/\s+/);
   const verb = actionVerbs().find((name) => name === verbText);
   if (!verb)
-    throw new ActionError(`unknown action "${verbText}"; ${hint(verbText, actionVerbs())}`);
+    throw new ActionError(
+      `unknown action "${verbText}"; ${hint(verbText, actionVerbs(), ACTION_REFERENCE)}`,
+    );
   const [first, second] = words;
   const takesOption = actionDefinitionsOf(verb).some(({ options }) => options);
   const unit = numericArgumentUnitOf(verb);

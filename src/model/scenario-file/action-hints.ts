@@ -4,9 +4,16 @@ import type { Action } from '../subsystem.ts';
 import { parseAction, parseTimedAction } from '../actions/parse.ts';
 import type { UnknownNameHintBuilder, ActionParseContext } from '../actions/parse.ts';
 import { ActionError } from '../actions/error.ts';
-import { actionVerbs, targetKindsForVerb } from '../actions/action-registry.ts';
+import {
+  actionVerbs,
+  numericArgumentUnitOf,
+  targetKindsForVerb,
+} from '../actions/action-registry.ts';
+import { CLUSTER_PROPERTIES } from '../cluster/properties/definitions.ts';
+import { DurationError } from '../wording/duration.ts';
+import { parseDurationWithHints, suggestDuration, unitMeantBy } from './duration-hints.ts';
 import { parameterForProperty } from './windows-property-names.ts';
-import { hintListingValidNames } from './suggestions.ts';
+import { didYouMean, didYouMeanOrSee } from './suggestions.ts';
 
 /** Action verbs, grouped into faults and repairs. A suggested verb comes from the same group. */
 const VERB_FAMILIES: readonly (readonly string[])[] = [
@@ -49,10 +56,7 @@ function alternativeVerbs(verb: string, kind: ClusterComponentKind): readonly st
     .toSorted((one, other) => sharedWordCount(other) - sharedWordCount(one));
 }
 
-function verbIn(text: string): string {
-  const words = text.trim().split(/\s+/);
-  return words.find((word) => !/^\d/.test(word)) ?? '';
-}
+const splitAtSpaces = (text: string): string[] => text.trim().split(/\s+/);
 
 /** The keywords that stand for the value 0 of a property in the Failover Cluster API. */
 const FIRST_API_KEYWORDS = ['leave', 'prevent'];
@@ -67,11 +71,11 @@ const FIRST_API_KEYWORDS = ['leave', 'prevent'];
  */
 function hintFor(
   parts: Readonly<Record<string, ClusterComponent>>,
-  text: string,
+  verb: string,
 ): UnknownNameHintBuilder {
-  return (given, names) => {
+  return (given, names, reference) => {
     const part = Object.values(parts).find(({ id }) => id.toLowerCase() === given.toLowerCase());
-    const verbs = part ? alternativeVerbs(verbIn(text), part.kind) : [];
+    const verbs = part ? alternativeVerbs(verb, part.kind) : [];
     if (part && verbs.length > 0)
       return `for ${part.id}, use ${new Intl.ListFormat('en-GB', { type: 'disjunction' }).format(verbs.map((verb) => `\`${verb}\``))} instead`;
     const keyword = FIRST_API_KEYWORDS.includes(names[0] ?? '') ? names[Number(given)] : undefined;
@@ -80,20 +84,59 @@ function hintFor(
     const parameter = names.includes('SameSubnetDelay') ? parameterForProperty(given) : undefined;
     if (parameter !== undefined)
       return `change the equivalent simulation parameter instead, with --set ${parameter}=VALUE or the "parameters" key in a scenario file`;
-    return hintListingValidNames(given, names);
+    if (reference !== undefined) return didYouMeanOrSee(given, names, reference);
+    return names.length > 0
+      ? didYouMean(given, names, Infinity)
+      : 'this scenario has no valid targets';
   };
 }
 
 const isVerb = (word: string): boolean => actionVerbs().some((verb) => verb === word);
 
+/** Returns the number of words that make up the start time, which may be mistyped as "3 min". */
+function countTimeWords(words: readonly string[]): number {
+  const [first = '', second = '', third = ''] = words;
+  const isPartOfDuration = (word: string): boolean =>
+    /^\d/.test(word) || unitMeantBy(word) !== undefined;
+  const hasUnknownUnit = /^[\d.,]+$/.test(first) && !isVerb(second) && isVerb(third);
+  if (hasUnknownUnit) return 2;
+  const end = words.findIndex((word, index) => index > 0 && !isPartOfDuration(word));
+  return end === -1 ? words.length : end;
+}
+
+function checkDuration(text: string): void {
+  try {
+    parseDurationWithHints(text);
+  } catch (error) {
+    throw error instanceof DurationError ? new ActionError(error.message) : error;
+  }
+}
+
+function takesDuration(verb: string, target: string): boolean {
+  if (verb !== 'set') return numericArgumentUnitOf(verb) === 'duration';
+  const property = target.split('.').at(-1)?.toLowerCase();
+  return Object.entries(CLUSTER_PROPERTIES).some(
+    ([name, { takes }]) => name.toLowerCase() === property && takes === 'ms',
+  );
+}
+
+/** Rejects a mistyped duration at the end of an action, which the parser would split at spaces. */
+function checkDurationArgument([verb = '', target = '', ...rest]: readonly string[]): void {
+  const text = rest.join(' ');
+  if (takesDuration(verb, target) && suggestDuration(text) !== undefined) checkDuration(text);
+}
+
 /** Parses an action, with detailed suggestions in its error messages. */
 export function parseActionWithHints(plan: ActionParseContext, text: string): Action {
-  const [, time, action] = /^\s*(\d[\d.]*(?:ms|[smhd])?)\s+(\S.*)$/.exec(text) ?? [];
-  if (action !== undefined)
+  const words = splitAtSpaces(text);
+  const [first = ''] = words;
+  const timeWordCount = countTimeWords(words);
+  if (/^\d/.test(first) && timeWordCount < words.length)
     throw new ActionError(
-      `a start time is not allowed here; remove "${time}" and write "${action}"`,
+      `a start time is not allowed here; remove "${words.slice(0, timeWordCount).join(' ')}" and write "${words.slice(timeWordCount).join(' ')}"`,
     );
-  return parseAction(plan, text, hintFor(plan.parts, text));
+  checkDurationArgument(words);
+  return parseAction(plan, text, hintFor(plan.parts, first));
 }
 
 /** Parses a timed action such as `0s power-off NODE1`, with detailed suggestions in errors. */
@@ -101,9 +144,13 @@ export function parseTimedActionWithHints(
   plan: ActionParseContext,
   text: string,
 ): { readonly after: Milliseconds; readonly action: Action } {
-  const [first = '', second = ''] = text.trim().split(/\s+/);
-  // A word before a verb is an invalid time, which the parser explains.
+  const words = splitAtSpaces(text);
+  const [first = '', second = ''] = words;
+  // A word before a verb is an invalid time, which is explained below.
   if (isVerb(first) || (/^[a-z]/i.test(first) && second !== '' && !isVerb(second)))
     throw new ActionError(`put a time before the action, such as "0s ${text.trim()}"`);
-  return parseTimedAction(plan, text, hintFor(plan.parts, text));
+  const timeWordCount = countTimeWords(words);
+  if (words.length > 1) checkDuration(words.slice(0, timeWordCount).join(' '));
+  checkDurationArgument(words.slice(timeWordCount));
+  return parseTimedAction(plan, text, hintFor(plan.parts, second));
 }

@@ -1,9 +1,4 @@
-import {
-  validateWholeHours,
-  DurationError,
-  formatDuration,
-  parseDuration,
-} from '../wording/duration.ts';
+import { validateWholeHours, DurationError, formatDuration } from '../wording/duration.ts';
 import { formatSize, parseSize, SizeError } from '../wording/size.ts';
 import type { Parameter, Parameters } from '../parameters/types.ts';
 import {
@@ -13,6 +8,7 @@ import {
   PARAMETER_REGISTRY,
 } from '../parameter-registry.ts';
 import type { ParameterName } from '../parameter-registry.ts';
+import { parseDurationWithHints } from './duration-hints.ts';
 import { setActionSyntaxFor } from './windows-property-names.ts';
 import { invalidKeyProblem, invalidValueProblem } from './types.ts';
 import type { ScenarioConsistencyCheck, PartialScenarioFile } from './types.ts';
@@ -32,7 +28,7 @@ const UNIT_DESCRIPTIONS = {
 
 function parseInUnit(name: string, { unit }: Parameter, value: unknown): number {
   const text = typeof value === 'number' || typeof value === 'string' ? String(value) : undefined;
-  if (text !== undefined && unit === 'ms') return parseDuration(text);
+  if (text !== undefined && unit === 'ms') return parseDurationWithHints(text);
   if (text !== undefined && unit === 'bytes') return parseSize(text);
   if (text !== undefined && unit === 'count' && /^\d{1,10}$/.test(text)) return Number(text);
   if (unit === 'switch' && (value === 'on' || value === 'off')) return value === 'on' ? 1 : 0;

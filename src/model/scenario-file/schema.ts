@@ -48,7 +48,8 @@ export { validateAgainstSchema } from './validate-schema.ts';
 export { definedItemsWithIndex } from './types.ts';
 export type { PartiallyValid, KeyPath, ScenarioProblem } from './types.ts';
 export { parseActionWithHints, parseTimedActionWithHints } from './action-hints.ts';
-export { didYouMean, describeValue, quoteNames } from './suggestions.ts';
+export { parseDurationWithHints } from './duration-hints.ts';
+export { didYouMean, didYouMeanOrSee, describeValue, quoteNames } from './suggestions.ts';
 
 const CHECKS: readonly ScenarioConsistencyCheck[] = [
   checkScenarioVersionIsDescribed,

@@ -1,5 +1,4 @@
 import { distance } from 'fastest-levenshtein';
-import type { UnknownNameHintBuilder } from '../actions/parse.ts';
 import { describeList } from '../wording/counts-and-lists.ts';
 
 const MAX_LISTED_NAMES = 14;
@@ -50,7 +49,10 @@ export function suggestOneOf(names: readonly string[], pluralNoun = 'values'): s
     : `use one of these ${pluralNoun}: ${names.join(', ')}`;
 }
 
-/** Returns a hint for an unknown name: the closest valid name, and all of them if there are few. */
+/**
+ * Returns a hint for an unknown name: the closest valid name, and all of them if there are few. If
+ * no name is close, up to `maxListed` names are listed.
+ */
 export function didYouMean(
   text: string,
   names: readonly string[],
@@ -62,15 +64,24 @@ export function didYouMean(
   if (visibleTextOf(text) === visibleTextOf(name)) {
     return `the name contains an invisible character, so retype it as "${name}"`;
   }
-  const canListAll = names.length <= maxListed;
   if (!isNear)
-    return canListAll ? suggestOneOf(names, pluralNoun) : `the closest match is "${name}"`;
-  return `did you mean "${name}"?${canListAll && names.length > 1 ? ` (valid ${pluralNoun}: ${names.join(', ')})` : ''}`;
+    return names.length <= maxListed
+      ? suggestOneOf(names, pluralNoun)
+      : `the closest match is "${name}"`;
+  const isShortList = names.length > 1 && names.length <= Math.min(maxListed, MAX_LISTED_NAMES);
+  return `did you mean "${name}"?${isShortList ? ` (valid ${pluralNoun}: ${names.join(', ')})` : ''}`;
 }
 
-/** A hint for actions that always lists every valid name, so that users can discover verbs. */
-export const hintListingValidNames: UnknownNameHintBuilder = (text, names) =>
-  names.length > 0 ? didYouMean(text, names, Infinity) : 'this scenario has no valid targets';
+/** Returns the closest valid name as a hint, or undefined if no name is close. */
+export function didYouMeanIfClose(text: string, names: readonly string[]): string | undefined {
+  const [, isNear] = closestName(text, names);
+  return isNear ? didYouMean(text, names, 0) : undefined;
+}
+
+/** Returns a hint for a name from a long list, which is documented at the URL `reference`. */
+export function didYouMeanOrSee(text: string, names: readonly string[], reference: string): string {
+  return didYouMeanIfClose(text, names) ?? `see the list at ${reference}`;
+}
 
 /** Describes a value from a file for use in an error message. */
 export function describeValue(value: unknown): string {

@@ -1,9 +1,10 @@
 import * as v from 'valibot';
 import type { Milliseconds } from '../kernel/instant.ts';
-import { DurationError, formatDuration, parseDuration } from '../wording/duration.ts';
+import { DurationError, formatDuration } from '../wording/duration.ts';
 import { parseSize, SizeError } from '../wording/size.ts';
 import { WINDOWS_VERSION_NAMES } from '../scenario/windows-versions.ts';
 import type { GroupDefinition, Profile } from '../scenario/types.ts';
+import { parseDurationWithHints } from './duration-hints.ts';
 import { didYouMean, describeValue, splitJoinedKey } from './suggestions.ts';
 
 export function isWindowsVersionProfile(value: unknown): value is Profile {
@@ -50,7 +51,7 @@ export const durationSchema = v.pipe(
       return NEVER;
     }
     try {
-      return parseDuration(String(value));
+      return parseDurationWithHints(String(value));
     } catch (error) {
       if (!(error instanceof DurationError)) throw error;
       addIssue({ message: error.message });

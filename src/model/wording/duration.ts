@@ -23,13 +23,8 @@ export class DurationError extends Error {
 export function parseDuration(text: string): Milliseconds {
   const match = DURATION.exec(text);
   if (!match) {
-    const withDecimalPoint = text.replace(/^(\d+),(?=\d)/, '$1.');
-    const suggestion = [withDecimalPoint, `${withDecimalPoint}s`].find((each) =>
-      DURATION.test(each),
-    );
-    const hint = suggestion === undefined ? '' : ` (did you mean "${suggestion}"?)`;
     throw new DurationError(
-      `"${text}" is not a valid duration; use a number and a unit, such as 500ms, 1.2s, 5m, 2h or 1d${hint}`,
+      `"${text}" is not a valid duration; use a number and a unit, such as 500ms, 1.2s, 5m, 2h or 1d`,
     );
   }
   const [, whole = '0', decimals = '', unit = 'ms'] = match;

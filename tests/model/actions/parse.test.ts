@@ -274,7 +274,9 @@ describe('invalid actions', () => {
     expect(() => parseAction(plan, 'power-off NODE4')).toThrow(
       '"NODE4" is not a valid target for `power-off`; use one of: NODE1, NODE2, NODE3',
     );
-    expect(() => parseAction(plan, 'kill NODE1')).toThrow(/^unknown action "kill"; use one of: /);
+    expect(() => parseAction(plan, 'kill NODE1')).toThrow(
+      'unknown action "kill"; see the list at /authors/#actions',
+    );
   });
 
   test('arbitrary text either parses to an action or throws ActionError', () => {
