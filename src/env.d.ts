@@ -9,6 +9,8 @@ declare global {
       articlePaths?: readonly string[];
       /** The optional stylesheets that the page has already included. */
       styles?: Set<string>;
+      /** True once the page has the script that expands its static runs. */
+      hasStaticRunScript?: boolean;
     }
   }
 }

@@ -9,6 +9,11 @@ test('The SCC article can be printed @desktop', async ({ page }) => {
   const interactionHint = figure.locator('[data-start]').first();
   await expect(interactionHint).toBeVisible();
 
+  await test.step('the static runs stay out of the DOM until they are printed', async () => {
+    await expect(page.locator('.static-run .transcript')).toHaveCount(0);
+    expect(await page.locator('*').count()).toBeLessThan(3_000);
+  });
+
   await test.step('the article takes at most 20 pages', async () => {
     const pdf = await page.pdf({ format: 'A4', preferCSSPageSize: true });
     const pages = pdf.toString('latin1').match(/\/Type\s*\/Page\b/g) ?? [];
