@@ -15,7 +15,7 @@ function describeLostLogs(
   { activeIndex, lostLogs, diverged }: LogShippingView,
   nodes: readonly NodeView[],
 ): string {
-  const [activeNode, formerActiveNode] = [nodes[activeIndex]?.id, nodes[1 - activeIndex]?.id];
+  const [activeNode, formerActiveNode] = [nodes[activeIndex]?.name, nodes[1 - activeIndex]?.name];
   if (lostLogs === 0) return '';
   const lostLogsClause = ` ${formerActiveNode} has ${describeCount(lostLogs, 'log')} that ${activeNode} never received`;
   return diverged
@@ -68,7 +68,7 @@ const describeDatabases = (
   servers,
   ...rows.map(
     ({ id, copies }) =>
-      `${id}: ${copies.map(({ word }, index) => `${word || 'no copy'} on ${nodes[index]?.id}`).join(', ')}`,
+      `${id}: ${copies.map(({ word }, index) => `${word || 'no copy'} on ${nodes[index]?.name}`).join(', ')}`,
   ),
 ];
 
@@ -83,10 +83,10 @@ export function describeFrame(frame: Frame): string {
   const host = nodes[identity.place];
   const isStandalone = nodes.length === 1;
   const narration = moment ? [moment.text] : [];
-  const nodeStatuses = nodes.map(({ id, word }) => `${id}: ${word}`).join(', ');
+  const nodeStatuses = nodes.map(({ name, word }) => `${name}: ${word}`).join(', ');
   const defaultSentences = [
     nodeStatuses,
-    ...(isStandalone || !host ? [] : [describeHost(identity, host.id)]),
+    ...(isStandalone || !host ? [] : [describeHost(identity, host.name)]),
     ...(copy
       ? [describeReplicationDiagram(frame, copy).slice(0, -1)]
       : [storage.words.join(' ').trim()]),

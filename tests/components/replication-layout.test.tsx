@@ -126,3 +126,35 @@ test('a restore without logs reports the mail that it lost', () => {
   expect(mail?.lost).toBeGreaterThan(0);
   expect(copy?.dataLoss?.caption).toContain(mail?.lost.toLocaleString('en-GB'));
 });
+
+test.each([
+  ['lcr', 'array'],
+  ['ccr', 'disks-1'],
+  ['scr', 'disks-1'],
+])(
+  'in %s, the current log is not lost when %s fails, because a repair returns it',
+  (scenario, array) => {
+    const list = draw(scenario, '1ms', `0s fail ${array}`);
+    expect(list('[data-part="L"] .log-slot', 'state').at(-1)).toBe('current');
+  },
+);
+
+test('the loss after two activations is labelled as their total', () => {
+  const { copy } = frameOf(
+    'lcr',
+    '2h',
+    '200s damage-log SG1',
+    '202s activate-copy SG1',
+    '911s seed-copy SG1',
+    '3411s activate-copy SG1',
+  );
+  expect(copy?.dataLoss?.caption).toContain('2 activations');
+});
+
+test('a lost Hub Transport server is drawn in the site that was lost, even after recovery', () => {
+  const actions = ['0s power-off SERVER1', '1h activate-copy SG1 force'];
+  for (const when of ['1m', '3h']) {
+    const list = draw('scr-site-lost', when, ...actions);
+    expect(list('.site-area:has([data-term="hub transport"])', 'place')).toEqual(['0']);
+  }
+});

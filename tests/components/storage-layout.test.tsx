@@ -1,6 +1,9 @@
 import { render } from '@testing-library/preact';
 import { expect, test } from 'vitest';
+import { loadScenario } from '#authoring';
 import { Diagram } from '#components/simulation/diagram/Diagram.tsx';
+import { planOf } from '#model';
+import { narrateRun } from '#presentation';
 import { frameOf } from './support/diagram-frames.ts';
 
 const draw = (...state: Parameters<typeof frameOf>) =>
@@ -53,7 +56,7 @@ test.each([
 
 test('a failed switch and a failed storage path are drawn beside their spares', () => {
   const diagram = draw('two-of-each', '1m', '0s cut switch-1', '0s cut NODE1.path-1');
-  expect(partsIn(diagram, '[data-state="cut"]')).toEqual(['switch-1', 'NODE1.path-1']);
+  expect(partsIn(diagram, 'button[data-state="cut"]')).toEqual(['switch-1', 'NODE1.path-1']);
   expect(partsIn(diagram, '.storage-paths [data-state="used"]')).toEqual(['NODE1.path-2']);
 });
 
@@ -79,4 +82,24 @@ test('the simplest diagram draws the quorum disk only if it fails', () => {
     );
   expect(disksIn()).toEqual(['L', 'E']);
   expect(disksIn('0s fail Q')).toEqual(['Q', 'L', 'E']);
+});
+
+test.each([
+  ['switch-2', 'switch-1'],
+  ['switch-1', 'switch-2'],
+  ['NODE1.public', 'switch-2'],
+])('without %s, the users’ traffic passes through %s', (part, used) => {
+  const diagram = draw('two-of-each', '1m', `0s cut ${part}`);
+  expect(partsIn(diagram, '.switch-branch[data-state="used"]')).toEqual([used]);
+});
+
+test('nodes are drawn with their names, and a very long name keeps its start and its end', () => {
+  const scenario = loadScenario('scc-two-nodes');
+  const names = ['MAILA', `LONDON-${'X'.repeat(50)}-MAILB`];
+  const nodes = scenario.nodes.map((node, index) => ({ ...node, name: names[index] ?? '' }));
+  const frame = narrateRun({ plan: planOf({ ...scenario, nodes }), actions: [] }).frameAt(0);
+  const { container } = render(<Diagram frame={frame} detail="parts" isLive />);
+  const titles = [...container.querySelectorAll('.server-title b')];
+  expect(titles.map(({ textContent }) => textContent)).toEqual(['MAILA', 'LONDON-X…-MAILB']);
+  expect(container.textContent).not.toContain('NODE');
 });

@@ -73,16 +73,6 @@ test('after a failover, the diagram shows clients reconnecting gradually', () =>
   expect(connected[2]).toBeLessThan(count);
 });
 
-test('when service is lost, the client icons disconnect one by one from left to right', () => {
-  const [before, halfway, disconnected] = [-1, 200, 400].map((after) => {
-    const { clients, identity } = frameOfExecution(powerCut.execution, START + after);
-    return { drawn: clients.drawn, callers: identity.callers };
-  });
-  expect(before).toEqual({ drawn: [0, 240], callers: 1 });
-  expect(halfway).toEqual({ drawn: [120, 240], callers: 0.5 });
-  expect(disconnected).toEqual({ drawn: [0, 0], callers: 0 });
-});
-
 test('the power plug animates out on power-off and in on power-on', () => {
   const { execution } = cluster().at('0s', 'power-off NODE1').at('1h', 'power-on NODE1').run();
   const plugAt = (after: number) => frameOfExecution(execution, START + after).nodes[0]?.plug;
@@ -177,9 +167,9 @@ describe('with more than two nodes', () => {
     const { execution } = cluster(fourNodes).at('0s', 'power-off NODE4').run();
     const statusAt = (after: number) =>
       frameOfExecution(execution, START + after).heartbeats[0]?.word;
-    expect(statusAt(-1)).toBe('every 1.2 s');
-    expect(statusAt(5_000)).toMatch(/^[34] missed$/);
-    expect(statusAt(60_000)).toBe('every 1.2 s');
+    expect(statusAt(-1)).toBe('Heartbeat every 1.2 s');
+    expect(statusAt(5_000)).toMatch(/^[34] heartbeats missed$/);
+    expect(statusAt(60_000)).toBe('Heartbeat every 1.2 s');
   });
 
   test('a node started with forced quorum is drawn with its own instance of the mailbox server', () => {

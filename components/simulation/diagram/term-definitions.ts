@@ -6,6 +6,8 @@ const TERM_DEFINITIONS: Readonly<Partial<Record<string, string>>> = {
   users: 'Users can work with their mail only while they can reach a mounted database.',
   'hub transport':
     'The Hub Transport server delivers every message, and queues mail while the mailbox server is unavailable.',
+  'sending servers':
+    'While no Hub Transport server accepts mail, the senders’ own servers keep it and try again.',
   'transport dumpster':
     'The transport dumpster keeps recently delivered messages, so that they can be delivered again if logs are lost.',
   backup: 'A backup is an earlier copy of the database, which an administrator can restore.',

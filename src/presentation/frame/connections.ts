@@ -1,7 +1,8 @@
 // The cables, switches and storage paths of the diagram.
 import { cableId, getById, getGroupState, getOrThrow, isConnectedToNetwork } from '#model';
 import type { Plan, World } from '#model';
-import { partitionOfNode, serviceOf } from '../service-state.ts';
+import { hostNodeOf, partitionOfNode, serviceOf } from '../service-state.ts';
+import { diagramNameOf } from './diagram-names.ts';
 import { failedComponentsOf, failedPowerFeedsOf } from './failed-components.ts';
 import { diskReservedByNode } from './storage.ts';
 import type { CableState, ConnectionView, PublicNetworkView } from './types.ts';
@@ -10,22 +11,33 @@ import { arbitratingNodeOf } from './witness.ts';
 const isSwitchDown = (plan: Plan, world: World, id: string): boolean =>
   failedComponentsOf(world.switches, [id]).length + failedPowerFeedsOf(plan, world, id).length > 0;
 
+const numbered = (name: string, index: number, count: number): string =>
+  count > 1 ? `${name} ${index + 1}` : name;
+
+/** Returns the switch through which clients reach the server that answers them, if there is one. */
+function switchInUse(plan: Plan, world: World, network: string): string | null {
+  if (world.service.value === 'down') return null;
+  const uplink = plan.uplinks[cableId(hostNodeOf(plan, world), network)]?.find(
+    ({ cable, switch: id }) =>
+      getOrThrow(world.cables, cable).value === 'connected' && id && !isSwitchDown(plan, world, id),
+  );
+  return uplink?.switch ?? null;
+}
+
 export function publicNetworkView(plan: Plan, world: World, id: string): PublicNetworkView {
   const { name, switches } = getById(plan.scenario.networks, id);
+  const used = switchInUse(plan, world, id);
   return {
     id,
     name,
     whole: getOrThrow(world.networks, id).value === 'up',
     switches: switches.map((switchId, index) => ({
       id: switchId,
-      name: switches.length > 1 ? `Switch ${index + 1}` : 'Switch',
-      state: isSwitchDown(plan, world, switchId) ? 'cut' : 'idle',
+      name: numbered('Switch', index, switches.length),
+      state: isSwitchDown(plan, world, switchId) ? 'cut' : switchId === used ? 'used' : 'idle',
     })),
   };
 }
-
-const numbered = (name: string, index: number, count: number): string =>
-  count > 1 ? `${name} ${index + 1}` : name;
 
 /** Returns a node's cables to the client network. */
 export function clientCableViews(
@@ -47,7 +59,7 @@ export function clientCableViews(
   };
   return getOrThrow(plan.uplinks, cableId(node, network)).map((uplink, index, { length }) => ({
     id: uplink.cable,
-    name: numbered(`${node}’s network cable`, index, length),
+    name: numbered(`${diagramNameOf(plan, node)}’s network cable`, index, length),
     state: stateOf(uplink),
   }));
 }
@@ -69,7 +81,7 @@ export function storagePathViews(
     .filter((path) => path.array === array)
     .map(({ id }, index, { length }) => ({
       id,
-      name: numbered(`${node}’s storage path`, index, length),
+      name: numbered(`${diagramNameOf(plan, node)}’s storage path`, index, length),
       state: stateOf(id),
     }));
 }

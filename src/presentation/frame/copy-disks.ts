@@ -1,4 +1,4 @@
-import { canAccessDisk } from '#model';
+import { canAccessDisk, getById } from '#model';
 import type { Instant, Plan, World } from '#model';
 import { diskSpaceView } from './disk-space.ts';
 import { arrayFaultOf } from './storage.ts';
@@ -15,8 +15,9 @@ function statusOf(
 ): Pick<DiskView, 'tone' | 'word'> {
   const disk = world.disks[index] as World['disks'][number];
   const array = plan.scenario.arrays[plan.arrayOf[index] ?? 0];
-  const fault = disk.state.value === 'working' ? arrayFaultOf(plan, world, array?.id) : 'failed';
-  if (fault) return { tone: 'failed', word: fault };
+  if (disk.state.value !== 'working') return { tone: 'failed', word: 'failed' };
+  const fault = arrayFaultOf(plan, world, array?.id);
+  if (fault) return { tone: 'failed', word: fault === 'failed' ? 'unavailable' : fault };
   if (server.system.value === 'down') return { tone: 'offline', word: 'offline' };
   return canAccessDisk(plan, world, server, disk).holds
     ? { tone: 'online', word: '' }
@@ -50,3 +51,7 @@ export function databaseDisksView(
     isServerOff: server.system.value === 'down',
   };
 }
+
+/** True if the disk itself has failed. A disk in a failed array keeps its files. */
+export const hasLostItsFiles = (world: World, { id }: DiskView): boolean =>
+  getById(world.disks, id).state.value === 'failed';

@@ -15,7 +15,7 @@ export interface DiskView {
   readonly tone: DisplayStatus;
   /** The state in words, such as `failed`. Empty if the disk is working normally. */
   readonly word: string;
-  /** The node that has reserved the disk. */
+  /** The name of the node that has reserved the disk. */
   readonly owner: string | null;
   readonly hasDamagedPage: boolean;
   /** The disk space. Null if it is unlimited. */

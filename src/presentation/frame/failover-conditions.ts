@@ -1,6 +1,7 @@
 import { FAILOVER_PRECONDITIONS, getGroupState, networkName, getById } from '#model';
 import type { Plan, World } from '#model';
 import { partitionOfNode } from '../service-state.ts';
+import { diagramNameOf } from './diagram-names.ts';
 import type { FailoverConditionView } from './types.ts';
 
 /** Another cluster member as one node sees it, with its heartbeat status on each network. */
@@ -34,7 +35,8 @@ export function noFailoverReason(plan: Plan, world: World, node: string): string
   if (getById(world.nodes, node).agreement.value !== 'settled') return null;
   for (const contact of contactsOf(plan, world, node)) {
     const network = respondingNetworkOf(contact);
-    if (network) return `${contact.sender} still responds on ${networkName(plan, network)}`;
+    if (network)
+      return `${diagramNameOf(plan, contact.sender)} still responds on ${networkName(plan, network)}`;
   }
   return null;
 }

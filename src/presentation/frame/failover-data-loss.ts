@@ -11,6 +11,7 @@ import {
 } from '#model';
 import type { Instant, PassiveCopyContext, DivergedLogs } from '#model';
 import { nodeActivityOf } from '../timeline.ts';
+import { diagramNameOf } from './diagram-names.ts';
 import type { DataLossView } from './log-shipping-view.ts';
 import type { VotesView } from './types.ts';
 
@@ -41,10 +42,12 @@ export function failoverDataLossOf(
 ): DataLossView | null {
   const { plan, world, copy } = context;
   const { tail, awaited, waits, owed } = getPassiveCopy(world, copy);
-  const [active, passive] = [activeCopyHostOf(context), passiveCopyHostOf(context).id];
+  const activeHost = activeCopyHostOf(context);
+  const active = diagramNameOf(plan, activeHost.id);
+  const passive = diagramNameOf(plan, passiveCopyHostOf(context).id);
   if (discarded)
     return {
-      caption: `${passive} replaces its diverged logs with logs from ${active.id}`,
+      caption: `${passive} replaces its diverged logs with logs from ${active}`,
       loss: null,
     };
   if (tail)
@@ -68,10 +71,10 @@ export function failoverDataLossOf(
     const outcome = replicationStateOf(context).damaged ? 'undamaged logs' : 'logs: no data loss';
     return { caption: `${passive} copies the remaining ${outcome}`, loss: null };
   }
-  if (awaited !== null || active.system.value !== 'up')
+  if (awaited !== null || activeHost.system.value !== 'up')
     return lossIfUsable(`If ${passive} took over now`);
   if (!canPassiveTakeOver(context, votes))
-    return { caption: `${passive} cannot currently take over from ${active.id}`, loss: null };
+    return { caption: `${passive} cannot currently take over from ${active}`, loss: null };
   return loss.logsLost > plan.scenario.parameters.autoDatabaseMountDial
     ? { caption: `${passive} is too far behind for automatic failover`, loss: null }
     : null;

@@ -2,13 +2,12 @@ import { getGroupState, resourcesRunByOwner, getById } from '#model';
 import type { Instant, Milliseconds, Plan, World } from '#model';
 import type { Timeline } from '../timeline.ts';
 import { partitionHostingGroup, isNodeRunning } from '../service-state.ts';
-import { transitionProgress, animationProgress } from './animation-progress.ts';
+import { animationProgress } from './animation-progress.ts';
+import { diagramNameOf } from './diagram-names.ts';
 import type { GroupMoveView, ClusteredServerView, Fraction } from './types.ts';
 
 /** The duration of the animation that moves the mailbox server. In the model, the move is instant. */
 export const MOVE_ANIMATION_DURATION: Milliseconds = 900;
-/** The duration of the animation that connects or disconnects the client line. */
-const CLIENT_LINE_DURATION: Milliseconds = 400;
 
 /** Applies cubic ease-in-out, rounded to thousandths because finer steps are not visible. */
 function easeInOut(fraction: Fraction): Fraction {
@@ -43,22 +42,17 @@ export function groupMoveView(
 }
 
 /** Returns the view of the clustered mailbox server, which one node owns at a time. */
-export function clusteredServerView(plan: Plan, world: World, at: Instant): ClusteredServerView {
-  const { id, name, resources } = plan.subject;
+export function clusteredServerView(plan: Plan, world: World): ClusteredServerView {
+  const { id, resources } = plan.subject;
   const partition = partitionHostingGroup(plan, world);
   const owner = getGroupState(partition, plan.subject).owner.value;
   const ownerResources = resourcesRunByOwner(partition, plan.subject);
   return {
     group: id,
     // Show a standby server's own name once it has taken over the database.
-    name: ownerResources === resources ? name : owner,
+    name: diagramNameOf(plan, ownerResources === resources ? id : owner),
     address: ownerResources.find(({ type }) => type === 'ip-address')?.address ?? '',
     place: plan.nodes.indexOf(owner),
     isHeld: isNodeRunning(world, owner) && getById(world.nodes, owner).service.value === 'running',
-    callers: transitionProgress(
-      world.service.value === 'online',
-      at - world.serviceSince,
-      CLIENT_LINE_DURATION,
-    ),
   };
 }

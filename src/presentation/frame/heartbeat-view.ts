@@ -25,6 +25,7 @@ export interface HeartbeatView {
   readonly network: string;
   readonly name: string;
   readonly tone: DisplayStatus;
+  /** The state in words, such as `Heartbeat every 1.2 s`. */
   readonly word: string;
   /** True if the network itself is up. */
   readonly whole: boolean;

@@ -5,11 +5,13 @@ import {
   heartbeatPeriodFor,
   heartbeatThresholdFor,
   intervalsUntilHeartbeatMiss,
+  describeCount,
   describeDuration,
   getById,
 } from '#model';
 import type { Instant, Milliseconds, Plan, World } from '#model';
 import { isNodeRunning } from '../service-state.ts';
+import { diagramNameOf } from './diagram-names.ts';
 import { nodeConnectionViews } from './node-connections.ts';
 import type { HeartbeatView, OneWayHeartbeatView } from './heartbeat-view.ts';
 
@@ -132,12 +134,14 @@ function laneFrom(
 
 /** Returns the status label for a network whose nodes no longer see each other as members. */
 function describeNetworkWithoutMembers(
-  { nodes }: Plan,
+  plan: Plan,
   received: readonly ReceivedHeartbeats[],
 ): string {
-  if (received.some(({ flows }) => flows)) return 'not monitored';
-  const [sender, ...others] = new Set(received.map((one) => nodes[one.sender]));
-  return others.length === 0 ? `none from ${sender}` : 'none received';
+  if (received.some(({ flows }) => flows)) return 'Heartbeats not monitored';
+  const [sender = '', ...others] = new Set(received.map((one) => plan.nodes[one.sender]));
+  return others.length === 0
+    ? `No heartbeat from ${diagramNameOf(plan, sender)}`
+    : 'No heartbeats received';
 }
 
 /** Returns the heartbeat status of one network, as the cluster members on it see it. */
@@ -164,13 +168,17 @@ function heartbeatView(plan: Plan, world: World, network: string, at: Instant): 
     missed: Math.min(limit, Math.max(0, missedCount)),
     limit,
   };
-  if (received.length === 0) return { ...view, tone: 'offline', word: 'not checked' };
+  if (received.length === 0) return { ...view, tone: 'offline', word: 'Heartbeats not checked' };
   if (members.length === 0)
     return { ...view, tone: 'offline', word: describeNetworkWithoutMembers(plan, received) };
   if (silentMembers.length === 0)
-    return { ...view, tone: 'online', word: `every ${describeDuration(period)}` };
+    return { ...view, tone: 'online', word: `Heartbeat every ${describeDuration(period)}` };
   const isLost = silentMembers.some(({ level }) => level !== 'missed');
-  return { ...view, tone: isLost ? 'failed' : 'pending', word: `${view.missed} missed` };
+  return {
+    ...view,
+    tone: isLost ? 'failed' : 'pending',
+    word: `${describeCount(view.missed, 'heartbeat')} missed`,
+  };
 }
 
 /** Returns the networks that carry heartbeats, with private networks first. */

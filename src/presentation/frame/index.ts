@@ -1,3 +1,4 @@
+import { countClients } from '#model';
 import type { Execution, Instant, Plan, World } from '#model';
 import type { Timeline } from '../timeline.ts';
 import { intervalValueAtTime } from '../timeline.ts';
@@ -5,7 +6,6 @@ import { displayedServiceOf, isSplitBrain, ownerOf, serviceOf } from '../service
 import { backupView } from './backup.ts';
 import { publicNetworkView } from './connections.ts';
 import { mailView } from './mail.ts';
-import { clientsView } from './clients.ts';
 import { componentDefinitionsOf } from './component-definitions.ts';
 import { storageGroupCopyView } from './storage-group-copy.ts';
 import { dagDatabasesView } from './dag-databases.ts';
@@ -46,6 +46,7 @@ export function buildDiagramFrame(
   const currentEvent = moments.findLast((one) => one.at <= at) ?? null;
   const votes = votesView(execution, world);
   const nodes = plan.nodes.map((id) => nodeView(execution, world, id, at, network));
+  const { connected, onLocalCopy, waiting } = countClients(plan, world, at);
   return {
     at,
     phase: intervalValueAtTime(phases, at) ?? 'rest',
@@ -53,7 +54,7 @@ export function buildDiagramFrame(
     displayedService: displayedServiceOf(plan, world),
     isSplit: isSplitBrain(world),
     owner: ownerOf(plan, world),
-    clients: clientsView(execution, world, at),
+    clients: { count: connected + onLocalCopy + waiting, connected },
     mail: mailView(execution, world, at),
     backup: backupView(execution, world, at),
     publicNetwork: publicNetworkView(plan, world, network),
@@ -65,7 +66,7 @@ export function buildDiagramFrame(
     witness: witnessView(plan, world, at, events[0]?.at ?? at),
     votes,
     quorum: quorumView(execution, world),
-    identity: clusteredServerView(plan, world, at),
+    identity: clusteredServerView(plan, world),
     handover: groupMoveView(plan, timeline, at),
     copy: storageGroupCopyView(execution, world, votes, at),
     databases: dagDatabasesView(execution, world, at),

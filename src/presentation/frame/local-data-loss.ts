@@ -2,24 +2,37 @@ import {
   canActivateCopy,
   databaseFilesOf,
   dataLossAfterLog,
-  getById,
   getPassiveCopy,
   lastUsableLogOfCopy,
 } from '#model';
-import type { Instant, PassiveCopyContext } from '#model';
+import type { Execution, Instant, PassiveCopyContext } from '#model';
+import { hasLostItsFiles } from './copy-disks.ts';
 import type { DataLossView } from './log-shipping-view.ts';
-import type { DatabaseDisksView, DiskView, StorageGroupCopyView } from './types.ts';
+import type { DatabaseDisksView, StorageGroupCopyView } from './types.ts';
 
 const areOnline = ({ logs, database }: DatabaseDisksView): boolean =>
   logs.tone === 'online' && database.tone === 'online';
 
 const captionOnly = (caption: string): DataLossView => ({ caption, loss: null });
 
+/** Returns the caption of the loss so far, which the model adds up over all activations. */
+function describeActivations(
+  { occurrences }: Execution,
+  { copy }: PassiveCopyContext,
+  at: Instant,
+): string {
+  const { length } = occurrences.filter(
+    (event) => event.kind === 'copy-activated' && event.subject === copy.id && event.at <= at,
+  );
+  return length > 1 ? `Total of ${length} activations` : 'After activation';
+}
+
 /**
  * Returns the data that an LCR activation has lost or would lose, or explains why there is no copy
  * to activate. Returns null while mail is online and protected.
  */
 export function localDataLossOf(
+  execution: Execution,
   context: PassiveCopyContext,
   {
     activeDisks,
@@ -51,9 +64,7 @@ export function localDataLossOf(
       awaitsRedelivery: true,
     };
   const disks = [activeDisks, passiveDisks].flatMap(({ logs, database }) => [logs, database]);
-  const hasFailed = ({ id }: DiskView): boolean =>
-    getById(world.disks, id).state.value === 'failed';
-  if (disks.every(hasFailed))
+  if (disks.every((disk) => hasLostItsFiles(world, disk)))
     return captionOnly('Both copies are lost, with every change since the last backup.');
   const hasActiveCopy =
     databaseFilesOf(world, copy.group.database).file.value !== 'gone' && areOnline(activeDisks);
@@ -61,7 +72,12 @@ export function localDataLossOf(
     return captionOnly('No copy is available. Repair the storage or restore a backup.');
   if (!hasPassiveCopy)
     return loss && !seeding
-      ? { caption: 'After activation', loss, isLost: true, awaitsRedelivery: owed > 0 }
+      ? {
+          caption: describeActivations(execution, context, at),
+          loss,
+          isLost: true,
+          awaitsRedelivery: owed > 0,
+        }
       : captionOnly('There is no passive copy, so all data is at risk.');
   return captionOnly(
     areOnline(passiveDisks)

@@ -10,6 +10,7 @@ import {
 } from '#model';
 import type { DivergedLogs, Execution, Instant, PassiveCopyContext } from '#model';
 import { storagePathViews } from './connections.ts';
+import { hasLostItsFiles } from './copy-disks.ts';
 import { activeDatabaseView, passiveDatabaseView } from './database-files.ts';
 import {
   hasChanges,
@@ -55,7 +56,9 @@ function activeSideOf(
     replicationService: null,
     path: pathTo(context, node, files.disks),
     logDisk: disks.logs,
-    logs: disks.logs.tone === 'failed' ? withUncopiedLogsLost(logs, 'unused') : survivingLogs,
+    logs: hasLostItsFiles(context.world, disks.logs)
+      ? withUncopiedLogsLost(logs, 'unused')
+      : survivingLogs,
     database: activeDatabaseView(context, disks.database, logStream, at),
   };
 }
@@ -77,7 +80,7 @@ function passiveSideOf(
     },
     path: pathTo(context, node, getPassiveCopy(world, copy).disks),
     logDisk: disks.logs,
-    logs: disks.logs.tone === 'failed' ? withUncopiedLogsLost(logs, 'unused') : logs,
+    logs: hasLostItsFiles(world, disks.logs) ? withUncopiedLogsLost(logs, 'unused') : logs,
     database: passiveDatabaseView(context, disks.database, logStream, at),
   };
 }

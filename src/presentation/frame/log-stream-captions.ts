@@ -8,6 +8,7 @@ import {
   activeCopyHostOf,
 } from '#model';
 import type { ReplicationState, Instant, Milliseconds, PassiveCopyContext } from '#model';
+import { diagramNameOf } from './diagram-names.ts';
 import type { LogStreamView } from './log-stream-view.ts';
 
 interface LogStreamSummary extends Pick<
@@ -38,7 +39,8 @@ export function describeLogStream(
 ): string {
   const { plan, world } = context;
   const { motion, waiting, uncopiedLogs, usable, lag, isByCount, newestLog, loss } = logStream;
-  const [source, standby] = [activeCopyHostOf(context).id, passiveCopyHostOf(context).id];
+  const source = diagramNameOf(plan, activeCopyHostOf(context).id);
+  const standby = diagramNameOf(plan, passiveCopyHostOf(context).id);
   const waitingLogsText = describeCount(waiting, 'log');
   const describeReplayTime = (count: number): string =>
     describeRoundedDuration(count * plan.scenario.parameters.recoveryDurationPerLog);

@@ -14,8 +14,10 @@ export interface HubTransportView {
   readonly dumpster: number | null;
   /** True if the dumpster drops its oldest message for each new one. */
   readonly isDumpsterFull: boolean;
-  /** True if the Hub Transport server was lost with its site, so mail waits with its senders. */
+  /** True if the main site's Hub Transport server was lost with that site, and has not returned. */
   readonly isLost: boolean;
+  /** True while no Hub Transport server accepts mail, so the queue is at the sending servers. */
+  readonly isAtSenders: boolean;
 }
 
 export interface MailView {

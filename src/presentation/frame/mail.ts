@@ -1,5 +1,6 @@
 import { countMail, hasMailboxServer, nextMessageTime, transportDumpsterContents } from '#model';
 import type { Execution, Instant, Milliseconds, Plan, World } from '#model';
+import { isNodeRunning } from '../service-state.ts';
 import { animationProgress } from './animation-progress.ts';
 import type { DeliveryView, HubTransportView, MailView } from './mail-view.ts';
 
@@ -59,11 +60,13 @@ export function mailView(execution: Execution, world: World, at: Instant): MailV
   const { waiting, late, lost } = countMail(plan, world, at);
   const owed = world.copies[0]?.owed ?? 0;
   const isOnline = world.service.value === 'online';
+  const wasSiteLost = world.queueLostSince !== null;
   return {
     hub: {
       queued: Math.max(0, waiting - owed),
       ...dumpsterOf(plan, world, owed, at),
-      isLost: world.queueLostSince !== null && !isOnline,
+      isLost: wasSiteLost && (!isOnline || !isNodeRunning(world, plan.subject.owner)),
+      isAtSenders: wasSiteLost && !isOnline,
     },
     delivery: isOnline ? (releasedMailOf(execution, at) ?? newMessageOf(plan, world, at)) : null,
     late,

@@ -10,6 +10,7 @@ import { transitionProgress, eventTimeOf } from './animation-progress.ts';
 import { reservationCommandView } from './storage.ts';
 import { findDisksInWrongGroup } from './disks-in-wrong-group.ts';
 import { clientCableViews, storagePathViews } from './connections.ts';
+import { diagramNameOf } from './diagram-names.ts';
 import type { NodeView, DisplayStatus } from './types.ts';
 
 /** The status colour, label and short label of each node state. */
@@ -112,6 +113,7 @@ export function nodeView(
   const isOutdated = isBlockedByOutdatedConfig(plan, nodeState);
   return {
     id: node,
+    name: diagramNameOf(plan, node),
     activity,
     tone: wasStoppedCleanly(execution, nodeState, activity) ? 'offline' : tone,
     word:

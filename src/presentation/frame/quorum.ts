@@ -1,6 +1,7 @@
 import { canHeartbeatsPass, canReachOnNetwork, capitalised, describeCount } from '#model';
 import type { Execution, Plan, World } from '#model';
 import { isNodeRunning } from '../service-state.ts';
+import { diagramNameOf } from './diagram-names.ts';
 import type { QuorumView, TallyView, VoteView } from './quorum-view.ts';
 import { hasVoteCount, runningPartitionsOf, votesOfMembers } from './votes.ts';
 import type { PartitionVotes } from './votes.ts';
@@ -45,16 +46,12 @@ function strandedPartitionsOf(
 }
 
 /** Names a partition after its site if it is the only one there, or else after its members. */
-function nameOf(
-  { scenario }: Plan,
-  { members }: PartitionVotes,
-  all: readonly PartitionVotes[],
-): string {
+function nameOf(plan: Plan, { members }: PartitionVotes, all: readonly PartitionVotes[]): string {
   const voters = all.flatMap((partition) => partition.members);
-  const site = scenario.sites.find(({ parts }) =>
+  const site = plan.scenario.sites.find(({ parts }) =>
     voters.every((id) => parts.includes(id) === members.includes(id)),
   );
-  const name = site?.name ?? members.join(', ');
+  const name = site?.name ?? members.map((id) => diagramNameOf(plan, id)).join(', ');
   return name.length > MAX_NAME_LENGTH ? describeCount(members.length, 'node') : name;
 }
 

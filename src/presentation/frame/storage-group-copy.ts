@@ -66,7 +66,7 @@ export function storageGroupCopyView(
     if (view.logStream) return { caption: view.logStream.caption, loss: null };
     return copy.kind.keptBy === 'cluster'
       ? failoverDataLossOf(context, votes, discarded, at)
-      : localDataLossOf(context, view, at);
+      : localDataLossOf(execution, context, view, at);
   };
   const dataLoss =
     furtherMailLossOf(context, at) ?? activationLoss() ?? mailboxDeletionOf(logShipping);

@@ -10,6 +10,7 @@ import type {
 } from '#model';
 import { isNodeRunning } from '../service-state.ts';
 import { failedPowerFeedsOf } from './failed-components.ts';
+import { diagramNameOf } from './diagram-names.ts';
 import { diskSpaceView } from './disk-space.ts';
 import { MOVE_ANIMATION_DURATION } from './group-move-animation.ts';
 import { animationProgress } from './animation-progress.ts';
@@ -75,13 +76,14 @@ function diskStatusOf(
 }
 
 /**
- * Returns the node that holds a disk's reservation. A challenger may already have reserved the
+ * Names the node that holds a disk's reservation. A challenger may already have reserved the
  * quorum disk, but does not own it until it wins arbitration.
  */
-function diskOwnerOf({ quorum }: Plan, world: World, disk: string): string | null {
+function diskOwnerOf(plan: Plan, world: World, disk: string): string | null {
   const { renewer, reservation } = getById(world.disks, disk);
   const holder = renewer.value ?? reservation.value;
-  return disk === quorum?.disk && holder === arbitratingNodeOf(world)?.id ? null : holder;
+  const isChallenger = disk === plan.quorum?.disk && holder === arbitratingNodeOf(world)?.id;
+  return holder === null || isChallenger ? null : diagramNameOf(plan, holder);
 }
 
 /** Returns the caption under the disk array, such as "Quorum owner: NODE1". */

@@ -78,6 +78,8 @@ export interface DisksInWrongGroupView {
 
 export interface NodeView {
   readonly id: string;
+  /** The name to draw, which is shortened if it is very long. */
+  readonly name: string;
   readonly activity: NodeActivity;
   readonly tone: DisplayStatus;
   readonly word: string;
@@ -133,7 +135,7 @@ export interface WitnessView {
   readonly isRetryPending: boolean;
   /** The node that has locked the file share witness, or is trying to. */
   readonly by: string | null;
-  /** The nodes that cannot claim the unlocked witness, because their configuration is outdated. */
+  /** The names of the nodes that cannot claim the unlocked witness, because their configuration is outdated. */
   readonly outdatedNodes?: readonly string[];
   readonly id: string;
   readonly name: string;
@@ -158,8 +160,6 @@ export interface VotesView {
 export interface ClientsView {
   readonly count: number;
   readonly connected: number;
-  /** The range of client icons to draw as connected, as start and end (exclusive) indexes. */
-  readonly drawn: readonly [number, number];
 }
 
 /** The network through which clients reach the service. */
@@ -167,6 +167,7 @@ export interface PublicNetworkView {
   readonly id: string;
   readonly name: string;
   readonly whole: boolean;
+  /** The switch that carries the clients' traffic is `used`. */
   readonly switches: readonly ConnectionView[];
 }
 
@@ -189,8 +190,6 @@ export interface ClusteredServerView {
   readonly place: number;
   /** True if the owner node is running. If not, the server is drawn there until it fails over. */
   readonly isHeld: boolean;
-  /** The visible fraction of the line from the clients to the network name, from 0 to 1. */
-  readonly callers: Fraction;
 }
 
 /** The animation that moves the clustered mailbox server to its new owner. */

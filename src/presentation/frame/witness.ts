@@ -1,6 +1,7 @@
 import { isShareLocked, nextWitnessRetryTime, remoteWitnessTypeOf, witnessLabel } from '#model';
 import type { Instant, Plan, World } from '#model';
 import { describeElapsedTime } from '../elapsed-time.ts';
+import { diagramNameOf } from './diagram-names.ts';
 import type { WitnessView } from './types.ts';
 
 /** Returns the node that is currently arbitrating for the quorum disk or witness. */
@@ -42,12 +43,22 @@ export function witnessView(
     return { ...baseView, tone: 'offline', word: 'not voting (dynamic quorum)' };
   const heldVerb = isShareLocked(plan, world) ? 'locked' : 'owned';
   if (holder !== null)
-    return { ...baseView, by: holder, tone: 'online', word: `${heldVerb} by ${holder}` };
+    return {
+      ...baseView,
+      by: holder,
+      tone: 'online',
+      word: `${heldVerb} by ${diagramNameOf(plan, holder)}`,
+    };
   const challenger = arbitratingNodeOf(world);
   const outdatedNodes = world.nodes
     .filter(({ configuration, system }) => configuration.value === 'old' && system.value === 'up')
-    .map(({ id }) => id);
+    .map(({ id }) => diagramNameOf(plan, id));
   return challenger
-    ? { ...baseView, by: challenger.id, tone: 'pending', word: `claimed by ${challenger.id}` }
+    ? {
+        ...baseView,
+        by: challenger.id,
+        tone: 'pending',
+        word: `claimed by ${diagramNameOf(plan, challenger.id)}`,
+      }
     : { ...baseView, tone: 'offline', word: 'not locked', outdatedNodes };
 }

@@ -61,7 +61,7 @@ export function initialDiagramFrame(cluster: Scenario): Frame {
 /** Shows a network that does not carry heartbeats yet. */
 function withoutHeartbeats(heartbeat: HeartbeatView): HeartbeatView {
   const lanes = heartbeat.lanes.map((lane) => ({ ...lane, flows: false, beat: null }));
-  return { ...heartbeat, tone: 'offline', word: 'not started', lanes };
+  return { ...heartbeat, tone: 'offline', word: 'Heartbeats not started', lanes };
 }
 
 function hasReached(current: InstallStage, stage: InstallStage): boolean {

@@ -106,12 +106,12 @@ export interface FaultRun extends Run {
   readonly name: string;
 }
 
-/** Returns the run with this number. It depends only on the arguments. */
-export function faultRun(sweepSeed: number, runNumber: number): FaultRun {
+/** Returns the run with this number, on a random cluster unless a built-in scenario is named. */
+export function faultRun(sweepSeed: number, runNumber: number, scenario?: string): FaultRun {
   let draws = 0;
   const draw: Draw = (limit) =>
     seededRandomIntegerBelow(limit, sweepSeed, `run ${runNumber}`, (draws += 1));
-  const { name, planWith } = pick(draw, pick(draw, FAMILIES));
+  const { name, planWith } = scenario ? builtIn(scenario) : pick(draw, pick(draw, FAMILIES));
   const plan = planWith(1 + draw(1_000));
   return { name, plan, actions: faultsAndRepairs(draw, plan) };
 }

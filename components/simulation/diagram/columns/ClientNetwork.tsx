@@ -19,38 +19,31 @@ const Cables = memo(
   ),
 );
 
+/** Draws the switches side by side, between the users and the network. */
+const Switches = memo(({ switches }: Pick<PublicNetworkView, 'switches'>): VNode => (
+  <span class="network-switches">
+    {switches.map(({ id, name, state }) => (
+      <Part key={id} id={id} class="switch-branch" data-state={state}>
+        <span class="network-switch" data-state={state}>
+          {state === 'cut' ? `✕ ${name}` : name}
+        </span>
+      </Part>
+    ))}
+  </span>
+));
+
 const NetworkLine = memo(
   ({ network, status }: { network: PublicNetworkView; status: string }): VNode => {
-    const { id, name, whole, switches } = network;
+    const { id, name, whole } = network;
     const shortName = name.split(' ')[0] ?? name;
     return (
-      <>
-        {switches.length > 0 && (
-          <span class="network-switches">
-            {switches.map((networkSwitch) => (
-              <Part
-                key={networkSwitch.id}
-                id={networkSwitch.id}
-                class="network-switch"
-                data-state={networkSwitch.state}
-              >
-                {networkSwitch.state === 'cut' && '✕ '}
-                {networkSwitch.name}
-              </Part>
-            ))}
-          </span>
+      <Part id={id} class="network-label">
+        {whole ? (
+          <Label full={status ? `${name}: ${status}` : name} short={shortName} />
+        ) : (
+          <Label full={`✕ ${name} disconnected`} short={`✕ ${shortName}`} />
         )}
-        <Part id={id} class="network-label">
-          {whole ? (
-            <Label
-              full={status && switches.length === 0 ? `${name}: ${status}` : name}
-              short={shortName}
-            />
-          ) : (
-            <Label full={`✕ ${name} disconnected`} short={`✕ ${shortName}`} />
-          )}
-        </Part>
-      </>
+      </Part>
     );
   },
 );
@@ -84,14 +77,13 @@ export function ClientNetwork({
   const heartbeat = heartbeats.find(({ network }) => network === publicNetwork.id);
   const isSimple = detail === 'first';
   const isClustered = heartbeats.length > 0;
-  const name = nodes.length === 1 ? nodes[0]?.id : identity.name;
+  const name = nodes.length === 1 ? nodes[0]?.name : identity.name;
   return (
     <div class="client-network" data-whole={publicNetwork.whole} data-mail={mail !== null}>
       {mail && <Users clients={clients} showsEveryUser={isSimple && isLive} />}
       {mail && <HubTransport hub={mail.hub} name={isSimple ? 'Incoming mail' : 'Hub Transport'} />}
-      {mail && identity.callers > 0 && frame.service === 'online' && (
-        <i class="client-route" data-place={place} />
-      )}
+      {mail && frame.service === 'online' && <i class="client-route" data-place={place} />}
+      {publicNetwork.switches.length > 0 && <Switches switches={publicNetwork.switches} />}
       {heartbeat && !isSmall && <HeartbeatDots lanes={heartbeat.lanes} />}
       <NetworkLine
         network={publicNetwork}

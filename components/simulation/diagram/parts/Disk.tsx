@@ -11,7 +11,7 @@ function describeProblem({
   hasDamagedPage,
   room,
 }: DiskView): readonly [string, string] | null {
-  if (tone === 'failed') return [`✕ ${word}`, 'failed'];
+  if (tone === 'failed') return [`✕ ${word}`, word === 'failed' ? word : 'offline'];
   if (hasDamagedPage) return ['✕ damaged page', 'bad page'];
   if (room?.left === 'full') return ['✕ full', '✕ full'];
   if (room?.left) return [`full in ${room.left}`, 'filling'];

@@ -1,5 +1,4 @@
 import type { VNode } from 'preact';
-import { describeCount } from '#model';
 import type { HeartbeatView } from '#presentation';
 import { memo } from '../memo.ts';
 import { withNonBreakingUnits } from '../non-breaking-units.ts';
@@ -34,22 +33,17 @@ export function HeartbeatDots({ lanes }: Pick<HeartbeatView, 'lanes'>): VNode {
   );
 }
 
-type HeartbeatState = Omit<HeartbeatView, 'lanes' | 'taps' | 'network' | 'name'>;
+type HeartbeatState = Omit<HeartbeatView, 'lanes' | 'taps' | 'network' | 'name' | 'tone'>;
 
 /** Returns the state of a network's heartbeats, in full and in short. */
 export function describeHeartbeats({
   whole,
-  tone,
   word,
   missed,
   limit,
 }: HeartbeatState): readonly [string, string] {
   if (!whole) return ['✕ disconnected', '✕ cut'];
-  if (missed > 0)
-    return [`${describeCount(missed, 'heartbeat')} missed`, `${missed}/${limit} missed`];
-  return tone === 'online'
-    ? [`Heartbeat ${withNonBreakingUnits(word)}`, '']
-    : [word.startsWith('none') ? word.replace('none', 'No heartbeat') : `Heartbeats ${word}`, ''];
+  return [withNonBreakingUnits(word), missed > 0 ? `${missed}/${limit} missed` : ''];
 }
 
 /** Higher thresholds are given only as a number. */
@@ -86,7 +80,7 @@ export const HeartbeatLink = memo(({ heartbeat }: { heartbeat: HeartbeatView }):
         <Label full={name} short={name.split(' ')[0] ?? name} />
       </span>{' '}
       <HeartbeatDots lanes={lanes} />
-      <HeartbeatStatus {...{ tone, word, whole, missed, limit }} />
+      <HeartbeatStatus {...{ word, whole, missed, limit }} />
     </Part>
   );
 });

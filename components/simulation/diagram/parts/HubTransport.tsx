@@ -12,14 +12,12 @@ interface HubTransportProps {
 
 /** Draws the mail that is waiting for delivery, and the delivered mail that the dumpster keeps. */
 export const HubTransport = memo(
-  ({ hub: { queued, dumpster, isDumpsterFull, isLost }, name }: HubTransportProps): VNode => (
-    <div class="hub-transport" data-term="hub transport" data-lost={isLost || undefined}>
-      <b>{isLost ? `✕ ${name} lost` : name}</b>
+  ({ hub: { queued, dumpster, isDumpsterFull, isAtSenders }, name }: HubTransportProps): VNode => (
+    <div class="hub-transport" data-term={isAtSenders ? 'sending servers' : 'hub transport'}>
+      <b>{isAtSenders ? 'Sending servers' : name}</b>
       <span data-queued={queued}>
         <Changes kind="message" count={queued} />
-        {queued === 0
-          ? 'queue empty'
-          : `${formatCount(queued)} ${isLost ? 'at senders' : 'queued'}`}
+        {queued === 0 ? 'queue empty' : `${formatCount(queued)} queued`}
       </span>
       {dumpster !== null && (
         <span data-term="transport dumpster" data-dumpster={dumpster}>

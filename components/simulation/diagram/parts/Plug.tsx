@@ -4,19 +4,20 @@ import { Part } from './Part.tsx';
 
 interface PlugProps {
   readonly node: string;
+  readonly name: string;
   readonly hasPower: boolean;
   /** The plug's position, from 0 (pulled out) to 1 (in the socket). */
   readonly insertion: Fraction;
 }
 
 /** Draws a server's power plug, which switches the power as soon as it is selected. */
-export function Plug({ node, hasPower, insertion }: PlugProps): VNode {
+export function Plug({ node, name, hasPower, insertion }: PlugProps): VNode {
   const x = Math.round(17 + 9 * insertion);
   return (
     <Part
       id={node}
       class="power-plug"
-      name={hasPower ? `Pull ${node}’s plug` : `Plug in ${node}`}
+      name={hasPower ? `Pull ${name}’s plug` : `Plug in ${name}`}
       data-plug={hasPower ? 'in' : 'out'}
       data-press={`power-${hasPower ? 'off' : 'on'} ${node}`}
       data-term="power plug"

@@ -6,7 +6,8 @@ import { memo } from '../memo.ts';
 import { DiagramModeContext, Label, Part } from './Part.tsx';
 import { Plug } from './Plug.tsx';
 
-type ServerState = Pick<NodeView, 'id' | 'tone' | 'word' | 'short' | 'hasPower' | 'plug'>;
+type ServerState = Pick<NodeView, 'id' | 'tone' | 'word' | 'short' | 'hasPower' | 'plug'> &
+  Partial<Pick<NodeView, 'name'>>;
 
 /** In a narrow diagram, a longer name takes the space of the state as well. */
 export const MAX_SHORT_NAME_LENGTH = 7;
@@ -14,6 +15,7 @@ export const MAX_SHORT_NAME_LENGTH = 7;
 const ServerHeader = memo(
   ({
     id,
+    name = id,
     tone,
     word,
     short,
@@ -25,10 +27,11 @@ const ServerHeader = memo(
       <Part id={id} class="server-title">
         <StateIcon tone={tone} />
         <span>
-          <b>{id}</b> <Label full={word} short={id.length > MAX_SHORT_NAME_LENGTH ? '' : short} />
+          <b>{name}</b>{' '}
+          <Label full={word} short={name.length > MAX_SHORT_NAME_LENGTH ? '' : short} />
         </span>
       </Part>
-      {hasPlug && <Plug node={id} hasPower={hasPower} insertion={plug} />}
+      {hasPlug && <Plug node={id} name={name} hasPower={hasPower} insertion={plug} />}
     </>
   ),
 );
@@ -44,7 +47,7 @@ interface ServerProps {
 
 /** Draws a server with its name, state and power plug. */
 export function Server({ node, isOwner, place, children }: ServerProps): VNode {
-  const { id, tone, word, short, hasPower, plug } = node;
+  const { id, name = id, tone, word, short, hasPower, plug } = node;
   const hasPlug = useContext(DiagramModeContext) === 'live';
   return (
     <div
@@ -55,7 +58,7 @@ export function Server({ node, isOwner, place, children }: ServerProps): VNode {
       data-owns={isOwner}
       data-power={hasPower}
     >
-      <ServerHeader {...{ id, tone, word, short, hasPower, plug, hasPlug }} />
+      <ServerHeader {...{ id, name, tone, word, short, hasPower, plug, hasPlug }} />
       {children}
     </div>
   );

@@ -25,6 +25,14 @@ function describeUsers({ count, connected }: ClientsView): readonly [string, str
     : [`${total} users disconnected`, `${total} users offline`];
 }
 
+/** If only some users are connected, at least one symbol is filled and at least one is not. */
+function countFilledSymbols({ count, connected }: ClientsView, symbols: number): number {
+  if (connected === 0) return 0;
+  return connected < count
+    ? Math.min(symbols - 1, Math.ceil((connected * symbols) / count))
+    : symbols;
+}
+
 interface UsersProps {
   readonly clients: ClientsView;
   /** True to draw one dot for each user instead of a row of figures. */
@@ -37,9 +45,7 @@ interface UsersProps {
 export const Users = memo(({ clients, showsEveryUser = false, label }: UsersProps): VNode => {
   const [full, short] = label ? [label, label] : describeUsers(clients);
   const length = showsEveryUser ? clients.count : FIGURES;
-  const [from = 0, to = 0] = clients.drawn.map((user) =>
-    Math.floor((user * length) / clients.count),
-  );
+  const filled = countFilledSymbols(clients, length);
   const shapes = Array.from({ length }, (_, index) =>
     (showsEveryUser ? dotAt : userSymbolAt)(index),
   );
@@ -52,8 +58,8 @@ export const Users = memo(({ clients, showsEveryUser = false, label }: UsersProp
         <Label full={full} short={short} />
       </b>
       <svg {...size} aria-hidden="true">
-        <path class="offline-users" d={shapes.toSpliced(from, to - from).join('')} />
-        <path d={shapes.slice(from, to).join('')} />
+        <path class="offline-users" d={shapes.slice(filled).join('')} />
+        <path d={shapes.slice(0, filled).join('')} />
       </svg>
     </div>
   );

@@ -68,6 +68,7 @@ export function ReplicationLayout({ copy, ...props }: ReplicationLayoutProps): V
         key={node.id}
         name={site?.name ?? STANDBY_SITE_NAMES[place === 0 ? 0 : 1]}
         place={place}
+        hasLostHub={place === 0 && (mail?.hub.isLost ?? false)}
       >
         {server}
       </Site>

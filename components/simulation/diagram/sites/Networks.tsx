@@ -24,7 +24,7 @@ function NetworkKey({ id, name, whole, heartbeat, isPrivate }: NetworkKeyProps):
       data-tone={whole ? heartbeat?.tone : 'failed'}
     >
       <Label
-        full={full ? `${name} · ${full.replace('missed', 'heartbeats missed')}` : name}
+        full={full ? `${name} · ${full}` : name}
         short={short ? `${name.split(' ')[0]}: ${short}` : name}
       />
     </Part>

@@ -27,6 +27,8 @@ interface SiteMapProps {
   /** One or two sites. A single site is not outlined. */
   readonly sites: readonly MappedSite[];
   readonly isLinked: boolean;
+  /** The servers' names, if they are not their IDs. Long names need more room. */
+  readonly names?: readonly string[];
   /** Draws a server with its cables. All servers must have the same height. */
   readonly renderServer: (id: string) => VNode | null;
   /** Draws the networks and their traffic. It is called once for each distinct arrangement. */
@@ -42,9 +44,17 @@ function SiteLink({ isLinked }: Pick<SiteMapProps, 'isLinked'>): VNode {
 }
 
 /** Places servers in their sites, on either side of the site link. */
-export function SiteMap({ sites, isLinked, renderServer, renderWiring }: SiteMapProps): VNode {
+export function SiteMap({
+  sites,
+  isLinked,
+  names,
+  renderServer,
+  renderWiring,
+}: SiteMapProps): VNode {
   const servers = sites.map(({ nodes }) => nodes);
-  const hasLongNames = servers.flat().some(({ length }) => length > MAX_SHORT_NAME_LENGTH);
+  const hasLongNames = (names ?? servers.flat()).some(
+    ({ length }) => length > MAX_SHORT_NAME_LENGTH,
+  );
   const isCompact = useContext(DiagramModeContext) === 'compact' && !hasLongNames;
   const maxColumns =
     MAX_COLUMNS[isCompact ? 'compact' : hasLongNames || sites.length > 1 ? 'crowded' : 'oneSite'];

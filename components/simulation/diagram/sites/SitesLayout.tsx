@@ -32,7 +32,7 @@ function Clients({ frame: { clients, databases, replicas, service } }: FrameProp
     service === 'degraded'
       ? `Some ${noun.toLowerCase()} offline`
       : `${noun} ${connected > 0 ? working : failing}`;
-  return <Users clients={{ count, connected, drawn: [0, connected] }} label={label} />;
+  return <Users clients={{ count, connected }} label={label} />;
 }
 
 /** Longer names do not fit in the witness's box. */
@@ -122,6 +122,7 @@ export function SitesLayout(props: DiagramLayoutProps): VNode {
       <SiteMap
         sites={mappedSites}
         isLinked={isLinked}
+        names={nodes.map(({ name }) => name)}
         renderServer={(id) => {
           const node = nodes.find((one) => one.id === id);
           return node ? <ClusterNode {...props} node={node} /> : null;

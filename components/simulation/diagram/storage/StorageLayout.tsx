@@ -95,7 +95,6 @@ export function StorageLayout(props: DiagramLayoutProps): VNode {
       data-servers={nodes.length}
       data-detail={detail}
       data-mail={mail !== null}
-      data-switches={frame.publicNetwork.switches.length > 1 || undefined}
       data-backup={backup !== null}
     >
       <ClientNetwork {...props} servers={nodes} />

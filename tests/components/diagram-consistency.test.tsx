@@ -1,0 +1,88 @@
+// Checks that diagrams agree with their own labels and with the model, in random runs.
+import { render } from 'preact';
+import { expect, test } from 'vitest';
+import { Diagram } from '#components/simulation/diagram/Diagram.tsx';
+import { formatAction, parseAction } from '#model';
+import type { Run } from '#model';
+import { narrateRun } from '#presentation';
+import type { Frame, NarratedRun } from '#presentation';
+import { faultRun } from '../model/sweep/faults.ts';
+import { SCENARIO_OF_EACH_LAYOUT } from './support/diagram-frames.ts';
+
+const SEED = Number(process.env['PROPERTY_SEED'] ?? 1);
+const RUNS_PER_SCENARIO = 5;
+
+/** Returns two or three faults and their repairs. Every other run also activates a passive copy. */
+function randomRun(scenario: string, runNumber: number): Run {
+  const { plan, actions } = faultRun(SEED, runNumber, scenario);
+  const [copy] = plan.copies;
+  if (!copy || runNumber % 2 === 0) return { plan, actions };
+  const action = parseAction(plan, `activate-copy ${copy.id}`);
+  return { plan, actions: actions.toSpliced(2, 0, { at: actions[1]?.at ?? 0, action }) };
+}
+
+function findWrongUserColours(diagram: Element): readonly string[] {
+  const label = diagram.querySelector('.user-group b')?.textContent ?? '';
+  const [hasOffline, hasOnline] = [...diagram.querySelectorAll('.user-group path')].map(
+    (path) => path.getAttribute('d') !== '',
+  );
+  const isMixed = / of |Some/.test(label);
+  const isDown = !isMixed && /offline|cannot/.test(label);
+  return hasOnline === !isDown && hasOffline === (isDown || isMixed) ? [] : [`colour of ${label}`];
+}
+
+function findBrokenLabels(diagram: Element): readonly string[] {
+  return [...diagram.querySelectorAll('*')]
+    .flatMap((element) => [
+      [...element.childNodes].map((node) => (node instanceof Text ? node.data : '|')).join(''),
+      ...[...element.attributes].filter(({ name }) => name !== 'class').map(({ value }) => value),
+    ])
+    .filter((text) => /\b([a-z]{2,}) \1\b/i.test(text) || /[Uu]ndefined|NaN|Infinity/.test(text));
+}
+
+/** Lists the logs that are drawn as lost, or those that are drawn as readable, by disk and number. */
+const logsIn = ({ copy }: Frame, states: readonly string[]): readonly string[] =>
+  copy?.logShipping.sides.flatMap(({ logDisk, logs }) =>
+    logs.filter(({ state }) => states.includes(state)).map(({ log }) => `${logDisk.id} ${log}`),
+  ) ?? [];
+
+function findProblems(run: NarratedRun): readonly string[] {
+  const { occurrences } = run.execution;
+  const diagram = document.createElement('div');
+  const lostLogs = new Set<string>();
+  let lostMail = 0;
+  const problems = [...new Set(run.timeline.moments.map(({ at }) => at))].flatMap((at) => {
+    const frame = run.frameAt(at);
+    render(<Diagram frame={frame} detail="parts" isLive />, diagram);
+    // The new active copy reuses the numbers of lost logs, and ships them to the old one.
+    if (occurrences.some((event) => event.kind === 'tail-discarded' && event.at <= at))
+      lostLogs.clear();
+    for (const log of logsIn(frame, ['lost'])) lostLogs.add(log);
+    const returned = logsIn(frame, ['safe', 'at-risk', 'current']).filter((log) =>
+      lostLogs.has(log),
+    );
+    const hasMailReturned = (frame.mail?.lost ?? 0) < lostMail;
+    lostMail = frame.mail?.lost ?? 0;
+    return [
+      ...findWrongUserColours(diagram),
+      ...findBrokenLabels(diagram),
+      ...returned.map((log) => `lost log ${log} is back`),
+      ...(hasMailReturned ? ['lost mail is back'] : []),
+    ].map((problem) => `${problem} at ${at} ms`);
+  });
+  render(null, diagram);
+  return problems;
+}
+
+test.each(SCENARIO_OF_EACH_LAYOUT)(
+  'in random runs of %s, the users match their label, lost data stays lost and no label is broken',
+  (scenario) => {
+    const failures = Array.from({ length: RUNS_PER_SCENARIO }, (_, runNumber) => {
+      const run = randomRun(scenario, runNumber);
+      const [problem] = findProblems(narrateRun(run));
+      const actions = run.actions.map(({ at, action }) => `${at}ms ${formatAction(action)}`);
+      return problem ? [`${problem}: ${actions.join(', ')}`] : [];
+    });
+    expect(failures.flat()).toEqual([]);
+  },
+);
