@@ -50,3 +50,14 @@ test('a five-node cluster survives down to its last node, and all nodes regain t
   const on2008 = cluster({ ...withoutWitness, profile: 'windows-server-2008', nodes: 5 });
   expect(runningNodes(on2008.do(...powerCuts).run())).toEqual([]);
 });
+
+test('a node that forms the cluster with the witness still needs its vote (AskCore, dynamic witness)', () => {
+  const script = cluster(withWitness).do(
+    '0s power-off NODE1',
+    '0s fail witness',
+    '10m repair witness',
+  );
+  expect(runningNodes(script.run())).toEqual(['NODE2']);
+  expect(voters(script.run())).toEqual(['NODE1', 'NODE2', 'witness']);
+  expect(runningNodes(script.do('30m fail witness').run())).toEqual([]);
+});

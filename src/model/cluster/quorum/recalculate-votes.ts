@@ -9,6 +9,7 @@ import {
 } from '../membership/members.ts';
 import { usesDynamicQuorum, dynamicQuorumVoters, nodesWithAssignedVote } from './dynamic-quorum.ts';
 import { hasForcedQuorum } from './forced-quorum-state.ts';
+import { needsWitnessVoteForMajority } from './vote-arithmetic.ts';
 import { hasQuorumVotes } from './votes.ts';
 
 /**
@@ -29,7 +30,10 @@ export function recalculateVotes(context: RunContext, node: Node, leaving?: Node
   const staying = members.filter((member) => member !== leaving).map(({ id }) => id);
   const nodes = nodesWithAssignedVote(plan, staying);
   const { voters, witnessState } = world;
-  const witness = witnessState.value === 'there' ? getQuorumConfig(plan).witness : null;
+  // Members that depend on the witness's vote have just locked it, even if no check has noticed its return.
+  const hasWitness =
+    witnessState.value === 'there' || needsWitnessVoteForMajority(context, members);
+  const witness = hasWitness ? getQuorumConfig(plan).witness : null;
   // Keep the votes as they are if one node and a witness remain: they hold two of three votes.
   if (nodes.length === 0 || (nodes.length === 1 && witness !== null)) return;
   const newVoters = dynamicQuorumVoters(plan, nodes, witness);
