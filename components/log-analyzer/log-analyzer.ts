@@ -2,6 +2,7 @@ import { Fragment, h, render } from 'preact';
 import { analyzeLogs, describeAnswer, MAX_LOG_LENGTH, parseLog } from '#log-analyzer';
 import type { FollowUpChoice, LogAnalysis, DateAndTimeZoneOverrides } from '#log-analyzer';
 import { onFragmentChange, replaceUrlFragment, urlFragment } from '../article/url-fragment.ts';
+import { interceptLongText } from '../long-text.ts';
 import { AddedLogList } from './AddedLogList.tsx';
 import { AddedLogStore, LOG_TOO_LONG_MESSAGE } from './added-logs.ts';
 import type { AddedLog } from './added-logs.ts';
@@ -25,8 +26,6 @@ import { UnexplainedErrorList } from './UnexplainedErrorList.tsx';
 
 /** The number of possible causes listed until the reader selects "Show more". */
 const INITIAL_CAUSE_COUNT = 3;
-/** The longest text shown in the input field. Browsers take seconds to lay out more. */
-const MAX_FIELD_LENGTH = 100_000;
 /** The debounce delay for typing while a long log is loaded. */
 const DEBOUNCE_MS = 300;
 /** The maximum length of a site search query. Longer text is treated as a log excerpt. */
@@ -74,7 +73,7 @@ class LogAnalyzer {
   #debounceTimer = 0;
 
   constructor() {
-    this.#field.addEventListener('beforeinput', (event) => this.#interceptLongText(event));
+    this.#field.addEventListener('beforeinput', (event) => this.#addLongText(event));
     this.#field.addEventListener('input', () => this.#onInput());
     this.#showMoreButton.addEventListener('click', () => {
       this.#showsAllCauses = true;
@@ -107,16 +106,11 @@ class LogAnalyzer {
     }
   }
 
-  /** Intercepts long pasted or dropped text before the browser lays it out. */
-  #interceptLongText(event: InputEvent): void {
-    const text = event.data ?? event.dataTransfer?.getData('text/plain') ?? '';
-    if (text.length < MAX_FIELD_LENGTH) return;
-    event.preventDefault();
-    // Cancelling the event also cancels the removal of the selected text, which only a drop keeps.
-    if (event.inputType !== 'insertFromDrop') {
-      this.#field.setRangeText('');
-      this.#onInput();
-    }
+  /** Adds long pasted or dropped text as a log of its own. */
+  #addLongText(event: InputEvent): void {
+    const text = interceptLongText(event, this.#field);
+    if (text === undefined) return;
+    this.#onInput();
     this.#addedLogs.addText(text);
   }
 

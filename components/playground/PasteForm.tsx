@@ -1,8 +1,7 @@
-import type { VNode } from 'preact';
+import type { TargetedInputEvent, VNode } from 'preact';
 import { useRef, useState } from 'preact/hooks';
 import { describeList } from '#model';
 import {
-  checkPasteSize,
   completeFindings,
   InputError,
   readClusterOutput,
@@ -10,6 +9,7 @@ import {
   validated,
 } from '#widgets/playground/index.ts';
 import type { Answers, Cluster, Findings } from '#widgets/playground/index.ts';
+import { interceptLongText } from '../long-text.ts';
 import { SelectField } from './fields.tsx';
 
 /** Runs a task. Returns the message of the `InputError` that it throws, or an empty string. */
@@ -62,6 +62,47 @@ function describeFindings({ nodes, notes }: Findings): string {
   return [`Found ${nodes.length} nodes: ${names}.`, ...notes].join(' ');
 }
 
+/** The field for pasted output. Text that is too long to show is kept outside the field. */
+function OutputField({ onChange }: { readonly onChange: (text: string) => void }): VNode {
+  const field = useRef<HTMLTextAreaElement>(null);
+  const [longText, setLongText] = useState('');
+  const update = (text: string): void => {
+    setLongText(text);
+    onChange([text, field.current?.value].filter(Boolean).join('\n'));
+  };
+  const keepLongText = (event: TargetedInputEvent<HTMLTextAreaElement>): void => {
+    const text = interceptLongText(event, event.currentTarget);
+    if (text !== undefined) update(text);
+  };
+  const remove = (): void => {
+    update('');
+    field.current?.focus();
+  };
+  return (
+    <div class="field">
+      <label htmlFor="cluster-output">PowerShell output</label>
+      <textarea
+        ref={field}
+        id="cluster-output"
+        rows={8}
+        wrap="off"
+        spellcheck={false}
+        aria-describedby="paste-problem"
+        onBeforeInput={keepLongText}
+        onInput={() => update(longText)}
+      />
+      {longText !== '' && (
+        <p class="hint">
+          Your last long paste is included, but is too long to show here.{' '}
+          <button type="button" class="link-button" onClick={remove}>
+            Remove the long paste
+          </button>
+        </p>
+      )}
+    </div>
+  );
+}
+
 /** Builds a cluster from pasted PowerShell output. */
 export function PasteForm({ onChange }: { readonly onChange: (cluster: Cluster) => void }): VNode {
   const [findings, setFindings] = useState<Findings | null>(null);
@@ -72,15 +113,6 @@ export function PasteForm({ onChange }: { readonly onChange: (cluster: Cluster) 
     setProblem(
       text.trim() === '' ? '' : catchInputError(() => setFindings(readClusterOutput(text))),
     );
-  };
-  // Laying out a huge text would freeze the page, so it is refused before it enters the field.
-  const refuseHugePaste = (event: ClipboardEvent): void => {
-    const refusal = catchInputError(() =>
-      checkPasteSize(event.clipboardData?.getData('text') ?? ''),
-    );
-    if (refusal === '') return;
-    event.preventDefault();
-    setProblem(refusal);
   };
   const submit = (cluster: Cluster): void => {
     const refusal = catchInputError(() => onChange(validated(cluster)));
@@ -102,18 +134,7 @@ export function PasteForm({ onChange }: { readonly onChange: (cluster: Cluster) 
         You can also paste the node list from <code>cluster node</code>,{' '}
         <code>Get-DatabaseAvailabilityGroup</code> or <code>sys.dm_hadr_cluster_members</code>.
       </p>
-      <div class="field">
-        <label htmlFor="cluster-output">PowerShell output</label>
-        <textarea
-          id="cluster-output"
-          rows={8}
-          wrap="off"
-          spellcheck={false}
-          aria-describedby="paste-problem"
-          onPaste={refuseHugePaste}
-          onInput={({ currentTarget }) => read(currentTarget.value)}
-        />
-      </div>
+      <OutputField onChange={read} />
       <p role="status">{summary}</p>
       {findings && <Questions key={summary} findings={findings} onSubmit={submit} />}
       <p id="paste-problem" class="problem" role="alert">

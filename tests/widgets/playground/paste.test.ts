@@ -238,3 +238,44 @@ QuorumResource : ${name}
 QuorumType     : Majority`;
   expect(readClusterOutput(text).witnesses).toEqual(witnesses);
 });
+
+const NODES = 'Name  State\n----  -----\nELM-A    Up\nELM-B    Up\n';
+const sqlMembers = (suffix: string, last: string): string =>
+  `member_name\tmember_type${suffix}\tmember_state${suffix}\tnumber_of_quorum_votes
+ELM-A\tCLUSTER_NODE\tUP\t1\nELM-B\tCLUSTER_NODE\tUP\t1\n${last}\t1\n`;
+const resourcesWith = (row: string): string => `PS C:\\> Get-ClusterNode\n\n${NODES}
+PS C:\\> Get-ClusterResource
+
+Name               State  OwnerGroup    ResourceType
+----               -----  ----------    ------------
+${row}\n`;
+const FAILED_SHARE = resourcesWith('File Share Witness Failed Cluster Group File Share Witness');
+const FAILED_DISK = resourcesWith('Cluster Disk 1     Failed Cluster Group Physical Disk');
+const DISK_QUORUM = '\nPS C:\\> Get-ClusterQuorum | fl\n\nQuorumResource : Cluster Disk 1\n';
+
+test.each([
+  ['a SQL Server witness', sqlMembers('_desc', 'Share\tFILE_SHARE_WITNESS\tDOWN'), /witness.*DOWN/],
+  ['a witness resource', FAILED_SHARE, /witness.*Failed/],
+  ['a disk witness', FAILED_DISK + DISK_QUORUM, /witness.*Failed/],
+  ['a node in a renamed column', sqlMembers('', 'ELM-C\tCLUSTER_NODE\tDOWN'), /ELM-C.*DOWN/],
+  ['a data disk', FAILED_DISK, /^$/],
+  ['an unused witness', FAILED_SHARE + DISK_QUORUM, /^$/],
+])('the notes say whether %s that is down affects the simulation', (_, text, note) => {
+  expect(readClusterOutput(text).notes.join(' ')).toMatch(note);
+});
+
+test('member_type can hold a description instead of a code (sys.dm_hadr_cluster_members)', () => {
+  const text = sqlMembers('', 'Quorum\tDISK_WITNESS\tUP');
+  expect([namesIn(text), readClusterOutput(text).witnesses]).toEqual(['ELM-A ELM-B', ['disk']]);
+});
+
+test.each([
+  `PS C:\\> Get-ClusterNode | ft Name,State; Get-ClusterGroup | ft Name,OwnerNode,State\n\n${NODES}
+Name          OwnerNode State\n----          --------- -----\nCluster Group ELM-A     Online\n`,
+  `Get-ClusterNode | ft Name,State\nGet-ClusterNetwork | ft Name,State\n\n${NODES}
+Name  State\n----  -----\nLAN      Up\nSAN      Up\n`,
+  `PS C:\\> Get-ClusterNode; Get-ClusterQuorum\n\n${NODES}`,
+  'PS C:\\> Get-ClusterNod\n\nName  ID State\n----  -- -----\nELM-A 1  Up\nELM-B 2  Up\n',
+])('the nodes are found if the last command is not Get-ClusterNode (%#)', (text) => {
+  expect(namesIn(text)).toBe('ELM-A ELM-B');
+});

@@ -13,7 +13,7 @@ import type { OutputRecord } from './records.ts';
 import { findSites } from './sites.ts';
 import type { FoundSites } from './sites.ts';
 import { checkNoNodeIsUnread, unreadLineNotes } from './unread-lines.ts';
-import { DISK_WORDS, WITNESS_WORDS, WORKLOAD_RESOURCES } from './vocabulary.ts';
+import { DISK_WORDS, WITNESS_IS_DOWN, WITNESS_WORDS, WORKLOAD_RESOURCES } from './vocabulary.ts';
 
 /** The commands that print what the playground needs. */
 export const SUGGESTED_COMMANDS = [
@@ -167,17 +167,34 @@ function checkSingleCluster(records: Records): void {
     );
 }
 
+/** Returns the latest state of the witness that the cluster uses, if the output has one. */
+function findWitnessState(records: Records): string | undefined {
+  const quorum = records.findLast(({ fields }) => fields.has('quorumresource'));
+  const name = quorum?.fields.get('quorumresource');
+  const isWitness = (record: OutputRecord): boolean =>
+    name === undefined
+      ? WITNESS_WORDS.some(([, pattern]) => pattern.test(textOf(record)))
+      : record.fields.get('name') === name;
+  const witnesses = records.filter(
+    (record) => record === quorum || (isResource(record) && isWitness(record)),
+  );
+  return latestValueOf(witnesses, 'State');
+}
+
 function simulationNotesFor(nodes: readonly FoundNode[], records: Records): readonly string[] {
   const stateNotes = nodes.flatMap(({ name, unusualState }) =>
     unusualState
       ? `${name} is listed as ${quoted(unusualState)}, but the simulation starts with all nodes running.`
       : [],
   );
-  const dynamicQuorumNote =
-    'Dynamic quorum is turned off in your cluster, but the simulation assumes that it is turned on. Your cluster might therefore survive fewer successive node failures than the analysis shows.';
-  return latestValueOf(records, 'DynamicQuorum') === '0'
-    ? [...stateNotes, dynamicQuorumNote]
-    : stateNotes;
+  const witnessState = findWitnessState(records) ?? '';
+  const otherNotes = [
+    WITNESS_IS_DOWN.test(witnessState) &&
+      `The witness is listed as ${quoted(witnessState)}, but the simulation starts with a working witness.`,
+    latestValueOf(records, 'DynamicQuorum') === '0' &&
+      'Dynamic quorum is turned off in your cluster, but the simulation assumes that it is turned on. Your cluster might therefore survive fewer successive node failures than the analysis shows.',
+  ];
+  return [...stateNotes, ...otherNotes.filter((note) => note !== false)];
 }
 
 /** Reads the output of `Get-ClusterNode`, `Get-ClusterQuorum` and related cmdlets. Throws `InputError`. */

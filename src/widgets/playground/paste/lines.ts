@@ -27,7 +27,7 @@ function utf8LengthOf(text: string): number {
   return bytes;
 }
 
-export function checkPasteSize(text: string): void {
+function checkPasteSize(text: string): void {
   if (text.length <= MAX_PASTE_BYTES && utf8LengthOf(text) <= MAX_PASTE_BYTES) return;
   throw new InputError(
     'The pasted text exceeds the 1 MB limit. Paste only the output of the cluster commands.',

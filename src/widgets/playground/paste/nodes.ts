@@ -4,7 +4,7 @@ import { checkNodeCount, checkNodeName } from '../validate.ts';
 import { unreadableLineError } from './lines.ts';
 import { currentMembers, hostNameOf, nodeKeyOf } from './node-lists.ts';
 import type { Output, OutputRecord } from './records.ts';
-import { NETWORK_NAME, NODE_IS_UP, TRUNCATED } from './vocabulary.ts';
+import { NETWORK_NAME, NODE_IS_UP, NODE_STATE, TRUNCATED } from './vocabulary.ts';
 
 /** A node found in pasted output. A property is absent if the output does not state it. */
 export interface FoundNode {
@@ -38,7 +38,10 @@ function isNodeRecord({ fields, cmdlet }: OutputRecord): boolean {
   if (OTHER_OBJECT_KEYS.some((key) => fields.has(key)) || NETWORK_NAME.test(name)) return false;
   if (cmdlet === 'get-clusternode')
     return fields.size === 1 || ['state', 'id', 'buildnumber'].some((key) => fields.has(key));
-  return cmdlet === '' && fields.has('state');
+  // Only nodes have numeric IDs, so such a table counts even if the command is mistyped.
+  const hasNodeId =
+    /^\d+$/.test(fields.get('id') ?? '') && NODE_STATE.test(fields.get('state') ?? '');
+  return hasNodeId || (cmdlet === '' && fields.has('state'));
 }
 
 /** Throws `InputError` if an entry stops partway through the properties of the node before it. */

@@ -53,23 +53,33 @@ function fromDag(record: OutputRecord): Output | null {
 const SQL_MEMBER_TYPES = ['cluster node', 'disk witness', 'file share witness', 'cloud witness'];
 const SQL_MEMBER_STATES = ['Down', 'Up'];
 
+/** Reads a column that holds a code or its description. A query can give either one either name. */
+function sqlValueOf(
+  { fields }: OutputRecord,
+  column: string,
+  meanings: readonly string[],
+): string | undefined {
+  const value = fields.get(`${column}desc`) ?? fields.get(column);
+  if (value === undefined || /^null$/i.test(value)) return undefined;
+  return /^\d+$/.test(value) ? meanings[Number(value)] : value.replaceAll('_', ' ');
+}
+
 /** Converts a row of sys.dm_hadr_cluster_members, which is a node or the witness. */
 function fromSqlServer(record: OutputRecord): Output | null {
   const { fields } = record;
   const name = fields.get('membername');
   if (name === undefined || fields.has('networksubnetip')) return null;
-  const type =
-    fields.get('membertypedesc')?.replaceAll('_', ' ') ??
-    SQL_MEMBER_TYPES[Number(fields.get('membertype'))];
+  const type = sqlValueOf(record, 'membertype', SQL_MEMBER_TYPES);
+  const state = sqlValueOf(record, 'memberstate', SQL_MEMBER_STATES);
   const isWitness =
     type === undefined
       ? name.includes(' ') &&
         (DISK_WORDS.test(name) || WITNESS_WORDS.some(([, words]) => words.test(name)))
       : /witness/i.test(type);
   if (isWitness)
-    return [convert(record, 'get-clusterquorum', { quorumresource: name, quorumtype: type })];
-  const state =
-    fields.get('memberstatedesc') ?? SQL_MEMBER_STATES[Number(fields.get('memberstate'))];
+    return [
+      convert(record, 'get-clusterquorum', { quorumresource: name, quorumtype: type, state }),
+    ];
   const nodeweight = fields.get('numberofquorumvotes')?.replace(/^null$/i, '');
   return [convert(record, 'get-clusternode', { name, state, nodeweight })];
 }

@@ -56,8 +56,10 @@ export function cellsOf(
   if (words.length === keys.length) return words.map(({ text }) => text);
   // Without a Name column, only one column can contain spaces, so counting words splits the row.
   if (words.length > keys.length && !keys.includes('name')) return cellsByCount(words, keys);
+  // A row whose values fill their columns has no wide gap, but a word starts in every column.
+  const fillsColumns = underlines.every(({ start }) => words.some((word) => word.start === start));
   const isAligned =
-    gapSeparatedCells.length > 1 &&
+    (gapSeparatedCells.length > 1 || fillsColumns) &&
     underlines.every(({ start }, index) => start > (underlines[index - 1]?.start ?? -1));
   return isAligned ? cellsByPosition(words, underlines) : cellsByCount(words, keys);
 }

@@ -72,6 +72,9 @@ export const NODE_IS_UP = /^(?:up|aktiv|actif|activo|attivo|работает|稼
 
 export const NODE_STATE = new RegExp(`${NODE_IS_UP.source}|^(?:down|paused|joining)$`, 'i');
 
+/** Matches the state of a witness that has no vote to give. */
+export const WITNESS_IS_DOWN = /^(?:down|failed|offline)$/i;
+
 const NAME_THEN_WORD =
   /^[\s,;|"\d]*[^\s,;|"\d][^\s,;|"]*[\s,;|"](?:[\s,;|"\d]|cluster_node)*([^\s,;|"]*)/i;
 
