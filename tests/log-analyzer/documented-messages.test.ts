@@ -41,3 +41,49 @@ test.each([
 ])('only the causes that the message supports are stated for %s', (_name, message, slugs) => {
   expect(analyze(message).statedSlugs).toEqual(slugs);
 });
+
+const RECONNECTED =
+  "Cluster node 'ELM-A' lost communication with cluster node 'ELM-B'.  Network communication was reestablished.";
+
+test.each([
+  [RECONNECTED, '1592'],
+  [
+    `Source: Microsoft-Windows-FailoverClustering\nEvent ID: 1592\nDescription:\n${RECONNECTED}`,
+    '1592',
+  ],
+  ["The node lost communication with cluster node 'ELM-B' on network 'Private'.", '1123'],
+])(
+  'a loss of communication has the event ID of its Windows version (KB 892422): %s',
+  (text, id) => {
+    expect(analyze(text).eventIds).toEqual([id]);
+  },
+);
+
+const storageGroupTable = (status: string): string => `[PS] C:\\>Get-StorageGroupCopyStatus
+
+Name SummaryCopyStatus CopyQueueLength ReplayQueueLength LastInspectedLogTime
+---- ----------------- --------------- ----------------- --------------------
+SG1  ${status}            37              0                 3/19/2026 4:12:30 AM
+`;
+const dagTable = (
+  status: string,
+): string => `Name     Status  CopyQueue ReplayQueue LastInspectedLogTime ContentIndex
+                 Length    Length                           State
+----     ------  --------- ----------- -------------------- ------------
+DB1\\MBX1 Mounted 0         0                                Healthy
+DB1\\MBX2 ${status} 37        0                                Failed
+`;
+
+test.each([
+  storageGroupTable,
+  dagTable,
+  (status: string) => `Identity : SERVER1\\SG1\nSummaryCopyStatus : ${status}\nFailed : False`,
+  (status: string) => `Name : DB1\\MBX2\nStatus : ${status}\nCopyQueueLength : 37`,
+])(
+  'a copy with the status Failed leads to the steps for repairing it (TechNet aa997676, %#)',
+  (outputWith) => {
+    const { statedCauses } = analyze(outputWith('Failed'));
+    expect(statedCauses.map(({ cause }) => cause.symptom)).toEqual(['passive-copy-failed']);
+    expect(analyze(outputWith('Healthy')).statedSlugs).toEqual([]);
+  },
+);

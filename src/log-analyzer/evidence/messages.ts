@@ -27,7 +27,11 @@ const COMMON_PHRASES: MessagePatterns = [
 const CLUSTER_MESSAGES: MessagePatterns = [
   [/shutting down because quorum was lost/, '1177'],
   [/removed from the active (?:failover|server) cluster/, '1135'],
-  [/\[nm\] communication was lost with interface|lost communication with cluster node/, '1123'],
+  [
+    /\[nm\] communication was lost with interface|the node lost communication with cluster node|lost communication with cluster node \S+ on network/,
+    '1123',
+  ],
+  [/cluster node \S+ lost communication with cluster node (?!\S+ on network)/, '1592'],
   [
     /\[nm\] communication was \(re\)established|\(re\)established communication with cluster node/,
     '1122',

@@ -62,6 +62,17 @@ export const EXCHANGE_CAUSES: StatedCauses = {
       'Run `eseutil /mh` on the dismounted database, and compare the “Log Required” range with the log files on the disk. Look for the missing files in the antivirus quarantine and in your backups.',
     source: ESE_ERRORS,
   },
+  'copy-log-missing': {
+    level: 'root',
+    message: /file check failed ?: log ?file …was not found/,
+    title: 'A log file of a database copy is missing',
+    meaning:
+      'The Replication service did not find a transaction log that the copy needs, so replication to this copy has stopped.',
+    nextStep:
+      'Look for the file in the antivirus quarantine and in the active copy’s log folder. If you can put it back, resume replication. Otherwise, confirm that the active copy is healthy, and reseed the failed copy.',
+    source: RESEED_COPY,
+    symptom: 'passive-copy-failed',
+  },
   'log-mismatch': {
     level: 'root',
     message:
@@ -246,5 +257,18 @@ export const EXCHANGE_CAUSES: StatedCauses = {
     nextStep:
       'On the target server, check that the database and log paths are valid and that the disks have enough free space. Look for old database or log files in those paths. Then check the network between the servers.',
     source: DATABASE_COPIES,
+  },
+  'copy-failed': {
+    level: 'effect',
+    // A table row has no heading to go by, but its status is followed by the two queue lengths.
+    message:
+      /copystatus ?: ?failed|status ?: ?failed…copyqueuelength|\bfailedandsuspended\b|(?:^(?:\S+ ){1,3}|\w\\[\w-]+ |healthy \d+ \d+ …)failed \d+ \d+(?!\S)|error while inspecting the logs and database/,
+    title: 'A database copy has failed',
+    meaning:
+      'The copy no longer receives or replays transaction logs. If it is a passive copy, users are not affected, but it cannot protect the database until you repair it.',
+    nextStep:
+      'Read the reason in `FailedMessage` (`Get-StorageGroupCopyStatus | Format-List`) or, in a DAG, in `ErrorMessage` (`Get-MailboxDatabaseCopyStatus | Format-List`). Fix that fault, and then suspend and resume replication. If the copy fails again, confirm that the active copy is healthy, and reseed the failed copy.',
+    source: DAG_MONITORING,
+    symptom: 'passive-copy-failed',
   },
 };
