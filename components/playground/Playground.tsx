@@ -61,7 +61,11 @@ export function Playground({ site }: { readonly site: SiteData }): VNode {
         {'design' in state && (
           <p class="design-description">
             <b>{title}</b>{' '}
-            {series ? DESIGNS[series.id].description : <AnalysisHint scenario={scenario} />}
+            {series ? (
+              DESIGNS[series.id].describe(scenario.nodes.length)
+            ) : (
+              <AnalysisHint scenario={scenario} />
+            )}
           </p>
         )}
         {designParametersOf(scenario).length > 0 && (

@@ -16,7 +16,8 @@ export interface Design {
   readonly fullName: string;
   /** A two- or three-word description of the design, shown below an abbreviated name. */
   readonly shortDescription?: string;
-  readonly description: string;
+  /** Describes the design. Only a design whose size can change uses the number of nodes. */
+  readonly describe: (nodes?: number) => string;
   /** A sentence that is displayed under the label “Choose it when”. */
   readonly chooseWhen: string;
   /** A sentence that is displayed under the label “Avoid it when”. */
@@ -38,11 +39,13 @@ export interface Design {
   readonly modernEquivalent: { readonly text: string; readonly sources: readonly SourceId[] };
 }
 
+const NODE_COUNTS = ['Two', 'Three', 'Four', 'Five', 'Six', 'Seven', 'Eight'];
+
 export const DESIGNS: Readonly<Record<DesignId, Design>> = {
   'one-server': {
     name: 'One server',
     fullName: 'One server with backups',
-    description: 'A single server with no redundancy, backed up every night.',
+    describe: () => 'A single server with no redundancy, backed up every night.',
     chooseWhen: 'You can accept hours of downtime and the loss of all mail since the last backup.',
     avoidWhen: 'You cannot afford the downtime of repairing the server or restoring a backup.',
     recovery: 'After a failure, you repair the server or restore the latest backup.',
@@ -58,7 +61,7 @@ export const DESIGNS: Readonly<Record<DesignId, Design>> = {
     name: 'LCR',
     fullName: 'Local continuous replication (LCR)',
     shortDescription: 'local copy',
-    description: 'One server that keeps a passive copy of its database on separate disks.',
+    describe: () => 'One server that keeps a passive copy of its database on separate disks.',
     chooseWhen:
       'You have only one server and want to recover from a disk failure or a corrupted database without restoring a backup.',
     avoidWhen:
@@ -76,7 +79,8 @@ export const DESIGNS: Readonly<Record<DesignId, Design>> = {
     name: 'SCC',
     fullName: 'Single copy cluster (SCC)',
     shortDescription: 'shared disks',
-    description: 'Two clustered servers that share one copy of the database on shared storage.',
+    describe: (nodes = 2) =>
+      `${NODE_COUNTS[nodes - 2] ?? nodes} clustered servers that share one copy of the database on shared storage.`,
     chooseWhen:
       'You need automatic failover with no data loss when a server fails, and you already have reliable shared storage.',
     avoidWhen:
@@ -96,7 +100,7 @@ export const DESIGNS: Readonly<Record<DesignId, Design>> = {
     name: 'CCR',
     fullName: 'Cluster continuous replication (CCR)',
     shortDescription: 'two copies',
-    description:
+    describe: () =>
       'Two clustered servers that each have a copy of the database, with a file share witness for quorum.',
     chooseWhen:
       'You need automatic failover and a second copy of the database, without shared storage.',
@@ -121,7 +125,7 @@ export const DESIGNS: Readonly<Record<DesignId, Design>> = {
     name: 'SCR',
     fullName: 'Standby continuous replication (SCR)',
     shortDescription: 'standby server',
-    description:
+    describe: () =>
       'A mailbox server that sends its transaction logs to a standby server at another site. The standby server replays the logs after a delay.',
     chooseWhen:
       'You need disaster recovery at a second site, or you want a lagged copy so that you can recover permanently deleted data. You can also add SCR to an SCC or CCR cluster.',

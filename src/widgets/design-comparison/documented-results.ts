@@ -1,7 +1,7 @@
 import type { NoteId } from './sources.ts';
 import type { DesignId, DocumentedResultCell, FaultId, FaultResult } from './types.ts';
 
-const RECENT_CHANGES_LOST = { lost: 'newest', loss: 'Recent changes may be lost' } as const;
+export const RECENT_CHANGES_LOST = { lost: 'newest', loss: 'Recent changes may be lost' } as const;
 const NO_DATA_LOSS = { lost: 'nothing', loss: '' } as const;
 
 const documented = (

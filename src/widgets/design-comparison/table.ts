@@ -1,9 +1,8 @@
 import { countMail, endOf, planOf, runTry, describeCount, worldAt } from '#model';
-import type { Execution, Milliseconds, Scenario } from '#model';
+import type { Execution, Milliseconds, Scenario, TimedAction } from '#model';
 import { buildShareLinkFragment, withAutoplay } from '#presentation';
 import { buildComparisonTable } from './designs.ts';
-import { DOCUMENTED_RESULTS } from './documented-results.ts';
-import { ADMIN_RESPONSE_MS, REPAIR_TIME_MS } from './types.ts';
+import { DOCUMENTED_RESULTS, RECENT_CHANGES_LOST } from './documented-results.ts';
 import type {
   RecoveryType,
   SimulatedResultCell,
@@ -26,19 +25,30 @@ function formatShortDuration(duration: Milliseconds): string {
   return minutes % 60 === 0 ? hours : `${hours} ${minutes % 60} min`;
 }
 
-/** Classifies a recovery by the time from the fault until mail was available again. */
-function recoveryTypeOf(recoveryTime: Milliseconds, isRestored: boolean): RecoveryType {
-  if (!isRestored) return 'never';
-  if (recoveryTime < ADMIN_RESPONSE_MS) return 'itself';
-  return recoveryTime < REPAIR_TIME_MS ? 'hand' : 'repair';
+/** True if an action repairs hardware. Restoring power counts only if the power had failed. */
+function isRepair({ action: { verb } }: TimedAction, fault: TimedAction | undefined): boolean {
+  if (verb === 'power-on') return fault?.action.verb === 'power-off';
+  return verb === 'mend' || verb === 'repair';
+}
+
+/** Classifies a recovery by the actions between the fault and the return of the service. */
+function recoveryTypeOf(
+  responses: readonly TimedAction[],
+  fault: TimedAction | undefined,
+): RecoveryType {
+  if (responses.length === 0) return 'itself';
+  return responses.some((response) => isRepair(response, fault)) ? 'repair' : 'hand';
 }
 
 function dataLossOf(execution: Execution): { lost: DataLossLevel; loss: string } {
   const { messagePeriod } = execution.run.plan.scenario.parameters;
   const end = endOf(execution);
   const { lost: messagesLost } = countMail(execution.run.plan, worldAt(execution, end), end);
-  const { mailLost = 0, editsLost = 0 } =
-    worldAt(execution, execution.steadyAt).copies[0]?.loss ?? {};
+  const {
+    mailLost = 0,
+    editsLost = 0,
+    openLogLost = false,
+  } = worldAt(execution, execution.steadyAt).copies[0]?.loss ?? {};
   const changes = mailLost + editsLost;
   if (messagesLost > mailLost)
     return {
@@ -46,7 +56,8 @@ function dataLossOf(execution: Execution): { lost: DataLossLevel; loss: string }
       loss: `${formatShortDuration(messagesLost * messagePeriod)} of mail lost`,
     };
   if (changes > 0) return { lost: 'newest', loss: `${describeCount(changes, 'item')} lost` };
-  return { lost: 'nothing', loss: '' };
+  // The current log can happen to be empty in one run.
+  return openLogLost ? RECENT_CHANGES_LOST : { lost: 'nothing', loss: '' };
 }
 
 /** Summarises a run as a table cell. */
@@ -57,19 +68,19 @@ export function faultResultOf(
   const recoveries = execution.occurrences.filter((event) => event.kind === 'service-restored');
   const downtimeMs = recoveries.reduce((sum, { values }) => sum + values.outageMs, 0);
   const isRestored = worldAt(execution, execution.steadyAt).service.value === 'online';
-  const faultAt = run.actions[0]?.at ?? 0;
+  const [fault] = run.actions;
+  const faultAt = fault?.at ?? run.plan.scenario.start;
   const restoredAt = recoveries.at(-1)?.at ?? faultAt;
+  const responses = run.actions.filter(({ at }) => at > faultAt && at <= restoredAt);
   return {
-    recovery: recoveryTypeOf(restoredAt - faultAt, isRestored),
+    recovery: isRestored ? recoveryTypeOf(responses, fault) : 'never',
     text: isRestored ? formatShortDuration(downtimeMs) : 'No recovery',
     ...dataLossOf(execution),
     downtimeMs,
-    lastVerb: run.actions.at(-1)?.action.verb ?? '',
+    lastVerb: responses.at(-1)?.action.verb ?? '',
     run: {
       scenario: run.plan.scenario.id,
-      fragment: withAutoplay(
-        buildShareLinkFragment(run, run.actions[0]?.at ?? run.plan.scenario.start),
-      ),
+      fragment: withAutoplay(buildShareLinkFragment(run, faultAt)),
     },
   };
 }

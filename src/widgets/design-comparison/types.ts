@@ -62,7 +62,7 @@ export interface SimulationRunLink {
 export interface SimulatedResultCell extends FaultResult {
   readonly kind: 'computed';
   readonly downtimeMs: number;
-  /** The verb of the run's last action, which ends an outage that needs an administrator. */
+  /** The verb of the last action before the service returned. Empty if it returned automatically. */
   readonly lastVerb: string;
   readonly run: SimulationRunLink;
   /** The result of an alternative response to the fault, if there is one. */

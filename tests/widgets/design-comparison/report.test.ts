@@ -4,10 +4,13 @@ import {
   computeDesignTable,
   DESIGN_IDS,
   designReport,
+  DESIGNS,
   FAULT_IDS,
   faultScenarioOf,
+  REPAIR_TIME_MS,
 } from '#widgets/design-comparison/index.ts';
 import type { DesignId } from '#widgets/design-comparison/index.ts';
+import { cellOf } from '#widgets/design-comparison/table.ts';
 
 const table = computeDesignTable(loadBuiltInScenario);
 
@@ -42,4 +45,16 @@ test.each([
   expect(power?.outcome).toBe(outcome);
   expect(verdict).toContain(power?.summary);
   expect(singles.at(-1)?.outcome, 'the best result is last').toBe(outcome);
+});
+
+test('a long log replay needs an administrator, not a repair', () => {
+  const scenario = loadBuiltInScenario(faultScenarioOf('scr'));
+  const busy = { ...scenario, parameters: { ...scenario.parameters, logGenerationPeriod: 2_000 } };
+  const cell = cellOf('scr', busy, 'database-disk');
+  expect(cell).toMatchObject({ recovery: 'hand', lastVerb: 'activate-copy' });
+  expect(cell.kind === 'computed' && cell.downtimeMs).toBeGreaterThan(REPAIR_TIME_MS);
+});
+
+test('the description of a single copy cluster gives its number of nodes', () => {
+  expect(DESIGNS.scc.describe(4)).toMatch(/^Four /);
 });
