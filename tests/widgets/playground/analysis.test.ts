@@ -53,10 +53,8 @@ function descriptionsOf(code: string): ReadonlyMap<string, string> {
 test('a row for a lasting outage states the data loss from forcing quorum', () => {
   const rows = descriptionsOf('ag-2-1.async-third');
   const cluster = clusterOf('ag-2-1.async-third');
-  expect(rows.get('site site-1')).toMatch(/loses quorum.*failover to SQL3\.$/);
-  expect(clusterReport(cluster, analyse(cluster)).singles[0]?.loss).toMatch(
-    /^\d+ committed transactions/,
-  );
+  expect(rows.get('site site-1')).toMatch(/loses quorum.*failover to SQL3\..*can be lost\.$/);
+  expect(clusterReport(cluster, analyse(cluster)).singles[0]?.loss).toMatch(/^\d+ commits lost/);
   expect(rows.get('two SQL1 SQL3')).toMatch(/failover to SQL2.*loses no data/);
 });
 

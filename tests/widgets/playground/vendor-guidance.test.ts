@@ -1,7 +1,7 @@
 // Compares the analysis with each workload's documentation. Quoted titles are Microsoft's.
 import { describe, expect, test } from 'vitest';
 import { configurationWarningOf } from '#widgets/playground/analysis/assumptions.ts';
-import { caveatsOf } from '#widgets/playground/analysis/caveats.ts';
+import { caveatsOf, CLIENT_ACCESS_CAVEAT } from '#widgets/playground/analysis/caveats.ts';
 import { candidateChanges } from '#widgets/playground/analysis/changes.ts';
 import { describeTradeOff } from '#widgets/playground/analysis/describe.ts';
 import { procedureFor } from '#widgets/playground/analysis/row-links.ts';
@@ -67,6 +67,12 @@ describe('votes follow "WSFC quorum modes and voting configuration"', () => {
     },
   );
 
+  test('removing the recovery site’s votes is advised even if a double failure becomes worse', () => {
+    const { cluster, worsened } = bestChangeFor('ag-2-1.async-first');
+    expect(cluster).toEqual(clusterOf('ag-2-1.async.novote-first'));
+    expect(worsened).not.toEqual([]);
+  });
+
   test.each([
     ['ag-SQL1,SQL2.novote-first', 'SQL2 fails while the witness is down'],
     ['ag-SQL1,SQL2.async-first', 'SQL2 fails'],
@@ -117,7 +123,7 @@ test('an automatic failover reports the logs that it loses ("Active Manager")', 
   const row = rowOf('dag-2-2-second', 'link');
   expect(row.runs).toMatchObject([{ outcome: 'recovers', logsLost: 2 }]);
   const report = clusterReport(clusterOf('dag-2-2-second'), { rows: [row], recommendations: [] });
-  expect(report.singles[0]?.loss).toContain('2 transaction logs');
+  expect(report.singles[0]?.loss).toContain('2 logs');
   expect(bestChangeFor('dag-2-2-first').worsened).toMatchObject([
     { fault: 'link', losesData: true },
   ]);
@@ -163,3 +169,31 @@ test.each([
     });
   },
 );
+
+const reportOfRow = (code: string, key: string) =>
+  clusterReport(clusterOf(code), { rows: [rowOf(code, key)], recommendations: [] });
+
+test.each([
+  ['dag-2-2-first', 'site site-1', true],
+  ['dag-2-2-first', 'server MBX1', true],
+  ['dag-2-2-first', 'server MBX3', false],
+  ['dag-2-2-second', 'site site-2', false],
+  ['ag-2-1.async-first', 'site site-1', true],
+  ['ag-2-1.async-first', 'server SQL1', false],
+])(
+  '%s, %s can lose data that was not yet copied: %s ("Active Manager", "Availability modes")',
+  (code, key, canLose) => {
+    const result = reportOfRow(code, key).singles.find((one) => one.key === key);
+    expect(result?.loss !== '').toBe(canLose);
+    expect(result?.explanation.includes('asynchronous')).toBe(canLose);
+  },
+);
+
+test('Exchange 2010 fails over only its databases ("High availability and site resilience")', () => {
+  const code = 'dag-2-2-first;windows=2008';
+  const [advice] = clusterReport(clusterOf(code), analysisOf(code)).recommendations ?? [];
+  expect(advice?.benefit).toContain(CLIENT_ACCESS_CAVEAT);
+  const { warning, singles } = reportOfRow('dag-2-2-third;windows=2008', 'site site-1');
+  expect([warning, singles[0]?.caveats]).toEqual([CLIENT_ACCESS_CAVEAT, [CLIENT_ACCESS_CAVEAT]]);
+  expect(reportOfRow('dag-2-2-third', 'site site-1').warning).toBe('');
+});

@@ -12,7 +12,8 @@ import {
 } from '../cluster.ts';
 import type { Cluster, ClusterNode } from '../cluster.ts';
 import { WORKLOADS } from '../workloads.ts';
-import { failureKey } from './failures.ts';
+import { CLIENT_ACCESS_CAVEAT, mayRunExchange2010 } from './caveats.ts';
+import { failureKey, isFirstSiteLoss } from './failures.ts';
 import type { Recommendation } from './recommend.ts';
 import { procedureFor } from './row-links.ts';
 import type { ProcedureId } from './row-links.ts';
@@ -79,13 +80,19 @@ function describeRepairs(alternatives: ManualRecovery['alternatives']): string {
   return list.format([...starts, ...others]);
 }
 
-/** Returns a phrase such as `2 transaction logs`, or an empty string if nothing was lost. */
+/** Returns a phrase such as `2 logs`, or an empty string if nothing was lost. */
 export function describeLoss({ commitsLost, logsLost }: DataLoss): string {
   return describeList([
-    ...(commitsLost > 0 ? [describeCount(commitsLost, 'committed transaction')] : []),
-    ...(logsLost > 0 ? [describeCount(logsLost, 'transaction log')] : []),
+    ...(commitsLost > 0 ? [describeCount(commitsLost, 'commit')] : []),
+    ...(logsLost > 0 ? [describeCount(logsLost, 'log')] : []),
   ]);
 }
+
+const DATA_AT_RISK = {
+  logs: 'Replication is asynchronous, so any transaction logs that have not been copied can be lost.',
+  commits:
+    'Replication is asynchronous, so any committed transactions that have not reached that replica can be lost.',
+} as const;
 
 /** The ways to regain quorum that replace the general Windows procedure. */
 const QUORUM_ACTIONS: Readonly<Partial<Record<ProcedureId, string>>> = {
@@ -101,7 +108,8 @@ function describeRecovery(recovery: ManualRecovery, procedure: ProcedureId): str
     manual: `fail over manually to ${owner}`,
     none: QUORUM_ACTIONS[procedure] ?? 'force quorum',
   }[failover ?? 'none'];
-  const reassurance = describeLoss(recovery) ? '' : ' In the simulation, this loses no data.';
+  const reassurance =
+    describeLoss(recovery) || recovery.atRisk ? '' : ' In the simulation, this loses no data.';
   return alternatives.length > 0
     ? `To restore service, ${describeRepairs(alternatives)}. If you cannot, ${action}.${reassurance}`
     : `To restore service, ${action}.${reassurance}`;
@@ -125,9 +133,13 @@ function describeTie(worst: RunResult, best: RunResult, { fault }: AnalysisRow):
   return `Both sites can reach the witness, and either site can win its vote. If the first site wins, the service ${first}. If the second site wins, ${secondSiteWins(second)}`;
 }
 
+/** Returns the data loss of a row's worst run, including any manual recovery. */
+export const dataLossOf = ({ runs: [worst] }: AnalysisRow): DataLoss => worst.recovery ?? worst;
+
 /** Explains a row's outcome and any manual recovery. */
 export function describeRow(cluster: Cluster, row: AnalysisRow): string {
   const [worst, best] = row.runs;
+  const { atRisk } = dataLossOf(row);
   const sentences = [
     row.preparation &&
       !worst.wasDown &&
@@ -137,6 +149,7 @@ export function describeRow(cluster: Cluster, row: AnalysisRow): string {
       worst.cause === null &&
       `This result does not count the earlier, planned interruption of ${describeDuration(worst.earlierDowntime)}.`,
     worst.recovery && describeRecovery(worst.recovery, procedureFor(cluster, row)),
+    atRisk && DATA_AT_RISK[atRisk],
   ];
   return sentences.filter(Boolean).join(' ');
 }
@@ -174,7 +187,7 @@ function describeFailures([first, ...others]: Recommendation['improved']): strin
 /** States what a change achieves, and which of the failures in the verdict it leaves. */
 export function describeBenefit(
   cluster: Cluster,
-  { improved, guidance = '' }: Recommendation,
+  { improved, guidance }: Recommendation,
   singles: readonly FailureResult[],
 ): string {
   // As an example, the failure of all of a site's nodes would read as the loss of that site.
@@ -189,13 +202,17 @@ export function describeBenefit(
     ...improved.filter((row) => !resemblesSiteLoss(row)),
     ...improved.filter(resemblesSiteLoss),
   ];
-  const benefit =
-    examples.length > 0 ? `The service then survives ${describeFailures(examples)}.` : guidance;
+  const movesOnlyDatabases = mayRunExchange2010(cluster) && improved.some(isFirstSiteLoss);
+  const survivor = movesOnlyDatabases ? 'The databases then survive' : 'The service then survives';
   const prevented = new Set(improved.map(failureKey));
   const remaining = singles.filter((result) => isLasting(result) && !prevented.has(result.key));
-  return remaining.length > 0
-    ? `${benefit} The loss of ${describeParts(remaining)} can still stop the service.`
-    : benefit;
+  const sentences = [
+    guidance,
+    examples.length > 0 && `${survivor} ${describeFailures(examples)}.`,
+    movesOnlyDatabases && CLIENT_ACCESS_CAVEAT,
+    remaining.length > 0 && `The loss of ${describeParts(remaining)} can still stop the service.`,
+  ];
+  return sentences.filter(Boolean).join(' ');
 }
 
 /** States the results that a change makes worse, followed by its cost. */

@@ -41,6 +41,9 @@ export interface Failure {
 export const isSingleFailure = ({ fault }: Pick<Failure, 'fault'>): boolean =>
   SINGLE_FAULTS.some((single) => single === fault);
 
+export const isFirstSiteLoss = ({ fault, parts }: Pick<Failure, 'fault' | 'parts'>): boolean =>
+  fault === 'site' && parts[0] === 'site-1';
+
 /** Returns a key that identifies the same failure in the analyses of two clusters. */
 export function failureKey({ fault, parts }: Pick<Failure, 'fault' | 'parts'>): string {
   return [fault, ...(fault === 'two' ? parts.toSorted() : parts)].join(' ');

@@ -45,11 +45,12 @@ class ChangeCheck {
   }
 
   /**
-   * Surviving one more single failure is worth a short interruption or a worse double failure.
-   * Nothing is worth a lasting outage after another single failure.
+   * Surviving one more single failure, or following the vendor's guidance, is worth a short
+   * interruption or a worse double failure. Nothing is worth a lasting outage after another single failure.
    */
   #canAccept(worse: ChangedRow): boolean {
-    return this.improved.some(isSingleFailure) && !(isSingleFailure(worse) && isLasting(worse));
+    const isWorthIt = this.change.guidance !== undefined || this.improved.some(isSingleFailure);
+    return isWorthIt && !(isSingleFailure(worse) && isLasting(worse));
   }
 
   /** Repeats the rows on the changed cluster. Returns false as soon as one is unacceptable. */
@@ -58,7 +59,7 @@ class ChangeCheck {
       const failure = this.#failures.get(failureKey(row));
       if (!failure) continue;
       const { fault, parts, title, outcome, runs } = this.#simulator.simulate(failure, false);
-      const changed = { fault, parts, title, outcome, losesData: runs[0].logsLost > 0 };
+      const changed = { fault, parts, title, outcome, losesData: runs[0].atRisk !== null };
       if (severityOf(changed) > severityOf(row)) {
         if (!this.#canAccept(changed)) return false;
         this.worsened.push(changed);

@@ -12,8 +12,14 @@ import { formatPlaygroundLink } from '../link.ts';
 import type { Analysis } from './analyse.ts';
 import { assumptionsOf, configurationWarningOf } from './assumptions.ts';
 import { caveatsOf } from './caveats.ts';
-import { describeBenefit, describeLoss, describeRow, describeTradeOff } from './describe.ts';
-import { failureKey, isSingleFailure } from './failures.ts';
+import {
+  dataLossOf,
+  describeBenefit,
+  describeLoss,
+  describeRow,
+  describeTradeOff,
+} from './describe.ts';
+import { failureKey, isFirstSiteLoss, isSingleFailure } from './failures.ts';
 import type { FaultKind } from './failures.ts';
 import { procedureFor, PROCEDURES, runLinkFor } from './row-links.ts';
 import type { AnalysisRow } from './simulate.ts';
@@ -51,9 +57,11 @@ function runsOf(cluster: Cluster, { runs: [worst, best] }: AnalysisRow): readonl
   return runs.flatMap(([label, run]) => (run ? [{ label, href: runLinkFor(cluster, run) }] : []));
 }
 
-function lossOf({ runs: [run] }: AnalysisRow): string {
-  const loss = describeLoss(run.recovery ?? run);
-  return loss && `${loss} lost${run.recovery ? ' in a forced recovery' : ''}`;
+function lossOf(row: AnalysisRow): string {
+  const loss = dataLossOf(row);
+  const amount = describeLoss(loss);
+  if (amount === '') return loss.atRisk ? `May lose ${loss.atRisk}` : '';
+  return `${amount} lost${row.runs[0].recovery ? ' if forced' : ''}`;
 }
 
 function resultOf(cluster: Cluster, row: AnalysisRow): FailureResult {
@@ -155,12 +163,18 @@ export function clusterReport(
   const documented = cluster.workload === 'ag' ? [primaryDiskResult(cluster)] : [];
   const doubles = rows.filter((row) => !isSingleFailure(row)).map(present);
   const singles = worstFirst([...rows.filter(isSingleFailure).map(present), ...documented]);
+  const siteLoss = rows.find(isFirstSiteLoss);
+  const warnings = [
+    configurationWarningOf(cluster),
+    // Without this, the verdict would claim that the whole service survives.
+    siteLoss && caveatsOf(cluster, siteLoss).clientAccess,
+  ];
   return {
     subject: cluster.workload,
     isComplete: recommendations !== null,
     // The double failures are simulated after the last single failure.
     verdict: doubles.length > 0 ? verdictOf(singles) : '',
-    warning: configurationWarningOf(cluster),
+    warning: warnings.filter(Boolean).join(' '),
     recommendations: (recommendations ?? []).map((change) => ({
       title: change.title,
       benefit: describeBenefit(cluster, change, singles),

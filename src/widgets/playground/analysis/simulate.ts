@@ -23,6 +23,8 @@ export interface LinkedRun extends TieBreakers {
 export interface DataLoss {
   readonly commitsLost: number;
   readonly logsLost: number;
+  /** What a real cluster can lose, even if this run does not, because it switches to an asynchronous copy. */
+  readonly atRisk: 'logs' | 'commits' | null;
 }
 
 /** The result of an administrator's attempt to restore the service on the remaining nodes. */
@@ -62,14 +64,22 @@ export interface AnalysisRow extends Failure {
   readonly pickKeepingQuorum?: string | undefined;
 }
 
-/** Totals the data that was lost during the trial's last step. */
-function dataLossIn({ run }: Trial): DataLoss {
+/** True if a database copy that was passive before a failure is mounted after it. */
+const hasActivatedCopy = (before: Trial, after: Trial): boolean =>
+  after.world.databaseCopies.some(
+    ({ state }, index) =>
+      state.value === 'mounted' && before.world.databaseCopies[index]?.state.value === 'passive',
+  );
+
+/** Totals the data that was lost during the trial's last step. `before` is the state before the failure. */
+function dataLossIn(trial: Trial, before: Trial): DataLoss {
+  const { run } = trial;
   const loss = { commitsLost: 0, logsLost: 0 };
   for (const { kind, values } of run.occurrences) {
     if (kind === 'failover-forced') loss.commitsLost += values.gone;
     else if (kind === 'copy-selected') loss.logsLost += values.missing;
   }
-  return loss;
+  return { ...loss, atRisk: hasActivatedCopy(before, trial) ? 'logs' : null };
 }
 
 /** Returns each repair that restores the service on its own, or else a minimal set that does. */
@@ -173,6 +183,8 @@ export class FailureSimulator {
       ? withQuorum.after([`force-failover ${replica}`])
       : afterManualFailover;
     if (!recovered.isOnline) return null;
+    const isAsynchronous =
+      target !== primary && [primary?.replica, target.replica].includes('async');
     return {
       actions: recovered.actions,
       from: failed.nextStepAt,
@@ -180,7 +192,8 @@ export class FailureSimulator {
       forcesQuorum,
       failover: needsFailover ? (isForced ? 'forced' : 'manual') : null,
       owner: ownerOf(recovered.plan, recovered.world),
-      ...dataLossIn(recovered),
+      ...dataLossIn(recovered, this.#trialBefore(failure, tieBreakers)),
+      ...(isForced && isAsynchronous && { atRisk: 'commits' }),
       alternatives: forcesQuorum || isForced ? effectiveRepairs(failure, failed) : [],
     };
   }
@@ -200,7 +213,7 @@ export class FailureSimulator {
       actions,
       from: before.nextStepAt,
       ...tieBreakers,
-      ...dataLossIn(trial),
+      ...dataLossIn(trial, before),
       outcome: isOnline ? (downtime > 0 ? 'recovers' : 'no-outage') : 'stays-down',
       downtime,
       earlierDowntime: before.downtime,
