@@ -5,7 +5,6 @@ import type { Cue } from './stage-rules.ts';
 
 const MARKER = '[data-names-state]';
 const SECTION_START = '.scene, .scene-text > h2, .scene-text > h3';
-const NEEDS_STAGE = `${MARKER}, ${STAGE_FIGURE}, [data-turns], [data-reading]`;
 
 interface PlacedCue {
   readonly cue: Cue;
@@ -54,7 +53,6 @@ function markerCue(
       state: moment ?? action ?? null,
       // The actions in a share link identify its run. All states of a widget count as one run.
       run: moment?.split(';do=')[1] ?? '',
-      isIdle: false,
     },
     element,
     block,
@@ -63,21 +61,19 @@ function markerCue(
   };
 }
 
-function sectionCue(element: Element, index: number, next: Element | undefined): PlacedCue | null {
+function sectionCue(element: Element, index: number): PlacedCue | null {
   const figure = element.closest('.scene')?.querySelector(STAGE_FIGURE)?.id;
   if (!figure) return null;
-  // The installation wizard is in the flow of the text, so hiding it would move the page.
-  const isIdle = !element.matches('.scene, .wizard-only *') && !next?.matches(NEEDS_STAGE);
-  const cue = { index, block: index, figure, state: null, run: null, isIdle };
+  const cue = { index, block: index, figure, state: null, run: null };
   return { cue, element, block: element, start: element, answer: null };
 }
 
 function findCues(): readonly PlacedCue[] {
   const found: PlacedCue[] = [];
-  const elements = [...document.querySelectorAll<HTMLElement>(`${SECTION_START}, ${NEEDS_STAGE}`)];
-  for (const [position, element] of elements.entries()) {
+  const elements = document.querySelectorAll<HTMLElement>(`${SECTION_START}, ${MARKER}`);
+  for (const element of elements) {
     const placed = element.matches(SECTION_START)
-      ? sectionCue(element, found.length, elements[position + 1])
+      ? sectionCue(element, found.length)
       : markerCue(element, found.length, found.at(-1));
     if (placed) found.push(placed);
   }

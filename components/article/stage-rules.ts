@@ -17,8 +17,6 @@ export interface Cue {
   readonly state: string | null;
   /** Identifies the run that the state belongs to. */
   readonly run: string | null;
-  /** True at the start of a section that neither contains a figure nor refers to one. */
-  readonly isIdle: boolean;
 }
 
 export interface ArticleState {
@@ -85,7 +83,7 @@ export function afterScroll(state: ArticleState, facts: ScrollFacts): ArticleSta
     if (!hasReadOn || facts.isWatchingFigure) return { ...state, cue };
   }
   const isReaders = (figure: string | null): boolean => readerFigures.some((id) => id === figure);
-  const onStage = facts.isStageBusy && isReaders(state.onStage) ? state.onStage : figureFor(cue);
+  const onStage = facts.isStageBusy && isReaders(state.onStage) ? state.onStage : cue.figure;
   return { cue, onStage, heldCue: null, readerFigures, isBehindText: isReaders(onStage) };
 }
 
@@ -104,7 +102,7 @@ export function withHeldCue(state: ArticleState, heldCue: Cue): ArticleState {
 
 /** Rule 2. The reader has selected "Follow the text". */
 export function withTextControl({ cue }: ArticleState): ArticleState {
-  return { ...INITIAL_ARTICLE_STATE, cue, onStage: cue && figureFor(cue) };
+  return { ...INITIAL_ARTICLE_STATE, cue, onStage: cue?.figure ?? null };
 }
 
 export interface UnansweredQuiz {
@@ -131,9 +129,4 @@ export function transitionBetween(from: Cue | null, to: Cue): Transition {
 
 function isSameRun(one: Cue, other: Cue): boolean {
   return one.figure === other.figure && one.run !== null && one.run === other.run;
-}
-
-/** Rule 5. The stage is empty beside a section that has no use for it. */
-function figureFor({ figure, isIdle }: Cue): string | null {
-  return isIdle ? null : figure;
 }

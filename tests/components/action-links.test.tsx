@@ -175,7 +175,7 @@ test('the timeline quotes a guess in full or not at all', () => {
 const NAMED_STATE = '#run=scc-two-nodes@1;at=75000;do=60201:power-off+NODE1';
 
 function scrollToState(state: string | null): Promise<void> {
-  const cue = { index: 0, block: 0, figure: 'test', state, run: null, isIdle: false };
+  const cue = { index: 0, block: 0, figure: 'test', state, run: null };
   return actAndFlush(() => $article.set({ ...INITIAL_ARTICLE_STATE, cue, onStage: 'test' }));
 }
 

@@ -14,16 +14,15 @@ import {
 } from '#components/article/stage-rules.ts';
 import type { ArticleState, Cue, ScrollFacts } from '#components/article/stage-rules.ts';
 
-function cueOf(index: number, figure: string, run: string | null, isIdle = false): Cue {
-  return { index, block: index, figure, run, state: run && `${run} at ${index}`, isIdle };
+function cueOf(index: number, figure: string, run: string | null): Cue {
+  return { index, block: index, figure, run, state: run && `${run} at ${index}` };
 }
 const heading = cueOf(0, 'a', null);
 const quiz = cueOf(1, 'a', 'power');
 const sameRun = cueOf(2, 'a', 'power');
 const otherRun = cueOf(3, 'a', 'disk');
-const idle = cueOf(4, 'a', null, true);
-const otherFigure = cueOf(5, 'b', 'power');
-const cues = [heading, quiz, sameRun, otherRun, idle, otherFigure];
+const otherFigure = cueOf(4, 'b', 'power');
+const cues = [heading, quiz, sameRun, otherRun, otherFigure];
 
 const scroll = (state: ArticleState, cue: Cue, facts: Partial<ScrollFacts> = {}): ArticleState =>
   afterScroll(state, {
@@ -92,9 +91,4 @@ test('rule 3: an unanswered quiz holds back its own run until it is scrolled pas
 test('rule 4: only a move within one run of one figure animates', () => {
   expect(cues.filter((cue) => transitionBetween(quiz, cue) === 'animate')).toEqual([quiz, sameRun]);
   expect(transitionBetween(null, quiz)).toBe('cut');
-});
-
-test('rule 5: an idle section empties the stage, unless the reader is using the figure', () => {
-  expect(at(idle).onStage).toBeNull();
-  expect(scroll(withReaderControl(at(quiz), 'a'), idle, { isStageBusy: true }).onStage).toBe('a');
 });

@@ -101,16 +101,6 @@ test('The stage follows the text as the reader scrolls @desktop @quick', async (
   });
 });
 
-test('The stage is empty beside a section that has no use for it @desktop', async ({ page }) => {
-  await page.goto('articles/database-availability-groups/');
-  const stage = page.locator('.with-stage:has(#quorum-and-the-witness-server)');
-  const figures = stage.locator('.scene-figure').filter({ visible: true });
-  await scrollToReadingLine(page.locator('#quorum-and-the-witness-server'));
-  await expect(figures).toHaveCount(0);
-  await scrollToReadingLine(stage.locator('[data-names-state]').last());
-  await expect(figures).toHaveCount(1);
-});
-
 test('An anchor or a share link selects its simulation, which then stops following the text @desktop', async ({
   page,
 }) => {
