@@ -53,7 +53,7 @@ for (const setup of setups) {
 
       const isFontLoaded = await page.evaluate(async () => {
         await document.fonts.ready;
-        return document.fonts.check('400 16px "Source Serif 4"', 'a');
+        return document.fonts.check('400 16px "Reader Serif"', 'a');
       });
       expect(isFontLoaded, 'the body font is loaded').toBe(true);
 
