@@ -25,6 +25,12 @@ export function simulationCount(body: string): number {
   return withoutCode(body).match(SIMULATION_TAG)?.length ?? 0;
 }
 
+/** Returns the scenario of the first `<Simulation>` in an article's MDX. */
+export function firstScenarioIn(body: string): string | undefined {
+  const pattern = /<Simulation\s(?:"[^"]*"|'[^']*'|[^>"'])*?\bscenario\s*=\s*["']([^"']+)/;
+  return pattern.exec(withoutCode(body))?.[1];
+}
+
 /** Returns the names of the exercises in an article's MDX. */
 export function exerciseNamesIn(body: string): string[] {
   return withoutCode(body).match(/(?<=<Exercise\s+name\s*=\s*["'])[^"']+/g) ?? [];

@@ -67,6 +67,15 @@ export function seriesPartLabel({ number, short }: SeriesPart): string {
   return `Part ${number}${short ? ` · ${short}` : ''}`;
 }
 
+/** Returns the scenario of a part's picture. A series has pictures for all its parts or for none. */
+export function pictureScenarioOf(
+  { parts }: Pick<Series, 'parts'>,
+  part: SeriesPart,
+): string | undefined {
+  const scenarioOf = ({ articles }: SeriesPart): string | undefined => articles[0]?.scenario;
+  return parts.every((one) => scenarioOf(one) !== undefined) ? scenarioOf(part) : undefined;
+}
+
 const LETTER_A = 0x61;
 
 /** Returns an entry for each part of a series, followed by entries for the part's companions. */

@@ -1,0 +1,113 @@
+import type { VNode } from 'preact';
+import { describeDesign } from '#widgets/illustrations/index.ts';
+import type { Design } from '#widgets/illustrations/index.ts';
+import {
+  BACKUP_GAP,
+  bottomOf,
+  centreOf,
+  layOutDesign,
+  middleOf,
+  PICTURE_SIZE,
+  rightOf,
+} from './layout.ts';
+import type { DesignLayout, PlacedServer } from './layout.ts';
+import { DiskShape, Drawing, Line, ServerShape, TAPE_SIZE, TapeShape } from './shapes.tsx';
+import type { Box } from './shapes.tsx';
+
+/** The average width of a letter, used to leave out a site name that would not fit. */
+const LETTER_WIDTH = 6;
+
+/** Draws the heartbeat link between neighbours, and each server's path to any shared disk. */
+function ClusterLinks({ servers, sharedDisk }: DesignLayout): VNode[] {
+  return servers.flatMap(({ box, isActive }, index) => {
+    const next = servers[index + 1]?.box;
+    const paths = sharedDisk && `V${middleOf(sharedDisk)}H${centreOf(sharedDisk)}`;
+    return [
+      next && <Line path={`M${rightOf(box)} ${bottomOf(box) - 11}H${next.x}`} />,
+      paths && (
+        <Line
+          path={`M${centreOf(box)} ${bottomOf(box)}${paths}`}
+          look={isActive ? 'active' : undefined}
+        />
+      ),
+    ].filter((line) => typeof line === 'object');
+  });
+}
+
+interface CopyArrowsProps {
+  readonly servers: readonly PlacedServer[];
+  readonly lag: string | undefined;
+}
+
+/** Draws an arrow from the active copy to each passive copy. */
+function CopyArrows({ servers, lag }: CopyArrowsProps): VNode | VNode[] | null {
+  const active = servers.find(({ isActive }) => isActive);
+  const [activeDisk, localCopy] = active?.disks ?? [];
+  if (!active || !activeDisk) return null;
+  const y = middleOf(activeDisk);
+  const across = (from: Box, to: Box): VNode => (
+    <>
+      <Line path={`M${rightOf(from) + 5} ${y}H${to.x - 5}`} arrow="right" look="active" />
+      {lag && (
+        <text x={(rightOf(from) + to.x) / 2} y={y - 9} data-look="active">
+          {lag}
+        </text>
+      )}
+    </>
+  );
+  if (localCopy) return across(activeDisk, localCopy);
+  const [first, second, third] = servers;
+  if (first === active && second?.disks[0] && !third) return across(active.box, second.box);
+  const start = `M${centreOf(active.box)} ${bottomOf(active.box)}v18`;
+  return servers
+    .filter((server) => server !== active && server.disks.length > 0)
+    .map(({ box }) => (
+      <Line key={box.x} path={`${start}H${centreOf(box)}v-15`} arrow="up" look="active" />
+    ));
+}
+
+function Backup({ server: { box, disks } }: { readonly server: PlacedServer }): VNode {
+  const y = middleOf(disks[0] ?? box);
+  return (
+    <>
+      <Line path={`M${rightOf(box)} ${y}h${BACKUP_GAP}`} />
+      <TapeShape x={rightOf(box) + BACKUP_GAP} y={y - TAPE_SIZE.height / 2} />
+    </>
+  );
+}
+
+/** Draws a design at rest. */
+export function DesignDrawing({ design }: { readonly design: Design }): VNode {
+  const layout = layOutDesign(design);
+  const { width, servers, sites, sharedDisk } = layout;
+  const { dataLabel, hasOnlyBackup, lag } = design;
+  const hasPassiveCopy = servers.some(({ copies }) => copies.includes('passive'));
+  return (
+    <div class="design-picture" data-crowded={width > PICTURE_SIZE.width || undefined}>
+      <Drawing width={width} height={PICTURE_SIZE.height} description={describeDesign(design)}>
+        {sites.map(({ name, box }) => (
+          <g key={name} class="site-shape">
+            <rect {...box} rx="10" />
+            <text x={centreOf(box)} y={box.y + 17}>
+              {name.length * LETTER_WIDTH < box.width && name}
+            </text>
+          </g>
+        ))}
+        {!hasPassiveCopy && <ClusterLinks {...layout} />}
+        {servers.map(({ box, role, isActive, copies, disks }) => [
+          <ServerShape key={box.x} {...box} label={role} isActive={isActive} />,
+          ...disks.map((disk, place) =>
+            copies[place] === 'active' ? (
+              <DiskShape key={disk.x} {...disk} label={dataLabel} look="serving" />
+            ) : (
+              <DiskShape key={disk.x} {...disk} label="Copy" />
+            ),
+          ),
+        ])}
+        {sharedDisk && <DiskShape {...sharedDisk} label={dataLabel} look="serving" />}
+        <CopyArrows servers={servers} lag={lag} />
+        {hasOnlyBackup && servers[0] && <Backup server={servers[0]} />}
+      </Drawing>
+    </div>
+  );
+}
