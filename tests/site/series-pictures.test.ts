@@ -1,0 +1,31 @@
+import { buildSeries, pictureScenarioOf } from '#site';
+import { expect, test } from 'vitest';
+import { firstScenarioIn } from '../../src/site/article-stats.ts';
+import { seriesArticleFixture } from './support/articles.ts';
+
+function picturesOf(scenarios: readonly (string | undefined)[]): (string | undefined)[] {
+  const parts = ['1', '2'].map((title) => ({ title, description: title }));
+  const articles = scenarios.map((scenario, index) => ({
+    ...seriesArticleFixture(`part-${index}`, index + 1, '2026-11-01'),
+    scenario,
+  }));
+  const series = buildSeries('availability', { title: 'A', description: 'B', parts }, articles);
+  return series.parts.map((part) => pictureScenarioOf(series, part));
+}
+
+test('a series has pictures only if every part has a scenario', () => {
+  expect(picturesOf(['lcr', 'ccr'])).toEqual(['lcr', 'ccr']);
+  expect(picturesOf(['lcr', undefined])).toEqual([undefined, undefined]);
+  expect(picturesOf(['lcr'])).toEqual([undefined, undefined]);
+});
+
+test('an article’s scenario is that of its first simulation outside code', () => {
+  const body = `\`<Simulation scenario="in-code" />\`
+<Simulation
+  caption="Is 2 > 1? Try scenario='in-caption'."
+  scenario="lcr"
+/>
+<Simulation scenario="ccr" />`;
+  expect(firstScenarioIn(body)).toBe('lcr');
+  expect(firstScenarioIn('No simulation.')).toBeUndefined();
+});
