@@ -1,21 +1,60 @@
 import type { VNode } from 'preact';
 import type { Frame } from '#presentation';
 import { Canvas } from '../simulation/diagram/parts/Canvas.tsx';
-import { DependencyStack } from '../simulation/diagram/parts/ResourceGroup.tsx';
 import { Server } from '../simulation/diagram/parts/Server.tsx';
+import { StateIcon } from '../simulation/diagram/StateIcon.tsx';
+import { countTo, dependencyGraphOf, describeDependencyGraph } from './dependency-graph.ts';
+import type { DependencyGraph } from './dependency-graph.ts';
 
-/** Draws only the node that owns the resource group, with each resource above its dependencies. */
+/** A table can span rows and columns without the inline styles that a grid would need. */
+function GraphTable({ resources, arrows }: DependencyGraph): VNode {
+  const cells = [...resources, ...arrows];
+  const rows = countTo(Math.max(0, ...resources.map(({ row }) => row + 1)));
+  const columns = countTo(Math.max(0, ...resources.map(({ column, colSpan }) => column + colSpan)));
+  const cellAt = (row: number, column: number): VNode | null => {
+    const cell = cells.find(
+      (one) =>
+        one.row <= row &&
+        row < one.row + one.rowSpan &&
+        one.column <= column &&
+        column < one.column + one.colSpan,
+    );
+    if (!cell) return <td key={column} />;
+    if (cell.row !== row || cell.column !== column) return null;
+    const spans = { rowSpan: cell.rowSpan, colSpan: cell.colSpan };
+    if ('from' in cell)
+      return <td key={column} {...spans} class="dependency-arrow" data-tone={cell.from.tone} />;
+    return (
+      <td key={column} {...spans} class="dependency-box" data-tone={cell.box.tone}>
+        <b>{cell.box.label}</b> <StateIcon tone={cell.box.tone} />
+        {cell.state}
+      </td>
+    );
+  };
+  return (
+    <table role="presentation">
+      <tbody>
+        {rows.map((row) => (
+          <tr key={row}>{columns.map((column) => cellAt(row, column))}</tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}
+
+/** Draws the node that owns the resource group, with an arrow from each dependency. */
 export function DependencyDiagram({ frame: { nodes, identity } }: { frame: Frame }): VNode | null {
   const node = nodes[identity.place];
   if (!node) return null;
-  const states = node.resources.map(({ label, tone }) => `${label} ${tone}`);
+  const graph = dependencyGraphOf(node.resources);
   return (
-    <div class="static-diagram dependency-diagram">
-      <Canvas mode="still" description={`Resources on ${node.id}: ${states.join(', ')}.`}>
+    <div class="dependency-diagram">
+      <Canvas
+        mode="still"
+        description={`Resources on ${node.id}: ${describeDependencyGraph(graph)}`}
+      >
         <Server node={node} isOwner={identity.isHeld}>
-          <div class="node-contents">
-            <DependencyStack boxes={node.resources} />
-          </div>
+          <GraphTable {...graph} />
         </Server>
       </Canvas>
     </div>

@@ -1,0 +1,87 @@
+import { describeList } from '#model';
+import type { ResourceBoxView } from '#presentation';
+
+/** A cell of the graph's table. Rows of resources alternate with rows of arrows. */
+interface Cell {
+  readonly row: number;
+  readonly column: number;
+  readonly rowSpan: number;
+  readonly colSpan: number;
+}
+
+export interface GraphResource extends Cell {
+  readonly box: ResourceBoxView;
+  readonly dependencies: readonly ResourceBoxView[];
+  /** The resource's state, or the dependencies that it is waiting for. */
+  readonly state: string;
+}
+
+export interface GraphArrow extends Cell {
+  readonly from: ResourceBoxView;
+  readonly to: ResourceBoxView;
+}
+
+export interface DependencyGraph {
+  readonly resources: readonly GraphResource[];
+  readonly arrows: readonly GraphArrow[];
+}
+
+const rowOf = ({ place }: ResourceBoxView): number => 2 * (place[3] - 2);
+
+export const countTo = (length: number): number[] => Array.from({ length }, (_, index) => index);
+
+/** In the stack of resources, each column is a chain of dependencies, read from the bottom up. */
+function arrowsOf(boxes: readonly ResourceBoxView[]): GraphArrow[] {
+  const columnCount = Math.max(0, ...boxes.map(({ place }) => place[2] - 1));
+  const arrows: GraphArrow[] = [];
+  for (const column of countTo(columnCount)) {
+    const chain = boxes
+      .filter(({ place: [left, , right] }) => left <= column + 1 && column + 1 < right)
+      .toSorted((one, other) => rowOf(one) - rowOf(other));
+    for (const [index, to] of chain.entries()) {
+      const from = chain[index + 1];
+      if (!from) continue;
+      const found = arrows.findIndex((arrow) => arrow.from === from && arrow.to === to);
+      const arrow = arrows[found];
+      const row = rowOf(to) + 1;
+      if (!arrow) arrows.push({ from, to, row, column, rowSpan: rowOf(from) - row, colSpan: 1 });
+      else if (arrow.column + arrow.colSpan === column)
+        arrows[found] = { ...arrow, colSpan: arrow.colSpan + 1 };
+    }
+  }
+  return arrows;
+}
+
+/** Turns a node's stack of resources into boxes and arrows. */
+export function dependencyGraphOf(boxes: readonly ResourceBoxView[]): DependencyGraph {
+  const arrows = arrowsOf(boxes);
+  const isStarting = boxes.some(({ tone, word }) => tone === 'pending' && word !== 'stopping');
+  const resources = boxes.map((box) => {
+    const dependencies = arrows.filter(({ to }) => to === box).map(({ from }) => from);
+    const awaited = dependencies.filter(({ tone }) => tone !== 'online').map(({ label }) => label);
+    const isWaiting = isStarting && box.tone === 'offline' && awaited.length > 0;
+    const word = box.tone === 'online' ? 'online' : box.word;
+    const [left, , right] = box.place;
+    return {
+      box,
+      dependencies,
+      state: isWaiting ? `waits for ${describeList(awaited)}` : word,
+      row: rowOf(box),
+      column: left - 1,
+      rowSpan: 1,
+      colSpan: right - left,
+    };
+  });
+  return { resources, arrows };
+}
+
+/** Returns the text alternative of the graph, in the order in which the resources start. */
+export function describeDependencyGraph({ resources }: DependencyGraph): string {
+  return resources
+    .toSorted((one, other) => other.row - one.row || one.column - other.column)
+    .map(({ box, dependencies, state }) => {
+      const needs = describeList(dependencies.map(({ label }) => label));
+      return `${box.label} (${state})${needs && ` depends on ${needs}`}.`;
+    })
+    .join(' ');
+}
