@@ -3,6 +3,11 @@ import { Adjust, Recovery, Sequence, Uptime } from './concept-figures/widget.ts'
 import { Designs } from './design-comparison/widget.ts';
 import { Exercise } from './exercise/widget.ts';
 import { Freeze } from './primary-freeze/widget.ts';
+import {
+  BackupIllustration,
+  ExchangeDesigns,
+  SplitBrainIllustration,
+} from './illustrations/widget.ts';
 import { Choices, SetUp, Trials } from './installation/widget.ts';
 import { Fault, TwoMasters } from './split-brain/widget.ts';
 import { Vote, Votes } from './quorum-votes/widget.ts';
@@ -27,4 +32,7 @@ export const WIDGETS = {
   Designs,
   Exercise,
   Freeze,
+  ExchangeDesigns,
+  SplitBrainIllustration,
+  BackupIllustration,
 };

@@ -1,0 +1,54 @@
+import type { Widget, WidgetUsage } from '../widget.ts';
+import {
+  BACKUP_SCENARIO,
+  EXCHANGE_DESIGNS,
+  passiveCopyBackupOf,
+  SPLIT_BRAIN_NOTE,
+  SPLIT_BRAIN_PANELS,
+} from './descriptions.ts';
+import { describeDesign, designOf } from './design.ts';
+
+const CAPTION = { caption: 'A sentence that describes the picture.' };
+
+const captionOf = ({ attributes }: WidgetUsage): string => attributes['caption'] ?? '';
+
+export const ExchangeDesigns = {
+  description:
+    'Shows the four Exchange 2007 designs (LCR, SCC, CCR and SCR) side by side, as static pictures.',
+  required: CAPTION,
+  optional: { focus: 'The design to emphasise. By default, all four have equal weight.' },
+  choices: { focus: EXCHANGE_DESIGNS.map(({ id }) => id) },
+  allowedChildren: 'nothing',
+  example: '<ExchangeDesigns focus="lcr" caption="Only LCR uses a single server." />',
+  toMarkdown(usage, { builtIn }) {
+    const items = EXCHANGE_DESIGNS.map(
+      ({ name, scenario }) => `- **${name}:** ${describeDesign(designOf(builtIn(scenario)))}`,
+    );
+    return [captionOf(usage), '', ...items].join('\n');
+  },
+} satisfies Widget;
+
+export const SplitBrainIllustration = {
+  description:
+    'Shows a static picture of two nodes that share a disk and have lost contact, with and without arbitration and disk reservations.',
+  required: CAPTION,
+  optional: {},
+  allowedChildren: 'nothing',
+  example: '<SplitBrainIllustration caption="Only one node may write to the database." />',
+  toMarkdown(usage) {
+    const items = SPLIT_BRAIN_PANELS.map(
+      ({ title, description }) => `- **${title}:** ${description}`,
+    );
+    return [`${captionOf(usage)} ${SPLIT_BRAIN_NOTE}`, '', ...items].join('\n');
+  },
+} satisfies Widget;
+
+export const BackupIllustration = {
+  description: 'Shows a static picture of a backup that reads the passive copy on an LCR server.',
+  required: CAPTION,
+  optional: {},
+  allowedChildren: 'nothing',
+  example: '<BackupIllustration caption="The backup does not read the active copy." />',
+  toMarkdown: (usage, { builtIn }) =>
+    `> ${captionOf(usage)} ${passiveCopyBackupOf(builtIn(BACKUP_SCENARIO)).description}`,
+} satisfies Widget;
