@@ -83,7 +83,12 @@ export function describeFrame(frame: Frame): string {
   const host = nodes[identity.place];
   const isStandalone = nodes.length === 1;
   const narration = moment ? [moment.text] : [];
-  const nodeStatuses = nodes.map(({ name, word }) => `${name}: ${word}`).join(', ');
+  const nodeStatuses = nodes
+    .map(
+      ({ name, word, blocked }) =>
+        `${name}: ${word}${blocked ? ` but blocked (${blocked.short})` : ''}`,
+    )
+    .join(', ');
   const defaultSentences = [
     nodeStatuses,
     ...(isStandalone || !host ? [] : [describeHost(identity, host.name)]),

@@ -47,16 +47,19 @@ const logsIn = ({ copy }: Frame, states: readonly string[]): readonly string[] =
   ) ?? [];
 
 function findProblems(run: NarratedRun): readonly string[] {
-  const { occurrences } = run.execution;
+  // After an activation, new logs take the numbers of lost ones. They reach the old copy when it
+  // discards its own logs, or becomes active again.
+  const numbersReusedAt =
+    run.execution.occurrences.filter(({ kind }) =>
+      ['copy-activated', 'tail-discarded'].includes(kind),
+    )[1]?.at ?? Infinity;
   const diagram = document.createElement('div');
   const lostLogs = new Set<string>();
   let lostMail = 0;
   const problems = [...new Set(run.timeline.moments.map(({ at }) => at))].flatMap((at) => {
     const frame = run.frameAt(at);
     render(<Diagram frame={frame} detail="parts" isLive />, diagram);
-    // The new active copy reuses the numbers of lost logs, and ships them to the old one.
-    if (occurrences.some((event) => event.kind === 'tail-discarded' && event.at <= at))
-      lostLogs.clear();
+    if (at >= numbersReusedAt) lostLogs.clear();
     for (const log of logsIn(frame, ['lost'])) lostLogs.add(log);
     const returned = logsIn(frame, ['safe', 'at-risk', 'current']).filter((log) =>
       lostLogs.has(log),

@@ -47,13 +47,20 @@ test('an idle server is called a node only if it belongs to a cluster', () => {
   expect(frameOf('scr').nodes[1]?.note).toBe('standby server');
 });
 
-test('after activation, the SCR source is not shown as a healthy standby server', () => {
-  const [source] = frameOf('scr', '2h', '0s fail E', '10m activate-copy SG1').nodes;
-  expect(source).toMatchObject({
-    tone: 'failed',
-    word: 'failed',
-    note: 'disk failure',
-  });
+test.each([
+  ['scc-two-nodes', ['0s fail array'], 'NODE2', 'no storage'],
+  ['scc-split', ['0s cut private'], 'NODE2', 'no quorum'],
+  ['ccr', ['0s fail share', '0s power-off NODE1'], 'NODE2', 'no quorum'],
+  ['scr', ['0s fail E', '1m activate-copy SG1'], 'SERVER1', 'disk failure'],
+  ['two-sites', ['0s cut link'], 'NODE3', 'no quorum'],
+  ['dag-two-sites', ['0s cut link'], 'MBX3', 'no quorum'],
+  ['ag-three-replicas', ['0s power-off SQL1', '0s power-off SQL2'], 'SQL3', 'no quorum'],
+])('in %s, after %j, %s is blocked but not drawn as failed', (scenario, actions, id, reason) => {
+  const frame = frameOf(scenario, scenario === 'scr' ? '2h' : '50s', ...actions);
+  expect(frame.nodes.find((node) => node.id === id)?.blocked?.short).toBe(reason);
+  const server = draw(frame).querySelector<HTMLElement>(`[data-server="${id}"]`);
+  expect(server?.dataset).toMatchObject({ tone: 'online', owns: 'false' });
+  expect(server?.textContent).toMatch(/quorum|array|disk failure/i);
 });
 
 test('the parts that appear only after a failure are also defined', () => {

@@ -2,7 +2,7 @@ import { render } from '@testing-library/preact';
 import { expect, test } from 'vitest';
 import { loadScenario } from '#authoring';
 import { Diagram } from '#components/simulation/diagram/Diagram.tsx';
-import { planOf } from '#model';
+import { formatCount, planOf } from '#model';
 import { narrateRun } from '#presentation';
 import { frameOf } from './support/diagram-frames.ts';
 
@@ -102,4 +102,17 @@ test('nodes are drawn with their names, and a very long name keeps its start and
   const titles = [...container.querySelectorAll('.server-title b')];
   expect(titles.map(({ textContent }) => textContent)).toEqual(['MAILA', 'LONDON-X…-MAILB']);
   expect(container.textContent).not.toContain('NODE');
+});
+
+test('after a restore, logs travel from the log disk to the database disk, and both count them', () => {
+  const actions = ['0s fail E', '10m repair E', '12m restore-backup mailbox-database'];
+  const { replay, nodes } = frameOf('one-server', '47m', ...actions);
+  const { replayed = 0, total = 0 } = replay ?? {};
+  expect(nodes[0]?.rows[0]?.shortWord).toBe(`${replayed + 1}/${formatCount(total)}`);
+  const diagram = draw('one-server', '47m', ...actions);
+  const countOn = (disk: string) =>
+    Number(diagram.querySelector(`[data-part="${disk}"] .log-count`)?.getAttribute('data-count'));
+  expect(['L', 'E'].map(countOn)).toEqual([total - replayed, replayed]);
+  expect(diagram.querySelectorAll('.replay-lane .mover .log-sheet')).toHaveLength(1);
+  expect(frameOf('one-server', '2h', ...actions).replay).toBeNull();
 });

@@ -59,7 +59,7 @@ test('if a node cannot use the witness to form the cluster, the node’s copy of
     .do('5m power-off NODE1', '6m power-on NODE2')
     .run();
   const { nodes } = frameOfExecution(run.execution, run.execution.steadyAt);
-  expect(nodes.map(({ note }) => note)).toEqual(['no power', 'outdated configuration']);
+  expect(nodes.map(({ blocked }) => blocked?.short)).toEqual([undefined, 'outdated']);
 });
 
 test('with the site link cut, heartbeats stay within each site', () => {

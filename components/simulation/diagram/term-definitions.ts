@@ -11,6 +11,8 @@ const TERM_DEFINITIONS: Readonly<Partial<Record<string, string>>> = {
   'transport dumpster':
     'The transport dumpster keeps recently delivered messages, so that they can be delivered again if logs are lost.',
   backup: 'A backup is an earlier copy of the database, which an administrator can restore.',
+  'log replay':
+    'Log replay applies the changes in the transaction logs to the database, to bring it up to date.',
   vote: 'The cluster runs only while it has a majority of the votes.',
   'no vote':
     'Dynamic quorum or an administrator has removed this vote, so it is not part of the total.',
@@ -18,6 +20,7 @@ const TERM_DEFINITIONS: Readonly<Partial<Record<string, string>>> = {
     'A partition is a group of nodes that can reach each other, and has quorum if its votes reach the mark.',
   'failover conditions':
     'A failover to this node happens only when all the listed conditions are met.',
+  blocked: 'This server is running, but it cannot serve users until another fault is repaired.',
   site: 'A site is a location, such as a datacentre, that can fail or be disconnected as a whole.',
 
   'active copy': 'The active copy of a database is mounted and serves users.',

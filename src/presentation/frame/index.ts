@@ -5,6 +5,7 @@ import { intervalValueAtTime } from '../timeline.ts';
 import { displayedServiceOf, isSplitBrain, ownerOf, serviceOf } from '../service-state.ts';
 import { backupView } from './backup.ts';
 import { publicNetworkView } from './connections.ts';
+import { logReplayView } from './log-replay.ts';
 import { mailView } from './mail.ts';
 import { componentDefinitionsOf } from './component-definitions.ts';
 import { storageGroupCopyView } from './storage-group-copy.ts';
@@ -57,6 +58,7 @@ export function buildDiagramFrame(
     clients: { count: connected + onLocalCopy + waiting, connected },
     mail: mailView(execution, world, at),
     backup: backupView(execution, world, at),
+    replay: logReplayView(plan, world, at),
     publicNetwork: publicNetworkView(plan, world, network),
     nodes,
     sites: siteViews(plan, world),

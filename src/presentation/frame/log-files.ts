@@ -49,7 +49,7 @@ export function logFilesUpTo(
 }
 
 /** Returns one or more logs whose contents are not drawn. */
-function stackOf(log: number, count: number, state: LogState): LogFileView {
+export function stackOf(log: number, count: number, state: LogState): LogFileView {
   return { log, count, state, kept: 0, messages: 0, edits: 0, deletions: 0 };
 }
 

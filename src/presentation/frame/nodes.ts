@@ -1,8 +1,9 @@
-import { getGroupState, isBlockedByOutdatedConfig, passiveCopyHostOf, getById } from '#model';
+import { getGroupState, passiveCopyHostOf, getById } from '#model';
 import type { Execution, Instant, Milliseconds, Plan, World } from '#model';
 import { isTryingToJoin, nodeActivityOf } from '../timeline.ts';
 import type { NodeActivity } from '../timeline.ts';
 import { partitionOfNode } from '../service-state.ts';
+import { blockedViewOf } from './blocked.ts';
 import { resourceBoxesOf } from './resource-boxes.ts';
 import { failoverConditionsOf, noFailoverReason } from './failover-conditions.ts';
 import { hasDagDatabases } from './dag-databases.ts';
@@ -28,14 +29,9 @@ const NODE_LABELS: Readonly<Record<NodeActivity, readonly [DisplayStatus, string
   off: ['failed', 'powered off', 'off'],
 };
 
-const hasFailedLocalDisk = ({ nodes, homeOf }: Plan, { disks }: World, node: string): boolean =>
-  disks.some(({ state }, disk) => homeOf[disk] === nodes.indexOf(node) && state.value === 'failed');
-
 /** Describes an idle server outside a cluster. SCR activation does not make the source a target. */
-function standaloneNote(plan: Plan, world: World, node: string): string {
-  if (hasFailedLocalDisk(plan, world, node)) return 'disk failure';
-  return node === plan.subject.owner ? 'original server' : 'standby server';
-}
+const standaloneNote = ({ subject }: Plan, node: string): string =>
+  node === subject.owner ? 'original server' : 'standby server';
 
 /** Returns the status colour and labels of a node. A DAG member is "up", not active or passive. */
 function nodeLabelsFor(
@@ -43,12 +39,12 @@ function nodeLabelsFor(
   world: World,
   node: World['nodes'][number],
   activity: NodeActivity,
+  isBlocked: boolean,
 ): (typeof NODE_LABELS)[NodeActivity] {
   if (isTryingToJoin(plan, world, node.id)) return ['pending', 'trying to join', 'joining'];
-  if (!plan.quorum && activity === 'passive') {
-    if (hasFailedLocalDisk(plan, world, node.id)) return ['failed', 'failed', 'failed'];
+  if (isBlocked) return ['online', 'running', 'up'];
+  if (!plan.quorum && activity === 'passive')
     return ['online', node.id === plan.subject.owner ? 'running' : 'passive', 'up'];
-  }
   if (!hasDagDatabases(plan) || !['active', 'passive'].includes(activity))
     return NODE_LABELS[activity];
   const label = 'blocked by DAC';
@@ -69,9 +65,6 @@ function wasStoppedCleanly(
     stopEvent.values.reason === 'stopped-by-administrator'
   );
 }
-
-/** The reason why a node cannot form the cluster with the file share witness. */
-const OUTDATED_CONFIGURATION_NOTE = 'outdated configuration';
 
 const NOTES: Partial<Readonly<Record<NodeActivity, string>>> = {
   off: 'no power',
@@ -102,20 +95,21 @@ export function nodeView(
   const activity = nodeActivityOf(plan, world, node);
   const partition = partitionOfNode(world, node);
   const owns = getGroupState(partition, plan.subject).owner.value === node;
-  const idleNote = plan.quorum ? 'passive node' : standaloneNote(plan, world, node);
+  const idleNote = plan.quorum ? 'passive node' : standaloneNote(plan, node);
   const isPossibleOwner = plan.subject.possibleNodes.includes(plan.nodes.indexOf(node));
   const isActiveStandalone = !plan.quorum && activity === 'active';
   const nodeState = getById(world.nodes, node);
-  const [tone, word, short] = nodeLabelsFor(plan, world, nodeState, activity);
+  const blocked = blockedViewOf(execution, world, nodeState, activity === 'active');
+  const [tone, word, short] = nodeLabelsFor(plan, world, nodeState, activity, blocked !== null);
   const system = nodeState.system.value;
   const noFailoverNote =
     activity === 'passive' && isPossibleOwner ? noFailoverReason(plan, world, node) : null;
-  const isOutdated = isBlockedByOutdatedConfig(plan, nodeState);
   return {
     id: node,
     name: diagramNameOf(plan, node),
     activity,
-    tone: wasStoppedCleanly(execution, nodeState, activity) ? 'offline' : tone,
+    blocked,
+    tone: !blocked && wasStoppedCleanly(execution, nodeState, activity) ? 'offline' : tone,
     word:
       activity === 'hung' && system !== 'hung'
         ? 'cluster service frozen'
@@ -137,11 +131,10 @@ export function nodeView(
       : { resources: [], rows: [], mail: null }),
     strayDisks: findDisksInWrongGroup(plan, world, node, at),
     conditions: failoverConditionsOf(plan, world, node),
-    note: isOutdated
-      ? OUTDATED_CONFIGURATION_NOTE
-      : (NOTES[activity] ??
-        copyNote(plan, world, node) ??
-        noFailoverNote ??
-        (isPossibleOwner ? idleNote : 'not a possible owner')),
+    note:
+      NOTES[activity] ??
+      copyNote(plan, world, node) ??
+      noFailoverNote ??
+      (isPossibleOwner ? idleNote : 'not a possible owner'),
   };
 }

@@ -1,5 +1,6 @@
 import {
   databaseFilesOf,
+  formatCount,
   getOrThrow,
   resourcesRunByOwner,
   getResourceState,
@@ -113,7 +114,7 @@ function resourceBoxOf(
         (countLogsReplayedDuringMount(plan, world, partition, resource, at) ?? 0) + 1,
         logsToReplay,
       );
-      return { ...starting, word: `log ${log} of ${logsToReplay}` };
+      return { ...starting, word: `log ${formatCount(log)} of ${formatCount(logsToReplay)}` };
     }
   }
 }

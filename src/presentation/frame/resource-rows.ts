@@ -46,7 +46,7 @@ function rowOf(plan: Plan, kind: RowKind, boxes: Boxes): ResourceRowView | null 
     worstBoxes.length === 1 ? [box.label, box.label] : sharedLabelsOf(plan, kind, boxes);
   const isSettled = tone === 'online' || tone === 'offline';
   const word = isSettled && kind !== 'database' ? '' : box.word;
-  const replay = /^log (\d+) of (\d+)$/.exec(word);
+  const replay = /^log (\S+) of (\S+)$/.exec(word);
   return {
     id,
     kind,

@@ -3,6 +3,8 @@ import type { NodeActivity } from '../timeline.ts';
 import type { ServiceStatus } from '../service-state.ts';
 import type { NarratedEvent } from '../narration.ts';
 import type { PhaseKey } from '../failover-phases.ts';
+import type { BlockedView } from './blocked.ts';
+import type { LogReplayView } from './log-replay.ts';
 import type { LogStreamView } from './log-stream-view.ts';
 import type { DagDatabasesView } from './dag-databases.ts';
 import type { BackupView, DiskView } from './disk-view.ts';
@@ -14,6 +16,7 @@ import type { Fraction, DisplayStatus } from './display-status.ts';
 import type { PendingOperationProgressView } from './pending-operation-progress.ts';
 import type { QuorumView, VoteView } from './quorum-view.ts';
 
+export type { BlockedView, LogReplayView };
 export type * from './quorum-view.ts';
 export type * from './disk-view.ts';
 export type * from './display-status.ts';
@@ -81,6 +84,8 @@ export interface NodeView {
   /** The name to draw, which is shortened if it is very long. */
   readonly name: string;
   readonly activity: NodeActivity;
+  /** The reason why this server cannot serve clients although it is running, if there is one. */
+  readonly blocked: BlockedView | null;
   readonly tone: DisplayStatus;
   readonly word: string;
   /** The label for a narrow node card. */
@@ -244,6 +249,8 @@ export interface Frame {
   readonly mail: MailView | null;
   /** The backup of the first mailbox database, or null if there is no such database. */
   readonly backup: BackupView | null;
+  /** The log replay that precedes the mount of that database, while it runs. */
+  readonly replay: LogReplayView | null;
   readonly publicNetwork: PublicNetworkView;
   readonly nodes: readonly NodeView[];
   /** Two sites, or none for a single-site cluster. */

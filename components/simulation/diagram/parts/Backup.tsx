@@ -5,6 +5,7 @@ import { Part } from './Part.tsx';
 import { Track } from './Track.tsx';
 
 const TAPE = 'M1 1h38v24H1zM12 7a4 4 0 1 0 .1 0H28a4 4 0 1 0 .1 0M9 25l3-5h16l3 5';
+const DATABASE = 'M-9-6a9 4 0 0 1 18 0V6a9 4 0 0 1-18 0zm0 0a9 4 0 0 0 18 0';
 /** The number of times that a block of data crosses the line during a backup or restore. */
 const TRIPS = 4;
 
@@ -17,7 +18,7 @@ export const Backup = memo(({ backup: { database, job, word } }: { backup: Backu
       <span class="backup-line">
         {job && (
           <Track class="steady" x={isRestore ? 1 - trip : trip} y={0}>
-            <path d={isRestore ? 'M-7 0 5-7V7z' : 'M7 0-5-7V7z'} />
+            <path class="database-block" d={DATABASE} />
           </Track>
         )}
       </span>

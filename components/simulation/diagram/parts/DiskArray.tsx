@@ -13,6 +13,37 @@ const DISK_NOTES: Readonly<Record<DiskView['holds'], readonly [string, string]>>
   data: ['the only copy', 'only copy'],
 };
 
+export function DiskPurpose({
+  disk: { letter, holds },
+}: {
+  readonly disk: DiskView;
+}): VNode | null {
+  const [full, short] = DISK_NOTES[holds];
+  return letter ? <Label full={full} short={short} /> : null;
+}
+
+interface ArrayTitleProps {
+  readonly storage: StorageView;
+  readonly isShared: boolean;
+  /** The name of the node that has reserved all the disks. */
+  readonly owner?: string | null;
+}
+
+export function ArrayTitle({ storage, isShared, owner }: ArrayTitleProps): VNode {
+  const hasFailed = storage.tone === 'failed';
+  return (
+    <Part id={storage.id} class="array-title">
+      <b>{isShared ? <Label full="Shared disk array" short="Shared disks" /> : 'Local disks'}</b>{' '}
+      {hasFailed && <i>✕ {storage.words[1]}</i>}
+      {!hasFailed && owner && (
+        <i>
+          <Label full={`Reserved by ${owner}`} short={`Owner: ${owner}`} />
+        </i>
+      )}
+    </Part>
+  );
+}
+
 interface DiskArrayProps {
   readonly storage: StorageView;
   readonly isShared: boolean;
@@ -32,30 +63,16 @@ export const DiskArray = memo(
       ({ holds, tone }) => !isSimple || holds !== 'quorum' || tone === 'failed',
     );
     const owners = new Set(disks.map(({ owner }) => (isShared ? owner : null)));
-    const [owner] = owners;
-    const hasFailed = storage.tone === 'failed';
+    const [owner = null] = owners;
     return (
       <div class="disk-array" data-tone={storage.tone}>
-        <Part id={storage.id} class="array-title">
-          <b>
-            {isShared ? <Label full="Shared disk array" short="Shared disks" /> : 'Local disks'}
-          </b>{' '}
-          {hasFailed && <i>✕ {storage.words[1]}</i>}
-          {!hasFailed && owners.size === 1 && owner && (
-            <i>
-              <Label full={`Reserved by ${owner}`} short={`Owner: ${owner}`} />
-            </i>
-          )}
-        </Part>
+        <ArrayTitle {...{ storage, isShared }} owner={owners.size === 1 ? owner : null} />
         {disks.map((disk) => {
           const isDatabase = disk.holds === 'database';
           const isRestoring = isDatabase && restored !== null;
           const isWitness = votes !== undefined && disk.holds === 'quorum';
-          const [full, short] =
-            isWitness && !votes[disk.id]
-              ? ['dynamic quorum', 'dynamic quorum']
-              : DISK_NOTES[disk.holds];
-          const purpose = disk.letter && <Label full={full} short={short} />;
+          const purpose =
+            isWitness && !votes[disk.id] ? 'dynamic quorum' : <DiskPurpose disk={disk} />;
           return (
             <Disk
               key={disk.id}

@@ -2,6 +2,7 @@ import type { VNode } from 'preact';
 import { capitalised } from '#model';
 import type { NodeView } from '#presentation';
 import type { DetailLevel } from '../diagram-props.ts';
+import { BlockedNode } from './Blocked.tsx';
 import { Checklist } from './Checklist.tsx';
 import { ResourceGroup } from './ResourceGroup.tsx';
 
@@ -30,7 +31,9 @@ export function NodeContents({ node, offset, ...options }: NodeContentsProps): V
     );
   return (
     <div class="node-contents">
-      {rows.length > 0 ? (
+      {node.blocked ? (
+        <BlockedNode node={node} />
+      ) : rows.length > 0 ? (
         <div class="resource-group" style={offset} data-moving={offset && true}>
           <ResourceGroup {...{ resources, rows, mail }} {...options} />
         </div>

@@ -2,6 +2,7 @@ import type { VNode } from 'preact';
 import { capitalised, describeCount } from '#model';
 import type { CopySideView, DisplayStatus, NodeView, StorageGroupCopyView } from '#presentation';
 import { memo } from '../memo.ts';
+import { BlockedLabel } from '../parts/Blocked.tsx';
 import { formatCount } from '../parts/format.ts';
 import { Label, Part } from '../parts/Part.tsx';
 import { Resource } from '../parts/Resource.tsx';
@@ -43,6 +44,7 @@ function Services({
 }: Pick<CopyColumnProps, 'side' | 'node' | 'isClustered'>): VNode {
   if (!node.hasPower) return <span class="node-note">No power</span>;
   const { role, replicationService } = side;
+  const blocked = node.blocked && <BlockedLabel {...node.blocked} />;
   const identity = node.rows.find(({ kind }) => kind === 'identity');
   const services = node.rows.find(({ kind }) => kind === 'services');
   const database = node.rows.find(({ kind }) => kind === 'database');
@@ -56,7 +58,7 @@ function Services({
   const store = services ?? (database && { id: database.id, tone: node.tone });
   return (
     <div class="copy-services">
-      {isClustered && clusterRow}
+      {isClustered ? (blocked ?? clusterRow) : role === 'former' && blocked}
       {role === 'active' && store && (
         <Resource
           {...store}

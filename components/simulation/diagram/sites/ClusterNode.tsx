@@ -92,9 +92,14 @@ function Timeouts({ timeouts, node }: Pick<ReplicasView, 'timeouts'> & { node: s
   );
 }
 
-/** A replica's role is shown inside its server, so the server is "up", not active or passive. */
-function headerOf({ replicas }: Frame, node: NodeView): NodeView {
-  return replicas && node.tone === 'online' ? { ...node, word: 'up', short: 'up' } : node;
+/**
+ * A server with replicas or database copies shows their roles inside, so it is "up", not active or
+ * passive. If it is blocked, only its title has room for the reason.
+ */
+function headerOf({ replicas, databases }: Frame, node: NodeView): NodeView {
+  if (node.tone !== 'online' || !(replicas ?? databases)) return node;
+  const word = node.blocked?.short ?? 'up';
+  return { ...node, word, short: word };
 }
 
 /** Draws a node with its cables, contents, vote and storage paths. */

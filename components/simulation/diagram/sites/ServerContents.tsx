@@ -4,6 +4,7 @@ import { capitalised } from '#model';
 import type { DagDatabasesView, NodeView, ReplicaView } from '#presentation';
 import { StateIcon } from '../StateIcon.tsx';
 import { memo } from '../memo.ts';
+import { BlockedLabel } from '../parts/Blocked.tsx';
 import { Part } from '../parts/Part.tsx';
 import { Resource } from '../parts/Resource.tsx';
 
@@ -84,11 +85,13 @@ export const Replica = memo(({ replica, isOffline }: ReplicaProps): VNode => {
 
 /** Draws a node's whole resource group as one row, where there is no room for its resources. */
 export function GroupSummary({ node, group }: { node: NodeView; group: string }): VNode {
-  const { mail, conditions, note } = node;
+  const { mail, conditions, note, blocked } = node;
   const activity = conditions.find(({ state }) => state === 'pending')?.activity;
   return (
     <div class="server-contents group-summary">
-      {mail && node.hasPower ? (
+      {blocked ? (
+        <BlockedLabel {...blocked} />
+      ) : mail && node.hasPower ? (
         <Resource id={group} label={capitalised(mail.word)} tone={mail.tone} done={mail.done} />
       ) : (
         <span class="node-note">{capitalised(activity ?? note)}</span>

@@ -11,6 +11,7 @@ import { NodeContents } from '../parts/NodeContents.tsx';
 import { Resource } from '../parts/Resource.tsx';
 import { Server } from '../parts/Server.tsx';
 import { StoragePaths } from '../parts/StoragePaths.tsx';
+import { LocalDisks } from './LocalDisks.tsx';
 import { StorageFooter } from './StorageFooter.tsx';
 
 function Disks({
@@ -37,6 +38,9 @@ function SingleServer({ frame, node }: { frame: Frame; node: NodeView }): VNode 
     ({ kind, tone }) =>
       kind === 'database' || kind === 'services' || (kind === 'identity' && tone === 'failed'),
   );
+  const [logs, database, ...others] = frame.storage.disks.toSorted(
+    (one, other) => Number(other.holds === 'logs') - Number(one.holds === 'logs'),
+  );
   return (
     <Server node={node} isOwner={frame.identity.isHeld} place={0}>
       <div class="local-hardware">
@@ -46,7 +50,11 @@ function SingleServer({ frame, node }: { frame: Frame; node: NodeView }): VNode 
           ))}
         </div>
         <StoragePaths paths={node.paths} signal={null} />
-        <Disks frame={frame} isSimple={false} />
+        {logs?.holds === 'logs' && database?.holds === 'database' && others.length === 0 ? (
+          <LocalDisks {...{ frame, logs, database }} />
+        ) : (
+          <Disks frame={frame} isSimple={false} />
+        )}
       </div>
     </Server>
   );

@@ -1,0 +1,82 @@
+import type { VNode } from 'preact';
+import { describeCount } from '#model';
+import type { DiskView, Frame, LogReplayView } from '#presentation';
+import { Disk } from '../parts/Disk.tsx';
+import { ArrayTitle, DiskPurpose } from '../parts/DiskArray.tsx';
+import { formatCount } from '../parts/format.ts';
+import { LogFile } from '../parts/LogFile.tsx';
+import { Label } from '../parts/Part.tsx';
+import { Track } from '../parts/Track.tsx';
+
+function ReplayArrow({ travelling, progress }: LogReplayView): VNode {
+  return (
+    <>
+      <b>replay</b>
+      <Track class="steady" x={progress} y={0}>
+        <g transform="translate(-21 -27)">
+          <LogFile file={travelling} />
+        </g>
+      </Track>
+    </>
+  );
+}
+
+function LogCount({ count, state }: { count: number; state: string }): VNode {
+  return (
+    <span class="log-count" data-count={count}>
+      <Label
+        full={`${describeCount(count, 'log')} ${state}`}
+        short={`${formatCount(count)} ${state}`}
+      />
+    </span>
+  );
+}
+
+function DatabaseDisk({ disk, frame }: { disk: DiskView; frame: Frame }): VNode {
+  const { backup, replay, service } = frame;
+  if (backup?.job?.kind === 'restore')
+    return (
+      <Disk disk={{ ...disk, tone: 'pending', word: 'restoring' }} filled={backup.job.progress} />
+    );
+  if (!replay)
+    return <Disk disk={disk} note={<DiskPurpose disk={disk} />} isServing={service === 'online'} />;
+  return (
+    <Disk
+      disk={{ ...disk, tone: disk.tone === 'online' ? 'pending' : disk.tone }}
+      note={<LogCount count={replay.replayed} state="replayed" />}
+      filled={replay.replayed / replay.total}
+    >
+      {replay.isFromBackup && <span class="restored-backup">restored backup</span>}
+    </Disk>
+  );
+}
+
+interface LocalDisksProps {
+  readonly frame: Frame;
+  readonly logs: DiskView;
+  readonly database: DiskView;
+}
+
+/** Draws a standalone server's two disks, and the logs that travel between them during replay. */
+export function LocalDisks({ frame, logs, database }: LocalDisksProps): VNode {
+  const { storage, replay } = frame;
+  return (
+    <div class="disk-array local-disks" data-tone={storage.tone}>
+      <ArrayTitle storage={storage} isShared={false} />
+      <Disk
+        disk={logs}
+        note={
+          replay ? (
+            <LogCount count={replay.total - replay.replayed} state="to replay" />
+          ) : (
+            <DiskPurpose disk={logs} />
+          )
+        }
+      />
+      <span class="replay-lane" data-term={replay ? 'log replay' : undefined}>
+        {replay && <ReplayArrow {...replay} />}
+      </span>
+      <DatabaseDisk disk={database} frame={frame} />
+    </div>
+  );
+}
