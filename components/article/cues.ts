@@ -13,7 +13,7 @@ interface PlacedCue {
   readonly block: Element;
   /** The element whose top edge has to pass the reading line. */
   readonly start: Element;
-  /** The explanation, if the cue is a quiz. It is open once the reader knows the answer. */
+  /** The explanation, if the cue is a quiz. The reader can open it without guessing. */
   readonly answer: HTMLDetailsElement | null;
 }
 
@@ -109,7 +109,7 @@ export function measureCurrentCue(): Cue | undefined {
     ({ index }) => (placed[index]?.start.getClientRects()[0]?.top ?? Infinity) / window.innerHeight,
   );
   const unanswered = placed
-    .filter(({ answer }) => answer?.open === false)
+    .filter(({ answer, block }) => answer?.open === false && !block.matches('[data-answered]'))
     .map(({ cue, block }) => ({
       cue,
       bottom: block.getBoundingClientRect().bottom / window.innerHeight,

@@ -1,7 +1,7 @@
 import type { ComponentChildren, VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import type { DisplayStatus } from '#presentation';
-import { StateIcon } from '../simulation/diagram/StateIcon.tsx';
+import { StatusBand } from '../widget-controls/StatusBand.tsx';
 
 interface FigureFrameProps {
   readonly id: string;
@@ -27,17 +27,11 @@ export function FigureFrame({
   useEffect(() => setReady(true), []);
   return (
     <section class="concept" data-widget={id} data-ready={String(ready)} aria-label={name}>
-      <div class="status" data-tone={tone} role="status">
-        <StateIcon tone={tone} />
-        <p>
-          <b>{headline}</b>
-        </p>
-        {total && (
-          <p class="outage">
-            <span>{total.label}</span> <b>{total.value}</b>
-          </p>
-        )}
-      </div>
+      <StatusBand
+        {...{ tone, headline }}
+        costs={total ? [{ name: 'outage', ...total }] : []}
+        isAnnounced
+      />
       <fieldset role="none" disabled={!ready}>
         {children}
       </fieldset>

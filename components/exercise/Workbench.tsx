@@ -1,6 +1,5 @@
 import type { VNode } from 'preact';
 import { describeDuration } from '#model';
-import { finalOutcomeOfRun } from '#presentation';
 import type { Frame, NarratedRun } from '#presentation';
 import {
   CHECKS,
@@ -22,10 +21,9 @@ interface HeadlineProps {
 
 /** Shows the service status. On a phone, where the brief scrolls away, it repeats the targets. */
 function Headline({ exercise, run, frame }: HeadlineProps): VNode {
-  const outage = Math.round(finalOutcomeOfRun(run).downtimeMs / 1_000) * 1_000;
   return (
     <div class="exercise-headline" tabIndex={-1}>
-      <StatusBar frame={frame} outage={outage} needsManualRecovery={false} />
+      <StatusBar run={run} frame={frame} hidesData />
       <p aria-hidden="true">
         <b>Targets</b> {exercise.targets.map(describeTarget).join(' · ')}
       </p>

@@ -5,8 +5,7 @@ import type { SimulationView } from '#stores';
 import { useStore } from '../use-store.ts';
 import type { RunViewProps } from '../simulation/player/RunView.tsx';
 import { InteractiveDiagram } from '../simulation/player/InteractiveDiagram.tsx';
-import { StatusBar, downtimeSoFar } from '../simulation/player/StatusBar.tsx';
-import { waitsForAdministrator } from '../simulation/player/current-run-queries.ts';
+import { StatusBar } from '../simulation/player/StatusBar.tsx';
 import { playbackCommandsFor } from '../simulation/player/playback-commands.ts';
 import {
   DowntimeBreakdown,
@@ -95,11 +94,7 @@ export function HomeDemo(props: HomeDemoProps): VNode {
   };
   return (
     <>
-      <StatusBar
-        frame={frame}
-        {...downtimeSoFar(view)}
-        needsManualRecovery={waitsForAdministrator(view)}
-      />
+      <StatusBar run={narratedRun} frame={frame} />
       <InteractiveDiagram
         frame={frame}
         detail={detail}

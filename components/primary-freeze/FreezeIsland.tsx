@@ -32,8 +32,8 @@ import { withNonBreakingUnits } from '../simulation/diagram/non-breaking-units.t
 import { FreezeDurationAxis } from './FreezeDurationAxis.tsx';
 import { DiagramWithDefinitions } from '../simulation/diagram/DiagramWithDefinitions.tsx';
 import { Diagram } from '../simulation/diagram/Diagram.tsx';
-import { ReplicaStatus } from '../simulation/player/ReplicaStatus.tsx';
-import type { FinalReplicaStatus } from '../simulation/player/ReplicaStatus.tsx';
+import { StatusBar } from '../simulation/player/StatusBar.tsx';
+import type { Status } from '../widget-controls/StatusBand.tsx';
 
 /** The default freeze is long enough for both the lease and the heartbeat threshold to expire. */
 const DEFAULT_FREEZE: Freeze = { target: 'machine', seconds: 25 };
@@ -135,12 +135,10 @@ function FreezeNarration({ thresholds, view, outcome }: FreezeNarrationProps): V
   );
 }
 
-const finalStatusOf = ({ kind, primary }: FreezeOutcome, group: string): FinalReplicaStatus => ({
+const finalStatusOf = ({ kind, primary }: FreezeOutcome, group: string): Status => ({
   tone: kind === 'moves' ? 'online' : 'pending',
-  label: [
-    OUTCOME_DESCRIPTIONS[kind](primary, group),
-    kind === 'pause' ? 'clients stay connected' : 'all clients are disconnected',
-  ],
+  headline: OUTCOME_DESCRIPTIONS[kind](primary, group),
+  detail: kind === 'pause' ? 'clients stay connected' : 'all clients are disconnected',
 });
 
 interface FreezeRunProps extends Pick<RunViewProps, 'simulation' | 'ready' | 'linkName'> {
@@ -156,10 +154,11 @@ function FreezeRun({ simulation, ready, linkName, thresholds }: FreezeRunProps):
     narratedRun.execution.run.actions.some(({ action }) => action.verb === 'set');
   return (
     <>
-      <ReplicaStatus
+      <StatusBar
+        run={narratedRun}
         frame={frame}
-        needsManualRecovery={false}
-        finalStatus={outcome && finalStatusOf(outcome, narratedRun.plan.subject.name)}
+        hidesData
+        status={outcome && finalStatusOf(outcome, narratedRun.plan.subject.name)}
       />
       <DiagramWithDefinitions frame={frame}>
         <Diagram frame={frame} detail="timeouts" />

@@ -2,15 +2,7 @@ import type { VNode } from 'preact';
 import type { Frame } from '#presentation';
 import { Diagram } from '../simulation/diagram/Diagram.tsx';
 import { StateIcon } from '../simulation/diagram/StateIcon.tsx';
-import { SERVICE_STATUS_LABELS } from '../simulation/player/service-status-labels.ts';
-
-function describeService({ replicas, databases, mail, identity, displayedService }: Frame): string {
-  const service = mail ? 'Mail' : identity.name;
-  return (
-    (replicas ?? databases)?.status[0] ??
-    `${service} is ${SERVICE_STATUS_LABELS[displayedService].label}`
-  );
-}
+import { serviceStatusOf } from '../simulation/player/service-status-labels.ts';
 
 interface StaticClusterDiagramProps {
   readonly frame: Frame;
@@ -26,12 +18,12 @@ export function StaticClusterDiagram({
   time,
   showsTimeouts = true,
 }: StaticClusterDiagramProps): VNode {
-  const { tone } = frame.databases ?? SERVICE_STATUS_LABELS[frame.displayedService];
+  const { tone, headline } = serviceStatusOf(frame);
   return (
     <div class="static-diagram">
       <div class="static-status" data-tone={tone}>
         <StateIcon tone={tone} />
-        <b>{describeService(frame)}</b> {time}
+        <b>{headline}</b> {time}
       </div>
       <Diagram
         frame={frame}

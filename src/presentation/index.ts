@@ -69,6 +69,8 @@ export {
   describeFrame,
   describeOutdatedNodes,
 } from './describe-frame.ts';
+export { runCostsAt } from './run-costs.ts';
+export type { DataCost, RunCosts } from './run-costs.ts';
 export { describeLoss } from './describe-loss.ts';
 export { describeOutcome } from './describe-outcome.ts';
 export { describeElapsedTime } from './elapsed-time.ts';

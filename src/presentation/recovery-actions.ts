@@ -37,6 +37,9 @@ const MAX_EVENTS = 500;
 /** The limit on simulated events per search: ten times the 99th percentile for multiple faults. */
 const MAX_EFFORT = 5_000;
 
+/** Matches the actions on hardware, which the model carries out at once. */
+const REPAIR_ACTION = /^(?:repair|mend) /;
+
 /** A sequence of actions that restored the service when simulated, with its time and data loss. */
 export interface Recovery extends RecoveryTimeAndLoss {
   readonly actions: readonly [ActionButton, ...ActionButton[]];
@@ -194,6 +197,7 @@ class RecoverySearch {
       actions: [first, ...rest],
       takesMs: Math.max(0, at - start.at - ACTION_DELAY),
       loss: { ...dataLostInEvents(events, Math.max(0, messages)), logs: Math.max(0, logs) },
+      needsRepair: [first, ...rest].some(({ action }) => REPAIR_ACTION.test(action)),
       waitsForRetry: events.some(({ kind }) => kind === 'resource-retried'),
     };
   }
@@ -252,9 +256,10 @@ export function describeRecovery(recovery: Recovery): string {
 }
 
 /** States a recovery's cost briefly enough for a button, such as `Takes 2 min, loses 1 message`. */
-export function summariseRecoveryCost({ actions, takesMs, loss }: Recovery): string {
+export function summariseRecoveryCost({ actions, takesMs, loss, needsRepair }: Recovery): string {
   const lost = describeRecoveryLoss(loss);
   const time = takesMs < 1_000 ? 'under 1 s' : describeDuration(takesMs);
-  const subject = actions.length > 1 ? `First of ${actions.length} actions:` : 'Takes';
-  return `${subject} ${time}, ${lost ? `loses ${lost}` : 'no data loss'}`;
+  const single = needsRepair ? `Online ${time} after the repair` : `Takes ${time}`;
+  const several = `First of ${actions.length} actions: ${time}${needsRepair ? ' + repair' : ''}`;
+  return `${actions.length > 1 ? several : single}, ${lost ? `loses ${lost}` : 'no data loss'}`;
 }

@@ -18,6 +18,8 @@ export interface RecoveryTimeAndLoss {
   readonly loss: RecoveryLoss;
   /** True if the cluster finishes the recovery at its next automatic retry. */
   readonly waitsForRetry?: boolean;
+  /** True if hardware must be repaired. That time is unknown, so `takesMs` leaves it out. */
+  readonly needsRepair?: boolean;
 }
 
 /**
@@ -102,11 +104,12 @@ export function describeRecoveryCost({
   takesMs,
   loss,
   waitsForRetry,
+  needsRepair,
 }: RecoveryTimeAndLoss): string {
   const lost = describeRecoveryLoss(loss);
   // The time is approximate because it depends on how soon each action follows the previous one.
   const time = takesMs < 1_000 ? 'less than 1 s' : `about ${describeDuration(takesMs)}`;
   const lossClause = lost ? `, and you permanently lose ${lost}` : ' and causes no data loss';
   const removed = loss.copies === 1 ? 'one database copy' : `${loss.copies} database copies`;
-  return `Recovery takes ${time}${waitsForRetry ? ' (including the wait for an automatic retry)' : ''}${lossClause}.${loss.copies > 0 ? ` Redundancy is reduced by ${removed}.` : ''}`;
+  return `Recovery takes ${time}${needsRepair ? ' after the repair' : ''}${waitsForRetry ? ' (including the wait for an automatic retry)' : ''}${lossClause}.${loss.copies > 0 ? ` Redundancy is reduced by ${removed}.` : ''}`;
 }

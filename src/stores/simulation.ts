@@ -42,16 +42,13 @@ export function createSimulation(scenario: Scenario, frames?: FrameScheduler): S
     const from = exactCursor !== null && Math.floor(exactCursor) === cursor ? exactCursor : cursor;
     const nextDecision = narratedRun.timeline.moments.find(({ at, asks }) => asks && at > cursor);
     const guess = quizAnswerStore.$guess.get();
-    const end =
-      guess?.isPending && guess.pausesAtResult
-        ? guess.resultAt
-        : (nextDecision?.at ?? narratedRun.end);
+    const end = guess?.isPending ? guess.resultAt : (nextDecision?.at ?? narratedRun.end);
     const speed = $speed.get();
     // A quiz plays faster until its result, unless the reader has chosen a speed.
     const isQuiz = guess?.isPending && speed === 'reading';
     const factor = isQuiz ? playbackSpeedFactorForQuiz(narratedRun, guess.resultAt) : 1;
     const next = from + elapsedMs * factor * playbackSpeedAtTime(speed, narratedRun, cursor);
-    exactCursor = Math.min(next, isQuiz ? guess.resultAt : end);
+    exactCursor = Math.min(next, end);
     if (Math.floor(exactCursor) !== cursor) show(exactCursor);
     return exactCursor < end;
   }, frames);

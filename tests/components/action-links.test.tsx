@@ -5,7 +5,6 @@ import { loadScenario } from '#authoring';
 import { packScenario } from '#model';
 import { $article } from '#components/article/article-store.ts';
 import { INITIAL_ARTICLE_STATE } from '#components/article/stage-rules.ts';
-import { guessLabelOf } from '#components/simulation/page/quizzes.ts';
 import { SimulationIsland } from '#components/simulation/player/SimulationIsland.tsx';
 
 const packed = packScenario(loadScenario('scc-two-nodes'));
@@ -13,9 +12,11 @@ const packed = packScenario(loadScenario('scc-two-nodes'));
 const ARTICLE = `
   <a id="plug" data-in="test" data-do="power-off NODE1" href="#presentation">pull the plug</a>
   <a id="move" data-in="test" data-do="move EXMBX NODE2" href="#presentation">move it</a>
-  <div class="predict">
+  <div class="predict" data-answer="1">
     <a class="guess" data-in="test" data-do="move EXMBX NODE2" data-try="planned-move" href="#presentation">see it</a>
-    <details id="why" data-in="test" data-explains="planned-move"><b>24 s.</b><i class="guess-feedback"></i></details>
+    <a class="guess" data-in="test" data-do="move EXMBX NODE2" data-try="planned-move" href="#presentation">24 s</a>
+    <details id="why" data-in="test"><span class="quiz-reason">The reason.</span></details>
+    <span aria-live="polite"></span>
   </div>
   <a class="parameter" data-in="test" data-turns="missedHeartbeatsUntilNodeDown" data-choices="6=6,10=10"
     href="/parameters/">6</a>`;
@@ -153,23 +154,23 @@ test('clicking the same simulation link again resumes the paused run', async () 
   expect(dataset['playing']).toBe('true');
 });
 
-test('selecting a quiz answer starts the run and reveals the correct answer', async () => {
+test('with reduced motion, a quiz answer shows the result in the player at once', async () => {
   await openArticle();
-  const answerDetails = find('#why') as HTMLDetailsElement;
-  expect(answerDetails.open).toBe(false);
   await click(inlineButton('see it'));
-  expect(answerDetails.open).toBe(true);
-  expect(answerDetails.textContent).toBe('24 s.You answered: see it.');
-  expect(inlineButton('see it').dataset['verdict']).toBe('Your guess');
-  expect(narrationText()).toContain('You move EXMBX');
+  expect(narrationText()).toMatch(/see it.+24\ss.*The reason\./);
+  expect(find('[data-simulation]').dataset['owner']).toBe('NODE2');
+  expect(inlineButton('24 s').dataset['correct']).toBe('');
+  expect(find('#why').hasAttribute('open')).toBe(false);
 });
 
-test('the timeline quotes a guess in full or not at all', () => {
-  const short = 'It fails over to NODE2';
-  const long = 'After about 30 seconds, with all 11 logs';
-  expect(guessLabelOf(short, 'Incorrect')).toBe(`Incorrect guess: ${short}`);
-  expect(guessLabelOf(long)).toBe('Your guess is marked in the question');
-  expect(guessLabelOf(long, 'Incorrect')).toBe('Your guess is incorrect');
+test('a quiz whose run is abandoned marks and announces the answer itself', async () => {
+  isMotionReduced = false;
+  await openArticle();
+  await click(inlineButton('see it'));
+  expect(document.querySelector('[data-correct]')).toBeNull();
+  await click(playbackButton('Reset'));
+  expect(inlineButton('24 s').dataset['correct']).toBe('');
+  expect(find('.predict [aria-live]').textContent).toMatch(/see it.+24 s.+The reason\./);
 });
 
 const NAMED_STATE = '#run=scc-two-nodes@1;at=75000;do=60201:power-off+NODE1';

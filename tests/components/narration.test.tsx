@@ -69,6 +69,16 @@ test('the recovery button states the data that the recovery loses', () => {
   );
 });
 
+test('the recovery button does not count a repair as part of the time that it states', () => {
+  const simulation = createTestSimulation();
+  simulation.act('fail array');
+  simulation.seek(Number.MAX_SAFE_INTEGER);
+  renderNarration(simulation);
+  expect(document.querySelector('.main-action small')?.textContent).toContain(
+    '35 s after the repair',
+  );
+});
+
 test.each([
   ['a quiz', true, 'reading', false],
   ['30× speed', false, 30, false],
@@ -78,7 +88,7 @@ test.each([
   (_, isQuiz, speed, isShown) => {
     const simulation = createTestSimulation();
     simulation.act('power-off NODE1');
-    if (isQuiz) simulation.pinGuess('5 s');
+    if (isQuiz) simulation.pinGuess({ choice: '5 s', correctAnswer: '45 s', explanation: '' });
     simulation.setSpeed(speed);
     simulation.play();
     const why = simulation.$view.get().frame.moment?.why ?? 'no event';

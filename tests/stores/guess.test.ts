@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import type { GuessDetails } from '../../src/stores/quiz-answer.ts';
+import type { Guess } from '../../src/stores/quiz-answer.ts';
 import { createTestSimulation } from './support/simulation.ts';
 
-function startQuiz(scenario: string, run: string, details?: GuessDetails) {
+function startQuiz(scenario: string, run: string, details?: Partial<Guess>) {
   const simulation = createTestSimulation(scenario);
   simulation.playScriptedRun(run);
-  simulation.pinGuess('Your guess', details);
+  simulation.pinGuess({ choice: 'A', correctAnswer: 'B', explanation: '', ...details });
   simulation.play();
   return simulation;
 }
@@ -13,13 +13,11 @@ function startQuiz(scenario: string, run: string, details?: GuessDetails) {
 test.each([
   ['scc-two-nodes', 'pull-the-plug'],
   ['one-server', 'lose-the-database-disk'],
-])('a quiz about %s reaches its result in about ten seconds, when service returns', (id, run) => {
-  const { $guess, $view, frames } = startQuiz(id, run);
+])('a quiz about %s stops at the end of its run after about ten seconds', (id, run) => {
+  const { $guess, $view, $playing, frames } = startQuiz(id, run);
   let elapsed = 0;
-  for (; $guess.get()?.isPending && elapsed < 20_000; elapsed += 50) {
-    expect($view.get().frame.service).not.toBe('online');
-    frames.paint(50);
-  }
+  for (; $guess.get()?.isPending && elapsed < 20_000; elapsed += 50) frames.paint(50);
+  expect([$view.get().cursor, $playing.get()]).toEqual([$view.get().narratedRun.end, false]);
   expect($view.get().frame.service).toBe('online');
   expect(elapsed).toBeGreaterThan(7_000);
   expect(elapsed).toBeLessThan(12_000);
@@ -39,11 +37,6 @@ test('a quiz about a given time pauses at that time, before later events change 
   expect([$guess.get()?.isPending, $playing.get()]).toEqual([false, false]);
   expect(cursor - (narratedRun.firstActionAt ?? 0)).toBe(1_000);
   expect(frame.copy).toMatchObject({ toCopy: 0, atRisk: 1 });
-});
-
-test('skipping to the result of a failover shows the end of the run', () => {
-  const { $guess, $view } = startQuiz('scc-two-nodes', 'pull-the-plug');
-  expect($guess.get()?.skipTo).toBe($view.get().narratedRun.end);
 });
 
 test('pausing keeps a guess pending, and Reset clears it', () => {

@@ -1,147 +1,125 @@
-import { computed } from 'nanostores';
-import type { SimulationStore } from '#stores';
+import type { QuizAnswer, SimulationStore } from '#stores';
 import { copyText } from '../../clipboard.ts';
 import { replaceUrlFragment } from '../../article/url-fragment.ts';
 import { prefersReducedMotion } from '../../reduced-motion.ts';
-import { hasChangedParameters } from '../player/current-run-queries.ts';
-import { $quizResult } from '../../article/detour.ts';
+import { describeQuizResult, spokenQuizResult } from '../player/quiz-result.ts';
 
-/** Labels a quiz answer as the reader's guess, the correct answer, both or neither. */
-function markQuizAnswer(button: HTMLElement, isGuess: boolean, isCorrect: boolean): void {
-  button.ariaPressed = String(isGuess);
-  button.toggleAttribute('data-correct', isCorrect);
-  if (isGuess) button.dataset['verdict'] = isCorrect ? 'Correct guess' : 'Your guess';
-  else if (isCorrect) button.dataset['verdict'] = 'Correct';
-  else delete button.dataset['verdict'];
+const textOf = (element: Element | null | undefined): string => element?.textContent.trim() ?? '';
+
+const answersOf = (question: Element): readonly HTMLElement[] => [
+  ...question.querySelectorAll<HTMLElement>('.guess'),
+];
+
+const correctAnswerOf = (question: HTMLElement): HTMLElement | undefined =>
+  answersOf(question)[Number(question.dataset['answer'])];
+
+/** Labels the reader's guess in its question and, once it is revealed, the correct answer. */
+function markAnswers(question: HTMLElement, guess: HTMLElement): void {
+  const correctAnswer = question.dataset['revealed'] && correctAnswerOf(question);
+  for (const button of answersOf(question)) {
+    const [isGuess, isCorrect] = [button === guess, button === correctAnswer];
+    button.ariaPressed = String(isGuess);
+    button.toggleAttribute('data-correct', isCorrect);
+    if (isGuess) button.dataset['verdict'] = isCorrect ? 'Correct guess' : 'Your guess';
+    else if (isCorrect) button.dataset['verdict'] = 'Correct';
+    else delete button.dataset['verdict'];
+  }
 }
 
-const textOf = (button: Element): string => button.textContent.trim();
-
-/** The longest answer that fits in the timeline's label on a phone, in characters. */
-const MAX_QUOTED_LENGTH = 24;
-
-/**
- * Returns the timeline's label for a guess. A long answer is left out, because its first words
- * could equally belong to another answer.
- */
-export function guessLabelOf(answer: string, verdict?: 'Correct' | 'Incorrect'): string {
-  if (answer.length <= MAX_QUOTED_LENGTH) return `${verdict ?? 'Your'} guess: ${answer}`;
-  return `Your guess is ${verdict?.toLowerCase() ?? 'marked in the question'}`;
-}
-
-/**
- * Shows a guess in its quiz question, with or without the result. The explanation is laid out in
- * both cases, so that revealing it moves nothing. Returns true if the guess is correct.
- */
-function showGuess(question: HTMLElement, guess: HTMLElement, isRevealed: boolean): boolean {
-  const [correctAnswer, feedback] = question.querySelectorAll('details :is(b, .guess-feedback)');
-  const isCorrect = (button: Element): boolean =>
-    correctAnswer?.textContent === `${textOf(button)}.`;
-  for (const answerButton of question.querySelectorAll<HTMLElement>('.guess'))
-    markQuizAnswer(answerButton, answerButton === guess, isRevealed && isCorrect(answerButton));
-  question.dataset['answered'] = 'true';
-  if (isRevealed) question.dataset['revealed'] = 'true';
-  question.querySelector('details')?.toggleAttribute('open', true);
-  question.querySelector('.question-link')?.removeAttribute('hidden');
-  const waitNotice = question.querySelector('.quiz-wait');
-  if (isRevealed && waitNotice?.contains(document.activeElement))
-    question.querySelector<HTMLElement>('[aria-live]')?.focus({ preventScroll: true });
-  waitNotice?.toggleAttribute('hidden', isRevealed);
-  // Writing the text again when it becomes visible makes screen readers announce the result.
-  feedback?.replaceChildren(
-    isCorrect(guess) ? 'Your answer is correct.' : `You answered: ${textOf(guess)}.`,
-  );
-  $quizResult.set(null);
-  if (isRevealed) $quizResult.set(question.querySelector('.quiz-result'));
-  return isCorrect(guess);
-}
-
-/** Returns the outage duration that an answer predicts, if it names one. */
-function downtimeOf(guess: HTMLElement): number | undefined {
-  const { children = [], dataset } = guess.parentElement ?? {};
-  const downtime = dataset?.['downtimes']?.split(',')[[...children].indexOf(guess)];
-  return downtime ? Number(downtime) : undefined;
+/** Passes a guess to the simulation, with everything that the player needs to show the result. */
+function pinGuess(simulation: SimulationStore, question: HTMLElement, guess: HTMLElement): void {
+  const { questionTime, downtimes = '' } = question.dataset;
+  const downtime = downtimes.split(',')[answersOf(question).indexOf(guess)];
+  simulation.pinGuess({
+    choice: textOf(guess),
+    correctAnswer: textOf(correctAnswerOf(question)),
+    explanation: textOf(question.querySelector('.quiz-reason')),
+    downtime: downtime ? Number(downtime) : undefined,
+    questionTime: questionTime ? Number(questionTime) : undefined,
+  });
 }
 
 async function copyQuestionLink(link: HTMLAnchorElement): Promise<void> {
   if (await copyText(replaceUrlFragment(link.hash))) link.textContent = 'Link copied';
 }
 
+/** A question whose run has not reached the result. */
+interface OpenQuestion {
+  readonly question: HTMLElement;
+  readonly guess: HTMLElement;
+  readonly answer: QuizAnswer;
+}
+
 interface Quizzes {
   /** Records a guess. Call it after starting the button's run. Ignores other buttons. */
   readonly answer: (button: HTMLElement) => void;
+  /** Opens the explanation in the text if the player has yet to show it. */
+  readonly explainInText: () => void;
   readonly disconnect: () => void;
 }
 
 /**
- * Connects the quiz questions about a simulation to that simulation. A question reveals its result
- * when the run reaches it, or as soon as the run is interrupted.
+ * Connects the quiz questions about a simulation to that simulation. The player shows the result
+ * when the run reaches it. The question marks its correct answer then, or when the run is abandoned.
  */
 export function connectQuizzes(id: string, simulation: SimulationStore): Quizzes {
-  const { $view, $guess, $playing } = simulation;
-  const explanationSelector = `[data-explains][data-in="${CSS.escape(id)}"]`;
-  const revealedQuestions = new Set<Element>();
+  const { $guess, $playing } = simulation;
   const listeners = new AbortController();
   const { signal } = listeners;
-  let pendingGuess: { readonly question: HTMLElement; readonly guess: HTMLElement } | null = null;
+  let open: OpenQuestion | null = null;
 
   const reveal = (): void => {
-    if (!pendingGuess) return;
-    const { question, guess } = pendingGuess;
-    pendingGuess = null;
-    revealedQuestions.add(question);
-    const verdict = showGuess(question, guess, true) ? 'Correct' : 'Incorrect';
-    // The correct answer applies only to the original parameter values.
-    simulation.revealResult(
-      hasChangedParameters(simulation) ? undefined : guessLabelOf(textOf(guess), verdict),
-    );
+    if (!open) return;
+    open.question.dataset['revealed'] = 'true';
+    markAnswers(open.question, open.guess);
+    open = null;
+  };
+  /** The player will not announce the result of an abandoned run, so the question does. */
+  const abandon = (): void => {
+    open?.question
+      .querySelector('[aria-live]')
+      ?.replaceChildren(spokenQuizResult(describeQuizResult(open.answer, false)));
+    reveal();
   };
   const answer = (guess: HTMLElement): void => {
     const question = guess.closest<HTMLElement>('.predict');
     if (!question) return;
-    if (pendingGuess?.question !== question) reveal();
-    const isAnswerVisible = !pendingGuess && question.querySelector('details[open]') !== null;
-    pendingGuess = { question, guess };
-    const { questionTime } = question.dataset;
-    simulation.pinGuess(guessLabelOf(textOf(guess)), {
-      downtime: downtimeOf(guess),
-      questionTime: questionTime ? Number(questionTime) : undefined,
-    });
-    if (isAnswerVisible || revealedQuestions.has(question) || prefersReducedMotion()) reveal();
-    else if (pendingGuess) showGuess(question, guess, false);
-  };
-  const revealIfStopped = (): void => {
-    if (!$playing.get()) reveal();
+    if (open?.question !== question) abandon();
+    open = null;
+    question.dataset['answered'] = 'true';
+    question.querySelector('.question-link')?.removeAttribute('hidden');
+    markAnswers(question, guess);
+    pinGuess(simulation, question, guess);
+    const pinned = $guess.get();
+    if (!pinned) return;
+    open = { question, guess, answer: pinned };
+    if (prefersReducedMotion() || !pinned.isPending) simulation.seek(pinned.resultAt);
+    if (!pinned.isPending) reveal();
   };
   const handleClick = (event: Event): void => {
-    const target = event.target as Element;
-    if (!target.closest(explanationSelector)) return;
-    if (target.matches('.quiz-wait button')) simulation.seek($guess.get()?.skipTo ?? 0);
-    if (!target.matches('.question-link')) return;
+    const target = event.target as HTMLAnchorElement;
+    if (!target.matches(`[data-in="${CSS.escape(id)}"] > .question-link`)) return;
     event.preventDefault();
-    void copyQuestionLink(target as HTMLAnchorElement);
+    void copyQuestionLink(target);
   };
 
   document.addEventListener('click', handleClick, { signal });
   // Pausing does not reveal the result, but scrolling while paused does.
-  document.addEventListener('scroll', revealIfStopped, { passive: true, signal });
-  const subscriptions = [
-    $guess.listen((guess) => guess?.isPending || reveal()),
-    computed($view, () => hasChangedParameters(simulation)).listen((isChanged) => {
-      const notes = document.querySelectorAll<HTMLElement>(`${explanationSelector} .as-written`);
-      for (const note of notes) note.hidden = !isChanged;
-    }),
-    $view.listen(() => {
-      // If the focus is outside the player, the page has moved the playback position.
-      if (pendingGuess && !document.activeElement?.closest('.simulation')) revealIfStopped();
-    }),
-  ];
+  document.addEventListener('scroll', () => $playing.get() || abandon(), { passive: true, signal });
+  const unsubscribe = $guess.listen((guess) => {
+    if (!guess) abandon();
+    else if (!guess.isPending) reveal();
+  });
   return {
     answer,
+    explainInText() {
+      open?.question.querySelector('details')?.toggleAttribute('open', true);
+      abandon();
+    },
     disconnect() {
-      reveal();
+      abandon();
       listeners.abort();
-      for (const unsubscribe of subscriptions) unsubscribe();
+      unsubscribe();
     },
   };
 }

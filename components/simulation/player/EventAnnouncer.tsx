@@ -1,41 +1,47 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { VNode } from 'preact';
-import { describeElapsedTime } from '#presentation';
-import type { SimulationView } from '#stores';
+import { describeElapsedTime, describeRecovery } from '#presentation';
+import type { SimulationStore } from '#stores';
+import { pendingRecoveryOf } from './current-run-queries.ts';
+import { quizResultOnDisplay, spokenQuizResult } from './quiz-result.ts';
 
 /** The minimum time between announcements, so that a screen reader can keep up. */
 const MIN_ANNOUNCEMENT_GAP_MS = 2_000;
 
-/** Describes the current event, or the reason why an action was refused. */
-function announcementFor({ refusal, frame: { moment }, narratedRun }: SimulationView): string {
+function describeMoment(simulation: SimulationStore): string {
+  const { refusal, frame, narratedRun } = simulation.$view.get();
+  const { moment } = frame;
+  const result = quizResultOnDisplay(simulation);
+  if (result) return spokenQuizResult(result);
   if (refusal || !moment) return refusal;
-  return `${describeElapsedTime(moment.happened, narratedRun.firstActionAt ?? 0)}. ${moment.text}. ${moment.why}`;
+  const headline = `${describeElapsedTime(moment.happened, narratedRun.firstActionAt ?? 0)}. ${moment.text}.`;
+  return simulation.$playing.get() ? headline : `${headline} ${moment.why}`;
 }
 
-interface AnnouncerProps {
-  readonly view: SimulationView;
-  /** Text to announce instead of the current event. */
-  readonly overrideText?: string;
+/** Returns the headline during playback. A pause adds the explanation and any action to take. */
+export function announcementOf(simulation: SimulationStore): string {
+  const recovery = !simulation.$playing.get() && pendingRecoveryOf(simulation.$view.get());
+  return describeMoment(simulation) + (recovery ? ` ${describeRecovery(recovery)}` : '');
 }
 
-/** Announces each new event once to screen readers, through a polite live region. */
-export function EventAnnouncer({ view, overrideText = '' }: AnnouncerProps): VNode {
-  const [text, setText] = useState('');
+/** Announces each new text once to screen readers, through a polite live region. */
+export function EventAnnouncer({ text }: { readonly text: string }): VNode {
+  const [spoken, setSpoken] = useState('');
   const latest = useRef('');
   const timer = useRef(0);
-  latest.current = overrideText || announcementFor(view);
+  latest.current = text;
   useEffect(() => {
-    if (timer.current !== 0 || latest.current === text) return;
+    if (timer.current !== 0 || text === spoken) return;
     const announce = (): void => {
       timer.current = 0;
-      setText(latest.current);
+      setSpoken(latest.current);
     };
-    timer.current = window.setTimeout(announce, text === '' ? 100 : MIN_ANNOUNCEMENT_GAP_MS);
-  }, [view, overrideText, text]);
+    timer.current = window.setTimeout(announce, spoken === '' ? 100 : MIN_ANNOUNCEMENT_GAP_MS);
+  }, [text, spoken]);
   useEffect(() => () => window.clearTimeout(timer.current), []);
   return (
     <p class="visually-hidden" role="status">
-      {text}
+      {spoken}
     </p>
   );
 }

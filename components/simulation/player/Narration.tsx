@@ -7,18 +7,21 @@ import { Popover } from '../../widget-controls/Popover.tsx';
 import { withNonBreakingUnits } from '../diagram/non-breaking-units.ts';
 import { CauseChain } from './CauseChain.tsx';
 import { DowntimeBreakdown } from './DowntimeBreakdown.tsx';
+import { Explanation } from './Explanation.tsx';
 import { StartPrompt } from './StartPrompt.tsx';
 import { SuggestedActions } from './SuggestedActions.tsx';
 import { WaitProgress } from './WaitProgress.tsx';
 import type { PlayerCommands } from './commands.ts';
 import { pendingRecoveryOf } from './current-run-queries.ts';
 import type { MenuState } from './panel-state.ts';
+import type { QuizResult } from './quiz-result.ts';
 import type { SuggestedAction } from './suggested-actions.ts';
 
 interface NarrationProps {
   readonly view: SimulationView;
   /** The article's question, shown before the first action. */
   readonly question: string | undefined;
+  readonly quizResult: QuizResult | null;
   readonly stepLabel: string;
   /** True while playback is too fast for the reader to read more than the headlines. */
   readonly isFast: boolean;
@@ -92,7 +95,7 @@ function CurrentEvent(props: EventProps): VNode {
       {isBrief ? (
         <p class="pause-hint">Pause or step to read the explanation.</p>
       ) : (
-        <p class="explanation">{withNonBreakingUnits(event.why)}</p>
+        <Explanation text={event.why} />
       )}
       <SuggestedActions actions={decisions} />
       {!hasDecision &&
@@ -106,10 +109,32 @@ function CurrentEvent(props: EventProps): VNode {
   );
 }
 
-/** Shows the current event, the reason why an action was refused, or the start prompt. */
+/** Shows the reader's guess, the answer and the explanation below the frame that proves them. */
+function Answer(props: NarrationProps & { readonly result: QuizResult }): VNode {
+  const { view, result, suggestions } = props;
+  const decisions = suggestions.filter(({ isDecision }) => isDecision);
+  const hasDecision = decisions.length > 0;
+  const breakdown =
+    result.isAboutDowntime && outageBreakdownOf(view.narratedRun.timeline, breakdownTimeOf(view));
+  return (
+    <div class="narration quiz-answer" data-shows={hasDecision ? 'decision' : 'event'}>
+      <div class="event-header">
+        <span class="step-label">{result.verdict}</span>
+        <SuggestedActions actions={suggestions.filter(({ isDecision }) => !isDecision)} />
+      </div>
+      <p class="headline">{withNonBreakingUnits(result.headline)}</p>
+      <Explanation text={result.explanation} />
+      <SuggestedActions actions={decisions} />
+      {!hasDecision && breakdown && <DowntimeBreakdown breakdown={breakdown} />}
+    </div>
+  );
+}
+
+/** Shows the current event, a quiz result, the reason why an action was refused, or the start prompt. */
 export function Narration(props: NarrationProps): VNode {
-  const { view, question, suggestions, commands } = props;
+  const { view, question, quizResult, suggestions, commands } = props;
   const { frame, narratedRun, refusal } = view;
+  if (quizResult) return <Answer {...props} result={quizResult} />;
   if (frame.moment && !refusal) return <CurrentEvent {...props} event={frame.moment} />;
   return (
     <div class="narration" data-shows={refusal ? 'refusal' : 'prompt'}>

@@ -10,13 +10,14 @@ import { InteractiveDiagram } from './InteractiveDiagram.tsx';
 import { Narration } from './Narration.tsx';
 import { PlayerToolbar } from './PlayerToolbar.tsx';
 import { SpeedSelect } from './SpeedSelect.tsx';
-import { StatusBar, downtimeSoFar } from './StatusBar.tsx';
+import { StatusBar } from './StatusBar.tsx';
 import { Timeline } from './Timeline.tsx';
 import type { PlayerCommands } from './commands.ts';
 import { waitsForAdministrator } from './current-run-queries.ts';
 import { useEventCounts } from './event-counts.ts';
 import { useEventLog, useMenu } from './panel-state.ts';
 import { playbackCommandsFor } from './playback-commands.ts';
+import { quizResultOnDisplay } from './quiz-result.ts';
 import { suggestedActionsFor } from './suggested-actions.ts';
 import type { SuggestedAction } from './suggested-actions.ts';
 import { formatStepLabel, timelineStepsOf } from './timeline-step-labels.ts';
@@ -59,7 +60,7 @@ export function RunView(props: RunViewProps): VNode {
   const isFast = isPlaying && (speed === 'reading' ? guess?.isPending === true : speed > 1);
   return (
     <>
-      <StatusBar frame={frame} {...downtimeSoFar(view)} needsManualRecovery={needsManualRecovery} />
+      <StatusBar run={narratedRun} frame={frame} />
       {props.diagram ?? (
         <InteractiveDiagram
           {...{ frame, detail }}
@@ -74,6 +75,7 @@ export function RunView(props: RunViewProps): VNode {
       )}
       <Narration
         {...{ view, question, stepLabel, isFast, commands, menu }}
+        quizResult={quizResultOnDisplay(simulation)}
         suggestions={suggestedActionsFor(props)}
       />
       <div class="controls">

@@ -7,7 +7,7 @@ import type { SimulationStore, SimulationView } from '#stores';
 import { useStore } from '../../use-store.ts';
 import { playerStyles } from './styles.ts';
 import { adoptStyles } from '../../adopt-styles.ts';
-import { EventAnnouncer } from './EventAnnouncer.tsx';
+import { EventAnnouncer, announcementOf } from './EventAnnouncer.tsx';
 import { RunComparison, summaryOf } from './RunComparison.tsx';
 import { RunView } from './RunView.tsx';
 import type { RunViewProps } from './RunView.tsx';
@@ -16,6 +16,7 @@ import { connectArticleTextToSimulation } from '../page/connect-article-text.ts'
 import type { SuggestedAction } from './suggested-actions.ts';
 import { createPlayerCommands } from './commands.ts';
 import type { PlayerCommands } from './commands.ts';
+import { usePauseOutOfSight } from './pause-out-of-sight.ts';
 import { useFocusRecovery } from './focus-recovery.ts';
 import { openRunOnUrlChange } from '../page/open-run-from-url.ts';
 import { scrollToPlayer } from '../../article/scroll-to-player.ts';
@@ -104,6 +105,11 @@ export function SimulationPlayer(props: CustomPlayerProps): VNode {
   const playing = useStore(simulation.$playing);
   const comparisonView = useStore(comparison.$view);
   const isComparing = comparisonView !== null;
+  const isInUse = usePauseOutOfSight(id, root, simulation, comparison);
+  const announcement = (): string =>
+    comparisonView
+      ? summaryOf(comparisonView)
+      : announcementFor?.(view) || announcementOf(simulation);
   // The comparison view is shorter than the single-run view, so after a switch it could end up
   // above the viewport.
   useEffect(() => {
@@ -138,10 +144,7 @@ export function SimulationPlayer(props: CustomPlayerProps): VNode {
         })
       )}
       {renderBelow?.(simulation, commands)}
-      <EventAnnouncer
-        view={view}
-        overrideText={comparisonView ? summaryOf(comparisonView) : (announcementFor?.(view) ?? '')}
-      />
+      <EventAnnouncer text={isInUse ? announcement() : ''} />
     </section>
   );
 }

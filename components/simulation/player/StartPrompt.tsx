@@ -27,6 +27,10 @@ export function StartPrompt({ question, narratedRun, commands }: StartPromptProp
   return (
     <>
       <p class="headline">{question ?? defaultQuestion}</p>
+      {/* Beside a quiz or a paragraph in focus, this label replaces the question. */}
+      <p class="start-label" aria-hidden="true">
+        Try a failure
+      </p>
       <div class="start-choices" role="group" aria-label="Simulate a failure">
         {choices.map((choice, index) => (
           <button

@@ -1,73 +1,47 @@
 import type { VNode } from 'preact';
-import { formatElapsedClockTime, describeDuration } from '#model';
-import type { Milliseconds } from '#model';
-import { findOutages } from '#presentation';
-import type { Frame } from '#presentation';
-import type { SimulationView } from '#stores';
-import { StateIcon } from '../diagram/StateIcon.tsx';
-import { memo } from '../diagram/memo.ts';
-import { ReplicaStatus } from './ReplicaStatus.tsx';
-import { SERVICE_STATUS_LABELS } from './service-status-labels.ts';
+import { runCostsAt } from '#presentation';
+import type { DataCost, Frame, NarratedRun, RunCosts } from '#presentation';
+import { StatusBand } from '../../widget-controls/StatusBand.tsx';
+import type { Cost, Status } from '../../widget-controls/StatusBand.tsx';
+import { serviceStatusOf } from './service-status-labels.ts';
 
-const DAY_MS: Milliseconds = 86_400_000;
+const DATA_TONES = { none: undefined, 'at-risk': 'pending', lost: 'failed' } as const;
 
-interface Downtime {
-  readonly outage: Milliseconds;
-  /** True if `outage` is the total of several outages. */
-  readonly isTotal?: boolean;
-}
+const downtimeCell = ({ downtime, outageCount }: RunCosts): Cost => ({
+  name: 'outage',
+  label: outageCount > 1 ? 'Total downtime' : 'Downtime',
+  value: downtime ?? 'None',
+  tone: downtime === null ? undefined : 'failed',
+});
 
-/** Returns the total downtime up to the playback position, rounded to whole seconds. */
-export function downtimeSoFar({ narratedRun, cursor }: SimulationView): Downtime {
-  const outages = findOutages(narratedRun.timeline.service).filter(({ from }) => from <= cursor);
-  const total = outages.reduce((sum, { from, to }) => sum + Math.min(to, cursor) - from, 0);
-  return { outage: Math.round(total / 1_000) * 1_000, isTotal: outages.length > 1 };
-}
+const dataCell = ({ state, amount, more }: DataCost): Cost => ({
+  name: 'data',
+  label: state === 'at-risk' ? 'Data at risk' : 'Data lost',
+  value: amount,
+  note: more && `+ ${more}`,
+  tone: DATA_TONES[state],
+});
 
-interface StatusBarProps extends Downtime {
+interface StatusBarProps {
+  readonly run: NarratedRun;
   readonly frame: Frame;
-  /** True if the service is down and will not recover automatically. */
-  readonly needsManualRecovery: boolean;
+  /** Replaces the state of the service, for example with the outcome of a finished run. */
+  readonly status?: Status | null;
+  /** True to leave out the data, where it is beside the point or could give away a fault. */
+  readonly hidesData?: boolean;
 }
 
-/** Describes the service state. */
-function describeServiceStatus(
-  { displayedService, clients, identity }: Frame,
-  isSplit: boolean,
-): Pick<NonNullable<Frame['databases']>, 'tone' | 'status'> {
-  const { tone, label } = SERVICE_STATUS_LABELS[isSplit ? 'down' : displayedService];
-  if (isSplit) return { tone, status: ['Split-brain', 'two partitions are active'] };
-  return { tone, status: [`${clients.count > 0 ? 'Mail' : identity.name} is ${label}`, ''] };
+/** Shows the state of a cluster's service. The costs appear once there is a run or data at risk. */
+export function StatusBar({ run, frame, status, hidesData }: StatusBarProps): VNode {
+  const costs = runCostsAt(run, frame);
+  const data = hidesData ? null : costs.data;
+  const hasRun = run.firstActionAt !== null;
+  const cells = [downtimeCell(costs), ...(data ? [dataCell(data)] : [])];
+  return (
+    <StatusBand
+      {...(status ?? serviceStatusOf(frame))}
+      costs={hasRun || data?.state === 'at-risk' ? cells : []}
+      costLayer={hasRun ? undefined : 'risk'}
+    />
+  );
 }
-
-/** Shows the service state and the downtime so far. */
-export const StatusBar = memo(
-  ({ frame, outage, isTotal = false, needsManualRecovery }: StatusBarProps): VNode => {
-    if (frame.replicas) return <ReplicaStatus {...{ frame, isTotal, needsManualRecovery }} />;
-    const { service, databases } = frame;
-    const isUnavailable = service === 'down' || service === 'coming-back';
-    const isSplit = frame.isSplit && !isUnavailable;
-    const hasOutage = outage > 0 || isUnavailable;
-    const { tone, status: label } = databases ?? describeServiceStatus(frame, isSplit);
-    return (
-      <div
-        class="status"
-        data-tone={tone}
-        data-has-outage={hasOutage}
-        data-has-detail={Boolean(databases)}
-      >
-        <StateIcon tone={tone} />
-        <p>
-          <b>{label[0]}</b>
-          {label[1] && <span>{label[1]}</span>}
-        </p>
-        {hasOutage && (
-          <p class="outage">
-            <span>{isTotal ? 'Total downtime' : 'Downtime'}</span>{' '}
-            <b>{outage < DAY_MS ? formatElapsedClockTime(outage, 0) : describeDuration(outage)}</b>
-          </p>
-        )}
-      </div>
-    );
-  },
-);

@@ -13,6 +13,7 @@ import type { TimelineStep, NarratedRun } from '#presentation';
 import type { QuizAnswer, SimulationStore, SimulationView } from '#stores';
 import type { DetailLevel } from '../diagram/diagram-props.ts';
 import { CopyQueueChart } from './CopyQueueChart.tsx';
+import { guessLabelOf } from './quiz-result.ts';
 import { TimelinePin } from './TimelinePin.tsx';
 import type { TimelinePinData } from './TimelinePin.tsx';
 import { FillPatterns, TimelineSegment } from './TimelineSegment.tsx';
@@ -155,7 +156,10 @@ export function Timeline(props: TimelineProps): VNode {
   const current = drawnRunOf(narratedRun, steps);
   const original = useOriginalRun(props);
   const { scale, labelOf } = axisOf(current, original, from);
-  const pin = guess ?? (original && originalRunPin(original));
+  const pin =
+    guess && guess.at !== null
+      ? { label: guessLabelOf(guess), at: guess.at }
+      : original && originalRunPin(original);
   // During a quiz, the labels ahead of the playback position would give away the answer.
   const ticks = scale.ticks.filter((at) => !guess?.isPending || at <= seenUntil);
   const { storageGroups, scenario } = narratedRun.plan;

@@ -1,8 +1,12 @@
 import type { VNode } from 'preact';
-import type { QuizAnswer } from '#stores';
+import type { Instant } from '#model';
 import type { TimelineScale } from './timeline-scale.ts';
 
-export type TimelinePinData = Pick<QuizAnswer, 'label' | 'at'>;
+export interface TimelinePinData {
+  readonly label: string;
+  /** Null puts the label at the end of the timeline, without a marker. */
+  readonly at: Instant | null;
+}
 
 const pinPercentOf = ({ at }: TimelinePinData, scale: TimelineScale): number =>
   at === null ? 100 : scale.toPercent(at);

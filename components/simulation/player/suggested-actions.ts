@@ -65,7 +65,7 @@ function actionsAtPlaybackPosition(
     ];
   const guess = simulation.$guess.get();
   if (guess?.isPending)
-    return [{ label: 'Skip to the result', onClick: () => simulation.seek(guess.skipTo) }];
+    return [{ label: 'Skip to the result', onClick: () => simulation.seek(guess.resultAt) }];
   if (firstActionAt === null) return [suggestedAction];
   if (cursor < end) return [];
   return [

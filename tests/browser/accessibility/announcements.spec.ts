@@ -5,7 +5,7 @@ import { expect, test } from '../support/test.ts';
 
 const POWER_OFF_NODE1 = 'power-off NODE1';
 
-test('The polite live region announces complete narration steps, but not clock ticks or log events @desktop', async ({
+test('The polite live region announces headlines and the last explanation, but not clock ticks or log events @desktop', async ({
   page,
 }) => {
   const player = await openPlayer(page);
@@ -20,7 +20,9 @@ test('The polite live region announces complete narration steps, but not clock t
 
   const announcements = await page.evaluate(() => window.announced);
   expect(announcements.length).toBeGreaterThan(1);
-  for (const text of announcements) expect(sentences).toContain(text.replace(/^\d+:\d\d\. /, ''));
+  const headlines = moments.map(({ text }) => `${text}.`);
+  for (const text of announcements)
+    expect([...headlines, sentences.at(-1)]).toContain(text.replace(/^\d+:\d\d\. /, ''));
   await expect(page.locator('[aria-live="assertive"], [role="alert"]')).toHaveCount(0);
   await player.openEvents();
   await expect(player.log.locator('[aria-live="polite"], [role="log"]')).toHaveCount(0);

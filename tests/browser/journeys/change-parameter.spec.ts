@@ -21,7 +21,7 @@ for (const deviceTag of ['@desktop', '@phone @deep'])
     await expect(outage).toHaveText('45 seconds → 1 minute 2 seconds');
     expect(await outage.textContent(), 'each number stays with its unit').not.toMatch(/\d /);
     await player.slider.press('End');
-    await expect(player.root.locator('.outage')).toContainText('1:02');
+    await expect(player.root.locator('.outage')).toContainText('1 min 2 s');
     await expect(player.narration.locator('.downtime-bar b').first()).toHaveText('24 s');
     await expect(originalTrack).toBeVisible();
     await expect(player.root.locator('.timeline-pin')).toHaveText('Before the change: 45 s');

@@ -24,7 +24,7 @@ test('Every design has a failure analysis, whose results play with the reader’
   await hang.getByRole('link').click();
   await player.expectState({ service: 'down' });
   await player.slider.press('End');
-  await expect(player.root.locator('.outage')).toContainText(/0:5[67]/);
+  await expect(player.root.locator('.outage')).toContainText(/ 5[67] s/);
 
   await test.step('a documented result shows its sources and does not play', async () => {
     await resultOf(page, 'site-lost').getByRole('link').press('Enter');

@@ -172,7 +172,7 @@ test('An article’s run opens in the playground, where its thresholds can chang
   await player.expectState({ owner: 'NODE1' });
   await player.slider.press('End');
   // Ten more heartbeats of 1.2 s add 12 s to the outage of about 44 s.
-  await expect(player.root.locator('.outage')).toContainText(/0:5[67]/);
+  await expect(player.root.locator('.outage')).toContainText(/ 5[67] s/);
   await page.getByLabel('Nodes').selectOption('4');
   await expect(player.nodeBox('NODE4')).toBeVisible();
 

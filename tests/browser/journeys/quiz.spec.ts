@@ -1,5 +1,5 @@
 import type { Locator, Page } from '@playwright/test';
-import { openPlayerWithClockPaused } from '../support/player.ts';
+import { openPlayer, openPlayerWithClockPaused } from '../support/player.ts';
 import { expect, test } from '../support/test.ts';
 
 const heightOf = (element: Locator): Promise<number> =>
@@ -11,19 +11,18 @@ async function answerFirstQuiz(page: Page, answer: string) {
   const question = page.locator('.predict').first();
   await question.getByRole('button', { name: answer, exact: true }).press('Enter');
   await page.clock.runFor(1_000);
-  const result = question.locator('.quiz-result');
+  const result = question.locator('[data-correct]');
   await expect(question).toHaveAttribute('data-answered', 'true');
   await expect(result).toBeHidden();
   return { player, question, result, pin: player.root.locator('.timeline-pin') };
 }
 
-test('A guess is pinned on the timeline, and the result appears in reserved space when the run reaches it @desktop', async ({
+test('A guess is pinned on the timeline, and the run ends with the answer in place of the narration @desktop', async ({
   page,
 }) => {
   const { player, question, result, pin } = await answerFirstQuiz(page, '5 seconds');
   await expect(pin).toHaveText('Your guess: 5 seconds');
   await expect(pin).toHaveAttribute('data-marked', 'true');
-  await expect(question.locator('[data-correct]')).toHaveCount(0);
   const heights = [await heightOf(question), await heightOf(player.root)];
 
   // fastForward paints one frame per 250 ms, whereas runFor would paint about fifteen.
@@ -34,8 +33,9 @@ test('A guess is pinned on the timeline, and the result appears in reserved spac
   expect(elapsed).toBeLessThan(15_000);
   await page.clock.runFor(100);
   await player.expectState({ service: 'online', owner: 'NODE2' });
-  await expect(result).toContainText('45 seconds. You answered: 5 seconds.');
-  await expect(pin).toHaveText('Incorrect guess: 5 seconds');
+  await expect(result).toHaveText('45 seconds');
+  await expect(player.narration).toContainText(/5 seconds.+45\sseconds/);
+  await expect(question.locator('.quiz-result')).toBeHidden();
   await expect(player.narration.getByLabel('Downtime: 45 s').getByRole('listitem')).toHaveText([
     '7 s to detect the fault',
     '3 s to regroup',
@@ -45,18 +45,17 @@ test('A guess is pinned on the timeline, and the result appears in reserved spac
   expect([await heightOf(question), await heightOf(player.root)]).toEqual(heights);
 });
 
-test('The question offers to skip to the result, and the focus moves to the result @desktop', async ({
+test('Beside a quiz, the player asks no question, and one click still starts a failure @desktop', async ({
   page,
 }) => {
-  const { player, question, result } = await answerFirstQuiz(page, '45 seconds');
-  await question.getByRole('button', { name: 'Skip to the result' }).press('Enter');
-  await expect(result).toContainText('Your answer is correct.');
-  await expect(question.locator('[aria-live]')).toBeFocused();
-  await page.clock.runFor(100);
-  await player.expectState({ service: 'online', owner: 'NODE2' });
+  const player = await openPlayer(page);
+  await expect(player.narration.locator('.headline')).toBeHidden();
+  await player.narration.locator('[data-start]').first().click();
+  await player.expectState({ playing: true });
+  await expect(player.root.locator('.status .cost')).toHaveCount(2);
 });
 
-test('The player offers to skip to the result, and a guess beyond the timeline points past its end @phone @deep', async ({
+test('The player offers to skip to the result, and a guess beyond the timeline points past its end @desktop', async ({
   page,
 }) => {
   const { player, result, pin } = await answerFirstQuiz(page, '1 hour');

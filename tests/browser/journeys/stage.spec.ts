@@ -47,14 +47,14 @@ test('Using the stage stops it following the text until the reader resumes it @d
   const player = await openPlayer(page);
   const clock = player.root.locator('.outage');
   await scrollToReadingLine(phase(page, 1));
-  await expect(clock).toContainText('0:08');
+  await expect(clock).toContainText(' 8 s');
   await player.step();
   const instant = await player.playbackPosition();
   await scrollToReadingLine(phase(page, 3));
   await expect(followButton(page)).toBeVisible();
   await player.expectState({ instant });
   await followButton(page).click();
-  await expect(clock).toContainText('0:22');
+  await expect(clock).toContainText(' 22 s');
   await expect(followButton(page)).toBeHidden();
 
   await player.part('NODE2').click();

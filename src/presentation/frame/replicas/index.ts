@@ -1,19 +1,11 @@
-import {
-  canConfirmCommits,
-  replicaReportsAt,
-  formatElapsedClockTime,
-  describeDuration,
-  getById,
-} from '#model';
+import { canConfirmCommits, replicaReportsAt, getById } from '#model';
 import type { Execution, Instant, Milliseconds, Plan, ReplicaReport, World } from '#model';
-import { findOutages } from '../../timeline.ts';
 import type { Timeline } from '../../timeline.ts';
 import { ownerOf } from '../../service-state.ts';
 import { replicaViewOf, replicationLinkViews } from './replica-views.ts';
 import { timeoutStatesOf } from './timeouts.ts';
 import { timeoutCountdownView } from './timeout-countdowns.ts';
 import { timeoutsExpiredInLatestOutage } from './expired-timeouts.ts';
-import { formatDecimalSeconds } from './format-seconds.ts';
 import type { ReplicasView } from './types.ts';
 
 /** The animation time of a commit, which really takes about 1 ms. */
@@ -21,26 +13,6 @@ const COMMIT_DURATION: Milliseconds = 2_200;
 
 const commitProgressAt = (at: Instant): number =>
   Math.round(((at % COMMIT_DURATION) / COMMIT_DURATION) * 1_000) / 1_000;
-
-/** Returns the total time for which writes were unavailable up to an instant. */
-function downtimeUntil({ service }: Pick<Timeline, 'service'>, at: Instant): Milliseconds {
-  return findOutages(service)
-    .filter(({ from }) => from < at)
-    .reduce((sum, { from, to }) => sum + Math.min(to, at) - from, 0);
-}
-
-const SECOND: Milliseconds = 1_000;
-const HOUR: Milliseconds = 3_600_000;
-
-/** Formats downtime in tenths of a second below two minutes and in whole hours after a day. */
-function describeOutage(outage: Milliseconds): string {
-  if (outage === 0) return '';
-  if (outage < 120_000) return formatDecimalSeconds(outage);
-  const hours = Math.round(outage / HOUR);
-  return hours < 24
-    ? formatElapsedClockTime(Math.round(outage / SECOND) * SECOND, 0)
-    : describeDuration(hours * HOUR);
-}
 
 function explainUnavailableWrites(host: ReplicaReport, canCommit: boolean): string {
   if (host.role !== 'primary' || host.process === 'stopped') return 'connections are refused';
@@ -102,6 +74,5 @@ export function replicasView(
     status: takesWrites
       ? [`${name} accepts writes`, `${host.node} is the primary replica`]
       : ['Writes are unavailable', explainUnavailableWrites(host, canCommit)],
-    outage: describeOutage(downtimeUntil(timeline, at)),
   };
 }

@@ -54,6 +54,4 @@ export interface ReplicasView {
   readonly timeouts: readonly TimeoutCountdownView[];
   /** A headline about write availability, and a detail line. */
   readonly status: readonly [string, string];
-  /** The formatted downtime, such as `26.3 s`. Empty if there was none. */
-  readonly outage: string;
 }

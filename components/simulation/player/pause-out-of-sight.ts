@@ -1,0 +1,38 @@
+import type { RefObject } from 'preact';
+import { useEffect, useState } from 'preact/hooks';
+import type { RunComparisonStore, SimulationStore, SimulationView } from '#stores';
+import { $article } from '../../article/article-store.ts';
+
+/**
+ * Pauses a player when it scrolls out of view or leaves the stage. Returns false from then until
+ * the player is used again, so that it announces nothing in the meantime.
+ */
+export function usePauseOutOfSight(
+  id: string,
+  root: RefObject<HTMLElement>,
+  simulation: SimulationStore,
+  comparison: RunComparisonStore,
+): boolean {
+  const [leftAt, setLeftAt] = useState<SimulationView | null>(null);
+  useEffect(() => {
+    const leave = (): void => {
+      simulation.pause();
+      comparison.pause();
+      setLeftAt(simulation.$view.get());
+    };
+    let wasInSight = false;
+    const observer = new IntersectionObserver((entries) => {
+      const isInSight = entries.at(-1)?.isIntersecting === true;
+      if (wasInSight && !isInSight) leave();
+      wasInSight = isInSight;
+    });
+    if (root.current) observer.observe(root.current);
+    const cleanups = [
+      () => observer.disconnect(),
+      $article.listen(({ onStage }, before) => before?.onStage === id && onStage !== id && leave()),
+      comparison.$view.listen(() => setLeftAt(null)),
+    ];
+    return () => cleanups.forEach((cleanup) => cleanup());
+  }, [id, root, simulation, comparison]);
+  return leftAt !== simulation.$view.get();
+}

@@ -1,0 +1,47 @@
+import { expect, test } from 'vitest';
+import { loadScenario } from '#authoring';
+import { actionsOfScriptedRun, parseDuration, planOf } from '#model';
+import { narrateRun, runCostsAt } from '#presentation';
+import type { RunCosts } from '#presentation';
+
+/** Returns the costs of a scripted run or a list of actions, at a time or at the end of the run. */
+function costsOf(scenario: string, actions: string | readonly string[], after?: string): RunCosts {
+  const plan = planOf(loadScenario(scenario));
+  const scripted = plan.scenario.tries.find(({ id }) => id === actions) ?? { do: [actions].flat() };
+  const run = narrateRun({ plan, actions: actionsOfScriptedRun(plan, scripted) });
+  const at = after ? (run.firstActionAt ?? plan.scenario.start) + parseDuration(after) : run.end;
+  return runCostsAt(run, run.frameAt(at));
+}
+
+test('lost messages come before other lost changes', () => {
+  expect(costsOf('lcr', 'suspended-all-day')).toEqual({
+    downtime: '12 min 2 s',
+    outageCount: 1,
+    data: { state: 'lost', amount: '7,437 messages', more: '1,921 other changes' },
+  });
+});
+
+test.each([
+  ['lcr', [], '0s', 'at-risk', '3 changes'],
+  ['lcr', 'log-disk-dies', '5m', 'at-risk', '3 changes'],
+  ['lcr', 'log-disk-dies', '11m', 'lost', '1 change'],
+  ['lcr', 'database-disk-dies', undefined, 'none', 'None'],
+  // The new passive node has uncopied changes too, but loss outranks risk.
+  ['ccr', ['0s power-off NODE1', '10m power-on NODE1'], undefined, 'lost', '1 change'],
+  ['scc-two-nodes', ['0s fail array', '4h repair array'], undefined, 'none', 'None'],
+  ['one-server', ['0s fail L', '1m repair L'], '2m', 'at-risk', 'Since backup'],
+  ['dag', 'accept-the-loss', undefined, 'lost', '8 logs'],
+  ['ag-three-replicas', 'freeze-25', undefined, 'none', 'None'],
+] as const)('%s, %s, after %s: the data is %s (%s)', (scenario, actions, after, state, amount) => {
+  expect(costsOf(scenario, actions, after).data).toMatchObject({ state, amount });
+});
+
+test('the downtime is the total of all outages so far', () => {
+  const actions = ['0s move EXMBX NODE2', '5m power-off NODE2'];
+  expect(costsOf('scc-two-nodes', [], '0s').downtime).toBeNull();
+  expect(costsOf('scc-two-nodes', actions, '4m')).toMatchObject({
+    downtime: '24 s',
+    outageCount: 1,
+  });
+  expect(costsOf('scc-two-nodes', actions).outageCount).toBe(2);
+});
