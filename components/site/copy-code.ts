@@ -1,12 +1,16 @@
 import { copyText } from '../clipboard.ts';
 
-const BUTTON_LABEL = 'Copy code';
 const FEEDBACK_MS = 2_000;
 
-/** Adds a copy button, which announces its result, to every code block. Needs a clipboard. */
+function resetLabel(button: HTMLButtonElement): void {
+  button.textContent = 'Copy';
+  button.ariaLabel = 'Copy code';
+}
+
+/** Adds a copy button, which announces its result, to the bar of every code block. Needs a clipboard. */
 export function addCopyButtons(page: Document): void {
   if (!navigator.clipboard) return;
-  const blocks = [...page.querySelectorAll('.code > pre')];
+  const blocks = [...page.querySelectorAll('.code-bar + pre')];
   const status = page.createElement('span');
   status.className = 'visually-hidden';
   status.setAttribute('role', 'status');
@@ -14,12 +18,13 @@ export function addCopyButtons(page: Document): void {
     const button = page.createElement('button');
     button.type = 'button';
     button.className = 'copy';
-    button.textContent = BUTTON_LABEL;
+    resetLabel(button);
     const showFeedback = (outcome: string): void => {
       button.textContent = outcome;
+      button.ariaLabel = null;
       status.textContent = outcome;
       setTimeout(() => {
-        button.textContent = BUTTON_LABEL;
+        resetLabel(button);
         status.textContent = '';
       }, FEEDBACK_MS);
     };
@@ -28,7 +33,7 @@ export function addCopyButtons(page: Document): void {
         showFeedback(isCopied ? 'Copied' : 'Could not copy to the clipboard'),
       );
     });
-    block.after(button);
+    block.previousElementSibling?.append(button);
   }
   blocks.at(-1)?.parentElement?.after(status);
 }

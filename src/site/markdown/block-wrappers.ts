@@ -54,23 +54,6 @@ const tableWrapperPlugin = defineHastPlugin({
   },
 });
 
-/** Wraps each code block in a container for its title and copy button. */
-const codeWrapperPlugin = defineHastPlugin({
-  name: 'code',
-  element: {
-    filter: ['pre'],
-    visit(node, context) {
-      const { 'data-title': titleText, ...properties } = node.properties;
-      const title =
-        typeof titleText === 'string'
-          ? [hastElement('p', { class: 'code-title' }, [titleText])]
-          : [];
-      const block = { ...node, properties: { tabindex: '0', ...properties } };
-      context.replaceNode(node, hastElement('div', { class: 'code' }, [...title, block]));
-    },
-  },
-});
-
 /** Turns the footnotes into a collapsible list of sources. */
 const sourcesListPlugin = defineHastPlugin({
   name: 'sources',
@@ -94,6 +77,5 @@ export const blockWrapperPlugins = [
   headingIdsPlugin,
   headingLinksPlugin,
   tableWrapperPlugin,
-  codeWrapperPlugin,
   sourcesListPlugin,
 ];

@@ -1,3 +1,4 @@
+import { parse } from 'node-html-parser';
 import { describe, expect, test } from 'vitest';
 import { htmlOf, moduleOf } from '../support/render-markdown.ts';
 
@@ -105,7 +106,7 @@ describe('a code block', () => {
   ])('a code block gets its title and highlighted lines from %s', async (meta) => {
     const text = `\`\`\`js ${meta}\none\ntwo\nthree\nfour\n\`\`\``;
     const html = await htmlOf(text);
-    expect(html).toMatch(/^<div class="code"><p class="code-title">a\.js<\/p><pre tabindex="0"/);
+    expect(html).toMatch(/^<div class="code"><p class="code-bar">a\.js<\/p><pre tabindex="0"/);
     const lines = [...html.matchAll(/class="line( marked)?"/g)].map(([, marked]) =>
       Boolean(marked),
     );
@@ -113,10 +114,20 @@ describe('a code block', () => {
     expect((await moduleOf(text)).match(/line marked/g)).toHaveLength(3);
   });
 
-  test('a code block without a meta string has no title or highlighted lines', async () => {
+  test('a code block without a meta string shows its language and highlights no lines', async () => {
     expect(await htmlOf('```yaml\na: 1\n```')).toMatch(
-      /^<div class="code"><pre [^>]*><code><span class="line">/,
+      /^<div class="code"><p class="code-bar"[^>]*>YAML<\/p><pre [^>]*><code><span class="line">/,
     );
+  });
+
+  test('a command keeps its text, and its words with hyphens are kept whole', async () => {
+    const command = 'Move-Group  -Name "Cluster Group" now\n  exit';
+    const block = parse(await htmlOf(`\`\`\`powershell\n${command}\n\`\`\``), {
+      blockTextElements: {},
+    });
+    expect(block.querySelector('.command pre')?.text).toBe(command);
+    const words = block.querySelectorAll('.word').map(({ text }) => text);
+    expect(words).toEqual(['Move-Group', '-Name', '"Cluster', 'Group"']);
   });
 });
 

@@ -1,0 +1,93 @@
+import { defineHastPlugin } from 'satteri';
+import { hastElement } from './html.ts';
+import type { HastContent, HastElement } from './html.ts';
+
+/** The languages whose blocks are commands, with their labels. Commands wrap, and other blocks scroll. */
+const COMMAND_LANGUAGES = new Map(
+  Object.entries({
+    PowerShell: ['powershell', 'ps', 'ps1'],
+    Shell: ['sh', 'bash', 'zsh', 'shell', 'shellscript'],
+    'Command Prompt': ['bat', 'batch', 'cmd'],
+    SQL: ['sql'],
+  }).flatMap(([label, languages]) => languages.map((language) => [language, label] as const)),
+);
+
+function labelOf(language: string): string {
+  if (['plaintext', 'text', 'txt'].includes(language)) return 'Text';
+  const isAbbreviation = language.length <= 3 || /ml$|^json/.test(language);
+  return isAbbreviation ? language.toUpperCase() : language.replace(/^./, (a) => a.toUpperCase());
+}
+
+const textOf = (node: HastContent): string =>
+  node.type === 'text'
+    ? node.value
+    : node.type === 'element'
+      ? node.children.map(textOf).join('')
+      : '';
+
+const classesOf = ({ properties }: HastElement): string[] =>
+  [properties['className'] ?? properties['class'] ?? []]
+    .flat()
+    .flatMap((name) => String(name).split(' '));
+
+/** Splits a highlighted token at its spaces. Spaces and text in the default colour need no element. */
+function piecesOf(token: HastContent): HastContent[] {
+  const isColoured = token.type === 'element' && !classesOf(token).includes('tk-foreground');
+  return (textOf(token).match(/\s+|\S+/g) ?? []).map((value) => {
+    const text = { type: 'text', value } as const;
+    return isColoured && value.trim() ? { ...token, children: [text] } : text;
+  });
+}
+
+/** Wraps each word that a browser could break, such as `-Identity`, so that CSS can keep it whole. */
+function keepWordsWhole(line: HastElement): HastElement {
+  const children: HastContent[] = [];
+  let word: HastContent[] = [];
+  const endWord = (): void => {
+    const canBreak = /\W/.test(word.map(textOf).join(''));
+    children.push(...(canBreak ? [hastElement('span', { class: 'word' }, word)] : word));
+    word = [];
+  };
+  for (const piece of line.children.flatMap(piecesOf)) {
+    if (textOf(piece).trim()) word.push(piece);
+    else {
+      endWord();
+      children.push(piece);
+    }
+  }
+  endWord();
+  return { ...line, children };
+}
+
+function withWholeWords(node: HastContent): HastContent {
+  if (node.type !== 'element') return node;
+  return classesOf(node).includes('line')
+    ? keepWordsWhole(node)
+    : { ...node, children: node.children.map(withWholeWords) };
+}
+
+/** Puts each code block under a bar with its title or language. A script adds the Copy button. */
+export const codeBlocksPlugin = defineHastPlugin({
+  name: 'code',
+  element: {
+    filter: ['pre'],
+    visit(node, context) {
+      const { 'data-title': title, ...properties } = node.properties;
+      const language = String(properties['dataLanguage'] ?? 'text');
+      const commandLabel = COMMAND_LANGUAGES.get(language);
+      const bar =
+        typeof title === 'string'
+          ? hastElement('p', { class: 'code-bar' }, [title])
+          : hastElement('p', { class: 'code-bar', 'data-search-ignore': '' }, [
+              commandLabel ?? labelOf(language),
+            ]);
+      const block = { ...node, properties: { tabindex: '0', ...properties } };
+      context.replaceNode(
+        node,
+        commandLabel
+          ? hastElement('div', { class: 'code command' }, [bar, withWholeWords(block)])
+          : hastElement('div', { class: 'code' }, [bar, block]),
+      );
+    },
+  },
+});
