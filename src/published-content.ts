@@ -5,12 +5,13 @@ import {
   topicArchivesOf,
   isArticleVisible,
   articleNeighboursOf,
+  readingListOf,
   sortNewestFirst,
   buildSeries,
   summariseArticle,
   withTopicUrls,
 } from '#site';
-import type { ArticleSummary, ArticleNeighbours, Series, TopicArchive } from '#site';
+import type { ArticleSummary, ArticleNeighbours, ReadingList, Series, TopicArchive } from '#site';
 
 /** All published content, in the form that pages, lists and feeds need. */
 export interface PublishedContent {
@@ -48,6 +49,7 @@ export type ArticleProps = {
   readonly article: ArticleSummary;
   readonly series: Series | undefined;
   readonly neighbours: ArticleNeighbours;
+  readonly readingList: ReadingList | undefined;
 };
 
 /** Returns the `getStaticPaths` result for routes that have one page or file per article. */
@@ -60,7 +62,8 @@ export async function articleStaticPaths(): Promise<
     if (!entry) return [];
     const articleSeries = series.find(({ slug }) => slug === article.series);
     const neighbours = articleNeighboursOf(article, articles, articleSeries);
-    const props = { entry, article, series: articleSeries, neighbours };
+    const readingList = readingListOf(article, articles, articleSeries);
+    const props = { entry, article, series: articleSeries, neighbours, readingList };
     return { params: { slug: article.slug }, props };
   });
 }

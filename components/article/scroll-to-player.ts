@@ -16,7 +16,7 @@ export function saveReadingPosition(): () => void {
   const middle = window.innerHeight / 2;
   // Track the paragraph, because hydration may replace the clicked link.
   const anchorBlock =
-    [...document.querySelectorAll('.scene-text > *, .prose > :not(.with-stage)')].find(
+    [...document.querySelectorAll('.scene-text > *, .prose > :not(.with-stage, .prose)')].find(
       (block) => block.getBoundingClientRect().bottom > middle,
     ) ?? document.body;
   const { top } = anchorBlock.getBoundingClientRect();

@@ -15,6 +15,7 @@ export function mountExercise(
 ): void {
   const hadFocus = body.contains(document.activeElement);
   adoptStyles(timeline + player + diagram + review);
+  root.toggleAttribute('data-started', true);
   body.replaceChildren();
   render(<ExercisePlayer exercise={exercise} root={root} />, body);
   if (!hadFocus) return;

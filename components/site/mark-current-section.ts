@@ -1,23 +1,42 @@
 /** A section is being read once its heading is above this fraction of the window's height. */
 const READING_LINE = 1 / 3;
 
-function hasStarted(link: HTMLAnchorElement): boolean {
-  const heading = document.getElementById(link.getAttribute('href')?.slice(1) ?? '');
-  return heading !== null && heading.getBoundingClientRect().top < innerHeight * READING_LINE;
+/** Returns the first heading in the top part of the window, or else the last one above it. */
+function currentHeading(headings: readonly HTMLElement[]): HTMLElement | undefined {
+  const started = headings.filter((one) => {
+    const box = one.getClientRects()[0];
+    return box !== undefined && box.top < innerHeight * READING_LINE;
+  });
+  return started.find((one) => one.getBoundingClientRect().top >= 0) ?? started.at(-1);
 }
 
-/** Highlights the current section in the table of contents, and closes the popover on selection. */
-export function markCurrentSection(contents: HTMLElement): void {
-  const links = [...contents.querySelectorAll<HTMLAnchorElement>('a[href^="#"]')];
-  contents.addEventListener('beforetoggle', () => {
-    const current = links.findLast(hasStarted);
-    for (const link of links) link.ariaCurrent = link === current ? 'location' : null;
-  });
-  contents.addEventListener('toggle', () => {
-    for (const current of contents.querySelectorAll<HTMLElement>('[aria-current]')) {
-      const list = current.closest('nav');
-      list?.scrollTo({ top: current.offsetTop - list.clientHeight / 2 });
-    }
-  });
-  for (const link of links) link.addEventListener('click', () => contents.hidePopover());
+/** Scrolls each list that is too tall for its place to its current entry. */
+function showCurrentEntries(): void {
+  for (const entry of document.querySelectorAll<HTMLElement>('.contents-list [aria-current]')) {
+    const list = entry.closest('nav');
+    if (list && list.scrollHeight > list.clientHeight)
+      list.scrollTop = entry.offsetTop - list.clientHeight / 2;
+  }
+}
+
+const idOf = (link: Element): string => link.getAttribute('href')?.slice(1) ?? '';
+
+/** Marks the current section in every copy of the outline, and closes the menu on selection. */
+export function markCurrentSection(menu: HTMLElement): void {
+  const links = [...document.querySelectorAll('.outline a')];
+  const headings = [...new Set(links.map(idOf))].flatMap((id) => document.getElementById(id) ?? []);
+  let current: HTMLElement | undefined;
+  const update = (): void => {
+    const heading = currentHeading(headings);
+    if (heading === current) return;
+    current = heading;
+    for (const link of links) link.ariaCurrent = idOf(link) === heading?.id ? 'location' : null;
+    showCurrentEntries();
+  };
+  document.addEventListener('scroll', update, { passive: true });
+  menu.addEventListener('toggle', showCurrentEntries);
+  for (const link of menu.querySelectorAll('.outline a'))
+    link.addEventListener('click', () => menu.hidePopover());
+  update();
+  showCurrentEntries();
 }

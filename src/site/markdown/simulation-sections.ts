@@ -2,11 +2,17 @@ import { MDX_COMPONENTS } from '#authoring';
 import type { MdxComponentDefinition } from '#widgets/widget.ts';
 import { defineHastPlugin } from 'satteri';
 import type { HastNode } from 'satteri';
+import { estimateHeight } from './estimate-height.ts';
 import { hastElement } from './html.ts';
 import type { HastContent, HastElement } from './html.ts';
 
 /** A heading with the blocks below it, or a single full-width block. */
 type Section = readonly HastContent[];
+
+/** Text of this estimated height in pixels is taller than the screen, and gets the outline beside it. */
+const LONG_TEXT = 1_000;
+/** Text of this estimated height keeps a figure in view for as long as the stage's overhang would. */
+const OVERHANG = 450;
 
 const definitionOf = (node: HastNode): Partial<MdxComponentDefinition> =>
   ((node.type === 'mdxJsxFlowElement' || node.type === 'mdxJsxTextElement') &&
@@ -16,9 +22,10 @@ const isElement = (node: HastNode, tagName: RegExp): boolean =>
   node.type === 'element' && tagName.test(node.tagName);
 const isSimulation = (node: HastNode): boolean => definitionOf(node).isInteractive === true;
 const isHeading = (node: HastNode): boolean => isElement(node, /^h[23]$/);
-/** True for blocks that span the whole page width: wide widgets and the list of sources. */
-const isFullWidth = (node: HastNode): boolean =>
-  definitionOf(node).isWide === true || isElement(node, /^section$/);
+const isSources = (node: HastNode): boolean =>
+  node.type === 'element' && 'dataFootnotes' in node.properties;
+/** True for blocks that span the whole page width, such as wide widgets. */
+const isFullWidth = (node: HastNode): boolean => definitionOf(node).isWide === true;
 
 function contains(nodes: readonly HastNode[], matches: (node: HastNode) => boolean): boolean {
   return nodes.some(
@@ -33,10 +40,9 @@ function contains(nodes: readonly HastNode[], matches: (node: HastNode) => boole
 const usesStage = (section: Section): boolean =>
   contains(section, (node) => isSimulation(node) || definitionOf(node).namesState === true);
 
-/** True if the section needs the space that the stage would take. */
-const needsFullWidth = (section: Section): boolean =>
-  section.some(isFullWidth) ||
-  (!usesStage(section) && contains(section, (node) => isElement(node, /^pre$/)));
+const hasCode = (blocks: readonly HastContent[]): boolean =>
+  contains(blocks, (node) => isElement(node, /^pre$/));
+const isLong = (blocks: readonly HastContent[]): boolean => estimateHeight(blocks) >= LONG_TEXT;
 
 /** Splits a list into groups. A new group starts at each item for which `startsGroup` is true. */
 function splitBefore<Item>(
@@ -97,36 +103,111 @@ function wrapScene(blocks: readonly HastContent[], index: number): HastElement {
 
 const hasSimulation = (section: Section): boolean => section.some(isSimulation);
 
-/** Wraps the sections from the first simulation to the last section that uses the stage. */
-function wrapStage(sections: readonly Section[], isArticleStart: boolean): HastContent[] {
-  const from = sections.findIndex(hasSimulation);
-  if (from === -1) return sections.flat();
-  const to = sections.findLastIndex(usesStage) + 1;
-  const scenes = splitBefore(sections.slice(from, to), hasSimulation);
-  const isWizardOnly = scenes.length === 1 && sections.flat().some(isWizard);
-  const className = isArticleStart && from === 0 ? 'with-stage opening' : 'with-stage';
-  return [
-    ...sections.slice(0, from).flat(),
-    hastElement('div', { class: isWizardOnly ? `${className} wizard-only` : className }, [
-      ...scenes.map((scene, index) => wrapScene(scene.flat(), index)),
-      hastElement('div', { class: 'stage-overhang' }, []),
-    ]),
-    ...sections.slice(to).flat(),
+function wrapStage(
+  scenes: readonly Section[],
+  { isOpening, hasOverhang }: { readonly isOpening: boolean; readonly hasOverhang: boolean },
+): HastElement {
+  const isWizardOnly = scenes.length === 1 && scenes.flat().some(isWizard);
+  const classes = [
+    'with-stage',
+    isWizardOnly ? 'wizard-only' : isOpening && 'opening',
+    (isWizardOnly || !hasOverhang) && 'no-overhang',
   ];
+  return hastElement('div', { class: classes.filter(Boolean).join(' ') }, [
+    ...scenes.map(wrapScene),
+    hastElement('div', { class: 'stage-overhang' }, []),
+  ]);
 }
 
+/** The article layout replaces this element with the outline and the series list. */
+export const CONTENTS_PLACEHOLDER = '<div class="contents-placeholder"></div>';
+
+/** Gives long text a place for the lists that stand beside it. */
+function wrapTextStretch(blocks: readonly HastContent[]): readonly HastContent[] {
+  if (!isLong(blocks)) return blocks;
+  const className = hasCode(blocks) ? 'prose text-stretch with-code' : 'prose text-stretch';
+  const placeholder = hastElement('div', { class: 'contents-placeholder' }, []);
+  return [hastElement('div', { class: className }, [...blocks, placeholder])];
+}
+
+/** A figure with the sections that use it, and the text that follows them. */
+interface Passage {
+  /** A scene or a full-width block. It is empty for the text before the first figure. */
+  readonly figure: Section;
+  readonly text: Section;
+}
+
+/** Counts the sections that stay with the first one's simulation. A long procedure is the limit. */
+function sceneLengthOf(sections: readonly Section[]): number {
+  let length = 0;
+  for (const [first = [], ...others] of splitBefore(sections, usesStage)) {
+    length = sections.indexOf(first) + 1;
+    if (hasCode(others.flat()) && isLong(others.flat())) break;
+  }
+  return length;
+}
+
+function passagesOf(sections: readonly Section[]): Passage[] {
+  const startsPassage = (section: Section): boolean =>
+    hasSimulation(section) || section.some(isFullWidth);
+  return splitBefore(sections, startsPassage).map((group) => {
+    const [first = []] = group;
+    const length = hasSimulation(first) ? sceneLengthOf(group) : Number(startsPassage(first));
+    return { figure: group.slice(0, length).flat(), text: group.slice(length).flat() };
+  });
+}
+
+/** Short text keeps the previous figure beside it. Long text or a full-width block ends the stage. */
+function layOut(passages: readonly Passage[]): HastContent[] {
+  const blocks: HastContent[] = [];
+  const scenes: Section[] = [];
+  for (const [index, { figure, text }] of passages.entries()) {
+    if (!hasSimulation(figure)) {
+      blocks.push(...figure, ...wrapTextStretch(text));
+      continue;
+    }
+    const next = passages[index + 1]?.figure ?? [];
+    const continues = !isLong(text) && hasSimulation(next) && !next.some(isFullWidth);
+    const keepsText = continues || (!isLong(text) && estimateHeight(text) >= OVERHANG);
+    scenes.push(keepsText ? [...figure, ...text] : figure);
+    if (continues) continue;
+    const options = { isOpening: blocks.length === 0, hasOverhang: !keepsText };
+    blocks.push(wrapStage(scenes.splice(0), options), ...(keepsText ? [] : wrapTextStretch(text)));
+  }
+  return blocks;
+}
+
+const isExercise = (node: HastNode): boolean => definitionOf(node) === MDX_COMPONENTS.Exercise;
+const isFigure = (node: HastNode): boolean => isSimulation(node) || isFullWidth(node);
+
 /**
- * Groups the sections that discuss simulations, so that one stage can stay in view beside them.
- * A wide widget, or a section with code that does not use the stage, interrupts the stage.
+ * If the last chapter holds exercises and follows a short one without figures, such as a summary,
+ * wraps the two so that they can stand side by side.
  */
+function splitEnding(blocks: readonly HastContent[]): [body: Section, ending: Section] {
+  const chapters = splitBefore(blocks, (block) => isElement(block, /^h2$/));
+  const [summary = [], exercises = []] = chapters.slice(1).slice(-2);
+  const isEnding =
+    exercises.some(isExercise) &&
+    exercises.filter(isFigure).every(isExercise) &&
+    !(summary.some(isFigure) || usesStage(summary) || isLong(summary));
+  if (!isEnding) return [blocks, []];
+  const ending = hastElement('div', { class: 'prose ending' }, [
+    hastElement('div', { class: 'prose ending-summary' }, summary),
+    ...exercises,
+  ]);
+  return [chapters.slice(0, -2).flat(), [ending]];
+}
+
+/** Decides what stands beside each part of the text: a stage, the outline or the exercises. */
 export const simulationSectionsPlugin = defineHastPlugin({
   name: 'scenes',
   after(root, context) {
     const blocks = root.children as readonly HastContent[];
-    if (!blocks.some(isSimulation)) return;
-    const children = splitBefore(sectionsOf(blocks), needsFullWidth).flatMap((sections, index) =>
-      wrapStage(sections, index === 0),
-    );
+    if (!contains(blocks, isSimulation)) return;
+    const [text = [], ...sources] = splitBefore(blocks, isSources);
+    const [body, ending] = splitEnding(text);
+    const children = [...layOut(passagesOf(sectionsOf(body))), ...ending, ...sources.flat()];
     context.replaceNode(root, { ...root, children });
   },
 });

@@ -7,7 +7,7 @@ const LCR = 'articles/local-continuous-replication/';
 
 const header = (page: Page): Locator => page.getByRole('banner');
 const tableOfContents = (page: Page): Locator =>
-  page.getByRole('navigation', { name: 'In this article' });
+  page.getByRole('navigation', { name: 'On this page' });
 const topOf = (element: Locator): Promise<number> =>
   element.evaluate((one) => one.getBoundingClientRect().top);
 const headerBottom = (page: Page): Promise<number> =>
@@ -36,7 +36,7 @@ async function checkTableOfContents(page: Page): Promise<void> {
   const contentsButton = header(page).getByRole('button', { name: 'Contents' });
   await contentsButton.click();
   const series = page.getByRole('navigation', { name: 'In this series' });
-  await expect(series.locator('[aria-current="page"]')).toContainText('Part 2 · LCR');
+  await expect(series.locator('[aria-current="page"]')).toHaveAttribute('data-number', '2');
   const links = tableOfContents(page).getByRole('link');
   await expect(links.nth(3)).toHaveAttribute('aria-current', 'location');
 
@@ -152,7 +152,7 @@ test.describe('Without JavaScript', () => {
   test('the table of contents and the site menu can still be opened @phone', async ({ page }) => {
     await page.goto(LCR);
     await header(page).getByRole('button', { name: 'Contents' }).tap();
-    await page.getByRole('link', { name: /^Part 3 · SCC/ }).tap();
+    await header(page).locator('[data-number="3"]').tap();
     await expect(page).toHaveURL(/\/single-copy-clusters\/$/);
     await header(page).getByRole('button', { name: 'Menu' }).tap();
     await header(page).getByRole('link', { name: 'Learn' }).tap();

@@ -154,11 +154,16 @@ for (const article of pagePaths.filter((one) => /^.articles.[^/]+.$/.test(one)))
     await page.goto(article);
     const [gap, gapToSources] = await page.evaluate(() => {
       const boxOf = (one?: Element | null) => one?.getBoundingClientRect() ?? new DOMRect();
-      const textBlocks = document.querySelector('.prose')?.querySelectorAll('p, li') ?? [];
-      const lastTextBlock = [...textBlocks].findLast((one) => !one.closest('figure'));
-      const adjacentLinks = boxOf(document.querySelector('.adjacent-articles li'));
+      const textBlocks =
+        document.querySelector('.prose')?.querySelectorAll('p, li, .exercise') ?? [];
+      const textEnd = Math.max(
+        ...[...textBlocks]
+          .filter((one) => !one.closest('figure, .beside-text'))
+          .map((one) => boxOf(one).bottom),
+      );
+      const adjacentLinks = boxOf(document.querySelector('.adjacent-articles :is(li, .next-part)'));
       const sources = boxOf(document.querySelector('.footnotes'));
-      return [adjacentLinks.top - boxOf(lastTextBlock).bottom, sources.top - adjacentLinks.bottom];
+      return [adjacentLinks.top - textEnd, sources.top - adjacentLinks.bottom];
     });
     expect(gap, article).toBeLessThanOrEqual(100);
     expect(gap, article).toBeGreaterThan(0);

@@ -52,8 +52,8 @@ test('An alias URL redirects to its article, which has copy buttons on code and 
 
   const adjacentLinks = page.getByRole('navigation', { name: 'Next and previous articles' });
   await expect(adjacentLinks.getByRole('listitem')).toHaveText([
-    /^Older article: /,
-    /^Newer article: /,
+    /^\s*Older article/,
+    /^\s*Newer article/,
   ]);
   const olderTitle = await adjacentLinks.getByRole('link').first().innerText();
   await adjacentLinks.getByRole('link').first().click();

@@ -4,8 +4,10 @@ import { markdownOptions } from '#site';
 
 const SIMULATION = '<Simulation scenario="one-server" caption="A server." />';
 const CODE = '```text\nGet-Cluster\n```';
+const EXERCISE = '<Exercise name="loose-cable" />';
+const LONG_TEXT = 'Some words about a cluster. '.repeat(80);
 
-/** Compiles MDX and returns its stage boundaries and upper-case marker words, in order. */
+/** Compiles MDX and returns the boundaries of its stages and stretches, and upper-case marker words, in order. */
 async function outlineOf(...blocks: string[]): Promise<string[]> {
   const renderer = await satteri(markdownOptions).createMdxRenderer?.(
     { syntaxHighlight: false, shikiConfig: {} },
@@ -16,7 +18,7 @@ async function outlineOf(...blocks: string[]): Promise<string[]> {
   const stageDepths: number[] = [];
   let depth = 0;
   for (const [token] of code.matchAll(
-    /[{}]|with-stage(?: opening)?|data-on-stage|\b[A-Z]{5,}\b/g,
+    /[{}]|(?:with-stage|text-stretch|ending-summary)[a-z -]*|data-on-stage|\b[A-Z]{5,}\b/g,
   )) {
     if (token === '{') depth += 1;
     else if (token === '}') {
@@ -26,7 +28,7 @@ async function outlineOf(...blocks: string[]): Promise<string[]> {
       }
       depth -= 1;
     } else {
-      if (token.startsWith('with-stage')) stageDepths.push(depth);
+      if (/^(?:with|text|ending)-/.test(token)) stageDepths.push(depth);
       outline.push(token);
     }
   }
@@ -54,16 +56,54 @@ test('the stage ends after the last section that refers to a simulation run', as
   ]);
 });
 
-test('a section with a code block and no simulation ends the stage', async () => {
-  expect(await outlineOf(SIMULATION, '## a', 'PROCEDURE', CODE, '## b', SIMULATION)).toEqual([
-    'with-stage opening',
+test('text that fills half a screen keeps the figure, and so needs no overhang', async () => {
+  const text = `PLAIN ${LONG_TEXT.slice(0, 900)}`;
+  expect(await outlineOf(SIMULATION, '## a', text, CODE)).toEqual([
+    'with-stage opening no-overhang',
     'data-on-stage',
-    'end',
-    'PROCEDURE',
-    'with-stage',
-    'data-on-stage',
+    'PLAIN',
     'end',
   ]);
+});
+
+test.each([
+  ['text-stretch', ''],
+  ['text-stretch with-code', CODE],
+])('long text ends the stage and becomes a %s', async (stretch, code) => {
+  expect(await outlineOf(SIMULATION, '## a', 'PLAIN', LONG_TEXT, code, '## b', SIMULATION)).toEqual(
+    [
+      'with-stage opening',
+      'data-on-stage',
+      'end',
+      stretch,
+      'PLAIN',
+      'end',
+      'with-stage',
+      'data-on-stage',
+      'end',
+    ],
+  );
+});
+
+test('a later reference to the figure keeps the stage beside long text, but not a long procedure', async () => {
+  const stretchesOf = async (code: string): Promise<string[]> =>
+    (await outlineOf(SIMULATION, '## a', LONG_TEXT, code, '## b', 'Then <Show />')).filter(
+      (token) => token.startsWith('text-stretch'),
+    );
+  expect(await stretchesOf('')).toEqual([]);
+  expect(await stretchesOf(CODE)).toEqual(['text-stretch with-code']);
+});
+
+test('a summary stands beside the exercises only if they end the article', async () => {
+  const summary = ['## a', 'SUMMARY'];
+  const exercises = ['## b', 'PRACTICE', EXERCISE];
+  expect((await outlineOf(SIMULATION, ...summary, ...exercises)).slice(3)).toEqual([
+    'ending-summary',
+    'SUMMARY',
+    'end',
+    'PRACTICE',
+  ]);
+  expect(await outlineOf(SIMULATION, ...exercises, ...summary)).not.toContain('ending-summary');
 });
 
 test('an article without simulations has no stage', async () => {
