@@ -100,12 +100,17 @@ test('every cause that the event ID table lists has a troubleshooting entry', ()
   );
 });
 
-test('a mention links to its own section, even after a heading inside a quotation', () => {
+test('mentions are counted, and the first links to its own section even after a heading inside a quotation', () => {
   const content = createTempContent({
-    'content/articles/a.mdx': articleSource('> ### Aside\n\n## Voting\n\nA widget.'),
+    'content/articles/a.mdx': articleSource(
+      '> ### Aside\n\n## Voting\n\nA widget.\n\n## More\n\nWidgets.',
+    ),
   });
   const term = { slug: 'widget', term: 'widget' } as Parameters<typeof findTermMentions>[1][number];
-  expect(findTermMentions('a', [term], content).get('widget')).toBe('voting');
+  expect(findTermMentions('a', [term], content).get('widget')).toEqual({
+    anchor: 'voting',
+    count: 2,
+  });
 });
 
 test('terms are found at the edges of list items, table cells and quoted paragraphs', () => {
