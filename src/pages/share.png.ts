@@ -6,8 +6,8 @@ export const GET: APIRoute = async () =>
   new Response(
     await renderShareImage({
       site: siteConfiguration.name,
-      title: 'Learn high availability by breaking a cluster',
+      title: siteConfiguration.heading,
       eyebrow: undefined,
-      footer: 'Interactive failover simulations in your browser',
+      footer: siteConfiguration.shareImageFooter,
     }),
   );

@@ -5,6 +5,17 @@ export const siteConfiguration = {
   tagline: 'Learn high availability with live simulations',
   description:
     'Learn high availability with interactive simulations: power off a server, disconnect a network or fail a disk, and see how the cluster responds.',
+  /** The heading of the home page, which is also the title in the site's share image. */
+  heading: 'Learn high availability by breaking a cluster',
+  /** The text below the heading of the home page. */
+  introduction:
+    'Power off a server, disconnect a network or fail a disk in a live simulation, and see whether the service survives.',
+  /** The heading of the page that lists all articles. */
+  archiveHeading: 'Learn high availability',
+  /** The text in the footer of every page. */
+  footer: 'The simulations run in your browser and are based on documented product behaviour.',
+  /** The line at the bottom of the site's share image. */
+  shareImageFooter: 'Interactive failover simulations in your browser',
   language: 'en-GB',
   /** The default author for articles whose front matter has none. */
   author: 'The authors of Pull the Plug',

@@ -32,7 +32,7 @@ const ARTICLE_SCHEMA = strictMappingSchema('an article', {
   ],
   question: [
     optional(shortTextSchema(60)),
-    'A short question that the article answers. It appears below the title on the home page',
+    'A short question that the article answers. It appears with the title on the home page',
   ],
   author: [
     optional(v.lazy((input) => (Array.isArray(input) ? authorListSchema : nonEmptyTextSchema))),
@@ -90,7 +90,7 @@ const ARTICLE_SCHEMA = strictMappingSchema('an article', {
         ],
       }),
     ),
-    'The article’s thumbnail on the home page and in article lists. Specify a moment in a simulation, such as { scenario: scc-two-nodes, run: pull-the-plug, at: 25s }',
+    'The article’s thumbnail in the archive and on tag and category pages. Specify a moment in a simulation, such as { scenario: scc-two-nodes, run: pull-the-plug, at: 25s }. By default, these lists show the design of the article’s first simulation',
   ],
   draft: [
     optional(booleanSchema, false),

@@ -56,6 +56,6 @@ test('The home page prints its static fallback and takes at most 3 pages @deskto
   await page.emulateMedia({ media: 'print' });
   await expect(page.locator('.static-run .cluster-diagram')).toHaveCount(4);
   // In a grid, Firefox moves everything after the first row to the next page.
-  for (const selector of ['body', '.thumbnail-list'])
+  for (const selector of ['body', '.series-path'])
     await expect(page.locator(selector).first()).toHaveCSS('display', 'block');
 });

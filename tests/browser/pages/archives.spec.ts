@@ -36,19 +36,20 @@ test('A reader goes from a tag page to an article, and on to its category @quick
   });
 });
 
-test('The home page lists each article once with its diagram, and links to the series @desktop', async ({
+test('The home page lists each article once, pictures each design and links to the series @desktop', async ({
   page,
 }) => {
   await page.goto('/');
-  const tiles = page.locator('.thumbnail-list > li');
-  const names = await tiles.getByRole('heading').allInnerTexts();
-  expect(new Set(names).size).toBe(names.length);
-  const sccTile = tiles.filter({ hasText: 'Single copy clusters' });
-  await expect(sccTile.getByRole('img')).toHaveAccessibleName(/NODE2: .* 0 of 240 users/);
-  const tileWithoutDiagram = tiles.filter({ hasText: 'Split-brain and fencing' });
-  await expect(tileWithoutDiagram.locator('.article-cover')).toContainText('Pacemaker');
+  const links = await page
+    .locator('.series-path a, .article-rows li a')
+    .evaluateAll((all) => all.map((link) => link.getAttribute('href')));
+  expect(new Set(links).size).toBe(links.length);
+  const pictures = page.locator('.series-path').getByRole('img');
+  await expect(pictures).toHaveCount(5);
+  await expect(pictures.nth(2)).toHaveAccessibleName(/^2 servers .* shared storage/);
+  await expect(page.locator('.article-rows')).toContainText('Split-brain and fencing');
 
-  const parts = page.locator('ol.series > li');
+  const parts = page.locator('.card');
   await page.getByRole('link', { name: 'Exchange Server 2007 high availability' }).click();
   await expect(page).toHaveURL(/\/series\/exchange-2007-high-availability\/$/);
   await expect(parts).toHaveCount(5);
@@ -59,7 +60,7 @@ test('The home page lists each article once with its diagram, and links to the s
 
 test('Following the "next" links visits the articles of a series in order', async ({ page }) => {
   await page.goto('/series/exchange-2007-high-availability/');
-  const titles = await page.locator('.series .title a').allInnerTexts();
+  const titles = await page.locator('.card h2 a').allInnerTexts();
   await page.getByRole('link', { name: 'Start with part 1' }).click();
   const heading = page.getByRole('heading', { level: 1 });
   const adjacentLinks = page.getByRole('navigation', { name: 'Next and previous articles' });

@@ -43,7 +43,7 @@ test('Every page builds with only one article and one scenario @desktop @deep', 
     site.pages.find((page) => page.address === address)?.tree.structuredText;
   expect(pageText('/')).toContain('My article');
   const home = site.pages.find(({ address }) => address === '/');
-  expect(home?.tree.querySelector('.static-diagram'), 'no article has a thumbnail').toBeNull();
+  expect(home?.tree.querySelector('.series-path'), 'there is no series').toBeNull();
   expect(pageText('/archive/')).toContain('1 article');
   expect(pageText('/glossary/')).toContain('The glossary has no entries yet.');
   expect(pageText('/symptoms/')).toContain('No symptoms have been documented yet.');
