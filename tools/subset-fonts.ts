@@ -44,5 +44,5 @@ for (const { groups } of readFileSync(STYLESHEET, 'utf8').matchAll(FACE_PATTERN)
   const uncompressed = await subset(readFileSync(new URL(import.meta.resolve(source))), 'sfnt');
   const font = await subset(renamed(uncompressed), 'woff2');
   writeFileSync(new URL(path, STYLESHEET), font);
-  console.log(`${path}: ${font.length} bytes`);
+  process.stdout.write(`${path}: ${font.length} bytes\n`);
 }

@@ -1,3 +1,4 @@
+import { Fragment } from 'preact';
 import type { VNode } from 'preact';
 import { describeDesign } from '#widgets/illustrations/index.ts';
 import type { Design } from '#widgets/illustrations/index.ts';
@@ -19,18 +20,19 @@ const LETTER_WIDTH = 6;
 
 /** Draws the heartbeat link between neighbours, and each server's path to any shared disk. */
 function ClusterLinks({ servers, sharedDisk }: DesignLayout): VNode[] {
-  return servers.flatMap(({ box, isActive }, index) => {
+  return servers.map(({ box, isActive }, index) => {
     const next = servers[index + 1]?.box;
-    const paths = sharedDisk && `V${middleOf(sharedDisk)}H${centreOf(sharedDisk)}`;
-    return [
-      next && <Line path={`M${rightOf(box)} ${bottomOf(box) - 11}H${next.x}`} />,
-      paths && (
-        <Line
-          path={`M${centreOf(box)} ${bottomOf(box)}${paths}`}
-          look={isActive ? 'active' : undefined}
-        />
-      ),
-    ].filter((line) => typeof line === 'object');
+    return (
+      <Fragment key={box.x}>
+        {next && <Line path={`M${rightOf(box)} ${bottomOf(box) - 11}H${next.x}`} />}
+        {sharedDisk && (
+          <Line
+            path={`M${centreOf(box)} ${bottomOf(box)}V${middleOf(sharedDisk)}H${centreOf(sharedDisk)}`}
+            look={isActive ? 'active' : undefined}
+          />
+        )}
+      </Fragment>
+    );
   });
 }
 

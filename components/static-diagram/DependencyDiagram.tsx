@@ -19,7 +19,7 @@ function GraphTable({ resources, arrows }: DependencyGraph): VNode {
         one.column <= column &&
         column < one.column + one.colSpan,
     );
-    if (!cell) return <td key={column} />;
+    if (!cell) return <td key={column} aria-hidden="true" />;
     if (cell.row !== row || cell.column !== column) return null;
     const spans = { rowSpan: cell.rowSpan, colSpan: cell.colSpan };
     if ('from' in cell)
