@@ -148,14 +148,15 @@ test('Answering a quiz question shows the result immediately, but its share link
 
 for (const article of pagePaths.filter((one) => /^.articles.[^/]+.$/.test(one))) {
   const deepTag = article.includes('single-copy-clusters') ? '' : '@deep';
-  test(`In ${article} the next and previous links come directly after the text, before the sources @desktop ${deepTag}`, async ({
+  test(`In ${article} the next and previous links come directly after the text and its figure, before the sources @desktop ${deepTag}`, async ({
     page,
   }) => {
     await page.goto(article);
     const [gap, gapToSources] = await page.evaluate(() => {
       const boxOf = (one?: Element | null) => one?.getBoundingClientRect() ?? new DOMRect();
       const textBlocks =
-        document.querySelector('.prose')?.querySelectorAll('p, li, .exercise') ?? [];
+        document.querySelector('.prose')?.querySelectorAll('p, li, .exercise, .stage-overhang') ??
+        [];
       const textEnd = Math.max(
         ...[...textBlocks]
           .filter((one) => !one.closest('figure, .beside-text'))
