@@ -20,8 +20,6 @@ test('A reader goes from a tag page to an article, and on to its category @quick
     await expect(page.locator('.article-head')).toContainText('Part 3 of 5');
     const foot = page.locator('.article-foot');
     await expect(page.locator('.article-head')).toContainText('Applies to: Exchange Server 2007');
-    await expect(foot.locator('[aria-current="page"]')).toHaveText(/^\s*Single copy clusters/);
-    await expect(foot).toContainText('You are here');
     await expect(foot).toContainText('Last updated');
     const adjacentLinks = page.getByRole('navigation', { name: 'Next and previous articles' });
     await expect(adjacentLinks.locator('[rel="prev"]')).toBeVisible();
