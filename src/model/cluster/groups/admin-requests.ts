@@ -28,6 +28,9 @@ import {
 
 /* Administrator requests to move, start and stop groups and resources. */
 
+const pausedTargetRefusal = ({ id }: Node): Refusal =>
+  createRefusal('paused', `${id} is paused, so groups cannot move to it. Resume the node first.`);
+
 /** Refuses a request unless the owner's cluster service is running and no change is in progress. */
 export function ownerNotReadyRefusal({
   context,
@@ -61,11 +64,7 @@ function targetRefusal(
   const { world, plan } = context;
   if (peerStateOf(from, to).value !== 'up' || to.leaving.value !== 'no')
     return notAMemberRefusal(to);
-  if (to.paused.value)
-    return createRefusal(
-      'paused',
-      `${to.id} is paused, so groups cannot move to it. Resume the node first.`,
-    );
+  if (to.paused.value) return pausedTargetRefusal(to);
   if (!isPossibleOwner(context, group, to).holds)
     return createRefusal(
       'not-a-possible-owner',
@@ -118,7 +117,11 @@ export function startPlannedGroupMove(
   if (to === from.id)
     return createRefusal('same-owner', `${atSentenceStart(group.name)} is already on ${from.id}.`);
   const refusal = ownerNotReadyRefusal(groupContext);
-  if (refusal) return refusal;
+  // A pause is the reason why the group has not already left an owner that is down.
+  const paused = others.find(
+    (node) => node.id === to && node.paused.value && node.service.value === 'running',
+  );
+  if (refusal) return paused ? pausedTargetRefusal(paused) : refusal;
   const bestOwner = chooseNextGroupOwner(groupContext, 'best-possible');
   const defaultTarget = others.length === 1 ? (others[0] ?? null) : bestOwner.value;
   const target = to === null ? defaultTarget : getById(context.world.nodes, to);
