@@ -6,10 +6,11 @@ const themes = ['system', 'light', 'dark'] as const;
 export type Theme = (typeof themes)[number];
 
 /**
- * An inline script that applies the stored theme before the first paint, to prevent a flash. It
+ * An inline script that applies the stored theme before the first paint, to prevent a flash, and
+ * again when the page returns from the back/forward cache or another tab changes the theme. It
  * accepts only "light" and "dark". The content security policy must include its hash.
  */
-export const themeScript = `try{var t=localStorage.getItem('${STORAGE_KEY}');if(t==='light'||t==='dark')document.documentElement.dataset.theme=t}catch(e){}`;
+export const themeScript = `{let a=()=>{try{let t=localStorage.getItem('${STORAGE_KEY}'),d=document.documentElement.dataset;if(t==='light'||t==='dark')d.theme=t;else delete d.theme}catch{}};a();addEventListener('pageshow',a);addEventListener('storage',a)}`;
 
 export function currentTheme(root: HTMLElement): Theme {
   return themes.find((theme) => theme === root.dataset['theme']) ?? 'system';

@@ -3,13 +3,29 @@ import { themeScript } from '#site';
 import { nextTheme } from '#site/browser';
 import { describe, expect, test } from 'vitest';
 
-/** Runs the inline theme script with a mock `localStorage` and returns the theme that it sets. */
-function themeAfter(getItem: () => string | null): string | undefined {
+/** Runs the inline theme script with a mock `localStorage`. */
+function openPage(getItem: () => string | null) {
   const dataset: { theme?: string } = {};
-  const page = { document: { documentElement: { dataset } }, localStorage: { getItem } };
-  runInNewContext(themeScript, page);
-  return dataset.theme;
+  const window = new EventTarget();
+  runInNewContext(themeScript, {
+    document: { documentElement: { dataset } },
+    localStorage: { getItem },
+    addEventListener: window.addEventListener.bind(window),
+  });
+  return { dataset, window };
 }
+
+const themeAfter = (getItem: () => string | null): string | undefined =>
+  openPage(getItem).dataset.theme;
+
+test.each(['pageshow', 'storage'])('a page adopts the theme chosen elsewhere on "%s"', (type) => {
+  let stored: string | null = 'light';
+  const { dataset, window } = openPage(() => stored);
+  for (stored of ['dark', null]) {
+    window.dispatchEvent(new Event(type));
+    expect(dataset.theme).toBe(stored ?? undefined);
+  }
+});
 
 test('nextTheme cycles through system, light and dark', () => {
   expect(nextTheme('system')).toBe('light');
