@@ -97,7 +97,8 @@ function isSeriesArticle(html: string): boolean {
   return html.includes('"isPartOf":{"@type":"CreativeWorkSeries"');
 }
 
-/** True for the files that every page needs. */
+/** True for the files that every page needs, and for small data files that only scripts refer to. */
 function isAlwaysCached(path: string): boolean {
-  return path === notFoundPage || /\.(?:js|css|woff2)$|^favicon|tips\.json$/.test(path);
+  const isScriptData = /^(?:exercises|playground\/designs)\/.+\.json$|tips\.json$/.test(path);
+  return path === notFoundPage || isScriptData || /\.(?:js|css|woff2)$|^favicon/.test(path);
 }
