@@ -6,7 +6,7 @@ import { CHECKS } from '#widgets/exercise/index.ts';
 import type { CheckEntry, ChoiceEntry, Progress } from '#widgets/exercise/index.ts';
 import { SERVICE_STATUS_LABELS } from '../simulation/player/service-status-labels.ts';
 
-function CheckOutput({ check, findings }: CheckEntry): VNode {
+function CheckOutput({ check, findings, note }: CheckEntry): VNode {
   const { command, label, headings } = CHECKS[check];
   return (
     <>
@@ -37,11 +37,17 @@ function CheckOutput({ check, findings }: CheckEntry): VNode {
           </tbody>
         </table>
       )}
+      {note && (
+        <p>
+          <i>Simulator’s note:</i> {note}
+        </p>
+      )}
     </>
   );
 }
 
-function ChoiceOutput({ at, choice, refusals, endedAt, service }: ChoiceEntry): VNode {
+function ChoiceOutput(entry: ChoiceEntry): VNode {
+  const { at, choice, refusals, endedAt, service, workInProgress } = entry;
   const { tone, label } = SERVICE_STATUS_LABELS[service];
   return (
     <>
@@ -57,6 +63,7 @@ function ChoiceOutput({ at, choice, refusals, endedAt, service }: ChoiceEntry): 
           {describeDuration(endedAt - at)} later, the service is {label}.
         </p>
       )}
+      {workInProgress.length > 0 && <p>{workInProgress.join(' ')}</p>}
     </>
   );
 }

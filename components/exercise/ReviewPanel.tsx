@@ -6,16 +6,15 @@ import {
   clusterStateOf,
   describeDowntime,
   describeLostMail,
-  describeTarget,
   playSteps,
   reviewSteps,
 } from '#widgets/exercise/index.ts';
 import type { ExerciseDefinition, Review } from '#widgets/exercise/index.ts';
-import { StateIcon } from '../simulation/diagram/StateIcon.tsx';
 import { InspectionDiagram } from './InspectionDiagram.tsx';
 import { ReviewTimelines } from './ReviewTimelines.tsx';
 import type { NamedReview } from './ReviewTimelines.tsx';
 import { urlFromArticle } from './url-from-article.ts';
+import { Verdict } from './Verdict.tsx';
 
 interface Measure {
   readonly name: string;
@@ -31,7 +30,7 @@ const MEASURES: readonly Measure[] = [
     target: 'messagesLost',
     describe: ({ messagesLost }) => describeLostMail(messagesLost),
   },
-  { name: 'Protection afterwards', describe: ({ protection }) => protection },
+  { name: 'Protection afterwards', describe: ({ protection }) => protection.summary },
 ];
 
 function ResultTable({ reviews }: { readonly reviews: readonly NamedReview[] }): VNode {
@@ -66,31 +65,6 @@ function ResultTable({ reviews }: { readonly reviews: readonly NamedReview[] }):
   );
 }
 
-function Verdict({
-  targets,
-  missedTargets,
-}: Pick<ExerciseDefinition, 'targets'> & Pick<Review, 'missedTargets'>): VNode {
-  const missed = missedTargets.length;
-  return (
-    <div class="status exercise-headline" data-tone={missed ? 'failed' : 'online'} tabIndex={-1}>
-      <b>
-        {missed
-          ? `You missed ${missed === 1 ? 'a target' : `${missed} targets`}`
-          : 'You met every target'}
-      </b>
-      {targets.map((target, index) => {
-        const isMissed = missedTargets.includes(target);
-        return (
-          <span key={index}>
-            <StateIcon tone={isMissed ? 'failed' : 'done'} /> {isMissed ? 'Missed' : 'Met'}:{' '}
-            {describeTarget(target)}
-          </span>
-        );
-      })}
-    </div>
-  );
-}
-
 interface ReviewPanelProps {
   readonly exercise: ExerciseDefinition;
   readonly review: Review;
@@ -99,16 +73,16 @@ interface ReviewPanelProps {
 
 /** Reveals the fault, and compares the reader's attempt with the recommended solution. */
 export function ReviewPanel({ exercise, review, retry }: ReviewPanelProps): VNode {
-  const { name, checks, start, fault, solution, mistake, explainedIn } = exercise;
+  const { playgroundFragment, checks, start, fault, solution, mistake, explainedIn } = exercise;
   const recommended = useMemo(() => reviewSteps(exercise, exercise.solution.steps), [exercise]);
   const reviews = [
     { ...review, name: 'Your attempt' },
     { ...recommended, name: 'Recommended' },
   ];
-  const replay = `/embed/exercises/${name}/${buildShareLinkFragment(review.run.execution.run, start)}`;
+  const run = buildShareLinkFragment(review.run.execution.run, start).slice(1);
   return (
     <>
-      <Verdict targets={exercise.targets} missedTargets={review.missedTargets} />
+      <Verdict targets={exercise.targets} review={review} />
       <div class="exercise-review">
         <div class="exercise-fault">
           <p>
@@ -125,7 +99,10 @@ export function ReviewPanel({ exercise, review, retry }: ReviewPanelProps): VNod
           <ResultTable reviews={reviews} />
           <p>
             The results cover {describeDuration(review.run.end - start)} from the call, including
-            any later events. Protection is measured at the end, and is not a target.
+            any later events.{' '}
+            {review.downtimeBeforeCall > 0 &&
+              `Downtime also includes the ${describeDuration(review.downtimeBeforeCall)} before the call. `}
+            Protection is measured at the end, and is not a target.
           </p>
         </div>
         <p>
@@ -138,8 +115,8 @@ export function ReviewPanel({ exercise, review, retry }: ReviewPanelProps): VNod
           <button type="button" class="button main-action" onClick={retry}>
             Try again
           </button>
-          <a class="button" href={urlFromArticle(replay)}>
-            Replay in the simulator
+          <a class="button" href={urlFromArticle(`/playground/${playgroundFragment};${run}`)}>
+            Replay in the playground
           </a>
           {explainedIn && (
             <a class="button" href={urlFromArticle(explainedIn)}>

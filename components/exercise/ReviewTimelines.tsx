@@ -99,10 +99,10 @@ export function ReviewTimelines({
             <p>No action taken</p>
           ) : (
             <ol>
-              {choices.map(({ choice, refusals }, index) => (
+              {choices.map(({ choice, refusals, isNeedlessRepair }, index) => (
                 <li key={index}>
                   {choice.label}
-                  {refusals.length > 0 && ' (refused)'}
+                  {refusals.length > 0 && (isNeedlessRepair ? ' (no fault found)' : ' (refused)')}
                 </li>
               ))}
             </ol>

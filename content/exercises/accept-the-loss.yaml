@@ -9,10 +9,32 @@ start: 65m
 until: 3h
 checks: [nodes, groups, copy, disks]
 choices:
-  - { id: activate, label: Force NODE2’s copy to mount, takes: 2m, do: [0s activate-copy SG1] }
-  - { id: power, label: Have NODE1’s power restored, takes: 15m, do: [15m power-on NODE1] }
-  - { id: seed, label: Reseed the passive copy, takes: 35m, do: [0s seed-copy SG1] }
-  - { id: wait, label: Wait, takes: 35m }
+  - id: activate
+    label: Force NODE2’s copy to mount
+    takes: 2m
+    do: [0s activate-copy SG1]
+    explanation: >-
+      Forcing the mount before NODE2 can read NODE1’s logs abandons the copy queue. NODE1’s logs are not readable while
+      it is off or still starting.
+  - id: power
+    label: Have NODE1’s power restored
+    takes: 15m
+    do: [15m power-on NODE1]
+    explanation: >-
+      Once NODE1 has started, NODE2 needs about an hour to copy the missing logs. The downtime target leaves little
+      room, so call the technician at once.
+  - id: seed
+    label: Reseed the passive copy
+    takes: 35m
+    do: [0s seed-copy SG1]
+    explanation: >-
+      Seeding needs a mounted database, so it cannot end an outage.
+  - id: short-wait
+    label: Wait briefly
+    takes: 5m
+  - id: wait
+    label: Wait
+    takes: 35m
 targets:
   - outage: { atMost: 90m }
   - messagesLost: 0
@@ -22,6 +44,9 @@ hint: >-
 fault: >-
   Log shipping had fallen far behind before NODE1 lost power. NODE2 was missing more logs than AutoDatabaseMountDial
   allows, so it left the database dismounted.
+risk: >-
+  The copy queue length tells you both how much a forced mount loses and how long waiting takes. With a longer queue,
+  waiting would have missed the downtime target too.
 solution:
   steps: [copy, power, wait, wait]
   explanation: >-

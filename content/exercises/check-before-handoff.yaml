@@ -9,28 +9,50 @@ scheduled: [30m power-off NODE1, 60m power-on NODE1]
 until: 90m
 checks: [nodes, groups, interfaces, disks]
 choices:
-  - {
-      id: move,
-      label: Move both groups to NODE2,
-      takes: 2m,
-      do: [0s move EXMBX NODE2, 1m move ClusterGroup NODE2],
-    }
-  - { id: online, label: Bring EXMBX online, takes: 1m, do: [0s bring-online EXMBX] }
-  - {
-      id: storage,
-      label: Have NODE2’s storage cable reconnected,
-      takes: 10m,
-      do: [10m mend NODE2.path-1],
-    }
-  - {
-      id: network,
-      label: Have NODE2’s public network cable reconnected,
-      takes: 10m,
-      do: [10m mend NODE2.public],
-    }
-  - { id: restart, label: Restart NODE2, takes: 3m, do: [0s restart NODE2] }
-  - { id: wait, label: Wait, takes: 10m }
+  - id: move
+    label: Move both groups to NODE2
+    takes: 2m
+    do: [0s move EXMBX NODE2, 1m move ClusterGroup NODE2]
+    explanation: >-
+      A handoff succeeds only after NODE2’s public network cable is reconnected, and it must happen before the power
+      cut. Without the cable, the IP address fails on NODE2 and EXMBX returns to NODE1.
+  - id: online
+    label: Bring EXMBX online
+    takes: 1m
+    do: [0s bring-online EXMBX]
+    explanation: >-
+      EXMBX can come online only on a running node that has a public network.
+  - id: storage
+    label: Have NODE2’s storage cable reconnected
+    takes: 10m
+    do: [10m mend NODE2.path-1]
+    explanation: >-
+      NODE2’s storage cable was not the fault.
+  - id: network
+    label: Have NODE2’s public network cable reconnected
+    takes: 10m
+    do: [10m mend NODE2.public]
+    explanation: >-
+      The repair lets NODE2 serve users, but it does not move EXMBX. If NODE1 still runs EXMBX when the power is cut,
+      users suffer an unplanned failover.
+  - id: resume
+    label: Resume NODE2
+    takes: 1m
+    do: [0s resume-node NODE2]
+    explanation: >-
+      NODE2 was not paused.
+  - id: restart
+    label: Restart NODE2
+    takes: 3m
+    do: [0s restart NODE2]
+    explanation: >-
+      A restart does not reconnect a cable. It also moves any groups on NODE2 back to NODE1, and NODE2 cannot take over
+      while it starts.
+  - id: wait
+    label: Wait
+    takes: 10m
 targets:
+  - { label: No outage when the power is cut, at: 20m, service: online }
   - outage: { atMost: 2m }
   - messagesLost: 0
 hint: >-
@@ -39,6 +61,9 @@ hint: >-
 fault: >-
   NODE2’s public network cable was disconnected. Heartbeats still crossed the private network, so the cluster reported
   NODE2 as Up.
+risk: >-
+  A node that is Up can still be unable to run the mailbox server. A handoff to such a node interrupts users for
+  nothing, and the wrong repair uses half of your 20 minutes.
 solution:
   steps: [interfaces, network, move, groups]
   explanation: >-

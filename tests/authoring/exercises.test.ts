@@ -35,12 +35,20 @@ test.each([
   ['10m repair', '11m repair', /:10:.*"takes"/],
   ['atMost: 15m', 'atMost: 1d', /:12:.*doing nothing/],
   ['messagesLost', 'messagesLots', /:13:.*messagesLost/],
+  ['- messagesLost: 0', '- { messagesLost: 0, label: 3 }', /:13:.*"label"/],
   ['hint:', 'hnit:', /:14:.*"hint"/],
   ['atMost: 15m', 'atMost: 1m', /:16:.*solution misses/],
   ['[replace]', '[replce]', /:17:.*"replace"/],
   ['[replace]', '[activate]', /:17:.*mistake meets/],
 ])('changing %j to %j causes one error', (from, to, message) => {
   expect(problemsFor(example.replace(from, to))).toEqual([expect.stringMatching(message)]);
+});
+
+test('a check that the scenario cannot answer is an error', () => {
+  const yaml = example
+    .replace('scenario: lcr', 'scenario: ag-two-replicas')
+    .replace('[copy, disks]', '[disks]');
+  expect(problemsFor(yaml)).toContainEqual(expect.stringMatching(/:7:.*no disks/));
 });
 
 test.each([

@@ -1,3 +1,4 @@
+import * as v from 'valibot';
 import { ActionError, DurationError, formatDuration, planOf } from '#model';
 import type { Milliseconds, Plan, Scenario } from '#model';
 import {
@@ -9,10 +10,12 @@ import {
 } from '#model/schema';
 import type { KeyPath } from '#model/schema';
 import { CHECK_IDS, CHECKS } from '#widgets/exercise/index.ts';
-import type { CheckId, ExerciseDefinition } from '#widgets/exercise/index.ts';
+import type { CheckId, ExerciseDefinition, Target } from '#widgets/exercise/index.ts';
+import { formatPlaygroundLink } from '#widgets/playground/index.ts';
 import type { ContentFolder } from '../content-files.ts';
 import { ScenarioFileError, UnknownNameError } from '../problems.ts';
 import { loadScenario } from '../scenarios/load.ts';
+import { scenarioNames } from '../scenarios/names.ts';
 import { slugOf } from '../slug.ts';
 import type { ExerciseFile } from './schema.ts';
 
@@ -45,7 +48,11 @@ function readScenario(file: ExerciseFile, content: ContentFolder, report: Report
 }
 
 function readChecks({ checks }: ExerciseFile, plan: Plan, report: Report): CheckId[] {
-  const has = { cluster: plan.quorum !== null, 'passive copy': plan.copies.length > 0 };
+  const has = {
+    cluster: plan.quorum !== null,
+    'passive copy': plan.copies.length > 0,
+    disks: plan.scenario.disks.length > 0,
+  };
   return checks.flatMap((name, index) => {
     const path = ['checks', index];
     const id = CHECK_IDS.find((one) => one === name);
@@ -54,6 +61,35 @@ function readChecks({ checks }: ExerciseFile, plan: Plan, report: Report): Check
     return needs && !has[needs]
       ? report(path, `the scenario has no ${needs}; remove the check "${id}"`)
       : [id];
+  });
+}
+
+const LABELLED_TARGET = v.looseObject({ label: v.unknown() });
+
+function readTarget(plan: Plan, data: unknown, path: KeyPath, report: Report): Target[] {
+  const { label, ...rest } = v.is(LABELLED_TARGET, data) ? data : { label: undefined };
+  if (label !== undefined && (typeof label !== 'string' || label.trim() === ''))
+    return report(
+      [...path, 'label'],
+      '"label" must be text; describe the target or remove the key',
+    );
+  const parsed = readExpectation(plan, label === undefined ? data : rest);
+  if (parsed.expected === null) return report(path, parsed.objection);
+  return [{ ...parsed.expected, ...(label && { label }) }];
+}
+
+function playgroundFragmentOf(
+  file: ExerciseFile,
+  scenario: Scenario,
+  content: ContentFolder,
+): string {
+  // A built-in scenario is listed with its prefix only if an author's scenario has the same name.
+  const name = scenarioNames(content).includes(file.scenario) ? file.scenario : scenario.id;
+  const changed = Object.entries(scenario.parameters).filter(([key]) =>
+    Object.hasOwn(file.parameters ?? {}, key),
+  );
+  return formatPlaygroundLink({
+    design: { scenario: name, parameters: Object.fromEntries(changed) },
   });
 }
 
@@ -67,7 +103,7 @@ export function convertExercise(
   const [scenario] = readScenario(file, content, report);
   if (!scenario) return undefined;
   const plan = planOf(scenario);
-  const { title, brief, hint, fault, explainedIn, start, until, solution, mistake } = file;
+  const { title, brief, hint, fault, risk, explainedIn, start, until, solution, mistake } = file;
   if (until <= start) report(['until'], '"until" must be later than "start"; increase it');
   const readActions = (path: KeyPath, texts: readonly string[], key: string, limit: Milliseconds) =>
     texts.flatMap((text, index) => {
@@ -84,26 +120,26 @@ export function convertExercise(
     brief,
     hint,
     fault,
+    risk,
     explainedIn,
     start,
     until,
     solution,
     mistake,
     scenario: { ...scenario, title: `Exercise: ${title}`, tries: [] },
+    playgroundFragment: playgroundFragmentOf(file, scenario, content),
     incident: [
       ...readActions(['hidden'], file.hidden, 'start', start),
       ...readActions(['scheduled'], file.scheduled, 'until', until),
     ].map(({ after, action }) => ({ at: after, action })),
     checks: readChecks(file, plan, report),
-    choices: file.choices.map(({ do: texts, ...choice }, index) => ({
+    choices: file.choices.map(({ do: texts, explanation, ...choice }, index) => ({
       ...choice,
+      explanation,
       actions: readActions(['choices', index, 'do'], texts, 'takes', choice.takes),
     })),
-    targets: file.targets.flatMap((target, index) => {
-      const parsed = readExpectation(plan, target);
-      return parsed.expected === null
-        ? report(['targets', index], parsed.objection)
-        : [parsed.expected];
-    }),
+    targets: file.targets.flatMap((target, index) =>
+      readTarget(plan, target, ['targets', index], report),
+    ),
   };
 }

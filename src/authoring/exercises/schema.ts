@@ -25,6 +25,10 @@ const CHOICE_SCHEMA = strictMappingSchema('a choice', {
     actions,
     'Actions timed from the moment of the choice, such as "10m repair E". Omit this key for a choice that only waits.',
   ],
+  explanation: [
+    optional(text),
+    'The effect of the choice in this incident. The review shows it to a reader who made the choice and missed a target.',
+  ],
 });
 
 const APPROACH_SCHEMA = strictMappingSchema('a solution or mistake', {
@@ -63,10 +67,14 @@ export const EXERCISE_SCHEMA = strictMappingSchema('an exercise', {
   choices: [nonEmptyListSchema('choices', CHOICE_SCHEMA), 'The actions that the reader can take.'],
   targets: [
     nonEmptyListSchema('targets', v.unknown()),
-    'The results to achieve, with the same keys as "expect" in a scenario. Here, "at" counts from "start".',
+    'The results to achieve, with the same keys as "expect" in a scenario. Here, "at" counts from "start", and an optional "label" replaces the generated description.',
   ],
   hint: [text, 'A hint that the reader can ask for.'],
   fault: [text, 'A description of the fault, for the review.'],
+  risk: [
+    optional(text),
+    'The risk of guessing. The review shows it to a reader who acted without the checks that begin the solution.',
+  ],
   solution: [APPROACH_SCHEMA, 'The recommended steps, which must meet every target.'],
   mistake: [APPROACH_SCHEMA, 'The tempting steps, which must miss a target.'],
   explainedIn: [

@@ -3,6 +3,7 @@ import {
   canAccessDisk,
   canReachStorageArray,
   capitalised,
+  describeDuration,
   getById,
   getGroupState,
   getResourceState,
@@ -32,9 +33,11 @@ interface Check {
   readonly label: string;
   /** The real command, whose output is shortened. Without one, the wording is the simulator's. */
   readonly command?: string;
-  readonly needs?: 'cluster' | 'passive copy';
+  readonly needs?: 'cluster' | 'passive copy' | 'disks';
   readonly headings?: readonly string[];
   readonly run: (state: ClusterState) => readonly Finding[];
+  /** Returns a remark of the simulator's, to follow the output. */
+  readonly note?: (state: ClusterState) => string | undefined;
 }
 
 type Status = Pick<Finding, 'status' | 'tone'>;
@@ -49,17 +52,32 @@ const isMember = (node: Node): boolean => isUp(node) && node.service.value === '
 
 function nodeStatus(node: Node): Status {
   if (node.service.value === 'joining') return doubtful('Joining');
+  if (node.system.value === 'booting') return doubtful('Down (starting)');
   if (!isMember(node)) return bad('Down');
   return node.paused.value ? doubtful('Paused') : good('Up');
 }
 
-function checkGroup({ plan, world }: ClusterState, group: ResolvedResourceGroup): Finding {
+/**
+ * True if the Cluster Group's owner has no public network, where its IP address fails (KB 914458).
+ * Scenarios can leave that resource out, so the model does not report it.
+ */
+function hasClusterAddressFailed({ plan, world, frame }: ClusterState): boolean {
+  const group = plan.quorum?.group;
+  if (!group || group.resources.some(({ type }) => type === 'ip-address')) return false;
+  const { owner } = getGroupState(partitionHostingGroup(plan, world, group), group);
+  const node = getById(world.nodes, owner.value);
+  return isMember(node) && !isConnectedToNetwork(plan, world, node, frame.publicNetwork.id).holds;
+}
+
+function checkGroup(cluster: ClusterState, group: ResolvedResourceGroup): Finding {
+  const { plan, world } = cluster;
   const partition = partitionHostingGroup(plan, world, group);
   const owner = getGroupState(partition, group).owner.value;
   const row = { part: group.id, cells: [group.name, owner] };
   const states = group.resources.map((one) => getResourceState(partition, one).state.value);
   if (!isMember(getById(world.nodes, owner))) return { ...row, ...bad('Offline') };
-  if (states.includes('failed')) return { ...row, ...bad('Failed') };
+  const lacksAddress = group === plan.quorum?.group && hasClusterAddressFailed(cluster);
+  if (lacksAddress || states.includes('failed')) return { ...row, ...bad('Failed') };
   if (states.some((state) => state.endsWith('pending'))) return { ...row, ...doubtful('Pending') };
   if (states.every((state) => state === 'online')) return { ...row, ...good('Online') };
   return { ...row, ...(states.includes('online') ? doubtful('Partially Online') : bad('Offline')) };
@@ -151,6 +169,10 @@ export const CHECKS: Readonly<Record<CheckId, Check>> = {
     needs: 'cluster',
     headings: ['Group', 'Node', 'Status'],
     run: (state) => state.plan.allGroups.map((group) => checkGroup(state, group)),
+    note: (state) =>
+      hasClusterAddressFailed(state)
+        ? 'The cluster’s own IP address has failed. Windows would also try that group on another node, which the simulation leaves out.'
+        : undefined,
   },
   interfaces: {
     label: 'Check the networks',
@@ -164,8 +186,15 @@ export const CHECKS: Readonly<Record<CheckId, Check>> = {
     command: 'Get-StorageGroupCopyStatus',
     needs: 'passive copy',
     run: checkCopy,
+    note: ({ plan }) =>
+      `Copying one log takes ${describeDuration(plan.scenario.parameters.copyDurationPerLog)}.`,
   },
-  disks: { label: 'Check the disks', headings: ['Storage', 'Part', 'Status'], run: checkStorage },
+  disks: {
+    label: 'Check the disks',
+    needs: 'disks',
+    headings: ['Storage', 'Part', 'Status'],
+    run: checkStorage,
+  },
 };
 
 /** Returns the output of a check, which is empty if no server can answer. */

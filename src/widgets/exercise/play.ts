@@ -1,23 +1,28 @@
 import { execute, getById, planOf } from '#model';
-import type { Instant, Run } from '#model';
+import type { Execution, Instant, Run } from '#model';
 import { NarratedRun } from '#presentation';
 import type { ServiceStatus } from '#presentation';
-import { runCheck } from './checks.ts';
+import { CHECKS, runCheck } from './checks.ts';
 import type { CheckId, ClusterState, Finding } from './checks.ts';
 import type { Choice, ExerciseDefinition } from './types.ts';
+import { describeWorkInProgress } from './work-in-progress.ts';
 
 export interface CheckEntry {
   readonly at: Instant;
   readonly check: CheckId;
   readonly findings: readonly Finding[];
+  readonly note: string | undefined;
 }
 
 export interface ChoiceEntry {
   readonly at: Instant;
   readonly choice: Choice;
   readonly refusals: readonly string[];
+  /** True if the choice was a repair of a part that had no fault. */
+  readonly isNeedlessRepair: boolean;
   readonly endedAt: Instant;
   readonly service: ServiceStatus;
+  readonly workInProgress: readonly string[];
 }
 
 /** An attempt so far. The run ends at the reader's present, so it contains nothing of the future. */
@@ -33,6 +38,17 @@ export function clusterStateOf(run: NarratedRun, at: Instant = run.end): Cluster
   return { plan: run.plan, world: run.worldAt(at), frame: run.frameAt(at) };
 }
 
+type RefusedAction = Execution['refusals'][number];
+
+const isNeedlessRepair = ({ action, reason }: RefusedAction): boolean =>
+  reason.code === 'already-so' && (action.verb === 'repair' || action.verb === 'mend');
+
+/** Leaves out the simulator's commands, which the reader has nowhere to type. */
+function describeRefusal(refused: RefusedAction): string {
+  const { text, plainText = text } = refused.reason;
+  return isNeedlessRepair(refused) ? 'The technician finds no fault in that part.' : plainText;
+}
+
 /** A choice that is refused altogether ends with its refusal, instead of taking its full time. */
 function choose({ run: before, log }: Progress, choice: Choice): Progress {
   const { plan, execution, end: at } = before;
@@ -44,19 +60,27 @@ function choose({ run: before, log }: Progress, choice: Choice): Progress {
     .filter(({ action }) => added.some((one) => one.action === action));
   const abandonedAt = refused.length === added.length ? refused.at(-1)?.at : undefined;
   const run = abandonedAt === undefined ? complete : runUntil({ plan, actions }, abandonedAt);
-  const refusals = refused.map(({ reason }) => reason.text);
-  const service = run.frameAt(run.end).displayedService;
-  return { run, log: [...log, { at, choice, refusals, endedAt: run.end, service }] };
+  const state = clusterStateOf(run);
+  const entry = {
+    at,
+    choice,
+    refusals: refused.map(describeRefusal),
+    isNeedlessRepair: refused.length > 0 && refused.every(isNeedlessRepair),
+    endedAt: run.end,
+    service: state.frame.displayedService,
+    workInProgress: describeWorkInProgress(state),
+  };
+  return { run, log: [...log, entry] };
 }
 
 function takeStep(exercise: ExerciseDefinition, progress: Progress, step: string): Progress {
   const check = exercise.checks.find((id) => id === step);
   if (!check) return choose(progress, getById(exercise.choices, step));
   const { run, log } = progress;
-  return {
-    run,
-    log: [...log, { at: run.end, check, findings: runCheck(check, clusterStateOf(run)) }],
-  };
+  const state = clusterStateOf(run);
+  const findings = runCheck(check, state);
+  const note = findings.length > 0 ? CHECKS[check].note?.(state) : undefined;
+  return { run, log: [...log, { at: run.end, check, findings, note }] };
 }
 
 /** The progress after each sequence of steps, so that a new step does not repeat the earlier ones. */

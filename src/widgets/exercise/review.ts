@@ -1,84 +1,58 @@
-import { describeCount, describeDuration, getById } from '#model';
-import type { Expectation, Milliseconds } from '#model';
+import { describeDuration, getById } from '#model';
+import type { Milliseconds } from '#model';
 import { checkExpectation, finalOutcomeOfRun } from '#presentation';
 import type { NarratedRun } from '#presentation';
-import { CHECKS, runCheck } from './checks.ts';
-import type { ClusterState } from './checks.ts';
+import { CHECKS } from './checks.ts';
+import { diagnosisOf } from './diagnosis.ts';
+import type { Diagnosis } from './diagnosis.ts';
+import { downtimeBetween, explainMiss, toWholeSeconds } from './explain-miss.ts';
 import { clusterStateOf, playSteps, runUntil } from './play.ts';
 import type { ChoiceEntry } from './play.ts';
-import type { ExerciseDefinition } from './types.ts';
+import { protectionOf } from './protection.ts';
+import type { Protection } from './protection.ts';
+import { describeLostMail } from './targets.ts';
+import type { ExerciseDefinition, Target } from './types.ts';
 
 /** The result of an attempt, once the cluster has run to the end of the exercise. */
 export interface Review {
   readonly run: NarratedRun;
   readonly choices: readonly ChoiceEntry[];
-  readonly missedTargets: readonly Expectation[];
+  readonly missedTargets: readonly Target[];
+  /** What happened instead, for each missed target. */
+  readonly missReasons: readonly string[];
+  readonly diagnosis: Diagnosis | null;
   readonly downtime: Milliseconds;
+  /** The part of `downtime` that had passed when the reader took over. */
+  readonly downtimeBeforeCall: Milliseconds;
   readonly messagesLost: number;
-  readonly protection: string;
-}
-
-function describeProtection(state: ClusterState): string {
-  const { copy, owner, service } = state.frame;
-  if (service !== 'online') return 'Service not restored';
-  if (copy) {
-    if (!copy.hasPassiveCopy) return 'No usable passive copy';
-    if (copy.status !== 'Healthy') return `Copy status: ${copy.status}`;
-    // One log is normally in transit.
-    return copy.toCopy > 1
-      ? `Passive copy ${describeCount(copy.toCopy, 'log')} behind`
-      : 'Passive copy up to date';
-  }
-  const findings = [...runCheck('nodes', state), ...runCheck('interfaces', state)];
-  const standby = state.plan.nodes.find(
-    (node) =>
-      node !== owner && findings.every(({ cells, tone }) => cells[0] !== node || tone === 'online'),
-  );
-  return standby ? `${standby} can take over` : 'No node to fail over to';
+  readonly protection: Protection;
 }
 
 export function reviewSteps(exercise: ExerciseDefinition, steps: readonly string[]): Review {
+  const { start, until, targets } = exercise;
   const { run: played, log } = playSteps(exercise, steps);
-  const run = runUntil(played.execution.run, Math.max(exercise.until, played.end));
-  const measured = { execution: run.execution, from: exercise.start, until: run.end };
+  const run = runUntil(played.execution.run, Math.max(until, played.end));
+  const measured = { execution: run.execution, from: start, until: run.end };
   const { downtimeMs, messagesLost } = finalOutcomeOfRun(run);
+  const choices = log.filter((entry) => 'choice' in entry);
+  const missedTargets = targets.filter((target) =>
+    checkExpectation(target, measured).some(({ holds }) => !holds),
+  );
   return {
     run,
-    choices: log.filter((entry) => 'choice' in entry),
-    missedTargets: exercise.targets.filter((target) =>
-      checkExpectation(target, measured).some(({ holds }) => !holds),
-    ),
+    choices,
+    missedTargets,
+    missReasons: missedTargets.map((target) => explainMiss(target, { run, start, choices })),
+    diagnosis: diagnosisOf(exercise, log),
     downtime: downtimeMs,
+    downtimeBeforeCall: toWholeSeconds(downtimeBetween(run, 0, start)),
     messagesLost,
-    protection: describeProtection(clusterStateOf(run)),
+    protection: protectionOf(clusterStateOf(run)),
   };
 }
 
 export const describeDowntime = ({ run, downtime }: Review): string =>
-  `${run.isRestored ? '' : 'over '}${describeDuration(Math.round(downtime / 1_000) * 1_000)}`;
-
-export const describeLostMail = (count: number): string =>
-  count === 0 ? 'No messages lost' : `${describeCount(count, 'message')} lost`;
-
-export function describeTarget({
-  at = 0,
-  outage,
-  messagesLost,
-  never,
-  ...state
-}: Expectation): string {
-  const conditions = [
-    outage?.atLeast !== undefined && `At least ${describeDuration(outage.atLeast)} of downtime`,
-    outage?.atMost !== undefined && `At most ${describeDuration(outage.atMost)} of downtime`,
-    messagesLost !== undefined && describeLostMail(messagesLost),
-    never && 'No split-brain',
-    ...Object.entries(state).map(
-      ([key, value]) =>
-        `After ${describeDuration(at)}, ${key.replaceAll(/[A-Z]/g, ' $&').toLowerCase()}: ${String(value)}`,
-    ),
-  ];
-  return conditions.filter(Boolean).join('. ');
-}
+  `${run.isRestored ? '' : 'over '}${describeDuration(toWholeSeconds(downtime))}`;
 
 /** Returns the exercise's answer as headed paragraphs, for print and the Markdown export. */
 export function workedExampleOf(exercise: ExerciseDefinition): [heading: string, text: string][] {

@@ -8,6 +8,14 @@ export interface Choice {
   /** The time that passes before the reader can act again. */
   readonly takes: Milliseconds;
   readonly actions: readonly { readonly after: Milliseconds; readonly action: Action }[];
+  /** The choice's effect in this incident, which the review shows after a miss. */
+  readonly explanation: string | undefined;
+}
+
+/** A result to achieve. */
+export interface Target extends Expectation {
+  /** Replaces the generated description. */
+  readonly label?: string;
 }
 
 /** A sequence of check and choice IDs, with the author's explanation of its result. */
@@ -25,15 +33,19 @@ export interface ExerciseDefinition {
   readonly brief: string;
   readonly hint: string;
   readonly fault: string;
+  /** The risk of acting without a check. */
+  readonly risk: string | undefined;
   readonly explainedIn: string | undefined;
   readonly scenario: Scenario;
+  /** The URL fragment that opens the scenario, with the exercise's parameters, in the playground. */
+  readonly playgroundFragment: string;
   /** The hidden and scheduled actions, which happen whatever the reader does. */
   readonly incident: readonly TimedAction[];
   readonly start: Instant;
   readonly until: Instant;
   readonly checks: readonly CheckId[];
   readonly choices: readonly Choice[];
-  readonly targets: readonly Expectation[];
+  readonly targets: readonly Target[];
   readonly solution: Approach;
   readonly mistake: Approach;
 }

@@ -24,6 +24,7 @@ test('an exercise is failed by haste and passed by checking first @quick', async
   await button(exercise, 'Finish').click();
   await expect(exercise).toHaveAttribute('data-result', 'missed');
   await expect(exercise.getByRole('row', { name: 'Data loss' })).toContainText('1,719');
+  await expect(exercise.locator('[data-feedback]')).toHaveCount(3);
 
   await button(exercise, 'Try again').click();
   await expect(exercise).not.toHaveAttribute('data-result');
@@ -66,11 +67,26 @@ test('a damaged link starts afresh, and a shared attempt opens and replays', asy
   await takeSteps(exercise, 'activate');
   await button(exercise, 'Finish').click();
   await button(exercise, 'Share').click();
+  await test.step('a reload keeps the reading position', async () => {
+    const heading = page.locator('.prose h2').first();
+    await heading.evaluate((element) => element.scrollIntoView({ block: 'center' }));
+    await page.reload();
+    await expect(exercise).toHaveAttribute('data-result', 'missed');
+    await expect(heading).toBeInViewport();
+  });
   const other = await context.newPage();
   const shared = await open(other, page.url());
   await expect(shared).toHaveAttribute('data-result', 'missed');
   await shared.getByRole('link', { name: 'Replay' }).click();
   await expect(other.locator('[data-simulation]')).toHaveAttribute('data-instant', '15000000');
+  await expect(other).toHaveURL(/playground\/#design=lcr;copyDurationPerLog=30000;run=/);
+
+  await test.step('the embedded page of earlier replay links still opens', async () => {
+    await other.goto(
+      'embed/exercises/loose-cable/' + new URL(other.url()).hash.replace(/^.*;run=/, '#run='),
+    );
+    await expect(other.locator('[data-simulation]')).toHaveAttribute('data-instant', '15000000');
+  });
 });
 
 test.describe('without JavaScript', () => {

@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import { findExercise } from '#authoring';
 import {
   encodeAttempt,
   MAX_STEPS,
@@ -7,11 +6,14 @@ import {
   playSteps,
   reviewSteps,
 } from '#widgets/exercise/index.ts';
-import type { ExerciseDefinition } from '#widgets/exercise/index.ts';
+import type { CheckEntry, ChoiceEntry } from '#widgets/exercise/index.ts';
+import { load } from './support/load.ts';
 
-/** Loads an exercise as the browser receives it. */
-const load = (name: string): ExerciseDefinition =>
-  JSON.parse(JSON.stringify(findExercise(name))) as ExerciseDefinition;
+const review = (name: string, steps: string) => reviewSteps(load(name), steps.match(/\S+/g) ?? []);
+
+/** Returns the output of the last step. */
+const outputOf = (name: string, steps: string) =>
+  playSteps(load(name), steps.split(' ')).log.at(-1) as CheckEntry & ChoiceEntry;
 
 // The interface of a node that is down is Unavailable (TechNet cc738028). A pause survives a
 // restart (the PauseClusterNode reference).
@@ -22,7 +24,7 @@ test.each([
     'messagesLost',
   ],
   ['dead-database-disk', { 'SERVER1.path-1': 'Connected', E: 'Failed', L: 'Healthy' }, 'outage'],
-  ['check-before-handoff', { NODE2: 'Up', 'NODE2.public': 'Failed' }, 'outage'],
+  ['check-before-handoff', { NODE2: 'Up', 'NODE2.public': 'Failed' }, 'service outage'],
   ['paused-node', { NODE2: 'Paused', 'NODE1.public': 'Unavailable' }, 'outage'],
   [
     'accept-the-loss',
@@ -42,11 +44,10 @@ test.each([
     const solution = reviewSteps(exercise, exercise.solution.steps);
     expect(solution.missedTargets).toEqual([]);
     expect(solution.run.execution.refusals).toEqual([]);
-    expect(
-      reviewSteps(exercise, exercise.mistake.steps).missedTargets.flatMap((target) =>
-        Object.keys(target),
-      ),
-    ).toEqual([missed]);
+    const { missedTargets } = reviewSteps(exercise, exercise.mistake.steps);
+    const keys = missedTargets.flatMap(({ at: _, label: __, ...target }) => Object.keys(target));
+    expect(keys.join(' ')).toBe(missed);
+    expect(solution.diagnosis?.basis).toBe('checked');
   },
 );
 
@@ -56,8 +57,69 @@ test('a refused command takes no time, but a needless repair takes the technicia
   expect(playSteps(exercise, ['cable']).run.end).toBe(exercise.start + 600_000);
 });
 
-test('any steps that meet the targets pass', () => {
-  expect(reviewSteps(load('check-before-handoff'), ['network']).missedTargets).toEqual([]);
+test.each([
+  ['network', 1, 45],
+  ['move network', 1, 77],
+  ['network move', 0, 24],
+])('only a handoff after the repair avoids the power cut: %s', (steps, missed, seconds) => {
+  const { missedTargets, downtime } = review('check-before-handoff', steps);
+  expect([missedTargets.length, Math.round(downtime / 1_000)]).toEqual([missed, seconds]);
+});
+
+test('the copy rate is stated, and explains an activation that never finishes', () => {
+  expect(outputOf('loose-cable', 'copy').note).toContain('30 s');
+  expect(outputOf('loose-cable', 'cable activate').workInProgress.join()).toContain('30 s');
+  expect(review('loose-cable', 'cable activate').missReasons.join()).toMatch(/\d+ logs.*30 s/);
+});
+
+// KB 914458: an IP address resource fails when its network interface does.
+test.each([
+  ['move groups', 'Failed'],
+  ['network move groups', 'Online'],
+])('the Cluster Group needs a public network: %s', (steps, status) => {
+  const [finding] = outputOf('check-before-handoff', steps).findings;
+  expect(finding).toMatchObject({ cells: ['Cluster Group', 'NODE2'], status });
+});
+
+test('the downtime before the call is reported separately', () => {
+  expect(review('paused-node', '').downtimeBeforeCall).toBe(300_000);
+  expect(review('check-before-handoff', '').downtimeBeforeCall).toBe(0);
+});
+
+test('a refusal names the real obstacle, and suggests no simulator command', () => {
+  const { run } = playSteps(load('paused-node'), ['move']);
+  expect(run.execution.refusals.map(({ reason }) => reason.code)).toEqual(['paused']);
+  expect(outputOf('loose-cable', 'replace').isNeedlessRepair).toBe(true);
+  expect(outputOf('dead-database-disk', 'activate restore').refusals).toEqual([
+    expect.not.stringContaining('take-offline'),
+  ]);
+});
+
+test.each([
+  ['copy disks activate', 'checked'],
+  ['disks activate copy', 'partly-checked'],
+  ['activate copy disks', 'guessed'],
+])('the diagnosis of "%s" is %s', (steps, basis) => {
+  const { diagnosis } = review('dead-database-disk', steps);
+  expect(diagnosis?.basis).toBe(basis);
+  expect(diagnosis?.text.endsWith(load('dead-database-disk').risk ?? '')).toBe(basis !== 'checked');
+});
+
+test('a task remains until the database has a passive copy again', () => {
+  expect(review('dead-database-disk', 'activate').protection).toHaveProperty('remainingTask');
+  expect(review('dead-database-disk', 'activate replace seed').protection).not.toHaveProperty(
+    'remainingTask',
+  );
+});
+
+test('a node that has just been powered on is starting, and is up after a short wait', () => {
+  expect(outputOf('accept-the-loss', 'power').workInProgress).toHaveLength(1);
+  expect(outputOf('accept-the-loss', 'power nodes').findings[0]?.tone).toBe('pending');
+  expect(outputOf('accept-the-loss', 'power short-wait nodes').findings[0]?.status).toBe('Up');
+});
+
+test('the playground link carries the exercise’s parameters', () => {
+  expect(load('loose-cable').playgroundFragment).toBe('#design=lcr;copyDurationPerLog=30000');
 });
 
 test('a link restores an attempt, unless it is truncated, too long or names an unknown step', () => {

@@ -1,0 +1,90 @@
+import { countMail, describeDuration, describeList } from '#model';
+import type { Instant, Milliseconds } from '#model';
+import { checkExpectation, findOutages } from '#presentation';
+import type { NarratedRun } from '#presentation';
+import { clusterStateOf } from './play.ts';
+import { describeWorkInProgress } from './work-in-progress.ts';
+import type { ChoiceEntry } from './play.ts';
+import { describeStateKey } from './targets.ts';
+import type { Target } from './types.ts';
+
+/** An attempt that has run to the end of the exercise. */
+interface FinishedAttempt {
+  readonly run: NarratedRun;
+  readonly start: Instant;
+  readonly choices: readonly ChoiceEntry[];
+}
+
+interface Period {
+  /** A phrase such as "before the call". */
+  readonly when: string;
+  readonly from: Instant;
+  readonly to: Instant;
+}
+
+/** Divides the whole run by what the reader was doing. */
+function periodsOf({ run, start, choices }: FinishedAttempt): Period[] {
+  const last = choices.at(-1);
+  return [
+    { when: 'before the call', from: 0, to: start },
+    ...choices.map(({ choice, at, endedAt }) => ({
+      when: `during “${choice.label}”`,
+      from: at,
+      to: endedAt,
+    })),
+    {
+      when: last ? 'after your last action' : 'after the call, while you took no action',
+      from: last?.endedAt ?? start,
+      to: run.end,
+    },
+  ];
+}
+
+export const toWholeSeconds = (time: Milliseconds): Milliseconds =>
+  Math.round(time / 1_000) * 1_000;
+
+export function downtimeBetween(run: NarratedRun, from: Instant, to: Instant): Milliseconds {
+  return findOutages(run.timeline.service).reduce(
+    (sum, outage) => sum + Math.max(0, Math.min(to, outage.to) - Math.max(from, outage.from)),
+    0,
+  );
+}
+
+function explainDowntime(attempt: FinishedAttempt): string[] {
+  const { run } = attempt;
+  const shares = periodsOf(attempt).flatMap(({ when, from, to }) => {
+    const downtime = toWholeSeconds(downtimeBetween(run, from, to));
+    return downtime > 0 ? [`${describeDuration(downtime)} ${when}`] : [];
+  });
+  if (shares.length === 0) return ['The service was never down.'];
+  const ending = ['It was still down at the end.', ...describeWorkInProgress(clusterStateOf(run))];
+  return [`The service was down for ${describeList(shares)}.`, ...(run.isRestored ? [] : ending)];
+}
+
+function explainLostMail(attempt: FinishedAttempt): string {
+  const { run } = attempt;
+  const period = periodsOf(attempt).find(
+    ({ to }) => countMail(run.plan, run.worldAt(to), to).lost > 0,
+  );
+  return period ? `Messages were lost ${period.when}.` : 'No messages were lost.';
+}
+
+/** Says what happened instead of each condition of a target that was missed. */
+export function explainMiss(
+  { at, label: _, ...conditions }: Target,
+  attempt: FinishedAttempt,
+): string {
+  const { run, start } = attempt;
+  const measured = { execution: run.execution, from: start, until: run.end };
+  const sentences = Object.entries(conditions).flatMap(([key, value]) => {
+    const condition = { [key]: value, ...(at !== undefined && { at }) };
+    const failure = checkExpectation(condition, measured).find(({ holds }) => !holds);
+    if (!failure) return [];
+    if (key === 'outage') return explainDowntime(attempt);
+    if (key === 'messagesLost') return explainLostMail(attempt);
+    if (key === 'never') return 'Two nodes claimed the group at the same time.';
+    const found = failure.found.replace('coming-back', 'still coming back');
+    return `${describeDuration(at ?? 0)} after the call, the ${describeStateKey(key)} was ${found}.`;
+  });
+  return sentences.join(' ');
+}

@@ -1,0 +1,36 @@
+import { expect, test } from 'vitest';
+import { reviewSteps } from '#widgets/exercise/index.ts';
+import { load } from './support/load.ts';
+
+function sequencesOf(ids: readonly string[], maxLength: number): string[][] {
+  if (maxLength === 0) return [[]];
+  const shorter = sequencesOf(ids, maxLength - 1);
+  return [[], ...shorter.flatMap((steps) => ids.map((id) => [...steps, id]))];
+}
+
+// Each pattern matches the choices that deal with the fault, in the order that they need.
+test.each([
+  ['check-before-handoff', /network.*move/],
+  ['paused-node', /resume/],
+  ['loose-cable', /cable.*mount/],
+  ['dead-database-disk', /activate/],
+  ['accept-the-loss', /power/],
+])(
+  '%s: up to three choices pass only if they match %s, and every miss is explained',
+  (name, remedy) => {
+    const exercise = load(name);
+    const ids = exercise.choices.map(({ id }) => id);
+    for (const steps of sequencesOf(ids, 3)) {
+      const { missedTargets, missReasons, choices, diagnosis } = reviewSteps(exercise, steps);
+      const attempt = steps.join();
+      expect(missedTargets.length > 0 || remedy.test(attempt), attempt).toBe(true);
+      expect(missReasons.filter(Boolean), attempt).toHaveLength(missedTargets.length);
+      expect(diagnosis?.basis, attempt).toBe('guessed');
+      const text = [...missReasons, ...choices.flatMap(({ refusals }) => refusals)].join(' ');
+      expect(text, attempt).not.toMatch(/`|undefined|NaN/);
+    }
+    const unexplained = exercise.choices.filter((one) => one.actions.length && !one.explanation);
+    expect(unexplained).toEqual([]);
+  },
+  300_000,
+);
