@@ -116,9 +116,9 @@ interface YearDetailsProps {
   readonly year: YearSummary;
   /** True while another year is loading. */
   readonly isLoading: boolean;
-  /** The URL of the simulator page for this cluster. */
+  /** The URL that opens this cluster in the playground. */
   readonly scenarioUrl: string;
-  /** Called when the reader follows a link to the simulator page. */
+  /** Called when the reader follows a link to the playground. */
   readonly onLeave: () => void;
 }
 
@@ -157,7 +157,7 @@ function YearDetails({
       <ol>
         {faults.map(({ at, day, cause, downtimeMs, outcome, link }) => (
           <li key={`${at} ${link}`} data-tone={toneOf(downtimeMs)}>
-            <a href={scenarioUrl + link} onClick={onLeave}>
+            <a href={`${scenarioUrl};${link.slice(1)}`} onClick={onLeave}>
               <StateIcon tone={toneOf(downtimeMs)} /> {day}: {cause}
               <b>{outcome}</b>
             </a>
@@ -223,7 +223,7 @@ function SimulationError(): VNode {
 
 interface YearlyDowntimeSimulationProps extends InitialPlotData {
   readonly titles: readonly string[];
-  /** The URL of the simulator page for each cluster. */
+  /** The URL that opens each cluster in the playground. */
   readonly scenarioUrls: readonly string[];
 }
 

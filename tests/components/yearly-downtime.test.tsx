@@ -64,7 +64,7 @@ function renderWidget(): void {
   render(
     <YearlyDowntimeSimulation
       titles={['One server']}
-      scenarioUrls={['../../embed/one-server/']}
+      scenarioUrls={['../../playground/#design=one-server']}
       clusters={[packScenario(scenario)]}
       conditions={DEFAULT_YEAR_INPUTS}
       rows={simulatedYears.rows}
@@ -83,7 +83,7 @@ test('the widget opens with one year selected and links its failures to a simula
   );
   const [faultLink] = document.querySelectorAll('.selected-year a');
   expect(faultLink?.getAttribute('href')).toMatch(
-    /^\.\.\/\.\.\/embed\/one-server\/#run=one-server@\d+;play;at=\d+;do=/,
+    /^\.\.\/\.\.\/playground\/#design=one-server;run=one-server@\d+;play;at=\d+;do=/,
   );
 });
 

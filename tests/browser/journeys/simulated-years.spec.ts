@@ -31,6 +31,8 @@ test('Selecting a simulated year lists its faults, which link to a simulation', 
   });
 
   await yearDetails.getByRole('link').first().click();
+  await expect(page).toHaveURL(/playground\/#design=/);
+  await expect(page.locator('[data-simulation]')).toHaveAttribute('data-scenario', 'one-server');
   await expect(page.locator('[data-simulation]')).toHaveAttribute('data-ready', 'true');
   await expect(page.locator('[data-simulation]')).not.toHaveAttribute('data-instant', '60200');
 
