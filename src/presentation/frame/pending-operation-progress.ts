@@ -28,16 +28,18 @@ function toProgress(done: number, total: number, label: string): PendingOperatio
   return { done: clampedDone, of: total, words: label, asMarks: total <= MAX_MARKS };
 }
 
-/** Returns the progress of a regroup or quorum check, in seconds. */
+/** Returns the progress of a regroup or quorum check in seconds, preferring a challenger's wait. */
 function regroupProgress(
   plan: Plan,
   world: World,
   at: Instant,
 ): PendingOperationProgressView | null {
-  const leader = world.nodes.find(
+  const leaders = world.nodes.filter(
     ({ id, agreement: stage, leader: leaderId }) =>
       stage.value !== 'settled' && leaderId === id && isNodeRunning(world, id),
   );
+  const challenger = leaders.find(({ agreement }) => agreement.value === 'challenging');
+  const leader = challenger ?? leaders[0];
   if (!leader) return null;
   const isRegroup = leader.agreement.value === 'regrouping';
   const from = isRegroup
@@ -45,7 +47,8 @@ function regroupProgress(
     : leader.agreementSince;
   const seconds = Math.round((leader.stepEndsAt - from) / 1_000);
   const elapsedSeconds = Math.min(seconds, Math.floor((at - from) / 1_000));
-  const operation = isRegroup ? 'Regroup' : 'Quorum check';
+  const quorumStage = challenger ? `${challenger.id} waits` : 'Quorum check';
+  const operation = isRegroup ? 'Regroup' : quorumStage;
   return toProgress(elapsedSeconds, seconds, `${operation}: ${elapsedSeconds} of ${seconds} s`);
 }
 
