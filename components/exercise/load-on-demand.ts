@@ -1,12 +1,21 @@
 import type { ExerciseDefinition } from '#widgets/exercise/index.ts';
 import { showLoadError } from '../article/load-error.ts';
 import { readFromHistory } from '../article/history-state.ts';
+import { holdScrollPosition } from '../widget-controls/hold-scroll-position.ts';
 import { urlFromArticle } from './url-from-article.ts';
 import { followFragment, urlFragment } from '../article/url-fragment.ts';
 
 async function fetchExercise(name: string): Promise<ExerciseDefinition> {
   const response = await fetch(urlFromArticle(`/exercises/${name}.json`));
   return (await response.json()) as ExerciseDefinition;
+}
+
+/** Gives a resumed exercise its earlier height, which the browser's restored scroll position assumes. */
+function reserveHeight(root: HTMLElement, name: string): void {
+  const height = readFromHistory(`exercise:${name}:height`);
+  if (typeof height !== 'number') return;
+  holdScrollPosition();
+  root.style.minHeight = `${height}px`;
 }
 
 function prepare(root: HTMLElement): void {
@@ -28,6 +37,7 @@ function prepare(root: HTMLElement): void {
       button.ariaDisabled = null;
       showLoadError(body);
     }
+    root.style.removeProperty('min-height');
   };
   const resume = (): void => {
     const isLinked = ['=', '%3D'].some((sign) =>
@@ -36,6 +46,7 @@ function prepare(root: HTMLElement): void {
     if (isLinked || readFromHistory(`exercise:${name}`)) void start();
   };
   button.addEventListener('click', () => void start());
+  reserveHeight(root, name);
   followFragment(resume);
 }
 

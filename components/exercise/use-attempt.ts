@@ -34,6 +34,7 @@ export function useAttempt(
   const [saved, setSaved] = useState(() => restore(exercise));
   useLayoutEffect(() => {
     saveInHistory(`exercise:${exercise.name}`, encodeAttempt(saved.attempt));
+    saveInHistory(`exercise:${exercise.name}:height`, root.getBoundingClientRect().height);
     if (saved.isNewLink) root.scrollIntoView();
   }, [exercise, root, saved]);
   useLayoutEffect(() => {

@@ -29,7 +29,10 @@ test('the queue samples can include a peak that lies between the evenly spaced t
 });
 
 test('the progress of a quorum challenge counts the challenger’s 7 s, even if the owner defends', () => {
-  const run = runTimedActions(planOf(loadScenario('scc-base')), ['0s cut private', '0s cut public']);
+  const run = runTimedActions(planOf(loadScenario('scc-base')), [
+    '0s cut private',
+    '0s cut public',
+  ]);
   const challenge = run.execution.occurrences.find(({ kind }) => kind === 'quorum-challenged');
   expect(run.frameAt((challenge?.at ?? 0) + 4_000).wait).toMatchObject({ done: 4, of: 7 });
 });

@@ -70,10 +70,7 @@ function explainLostMail(attempt: FinishedAttempt): string {
 }
 
 /** Says what happened instead of each condition of a target that was missed. */
-export function explainMiss(
-  { at, label: _, ...conditions }: Target,
-  attempt: FinishedAttempt,
-): string {
+export function explainMiss({ at, ...conditions }: Target, attempt: FinishedAttempt): string {
   const { run, start } = attempt;
   const measured = { execution: run.execution, from: start, until: run.end };
   const sentences = Object.entries(conditions).flatMap(([key, value]) => {

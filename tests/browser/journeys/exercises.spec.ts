@@ -68,11 +68,11 @@ test('a damaged link starts afresh, and a shared attempt opens and replays', asy
   await button(exercise, 'Finish').click();
   await button(exercise, 'Share').click();
   await test.step('a reload keeps the reading position', async () => {
-    const heading = page.locator('.prose h2').first();
-    await heading.evaluate((element) => element.scrollIntoView({ block: 'center' }));
+    const next = page.locator('[data-exercise=dead-database-disk]');
+    await next.evaluate((element) => element.scrollIntoView({ block: 'center' }));
     await page.reload();
     await expect(exercise).toHaveAttribute('data-result', 'missed');
-    await expect(heading).toBeInViewport();
+    await expect(next).toBeInViewport({ ratio: 1 });
   });
   const other = await context.newPage();
   const shared = await open(other, page.url());

@@ -45,8 +45,8 @@ test.each([
     expect(solution.missedTargets).toEqual([]);
     expect(solution.run.execution.refusals).toEqual([]);
     const { missedTargets } = reviewSteps(exercise, exercise.mistake.steps);
-    const keys = missedTargets.flatMap(({ at: _, label: __, ...target }) => Object.keys(target));
-    expect(keys.join(' ')).toBe(missed);
+    const keys = missedTargets.flatMap((target) => Object.keys(target));
+    expect(keys.filter((key) => key !== 'at' && key !== 'label').join(' ')).toBe(missed);
     expect(solution.diagnosis?.basis).toBe('checked');
   },
 );
