@@ -110,6 +110,14 @@ describe('the Markdown export', () => {
     );
   });
 
+  test.each([
+    ['ExchangeDesigns', /^Look\.\n(?:\n- \*\*[A-Z]{3}:\*\* \d server.+){4}\n$/],
+    ['SplitBrainIllustration', /^Look\. .+\n(?:\n- .+NODE2.+){2}\n$/],
+    ['BackupIllustration', /^> Look\. .+M: Logs and F: Database/],
+  ])('the Markdown export replaces <%s> with its caption and a description', (name, pattern) => {
+    expect(exportedBody(`<${name} caption="Look." />`)).toMatch(pattern);
+  });
+
   test('the Markdown export replaces an outage waterfall chart with a list of the phases and their durations', () => {
     const list = `1. **Silence.** Six heartbeats.\n2. **Regroup.** One is left.${'\n3. More.'.repeat(5)}`;
     expect(exportedBody(`<Waterfall run="pull-the-plug">\n\n${list}\n\n</Waterfall>`)).toContain(
