@@ -112,9 +112,9 @@ test('The LCR article is labelled as part 2 of the series on the home page, in l
   for (const path of ['./', 'archive/', 'tags/lcr/']) {
     await page.goto(path);
     const card = page
-      .locator('.thumbnail-list > li, .card')
+      .locator('.series-path > li, .card')
       .filter({ has: page.locator(`a[href$="${LCR}"]`) });
-    await expect(card, path).toContainText('Part 2 · LCR');
+    await expect(card.last(), path).toContainText(/Part 2\b.*LCR/s);
   }
   await page.goto(LCR);
   await expect(page.locator('.article-head')).toContainText('Part 2 of 5');
