@@ -4,11 +4,12 @@ import { loadBuiltInScenario } from '#authoring';
 import { Diagram } from '#components/simulation/diagram/Diagram.tsx';
 import {
   arrange,
-  CLIENT_TAP,
+  clientTapOf,
   pointAlong,
   routeBetween,
 } from '#components/simulation/diagram/sites/arrangement.ts';
-import { componentMenuOf } from '#presentation';
+import { actionsOfScriptedRun, planOf } from '#model';
+import { componentMenuOf, narrateRun } from '#presentation';
 import type { Frame } from '#presentation';
 import { createSimulation } from '#stores';
 import { clusterScenario } from '#widgets/playground/index.ts';
@@ -145,7 +146,39 @@ test('traffic between lower rows of two sites goes through the site link', () =>
     2,
   );
   expect(arrangement).toMatchObject({ columns: [1, 1], rows: 4 });
-  const tapOf = (id: string) => arrangement.taps.get(id) ?? CLIENT_TAP;
+  const tapOf = (id: string) => arrangement.taps.get(id) ?? clientTapOf(arrangement, 0);
   const route = routeBetween(arrangement, tapOf('D'), tapOf('H'));
   expect([0, 0.5, 1].map((fraction) => pointAlong(route, fraction)[1])).toEqual([3, 0, 3]);
 });
+
+test.each(['two-sites', 'two-sites-today', 'witness-in-second-site', 'dag-two-sites', 'dag-dac'])(
+  'in every run of %s, the clients’ route avoids a dead site and a cut link, and ends at an active server',
+  (scenario) => {
+    const plan = planOf(loadBuiltInScenario(scenario));
+    const frames = plan.scenario.tries.flatMap((scriptedRun) => {
+      const run = narrateRun({ plan, actions: actionsOfScriptedRun(plan, scriptedRun) });
+      return run.timeline.moments.map(({ at }) => run.frameAt(at));
+    });
+    for (const frame of frames) {
+      const { container, unmount } = render(<Diagram frame={frame} detail="parts" />);
+      // In the narrow arrangement, each site is one slot wide and the first ends at x = 1.
+      const path = container.querySelector('[data-widths~="narrow"] [data-kind="route"] path');
+      const routes = (path?.getAttribute('d')?.split('M').slice(1) ?? []).map((route) =>
+        route
+          .split(' ')
+          .flatMap((value, index) => (index % 2 === 0 ? Number(Number(value) > 1) : [])),
+      );
+      expect(routes.length > 0).toBe(['online', 'degraded'].includes(frame.service));
+      for (const sites of routes) {
+        expect(sites.filter((site) => frame.sites[site]?.hasFailed)).toEqual([]);
+        expect(frame.isLinked || new Set(sites).size === 1).toBe(true);
+      }
+      const ends = container.querySelectorAll('.slot-cables:has([data-state="used"])');
+      expect(ends).toHaveLength(routes.length);
+      // An active server is blue, or amber while it regroups. In a DAG, its mounted copies are blue.
+      const active = '[data-owns="true"], .server-box[data-tone="pending"], [data-look="mounted"]';
+      for (const { parentElement: slot } of ends) expect(slot?.querySelector(active)).toBeTruthy();
+      unmount();
+    }
+  },
+);

@@ -1,5 +1,5 @@
 // Servers that are running, but cannot serve clients because of a fault elsewhere.
-import { canAccessDisk, getById, isBlockedByOutdatedConfig } from '#model';
+import { canAccessDisk, getById } from '#model';
 import type { Execution, Plan, World } from '#model';
 import { arrayFaultOf } from './storage.ts';
 
@@ -30,6 +30,7 @@ const BLOCKED_BY_CAUSE: Readonly<Partial<Record<string, BlockedView>>> = {
   'no-network': NO_NETWORK,
   evicted: REMOVED,
   'counted-out': REMOVED,
+  'old-configuration': blocked('Its configuration is out of date.', 'outdated'),
   'no-account': blocked('The service cannot log on.', 'no logon'),
 };
 
@@ -58,8 +59,6 @@ function clusterObstacleOf(execution: Execution, world: World, node: Node): Bloc
   if (node.service.value !== 'stopped' || cause === 'hung' || cause === 'stopped-by-administrator')
     return null;
   if (node.quarantine.value) return blocked('The cluster has quarantined it.', 'quarantine');
-  if (isBlockedByOutdatedConfig(plan, node))
-    return blocked('Its configuration is out of date.', 'outdated');
   return quorumDiskObstacleOf(plan, world, node) ?? BLOCKED_BY_CAUSE[cause] ?? NOT_JOINED;
 }
 

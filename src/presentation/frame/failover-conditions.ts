@@ -31,12 +31,17 @@ function respondingNetworkOf({ networks }: PeerContact): string | null {
 }
 
 /** Explains why lost heartbeats do not make a node declare its peer down. Null if none are lost. */
-export function noFailoverReason(plan: Plan, world: World, node: string): string | null {
+export function noFailoverReason(
+  plan: Plan,
+  world: World,
+  node: string,
+): readonly [full: string, short: string] | null {
   if (getById(world.nodes, node).agreement.value !== 'settled') return null;
   for (const contact of contactsOf(plan, world, node)) {
     const network = respondingNetworkOf(contact);
+    const peer = diagramNameOf(plan, contact.sender);
     if (network)
-      return `${diagramNameOf(plan, contact.sender)} still responds on ${networkName(plan, network)}`;
+      return [`${peer} still responds on ${networkName(plan, network)}`, `${peer} responds`];
   }
   return null;
 }

@@ -47,8 +47,7 @@ function nodeLabelsFor(
     return ['online', node.id === plan.subject.owner ? 'running' : 'passive', 'up'];
   if (!hasDagDatabases(plan) || !['active', 'passive'].includes(activity))
     return NODE_LABELS[activity];
-  const label = 'blocked by DAC';
-  return node.mayMount.value ? ['online', 'up', 'up'] : ['pending', label, label];
+  return node.mayMount.value ? ['online', 'up', 'up'] : ['pending', 'blocked by DAC', 'blocked'];
 }
 
 /** True if an administrator shut down the node or stopped its cluster service, which is no failure. */
@@ -134,7 +133,8 @@ export function nodeView(
     note:
       NOTES[activity] ??
       copyNote(plan, world, node) ??
-      noFailoverNote ??
+      noFailoverNote?.[0] ??
       (isPossibleOwner ? idleNote : 'not a possible owner'),
+    shortNote: noFailoverNote?.[1] ?? null,
   };
 }

@@ -108,6 +108,8 @@ export interface NodeView {
   readonly conditions: readonly FailoverConditionView[];
   /** The text shown in an empty node card. */
   readonly note: string;
+  /** A form of a long note that fits in one row. */
+  readonly shortNote: string | null;
 }
 
 /**
@@ -146,6 +148,8 @@ export interface WitnessView {
   readonly name: string;
   readonly tone: DisplayStatus;
   readonly word: string;
+  /** A shorter form of a long `word`. */
+  readonly short?: string;
 }
 
 /** The votes of the partition that has quorum or can get it, or else of the owner's partition. */

@@ -31,16 +31,19 @@ export function witnessView(
     by: null,
     isRetryPending: isWorking && retryAt !== null,
   };
-  if (retryAt !== null)
-    return {
-      ...baseView,
-      tone: 'failed',
-      word: `failed, retry at ${describeElapsedTime(retryAt, start)}`,
-    };
+  if (retryAt !== null) {
+    const short = `retry at ${describeElapsedTime(retryAt, start)}`;
+    return { ...baseView, tone: 'failed', word: `failed, ${short}`, short };
+  }
   if (!isWorking) return { ...baseView, tone: 'failed', word: 'unavailable' };
   // A lock on a witness that has no vote does not affect quorum.
   if (!world.voters.value.includes(witness.id))
-    return { ...baseView, tone: 'offline', word: 'not voting (dynamic quorum)' };
+    return {
+      ...baseView,
+      tone: 'offline',
+      word: 'not voting (dynamic quorum)',
+      short: 'not voting',
+    };
   const heldVerb = isShareLocked(plan, world) ? 'locked' : 'owned';
   if (holder !== null)
     return {

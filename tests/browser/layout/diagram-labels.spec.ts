@@ -25,6 +25,10 @@ const SCENARIOS = [
 ];
 /** At 600 px, a diagram only just has room for its wide form. */
 const WIDTHS = [320, 390, 600, 820, 1440];
+/** The height that a phone's player has for a diagram, without its legend and data loss line. */
+const PHONE_HEIGHT = 388;
+/** These scenarios may scroll on a phone. */
+const TALL_SCENARIOS = ['three-nodes', 'share-back-unnoticed', 'dag-two-sites'];
 
 /** Returns the key steps of every scripted run. */
 function stepsOf(scenario: string) {
@@ -61,6 +65,15 @@ for (const scenario of SCENARIOS)
       if (heights.size !== 1) problems.add(`${width} px: heights ${[...heights].join(', ')}`);
     }
     expect([...problems]).toEqual([]);
+    if (TALL_SCENARIOS.includes(scenario)) return;
+    await player.diagram.evaluate((diagram) => {
+      for (const footer of diagram.querySelectorAll('.diagram-legend, .data-loss')) footer.remove();
+    });
+    for (const width of [360, 390]) {
+      await page.setViewportSize({ width, height: 900 });
+      const height = await player.diagram.evaluate(({ clientHeight }) => clientHeight);
+      expect(height, `height at ${width} px`).toBeLessThanOrEqual(PHONE_HEIGHT);
+    }
   });
 
 /** Four 15-character names, the longest that Windows allows. In a link, `+` stands for a hyphen. */

@@ -8,6 +8,8 @@ interface WitnessProps {
   readonly witness: Pick<WitnessView, 'id' | 'icon' | 'tone' | 'word'>;
   readonly title: string;
   readonly shortTitle?: string;
+  /** The state in one line, for a narrow diagram. */
+  readonly shortWord?: string | undefined;
   readonly vote: VoteState | undefined;
 }
 
@@ -16,8 +18,10 @@ export function Witness({
   witness: { id, icon, tone, word },
   title,
   shortTitle = 'Witness',
+  shortWord = word,
   vote,
 }: WitnessProps): VNode {
+  const mark = tone === 'failed' ? '✕ ' : '';
   return (
     <Part id={id} class="witness-box" data-tone={tone}>
       <svg viewBox="0 0 28 22" aria-hidden="true">
@@ -26,7 +30,10 @@ export function Witness({
       <b>
         <Label full={title} short={shortTitle} />
       </b>{' '}
-      <Vote state={vote} /> <i>{tone === 'failed' ? `✕ ${word}` : word}</i>
+      <Vote state={vote} />{' '}
+      <i>
+        <Label full={mark + word} short={mark + shortWord} />
+      </i>
     </Part>
   );
 }

@@ -97,7 +97,7 @@ function Timeouts({ timeouts, node }: Pick<ReplicasView, 'timeouts'> & { node: s
  * passive. If it is blocked, only its title has room for the reason.
  */
 function headerOf({ replicas, databases }: Frame, node: NodeView): NodeView {
-  if (node.tone !== 'online' || !(replicas ?? databases)) return node;
+  if (!(replicas ?? databases) || (node.tone !== 'online' && !node.blocked)) return node;
   const word = node.blocked?.short ?? 'up';
   return { ...node, word, short: word };
 }

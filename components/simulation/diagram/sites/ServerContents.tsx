@@ -85,7 +85,7 @@ export const Replica = memo(({ replica, isOffline }: ReplicaProps): VNode => {
 
 /** Draws a node's whole resource group as one row, where there is no room for its resources. */
 export function GroupSummary({ node, group }: { node: NodeView; group: string }): VNode {
-  const { mail, conditions, note, blocked } = node;
+  const { mail, conditions, note, shortNote, blocked } = node;
   const activity = conditions.find(({ state }) => state === 'pending')?.activity;
   return (
     <div class="server-contents group-summary">
@@ -94,7 +94,7 @@ export function GroupSummary({ node, group }: { node: NodeView; group: string })
       ) : mail && node.hasPower ? (
         <Resource id={group} label={capitalised(mail.word)} tone={mail.tone} done={mail.done} />
       ) : (
-        <span class="node-note">{capitalised(activity ?? note)}</span>
+        <span class="node-note">{capitalised(activity ?? shortNote ?? note)}</span>
       )}
     </div>
   );

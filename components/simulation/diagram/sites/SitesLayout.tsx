@@ -9,7 +9,7 @@ import { Users } from '../parts/Users.tsx';
 import { Witness } from '../parts/Witness.tsx';
 import { StorageFooter } from '../storage/StorageFooter.tsx';
 import { ClusterNode } from './ClusterNode.tsx';
-import { servingNodesOf, showsDisks } from './frame-queries.ts';
+import { entrySiteOf, servingNodesOf, showsDisks } from './frame-queries.ts';
 import { Networks } from './Networks.tsx';
 import { SiteMap, SiteTitle, ThirdSite } from './SiteMap.tsx';
 import { Tallies } from './Tallies.tsx';
@@ -38,7 +38,7 @@ function Clients({ frame: { clients, databases, replicas, service } }: FrameProp
 /** Longer names do not fit in the witness's box. */
 const MAX_LISTED_NAMES_LENGTH = 10;
 
-function RemoteWitness({ frame: { witness, quorum } }: FrameProps): VNode | null {
+function RemoteWitness({ frame: { witness, quorum, sites } }: FrameProps): VNode | null {
   if (!witness) return null;
   const { id, word, isRetryPending, outdatedNodes = [] } = witness;
   const refusal =
@@ -47,7 +47,12 @@ function RemoteWitness({ frame: { witness, quorum } }: FrameProps): VNode | null
       : describeOutdatedNodes(witness);
   const status = isRetryPending ? `reachable, but ${word}` : word + refusal;
   return (
-    <Witness witness={{ ...witness, word: status }} title="Witness" vote={quorum?.votes[id]} />
+    <Witness
+      witness={{ ...witness, word: status }}
+      title="Witness"
+      shortWord={sites.length > 0 ? (witness.short ?? word) : undefined}
+      vote={quorum?.votes[id]}
+    />
   );
 }
 
@@ -100,6 +105,7 @@ export function SitesLayout(props: DiagramLayoutProps): VNode {
   const { nodes, sites, storage, quorum, isLinked, service } = frame;
   const witness = frame.witness && <RemoteWitness frame={frame} />;
   const networks = <Networks {...props} />;
+  const entries = new Set(servingNodesOf(frame).map((id) => entrySiteOf(frame, id)));
   const hasSites = sites.length > 0;
   const hasDisks = showsDisks(frame, isSmall);
   const mappedSites = hasSites
@@ -113,7 +119,7 @@ export function SitesLayout(props: DiagramLayoutProps): VNode {
     <ThirdSite>{witness}</ThirdSite>
   );
   return (
-    <div class="sites-layout" data-detail={detail} data-serving={servingNodesOf(frame).length > 0}>
+    <div class="sites-layout" data-detail={detail} data-entries={[...entries].join(' ')}>
       <div class="sites-summary">
         <Clients frame={frame} />
         {quorum && <Tallies tallies={quorum.tallies} />}

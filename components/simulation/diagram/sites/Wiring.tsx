@@ -1,9 +1,15 @@
 import type { VNode } from 'preact';
 import type { Fraction, Frame, ReplicationLinkView } from '#presentation';
 import { Track } from '../parts/Track.tsx';
-import { CLIENT_TAP, networkLines, pointAlong, routeBetween, storageLines } from './arrangement.ts';
+import {
+  clientTapOf,
+  networkLines,
+  pointAlong,
+  routeBetween,
+  storageLines,
+} from './arrangement.ts';
 import type { Arrangement, Point } from './arrangement.ts';
-import { isGroupMoving, servingNodesOf, showsDisks } from './frame-queries.ts';
+import { entrySiteOf, isGroupMoving, servingNodesOf, showsDisks } from './frame-queries.ts';
 import { Lines } from './Lines.tsx';
 
 /** The share of a journey that is spent in the cable at each end, and its length in pixels. */
@@ -62,7 +68,7 @@ interface WiringProps {
 export function Wiring({ frame, arrangement, isSmall }: WiringProps): VNode {
   const { nodes, publicNetwork, heartbeats, replicas, identity, handover } = frame;
   const privateNetwork = heartbeats.find(({ network }) => network !== publicNetwork.id);
-  const tapOf = (id = '') => arrangement.taps.get(id) ?? CLIENT_TAP;
+  const tapOf = (id = '') => arrangement.taps.get(id) ?? clientTapOf(arrangement, 0);
   const route = (from?: string, to?: string) => routeBetween(arrangement, tapOf(from), tapOf(to));
   const commits = replicas?.wires.map((link) => {
     const [from, to] = [link.from, link.to].map((index) => replicas.replicas[index]?.id);
@@ -90,7 +96,9 @@ export function Wiring({ frame, arrangement, isSmall }: WiringProps): VNode {
       {showsDisks(frame, isSmall) && <Lines kind="storage" lines={storageLines(arrangement)} />}
       <Lines
         kind="route"
-        lines={servingNodesOf(frame).map((id) => routeBetween(arrangement, CLIENT_TAP, tapOf(id)))}
+        lines={servingNodesOf(frame).map((id) =>
+          routeBetween(arrangement, clientTapOf(arrangement, entrySiteOf(frame, id)), tapOf(id)),
+        )}
       />
       {!isSmall && commits}
       {handover && isGroupMoving(frame) && (

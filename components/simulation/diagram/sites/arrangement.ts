@@ -10,6 +10,8 @@ export type Width = (typeof WIDTHS)[number];
 const LINK_WIDTH = 0.3;
 /** The distance from the edge of a site to the vertical line that joins its rows. */
 const TRUNK_INSET = 0.012;
+/** The distance from the left of a site to the clients' cable. SitesLayout.css has the same value. */
+const CLIENT_INSET = 0.08;
 
 export type Point = readonly [x: number, y: number];
 
@@ -20,9 +22,6 @@ export interface Tap {
   readonly row: number;
 }
 
-/** Clients connect to the first site. */
-export const CLIENT_TAP: Tap = { site: 0, x: 0.08, row: 0 };
-
 export interface Arrangement {
   /** The number of columns in each site. */
   readonly columns: readonly number[];
@@ -32,6 +31,13 @@ export interface Arrangement {
 }
 
 const sum = (values: readonly number[]): number => values.reduce((total, one) => total + one, 0);
+
+/** Returns the point at which the clients' cable joins the network of a site. */
+export const clientTapOf = ({ columns: [first = 1] }: Arrangement, site: number): Tap => ({
+  site,
+  x: site * (first + LINK_WIDTH) + CLIENT_INSET,
+  row: 0,
+});
 
 /** Arranges the servers of one or two sites in the fewest rows that fit in `maxColumns`. */
 export function arrange(sites: readonly (readonly string[])[], maxColumns: number): Arrangement {

@@ -5,18 +5,24 @@ export const isGroupMoving = ({ handover, databases }: Frame): boolean =>
   !databases && handover !== null && handover.from >= 0 && handover.done < 1;
 
 /** Returns the IDs of the servers that are answering clients. */
-export function servingNodesOf(frame: Frame): readonly string[] {
-  const { nodes, databases, identity, service, sites, isLinked } = frame;
+export function servingNodesOf({ nodes, databases, identity, service }: Frame): readonly string[] {
   if (service !== 'online' && service !== 'degraded') return [];
   return nodes
-    .filter(({ id, cables }, index) =>
+    .filter(({ cables }, index) =>
       databases
         ? databases.rows.some(({ copies }) => copies[index]?.look === 'mounted') &&
-          cables.some(({ state }) => state !== 'cut' && state !== 'dead') &&
-          (isLinked || !sites[1]?.nodes.includes(id))
+          cables.some(({ state }) => state !== 'cut' && state !== 'dead')
         : index === identity.place,
     )
     .map(({ id }) => id);
+}
+
+/**
+ * Returns the index of the site at which clients enter to reach a server. They are in the first
+ * site, but if the model serves them without that site or the link, they go directly to the second.
+ */
+export function entrySiteOf({ sites: [first, second], isLinked }: Frame, node: string): number {
+  return second?.nodes.includes(node) && (first?.hasFailed || !isLinked) ? 1 : 0;
 }
 
 /** True if the shared disks are drawn. A compact diagram omits them unless they vote or have a fault. */

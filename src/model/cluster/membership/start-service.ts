@@ -15,7 +15,6 @@ import { canStart as canLogOn } from '../../startup-faults/state.ts';
 import type { Node, RunContext } from '../../subsystem.ts';
 import { getQuorumDiskState } from '../disks/reservations.ts';
 import { describeFailback } from '../groups/failback.ts';
-import { hasWitnessWithoutConfigurationCopy } from '../quorum/outdated-configuration.ts';
 import { scheduleVoteRecalculation } from '../quorum/dynamic-quorum.ts';
 import { endForcedQuorumIfMajority } from '../quorum/forced-quorum-state.ts';
 import { getQuorumStrategy } from '../quorum/index.ts';
@@ -190,15 +189,6 @@ export function isReportedAsJoining({ scenario }: Plan, node: Node): boolean {
   const { service, system } = node;
   const isWaitingForCluster = isWindows2008OrLater(scenario.profile) && hasFoundNoCluster(node);
   return service.value === 'joining' || (isWaitingForCluster && system.value === 'up');
-}
-
-/** True if an outdated configuration stops a node from forming a cluster with the witness. */
-export function isBlockedByOutdatedConfig(plan: Plan, node: Node): boolean {
-  return (
-    hasWitnessWithoutConfigurationCopy(plan) &&
-    hasFoundNoCluster(node) &&
-    node.configuration.value === 'old'
-  );
 }
 
 const isEvicted = (context: RunContext, node: Node): boolean =>

@@ -32,7 +32,7 @@ export function markConfigurationCurrent(node: Node, since: EventId): void {
 }
 
 /** True if the cluster has a witness that stores no copy of the configuration (KB 947713). */
-export function hasWitnessWithoutConfigurationCopy({ quorum }: Plan): boolean {
+function hasWitnessWithoutConfigurationCopy({ quorum }: Plan): boolean {
   return witnessTypeOf(quorum?.model)?.storesConfiguration === false;
 }
 
