@@ -2,15 +2,9 @@
 import { canAccessDisk, getById } from '#model';
 import type { Execution, Plan, World } from '#model';
 import { arrayFaultOf } from './storage.ts';
+import type { BlockedView } from './types.ts';
 
 type Node = World['nodes'][number];
-
-/** The reason why a running server cannot serve clients. */
-export interface BlockedView {
-  readonly reason: string;
-  /** The reason in two or three words. */
-  readonly short: string;
-}
 
 const blocked = (reason: string, short: string): BlockedView => ({ reason, short });
 

@@ -2,24 +2,12 @@ import { databaseFilesOf, getResourceState } from '#model';
 import type { Instant, Plan, World } from '#model';
 import { partitionHostingGroup } from '../service-state.ts';
 import { animationProgress } from './animation-progress.ts';
-import type { Fraction } from './display-status.ts';
 import { stackOf } from './log-files.ts';
-import type { LogFileView } from './log-shipping-view.ts';
+import type { LogReplayView } from './log-shipping-view.ts';
 import { countLogsReplayedDuringMount } from './resource-boxes.ts';
 
 /** Replay is played at high speed, so the logs travel in a few stacks instead of one by one. */
 const MAX_STACKS = 6;
-
-/** The replay of transaction logs into a database before it is mounted. */
-export interface LogReplayView {
-  readonly replayed: number;
-  readonly total: number;
-  /** True if the logs are replayed into a restored backup. */
-  readonly isFromBackup: boolean;
-  /** The logs that are being replayed, and their progress from the log disk to the database disk. */
-  readonly travelling: LogFileView;
-  readonly progress: Fraction;
-}
 
 /** Returns the log replay of the first mailbox database, or null if none is running. */
 export function logReplayView(plan: Plan, world: World, at: Instant): LogReplayView | null {

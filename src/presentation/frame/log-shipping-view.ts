@@ -80,3 +80,14 @@ export interface LogShippingView {
   /** Each side's version of the first log whose number was reused after a lossy failover. */
   readonly diverged: readonly [LogFileView, LogFileView] | null;
 }
+
+/** The replay of transaction logs into a database before it is mounted. */
+export interface LogReplayView {
+  readonly replayed: number;
+  readonly total: number;
+  /** True if the logs are replayed into a restored backup. */
+  readonly isFromBackup: boolean;
+  /** The logs that are being replayed, and their progress from the log disk to the database disk. */
+  readonly travelling: LogFileView;
+  readonly progress: Fraction;
+}

@@ -3,20 +3,17 @@ import type { NodeActivity } from '../timeline.ts';
 import type { ServiceStatus } from '../service-state.ts';
 import type { NarratedEvent } from '../narration.ts';
 import type { PhaseKey } from '../failover-phases.ts';
-import type { BlockedView } from './blocked.ts';
-import type { LogReplayView } from './log-replay.ts';
 import type { LogStreamView } from './log-stream-view.ts';
 import type { DagDatabasesView } from './dag-databases.ts';
 import type { BackupView, DiskView } from './disk-view.ts';
 import type { MailView } from './mail-view.ts';
 import type { HeartbeatView } from './heartbeat-view.ts';
-import type { DataLossView, LogShippingView } from './log-shipping-view.ts';
+import type { DataLossView, LogReplayView, LogShippingView } from './log-shipping-view.ts';
 import type { ReplicasView } from './replicas/types.ts';
 import type { Fraction, DisplayStatus } from './display-status.ts';
 import type { PendingOperationProgressView } from './pending-operation-progress.ts';
 import type { QuorumView, VoteView } from './quorum-view.ts';
 
-export type { BlockedView, LogReplayView };
 export type * from './quorum-view.ts';
 export type * from './disk-view.ts';
 export type * from './display-status.ts';
@@ -77,6 +74,13 @@ export interface DisksInWrongGroupView {
   /** True if the mailbox server is on another node. */
   readonly isApart: boolean;
   readonly disks: readonly DiskView[];
+}
+
+/** The reason why a running server cannot serve clients. */
+export interface BlockedView {
+  readonly reason: string;
+  /** The reason in two or three words. */
+  readonly short: string;
 }
 
 export interface NodeView {
