@@ -30,7 +30,8 @@ test.each([0, 75, 149])('a large category lists 12 articles around article %i', 
 
 test('an article that is alone in its category, or has none, has no list', () => {
   const alone = articleFixture('alone', { category });
-  const [one, two] = [articleFixture('one'), articleFixture('two')];
+  const one = articleFixture('one', { category: undefined });
+  const two = articleFixture('two', { category: undefined });
   for (const article of [alone, one])
     expect(readingListOf(article, [alone, one, two], undefined)).toBeUndefined();
 });
