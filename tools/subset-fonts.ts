@@ -3,6 +3,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import subsetFont from 'subset-font';
 
+const FONT_PACKAGE = import.meta.resolve('@fontsource/source-serif-4');
 const STYLESHEET = new URL('../src/styles/fonts.css', import.meta.url);
 const FACE_PATTERN =
   /font-weight: (?<weight>\d+)[^}]*url\('(?<path>[^']+)'\)[^}]*unicode-range:(?<ranges>[^;]+)/g;
@@ -38,10 +39,10 @@ function renamed(font: Buffer): Buffer {
 
 for (const { groups } of readFileSync(STYLESHEET, 'utf8').matchAll(FACE_PATTERN)) {
   const { weight = '', path = '', ranges = '' } = groups ?? {};
-  const source = `@fontsource/source-serif-4/files/source-serif-4-latin-${weight}-normal.woff2`;
+  const source = new URL(`files/source-serif-4-latin-${weight}-normal.woff2`, FONT_PACKAGE);
   const subset = (font: Buffer, targetFormat: 'sfnt' | 'woff2'): Promise<Buffer> =>
     subsetFont(font, charactersIn(ranges), { ...SUBSET_OPTIONS, targetFormat });
-  const uncompressed = await subset(readFileSync(new URL(import.meta.resolve(source))), 'sfnt');
+  const uncompressed = await subset(readFileSync(source), 'sfnt');
   const font = await subset(renamed(uncompressed), 'woff2');
   writeFileSync(new URL(path, STYLESHEET), font);
   process.stdout.write(`${path}: ${font.length} bytes\n`);

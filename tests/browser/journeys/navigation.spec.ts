@@ -114,7 +114,7 @@ test('The LCR article is labelled as part 2 of the series on the home page, in l
     const card = page
       .locator('.series-path > li, .card')
       .filter({ has: page.locator(`a[href$="${LCR}"]`) });
-    await expect(card.last(), path).toContainText(/Part 2\b.*LCR/s);
+    await expect(card.last(), path).toContainText(/Part 2\D*LCR/);
   }
   await page.goto(LCR);
   await expect(page.locator('.article-head')).toContainText('Part 2 of 5');
