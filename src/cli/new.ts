@@ -1,6 +1,6 @@
 // Entry point of npm run new:article and npm run new:scenario, which create a valid starter file.
 import { join } from 'node:path';
-import { findTerm, defaultTopics, readGlossary, today } from '#authoring';
+import { findTerm, defaultTopics, readGlossary, today, writeEditorFiles } from '#authoring';
 import { createContentFile } from './new/create-content.ts';
 import { printCommandResult } from './command-result.ts';
 
@@ -9,6 +9,7 @@ if (kind !== 'article' && kind !== 'scenario') {
   throw new Error('Usage: node src/cli/new.ts article|scenario "Title"');
 }
 const root = join(import.meta.dirname, '..', '..');
+writeEditorFiles({ root });
 const { terms } = readGlossary({ root });
 const term = (findTerm(terms, 'quorum disk') ?? terms[0])?.term;
 printCommandResult(

@@ -3,6 +3,7 @@ import { dirname, join } from 'node:path';
 import {
   articlePaths,
   builtInScenarioIds,
+  EDITOR_FILES,
   findContentFile,
   quoteYamlString,
   slugOf,
@@ -65,7 +66,8 @@ Cite the source of any other fact in a footnote.[^source]
 
 /** Returns a scenario file that runs without changes. */
 function scenarioTemplate(title: string): string {
-  return `title: ${quoteYamlString(title)}
+  return `# yaml-language-server: $schema=../../${EDITOR_FILES.scenarioSchema}
+title: ${quoteYamlString(title)}
 version: 1
 extends: scc-base
 try:

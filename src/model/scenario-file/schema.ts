@@ -40,16 +40,25 @@ export {
   nonEmptyTextSchema,
   wholeNumberSchema,
   booleanSchema,
+  durationSchema,
   durationInRangeSchema,
+  sizeSchema,
   oneOf,
 } from './value-schemas.ts';
-export { describeSchemaKeys, SCENARIO_KEYS } from './keys/scenario.ts';
+export { describeSchemaKeys, SCENARIO_KEYS, scenarioSchema } from './keys/scenario.ts';
+export { expectationSchema } from './keys/scripted-runs.ts';
 export { validateAgainstSchema } from './validate-schema.ts';
 export { definedItemsWithIndex } from './types.ts';
 export type { PartiallyValid, KeyPath, ScenarioProblem } from './types.ts';
 export { parseActionWithHints, parseTimedActionWithHints } from './action-hints.ts';
 export { parseDurationWithHints } from './duration-hints.ts';
-export { didYouMean, didYouMeanOrSee, describeValue, quoteNames } from './suggestions.ts';
+export {
+  didYouMean,
+  didYouMeanIfClose,
+  didYouMeanOrSee,
+  describeValue,
+  quoteNames,
+} from './suggestions.ts';
 
 const CHECKS: readonly ScenarioConsistencyCheck[] = [
   checkScenarioVersionIsDescribed,

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import type { Milliseconds } from '../kernel/instant.ts';
-import { DurationError, formatDuration } from '../wording/duration.ts';
-import { parseSize, SizeError } from '../wording/size.ts';
+import { DURATION_PATTERN, DurationError, formatDuration } from '../wording/duration.ts';
+import { parseSize, SIZE_PATTERN, SizeError } from '../wording/size.ts';
 import { WINDOWS_VERSION_NAMES } from '../scenario/windows-versions.ts';
 import type { GroupDefinition, Profile } from '../scenario/types.ts';
 import { parseDurationWithHints } from './duration-hints.ts';
@@ -39,9 +39,17 @@ export const idSchema = v.pipe(
   ),
 );
 
+/** The JSON Schema keywords for a value that a custom parser reads. Editors show `errorMessage`. */
+function textFormatKeywords(pattern: RegExp, errorMessage: string): Record<string, unknown> {
+  return { type: 'string', pattern: pattern.source, errorMessage };
+}
+
 /** A duration such as `60.2s`, parsed to milliseconds. The unit is required. */
 export const durationSchema = v.pipe(
   v.unknown(),
+  v.metadata(
+    textFormatKeywords(DURATION_PATTERN, 'Use a duration such as 500ms, 1.2s, 5m, 2h or 1d.'),
+  ),
   v.rawTransform<unknown, Milliseconds>(({ dataset, addIssue, NEVER }) => {
     const { value } = dataset;
     if (typeof value !== 'string' && typeof value !== 'number') {
@@ -63,6 +71,7 @@ export const durationSchema = v.pipe(
 /** A size such as `12GB`, parsed to bytes. The unit is required. */
 export const sizeSchema = v.pipe(
   v.unknown(),
+  v.metadata(textFormatKeywords(SIZE_PATTERN, 'Use a size such as 40kB or 18MB.')),
   v.rawTransform<unknown, number>(({ dataset, addIssue, NEVER }) => {
     try {
       return parseSize(String(dataset.value));
@@ -115,6 +124,10 @@ const HOURS = /^(\d|1\d|2[0-3])-(\d|1\d|2[0-3])$/;
 /** A failback setting: `prevent`, `immediate` or a range of hours such as `22-5`. */
 export const failbackSchema = v.pipe(
   v.unknown(),
+  v.metadata({
+    type: 'string',
+    anyOf: [{ enum: ['prevent', 'immediate'] }, { pattern: HOURS.source }],
+  }),
   v.rawTransform<unknown, Failback>(({ dataset, addIssue, NEVER }) => {
     const { value } = dataset;
     if (value === 'prevent' || value === 'immediate') return value;
@@ -197,7 +210,12 @@ export function strictMappingSchema<const Entries extends Keys>(
   example?: string,
 ): v.GenericSchema<unknown, v.InferOutput<v.StrictObjectSchema<Schemas<Entries>, undefined>>> {
   const keys = Object.keys(entries);
-  const schemas = Object.fromEntries(keys.map((key) => [key, entries[key]?.[0]]));
+  const schemas: v.ObjectEntries = Object.fromEntries(
+    Object.entries(entries).map(([key, [schema, meaning]]) => [
+      key,
+      v.pipe(schema, v.description(meaning)),
+    ]),
+  );
   const isMapping = (input: unknown): input is object =>
     typeof input === 'object' && input !== null && !Array.isArray(input);
   // The description of a required key must read well after the word "specify".

@@ -8,7 +8,7 @@ const UNITS: Readonly<Record<string, Milliseconds>> = {
   d: 86_400_000,
 };
 
-const DURATION = /^(\d{1,12})(?:\.(\d{1,3}))?(ms|s|m|h|d)$/;
+export const DURATION_PATTERN = /^(\d{1,12})(?:\.(\d{1,3}))?(ms|s|m|h|d)$/;
 
 /** Thrown when a duration has invalid syntax. The message explains the correct syntax. */
 export class DurationError extends Error {
@@ -21,7 +21,7 @@ export class DurationError extends Error {
  * `DurationError`.
  */
 export function parseDuration(text: string): Milliseconds {
-  const match = DURATION.exec(text);
+  const match = DURATION_PATTERN.exec(text);
   if (!match) {
     throw new DurationError(
       `"${text}" is not a valid duration; use a number and a unit, such as 500ms, 1.2s, 5m, 2h or 1d`,

@@ -1,5 +1,8 @@
 const BYTES_PER_UNIT: Readonly<Record<string, number>> = { kB: 2 ** 10, MB: 2 ** 20, GB: 2 ** 30 };
 
+/** Accepts either case without the `i` flag, which a JSON Schema pattern cannot have. */
+export const SIZE_PATTERN = /^(\d{1,6})([kKmMgG][bB])$/;
+
 /** Thrown when a size has invalid syntax. The message explains the correct syntax. */
 export class SizeError extends Error {
   override readonly name = 'SizeError';
@@ -7,7 +10,7 @@ export class SizeError extends Error {
 
 /** Parses a size such as `40kB` or `18MB` to bytes (1 MB is 1,024 kB). Throws `SizeError`. */
 export function parseSize(text: string): number {
-  const [, digits = '', unit = ''] = /^(\d{1,6})(kB|MB|GB)$/i.exec(text) ?? [];
+  const [, digits = '', unit = ''] = SIZE_PATTERN.exec(text) ?? [];
   const unitEntry = Object.entries(BYTES_PER_UNIT).find(
     ([name]) => name.toLowerCase() === unit.toLowerCase(),
   );

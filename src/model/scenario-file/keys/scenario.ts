@@ -4,7 +4,6 @@ import {
   strictMappingSchema,
   durationSchema,
   idSchema,
-  isWindowsVersionProfile,
   nonEmptyListSchema,
   optional,
   oneOf,
@@ -67,7 +66,9 @@ export const scenarioSchema = strictMappingSchema('a scenario', {
     'The ID of the resource group whose results appear in the status line and the <Reading> component. This is usually the group that contains the mailbox server.',
   ],
   profile: [
-    v.custom<Profile>(isWindowsVersionProfile, ({ input }) => invalidProfileMessage(input)),
+    v.picklist(Object.keys(WINDOWS_VERSION_NAMES) as Profile[], ({ input }) =>
+      invalidProfileMessage(input),
+    ),
     'The Windows Server version to simulate: "windows-server-2003", "windows-server-2008", "windows-server-2016" or "windows-server-2019" (for 2019 and later).',
   ],
   seed: [
