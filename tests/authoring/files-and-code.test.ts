@@ -1,0 +1,47 @@
+import { expect, test } from 'vitest';
+import { articleSource, problemsForFiles } from './support/content.ts';
+
+const problemsIn = (text: string, name = 'a.mdx'): string[] =>
+  problemsForFiles({
+    [`content/articles/${name}`]: articleSource(text),
+    'public/files/Check list.PDF': 'A file.',
+    'public/files/failover.ps1': 'A file.',
+    'public/.well-known/security.txt': 'A file.',
+  });
+
+test('a link to a public or generated file is accepted', () => {
+  const urls = [
+    '/files/Check%20list.PDF#page=2',
+    '/files/failover.ps1?version=2',
+    '/.well-known/security.txt',
+    '/feed.xml',
+    '/tags/clustering/feed.xml',
+    '/articles/a/index.md',
+    'https://example.org/other.pdf',
+  ];
+  expect(problemsIn(urls.map((url) => `[File](${url})`).join(' '))).toEqual([]);
+});
+
+test.each([
+  ['[Script](/files/failovr.ps1)', 'did you mean "/files/failover.ps1"?'],
+  ['[Script](/failover.ps1)', 'did you mean "/files/failover.ps1"?'],
+  ['<a href="/files/Failover.ps1">Script</a>', 'did you mean "/files/failover.ps1"?'],
+  ['[Script](/files/backup.ps1)', 'save the file as public/files/backup.ps1'],
+  ['[Feed](/tags/unused/feed.xml)', 'there is no file "/tags/unused/feed.xml"'],
+])('the link %s to a missing file gets a warning', (link, hint) => {
+  const problems = problemsIn(link);
+  expect(problems).toEqual([expect.stringMatching(/^a.mdx:8:\d+: warning: /)]);
+  expect(problems[0]).toContain(hint);
+});
+
+test.each(['a.md', 'a.mdx'])('an unknown code language gets a warning in %s', (name) => {
+  const known = ['', 'text', 'ps1', 'yaml title="a.yaml"'];
+  const unknown = ['powershel', 'PowerShell', 'js{1}', 'clusterlog'];
+  const text = [...known, ...unknown].map((info) => `~~~${info}\nCode\n~~~\n`).join('\n');
+  expect(problemsIn(text, name)).toEqual([
+    expect.stringMatching(/:24:1: warning: "powershel" .* did you mean "powershell"/),
+    expect.stringMatching(/:28:1: warning: "PowerShell" .* did you mean "powershell"/),
+    expect.stringMatching(/:32:1: warning: .* add a space after "js"/),
+    expect.stringMatching(/:36:1: warning: .* use "text"/),
+  ]);
+});
