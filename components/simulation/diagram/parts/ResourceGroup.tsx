@@ -8,7 +8,7 @@ import { Resource } from './Resource.tsx';
  * Draws each resource on top of its dependencies. A table can span rows and columns without the
  * inline styles that a grid would need.
  */
-export function DependencyStack({ boxes }: { readonly boxes: readonly ResourceBoxView[] }): VNode {
+function DependencyStack({ boxes }: { readonly boxes: readonly ResourceBoxView[] }): VNode {
   const linesUpTo = (edge: 2 | 3): readonly number[] =>
     Array.from(
       { length: Math.max(...boxes.map(({ place }) => place[edge])) - 1 },
