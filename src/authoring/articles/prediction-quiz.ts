@@ -20,7 +20,7 @@ const LEADING_DURATION_PART =
 
 /** Returns the duration in seconds that an answer starts with, if any. */
 function secondsIn(answer: string): number | undefined {
-  const duration = answer.replace(/^(?:after )?(?:about )?/i, '');
+  const duration = answer.replace(/^(?:after )?(?:about )?/i, '').replace(/^(?:an?|one) /i, '1 ');
   let total: number | undefined;
   let previousUnit = Infinity;
   for (const [, count, name = ''] of duration.matchAll(LEADING_DURATION_PART)) {
