@@ -1,4 +1,3 @@
-import { render } from 'preact';
 import type { ExerciseDefinition } from '#widgets/exercise/index.ts';
 import { adoptStyles } from '../adopt-styles.ts';
 import timeline from '../simulation/player/Timeline.css?inline';
@@ -6,6 +5,7 @@ import { ExercisePlayer } from './ExercisePlayer.tsx';
 import player from './ExercisePlayer.css?inline';
 import diagram from './InspectionDiagram.css?inline';
 import review from './ReviewPanel.css?inline';
+import { renderLive } from '../render-live.ts';
 
 /** Replaces the start button with the exercise. */
 export function mountExercise(
@@ -17,7 +17,7 @@ export function mountExercise(
   adoptStyles(timeline + player + diagram + review);
   root.toggleAttribute('data-started', true);
   body.replaceChildren();
-  render(<ExercisePlayer exercise={exercise} root={root} />, body);
+  renderLive(<ExercisePlayer exercise={exercise} root={root} />, body);
   if (!hadFocus) return;
   body.querySelector('button')?.focus({ preventScroll: true });
   root.scrollIntoView({ block: 'nearest' });

@@ -1,4 +1,4 @@
-import { Fragment, h, render } from 'preact';
+import { Fragment, h } from 'preact';
 import { analyzeLogs, describeAnswer, MAX_LOG_LENGTH, parseLog } from '#log-analyzer';
 import type { FollowUpChoice, LogAnalysis, DateAndTimeZoneOverrides } from '#log-analyzer';
 import { onFragmentChange, replaceUrlFragment, urlFragment } from '../article/url-fragment.ts';
@@ -23,6 +23,7 @@ import { ProductLogMessageList } from './ProductLogMessageList.tsx';
 import { readSavedEventIds, saveEventIds } from './saved-event-ids.ts';
 import { TimelineView, DateAndTimeZoneNotes } from './TimelineView.tsx';
 import { UnexplainedErrorList } from './UnexplainedErrorList.tsx';
+import { renderLive } from '../render-live.ts';
 
 /** The number of possible causes listed until the reader selects "Show more". */
 const INITIAL_CAUSE_COUNT = 3;
@@ -206,7 +207,7 @@ class LogAnalyzer {
       this.#addedLogs.remove([log]);
       requireElement('.add-files').focus({ preventScroll: true });
     };
-    render(h(AddedLogList, { logs: this.#addedLogs.all, onRemove }), requireElement('.added'));
+    renderLive(h(AddedLogList, { logs: this.#addedLogs.all, onRemove }), requireElement('.added'));
   }
 
   #showTimes({ timeline, inferredIds }: LogAnalysis<LogCauseWithElement>): void {
@@ -225,7 +226,7 @@ class LogAnalyzer {
       inferred: inferredIds,
       meaning: this.#knowledgeBase.meaning,
     });
-    render(h(Fragment, {}, notes, entries), requireElement('.times'));
+    renderLive(h(Fragment, {}, notes, entries), requireElement('.times'));
   }
 
   #showRanking({
@@ -266,7 +267,7 @@ class LogAnalyzer {
       onUndo: (index) =>
         this.#setFollowUpAnswers(this.#followUpAnswers.filter((_, at) => at !== index)),
     });
-    render(h(IncidentSummary, { analysis, onIncident }), requireElement('.findings'));
+    renderLive(h(IncidentSummary, { analysis, onIncident }), requireElement('.findings'));
     const products = h(ProductLogMessageList, {
       messages: analysis.productMessages.flatMap((index) => this.#productMessages[index] ?? []),
       isDiagnosed:
@@ -275,8 +276,8 @@ class LogAnalyzer {
     });
     const notes = analysis.notes.map((note) => h('p', { key: note, class: 'note' }, note));
     const errors = h(UnexplainedErrorList, analysis.unexplainedErrors);
-    render(h(Fragment, {}, notes, errors, products), requireElement('.answers'));
-    render(questions, this.#followUpPanel);
+    renderLive(h(Fragment, {}, notes, errors, products), requireElement('.answers'));
+    renderLive(questions, this.#followUpPanel);
   }
 
   /** Runs a site search for the text, unless it is too short or too long to be a query. */

@@ -1,0 +1,36 @@
+import type { Page } from '@playwright/test';
+import { openPlayground } from '../support/playground.ts';
+import { openPlayer } from '../support/player.ts';
+import { expect, test } from '../support/test.ts';
+
+/** Replaces each translatable text node with a `font` element, as a browser's translator does. */
+async function translate(page: Page): Promise<void> {
+  await page.evaluate(() => {
+    const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
+    const nodes: Text[] = [];
+    while (walker.nextNode()) nodes.push(walker.currentNode as Text);
+    for (const node of nodes) {
+      if (node.parentElement?.closest('svg, code, select, script, style, [translate="no"]'))
+        continue;
+      const font = document.createElement('font');
+      font.append(node.data);
+      node.replaceWith(font);
+    }
+  });
+  await expect(page.locator('h1 font').first()).toBeAttached();
+}
+
+test('After the browser translates a page, simulations and results stay current @desktop', async ({
+  page,
+}) => {
+  const player = await openPlayer(page);
+  await translate(page);
+  await player.button('Power off NODE1').last().click();
+  await expect(player.root.locator('.status')).toContainText('Mail is down');
+
+  await openPlayground(page);
+  await translate(page);
+  await page.getByRole('link', { name: 'LCR', exact: true }).first().click();
+  await expect(page.locator('main')).toContainText('Local continuous replication');
+  await expect(page.locator('main')).not.toContainText('Fails over in 45');
+});
