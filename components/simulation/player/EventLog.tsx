@@ -21,18 +21,22 @@ const EventRows = memo(({ narratedRun, occurred, seen, seek, all }: EventRowsPro
   const shown = all ? occurrences.slice(0, seen) : withoutMinorEvents(narratedRun, seen);
   const now = occurrences[occurred - 1]?.at ?? Number.NEGATIVE_INFINITY;
   const latest = shown.findLast(({ at }) => at <= now);
+  const [focusedId, setFocusedId] = useState<number | null>(null);
+  const tabStop = shown.find(({ id }) => id === focusedId) ?? latest ?? shown[0];
   return shown.length === 0 ? (
     <p class="log-empty">
       No events yet. Cause a failure to see each event and its explanation here.
     </p>
   ) : (
-    <ol>
+    <ol aria-label="Events. Use the arrow keys to move between them.">
       {shown.map((event) => (
         <EventLogEntry
           key={event.id}
           narratedRun={narratedRun}
           event={event}
           isCurrent={event.at === latest?.at}
+          isTabStop={event === tabStop}
+          onFocus={() => setFocusedId(event.id)}
           seek={seek}
         />
       ))}

@@ -32,11 +32,34 @@ function EventCauses({ narratedRun, event }: EventCausesProps): VNode | null {
 interface EventLogEntryProps extends EventCausesProps {
   /** True for the most recent events at the playback position. */
   readonly isCurrent: boolean;
+  /** True for the one row that the Tab key reaches. The arrow keys reach the others. */
+  readonly isTabStop: boolean;
+  readonly onFocus: () => void;
   readonly seek: (at: Instant) => void;
 }
 
+const BUTTONS_PER_ROW = 2;
+const KEY_STEPS: Readonly<Partial<Record<string, number>>> = {
+  ArrowLeft: -1,
+  ArrowRight: 1,
+  ArrowUp: -BUTTONS_PER_ROW,
+  ArrowDown: BUTTONS_PER_ROW,
+  Home: -Infinity,
+  End: Infinity,
+};
+
+function moveFocus(event: KeyboardEvent): void {
+  const step = KEY_STEPS[event.key];
+  if (step === undefined || event.altKey || event.metaKey) return;
+  event.preventDefault();
+  const button = event.currentTarget as HTMLButtonElement;
+  const buttons = [...(button.closest('ol')?.querySelectorAll('button') ?? [])];
+  buttons[Math.max(0, Math.min(buttons.indexOf(button) + step, buttons.length - 1))]?.focus();
+}
+
 /** Shows one event, with buttons that explain it and move the playback position to it. */
-export function EventLogEntry({ narratedRun, event, isCurrent, seek }: EventLogEntryProps): VNode {
+export function EventLogEntry(props: EventLogEntryProps): VNode {
+  const { narratedRun, event, isCurrent, isTabStop, onFocus, seek } = props;
   const [open, setOpen] = useState(false);
   const { plan, firstActionAt } = narratedRun;
   const { text, why } = sentenceFor(plan, event);
@@ -50,13 +73,24 @@ export function EventLogEntry({ narratedRun, event, isCurrent, seek }: EventLogE
     >
       <span class="log-time">{describeElapsedTime(event.at, firstActionAt ?? 0)}</span>
       <span class="log-text">{text}</span>
-      <button type="button" class="tool" aria-expanded={open} onClick={() => setOpen(!open)}>
+      <button
+        type="button"
+        class="tool"
+        tabIndex={isTabStop ? 0 : -1}
+        aria-expanded={open}
+        onFocus={onFocus}
+        onKeyDown={moveFocus}
+        onClick={() => setOpen(!open)}
+      >
         Why?
       </button>
       <button
         type="button"
         class="tool"
+        tabIndex={-1}
         aria-label="Go to this moment"
+        onFocus={onFocus}
+        onKeyDown={moveFocus}
         onClick={() => seek(event.at)}
       >
         Go to

@@ -27,3 +27,12 @@ test('The polite live region announces headlines and the last explanation, but n
   await player.openEvents();
   await expect(player.log.locator('[aria-live="polite"], [role="log"]')).toHaveCount(0);
 });
+
+test('A simulation that leaves the screen pauses and falls silent @desktop', async ({ page }) => {
+  const player = await openPlayer(page);
+  await player.narration.locator('[data-start]').first().click();
+  await expect(player.status).not.toBeEmpty();
+  await page.evaluate(() => window.scrollTo(0, document.body.scrollHeight));
+  await player.expectState({ playing: false });
+  await expect(player.root.locator('[role="status"]')).toBeEmpty();
+});

@@ -38,6 +38,11 @@ test('In forced-colours mode, status marks, borders and the focus outline stay v
     expect(Number.parseFloat(borderWidth), selector).toBeGreaterThan(0);
   }
 
+  await expect(player.button('Play').locator('svg')).toHaveCSS(
+    'background-color',
+    'rgba(0, 0, 0, 0)',
+  );
+
   const next = player.button('Next step');
   await next.focus();
   await page.keyboard.press('Shift+Tab');
