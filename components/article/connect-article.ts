@@ -7,11 +7,12 @@ import {
   STAGE_FIGURE,
   figureRootOf,
   isBesideText,
-  isInPlaceOfText,
+  isSingleColumn,
   stageFigureOf,
 } from './figure-elements.ts';
 import { renderStage } from './render-stage.ts';
-import { isScrollingAutomatically, scrollToPlayer } from './scroll-to-player.ts';
+import { isScrollingAutomatically } from './scroll-to-player.ts';
+import { connectFigureOpening, openIfOutOfView, showFigure } from './show-figure.ts';
 import { INITIAL_ARTICLE_STATE, afterScroll, isSameCue, withHeldCue } from './stage-rules.ts';
 
 /** Matches the keys that move focus or scroll the page, and so do not operate a figure. */
@@ -20,6 +21,7 @@ const NAVIGATION_KEY = /^(?:Tab|Shift|Page|Arrow(?:Up|Down))/;
 const BUSY = ':is([data-playing="true"], :popover-open, [aria-expanded="true"], :focus-visible)';
 
 function followScroll(): void {
+  if (isSingleColumn()) return;
   const state = $article.get();
   const cue = measureCurrentCue();
   if (!cue || isSameCue(cue, state.cue)) return;
@@ -32,7 +34,7 @@ function followScroll(): void {
         !!figure?.querySelector(BUSY) &&
         isBesideText(figure) &&
         !!figure.closest('.with-stage')?.contains(stageFigureOf(cue.figure)),
-      isWatchingFigure: isScrollingAutomatically() || (!!figure && isInPlaceOfText(figure)),
+      isWatchingFigure: isScrollingAutomatically(),
       isHeldCueOnScreen: !!heldText && heldText.bottom > 0 && heldText.top < window.innerHeight,
     }),
   );
@@ -51,13 +53,15 @@ function handleLinkClick(event: MouseEvent): void {
   const isHeld = holdCueOf(link);
   const id = link.dataset['in'] ?? '';
   const figure = figures.get(id);
+  const root = figureRootOf(id);
+  // The click will be queued until the figure has loaded.
+  if (!figure && root && !window.clickQueue?.unavailable.has(id)) openIfOutOfView(root, link);
   if (!figure) return;
   event.preventDefault();
   if (!isHeld) giveControlToReader(id);
   const button = toActionButton(link);
   figure.act(button);
-  const root = figureRootOf(id);
-  if (root) scrollToPlayer(root, button);
+  if (root) showFigure(root, button);
 }
 
 function handleFigureInput(event: Event): void {
@@ -89,6 +93,7 @@ let isConnected = false;
 export function connectArticle(): void {
   if (isConnected) return;
   isConnected = true;
+  connectFigureOpening();
   $article.listen((state, previous) => renderStage(state, previous ?? INITIAL_ARTICLE_STATE));
   renderStage($article.get(), INITIAL_ARTICLE_STATE);
   for (const type of ['click', 'keydown', 'input'])

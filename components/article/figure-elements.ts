@@ -18,11 +18,10 @@ export function stageFigureOf(id: string | null): HTMLElement | null {
 export const isBesideText = (figure: Element): boolean =>
   getComputedStyle(figure).position === 'sticky';
 
-/** True if a figure in the single-column layout is on screen with more than its status bar. */
-export function isInPlaceOfText(figure: Element): boolean {
-  const box = !isBesideText(figure) && figure.querySelector(FIGURE_ROOT)?.getBoundingClientRect();
-  return !!box && box.bottom >= window.innerHeight / 4 && box.top < window.innerHeight;
-}
+/** Matches the screens that are too small for the stage, as in `single-column-layout.css`. */
+export const SINGLE_COLUMN = '(width < 64em) or (height < 600px)';
+
+export const isSingleColumn = (): boolean => matchMedia(SINGLE_COLUMN).matches;
 
 /** Returns the height of the site header while it is sticky, which is a figure's scroll margin. */
 export const headerHeightAbove = (figure: Element): number =>

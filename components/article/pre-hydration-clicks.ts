@@ -58,6 +58,10 @@ export function takeQueuedClick(id: string): HTMLElement | null {
   return control;
 }
 
+export function cancelQueuedClick(): void {
+  takeQueuedClick(window.clickQueue?.waiting?.id ?? '');
+}
+
 /** Lets the action links of a figure that cannot run open its static fallback, until it registers. */
 export function markFigureUnavailable(id: string): void {
   window.clickQueue?.unavailable.add(id);

@@ -1,8 +1,9 @@
-import { ignoreAccidentalClicks } from './accidental-clicks.ts';
 import { replaceLinksWithButtons, restoreLinks, toActionButton } from './action-links.ts';
 import { $article, figures } from './article-store.ts';
 import type { Figure } from './article-store.ts';
 import { connectArticle } from './connect-article.ts';
+import { figureRootOf } from './figure-elements.ts';
+import { $fullScreen, dismissFullScreen } from './full-screen.ts';
 import { takeQueuedClick } from './pre-hydration-clicks.ts';
 import { cueToShow } from './stage-rules.ts';
 
@@ -11,9 +12,9 @@ import { cueToShow } from './stage-rules.ts';
  * figure hydrated. Returns a cleanup function.
  */
 export function registerFigure(id: string, figure: Figure): () => void {
-  ignoreAccidentalClicks();
   connectArticle();
   figures.set(id, figure);
+  const root = figureRootOf(id);
   const cue = cueToShow($article.get());
   if (cue?.figure === id && cue.state !== null) figure.show(cue.state, 'cut');
 
@@ -27,6 +28,7 @@ export function registerFigure(id: string, figure: Figure): () => void {
   if (clicked) queueMicrotask(() => clicked.click());
   return () => {
     document.removeEventListener('DOMContentLoaded', replaceLinks);
+    if ($fullScreen.get() === root) dismissFullScreen();
     figures.delete(id);
     restoreLinks(id);
   };

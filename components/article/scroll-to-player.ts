@@ -1,13 +1,9 @@
 import { putOnStage } from './article-store.ts';
-import { $detour } from './detour.ts';
-import { STAGE_FIGURE, headerHeightAbove, isBesideText } from './figure-elements.ts';
+import { STAGE_FIGURE, headerHeightAbove } from './figure-elements.ts';
 import { prefersReducedMotion } from '../reduced-motion.ts';
 
 /** Clicks are ignored until this long after an automatic scroll has stopped. */
 const SCROLL_SETTLE_MS = 500;
-
-/** The height of a line of text plus a margin, in pixels. */
-const LINE_PX = 48;
 
 let settledAt = 0;
 
@@ -21,13 +17,6 @@ export function saveReadingPosition(): () => void {
     ) ?? document.body;
   const { top } = anchorBlock.getBoundingClientRect();
   return () => window.scrollBy({ top: anchorBlock.getBoundingClientRect().top - top });
-}
-
-/** True if a control in the text, with the rest of its quiz, is in view after scrolling by `distance`. */
-export function isTextInSight(control: Element, figure: Element, distance = 0): boolean {
-  const { top } = control.getBoundingClientRect();
-  const { bottom } = (control.closest('.predict') ?? control).getBoundingClientRect();
-  return top - distance >= headerHeightAbove(figure) && bottom - distance <= window.innerHeight;
 }
 
 /** True while the page is scrolling to a player, and briefly afterwards. */
@@ -50,30 +39,20 @@ function revealOnStage(player: Element): void {
     scene.scrollIntoView();
 }
 
-/**
- * Scrolls just far enough to show the player and its playback controls. `origin` is the control in
- * the text that asked for it.
- */
-export function scrollToPlayer(player: Element, origin?: HTMLElement): void {
+/** Scrolls just far enough to show the player and its playback controls. */
+export function scrollToPlayer(player: Element): void {
+  if (player.hasAttribute('popover')) return;
   revealOnStage(player);
-  // Measure the figure, which stays in place even while the player is sticky.
   const figure = player.closest('figure') ?? player;
   figure.scrollTo({ top: 0 });
   const { top: figureTop } = figure.getBoundingClientRect();
-  const headerHeight = headerHeightAbove(figure);
-  const top = figureTop - headerHeight;
+  const top = figureTop - headerHeightAbove(figure);
   const bottom = figureTop + Math.min(player.clientHeight, figure.clientHeight);
   const distance = top < 0 ? top : Math.min(bottom - window.innerHeight, top);
   if (top >= 0 && distance <= 0) return;
-  const losesText = origin
-    ? !isTextInSight(origin, figure, distance)
-    : window.scrollY > 0 && Math.abs(distance) + headerHeight + LINE_PX > window.innerHeight / 2;
-  const isDetour = losesText && figure.matches(STAGE_FIGURE) && !isBesideText(figure);
-  if (isDetour) $detour.set({ figure, origin, restorePosition: saveReadingPosition() });
   const isNear = bottom > window.innerHeight / 4 && top < window.innerHeight;
   const isInstant = !isNear || prefersReducedMotion();
   settledAt = performance.now() + SCROLL_SETTLE_MS;
   document.addEventListener('scroll', extendAutomaticScroll, { passive: true });
-  // A detour puts the player at the top, which leaves room for the notice below it.
-  window.scrollBy({ top: isDetour ? top : distance, behavior: isInstant ? 'instant' : 'smooth' });
+  window.scrollBy({ top: distance, behavior: isInstant ? 'instant' : 'smooth' });
 }

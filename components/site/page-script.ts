@@ -3,10 +3,10 @@
 import { currentTheme, nextTheme, setTheme } from '#site/browser';
 import { loadTooltipsOnDemand } from '../prose/lazy-tooltips.ts';
 import { connectArticle } from '../article/connect-article.ts';
-import { showStageNotices } from '../article/stage-notices.ts';
+import { offerToFollowText } from '../article/stage-notices.ts';
 import { showFigureTargetedByUrl } from '../article/show-anchor-target.ts';
 import { collapseLongLists } from './collapse-long-lists.ts';
-import { initStickySimulations, preserveReadingPosition } from '../article/sticky-simulation.ts';
+import { markTallFigures, preserveReadingPosition } from '../article/window-size.ts';
 import { keepPunctuationWithLinks } from './link-punctuation-wrapping.ts';
 import { addCopyButtons } from './copy-code.ts';
 import { markCurrentSection } from './mark-current-section.ts';
@@ -34,8 +34,8 @@ function initArticle(): void {
   collapseLongLists();
   keepPunctuationWithLinks();
   connectArticle();
-  showStageNotices();
-  initStickySimulations();
+  offerToFollowText();
+  markTallFigures();
   preserveReadingPosition();
   followFragment(showFigureTargetedByUrl);
 }

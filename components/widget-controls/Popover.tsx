@@ -2,7 +2,7 @@ import type { ComponentChildren, VNode } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { adoptStyles } from '../adopt-styles.ts';
 import { Icon } from './Icon.tsx';
-import { POPOVER_GAP, placeAtAnchor, placeBeside } from './popover-placement.ts';
+import { POPOVER_GAP, placeAsSheet, placeAtAnchor, placeBeside } from './popover-placement.ts';
 import styles from './popover.css?inline';
 
 interface PopoverProps {
@@ -26,6 +26,15 @@ const figureOf = (popover: Element): Element => popover.closest('section, figure
 /** Positions a popover. Returns false if its figure has been hidden or scrolled out of view. */
 function place(popover: HTMLElement, anchor: Element | null, prefersSide = false): boolean {
   const viewport = { width: document.documentElement.clientWidth, height: window.innerHeight };
+  const fullScreenRows = popover
+    .closest('[data-full-screen]')
+    ?.querySelector(':scope > .narration');
+  if (fullScreenRows) {
+    const sheet = placeAsSheet(fullScreenRows.getBoundingClientRect(), viewport);
+    for (const [name, value] of Object.entries(sheet))
+      popover.style.setProperty(name, `${value}px`);
+    return true;
+  }
   const figure = figureOf(popover).getBoundingClientRect();
   const { offsetWidth: width, offsetHeight, clientHeight, scrollHeight } = popover;
   const size = { width, height: scrollHeight + offsetHeight - clientHeight };
@@ -54,7 +63,8 @@ function showPopover(popover: HTMLElement, props: PopoverProps): () => void {
   // Without the Popover API, the element is still displayed at a fixed position.
   popover.showPopover?.();
   place(popover, anchor(), prefersSide);
-  if (!isPersistent) popover.focus({ preventScroll: true });
+  if (!isPersistent || popover.closest('[data-full-screen]'))
+    popover.focus({ preventScroll: true });
 
   const listeners = new AbortController();
   const options = { capture: true, passive: true, signal: listeners.signal };
@@ -69,7 +79,10 @@ function showPopover(popover: HTMLElement, props: PopoverProps): () => void {
   return () => {
     listeners.abort();
     contentObserver.disconnect();
-    if (popover.contains(document.activeElement)) anchor()?.focus({ preventScroll: true });
+    // The full-screen player hides some anchors, and has their tools behind its More button.
+    const targets = [anchor(), figure.querySelector<HTMLElement>('[data-opens=more]')];
+    for (const target of targets)
+      if (popover.contains(document.activeElement)) target?.focus({ preventScroll: true });
   };
 }
 

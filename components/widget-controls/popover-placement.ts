@@ -50,3 +50,11 @@ export function placeAtAnchor(anchor: Edges, size: Size, viewport: Size): Placem
     maxHeight,
   };
 }
+
+/** Places a popover from the top of a row to the bottom of the viewport, but at least `MIN_HEIGHT` high. */
+export function placeAsSheet(row: Edges, viewport: Size): Pick<DOMRect, 'left' | 'top'> & Size {
+  // With large text, the row can be out of view. The sheet then takes the whole screen.
+  const isInView = row.top >= 0 && row.bottom <= viewport.height;
+  const top = isInView ? clamp(row.top, 0, viewport.height - MIN_HEIGHT) : 0;
+  return { left: row.left, top, width: row.right - row.left, height: viewport.height - top };
+}

@@ -2,7 +2,7 @@ import type { VNode } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { giveControlToReader } from '../article/article-store.ts';
 import { figureRootOf } from '../article/figure-elements.ts';
-import { scrollToPlayer } from '../article/scroll-to-player.ts';
+import { showLinkedFigure } from '../article/show-figure.ts';
 import { runFromUrlFragment } from '../article/linked-figure.ts';
 import { followFragment } from '../article/url-fragment.ts';
 
@@ -27,7 +27,7 @@ export function useShareLink<State>(
       if (state !== null) latest.current.open(state);
       giveControlToReader(id);
       const widget = figureRootOf(id);
-      if (widget) scrollToPlayer(widget);
+      if (widget) showLinkedFigure(widget);
     };
     return followFragment(openLinkFromUrl);
   }, [id]);

@@ -9,7 +9,8 @@ import { prefersReducedMotion } from '../../reduced-motion.ts';
 import type { PlayerCommands } from '../player/commands.ts';
 import { actionButtonsOf } from '../../article/action-links.ts';
 import { giveControlToReader } from '../../article/article-store.ts';
-import { figureRootOf } from '../../article/figure-elements.ts';
+import { figureRootOf, isSingleColumn } from '../../article/figure-elements.ts';
+import { $fullScreen } from '../../article/full-screen.ts';
 import { registerFigure } from '../../article/register-figure.ts';
 import { showSimulationState } from './show-simulation-state.ts';
 import { scrollToPlayer } from '../../article/scroll-to-player.ts';
@@ -88,7 +89,8 @@ function connectValues(
     giveControlToReader(id);
     commands.changeParameter(name, value);
     const player = figureRootOf(id);
-    if (player) scrollToPlayer(player);
+    // In a single column, the reader sees the new values in the text instead.
+    if (player && !isSingleColumn()) scrollToPlayer(player);
   });
   const unsubscribe = simulation.$view.listen(parameters.update);
   return () => {
@@ -110,6 +112,9 @@ export function connectArticleTextToSimulation(
   const quizzes = connectQuizzes(id, simulation);
   const unsubscribe = simulation.$view.listen(() => {
     for (const button of actionButtonsOf(id)) updateInlineButton(button, simulation);
+  });
+  const stopExplaining = $fullScreen.listen((_, closed) => {
+    if (closed?.dataset['simulation'] === id) quizzes.explainInText();
   });
   let stopAnimation: (() => void) | undefined;
   const unregister = registerFigure(id, {
@@ -135,6 +140,7 @@ export function connectArticleTextToSimulation(
     document.removeEventListener('DOMContentLoaded', includeLateValues);
     stopAnimation?.();
     unsubscribe();
+    stopExplaining();
     unregister();
     quizzes.disconnect();
     disconnectValues();

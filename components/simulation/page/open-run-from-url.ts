@@ -2,7 +2,7 @@ import { parseShareLink } from '#presentation';
 import type { SimulationStore } from '#stores';
 import { continuePlayback } from '../player/commands.ts';
 import { runFromUrlFragment } from '../../article/linked-figure.ts';
-import { scrollToPlayer } from '../../article/scroll-to-player.ts';
+import { showLinkedFigure } from '../../article/show-figure.ts';
 import { $article, giveControlToReader } from '../../article/article-store.ts';
 import { figureRootOf } from '../../article/figure-elements.ts';
 import { followFragment, urlFragment } from '../../article/url-fragment.ts';
@@ -18,7 +18,7 @@ export function openRunOnUrlChange(id: string, simulation: SimulationStore): () 
     // A link to the state that its own paragraph describes leaves the text in control.
     if ($article.get().heldCue?.state !== urlFragment()) giveControlToReader(id);
     const player = figureRootOf(id);
-    if (player) scrollToPlayer(player);
+    if (player) showLinkedFigure(player);
   };
   // A link to the current URL does not change the fragment.
   const reopen = (event: MouseEvent): void => {

@@ -93,29 +93,16 @@ function EarlierRuns({ simulation, view, close }: ActionListProps): VNode | null
   );
 }
 
-/** The "Break something" menu: the actions and scripted runs that apply at the playback position. */
-export function ActionList(props: ActionListProps): VNode {
+/** Lists the scripted runs that apply at the playback position, and the reader's own runs. */
+function Runs(props: ActionListProps): VNode {
   const { view, commands, close } = props;
   const { narratedRun, world, cursor } = view;
-  const menus = componentMenusOf(narratedRun.plan, world, cursor);
-  const listedActions = menus.flatMap(({ presses }) => presses.map(({ action }) => action));
+  const listedActions = componentMenusOf(narratedRun.plan, world, cursor).flatMap(({ presses }) =>
+    presses.map(({ action }) => action),
+  );
   const scriptedRuns = applicableScriptedRuns(narratedRun.execution, cursor, listedActions);
   return (
-    <Popover
-      class="actions"
-      name="Break something"
-      anchor="[data-opens=actions]"
-      prefersSide
-      close={close}
-    >
-      {menus.map(({ id, name, word, presses }) => (
-        <div key={id} class="menu-section" role="group" aria-label={name}>
-          <p class="heading">
-            {name} <span>{word}</span>
-          </p>
-          <PartActions buttons={presses} commands={commands} close={close} />
-        </div>
-      ))}
+    <>
       {scriptedRuns.length > 0 && (
         <div class="menu-section scripted-runs">
           <p class="heading">Scripted runs</p>
@@ -135,6 +122,82 @@ export function ActionList(props: ActionListProps): VNode {
         </div>
       )}
       <EarlierRuns {...props} />
+    </>
+  );
+}
+
+/** The "Break something" menu: the actions and scripted runs that apply at the playback position. */
+export function ActionList(props: ActionListProps): VNode {
+  const { view, commands, close } = props;
+  const menus = componentMenusOf(view.narratedRun.plan, view.world, view.cursor);
+  return (
+    <Popover
+      class="actions"
+      name="Break something"
+      anchor="[data-opens=actions]"
+      prefersSide
+      close={close}
+    >
+      {menus.map(({ id, name, word, presses }) => (
+        <div key={id} class="menu-section" role="group" aria-label={name}>
+          <p class="heading">
+            {name} <span>{word}</span>
+          </p>
+          <PartActions buttons={presses} commands={commands} close={close} />
+        </div>
+      ))}
+      <Runs {...props} />
+    </Popover>
+  );
+}
+
+interface ActionSheetProps extends ActionListProps {
+  /** The ID of the component that the reader has selected, or an empty string. */
+  readonly part: string;
+  readonly select: (id: string) => void;
+}
+
+/** The ID of the sheet's last tab, which no component can have. */
+const RUNS_TAB = ':runs';
+
+const centreTab = (tab: HTMLElement | null): void =>
+  tab?.scrollIntoView({ block: 'nearest', inline: 'center' });
+
+/** "Break something" in the full-screen player, which has room for one component at a time. */
+export function ActionSheet(props: ActionSheetProps): VNode {
+  const { view, commands, close, part, select } = props;
+  const { narratedRun, world, cursor } = view;
+  const menus = componentMenusOf(narratedRun.plan, world, cursor);
+  const shownId = part || (menus[0]?.id ?? RUNS_TAB);
+  const shown =
+    shownId === RUNS_TAB ? null : componentMenuOf(narratedRun.plan, world, cursor, shownId);
+  // A component without actions has no tab until the reader selects it in the diagram.
+  const unlisted = shown && !menus.some(({ id }) => id === shownId) ? [shown] : [];
+  const tabs = [...unlisted, ...menus, { id: RUNS_TAB, name: 'Runs' }];
+  return (
+    <Popover class="actions" name="Break something" anchor="[data-opens=actions]" close={close}>
+      <div class="component-tabs" role="group" aria-label="Component">
+        {tabs.map(({ id, name }) => (
+          <button
+            key={id}
+            ref={id === shownId ? centreTab : null}
+            type="button"
+            class={id === shownId ? 'button main-action' : 'button'}
+            aria-pressed={id === shownId}
+            onClick={() => id === shownId || select(id)}
+          >
+            {name}
+          </button>
+        ))}
+      </div>
+      {shown ? (
+        <>
+          <PartActions buttons={shown.presses} commands={commands} close={close} />
+          <p class="component-note">{shown.definition}</p>
+        </>
+      ) : (
+        <Runs {...props} />
+      )}
     </Popover>
   );
 }

@@ -5,6 +5,7 @@ import { Icon } from '../../widget-controls/Icon.tsx';
 import { ShareButton } from '../../widget-controls/ShareButton.tsx';
 import { ToolRow } from '../../widget-controls/ToolRow.tsx';
 import { ActionList } from './ActionList.tsx';
+import { MorePanel } from './MorePanel.tsx';
 import { ShareLinks } from './ShareLinks.tsx';
 import type { PlayerCommands } from './commands.ts';
 import { hasChangedParameters } from './current-run-queries.ts';
@@ -22,17 +23,16 @@ interface PlayerToolbarProps {
   readonly eventCount: number;
   readonly isLogOpen: boolean;
   readonly toggleLog: () => void;
+  readonly isFullScreen: boolean;
 }
 
-/** Renders the buttons that are always available: Break something, Events, Reset and Share. */
-export function PlayerToolbar(props: PlayerToolbarProps): VNode {
-  const { simulation, view, commands, ready, linkName, menu, eventCount } = props;
+function Share({ simulation, ready, linkName }: PlayerToolbarProps): VNode {
   const link = (): string | null => {
     const { narratedRun, cursor } = simulation.$view.get();
     if (hasChangedParameters(simulation)) return null;
     return buildShareLinkFragment(narratedRun.execution.run, cursor, linkName);
   };
-  const share = (
+  return (
     <ShareButton
       ready={ready}
       link={link}
@@ -41,33 +41,69 @@ export function PlayerToolbar(props: PlayerToolbarProps): VNode {
       <ShareLinks simulation={simulation} />
     </ShareButton>
   );
+}
+
+function EventsButton({
+  ready,
+  menu,
+  eventCount,
+  isLogOpen,
+  toggleLog,
+}: PlayerToolbarProps): VNode {
   return (
-    <ToolRow ready={ready} reset={simulation.startOver} share={share}>
-      <button
-        type="button"
-        class="tool outlined"
-        data-opens="actions"
-        aria-haspopup="dialog"
-        aria-expanded={menu.opened === 'actions'}
-        disabled={!ready}
-        onClick={() => menu.toggle('actions')}
-      >
+    <button
+      type="button"
+      class="tool"
+      data-opens="events"
+      aria-expanded={isLogOpen}
+      disabled={!ready}
+      onClick={() => {
+        menu.close();
+        toggleLog();
+      }}
+    >
+      {eventCount > 0 ? `Events (${eventCount})` : 'Events'}
+    </button>
+  );
+}
+
+/**
+ * Renders the buttons that are always available: Break something, Events, Reset and Share. The
+ * full-screen player has the last three in a panel.
+ */
+export function PlayerToolbar(props: PlayerToolbarProps): VNode {
+  const { simulation, view, commands, ready, menu, isFullScreen } = props;
+  const opener = (name: 'actions' | 'more') =>
+    ({
+      type: 'button',
+      'data-opens': name,
+      'aria-haspopup': 'dialog',
+      'aria-expanded': menu.opened === name,
+      disabled: !ready,
+      onClick: () => menu.toggle(name),
+    }) as const;
+  return (
+    <ToolRow ready={ready} reset={simulation.startOver} share={<Share {...props} />}>
+      <button class="tool outlined" {...opener('actions')}>
         Break something
         <Icon name="expand" />
       </button>
-      {menu.opened === 'actions' && (
+      {menu.opened === 'actions' && !isFullScreen && (
         <ActionList {...{ simulation, view, commands }} close={menu.close} />
       )}
-      <button
-        type="button"
-        class="tool"
-        data-opens="events"
-        aria-expanded={props.isLogOpen}
-        disabled={!ready}
-        onClick={props.toggleLog}
-      >
-        {eventCount > 0 ? `Events (${eventCount})` : 'Events'}
+      <EventsButton {...props} />
+      <button class="tool more" {...opener('more')}>
+        More
       </button>
+      {menu.opened === 'more' && (
+        <MorePanel simulation={simulation} close={menu.close}>
+          <EventsButton {...props} />
+          <button type="button" class="tool reset" onClick={simulation.startOver}>
+            Reset
+          </button>
+          <Share {...props} />
+        </MorePanel>
+      )}
     </ToolRow>
   );
 }

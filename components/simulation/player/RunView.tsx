@@ -1,11 +1,13 @@
 import type { VNode } from 'preact';
 import { useRef } from 'preact/hooks';
-import type { RunComparisonStore, SimulationStore } from '#stores';
+import type { RunComparisonStore, SimulationStore, SimulationView } from '#stores';
+import { $fullScreen } from '../../article/full-screen.ts';
 import { useStore } from '../../use-store.ts';
 import { PlaybackRow } from '../../widget-controls/PlaybackRow.tsx';
 import type { DetailLevel } from '../diagram/diagram-props.ts';
-import { PartMenu } from './ActionList.tsx';
+import { ActionSheet, PartMenu } from './ActionList.tsx';
 import { EventLog } from './EventLog.tsx';
+import { HiddenServers } from './HiddenServers.tsx';
 import { InteractiveDiagram } from './InteractiveDiagram.tsx';
 import { Narration } from './Narration.tsx';
 import { PlayerToolbar } from './PlayerToolbar.tsx';
@@ -16,6 +18,7 @@ import type { PlayerCommands } from './commands.ts';
 import { waitsForAdministrator } from './current-run-queries.ts';
 import { useEventCounts } from './event-counts.ts';
 import { useEventLog, useMenu } from './panel-state.ts';
+import type { MenuState } from './panel-state.ts';
 import { playbackCommandsFor } from './playback-commands.ts';
 import { quizResultOnDisplay } from './quiz-result.ts';
 import { suggestedActionsFor } from './suggested-actions.ts';
@@ -39,6 +42,20 @@ export interface RunViewProps {
   readonly question?: string | undefined;
 }
 
+interface ComponentActionsProps extends Pick<RunViewProps, 'simulation' | 'commands'> {
+  readonly view: SimulationView;
+  readonly menu: MenuState;
+  readonly isFullScreen: boolean;
+}
+
+/** Renders the actions of the selected component, in a menu beside it or in a sheet. */
+function ComponentActions({ menu, isFullScreen, ...props }: ComponentActionsProps): VNode | null {
+  const { part, opened, close, togglePart } = menu;
+  if (isFullScreen && (part || opened === 'actions'))
+    return <ActionSheet {...props} part={part} select={togglePart} close={close} />;
+  return part ? <PartMenu key={part} id={part} {...props} close={close} /> : null;
+}
+
 /** Renders the status bar, diagram, narration, timeline and controls for one run. */
 export function RunView(props: RunViewProps): VNode {
   const { simulation, commands, ready, detail, linkName, question } = props;
@@ -47,6 +64,7 @@ export function RunView(props: RunViewProps): VNode {
   const speed = useStore(simulation.$speed);
   const guess = useStore(simulation.$guess);
   const marker = useRef<HTMLSpanElement>(null);
+  const isFullScreen = useStore($fullScreen)?.contains(marker.current) === true;
   const menu = useMenu(simulation);
   const log = useEventLog(marker, props.opensLog);
   const { occurred, seen, seenWithoutMinor } = useEventCounts(view);
@@ -69,10 +87,9 @@ export function RunView(props: RunViewProps): VNode {
           onSelect={menu.togglePart}
         />
       )}
+      {isFullScreen && <HiddenServers view={view} />}
       <span ref={marker} data-first-frame-end hidden />
-      {menu.part && (
-        <PartMenu key={menu.part} id={menu.part} {...{ view, commands }} close={menu.close} />
-      )}
+      <ComponentActions {...{ simulation, view, commands, menu, isFullScreen }} />
       <Narration
         {...{ view, question, stepLabel, isFast, commands, menu }}
         quizResult={quizResultOnDisplay(simulation)}
@@ -88,7 +105,7 @@ export function RunView(props: RunViewProps): VNode {
           <SpeedSelect simulation={simulation} />
         </PlaybackRow>
         <PlayerToolbar
-          {...{ simulation, view, commands, ready, linkName, menu }}
+          {...{ simulation, view, commands, ready, linkName, menu, isFullScreen }}
           eventCount={seenWithoutMinor}
           isLogOpen={log.layout !== null}
           toggleLog={log.toggle}

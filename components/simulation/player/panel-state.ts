@@ -1,10 +1,11 @@
 import type { RefObject } from 'preact';
 import { useCallback, useEffect, useState } from 'preact/hooks';
 import type { SimulationStore } from '#stores';
+import { $fullScreen } from '../../article/full-screen.ts';
 import { holdScrollPosition } from '../../widget-controls/hold-scroll-position.ts';
 
-/** The "Break something" menu, the current event's explanation, or a component's menu. */
-type MenuName = 'actions' | 'why' | `part:${string}`;
+/** The "Break something" menu, the current event's explanation, the More panel or a component's menu. */
+type MenuName = 'actions' | 'why' | 'more' | `part:${string}`;
 
 export interface MenuState {
   readonly opened: MenuName | null;
@@ -23,6 +24,7 @@ export function useMenu(simulation: SimulationStore): MenuState {
   const [opened, setOpened] = useState<MenuName | null>(null);
   const close = useCallback(() => setOpened(null), []);
   useEffect(() => simulation.$view.listen(close), [simulation, close]);
+  useEffect(() => $fullScreen.listen((root) => root || close()), [close]);
   const toggle = useCallback(
     (name: MenuName) => {
       simulation.pause();
@@ -43,10 +45,12 @@ interface LogState {
 /** The narrowest text column that the event log can cover, in pixels. */
 const MIN_TEXT_COLUMN_PX = 480;
 
-/** The log floats over the text column if there is one, and in an iframe, which cannot grow. */
+/** The log floats over the text column if there is one, and wherever the player cannot grow. */
 function logLayoutFor(player: Element | null | undefined): LogState['layout'] {
   const hasTextColumn = (player?.getBoundingClientRect().left ?? 0) >= MIN_TEXT_COLUMN_PX;
-  return hasTextColumn || player?.closest('[data-embedded]') ? 'floating' : 'inline';
+  return hasTextColumn || player?.closest('[data-embedded], [data-full-screen]')
+    ? 'floating'
+    : 'inline';
 }
 
 /** With less of an inline log on the screen than this, the reader would not notice it, in pixels. */
@@ -77,6 +81,14 @@ export function useEventLog(marker: RefObject<HTMLElement>, isInitiallyOpen = fa
     player?.addEventListener('keydown', closeOnEscape);
     return () => player?.removeEventListener('keydown', closeOnEscape);
   }, [marker]);
+  // The log has another layout over the whole screen, so it closes when the player opens or closes.
+  useEffect(
+    () =>
+      $fullScreen.listen((opened, closed) => {
+        if ((opened ?? closed)?.contains(marker.current)) setLayout(null);
+      }),
+    [marker],
+  );
   const toggle = (): void => {
     const player = marker.current?.closest('.simulation');
     holdScrollPosition();

@@ -2,9 +2,10 @@ import type { RefObject } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import type { RunComparisonStore, SimulationStore, SimulationView } from '#stores';
 import { $article } from '../../article/article-store.ts';
+import { $fullScreen } from '../../article/full-screen.ts';
 
 /**
- * Pauses a player when it scrolls out of view or leaves the stage. Returns false from then until
+ * Pauses a player when it scrolls out of view, leaves the stage or is closed. Returns false from then until
  * the player is used again, so that it announces nothing in the meantime.
  */
 export function usePauseOutOfSight(
@@ -30,6 +31,7 @@ export function usePauseOutOfSight(
     const cleanups = [
       () => observer.disconnect(),
       $article.listen(({ onStage }, before) => before?.onStage === id && onStage !== id && leave()),
+      $fullScreen.listen((_, closed) => closed === root.current && leave()),
       comparison.$view.listen(() => setLeftAt(null)),
     ];
     return () => cleanups.forEach((cleanup) => cleanup());

@@ -77,7 +77,6 @@ test('The site header can be used halfway down an article @desktop', async ({ pa
 
 test('The site header can be used halfway down an article on a phone @phone', async ({ page }) => {
   await page.goto(LCR);
-  await test.step('a pinned simulation stays below the header', () => checkPinnedSimulation(page));
   await test.step('the table of contents marks the current section and scrolls a heading clear of the header', () =>
     checkTableOfContents(page));
 

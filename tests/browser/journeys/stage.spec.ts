@@ -134,15 +134,16 @@ test('Answering a quiz question shows the result immediately, but its share link
   const player = await openPlayer(page);
   const question = page.locator('.predict').first();
   await question.getByRole('button', { name: '5 minutes' }).click();
-  await expect(question).toContainText('45 seconds. You answered: 5 minutes.');
-  await player.expectState({ service: 'down' });
-  await question.getByRole('link', { name: 'Copy a link to this question' }).click();
+  await expect(question.locator('[data-correct]')).toHaveText('45 seconds');
+  await player.expectState({ service: 'online', owner: 'NODE2' });
+  await question.locator('summary').press('Enter');
+  await question.getByRole('link', { name: 'Copy a link to this question' }).press('Enter');
   await expect(question).toContainText('Link copied');
   const link = await page.evaluate(() => navigator.clipboard.readText());
   await page.goto('about:blank');
   await page.goto(link);
   await expect(question).toBeInViewport();
-  await expect(question.getByText('You answered')).toBeHidden();
+  await expect(question.locator('.quiz-result')).toBeHidden();
   await new PlayerDriver(page, FIRST_SIMULATION_ID).expectState({ service: 'online' });
 });
 

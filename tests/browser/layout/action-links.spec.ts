@@ -15,7 +15,7 @@ const WIDE = [
 const NARROW = [
   [390, 844],
   [820, 1180],
-  [1366, 650],
+  [1366, 550],
 ] as const;
 const ARTICLES = [
   'single-copy-clusters',
@@ -62,7 +62,7 @@ async function startRunWith(link: Locator, player: Locator): Promise<void> {
     return (await player.locator('.narration').textContent())?.includes('Step 1 of 1 ') ?? false;
   };
   await expect(async () => {
-    await link.click();
+    if (!(await player.getAttribute('popover'))) await link.click();
     await expect.poll(hasStarted, { timeout: 2_000 }).toBe(true);
   }).toPass();
 }
@@ -93,7 +93,7 @@ async function* clickInlineActions(page: Page, article: string): AsyncGenerator<
       link,
       topBefore,
       topAfter: await topOf(link),
-      back: locate(page, '.back-to-text button').first(),
+      back: locate(page, '.back-to-text').first(),
     };
   }
 }
@@ -113,17 +113,18 @@ for (const article of ARTICLES) {
     });
   }
   for (const [width, height] of NARROW) {
-    test(`${article} at ${width}×${height}: Back returns to an action link that scrolled out of view${deepTagFor(width)} @desktop`, async ({
+    test(`${article} at ${width}×${height}: closing the player returns to the action link${deepTagFor(width)} @desktop`, async ({
       page,
     }) => {
       await page.setViewportSize({ width, height });
       let backClicks = 0;
-      for await (const { link, topBefore, topAfter, back } of clickInlineActions(page, article)) {
-        if (isInView(topAfter, page)) continue;
+      for await (const { link, topBefore, back } of clickInlineActions(page, article)) {
+        if (!(await back.isVisible())) continue;
         backClicks += 1;
         await skipClickGuard(page);
         await expect(async () => {
           if (await back.isVisible()) await back.click();
+          await expect(back).toBeHidden({ timeout: 2_000 });
           expect(Math.abs((await topOf(link)) - topBefore)).toBeLessThanOrEqual(24);
         }).toPass();
       }

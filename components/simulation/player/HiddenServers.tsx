@@ -1,0 +1,63 @@
+import type { VNode } from 'preact';
+import { useEffect, useRef, useState } from 'preact/hooks';
+import { describeList } from '#model';
+import type { SimulationView } from '#stores';
+import { prefersReducedMotion } from '../../reduced-motion.ts';
+
+/** Returns the server that the current step is about, if it is about one. */
+function serverOfStep({ frame, narratedRun }: SimulationView): string | undefined {
+  const event = frame.moment && narratedRun.execution.occurrences[frame.moment.id];
+  if (!event) return undefined;
+  const ids = ['node' in event.values ? event.values.node : null, ...event.subject.split('.')];
+  return narratedRun.plan.nodes.find((id) => ids.includes(id));
+}
+
+/** Lists the servers that are mostly outside a scrolled diagram, preferring those below it. */
+function describeHiddenServers(area: Element): string {
+  if (area.scrollHeight <= area.clientHeight + 1) return '';
+  const { top, bottom } = area.getBoundingClientRect();
+  const serversWhere = (isHidden: (middle: number) => boolean): readonly string[] =>
+    [...area.querySelectorAll<HTMLElement>('[data-server]')].flatMap((server) => {
+      const box = server.getBoundingClientRect();
+      return isHidden(box.top + box.height / 2) ? (server.dataset['server'] ?? []) : [];
+    });
+  const below = serversWhere((middle) => middle > bottom);
+  const above = serversWhere((middle) => middle < top);
+  if (below.length > 0) return `↓ Scroll for ${describeList(below)}`;
+  return above.length > 0 ? `↑ Scroll for ${describeList(above)}` : '';
+}
+
+/**
+ * Follows a diagram that is too tall for the full-screen player. It scrolls to the server of each
+ * step, and names the servers that are out of view. Render it directly after the diagram.
+ */
+export function HiddenServers({ view }: { readonly view: SimulationView }): VNode {
+  const hint = useRef<HTMLParagraphElement>(null);
+  const [text, setText] = useState('');
+  const server = serverOfStep(view);
+  useEffect(() => {
+    const area = hint.current?.previousElementSibling;
+    if (!area) return undefined;
+    const update = (): void => setText(describeHiddenServers(area));
+    const observer = new ResizeObserver(update);
+    observer.observe(area);
+    area.addEventListener('scroll', update, { passive: true });
+    return () => {
+      observer.disconnect();
+      area.removeEventListener('scroll', update);
+    };
+  }, []);
+  useEffect(() => {
+    hint.current?.previousElementSibling
+      ?.querySelector(`[data-server="${server}"]`)
+      ?.scrollIntoView({
+        block: 'nearest',
+        behavior: prefersReducedMotion() ? 'instant' : 'smooth',
+      });
+  }, [server]);
+  return (
+    <p ref={hint} class="hidden-servers" aria-hidden="true">
+      {text && <span>{text}</span>}
+    </p>
+  );
+}
