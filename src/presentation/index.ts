@@ -105,3 +105,8 @@ export { witnessIntervalsOf } from './witness-intervals.ts';
 export { repeatedRetriesOf } from './repeated-retries.ts';
 export { withUnitsSpelledOut } from './spelled-out-units.ts';
 export { inThirdPerson } from './third-person.ts';
+export { focusOf } from './attention/focus.ts';
+export { DIAGRAM_LAYERS, layerChangeTimesOf } from './attention/layers.ts';
+export type { DiagramLayer } from './attention/layers.ts';
+export { PART_NAMES, partsNamed } from './attention/part-names.ts';
+export type { DiagramParts, PartName } from './attention/part-names.ts';

@@ -19,6 +19,7 @@ import type {
   TimedAction,
   World,
 } from '#model';
+import { namesOfComponent, namesOfEvent } from './attention/event-names.ts';
 import {
   eventToDescribe,
   explainInCaption,
@@ -27,7 +28,6 @@ import {
 } from './caption-details.ts';
 import { causeChainOf } from './cause-chain.ts';
 import { describeMissingCopy, summariseRecovery, withDataLoss } from './closing-captions.ts';
-import { diagramElementIdOf } from './diagram-elements.ts';
 import { describeActionEvents, lowercaseFirstWord } from './describe-actions.ts';
 import { eventMessageWithoutEventIds, logLevelOf } from './event-messages.ts';
 import type { TimelineStep } from './timeline-steps.ts';
@@ -44,31 +44,12 @@ export interface NarratedEvent {
   readonly otherwise?: string;
   /** True if the reader has to make a decision now. */
   readonly asks?: true;
-  /** The diagram element to highlight: a node, the array or a network. */
-  readonly about: string;
+  /** The names of the parts that the caption is about. */
+  readonly names: readonly string[];
 }
 
-/** Returns the ID of the diagram element that shows an event, given the state after that event. */
-export function diagramElementOfEvent(
-  plan: Plan,
-  world: World,
-  { subject, values }: SimulationEvent,
-): string {
-  if ('by' in values && plan.nodeOf[values.by]) return values.by;
-  if ('node' in values) return values.node;
-  return diagramElementIdOf(plan, world, subject);
-}
-
-/** An executed run with the diagram element of each event, indexed by event ID. */
-interface ExecutionWithDiagramElements extends Execution {
-  readonly places: readonly string[];
-}
-
-function narrateEvent(
-  execution: ExecutionWithDiagramElements,
-  event: SimulationEvent,
-): NarratedEvent {
-  const { run, occurrences: events, places: elementIds } = execution;
+function narrateEvent(execution: Execution, event: SimulationEvent): NarratedEvent {
+  const { run, occurrences: events } = execution;
   const { id, at, subject } = event;
   const sentence = eventMessageWithoutEventIds(run.plan, eventToDescribe(events, event));
   // Stop prompting for a decision if the reader later acted on the same cluster object.
@@ -83,7 +64,7 @@ function narrateEvent(
     ...sentence,
     why: explainInCaption(execution, event, sentence.why),
     ...(asks && isUnanswered && { asks }),
-    about: elementIds[id] ?? '',
+    names: namesOfEvent(run.plan, event),
   };
 }
 
@@ -105,7 +86,7 @@ function mostSignificantEvent(
 
 /** Narrates an event. For a reader's action, the text includes all simultaneous actions. */
 function narrateWithSimultaneousActions(
-  execution: ExecutionWithDiagramElements,
+  execution: Execution,
   mainEvent: SimulationEvent,
 ): NarratedEvent {
   const narratedEvent = narrateEvent(execution, mainEvent);
@@ -113,7 +94,12 @@ function narrateWithSimultaneousActions(
   const actionEvents = execution.occurrences.filter(
     ({ at, rule }) => at === mainEvent.at && rule === null,
   );
-  return { ...narratedEvent, text: describeActionEvents(execution.run.plan, actionEvents) };
+  const { plan } = execution.run;
+  return {
+    ...narratedEvent,
+    text: describeActionEvents(plan, actionEvents),
+    names: actionEvents.flatMap((event) => namesOfEvent(plan, event)),
+  };
 }
 
 const ACTIVE_MANAGER_EVENTS: readonly EventKind[] = [
@@ -189,7 +175,7 @@ function narrateResourceStarts(
       happened: first.at,
       text: `${first.values.node} ${verb} ${describeList(names)} online`,
       why: explainStartOrder(plan, resourceIds) + durationSentence,
-      about: first.values.node,
+      names: [...resourceIds.flatMap((id) => namesOfComponent(plan, id)), first.values.node],
     },
   ];
 }
@@ -199,7 +185,7 @@ const WHY_MAILBOXES_WAIT =
 
 /** Returns the caption for a timeline step that starts no resource, based on its first event. */
 function narrateStepStart(
-  execution: ExecutionWithDiagramElements,
+  execution: Execution,
   { key, from }: TimelineStep,
   since: Instant,
 ): NarratedEvent[] {
@@ -307,7 +293,8 @@ function narrateUnresolvedOutage(execution: Execution, last: NarratedEvent): Nar
     happened: steadyAt,
     text: 'Manual recovery is required',
     why: cause ? `${cause}.${resultSentence}` : `${last.text}.`,
-    about: last.about,
+    names:
+      faults.length > 0 ? faults.flatMap((fault) => namesOfEvent(run.plan, fault)) : last.names,
   };
 }
 
@@ -316,7 +303,7 @@ const RESEED_EVENTS: readonly EventKind[] = ['copy-diverged', 'log-refused'];
 
 /** Returns a closing caption if a copy needs a reseed, unless the last caption already says so. */
 function narrateOutstandingReseed(
-  execution: ExecutionWithDiagramElements,
+  execution: Execution,
   { copies }: World,
   last: NarratedEvent | undefined,
 ): NarratedEvent | undefined {
@@ -332,15 +319,12 @@ function narrateOutstandingReseed(
     happened: execution.steadyAt,
     text: `${copy.id} needs a new ${copyRoleOf(execution.run.plan, copy.id)} copy`,
     why: describeMissingCopy('The database'),
-    about: copy.id,
+    names: [copy.id],
   };
 }
 
 /** Returns a closing summary, unless the reader has acted since the service was restored. */
-function narrateRecovery(
-  execution: ExecutionWithDiagramElements,
-  finalWorld: World,
-): NarratedEvent | undefined {
+function narrateRecovery(execution: Execution, finalWorld: World): NarratedEvent | undefined {
   const { occurrences: events, steadyAt } = execution;
   const last = events.findLast(({ kind, rule }) => kind === 'service-restored' || rule === null);
   const summary = last?.kind === 'service-restored' && summariseRecovery(execution, finalWorld);
@@ -363,7 +347,7 @@ function withoutRepeats(narratedEvents: readonly NarratedEvent[]): readonly Narr
  * recover, the recovery needs a summary or a passive copy still needs a reseed.
  */
 export function narratedEventsOf(
-  execution: ExecutionWithDiagramElements,
+  execution: Execution,
   steps: readonly TimelineStep[],
   endsOnline: boolean,
   finalWorld: World,

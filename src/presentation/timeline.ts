@@ -10,7 +10,7 @@ import {
 import type { Execution, Instant, Plan, ResolvedResourceGroup, World } from '#model';
 import { nodesClaimingOwnership, ownerOf, serviceOf } from './service-state.ts';
 import type { ServiceStatus } from './service-state.ts';
-import { narratedEventsOf, diagramElementOfEvent } from './narration.ts';
+import { narratedEventsOf } from './narration.ts';
 import type { NarratedEvent } from './narration.ts';
 import { failoverPhaseOf } from './failover-phases.ts';
 import type { PhaseKey } from './failover-phases.ts';
@@ -124,7 +124,6 @@ export function buildTimeline(execution: Execution, to: Instant): Timeline {
   const { occurrences: events, run } = execution;
   const { plan } = run;
   const { owner } = plan.subject;
-  const elementIds: string[] = [];
   const phases = new IntervalBuilder<PhaseKey>('rest', 0);
   const stepKinds = new IntervalBuilder<TimelineStepKind>('rest', 0);
   const service = new IntervalBuilder<ServiceStatus>('online', 0);
@@ -136,11 +135,6 @@ export function buildTimeline(execution: Execution, to: Instant): Timeline {
   }));
   const steadyAt = execution.unfinished ? Number.POSITIVE_INFINITY : execution.steadyAt;
   forEachStateChange(execution, (at, world) => {
-    let next = events[elementIds.length];
-    while (next && next.at <= at) {
-      elementIds.push(diagramElementOfEvent(plan, world, next));
-      next = events[elementIds.length];
-    }
     if (at > to) return;
     const phase = failoverPhaseOf(plan, world, events, at, steadyAt);
     phases.change(phase, at);
@@ -158,7 +152,7 @@ export function buildTimeline(execution: Execution, to: Instant): Timeline {
     actionTimes,
     repairTimes: repairTimesOf(execution),
     moments: narratedEventsOf(
-      { ...execution, places: elementIds },
+      execution,
       steps,
       serviceIntervals.at(-1)?.value === 'online',
       worldAt(execution, execution.steadyAt),

@@ -21,7 +21,10 @@ test('initially NODE1 hosts the mailbox server and there is no narration', () =>
 
 test('the caption about a node’s latest decision points to that node in the diagram', () => {
   const { at } = powerCut.single('node-declared-down');
-  const declared = { about: 'NODE2', text: expect.stringContaining('declares NODE1 down') };
+  const declared = {
+    names: ['NODE1', 'NODE2'],
+    text: expect.stringContaining('declares NODE1 down'),
+  };
   expect(frameOfExecution(powerCut.execution, at).moment).toMatchObject(declared);
   expect(frameOfExecution(powerCut.execution, at - 1).moment).not.toMatchObject(declared);
 });

@@ -150,7 +150,7 @@ export function partialInstallDiagramFrame(finished: Frame, progress: InstallPro
       happened: finished.at,
       text: `Set up so far: ${describeInstalledComponents(stage)}.`,
       why: '',
-      about: '',
+      names: [],
     },
   };
 }

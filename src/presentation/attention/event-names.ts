@@ -1,0 +1,33 @@
+import type { EventKind, Plan, SimulationEvent } from '#model';
+import type { PartName } from './part-names.ts';
+
+/** The events whose subject is a whole group or storage group, but that change one of its parts. */
+const CHANGED_PARTS: Readonly<Partial<Record<EventKind, readonly PartName[]>>> = {
+  'service-lost': ['users', 'database'],
+  'service-restored': ['users', 'database'],
+  'clients-reconnected': ['users'],
+  'queue-delivered': ['hub transport', 'database'],
+  'mail-sent-again': ['transport dumpster'],
+  'copy-activated': ['active copy'],
+  'copy-healthy': ['copy status'],
+  'mailbox-purged': ['mailboxes', 'current log'],
+  'purge-replayed': ['mailboxes'],
+};
+
+/** Returns the names of a component. A database or disk resource also means its disk. */
+export function namesOfComponent({ resources }: Plan, id: string): readonly string[] {
+  const { type, disk } = resources[id] ?? {};
+  return [id, ...(disk ? [disk] : []), ...(type === 'mailbox-database' ? ['database'] : [])];
+}
+
+/** Returns the names of an event's subject and, in a cluster, of the node that acted. */
+export function namesOfEvent(
+  plan: Plan,
+  { kind, subject, values, rule }: SimulationEvent,
+): readonly string[] {
+  const subjects = CHANGED_PARTS[kind] ?? namesOfComponent(plan, subject);
+  // The reader's own actions have no rule, and no node performs them.
+  if (rule === null || plan.nodes.length === 1) return subjects;
+  if ('by' in values && plan.nodeOf[values.by]) return [...subjects, values.by];
+  return 'node' in values ? [...subjects, values.node] : subjects;
+}

@@ -1,0 +1,67 @@
+import { describe, expect, test } from 'vitest';
+import { loadBuiltInScenario, runTimedActions } from '#authoring';
+import { planOf } from '#model';
+import { focusOf, layerChangeTimesOf, partsNamed } from '#presentation';
+
+const runOf = (scenario: string, ...actions: string[]) =>
+  runTimedActions(planOf(loadBuiltInScenario(scenario)), actions);
+const frameAt = (run: ReturnType<typeof runOf>, seconds: number) =>
+  run.frameAt((run.firstActionAt ?? run.plan.scenario.start) + seconds * 1_000);
+
+describe('names', () => {
+  test('“database” and “logs” mean the disks of whichever copy is active', () => {
+    const run = runOf('lcr', '0s fail E', '10m activate-copy SG1');
+    const disksAt = (seconds: number) =>
+      ['database', 'logs'].flatMap((name) => partsNamed(frameAt(run, seconds), name));
+    expect(disksAt(1)).toEqual(['E', 'L']);
+    expect(disksAt(900)).toEqual(['E-copy', 'L-copy']);
+  });
+
+  test('“active node” follows a failover', () => {
+    const run = runOf('scc-two-nodes', '0s power-off NODE1');
+    expect(partsNamed(frameAt(run, 50), 'active node')).toEqual(['NODE2']);
+  });
+
+  test('a name that the design does not have stands for nothing', () => {
+    const frame = frameAt(runOf('scc-two-nodes'), 0);
+    expect(['passive copy', 'copy queue'].flatMap((name) => partsNamed(frame, name))).toEqual([]);
+  });
+});
+
+describe('focus', () => {
+  test('nothing stands out without a step or a name, even while a log travels', () => {
+    const frame = frameAt(runOf('lcr'), 5.3);
+    expect(frame.copy?.logShipping.transit?.stage).toBe('copy');
+    expect(focusOf(frame)).toEqual([]);
+  });
+
+  test('a failed disk is the subject, not its server', () => {
+    expect(focusOf(frameAt(runOf('lcr', '0s fail L'), 0))).toEqual(['L']);
+  });
+
+  test('a storage group means its link and its uncopied logs', () => {
+    const focus = focusOf(frameAt(runOf('lcr', '0s suspend-copy SG1'), 30));
+    expect(focus).toEqual(expect.arrayContaining(['SG1', 'current log', 'log at risk']));
+  });
+
+  test('names replace the step’s subject, but a pending part stays in focus', () => {
+    const frame = frameAt(runOf('scc-two-nodes', '0s power-off NODE1'), 39);
+    expect(focusOf(frame).toSorted()).toEqual(['E', 'mailbox-database']);
+    expect(focusOf(frame, ['users'])).toEqual(['users', 'mailbox-database']);
+  });
+});
+
+test.each([
+  ['one-server', '0s fail E', 'transport', false],
+  ['scc-two-nodes', '0s power-off NODE1', 'cluster', true],
+  ['scc-two-nodes', '0s power-off NODE1', 'transport', false],
+  ['scc-two-nodes', '0s cut NODE1.public', 'transport', true],
+  ['scc-two-nodes', '0s fail array', 'cluster', true],
+  ['lcr', '0s fail L', 'logs', true],
+  ['lcr', '0s fail L', 'transport', false],
+  ['lcr', '0s crash information-store', 'logs', true],
+  ['lcr', '0s suspend-copy SG1', 'queues', true],
+] as const)('in %s, “%s” needs the layer “%s” at once: %s', (scenario, action, layer, isNeeded) => {
+  const { execution, firstActionAt } = runOf(scenario, action);
+  expect(layerChangeTimesOf(execution)[layer]).toBe(isNeeded ? firstActionAt : undefined);
+});
