@@ -93,12 +93,7 @@ test('a damaged page stays on its disk when the other copy is activated', () => 
 
 test('a damaged log stays visible in front of the logs that it blocks', () => {
   const list = draw('lcr', '5m', '0s damage-log SG1');
-  expect(list('[data-part="L"] .log-slot', 'state')).toEqual([
-    'safe',
-    'damaged',
-    'at-risk',
-    'current',
-  ]);
+  expect(list('[data-part="L"] .log-slot', 'state')).toEqual(['damaged', 'at-risk', 'current']);
 });
 
 test('seeding fills the passive database', () => {

@@ -19,13 +19,13 @@ const logsOn = (node: 1 | 2, when: string) =>
   logsIn(frameAt(when)).sides[node - 1]?.logs.map(({ count, state }) => `${count} ${state}`);
 
 test('the CCR diagram stacks the copy queue, which does not include the current log', () => {
-  expect(logsOn(1, '239s')).toEqual(['1 safe', '1 safe', '5 at-risk', '1 current']);
-  expect(logsOn(2, '239s')).toEqual(['1 safe', '1 safe', '1 safe', '1 missing']);
+  expect(logsOn(1, '239s')).toEqual(['1 safe', '5 at-risk', '1 current']);
+  expect(logsOn(2, '239s')).toEqual(['1 safe', '1 safe', '1 missing']);
 });
 
 test('after a failover with data loss, the lost logs stay on the old server and the new server reuses their log numbers', () => {
   expect(logsIn(frameAt('260s')).diverged).toBeNull();
-  expect(logsOn(1, '30m')).toEqual(['1 safe', '1 safe', '5 lost', '1 lost']);
+  expect(logsOn(1, '30m')).toEqual(['1 safe', '5 lost', '1 lost']);
   const [lost, rewritten] = logsIn(frameAt('30m')).diverged ?? [];
   expect([lost?.state, rewritten?.state]).toEqual(['lost', 'at-risk']);
   expect(rewritten?.log).toBe(lost?.log);

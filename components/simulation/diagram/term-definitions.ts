@@ -32,6 +32,8 @@ const TERM_DEFINITIONS: Readonly<Partial<Record<string, string>>> = {
     'A transaction log records new messages and other changes to mailboxes, such as a saved draft.',
   'current log': 'The current log is still being written, and cannot be copied until it is closed.',
   'log at risk': 'Only the active copy has this log, so a failure of its disk would lose the log.',
+  'data at risk':
+    'Only the active copy has these changes, so a failure of its log disk would lose them.',
   'lost log':
     'This log was never copied, so only the messages that are still in the transport dumpster can be recovered.',
   'missing log': 'The passive copy does not have this log yet.',

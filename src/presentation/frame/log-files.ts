@@ -17,7 +17,7 @@ import type {
 } from '#model';
 import type { LogFileView } from './log-shipping-view.ts';
 
-const LOGS_PER_DISK = 4;
+const LOGS_PER_DISK = 3;
 /** A longer run of uncopied logs is drawn as one stack. */
 const MAX_SEPARATE_LOGS = 2;
 /** The time for which discarded logs stay visible. In the model, they are deleted at once. */

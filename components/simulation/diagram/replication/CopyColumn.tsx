@@ -16,6 +16,9 @@ const ROLES: Readonly<Record<CopySideView['role'], readonly [label: string, term
   former: ['Old copy', 'old copy'],
 };
 
+/** The captions that stand in for a copy's services while an article withholds them. */
+const PURPOSES = { active: 'Users work with this copy', passive: 'Ready to be activated' } as const;
+
 const COPY_STATUS_TONES: Readonly<Record<StorageGroupCopyView['status'], DisplayStatus>> = {
   Healthy: 'online',
   Initializing: 'pending',
@@ -92,15 +95,19 @@ function WriteArrow({ role, path }: CopySideView): VNode | null {
   );
 }
 
-/** Returns the count shown on a log disk, in full and in short. */
+/** Returns the count shown on a log disk: in full, in short, and its term. */
 function logDiskNoteOf(
   { atRisk, toReplay }: StorageGroupCopyView,
-  { role }: CopySideView,
-): readonly [string, string] {
-  if (role === 'passive') return [`Replay queue ${formatCount(toReplay)}`, ''];
-  if (role === 'former') return ['', ''];
+  { role, logs }: CopySideView,
+): readonly [full: string, short: string, term?: string] {
+  if (role === 'passive') return [`Replay queue ${formatCount(toReplay)}`, '', 'replay queue'];
+  // An activation can also copy the current log, which leaves nothing at risk.
+  if (role === 'former' || logs.every(({ state }) => state === 'safe')) return ['', ''];
   if (atRisk === null) return ['the only copy', ''];
-  return [`${describeCount(atRisk, 'change')} at risk`, atRisk < 10 ? `${atRisk} at risk` : ''];
+  const short = `${formatCount(atRisk)} at risk`;
+  return atRisk < 10
+    ? [`${describeCount(atRisk, 'change')} at risk`, short, 'data at risk']
+    : [short, '', 'data at risk'];
 }
 
 /** Draws one copy from top to bottom: its role, its service, its log disk and its database disk. */
@@ -109,7 +116,7 @@ export const CopyColumn = memo(
     const { role, logDisk, logs, database } = side;
     const { status, logShipping, logStream } = copy;
     const [label, term] = ROLES[role];
-    const [note, shortNote] = logDiskNoteOf(copy, side);
+    const [note, shortNote, noteTerm] = logDiskNoteOf(copy, side);
     const { transit } = logShipping;
     const transitRole = transit?.stage === 'close' ? 'active' : 'passive';
     const localTransit = role === transitRole && transit?.stage !== 'copy' ? transit : null;
@@ -135,18 +142,19 @@ export const CopyColumn = memo(
             </i>
           )}
         </div>
+        {!isSmall && role !== 'former' && <span class="copy-purpose">{PURPOSES[role]}</span>}
         {!isSmall && <Services {...{ side, node, isClustered }} />}
         {!isSmall && <WriteArrow {...side} />}
         {stream && logDisk.tone !== 'failed' ? (
           <DelayedLogs disk={logDisk} stream={stream} />
         ) : (
-          <LogDisk disk={logDisk} transit={localTransit} {...{ logs, note, shortNote, isSmall }} />
+          <LogDisk
+            disk={logDisk}
+            transit={localTransit}
+            {...{ logs, note, shortNote, noteTerm, isSmall }}
+          />
         )}
-        {isWriting && !isSmall && (
-          <span class="late-write">
-            <Label full="write to the database later" short="write later" />
-          </span>
-        )}
+        {isWriting && !isSmall && <span class="late-write">write later</span>}
         {!isWriting && role !== 'former' && (
           <span
             class="flow-arrow to-database"

@@ -48,8 +48,10 @@ const LogSlot = memo(
 interface LogDiskProps {
   readonly disk: DiskView;
   readonly logs: readonly LogFileView[];
+  /** The count beside the disk's name: in full, in short, and its term. */
   readonly note: string;
   readonly shortNote: string;
+  readonly noteTerm: string | undefined;
   /** The log that is being closed, inspected or replayed on this disk. */
   readonly transit: LogShippingView['transit'];
   readonly isSmall: boolean;
@@ -57,12 +59,19 @@ interface LogDiskProps {
 
 /** Draws a log disk with its newest logs. */
 export const LogDisk = memo(
-  ({ disk, logs, note, shortNote, transit, isSmall }: LogDiskProps): VNode => {
+  ({ disk, logs, note, shortNote, noteTerm, transit, isSmall }: LogDiskProps): VNode => {
     const isReplaying = transit?.stage === 'replay';
     // The log that has just arrived keeps its place until it has been replayed.
     const files = isReplaying ? logs.filter(({ state }) => state !== 'missing') : logs;
     return (
-      <Disk disk={disk} note={<Label full={note} short={shortNote} />}>
+      <Disk
+        disk={disk}
+        note={
+          <span class="disk-count" data-term={noteTerm}>
+            <Label full={note} short={shortNote} />
+          </span>
+        }
+      >
         <span class="log-slots" aria-hidden="true">
           {files.map((file, index) => {
             const isOld = index < files.length - LOGS_WHEN_NARROW;
@@ -82,8 +91,10 @@ export const LogDisk = memo(
           {/* The log shrinks as it sinks into the database. */}
           {isReplaying && (
             <Track class="replay-track" x={0.5} y={transit.progress}>
-              <g transform={`scale(${1 - transit.progress / 2}) translate(-21)`}>
-                <LogFile file={transit.file} stage="replay" />
+              <g transform={`scale(${1 - transit.progress / 2})`}>
+                <svg x="-1.75em">
+                  <LogFile file={transit.file} stage="replay" />
+                </svg>
               </g>
             </Track>
           )}

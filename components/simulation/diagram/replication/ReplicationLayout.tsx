@@ -24,10 +24,10 @@ const LogLegend = memo((): VNode => (
     </span>
     <span>
       <Changes kind="edit" count={1} />
-      other change, such as a draft
+      other change
     </span>
     <span data-tone="online">in both copies</span>
-    <span data-tone="pending">in one copy only</span>
+    <span data-tone="pending">in one copy</span>
   </Legend>
 ));
 

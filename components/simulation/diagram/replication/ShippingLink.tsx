@@ -7,7 +7,7 @@ import { Label, Part } from '../parts/Part.tsx';
 import { Track } from '../parts/Track.tsx';
 
 const LINK_LABELS: Readonly<Record<LogShippingView['link'], readonly [string, string]>> = {
-  running: ['copy closed logs', 'copy'],
+  running: ['log shipping', 'copy'],
   stopped: ['copying stopped', 'stopped'],
   seeding: ['copy the database', 'seed'],
   ended: ['replication ended', 'ended'],
@@ -40,7 +40,7 @@ export const ShippingLink = memo(({ group, shipping, queueLength }: ShippingLink
   return (
     <Part id={group} class="shipping-link" data-link={link} data-current={isCopying || undefined}>
       <b data-term="copy step">
-        <Label full={full} short={short} />
+        <Label full={isCopying ? short : full} short={short} />
       </b>{' '}
       <span class="shipping-arrow" />
       {(link === 'running' || link === 'stopped') && (
@@ -54,9 +54,9 @@ export const ShippingLink = memo(({ group, shipping, queueLength }: ShippingLink
           x={activeIndex === 0 ? transit.progress : 1 - transit.progress}
           y={0}
         >
-          <g transform="translate(-21 -27)">
+          <svg x="-1.75em" y="-2.25em">
             <LogFile file={transit.file} stage="copy" />
-          </g>
+          </svg>
         </Track>
       )}
     </Part>
