@@ -2,6 +2,7 @@
 // so they also cover text that has not been parsed yet.
 import { toActionButton } from './action-links.ts';
 import { $article, figures, giveControlToReader, putOnStage } from './article-store.ts';
+import { $markedBlock, $passage, $pointedName } from './attention.ts';
 import { blockOfCue, cueOfLink, measureCurrentCue } from './cues.ts';
 import {
   STAGE_FIGURE,
@@ -10,13 +11,20 @@ import {
   isSingleColumn,
   stageFigureOf,
 } from './figure-elements.ts';
-import { renderStage } from './render-stage.ts';
+import { measurePassage } from './passages.ts';
+import { markBlock, renderStage } from './render-stage.ts';
 import { isScrollingAutomatically } from './scroll-to-player.ts';
 import { connectFigureOpening, openIfOutOfView, showFigure } from './show-figure.ts';
-import { INITIAL_ARTICLE_STATE, afterScroll, isSameCue, withHeldCue } from './stage-rules.ts';
+import {
+  INITIAL_ARTICLE_STATE,
+  afterReset,
+  afterScroll,
+  isSameCue,
+  withHeldCue,
+} from './stage-rules.ts';
 
-/** Matches the keys that move focus or scroll the page, and so do not operate a figure. */
-const NAVIGATION_KEY = /^(?:Tab|Shift|Page|Arrow(?:Up|Down))/;
+/** Matches the elements of a figure that respond to a click. */
+const CONTROL = 'button, input, select, label, summary, [data-server]';
 /** Matches a playing simulation, an open menu or panel, or a control with keyboard focus. */
 const BUSY = ':is([data-playing="true"], :popover-open, [aria-expanded="true"], :focus-visible)';
 
@@ -24,6 +32,8 @@ function followScroll(): void {
   if (isSingleColumn()) return;
   const state = $article.get();
   const cue = measureCurrentCue();
+  const block = blockOfCue(cue ?? null);
+  if (block) $passage.set(measurePassage(block));
   if (!cue || isSameCue(cue, state.cue)) return;
   const figure = stageFigureOf(state.onStage);
   const heldText = blockOfCue(state.heldCue)?.getBoundingClientRect();
@@ -64,12 +74,21 @@ function handleLinkClick(event: MouseEvent): void {
   if (root) showFigure(root, button);
 }
 
+/** Gives a figure to the reader who operates one of its controls, until they reset it. */
 function handleFigureInput(event: Event): void {
-  if (event instanceof KeyboardEvent && NAVIGATION_KEY.test(event.key)) return;
-  const figure = (event.target as Element).closest('astro-island')?.closest(STAGE_FIGURE);
-  if (!figure) return;
-  giveControlToReader(figure.id);
+  const target = event.target as Element;
+  const figure = target.closest('astro-island')?.closest(STAGE_FIGURE);
+  // A control that handles a key also prevents the key's default action.
+  const isOperated = event.type === 'keydown' ? event.defaultPrevented : target.closest(CONTROL);
+  if (!figure || !isOperated) return;
+  if (target.closest('.reset')) $article.set(afterReset($article.get(), figure.id));
+  else giveControlToReader(figure.id);
   putOnStage(figure.id);
+}
+
+function handlePointing({ target }: Event): void {
+  const mention = target instanceof Element ? target.closest('[data-mention]') : null;
+  $pointedName.set(mention?.getAttribute('data-mention') ?? '');
 }
 
 /** Displays a scene's figure when keyboard focus enters its text, so that Tab can reach the figure. */
@@ -96,8 +115,11 @@ export function connectArticle(): void {
   connectFigureOpening();
   $article.listen((state, previous) => renderStage(state, previous ?? INITIAL_ARTICLE_STATE));
   renderStage($article.get(), INITIAL_ARTICLE_STATE);
-  for (const type of ['click', 'keydown', 'input'])
+  $markedBlock.listen(markBlock);
+  for (const type of ['click', 'input'])
     document.addEventListener(type, handleFigureInput, { capture: true });
+  document.addEventListener('keydown', handleFigureInput);
+  for (const type of ['pointerover', 'focusin']) document.addEventListener(type, handlePointing);
   document.addEventListener('click', handleLinkClick);
   document.addEventListener('focusin', handleFocus);
   document.addEventListener('toggle', handleQuizToggle, { capture: true });

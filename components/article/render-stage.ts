@@ -1,7 +1,6 @@
 // Applies the article's state to the page. The attributes that it sets are output only.
 import { prefersReducedMotion } from '../reduced-motion.ts';
-import { figures } from './article-store.ts';
-import { blockOfCue } from './cues.ts';
+import { $article, figures } from './article-store.ts';
 import { STAGE_FIGURE, stageFigureOf } from './figure-elements.ts';
 import { cueToMark, cueToShow, isSameCue, transitionBetween } from './stage-rules.ts';
 import type { ArticleState } from './stage-rules.ts';
@@ -19,11 +18,17 @@ function displayFigures({ onStage, cue }: ArticleState): void {
     });
 }
 
+/** Marks the paragraph that is being illustrated, and its figure. */
+export function markBlock(block: Element | null, previous?: Element | null): void {
+  previous?.removeAttribute('data-now');
+  block?.setAttribute('data-now', '');
+  const figure = block && stageFigureOf($article.get().onStage);
+  for (const one of document.querySelectorAll(STAGE_FIGURE))
+    one.toggleAttribute('data-follows-text', one === figure);
+}
+
 export function renderStage(state: ArticleState, previous: ArticleState): void {
   displayFigures(state);
-  blockOfCue(cueToMark(previous))?.removeAttribute('data-now');
-  blockOfCue(cueToMark(state))?.setAttribute('data-now', '');
-
   const cue = cueToShow(state);
   // While a figure follows the text, its announcements would only repeat that text.
   for (const id of [state.onStage, ...state.readerFigures]) {

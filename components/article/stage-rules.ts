@@ -1,7 +1,7 @@
 // The rules of the stage, as pure functions. CONTRIBUTING.md lists them by number.
 
 /** The position of the line being read, as a fraction of the viewport height. */
-const READING_LINE = 0.4;
+export const READING_LINE = 0.4;
 /** The reader has scrolled past a quiz when its bottom edge is above this position. */
 const QUIZ_PASSED_LINE = 0.3;
 
@@ -98,6 +98,17 @@ export function withReaderControl(state: ArticleState, figure: string): ArticleS
 export function withHeldCue(state: ArticleState, heldCue: Cue): ArticleState {
   const readerFigures = state.readerFigures.filter((id) => id !== heldCue.figure);
   return { ...state, onStage: heldCue.figure, heldCue, readerFigures, isBehindText: false };
+}
+
+/** Rule 2. The reader has reset a figure. It stays reset until the reader scrolls to another cue. */
+export function afterReset(state: ArticleState, figure: string): ArticleState {
+  const { cue } = state;
+  return {
+    ...state,
+    heldCue: cue?.figure === figure ? { ...cue, state: null, run: null } : null,
+    readerFigures: state.readerFigures.filter((id) => id !== figure),
+    isBehindText: false,
+  };
 }
 
 /** Rule 2. The reader has selected "Follow the text". */

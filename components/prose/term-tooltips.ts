@@ -13,7 +13,9 @@ function positionTooltip(tip: HTMLElement, term: HTMLElement): void {
   const lines = term.getClientRects();
   const [first, last] = [lines[0], lines[lines.length - 1]];
   if (!first || !last) return;
-  const maxLeft = document.documentElement.clientWidth - tip.offsetWidth - MARGIN;
+  // Beside a figure, the definition must not cover the part that the term points to.
+  const column = term.closest('.scene-text')?.getBoundingClientRect().right ?? Infinity;
+  const maxLeft = Math.min(column, document.documentElement.clientWidth - MARGIN) - tip.offsetWidth;
   const above = first.top - tip.offsetHeight - GAP;
   tip.style.left = `${scrollX + Math.max(MARGIN, Math.min(first.left, maxLeft))}px`;
   tip.style.top = `${scrollY + (above < 0 ? last.bottom + GAP : above)}px`;

@@ -8,6 +8,8 @@ interface StaticClusterDiagramProps {
   readonly frame: Frame;
   /** The formatted time since the first action. */
   readonly time: string;
+  /** True to emphasise the parts that the step is about. Only an article's diagrams can do this. */
+  readonly hasFocus?: boolean;
   /** False to leave out the timeouts of an availability group. */
   readonly showsTimeouts?: boolean;
 }
@@ -16,6 +18,7 @@ interface StaticClusterDiagramProps {
 export function StaticClusterDiagram({
   frame,
   time,
+  hasFocus = false,
   showsTimeouts = true,
 }: StaticClusterDiagramProps): VNode {
   const { tone, headline } = serviceStatusOf(frame);
@@ -27,6 +30,7 @@ export function StaticClusterDiagram({
       </div>
       <Diagram
         frame={frame}
+        hasFocus={hasFocus}
         detail={frame.replicas && showsTimeouts ? 'timeouts' : 'parts'}
         isSmall
       />

@@ -33,6 +33,8 @@ test.each([
   ['do="0s hang NODE1, 5s wake NODE9"', /NODE9/],
   ['do="0s hang NODE1" run="pull-the-plug"', /remove one/],
   ['run="pull-the-plug" at="25"', /unit/],
+  ['reveal="logs, queue"', /no layer "queue"; did you mean "queues"/],
+  ['focus="NODE1, quorum disc"', /no part "quorum disc"; did you mean "quorum disk"/],
   ['simulation="other"', /no simulation "other"/],
 ])('<Show %s /> is reported with its line', (attributes, message) => {
   const problems = problemsForArticle(

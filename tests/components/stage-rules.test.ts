@@ -2,6 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import {
   INITIAL_ARTICLE_STATE,
+  afterReset,
   afterScroll,
   cueAtReadingLine,
   cueToMark,
@@ -58,6 +59,11 @@ describe('rule 2: who is in control', () => {
     expect(cueToShow(scroll(playing, sameRun))).toBeNull();
     expect(cueToShow(scroll(playing, otherRun))).toBe(otherRun);
     expect(cueToShow(scroll(playing, quiz, { isHeldCueOnScreen: false }))).toBe(quiz);
+  });
+  test('a figure that the reader has reset follows the text again from the next cue', () => {
+    const reset = afterReset(used, 'a');
+    expect([cueToShow(reset), cueToMark(reset)]).toEqual([null, null]);
+    expect(cueToShow(scroll(reset, sameRun))).toBe(sameRun);
   });
   test('scrolling to the figure does not interrupt an inline action', () => {
     expect(scroll(playing, otherRun, { isWatchingFigure: true }).heldCue).toBe(sameRun);

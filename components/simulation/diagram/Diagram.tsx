@@ -1,5 +1,5 @@
 import type { VNode } from 'preact';
-import { describeFrame } from '#presentation';
+import { describeFrame, focusOf } from '#presentation';
 import { diagramLayoutOf } from './diagram-layout.ts';
 import type { DiagramLayoutProps } from './diagram-props.ts';
 import { Canvas } from './parts/Canvas.tsx';
@@ -13,6 +13,8 @@ interface DiagramProps
     Partial<Pick<DiagramLayoutProps, 'isLive' | 'isSmall'>> {
   /** The text alternative, if it is not the state of the cluster. */
   readonly description?: string | undefined;
+  /** True if a static diagram emphasises the parts that its step is about. */
+  readonly hasFocus?: boolean;
 }
 
 /** Draws the cluster at one instant, in the layout that follows from its structure. */
@@ -23,7 +25,11 @@ export function Diagram(props: DiagramProps): VNode {
   const layoutProps = { frame, detail, isLive, isSmall };
   const Layout = diagramLayoutOf(frame) === 'sites' ? SitesLayout : StorageLayout;
   return (
-    <Canvas mode={isLive ? 'live' : isSmall ? 'compact' : 'still'} description={description}>
+    <Canvas
+      mode={isLive ? 'live' : isSmall ? 'compact' : 'still'}
+      description={description}
+      focus={props.hasFocus ? focusOf(frame) : undefined}
+    >
       {copy ? <ReplicationLayout {...layoutProps} copy={copy} /> : <Layout {...layoutProps} />}
     </Canvas>
   );

@@ -21,8 +21,10 @@ import { useFocusRecovery } from './focus-recovery.ts';
 import { openRunOnUrlChange } from '../page/open-run-from-url.ts';
 import { scrollToPlayer } from '../../article/scroll-to-player.ts';
 import type { DetailLevel } from '../diagram/diagram-props.ts';
+import { useFocus, useWithheldLayers } from '../page/use-attention.ts';
+import type { LayerOptions } from '../page/use-attention.ts';
 
-export interface SimulationPlayerProps {
+export interface SimulationPlayerProps extends LayerOptions {
   /** The simulation's ID, unique on the page. `<Do>` and `<Reading>` refer to it. */
   readonly id: string;
   /** The scenario, serialised by `packScenario` to keep the page small. */
@@ -105,6 +107,8 @@ export function SimulationPlayer(props: CustomPlayerProps): VNode {
   const playing = useStore(simulation.$playing);
   const comparisonView = useStore(comparison.$view);
   const isComparing = comparisonView !== null;
+  const withheldLayers = useWithheldLayers(id, view, props, ready);
+  useFocus(root, id, view, playing);
   const isInUse = usePauseOutOfSight(id, root, simulation, comparison);
   const announcement = (): string =>
     comparisonView
@@ -128,6 +132,7 @@ export function SimulationPlayer(props: CustomPlayerProps): VNode {
       data-instant={view.cursor}
       data-playing={String(playing)}
       data-ready={String(ready)}
+      data-withheld={withheldLayers.join(' ') || undefined}
     >
       {comparisonView ? (
         <RunComparison comparison={comparison} view={comparisonView} />

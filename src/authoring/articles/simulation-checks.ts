@@ -4,6 +4,7 @@ import type { MdxComponentDefinition } from '#widgets/widget.ts';
 import { unknownNameProblems } from '../problems.ts';
 import type { Problem } from '../problems.ts';
 import type { ScenarioLibrary } from '../scenarios/load.ts';
+import { attentionProblems } from './attention.ts';
 import { attributeNamesOf, MDX_COMPONENTS, SIMULATION_COMPONENTS } from './components.ts';
 import { idOfSimulation, scenarioNameOf } from './simulation-plan.ts';
 import type { AttributeWithLocation, MdxComponentUsage } from './mdx-component-usages.ts';
@@ -82,7 +83,7 @@ export function collectAndCheckSimulations(
   const plans = new Map<string, Plan | null>();
   const problems: Problem[] = [];
   for (const use of uses.filter(({ component }) => SIMULATION_COMPONENTS.includes(component))) {
-    problems.push(...scenarioProblems(use, library));
+    problems.push(...scenarioProblems(use, library), ...attentionProblems(use, null));
     const id = idOfSimulation(use);
     if (!id) continue;
     problems.push(...idProblems(id, plans, id === use.attributes['scenario']));

@@ -1,8 +1,10 @@
 import { didYouMean } from '#model/schema';
+import type { DiagramLayer } from '#presentation';
 import { locateProjectContent } from '../content-files.ts';
 import type { ContentFolder } from '../content-files.ts';
 import { UnknownNameError } from '../problems.ts';
 import { builtInScenarioName, scenarioNames } from '../scenarios/names.ts';
+import { layersIn } from './attention.ts';
 import { SIMULATION_COMPONENTS } from './components.ts';
 import { readArticleFile, articleSlugs } from './files.ts';
 import type { ScenarioNameAndFirstRun } from './run-reference.ts';
@@ -21,6 +23,8 @@ export interface ArticleSimulation extends ScenarioNameAndFirstRun {
 /** The simulations that an article embeds, in document order. */
 export interface ArticleSimulationIndex {
   readonly simulations: readonly ArticleSimulation[];
+  /** The layers that the article's figures withhold until a `<Show>` reveals them. */
+  readonly stagedLayers: readonly DiagramLayer[];
 }
 
 /** Returns the article's simulation with this ID (default: the first). Throws if there is none. */
@@ -92,7 +96,8 @@ export function indexArticleSimulations(
     ),
     runs: attributesTargeting(id).flatMap(({ run }) => run?.value ?? []),
   }));
-  const simulationIndex = { simulations };
+  const stagedLayers = uses.flatMap(({ attributes }) => layersIn(attributes['reveal']?.value));
+  const simulationIndex = { simulations, stagedLayers };
   indexCache.set(key, { text: file.text, simulationIndex });
   return simulationIndex;
 }

@@ -6,6 +6,7 @@ import type { Frame, NarratedRun } from '#presentation';
 import { catchErrorMessage } from '../problems.ts';
 import type { Problem } from '../problems.ts';
 import { describeRefusedActions } from '../refused-actions.ts';
+import { attentionProblems } from './attention.ts';
 import type { MdxComponentUsage } from './mdx-component-usages.ts';
 import { executeReferencedRun, loadReferencedScenario, runTimedActions } from './run-reference.ts';
 import type { ScriptedRunReference } from './run-reference.ts';
@@ -66,11 +67,15 @@ function timedActionProblems({ attributes }: MdxComponentUsage, plan: Plan | nul
   });
 }
 
-/** Checks the `do` and `at` attributes of a `<Do>` or `<Show>`. */
+/** Checks the attributes that say what a `<Do>` or `<Show>` displays. */
 export function stateReferenceProblems(use: MdxComponentUsage, plan: Plan | null): Problem[] {
   const { at } = use.attributes;
   const isDuration = at !== undefined && at.value !== END_OF_RUN;
-  return [...timedActionProblems(use, plan), ...(isDuration ? timeAttributeProblems(at) : [])];
+  return [
+    ...timedActionProblems(use, plan),
+    ...(isDuration ? timeAttributeProblems(at) : []),
+    ...attentionProblems(use, plan),
+  ];
 }
 
 /** Warns about refused actions in a valid `<Do>` or `<Show>` that does not name a scripted run. */

@@ -22,7 +22,7 @@ export function Part({ id, name, ...attributes }: PartProps): VNode {
   return useContext(DiagramModeContext) === 'live' ? (
     <button type="button" tabIndex={-1} data-part={id} aria-label={name} {...attributes} />
   ) : (
-    <span {...attributes} />
+    <span data-part={id} {...attributes} />
   );
 }
 

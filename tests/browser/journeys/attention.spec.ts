@@ -1,0 +1,107 @@
+import type { Locator, Page } from '@playwright/test';
+import { expectAccessible } from '../support/accessibility.ts';
+import { paragraphWithTerm } from '../support/paragraphs.ts';
+import { openPlayer } from '../support/player.ts';
+import { scrollToReadingLine } from '../support/scrolling.ts';
+import { expect, test } from '../support/test.ts';
+
+const LCR_PATH = 'articles/local-continuous-replication/';
+
+test.use({ contextOptions: { reducedMotion: 'reduce' } });
+
+const paragraphRevealing = (page: Page, layer: string): Locator =>
+  page.locator(`p:has([data-reveals~="${layer}"])`);
+
+/** Counts the pieces of text that a reader can see in an element. */
+const countLabels = (root: Locator): Promise<number> =>
+  root.evaluate((element) => {
+    const texts = document.createTreeWalker(element, NodeFilter.SHOW_TEXT);
+    let count = 0;
+    while (texts.nextNode()) {
+      const { textContent, parentElement: label } = texts.currentNode;
+      if (!textContent?.trim() || !label?.checkVisibility({ opacityProperty: true })) continue;
+      if (getComputedStyle(label).webkitTextFillColor !== 'rgba(0, 0, 0, 0)') count += 1;
+    }
+    return count;
+  });
+
+test('The LCR diagram is built up and focused as the text introduces its parts @desktop @quick', async ({
+  page,
+}) => {
+  await page.goto(LCR_PATH);
+  const player = page.locator('[data-simulation="lcr"][data-ready="true"]');
+  const diagram = player.locator('.cluster-diagram');
+  const copyQueue = diagram.locator('[data-term="copy queue"]');
+  const diskPositions = () =>
+    diagram.evaluate((root) =>
+      [...root.querySelectorAll('.disk-drive')].map((disk) => {
+        const { x, y, height } = disk.getBoundingClientRect();
+        return [x, y - root.getBoundingClientRect().y, height];
+      }),
+    );
+  const positions = await diskPositions();
+
+  await test.step('the first screen has at most 15 labels, and nothing recedes', async () => {
+    expect(await countLabels(diagram)).toBeLessThanOrEqual(15);
+    await expect(diagram).not.toHaveAttribute('data-focus');
+  });
+
+  await test.step('a paragraph reveals its layer and takes the focus, and no disk moves', async () => {
+    await scrollToReadingLine(paragraphRevealing(page, 'queues'));
+    await expect(player).toHaveAttribute('data-withheld', 'risk transport');
+    await expect(diagram).toHaveAttribute('data-focus', 'copy queue,replay queue');
+    await expect(copyQueue).toHaveCSS('opacity', '1');
+    expect(await diskPositions()).toEqual(positions);
+  });
+
+  await test.step('pointing at a name rings its part', async () => {
+    await page.locator('[data-now] [data-mention="copy queue"]').hover();
+    await expect(diagram.locator('[data-pointed]')).toHaveAttribute('data-term', 'copy queue');
+    await page.mouse.move(0, 0);
+    await expect(diagram.locator('[data-pointed]')).toHaveCount(0);
+  });
+
+  await test.step('scrolling back withholds the layer again', async () => {
+    await scrollToReadingLine(paragraphRevealing(page, 'logs'));
+    await expect(copyQueue).toHaveCSS('opacity', '0');
+  });
+
+  await test.step('a control reveals everything, and Reset gives the figure back to the text', async () => {
+    await player.locator('[data-start]').first().click();
+    await expect(player).not.toHaveAttribute('data-withheld');
+    await player.getByRole('button', { name: 'Reset' }).click();
+    await scrollToReadingLine(paragraphRevealing(page, 'risk'));
+    await expect(player).toHaveAttribute('data-withheld', 'transport');
+  });
+});
+
+test('A paragraph sets the focus without changing the time, and receded labels stay legible @desktop', async ({
+  page,
+}) => {
+  const player = await openPlayer(page);
+  const diagram = player.root.locator('.cluster-diagram');
+  await scrollToReadingLine(paragraphWithTerm(page, 'resource'));
+  const instant = await player.root.getAttribute('data-instant');
+  await expect(diagram.locator('[data-part="Q"]')).toHaveAttribute('data-focused');
+
+  await test.step('clicking the status or pressing a modifier key does not take over', async () => {
+    await player.root.getByText('Mail is online').click();
+    await page.keyboard.press('Control');
+    await scrollToReadingLine(page.locator('li[data-about="network name"]'));
+    await expect(diagram.locator('[data-part="Q"]')).not.toHaveAttribute('data-focused');
+    await expect(diagram.locator('.name-tag')).toHaveAttribute('data-focused');
+    await expect(player.root).toHaveAttribute('data-instant', instant ?? '');
+  });
+
+  for (const colorScheme of ['light', 'dark'] as const) {
+    await page.emulateMedia({ colorScheme });
+    await expectAccessible(page, `[data-simulation="${player.id}"]`);
+  }
+});
+
+test('A phone shows the complete diagram @phone', async ({ page }) => {
+  await page.goto(LCR_PATH);
+  const player = page.locator('[data-simulation="lcr"]');
+  for (const term of ['hub transport', 'copy queue'])
+    await expect(player.locator(`[data-term="${term}"]`)).toHaveCSS('opacity', '1');
+});

@@ -1,0 +1,59 @@
+import { parse } from 'node-html-parser';
+import { expect, test } from 'vitest';
+import { loadBuiltInScenario, runTimedActions } from '#authoring';
+import { annotateMentions } from '#components/article/mentions/annotate.ts';
+import { mentionFinderFor } from '#components/article/mentions/phrases.ts';
+import { planOf } from '#model';
+
+/** Annotates one paragraph beside a simulation of a scenario. */
+function annotate(scenarioId: string, html: string) {
+  const scenario = loadBuiltInScenario(scenarioId);
+  const frame = runTimedActions(planOf(scenario), []).frameAt(scenario.start);
+  const scene = `<div class="scene"><div class="scene-text"><p>${html}</p></div><div class="scene-figure"><figure id="a"><div class="diagram-area"><div class="cluster-diagram"></div></div></figure></div></div>`;
+  const paragraph = parse(
+    annotateMentions(scene, new Map([['a', mentionFinderFor(frame)]])),
+  ).querySelector('p');
+  return {
+    names: paragraph?.getAttribute('data-about')?.split(',') ?? [],
+    marked: paragraph?.querySelectorAll('[data-mention]').map(({ text }) => text),
+    text: paragraph?.text,
+  };
+}
+
+test('the first mention of each name is marked, and the text does not change', () => {
+  const text = 'Outlook reaches NODE2 &amp; NODE2 reads the log\ndisk.';
+  expect(annotate('scc-two-nodes', text)).toEqual({
+    names: ['users', 'NODE2', 'logs'],
+    marked: ['Outlook', 'NODE2', 'log\ndisk'],
+    text: text.replace('&amp;', '&'),
+  });
+});
+
+test('a term and an inline action name their parts', () => {
+  const html =
+    '<a class="term" href="/glossary/#quorum-disk">Q</a> <a class="do" data-do="fail array">go</a>';
+  expect(annotate('scc-two-nodes', html).names).toEqual(['quorum disk', 'array']);
+});
+
+test('code, other links, the verb “logs” and parts of other designs are not mentions', () => {
+  const html = 'It logs <code>NODE1</code>, <a href="/x/">NODE2</a> and the copy queue.';
+  expect(annotate('scc-two-nodes', html).names).toEqual([]);
+});
+
+test('the longest phrase wins', () => {
+  expect(annotate('lcr', 'The replay queue length.').names).toEqual(['replay queue']);
+});
+
+test('a paragraph with more than five different names has no focus', () => {
+  const five = 'NODE1, the active node, NODE2, users, the array and the backup';
+  expect(annotate('scc-two-nodes', five).names).toHaveLength(6);
+  expect(annotate('scc-two-nodes', `${five} and the quorum disk`).names).toEqual([]);
+});
+
+test('the author’s choice replaces the names in the text', () => {
+  const html = 'NODE1 and NODE2.<span data-chosen-focus="NODE2,array"></span>';
+  expect(annotate('scc-two-nodes', html)).toMatchObject({
+    names: ['NODE2', 'array'],
+    marked: ['NODE2'],
+  });
+});
