@@ -3,7 +3,7 @@ import { satteri } from '@astrojs/markdown-satteri';
 import mdx from '@astrojs/mdx';
 import preact from '@astrojs/preact';
 import { defineConfig } from 'astro/config';
-import { authoringIntegration, readSynonyms } from '#authoring';
+import { authoringIntegration, readQuestions, readSynonyms } from '#authoring';
 import { hostingIntegration } from '#hosting';
 import {
   codeMetaTransformer,
@@ -102,7 +102,10 @@ export default defineConfig({
     hydrationDirective,
     sitemapIntegration(),
     feedDomainCheckIntegration(),
-    hostingIntegration(() => readSynonyms().groups),
+    hostingIntegration(() => ({
+      synonyms: readSynonyms().groups,
+      questions: readQuestions().byAddress,
+    })),
   ],
   markdown: {
     processor: satteri(markdownOptions),

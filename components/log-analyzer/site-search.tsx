@@ -22,9 +22,10 @@ interface ResultsProps {
 function Results({ results, indexUrl }: ResultsProps): VNode {
   return (
     <ol>
-      {results.map(({ address, heading, page, excerpt }) => (
+      {results.map(({ address, heading, page, question, excerpt }) => (
         <li key={address} dir="auto">
           <a href={new URL(address, indexUrl).href}>{heading}</a> <small>{page}</small>
+          {question !== undefined && <p>Answers: {question}</p>}
           <p>{excerpt.map(({ text }) => text).join('')}</p>
         </li>
       ))}

@@ -89,7 +89,7 @@ function showResults(): void {
   }, ANNOUNCE_DELAY_MS);
 }
 
-function resultItem({ address, heading, page, excerpt }: SearchResult): HTMLElement {
+function resultItem({ address, heading, page, question, excerpt }: SearchResult): HTMLElement {
   const pieces = excerpt.map(({ text, marked }) => (marked ? element('mark', {}, text) : text));
   return element(
     'li',
@@ -99,6 +99,7 @@ function resultItem({ address, heading, page, excerpt }: SearchResult): HTMLElem
       { href: new URL(address, siteRoot).href },
       element('strong', {}, heading),
       ...(page === '' ? [] : [' ', element('small', {}, page)]),
+      ...(question === undefined ? [] : [' ', element('em', {}, `Answers: ${question}`)]),
       ' ',
       element('span', {}, ...pieces),
     ),

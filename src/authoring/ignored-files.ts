@@ -71,8 +71,8 @@ const FOLDER_RULES: ReadonlyMap<string, NamingRule> = new Map([
 
 const TOP_LEVEL_RULE: NamingRule = {
   namingAdvice:
-    'only tags.yaml, categories.yaml and synonyms.yaml belong at the top level of the content folder',
-  isValidPath: (path) => /^(?:tags|categories|synonyms)\.ya?ml$/.test(path),
+    'only tags.yaml, categories.yaml, synonyms.yaml and questions.yaml belong at the top level of the content folder',
+  isValidPath: (path) => /^(?:tags|categories|synonyms|questions)\.ya?ml$/.test(path),
 };
 
 /** Suggests a fix for a misnamed file, or returns undefined if it is probably not content. */

@@ -16,12 +16,12 @@ interface ProductSection {
   readonly page: string;
 }
 
-/** Returns the query words that make up any of a product's names. */
-export function queryWordsInProductName(
+/** True if the query contains every word of one of the product's names. */
+export function isProductNamed(
   { productNames = [] }: ProductSection,
   words: readonly string[],
-): string[] {
-  return productNames.filter((name) => name.every((word) => words.includes(word))).flat();
+): boolean {
+  return productNames.some((name) => name.every((word) => words.includes(word)));
 }
 
 /**
@@ -30,20 +30,23 @@ export function queryWordsInProductName(
  * @param matches sorted by relevance, best first
  */
 export function limitResultsPerProduct<
-  Match extends { readonly section: ProductSection; readonly hasAll: boolean },
+  Match extends {
+    readonly section: ProductSection;
+    readonly hasAll: boolean;
+    readonly isVerbatim: boolean;
+  },
 >(matches: readonly Match[], words: readonly string[]): Match[] {
   const isProductSubsection = ({ section }: Match): boolean =>
     section.productNames !== undefined && section.page !== '';
-  const isNamed = ({ section }: Match): boolean =>
-    queryWordsInProductName(section, words).length > 0;
   const sections = matches.filter(isProductSubsection);
-  const named = sections.filter(isNamed);
+  const named = sections.filter(({ section }) => isProductNamed(section, words));
   const bestOf = (page: string): Match[] =>
     named.filter(({ section }) => section.page === page).slice(0, SECTIONS_PER_PRODUCT);
-  const fullMatches = sections.filter(({ hasAll }) => hasAll);
+  const ifFew = (found: Match[]): Match[] => (found.length <= MAX_SPECIFIC_MATCHES ? found : []);
   const kept = new Set([
     ...named.flatMap(({ section }) => bestOf(section.page)),
-    ...(fullMatches.length <= MAX_SPECIFIC_MATCHES ? fullMatches : []),
+    ...ifFew(sections.filter(({ hasAll }) => hasAll)),
+    ...ifFew(sections.filter(({ isVerbatim }) => isVerbatim)),
   ]);
   return matches.filter((match) => !isProductSubsection(match) || kept.has(match));
 }

@@ -34,8 +34,6 @@ export function correctSpelling(
   // Words with digits are not corrected, because a similar number is a different event ID.
   if (word.length < 4 || /\d/.test(word) || vocabulary.some((known) => known.startsWith(word)))
     return word;
-  const stem = word.replace(/(?:ing|ed|er)$/, '');
-  if (stem.length > 3 && vocabulary.includes(stem)) return stem;
   // Typos in the first letter are rare, so require it to match.
   const isCandidate = (known: string): boolean => known.length > 3 && known[0] === word[0];
   return (
@@ -52,13 +50,13 @@ export function correctSpelling(
  * as "window" and "windows", prefers one that is a single typo away from the typed word.
  */
 export function spellingOnSite(
-  sections: readonly Readonly<Record<'heading' | 'text' | 'allWords', string>>[],
+  sections: readonly Readonly<Record<'heading' | 'text' | 'wordSequence', string>>[],
   form: string,
-  typed = '',
+  typed: string,
 ): string {
   const spellings: string[] = [];
-  for (const { heading, text, allWords } of sections) {
-    if (!allWords.includes(` ${form}`)) continue;
+  for (const { heading, text, wordSequence } of sections) {
+    if (!wordSequence.includes(` ${form}`)) continue;
     // Normalising can change the last letter, as in "policies", but not the ones before it.
     const words = `${heading} ${text}`.toLowerCase().split(/\P{L}+/u);
     for (const word of words.filter((one) => one.startsWith(form.slice(0, -1)))) {
@@ -73,17 +71,17 @@ export function spellingOnSite(
 }
 
 /** Joins two adjacent words, as in "heart beat", if one is unknown and the site writes them as one. */
-export function joinSplitWord({ vocabulary }: Dictionary, query: string): string | undefined {
-  const isKnown = (form: string): boolean => vocabulary.includes(form);
+export function joinSplitWords(dictionary: Dictionary, query: string): string {
+  const isKnown = (form: string): boolean => dictionary.vocabulary.includes(form);
   const tokens = tokenize(query);
   for (const [index, one] of tokens.entries()) {
     const next = tokens[index + 1];
     if (!next || (isKnown(one.form) && isKnown(next.form))) continue;
     const joined = query.slice(0, one.end) + query.slice(next.start);
     const form = tokenize(joined)[index]?.form ?? '';
-    if (!/\d/.test(form) && isKnown(form)) return joined;
+    if (!/\d/.test(form) && isKnown(form)) return joinSplitWords(dictionary, joined);
   }
-  return undefined;
+  return query;
 }
 
 function differsByOneLetter(one: string, other: string): boolean {

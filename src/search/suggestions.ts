@@ -1,4 +1,5 @@
-import type { PreparedSearchIndex, SearchResult } from './search.ts';
+import type { PreparedSearchIndex } from './prepare.ts';
+import type { SearchResult } from './search.ts';
 
 const STARTING_POINTS = [
   ['archive/', 'All articles', 'Browse all articles by date.'],

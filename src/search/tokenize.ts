@@ -14,6 +14,10 @@ export function tokenize(text: string): SearchToken[] {
   }));
 }
 
+export function normalizedWordsOf(text: string): string[] {
+  return tokenize(text).map(({ form }) => form);
+}
+
 /** Matches plurals that add "es". Others, such as "databases" and "caches", add only "s". */
 const ES_PLURAL = /(?:ss|x|sh|(?<!ca)ch|status|\bbus|alias)es$/;
 

@@ -7,7 +7,7 @@ export type IndexedSection = readonly [
   /** Replaces the heading in results. Its words are ranked as body text. */
   resultTitle?: string,
   /** The questions that the section's quizzes and figures ask. */
-  questions?: string,
+  prompts?: string,
 ];
 
 export interface IndexedPage {
@@ -24,4 +24,6 @@ export interface SearchIndex {
   readonly pages: readonly IndexedPage[];
   /** Groups of words that readers use for the same thing. */
   readonly synonyms?: readonly (readonly string[])[];
+  /** The questions that sections answer, by the section's URL relative to the site root. */
+  readonly questions?: Readonly<Record<string, readonly string[]>>;
 }

@@ -38,13 +38,13 @@ test.each(['proxmox quorum', 'quorum PVE', 'proxmx quorum'])(
   },
 );
 
-test('a multi-word product name matches only if the query has all of its words', () => {
-  expect(addressesFor('virtual IP fencing')).toEqual(['products/keepalived/#fencing']);
-  expect(addressesFor('virtual fencing')).toEqual([]);
+test('a multi-word product name selects its sections only if the query has all of its words', () => {
+  expect(addressesFor('virtual IP nodes')).toHaveLength(2);
+  expect(addressesFor('virtual nodes')).toEqual(['products/keepalived/']);
 });
 
-test('a product name alone finds its page', () => {
-  expect(addressesFor('k8s')).toEqual(['products/etcd/']);
+test('a product name alone finds its page first', () => {
+  expect(addressesFor('k8s')[0]).toBe('products/etcd/');
 });
 
 test('a query finds at most two sections of the product that it names', () => {

@@ -1,15 +1,23 @@
 import { expect, test } from 'vitest';
 import { prepareSearchIndex, search } from '#search';
-import type { IndexedSection } from '#search';
+import type { IndexedSection, SearchResult } from '#search';
 
-function rank(query: string, article: IndexedSection[], symptoms: IndexedSection[] = []): string {
-  const pages = [
-    { address: 'symptoms/', title: 'X', sections: symptoms },
-    { address: 'articles/x/', title: 'X', sections: article },
-  ];
-  const { results } = search(prepareSearchIndex({ pages, synonyms: [['Disks', 'drive']] }), query);
-  return results.map(({ address }) => address.split('#')[1]).join(' ');
+function resultsFor(query: string, sections: IndexedSection[]): readonly SearchResult[] {
+  const searchIndex = prepareSearchIndex({
+    pages: [{ address: 'articles/x/', title: 'X', sections }],
+    synonyms: [['Disks', 'drive']],
+    questions: {
+      'articles/x/#listed': ['Which vote counts?', 'Is a tie-breaker mandatory?'],
+      'articles/x/#gone': ['Is a tie-breaker mandatory?'],
+    },
+  });
+  return search(searchIndex, query).results;
 }
+
+const rank = (query: string, sections: IndexedSection[]): string =>
+  resultsFor(query, sections)
+    .map(({ address }) => address.split('#')[1])
+    .join(' ');
 
 test('a word ranks above its synonym, and the synonym above a longer word', () => {
   expect(
@@ -21,22 +29,38 @@ test('a word ranks above its synonym, and the synonym above a longer word', () =
   ).toBe('c b a');
 });
 
+test('a heading ranks above a keyword, a keyword above text, and text above a footnote', () => {
+  expect(
+    rank('quorum', [
+      ['footnote-label', 'Sources', 'quorum'],
+      ['text', 'A', 'quorum'],
+      ['keyword', 'B', '', 'quorum'],
+      ['heading', 'Quorum', ''],
+    ]),
+  ).toBe('heading keyword text footnote-label');
+});
+
 test('a section is found by the question that its figure asks', () => {
   expect(rank('fire', [['a', 'Sites', '', '', '', 'What does a fire destroy?']])).toBe('a');
 });
 
-test('adjacent words of a question favour a text that has them together', () => {
+test.each(['Stop-Cluster', 'stop-clu'])('“%s” ranks a verbatim match above a heading', (query) => {
   expect(
-    rank('what is a cold spare', [
-      ['a', 'X', 'spare, cold'],
-      ['b', 'X', 'cold spare'],
+    rank(query, [
+      ['heading', 'The cluster stops', 'It has no quorum.'],
+      ['verbatim', 'Maintenance', 'Then run Stop-Cluster.'],
     ]),
-  ).toBe('b a');
+  ).toBe('verbatim heading');
 });
 
-test.each([
-  ['how does quorum work', 'article symptom'],
-  ['why did quorum fail', 'symptom article'],
-])('“%s” ranks equal matches as: %s', (query, order) => {
-  expect(rank(query, [['article', 'Quorum', '']], [['symptom', 'Quorum', '']])).toBe(order);
+test('a listed question ranks its section first, and is shown only for a similar query', () => {
+  const sections: IndexedSection[] = [
+    ['other', 'Tie-breaker', 'A disk.'],
+    ['listed', 'Witness', 'A third vote.'],
+  ];
+  expect(resultsFor('are tie-breakers mandatory', sections)[0]).toMatchObject({
+    address: 'articles/x/#listed',
+    question: 'Is a tie-breaker mandatory?',
+  });
+  expect(resultsFor('witness', sections)[0]).not.toHaveProperty('question');
 });

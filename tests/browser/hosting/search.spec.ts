@@ -65,6 +65,11 @@ test('a reader searches from an article @quick', async ({ page }) => {
     await expect(status).toHaveText('');
   });
 
+  await test.step('a result shows the listed question that it matched', async () => {
+    await dialogOf(page).getByRole('searchbox').fill('can LCR lose mail');
+    await expect(resultLinks(page).first().locator('em')).toContainText('Can LCR lose email?');
+  });
+
   await test.step('a result scrolls to its section, even on the current page', async () => {
     await dialogOf(page).getByRole('searchbox').fill('failover step by step');
     await resultLinks(page).first().click();

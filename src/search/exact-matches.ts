@@ -1,6 +1,6 @@
-// Ranking rules that override the relevance score.
+// Finds the section that a query names directly. That section is always the first result.
 import type { ProductNames } from './product-sections.ts';
-import { tokenize } from './tokenize.ts';
+import { normalizedWordsOf } from './tokenize.ts';
 
 interface SearchableSection {
   readonly address: string;
@@ -98,24 +98,4 @@ export function findExactMatchSection<Section extends SearchableSection>(
   );
 }
 
-const normalizePhrase = (text: string): string =>
-  tokenize(text)
-    .map(({ form }) => form)
-    .join(' ');
-
-/** True for footnotes and parameter reference entries, which rank below all other results. */
-export function isFootnoteOrParameter({ address }: SearchableSection): boolean {
-  return address.startsWith('parameters/#') || address.endsWith('#footnote-label');
-}
-
-/** Matches a question about how things work. "Why" and the past tense usually ask about a fault. */
-const GENERAL_QUESTION =
-  /^\s*(?:what|which|when|where|how|is|are|do|does|can|should|will)\b(?!.*\b(?:did|was|were|error|event|fix)\b)/i;
-const SPECIFIC_SECTION_FACTOR = 0.5;
-
-/** Returns a score multiplier that favours explanations over symptoms for a general question. */
-export function audienceFactor({ address }: SearchableSection, query: string): number {
-  return address.startsWith('symptoms/#') && GENERAL_QUESTION.test(query)
-    ? SPECIFIC_SECTION_FACTOR
-    : 1;
-}
+const normalizePhrase = (text: string): string => normalizedWordsOf(text).join(' ');

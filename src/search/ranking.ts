@@ -1,0 +1,118 @@
+import { rarityOf, scoreVariants } from './bm25.ts';
+import type { ListedQuestion, PreparedSearchIndex, PreparedSection } from './prepare.ts';
+import { isProductNamed } from './product-sections.ts';
+import { isStopWord } from './query.ts';
+import type { Query, Term } from './query.ts';
+
+/** The weight of a section's closest listed question, relative to the highest possible BM25F score. */
+const QUESTION_WEIGHT = 1.4;
+/** The score multiplier for footnotes, parameters and products that the query does not name. */
+const REFERENCE_FACTOR = 0.5;
+/** A result shows a listed question only if it is at least this similar to the query. */
+const MIN_SHOWN_SIMILARITY = 0.4;
+
+export interface Match {
+  readonly section: PreparedSection;
+  readonly score: number;
+  /** True if the section or its closest listed question contains every term. */
+  readonly hasAll: boolean;
+  /** True if the section contains the query as typed. */
+  readonly isVerbatim: boolean;
+  /** The listed question that the query resembles, if any. */
+  readonly question: string | undefined;
+}
+
+interface ScoredTerm extends Term {
+  readonly rarity: number;
+  readonly scores: ReadonlyMap<PreparedSection, number>;
+}
+
+/**
+ * Returns the sections that match the query, best first. A score is the sum of three parts: BM25F
+ * for the terms, the similarity of the closest listed question, and a bonus for a verbatim match.
+ */
+export function rankSections(searchIndex: PreparedSearchIndex, query: Query): Match[] {
+  const terms = query.terms.map((term) => scoreTerm(searchIndex, term));
+  const perfectScore = sum(terms.map(({ rarity }) => rarity));
+  const verbatimMatches = findVerbatimMatches(searchIndex, query);
+  const phraseRarity = rarityOf(verbatimMatches.size, searchIndex.sections.length);
+  return searchIndex.sections
+    .map((section): Match => {
+      const [best] = section.questions
+        .map((question) => ({ question, similarity: similarityOf(searchIndex, question, terms) }))
+        .sort((one, other) => other.similarity - one.similarity);
+      const isVerbatim = verbatimMatches.has(section);
+      const relevance =
+        sum(terms.map(({ scores }) => scores.get(section) ?? 0)) +
+        QUESTION_WEIGHT * perfectScore * (best?.similarity ?? 0) +
+        (isVerbatim ? phraseRarity : 0);
+      return {
+        section,
+        score: relevance * (isReference(section, query) ? REFERENCE_FACTOR : 1),
+        isVerbatim,
+        hasAll: terms.every(
+          (term) => term.scores.has(section) || (best && valueIn(best.question, term) > 0),
+        ),
+        question: best && best.similarity >= MIN_SHOWN_SIMILARITY ? best.question.text : undefined,
+      };
+    })
+    .filter(({ score }) => score > 0)
+    .sort((one, other) => other.score - one.score);
+}
+
+/** Finds the query as typed. If no section has it, the last word is taken to be unfinished. */
+function findVerbatimMatches(
+  { sections }: PreparedSearchIndex,
+  { words }: Query,
+): Set<PreparedSection> {
+  const phrase = ` ${words.join(' ')}`;
+  const matches = sections.filter(({ wordSequence }) => wordSequence.includes(phrase));
+  const complete = matches.filter(({ wordSequence }) => wordSequence.includes(`${phrase} `));
+  return new Set(complete.length > 0 ? complete : matches);
+}
+
+function scoreTerm({ sections, sectionsByWord }: PreparedSearchIndex, term: Term): ScoredTerm {
+  const scores = scoreVariants(sectionsByWord, term.variants, sections.length);
+  return { ...term, rarity: rarityOf(scores.size, sections.length), scores };
+}
+
+/**
+ * Returns the share of the query that a question contains, multiplied by the share of the question
+ * that the query contains. Rare words make up a larger share.
+ */
+function similarityOf(
+  { sections, sectionsByWord }: PreparedSearchIndex,
+  question: ListedQuestion,
+  terms: readonly ScoredTerm[],
+): number {
+  const queryShare = weightedMean(terms.map((term) => [valueIn(question, term), term.rarity]));
+  const questionShare = weightedMean(
+    question.words
+      .filter((word) => !isStopWord(word))
+      .map((word) => [
+        Math.max(...terms.map(({ variants }) => variants.get(word) ?? 0)),
+        rarityOf(sectionsByWord.get(word)?.size ?? 0, sections.length),
+      ]),
+  );
+  // Squaring stops a question that covers only part of the query from lifting its section.
+  return queryShare ** 2 * questionShare;
+}
+
+function valueIn({ words }: ListedQuestion, { variants }: Term): number {
+  return Math.max(0, ...words.map((word) => variants.get(word) ?? 0));
+}
+
+function isReference(section: PreparedSection, { words }: Query): boolean {
+  const { address, productNames } = section;
+  if (productNames) return !isProductNamed(section, words);
+  return address.startsWith('parameters/#') || address.endsWith('#footnote-label');
+}
+
+function weightedMean(items: readonly (readonly [value: number, weight: number])[]): number {
+  const totalWeight = sum(items.map(([, weight]) => weight));
+  return totalWeight === 0 ? 0 : sum(items.map(([value, weight]) => value * weight)) / totalWeight;
+}
+
+function sum(values: readonly number[]): number {
+  return values.reduce((total, value) => total + value, 0);
+}
