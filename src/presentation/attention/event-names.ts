@@ -1,8 +1,7 @@
 import type { EventKind, Plan, SimulationEvent } from '#model';
-import type { PartName } from './part-names.ts';
 
 /** The events whose subject is a whole group or storage group, but that change one of its parts. */
-const CHANGED_PARTS: Readonly<Partial<Record<EventKind, readonly PartName[]>>> = {
+const CHANGED_PARTS: Readonly<Partial<Record<EventKind, readonly string[]>>> = {
   'service-lost': ['users', 'database'],
   'service-restored': ['users', 'database'],
   'clients-reconnected': ['users'],
