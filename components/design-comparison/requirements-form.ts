@@ -32,7 +32,7 @@ function readTable(): ComparisonTable<FaultResult> {
       recovery: cell?.dataset['back'] as RecoveryType,
       lost: cell?.dataset['lost'] as DataLossLevel,
       text: cell?.querySelector('b')?.textContent ?? '',
-      loss: cell?.querySelector('a:first-child small')?.textContent ?? '',
+      loss: cell?.querySelector('a:first-child .result-loss')?.textContent ?? '',
     };
   });
 }

@@ -40,7 +40,7 @@ export function DesignChooser({ designs, current, onChooseOwnCluster }: DesignCh
     current.startsWith('#cluster') && !choices.some(({ isCurrent }) => isCurrent);
   if (isOwnCluster) ownCluster.current = current;
   return (
-    <nav class="design-chooser needs-script" aria-label="Design">
+    <nav class="page-tabs design-chooser needs-script" aria-label="Design">
       {choices.map(({ label, title, link, isCurrent }) => (
         <StateLink key={link} to={link} title={title} aria-current={isCurrent}>
           {label}

@@ -3,16 +3,11 @@ import { useMemo, useState } from 'preact/hooks';
 import { changesBetween, formatPlaygroundLink, resultsOf } from '#widgets/playground/index.ts';
 import type { FailureReport, FailureResult, PlaygroundState } from '#widgets/playground/index.ts';
 import type { AnalysisView } from './analysis-store.ts';
-import { DoubleFailures } from './DoubleFailures.tsx';
 import { Recommendations } from './Recommendations.tsx';
 import { ReportTools } from './ReportTools.tsx';
 import { Selection } from './ResultCell.tsx';
 import { ResultDetails, SelectedResult } from './ResultDetails.tsx';
-import { ResultLegend } from './ResultLegend.tsx';
-import { SingleFailures } from './SingleFailures.tsx';
-
-/** Longer node names do not fit in two columns on a narrow screen. */
-const MAX_SHORT_NAME_LENGTH = 8;
+import { ResultTables } from './ResultTables.tsx';
 
 interface FailureAnalysisProps {
   readonly analysis: AnalysisView;
@@ -52,9 +47,6 @@ function Results({
   const [chosenKey, setChosenKey] = useState<string | null>(null);
   const [closedKey, setClosedKey] = useState<string>();
   const selected = resultShownIn(state, results, chosenKey);
-  const hasLongNames = report.singles.some(
-    ({ parts: [name = ''] }) => name.length > MAX_SHORT_NAME_LENGTH,
-  );
   const select = ({ key }: FailureResult): void => {
     setChosenKey(key);
     setClosedKey(undefined);
@@ -62,11 +54,7 @@ function Results({
   return (
     <>
       <Selection.Provider value={{ selected, select, changes, restLink: link }}>
-        <div class="result-tables" data-long-names={hasLongNames}>
-          <SingleFailures report={report} />
-          {report.matrices.length > 0 && <DoubleFailures matrices={report.matrices} />}
-          <ResultLegend results={results} />
-        </div>
+        <ResultTables report={report} results={results} />
         <SelectedResult
           selected={selected?.key === closedKey ? undefined : selected}
           articles={articles}

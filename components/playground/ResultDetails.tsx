@@ -1,9 +1,10 @@
 import type { VNode } from 'preact';
 import { useContext, useEffect } from 'preact/hooks';
-import { OUTCOME_LABELS } from '#widgets/playground/index.ts';
+import { CATEGORY_LABELS } from '#widgets/failure-report.ts';
 import type { FailureResult } from '#widgets/playground/index.ts';
+import { RESULT_TONES, ResultIcon } from '../results/ResultText.tsx';
 import { PauseButton } from './PauseButton.tsx';
-import { OUTCOME_TONES, OutcomeIcon, Selection } from './ResultCell.tsx';
+import { Selection } from './ResultCell.tsx';
 import { revealSelectedResult, selectedCell } from './reveal-result.ts';
 import { StateLink } from './StateLink.tsx';
 
@@ -15,15 +16,15 @@ interface ResultDetailsProps {
 
 /** The full text of a result. */
 export function ResultDetails({ result, articles }: ResultDetailsProps): VNode {
-  const { key, title, outcome, explanation, loss, caveats, runs, sources, guide } = result;
+  const { key, title, category, explanation, loss, caveats, runs, sources, guide } = result;
   const change = useContext(Selection).changes?.get(key);
   return (
-    <div class="result-details" data-tone={OUTCOME_TONES[outcome]}>
+    <div class="result-details" data-tone={RESULT_TONES[category]}>
       <h3>
         {title}{' '}
         <span>
-          <OutcomeIcon outcome={outcome} />
-          {OUTCOME_LABELS[outcome]}
+          <ResultIcon category={category} />
+          {CATEGORY_LABELS[category]}
         </span>
       </h3>
       <p>{explanation}</p>

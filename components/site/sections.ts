@@ -9,12 +9,17 @@ interface SiteSection {
   readonly includes?: readonly string[];
 }
 
-const COMPARE_DESIGNS = { title: 'Compare designs', path: '/which-one/' };
+interface ComparePage extends SiteSection {
+  /** The page's label among the tabs beside the heading. */
+  readonly tab: string;
+}
+
+const COMPARE_DESIGNS = { title: 'Compare designs', tab: 'Designs', path: '/which-one/' };
 
 /** Returns the pages of the Compare section. The header links to the first. */
-export function comparePages(): readonly [SiteSection, ...SiteSection[]] {
+export function comparePages(): readonly [ComparePage, ...ComparePage[]] {
   return hasProductComparison()
-    ? [COMPARE_DESIGNS, { title: 'Compare products', path: PRODUCTS_PATH }]
+    ? [COMPARE_DESIGNS, { title: 'Compare products', tab: 'Products', path: PRODUCTS_PATH }]
     : [COMPARE_DESIGNS];
 }
 

@@ -6,12 +6,18 @@ export const OUTCOMES = ['no-outage', 'recovers', 'may-stay-down', 'stays-down']
 
 export type Outcome = (typeof OUTCOMES)[number];
 
-export const OUTCOME_LABELS: Readonly<Record<Outcome, string>> = {
-  'stays-down': 'Stays down',
-  'may-stay-down': 'May stay down',
-  recovers: 'Recovers automatically',
+/** How a result is shown. It divides `stays-down` by whether an administrator can restore the service without a repair. */
+export const CATEGORY_LABELS = {
   'no-outage': 'No outage',
-};
+  recovers: 'Recovers automatically',
+  'needs-administrator': 'Needs an administrator',
+  'may-stay-down': 'May stay down',
+  'needs-repair': 'Down until repaired',
+} as const;
+
+export type ResultCategory = keyof typeof CATEGORY_LABELS;
+
+export const RESULT_CATEGORIES = Object.keys(CATEGORY_LABELS) as readonly ResultCategory[];
 
 export const severityOf = ({ outcome }: { readonly outcome: Outcome }): number =>
   OUTCOMES.indexOf(outcome);
@@ -33,6 +39,7 @@ export interface FailureResult {
   /** The row heading in the table of single failures, such as `First site`. */
   readonly heading: string;
   readonly outcome: Outcome;
+  readonly category: ResultCategory;
   /** The outcome in a word or as a duration, such as `Down` or `26 s`. */
   readonly summary: string;
   /** The length of the outage in milliseconds, or 0 if it is unknown. */

@@ -1,4 +1,5 @@
 import type { NoteId } from './sources.ts';
+import { ADMIN_RESPONSE_MS } from './types.ts';
 import type { DesignId, DocumentedResultCell, FaultId, FaultResult } from './types.ts';
 
 export const RECENT_CHANGES_LOST = { lost: 'newest', loss: 'Recent changes may be lost' } as const;
@@ -15,7 +16,12 @@ const documented = (
 
 /** Returns the table cell for a fault that an administrator resolves with a manual failover. */
 const manualMoveResult = (loss: Pick<FaultResult, 'lost' | 'loss'>): DocumentedResultCell =>
-  documented('ccr-disks', { recovery: 'hand', text: 'About 10 min', ...loss });
+  documented('ccr-disks', {
+    recovery: 'hand',
+    text: 'About 10 min',
+    downtimeMs: ADMIN_RESPONSE_MS,
+    ...loss,
+  });
 
 /** The result of losing the site, for all single-site designs. */
 const SITE_LOST = documented('one-room', {
@@ -29,7 +35,6 @@ const SITE_LOST = documented('one-room', {
 const PURGED = documented('purge-follows', {
   recovery: 'hand',
   text: 'Restore from backup',
-  shortText: 'Restore',
   lost: 'backup',
   loss: 'Mail received after the last backup is lost',
 });
@@ -38,7 +43,6 @@ const PURGED = documented('purge-follows', {
 const PURGED_WITH_LAGGED_COPY = documented('purge-waits', {
   recovery: 'hand',
   text: 'Restore from the standby copy',
-  shortText: 'Restore',
   ...NO_DATA_LOSS,
 });
 
@@ -59,7 +63,6 @@ export const DOCUMENTED_RESULTS: Readonly<
     'site-lost': documented('ccr-two-sites', {
       recovery: 'hand',
       text: 'Service recovers only if the cluster spans two sites',
-      shortText: 'Needs 2 sites',
       ...RECENT_CHANGES_LOST,
     }),
     'mailbox-purged': PURGED,

@@ -5,14 +5,14 @@
 export { recommendDesigns } from './recommend.ts';
 export type { Recommendation } from './recommend.ts';
 export { DESIGN_IDS, DESIGNS, buildComparisonTable } from './designs.ts';
-export { FAULT_IDS, FAULTS, ADMIN_RESPONSE_MS, REPAIR_TIME_MS } from './types.ts';
+export { FAULT_IDS, FAULTS, RECOVERY_CATEGORIES, REPAIR_TIME_MS } from './types.ts';
 export {
   parseRequirementsFragment,
   REQUIREMENTS_FRAGMENT_PREFIX,
   formatRequirementsFragment,
 } from './url-fragment.ts';
 export { computeDesignTable, faultResultOf, faultScenarioOf } from './table.ts';
-export { designReport } from './report.ts';
+export { designReport, RESPONSE_TIMES_NOTE } from './report.ts';
 export { RESULT_NOTES, SOURCES } from './sources.ts';
 export {
   answerOptionsOf,

@@ -4,7 +4,13 @@ import type { FailureReport, FailureResult } from '../failure-report.ts';
 import { DESIGNS } from './designs.ts';
 import { RESULT_NOTES, SOURCES } from './sources.ts';
 import { cellOf } from './table.ts';
-import { ADMIN_RESPONSE_MS, FAULT_IDS, FAULTS, REPAIR_TIME_MS } from './types.ts';
+import {
+  ADMIN_RESPONSE_MS,
+  FAULT_IDS,
+  FAULTS,
+  RECOVERY_CATEGORIES,
+  REPAIR_TIME_MS,
+} from './types.ts';
 import type {
   DesignId,
   DocumentedResultCell,
@@ -21,6 +27,8 @@ type ResultDetails = Pick<
   FailureResult,
   'summary' | 'downtime' | 'explanation' | 'caveats' | 'runs' | 'sources'
 >;
+
+export const RESPONSE_TIMES_NOTE = `An administrator responds after ${describeDuration(ADMIN_RESPONSE_MS)}, and a repair takes ${describeDuration(REPAIR_TIME_MS)}.`;
 
 /** The row headings of the faults whose titles need two lines. */
 const SHORT_HEADINGS: Readonly<Partial<Record<FaultId, string>>> = {
@@ -70,10 +78,10 @@ function simulatedDetails(cell: SimulatedResultCell, hrefOf: RunHref): ResultDet
   };
 }
 
-function documentedDetails({ text, shortText = text, note }: DocumentedResultCell): ResultDetails {
+function documentedDetails({ text, note }: DocumentedResultCell): ResultDetails {
   const { text: explanation, sources } = RESULT_NOTES[note];
   return {
-    summary: shortText,
+    summary: text,
     downtime: 0,
     explanation: `${text}. ${explanation}`,
     caveats: [],
@@ -85,9 +93,8 @@ function documentedDetails({ text, shortText = text, note }: DocumentedResultCel
 /** Ranks a result by its downtime. A documented result without a duration counts as a repair. */
 function outageRankOf(cell: Cell): number {
   if (cell.recovery === 'never') return Number.MAX_SAFE_INTEGER;
-  if (cell.kind === 'documented' && cell.shortText) return REPAIR_TIME_MS;
   const minimum = cell.recovery === 'itself' ? 0 : ADMIN_RESPONSE_MS;
-  return Math.max(minimum, cell.kind === 'computed' ? cell.downtimeMs : 0);
+  return Math.max(minimum, cell.downtimeMs ?? REPAIR_TIME_MS);
 }
 
 /** Sums up a design by the two faults that tell the designs apart: a server and a disk. */
@@ -113,6 +120,7 @@ export function designReport(design: DesignId, scenario: Scenario, hrefOf: RunHr
       title: FAULTS[fault],
       heading: SHORT_HEADINGS[fault] ?? FAULTS[fault],
       outcome: cell.recovery === 'itself' ? 'recovers' : 'stays-down',
+      category: RECOVERY_CATEGORIES[cell.recovery],
       loss: cell.loss,
       guide: article === undefined ? null : { title: name, article },
       ...(cell.kind === 'computed' ? simulatedDetails(cell, hrefOf) : documentedDetails(cell)),
@@ -127,7 +135,7 @@ export function designReport(design: DesignId, scenario: Scenario, hrefOf: RunHr
     singles: FAULT_IDS.toSorted((one, other) => rankOf(other) - rankOf(one)).map(resultOf),
     matrices: [],
     assumptions: [
-      `An administrator responds after ${describeDuration(ADMIN_RESPONSE_MS)}, and a repair takes ${describeDuration(REPAIR_TIME_MS)}.`,
+      RESPONSE_TIMES_NOTE,
       'Each failure happens on its own, while everything else is healthy.',
       'The mail load, database size and startup times are example values, so your downtime and data loss will differ.',
     ],

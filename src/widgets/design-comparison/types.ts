@@ -1,3 +1,4 @@
+import type { ResultCategory } from '../failure-report.ts';
 import type { NoteId } from './sources.ts';
 
 /** The assumed administrator response time and repair time, which the scenarios also use. */
@@ -41,6 +42,13 @@ export type DesignId = 'one-server' | 'lcr' | 'scc' | 'ccr' | 'scr';
 /** The type of recovery: automatic, manual, after a repair, or none. */
 export type RecoveryType = 'itself' | 'hand' | 'repair' | 'never';
 
+export const RECOVERY_CATEGORIES: Readonly<Record<RecoveryType, ResultCategory>> = {
+  itself: 'recovers',
+  hand: 'needs-administrator',
+  repair: 'needs-repair',
+  never: 'needs-repair',
+};
+
 /** The data loss: none, the newest logs, or everything since the last backup. */
 export type DataLossLevel = 'nothing' | 'newest' | 'backup';
 
@@ -71,8 +79,8 @@ export interface SimulatedResultCell extends FaultResult {
 
 export interface DocumentedResultCell extends FaultResult {
   readonly kind: 'documented';
-  /** A short form of a `text` that describes the recovery instead of giving its duration. */
-  readonly shortText?: string;
+  /** The approximate downtime, if `text` gives one. */
+  readonly downtimeMs?: number;
   /** The note that explains the result and cites its sources. */
   readonly note: NoteId;
 }

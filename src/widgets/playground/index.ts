@@ -1,10 +1,9 @@
 /** The playground's logic: cluster descriptions, links, pasted output and the failure analysis. */
-export { changesBetween, OUTCOME_LABELS, OUTCOMES, resultsOf } from '../failure-report.ts';
+export { changesBetween, OUTCOMES, resultsOf } from '../failure-report.ts';
 export type {
   FailureMatrix,
   FailureReport,
   FailureResult,
-  Outcome,
   ResultChange,
 } from '../failure-report.ts';
 export { analyseInSteps } from './analysis/analyse.ts';

@@ -66,7 +66,7 @@ test('The recommended design links to its article and stays visible while scroll
   );
   await expect(answer.getByRole('link', { name: /^Read about/ })).toHaveCount(0);
   const documented = page.locator('td[data-out][data-kind="documented"]').first();
-  await expect(documented).toHaveCSS('border-top-style', 'dashed');
+  await expect(documented).toContainText('From docum');
 });
 
 test('An invalid URL fragment shows an error, and the questions still work @deep', async ({

@@ -8,11 +8,11 @@ test('The Compare section leads to both comparisons, and a link restores the sel
 }) => {
   await page.goto('which-one/');
   const tabs = page.getByRole('navigation', { name: 'Compare' });
-  await expect(tabs.getByRole('link')).toHaveText(['Compare designs', 'Compare products']);
+  await expect(tabs.getByRole('link')).toHaveText(['Designs', 'Products']);
   const headerLink = page.getByRole('link', { name: 'Compare', exact: true, includeHidden: true });
   await expect(headerLink).toHaveJSProperty('href', page.url());
-  await tabs.getByRole('link', { name: 'Compare products' }).click();
-  await expect(tabs.getByRole('link', { name: 'Compare designs' })).toBeVisible();
+  await tabs.getByRole('link', { name: 'Products' }).click();
+  await expect(tabs.getByRole('link', { name: 'Designs' })).toBeVisible();
   await expect(page.getByRole('row', { name: /MySQL/ })).toContainText(
     /10\ss\s+documented\s*22\ss\s+measured/,
   );

@@ -80,6 +80,16 @@ test('The answer for a three-node cluster is on the first screen, and a change m
   await expectAccessible(page);
 });
 
+test('The failure buttons are on the first screen of a small laptop @desktop', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 680 });
+  await openPlayground(page);
+  for (const design of ['CCR', 'Availability group']) {
+    await chooseDesign(page, design);
+    await finishedResults(page);
+    await expect(page.locator('.start-choices'), design).toBeInViewport({ ratio: 1 });
+  }
+});
+
 test('A keyboard user reaches any double failure of eight nodes with the arrow keys @desktop', async ({
   page,
 }) => {

@@ -126,6 +126,18 @@ test('A keyboard user changes the cluster, plays a failure and copies the analys
   await expect(row).toHaveAttribute('data-outcome', 'recovers');
 });
 
+test('A long paste is read, but stays out of the field @desktop', async ({ page }) => {
+  await openPlayground(page, 'playground/#cluster=files-A,B-first');
+  await page.getByText('Paste PowerShell output').click();
+  const field = page.getByLabel('PowerShell output');
+  await field.focus();
+  await page.keyboard.insertText(TWO_NODES_AND_DR + '\n'.repeat(33_000));
+  await expect(page.locator('.paste [role="status"]')).toContainText('SRV-DR');
+  await expect(field).toHaveValue('');
+  await page.getByRole('button', { name: 'Remove the long paste' }).click();
+  await expect(page.locator('.paste [role="status"]')).toBeEmpty();
+});
+
 test('Bad input gets a plain-text error and changes nothing @desktop', async ({ page }) => {
   const player = await openPlayground(page, 'playground/#cluster=files-A,B-first');
   const rows = await finishedResults(page);

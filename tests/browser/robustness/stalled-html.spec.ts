@@ -14,13 +14,14 @@ interface StalledArticle {
 
 const SITE = `http://127.0.0.1:${process.env['SITE_PORT'] ?? 4329}`;
 
-const test = base.extend<{ stalled: StalledArticle }>({
-  async stalled({ playwright }, use) {
+const test = base.extend<{ stalledPath: string; stalled: StalledArticle }>({
+  stalledPath: [ARTICLE_PATH, { option: true }],
+  async stalled({ playwright, stalledPath }, use) {
     const site = await playwright.request.newContext({ baseURL: SITE });
-    let html = await (await site.get(ARTICLE_PATH)).text();
+    let html = await (await site.get(stalledPath)).text();
     const article = new PassThrough();
     const server = createServer(({ url = '' }, response) => {
-      if (url.endsWith(ARTICLE_PATH)) article.pipe(response.setHeader('content-type', 'text/html'));
+      if (url.endsWith(stalledPath)) article.pipe(response.setHeader('content-type', 'text/html'));
       else
         get(SITE + url, (file) =>
           file.pipe(response.writeHead(file.statusCode ?? 502, file.headers)),
@@ -94,4 +95,17 @@ test('The stage and its text do not move while the HTML arrives', async ({ page,
   }
   await new PlayerDriver(page).expectState({ ready: true });
   expect((await shifts.jsonValue()).reduce((sum, one) => sum + one, 0)).toBeLessThan(0.002);
+});
+
+test.describe('the playground', () => {
+  test.use({ stalledPath: 'playground/' });
+
+  test('The player waits for the verdict that goes above it @phone', async ({ page, stalled }) => {
+    const player = page.locator('.workbench > figure');
+    stalled.sendThrough('</figure>');
+    await page.goto('playground/', { waitUntil: 'commit' });
+    await expect(player).toHaveCSS('visibility', 'hidden');
+    stalled.sendThrough('</html>');
+    await expect(player).toBeVisible();
+  });
 });

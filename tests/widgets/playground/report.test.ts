@@ -125,6 +125,14 @@ test.each([
   expect(resultOf(code, 'link')?.explanation).toMatch(text);
 });
 
+test.each([
+  ['files-2-2-first', 'site site-1', 'needs-administrator'],
+  ['files-2-2-first', 'array', 'needs-repair'],
+  ['files-2-first', 'two NODE1 NODE2', 'needs-repair'],
+])('%s, %s stays down and is shown as %s', (code, key, category) => {
+  expect(resultOf(code, key)).toMatchObject({ outcome: 'stays-down', category });
+});
+
 test('the matrix distinguishes a commit wait from an outage', () => {
   expect(resultOf('ag-3-first', 'witness-server SQL2')?.summary).toMatch(/s wait$/);
   expect(resultOf('ag-3-first', 'witness-server SQL1')?.summary).toMatch(/s$/);

@@ -1,4 +1,4 @@
-import { OUTCOME_LABELS, resultsOf } from '../../failure-report.ts';
+import { CATEGORY_LABELS, resultsOf } from '../../failure-report.ts';
 import type { FailureReport, FailureResult } from '../../failure-report.ts';
 import { tableToMarkdown } from '../../widget.ts';
 
@@ -8,7 +8,7 @@ const escapeMarkdown = (text: string): string => text.replaceAll('_', String.raw
 const bullets = (items: readonly string[]): string =>
   items.map((item) => `- ${escapeMarkdown(item)}`).join('\n');
 
-function rowOf({ title, outcome, explanation, loss, caveats, sources }: FailureResult): string[] {
+function rowOf({ title, category, explanation, loss, caveats, sources }: FailureResult): string[] {
   const details = [
     ...[explanation, ...caveats].map(escapeMarkdown),
     ...sources.map(
@@ -16,7 +16,7 @@ function rowOf({ title, outcome, explanation, loss, caveats, sources }: FailureR
         `Source: ${source.address ? `[${source.title}](${source.address})` : source.title}.`,
     ),
   ];
-  return [escapeMarkdown(title), OUTCOME_LABELS[outcome], details.join(' '), loss];
+  return [escapeMarkdown(title), CATEGORY_LABELS[category], details.join(' '), loss];
 }
 
 /** Writes a report as a Markdown document, with the settings and the URL that reproduce it. */

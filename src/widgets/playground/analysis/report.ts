@@ -5,6 +5,7 @@ import type {
   FailureReport,
   FailureResult,
   ReportLink,
+  ResultCategory,
 } from '../../failure-report.ts';
 import { effectiveCluster, namesOf } from '../cluster.ts';
 import type { Cluster } from '../cluster.ts';
@@ -64,6 +65,11 @@ function lossOf(row: AnalysisRow): string {
   return `${amount} lost${row.runs[0].recovery ? ' if forced' : ''}`;
 }
 
+function categoryOf({ outcome, runs: [{ recovery }] }: AnalysisRow): ResultCategory {
+  if (outcome !== 'stays-down') return outcome;
+  return recovery ? 'needs-administrator' : 'needs-repair';
+}
+
 function resultOf(cluster: Cluster, row: AnalysisRow): FailureResult {
   const { fault, parts, title, outcome } = row;
   const [{ downtime, isCommitDelay }] = row.runs;
@@ -76,6 +82,7 @@ function resultOf(cluster: Cluster, row: AnalysisRow): FailureResult {
     title,
     heading: headingOf(cluster, row),
     outcome,
+    category: categoryOf(row),
     summary: outcome === 'recovers' ? describeDuration(downtime) + suffix : SUMMARIES[outcome],
     downtime,
     explanation: describeRow(cluster, row),
@@ -97,6 +104,7 @@ function primaryDiskResult({ servers }: Cluster): FailureResult {
     title: `A database disk fails on ${primary}`,
     heading: 'Database disk',
     outcome: 'stays-down',
+    category: 'needs-administrator',
     summary: SUMMARIES['stays-down'],
     downtime: 0,
     explanation:
