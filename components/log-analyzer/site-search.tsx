@@ -1,7 +1,7 @@
-import { render } from 'preact';
 import type { VNode } from 'preact';
 import { describeUnknownNumbers, prepareSearchIndex, search } from '#search';
 import type { PreparedSearchIndex, SearchResult, SearchIndex } from '#search';
+import { renderLive } from '../render-live.ts';
 
 const RESULTS_SHOWN = 5;
 
@@ -42,7 +42,7 @@ export async function searchSite(element: HTMLElement): Promise<void> {
   const response = loadedIndex ? search(loadedIndex, query) : undefined;
   const results = response?.results.slice(0, RESULTS_SHOWN) ?? [];
   const unknownNumbersNote = response && describeUnknownNumbers(response);
-  render(
+  renderLive(
     <>
       <h2>Site search results for “{response?.correctedQuery ?? query}”</h2>
       {unknownNumbersNote && results.length > 0 && (
