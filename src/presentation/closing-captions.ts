@@ -1,9 +1,12 @@
 // The text of a run's last caption, which is all that a reader sees after skipping to the result.
 import {
+  canActivateCopy,
+  copyRoleOf,
   describeDuration,
   passiveCopyReportOf,
   serverHostingCopy,
   stillHasPurgedMailbox,
+  worldAt,
 } from '#model';
 import type { CopyStatus, EventId, Execution, Sentence, SimulationEvent, World } from '#model';
 import { describeLossInOutage } from './caption-details.ts';
@@ -12,6 +15,18 @@ import { dataLostInRun, describeRecoveryLoss } from './recovery-cost.ts';
 /** Returns the sentence about a copy that no longer receives logs, for LCR, CCR and SCR alike. */
 export const describeMissingCopy = (database: string): string =>
   `${database} is not replicated until an administrator seeds a new copy.`;
+
+/** Says why an outage continues although a copy could end it, with a leading space. */
+export function describeWaitForActivation(execution: Execution): string {
+  const { plan } = execution.run;
+  const world = worldAt(execution, execution.steadyAt);
+  const copy = plan.copies.find(
+    (one) => one.kind.keptBy !== 'cluster' && canActivateCopy({ plan, world, copy: one }),
+  );
+  return copy
+    ? ` Exchange never activates the ${copyRoleOf(plan, copy.id)} copy automatically.`
+    : '';
+}
 
 /** True for an event that can destroy data which the total for the run does not count. */
 const canLoseData = ({ kind, values }: SimulationEvent): boolean =>

@@ -27,7 +27,12 @@ import {
   nodesStoppedBetween,
 } from './caption-details.ts';
 import { causeChainOf } from './cause-chain.ts';
-import { describeMissingCopy, summariseRecovery, withDataLoss } from './closing-captions.ts';
+import {
+  describeMissingCopy,
+  describeWaitForActivation,
+  summariseRecovery,
+  withDataLoss,
+} from './closing-captions.ts';
 import { describeActionEvents, lowercaseFirstWord } from './describe-actions.ts';
 import { eventMessageWithoutEventIds, logLevelOf } from './event-messages.ts';
 import type { TimelineStep } from './timeline-steps.ts';
@@ -286,7 +291,9 @@ function narrateUnresolvedOutage(execution: Execution, last: NarratedEvent): Nar
       ? `the cluster service stops on ${describeList(stoppedNodes)}`
       : lowercaseFirstWord(last.text);
   const isResult = lastEvent?.rule !== null && lastEvent?.kind !== 'node-powered-on';
-  const resultSentence = isResult ? ` ${resultPrefix}, ${result}.` : '';
+  const resultSentence = isResult
+    ? ` ${resultPrefix}, ${result}.`
+    : describeWaitForActivation(execution);
   return {
     id: last.id,
     at: steadyAt + FINAL_MESSAGE_DELAY,
