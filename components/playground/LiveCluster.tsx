@@ -1,17 +1,18 @@
 import type { RefObject, VNode } from 'preact';
-import { useEffect, useMemo } from 'preact/hooks';
+import { useEffect, useMemo, useState } from 'preact/hooks';
 import { packScenario } from '#model';
 import { parseShareLink } from '#presentation';
 import type { SimulationStore } from '#stores';
 import { formatPlaygroundLink } from '#widgets/playground/index.ts';
 import { scrollToPlayer } from '../article/scroll-to-player.ts';
+import { figureRootOf } from '../article/figure-elements.ts';
+import { showFigure, showLinkedFigure, takeFollowedLink } from '../article/show-figure.ts';
+import { urlFragment } from '../article/url-fragment.ts';
 import { continuePlayback } from '../simulation/player/commands.ts';
 import { ErrorBoundary } from '../simulation/player/ErrorBoundary.tsx';
 import { RunView } from '../simulation/player/RunView.tsx';
 import { SimulationPlayer } from '../simulation/player/SimulationPlayer.tsx';
-import { connectPauseButton } from './PauseButton.tsx';
 import type { PlaygroundView } from './playground-store.ts';
-import { revealSelectedResult } from './reveal-result.ts';
 
 const SIMULATION_ID = 'playground';
 
@@ -21,32 +22,35 @@ const WIDE_SCREEN = '(min-width: 65rem)';
 interface LinkedRunProps {
   readonly simulation: SimulationStore;
   readonly run: string | undefined;
+  /** True if the page was opened with this run in its URL. */
+  readonly isShared: boolean;
   /** Receives the player's store. */
   readonly simulationRef: RefObject<SimulationStore>;
 }
 
-function openRun(simulation: SimulationStore, run: string): void {
+function openRun(simulation: SimulationStore, run: string, isShared: boolean): void {
   const linked = parseShareLink(simulation.plan, run);
   simulation.open(linked);
   if (linked.actions && linked.plays) continuePlayback(simulation);
-  const player = document.querySelector(`[data-simulation="${SIMULATION_ID}"]`);
-  if (player) scrollToPlayer(player);
-  // Wait until the diagram shows the run.
-  requestAnimationFrame(() => revealSelectedResult(true));
+  const [player, link] = [figureRootOf(SIMULATION_ID), takeFollowedLink()];
+  if (!player) return;
+  if (link) showFigure(player, link);
+  else if (isShared) showLinkedFigure(player);
+  // Changing a setting repeats the run, but does not cover the settings with the player.
+  else scrollToPlayer(player);
 }
 
 /** Opens the run from the playground's link when the player starts. Renders nothing. */
-function LinkedRun({ simulation, run, simulationRef }: LinkedRunProps): null {
-  useEffect(() => connectPauseButton(simulation), [simulation]);
+function LinkedRun({ simulation, run, isShared, simulationRef }: LinkedRunProps): null {
   useEffect(() => {
     simulationRef.current = simulation;
     // Wait for the player's own effects, which can restore a run that belongs to another cluster.
     queueMicrotask(() => {
-      if (run !== undefined) openRun(simulation, run);
+      if (run !== undefined) openRun(simulation, run, isShared);
       else if (simulation.$view.get().narratedRun.firstActionAt !== null) simulation.startOver();
     });
     return simulation.pause;
-  }, [simulation, run, simulationRef]);
+  }, [simulation, run, isShared, simulationRef]);
   return null;
 }
 
@@ -64,6 +68,7 @@ export function LiveCluster({
 }: LiveClusterProps): VNode {
   const packed = useMemo(() => packScenario(scenario), [scenario]);
   const settings = formatPlaygroundLink({ ...state, run: undefined }).slice(1);
+  const [isOpenedByLink] = useState(() => typeof location !== 'undefined' && urlFragment() !== '');
   const opensLog = hasRoomForLog && matchMedia(WIDE_SCREEN).matches;
   return (
     <figure class="simulation-figure">
@@ -80,7 +85,12 @@ export function LiveCluster({
           linkName={`${settings};run`}
           renderRun={(props) => <RunView {...props} opensLog={opensLog} />}
           renderBelow={(simulation) => (
-            <LinkedRun simulation={simulation} run={state.run} simulationRef={simulationRef} />
+            <LinkedRun
+              simulation={simulation}
+              run={state.run}
+              isShared={isOpenedByLink && revision === 1}
+              simulationRef={simulationRef}
+            />
           )}
         />
       </ErrorBoundary>

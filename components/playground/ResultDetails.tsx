@@ -3,7 +3,6 @@ import { useContext, useEffect } from 'preact/hooks';
 import { CATEGORY_LABELS } from '#widgets/failure-report.ts';
 import type { FailureResult } from '#widgets/playground/index.ts';
 import { RESULT_TONES, ResultIcon } from '../results/ResultText.tsx';
-import { PauseButton } from './PauseButton.tsx';
 import { Selection } from './ResultCell.tsx';
 import { revealSelectedResult, selectedCell } from './reveal-result.ts';
 import { StateLink } from './StateLink.tsx';
@@ -76,12 +75,12 @@ interface SelectedResultProps extends Pick<ResultDetailsProps, 'articles'> {
   readonly onClose: () => void;
 }
 
-/** Explains the selected result: pinned below the tables, or under the player on a narrow screen. */
+/** Explains the selected result: pinned below the tables. */
 export function SelectedResult({ selected, articles, onClose }: SelectedResultProps): VNode {
-  const [key, hasRun] = [selected?.key, Boolean(selected?.runs.length)];
+  const key = selected?.key;
   useEffect(() => {
-    if (key !== undefined) revealSelectedResult(hasRun);
-  }, [key, hasRun]);
+    if (key !== undefined) revealSelectedResult();
+  }, [key]);
   const close = (): void => {
     const cell = selectedCell();
     onClose();
@@ -96,10 +95,8 @@ export function SelectedResult({ selected, articles, onClose }: SelectedResultPr
       {selected && (
         <>
           <div class="result-buttons" aria-live="off">
-            {hasRun && <PauseButton />}
             <button type="button" class="link-button" onClick={close}>
-              <span class="if-pinned">Close</span>
-              <span class="if-stacked">Back to the results</span>
+              Close
             </button>
           </div>
           <ResultDetails result={selected} articles={articles} />

@@ -119,7 +119,7 @@ test('On a phone, the reader chooses the first of two failures and watches the s
   const result = resultOf(page, 'patch-server', 'MBX6 MBX2').getByRole('link');
   await result.tap();
   await player.expectState({ service: 'degraded' });
-  // Eight nodes are taller than the screen, so the page scrolls to the failed node.
+  // Eight nodes are taller than the screen, so the diagram scrolls to the failed node.
   await expect(player.root.locator('.status')).toBeInViewport({ ratio: 1 });
   await expect(player.nodeBox('MBX2')).toBeInViewport({ ratio: 1 });
   await page.getByRole('button', { name: 'Back to the results' }).press('Enter');
@@ -133,17 +133,13 @@ test('On a phone, the failed node, the explanation and Pause are in view togethe
   const player = await openPlayground(page, 'playground/#cluster=ag-4-4-third');
   const result = resultOf(page, 'server', 'SQL8').getByRole('link');
   await result.press('Enter');
-  const panel = selectedResultOf(page);
-  await expect(panel.getByRole('button', { name: 'Pause' })).toBeFocused();
-  await page.keyboard.press('Enter');
-  await expect(panel.getByRole('button', { name: 'Play' })).toBeInViewport({ ratio: 1 });
-  await expect(panel.locator('p').first()).toBeInViewport({ ratio: 1 });
-  await expect(player.nodeBox('SQL8')).toBeInViewport({ ratio: 1 });
-  expect(
-    await player.nodeBox('SQL8').evaluate((box) => box.getBoundingClientRect().bottom),
-  ).toBeLessThan(await panel.evaluate((box) => box.getBoundingClientRect().top));
-  await page.keyboard.press('Tab');
-  await page.keyboard.press('Enter');
+  await expect(player.root).toBeFocused();
+  await player.button('Pause').press('Enter');
+  for (const part of [player.button('Play'), player.narration, player.nodeBox('SQL8')])
+    await expect(part).toBeInViewport({ ratio: 0.99 });
+  await expect(player.root.locator('.hidden-servers')).toContainText('SQL1');
+  await page.goBack();
+  await expect(selectedResultOf(page).locator('p').first()).toBeInViewport({ ratio: 1 });
   await expect(result).toBeFocused();
   await expect(result).toBeInViewport();
 });
