@@ -28,7 +28,7 @@ const WIDTHS = [320, 390, 600, 820, 1440];
 /** The height that a phone's player has for a diagram, without its legend and data loss line. */
 const PHONE_HEIGHT = 388;
 /** These scenarios may scroll on a phone. */
-const TALL_SCENARIOS = ['three-nodes', 'share-back-unnoticed', 'dag-two-sites'];
+const TALL_SCENARIOS = ['three-nodes', 'share-back-unnoticed', 'dag-late', 'dag-two-sites'];
 
 /** Returns the key steps of every scripted run. */
 function stepsOf(scenario: string) {
