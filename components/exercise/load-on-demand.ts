@@ -10,11 +10,12 @@ async function fetchExercise(name: string): Promise<ExerciseDefinition> {
   return (await response.json()) as ExerciseDefinition;
 }
 
-/** Gives a resumed exercise its earlier height, which the browser's restored scroll position assumes. */
+/** Gives a resumed exercise its earlier place and height, which the browser's restored scroll position assumes. */
 function reserveHeight(root: HTMLElement, name: string): void {
   const height = readFromHistory(`exercise:${name}:height`);
   if (typeof height !== 'number') return;
   holdScrollPosition();
+  root.toggleAttribute('data-started', true);
   root.style.minHeight = `${height}px`;
 }
 
@@ -35,6 +36,7 @@ function prepare(root: HTMLElement): void {
       mountExercise(exercise, root, body);
     } catch {
       button.ariaDisabled = null;
+      root.removeAttribute('data-started');
       showLoadError(body);
     }
     root.style.removeProperty('min-height');
@@ -45,7 +47,11 @@ function prepare(root: HTMLElement): void {
     );
     if (isLinked || readFromHistory(`exercise:${name}`)) void start();
   };
-  button.addEventListener('click', () => void start());
+  button.addEventListener('click', () => {
+    // Safari does not focus a clicked button, and only a focused exercise is scrolled into view.
+    button.focus();
+    void start();
+  });
   reserveHeight(root, name);
   followFragment(resume);
 }
