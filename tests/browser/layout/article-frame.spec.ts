@@ -61,10 +61,19 @@ for (const [viewportIndex, viewport] of VIEWPORTS.entries())
       });
 
       await test.step('the outline marks the current heading', async () => {
-        const heading = page.locator(':is(.text-stretch, .three-columns .prose) > h2').last();
-        await heading.evaluate((one) => one.scrollIntoView());
+        const text = page
+          .locator('.text-stretch, .three-columns .prose:not(:has(.sources))')
+          .last();
+        // Some stretches hold only subsections, which belong to an earlier section.
+        const id = await text.evaluate((one) => {
+          const sections = [...document.querySelectorAll('.prose h2')];
+          const { bottom } = one.getBoundingClientRect();
+          const heading = sections.findLast((each) => each.getBoundingClientRect().top < bottom);
+          (heading && one.contains(heading) ? heading : one).scrollIntoView();
+          return heading?.id;
+        });
         const current = page.locator('main .outline [aria-current]').last();
-        await expect(current).toHaveAttribute('href', `#${await heading.getAttribute('id')}`);
+        await expect(current).toHaveAttribute('href', `#${id}`);
         await expect(current).toBeVisible();
       });
     });
