@@ -41,7 +41,15 @@ const pathIncludes =
  * takes the imports of its modules. The last group is the player with the model.
  */
 const sharedBundles = [
-  { name: 'page', test: pathIncludes('site/page-script', 'vite/preload-helper', '/history-state') },
+  {
+    name: 'page',
+    test: pathIncludes(
+      'site/page-script',
+      'vite/preload-helper',
+      '/history-state',
+      '/hold-scroll-position',
+    ),
+  },
   {
     // The code that the player shares with widgets that do not need the model.
     name: 'ui',
@@ -49,7 +57,7 @@ const sharedBundles = [
       'node_modules/preact/',
       'widget-controls/WidgetControls',
       'widget-controls/use-',
-      'widget-controls/hold-scroll-position',
+      'widget-controls/StatusBand',
       'components/use-store',
       'components/reduced-motion',
       '/StateIcon',
