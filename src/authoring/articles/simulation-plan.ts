@@ -24,7 +24,7 @@ export interface ArticleSimulation extends ScenarioNameAndFirstRun {
 export interface ArticleSimulationIndex {
   readonly simulations: readonly ArticleSimulation[];
   /** The layers that the article's figures withhold until a `<Show>` reveals them. */
-  readonly stagedLayers: readonly DiagramLayer[];
+  readonly stagedLayers?: readonly DiagramLayer[];
 }
 
 /** Returns the article's simulation with this ID (default: the first). Throws if there is none. */
