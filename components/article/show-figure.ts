@@ -20,9 +20,15 @@ const OPENING_CONTROL =
 const canFillScreen = (root: Element): boolean =>
   isSingleColumn() && root.closest(OPENING_FIGURE) !== null;
 
+/** How much of a figure's edge can be hidden without hiding any of its content, in pixels. */
+const EDGE_PX = 4;
+
 function isWhollyInView(root: Element): boolean {
   const { top, bottom } = root.getBoundingClientRect();
-  return top >= headerHeightAbove(root.closest('figure') ?? root) - 1 && bottom <= innerHeight + 1;
+  return (
+    top >= headerHeightAbove(root.closest('figure') ?? root) - EDGE_PX &&
+    bottom <= innerHeight + EDGE_PX
+  );
 }
 
 const needsFullScreen = (root: HTMLElement): boolean =>

@@ -128,6 +128,8 @@ test('With 200% text, the player scrolls below its pinned buttons @phone', async
   await player.button('More').scrollIntoViewIfNeeded();
   for (const name of ['More', 'Back to the text', 'Pause', 'Previous step', 'Next step'])
     await expect(player.button(name)).toBeInViewport({ ratio: 0.99 });
+  await player.button('Pause').tap();
+  await player.expectState({ playing: false });
   expect(await player.root.evaluate((root) => root.scrollWidth)).toBe(390);
 });
 

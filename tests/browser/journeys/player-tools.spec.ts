@@ -22,7 +22,9 @@ for (const { tag, width, height } of SCREENS) {
     await page.emulateMedia({ reducedMotion: 'reduce' });
     await page.setViewportSize({ width, height });
     const player = await openPlayer(page);
-    await player.actionLink(POWER_OFF_NODE1).press('Enter');
+    // A phone plays the run in the page only if the whole player is in view.
+    await player.root.evaluate((root) => root.scrollIntoView({ block: 'center' }));
+    await player.mainButton.press('Enter');
     await player.slider.press('End');
     await player.expectPlaybackFinished();
 
