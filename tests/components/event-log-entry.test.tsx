@@ -15,6 +15,8 @@ test.each([
   const { container } = render(
     <EventLogEntry
       narratedRun={narratedRun}
+      isTabStop
+      onFocus={() => undefined}
       event={{ ...first, rule }}
       isCurrent
       seek={() => undefined}

@@ -1,7 +1,6 @@
 import type { VNode } from 'preact';
 import { useRef } from 'preact/hooks';
 import type { RunComparisonStore, SimulationStore, SimulationView } from '#stores';
-import { $fullScreen } from '../../article/full-screen.ts';
 import { useStore } from '../../use-store.ts';
 import { PlaybackRow } from '../../widget-controls/PlaybackRow.tsx';
 import type { DetailLevel } from '../diagram/diagram-props.ts';
@@ -17,7 +16,7 @@ import { Timeline } from './Timeline.tsx';
 import type { PlayerCommands } from './commands.ts';
 import { waitsForAdministrator } from './current-run-queries.ts';
 import { useEventCounts } from './event-counts.ts';
-import { useEventLog, useMenu } from './panel-state.ts';
+import { useEventLog, useIsFullScreen, useMenu } from './panel-state.ts';
 import type { MenuState } from './panel-state.ts';
 import { playbackCommandsFor } from './playback-commands.ts';
 import { quizResultOnDisplay } from './quiz-result.ts';
@@ -64,7 +63,7 @@ export function RunView(props: RunViewProps): VNode {
   const speed = useStore(simulation.$speed);
   const guess = useStore(simulation.$guess);
   const marker = useRef<HTMLSpanElement>(null);
-  const isFullScreen = useStore($fullScreen)?.contains(marker.current) === true;
+  const isFullScreen = useIsFullScreen(marker);
   const menu = useMenu(simulation);
   const log = useEventLog(marker, props.opensLog);
   const { occurred, seen, seenWithoutMinor } = useEventCounts(view);

@@ -1,5 +1,5 @@
 import type { RefObject } from 'preact';
-import { useCallback, useEffect, useState } from 'preact/hooks';
+import { useCallback, useEffect, useLayoutEffect, useState } from 'preact/hooks';
 import type { SimulationStore } from '#stores';
 import { $fullScreen } from '../../article/full-screen.ts';
 import { holdScrollPosition } from '../../widget-controls/hold-scroll-position.ts';
@@ -96,4 +96,14 @@ export function useEventLog(marker: RefObject<HTMLElement>, isInitiallyOpen = fa
     if (!layout) requestAnimationFrame(() => revealLog(player?.querySelector('.log')));
   };
   return { layout, toggle };
+}
+
+/** True while the player that contains `marker` fills the screen. */
+export function useIsFullScreen(marker: RefObject<HTMLElement>): boolean {
+  const [isFullScreen, setFullScreen] = useState(false);
+  useLayoutEffect(
+    () => $fullScreen.subscribe((root) => setFullScreen(root?.contains(marker.current) === true)),
+    [marker],
+  );
+  return isFullScreen;
 }

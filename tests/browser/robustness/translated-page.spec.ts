@@ -12,6 +12,7 @@ async function translate(page: Page): Promise<void> {
     for (const node of nodes) {
       if (node.parentElement?.closest('svg, code, select, script, style, [translate="no"]'))
         continue;
+      // oxlint-disable-next-line typescript/no-deprecated -- Translators use this element.
       const font = document.createElement('font');
       font.append(node.data);
       node.replaceWith(font);
