@@ -18,10 +18,9 @@ export function stageFigureOf(id: string | null): HTMLElement | null {
 export const isBesideText = (figure: Element): boolean =>
   getComputedStyle(figure).position === 'sticky';
 
-/** Matches the screens that are too small for the stage, as in `single-column-layout.css`. */
-export const SINGLE_COLUMN = '(width < 64em) or (height < 600px)';
-
-export const isSingleColumn = (): boolean => matchMedia(SINGLE_COLUMN).matches;
+/** True if the screen is too small for the stage, as in `single-column-layout.css`. */
+export const isSingleColumn = (): boolean =>
+  matchMedia('(width < 64em) or (height < 600px)').matches;
 
 /** Returns the height of the site header while it is sticky, which is a figure's scroll margin. */
 export const headerHeightAbove = (figure: Element): number =>

@@ -1,7 +1,7 @@
 // Shows a figure over the whole screen in the single-column layout. The figure's own root element
 // becomes a popover, so it is neither moved nor mounted again, and the page behind it stays in place.
 import { atom } from 'nanostores';
-import { SINGLE_COLUMN, headerHeightAbove } from './figure-elements.ts';
+import { headerHeightAbove, isSingleColumn } from './figure-elements.ts';
 
 /** The root element of the figure that fills the screen. */
 export const $fullScreen = atom<HTMLElement | null>(null);
@@ -110,7 +110,7 @@ function closeFullScreen(): void {
 /** Closes the figure on Back, on Escape, and when the window becomes wide enough for the stage. */
 export function connectFullScreen(): void {
   window.addEventListener('popstate', dismissFullScreen);
-  matchMedia(SINGLE_COLUMN).addEventListener('change', closeFullScreen);
+  window.addEventListener('resize', () => isSingleColumn() || closeFullScreen());
   // This runs before the listener of an open panel, which Escape closes first.
   const handleKey = ({ key, repeat }: KeyboardEvent): void => {
     if (key === 'Escape' && !repeat && !$fullScreen.get()?.querySelector(':popover-open'))

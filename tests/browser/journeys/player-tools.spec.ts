@@ -48,6 +48,7 @@ for (const { tag, width, height } of SCREENS) {
     await expect(rows).toHaveCount(count);
 
     await player.slider.press('End');
+    await player.root.evaluate((root) => root.scrollIntoView({ block: 'start' }));
     await player.button('Replay').press('Enter');
     await player.expectState({ service: 'down', owner: 'NODE1' });
 
