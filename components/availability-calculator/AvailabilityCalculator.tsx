@@ -15,7 +15,8 @@ import {
 import type { CalculatorInput, ResultLine } from '#widgets/availability-calculator/index.ts';
 import { formatAvailability } from '#widgets/availability-format.ts';
 import type { FigureSettings } from '#widgets/figure-settings.ts';
-import { FigureFrame } from '../concept-figures/FigureFrame.tsx';
+import { FigureFrame } from '../widget-controls/FigureFrame.tsx';
+import { StatusBand } from '../widget-controls/StatusBand.tsx';
 import { useTextSettings } from '../concept-figures/use-text-settings.ts';
 import { useShareLink } from '../widget-controls/use-share-link.tsx';
 import { WidgetControls } from '../widget-controls/WidgetControls.tsx';
@@ -65,17 +66,15 @@ export function AvailabilityCalculator({ id, initial }: CalculatorProps): VNode 
   const result = calculateResult(lastValid.current);
   const diagram = blockDiagramOf(lastValid.current);
   const isSeries = lastValid.current.arrangement === 'series';
+  const availability = formatAvailability(diagram.unavailability).replace('more than', '>');
   return (
-    <FigureFrame
-      id={id}
-      name={accessibleNameOf(id)}
-      tone={diagram.isOnline ? 'online' : 'failed'}
-      headline={`The service is ${diagram.isOnline ? 'online' : 'down'}`}
-      total={{
-        label: 'Availability',
-        value: formatAvailability(diagram.unavailability).replace('more than', '>'),
-      }}
-    >
+    <FigureFrame id={id} name={accessibleNameOf(id)}>
+      <StatusBand
+        tone={diagram.isOnline ? 'online' : 'failed'}
+        headline={`The service is ${diagram.isOnline ? 'online' : 'down'}`}
+        costs={[{ name: 'outage', label: 'Availability', value: availability }]}
+        isAnnounced
+      />
       <fieldset role="none" disabled={!isValid}>
         <ReliabilityDiagram
           diagram={diagram}

@@ -6,8 +6,9 @@ import type { Incident, RecoveryResults } from '#widgets/concept-figures/index.t
 import type { FigureSettings } from '#widgets/figure-settings.ts';
 import { Canvas } from '../simulation/diagram/parts/Canvas.tsx';
 import { changeSymbolAt } from '../simulation/diagram/parts/Changes.tsx';
-import { ChoiceRow } from './ChoiceRow.tsx';
-import { FigureFrame } from './FigureFrame.tsx';
+import { SegmentedControl } from '../widget-controls/SegmentedControl.tsx';
+import { FigureFrame, FigureNote, SettingsRow } from '../widget-controls/FigureFrame.tsx';
+import { StatusBand } from '../widget-controls/StatusBand.tsx';
 import { At, Bar, Bracket, Handle, Text, Tick } from './marks.tsx';
 import { useTextSettings } from './use-text-settings.ts';
 
@@ -113,12 +114,12 @@ export function RecoveryTimeline({ id, initial, results: json }: RecoveryTimelin
   const { design, age, loss, downtime, rpo, rto, meetsRpo, meetsRto } = incident;
   const summary = `${formatHours(age)} after the last backup. Data lost: ${formatHours(loss)}. Downtime: ${formatHours(downtime)}.`;
   return (
-    <FigureFrame
-      id={id}
-      name="Recovery timeline"
-      tone={meetsRpo && meetsRto ? 'online' : 'failed'}
-      headline={incident.verdict}
-    >
+    <FigureFrame id={id} name="Recovery timeline" class="recovery-timeline">
+      <StatusBand
+        tone={meetsRpo && meetsRto ? 'online' : 'failed'}
+        headline={incident.verdict}
+        isAnnounced
+      />
       <div class="plot-area recovery-plot">
         <Canvas
           mode="still"
@@ -139,19 +140,22 @@ export function RecoveryTimeline({ id, initial, results: json }: RecoveryTimelin
           }
         />
       </div>
-      <ChoiceRow
-        name="Design"
-        choices={RECOVERY_DESIGNS}
-        selected={design}
-        onSelect={(next) => setSettings({ ...settings, design: next })}
-      />
-      <div class="concept-note recovery-notes">
+      <FigureNote>
         {RECOVERY_DESIGNS.map((one) => (
           <p key={one.id} data-selected={one.id === design}>
             <b>Lost: {incidentOf(results, { age, design: one.id }).lostItems}.</b> {one.recovery}
           </p>
         ))}
-      </div>
+      </FigureNote>
+      <SettingsRow>
+        <SegmentedControl
+          name="Design"
+          hidesName
+          choices={RECOVERY_DESIGNS}
+          selected={design}
+          onSelect={(next) => setSettings({ ...settings, design: next })}
+        />
+      </SettingsRow>
     </FigureFrame>
   );
 }

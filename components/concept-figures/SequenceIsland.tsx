@@ -12,7 +12,7 @@ import type { RunViewProps } from '../simulation/player/RunView.tsx';
 import { SimulationPlayer } from '../simulation/player/SimulationPlayer.tsx';
 import type { SimulationPlayerProps } from '../simulation/player/SimulationPlayer.tsx';
 import { useStore } from '../use-store.ts';
-import { ChoiceRow } from './ChoiceRow.tsx';
+import { SegmentedControl } from '../widget-controls/SegmentedControl.tsx';
 import { SequenceDiagram } from './SequenceDiagram.tsx';
 
 const STEP_MS = 200;
@@ -59,8 +59,9 @@ function SequenceView({ simulation, commands, ready }: RunViewProps): VNode | nu
   };
   return (
     <fieldset class="diagram-area sequence-view" role="none" disabled={!ready}>
-      <ChoiceRow
+      <SegmentedControl
         name="Run"
+        hidesName
         choices={sequenceRunsOf(plan)}
         selected={scriptId}
         onSelect={commands.playScriptedRun}

@@ -16,7 +16,9 @@ import type { UptimeYear } from '#widgets/concept-figures/index.ts';
 import type { FigureSettings } from '#widgets/figure-settings.ts';
 import { memo } from '../simulation/diagram/memo.ts';
 import { Canvas } from '../simulation/diagram/parts/Canvas.tsx';
-import { FigureFrame } from './FigureFrame.tsx';
+import { FigureFrame, FigureNote, SettingsRow } from '../widget-controls/FigureFrame.tsx';
+import { StatusBand } from '../widget-controls/StatusBand.tsx';
+import { Slider } from '../widget-controls/Slider.tsx';
 import { Arrow, At, Bar, Bracket, Text, Tick } from './marks.tsx';
 import { useTextSettings } from './use-text-settings.ts';
 
@@ -97,17 +99,13 @@ interface DurationSliderProps {
 
 function DurationSlider({ label, stops, hours, onChange }: DurationSliderProps): VNode {
   return (
-    <label>
-      {label} <b aria-hidden="true">{formatMeanTime(hours)}</b>
-      <input
-        type="range"
-        autocomplete="off"
-        max={stops.length - 1}
-        value={stops.findIndex((stop) => stop >= hours)}
-        aria-valuetext={formatMeanTime(hours)}
-        onInput={({ currentTarget }) => onChange(stops[currentTarget.valueAsNumber] ?? hours)}
-      />
-    </label>
+    <Slider
+      name={label}
+      max={stops.length - 1}
+      value={stops.findIndex((stop) => stop >= hours)}
+      text={formatMeanTime(hours)}
+      onInput={(index) => onChange(stops[index] ?? hours)}
+    />
   );
 }
 
@@ -122,19 +120,24 @@ export function UptimeStrip({
   const [settings, setSettings] = useState(initial);
   useTextSettings(id, initial, setSettings);
   const year = uptimeYearOf(settings);
+  const downtime = formatHours(year.unavailability * HOURS_PER_YEAR);
   return (
-    <FigureFrame
-      id={id}
-      name="Uptime over a year"
-      tone="online"
-      headline={`${formatAvailability(year.unavailability)} available`}
-      total={{ label: 'Down per year', value: formatHours(year.unavailability * HOURS_PER_YEAR) }}
-    >
+    <FigureFrame id={id} name="Uptime over a year">
+      <StatusBand
+        tone="online"
+        headline={`${formatAvailability(year.unavailability)} available`}
+        costs={[{ name: 'outage', label: 'Down per year', value: downtime }]}
+        isAnnounced
+      />
       <Canvas mode="still" description={year.description}>
         <YearStrip {...year} />
         <NinesScale {...year} />
       </Canvas>
-      <div class="uptime-sliders">
+      <FigureNote>
+        <b>{year.formula}</b>
+        <p>Real failures are not evenly spaced. Short outages are drawn wider than they are.</p>
+      </FigureNote>
+      <SettingsRow>
         <DurationSlider
           label="Time between failures (MTBF)"
           stops={MTBF_STOPS}
@@ -147,11 +150,7 @@ export function UptimeStrip({
           hours={year.mttr}
           onChange={(mttr) => setSettings({ ...settings, mttr })}
         />
-      </div>
-      <p class="concept-note">
-        <b>{year.formula}</b> Real failures are not evenly spaced. Short outages are drawn wider
-        than they are.
-      </p>
+      </SettingsRow>
     </FigureFrame>
   );
 }

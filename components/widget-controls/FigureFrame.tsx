@@ -1,0 +1,52 @@
+// The rows of a widget are, in order: status band, picture, note, settings and toolbar.
+import type { ComponentChildren, Ref, VNode } from 'preact';
+import { useEffect, useState } from 'preact/hooks';
+
+interface FigureFrameProps {
+  readonly id: string;
+  /** The accessible name. */
+  readonly name: string;
+  readonly class?: string;
+  readonly rootRef?: Ref<HTMLElement>;
+  readonly children: ComponentChildren;
+}
+
+/** The root element of a widget. Its controls are disabled until it has hydrated. */
+export function FigureFrame(props: FigureFrameProps): VNode {
+  const { id, name, rootRef = null, children } = props;
+  const [ready, setReady] = useState(false);
+  useEffect(() => setReady(true), []);
+  return (
+    <section
+      ref={rootRef}
+      class={`figure-frame ${props.class ?? ''}`.trim()}
+      data-widget={id}
+      data-ready={String(ready)}
+      aria-label={name}
+    >
+      <fieldset role="none" disabled={!ready}>
+        {children}
+      </fieldset>
+    </section>
+  );
+}
+
+interface FigureNoteProps {
+  /** True if screen readers announce each change, in place of the status band. */
+  readonly isAnnounced?: boolean;
+  readonly children: ComponentChildren;
+}
+
+/** The row for narration or a question. It takes the focus when an answer button disappears. */
+export function FigureNote({ isAnnounced, children }: FigureNoteProps): VNode {
+  return (
+    <div class="figure-note" role={isAnnounced ? 'status' : undefined} tabIndex={-1}>
+      {children}
+    </div>
+  );
+}
+
+/** The row for segmented controls, sliders and lists. */
+export function SettingsRow({ children }: { readonly children: ComponentChildren }): VNode {
+  return <div class="figure-settings">{children}</div>;
+}
