@@ -82,7 +82,7 @@ for (const { slug, id } of CORE_ARTICLES)
     });
   }
 
-for (const { slug } of CORE_ARTICLES)
+for (const { slug } of [...CORE_ARTICLES, { slug: 'cluster-continuous-replication' }])
   for (const { tag, width, height } of SCREENS.slice(1))
     test(`At ${width}×${height} every player in ${slug} fits on the screen ${tag}`, async ({
       page,
