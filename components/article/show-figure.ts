@@ -15,7 +15,8 @@ import { replaceUrlFragment } from './url-fragment.ts';
 const OPENING_FIGURE = '.scene-figure > figure:not([data-set-up]), .workbench > figure';
 /** Matches the controls of a player whose result the reader needs the whole player to see. */
 const OPENING_CONTROL =
-  '[data-simulation] :is(.narration button, .playback button, [data-opens="actions"], [data-opens="events"], [data-part], [data-server])';
+  '[data-simulation] :is(.narration button, .playback button, [data-opens="actions"], [data-opens="events"], [data-part], [data-server]),' +
+  '.figure-frame:not(.stays-inline) :is(.guess, .playback button, [data-opens="actions"])';
 
 const canFillScreen = (root: Element): boolean =>
   isSingleColumn() && root.closest(OPENING_FIGURE) !== null;

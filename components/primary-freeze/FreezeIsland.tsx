@@ -2,7 +2,7 @@ import type { VNode } from 'preact';
 import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import type { Instant } from '#model';
 import type { SimulationStore, SimulationView } from '#stores';
-import { buildShareLinkFragment, describeElapsedTime } from '#presentation';
+import { buildShareLinkFragment } from '#presentation';
 import {
   describeFreezeOutcome,
   freezeAndResumeActions,
@@ -26,6 +26,11 @@ import { SimulationPlayer } from '../simulation/player/SimulationPlayer.tsx';
 import type { RunViewProps } from '../simulation/player/RunView.tsx';
 import { hasChangedParameters } from '../simulation/player/current-run-queries.ts';
 import { ShareLinks } from '../simulation/player/ShareLinks.tsx';
+import { Explanation } from '../simulation/player/Explanation.tsx';
+import { Timeline } from '../simulation/player/Timeline.tsx';
+import { formatStepLabel, timelineStepsOf } from '../simulation/player/timeline-step-labels.ts';
+import { FigureNote, SettingsRow } from '../widget-controls/FigureFrame.tsx';
+import { SegmentedControl } from '../widget-controls/SegmentedControl.tsx';
 import { WidgetControls } from '../widget-controls/WidgetControls.tsx';
 import { createFreezePlaybackCommands } from './freeze-playback.ts';
 import { withNonBreakingUnits } from '../simulation/diagram/non-breaking-units.ts';
@@ -107,31 +112,18 @@ interface FreezeNarrationProps {
 
 /** Shows the question, then the current event, then the outcome. */
 function FreezeNarration({ thresholds, view, outcome }: FreezeNarrationProps): VNode {
-  const { refusal, frame, narratedRun, cursor } = view;
-  // A finished run lists only the events that led to its outcome.
-  const pastEvents = narratedRun.timeline.moments.filter(
-    ({ at, id }) => at <= (outcome?.finishedAt ?? cursor) && (outcome || id !== frame.moment?.id),
-  );
+  const { refusal, frame, narratedRun } = view;
   const { text, why } = refusal
     ? { text: refusal, why: '' }
     : ((outcome && describeFreezeOutcome(narratedRun, outcome, thresholds)) ??
       frame.moment ??
       QUESTION);
   return (
-    <div class="freeze-narration">
+    <FigureNote>
       <p class="headline">{withNonBreakingUnits(text)}</p>
       {/* The key makes a new explanation start at its first line. */}
-      <p class="explanation" key={why}>
-        {withNonBreakingUnits(why)}
-      </p>
-      <ol class="past-events" aria-label="Events so far">
-        {pastEvents.slice(-5).map(({ id, happened, text: eventText }) => (
-          <li key={id}>
-            <span>{describeElapsedTime(happened, narratedRun.firstActionAt ?? 0)}</span> {eventText}
-          </li>
-        ))}
-      </ol>
-    </div>
+      <Explanation key={why} text={why} />
+    </FigureNote>
   );
 }
 
@@ -149,6 +141,9 @@ interface FreezeRunProps extends Pick<RunViewProps, 'simulation' | 'ready' | 'li
 function FreezeRun({ simulation, ready, linkName, thresholds }: FreezeRunProps): VNode {
   const { view, frame, freeze, outcome, change, playback, reset } = useFreeze(simulation);
   const { narratedRun, cursor } = view;
+  const hasRun = narratedRun.firstActionAt !== null;
+  const steps = timelineStepsOf(narratedRun, 'timeouts');
+  const stepLabel = formatStepLabel(steps, cursor, frame.service);
   const hasChangedSettings =
     hasChangedParameters(simulation) ||
     narratedRun.execution.run.actions.some(({ action }) => action.verb === 'set');
@@ -165,34 +160,32 @@ function FreezeRun({ simulation, ready, linkName, thresholds }: FreezeRunProps):
       </DiagramWithDefinitions>
       <span data-first-frame-end hidden />
       <FreezeNarration thresholds={thresholds} view={view} outcome={outcome} />
-      <FreezeDurationAxis
-        ready={ready}
-        freeze={freeze}
-        thresholds={hasChangedSettings ? null : thresholds[freeze.target]}
-        run={narratedRun}
-        cursor={cursor}
-        outcome={outcome}
-        onChange={change}
-      />
-      <div class="freeze-controls">
-        <fieldset>
-          <legend>Freeze</legend>
-          {FREEZE_TARGETS.map((target) => (
-            <button
-              key={target}
-              type="button"
-              aria-pressed={freeze.target === target}
-              disabled={!ready}
-              onClick={() => change({ target })}
-            >
-              {FREEZE_TARGET_DEFINITIONS[target].label}
-            </button>
-          ))}
-        </fieldset>
-      </div>
+      <SettingsRow>
+        <SegmentedControl
+          name="Component that freezes"
+          choices={FREEZE_TARGETS.map((id) => ({
+            id,
+            label: FREEZE_TARGET_DEFINITIONS[id].label,
+            isDisabled: !ready,
+          }))}
+          selected={freeze.target}
+          onSelect={(target) => change({ target })}
+        />
+        <FreezeDurationAxis
+          {...{ ready, hasRun, outcome }}
+          seconds={freeze.seconds}
+          thresholds={hasChangedSettings ? null : thresholds[freeze.target]}
+          onChange={(seconds) => change({ seconds })}
+        />
+      </SettingsRow>
       <WidgetControls
         shareOptions={<ShareLinks simulation={simulation} />}
         playback={playback}
+        timeline={
+          hasRun && (
+            <Timeline {...{ simulation, view, steps, stepLabel }} detail="timeouts" guess={null} />
+          )
+        }
         reset={reset}
         link={() =>
           hasChangedParameters(simulation)

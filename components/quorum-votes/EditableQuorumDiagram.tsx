@@ -1,8 +1,9 @@
 import type { VNode } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { canForceQuorum } from '#widgets/quorum-votes/index.ts';
+import { canForceQuorum, MAIN_SITES } from '#widgets/quorum-votes/index.ts';
 import type { QuorumAction, QuorumState, SiteLocation } from '#widgets/quorum-votes/index.ts';
 import { DiagramWithDefinitions } from '../simulation/diagram/DiagramWithDefinitions.tsx';
+import type { MenuAction } from '../widget-controls/ToolPanel.tsx';
 import { startDrag } from './drag-voter.ts';
 import type { QuorumController, QuorumControllerProps } from './quorum-controller.ts';
 import { QuorumDiagram } from './QuorumDiagram.tsx';
@@ -24,6 +25,21 @@ function toggleOf({ cluster }: QuorumState, part: string): QuorumAction {
   return part === 'first' || part === 'second'
     ? { kind: 'site', site: part, isOn }
     : { kind: 'power', server: part, isOn };
+}
+
+/** Returns the faults that affect the link or a whole site, or their repairs. */
+export function siteActionsOf({ quorumState, act }: QuorumController): readonly MenuAction[] {
+  const { isCut, servers } = quorumState.cluster;
+  const toggle = (part: string) => () => act(toggleOf(quorumState, part));
+  const sites = MAIN_SITES.flatMap((site) => {
+    const siteServers = servers.filter(({ place }) => place === site);
+    const verb = siteServers.some(({ isOn }) => isOn) ? 'Power off' : 'Power on';
+    return siteServers.length > 0 ? { label: `${verb} the ${site} site`, run: toggle(site) } : [];
+  });
+  return [
+    { label: `${isCut ? 'Reconnect' : 'Disconnect'} the sites`, run: toggle('link') },
+    ...sites,
+  ];
 }
 
 /** Returns the node or witness that an event is aimed at. A node's plug does not count. */
@@ -81,15 +97,13 @@ function hintsOf({ quorumState, clickMode }: QuorumController): Readonly<Record<
 function Buttons({
   controller: { quorumState, act },
   part,
-}: QuorumControllerProps & { readonly part: SiteLocation | 'link' }): VNode {
-  const { isCut, isThirdSiteCut, servers } = quorumState.cluster;
+}: QuorumControllerProps & { readonly part: SiteLocation }): VNode {
+  const { isThirdSiteCut, servers } = quorumState.cluster;
   const button = (label: string, action: QuorumAction): VNode => (
-    <button type="button" onClick={() => act(action)}>
+    <button type="button" class="tool outlined" onClick={() => act(action)}>
       {label}
     </button>
   );
-  if (part === 'link')
-    return button(isCut ? 'Reconnect sites' : 'Disconnect sites', toggleOf(quorumState, part));
   const hasOwnLink =
     part === 'third' && (isThirdSiteCut || servers.some(({ place }) => place === part));
   return (

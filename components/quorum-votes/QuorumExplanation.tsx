@@ -1,5 +1,4 @@
 import type { VNode } from 'preact';
-import { useRef } from 'preact/hooks';
 import {
   describeSitesLosingQuorum,
   describeVoters,
@@ -10,10 +9,12 @@ import {
   predictionAnswersFor,
   QUORUM_PRODUCTS,
   quorumHeadline,
+  quorumSubheading,
 } from '#widgets/quorum-votes/index.ts';
 import type { QuorumPrediction, QuorumState } from '#widgets/quorum-votes/index.ts';
-import { ExplanationList } from './ExplanationList.tsx';
-import { PredictionFeedback, PredictionQuestion } from './PredictionQuestion.tsx';
+import { ExplanationList } from '../widget-controls/ExplanationList.tsx';
+import { FigureNote } from '../widget-controls/FigureFrame.tsx';
+import { PredictionFeedback, PredictionQuestion } from '../widget-controls/PredictionQuestion.tsx';
 
 const QUESTION = 'If the link between the two sites fails, which site loses quorum?';
 
@@ -24,70 +25,64 @@ interface QuorumExplanationProps {
   readonly allowsPrediction: boolean;
   readonly guess: QuorumPrediction | undefined;
   readonly onGuess: (guess: QuorumPrediction) => void;
-  readonly isFollowingText: boolean | undefined;
   readonly scenarioUrls: Readonly<Record<string, string>>;
 }
 
-/**
- * Explains the total votes, the majority and the result for each site. The site results stay hidden
- * until the reader makes a prediction or performs an action. The simple diagram shows those results
- * itself, so its explanation names only the product and the members that have a vote.
- */
-export function QuorumExplanation(props: QuorumExplanationProps): VNode {
-  const { quorumState, isSimple, allowsPrediction, guess, onGuess, isFollowingText, scenarioUrls } =
-    props;
-  const { actions, design } = quorumState;
-  const result = useRef<HTMLParagraphElement>(null);
-  const showsQuestion =
-    allowsPrediction && actions.length === 0 && design.servers.includes('second');
-  const link = isSimple ? null : linkToFullSimulation(quorumState);
-  const fullTitle = showsQuestion ? 'Vote count' : 'Explanation';
-  const answer = (prediction: QuorumPrediction): void => {
-    onGuess(prediction);
-    // The clicked answer button is removed, so the focus moves to the result.
-    result.current?.focus({ preventScroll: true });
-  };
+function Reasons({ quorumState, scenarioUrls }: QuorumExplanationProps): VNode {
+  const link = linkToFullSimulation(quorumState);
   return (
-    <div class="votes-explanation">
-      {showsQuestion && (
-        <PredictionQuestion
-          question={QUESTION}
-          answers={predictionAnswersFor(quorumState)}
-          onAnswer={answer}
-        />
-      )}
-      <div role="status" aria-live={isFollowingText ? 'off' : 'polite'}>
-        <p class="heading" tabIndex={-1} ref={result}>
-          {guess && 'Correct answer: '}
-          {guess && (
-            <PredictionFeedback
-              result={describeSitesLosingQuorum(quorumState)}
-              guessed={PREDICTION_LABELS[guess]}
-            />
-          )}
-          {!guess && !isSimple && fullTitle}
-          {!guess && isSimple && !showsQuestion && QUORUM_PRODUCTS[design.product].name}
-        </p>
-        {isSimple && !showsQuestion && (
-          <p>
-            <span class="visually-hidden">{quorumHeadline(quorumState)}. </span>
-            {describeVoters(quorumState)}
-          </p>
-        )}
-        {!isSimple && (
-          <ExplanationList
-            reasons={[
-              ...explainVoteTotals(quorumState),
-              ...(showsQuestion ? [] : explainQuorumPerSite(quorumState)),
-            ]}
-          />
-        )}
-      </div>
+    // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- It scrolls.
+    <div class="explanation" role="group" aria-label="Explanation" tabIndex={0}>
+      <ExplanationList
+        reasons={[...explainQuorumPerSite(quorumState), ...explainVoteTotals(quorumState)]}
+      />
       {link && (
         <a href={scenarioUrls[link.scenario] + link.run}>
           Open this scenario in the full simulation
         </a>
       )}
     </div>
+  );
+}
+
+/**
+ * Explains the result for each site, the total votes and the majority. They stay hidden
+ * until the reader makes a prediction or performs an action. The simple diagram shows those results
+ * itself, so its explanation names only the product and the members that have a vote.
+ */
+export function QuorumExplanation(props: QuorumExplanationProps): VNode {
+  const { quorumState, isSimple, allowsPrediction, guess, onGuess } = props;
+  const { actions, design } = quorumState;
+  const showsQuestion =
+    allowsPrediction && actions.length === 0 && design.servers.includes('second');
+  const subheading = quorumSubheading(quorumState).replace(/\.?$/, '.');
+  const heading = isSimple ? QUORUM_PRODUCTS[design.product].name : subheading;
+  return (
+    <FigureNote isAnnounced>
+      <span class="visually-hidden">{quorumHeadline(quorumState)}. </span>
+      {showsQuestion ? (
+        <PredictionQuestion
+          question={QUESTION}
+          answers={predictionAnswersFor(quorumState)}
+          onAnswer={onGuess}
+        />
+      ) : guess ? (
+        <p>
+          Correct answer:{' '}
+          <PredictionFeedback
+            result={describeSitesLosingQuorum(quorumState)}
+            guessed={PREDICTION_LABELS[guess]}
+          />
+        </p>
+      ) : (
+        <b>{heading}</b>
+      )}
+      {!isSimple && !showsQuestion && <Reasons {...props} />}
+      {isSimple && !showsQuestion && (
+        <p>
+          {subheading} {describeVoters(quorumState)}
+        </p>
+      )}
+    </FigureNote>
   );
 }

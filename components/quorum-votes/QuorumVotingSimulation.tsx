@@ -4,19 +4,22 @@ import {
   evenlySplitDesign,
   formatQuorumRun,
   initialQuorumRun,
-  isSplitBrain,
   quorumHeadline,
-  quorumSubheading,
+  quorumToneOf,
   withAction,
 } from '#widgets/quorum-votes/index.ts';
 import type { QuorumDesign, QuorumRun, SiteLocation } from '#widgets/quorum-votes/index.ts';
 import { adoptStyles } from '../adopt-styles.ts';
+import { FigureFrame } from '../widget-controls/FigureFrame.tsx';
+import { StatusBand } from '../widget-controls/StatusBand.tsx';
+import { FaultMenu, ToolPanel } from '../widget-controls/ToolPanel.tsx';
 import { WidgetControls } from '../widget-controls/WidgetControls.tsx';
-import { QuorumControls, QuorumToolbar, FailureToleranceChart } from './QuorumControls.tsx';
+import { FailureToleranceChart } from './FailureToleranceChart.tsx';
 import { QuorumExplanation } from './QuorumExplanation.tsx';
-import { EditableQuorumDiagram } from './EditableQuorumDiagram.tsx';
+import { EditableQuorumDiagram, siteActionsOf } from './EditableQuorumDiagram.tsx';
 import type { NodeClickMode, QuorumController } from './quorum-controller.ts';
 import { QuorumDiagram } from './QuorumDiagram.tsx';
+import { QuorumSettings } from './QuorumSettings.tsx';
 import { useQuorumRun } from './use-quorum-run.ts';
 import styles from './deferred-styles.css?inline';
 
@@ -51,6 +54,7 @@ function useQuorumCommands(
     setClickMode,
     act: (action) => show(withAction(run, action)),
     changeDesign,
+    setNodeCount: (count) => changeDesign({ servers: evenlySplitDesign(count, null).servers }),
     moveVoter(voter, site) {
       focusSelector.current = `[data-part="${voter}"]`;
       changeDesign(withVoterMoved(run.design, voter, site));
@@ -77,56 +81,57 @@ export function QuorumVotingSimulation({
   scenarioUrls,
 }: QuorumVotingSimulationProps): VNode {
   const root = useRef<HTMLElement>(null);
-  const { run, quorumState, show, playback, linkError, ...flags } = useQuorumRun(id, initial);
+  const { run, quorumState, show, playback, linkError, guess } = useQuorumRun(id, initial);
   const controller = { quorumState, ...useQuorumCommands(run, show, root) };
   const { design } = run;
   useEffect(() => adoptStyles(styles), []);
-  const setNodeCount = (count: number): void =>
-    controller.changeDesign({ servers: evenlySplitDesign(count, null).servers });
   const reset = (): void => {
     show(initialQuorumRun(initial));
     controller.setClickMode('power');
   };
   return (
-    <section
-      class={isSimple ? 'votes simple-votes' : 'votes full-votes'}
-      data-widget={id}
-      aria-label={isSimple ? 'Quorum diagram' : 'Quorum simulation'}
-      ref={root}
+    <FigureFrame
+      id={id}
+      name={isSimple ? 'Quorum diagram' : 'Quorum simulation'}
+      class={isSimple ? 'simple-votes' : 'full-votes stays-inline'}
+      rootRef={root}
     >
-      {!isSimple && <QuorumToolbar controller={controller} />}
-      <div class="votes-head" data-split={isSplitBrain(quorumState)}>
-        <p class="heading">{quorumHeadline(quorumState)}</p>
-        <p>{quorumSubheading(quorumState)}</p>
-      </div>
+      <StatusBand tone={quorumToneOf(quorumState)} headline={quorumHeadline(quorumState)} />
       {isSimple ? (
-        <QuorumDiagram quorumState={quorumState} />
+        <div class="diagram-area">
+          <QuorumDiagram quorumState={quorumState} />
+        </div>
       ) : (
         <EditableQuorumDiagram controller={controller} />
       )}
       <span data-first-frame-end hidden />
-      {!isSimple && <QuorumControls controller={controller} />}
       <QuorumExplanation
-        {...flags}
-        quorumState={quorumState}
-        isSimple={isSimple}
+        {...{ quorumState, isSimple, guess, scenarioUrls }}
         allowsPrediction={!isSimple || design === initial}
-        onGuess={(guess) => show(withAction(run, { kind: 'link', isCut: true }), { guess })}
-        scenarioUrls={scenarioUrls}
+        onGuess={(answer) =>
+          show(withAction(run, { kind: 'link', isCut: true }), { guess: answer })
+        }
       />
+      {!isSimple && <QuorumSettings controller={controller} />}
       {linkError}
       <WidgetControls
         playback={playback}
         reset={reset}
         link={() => `#${id}=${formatQuorumRun(run)}`}
-      />
-      {!isSimple && (
-        <FailureToleranceChart
-          nodeCount={design.servers.length}
-          product={design.product}
-          onSelect={setNodeCount}
-        />
-      )}
-    </section>
+      >
+        {!isSimple && <FaultMenu actions={siteActionsOf(controller)} />}
+        {!isSimple && (
+          <ToolPanel id="tolerance" name="Failure tolerance">
+            {() => (
+              <FailureToleranceChart
+                nodeCount={design.servers.length}
+                product={design.product}
+                onSelect={controller.setNodeCount}
+              />
+            )}
+          </ToolPanel>
+        )}
+      </WidgetControls>
+    </FigureFrame>
   );
 }

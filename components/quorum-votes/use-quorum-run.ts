@@ -26,8 +26,6 @@ const STEP_MS = 1_500;
 interface RunFlags {
   /** The reader's answer to the prediction question. */
   readonly guess?: QuorumPrediction;
-  /** True if the run comes from the article text, which a screen reader is already reading. */
-  readonly isFollowingText?: boolean;
   readonly isPlaying?: boolean;
 }
 
@@ -36,7 +34,6 @@ interface QuorumPlayer {
   /** The state at the playback position. */
   readonly quorumState: QuorumState;
   readonly guess: QuorumPrediction | undefined;
-  readonly isFollowingText: boolean | undefined;
   readonly show: (run: QuorumRun, flags?: RunFlags) => void;
   readonly playback: PlaybackCommands;
   readonly linkError: VNode | null;
@@ -44,16 +41,14 @@ interface QuorumPlayer {
 
 /** Holds the run on display, and connects it to the playback buttons, the text and the URL. */
 export function useQuorumRun(id: string, design: QuorumDesign): QuorumPlayer {
-  const [{ run, guess, isFollowingText, isPlaying = false }, setShown] = useState<
+  const [{ run, guess, isPlaying = false }, setShown] = useState<
     RunFlags & { readonly run: QuorumRun }
   >(() => ({ run: initialQuorumRun(design) }));
   const show = (next: QuorumRun, flags: RunFlags = {}): void => setShown({ run: next, ...flags });
-  const showActionSequence = (text: string | null, flags?: RunFlags): void =>
-    show(text ? runEndingInState(runQuorumActionSequence(text)) : initialQuorumRun(design), flags);
   useFigure(id, {
     run: run.step === 0 ? null : run,
-    act: showActionSequence,
-    show: (text) => showActionSequence(text, { isFollowingText: true }),
+    show: (text) =>
+      show(text ? runEndingInState(runQuorumActionSequence(text)) : initialQuorumRun(design)),
   });
   const linkError = useShareLink(id, parseQuorumRun, show);
 
@@ -73,5 +68,5 @@ export function useQuorumRun(id: string, design: QuorumDesign): QuorumPlayer {
     next: isOver ? null : () => show({ ...run, step: run.step + 1 }),
   };
   const quorumState = useMemo(() => stateOfRun(run), [run]);
-  return { run, quorumState, guess, isFollowingText, show, playback, linkError };
+  return { run, quorumState, guess, show, playback, linkError };
 }

@@ -1,22 +1,110 @@
 import type { VNode } from 'preact';
-import { useRef, useState } from 'preact/hooks';
 import {
   describeServingNodes,
   formatSplitBrainShareLink,
-  isLinkedAtTime,
   nodeStatesAtTime,
-  SERVING_NODE_LABELS,
   nodesServingClients,
+  secondsServedBy,
+  SERVING_NODE_LABELS,
+  SETTING_LABELS,
   SPLIT_BRAIN_PRODUCTS,
+  splitBrainPictureAt,
 } from '#widgets/split-brain/index.ts';
-import type { NodesServingClients, SplitBrainProductId } from '#widgets/split-brain/index.ts';
-import { ExplanationList } from '../quorum-votes/ExplanationList.tsx';
-import { PredictionQuestion, PredictionFeedback } from '../quorum-votes/PredictionQuestion.tsx';
+import type { SplitBrainFault, SplitBrainProductId } from '#widgets/split-brain/index.ts';
+import { ExplanationList } from '../widget-controls/ExplanationList.tsx';
+import { FigureFrame, FigureNote, SettingsRow } from '../widget-controls/FigureFrame.tsx';
+import { PredictionFeedback, PredictionQuestion } from '../widget-controls/PredictionQuestion.tsx';
+import { SegmentedControl } from '../widget-controls/SegmentedControl.tsx';
+import { StatusBand } from '../widget-controls/StatusBand.tsx';
+import type { Cost } from '../widget-controls/StatusBand.tsx';
+import { FaultMenu, ToolPanel } from '../widget-controls/ToolPanel.tsx';
+import type { MenuAction } from '../widget-controls/ToolPanel.tsx';
 import { WidgetControls } from '../widget-controls/WidgetControls.tsx';
-import { EventList, EventListToggleButton } from './EventList.tsx';
-import { NodeTimelines } from './NodeTimelines.tsx';
-import { SplitBrainControls } from './SplitBrainControls.tsx';
+import { SplitBrainDiagram } from './SplitBrainDiagram.tsx';
+import { SplitBrainLanes } from './SplitBrainLanes.tsx';
 import { useSplitBrainRun } from './use-split-brain-run.ts';
+import type { SplitBrainPlayer } from './use-split-brain-run.ts';
+
+/** Returns the length of the split-brain if there has been one, and otherwise the downtime. */
+function costOf({ events, elapsed }: SplitBrainPlayer): Cost {
+  const bothActive = secondsServedBy('both', events, elapsed);
+  const seconds = bothActive || secondsServedBy('neither', events, elapsed);
+  return {
+    name: 'outage',
+    label: bothActive > 0 ? 'Both active for' : 'Downtime',
+    value: seconds > 0 ? `${seconds.toFixed(1)} s` : 'None',
+    tone: seconds > 0 ? 'failed' : undefined,
+  };
+}
+
+/** Shows the question, and then the latest events and the verdict on the reader's answer. */
+function Narration({ run, events, elapsed, guess, startRun }: SplitBrainPlayer): VNode {
+  const { question, questionTime } = SPLIT_BRAIN_PRODUCTS[run.product];
+  if (!run.fault)
+    return (
+      <PredictionQuestion
+        question={question(run)}
+        answers={SERVING_NODE_LABELS}
+        onAnswer={(answer) => startRun({ fault: 'cut' }, answer)}
+      />
+    );
+  const latest = events.findLast(({ at }) => at <= elapsed);
+  const simultaneous = events.filter(({ at }) => at === latest?.at);
+  const servingAt = (seconds: number) => nodesServingClients(nodeStatesAtTime(events, seconds));
+  return (
+    <>
+      <p class="headline">{simultaneous.map(({ text }) => text).join('. ')}</p>
+      <p>
+        {latest?.why}{' '}
+        <span class="visually-hidden">{describeServingNodes(servingAt(elapsed))}.</span>
+      </p>
+      {guess && elapsed >= questionTime && (
+        <p>
+          After {questionTime} s:{' '}
+          <PredictionFeedback
+            result={SERVING_NODE_LABELS[servingAt(questionTime)]}
+            guessed={SERVING_NODE_LABELS[guess]}
+          />
+        </p>
+      )}
+    </>
+  );
+}
+
+function actionsOf({ run, events, elapsed, startRun }: SplitBrainPlayer): readonly MenuAction[] {
+  const { faults, repairLabel, canRepair } = SPLIT_BRAIN_PRODUCTS[run.product];
+  const actions = Object.entries(faults).map(([fault, label]) => ({
+    label,
+    run: () => startRun({ fault: fault as SplitBrainFault }),
+  }));
+  const isSettled = events.every(({ at }) => at <= elapsed);
+  return run.fault && !run.isRepaired && isSettled && canRepair(run)
+    ? [{ label: repairLabel, run: () => startRun({ isRepaired: true }) }, ...actions]
+    : actions;
+}
+
+function Toolbar(player: SplitBrainPlayer): VNode {
+  const { run, events, elapsed, playback, reset } = player;
+  const past = run.fault ? events.filter(({ at }) => at <= elapsed) : [];
+  return (
+    <WidgetControls
+      playback={playback}
+      reset={reset}
+      link={() => `#${run.product}=${formatSplitBrainShareLink({ run, elapsed })}`}
+    >
+      <FaultMenu actions={actionsOf(player)} />
+      <ToolPanel id="events" name="Events" label={run.fault ? `Events (${past.length})` : 'Events'}>
+        {() =>
+          run.fault ? (
+            <ExplanationList reasons={past} />
+          ) : (
+            <p>No events yet. Select Play or cause a fault.</p>
+          )
+        }
+      </ToolPanel>
+    </WidgetControls>
+  );
+}
 
 /** Simulates two nodes that lose contact, and how a product tries to prevent split-brain. */
 export function SplitBrainSimulation({
@@ -24,66 +112,38 @@ export function SplitBrainSimulation({
 }: {
   readonly product: SplitBrainProductId;
 }): VNode {
-  const { name, question, questionTime } = SPLIT_BRAIN_PRODUCTS[product];
-  const result = useRef<HTMLParagraphElement>(null);
-  const [isLogOpen, setLogOpen] = useState(false);
-  const { run, events, elapsed, end, guess, startRun, ...player } = useSplitBrainRun(product);
-  const onAnswer = (prediction: NodesServingClients): void => {
-    // The clicked answer button is removed, so the focus moves to the result.
-    result.current?.focus({ preventScroll: true });
-    startRun({ fault: 'cut' }, prediction);
-  };
-  const servingAt = (at: number): NodesServingClients =>
-    nodesServingClients(nodeStatesAtTime(events, at));
-  const pastEvents = run.fault ? events.filter(({ at }) => at <= elapsed) : [];
-  const ariaLive = player.isFromArticleText ? 'off' : 'polite';
+  const { name, choices } = SPLIT_BRAIN_PRODUCTS[product];
+  const player = useSplitBrainRun(product);
+  const { run, events, elapsed, end, seek, startRun } = player;
+  const picture = splitBrainPictureAt(run, elapsed);
+  const { serving } = picture;
   return (
-    <section
-      class="votes split-brain"
-      data-widget={product}
-      aria-label={`Split-brain simulation: ${name}`}
-    >
-      <div class="votes-head" data-split={servingAt(elapsed) === 'both'}>
-        <p class="heading" role="status" aria-live={ariaLive} tabIndex={-1} ref={result}>
-          {describeServingNodes(servingAt(elapsed))}
-        </p>
-        <p aria-live={ariaLive}>
-          {guess && elapsed >= questionTime ? `After ${questionTime} s: ` : name}
-          {guess && elapsed >= questionTime && (
-            <PredictionFeedback
-              result={SERVING_NODE_LABELS[servingAt(questionTime)]}
-              guessed={SERVING_NODE_LABELS[guess]}
-            />
-          )}
-        </p>
-      </div>
-      <NodeTimelines
-        events={events}
-        isLinked={isLinkedAtTime(run, elapsed)}
-        elapsed={elapsed}
-        end={end}
+    <FigureFrame id={product} name={`Split-brain simulation: ${name}`} class="split-brain">
+      <StatusBand
+        tone={serving === 'both' || serving === 'neither' ? 'failed' : 'online'}
+        headline={describeServingNodes(serving)}
+        costs={run.fault ? [costOf(player)] : []}
       />
-      <div class="votes-explanation">
-        {run.fault ? (
-          <ExplanationList reasons={pastEvents.filter(({ at }) => at === pastEvents.at(-1)?.at)} />
-        ) : (
-          <PredictionQuestion
-            question={question(run)}
-            answers={SERVING_NODE_LABELS}
-            onAnswer={onAnswer}
-          />
-        )}
+      <div class="diagram-area">
+        <SplitBrainDiagram picture={picture} />
+        <SplitBrainLanes {...{ events, elapsed, end, seek }} />
       </div>
-      <SplitBrainControls run={run} isOver={elapsed >= end} startRun={startRun} />
+      <FigureNote isAnnounced>
+        <Narration {...player} />
+      </FigureNote>
+      <SettingsRow>
+        {choices.map(([setting, ...values], index) => (
+          <SegmentedControl
+            key={setting}
+            name={setting}
+            choices={values.map((value, id) => ({ id, label: SETTING_LABELS[value] ?? value }))}
+            selected={run.choices[index]}
+            onSelect={(id) => startRun({ choices: run.choices.with(index, id) })}
+          />
+        ))}
+      </SettingsRow>
       {player.linkError}
-      <WidgetControls
-        playback={player.playback}
-        reset={player.reset}
-        link={() => `#${product}=${formatSplitBrainShareLink({ run, elapsed })}`}
-      >
-        <EventListToggleButton count={pastEvents.length} isOpen={isLogOpen} setOpen={setLogOpen} />
-      </WidgetControls>
-      {isLogOpen && <EventList events={pastEvents} />}
-    </section>
+      <Toolbar {...player} />
+    </FigureFrame>
   );
 }

@@ -27,16 +27,15 @@ interface DisplayedRun extends SplitBrainPlaybackState {
   readonly isPlaying?: boolean;
   /** The reader's answer to the prediction question. */
   readonly guess?: NodesServingClients | undefined;
-  /** True if scrolling the article selected the run. Screen reader announcements are then off. */
-  readonly isFromArticleText?: boolean;
 }
 
-interface SplitBrainPlayer extends SplitBrainPlaybackState {
+export interface SplitBrainPlayer extends SplitBrainPlaybackState {
   readonly events: readonly SplitBrainEvent[];
   /** The length of the run in seconds. */
   readonly end: number;
   readonly guess: NodesServingClients | undefined;
-  readonly isFromArticleText: boolean | undefined;
+  /** Pauses at a number of seconds since the fault. */
+  readonly seek: (seconds: number) => void;
   /** Changes the run and plays it. A repair continues from the playback position. */
   readonly startRun: (change: Partial<SplitBrainRun>, guess?: NodesServingClients) => void;
   readonly playback: PlaybackCommands;
@@ -48,7 +47,7 @@ interface SplitBrainPlayer extends SplitBrainPlaybackState {
 function timelineOf(run: SplitBrainRun) {
   const events = simulateSplitBrain(run);
   const { questionTime } = SPLIT_BRAIN_PRODUCTS[run.product];
-  const end = Math.max(questionTime, (events.at(-1)?.at ?? 0) * 1.15);
+  const end = Math.max(questionTime, Math.ceil((events.at(-1)?.at ?? 0) * 1.3));
   // The last step goes to the end, so that the timeline shows the result of the last event.
   const stops = [...new Set(events.map(({ at }) => at))].with(-1, end);
   return { events, end, stops };
@@ -58,10 +57,10 @@ function timelineOf(run: SplitBrainRun) {
 export function useSplitBrainRun(product: SplitBrainProductId): SplitBrainPlayer {
   const initialState = (): DisplayedRun => ({ run: parseSplitBrainRun(product), elapsed: 0 });
   const [displayed, setDisplayed] = useState(initialState);
-  const { run, guess, isFromArticleText } = displayed;
+  const { run, guess } = displayed;
   const { events, end, stops } = timelineOf(run);
-  const elapsed = run.fault ? Math.min(displayed.elapsed, end) : Infinity;
-  const isPlaying = displayed.isPlaying === true && elapsed < end;
+  const elapsed = run.fault ? Math.min(displayed.elapsed, end) : 0;
+  const isPlaying = displayed.isPlaying === true && run.fault !== null && elapsed < end;
   usePlaybackClock(isPlaying, FRAME_MS, (elapsedMs) =>
     setDisplayed((current) =>
       current.isPlaying
@@ -80,11 +79,7 @@ export function useSplitBrainRun(product: SplitBrainProductId): SplitBrainPlayer
     run: run.fault ? run : null,
     act: (text) => startRun(parseSplitBrainRun(product, text)),
     show: (text) =>
-      setDisplayed({
-        run: parseSplitBrainRun(product, text ?? ''),
-        elapsed: Infinity,
-        isFromArticleText: true,
-      }),
+      setDisplayed({ run: parseSplitBrainRun(product, text ?? ''), elapsed: Infinity }),
   });
   const linkError = useShareLink(
     product,
@@ -104,12 +99,13 @@ export function useSplitBrainRun(product: SplitBrainProductId): SplitBrainPlayer
   const next = run.fault ? stops.find((at) => at > elapsed) : 0;
   const playback: PlaybackCommands = {
     isPlaying,
+    isOver: elapsed >= end,
     play: () =>
       prefersReducedMotion() ? seek(next ?? 0) : seek(elapsed < end ? elapsed : 0, true),
     pause: () => seek(elapsed),
     previous: previous === undefined ? null : () => seek(previous),
     next: next === undefined ? null : () => seek(next),
   };
-  const commands = { startRun, playback, reset: () => setDisplayed(initialState) };
-  return { run, events, elapsed, end, guess, isFromArticleText, linkError, ...commands };
+  const commands = { startRun, seek, playback, reset: () => setDisplayed(initialState) };
+  return { run, events, elapsed, end, guess, linkError, ...commands };
 }

@@ -28,7 +28,7 @@ function place(popover: HTMLElement, anchor: Element | null, prefersSide = false
   const viewport = { width: document.documentElement.clientWidth, height: window.innerHeight };
   const fullScreenRows = popover
     .closest('[data-full-screen]')
-    ?.querySelector(':scope > .narration');
+    ?.querySelector(':scope > .narration, .figure-note');
   if (fullScreenRows) {
     const sheet = placeAsSheet(fullScreenRows.getBoundingClientRect(), viewport);
     for (const [name, value] of Object.entries(sheet))

@@ -7,6 +7,8 @@ import { ToolRow } from './ToolRow.tsx';
 
 interface WidgetControlsProps {
   readonly playback?: PlaybackCommands;
+  /** The scrubber, unless the picture has one. */
+  readonly timeline?: ComponentChildren;
   /** The widget's own tools, which come before Reset. */
   readonly children?: ComponentChildren;
   readonly reset: () => void;
@@ -16,9 +18,10 @@ interface WidgetControlsProps {
   readonly shareOptions?: ComponentChildren;
 }
 
-/** The player's playback buttons and tools, in one row because a widget has no timeline. */
+/** The player's playback buttons and tools, in one row. */
 export function WidgetControls({
   playback,
+  timeline,
   children,
   reset,
   link,
@@ -28,7 +31,11 @@ export function WidgetControls({
   useEffect(() => setReady(true), []);
   return (
     <div class="controls widget-controls">
-      {playback && <PlaybackRow ready={ready} playback={playback} />}
+      {playback && (
+        <PlaybackRow ready={ready} playback={playback}>
+          {timeline}
+        </PlaybackRow>
+      )}
       <ToolRow
         ready={ready}
         reset={reset}

@@ -169,8 +169,6 @@ interface ClusterDowntimePlotProps {
   readonly onSelect: (dot: PlotDot) => void;
   /** The downtime that a full-width bar represents in the chart of causes. */
   readonly maxMs: Milliseconds;
-  /** Moves to the details of the selected year. */
-  readonly showYear: () => void;
 }
 
 /** Shows one cluster's availability, its dot plot and its downtime by cause. */
@@ -181,9 +179,7 @@ export function ClusterDowntimePlot({
   selectedDot,
   onSelect,
   maxMs,
-  showYear,
 }: ClusterDowntimePlotProps): VNode {
-  const otherCauses = row.causes.at(-1)?.combines;
   return (
     <div class="cluster-years">
       <div class="cluster-totals">
@@ -191,7 +187,7 @@ export function ClusterDowntimePlot({
         <p class="availability">{formatAvailabilityPercent(row.availability)}</p>
         <p>{formatPlotDowntime(row.averageMs)} of downtime per year, on average</p>
       </div>
-      <div class="plot">
+      <div class="dot-plot">
         <NinesLabels />
         <Dots
           title={title}
@@ -203,19 +199,10 @@ export function ClusterDowntimePlot({
         />
         <Axis {...row} />
         {previousRow && <p class="plot-key">The grey outline shows the previous simulation.</p>}
-        <p class="year-prompt">
-          {selectedDot ? (
-            <button type="button" onClick={showYear}>
-              Show the selected year’s failures
-            </button>
-          ) : (
-            'Select a dot to list that year’s failures.'
-          )}
-        </p>
       </div>
       <div class="causes">
         <p>
-          Average downtime per year, by cause
+          Largest causes of downtime, per year
           {row.causes.some(({ isShared }) => isShared) && (
             <span data-tone="pending"> (causes shown in amber affect all servers)</span>
           )}
@@ -234,7 +221,6 @@ export function ClusterDowntimePlot({
             </li>
           ))}
         </ul>
-        {otherCauses && <p class="plot-key">Other causes: {otherCauses}.</p>}
       </div>
     </div>
   );

@@ -1,11 +1,14 @@
-import type { Ref, VNode } from 'preact';
-import { useEffect, useRef, useState } from 'preact/hooks';
+import type { VNode } from 'preact';
+import { useEffect, useState } from 'preact/hooks';
 import type { CrashRateAndRepairTime } from '#availability';
 import type { Milliseconds } from '#model';
 import type { DisplayStatus } from '#presentation';
 import { DataTable } from '../reference/DataTable.tsx';
 import { StateIcon } from '../simulation/diagram/StateIcon.tsx';
 import { withNonBreakingUnits } from '../simulation/diagram/non-breaking-units.ts';
+import { FigureFrame, FigureNote, SettingsRow } from '../widget-controls/FigureFrame.tsx';
+import { Slider } from '../widget-controls/Slider.tsx';
+import { StatusBand } from '../widget-controls/StatusBand.tsx';
 import { useShareLink } from '../widget-controls/use-share-link.tsx';
 import { WidgetControls } from '../widget-controls/WidgetControls.tsx';
 import { ClusterDowntimePlot } from './ClusterDowntimePlot.tsx';
@@ -35,20 +38,15 @@ function SteppedSlider({ label, stops, value, onChange }: SteppedSliderProps): V
   // The slider moves ahead of `value` during a drag, and follows it after a reset.
   const [sliderIndex, setSliderIndex] = useState(index);
   useEffect(() => setSliderIndex(index), [index]);
-  const [sliderValue = value, valueLabel = ''] = stops[sliderIndex] ?? [];
   return (
-    <label>
-      {label} <b>{valueLabel}</b>
-      <input
-        type="range"
-        min="0"
-        max={stops.length - 1}
-        value={sliderIndex}
-        aria-valuetext={valueLabel}
-        onInput={({ currentTarget }) => setSliderIndex(Number(currentTarget.value))}
-        onChange={() => onChange(sliderValue)}
-      />
-    </label>
+    <Slider
+      name={label}
+      max={stops.length - 1}
+      value={sliderIndex}
+      text={stops[sliderIndex]?.[1] ?? ''}
+      onInput={setSliderIndex}
+      onRelease={(next) => next !== index && onChange(stops[next]?.[0] ?? value)}
+    />
   );
 }
 
@@ -60,7 +58,7 @@ interface SettingSlidersProps {
 function SettingSliders({ operatingConditions, onChange }: SettingSlidersProps): VNode {
   const { crashesAYear, comesAfterMs } = operatingConditions;
   return (
-    <>
+    <SettingsRow>
       <SteppedSlider
         label="Each server crashes"
         stops={CRASH_RATE_OPTIONS}
@@ -68,12 +66,12 @@ function SettingSliders({ operatingConditions, onChange }: SettingSlidersProps):
         onChange={(value) => onChange({ comesAfterMs, crashesAYear: value })}
       />
       <SteppedSlider
-        label="Average hardware repair time:"
+        label="Average hardware repair time"
         stops={REPAIR_TIME_OPTIONS}
         value={comesAfterMs}
         onChange={(value) => onChange({ crashesAYear, comesAfterMs: value })}
       />
-    </>
+    </SettingsRow>
   );
 }
 
@@ -111,7 +109,6 @@ function OutageMarker({ fault }: { readonly fault: FaultDetails }): VNode {
 }
 
 interface YearDetailsProps {
-  readonly headingRef: Ref<HTMLParagraphElement>;
   readonly title: string;
   readonly year: YearSummary;
   /** True while another year is loading. */
@@ -123,47 +120,43 @@ interface YearDetailsProps {
 }
 
 /** Shows the failures of one year and the downtime that each caused. */
-function YearDetails({
-  headingRef,
-  title,
-  year,
-  isLoading,
-  scenarioUrl,
-  onLeave,
-}: YearDetailsProps): VNode {
+function YearDetails({ title, year, isLoading, scenarioUrl, onLeave }: YearDetailsProps): VNode {
   const { number, summary, faults } = year;
   return (
     <div class="selected-year" aria-busy={isLoading}>
-      <p ref={headingRef} class="heading" role="status" tabIndex={-1}>
+      <p class="heading" role="status">
         Simulated year {(number + 1).toLocaleString('en-GB')}: {title}.
         <span> {withNonBreakingUnits(summary)}</span>
       </p>
-      <svg class="year-timeline" width="100%" height={HEIGHT} aria-hidden="true">
-        <line class="baseline" x2="100%" y1={BASELINE} y2={BASELINE} />
-        {MONTHS.map((month, index) => (
-          <text
-            key={month}
-            class="month"
-            x={`${Math.round((index + 0.5) * 833) / 100}%`}
-            y={HEIGHT - 4}
-          >
-            {month}
-          </text>
-        ))}
-        {faults.map((fault) => (
-          <OutageMarker key={`${fault.at} ${fault.link}`} fault={fault} />
-        ))}
-      </svg>
-      <ol>
-        {faults.map(({ at, day, cause, downtimeMs, outcome, link }) => (
-          <li key={`${at} ${link}`} data-tone={toneOf(downtimeMs)}>
-            <a href={`${scenarioUrl};${link.slice(1)}`} onClick={onLeave}>
-              <StateIcon tone={toneOf(downtimeMs)} /> {day}: {cause}
-              <b>{outcome}</b>
-            </a>
-          </li>
-        ))}
-      </ol>
+      <details>
+        <summary>Show this year’s failures</summary>
+        <svg class="year-timeline" width="100%" height={HEIGHT} aria-hidden="true">
+          <line class="baseline" x2="100%" y1={BASELINE} y2={BASELINE} />
+          {MONTHS.map((month, index) => (
+            <text
+              key={month}
+              class="month"
+              x={`${Math.round((index + 0.5) * 833) / 100}%`}
+              y={HEIGHT - 4}
+            >
+              {month}
+            </text>
+          ))}
+          {faults.map((fault) => (
+            <OutageMarker key={`${fault.at} ${fault.link}`} fault={fault} />
+          ))}
+        </svg>
+        <ol>
+          {faults.map(({ at, day, cause, downtimeMs, outcome, link }) => (
+            <li key={`${at} ${link}`} data-tone={toneOf(downtimeMs)}>
+              <a href={`${scenarioUrl};${link.slice(1)}`} onClick={onLeave}>
+                <StateIcon tone={toneOf(downtimeMs)} /> {day}: {cause}
+                <b>{outcome}</b>
+              </a>
+            </li>
+          ))}
+        </ol>
+      </details>
     </div>
   );
 }
@@ -212,6 +205,12 @@ function resultsAnnouncement(titles: readonly string[], rows: readonly ClusterPl
   return `Finished simulating 1,000 years. ${summaries.join('. ')}.`;
 }
 
+/** Contrasts the median and the average of the last cluster, which the others lead up to. */
+function findingOf(title: string | undefined, row: ClusterPlotData | undefined): string {
+  const [median, average] = [row?.medianMs ?? 0, row?.averageMs ?? 0].map(formatPlotDowntime);
+  return `${title}: down for ${median} in a typical year, and ${average} on average`;
+}
+
 function SimulationError(): VNode {
   return (
     <p class="link-error" role="alert">
@@ -239,23 +238,17 @@ export function YearlyDowntimeSimulation({
   // The saved state is newer than a share link in the URL, so it is restored second.
   const save = useSavedPlot(plotLink, openLink);
   const { conditions, rows, previousRows, yearCount, selectedDot, opened, hasFailed } = plot;
-  const yearHeading = useRef<HTMLParagraphElement>(null);
-  const showYear = (): void => {
-    yearHeading.current?.focus({ preventScroll: true });
-    yearHeading.current?.scrollIntoView();
-  };
   const isSimulating = yearCount < YEARS_PER_PLOT;
   const maxMs = Math.max(
     ...rows.flatMap(({ causes }) => causes.map(({ downtimeMs }) => downtimeMs)),
   );
   return (
-    <section class="years" data-widget={ID} aria-label="Downtime in 1,000 simulated years">
-      <div class="years-controls">
-        <button type="button" onClick={() => simulate(conditions.operatingConditions)}>
-          {isSimulating ? 'Simulating 1,000 years…' : 'Simulate another 1,000 years'}
-        </button>
-        <SettingSliders operatingConditions={conditions.operatingConditions} onChange={simulate} />
-      </div>
+    <FigureFrame id={ID} name="Downtime in 1,000 simulated years" class="years">
+      <StatusBand
+        tone="offline"
+        headline={findingOf(titles.at(-1), rows.at(-1))}
+        detail="Each dot is one year. Years with more downtime are further to the right."
+      />
       {hasFailed && <SimulationError />}
       {rows.map((row, index) => (
         <ClusterDowntimePlot
@@ -266,26 +259,37 @@ export function YearlyDowntimeSimulation({
           selectedDot={selectedDot?.cluster === index ? selectedDot : null}
           onSelect={(dot) => selectYear({ ...dot, cluster: index })}
           maxMs={maxMs}
-          showYear={showYear}
         />
       ))}
-      <YearDetails
-        headingRef={yearHeading}
-        title={titles[opened.dot.cluster] ?? ''}
-        year={opened}
-        isLoading={selectedDot !== null && !isSamePlotPosition(selectedDot, opened.dot)}
-        scenarioUrl={scenarioUrls[opened.dot.cluster] ?? ''}
-        onLeave={save}
-      />
-      <ResultsTable titles={titles} rows={rows} />
+      <FigureNote>
+        <YearDetails
+          title={titles[opened.dot.cluster] ?? ''}
+          year={opened}
+          isLoading={selectedDot !== null && !isSamePlotPosition(selectedDot, opened.dot)}
+          scenarioUrl={scenarioUrls[opened.dot.cluster] ?? ''}
+          onLeave={save}
+        />
+      </FigureNote>
+      <FigureNote>
+        <ResultsTable titles={titles} rows={rows} />
+      </FigureNote>
+      <SettingSliders operatingConditions={conditions.operatingConditions} onChange={simulate} />
       {linkError}
-      <WidgetControls reset={reset} link={() => `#${ID}=${plotLink}`} />
+      <WidgetControls reset={reset} link={() => `#${ID}=${plotLink}`}>
+        <button
+          type="button"
+          class="tool outlined"
+          onClick={() => simulate(conditions.operatingConditions)}
+        >
+          {isSimulating ? 'Simulating 1,000 years…' : 'Simulate another 1,000 years'}
+        </button>
+      </WidgetControls>
       <p class="visually-hidden" role="status">
         {!isSimulating &&
           !hasFailed &&
           previousRows.length > 0 &&
           resultsAnnouncement(titles, rows)}
       </p>
-    </section>
+    </FigureFrame>
   );
 }

@@ -20,15 +20,13 @@ export interface ClusterPlotData {
   readonly interval: readonly number[];
   readonly averageMs: Milliseconds;
   readonly medianMs: Milliseconds;
-  /** The largest causes of downtime in descending order, followed by the total of any others. */
+  /** The largest causes of downtime in descending order. */
   readonly causes: readonly {
     readonly name: string;
     /** The average downtime per year. */
     readonly downtimeMs: Milliseconds;
     /** True if the cause is a single point of failure that all servers depend on. */
     readonly isShared: boolean;
-    /** The names of the causes that this row adds up, if it is the total of the others. */
-    readonly combines?: string;
   }[];
 }
 
@@ -63,7 +61,7 @@ export function isSharedFault({ nodes, networks, arrays }: Scenario, kind: Fault
   return kind === 'power';
 }
 
-const MAX_CAUSES = 5;
+const MAX_CAUSES = 3;
 
 const roundTo = (value: number, digits: number): number => Number(value.toFixed(digits));
 
@@ -71,21 +69,11 @@ function causesOf(
   scenario: Scenario,
   minutesByKind: readonly [FaultKind, number][],
 ): ClusterPlotData['causes'] {
-  const causes = minutesByKind.map(([kind, minutes]) => ({
+  return minutesByKind.slice(0, MAX_CAUSES).map(([kind, minutes]) => ({
     name: FAILURE_RATES[kind].name,
     downtimeMs: Math.round(minutes * 60) * 1_000,
     isShared: isSharedFault(scenario, kind),
   }));
-  // Do not replace a single remaining cause with an "Other causes" row, which would save no space.
-  if (causes.length <= MAX_CAUSES + 1) return causes;
-  const others = causes.slice(MAX_CAUSES);
-  const total = {
-    name: 'Other causes',
-    combines: others.map(({ name }) => name).join(', '),
-    downtimeMs: others.reduce((sum, { downtimeMs }) => sum + downtimeMs, 0),
-    isShared: others.every((cause) => cause.isShared),
-  };
-  return [...causes.slice(0, MAX_CAUSES), total];
 }
 
 function plotDataOf(

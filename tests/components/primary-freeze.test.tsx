@@ -18,31 +18,11 @@ test('the outcome bands are hidden while a shared run changes a timeout', async 
     />,
   );
   await waitFor(() => expect(container.textContent).toContain('AG1 restarts on SQL1'));
-  expect(container.querySelector('.outcome-row, .timeout-markers')).toBeNull();
+  expect(container.querySelector('.outcome-row')).toBeNull();
   expect(container.textContent).toContain('You changed a setting for this run');
 
   fireEvent.input(getByLabelText('Freeze duration', { selector: 'input' }), {
     target: { value: 30 },
   });
   expect(container.querySelector('.outcome-row [data-here="true"]')?.textContent).toContain('SQL2');
-});
-
-test('an outage that is longer than the axis is labelled with its full length', async () => {
-  const scenario = loadScenario('ag-two-replicas');
-  history.replaceState(
-    null,
-    '',
-    '#freeze=ag-two-replicas@1;at=300000;do=60202:hang+SQL1,120202:wake+SQL1',
-  );
-  onTestFinished(cleanup);
-  const { container } = render(
-    <FreezeIsland
-      id="freeze"
-      scenario={packScenario(scenario)}
-      thresholds={JSON.stringify(findFreezeThresholds(planOf(scenario)))}
-    />,
-  );
-  await waitFor(() =>
-    expect(container.querySelector('.writes')?.textContent).toMatch(/no writes: 8\d/),
-  );
 });

@@ -2,6 +2,8 @@ import { render } from '@testing-library/preact';
 import { expect, test } from 'vitest';
 import { QuorumDiagram } from '#components/quorum-votes/QuorumDiagram.tsx';
 import {
+  activeNodesOf,
+  applyQuorumAction,
   evenlySplitDesign,
   initialQuorumState,
   runQuorumActionSequence,
@@ -42,4 +44,24 @@ test.each([
   const { container } = render(<QuorumDiagram quorumState={runQuorumActionSequence(sequence)} />);
   const total = Number(container.querySelector('.vote-tally')?.getAttribute('data-votes'));
   expect(container.querySelectorAll('.vote-badge[data-state="counted"]')).toHaveLength(total);
+});
+
+test.each([
+  ['nothing', ['NODE1'], '0'],
+  ['cut-the-link', ['NODE3'], '1'],
+  ['lose-the-first-site', ['NODE3'], '1'],
+  ['cut-and-force-the-first-site', ['NODE1', 'NODE3'], '0 1'],
+])('users reach each active node without a dead site or a cut link: %s', (does, nodes, entries) => {
+  const quorumState = runQuorumActionSequence(`4 second windows-today ${does}`);
+  const { container } = render(<QuorumDiagram quorumState={quorumState} />);
+  const active = [...container.querySelectorAll<HTMLElement>('[data-owns="true"]')];
+  expect(active.map(({ dataset }) => dataset['server'])).toEqual(nodes);
+  expect(container.querySelector('[data-entries]')?.getAttribute('data-entries')).toBe(entries);
+});
+
+test('the service does not fail back to a node that is powered on again', () => {
+  const quorumState = [false, true]
+    .map((isOn) => ({ kind: 'power', server: 'NODE1', isOn }) as const)
+    .reduce(applyQuorumAction, initialQuorumState(evenlySplitDesign(4, 'second')));
+  expect(activeNodesOf(quorumState)).toEqual(['NODE2']);
 });

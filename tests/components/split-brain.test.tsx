@@ -4,7 +4,9 @@ import { SplitBrainSimulation } from '#components/split-brain/SplitBrainSimulati
 
 // With reduced motion, a run goes straight to its end.
 beforeEach(() => {
-  vi.spyOn(window, 'matchMedia').mockReturnValue({ matches: true } as MediaQueryList);
+  vi.spyOn(window, 'matchMedia').mockReturnValue(
+    Object.assign(new EventTarget(), { matches: true }) as MediaQueryList,
+  );
 });
 afterEach(() => {
   cleanup();
@@ -21,15 +23,35 @@ test('the Pacemaker question says that the nodes can fence each other only if th
   expect(screen.queryByText(/Which node is serving clients/)).not.toBeNull();
 });
 
-test('the repair button stays focusable, and does nothing while it is unavailable', () => {
+function chooseAction(label: string): void {
+  fireEvent.click(button('Break something'));
+  fireEvent.click(button(label));
+}
+
+const textsOf = (selector: string): readonly (string | null)[] =>
+  [...document.querySelectorAll(selector)].map(({ textContent }) => textContent);
+
+test('keepalived draws the address on both nodes until the link is repaired (RFC 5798)', () => {
   render(<SplitBrainSimulation product="keepalived" />);
-  const repair = button('Reconnect the nodes');
-  fireEvent.click(button('Freeze NODE1 for 6 s'));
-  fireEvent.click(repair);
-  expect(screen.queryByText(/NODE2 receives an advertisement/)).toBeNull();
-  fireEvent.click(button('Disconnect the nodes'));
-  fireEvent.click(repair);
-  expect(screen.queryByText(/NODE2 receives an advertisement/)).not.toBeNull();
-  expect(repair.getAttribute('aria-disabled')).toBe('true');
-  expect(repair.hasAttribute('disabled')).toBe(false);
+  chooseAction('Disconnect the nodes');
+  expect(textsOf('[data-serving="both"] .name-tag')).toEqual(['10.0.0.50', '10.0.0.50']);
+  expect(textsOf('[data-owns="true"]')).toHaveLength(2);
+  expect(textsOf('.cost b')).toEqual(['6.4 s']);
+  chooseAction('Reconnect the nodes');
+  expect(textsOf('[data-place="0"] .name-tag')).toEqual(textsOf('.name-tag'));
+});
+
+test('a repair is offered only for a fault that needs one', () => {
+  render(<SplitBrainSimulation product="keepalived" />);
+  chooseAction('Freeze NODE1 for 6 s');
+  fireEvent.click(button('Break something'));
+  expect(textsOf('.menu-item')).toEqual(['Disconnect the nodes', 'Freeze NODE1 for 6 s']);
+});
+
+test('Pacemaker draws an arrow to the fence device of each node that is fenced', () => {
+  render(<SplitBrainSimulation product="pacemaker" />);
+  chooseAction('Disconnect the nodes');
+  expect(textsOf('.fence-arrow')).toEqual(['NODE1 fences NODE2', 'NODE2 fences NODE1']);
+  fireEvent.click(button('15 s'));
+  expect(textsOf('.fence-arrow')).toEqual(['NODE1 fences NODE2']);
 });

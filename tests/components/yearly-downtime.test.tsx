@@ -182,7 +182,7 @@ test('going back from a failure link restores the settings and year, not the URL
   await waitForResponse();
   const heading = selectedYearHeading();
   document.addEventListener('click', (event) => event.preventDefault(), { once: true });
-  fireEvent.click(screen.getAllByRole('link')[0] as HTMLElement);
+  fireEvent.click(document.querySelector('.selected-year a') as HTMLElement);
   cleanup();
   renderWidget();
   await waitForResponse();
@@ -210,13 +210,11 @@ test('the labels of a year’s outages stay inside a narrow timeline and do not 
   }
 });
 
-test('the listed causes add up to the average downtime', () => {
-  const [{ causes, averageMs }] = simulatedYears.rows as [ClusterPlotData];
-  const totalMs = causes.reduce((sum, { downtimeMs }) => sum + downtimeMs, 0);
-  expect(causes.at(-1)?.name).toBe('Other causes');
-  expect(causes.at(-1)?.combines).toContain(', ');
-  // Each cause is rounded to a whole second.
-  expect(Math.abs(totalMs - averageMs)).toBeLessThan(5_000);
+test('the three largest causes are listed in descending order', () => {
+  const [{ causes }] = simulatedYears.rows as [ClusterPlotData];
+  const downtimes = causes.map(({ downtimeMs }) => downtimeMs);
+  expect(downtimes).toHaveLength(3);
+  expect(downtimes).toEqual(downtimes.toSorted((one, other) => other - one));
 });
 
 test.each(['array', 'disk', 'controller'] as const)(

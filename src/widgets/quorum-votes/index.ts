@@ -24,6 +24,7 @@ export { describeVoters, explainQuorumPerSite, explainVoteTotals } from './expla
 export type { NumberWithExplanation } from './explanations.ts';
 export {
   quorumHeadline,
+  quorumToneOf,
   SITE_NAMES,
   siteToneOf,
   siteStatusOf,
@@ -49,4 +50,5 @@ export {
   withAction,
 } from './quorum-run.ts';
 export type { QuorumRun } from './quorum-run.ts';
+export { activeNodesOf } from './active-nodes.ts';
 export { talliesOf, voteOf } from './tallies.ts';

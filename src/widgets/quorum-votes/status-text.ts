@@ -58,6 +58,13 @@ export function sitesWithRunningNodes({
 const reconfigurationOf = ({ design }: QuorumState): QuorumProduct['reconfiguration'] =>
   (QUORUM_PRODUCTS[design.product] as QuorumProduct).reconfiguration;
 
+/** Returns the status colour of the whole cluster. */
+export function quorumToneOf(quorumState: QuorumState): Exclude<PartitionTone, 'offline'> {
+  if (isSplitBrain(quorumState)) return 'failed';
+  const tones = evaluatedPartitionsOf(quorumState).map(partitionToneOf);
+  return (['online', 'pending'] as const).find((tone) => tones.includes(tone)) ?? 'failed';
+}
+
 export function quorumHeadline(quorumState: QuorumState): string {
   const partitions = evaluatedPartitionsOf(quorumState);
   if (isSplitBrain(quorumState)) return 'Split-brain: both partitions are active';

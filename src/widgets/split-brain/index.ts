@@ -10,11 +10,9 @@ export type { SplitBrainEvent, NodesServingClients, SplitBrainRun } from './simu
 export { SPLIT_BRAIN_PRODUCTS } from './products.ts';
 export type { SplitBrainProductId } from './products.ts';
 export type { SplitBrainFault } from './types.ts';
-export {
-  SERVING_NODE_LABELS,
-  describeServingNodes,
-  SETTING_LABELS,
-  NODE_STATE_DISPLAY,
-} from './labels.ts';
+export { SERVING_NODE_LABELS, describeServingNodes, SETTING_LABELS } from './labels.ts';
+export { secondsServedBy, splitBrainLanesOf } from './lanes.ts';
+export { describeSplitBrainPicture, splitBrainPictureAt } from './picture.ts';
+export type { SplitBrainPicture } from './picture.ts';
 export { formatSplitBrainShareLink, parseSplitBrainShareLink } from './share-link.ts';
 export type { SplitBrainPlaybackState } from './share-link.ts';

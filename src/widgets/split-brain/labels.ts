@@ -32,15 +32,19 @@ export const SETTING_LABELS: Readonly<Partial<Record<string, string>>> = {
   stop: 'Rejected',
 };
 
-/** The colour and label of each node state. */
-export const NODE_STATE_DISPLAY: Readonly<
-  Record<SplitBrainNodeState, readonly [DisplayStatus, string]>
-> = {
-  active: ['online', 'active'],
-  passive: ['offline', 'passive'],
-  stopped: ['pending', 'read-only'],
-  frozen: ['pending', 'frozen'],
-  'no-traffic': ['failed', 'no traffic'],
-  restarting: ['offline', 'restarting'],
-  off: ['offline', 'off'],
+/** The colour and label of a state. `owner` is blue, and `short` fits a brief period in a lane. */
+export interface StateDisplay {
+  readonly tone: DisplayStatus | 'owner';
+  readonly text: string;
+  readonly short: string;
+}
+
+export const NODE_STATE_DISPLAY: Readonly<Record<SplitBrainNodeState, StateDisplay>> = {
+  active: { tone: 'owner', text: 'active', short: '' },
+  passive: { tone: 'offline', text: 'passive', short: '' },
+  stopped: { tone: 'pending', text: 'read-only', short: '' },
+  frozen: { tone: 'failed', text: 'frozen', short: '' },
+  'no-traffic': { tone: 'pending', text: 'no traffic', short: '' },
+  restarting: { tone: 'pending', text: 'restarting', short: 'restart' },
+  off: { tone: 'failed', text: 'off', short: '' },
 };

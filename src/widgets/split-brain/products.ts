@@ -2,8 +2,17 @@ import type { SplitBrainSettings, SplitBrainProduct } from './types.ts';
 
 const isCut = ({ fault }: SplitBrainSettings): boolean => fault === 'cut';
 
+const VIRTUAL_IP = { address: '10.0.0.50', heldTwice: 'One address, two owners' };
+
 const keepalived: SplitBrainProduct = {
   name: 'keepalived',
+  parts: {
+    ...VIRTUAL_IP,
+    link: 'Advertisements',
+    resource: 'Virtual IP',
+    activeWord: 'held',
+    passiveWord: 'not held',
+  },
   question: () =>
     'The link between the nodes fails. Which node has the virtual IP address 10 seconds later?',
   questionTime: 10,
@@ -20,6 +29,7 @@ const keepalived: SplitBrainProduct = {
       at: 3.6,
       second: 'active',
       text: 'NODE2 misses three VRRP advertisements and takes over the IP address',
+      why: 'NODE2 cannot tell a failed link from a failed server, and nothing fences NODE1.',
     },
     {
       at: 6,
@@ -42,6 +52,14 @@ const keepalived: SplitBrainProduct = {
 
 const pacemaker: SplitBrainProduct = {
   name: 'Pacemaker',
+  parts: {
+    ...VIRTUAL_IP,
+    link: 'Heartbeats',
+    resource: 'Service',
+    activeWord: 'running',
+    passiveWord: 'stopped',
+    hasFenceDevices: true,
+  },
   question: ({ choices: [, fenceDevice] }) =>
     `The link between the nodes fails${fenceDevice === 0 ? ', and each node can fence the other' : ''}. Which node is serving clients 10 seconds later?`,
   questionTime: 10,
@@ -71,6 +89,7 @@ const pacemaker: SplitBrainProduct = {
       return [
         {
           at,
+          fences: 'first',
           text: 'The fence device does not respond',
           why: 'NODE2 cannot confirm that NODE1 is off, so it does not take over.',
         },
@@ -90,14 +109,22 @@ const pacemaker: SplitBrainProduct = {
         decidedAt: 6.6,
         needs: { first: 'active' },
         second: 'restarting',
+        fences: 'second',
         text: 'NODE1 fences NODE2',
+        why: isDelayed
+          ? 'NODE2 has to wait 15 s before it can fence NODE1, so NODE1 wins the fence race.'
+          : '',
       },
       {
         at,
         decidedAt,
         needs: { second: 'passive' },
         first: isFirstNodeRunning ? 'restarting' : 'off',
+        fences: 'first',
         text: 'NODE2 fences NODE1',
+        why: isFirstNodeRunning
+          ? 'Both nodes request fencing at once, and both requests succeed.'
+          : '',
       },
       {
         at,
@@ -111,6 +138,16 @@ const pacemaker: SplitBrainProduct = {
 
 const patroni: SplitBrainProduct = {
   name: 'Patroni',
+  parts: {
+    address: 'Primary',
+    heldTwice: 'Two primaries accept writes',
+    link: 'Replication',
+    resource: 'Database',
+    activeWord: 'writable',
+    passiveWord: 'replica',
+    manager: 'Patroni',
+    arbiter: { name: 'etcd', word: 'NODE1 holds the lease' },
+  },
   question: () =>
     'A network partition separates NODE1 and some of its clients from the rest of the network. Which node accepts writes 25 seconds later?',
   questionTime: 25,
@@ -143,7 +180,12 @@ const patroni: SplitBrainProduct = {
       at: 30,
       if: fault !== 'stop-etcd',
       second: 'active',
+      arbiter: 'NODE2 holds the lease',
       text: 'The leader lease expires, and NODE2 takes over',
+      why:
+        fault === 'hang' && hasWatchdog === 0
+          ? 'PostgreSQL still accepts writes on NODE1, because Patroni is frozen and cannot stop it.'
+          : '',
     },
     {
       at: 30,
@@ -162,6 +204,15 @@ const patroni: SplitBrainProduct = {
 
 const sentinel: SplitBrainProduct = {
   name: 'Redis Sentinel',
+  parts: {
+    address: 'Writable master',
+    heldTwice: 'Two masters accept writes',
+    link: 'Replication',
+    resource: 'Redis',
+    activeWord: 'writable',
+    passiveWord: 'replica',
+    arbiter: { name: 'Sentinels', word: 'NODE1 is the master' },
+  },
   question: () =>
     'A network partition separates NODE1 and some of its clients from the rest of the network. Which node accepts writes a minute later?',
   questionTime: 60,
@@ -179,12 +230,14 @@ const sentinel: SplitBrainProduct = {
     { at: 10, if: requiresReplica === 1, first: 'stopped', text: 'NODE1 stops accepting writes' },
     {
       at: 30,
+      arbiter: 'Two agree that NODE1 is down',
       text: 'Two Sentinels agree that NODE1 is down',
       why: 'The “quorum” setting is 2, so two Sentinels are enough to declare the master down.',
     },
     {
       at: 32,
       if: hasFourSentinels === 1,
+      arbiter: '2 of 4 are not a majority',
       text: 'The Sentinels cannot promote NODE2',
       why: 'A failover requires a majority: 3 of the 4 Sentinels.',
     },
@@ -192,6 +245,7 @@ const sentinel: SplitBrainProduct = {
       at: 32,
       if: hasFourSentinels === 0,
       second: requiresReplica ? 'stopped' : 'active',
+      arbiter: '2 of 3 promoted NODE2',
       text: 'The Sentinels promote NODE2',
       why: requiresReplica
         ? 'NODE2 is now the master, but it rejects writes because no replica is connected to it. Add a third Redis server so that writes can continue after a failover.'
@@ -202,6 +256,7 @@ const sentinel: SplitBrainProduct = {
       at: 1,
       if: hasFourSentinels === 1,
       first: 'active',
+      arbiter: 'NODE1 is the master',
       text: 'NODE1 is still the master',
     },
     {
@@ -210,6 +265,7 @@ const sentinel: SplitBrainProduct = {
       if: hasFourSentinels === 0,
       first: 'passive',
       second: 'active',
+      arbiter: 'NODE2 is the master',
       text: 'NODE1 becomes a replica of NODE2',
       why: 'All writes that NODE1 accepted during the partition are lost.',
     },

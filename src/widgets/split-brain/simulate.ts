@@ -17,6 +17,8 @@ export interface SplitBrainEvent extends Required<Pick<FaultResponseEvent, 'at' 
   /** Whether exactly one node serves clients after all the events at this time. */
   readonly tone: 'online' | 'failed';
   readonly nodes: NodePairState;
+  readonly fences: FaultResponseEvent['fences'];
+  readonly arbiter: FaultResponseEvent['arbiter'];
 }
 
 export type NodesServingClients = 'first' | 'second' | 'both' | 'neither';
@@ -56,7 +58,7 @@ function applyStep(
   events: readonly SplitBrainEvent[],
   step: FaultResponseEvent,
 ): readonly SplitBrainEvent[] {
-  const { at, text, why = '', decidedAt = at, needs = {} } = step;
+  const { at, text, why = '', decidedAt = at, needs = {}, fences, arbiter } = step;
   const statesAtDecision = nodeStatesAtTime(events, decidedAt);
   const { first = statesAtDecision.first, second = statesAtDecision.second } = needs;
   if (step.if === false || first !== statesAtDecision.first || second !== statesAtDecision.second)
@@ -67,7 +69,7 @@ function applyStep(
   const tone = hasOneActiveNode ? 'online' : 'failed';
   return [
     ...events.map((event): SplitBrainEvent => (event.at === at ? { ...event, tone } : event)),
-    { at, number: `${at} s`, text, why, tone, nodes },
+    { at, number: `${at} s`, text, why, tone, nodes, fences, arbiter },
   ];
 }
 

@@ -39,11 +39,34 @@ export interface FaultResponseEvent extends Partial<NodePairState> {
    */
   readonly decidedAt?: number;
   readonly isRepair?: true;
+  /** The node whose fence device receives a request. */
+  readonly fences?: keyof NodePairState;
+  /** The state of etcd or the Sentinels from this event on. */
+  readonly arbiter?: string;
+}
+
+/** The labels of the diagram's parts. */
+interface DiagramLabels {
+  /** The address or role that clients connect to, and the warning if both nodes have it. */
+  readonly address: string;
+  readonly heldTwice: string;
+  /** The traffic between the nodes. */
+  readonly link: string;
+  /** The resource that fails over, and its state on the active and the passive node. */
+  readonly resource: string;
+  readonly activeWord: string;
+  readonly passiveWord: string;
+  /** The process that manages the resource, if it can fail separately. */
+  readonly manager?: string;
+  readonly hasFenceDevices?: true;
+  /** The service that chooses the active node, and its initial state. */
+  readonly arbiter?: { readonly name: string; readonly word: string };
 }
 
 /** A high-availability product and its response when the nodes lose contact. */
 export interface SplitBrainProduct {
   readonly name: string;
+  readonly parts: DiagramLabels;
   /** Asks which node serves clients `questionTime` seconds after a link failure. */
   readonly question: (settings: SplitBrainSettings) => string;
   readonly questionTime: number;

@@ -29,13 +29,13 @@ async function expectFitsSmallPhone(page: Page, root: Locator): Promise<void> {
   const overflowOf = (selector: string): Promise<number> =>
     root.locator(selector).evaluate((box) => box.scrollHeight - box.clientHeight);
   expect(await overflowOf('.explanation'), 'the explanation scrolls').toBeGreaterThan(1);
-  expect(await overflowOf('.freeze-narration'), 'its heading stays in view').toBeLessThanOrEqual(1);
+  expect(await overflowOf('.figure-note'), 'its heading stays in view').toBeLessThanOrEqual(1);
   await expect(root.getByText('all clients are disconnected')).toBeVisible();
-  await expect(root.locator('[data-timeout="heartbeat"]')).toHaveText('heartbeat 21');
+  await expect(root.locator('.outcome-row > text')).toHaveText(['5 s', '10 s', '21 s', '60 s']);
   await expectReadable(page);
   await root.getByRole('button', { name: 'Health check', exact: true }).click();
   const selected = root.locator('.outcome-row [data-here="true"]');
-  await expect(selected.locator('text:visible'), 'the longest label that fits').toHaveText('pause');
+  await expect(selected).toContainText('Writes pause');
   await root.getByRole('button', { name: 'Server', exact: true }).click();
   if (viewport) await page.setViewportSize(viewport);
 }
@@ -47,13 +47,17 @@ for (const deviceTag of ['@phone', '@desktop @deep'])
     const { freeze, narration, status, durationSlider, heightOf } = await openFreeze(page);
     await expect(narration).toHaveText('Which timeout takes the availability group offline?');
     await expectUsable(page, project);
-    const height = await heightOf();
-    if (project.name === 'phone') expect(height).toBeLessThanOrEqual(620);
+    const heightAtRest = await heightOf();
+    if (project.name === 'phone') expect(heightAtRest).toBeLessThanOrEqual(620);
     else await expect(freeze.root).toBeInViewport({ ratio: 1 });
 
     await expect(freeze.button('Server')).toHaveAttribute('aria-pressed', 'true');
     while (!(await narration.textContent())?.includes('determines the outcome'))
       await freeze.step();
+    const height =
+      (await freeze.root.getAttribute('data-full-screen')) === null
+        ? heightAtRest
+        : await heightOf();
     await expect(narration).toHaveText('The heartbeat timeout determines the outcome');
     await expect(status).toContainText('SQL2 takes over');
     await freeze.expectState({ service: 'online', owner: 'SQL2', playing: false });
@@ -63,9 +67,7 @@ for (const deviceTag of ['@phone', '@desktop @deep'])
     await expect(narration).toHaveText('The lease timeout determines the outcome');
     await expect(status).toContainText('AG1 restarts on SQL1');
     const outcome = freeze.root.locator('.outcome-row [data-here="true"]');
-    const range = await outcome.locator('rect').boundingBox();
-    const label = await outcome.locator('text:visible').boundingBox();
-    expect(label?.x, 'the label is on its own range').toBeGreaterThan(range?.x ?? Infinity);
+    await expect(outcome).toContainText('Restart');
     if (project.name === 'phone') await expectFitsSmallPhone(page, freeze.root);
     await durationSlider.press('End');
     await expect(status).toContainText('SQL2 takes over');
@@ -82,7 +84,7 @@ test('The freeze duration slider can be dragged repeatedly with a mouse @desktop
   const drag = async (from: number, to: number): Promise<void> => {
     const { x, y, width, height } = await scrollToAndMeasure(durationSlider);
     // The track is inset by half the thumb's width at each end.
-    const thumbCentreAt = (seconds: number): number => x + 28 + ((seconds - 5) / 55) * (width - 56);
+    const thumbCentreAt = (seconds: number): number => x + 26 + ((seconds - 5) / 55) * (width - 52);
     await page.mouse.move(thumbCentreAt(from), y + height / 2);
     await page.mouse.down();
     await page.mouse.move(thumbCentreAt((from + to) / 2), y + 2 * height, { steps: 4 });

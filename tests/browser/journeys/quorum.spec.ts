@@ -1,25 +1,13 @@
 import type { Locator, Page } from '@playwright/test';
 import { expectNothingClipped, expectReadable } from '../support/layout.ts';
+import { scrollToReadingLine } from '../support/scrolling.ts';
 import { expect, test } from '../support/test.ts';
 
-/**
- * Opens the quorum simulation and waits until it has hydrated. `beforeHydration` runs while the
- * widget's script is held back.
- */
-async function openVotes(
-  page: Page,
-  beforeHydration?: (votes: Locator) => Promise<unknown>,
-): Promise<Locator> {
-  let release = (): void => {};
-  const released = new Promise<void>((resolve) => (release = resolve));
-  await page.route(/QuorumVotingSimulation.*\.js/, (route) =>
-    released.then(() => route.fallback()),
-  );
-  await page.goto('articles/votes/#quorum-simulator', { waitUntil: 'domcontentloaded' });
+/** Opens the quorum simulation and waits until it has hydrated. */
+async function openVotes(page: Page): Promise<Locator> {
+  await page.goto('articles/votes/#quorum-simulator');
   const votes = page.getByRole('region', { name: 'Quorum simulation', exact: true });
   await votes.scrollIntoViewIfNeeded();
-  await beforeHydration?.(votes);
-  release();
   await expect(votes.getByRole('button', { name: 'Reset' })).toBeEnabled();
   return votes;
 }
@@ -27,27 +15,21 @@ async function openVotes(
 test('The reader guesses which site loses quorum, sees the result and forces quorum @quick', async ({
   page,
 }) => {
-  const votes = await openVotes(page, async (staticWidget) => {
-    await staticWidget.getByLabel('Cluster product').selectOption('patroni');
-    await expect(staticWidget.getByRole('button', { name: 'Reset' })).toBeDisabled();
-  });
-  await test.step('a product that was chosen before hydration is applied', async () => {
-    await expect(votes).toContainText('The primary holds the leader lease');
-    await votes.getByRole('button', { name: 'Reset' }).press('Enter');
-  });
-  const headline = votes.locator('.votes-head .heading');
+  const votes = await openVotes(page);
+  const headline = votes.locator('.status b').first();
   await expect(votes).not.toContainText(/(first|second) site loses quorum|no quorum/);
   await votes.locator('.guesses').getByRole('button', { name: 'Second site' }).press('Enter');
-  await expect(
-    votes.getByText('Correct answer: First site. You answered: Second site.'),
-  ).toBeFocused();
+  await expect(votes.getByRole('status')).toBeFocused();
+  await expect(votes).toContainText('Correct answer: First site. You answered: Second site.');
   await expect(headline).toHaveText('The second site keeps quorum');
   await expect(votes.getByRole('status')).toContainText('First site (2 votes): no quorum');
   // The full simulation has four nodes, so only a cluster of that size links to it.
   const fullSimulationLink = votes.getByRole('link', {
     name: 'Open this scenario in the full simulation',
   });
+  await votes.getByRole('button', { name: 'Failure tolerance' }).press('Enter');
   await votes.getByRole('button', { name: /^2-node cluster/ }).press('Enter');
+  await page.keyboard.press('Escape');
   await expect(fullSimulationLink).toHaveCount(0);
   await expect(votes.getByLabel('Number of nodes')).toHaveValue('2');
   await votes.getByLabel('Number of nodes').selectOption('4 nodes');
@@ -64,7 +46,9 @@ test('The reader guesses which site loses quorum, sees the result and forces quo
   await votes.getByLabel('Cluster product').selectOption('etcd');
   await expect(votes).toContainText('Rejects writes and may return stale data');
   await expect(votes.getByRole('group', { name: 'Witness (not used)' })).toBeVisible();
+  await votes.getByRole('button', { name: 'Failure tolerance' }).press('Enter');
   await expect(votes).toContainText('survives 1 failure, the same as a cluster with 3 nodes.');
+  await page.keyboard.press('Escape');
   for (const width of [320, 1440]) {
     await page.setViewportSize({ width, height: 900 });
     await expectReadable(page);
@@ -74,31 +58,29 @@ test('The reader guesses which site loses quorum, sees the result and forces quo
   await test.step('the options of a toggle stay on one row on a phone', async () => {
     await page.setViewportSize({ width: 375, height: 900 });
     const tops = await votes
-      .getByRole('group', { name: 'Action when you select a node' })
+      .getByRole('group', { name: 'Node action' })
       .getByRole('button')
       .evaluateAll((buttons) => buttons.map((button) => button.getBoundingClientRect().top));
     expect(new Set(tops).size).toBe(1);
     await page.setViewportSize({ width: 1440, height: 900 });
   });
 
-  await test.step('the product list stays still, and the vote count stays in view with the explanation', async () => {
-    await page.setViewportSize({ width: 1366, height: 768 });
+  await test.step('on a small laptop, the simulation fits and its settings stay still', async () => {
+    await page.setViewportSize({ width: 1366, height: 680 });
+    await scrollToReadingLine(page.getByText('Try these experiments'));
     const productList = votes.getByLabel('Cluster product');
-    const positionOfList = () =>
-      productList.evaluate((list: HTMLElement) => [list.offsetLeft, list.offsetTop]);
-    const position = await positionOfList();
+    const position = await productList.boundingBox();
     await productList.selectOption('pacemaker');
     await expect(votes.locator('[data-part="witness"]')).toContainText('Quorum device');
-    expect(await positionOfList()).toEqual(position);
-    await votes.locator('.reasons li').last().scrollIntoViewIfNeeded();
-    await expect(votes.locator('.votes-head')).toBeInViewport({ ratio: 0.99 });
+    expect(await productList.boundingBox()).toEqual(position);
+    await expect(votes).toBeInViewport({ ratio: 0.99 });
     await page.setViewportSize({ width: 1440, height: 900 });
   });
 
   await test.step('Reset restores the nodes, the witness, the product and the node action', async () => {
     const secondSite = votes.locator('[data-site="second"]');
     await votes.getByRole('button', { name: 'Move', exact: true }).press('Enter');
-    await secondSite.getByRole('button', { name: 'NODE3', exact: true }).press('m');
+    await secondSite.getByRole('button', { name: /^NODE3/ }).press('m');
     await expect(secondSite).not.toContainText('NODE3');
     await votes.getByRole('button', { name: 'Reset' }).press('Enter');
     await expect(secondSite).toContainText(/Witness.*NODE3.*NODE4/);
@@ -111,10 +93,10 @@ test('A node can be moved by keyboard, keeping focus, or by dragging @deep @desk
   page,
 }) => {
   const votes = await openVotes(page);
-  const node = votes.getByRole('button', { name: 'NODE1', exact: true });
+  const node = votes.getByRole('button', { name: /^NODE1/ });
   const secondSite = votes.locator('[data-site="second"]');
   await node.press('m');
-  await expect(secondSite.getByRole('button', { name: 'NODE1', exact: true })).toBeFocused();
+  await expect(secondSite.getByRole('button', { name: /^NODE1/ })).toBeFocused();
   await node.dragTo(votes.locator('[data-site="third"]'));
   await expect(votes.locator('[data-site="third"]')).toContainText('NODE1');
   await votes.getByRole('button', { name: 'Pull NODE1’s plug' }).click();
@@ -133,31 +115,16 @@ test('A reader uses the quorum diagram on a phone @phone @deep', async ({ page }
     expect((answer?.y ?? 0) + (answer?.height ?? 0) - (row?.y ?? 0)).toBeLessThanOrEqual(664);
   });
 
-  await test.step('a link configures and runs the simulation, and Back returns to the text', async () => {
+  await test.step('a link opens the diagram in its state, and Back returns to the text', async () => {
+    const widget = page.locator('[data-widget="votes"]');
     const inlineAction = page.locator('.do[data-do$="cut-and-force-the-first-site"]');
     await inlineAction.click();
-    const headline = page.locator('#votes .votes-head .heading');
-    await expect(headline).toHaveText('Split-brain: both partitions are active');
-    await expect(headline).toBeInViewport();
-    const back = page.getByRole('button', { name: 'Back' });
-    // Clicks are ignored during scrolling and shortly afterwards.
-    await expect(async () => {
-      if (await back.isVisible()) await back.click();
-      await expect(inlineAction).toBeInViewport({ timeout: 1_000 });
-    }).toPass();
+    await expect(widget.locator('.status')).toHaveText('Split-brain: both partitions are active');
+    for (const row of ['.status', '.quorum-sites', '.figure-note', '.controls'])
+      await expect(widget.locator(row), row).toBeInViewport({ ratio: 0.99 });
+    await page.goBack();
+    await expect(inlineAction).toBeInViewport();
     await expect(inlineAction).toHaveRole('button');
-    await page.getByRole('button', { name: 'power off one node' }).first().press('Enter');
-    await expect(headline).toHaveText('The outcome is unpredictable');
-  });
-
-  await test.step('the diagram keeps its height with the longest heading beside Back', async () => {
-    await page.setViewportSize({ width: 360, height: 740 });
-    const votes = page.getByRole('region', { name: 'Quorum diagram', exact: true });
-    const height = await votes.evaluate((diagram) => diagram.clientHeight);
-    await page.getByRole('button', { name: 'reconnect the link' }).first().press('Enter');
-    await expect(votes).toContainText('because you forced quorum');
-    await expect(page.getByRole('button', { name: 'Back' })).toBeVisible();
-    expect(await votes.evaluate((diagram) => diagram.clientHeight)).toBe(height);
   });
 });
 
@@ -169,8 +136,7 @@ test.describe('Without scripts', () => {
   }) => {
     await page.goto('articles/votes/');
     await page.getByRole('link', { name: 'power off one node' }).first().click();
-    await expect(
-      page.locator('#votes').getByText('The link between the sites fails. The second site'),
-    ).toBeInViewport();
+    await expect(page.locator('#votes .static-run .heading')).toBeInViewport();
+    await expect(page.locator('[data-widget="votes"]')).toBeHidden();
   });
 });

@@ -24,12 +24,8 @@ test('Selecting a simulated year lists its faults, which link to a simulation', 
   await expect(yearDetails).toHaveAttribute('aria-busy', 'false');
   const selectedText = await yearDetails.textContent();
 
-  await test.step('a button below the plot moves to the selected year', async () => {
-    await years.getByRole('button', { name: 'Show the selected year’s failures' }).click();
-    await expect(yearDetails.getByRole('status')).toBeFocused();
-    await expect(yearDetails.getByRole('link').first()).toBeInViewport();
-  });
-
+  await expect(yearDetails.getByRole('link')).toHaveCount(0);
+  await yearDetails.getByText('Show this year’s failures').press('Enter');
   await yearDetails.getByRole('link').first().click();
   await expect(page).toHaveURL(/playground\/#design=/);
   await expect(page.locator('[data-simulation]')).toHaveAttribute('data-scenario', 'one-server');
@@ -62,6 +58,7 @@ test('Another 1,000 years can be simulated, and the worst year fits 320 and 1440
     .first()
     .press('End');
   await expect(yearDetails).not.toHaveText(before ?? '');
+  await yearDetails.getByText('Show this year’s failures').press('Enter');
   for (const width of [320, 1440]) {
     await page.setViewportSize({ width, height: 900 });
     await expectNothingClipped(page);

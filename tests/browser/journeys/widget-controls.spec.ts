@@ -28,8 +28,14 @@ async function shareAndReload(page: Page, widget: Locator, fragment: RegExp): Pr
 test('A reader steps through, shares and resets a quorum failure', async ({ page }) => {
   await page.goto('articles/votes/#quorum-simulator');
   const widget = page.locator('[data-widget="quorum-simulator"]');
-  const headline = widget.locator('.votes-head .heading');
-  await expectControls(widget, [...PLAYBACK, 'Reset', 'Share']);
+  const headline = widget.locator('.status b').first();
+  await expectControls(widget, [
+    ...PLAYBACK,
+    'Break something',
+    'Failure tolerance',
+    'Reset',
+    'Share',
+  ]);
   await button(widget, 'Next step').press('Enter');
   await button(widget, 'Force quorum').press('Enter');
   await shareAndReload(page, widget, /#quorum-simulator=.*do=cut\+link,force-quorum\+first;step=2/);
@@ -44,22 +50,22 @@ test('A reader steps through, shares and resets a quorum failure', async ({ page
   await expect(widget.getByRole('alert')).toContainText('incomplete or invalid');
 });
 
-test('A reader steps through, shares and resets a split-brain run @phone @deep', async ({
+test('A reader steps through, shares and resets a split-brain run @desktop @deep', async ({
   page,
 }) => {
   await page.goto('articles/two-masters/#patroni');
   const widget = page.locator('[data-widget="patroni"]');
-  await expectControls(widget, [...PLAYBACK, 'Events', 'Reset', 'Share']);
+  await expectControls(widget, [...PLAYBACK, 'Break something', 'Events', 'Reset', 'Share']);
   await button(widget, 'Next step').press('Enter');
   await expect(widget).toContainText('A network failure isolates NODE1 from etcd and NODE2');
   await button(widget, 'Next step').press('Enter');
   await shareAndReload(page, widget, /#patroni=cut;settings=0;at=20$/);
-  await expect(widget.getByRole('status')).toHaveText('No node is serving clients');
+  await expect(widget.locator('.status b').first()).toHaveText('No node is serving clients');
   await button(widget, 'Next step').press('Enter');
   await button(widget, 'Events (3)').press('Enter');
-  await expect(widget.getByRole('group', { name: 'Events' }).getByRole('listitem')).toHaveCount(3);
+  await expect(widget.getByRole('dialog', { name: 'Events' }).getByRole('listitem')).toHaveCount(3);
   await button(widget, 'Reset').press('Enter');
-  await expect(widget.getByRole('status')).toHaveText('NODE1 is serving clients');
+  await expect(widget.locator('.status b').first()).toHaveText('NODE1 is serving clients');
 });
 
 test('A reader shares and resets a freeze of the primary replica @deep', async ({ page }) => {
@@ -99,7 +105,7 @@ test('A reader shares and resets the calculator and the yearly downtime plot @de
   const years = page.locator('[data-widget="years"]');
   const crashes = years.getByRole('slider', { name: 'Each server crashes' });
   const selectedYear = years.locator('.selected-year .heading');
-  await expectControls(years, ['Reset', 'Share']);
+  await expectControls(years, ['Simulate another 1,000 years', 'Reset', 'Share']);
   const firstYear = await selectedYear.innerText();
   await button(years, 'Share').press('Enter');
   await expect(page).toHaveURL(/#years=crashes=2;repair=240m;seed=1;from=0;dot=1,\d+,0$/);

@@ -36,7 +36,7 @@ test('The quorum diagram shows each named state in any order, without changing i
   page,
 }) => {
   const widget = await openWidget(page, 'votes', 'votes');
-  const headline = widget.locator('.votes-head .heading');
+  const headline = widget.locator('.status b').first();
   const url = page.url();
   await expect(widget.getByRole('combobox')).toHaveCount(0);
 
@@ -70,7 +70,7 @@ test('A split-brain simulation that loads late shows the selected state @desktop
   await scrollToReadingLine(page.locator('.do[data-in="patroni"][data-do="stop-etcd"]'));
   releaseScripts();
   const widget = page.locator('[data-widget="patroni"]');
-  await expect(widget.locator('.votes-head .heading')).toHaveText('No node is serving clients');
+  await expect(widget.locator('.status b').first()).toHaveText('No node is serving clients');
   await expect(widget).toContainText('NODE2 cannot take over');
 });
 

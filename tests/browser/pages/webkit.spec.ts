@@ -14,14 +14,10 @@ test('The search results list is sized by its content', async ({ page }) => {
   await expect(list).toHaveCSS('flex-basis', 'auto');
 });
 
-test('The CSS workarounds for WebKit are applied to fieldset legends and to punctuation after simulation links', async ({
+test('The workaround for WebKit is applied to punctuation after simulation links', async ({
   page,
 }) => {
   await page.goto('articles/votes/');
-  // WebKit draws a floated legend across the border above it.
-  const legends = page.locator('.votes .labelled-choice legend');
-  await expect(legends).not.toHaveCount(0);
-  for (const legend of await legends.all()) await expect(legend).toHaveCSS('display', 'contents');
   // WebKit can wrap a full stop that follows an action link, unless one element contains both.
   const inlineAction = page.getByRole('button', { name: 'power off one node' }).first();
   await expect(inlineAction.locator('..')).toHaveText('power off one node.');

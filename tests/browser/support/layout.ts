@@ -152,7 +152,7 @@ export async function expectNothingClipped(page: Page): Promise<void> {
   const clipped = await page.evaluate(() => {
     const boxSelector =
       '.status > p,' +
-      '.narration, .explanation, .count, .serving-label, .downtime-bar, .simulation button:not([data-part]), .log-entry, .static-run,' +
+      '.narration, .explanation, .count, .downtime-bar, .simulation button:not([data-part]), .log-entry, .static-run,' +
       '.site-link, .vote-tally, .timeout-dial, .cluster-diagram, .resource-bar, .server-title';
     const overflowing = [...document.querySelectorAll(boxSelector)]
       .filter((box) => box.checkVisibility() && box.scrollWidth > box.clientWidth + 1)

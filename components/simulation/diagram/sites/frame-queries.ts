@@ -17,11 +17,19 @@ export function servingNodesOf({ nodes, databases, identity, service }: Frame): 
     .map(({ id }) => id);
 }
 
+interface LinkedSites {
+  readonly sites: readonly Pick<Frame['sites'][number], 'nodes' | 'hasFailed'>[];
+  readonly isLinked: boolean;
+}
+
 /**
  * Returns the index of the site at which clients enter to reach a server. They are in the first
  * site, but if the model serves them without that site or the link, they go directly to the second.
  */
-export function entrySiteOf({ sites: [first, second], isLinked }: Frame, node: string): number {
+export function entrySiteOf(
+  { sites: [first, second], isLinked }: LinkedSites,
+  node: string,
+): number {
   return second?.nodes.includes(node) && (first?.hasFailed || !isLinked) ? 1 : 0;
 }
 

@@ -16,7 +16,16 @@ export function PredictionQuestion<Answer extends string>(
       <p>{question}</p>
       <div class="guesses">
         {(Object.keys(answers) as Answer[]).map((answer) => (
-          <button key={answer} type="button" class="guess" onClick={() => onAnswer(answer)}>
+          <button
+            key={answer}
+            type="button"
+            class="guess"
+            onClick={({ currentTarget }) => {
+              // The button is about to be removed.
+              currentTarget.closest<HTMLElement>('.figure-note')?.focus({ preventScroll: true });
+              onAnswer(answer);
+            }}
+          >
             {answers[answer]}
           </button>
         ))}

@@ -1,0 +1,54 @@
+import { NODE_STATE_DISPLAY, SERVING_NODE_LABELS } from './labels.ts';
+import type { StateDisplay } from './labels.ts';
+import { nodesServingClients } from './simulate.ts';
+import type { SplitBrainEvent } from './simulate.ts';
+import type { NodePairState } from './types.ts';
+
+interface Lane {
+  readonly name: string;
+  /** The periods between changes of state, in seconds since the fault. */
+  readonly spans: readonly (StateDisplay & { readonly from: number; readonly to: number })[];
+}
+
+function serviceDisplayOf(nodes: NodePairState): StateDisplay {
+  const serving = nodesServingClients(nodes);
+  const short = SERVING_NODE_LABELS[serving];
+  if (serving === 'neither') return { tone: 'failed', text: 'unavailable', short: 'down' };
+  return serving === 'both'
+    ? { tone: 'failed', text: 'on both nodes', short: 'both' }
+    : { tone: 'owner', text: `on ${short}`, short };
+}
+
+/** Returns a lane for each node and one for the service, up to `end` seconds. */
+export function splitBrainLanesOf(
+  events: readonly SplitBrainEvent[],
+  end: number,
+): readonly Lane[] {
+  const settled = events.filter(({ at }, index) => events[index + 1]?.at !== at);
+  const lane = (name: string, displayOf: (nodes: NodePairState) => StateDisplay): Lane => {
+    const changes = settled
+      .map(({ at, nodes }) => ({ ...displayOf(nodes), from: at }))
+      .filter(({ text }, index, all) => text !== all[index - 1]?.text);
+    return {
+      name,
+      spans: changes.map((span, index) => ({ ...span, to: changes[index + 1]?.from ?? end })),
+    };
+  };
+  return [
+    lane('NODE1', ({ first }) => NODE_STATE_DISPLAY[first]),
+    lane('NODE2', ({ second }) => NODE_STATE_DISPLAY[second]),
+    lane('Service', serviceDisplayOf),
+  ];
+}
+
+/** Returns how long both nodes or neither node served clients in the first `seconds`. */
+export function secondsServedBy(
+  serving: 'both' | 'neither',
+  events: readonly SplitBrainEvent[],
+  seconds: number,
+): number {
+  return events.reduce((total, { at, nodes }, index) => {
+    const until = Math.min(seconds, events[index + 1]?.at ?? seconds);
+    return nodesServingClients(nodes) === serving ? total + Math.max(0, until - at) : total;
+  }, 0);
+}

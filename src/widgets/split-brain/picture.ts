@@ -1,0 +1,177 @@
+import type { ConnectionView, DisplayStatus } from '#presentation';
+import { describeServingNodes, NODE_STATE_DISPLAY, SERVING_NODE_LABELS } from './labels.ts';
+import { SPLIT_BRAIN_PRODUCTS } from './products.ts';
+import {
+  isLinkedAtTime,
+  nodesServingClients,
+  nodeStatesAtTime,
+  simulateSplitBrain,
+} from './simulate.ts';
+import type { NodesServingClients, SplitBrainEvent, SplitBrainRun } from './simulate.ts';
+import type { NodePairState, SplitBrainNodeState } from './types.ts';
+
+type NodeKey = keyof NodePairState;
+type CableState = ConnectionView['state'] | undefined;
+
+interface PartState {
+  readonly tone: DisplayStatus;
+  readonly word: string;
+}
+
+interface PictureNode extends PartState {
+  readonly id: string;
+  readonly short: string;
+  readonly hasPower: boolean;
+  readonly plug: number;
+  readonly isActive: boolean;
+  readonly hasAddress: boolean;
+  /** The cable to the clients. It is `asks` if it carries requests that the node does not answer. */
+  readonly cable: CableState;
+  readonly resources: readonly (PartState & { readonly label: string })[];
+}
+
+interface Arbiter extends PartState {
+  readonly name: string;
+  /** One cable for a node's own fence device, and two for a service that both nodes use. */
+  readonly cables: readonly CableState[];
+}
+
+/** Everything that the diagram shows at one time. */
+export interface SplitBrainPicture {
+  readonly serving: NodesServingClients;
+  readonly nodes: readonly PictureNode[];
+  readonly address: string;
+  /** The problem with the address, or an empty string. */
+  readonly warning: string;
+  readonly link: string;
+  readonly isLinked: boolean;
+  readonly arbiters: readonly Arbiter[];
+  readonly fencing: readonly { target: NodeKey; text: string; tone: DisplayStatus }[];
+}
+
+const NODES: readonly NodeKey[] = ['first', 'second'];
+
+const isDown = (state: SplitBrainNodeState): boolean => state === 'off' || state === 'restarting';
+
+function cableOf(nodes: NodePairState, node: NodeKey): CableState {
+  if (nodes[node] === 'active') return 'used';
+  if (node === 'second' && nodes.first === 'no-traffic') return 'asks';
+  return isDown(nodes[node]) ? 'dead' : undefined;
+}
+
+function resourcesOf(
+  { product, fault }: SplitBrainRun,
+  node: NodeKey,
+  state: SplitBrainNodeState,
+): PictureNode['resources'] {
+  const { resource, activeWord, passiveWord, manager } = SPLIT_BRAIN_PRODUCTS[product].parts;
+  const states: Readonly<Record<SplitBrainNodeState, PartState>> = {
+    active: { tone: 'online', word: activeWord },
+    'no-traffic': { tone: 'online', word: activeWord },
+    passive: { tone: 'offline', word: passiveWord },
+    stopped: { tone: 'pending', word: 'read-only' },
+    frozen: { tone: 'failed', word: 'frozen' },
+    restarting: { tone: 'offline', word: 'stopped' },
+    off: { tone: 'offline', word: 'stopped' },
+  };
+  const service = { label: resource, ...states[state] };
+  if (!manager) return [service];
+  const isFrozen = fault === 'hang' && node === 'first';
+  const running: PartState = isFrozen ? states.frozen : { tone: 'online', word: 'running' };
+  return [service, { label: manager, ...(isDown(state) ? states.off : running) }];
+}
+
+function pictureNodeOf(run: SplitBrainRun, nodes: NodePairState, node: NodeKey): PictureNode {
+  const state = nodes[node];
+  const { tone, text } = NODE_STATE_DISPLAY[state];
+  return {
+    id: SERVING_NODE_LABELS[node],
+    tone: tone === 'owner' || tone === 'offline' ? 'online' : tone,
+    word: text,
+    short: text,
+    hasPower: state !== 'off',
+    plug: 1,
+    isActive: state === 'active',
+    hasAddress: state === 'active' || state === 'no-traffic',
+    cable: cableOf(nodes, node),
+    resources: resourcesOf(run, node, state),
+  };
+}
+
+/** Returns Pacemaker's fence devices, and the requests that they have received. */
+function fenceDevicesOf(
+  { choices: [, fenceDevice] }: SplitBrainRun,
+  past: readonly SplitBrainEvent[],
+): Pick<SplitBrainPicture, 'arbiters' | 'fencing'> {
+  const isSilent = fenceDevice === 1;
+  const targets = past.flatMap(({ fences }) => fences ?? []);
+  const arbiters = NODES.map((node): Arbiter => {
+    const device = { name: 'Fence device', cables: [undefined] };
+    if (fenceDevice === 2) return { ...device, tone: 'offline', word: 'none', cables: ['dead'] };
+    if (isSilent) return { ...device, tone: 'failed', word: 'unavailable' };
+    return targets.includes(node)
+      ? { ...device, tone: 'pending', word: 'used' }
+      : { ...device, tone: 'online', word: 'ready' };
+  });
+  const fencing = targets.map((target) => {
+    const sender = SERVING_NODE_LABELS[target === 'first' ? 'second' : 'first'];
+    return isSilent
+      ? { target, tone: 'failed' as const, text: `No reply to ${sender}` }
+      : {
+          target,
+          tone: 'pending' as const,
+          text: `${sender} fences ${SERVING_NODE_LABELS[target]}`,
+        };
+  });
+  return { arbiters, fencing };
+}
+
+/** Returns etcd or the Sentinels, if the product has either. */
+function sharedArbitersOf(
+  { product, fault }: SplitBrainRun,
+  past: readonly SplitBrainEvent[],
+  isLinked: boolean,
+): readonly Arbiter[] {
+  const { arbiter } = SPLIT_BRAIN_PRODUCTS[product].parts;
+  if (!arbiter) return [];
+  const { name } = arbiter;
+  if (fault === 'stop-etcd')
+    return [{ name, tone: 'failed', word: 'not responding', cables: ['dead', 'dead'] }];
+  const word = past.findLast((event) => event.arbiter)?.arbiter ?? arbiter.word;
+  const firstCable = fault === 'hang' ? 'dead' : undefined;
+  return [{ name, word, tone: 'online', cables: [isLinked ? firstCable : 'cut', undefined] }];
+}
+
+export function splitBrainPictureAt(run: SplitBrainRun, seconds: number): SplitBrainPicture {
+  const { address, heldTwice, link, hasFenceDevices } = SPLIT_BRAIN_PRODUCTS[run.product].parts;
+  const past = simulateSplitBrain(run).filter(({ at }) => at <= seconds);
+  const nodes = nodeStatesAtTime(past, seconds);
+  const serving = nodesServingClients(nodes);
+  const isLinked = isLinkedAtTime(run, seconds);
+  const misdirected = nodes.first === 'no-traffic' ? 'Traffic still goes to NODE2' : '';
+  return {
+    serving,
+    nodes: NODES.map((node) => pictureNodeOf(run, nodes, node)),
+    address,
+    warning: serving === 'both' ? heldTwice : misdirected,
+    link,
+    isLinked,
+    ...(hasFenceDevices
+      ? fenceDevicesOf(run, past)
+      : { arbiters: sharedArbitersOf(run, past, isLinked), fencing: [] }),
+  };
+}
+
+/** Returns the text alternative of the diagram. */
+export function describeSplitBrainPicture(picture: SplitBrainPicture): string {
+  const { serving, nodes, warning, isLinked, arbiters, fencing } = picture;
+  const sentences = [
+    describeServingNodes(serving),
+    warning,
+    ...nodes.map(({ id, word }) => `${id}: ${word}`),
+    `The link between the nodes is ${isLinked ? 'up' : 'down'}`,
+    ...arbiters.map(({ name, word }) => `${name}: ${word}`),
+    ...fencing.map(({ text }) => text),
+  ];
+  return `${sentences.filter(Boolean).join('. ')}.`;
+}
