@@ -19,5 +19,7 @@ export function expandStaticRunsOnDemand(
   document.addEventListener('DOMContentLoaded', expandTarget);
   window.addEventListener('beforeprint', expandAll);
   // Tools that save a page as a PDF can switch to print styles without the event.
-  window.matchMedia('print').addEventListener('change', expandAll);
+  const print = window.matchMedia('print');
+  print.addEventListener('change', expandAll);
+  if (print.matches) document.addEventListener('DOMContentLoaded', expandAll);
 }
