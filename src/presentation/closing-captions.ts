@@ -1,6 +1,7 @@
 // The text of a run's last caption, which is all that a reader sees after skipping to the result.
 import {
   canActivateCopy,
+  getResourceState,
   copyRoleOf,
   describeDuration,
   passiveCopyReportOf,
@@ -20,8 +21,12 @@ export const describeMissingCopy = (database: string): string =>
 export function describeWaitForActivation(execution: Execution): string {
   const { plan } = execution.run;
   const world = worldAt(execution, execution.steadyAt);
+  // A copy in the same server cannot help while the database is mounted but out of reach.
+  const canHelp = ({ kind, group }: Plan['copies'][number]): boolean =>
+    kind.keptBy === 'standby' ||
+    (kind.keptBy !== 'cluster' && getResourceState(world, group.database).state.value !== 'online');
   const copy = plan.copies.find(
-    (one) => one.kind.keptBy !== 'cluster' && canActivateCopy({ plan, world, copy: one }),
+    (one) => canHelp(one) && canActivateCopy({ plan, world, copy: one }),
   );
   return copy
     ? ` Exchange never activates the ${copyRoleOf(plan, copy.id)} copy automatically.`

@@ -31,6 +31,8 @@ export interface RunCosts {
   readonly data: DataCost | null;
 }
 
+const SINCE_BACKUP = 'Since backup';
+
 const countOrNothing = (count: number, noun: string): string =>
   count > 0 ? describeCount(count, noun) : '';
 
@@ -46,6 +48,19 @@ function dataCostOf(lost: readonly string[], atRisk: string): DataCost {
 const eventsUntil = ({ execution }: NarratedRun, at: Instant) =>
   execution.occurrences.filter((event) => event.at <= at);
 
+/** True if every disk with a database or its logs has failed since the service last worked or was restored. */
+function isEveryCopyDestroyed(run: NarratedRun, at: Instant): boolean {
+  const events = eventsUntil(run, at);
+  const since = events.findLastIndex(
+    ({ kind }) => kind === 'restore-ended' || kind === 'service-restored',
+  );
+  const failed = events.slice(since + 1).filter(({ kind }) => kind === 'disk-failed');
+  const disks = Object.values(run.plan.diskOf).filter(
+    ({ holds }) => holds === 'database' || holds === 'logs',
+  );
+  return failed.length > 0 && disks.every(({ id }) => failed.some(({ subject }) => subject === id));
+}
+
 /** Counts messages first, and then the other mailbox changes. */
 function mailboxCost(run: NarratedRun, { at, mail, copy, service }: Frame): DataCost {
   const world = run.worldAt(at);
@@ -58,13 +73,14 @@ function mailboxCost(run: NarratedRun, { at, mail, copy, service }: Frame): Data
     countOrNothing(messages, 'message'),
     countOrNothing(edits, messages > 0 ? 'other change' : 'change'),
   ];
+  // The model counts the loss since the backup only when the restore ends.
+  if (service !== 'online' && isEveryCopyDestroyed(run, at)) return dataCostOf([SINCE_BACKUP], '');
   if (copy?.hasPassiveCopy)
     return dataCostOf(lost, countOrNothing(pending.length > 0 ? 0 : (copy.atRisk ?? 0), 'change'));
-  // The model counts this loss only when the restore ends.
   const hasLostLogs = run.plan.allDatabases.some(
     (database) => databaseFilesOf(world, database).logs.value === 'gone',
   );
-  return dataCostOf(lost, hasLostLogs && service !== 'online' ? 'Since backup' : '');
+  return dataCostOf(lost, hasLostLogs && service !== 'online' ? SINCE_BACKUP : '');
 }
 
 function dagCost(run: NarratedRun, at: Instant): DataCost {

@@ -3,7 +3,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 
 beforeEach(() => {
   document.body.innerHTML =
-    '<div class="code"><pre><code>npm test\n</code></pre></div><pre>output</pre>';
+    '<div class="code"><div class="code-bar"></div><pre><code>npm test\n</code></pre></div><pre>output</pre>';
 });
 
 afterEach(() => vi.unstubAllGlobals());

@@ -30,6 +30,7 @@ test.each([
   ['ccr', ['0s power-off NODE1', '10m power-on NODE1'], undefined, 'lost', '1 change'],
   ['scc-two-nodes', ['0s fail array', '4h repair array'], undefined, 'none', 'None'],
   ['one-server', ['0s fail L', '1m repair L'], '2m', 'at-risk', 'Since backup'],
+  ['lcr', 'server-burns', '1s', 'lost', 'Since backup'],
   ['dag', 'accept-the-loss', undefined, 'lost', '8 logs'],
   ['ag-three-replicas', 'freeze-25', undefined, 'none', 'None'],
 ] as const)('%s, %s, after %s: the data is %s (%s)', (scenario, actions, after, state, amount) => {

@@ -48,17 +48,16 @@ export function useFocus(
   useLayoutEffect(() => {
     const diagram = root.current?.querySelector(':scope > .diagram-area > .cluster-diagram');
     if (!diagram) return;
-    const isOnStage = figure === id;
     const now = performance.now();
     if (!isPlaying || now - shown.current.since >= MIN_FOCUS_MS) {
-      const parts = focusOf(frame, isOnStage ? names : []);
+      const parts = focusOf(frame, figure === id ? names : []);
       if (parts.join() !== shown.current.parts.join()) shown.current = { parts, since: now };
     }
     const { parts } = shown.current;
     if (!markParts(diagram, 'data-focused', parts)) diagram.removeAttribute('data-focus');
     else if (diagram.getAttribute('data-focus') !== parts.join())
       diagram.setAttribute('data-focus', parts.join());
-    const pointed = isOnStage && pointedName ? partsNamed(frame, pointedName) : [];
+    const pointed = pointedName ? partsNamed(frame, pointedName) : [];
     markParts(diagram, 'data-pointed', pointed);
   });
 }

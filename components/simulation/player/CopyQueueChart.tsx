@@ -15,10 +15,17 @@ interface CopyQueueChartProps {
   readonly narratedRun: NarratedRun;
   readonly scale: TimelineScale;
   readonly until: Instant;
+  /** The length at the playback position, which can lie between two samples. */
+  readonly currentLength: number;
 }
 
 /** Charts the copy queue length along the timeline, once there has been a backlog. */
-export function CopyQueueChart({ narratedRun, scale, until }: CopyQueueChartProps): VNode | null {
+export function CopyQueueChart({
+  narratedRun,
+  scale,
+  until,
+  currentLength,
+}: CopyQueueChartProps): VNode | null {
   const { from, to } = scale;
   const samples = useMemo(
     () => sampleQueueLengths(narratedRun.execution, from, to, SAMPLE_COUNT, true),
@@ -26,7 +33,7 @@ export function CopyQueueChart({ narratedRun, scale, until }: CopyQueueChartProp
   );
   const maxQueueLength = Math.max(0, ...samples.map(({ toCopy }) => toCopy));
   const visibleSamples = samples.filter(({ at }) => at <= until);
-  const peak = Math.max(0, ...visibleSamples.map(({ toCopy }) => toCopy));
+  const peak = Math.max(currentLength, ...visibleSamples.map(({ toCopy }) => toCopy));
   if (peak < MIN_BACKLOG_LOGS) return null;
   const heightOf = (logs: number): number =>
     logs < MIN_BACKLOG_LOGS ? 0 : (logs * HEIGHT) / maxQueueLength;

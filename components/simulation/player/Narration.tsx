@@ -109,13 +109,18 @@ function CurrentEvent(props: EventProps): VNode {
   );
 }
 
+/** An explanation with more characters than this needs the space of the downtime breakdown. */
+const MAX_EXPLANATION_WITH_BREAKDOWN = 160;
+
 /** Shows the reader's guess, the answer and the explanation below the frame that proves them. */
 function Answer(props: NarrationProps & { readonly result: QuizResult }): VNode {
   const { view, result, suggestions } = props;
   const decisions = suggestions.filter(({ isDecision }) => isDecision);
   const hasDecision = decisions.length > 0;
   const breakdown =
-    result.isAboutDowntime && outageBreakdownOf(view.narratedRun.timeline, breakdownTimeOf(view));
+    result.isAboutDowntime &&
+    result.explanation.length <= MAX_EXPLANATION_WITH_BREAKDOWN &&
+    outageBreakdownOf(view.narratedRun.timeline, breakdownTimeOf(view));
   return (
     <div class="narration quiz-answer" data-shows={hasDecision ? 'decision' : 'event'}>
       <div class="event-header">

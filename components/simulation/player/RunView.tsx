@@ -23,6 +23,7 @@ import { quizResultOnDisplay } from './quiz-result.ts';
 import { suggestedActionsFor } from './suggested-actions.ts';
 import type { SuggestedAction } from './suggested-actions.ts';
 import { formatStepLabel, timelineStepsOf } from './timeline-step-labels.ts';
+import type { Frame } from '#presentation';
 
 export interface RunViewProps {
   readonly simulation: SimulationStore;
@@ -55,6 +56,10 @@ function ComponentActions({ menu, isFullScreen, ...props }: ComponentActionsProp
   return part ? <PartMenu key={part} id={part} {...props} close={close} /> : null;
 }
 
+/** A pause at the very start of a move would draw the group on its old node, under a caption about the new one. */
+const withMoveCompleted = (frame: Frame): Frame =>
+  frame.handover?.done === 0 ? { ...frame, handover: { ...frame.handover, done: 1 } } : frame;
+
 /** Renders the status bar, diagram, narration, timeline and controls for one run. */
 export function RunView(props: RunViewProps): VNode {
   const { simulation, commands, ready, detail, linkName, question } = props;
@@ -80,7 +85,8 @@ export function RunView(props: RunViewProps): VNode {
       <StatusBar run={narratedRun} frame={frame} />
       {props.diagram ?? (
         <InteractiveDiagram
-          {...{ frame, detail }}
+          frame={isPlaying ? frame : withMoveCompleted(frame)}
+          detail={detail}
           act={commands.act}
           selectedId={menu.part}
           onSelect={menu.togglePart}

@@ -178,7 +178,12 @@ export function Timeline(props: TimelineProps): VNode {
         </svg>
       )}
       {scenario.witness && !view.frame.databases && (
-        <WitnessLockTimeline narratedRun={narratedRun} scale={scale} until={seenUntil} />
+        <WitnessLockTimeline
+          narratedRun={narratedRun}
+          scale={scale}
+          until={seenUntil}
+          currentLength={view.frame.copy?.toCopy ?? 0}
+        />
       )}
       {pin && <TimelinePin pin={pin} scale={scale} />}
       <svg class="ticks" aria-hidden="true">
@@ -189,7 +194,12 @@ export function Timeline(props: TimelineProps): VNode {
         ))}
       </svg>
       {hasLocalCopy && !pin && (
-        <CopyQueueChart narratedRun={narratedRun} scale={scale} until={seenUntil} />
+        <CopyQueueChart
+          narratedRun={narratedRun}
+          scale={scale}
+          until={seenUntil}
+          currentLength={view.frame.copy?.toCopy ?? 0}
+        />
       )}
       <svg class="knob" aria-hidden="true">
         <circle cx={`${scale.toPercent(cursor)}%`} cy="50%" r="8" />

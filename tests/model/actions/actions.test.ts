@@ -31,7 +31,7 @@ test('parseDuration rejects a missing unit, compound values and fractions of a m
   for (const text of ['5', '', 's', '-1s', '1.2345s', '1h5m', '0.5ms', '1 s', '1e3s', '１s']) {
     expect(() => parseDuration(text)).toThrow(DurationError);
   }
-  expect(() => parseDuration('5')).toThrow('did you mean "5s"');
+  expect(() => parseDuration('5')).toThrow('use a number and a unit');
 });
 
 test('every duration round-trips through formatDuration and parseDuration', () => {
