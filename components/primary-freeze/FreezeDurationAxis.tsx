@@ -1,4 +1,5 @@
 import type { VNode } from 'preact';
+import { useLayoutEffect } from 'preact/hooks';
 import { formatDecimalSeconds } from '#presentation';
 import {
   isSameOutcome,
@@ -6,8 +7,10 @@ import {
   MIN_FREEZE_SECONDS,
 } from '#widgets/primary-freeze/index.ts';
 import type { FreezeOutcome, FreezeThresholds } from '#widgets/primary-freeze/index.ts';
+import { adoptStyles } from '../adopt-styles.ts';
 import { Span } from '../concept-figures/lanes.tsx';
 import { Text } from '../concept-figures/marks.tsx';
+import plotStyles from '../concept-figures/plot.css?inline';
 import { Canvas } from '../simulation/diagram/parts/Canvas.tsx';
 import { Slider } from '../widget-controls/Slider.tsx';
 
@@ -87,6 +90,7 @@ interface FreezeAxisProps {
 /** The slider for the freeze duration, with the outcome of each duration below it. */
 export function FreezeDurationAxis(props: FreezeAxisProps): VNode {
   const { ready, seconds, thresholds, hasRun, outcome, onChange } = props;
+  useLayoutEffect(() => adoptStyles(plotStyles), []);
   const result = outcome
     ? `: ${displayOf(outcome).text} (downtime: ${formatDecimalSeconds(outcome.outage)})`
     : '';

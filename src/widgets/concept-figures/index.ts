@@ -7,7 +7,7 @@ export {
   hasArbiter,
   sequenceRunsOf,
 } from './sequence.ts';
-export type { ArbitrationSequence, SequenceLane, SequenceRequest } from './sequence.ts';
+export type { ArbitrationSequence, SequenceRequest } from './sequence.ts';
 export { simulateRecoveries } from './simulate-recoveries.ts';
 export { MTBF_STOPS, MTTR_STOPS, formatMeanTime, uptimeYearOf } from './uptime.ts';
 export type { UptimeYear } from './uptime.ts';

@@ -10,7 +10,7 @@ export {
 } from './freeze.ts';
 export type { Freeze, FreezeTarget } from './freeze.ts';
 export { freezeOutcomeIfFinished, freezeOutcomeOf } from './outcome.ts';
-export type { FreezeOutcomeKind, FreezeOutcome } from './outcome.ts';
+export type { FreezeOutcome } from './outcome.ts';
 export {
   describeFreezeOutcome,
   OUTCOME_DESCRIPTIONS,
@@ -20,4 +20,4 @@ export {
   findFreezeThresholds,
   isSameOutcome,
 } from './thresholds.ts';
-export type { SecondsRange, FreezeThresholds } from './thresholds.ts';
+export type { FreezeThresholds } from './thresholds.ts';

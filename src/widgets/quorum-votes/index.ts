@@ -35,7 +35,6 @@ export {
   applyQuorumAction,
   canForceQuorum,
   initialQuorumState,
-  isSplitBrain,
   replayActionsOnDesign,
   activeSitesOf,
   evaluatedPartitionsOf,
