@@ -73,13 +73,15 @@ const sharedBundles = [
     ),
   },
   {
-    // The diagram parts that the player shares with the quorum widget.
+    // The diagram parts that the player shares with the quorum and split-brain widgets.
     name: 'diagram',
     test: pathIncludes(
       '/DiagramWithDefinitions',
+      'parts/Resource.',
       'parts/Server',
       'parts/Vote',
       'parts/Witness',
+      'sites/frame-queries',
       'sites/Lines',
       'sites/SiteMap',
       'sites/Tallies',
