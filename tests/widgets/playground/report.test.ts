@@ -89,7 +89,7 @@ test('the Markdown report has the settings, a link, the changes and the full tex
 });
 
 describe('advice answers the verdict', () => {
-  test.each(['dag-2-1-second;windows=2008', 'dag-1-2-none'])(
+  test.each(['dag-2-1-second', 'dag-1-2-none'])(
     '%s is changed to survive the loss of either site',
     (code) => {
       const [advice] = reportOf(code).recommendations ?? [];

@@ -191,9 +191,12 @@ test.each([
 
 test('Exchange 2010 fails over only its databases ("High availability and site resilience")', () => {
   const code = 'dag-2-2-first;windows=2008';
-  const [advice] = clusterReport(clusterOf(code), analysisOf(code)).recommendations ?? [];
-  expect(advice?.benefit).toContain(CLIENT_ACCESS_CAVEAT);
+  const changes = analysisOf(code).recommendations ?? [];
+  expect(changes.map(({ cluster }) => cluster.witness)).not.toContain('third');
+  expect(rowOf('dag-2-2-third;windows=2008', 'link').outcome).toBe('may-stay-down');
+  expect(rowOf('dag-2-2-third', 'site site-1').outcome).toBe('recovers');
   const { warning, singles } = reportOfRow('dag-2-2-third;windows=2008', 'site site-1');
+  expect(singles[0]).toMatchObject({ outcome: 'stays-down', category: 'needs-administrator' });
   expect([warning, singles[0]?.caveats]).toEqual([CLIENT_ACCESS_CAVEAT, [CLIENT_ACCESS_CAVEAT]]);
   expect(reportOfRow('dag-2-2-third', 'site site-1').warning).toBe('');
 });

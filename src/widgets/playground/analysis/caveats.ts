@@ -1,6 +1,5 @@
 import type { Cluster } from '../cluster.ts';
 import { WORKLOADS } from '../workloads.ts';
-import { isFirstSiteLoss } from './failures.ts';
 import { procedureFor } from './row-links.ts';
 import type { AnalysisRow, RunResult } from './simulate.ts';
 
@@ -16,10 +15,6 @@ function changesSite({ servers }: Cluster, run: RunResult): boolean {
   const siteOf = (node: string) => servers.find(({ id }) => id === node)?.place;
   return newOwner !== undefined && siteOf(before) !== siteOf(newOwner);
 }
-
-/** Exchange 2010 is the usual version on Windows Server 2008 and 2008 R2. */
-export const mayRunExchange2010 = ({ workload, version }: Cluster): boolean =>
-  workload === 'dag' && version === '2008';
 
 /** From "High availability and site resilience", Exchange 2013 Help. */
 export const CLIENT_ACCESS_CAVEAT =
@@ -41,12 +36,10 @@ const CAVEAT_RULES = {
     workload === 'dag' &&
     fault === 'link' &&
     runs[0].isInSecondSite &&
+    runs[0].cause !== 'client-access' &&
     'This result assumes that users can still reach the second site, where the databases are now active.',
-  clientAccess: (cluster, row) =>
-    mayRunExchange2010(cluster) &&
-    (isFirstSiteLoss(row) || row.fault === 'link') &&
-    row.runs.some(({ outcome, isInSecondSite }) => outcome === 'recovers' && isInSecondSite) &&
-    CLIENT_ACCESS_CAVEAT,
+  clientAccess: (_, { runs }) =>
+    runs.some(({ cause }) => cause === 'client-access') && CLIENT_ACCESS_CAVEAT,
   reversedSwitchover: (cluster, row) =>
     procedureFor(cluster, row) === 'switchover' &&
     row.parts[0] === 'site-2' &&

@@ -12,15 +12,14 @@ import {
 } from '../cluster.ts';
 import type { Cluster, ClusterNode } from '../cluster.ts';
 import { WORKLOADS } from '../workloads.ts';
-import { CLIENT_ACCESS_CAVEAT, mayRunExchange2010 } from './caveats.ts';
-import { failureKey, isFirstSiteLoss } from './failures.ts';
+import { failureKey } from './failures.ts';
 import type { Recommendation } from './recommend.ts';
 import { procedureFor } from './row-links.ts';
 import type { ProcedureId } from './row-links.ts';
 import type { AnalysisRow, DataLoss, ManualRecovery, OutageCause, RunResult } from './simulate.ts';
 import { describeParts } from './verdict.ts';
 
-const CAUSES: Readonly<Record<Exclude<OutageCause, 'unreachable'>, string>> = {
+const CAUSES: Readonly<Record<Exclude<OutageCause, 'unreachable' | 'client-access'>, string>> = {
   'no-nodes': 'All nodes are down.',
   storage: 'All nodes depend on the unavailable disks, so a failover cannot restore the service.',
   quorum: 'The cluster loses quorum.',
@@ -28,8 +27,10 @@ const CAUSES: Readonly<Record<Exclude<OutageCause, 'unreachable'>, string>> = {
     'The cluster keeps quorum, but no remaining node can take over automatically.',
 };
 
-/** Explains what happens to the service when only the second site has quorum after a link failure. */
-function describeSecondSite({ outcome, hasTakenOver, owners, downtime }: RunResult): string {
+/** Explains what happens to the service when only the second site has quorum. */
+function describeSecondSite({ outcome, cause, hasTakenOver, owners, downtime }: RunResult): string {
+  if (cause === 'client-access')
+    return `The databases are activated in the second site after ${describeDuration(downtime)}, but the service stays down for users. The replay shows only the databases, so it reports the service as online.`;
   if (outcome !== 'stays-down')
     return `The second site takes over after ${describeDuration(downtime)}, and users are assumed to reach it without the link.`;
   return hasTakenOver
@@ -39,7 +40,11 @@ function describeSecondSite({ outcome, hasTakenOver, owners, downtime }: RunResu
 
 function describeRun(run: RunResult, { fault, pickKeepingQuorum }: AnalysisRow): string {
   const { outcome, cause, wasDown, owners, downtime, pick, isCommitDelay } = run;
-  if (cause === 'unreachable' || (fault === 'link' && run.isInSecondSite))
+  if (
+    cause === 'unreachable' ||
+    cause === 'client-access' ||
+    (fault === 'link' && run.isInSecondSite)
+  )
     return `Only the second site keeps quorum. ${describeSecondSite(run)}`;
   const firstEvent =
     fault === 'witness-server' ? 'the witness fails' : 'the node is shut down for patching';
@@ -202,14 +207,11 @@ export function describeBenefit(
     ...improved.filter((row) => !resemblesSiteLoss(row)),
     ...improved.filter(resemblesSiteLoss),
   ];
-  const movesOnlyDatabases = mayRunExchange2010(cluster) && improved.some(isFirstSiteLoss);
-  const survivor = movesOnlyDatabases ? 'The databases then survive' : 'The service then survives';
   const prevented = new Set(improved.map(failureKey));
   const remaining = singles.filter((result) => isLasting(result) && !prevented.has(result.key));
   const sentences = [
     guidance,
-    examples.length > 0 && `${survivor} ${describeFailures(examples)}.`,
-    movesOnlyDatabases && CLIENT_ACCESS_CAVEAT,
+    examples.length > 0 && `The service then survives ${describeFailures(examples)}.`,
     remaining.length > 0 && `The loss of ${describeParts(remaining)} can still stop the service.`,
   ];
   return sentences.filter(Boolean).join(' ');

@@ -65,14 +65,14 @@ function lossOf(row: AnalysisRow): string {
   return `${amount} lost${row.runs[0].recovery ? ' if forced' : ''}`;
 }
 
-function categoryOf({ outcome, runs: [{ recovery }] }: AnalysisRow): ResultCategory {
+function categoryOf({ outcome, runs: [{ recovery, cause }] }: AnalysisRow): ResultCategory {
   if (outcome !== 'stays-down') return outcome;
-  return recovery ? 'needs-administrator' : 'needs-repair';
+  return recovery || cause === 'client-access' ? 'needs-administrator' : 'needs-repair';
 }
 
 function resultOf(cluster: Cluster, row: AnalysisRow): FailureResult {
   const { fault, parts, title, outcome } = row;
-  const [{ downtime, isCommitDelay }] = row.runs;
+  const [{ downtime, isCommitDelay, cause }] = row.runs;
   const suffix = isCommitDelay ? ' wait' : '';
   const [guideTitle, article, anchor] = PROCEDURES[procedureFor(cluster, row)];
   return {
@@ -84,7 +84,7 @@ function resultOf(cluster: Cluster, row: AnalysisRow): FailureResult {
     outcome,
     category: categoryOf(row),
     summary: outcome === 'recovers' ? describeDuration(downtime) + suffix : SUMMARIES[outcome],
-    downtime,
+    downtime: cause === 'client-access' ? 0 : downtime,
     explanation: describeRow(cluster, row),
     loss: lossOf(row),
     caveats: Object.values(caveatsOf(cluster, row)),
@@ -174,7 +174,7 @@ export function clusterReport(
   const siteLoss = rows.find(isFirstSiteLoss);
   const warnings = [
     configurationWarningOf(cluster),
-    // Without this, the verdict would claim that the whole service survives.
+    // Explains a verdict that would be different with a later version of Exchange.
     siteLoss && caveatsOf(cluster, siteLoss).clientAccess,
   ];
   return {

@@ -58,6 +58,7 @@ export function procedureFor({ workload }: Cluster, { fault, runs }: AnalysisRow
   if (workload === 'dag') {
     if (cause === 'no-nodes') return 'restartDag';
     if (cause === 'quorum') return fault === 'site' ? 'switchover' : 'dagQuorum';
+    if (cause === 'client-access') return 'placeWitness';
     if (cause !== null || fault === 'disk') return 'selectCopy';
   }
   if (cause === 'no-nodes') return 'startCluster';

@@ -7,12 +7,18 @@ import { automaticFailoverNodes, effectiveCluster, namesOf, nodesIn } from '../c
 import type { Cluster } from '../cluster.ts';
 import { clusterScenario } from '../scenario.ts';
 import type { DefaultParameters, TieBreakers } from '../scenario.ts';
-import { repairsOf } from './failures.ts';
+import { isFirstSiteLoss, repairsOf } from './failures.ts';
 import type { Failure, Repair } from './failures.ts';
 import { Trial } from './trial.ts';
 
 /** The reason why the service stays down. */
-export type OutageCause = 'no-nodes' | 'storage' | 'quorum' | 'unreachable' | 'no-failover-target';
+export type OutageCause =
+  | 'no-nodes'
+  | 'storage'
+  | 'quorum'
+  | 'unreachable'
+  | 'no-failover-target'
+  | 'client-access';
 
 /** The actions of a run, and the time from which a link plays it. */
 export interface LinkedRun extends TieBreakers {
@@ -70,6 +76,15 @@ const hasActivatedCopy = (before: Trial, after: Trial): boolean =>
     ({ state }, index) =>
       state.value === 'mounted' && before.world.databaseCopies[index]?.state.value === 'passive',
   );
+
+/**
+ * True if users depend on client access servers in the first site, which the model does not have.
+ * That is the case in Exchange 2010, the usual version on Windows Server 2008 and 2008 R2.
+ */
+const losesClientAccess = ({ workload, version }: Cluster, failure: Failure): boolean =>
+  workload === 'dag' &&
+  version === '2008' &&
+  (isFirstSiteLoss(failure) || failure.fault === 'link');
 
 /** Totals the data that was lost during the trial's last step. `before` is the state before the failure. */
 function dataLossIn(trial: Trial, before: Trial): DataLoss {
@@ -152,7 +167,18 @@ export class FailureSimulator {
       : this.#picksFor(failure).map((pick) => ({ pick }));
   }
 
-  #causeOf({ fault }: Failure, trial: Trial): OutageCause {
+  #isInSecondSite({ members }: Trial): boolean {
+    const secondSiteNodes = namesOf(nodesIn(this.#cluster, 'second'));
+    return members.length > 0 && members.every((id) => secondSiteNodes.includes(id));
+  }
+
+  /** Returns null if users have the service at the end of the trial. */
+  #causeOf(failure: Failure, trial: Trial): OutageCause | null {
+    const { fault } = failure;
+    if (trial.isOnline)
+      return this.#isInSecondSite(trial) && losesClientAccess(this.#cluster, failure)
+        ? 'client-access'
+        : null;
     if (trial.runningNodes.length === 0) return 'no-nodes';
     if (fault === 'array') return 'storage';
     if (trial.members.length === 0) return 'quorum';
@@ -201,20 +227,19 @@ export class FailureSimulator {
   #run(failure: Failure, tieBreakers: TieBreakers, withRecovery: boolean): RunResult {
     const before = this.#trialBefore(failure, tieBreakers);
     const trial = before.after(failure.actions);
-    const { plan, actions, isOnline, members } = trial;
+    const { plan, actions, isOnline } = trial;
     const downtime = trial.downtime - before.downtime;
-    const cause = isOnline ? null : this.#causeOf(failure, trial);
+    const cause = this.#causeOf(failure, trial);
     const canRecover = cause === 'quorum' || cause === 'no-failover-target';
     const hasRestarted = trial.run.occurrences.some(({ kind }) => kind === 'resource-online');
     const owners = [ownerOf(plan, before.world), ownerOf(plan, trial.world)] as const;
     const isOnPartner = namesOf(automaticFailoverNodes(this.#cluster)).includes(owners[1]);
-    const secondSiteNodes = namesOf(nodesIn(this.#cluster, 'second'));
     return {
       actions,
       from: before.nextStepAt,
       ...tieBreakers,
       ...dataLossIn(trial, before),
-      outcome: isOnline ? (downtime > 0 ? 'recovers' : 'no-outage') : 'stays-down',
+      outcome: cause === null ? (downtime > 0 ? 'recovers' : 'no-outage') : 'stays-down',
       downtime,
       earlierDowntime: before.downtime,
       isCommitDelay: this.#cluster.workload === 'ag' && isOnline && downtime > 0 && !hasRestarted,
@@ -222,7 +247,7 @@ export class FailureSimulator {
       hasTakenOver: hasRestarted && isOnPartner && owners[0] !== owners[1],
       cause,
       wasDown: !before.isOnline,
-      isInSecondSite: members.length > 0 && members.every((id) => secondSiteNodes.includes(id)),
+      isInSecondSite: this.#isInSecondSite(trial),
       recovery: withRecovery && canRecover ? this.#recover(failure, trial, tieBreakers) : null,
     };
   }
