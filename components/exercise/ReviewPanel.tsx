@@ -1,12 +1,12 @@
 import type { VNode } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { describeDuration } from '#model';
-import { buildShareLinkFragment } from '#presentation';
 import {
   clusterStateOf,
   describeDowntime,
   describeLostMail,
   playSteps,
+  replayFragmentOf,
   reviewSteps,
 } from '#widgets/exercise/index.ts';
 import type { ExerciseDefinition, Review } from '#widgets/exercise/index.ts';
@@ -73,13 +73,13 @@ interface ReviewPanelProps {
 
 /** Reveals the fault, and compares the reader's attempt with the recommended solution. */
 export function ReviewPanel({ exercise, review, retry }: ReviewPanelProps): VNode {
-  const { playgroundFragment, checks, start, fault, solution, mistake, explainedIn } = exercise;
+  const { checks, start, fault, solution, mistake, explainedIn } = exercise;
   const recommended = useMemo(() => reviewSteps(exercise, exercise.solution.steps), [exercise]);
   const reviews = [
     { ...review, name: 'Your attempt' },
     { ...recommended, name: 'Recommended' },
   ];
-  const run = buildShareLinkFragment(review.run.execution.run, start).slice(1);
+  const replay = replayFragmentOf(exercise, review);
   return (
     <>
       <Verdict targets={exercise.targets} review={review} />
@@ -115,9 +115,11 @@ export function ReviewPanel({ exercise, review, retry }: ReviewPanelProps): VNod
           <button type="button" class="button main-action" onClick={retry}>
             Try again
           </button>
-          <a class="button" href={urlFromArticle(`/playground/${playgroundFragment};${run}`)}>
-            Replay in the playground
-          </a>
+          {replay && (
+            <a class="button" href={urlFromArticle(`/playground/${replay}`)}>
+              Replay in the playground
+            </a>
+          )}
           {explainedIn && (
             <a class="button" href={urlFromArticle(explainedIn)}>
               Read the explanation

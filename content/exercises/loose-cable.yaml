@@ -57,8 +57,8 @@ fault: >-
   The cable to the first disk array came loose. Disks E and L were intact but unreachable. Copying one log had also
   taken 30 seconds for hours, so the passive copy was far behind.
 risk: >-
-  A failed disk causes the same symptom, and calls for activation instead. Here, activation would have lost about 1,700
-  messages.
+  A failed disk causes the same symptom, and calls for activation instead. Here, activation loses about 1,700 messages
+  if you do it before the cable is reconnected.
 solution:
   steps: [copy, disks, cable, mount]
   explanation: >-

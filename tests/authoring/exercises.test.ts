@@ -1,6 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { articleSource, problemsForFiles } from './support/content.ts';
+import { readExercises } from '../../src/authoring/exercises/load.ts';
+import { reviewSteps } from '#widgets/exercise/index.ts';
+import { replayedResultOf } from '../widgets/exercise/support/replay.ts';
+import { articleSource, createTempContent, problemsForFiles } from './support/content.ts';
 
 const PATH = 'content/exercises/failed-disk.yaml';
 const manual = readFileSync(new URL('../../docs/writing-articles.md', import.meta.url), 'utf8');
@@ -42,6 +45,19 @@ test.each([
   ['[replace]', '[activate]', /:17:.*mistake meets/],
 ])('changing %j to %j causes one error', (from, to, message) => {
   expect(problemsFor(example.replace(from, to))).toEqual([expect.stringMatching(message)]);
+});
+
+test('an exercise can be replayed if its faults are out of order, or before its scenario starts', () => {
+  const yaml = example.replace(
+    '[5m fail E]',
+    '[5m fail E, 1s resume-copy SG1, 0s suspend-copy SG1]',
+  );
+  const { exercises } = readExercises(createTempContent({ [PATH]: yaml }));
+  expect(exercises).toHaveLength(1);
+  for (const exercise of exercises) {
+    const review = reviewSteps(exercise, []);
+    expect(replayedResultOf(exercise, review).downtime).toBe(review.downtime);
+  }
 });
 
 test('a check that the scenario cannot answer is an error', () => {

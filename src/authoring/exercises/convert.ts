@@ -113,6 +113,12 @@ export function convertExercise(
       const message = `this action is later than "${key}" (${formatDuration(limit)}); make it earlier, or increase "${key}"`;
       return parsed.some(({ after }) => after > limit) ? report([...path, index], message) : parsed;
     });
+  const incident = [
+    ...readActions(['hidden'], file.hidden, 'start', start),
+    ...readActions(['scheduled'], file.scheduled, 'until', until),
+  ].toSorted((one, other) => one.after - other.after);
+  // A replay cannot have actions before the scenario starts, so an earlier exercise is delayed as a whole.
+  const delay = Math.max(0, scenario.start - Math.min(start, incident[0]?.after ?? start));
   return {
     name,
     anchor: `exercise-${slugOf(title) || name}`,
@@ -122,16 +128,13 @@ export function convertExercise(
     fault,
     risk,
     explainedIn,
-    start,
-    until,
+    start: start + delay,
+    until: until + delay,
     solution,
     mistake,
     scenario: { ...scenario, title: `Exercise: ${title}`, tries: [] },
     playgroundFragment: playgroundFragmentOf(file, scenario, content),
-    incident: [
-      ...readActions(['hidden'], file.hidden, 'start', start),
-      ...readActions(['scheduled'], file.scheduled, 'until', until),
-    ].map(({ after, action }) => ({ at: after, action })),
+    incident: incident.map(({ after, action }) => ({ at: after + delay, action })),
     checks: readChecks(file, plan, report),
     choices: file.choices.map(({ do: texts, explanation, ...choice }, index) => ({
       ...choice,

@@ -1,5 +1,5 @@
-import { countMail, describeDuration, describeList } from '#model';
-import type { Instant, Milliseconds } from '#model';
+import { availableActions, countMail, describeDuration, describeList, formatAction } from '#model';
+import type { Instant, Milliseconds, TimedAction } from '#model';
 import { checkExpectation, findOutages } from '#presentation';
 import type { NarratedRun } from '#presentation';
 import { clusterStateOf } from './play.ts';
@@ -12,6 +12,7 @@ import type { Target } from './types.ts';
 interface FinishedAttempt {
   readonly run: NarratedRun;
   readonly start: Instant;
+  readonly incident: readonly TimedAction[];
   readonly choices: readonly ChoiceEntry[];
 }
 
@@ -69,6 +70,19 @@ function explainLostMail(attempt: FinishedAttempt): string {
   return period ? `Messages were lost ${period.when}.` : 'No messages were lost.';
 }
 
+/** Names the last scheduled action between the call and an instant, as in `Power off NODE1`. */
+function scheduledEventBy(
+  instant: Instant,
+  { run, start, incident }: FinishedAttempt,
+): string | undefined {
+  const scheduled = incident.findLast(({ at }) => at > start && at <= instant);
+  if (!scheduled) return undefined;
+  const { at, action } = scheduled;
+  const before = { plan: run.plan, world: run.worldAt(at - 1), at: at - 1 };
+  const buttons = 'part' in action ? availableActions(before, action.part) : [];
+  return buttons.find((button) => button.action === formatAction(action))?.label;
+}
+
 /** Says what happened instead of each condition of a target that was missed. */
 export function explainMiss({ at, ...conditions }: Target, attempt: FinishedAttempt): string {
   const { run, start } = attempt;
@@ -81,7 +95,9 @@ export function explainMiss({ at, ...conditions }: Target, attempt: FinishedAtte
     if (key === 'messagesLost') return explainLostMail(attempt);
     if (key === 'never') return 'Two nodes claimed the group at the same time.';
     const found = failure.found.replace('coming-back', 'still coming back');
-    return `${describeDuration(at ?? 0)} after the call, the ${describeStateKey(key)} was ${found}.`;
+    const event = scheduledEventBy(start + (at ?? 0), attempt);
+    const context = event ? `, following the scheduled event “${event}”` : '';
+    return `The ${describeStateKey(key)} was ${found} ${describeDuration(at ?? 0)} after the call${context}.`;
   });
   return sentences.join(' ');
 }

@@ -1,6 +1,11 @@
 import { describeDuration, getById } from '#model';
 import type { Milliseconds } from '#model';
-import { checkExpectation, finalOutcomeOfRun } from '#presentation';
+import {
+  buildShareLinkFragment,
+  checkExpectation,
+  finalOutcomeOfRun,
+  MAX_LINK_LENGTH,
+} from '#presentation';
 import type { NarratedRun } from '#presentation';
 import { CHECKS } from './checks.ts';
 import { diagnosisOf } from './diagnosis.ts';
@@ -29,7 +34,7 @@ export interface Review {
 }
 
 export function reviewSteps(exercise: ExerciseDefinition, steps: readonly string[]): Review {
-  const { start, until, targets } = exercise;
+  const { start, until, targets, incident } = exercise;
   const { run: played, log } = playSteps(exercise, steps);
   const run = runUntil(played.execution.run, Math.max(until, played.end));
   const measured = { execution: run.execution, from: start, until: run.end };
@@ -42,13 +47,24 @@ export function reviewSteps(exercise: ExerciseDefinition, steps: readonly string
     run,
     choices,
     missedTargets,
-    missReasons: missedTargets.map((target) => explainMiss(target, { run, start, choices })),
+    missReasons: missedTargets.map((target) =>
+      explainMiss(target, { run, start, incident, choices }),
+    ),
     diagnosis: diagnosisOf(exercise, log),
     downtime: downtimeMs,
     downtimeBeforeCall: toWholeSeconds(downtimeBetween(run, 0, start)),
     messagesLost,
     protection: protectionOf(clusterStateOf(run)),
   };
+}
+
+/** Returns the URL fragment that replays an attempt in the playground, or null if it would be too long. */
+export function replayFragmentOf(
+  { playgroundFragment, start }: ExerciseDefinition,
+  { run }: Review,
+): string | null {
+  const fragment = `${playgroundFragment};${buildShareLinkFragment(run.execution.run, start).slice(1)}`;
+  return fragment.length > MAX_LINK_LENGTH ? null : fragment;
 }
 
 export const describeDowntime = ({ run, downtime }: Review): string =>

@@ -1,13 +1,16 @@
 import { expect, test } from 'vitest';
+import { MAX_LINK_LENGTH } from '#presentation';
 import {
   encodeAttempt,
   MAX_STEPS,
   parseAttempt,
   playSteps,
+  replayFragmentOf,
   reviewSteps,
 } from '#widgets/exercise/index.ts';
 import type { CheckEntry, ChoiceEntry } from '#widgets/exercise/index.ts';
 import { load } from './support/load.ts';
+import { replayedResultOf } from './support/replay.ts';
 
 const review = (name: string, steps: string) => reviewSteps(load(name), steps.match(/\S+/g) ?? []);
 
@@ -120,6 +123,29 @@ test('a node that has just been powered on is starting, and is up after a short 
 
 test('the playground link carries the exercise’s parameters', () => {
   expect(load('loose-cable').playgroundFragment).toBe('#design=lcr;copyDurationPerLog=30000');
+});
+
+test.each([
+  'accept-the-loss',
+  'check-before-handoff',
+  'dead-database-disk',
+  'loose-cable',
+  'paused-node',
+])('%s: the playground replays an attempt with the downtime and loss of its review', (name) => {
+  const exercise = load(name);
+  for (const steps of [[], exercise.solution.steps, exercise.mistake.steps]) {
+    const result = reviewSteps(exercise, steps);
+    expect(result).toMatchObject(replayedResultOf(exercise, result));
+  }
+});
+
+test('an attempt that is too long for a link has no replay', () => {
+  const exercise = { ...load('paused-node'), playgroundFragment: '#'.repeat(MAX_LINK_LENGTH) };
+  expect(replayFragmentOf(exercise, review('paused-node', ''))).toBeNull();
+});
+
+test('a target that is missed at a scheduled event names that event', () => {
+  expect(review('check-before-handoff', 'network').missReasons.join()).toContain('Power off NODE1');
 });
 
 test('a link restores an attempt, unless it is truncated, too long or names an unknown step', () => {
