@@ -24,8 +24,8 @@ test('Choosing requirements filters the cluster designs and updates the URL, and
     await expect(page.locator('#scc .description')).toBeInViewport();
   });
   await page.locator('td[data-design="scc"][data-decides] a').click();
-  await expect(page).toHaveURL(/\/embed\/all-faults-scc\/#run=all-faults-scc@/);
-  const player = new PlayerDriver(page, 'all-faults-scc');
+  await expect(page).toHaveURL(/\/playground\/#design=all-faults-scc;run=all-faults-scc@/);
+  const player = new PlayerDriver(page, 'playground');
   await player.openEvents();
   await expect(player.logEntry('You simulate a failure of disk E')).toBeVisible();
 });
