@@ -1,7 +1,7 @@
 import type { VNode } from 'preact';
 import { formatEntryDateAndTime } from '#log-analyzer';
 import type { LogAnalysis, KnownFailureCause } from '#log-analyzer';
-import { symptomTitle } from './page-content.ts';
+import { articleHref, symptomTitle } from './page-content.ts';
 import { StatedCauses } from './StatedCauses.tsx';
 
 interface Props {
@@ -17,6 +17,7 @@ export function IncidentSummary({ analysis, onIncident }: Props): VNode {
       findings={analysis.statedCauses}
       isLookup={analysis.isLookup}
       symptomTitle={symptomTitle}
+      articleHref={articleHref}
     />
   );
   const isOrderUncertain = timeline.notes.some(

@@ -8,12 +8,15 @@ interface Props {
   readonly isLookup: boolean;
   /** Returns the title of a symptom, or undefined if the page does not have it. */
   readonly symptomTitle: (slug: string) => string | undefined;
+  /** Returns the link to an article section, or undefined if the site does not have it. */
+  readonly articleHref: (url: string) => string | undefined;
 }
 
 function Explanation({
   finding,
   isLookup,
   symptomTitle,
+  articleHref,
 }: { readonly finding: StatedFinding } & Omit<Props, 'findings'>): VNode {
   const { cause, quote, time } = finding;
   const symptom = cause.symptom === undefined ? undefined : symptomTitle(cause.symptom);
@@ -31,14 +34,29 @@ function Explanation({
       <p>
         <b>What to do:</b> <CodeSpans text={cause.nextStep} />
       </p>
+      {cause.procedures?.map(({ title, url }) => {
+        const href = articleHref(url);
+        return (
+          href && (
+            <p key={url} class="procedure">
+              Steps: <a href={href}>{title}</a>
+            </p>
+          )
+        );
+      })}
       {symptom !== undefined && (
         <p>
           Related simulation: <a href={`#${cause.symptom}`}>{symptom}</a>
         </p>
       )}
-      <p class="aside">
-        Reference: <a href={cause.source.url}>{cause.source.title}</a>
-      </p>
+      {[cause.source, cause.otherSource].map(
+        (source) =>
+          source && (
+            <p key={source.url} class="aside">
+              Reference: <a href={source.url}>{source.title}</a>
+            </p>
+          ),
+      )}
     </>
   );
 }

@@ -20,6 +20,10 @@ export const findEventIdRow = (eventId: LogEvidenceKey): HTMLElement | null =>
 export const symptomTitle = (slug: string): string | undefined =>
   document.getElementById(slug)?.querySelector('h3')?.textContent ?? undefined;
 
+/** Returns the page's link to an article section, or undefined if the author has removed it. */
+export const articleHref = (url: string): string | undefined =>
+  document.querySelector<HTMLAnchorElement>(`.cause a[href$="${url}"]`)?.href;
+
 /** Reads the known causes and event IDs from the page's HTML, to avoid a second download. */
 export function readKnowledgeBaseFromPage(): KnownCausesAndEventIds<LogCauseWithElement> {
   return {

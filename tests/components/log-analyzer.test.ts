@@ -100,6 +100,16 @@ function enterText(value: string): (selector: string) => string | undefined {
   return (selector) => document.querySelector(selector)?.textContent;
 }
 
+test('a failed copy links to those of its procedures that the site has', () => {
+  const field = openLookup();
+  const href = '/base/articles/managing-local-continuous-replication/#reseed-the-passive-copy';
+  document.body.insertAdjacentHTML('beforeend', `<p class="cause"><a href="${href}"></a></p>`);
+  fireEvent.input(field, { target: { value: 'Name : SG1\nSummaryCopyStatus : Failed' } });
+  vi.runOnlyPendingTimers();
+  const links = document.querySelectorAll<HTMLAnchorElement>('.stated .procedure a');
+  expect([...links].map(({ pathname, hash }) => pathname + hash)).toEqual([href]);
+});
+
 test('a typed number is not quoted as a log', () => {
   const textOf = enterText('823');
   expect(textOf('.stated .aside')).toBe('Result for “823”');

@@ -3,6 +3,7 @@ import {
   DAG_OVERVIEW,
   NEW_DATABASE_NOT_FOUND,
   RESEED_COPY,
+  STORAGE_GROUP_COPY_STATUS,
 } from './product-sources.ts';
 import {
   ACTIVE_MANAGER,
@@ -268,7 +269,18 @@ export const EXCHANGE_CAUSES: StatedCauses = {
       'The copy no longer receives or replays transaction logs. If it is a passive copy, users are not affected, but it cannot protect the database until you repair it.',
     nextStep:
       'Read the reason in `FailedMessage` (`Get-StorageGroupCopyStatus | Format-List`) or, in a DAG, in `ErrorMessage` (`Get-MailboxDatabaseCopyStatus | Format-List`). Fix that fault, and then suspend and resume replication. If the copy fails again, confirm that the active copy is healthy, and reseed the failed copy.',
+    procedures: [
+      {
+        title: 'Suspend and resume replication in LCR',
+        url: '/articles/managing-local-continuous-replication/#suspend-and-resume-replication',
+      },
+      {
+        title: 'Reseed the passive copy in LCR',
+        url: '/articles/managing-local-continuous-replication/#reseed-the-passive-copy',
+      },
+    ],
     source: DAG_MONITORING,
+    otherSource: STORAGE_GROUP_COPY_STATUS,
     symptom: 'passive-copy-failed',
   },
 };

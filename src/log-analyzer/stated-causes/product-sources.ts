@@ -74,3 +74,7 @@ export const NEW_DATABASE_NOT_FOUND = exchangePage(
   'Can’t create a mailbox database in a multiple domain environment',
   'troubleshoot/administration/cannot-create-mailbox-database-multiple-domain',
 );
+export const STORAGE_GROUP_COPY_STATUS: Source = {
+  title: 'Microsoft, Storage group copy status in Exchange Server 2007',
+  url: 'https://technet.microsoft.com/en-us/library/aa997676.aspx',
+};

@@ -28,7 +28,11 @@ export interface StatedCause {
   readonly title: string;
   readonly meaning: string;
   readonly nextStep: string;
+  /** The sections of this site's articles that give the steps. The URLs start at the site's root. */
+  readonly procedures?: readonly Source[];
   readonly source: Source;
+  /** The reference for a product version that `source` does not cover. */
+  readonly otherSource?: Source;
   /** The slug of the simulated symptom that shows this cause. */
   readonly symptom?: string;
   /**
