@@ -19,6 +19,7 @@
   - How much availability does adding a second server give?
 /articles/high-availability-fundamentals/#high-availability-disaster-recovery-and-backup:
   - Do I still need backups if I have replication or a cluster?
+  - Does replication replace backups?
   - What is the difference between high availability and disaster recovery?
 /articles/high-availability-fundamentals/#high-availability-options-in-exchange-2007:
   - What is the difference between LCR, SCC, CCR and SCR?
@@ -124,6 +125,8 @@
 /articles/cluster-continuous-replication/#divergence-when-the-failed-node-returns:
   - What happens when the failed CCR server comes back?
 
+/articles/database-availability-groups/:
+  - How many servers can a DAG have?
 /articles/database-availability-groups/#restarting-a-dag-in-dac-mode:
   - Why does a DAG not mount its databases while one server is down?
 
