@@ -79,7 +79,7 @@ function scheduledEventBy(
   if (!scheduled) return undefined;
   const { at, action } = scheduled;
   const before = { plan: run.plan, world: run.worldAt(at - 1), at: at - 1 };
-  const buttons = 'part' in action ? availableActions(before, action.part) : [];
+  const buttons = 'part' in action && action.part ? availableActions(before, action.part) : [];
   return buttons.find((button) => button.action === formatAction(action))?.label;
 }
 
