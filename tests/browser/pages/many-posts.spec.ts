@@ -137,5 +137,7 @@ test('Content from the first release still builds, and its scenarios replace the
   expect(titleOf('/embed/built-in/scc-two-nodes/')).toBe(
     'Two-node cluster with shared storage · Pull the Plug',
   );
-  expect(site.files.get('/which-one/index.html')).toContain('embed/all-faults-scc/#run=');
+  expect(site.files.get('/which-one/index.html')).toContain(
+    'playground/#design=all-faults-scc;run=',
+  );
 });
