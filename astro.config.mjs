@@ -64,7 +64,7 @@ const sharedBundles = [
       'parts/Canvas',
       'parts/Changes',
       'parts/Users',
-      'parts/format',
+      'components/percent',
       'diagram/non-breaking-units',
       'model/witnesses/index',
       'model/wording/time',

@@ -2,7 +2,7 @@
 import type { VNode } from 'preact';
 import type { DisplayStatus, Fraction } from '#presentation';
 import { memo } from '../simulation/diagram/memo.ts';
-import { percent } from '../simulation/diagram/parts/format.ts';
+import { percent } from '../percent.ts';
 import { Label } from '../simulation/diagram/parts/Part.tsx';
 import { Bar, Text, Tick } from './marks.tsx';
 

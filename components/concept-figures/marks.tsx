@@ -2,7 +2,7 @@
 // width and vertical ones are pixels, so a drawing fits any screen without scaling its text.
 import type { ComponentChildren, VNode } from 'preact';
 import type { Fraction } from '#presentation';
-import { percent } from '../simulation/diagram/parts/format.ts';
+import { percent } from '../percent.ts';
 
 interface Point {
   readonly x: Fraction;

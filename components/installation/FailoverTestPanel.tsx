@@ -15,7 +15,7 @@ import {
 import type { InstallConfiguration, InstallSetting } from '#widgets/installation/index.ts';
 import { replaceUrlFragment } from '../article/url-fragment.ts';
 import { CopyButton } from '../widget-controls/CopyButton.tsx';
-import { StateIcon } from '../simulation/diagram/StateIcon.tsx';
+import { StateIcon } from '../StateIcon.tsx';
 import type { SuggestedAction } from '../simulation/player/suggested-actions.ts';
 import { matchesScriptedRun } from '../simulation/player/current-run-queries.ts';
 import type { PlayerCommands } from '../simulation/player/commands.ts';

@@ -17,7 +17,7 @@ import {
 } from '#widgets/installation/index.ts';
 import type { WizardState, InstallStage } from '#widgets/installation/index.ts';
 import { adoptStyles } from '../adopt-styles.ts';
-import { StateIcon } from '../simulation/diagram/StateIcon.tsx';
+import { StateIcon } from '../StateIcon.tsx';
 import { prefersReducedMotion } from '../reduced-motion.ts';
 import { Diagram } from '../simulation/diagram/Diagram.tsx';
 import { usePlaybackClock } from '../widget-controls/use-playback-clock.ts';

@@ -1,7 +1,7 @@
 import type { VNode } from 'preact';
 import { CATEGORY_LABELS } from '#widgets/failure-report.ts';
 import type { ResultCategory } from '#widgets/failure-report.ts';
-import { StateIcon } from '../simulation/diagram/StateIcon.tsx';
+import { StateIcon } from '../StateIcon.tsx';
 
 export const RESULT_TONES = {
   'no-outage': 'online',

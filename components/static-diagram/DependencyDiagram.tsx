@@ -2,7 +2,7 @@ import type { VNode } from 'preact';
 import type { Frame } from '#presentation';
 import { Canvas } from '../simulation/diagram/parts/Canvas.tsx';
 import { Server } from '../simulation/diagram/parts/Server.tsx';
-import { StateIcon } from '../simulation/diagram/StateIcon.tsx';
+import { StateIcon } from '../StateIcon.tsx';
 import { countTo, dependencyGraphOf, describeDependencyGraph } from './dependency-graph.ts';
 import type { DependencyGraph } from './dependency-graph.ts';
 

@@ -1,7 +1,7 @@
 import type { VNode } from 'preact';
 import type { Frame } from '#presentation';
 import { Diagram } from '../simulation/diagram/Diagram.tsx';
-import { StateIcon } from '../simulation/diagram/StateIcon.tsx';
+import { StateIcon } from '../StateIcon.tsx';
 import { serviceStatusOf } from '../simulation/player/service-status-labels.ts';
 
 interface StaticClusterDiagramProps {

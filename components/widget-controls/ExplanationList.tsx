@@ -1,6 +1,6 @@
 import type { VNode } from 'preact';
 import type { NumberWithExplanation } from '#widgets/quorum-votes/index.ts';
-import { StateIcon } from '../simulation/diagram/StateIcon.tsx';
+import { StateIcon } from '../StateIcon.tsx';
 
 /** A list of numbers, such as vote counts or times, each with an explanation. */
 export function ExplanationList({

@@ -1,6 +1,6 @@
 import type { InputHTMLAttributes, VNode } from 'preact';
 import { useRef } from 'preact/hooks';
-import { percent } from '../simulation/diagram/parts/format.ts';
+import { percent } from '../percent.ts';
 
 /** The horizontal distance in pixels after which a touch counts as a drag. */
 const DRAG_THRESHOLD_PX = 8;

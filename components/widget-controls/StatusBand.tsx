@@ -1,6 +1,6 @@
 import type { VNode } from 'preact';
 import type { DisplayStatus } from '#presentation';
-import { StateIcon } from '../simulation/diagram/StateIcon.tsx';
+import { StateIcon } from '../StateIcon.tsx';
 
 /** The state of whatever a figure shows. The `offline` tone is neutral. */
 export interface Status {

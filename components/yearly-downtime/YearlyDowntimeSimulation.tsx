@@ -4,7 +4,7 @@ import type { CrashRateAndRepairTime } from '#availability';
 import type { Milliseconds } from '#model';
 import type { DisplayStatus } from '#presentation';
 import { DataTable } from '../reference/DataTable.tsx';
-import { StateIcon } from '../simulation/diagram/StateIcon.tsx';
+import { StateIcon } from '../StateIcon.tsx';
 import { withNonBreakingUnits } from '../simulation/diagram/non-breaking-units.ts';
 import { FigureFrame, FigureNote, SettingsRow } from '../widget-controls/FigureFrame.tsx';
 import { Slider } from '../widget-controls/Slider.tsx';

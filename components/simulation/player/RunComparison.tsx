@@ -6,7 +6,7 @@ import { RUN_LABELS } from '#presentation';
 import type { DifferenceRow } from '#presentation';
 import { useStore } from '../../use-store.ts';
 import { ComparisonTimelines } from './ComparisonTimelines.tsx';
-import { StateIcon } from '../diagram/StateIcon.tsx';
+import { StateIcon } from '../../StateIcon.tsx';
 import { PlaybackRow } from '../../widget-controls/PlaybackRow.tsx';
 import { prefersReducedMotion } from '../../reduced-motion.ts';
 import { SERVICE_STATUS_LABELS } from './service-status-labels.ts';

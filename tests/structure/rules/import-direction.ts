@@ -29,6 +29,12 @@ function importProblem(path: string, imported: Import): string | undefined {
   if (to === 'components' && /^src\/(?!pages\/|layouts\/)/.test(path)) {
     return 'within src, only pages and layouts may import from components';
   }
+  if (
+    path.startsWith('components/widget-controls/') &&
+    imported.target.startsWith('components/simulation/')
+  ) {
+    return 'the simulation player uses the widget controls, so they must not import it';
+  }
   if (from !== undefined && !isAllowed(from, to)) {
     return from === 'content'
       ? 'articles must not import anything; components are available without an import'

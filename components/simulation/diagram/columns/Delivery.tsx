@@ -1,7 +1,7 @@
 import type { VNode } from 'preact';
 import type { DeliveryView } from '#presentation';
 import { changeSymbolAt } from '../parts/Changes.tsx';
-import { formatCount } from '../parts/format.ts';
+import { formatCount } from '#model';
 import { Track } from '../parts/Track.tsx';
 
 /** The shares of the journey at which mail leaves the network, and enters its copy's column. */

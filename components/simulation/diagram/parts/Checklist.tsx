@@ -1,6 +1,6 @@
 import type { VNode } from 'preact';
 import type { FailoverConditionView } from '#presentation';
-import { StateIcon } from '../StateIcon.tsx';
+import { StateIcon } from '../../../StateIcon.tsx';
 import { memo } from '../memo.ts';
 import { Label } from './Part.tsx';
 

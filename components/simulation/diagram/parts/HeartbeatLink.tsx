@@ -2,7 +2,7 @@ import type { VNode } from 'preact';
 import type { HeartbeatView } from '#presentation';
 import { memo } from '../memo.ts';
 import { withNonBreakingUnits } from '../non-breaking-units.ts';
-import { percent } from './format.ts';
+import { percent } from '../../../percent.ts';
 import { Label, Part } from './Part.tsx';
 
 /** Draws the heartbeats that two nodes exchange, in slow motion, and a cross for a missed one. */

@@ -2,7 +2,7 @@ import type { VNode } from 'preact';
 import type { HubTransportView } from '#presentation';
 import { memo } from '../memo.ts';
 import { Changes } from './Changes.tsx';
-import { formatCount } from './format.ts';
+import { formatCount } from '#model';
 import { Label } from './Part.tsx';
 
 interface HubTransportProps {

@@ -2,7 +2,7 @@ import type { VNode } from 'preact';
 import type { LogFileView, LogStage } from '#presentation';
 import { changeSymbolAt } from './Changes.tsx';
 import type { ChangeKind } from './Changes.tsx';
-import { formatCount } from './format.ts';
+import { formatCount } from '#model';
 
 const SHEET = 'M1 1h33l7 7v45H1z';
 /** The current log is open at the top, like a tray. */

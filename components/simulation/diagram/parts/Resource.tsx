@@ -1,8 +1,8 @@
 import type { VNode } from 'preact';
 import type { DisplayStatus, Fraction, StartFaultView } from '#presentation';
-import { StateIcon } from '../StateIcon.tsx';
+import { StateIcon } from '../../../StateIcon.tsx';
 import { memo } from '../memo.ts';
-import { percent } from './format.ts';
+import { percent } from '../../../percent.ts';
 import { Label, Part } from './Part.tsx';
 
 const PADLOCK = 'M2 5h1V4a3 3 0 0 1 6 0v1h1v6H2zm2.500 0h3V4a1.500 1.500 0 0 0-3 0z';

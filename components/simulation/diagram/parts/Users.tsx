@@ -1,7 +1,7 @@
 import type { VNode } from 'preact';
 import type { ClientsView } from '#presentation';
 import { memo } from '../memo.ts';
-import { formatCount } from './format.ts';
+import { formatCount } from '#model';
 import { Label } from './Part.tsx';
 
 const FIGURES = 8;

@@ -1,9 +1,8 @@
 import type { VNode } from 'preact';
-import { capitalised, describeCount } from '#model';
+import { capitalised, describeCount, formatCount } from '#model';
 import type { CopySideView, DisplayStatus, NodeView, StorageGroupCopyView } from '#presentation';
 import { memo } from '../memo.ts';
 import { BlockedLabel } from '../parts/Blocked.tsx';
-import { formatCount } from '../parts/format.ts';
 import { Label, Part } from '../parts/Part.tsx';
 import { Resource } from '../parts/Resource.tsx';
 import { DatabaseDisk } from './DatabaseDisk.tsx';

@@ -1,9 +1,9 @@
 import type { VNode } from 'preact';
-import { describeCount } from '#model';
+import { describeCount, formatCount } from '#model';
 import type { DiskView, Fraction, LogBatchView, LogStreamView } from '#presentation';
 import { memo } from '../memo.ts';
 import { Disk } from '../parts/Disk.tsx';
-import { formatCount, percent } from '../parts/format.ts';
+import { percent } from '../../../percent.ts';
 import { Label } from '../parts/Part.tsx';
 
 const batchesPath = (batches: readonly LogBatchView[]): string =>

@@ -1,7 +1,7 @@
 import type { VNode } from 'preact';
 import type { LogShippingView } from '#presentation';
 import { memo } from '../memo.ts';
-import { formatCount } from '../parts/format.ts';
+import { formatCount } from '#model';
 import { LogFile } from '../parts/LogFile.tsx';
 import { Label, Part } from '../parts/Part.tsx';
 import { Track } from '../parts/Track.tsx';

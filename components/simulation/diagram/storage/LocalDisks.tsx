@@ -1,9 +1,8 @@
 import type { VNode } from 'preact';
-import { describeCount } from '#model';
+import { describeCount, formatCount } from '#model';
 import type { DiskView, Frame, LogReplayView } from '#presentation';
 import { Disk } from '../parts/Disk.tsx';
 import { ArrayTitle, DiskPurpose } from '../parts/DiskArray.tsx';
-import { formatCount } from '../parts/format.ts';
 import { LogFile } from '../parts/LogFile.tsx';
 import { Label } from '../parts/Part.tsx';
 import { Track } from '../parts/Track.tsx';

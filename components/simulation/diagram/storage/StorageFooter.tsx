@@ -1,6 +1,6 @@
 import type { VNode } from 'preact';
 import type { MailView } from '#presentation';
-import { StateIcon } from '../StateIcon.tsx';
+import { StateIcon } from '../../../StateIcon.tsx';
 import { memo } from '../memo.ts';
 import { Tally } from '../parts/DataLoss.tsx';
 import { Legend } from '../parts/Legend.tsx';
