@@ -1,6 +1,11 @@
 import type { ArticleSimulationIndex } from '#authoring';
 
 declare global {
+  interface ImportMetaEnv {
+    /** True only under `npm run dev`, which shows drafts and the diagram gallery. */
+    readonly IS_DEV_SERVER: boolean;
+  }
+
   namespace App {
     interface Locals {
       /** The simulations of the article that is being rendered. */
