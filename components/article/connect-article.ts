@@ -116,9 +116,9 @@ export function connectArticle(): void {
   $article.listen((state, previous) => renderStage(state, previous ?? INITIAL_ARTICLE_STATE));
   renderStage($article.get(), INITIAL_ARTICLE_STATE);
   $markedBlock.listen(markBlock);
-  for (const type of ['click', 'input'])
-    document.addEventListener(type, handleFigureInput, { capture: true });
-  document.addEventListener('keydown', handleFigureInput);
+  document.addEventListener('click', handleFigureInput, { capture: true });
+  // A slider must read its new value first, because taking control renders the figure again.
+  for (const type of ['input', 'keydown']) document.addEventListener(type, handleFigureInput);
   for (const type of ['pointerover', 'focusin']) document.addEventListener(type, handlePointing);
   document.addEventListener('click', handleLinkClick);
   document.addEventListener('focusin', handleFocus);

@@ -154,13 +154,14 @@ test('clicking the same simulation link again resumes the paused run', async () 
   expect(dataset['playing']).toBe('true');
 });
 
-test('with reduced motion, a quiz answer shows the result in the player at once', async () => {
+test('with reduced motion, the text explains a quiz at once, and the player offers its result', async () => {
   await openArticle();
   await click(inlineButton('see it'));
+  expect(find('#why').hasAttribute('open')).toBe(true);
+  await click(playbackButton('Skip to the result'));
   expect(narrationText()).toMatch(/see it.+24\ss.*The reason\./);
   expect(find('[data-simulation]').dataset['owner']).toBe('NODE2');
   expect(inlineButton('24 s').dataset['correct']).toBe('');
-  expect(find('#why').hasAttribute('open')).toBe(false);
 });
 
 test('a quiz whose run is abandoned marks and announces the answer itself', async () => {

@@ -13,7 +13,7 @@ function startQuiz(scenario: string, run: string, details?: Partial<Guess>) {
 test.each([
   ['scc-two-nodes', 'pull-the-plug'],
   ['one-server', 'lose-the-database-disk'],
-])('a quiz about %s stops at the end of its run after about ten seconds', (id, run) => {
+])('a quiz about %s stops at the end of its run within 12 seconds', (id, run) => {
   const { $guess, $view, $playing, frames } = startQuiz(id, run);
   let elapsed = 0;
   for (; $guess.get()?.isPending && elapsed < 20_000; elapsed += 50) frames.paint(50);

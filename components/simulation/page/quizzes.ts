@@ -81,6 +81,10 @@ export function connectQuizzes(id: string, simulation: SimulationStore): Quizzes
       ?.replaceChildren(spokenQuizResult(describeQuizResult(open.answer, false)));
     reveal();
   };
+  const explainInText = (): void => {
+    open?.question.querySelector('details')?.toggleAttribute('open', true);
+    abandon();
+  };
   const answer = (guess: HTMLElement): void => {
     const question = guess.closest<HTMLElement>('.predict');
     if (!question) return;
@@ -93,8 +97,8 @@ export function connectQuizzes(id: string, simulation: SimulationStore): Quizzes
     const pinned = $guess.get();
     if (!pinned) return;
     open = { question, guess, answer: pinned };
-    if (prefersReducedMotion() || !pinned.isPending) simulation.seek(pinned.resultAt);
-    if (!pinned.isPending) reveal();
+    // With reduced motion, the run does not play to its result unless the reader steps through it.
+    if (prefersReducedMotion() || !pinned.isPending) explainInText();
   };
   const handleClick = (event: Event): void => {
     const target = event.target as HTMLAnchorElement;
@@ -112,10 +116,7 @@ export function connectQuizzes(id: string, simulation: SimulationStore): Quizzes
   });
   return {
     answer,
-    explainInText() {
-      open?.question.querySelector('details')?.toggleAttribute('open', true);
-      abandon();
-    },
+    explainInText,
     disconnect() {
       abandon();
       listeners.abort();

@@ -11,7 +11,7 @@ test('The polite live region announces headlines and the last explanation, but n
   const player = await openPlayer(page);
   await recordAnnouncements(page, FIRST_SIMULATION_ID);
   await expect(player.status).toBeEmpty();
-  await player.actionLink(POWER_OFF_NODE1).click();
+  await player.mainButton.click();
   await player.setPlaybackSpeed(30);
   await player.expectPlaybackFinished();
   const { moments } = ExpectedRun.of(FIRST_SIMULATION_ID, POWER_OFF_NODE1).narratedRun.timeline;

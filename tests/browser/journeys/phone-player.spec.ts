@@ -39,7 +39,7 @@ test('A quiz answer opens the player over the article, and Back returns to the q
   await expect(player.root).toBeFocused();
   for (const part of [player.diagram, player.narration, player.button('Pause')])
     await expect(part).toBeInViewport({ ratio: 0.99 });
-  await advanceClock(page, 12_000);
+  await advanceClock(page, 13_000);
   await player.expectState({ service: 'online', owner: 'NODE2', playing: false });
   await expect(player.narration.locator('.headline')).toContainText(/45\sseconds/);
   await page.goBack();

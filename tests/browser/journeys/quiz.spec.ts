@@ -34,7 +34,7 @@ test('A guess is pinned on the timeline, and the run ends with the answer in pla
   await page.clock.runFor(100);
   await player.expectState({ service: 'online', owner: 'NODE2' });
   await expect(result).toHaveText('45 seconds');
-  await expect(player.narration).toContainText(/5 seconds.+45\sseconds/);
+  await expect(player.narration).toContainText(/5\sseconds.+45\sseconds/);
   await expect(question.locator('.quiz-result')).toBeHidden();
   await expect(player.narration.getByLabel('Downtime: 45 s').getByRole('listitem')).toHaveText([
     '7 s to detect the fault',
