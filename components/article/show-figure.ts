@@ -25,7 +25,9 @@ const canFillScreen = (root: Element): boolean =>
 const EDGE_PX = 4;
 
 function isWhollyInView(root: Element): boolean {
-  const { top, bottom } = root.getBoundingClientRect();
+  const { top } = root.getBoundingClientRect();
+  // An open event log follows the controls, and does not have to be in view.
+  const { bottom } = (root.querySelector('.controls:has(+ .log)') ?? root).getBoundingClientRect();
   return (
     top >= headerHeightAbove(root.closest('figure') ?? root) - EDGE_PX &&
     bottom <= innerHeight + EDGE_PX
