@@ -178,12 +178,7 @@ export function Timeline(props: TimelineProps): VNode {
         </svg>
       )}
       {scenario.witness && !view.frame.databases && (
-        <WitnessLockTimeline
-          narratedRun={narratedRun}
-          scale={scale}
-          until={seenUntil}
-          currentLength={view.frame.copy?.toCopy ?? 0}
-        />
+        <WitnessLockTimeline narratedRun={narratedRun} scale={scale} until={seenUntil} />
       )}
       {pin && <TimelinePin pin={pin} scale={scale} />}
       <svg class="ticks" aria-hidden="true">
