@@ -31,7 +31,9 @@ function setDialogAttributes(root: HTMLElement, isOpen: boolean): void {
   root.popover = isOpen ? 'manual' : null;
   root.role = isOpen ? 'dialog' : null;
   root.ariaModal = isOpen ? 'true' : null;
-  root.toggleAttribute('data-full-screen', isOpen);
+  // CSS could tell the two layouts apart with `:has()`, but each frame would restyle the whole figure.
+  if (isOpen) root.dataset['fullScreen'] = root.querySelector('.playback') ? 'player' : 'figure';
+  else delete root.dataset['fullScreen'];
   document.documentElement.style.overflow = isOpen ? 'hidden' : '';
 }
 

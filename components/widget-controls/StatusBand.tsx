@@ -36,6 +36,7 @@ export function StatusBand(props: StatusBandProps): VNode {
     <div
       class="status"
       data-tone={tone}
+      data-costs={costs.length}
       data-has-detail={detail !== undefined}
       role={isAnnounced ? 'status' : undefined}
     >

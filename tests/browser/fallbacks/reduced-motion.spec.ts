@@ -11,7 +11,7 @@ test('With reduced motion the player advances one step at a time without animati
   page,
 }) => {
   const player = await openPlayer(page);
-  await player.actionLink(POWER_OFF_NODE1).click();
+  await player.mainButton.click();
   await player.expectState({ playing: false, service: 'down' });
   expect(await page.evaluate(() => document.getAnimations().length)).toBe(0);
 
