@@ -156,6 +156,9 @@
   - What should I monitor?
   - How often should I test failover?
 
+/articles/why-did-my-availability-group-fail-over/#recovering-a-group-in-the-resolving-state:
+  - What do I do if my availability group is resolving?
+
 /articles/why-did-my-availability-group-fail-over/#what-applications-must-do-during-a-failover:
   - What happens to users and open connections during a failover?
 

@@ -94,7 +94,7 @@ function wrapText(blocks: readonly HastContent[]): HastElement[] {
 function wrapScene(blocks: readonly HastContent[], index: number): HastElement {
   const simulationIndex = blocks.findIndex(isSimulation);
   const figureAttributes = { class: 'scene-figure', ...(index === 0 && { 'data-on-stage': '' }) };
-  return hastElement('div', { class: 'scene' }, [
+  return hastElement('div', { class: blocks.some(isQuiz) ? 'scene with-quiz' : 'scene' }, [
     ...wrapText(blocks.slice(0, simulationIndex)),
     hastElement('div', figureAttributes, blocks.slice(simulationIndex, simulationIndex + 1)),
     ...wrapText(blocks.slice(simulationIndex + 1)),

@@ -59,8 +59,9 @@ test('An iframe that blocks scripts shows the static fallback @desktop', async (
   openHostPage,
 }) => {
   const iframeHtml = `<iframe sandbox src="${baseURL}embed/scc-two-nodes/"></iframe>`;
-  const fallback = (await openHostPage(page, iframeHtml)).getByText('Mail was unavailable for');
+  const fallback = (await openHostPage(page, iframeHtml)).locator('.static-run-summary');
   await expect(fallback).toBeVisible();
+  await expect(fallback).toContainText('Mail was unavailable for');
 });
 
 /** Returns the embed code of an article's first simulation, as soon as it is shown. */

@@ -83,6 +83,9 @@ test.describe('Without JavaScript', () => {
     await page.getByRole('link', { name: GUESS, exact: true }).click();
     const fallback = page.getByRole('region', { name: `Run summary: ${POWER_OFF_LABEL}` });
     await expect(fallback).toBeInViewport();
-    await expect(fallback).toContainText('Mail was unavailable for 45 s,');
+    // Playwright's text queries do not look inside a <noscript> from outside it.
+    await expect(fallback.locator('.static-run-summary')).toContainText(
+      'Mail was unavailable for 45 s,',
+    );
   });
 });

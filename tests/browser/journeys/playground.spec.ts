@@ -53,9 +53,7 @@ test('A pasted cluster gets a failure analysis, and its link reproduces it @desk
   await expect(resultOf(page, 'server', 'SRV-01')).toHaveAttribute('data-outcome', 'recovers');
 
   await worst.getByRole('link', { name: 'The first site fails' }).click();
-  await expect(selectedResultOf(page)).toContainText(
-    /failover to SRV-DR\..*\d+ committed transactions/,
-  );
+  await expect(selectedResultOf(page)).toContainText(/failover to SRV-DR\..*\d+ commits lost/);
   await player.expectState({ service: 'down' });
   await player.slider.press('End');
   await expect(player.mainButton).toBeVisible();
