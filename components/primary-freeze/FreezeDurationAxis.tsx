@@ -2,6 +2,7 @@ import type { VNode } from 'preact';
 import { useLayoutEffect } from 'preact/hooks';
 import { formatDecimalSeconds } from '#presentation';
 import {
+  dependsOnStartTime,
   isSameOutcome,
   MAX_FREEZE_SECONDS,
   MIN_FREEZE_SECONDS,
@@ -16,6 +17,8 @@ import { Slider } from '../widget-controls/Slider.tsx';
 
 /** The axis leaves room for the slider's handle at both ends. freeze.css depends on this value. */
 const AXIS_END_SECONDS = 66;
+/** On a phone, the labels of two ticks touch if the ticks are closer than this. */
+const TICK_CLEARANCE_SECONDS = 6;
 const ROW = { y: 1, height: 22, laneWidth: 1.1, isReached: true };
 
 const positionOf = (seconds: number): number => Math.min(1, seconds / AXIS_END_SECONDS);
@@ -30,13 +33,47 @@ function displayOf({ kind, primary }: Pick<FreezeOutcome, 'kind' | 'primary'>) {
   )[kind];
 }
 
+/** Labels each duration at which the outcome changes, and the slider's end if there is room. */
+function Ticks({ zones }: Pick<FreezeThresholds, 'zones'>): VNode {
+  const limits = [
+    ...new Set(zones.slice(1).flatMap(({ startRange }) => startRange.map(Math.round))),
+  ];
+  const hasRoom = limits.every((limit) => MAX_FREEZE_SECONDS - limit >= TICK_CLEARANCE_SECONDS);
+  const ticks = hasRoom ? [...limits, MAX_FREEZE_SECONDS] : limits;
+  return (
+    <>
+      {ticks.map((seconds, index) => {
+        const isCrowded = (ticks[index + 1] ?? Infinity) - seconds < TICK_CLEARANCE_SECONDS;
+        return (
+          <Text
+            key={seconds}
+            x={positionOf(seconds)}
+            dx={isCrowded ? -4 : 0}
+            y={36}
+          >{`${seconds} s`}</Text>
+        );
+      })}
+    </>
+  );
+}
+
+/** Names the outcomes whose cells are too narrow for a label on a phone. */
+function OutcomeKey(): VNode {
+  return (
+    <div class="outcome-key" aria-hidden="true">
+      <i data-tone="online" /> Pause <i data-tone="offline">?</i> Varies
+    </div>
+  );
+}
+
 interface OutcomeRowProps extends Pick<FreezeThresholds, 'zones'> {
+  readonly seconds: number;
   readonly outcome: FreezeOutcome | null;
 }
 
 /** Shows the outcome of each freeze duration, and highlights the outcome of the current run. */
-function OutcomeRow({ zones, outcome }: OutcomeRowProps): VNode {
-  const limits = new Set(zones.slice(1).flatMap(({ startRange }) => startRange.map(Math.round)));
+function OutcomeRow({ zones, seconds, outcome }: OutcomeRowProps): VNode {
+  const varies = zones.some((zone) => dependsOnStartTime(zone, seconds));
   const description = zones.map(
     (zone, index) => `From ${index && Math.round(zone.startRange[1])} s: ${displayOf(zone).text}.`,
   );
@@ -51,26 +88,26 @@ function OutcomeRow({ zones, outcome }: OutcomeRowProps): VNode {
           return (
             <g key={index}>
               {from > uncertainFrom && (
-                <Span
-                  {...ROW}
-                  from={uncertainFrom}
-                  to={from}
-                  tone="offline"
-                  text="Varies"
-                  short="?"
-                />
+                <g data-here={outcome !== null && dependsOnStartTime(zone, seconds)}>
+                  <Span
+                    {...ROW}
+                    from={uncertainFrom}
+                    to={from}
+                    tone="offline"
+                    text="Varies"
+                    short="?"
+                  />
+                </g>
               )}
               {to > from && (
-                <g data-here={outcome !== null && isSameOutcome(outcome, zone)}>
-                  <Span {...ROW} {...display} {...{ from, to }} overhangs />
+                <g data-here={outcome !== null && !varies && isSameOutcome(outcome, zone)}>
+                  <Span {...ROW} {...display} {...{ from, to }} overhangs={zone.kind === 'moves'} />
                 </g>
               )}
             </g>
           );
         })}
-        {[...limits, MAX_FREEZE_SECONDS].map((seconds) => (
-          <Text key={seconds} x={positionOf(seconds)} y={36}>{`${seconds} s`}</Text>
-        ))}
+        <Ticks zones={zones} />
       </svg>
     </Canvas>
   );
@@ -96,6 +133,7 @@ export function FreezeDurationAxis(props: FreezeAxisProps): VNode {
     : '';
   return (
     <div class="freeze-axis">
+      {hasRun && thresholds && <OutcomeKey />}
       <Slider
         name="Freeze duration"
         min={MIN_FREEZE_SECONDS}
@@ -107,7 +145,7 @@ export function FreezeDurationAxis(props: FreezeAxisProps): VNode {
         onInput={onChange}
       />
       {hasRun && thresholds ? (
-        <OutcomeRow zones={thresholds.zones} outcome={outcome} />
+        <OutcomeRow zones={thresholds.zones} seconds={seconds} outcome={outcome} />
       ) : (
         <p>
           {thresholds

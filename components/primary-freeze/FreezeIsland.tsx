@@ -130,7 +130,7 @@ function FreezeNarration({ thresholds, view, outcome }: FreezeNarrationProps): V
 const finalStatusOf = ({ kind, primary }: FreezeOutcome, group: string): Status => ({
   tone: kind === 'moves' ? 'online' : 'pending',
   headline: OUTCOME_DESCRIPTIONS[kind](primary, group),
-  detail: kind === 'pause' ? 'clients stay connected' : 'all clients are disconnected',
+  detail: kind === 'pause' ? 'clients stay connected' : 'clients had to reconnect',
 });
 
 interface FreezeRunProps extends Pick<RunViewProps, 'simulation' | 'ready' | 'linkName'> {

@@ -26,3 +26,24 @@ test('the outcome bands are hidden while a shared run changes a timeout', async 
   });
   expect(container.querySelector('.outcome-row [data-here="true"]')?.textContent).toContain('SQL2');
 });
+
+test('a duration whose result depends on the start time highlights only “Varies”', async () => {
+  const scenario = loadScenario('ag-three-replicas');
+  history.replaceState(null, '', '#');
+  onTestFinished(cleanup);
+  const { container, getByLabelText, getByText } = render(
+    <FreezeIsland
+      id="varies"
+      scenario={packScenario(scenario)}
+      thresholds={JSON.stringify(findFreezeThresholds(planOf(scenario)))}
+    />,
+  );
+  const textsOf = (selector: string) =>
+    [...container.querySelectorAll(selector)].map(({ textContent }) => textContent);
+  const slider = getByLabelText('Freeze duration', { selector: 'input' });
+  await waitFor(() => expect(slider).toHaveProperty('disabled', false));
+  fireEvent.click(getByText('SQL Server'));
+  fireEvent.input(slider, { target: { value: 60 } });
+  expect(textsOf('[data-here="true"]')).toEqual([expect.stringContaining('Varies')]);
+  expect(textsOf('.outcome-row > text')).toEqual(['5 s', '10 s', '56 s', '61 s']);
+});

@@ -12,6 +12,7 @@ export type { Freeze, FreezeTarget } from './freeze.ts';
 export { freezeOutcomeIfFinished, freezeOutcomeOf } from './outcome.ts';
 export type { FreezeOutcome } from './outcome.ts';
 export {
+  dependsOnStartTime,
   describeFreezeOutcome,
   OUTCOME_DESCRIPTIONS,
   OUTCOME_TABLE_HEADINGS,

@@ -158,6 +158,10 @@ export const findFreezeThresholds = (
     FREEZE_TARGETS.map((target) => [target, thresholdsOf(plan, target)]),
   ) as Record<FreezeTarget, FreezeThresholds>;
 
+/** True if a freeze of this duration has the zone's outcome only for some start times. */
+export const dependsOnStartTime = ({ startRange }: Zone, seconds: number): boolean =>
+  startRange[0] <= seconds && seconds < startRange[1];
+
 /** Returns the outcome's text, qualified if an equally long freeze could end differently. */
 export function describeFreezeOutcome(
   { plan, execution }: NarratedRun,
@@ -167,9 +171,7 @@ export function describeFreezeOutcome(
   const freeze = parseFreezeFromActions(plan, execution.run.actions);
   const varies =
     freeze &&
-    thresholds[freeze.target].zones.some(
-      ({ startRange }) => startRange[0] <= freeze.seconds && freeze.seconds < startRange[1],
-    );
+    thresholds[freeze.target].zones.some((zone) => dependsOnStartTime(zone, freeze.seconds));
   return varies
     ? {
         text: 'The result depends on when the freeze starts',
