@@ -1,10 +1,10 @@
 import type { VNode } from 'preact';
 import {
   describeSitesLosingQuorum,
-  describeVoters,
   explainQuorumPerSite,
   explainVoteTotals,
   linkToFullSimulation,
+  narrateQuorumStep,
   PREDICTION_LABELS,
   predictionAnswersFor,
   QUORUM_PRODUCTS,
@@ -48,15 +48,15 @@ function Reasons({ quorumState, scenarioUrls }: QuorumExplanationProps): VNode {
 /**
  * Explains the result for each site, the total votes and the majority. They stay hidden
  * until the reader makes a prediction or performs an action. The simple diagram shows those results
- * itself, so its explanation names only the product and the members that have a vote.
+ * itself, so its explanation narrates only the latest event, and names the product.
  */
 export function QuorumExplanation(props: QuorumExplanationProps): VNode {
   const { quorumState, isSimple, allowsPrediction, guess, onGuess } = props;
   const { actions, design } = quorumState;
   const showsQuestion =
     allowsPrediction && actions.length === 0 && design.servers.includes('second');
-  const subheading = quorumSubheading(quorumState).replace(/\.?$/, '.');
-  const heading = isSimple ? QUORUM_PRODUCTS[design.product].name : subheading;
+  const { headline, text } = narrateQuorumStep(quorumState);
+  const heading = isSimple ? headline : quorumSubheading(quorumState).replace(/\.?$/, '.');
   return (
     <FigureNote isAnnounced>
       <span class="visually-hidden">{quorumHeadline(quorumState)}. </span>
@@ -80,7 +80,7 @@ export function QuorumExplanation(props: QuorumExplanationProps): VNode {
       {!isSimple && !showsQuestion && <Reasons {...props} />}
       {isSimple && !showsQuestion && (
         <p>
-          {subheading} {describeVoters(quorumState)}
+          {text} <span class="quorum-product">({QUORUM_PRODUCTS[design.product].name})</span>
         </p>
       )}
     </FigureNote>

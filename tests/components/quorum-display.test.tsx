@@ -6,6 +6,7 @@ import {
   applyQuorumAction,
   evenlySplitDesign,
   initialQuorumState,
+  narrateQuorumStep,
   runQuorumActionSequence,
 } from '#widgets/quorum-votes/index.ts';
 
@@ -57,6 +58,13 @@ test.each([
   const active = [...container.querySelectorAll<HTMLElement>('[data-owns="true"]')];
   expect(active.map(({ dataset }) => dataset['server'])).toEqual(nodes);
   expect(container.querySelector('[data-entries]')?.getAttribute('data-entries')).toBe(entries);
+});
+
+test('the narration names the event and the node that stops', () => {
+  const quorumState = runQuorumActionSequence('2 second windows-today cut-the-link');
+  const { headline, text } = narrateQuorumStep(quorumState);
+  expect(headline).toMatch(/link.*fails/);
+  expect(text).toMatch(/NODE1\) has no quorum/);
 });
 
 test('the service does not fail back to a node that is powered on again', () => {

@@ -211,14 +211,16 @@ function describeDynamicVoters({ cluster, assignment }: QuorumState): string {
 }
 
 /** Describes how dynamic quorum responds to the loss of a voter. Returns null if none was lost. */
-function describeRecalculation(quorumState: QuorumState): string | null {
+function describeRecalculation(quorumState: QuorumState, isBrief: boolean): string | null {
   const { cluster, assignment, nextAssignment, design } = quorumState;
   const before = voteTotalsOf(assignment, QUORUM_PRODUCTS[design.product]);
   const after = voteTotalsOf(nextAssignment, QUORUM_PRODUCTS[design.product]);
   const lost = lostVotersOf(quorumState);
   if (lost.length === 0) return null;
   const nodes = `${before.isVoteRemoved ? `${before.total} of the ` : ''}${describeCount(assignment.servers.length, 'node')}`;
-  const cause = `Previously, ${nodes}${before.witnessVotes ? ' and the witness' : ''} had one vote each. Dynamic quorum recalculates the votes because ${describeList(lost)} can no longer vote.`;
+  const cause = isBrief
+    ? `Dynamic quorum then removes the ${lost.length > 1 ? 'votes' : 'vote'} of ${describeList(lost)}.`
+    : `Previously, ${nodes}${before.witnessVotes ? ' and the witness' : ''} had one vote each. Dynamic quorum recalculates the votes because ${describeList(lost)} can no longer vote.`;
   if (isTwoNodesWithLostWitness(cluster, nextAssignment)) return `${cause} ${LOST_WITNESS_NOTE}`;
   const witnessChange =
     nextAssignment.witness &&
@@ -232,7 +234,7 @@ function describeRecalculation(quorumState: QuorumState): string | null {
   const result =
     after.total === before.total
       ? `The total is still ${total}, and quorum still requires ${after.needed}.`
-      : `Quorum now requires ${after.needed} of ${total}.`;
+      : `After recalculation, quorum requires ${after.needed} of ${total}.`;
   return `${cause}${rejoinedNote}${change ? ` To keep the total odd, ${change}.` : restoredVote} ${result}`;
 }
 
@@ -248,14 +250,14 @@ function describeSplitBrainVotes(quorumState: QuorumState): string | null {
   return `Because you forced quorum, ${describeList(nodes)} ${nodes.length > 1 ? 'run' : 'runs'} as ${dropped.length > 1 ? 'separate clusters' : 'a separate cluster'}. The original cluster kept quorum and no longer counts ${nodes.length > 1 ? 'their votes' : 'this node’s vote'}.`;
 }
 
-/** Describes which members have a vote. */
-export function describeVoters(quorumState: QuorumState): string {
+/** Describes which members have a vote. The brief form leaves out the votes before a failure. */
+export function describeVoters(quorumState: QuorumState, { isBrief = false } = {}): string {
   const { cluster, assignment, design } = quorumState;
   const product: QuorumProduct = QUORUM_PRODUCTS[design.product];
   if (product.hasDynamicQuorum)
     return (
       describeSplitBrainVotes(quorumState) ??
-      describeRecalculation(quorumState) ??
+      describeRecalculation(quorumState, isBrief) ??
       describeDynamicVoters(quorumState)
     );
   const count = assignment.servers.length;

@@ -20,6 +20,7 @@ export {
 } from './failure-tolerance.ts';
 export { QUORUM_PRODUCTS } from './products.ts';
 export type { QuorumProductId } from './products.ts';
+export { narrateQuorumStep } from './narration.ts';
 export { describeVoters, explainQuorumPerSite, explainVoteTotals } from './explanations.ts';
 export type { NumberWithExplanation } from './explanations.ts';
 export {

@@ -105,7 +105,7 @@ test.each<[number, SiteLocation | null, QuorumAction[], string | undefined]>([
   (count, witness, actions, changes) => {
     const text = describeVoters(stateAfter(count, witness, actions));
     const match =
-      /recalculates the votes because (.*) can no longer vote(.*) (?:The total is still|Quorum now requires)/.exec(
+      /recalculates the votes because (.*) can no longer vote(.*) (?:The total is still|After recalculation, quorum requires)/.exec(
         text,
       );
     expect(match?.slice(1).join('')).toBe(changes);

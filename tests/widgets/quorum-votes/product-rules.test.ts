@@ -58,7 +58,7 @@ test.each(['power-off+witness', 'power-off+witness,power-off+NODE1'])(
   (actions) => {
     const [total] = explainVoteTotals(stateAfter('windows-today', 2, 'third', actions));
     expect(total?.why).toContain('Sources disagree');
-    expect(total?.why).not.toContain('Quorum now requires');
+    expect(total?.why).not.toContain('After recalculation, quorum requires');
   },
 );
 

@@ -379,7 +379,9 @@ test('after a failure, the summary shows the original vote count and the explana
     'votes before recalculation',
     'votes needed before recalculation',
   ]);
-  expect(explainVoteTotals(afterLinkCut)[0]?.why).toMatch(/Quorum now requires 2 of 3 votes/);
+  expect(explainVoteTotals(afterLinkCut)[0]?.why).toMatch(
+    /After recalculation, quorum requires 2 of 3 votes/,
+  );
 });
 
 test('the Markdown export uses the quorum rules of the product that the "product" attribute names', () => {

@@ -1,0 +1,42 @@
+import { describeList } from '#model';
+import type { QuorumAction } from './cluster.ts';
+import { describeVoters } from './explanations.ts';
+import { QUORUM_PRODUCTS } from './products.ts';
+import { evaluatedPartitionsOf } from './quorum-state.ts';
+import type { QuorumState } from './quorum-state.ts';
+import { quorumSubheading, sitesWithRunningNodes } from './status-text.ts';
+
+function describeAction({ design }: QuorumState, action: QuorumAction): string {
+  if (action.kind === 'force') return `An administrator forces quorum in the ${action.place} site`;
+  if ('isCut' in action) {
+    const link = action.kind === 'link' ? 'between the sites' : 'to the third site';
+    return `The link ${link} ${action.isCut ? 'fails' : 'is reconnected'}`;
+  }
+  const change = action.isOn ? 'is powered on' : 'loses power';
+  if (action.kind === 'witness')
+    return `The ${QUORUM_PRODUCTS[design.product].witness?.toLowerCase() ?? 'witness'} ${change}`;
+  return action.kind === 'site'
+    ? `The ${action.site} site ${change}`
+    : `${action.server} ${change}`;
+}
+
+/** Names the nodes that stop, if they are all in one site. The status band covers the other cases. */
+function describeStoppedSite(quorumState: QuorumState): string {
+  const stopped = evaluatedPartitionsOf(quorumState).filter(({ verdict }) => verdict === 'stops');
+  const [site, another] = stopped.flatMap(sitesWithRunningNodes);
+  if (!site || another) return '';
+  const nodes = describeList(stopped.flatMap(({ servers }) => servers.map(({ id }) => id)));
+  const { withoutQuorum } = QUORUM_PRODUCTS[quorumState.design.product];
+  return `The ${site} site (${nodes}) has no quorum, so ${withoutQuorum}.`;
+}
+
+/** Returns the latest event and its result, as the simple diagram narrates them. */
+export function narrateQuorumStep(quorumState: QuorumState): { headline: string; text: string } {
+  const action = quorumState.actions.at(-1);
+  const votes = quorumSubheading(quorumState).replace(/\.?$/, '.');
+  const voters = describeVoters(quorumState, { isBrief: true });
+  return {
+    headline: action ? describeAction(quorumState, action) : 'Nothing has failed',
+    text: `${describeStoppedSite(quorumState)} ${votes} ${voters}`.trim(),
+  };
+}
