@@ -113,6 +113,8 @@ interface YearDetailsProps {
   readonly year: YearSummary;
   /** True while another year is loading. */
   readonly isLoading: boolean;
+  /** False for the initial year, which would otherwise cover the plot of another cluster. */
+  readonly isPinned: boolean;
   /** The URL that opens this cluster in the playground. */
   readonly scenarioUrl: string;
   /** Called when the reader follows a link to the playground. */
@@ -120,10 +122,11 @@ interface YearDetailsProps {
 }
 
 /** Shows the failures of one year and the downtime that each caused. */
-function YearDetails({ title, year, isLoading, scenarioUrl, onLeave }: YearDetailsProps): VNode {
+function YearDetails(props: YearDetailsProps): VNode {
+  const { title, year, isLoading, isPinned, scenarioUrl, onLeave } = props;
   const { number, summary, faults } = year;
   return (
-    <div class="selected-year" aria-busy={isLoading}>
+    <div class="selected-year" aria-busy={isLoading} data-pinned={isPinned || undefined}>
       <p class="heading" role="status">
         Simulated year {(number + 1).toLocaleString('en-GB')}: {title}.
         <span> {withNonBreakingUnits(summary)}</span>
@@ -266,6 +269,7 @@ export function YearlyDowntimeSimulation({
           title={titles[opened.dot.cluster] ?? ''}
           year={opened}
           isLoading={selectedDot !== null && !isSamePlotPosition(selectedDot, opened.dot)}
+          isPinned={!isSamePlotPosition(opened.dot, initialData.opened.dot)}
           scenarioUrl={scenarioUrls[opened.dot.cluster] ?? ''}
           onLeave={save}
         />
