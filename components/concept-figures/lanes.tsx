@@ -58,11 +58,13 @@ interface TimeAxisProps {
   readonly seconds: number;
   readonly y: number;
   readonly handle: Fraction | null;
+  /** The width of the axis, relative to the one in the sequence view. */
+  readonly laneWidth?: Fraction;
 }
 
-export const TimeAxis = memo(({ seconds, y, handle }: TimeAxisProps): VNode => {
+export const TimeAxis = memo(({ seconds, y, handle, laneWidth = 1 }: TimeAxisProps): VNode => {
   const isCovered = (time: number): boolean =>
-    handle !== null && Math.abs(time / seconds - handle) < HANDLE_REACH;
+    handle !== null && Math.abs(time / seconds - handle) < HANDLE_REACH / laneWidth;
   const step = seconds <= 12 ? 2 : 5 * Math.ceil(seconds / 30);
   return (
     <>

@@ -56,7 +56,7 @@ export function SplitBrainLanes({ events, elapsed, end, seek }: SplitBrainLanesP
               ))}
             </g>
           ))}
-          <TimeAxis seconds={end} y={AXIS_Y} handle={x} />
+          <TimeAxis seconds={end} y={AXIS_Y} handle={x} laneWidth={LANE_WIDTH} />
           <Handle x={x} y={AXIS_Y + 15} width={48} text={time} />
         </svg>
       </Canvas>
