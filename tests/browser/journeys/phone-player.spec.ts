@@ -193,6 +193,8 @@ for (const article of [...CORE_ARTICLES, ...OTHER_PARTS])
         expect(await hiddenPartsOf(root, !isCore), `${name}, at the end`).toEqual([]);
         await backButtonOf(page).press('Enter');
         await expectBackAt(control, top);
+        // Closing restores the position again on the next frame, which would undo the next scroll.
+        await page.evaluate(() => new Promise(requestAnimationFrame));
       }
     });
   }

@@ -66,7 +66,7 @@ test('An Arabic article is laid out right to left, except for its code @desktop'
   await page.goto(`/articles/post-${ARABIC_POST_NUMBER}/`);
   const main = page.getByRole('main');
   const heading = main.getByRole('heading', { name: 'أولًا' });
-  const item = main.getByRole('listitem').filter({ hasText: 'أولًا' });
+  const item = main.getByRole('article').getByRole('listitem').filter({ hasText: 'أولًا' });
   for (const element of [heading, item]) await expect(element).toHaveCSS('direction', 'rtl');
   await expect(main.locator('pre')).toHaveCSS('direction', 'ltr');
 });
