@@ -3,7 +3,7 @@ import type { EventKind, Plan, SimulationEvent } from '#model';
 /** The events whose subject is a whole group or storage group, but that change one of its parts. */
 const CHANGED_PARTS: Readonly<Partial<Record<EventKind, readonly string[]>>> = {
   'service-lost': ['users', 'database'],
-  'service-restored': ['users', 'database'],
+  'service-restored': ['users', 'database', 'lost log'],
   'clients-reconnected': ['users'],
   'queue-delivered': ['hub transport', 'database'],
   'mail-sent-again': ['transport dumpster'],
