@@ -9,7 +9,15 @@ import {
   stillHasPurgedMailbox,
   worldAt,
 } from '#model';
-import type { CopyStatus, EventId, Execution, Sentence, SimulationEvent, World } from '#model';
+import type {
+  CopyStatus,
+  EventId,
+  Execution,
+  Sentence,
+  SimulationEvent,
+  World,
+  Plan,
+} from '#model';
 import { describeLossInOutage } from './caption-details.ts';
 import { dataLostInRun, describeRecoveryLoss } from './recovery-cost.ts';
 
