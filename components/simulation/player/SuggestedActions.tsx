@@ -13,7 +13,7 @@ export function SuggestedActions({ actions }: SuggestedActionsProps): VNode | nu
   if (actions.length === 0) return null;
   return (
     <span class="suggestions">
-      {actions.map(({ label, cost, isDecision, onClick }) => (
+      {actions.map(({ label, labelEnd, cost, isDecision, onClick }) => (
         <button
           key={label}
           type="button"
@@ -21,6 +21,7 @@ export function SuggestedActions({ actions }: SuggestedActionsProps): VNode | nu
           onClick={({ detail }) => detail < 2 && onClick()}
         >
           {label}
+          {labelEnd && <span class="label-end"> {labelEnd}</span>}
           {cost && <small> {cost}</small>}
         </button>
       ))}

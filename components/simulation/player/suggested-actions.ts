@@ -9,6 +9,8 @@ import { hasChangedParameters, pendingRecoveryOf } from './current-run-queries.t
 /** An action that the player offers only at certain times. */
 export interface SuggestedAction {
   readonly label: string;
+  /** The end of the label, which a narrow player shows only to screen readers. */
+  readonly labelEnd?: string;
   /** The time and data that the action costs. */
   readonly cost?: string;
   /** True if the run waits for this action. It is then the player's most prominent button. */
@@ -65,7 +67,9 @@ function actionsAtPlaybackPosition(
     ];
   const guess = simulation.$guess.get();
   if (guess?.isPending)
-    return [{ label: 'Skip to the result', onClick: () => simulation.seek(guess.resultAt) }];
+    return [
+      { label: 'Skip', labelEnd: 'to the result', onClick: () => simulation.seek(guess.resultAt) },
+    ];
   if (firstActionAt === null) return [suggestedAction];
   if (cursor < end) return [];
   return [
