@@ -106,6 +106,10 @@ export class PlayerDriver {
   }
 
   async openEvents(): Promise<void> {
+    // The full-screen player keeps the button in a panel, which another panel can cover.
+    const more = this.button('More');
+    if ((await more.isVisible()) && !(await this.eventsButton.isVisible()))
+      await more.press('Enter');
     await this.clickUntilVisible(this.eventsButton, this.log);
   }
 
