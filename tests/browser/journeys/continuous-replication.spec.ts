@@ -59,11 +59,15 @@ for (const width of [320, 390, 1440]) {
   }, { project }) => {
     await page.setViewportSize({ width, height: 900 });
     const player = await openLcrSimulation(page);
-    const heightOf = (): Promise<number> => player.root.evaluate((root) => root.clientHeight);
-    const initialHeight = await heightOf();
+    // On a phone, the first action opens the player, which has its own layout.
+    const firstHeights: Record<string, number[]> = {};
     const expectStableLayout = async (): Promise<void> => {
       await expectUsable(page, project);
-      expect(await heightOf()).toBe(initialHeight);
+      const { layout, heights } = await player.root.evaluate((root) => ({
+        layout: root.role ?? 'in the page',
+        heights: [root, root.querySelector('.diagram-area')].map((one) => one?.clientHeight ?? 0),
+      }));
+      expect(heights).toEqual((firstHeights[layout] ??= heights));
     };
     await expectStableLayout();
     await player.actionLink('suspend-copy SG1').first().click();

@@ -8,7 +8,8 @@ const POWER_OFF_NODE1 = 'power-off NODE1';
 
 const inputMethods: Readonly<Record<string, (link: Locator) => Promise<void>>> = {
   'by mouse @desktop': (link) => link.click(),
-  'by touch @phone': (link) => link.tap(),
+  // The first tap opens the player over the link, so the second tap lands on the player.
+  'by touch @phone': (link) => link.tap({ force: true }),
   'by Enter @desktop': (link) => link.press('Enter'),
 };
 

@@ -24,10 +24,10 @@ const steps: readonly ((player: PlayerDriver) => Promise<void>)[] = [
   async (player) => {
     await player.openActions();
     for (const action of ['fail array', 'cut public', 'cut private']) {
-      await player.actions.locator(`[data-action="${action}"]`).press('Enter');
+      await (await player.findAction(action)).press('Enter');
       await player.openActions();
     }
-    await expect(player.actions.locator('[data-action="mend private"]')).toBeVisible();
+    await expect(await player.findAction('mend private')).toBeVisible();
   },
 ];
 

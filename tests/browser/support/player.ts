@@ -120,7 +120,16 @@ export class PlayerDriver {
   /** Performs an action from the "Break something" menu. */
   async act(action: string): Promise<void> {
     await this.button('Break something').press('Enter');
-    await this.actions.locator(`[data-action="${action}"]`).press('Enter');
+    await (await this.findAction(action)).press('Enter');
+  }
+
+  /** Returns an action's button in the open menu. The full-screen player lists one component at a time. */
+  async findAction(action: string): Promise<Locator> {
+    await expect(this.actions).toBeVisible();
+    const button = this.actions.locator(`[data-action="${action}"]`);
+    for (const component of await this.actions.locator('.component-tabs button').all())
+      if ((await button.count()) === 0) await component.press('Enter');
+    return button;
   }
 
   /** Sets the speed, which the player offers once there is a run. */
