@@ -40,7 +40,7 @@ async function visibleTextLinesOf(page: Page): Promise<readonly TextLine[]> {
         Number.parseFloat(getComputedStyle(parentElement).fontSize) * (svgTransform?.a ?? 1);
       const range = document.createRange();
       range.selectNodeContents(walker.currentNode);
-      const scrollContainer = parentElement.closest('.prose :has(> table), pre');
+      const scrollContainer = parentElement.closest('.prose :has(> table), pre, .component-tabs');
       const simulation = parentElement.closest('.simulation');
       const containerBox = (
         parentElement.closest('.popover') ??
@@ -50,7 +50,7 @@ async function visibleTextLinesOf(page: Page): Promise<readonly TextLine[]> {
       // A scrollable explanation shows only part of its text.
       const explanationBox = parentElement.closest('.explanation')?.getBoundingClientRect();
       for (const { left, top, right, bottom, width } of range.getClientRects()) {
-        // Skip collapsed white space and text in scrollable tables and code blocks.
+        // Skip collapsed white space and text in scrollable tables, code blocks and rows of tabs.
         if (width < 1 || scrollContainer) continue;
         // A line box is taller than its letters.
         const inset = (bottom - top) / 5;
