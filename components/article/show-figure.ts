@@ -21,7 +21,7 @@ const OPENING_CONTROL =
 const canFillScreen = (root: Element): boolean =>
   isSingleColumn() && root.closest(OPENING_FIGURE) !== null;
 
-/** How much of a figure's edge can be hidden without hiding any of its content, in pixels. */
+/** The margin of a figure that can be off screen without hiding any content, in pixels. */
 const EDGE_PX = 4;
 
 function isWhollyInView(root: Element): boolean {

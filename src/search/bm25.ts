@@ -2,12 +2,12 @@
 // Beyond" (2009). A word has one rarity across all fields, and its variants share that rarity, so
 // neither an unusual word in a heading nor an unusual synonym can outweigh the topic of a query.
 
-/** How slowly the score levels off as a word is repeated. */
+/** The saturation constant. A higher value gives more weight to repeats of a word. */
 const K1 = 2;
 
 interface FieldSettings {
   readonly weight: number;
-  /** How much a match counts for less if the field is longer than average, from 0 to 1. */
+  /** The length normalisation, from 0 to 1. It lowers the score of a match in a long field. */
   readonly b: number;
 }
 

@@ -6,7 +6,7 @@ export const OUTCOMES = ['no-outage', 'recovers', 'may-stay-down', 'stays-down']
 
 export type Outcome = (typeof OUTCOMES)[number];
 
-/** How a result is shown. It divides `stays-down` by whether an administrator can restore the service without a repair. */
+/** The label of each result category. The categories divide `stays-down` by whether an administrator can restore the service without a repair. */
 export const CATEGORY_LABELS = {
   'no-outage': 'No outage',
   recovers: 'Recovers automatically',

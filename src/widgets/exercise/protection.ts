@@ -2,7 +2,7 @@ import { describeCount } from '#model';
 import { runCheck } from './checks.ts';
 import type { ClusterState } from './checks.ts';
 
-/** How well the service would survive another failure. */
+/** The service's remaining protection against another failure. */
 export interface Protection {
   readonly summary: string;
   /** The work that would restore protection, if the service is online without it. */

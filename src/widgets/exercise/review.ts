@@ -23,7 +23,7 @@ export interface Review {
   readonly run: NarratedRun;
   readonly choices: readonly ChoiceEntry[];
   readonly missedTargets: readonly Target[];
-  /** What happened instead, for each missed target. */
+  /** The explanation of each missed target. */
   readonly missReasons: readonly string[];
   readonly diagnosis: Diagnosis | null;
   readonly downtime: Milliseconds;

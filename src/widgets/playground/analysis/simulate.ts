@@ -29,7 +29,7 @@ export interface LinkedRun extends TieBreakers {
 export interface DataLoss {
   readonly commitsLost: number;
   readonly logsLost: number;
-  /** What a real cluster can lose, even if this run does not, because it switches to an asynchronous copy. */
+  /** The data that a switch to an asynchronous copy can lose, even if this run loses none. */
   readonly atRisk: 'logs' | 'commits' | null;
 }
 
