@@ -45,13 +45,6 @@ export function useQuorumRun(id: string, design: QuorumDesign): QuorumPlayer {
     RunFlags & { readonly run: QuorumRun }
   >(() => ({ run: initialQuorumRun(design) }));
   const show = (next: QuorumRun, flags: RunFlags = {}): void => setShown({ run: next, ...flags });
-  useFigure(id, {
-    run: run.step === 0 ? null : run,
-    show: (text) =>
-      show(text ? runEndingInState(runQuorumActionSequence(text)) : initialQuorumRun(design)),
-  });
-  const linkError = useShareLink(id, parseQuorumRun, show);
-
   usePlaybackClock(isPlaying, STEP_MS, () => {
     const step = run.step + 1;
     if (isPlaying) show({ ...run, step }, { isPlaying: step < run.actions.length });
@@ -67,6 +60,13 @@ export function useQuorumRun(id: string, design: QuorumDesign): QuorumPlayer {
     previous: run.step > 0 ? () => show({ ...run, step: run.step - 1 }) : null,
     next: isOver ? null : () => show({ ...run, step: run.step + 1 }),
   };
+  useFigure(id, {
+    run: run.step === 0 ? null : run,
+    playback,
+    show: (text) =>
+      show(text ? runEndingInState(runQuorumActionSequence(text)) : initialQuorumRun(design)),
+  });
+  const linkError = useShareLink(id, parseQuorumRun, show);
   const quorumState = useMemo(() => stateOfRun(run), [run]);
   return { run, quorumState, guess, show, playback, linkError };
 }

@@ -75,17 +75,6 @@ export function useSplitBrainRun(product: SplitBrainProductId): SplitBrainPlayer
     const start = prefersReducedMotion() ? Infinity : from;
     setDisplayed({ run: next, elapsed: start, isPlaying: true, guess: answer });
   };
-  useFigure(product, {
-    run: run.fault ? run : null,
-    act: (text) => startRun(parseSplitBrainRun(product, text)),
-    show: (text) =>
-      setDisplayed({ run: parseSplitBrainRun(product, text ?? ''), elapsed: Infinity }),
-  });
-  const linkError = useShareLink(
-    product,
-    (text) => parseSplitBrainShareLink(product, text),
-    setDisplayed,
-  );
 
   // Before the reader has chosen a fault, the playback buttons start a link failure.
   const seek = (to: number, shouldPlay = false): void =>
@@ -106,6 +95,18 @@ export function useSplitBrainRun(product: SplitBrainProductId): SplitBrainPlayer
     previous: previous === undefined ? null : () => seek(previous),
     next: next === undefined ? null : () => seek(next),
   };
+  useFigure(product, {
+    run: run.fault ? run : null,
+    playback,
+    act: (text) => startRun(parseSplitBrainRun(product, text)),
+    show: (text) =>
+      setDisplayed({ run: parseSplitBrainRun(product, text ?? ''), elapsed: Infinity }),
+  });
+  const linkError = useShareLink(
+    product,
+    (text) => parseSplitBrainShareLink(product, text),
+    setDisplayed,
+  );
   const commands = { startRun, seek, playback, reset: () => setDisplayed(initialState) };
   return { run, events, elapsed, end, guess, linkError, ...commands };
 }

@@ -1,7 +1,9 @@
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { actionButtonsOf } from '../article/action-links.ts';
 import type { Figure } from '../article/article-store.ts';
+import { $fullScreen } from '../article/full-screen.ts';
 import { registerFigure } from '../article/register-figure.ts';
+import type { PlaybackCommands } from './PlaybackRow.tsx';
 
 interface WidgetFigure {
   /** Receives the state of the `StateLink` that the reader has scrolled to. */
@@ -10,6 +12,8 @@ interface WidgetFigure {
   readonly act?: (state: string) => void;
   /** The run on display, or null at rest. A selected link stays highlighted until this changes. */
   readonly run?: unknown;
+  /** Is paused when the reader closes the full-screen widget. */
+  readonly playback?: PlaybackCommands;
 }
 
 /** Lets the article's text control a widget. `id` is its `data-widget` and the ID of its `<figure>`. */
@@ -30,6 +34,14 @@ export function useFigure(id: string, figure: WidgetFigure): void {
         },
       }),
     [id],
+  );
+  useLayoutEffect(
+    () =>
+      $fullScreen.listen((opened) => {
+        const { playback } = latest.current;
+        if (!opened && playback?.isPlaying) playback.pause();
+      }),
+    [],
   );
   const { run = null } = figure;
   useLayoutEffect(() => {

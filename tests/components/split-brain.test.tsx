@@ -1,5 +1,6 @@
-import { cleanup, fireEvent, render, screen } from '@testing-library/preact';
+import { act, cleanup, fireEvent, render, screen } from '@testing-library/preact';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { $fullScreen } from '#components/article/full-screen.ts';
 import { SplitBrainSimulation } from '#components/split-brain/SplitBrainSimulation.tsx';
 
 // With reduced motion, a run goes straight to its end.
@@ -39,6 +40,16 @@ test('keepalived draws the address on both nodes until the link is repaired (RFC
   expect(textsOf('.cost b')).toEqual(['6.4 s']);
   chooseAction('Reconnect the nodes');
   expect(textsOf('[data-place="0"] .name-tag')).toEqual(textsOf('.name-tag'));
+});
+
+test('closing the full-screen widget pauses its run', async () => {
+  vi.restoreAllMocks();
+  render(<SplitBrainSimulation product="keepalived" />);
+  $fullScreen.set(document.querySelector<HTMLElement>('[data-widget]'));
+  chooseAction('Disconnect the nodes');
+  expect(screen.queryByRole('button', { name: 'Pause' })).not.toBeNull();
+  await act(() => $fullScreen.set(null));
+  expect(screen.queryByRole('button', { name: 'Pause' })).toBeNull();
 });
 
 test('a repair is offered only for a fault that needs one', () => {
