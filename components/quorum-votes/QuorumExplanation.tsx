@@ -37,9 +37,7 @@ function Reasons({ quorumState, scenarioUrls }: QuorumExplanationProps): VNode {
         reasons={[...explainQuorumPerSite(quorumState), ...explainVoteTotals(quorumState)]}
       />
       {link && (
-        <a href={scenarioUrls[link.scenario] + link.run}>
-          Open this scenario in the full simulation
-        </a>
+        <a href={scenarioUrls[link.scenario] + link.run}>Open this scenario in the playground</a>
       )}
     </div>
   );

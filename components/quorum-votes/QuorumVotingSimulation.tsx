@@ -69,7 +69,7 @@ interface QuorumVotingSimulationProps {
   readonly design: QuorumDesign;
   /** True for the simple diagram, which has no controls that edit the cluster. */
   readonly isSimple: boolean;
-  /** The simulator page URL for each scenario. Links append the reader's actions to this URL. */
+  /** The playground URL for each scenario. Links append the reader's actions to this URL. */
   readonly scenarioUrls: Readonly<Record<string, string>>;
 }
 

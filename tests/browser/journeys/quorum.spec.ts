@@ -25,7 +25,7 @@ test('The reader guesses which site loses quorum, sees the result and forces quo
   await expect(votes.getByRole('status')).toContainText('First site (2 votes): no quorum');
   // The full simulation has four nodes, so only a cluster of that size links to it.
   const fullSimulationLink = votes.getByRole('link', {
-    name: 'Open this scenario in the full simulation',
+    name: 'Open this scenario in the playground',
   });
   await votes.getByRole('button', { name: 'Failure tolerance' }).press('Enter');
   await votes.getByRole('button', { name: /^2-node cluster/ }).press('Enter');
@@ -35,7 +35,7 @@ test('The reader guesses which site loses quorum, sees the result and forces quo
   await votes.getByLabel('Number of nodes').selectOption('4 nodes');
   await expect(fullSimulationLink).toHaveAttribute(
     'href',
-    /embed\/witness-in-second-site-today\/#run=.*:cut\+link$/,
+    /playground\/#design=witness-in-second-site-today;run=.*:cut\+link$/,
   );
   await votes.getByRole('button', { name: 'Force quorum' }).press('Enter');
   await expect(headline).toHaveText('Split-brain: both partitions are active');
