@@ -35,5 +35,5 @@ export function addCopyButtons(page: Document): void {
     });
     block.previousElementSibling?.append(button);
   }
-  blocks.at(-1)?.parentElement?.after(status);
+  blocks.at(-1)?.after(status);
 }

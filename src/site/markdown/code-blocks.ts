@@ -45,7 +45,8 @@ function keepWordsWhole(line: HastElement): HastElement {
   let word: HastContent[] = [];
   const endWord = (): void => {
     const canBreak = /\W/.test(word.map(textOf).join(''));
-    children.push(...(canBreak ? [hastElement('span', { class: 'word' }, word)] : word));
+    const name = children.length === 0 ? 'word first' : 'word';
+    children.push(...(canBreak ? [hastElement('span', { class: name }, word)] : word));
     word = [];
   };
   for (const piece of line.children.flatMap(piecesOf)) {
@@ -65,6 +66,28 @@ function withWholeWords(node: HastContent): HastContent {
     ? keepWordsWhole(node)
     : { ...node, children: node.children.map(withWholeWords) };
 }
+
+/** The hyphens that begin an option, and the character after them. */
+const OPTION_START = /(?<!\S)(--?\w)/;
+
+/** Stops a line from ending after the hyphen of an option in inline code, such as `-Name`. */
+export const inlineCodePlugin = defineHastPlugin({
+  name: 'inline-code',
+  element: {
+    filter: ['code'],
+    visit(node, context) {
+      const [text, another] = node.children;
+      if (text?.type !== 'text' || another || !OPTION_START.test(text.value)) return;
+      const pieces = text.value
+        .split(OPTION_START)
+        .map((piece, index) =>
+          index % 2 ? hastElement('span', { class: 'word' }, [piece]) : piece,
+        );
+      const { children } = hastElement('code', {}, pieces);
+      context.replaceNode(node, { ...node, children });
+    },
+  },
+});
 
 /** Puts each code block under a bar with its title or language. A script adds the Copy button. */
 export const codeBlocksPlugin = defineHastPlugin({

@@ -128,6 +128,13 @@ describe('a code block', () => {
     expect(block.querySelector('.command pre')?.text).toBe(command);
     const words = block.querySelectorAll('.word').map(({ text }) => text);
     expect(words).toEqual(['Move-Group', '-Name', '"Cluster', 'Group"']);
+    expect(block.querySelectorAll('.first').map(({ text }) => text)).toEqual(['Move-Group']);
+  });
+
+  test('an option in inline code keeps its hyphens', async () => {
+    const code = parse(await htmlOf('Run `Get-Node -Name a-b --all`.')).querySelector('code');
+    expect(code?.text).toBe('Get-Node -Name a-b --all');
+    expect(code?.querySelectorAll('.word').map(({ text }) => text)).toEqual(['-N', '--a']);
   });
 });
 
