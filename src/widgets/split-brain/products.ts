@@ -46,6 +46,7 @@ const keepalived: SplitBrainProduct = {
       at: 1,
       second: 'passive',
       text: 'NODE2 receives an advertisement from NODE1 and releases the IP address',
+      why: 'NODE1 has the higher priority, so it keeps the address.',
     },
   ],
 };
@@ -175,6 +176,7 @@ const patroni: SplitBrainProduct = {
       if: fault === 'hang' && hasWatchdog === 1,
       first: 'restarting',
       text: 'The watchdog restarts NODE1',
+      why: 'Patroni is frozen, so it has not reset the watchdog.',
     },
     {
       at: 30,
@@ -185,7 +187,7 @@ const patroni: SplitBrainProduct = {
       why:
         fault === 'hang' && hasWatchdog === 0
           ? 'PostgreSQL still accepts writes on NODE1, because Patroni is frozen and cannot stop it.'
-          : '',
+          : 'NODE1 stopped accepting writes before the lease expired, so there is no split-brain.',
     },
     {
       at: 30,
@@ -197,7 +199,8 @@ const patroni: SplitBrainProduct = {
       isRepair: true,
       at: 10,
       first: 'passive',
-      text: 'NODE1 rejoins as a replica of NODE2 because “use_pg_rewind” is enabled',
+      text: 'NODE1 rejoins as a replica of NODE2',
+      why: 'The simulation assumes that “use_pg_rewind” is enabled, so any writes that exist only on NODE1 are erased.',
     },
   ],
 };
@@ -248,8 +251,8 @@ const sentinel: SplitBrainProduct = {
       arbiter: '2 of 3 promoted NODE2',
       text: 'The Sentinels promote NODE2',
       why: requiresReplica
-        ? 'NODE2 is now the master, but it rejects writes because no replica is connected to it. Add a third Redis server so that writes can continue after a failover.'
-        : 'A majority of the Sentinels (two of three) agree to promote NODE2. They cannot reach NODE1 to demote it, so both nodes are now masters.',
+        ? 'NODE2 rejects writes because it has no replica. With a third Redis server, writes would continue.'
+        : 'Two of three Sentinels are a majority. They cannot reach NODE1 to demote it, so both nodes are masters.',
     },
     {
       isRepair: true,
