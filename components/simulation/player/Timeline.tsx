@@ -51,8 +51,10 @@ function outageEnd({ timeline: { service }, isEndless }: NarratedRun): Instant {
 function formatTick(at: Instant, { from, to }: TimelineScale, isLongWait: boolean): string {
   const isLong = !isLongWait && to - from >= HOUR_MS;
   const days = (at - from) / DAY_MS;
-  // At the start of a day, omitting the time leaves room for the next label.
-  if (days >= 1) return Number.isInteger(days) ? `Day ${days + 1}` : describeElapsedTime(at, from);
+  // Up to three days, the ticks are less than a day apart. At the start of a day, omitting the time
+  // leaves room for the next label.
+  if (days >= 1 && (isLongWait || to - from > 3 * DAY_MS))
+    return Number.isInteger(days) ? `Day ${days + 1}` : describeElapsedTime(at, from);
   return isLong || at - from >= HOUR_MS
     ? describeDuration(at - from)
     : formatElapsedClockTime(at, from);
