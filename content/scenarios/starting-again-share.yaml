@@ -1,4 +1,4 @@
-title: With a file share witness
+title: Three nodes with a file share witness
 version: 1
 extends: ag-two-replicas
 quorum: node-and-file-share-majority

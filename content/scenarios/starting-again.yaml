@@ -1,4 +1,4 @@
-title: Without a witness
+title: Three nodes without a witness
 version: 1
 extends: ag-two-replicas
 parameters: { bootDuration: 17s }
