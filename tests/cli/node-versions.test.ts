@@ -1,4 +1,4 @@
-// The installer and the README must accept only Node versions that every dependency supports.
+// The installer and the docs must accept only Node versions that every dependency supports.
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { expect, test } from 'vitest';
@@ -28,6 +28,6 @@ test.each([20, 21, 22, 23, 24, 25, 26, 27, 28])(
   },
 );
 
-test('the README lists the same versions as the installer', () => {
-  expect(readFileSync('README.md', 'utf8')).toContain(SUPPORTED_NODE_VERSIONS);
+test('the contributing guide lists the same versions as the installer', () => {
+  expect(readFileSync('CONTRIBUTING.md', 'utf8')).toContain(SUPPORTED_NODE_VERSIONS);
 });
