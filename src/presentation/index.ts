@@ -27,7 +27,6 @@ export type { Recovery } from './recovery-actions.ts';
 export {
   describeRecovery,
   summariseRecoveryCost,
-  firstRecoveryActionFor,
   findLeastCostlyRecovery,
 } from './recovery-actions.ts';
 export { describeRecoveryCost } from './recovery-cost.ts';

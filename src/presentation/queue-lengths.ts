@@ -1,23 +1,21 @@
 import { replicationStateOf, hasLogQueues, logPositionOf, forEachStateChange } from '#model';
 import type { Execution, ReplicationState, Instant } from '#model';
 
-/** The copy and replay queue lengths at an instant. */
+/** The copy queue length at an instant. */
 export interface QueueSample {
   readonly at: Instant;
   readonly toCopy: number;
-  readonly toReplay: number;
 }
 
 /**
- * Samples the first passive copy's queues at `sampleCount` evenly spaced times, if it exists.
- * `includesPeaks` adds samples just before and at each state change, where a queue stops growing.
+ * Samples the copy queue of the first passive copy, if there is one, at `sampleCount` evenly spaced
+ * times. It adds samples just before and at each state change, where the queue stops growing.
  */
 export function sampleQueueLengths(
   execution: Execution,
   from: Instant,
   to: Instant,
   sampleCount: number,
-  includesPeaks = false,
 ): readonly QueueSample[] {
   const { plan } = execution.run;
   const [copy] = plan.copies;
@@ -34,20 +32,13 @@ export function sampleQueueLengths(
   const evenTimes = Array.from({ length: sampleCount }, (_, index) =>
     Math.round(from + ((to - from) * index) / (sampleCount - 1)),
   );
-  const changeTimes = new Set(
-    includesPeaks ? changes.flatMap((one) => [one.from - 1, one.from]) : [],
-  );
+  const changeTimes = new Set(changes.flatMap((one) => [one.from - 1, one.from]));
   const times = [...evenTimes, ...[...changeTimes].filter((at) => at > from && at < to)];
   return times
     .toSorted((one, other) => one - other)
     .map((at) => {
       const { replication } = changes.findLast((one) => one.from <= at) ?? first;
-      const { open, inspected, replayed } = logPositionOf(replication, at);
-      const hasQueues = hasLogQueues(replication.copy);
-      return {
-        at,
-        toCopy: hasQueues ? open - 1 - inspected : 0,
-        toReplay: hasQueues ? inspected - replayed : 0,
-      };
+      const { open, inspected } = logPositionOf(replication, at);
+      return { at, toCopy: hasLogQueues(replication.copy) ? open - 1 - inspected : 0 };
     });
 }

@@ -241,11 +241,6 @@ export function findLeastCostlyRecovery(execution: Execution): Recovery | null {
   return recoveryCache.get(execution) ?? null;
 }
 
-/** Returns the first action of the recovery, or undefined if there is none. */
-export function firstRecoveryActionFor(execution: Execution): ActionButton | undefined {
-  return findLeastCostlyRecovery(execution)?.actions[0];
-}
-
 /** Describes a recovery's actions, time and data loss. */
 export function describeRecovery(recovery: Recovery): string {
   // A button label may end in a drive letter's colon, which does not belong in a sentence.

@@ -18,14 +18,13 @@ test('the missed heartbeat counter uses the cross-subnet threshold between subne
   expect(view?.missed).toBeGreaterThan(30);
 });
 
-test('the queue samples can include a peak that lies between the evenly spaced times', () => {
+test('the queue samples include a peak that lies between the evenly spaced times', () => {
   const { execution, end } = runTimedActions(planOf(loadScenario('lcr')), [
     '0s suspend-copy SG1',
     '1h resume-copy SG1',
   ]);
-  const samples = sampleQueueLengths(execution, 0, end, 2, true);
+  const samples = sampleQueueLengths(execution, 0, end, 2);
   expect(Math.max(...samples.map(({ toCopy }) => toCopy))).toBe(240);
-  expect(sampleQueueLengths(execution, 0, end, 2)).toHaveLength(2);
 });
 
 test('the progress of a quorum challenge counts the challenger’s 7 s, even if the owner defends', () => {

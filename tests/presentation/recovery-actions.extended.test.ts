@@ -12,11 +12,7 @@ import {
 } from '#model';
 import type { Execution, Plan, TimedAction } from '#model';
 import { loadScenario } from '#authoring';
-import {
-  describeRecoveryCost,
-  firstRecoveryActionFor,
-  findLeastCostlyRecovery,
-} from '#presentation';
+import { describeRecoveryCost, findLeastCostlyRecovery } from '#presentation';
 import { actionLists, everyAction } from '../model/support/random-runs.ts';
 import { everyScenario } from '../model/support/every-scenario.ts';
 
@@ -58,7 +54,7 @@ function followRecoveryActions(plan: Plan, faults: readonly TimedAction[]) {
   const recoveryActions: TimedAction[] = [];
   let run = execute({ plan, actions: faults });
   while (recoveryActions.length < 12 && endsInOutage(run, recoveryActions.at(-1)?.at)) {
-    const recommended = firstRecoveryActionFor(run);
+    const recommended = findLeastCostlyRecovery(run)?.actions[0];
     if (!recommended) break;
     recoveryActions.push({
       at: run.steadyAt + MINUTE,
@@ -199,6 +195,6 @@ test('no recovery is recommended if no sequence of actions restores the service'
   const dag = loadScenario('dag');
   const plan = planOf({ ...dag, parameters: { ...dag.parameters, restoreDuration: 300 * DAY } });
   expect(
-    firstRecoveryActionFor(execute({ plan, actions: parseTimedActions(plan, LOSE_DB1) })),
-  ).toBeUndefined();
+    findLeastCostlyRecovery(execute({ plan, actions: parseTimedActions(plan, LOSE_DB1) })),
+  ).toBeNull();
 });

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { actionsOfScriptedRun, execute, planOf, worldAt } from '#model';
 import type { Scenario } from '#model';
 import { loadScenario } from '#authoring';
-import { componentMenusOf, sentenceFor, witnessIntervalsOf } from '#presentation';
+import { componentMenusOf, sentenceFor } from '#presentation';
 import { actionLists } from '../model/support/random-runs.ts';
 import { expectWellFormedText } from './support/expect-text.ts';
 
@@ -14,7 +14,6 @@ const plan = planOf({ ...loadScenario('dag-two-sites'), witness });
 test('a witness without a name is called the file share witness', () => {
   const run = execute({ plan, actions: actionsOfScriptedRun(plan, { do: ['0s repair share'] }) });
   expect(run.refusals[0]?.reason.text).toBe('The file share witness is already working.');
-  expect(witnessIntervalsOf(run)[0]?.name).toBe('File share witness');
   const menu = componentMenusOf(plan, worldAt(run, 0), 0).find(({ id }) => id === 'share');
   expect(menu?.name).toBe('File share witness');
 });

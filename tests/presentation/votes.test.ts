@@ -79,10 +79,10 @@ test('with dynamic quorum, the diagram shows the recalculated votes instead of t
     .run();
   const votersAt = (at: number) => {
     const { votes } = frameOfExecution(run.execution, at);
-    return [votes?.voters.map(({ name }) => name).join(), votes?.needed];
+    return [votes?.voters.map(({ id }) => id).join(), votes?.needed];
   };
   expect(votersAt(START)).toEqual(['NODE1,NODE2,NODE3', 2]);
-  expect(votersAt(run.single('votes-counted-again').at)).toEqual(['NODE1,NODE2,Witness', 2]);
+  expect(votersAt(run.single('votes-counted-again').at)).toEqual(['NODE1,NODE2,witness', 2]);
   const twoNodes = cluster({ profile: 'windows-server-2019', quorum: 'node-majority' }).run();
   expect(frameOfExecution(twoNodes.execution, START).votes).toMatchObject({
     counted: 1,

@@ -28,7 +28,7 @@ export function CopyQueueChart({
 }: CopyQueueChartProps): VNode | null {
   const { from, to } = scale;
   const samples = useMemo(
-    () => sampleQueueLengths(narratedRun.execution, from, to, SAMPLE_COUNT, true),
+    () => sampleQueueLengths(narratedRun.execution, from, to, SAMPLE_COUNT),
     [narratedRun, from, to],
   );
   const maxQueueLength = Math.max(0, ...samples.map(({ toCopy }) => toCopy));

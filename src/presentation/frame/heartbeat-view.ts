@@ -13,7 +13,6 @@ export interface OneWayHeartbeatView {
 
 /** The connection of a node to a network that several nodes share. */
 export interface NodeConnectionView {
-  readonly node: string;
   /** True if the node's heartbeats reach the network. */
   readonly isHeard: boolean;
   /** A heartbeat’s progress to the network, from 0 to 1. Null between heartbeats. */
@@ -31,6 +30,7 @@ export interface HeartbeatView {
   readonly whole: boolean;
   /** In a two-node cluster, the heartbeats in each direction. Empty for larger clusters. */
   readonly lanes: readonly OneWayHeartbeatView[];
+  /** One connection for each node, in the order of the nodes. */
   readonly taps: readonly NodeConnectionView[];
   /** The number of missed heartbeats. At `limit`, the node is declared down. */
   readonly missed: number;

@@ -29,7 +29,6 @@ export function nodeConnectionViews(
     const elapsed = (at - (nodeState.heartbeatBases[networkIndex] ?? 0)) % period;
     const isInFlight = isHeard && elapsed >= 0 && elapsed <= HEARTBEAT_DURATION;
     return {
-      node,
       isHeard,
       beat: isInFlight ? Math.round((elapsed / HEARTBEAT_DURATION) * 100) / 100 : null,
     };

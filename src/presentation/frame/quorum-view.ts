@@ -3,7 +3,6 @@ import type { DisplayStatus } from './display-status.ts';
 /** One quorum vote. An `open` vote is available, but is not part of a majority. */
 export interface VoteView {
   readonly id: string;
-  readonly name: string;
   readonly state: 'counted' | 'open' | 'missing';
 }
 

@@ -124,7 +124,6 @@ export function diskViews(plan: Plan, world: World, at: Instant): readonly DiskV
 /** The placeholder for clusters whose nodes use only local disks. */
 const NO_ARRAY: StorageView = {
   id: '',
-  name: '',
   tone: 'offline',
   words: ['', ''],
   disks: [],
@@ -143,7 +142,6 @@ export function storageView(plan: Plan, world: World, at: Instant): StorageView 
   const filling = disks.find(({ room, tone }) => room?.left && tone !== 'failed');
   return {
     id: array.id,
-    name: array.name,
     tone: fault ? 'failed' : 'online',
     words: fault
       ? FAULT_CAPTIONS[fault]

@@ -131,7 +131,6 @@ export interface ConnectionView {
 
 export interface StorageView {
   readonly id: string;
-  readonly name: string;
   readonly tone: DisplayStatus;
   /** The caption as a label and a value, such as `Quorum owner:` and `NODE1`. */
   readonly words: readonly [string, string];
@@ -149,7 +148,6 @@ export interface WitnessView {
   /** The names of the nodes that cannot claim the unlocked witness, because their configuration is outdated. */
   readonly outdatedNodes?: readonly string[];
   readonly id: string;
-  readonly name: string;
   readonly tone: DisplayStatus;
   readonly word: string;
   /** A shorter form of a long `word`. */

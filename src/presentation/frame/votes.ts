@@ -40,7 +40,7 @@ function partitionAround({ occurrences }: Execution, world: World, node: Node): 
 
 /** Returns the vote of the witness, or null if only nodes vote. */
 function witnessVote(
-  { quorum, diskOf, scenario }: Plan,
+  { quorum, scenario }: Plan,
   world: World,
   members: readonly string[],
 ): VoteView | null {
@@ -61,7 +61,6 @@ function witnessVote(
     nodes.every(({ configuration }) => configuration.value === 'old');
   return {
     id,
-    name: diskOf[id]?.letter ?? 'Witness',
     state: works && isCounted ? 'counted' : works && !isRefused ? 'open' : 'missing',
   };
 }
@@ -109,7 +108,7 @@ export function votesView(execution: Execution, world: World): VotesView | null 
 export function votesOfMembers(plan: Plan, world: World, members: readonly string[]): VotesView {
   const witness = witnessVote(plan, world, members);
   const nodes = plan.nodes.map((id): VoteView => {
-    return { id, name: id, state: members.includes(id) ? 'counted' : 'missing' };
+    return { id, state: members.includes(id) ? 'counted' : 'missing' };
   });
   const voters = [...nodes, ...(witness ? [witness] : [])]
     .filter(({ id }) => world.voters.value.includes(id))

@@ -1,4 +1,4 @@
-import { isShareLocked, nextWitnessRetryTime, remoteWitnessTypeOf, witnessLabel } from '#model';
+import { isShareLocked, nextWitnessRetryTime, remoteWitnessTypeOf } from '#model';
 import type { Instant, Plan, World } from '#model';
 import { describeElapsedTime } from '../elapsed-time.ts';
 import { diagramNameOf } from './diagram-names.ts';
@@ -26,7 +26,6 @@ export function witnessView(
   const retryAt = nextWitnessRetryTime(plan, world, at);
   const baseView = {
     id: witness.id,
-    name: witnessLabel(plan),
     icon,
     by: null,
     isRetryPending: isWorking && retryAt !== null,

@@ -34,8 +34,8 @@ export interface Progress {
 export const runUntil = (run: Run, at: Instant): NarratedRun =>
   new NarratedRun(execute(run, at), at);
 
-export function clusterStateOf(run: NarratedRun, at: Instant = run.end): ClusterState {
-  return { plan: run.plan, world: run.worldAt(at), frame: run.frameAt(at) };
+export function clusterStateOf(run: NarratedRun): ClusterState {
+  return { plan: run.plan, world: run.worldAt(run.end), frame: run.frameAt(run.end) };
 }
 
 type RefusedAction = Execution['refusals'][number];

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { execute, parseTimedAction, planOf, worldAt } from '#model';
 import type { Plan } from '#model';
 import { loadScenario } from '#authoring';
-import { firstRecoveryActionFor } from '#presentation';
+import { findLeastCostlyRecovery } from '#presentation';
 
 const HOUR = 3_600_000;
 
@@ -30,7 +30,7 @@ describe('the suggested recovery action restores service', () => {
     const faultActions = timedActionsOf(plan, lines);
     const afterFaults = execute({ plan, actions: faultActions });
     const at = afterFaults.steadyAt + HOUR;
-    const recovery = firstRecoveryActionFor(afterFaults)?.action ?? 'none';
+    const recovery = findLeastCostlyRecovery(afterFaults)?.actions[0].action ?? 'none';
     expect(recovery.split(' ')[0]).toBe(verb);
     const { action } = parseTimedAction(plan, `0s ${recovery}`);
     const recovered = execute({ plan, actions: [...faultActions, { at, action }] });

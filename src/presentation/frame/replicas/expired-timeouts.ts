@@ -25,7 +25,6 @@ export interface TimeoutExpiry {
 
 /** The node that was primary when the latest outage began, and the timeouts expired since then. */
 export interface TimeoutsExpiredInOutage {
-  readonly from: Instant;
   readonly node: string;
   readonly rings: readonly TimeoutExpiry[];
   /** The timeout whose expiry made the replica lose its primary role, or null. */
@@ -81,5 +80,5 @@ export function timeoutsExpiredInLatestOutage(
   const decidingExpiry =
     expiries.find((expiry) => expiry.id !== 'session' && expiry.node === node && expiry.isHeard) ??
     null;
-  return { from, node, rings: expiries, decides: decidingExpiry };
+  return { node, rings: expiries, decides: decidingExpiry };
 }

@@ -48,7 +48,6 @@ export function replicasView(
   const takesWrites = world.service.value === 'online';
   const canCommit = host.role === 'primary' && canConfirmCommits({ plan, world }).holds;
   return {
-    name,
     on: ownerIndex,
     takesWrites,
     replicas: reports.map((report) => {

@@ -43,7 +43,6 @@ export interface TimeoutCountdownView {
 
 /** An availability group: its replicas, replication links and timeouts. */
 export interface ReplicasView {
-  readonly name: string;
   /** The index of the replica that owns the availability group, or that owned it last. */
   readonly on: number;
   readonly takesWrites: boolean;
