@@ -56,7 +56,7 @@ function GroupColumn({
   const downtime = formatHours(unavailability * HOURS_PER_YEAR);
   return (
     <div class="reliability-group">
-      <div class="reliability-branches" data-branches={blocks.length}>
+      <div class="reliability-branches">
         <b class="reliability-warning" data-tone={working === 0 ? 'failed' : 'pending'}>
           {working === 0 && 'No path'}
           {working === 1 && (blocks.length === 1 ? 'Single point of failure' : 'No spare left')}

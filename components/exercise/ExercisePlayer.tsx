@@ -24,12 +24,7 @@ function Hint({ text }: { readonly text: string }): VNode {
         Hint
       </button>
       {isOpen && (
-        <Popover
-          class="exercise-hint"
-          name="Hint"
-          anchor="[data-opens=hint]"
-          close={() => setOpen(false)}
-        >
+        <Popover name="Hint" anchor="[data-opens=hint]" close={() => setOpen(false)}>
           <p role="alert">{text}</p>
         </Popover>
       )}

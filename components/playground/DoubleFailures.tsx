@@ -132,7 +132,7 @@ export function DoubleFailures({
     matrices.findIndex((matrix) => rowContaining(matrix, selected) >= 0),
   );
   return (
-    <div class="double-failures">
+    <div>
       <div class="matrix-tabs">
         <h3>Two failures</h3>
         {matrices.map((matrix, index) => (

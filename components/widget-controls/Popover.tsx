@@ -10,7 +10,7 @@ interface PopoverProps {
   readonly name: string;
   /** A few words after the title, such as a component's state. */
   readonly note?: string;
-  readonly class: string;
+  readonly class?: string;
   /** A selector for the control, in the same figure, that opened the popover. */
   readonly anchor: string;
   /** Opens to the left of the figure if there is room, so that it covers none of the figure. */
@@ -102,7 +102,7 @@ export function Popover(props: PopoverProps): VNode {
   return (
     <div
       ref={element}
-      class={`popover ${props.class}`}
+      class={`popover ${props.class ?? ''}`}
       popover="manual"
       role="dialog"
       aria-label={name}

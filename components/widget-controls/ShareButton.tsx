@@ -59,7 +59,7 @@ export function ShareButton(props: ShareButtonProps): VNode {
         Share
       </button>
       {notice && (
-        <Popover class="share-notice" name="Share" anchor="[data-opens=share]" close={close}>
+        <Popover name="Share" anchor="[data-opens=share]" close={close}>
           <p role="alert">{notice.text}</p>
           {notice.url && <TextToCopy text={notice.url} />}
           {children}

@@ -55,14 +55,9 @@ const textPairs = [
 ];
 
 /** Shapes that carry meaning need 3:1 against what surrounds them. */
-const shapePairs = [
-  ...['line-strong', 'offline'].flatMap((shape) =>
-    [...surfaces, 'offline-soft'].map((background) => [shape, background] as const),
-  ),
-  ...['line-strong'].flatMap((shape) =>
-    softBackgrounds.map((background) => [shape, background] as const),
-  ),
-];
+const shapePairs = [...surfaces, ...softBackgrounds].map(
+  (background) => ['line-strong', background] as const,
+);
 
 function ratio(theme: Theme, foreground: string, background: string): number {
   const [one, other] = [colours.get(foreground), colours.get(background)];

@@ -33,7 +33,7 @@ function PartActions({ buttons, commands, close }: PartActionsProps): VNode {
   );
   const latentFaults = buttons.filter(({ isQuiet }) => isQuiet);
   return (
-    <div class="part-actions">
+    <div>
       {buttons.filter(({ isQuiet }) => !isQuiet).map(item)}
       {latentFaults.length > 0 && (
         <details class="silent-faults">
@@ -104,7 +104,7 @@ function Runs(props: ActionListProps): VNode {
   return (
     <>
       {scriptedRuns.length > 0 && (
-        <div class="menu-section scripted-runs">
+        <div class="menu-section">
           <p class="heading">Scripted runs</p>
           {scriptedRuns.map(({ id, label }) => (
             <button

@@ -15,7 +15,7 @@ function EventCauses({ narratedRun, event }: EventCausesProps): VNode | null {
   const chain = causeChainOf(execution.occurrences, event.id).slice(0, -1);
   if (chain.length === 0) {
     if (event.rule !== null) return null;
-    return <p class="chain-note">You triggered this event.</p>;
+    return <p>You triggered this event.</p>;
   }
   return (
     <ol class="chain" aria-label="Causes of this event">

@@ -19,7 +19,7 @@ interface MorePanelProps {
 /** The tools that do not fit in the full-screen player's last row. */
 export function MorePanel({ simulation, close, children }: MorePanelProps): VNode {
   return (
-    <Popover class="more-panel" name="More" anchor="[data-opens=more]" close={close}>
+    <Popover name="More" anchor="[data-opens=more]" close={close}>
       <div class="more-tools">{children}</div>
       <div class="more-speed">
         <span aria-hidden="true">Playback speed</span>

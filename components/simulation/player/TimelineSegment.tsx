@@ -69,7 +69,7 @@ export function TimelineSegment({ name, service, from, to }: TimelineSegmentProp
   const pattern = PATTERNS[service];
   return (
     <LabelledInterval class="segment" data-service={service} from={from} to={to} labels={[name]}>
-      {pattern && <rect class="pattern" width="100%" height="100%" fill={pattern} />}
+      {pattern && <rect width="100%" height="100%" fill={pattern} />}
     </LabelledInterval>
   );
 }

@@ -53,7 +53,7 @@ export const Users = memo(({ clients, showsEveryUser = false, label }: UsersProp
     ? { class: 'crowd', viewBox: `-.5 -.5 ${Math.ceil(length / CROWD_ROWS)} ${CROWD_ROWS}` }
     : { width: FIGURES * 16, height: 18 };
   return (
-    <div class="user-group" data-term="users" data-connected={clients.connected}>
+    <div class="user-group" data-term="users">
       <b>
         <Label full={full} short={short} />
       </b>
