@@ -22,7 +22,7 @@ export { sampleQueueLengths } from './queue-lengths.ts';
 export type * from './frame/component-menu-view.ts';
 export { componentMenuOf, componentMenusOf } from './frame/component-menus.ts';
 export { applicableScriptedRuns, startChoicesOf } from './offered-actions.ts';
-export type { StartChoice } from './offered-actions.ts';
+export type { RunChoice, StartChoice } from './offered-actions.ts';
 export type { Recovery } from './recovery-actions.ts';
 export {
   describeRecovery,

@@ -9,11 +9,11 @@ import {
 import type { Execution, Instant, Plan, Try, World } from '#model';
 import { ownerOf } from './service-state.ts';
 
+/** The start of a run: one action per line, or the ID of a scripted run. */
+export type RunChoice = { readonly action: string } | { readonly scriptedRun: string };
+
 /** A way to start a run: a single action, or the ID of a scripted run. */
-export type StartChoice = { readonly label: string } & (
-  | { readonly action: string }
-  | { readonly scriptedRun: string }
-);
+export type StartChoice = RunChoice & { readonly label: string };
 
 const MAX_START_CHOICES = 3;
 /** The most characters that the labels can have in total and still fit in one row of buttons. */

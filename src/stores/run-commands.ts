@@ -1,6 +1,7 @@
 import {
   ActionError,
   addActions,
+  createRunHistory,
   currentAlternativeRun,
   LIMITS,
   parseAction,
@@ -12,15 +13,15 @@ import {
 } from '#model';
 import type { RunHistory, Instant, Parameters, Plan, Run, TimedAction, Try } from '#model';
 import { narrateRun } from '#presentation';
-import type { ParsedShareLink } from '#presentation';
+import type { ParsedShareLink, RunChoice } from '#presentation';
 import type { ViewUpdater, ViewStore } from './view.ts';
 
 /** Commands that add actions to a simulation run, or start a new run. */
 export interface RunCommands {
   /** Performs one action per line, such as `power-off NODE1`, 1 ms after the playback position. */
   readonly act: (text: string) => void;
-  /** Precomputes the scenario's first scripted run, which most readers start with. */
-  readonly precomputeFirstRun: () => void;
+  /** Simulates a run in advance, so that it starts quickly. The default is the first scripted run. */
+  readonly precompute: (choice?: RunChoice) => void;
   /** Starts over and performs the actions of a scripted run. */
   readonly playScriptedRun: (id: string) => void;
   /** Adds the actions of a scripted run to the current run, so existing faults remain. */
@@ -141,8 +142,12 @@ export function createRunCommands(
       const scriptedRun = findScriptedRun(id);
       if (scriptedRun) addAtCursor((cursor) => actionsOf(plan, scriptedRun, cursor));
     },
-    precomputeFirstRun() {
-      if (firstScriptedRun) narrateRun(runOf(plan, firstScriptedRun));
+    precompute(choice) {
+      withActions(createRunHistory(plan), start, (cursor) => {
+        if (choice && 'action' in choice) return parseLines(plan, choice.action, cursor + 1);
+        const scriptedRun = choice ? findScriptedRun(choice.scriptedRun) : firstScriptedRun;
+        return scriptedRun ? actionsOf(plan, scriptedRun, cursor) : [];
+      });
     },
     playScriptedRun(id) {
       const scriptedRun = findScriptedRun(id);

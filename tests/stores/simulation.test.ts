@@ -208,9 +208,10 @@ test('opening a run that has a changed parameter but no actions applies the para
   expect(narratedRun.plan.scenario.parameters.missedHeartbeatsUntilNodeDown).toBe(2);
 });
 
-test('precomputing the first scripted run does not change its result', () => {
+test('precomputing a run does not change its result', () => {
   const [plain, precomputed] = [createTestSimulation(), createTestSimulation()];
-  precomputed.precomputeFirstRun();
+  precomputed.precompute();
+  precomputed.precompute({ action: 'power-off NODE1' });
   for (const simulation of [plain, precomputed]) simulation.act('power-off NODE1');
   expect(precomputed.$view.get()).toEqual(plain.$view.get());
   for (const simulation of [plain, precomputed]) simulation.act('cut private');

@@ -1,5 +1,6 @@
 import { currentAlternativeRun, formatAction, parseTimedAction } from '#model';
-import type { SimulationStore } from '#stores';
+import type { RunChoice } from '#presentation';
+import type { SimulationStore, SimulationView } from '#stores';
 import {
   firstUserActionOf,
   hasChangedParameters,
@@ -31,6 +32,19 @@ function scriptedRunStartingWith({ plan }: SimulationStore, action: string): str
 /** The data attributes of a link in an article: an action (`do`) or a scripted run's ID (`try`). */
 type InlineActionData = Readonly<Partial<Record<'do' | 'try', string>>>;
 
+/** Returns the run that a link in an article starts. */
+function runChoiceOf(simulation: SimulationStore, linkData: InlineActionData): RunChoice {
+  const { do: action = '', try: scriptedRun = scriptedRunStartingWith(simulation, action) } =
+    linkData;
+  return scriptedRun === undefined ? { action } : { scriptedRun };
+}
+
+/** Simulates the run of the text's first action in advance, so that its click is fast on a slow phone. */
+export function precomputeFirstAction(id: string, simulation: SimulationStore): void {
+  const [button] = actionButtonsOf(id);
+  simulation.precompute(button && runChoiceOf(simulation, button.dataset));
+}
+
 /** True if the simulation is still playing the run that the given article link started. */
 function isRunInProgress(
   simulation: SimulationStore,
@@ -58,11 +72,10 @@ function runInlineAction(
     if (!prefersReducedMotion()) simulation.play();
     return;
   }
-  const { do: action = '', try: scriptedRunId = scriptedRunStartingWith(simulation, action) } =
-    linkData;
-  if (scriptedRunId !== undefined) return playScriptedRun(scriptedRunId);
+  const choice = runChoiceOf(simulation, linkData);
+  if ('scriptedRun' in choice) return playScriptedRun(choice.scriptedRun);
   if (simulation.$view.get().narratedRun.firstActionAt !== null) simulation.startOver();
-  act(action);
+  act(choice.action);
 }
 
 /** Styles an action button to show that its run is playing, or that a click restarts the simulation. */
@@ -77,6 +90,15 @@ function updateInlineButton(button: HTMLElement, simulation: SimulationStore): v
     button.title ||= 'Resets the simulation and then performs this action';
   else button.removeAttribute('title');
 }
+
+const hasEnded = ({ cursor, narratedRun }: SimulationView): boolean => cursor >= narratedRun.end;
+
+/** True if the action buttons look the same in both views, as they do in most frames of a run. */
+const hasSameButtons = (one: SimulationView, other: SimulationView): boolean =>
+  one.narratedRun === other.narratedRun &&
+  hasEnded(one) === hasEnded(other) &&
+  currentAlternativeRun(one.history).isLoadedByArticle ===
+    currentAlternativeRun(other.history).isLoadedByArticle;
 
 /** Connects the readings and editable parameters that are in the page now. Returns a cleanup function. */
 function connectValues(
@@ -110,8 +132,11 @@ export function connectArticleTextToSimulation(
   commands: PlayerCommands,
 ): () => void {
   const quizzes = connectQuizzes(id, simulation);
-  const unsubscribe = simulation.$view.listen(() => {
+  const updateButtons = (): void => {
     for (const button of actionButtonsOf(id)) updateInlineButton(button, simulation);
+  };
+  const unsubscribe = simulation.$view.listen((view, previous) => {
+    if (!previous || !hasSameButtons(view, previous)) updateButtons();
   });
   const stopExplaining = $fullScreen.listen((_, closed) => {
     if (closed?.dataset['simulation'] === id) quizzes.explainInText();
@@ -134,6 +159,7 @@ export function connectArticleTextToSimulation(
   const includeLateValues = (): void => {
     disconnectValues();
     disconnectValues = connectValues(id, simulation, commands);
+    updateButtons();
   };
   document.addEventListener('DOMContentLoaded', includeLateValues);
   return () => {

@@ -12,7 +12,10 @@ import { RunComparison, summaryOf } from './RunComparison.tsx';
 import { RunView } from './RunView.tsx';
 import type { RunViewProps } from './RunView.tsx';
 import { restoreRunOnBackNavigation } from '../page/restore-run.ts';
-import { connectArticleTextToSimulation } from '../page/connect-article-text.ts';
+import {
+  connectArticleTextToSimulation,
+  precomputeFirstAction,
+} from '../page/connect-article-text.ts';
 import type { SuggestedAction } from './suggested-actions.ts';
 import { createPlayerCommands } from './commands.ts';
 import type { PlayerCommands } from './commands.ts';
@@ -76,8 +79,7 @@ function useSimulation(id: string, packedScenario: string) {
       openRunOnUrlChange(id, simulation),
       restoreRunOnBackNavigation(id, simulation),
     ];
-    // Simulate the suggested fault in advance, so that the first click is fast on a slow phone.
-    whenIdle(simulation.precomputeFirstRun);
+    whenIdle(() => precomputeFirstAction(id, simulation));
     return () => cleanups.forEach((cleanup) => cleanup());
   }, [id, simulation, commands]);
   return { ready, simulation, commands, comparison };
