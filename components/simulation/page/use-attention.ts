@@ -44,6 +44,7 @@ export function useFocus(
 ): void {
   const { figure, names, pointedName } = useStore($attention);
   const shown = useRef({ parts: [] as DiagramParts, since: 0 });
+  const hasPointedPart = useRef(false);
   // This runs after every render, because parts come and go during a run.
   useLayoutEffect(() => {
     const diagram = root.current?.querySelector(':scope > .diagram-area > .cluster-diagram');
@@ -57,7 +58,11 @@ export function useFocus(
     if (!markParts(diagram, 'data-focused', parts)) diagram.removeAttribute('data-focus');
     else if (diagram.getAttribute('data-focus') !== parts.join())
       diagram.setAttribute('data-focus', parts.join());
-    const pointed = pointedName ? partsNamed(frame, pointedName) : [];
-    markParts(diagram, 'data-pointed', pointed);
+    if (pointedName || hasPointedPart.current)
+      hasPointedPart.current = markParts(
+        diagram,
+        'data-pointed',
+        pointedName ? partsNamed(frame, pointedName) : [],
+      );
   });
 }
