@@ -1,4 +1,4 @@
-import { followFragment } from '../article/url-fragment.ts';
+import { followFragment, urlFragment } from '../article/url-fragment.ts';
 
 /** Collapses long lists, such as the sources, on a phone. They expand when linked to. */
 export function collapseLongLists(): void {
@@ -6,7 +6,9 @@ export function collapseLongLists(): void {
     ...document.querySelectorAll<HTMLDetailsElement>('.prose > details, .sources > details'),
   ];
   const expandTarget = (): void => {
-    const target = document.querySelector(':target');
+    // This can run before the browser sets `:target`.
+    const target =
+      document.getElementById(urlFragment().slice(1)) ?? document.querySelector(':target');
     const details = target?.closest('details');
     if (!details || details.open) return;
     details.open = true;
