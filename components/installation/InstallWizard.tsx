@@ -162,7 +162,7 @@ function useInstallFrame(referenceScenario: Scenario, wizardState: WizardState) 
 function WizardStatus({ page, refused }: WizardState): VNode {
   const isInstalling = page < WIZARD_STEPS.length;
   return (
-    <div class="status" data-tone="pending">
+    <div class="status" data-tone="pending" data-has-detail="true">
       <StateIcon tone="pending" />
       <p>
         <b>{isInstalling ? 'Installing' : 'Installed'}</b>
