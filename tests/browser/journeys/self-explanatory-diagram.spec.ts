@@ -56,6 +56,7 @@ test('The diagram of a healthy cluster shows nothing in red and explains its sym
   const guess = answers.filter({ hasText: '5 minutes' });
   const correct = answers.filter({ hasText: '45 seconds' });
   await guess.press('Enter');
+  await player.leaveFullScreen();
   expect(await verdictOf(guess)).toBe('"Your guess"');
   expect(await verdictOf(correct)).toBe('"Correct"');
   expect(await layoutOf(answers)).toEqual(layout);

@@ -9,6 +9,7 @@ const POWER_OFF_NODE1 = 'power-off NODE1';
 test('A share link restores the same run at the same playback position @quick', async ({
   page,
   context,
+  isMobile,
 }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   const player = await openPlayer(page);
@@ -16,10 +17,12 @@ test('A share link restores the same run at the same playback position @quick', 
   await player.step();
   const instant = await player.playbackPosition();
   const narration = await player.narration.locator('.headline').textContent();
-  await player.button('Share').press('Enter');
-  await expect(page).toHaveURL(/#run=/);
-  await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toBe(page.url());
-  const { hash } = new URL(page.url());
+  await (await player.tool('Share')).press('Enter');
+  const copiedLink = (): Promise<string> => page.evaluate(() => navigator.clipboard.readText());
+  await expect.poll(copiedLink).toMatch(/#run=/);
+  const { hash, href } = new URL(await copiedLink());
+  // The full-screen player leaves the address unchanged, because closing it goes back.
+  await expect(page).toHaveURL(isMobile ? ARTICLE_PATH : href);
 
   await page.goto('about:blank');
   await page.goto(`${ARTICLE_PATH}${hash}`);
@@ -34,6 +37,7 @@ test('A run is restored after navigating away and back', async ({ page }) => {
   await player.actionLink(POWER_OFF_NODE1).click();
   await player.step();
   const instant = await player.playbackPosition();
+  await player.leaveFullScreen();
   await page.getByRole('contentinfo').getByRole('link').first().click();
   await page.waitForURL((url) => !url.pathname.endsWith(ARTICLE_PATH));
   await page.goBack();

@@ -105,12 +105,23 @@ export class PlayerDriver {
     }).toPass();
   }
 
+  /** Returns a toolbar button, after opening the panel in which the full-screen player keeps it. */
+  async tool(name: string | RegExp): Promise<Locator> {
+    const [more, tool] = [this.button('More'), this.button(name)];
+    // Another panel can cover the More button, so it is not clicked.
+    if ((await more.isVisible()) && !(await tool.isVisible())) await more.press('Enter');
+    return tool;
+  }
+
+  /** Returns to the text if the player fills the screen. */
+  async leaveFullScreen(): Promise<void> {
+    const back = this.button('Back to the text');
+    if (await back.isVisible()) await back.press('Enter');
+    await expect(back).toBeHidden();
+  }
+
   async openEvents(): Promise<void> {
-    // The full-screen player keeps the button in a panel, which another panel can cover.
-    const more = this.button('More');
-    if ((await more.isVisible()) && !(await this.eventsButton.isVisible()))
-      await more.press('Enter');
-    await this.clickUntilVisible(this.eventsButton, this.log);
+    await this.clickUntilVisible(await this.tool(/^Events/), this.log);
   }
 
   async openActions(): Promise<void> {
