@@ -99,8 +99,11 @@ function describeWitnessChange(
       why: `The witness has been unavailable for ${unavailableFor}. The cluster waits ${retryDelay} before it tries to reconnect. Until then, the witness cannot vote.`,
     };
   }
-  const risk = votes > needed ? '' : ', but cannot survive the loss of another vote';
-  const quorumNote = isReportedByRecalculation ? '' : ` The cluster still has ${voteCount}${risk}.`;
+  const risk = votes > needed ? '' : ' and cannot survive the loss of another vote';
+  // The count includes any node that has failed but has not yet been declared down.
+  const quorumNote = isReportedByRecalculation
+    ? ''
+    : ` Without the witness, the cluster has at most ${voteCount}${risk}.`;
   return {
     text: `The cluster loses access to ${witness}`,
     why: `The witness cannot vote until the connection is restored.${quorumNote}`,
