@@ -20,5 +20,6 @@ export function mountExercise(
   renderLive(<ExercisePlayer exercise={exercise} root={root} />, body);
   if (!hadFocus) return;
   body.querySelector('button')?.focus({ preventScroll: true });
-  root.scrollIntoView({ block: 'nearest' });
+  // An exercise that is taller than the screen has to be read from its top.
+  root.scrollIntoView({ block: root.offsetHeight > innerHeight ? 'start' : 'nearest' });
 }

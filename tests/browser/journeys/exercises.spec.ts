@@ -89,6 +89,13 @@ test('a damaged link starts afresh, and a shared attempt opens and replays', asy
   });
 });
 
+test('an exercise that is taller than the screen starts at its top @phone', async ({ page }) => {
+  const exercise = await open(page, LINK);
+  await button(exercise, 'Start').click();
+  await expect(exercise.locator('[data-step=copy]')).toBeFocused();
+  await expect(exercise.locator('.exercise-targets')).toBeInViewport();
+});
+
 test.describe('without JavaScript', () => {
   test.use({ javaScriptEnabled: false, expectedErrors: [/^failed: \S+\.js csp$/] });
 
