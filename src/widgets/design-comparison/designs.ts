@@ -15,7 +15,7 @@ export interface Design {
   readonly name: string;
   readonly fullName: string;
   /** A two- or three-word description of the design, shown below an abbreviated name. */
-  readonly shortDescription?: string;
+  readonly shortDescription: string;
   /** Describes the design. Only a design whose size can change uses the number of nodes. */
   readonly describe: (nodes?: number) => string;
   /** A sentence that is displayed under the label “Choose it when”. */
@@ -45,6 +45,7 @@ export const DESIGNS: Readonly<Record<DesignId, Design>> = {
   'one-server': {
     name: 'One server',
     fullName: 'One server with backups',
+    shortDescription: 'with backups',
     describe: () => 'A single server with no redundancy, backed up every night.',
     chooseWhen: 'You can accept hours of downtime and the loss of all mail since the last backup.',
     avoidWhen: 'You cannot afford the downtime of repairing the server or restoring a backup.',

@@ -76,7 +76,7 @@ export function describeRecommendation(
   if (Object.keys(answers).length === 0)
     return {
       headline: 'No requirements selected',
-      explanation: 'Answer any of the questions to get a recommendation.',
+      explanation: 'Answer any question to get a recommendation.',
       alternatives: '',
     };
   if (simplest.length === 0)
