@@ -2,6 +2,7 @@ import type { VNode } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
 import { changesBetween, formatPlaygroundLink, resultsOf } from '#widgets/playground/index.ts';
 import type { FailureReport, FailureResult, PlaygroundState } from '#widgets/playground/index.ts';
+import { withNonBreakingUnits } from '../simulation/diagram/non-breaking-units.ts';
 import type { AnalysisView } from './analysis-store.ts';
 import { Recommendations } from './Recommendations.tsx';
 import { ReportTools } from './ReportTools.tsx';
@@ -91,7 +92,7 @@ export function FailureAnalysis(props: FailureAnalysisProps): VNode {
       {/* If the player fails, its error message links to this ID. */}
       <div id="playground-story" class="analysis-summary">
         <h2 id="failure-analysis" tabIndex={-1} aria-live="polite">
-          {report?.verdict || status}
+          {withNonBreakingUnits(report?.verdict || status)}
         </h2>
         {report?.warning && <p class="configuration-warning">{report.warning}</p>}
         {report && <Recommendations report={report} />}
