@@ -1,4 +1,4 @@
-title: Availability group with an unresponsive synchronous secondary replica
+title: Availability group with synchronous and asynchronous replicas
 version: 2
 changes: { 2: '' }
 extends: ag-two-replicas
