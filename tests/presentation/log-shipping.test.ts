@@ -46,6 +46,20 @@ test('when the previously active server returns, it discards its diverged logs a
   expect(logsOn(1, '3h')?.join()).not.toContain('lost');
 });
 
+test('the uncopied logs are lost from the start of a forced activation, as in the status band', () => {
+  const forced = runReplication(['610s power-off SERVER1', '20m activate-copy SG1 force'], {
+    scenario: 'scr',
+    from: 0,
+    parameters: { copyDurationPerLog: 20_000 },
+  });
+  const statesAt = (when: string) =>
+    logsIn(frameOfExecution(forced.execution, parseDuration(when))).sides[0].logs.map(
+      ({ state }) => state,
+    );
+  expect(statesAt('19m')).toEqual(['safe', 'at-risk', 'current']);
+  expect(statesAt('21m')).toEqual(['safe', 'lost', 'lost']);
+});
+
 test('the predicted data loss matches the actual loss, whenever the power is cut', () => {
   for (let second = 60; second < 180; second += 7) {
     const powerCut = run(`${second}s power-off NODE1`);

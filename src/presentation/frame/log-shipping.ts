@@ -49,7 +49,10 @@ function activeSideOf(
 ): CopySideView {
   const { id: node } = activeCopyHostOf(context);
   const files = databaseFilesOf(context.world, context.copy.group.database);
-  const survivingLogs = files.logs.value === 'gone' ? [] : logs;
+  // An activation gives up the logs that it could not copy, long before it finishes.
+  const { fetched } = getPassiveCopy(context.world, context.copy);
+  const currentLogs = fetched ? withUncopiedLogsLost(logs, 'safe') : logs;
+  const survivingLogs = files.logs.value === 'gone' ? [] : currentLogs;
   return {
     node,
     role: 'active',
