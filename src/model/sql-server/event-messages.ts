@@ -127,7 +127,7 @@ export const sqlServerEventMessages = {
       isHeard
         ? {
             text: `The lease for ${availabilityGroupName(plan)} expires`,
-            why: `A replica remains primary only while SQL Server keeps renewing its lease with the cluster service. On ${node}, the lease was not renewed within ${describeDuration(plan.scenario.parameters.leaseTimeout / 2)} (half of the LeaseTimeout setting).${isWritten ? describeErrors(CLUSTER_LATE_ERRORS) : ' SQL Server is unresponsive, so it cannot log the expiry until it recovers.'}`,
+            why: `A replica remains primary only while SQL Server keeps renewing its lease. On ${node}, the lease was not renewed within ${describeDuration(plan.scenario.parameters.leaseTimeout / 2)} (half of LeaseTimeout).${isWritten ? describeErrors(CLUSTER_LATE_ERRORS) : ' SQL Server is unresponsive, so it cannot log the expiry until it recovers.'}`,
           }
         : {
             text: `The lease for ${availabilityGroupName(plan)} expires while ${node} is frozen`,

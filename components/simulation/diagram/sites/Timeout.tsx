@@ -21,7 +21,7 @@ export const Timeout = memo(
         <circle r="16" pathLength="1" stroke-dasharray={`${left} 1`} transform="rotate(-90)" />
         {look === 'goes' && <path d="m-7 0 5 5 9-10" />}
         {TONES[look] === 'failed' && <path d="m-6-6 12 12m0-12-12 12" />}
-        {look !== 'goes' && look !== 'idle' && seconds > 0 && (
+        {look !== 'goes' && look !== 'idle' && (seconds > 0 || look === 'unheard') && (
           <text y="4">{`${seconds}\u202fs`}</text>
         )}
       </svg>
