@@ -119,7 +119,12 @@ export function SitesLayout(props: DiagramLayoutProps): VNode {
     <ThirdSite>{witness}</ThirdSite>
   );
   return (
-    <div class="sites-layout" data-detail={detail} data-entries={[...entries].join(' ')}>
+    <div
+      class="sites-layout"
+      data-detail={detail}
+      data-entries={[...entries].join(' ')}
+      data-dag={frame.databases ? '' : undefined}
+    >
       <div class="sites-summary">
         <Clients frame={frame} />
         {quorum && <Tallies tallies={quorum.tallies} />}
