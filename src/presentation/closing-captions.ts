@@ -78,7 +78,7 @@ export function summariseRecovery(execution: Execution, finalWorld: World): Sent
   const why = [
     ...(hasLossTotal || events.some(canLoseData) ? [] : ['No data was lost.']),
     ...(events.some(({ kind }) => kind === 'mailbox-purged')
-      ? ['You permanently deleted a mailbox earlier in this run.']
+      ? ['A mailbox was permanently deleted earlier in this run.']
       : []),
     ...describeStoppedCopies(execution, finalWorld),
   ].join(' ');

@@ -4,7 +4,7 @@ import { eventMessageWithoutEventIds } from './event-messages.ts';
 
 /** The ordinary words that can start an event's headline. Any other first word is a name. */
 const COMMON_FIRST_WORD =
-  /^(?:You|The|An?|One|No|All|Only|Some|Users|Clients|Logs?|First|Activation|Seeding|Disk) /;
+  /^(?:You|The|An?|One|No|All|Only|Some|Users|Clients|Logs?|First|Activation|Seeding|Disks?) /;
 
 /** Lowercases the first word of a sentence, unless it is a name. */
 export const lowercaseFirstWord = (text: string): string =>

@@ -1,7 +1,7 @@
 // Event messages address the reader, who normally performs the actions. A run that the article
-// shows while the reader only scrolls needs the same headlines in the third person.
+// shows while the reader only scrolls needs the same captions in the third person.
 import { describeList } from '#model';
-import type { Execution } from '#model';
+import type { Execution, Plan, SimulationEvent } from '#model';
 import { describeActionEvents, lowercaseFirstWord } from './describe-actions.ts';
 import type { NarratedEvent } from './narration.ts';
 
@@ -42,23 +42,18 @@ function rephrase(text: string, isPlural = false): string {
   return text.replace(pattern, isPlural ? plural : singular);
 }
 
-/** Rewrites the caption of an action, such as "You power off NODE1", as "NODE1 loses power". */
-export function inThirdPerson(
-  { run, occurrences }: Execution,
-  caption: NarratedEvent,
-): NarratedEvent {
-  const actions = occurrences.filter(({ at, rule }) => at === caption.happened && rule === null);
-  if (actions.length === 0 || caption.text !== describeActionEvents(run.plan, actions))
-    return caption;
-  const texts = actions.map((action) => describeActionEvents(run.plan, [action]));
-  const isList = caption.text.includes(' and ') && texts.length > 1;
-  const fault = faultIn(caption.text);
+/** Describes simultaneous actions without addressing the reader. */
+function describeInThirdPerson(plan: Plan, actions: readonly SimulationEvent[]): string {
+  const whole = describeActionEvents(plan, actions);
+  const texts = actions.map((action) => describeActionEvents(plan, [action]));
+  const isList = whole.includes(' and ') && texts.length > 1;
+  const fault = faultIn(whole);
   const verbs = new Set(texts.map((text) => /^You \w+(?: on| off)? /.exec(text)?.[0]));
   const isOneClause = fault
     ? fault[2] !== undefined && texts.every((text) => faultIn(text) === fault)
     : verbs.size === 1;
   const clauses =
-    !isList || isOneClause ? [rephrase(caption.text, isList)] : texts.map((text) => rephrase(text));
+    !isList || isOneClause ? [rephrase(whole, isList)] : texts.map((text) => rephrase(text));
   const sentence = describeList(
     clauses.map((clause, index) =>
       lowercaseFirstWord(
@@ -66,5 +61,29 @@ export function inThirdPerson(
       ),
     ),
   );
-  return { ...caption, text: sentence.charAt(0).toUpperCase() + sentence.slice(1) };
+  return sentence.charAt(0).toUpperCase() + sentence.slice(1);
+}
+
+/**
+ * Rewrites the actions that a caption names, such as "You power off NODE1", as "NODE1 loses power".
+ * An action is either the headline, or a clause in the explanation of an unresolved outage.
+ */
+export function inThirdPerson(
+  { run: { plan }, occurrences }: Execution,
+  caption: NarratedEvent,
+): NarratedEvent {
+  let { text, why } = caption;
+  if (!/\byou /i.test(`${text} ${why}`)) return caption;
+  const allActions = occurrences.filter(({ rule }) => rule === null);
+  for (const instant of new Set(allActions.map(({ at }) => at))) {
+    const actions = allActions.filter(({ at }) => at === instant);
+    const original = describeActionEvents(plan, actions);
+    const rephrased = describeInThirdPerson(plan, actions);
+    if (text === original) text = rephrased;
+    why = why
+      .replace(`${original}.`, `${rephrased}.`)
+      .replace(`${lowercaseFirstWord(original)}.`, `${lowercaseFirstWord(rephrased)}.`)
+      .replace(`${lowercaseFirstWord(original)},`, `${lowercaseFirstWord(rephrased)},`);
+  }
+  return { ...caption, text, why };
 }

@@ -140,7 +140,7 @@ test.each([
 test('the summary does not deny a loss after a mailbox was permanently deleted', () => {
   const run = runOf('lcr', '0s purge-mailbox SG1', '1m fail E', '10m activate-copy SG1');
   expect(finalCaptionOf(run)?.why).toBe(
-    `You permanently deleted a mailbox earlier in this run. ${NOT_REPLICATED}`,
+    `A mailbox was permanently deleted earlier in this run. ${NOT_REPLICATED}`,
   );
 });
 
