@@ -145,7 +145,7 @@ function explainStartOrder(plan: Plan, starting: readonly string[]): string {
       : 'This resource has no dependencies, so it starts first.';
   const names = describeList(providers.map((id) => resourceName(plan, id)));
   const are = providers.length > 1 ? 'are' : 'is';
-  return `${areSeveral ? 'These resources' : 'This resource'} can start because ${names} ${are} now online.`;
+  return `${areSeveral ? 'These resources' : 'This resource'} can start because ${names} ${are} online.`;
 }
 
 /** Narrates the resources that start first in a timeline step, and names the slowest. */
