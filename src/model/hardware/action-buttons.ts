@@ -38,7 +38,8 @@ const isBroken = (buttonContext: ButtonContext): boolean => !isWorking(buttonCon
 function deviceLabel({ plan, part, kind }: ButtonContext): string {
   if (kind === 'disk') return inSentence(nameOf(plan, part));
   const isOnlyArray = kind === 'array' && plan.scenario.arrays.length === 1;
-  return isOnlyArray ? 'the storage array' : nameForUseMidSentence(nameOf(plan, part));
+  if (!isOnlyArray) return nameForUseMidSentence(nameOf(plan, part));
+  return plan.nodes.length === 1 ? 'the local disks' : 'the storage array';
 }
 
 function witnessVerb({ plan }: ButtonContext, action: 'fail' | 'repair'): string {
