@@ -2,6 +2,7 @@ import type { VNode } from 'preact';
 import type { Frame } from '#presentation';
 import { Canvas } from '../simulation/diagram/parts/Canvas.tsx';
 import { Server } from '../simulation/diagram/parts/Server.tsx';
+import { nodeHeaderOf } from '../simulation/diagram/storage/node-header.ts';
 import { StateIcon } from '../StateIcon.tsx';
 import { countTo, dependencyGraphOf, describeDependencyGraph } from './dependency-graph.ts';
 import type { DependencyGraph } from './dependency-graph.ts';
@@ -43,7 +44,8 @@ function GraphTable({ resources, arrows }: DependencyGraph): VNode {
 }
 
 /** Draws the node that owns the resource group, with an arrow from each dependency. */
-export function DependencyDiagram({ frame: { nodes, identity } }: { frame: Frame }): VNode | null {
+export function DependencyDiagram({ frame }: { frame: Frame }): VNode | null {
+  const { nodes, identity } = frame;
   const node = nodes[identity.place];
   if (!node) return null;
   const graph = dependencyGraphOf(node.resources);
@@ -53,7 +55,7 @@ export function DependencyDiagram({ frame: { nodes, identity } }: { frame: Frame
         mode="still"
         description={`Resources on ${node.id}: ${describeDependencyGraph(graph)}`}
       >
-        <Server node={node} isOwner={identity.isHeld}>
+        <Server node={nodeHeaderOf(frame, node, identity.isHeld)} isOwner={identity.isHeld}>
           <GraphTable {...graph} />
         </Server>
       </Canvas>

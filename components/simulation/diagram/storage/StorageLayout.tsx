@@ -12,6 +12,7 @@ import { Resource } from '../parts/Resource.tsx';
 import { Server } from '../parts/Server.tsx';
 import { StoragePaths } from '../parts/StoragePaths.tsx';
 import { LocalDisks } from './LocalDisks.tsx';
+import { nodeHeaderOf } from './node-header.ts';
 import { StorageFooter } from './StorageFooter.tsx';
 
 function Disks({
@@ -61,13 +62,12 @@ function SingleServer({ frame, node }: { frame: Frame; node: NodeView }): VNode 
 }
 
 function SharedStorageCluster({ frame, detail, isLive, isSmall }: DiagramLayoutProps): VNode {
-  const { nodes, identity, service } = frame;
+  const { nodes, identity } = frame;
   return (
     <>
       {nodes.map((node, place) => {
         const isOwner = identity.isHeld && identity.place === place;
-        const isStarting = isOwner && service === 'coming-back' && node.activity === 'active';
-        const state = isStarting ? { ...node, word: 'starting services', short: 'starting' } : node;
+        const state = nodeHeaderOf(frame, node, isOwner);
         const offset = isOwner ? moveOffsetOf(frame, isLive) : undefined;
         return (
           <Server key={node.id} node={state} isOwner={isOwner} place={place}>
