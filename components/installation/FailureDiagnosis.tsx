@@ -141,7 +141,7 @@ export function FailureDiagnosis(props: FailureDiagnosisProps): VNode {
               aria-disabled={step.id in feedback}
               onClick={() => guessStep(step)}
             >
-              <b>{step.title}</b> {summarizeStep(step, answers)}
+              <b>{step.title}:</b> {summarizeStep(step, answers)}
             </button>
             {step.id in feedback && <span role="status">{feedback[step.id]}</span>}
           </li>

@@ -90,7 +90,7 @@ test('A reader installs a cluster that survives a power-off but fails a planned 
   await expectUncovered(verdictHeading);
   await expect(player.root).toContainText('This test failed: “Move the mailbox server to NODE2”.');
   await player.clickUntilVisible(
-    player.button(/^Cluster domain account/),
+    player.button(/^Cluster: domain account/),
     player.root.getByText('This step did not cause the failure'),
   );
   await player.clickUntilVisible(
