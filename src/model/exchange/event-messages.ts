@@ -197,6 +197,6 @@ export const exchangeEventMessages = {
   }),
   'queue-delivered': ({ values }) => ({
     text: `${values.keptBy === null ? 'The transport queue delivers' : 'The senders’ mail servers deliver'} ${describeCount(values.messages, 'delayed message')}`,
-    why: `${values.keptBy === null ? 'This mail was sent during the outage' : 'These servers queued the messages during the outage'}. The longest delay was ${describeDuration(values.longestWaitMs)}.`,
+    why: `${values.keptBy === null ? 'This mail was sent during the outage and waited for the queue’s next retry' : 'These servers queued the messages during the outage'}. The longest delay was ${describeDuration(values.longestWaitMs)}.`,
   }),
 } satisfies EventMessagesByKind<keyof ExchangeEvents>;
