@@ -42,12 +42,11 @@ beforeAll(() => {
     postWithDate('2999-01-01').replace(/!.*/, 'Text.'),
   );
   const astro = join(root, 'node_modules', 'astro', 'bin', 'astro.mjs');
-  // Vitest sets DEV, which would make the site show unpublished articles.
-  const { DEV: _dev, ...environment } = process.env;
   const { status, stdout, stderr } = spawnSync(process.execPath, [astro, 'build'], {
     cwd: root,
     encoding: 'utf8',
-    env: { ...environment, ASTRO_TELEMETRY_DISABLED: '1', NODE_ENV: 'production', VITEST: '' },
+    // This includes Vitest's DEV and NODE_ENV, which must not add any page to a build.
+    env: { ...process.env, ASTRO_TELEMETRY_DISABLED: '1' },
   });
   if (status !== 0) throw new Error(`the project copy failed to build:\n${stdout}\n${stderr}`);
 }, 300_000);
@@ -83,6 +82,10 @@ test('a folder with Markdown and an image becomes an article with a responsive i
   expect(image?.getAttribute('height')).toMatch(/^\d+$/);
   expect(image?.getAttribute('srcset')).toMatch(/\S+\.webp 630w, /);
   expect(figure?.querySelector('figcaption')?.text).toBe('Pulled');
+});
+
+test('the development gallery is left out of the built site', () => {
+  expect(existsSync(join(root, 'dist/gallery'))).toBe(false);
 });
 
 test('an article with a future date is left out of the built site', () => {
