@@ -79,7 +79,12 @@ export function ClientNetwork({
   const isClustered = heartbeats.length > 0;
   const name = nodes.length === 1 ? nodes[0]?.name : identity.name;
   return (
-    <div class="client-network" data-whole={publicNetwork.whole} data-mail={mail !== null}>
+    <div
+      class="client-network"
+      data-whole={publicNetwork.whole}
+      data-mail={mail !== null}
+      data-uses-second-switch={publicNetwork.switches[1]?.state === 'used' || undefined}
+    >
       {mail && <Users clients={clients} showsEveryUser={isSimple && isLive} />}
       {mail && <HubTransport hub={mail.hub} name={isSimple ? 'Incoming mail' : 'Hub Transport'} />}
       {mail && frame.service === 'online' && <i class="client-route" data-place={place} />}

@@ -75,7 +75,12 @@ export function ReplicationLayout({ copy, ...props }: ReplicationLayoutProps): V
     );
   });
   return (
-    <div class="two-columns replication-layout" data-design={design} data-active={activeIndex}>
+    <div
+      class="two-columns replication-layout"
+      data-design={design}
+      data-active={activeIndex}
+      data-has-switches={frame.publicNetwork.switches.length > 0 || undefined}
+    >
       <ClientNetwork {...props} servers={servers} />
       {serverBoxes}
       {!isSmall && <PrivateNetworks frame={frame} />}

@@ -104,6 +104,7 @@ export function StorageLayout(props: DiagramLayoutProps): VNode {
       data-detail={detail}
       data-mail={mail !== null}
       data-backup={backup !== null}
+      data-has-switches={frame.publicNetwork.switches.length > 0 || undefined}
     >
       <ClientNetwork {...props} servers={nodes} />
       {onlyNode ? (
