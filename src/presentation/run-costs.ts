@@ -5,6 +5,7 @@ import {
   describeDuration,
   newestLogAtTime,
   replicaReportsAt,
+  stillHasPurgedMailbox,
 } from '#model';
 import type { Instant, Milliseconds } from '#model';
 import { formatDecimalSeconds } from './frame/replicas/format-seconds.ts';
@@ -33,12 +34,20 @@ export interface RunCosts {
 
 const SINCE_BACKUP = 'Since backup';
 
-const countOrNothing = (count: number, noun: string): string =>
-  count > 0 ? describeCount(count, noun) : '';
+const countOrNothing = (count: number, noun: string, plural?: string): string =>
+  count > 0 ? describeCount(count, noun, plural) : '';
+
+/** Describes the deleted mailboxes that are gone from every copy, and those that a copy still has. */
+function describeDeletedMailboxes(isInACopy: readonly boolean[]): [lost: string, atRisk: string] {
+  const describe = (count: number): string => countOrNothing(count, 'mailbox', 'mailboxes');
+  const atRisk = isInACopy.filter(Boolean).length;
+  return [describe(isInACopy.length - atRisk), describe(atRisk)];
+}
 
 /** Loss outranks risk. */
 function dataCostOf(lost: readonly string[], atRisk: string): DataCost {
-  const [amount, more = ''] = lost.filter(Boolean);
+  const [amount, ...others] = lost.filter(Boolean);
+  const more = others.join(', ');
   if (amount) return { state: 'lost', amount, more };
   return atRisk
     ? { state: 'at-risk', amount: atRisk, more }
@@ -61,7 +70,7 @@ function isEveryCopyDestroyed(run: NarratedRun, at: Instant): boolean {
   return failed.length > 0 && disks.every(({ id }) => failed.some(({ subject }) => subject === id));
 }
 
-/** Counts messages first, and then the other mailbox changes. */
+/** Counts deleted mailboxes first, then messages, and then the other mailbox changes. */
 function mailboxCost(run: NarratedRun, { at, mail, copy, service }: Frame): DataCost {
   const world = run.worldAt(at);
   // An activation's loss is known from the moment at which it fails to copy the last logs.
@@ -69,14 +78,23 @@ function mailboxCost(run: NarratedRun, { at, mail, copy, service }: Frame): Data
   const completed = world.copies.flatMap(({ loss }) => loss ?? []);
   const messages = pending.reduce((sum, { mailLost }) => sum + mailLost, mail?.lost ?? 0);
   const edits = [...pending, ...completed].reduce((sum, { editsLost }) => sum + editsLost, 0);
+  const [lostMailboxes, mailboxesAtRisk] = describeDeletedMailboxes(
+    world.storageGroups
+      .flatMap(({ deeds }) => deeds.filter(({ kind }) => kind === 'purge'))
+      .map(({ isReplayed }) => copy?.hasPassiveCopy === true && !isReplayed),
+  );
   const lost = [
+    lostMailboxes,
     countOrNothing(messages, 'message'),
     countOrNothing(edits, messages > 0 ? 'other change' : 'change'),
   ];
   // The model counts the loss since the backup only when the restore ends.
   if (service !== 'online' && isEveryCopyDestroyed(run, at)) return dataCostOf([SINCE_BACKUP], '');
   if (copy?.hasPassiveCopy)
-    return dataCostOf(lost, countOrNothing(pending.length > 0 ? 0 : (copy.atRisk ?? 0), 'change'));
+    return dataCostOf(
+      lost,
+      mailboxesAtRisk || countOrNothing(pending.length > 0 ? 0 : (copy.atRisk ?? 0), 'change'),
+    );
   const hasLostLogs = run.plan.allDatabases.some(
     (database) => databaseFilesOf(world, database).logs.value === 'gone',
   );
@@ -91,8 +109,19 @@ function dagCost(run: NarratedRun, at: Instant): DataCost {
       .toSorted((one, other) => other - one);
     return sum + newest - next;
   }, 0);
-  const lost = countOrNothing(logsLostIn(eventsUntil(run, at)), 'log');
-  return dataCostOf([lost], countOrNothing(uncopiedLogs, 'log'));
+  const [lostMailboxes, mailboxesAtRisk] = describeDeletedMailboxes(
+    Object.keys(context.world.purges).map((number) =>
+      databaseCopiesOf(context.world, Number(number)).some(
+        (copy) =>
+          copy.lag > 0 && copy.disk.value === 'works' && stillHasPurgedMailbox(context, copy, at),
+      ),
+    ),
+  );
+  const lostLogs = countOrNothing(logsLostIn(eventsUntil(run, at)), 'log');
+  return dataCostOf(
+    [lostMailboxes, lostLogs],
+    mailboxesAtRisk || countOrNothing(uncopiedLogs, 'log'),
+  );
 }
 
 function availabilityGroupCost(run: NarratedRun, at: Instant): DataCost {

@@ -31,6 +31,14 @@ test.each([
   ['scc-two-nodes', ['0s fail array', '4h repair array'], undefined, 'none', 'None'],
   ['one-server', ['0s fail L', '1m repair L'], '2m', 'at-risk', 'Since backup'],
   ['lcr', 'server-burns', '1s', 'lost', 'Since backup'],
+  // Replication copies a deletion, so only a lagged copy keeps the mailbox, and only for its lag.
+  ['lcr', 'mailbox-is-purged', '1m', 'lost', '1 mailbox'],
+  ['scr', 'purge-a-mailbox', '5h', 'at-risk', '1 mailbox'],
+  ['scr', 'purge-a-mailbox', undefined, 'lost', '1 mailbox'],
+  ['scr', 'stop-it-in-time', undefined, 'at-risk', '1 mailbox'],
+  ['dag', ['0s purge-mailbox DB1'], undefined, 'lost', '1 mailbox'],
+  ['dag-late', ['0s purge-mailbox DB1'], '24h', 'at-risk', '1 mailbox'],
+  ['dag-late', ['0s purge-mailbox DB1'], undefined, 'lost', '1 mailbox'],
   ['dag', 'accept-the-loss', undefined, 'lost', '8 logs'],
   ['ag-three-replicas', 'freeze-25', undefined, 'none', 'None'],
 ] as const)('%s, %s, after %s: the data is %s (%s)', (scenario, actions, after, state, amount) => {

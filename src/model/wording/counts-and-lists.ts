@@ -5,8 +5,8 @@ export function formatCount(count: number): string {
 }
 
 /** Formats a count with its noun: `1 message`, `90 messages`, `2,880 logs`. */
-export function describeCount(count: number, noun: string): string {
-  return `${formatCount(count)} ${noun}${count === 1 ? '' : 's'}`;
+export function describeCount(count: number, noun: string, plural = `${noun}s`): string {
+  return `${formatCount(count)} ${count === 1 ? noun : plural}`;
 }
 
 const ORDINALS = [
