@@ -28,7 +28,7 @@ type ResultDetails = Pick<
   'summary' | 'downtime' | 'explanation' | 'caveats' | 'runs' | 'sources'
 >;
 
-export const RESPONSE_TIMES_NOTE = `An administrator responds after ${describeDuration(ADMIN_RESPONSE_MS)}, and a repair takes ${describeDuration(REPAIR_TIME_MS)}.`;
+export const RESPONSE_TIMES_NOTE = `An administrator responds after ${describeDuration(ADMIN_RESPONSE_MS)}, and a repair takes ${describeDuration(REPAIR_TIME_MS)}. A restore takes longer if the logs survive, because they are replayed.`;
 
 /** The row headings of the faults whose titles need two lines. */
 const SHORT_HEADINGS: Readonly<Partial<Record<FaultId, string>>> = {

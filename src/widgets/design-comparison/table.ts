@@ -55,7 +55,7 @@ function dataLossOf(execution: Execution): { lost: DataLossLevel; loss: string }
       lost: 'backup',
       loss: `${formatShortDuration(messagesLost * messagePeriod)} of mail lost`,
     };
-  if (changes > 0) return { lost: 'newest', loss: `${describeCount(changes, 'item')} lost` };
+  if (changes > 0) return { lost: 'newest', loss: `${describeCount(changes, 'change')} lost` };
   // The current log can happen to be empty in one run.
   return openLogLost ? RECENT_CHANGES_LOST : { lost: 'nothing', loss: '' };
 }

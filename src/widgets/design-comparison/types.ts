@@ -7,7 +7,7 @@ export const REPAIR_TIME_MS = 14_400_000;
 
 /** The row heading of each fault, in table order. */
 export const FAULTS = {
-  'server-without-power': 'Power failure lasting 4 hours',
+  'server-without-power': 'Server loses power for 4 hours',
   'server-hangs': 'Server hang',
   'store-crashes': 'Information Store crash',
   'network-cable': 'Network cable failure',

@@ -99,12 +99,17 @@ describe('documented and simulated results', () => {
       'both-disks',
       { loss: '12 h of mail lost' },
     ],
-    ['LCR loses the newest log when both disks fail', 'lcr', 'both-disks', { loss: '1 item lost' }],
+    [
+      'LCR loses the newest log when both disks fail',
+      'lcr',
+      'both-disks',
+      { loss: '1 change lost' },
+    ],
     [
       'CCR fails over automatically after a power failure and loses the newest log',
       'ccr',
       'server-without-power',
-      { recovery: 'itself', loss: '1 item lost' },
+      { recovery: 'itself', loss: '1 change lost' },
     ],
     [
       'CCR needs a manual move after a database disk failure',
