@@ -290,6 +290,11 @@ describe('explanations that depend on which hardware and nodes are still working
       ).toContain('cannot reach any of them');
   });
 
+  test('the message for a node joining the cluster says if it still cannot reach the shared disks', () => {
+    const [why] = explanationsOf(runCluster({}, '0s cut NODE1.path-1'), 'node-joined');
+    expect(why).toContain('cannot reach the shared disks');
+  });
+
   test('the message for a node joining the cluster says whether failback is enabled', () => {
     const allowed = runCluster(
       {},
