@@ -255,6 +255,8 @@ export function summariseRecoveryCost({ actions, takesMs, loss, needsRepair }: R
   const lost = describeRecoveryLoss(loss);
   const time = takesMs < 1_000 ? 'under 1 s' : describeDuration(takesMs);
   const single = needsRepair ? `Online ${time} after the repair` : `Takes ${time}`;
-  const several = `First of ${actions.length} actions: ${time}${needsRepair ? ' + repair' : ''}`;
+  const isRestoreNext = actions.length === 2 && actions[1]?.action.startsWith('restore-backup');
+  const rest = isRestoreNext ? 'Then restore a backup' : `First of ${actions.length} actions`;
+  const several = `${rest}: ${time}${needsRepair ? ' + repair' : ''}`;
   return `${actions.length > 1 ? several : single}, ${lost ? `loses ${lost}` : 'no data loss'}`;
 }

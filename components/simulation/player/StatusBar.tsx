@@ -7,9 +7,15 @@ import { serviceStatusOf } from './service-status-labels.ts';
 
 const DATA_TONES = { none: undefined, 'at-risk': 'pending', lost: 'failed' } as const;
 
-const downtimeCell = ({ downtime, outageCount }: RunCosts): Cost => ({
+/** `isOpenEnded` is true if the outage continues until the reader acts. */
+function downtimeLabelOf(outageCount: number, isOpenEnded: boolean): string {
+  if (isOpenEnded) return 'Downtime so far';
+  return outageCount > 1 ? 'Total downtime' : 'Downtime';
+}
+
+const downtimeCell = ({ downtime, outageCount }: RunCosts, isOpenEnded: boolean): Cost => ({
   name: 'outage',
-  label: outageCount > 1 ? 'Total downtime' : 'Downtime',
+  label: downtimeLabelOf(outageCount, isOpenEnded),
   value: downtime ?? 'None',
   tone: downtime === null ? undefined : 'failed',
 });
@@ -36,7 +42,8 @@ export function StatusBar({ run, frame, status, hidesData }: StatusBarProps): VN
   const costs = runCostsAt(run, frame);
   const data = hidesData ? null : costs.data;
   const hasRun = run.firstActionAt !== null;
-  const cells = [downtimeCell(costs), ...(data ? [dataCell(data)] : [])];
+  const isOpenEnded = run.isEndless && frame.at >= run.execution.steadyAt;
+  const cells = [downtimeCell(costs, isOpenEnded), ...(data ? [dataCell(data)] : [])];
   return (
     <StatusBand
       {...(status ?? serviceStatusOf(frame))}
