@@ -7,7 +7,7 @@ import type { Review } from '#widgets/exercise/index.ts';
 import { SERVICE_STATUS_LABELS } from '../simulation/player/service-status-labels.ts';
 import { linearScaleOf } from '../simulation/player/timeline-scale.ts';
 import type { TimelineScale } from '../simulation/player/timeline-scale.ts';
-import { FillPatterns, TimelineSegment } from '../simulation/player/TimelineSegment.tsx';
+import { TimelineSegment } from '../simulation/player/TimelineSegment.tsx';
 
 export interface NamedReview extends Review {
   readonly name: string;
@@ -86,7 +86,6 @@ export function ReviewTimelines({
   const scale = linearScaleOf(from, from + span);
   return (
     <div>
-      <FillPatterns />
       <p class="exercise-scale" aria-hidden="true">
         {describeDuration(span)}
       </p>

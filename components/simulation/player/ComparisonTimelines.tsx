@@ -3,7 +3,7 @@ import { describeDuration, formatElapsedClockTime } from '#model';
 import type { Milliseconds } from '#model';
 import { RUN_LABELS, describeSeconds } from '#presentation';
 import type { RunDifference, DowntimeStep } from '#presentation';
-import { FillPatterns, TimelineSegment } from './TimelineSegment.tsx';
+import { TimelineSegment } from './TimelineSegment.tsx';
 import { TIMELINE_STEP_LABELS } from './timeline-step-labels.ts';
 import { linearScaleOf } from './timeline-scale.ts';
 import type { TimelineScale } from './timeline-scale.ts';
@@ -101,7 +101,6 @@ export function ComparisonTimelines({
   ));
   return (
     <div class="run-timelines">
-      <FillPatterns />
       {first}
       <SharedPhases shared={shared} scale={scale} />
       {second}

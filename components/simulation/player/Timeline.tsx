@@ -16,7 +16,7 @@ import { CopyQueueChart } from './CopyQueueChart.tsx';
 import { guessLabelOf } from './quiz-result.ts';
 import { TimelinePin } from './TimelinePin.tsx';
 import type { TimelinePinData } from './TimelinePin.tsx';
-import { FillPatterns, TimelineSegment } from './TimelineSegment.tsx';
+import { TimelineSegment } from './TimelineSegment.tsx';
 import { stepName, timelineStepsOf } from './timeline-step-labels.ts';
 import { scaleZoomedToOutage, longOutageTimeScaleOf, widenShortOutages } from './timeline-scale.ts';
 import type { TimelineScale } from './timeline-scale.ts';
@@ -170,7 +170,6 @@ export function Timeline(props: TimelineProps): VNode {
   const elapsedMs = Math.round((cursor - from) / 1_000) * 1_000;
   return (
     <div class="time-line">
-      <FillPatterns />
       <svg class="track" aria-hidden="true">
         {segmentsOf(current, scale, seenUntil)}
       </svg>

@@ -1,4 +1,6 @@
+import { render } from 'preact';
 import type { ComponentChildren, VNode } from 'preact';
+import { useLayoutEffect } from 'preact/hooks';
 import type { ServiceStatus } from '#presentation';
 
 /** The approximate timeline width on a laptop, in pixels, used to decide whether a label fits. */
@@ -13,9 +15,10 @@ const PATTERNS: Readonly<Record<ServiceStatus, string | undefined>> = {
   down: 'url(#hatched)',
 };
 
-/** Defines the SVG fill patterns. Render it once next to the timelines that use them. */
-export function FillPatterns(): VNode {
-  return (
+/** Defines the fill patterns once, outside every figure, because a hidden figure's do not paint. */
+function defineFillPatterns(): void {
+  if (document.getElementById('hatched')) return;
+  render(
     <svg class="patterns" width="0" height="0" aria-hidden="true">
       <pattern id="hatched" width="6" height="6" patternUnits="userSpaceOnUse">
         <path d="M-1 1l2-2M0 6l6-6M5 7l2-2" />
@@ -23,7 +26,8 @@ export function FillPatterns(): VNode {
       <pattern id="dotted" width="6" height="6" patternUnits="userSpaceOnUse">
         <circle cx="3" cy="3" r="1" />
       </pattern>
-    </svg>
+    </svg>,
+    document.body.appendChild(document.createElement('div')),
   );
 }
 
@@ -67,6 +71,7 @@ interface TimelineSegmentProps extends IntervalPosition {
 /** Draws one segment of the timeline, coloured by the state of the service. */
 export function TimelineSegment({ name, service, from, to }: TimelineSegmentProps): VNode {
   const pattern = PATTERNS[service];
+  useLayoutEffect(defineFillPatterns, []);
   return (
     <LabelledInterval class="segment" data-service={service} from={from} to={to} labels={[name]}>
       {pattern && <rect width="100%" height="100%" fill={pattern} />}

@@ -23,7 +23,7 @@ test('The workaround for WebKit is applied to punctuation after simulation links
   await expect(inlineAction.locator('..')).toHaveText('power off one node.');
 });
 
-test('Underlines use longhand CSS properties, and the empty timeline keeps its hatching', async ({
+test('Underlines use longhand CSS properties, and the timeline’s hatching is defined outside the figures', async ({
   page,
 }) => {
   const response = await page.goto('articles/single-copy-clusters/');
@@ -38,6 +38,7 @@ test('Underlines use longhand CSS properties, and the empty timeline keeps its h
 
   await waitForSimulation(page, FIRST_SIMULATION_ID);
   await page.locator('[data-start]').first().click();
-  const hatching = page.locator('.time-line .patterns path').first();
-  await expect(hatching).toHaveCSS('visibility', 'visible');
+  // A pattern that is defined in a hidden figure does not paint, even in another figure.
+  await expect(page.locator('#hatched')).toHaveCount(1);
+  await expect(page.locator('figure #hatched')).toHaveCount(0);
 });
