@@ -52,7 +52,12 @@ const NetworkLine = memo(
 function publicHeartbeatStatus({ heartbeats, publicNetwork }: Frame, isDiscussed: boolean): string {
   const heartbeat = heartbeats.find(({ network }) => network === publicNetwork.id);
   if (!heartbeat) return isDiscussed ? 'clients only' : '';
-  if (heartbeat.missed > 0) return describeHeartbeats(heartbeat)[0];
+  // The networks are out of step, so a second count would seem to contradict the first.
+  const isCountedElsewhere = heartbeats.some(
+    (one) => one !== heartbeat && one.whole && one.missed > 0,
+  );
+  if (heartbeat.missed > 0)
+    return isCountedElsewhere ? 'heartbeats missed' : describeHeartbeats(heartbeat)[0];
   return isDiscussed && heartbeat.tone === 'online' ? 'clients and heartbeats' : '';
 }
 

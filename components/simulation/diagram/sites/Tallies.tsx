@@ -25,13 +25,13 @@ function VoteMeter({ counted, of, needed }: TallyView): VNode {
 
 function Tally(tally: TallyView): VNode {
   const { title, tone, counted, atMost = counted, of, needed, isSuspended } = tally;
-  const count = atMost > counted ? `${counted} or ${atMost}` : counted;
+  const count =
+    atMost > counted
+      ? `${counted} or ${describeCount(atMost, 'vote')}`
+      : `${counted} of ${describeCount(of, 'vote')}`;
   return (
     <div class="vote-tally" data-term="tally" data-tone={tone} data-votes={counted}>
-      <b>{title}</b>{' '}
-      {isSuspended
-        ? 'Votes are not counted'
-        : `${count} of ${describeCount(of, 'vote')}, ${needed} needed`}
+      <b>{title}</b> {isSuspended ? 'Votes are not counted' : `${count}, ${needed} needed`}
       {!isSuspended && <VoteMeter {...tally} />}
     </div>
   );
