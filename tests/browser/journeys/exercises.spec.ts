@@ -93,7 +93,7 @@ test('an exercise that is taller than the screen starts at its top @phone', asyn
   const exercise = await open(page, LINK);
   await button(exercise, 'Start').click();
   await expect(exercise.locator('[data-step=copy]')).toBeFocused();
-  await expect(exercise.locator('.exercise-targets')).toBeInViewport();
+  await expect(exercise.locator('.exercise-headline')).toBeInViewport();
 });
 
 test.describe('without JavaScript', () => {
