@@ -63,7 +63,9 @@ test('messages, event IDs and the diagram describe a cloud witness, not a file s
   expect(log).toContain('SQL2 locks the cloud witness');
   expect(log).toContain('1658');
   expect(log).not.toMatch(/share|156[234]/);
-  expect(witnessIntervalsOf(execution)[0]?.name).toBe('Cloud witness');
+  const states = witnessIntervalsOf(execution).map(({ word }) => word);
+  expect(states.join()).toContain('SQL2');
+  expect(states.join()).not.toContain('share');
 });
 
 test.each(['windows-server-2003', 'windows-server-2008'])(
