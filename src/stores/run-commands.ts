@@ -109,6 +109,16 @@ function withActions(
   }
 }
 
+/** Puts a run in the cache of narrated runs. A refusal is reported only if the reader starts the run. */
+function precomputeRun(plan: Plan, choice: RunChoice | undefined): void {
+  const { start, tries } = plan.scenario;
+  withActions(createRunHistory(plan), start, (cursor) => {
+    if (choice && 'action' in choice) return parseLines(plan, choice.action, cursor + 1);
+    const scriptedRun = choice ? tries.find(({ id }) => id === choice.scriptedRun) : tries[0];
+    return scriptedRun ? actionsOf(plan, scriptedRun, cursor) : [];
+  });
+}
+
 const isSameRun = (one: Run, other: Run): boolean =>
   one.plan === other.plan && JSON.stringify(one.actions) === JSON.stringify(other.actions);
 
@@ -142,13 +152,7 @@ export function createRunCommands(
       const scriptedRun = findScriptedRun(id);
       if (scriptedRun) addAtCursor((cursor) => actionsOf(plan, scriptedRun, cursor));
     },
-    precompute(choice) {
-      withActions(createRunHistory(plan), start, (cursor) => {
-        if (choice && 'action' in choice) return parseLines(plan, choice.action, cursor + 1);
-        const scriptedRun = choice ? findScriptedRun(choice.scriptedRun) : firstScriptedRun;
-        return scriptedRun ? actionsOf(plan, scriptedRun, cursor) : [];
-      });
-    },
+    precompute: (choice) => precomputeRun(plan, choice),
     playScriptedRun(id) {
       const scriptedRun = findScriptedRun(id);
       if (!scriptedRun) return;
