@@ -26,6 +26,8 @@ test('Choosing requirements filters the cluster designs and updates the URL, and
   await page.locator('td[data-design="scc"][data-decides] a').click();
   await expect(page).toHaveURL(/\/playground\/#design=all-faults-scc;run=all-faults-scc@/);
   const player = new PlayerDriver(page, 'playground');
+  // The linked run replaces the default player, and with it any open log.
+  await player.expectState({ service: 'down' });
   await player.openEvents();
   await expect(player.logEntry('You simulate a failure of disk E')).toBeVisible();
 });
