@@ -9,10 +9,16 @@ import { withNonBreakingUnits } from '../diagram/non-breaking-units.ts';
 /** Repairs can make the list longer than this. Its oldest entries are then folded. */
 const MAX_OPEN_MOMENTS = 5;
 
-/** Formats the time of a moment in whole seconds, or in whole minutes from ten minutes on. */
-export function describeMomentTime({ happened }: KeyMoment, { from }: Episode): string {
-  const unit: Milliseconds = happened - from < 600_000 ? 1_000 : 60_000;
-  return describeDuration(Math.round((happened - from) / unit) * unit);
+/**
+ * Formats the time of a moment in whole seconds, or in whole minutes from ten minutes on. The minutes
+ * are rounded down, so that they agree with the downtime in the status bar.
+ */
+export function describeMomentTime(
+  { happened }: Pick<KeyMoment, 'happened'>,
+  { from }: Pick<Episode, 'from'>,
+): string {
+  const elapsed: Milliseconds = Math.round((happened - from) / 1_000) * 1_000;
+  return describeDuration(elapsed < 600_000 ? elapsed : elapsed - (elapsed % 60_000));
 }
 
 interface KeyMomentsProps {

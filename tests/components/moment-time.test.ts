@@ -1,0 +1,21 @@
+import { expect, test } from 'vitest';
+import { describeDuration } from '#model';
+import { describeMomentTime } from '../../components/simulation/player/KeyMoments.tsx';
+
+const from = 60_200;
+
+test.each([
+  [6_600, '7 s'],
+  [599_400, '9 min 59 s'],
+  [659_600, '11 min'],
+  [765_000, '12 min'],
+])('a moment after %i ms is labelled %s', (elapsed, label) => {
+  expect(describeMomentTime({ happened: from + elapsed }, { from })).toBe(label);
+});
+
+test('the moment that ends a long outage has the same time as the downtime', () => {
+  for (let downtime = 14_400_000; downtime < 14_520_000; downtime += 700)
+    expect(describeMomentTime({ happened: from + downtime }, { from })).toBe(
+      describeDuration(downtime),
+    );
+});
