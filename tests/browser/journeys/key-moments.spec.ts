@@ -93,6 +93,16 @@ test('In a low laptop window, the home page shows the whole result @desktop', as
     await expect(player.root.locator(part)).toBeInViewport({ ratio: 0.99 });
 });
 
+test('When the moments fold to dots, the latest keeps its headline @phone', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  const player = await openWithClockPaused(page, './');
+  await page.locator('.guess').first().click();
+  await watchToEnding(player);
+  const headline = player.moments.last().locator('span');
+  await expect(headline).toBeInViewport({ ratio: 0.99 });
+  expect(await headline.evaluate((one) => one.scrollWidth - one.clientWidth)).toBe(0);
+});
+
 test('Pressing Enter on one button skips to each ending and leads from a failed log disk back to health @desktop', async ({
   page,
 }) => {
