@@ -1,5 +1,5 @@
 import type { VNode } from 'preact';
-import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
+import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { Scenario, Try } from '#model';
 import { configurationWarningsFor } from '#model/schema';
 import {
@@ -61,7 +61,7 @@ function CauseAndFix({
   fix,
 }: CauseAndFixProps): VNode | null {
   const box = useRef<HTMLDivElement>(null);
-  useEffect(() => scrollToVerdict(box.current, 'nearest'), []);
+  useLayoutEffect(() => scrollToVerdict(box.current, 'nearest'), []);
   const mistake = suspect && getMistakeForSetting(suspect, answers);
   const wizardQuestion = stepOf(suspect ?? 'disks').questions.find(
     ({ question }) => question === suspect,

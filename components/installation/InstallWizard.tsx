@@ -1,5 +1,5 @@
 import type { VNode } from 'preact';
-import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { Scenario } from '#model';
 import {
   configurationOf,
@@ -204,7 +204,7 @@ export function InstallWizard({ referenceScenario, error, ...props }: InstallWiz
   const previousPage = useRef(page);
   const step = currentStepOf(wizardState);
   useEffect(() => adoptStyles(styles), []);
-  useEffect(() => {
+  useLayoutEffect(() => {
     if (previousPage.current === page) return;
     previousPage.current = page;
     if (root.current) showStartOfPage(root.current);

@@ -1,5 +1,5 @@
 import type { VNode } from 'preact';
-import { useEffect, useId, useRef, useState } from 'preact/hooks';
+import { useEffect, useId, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import {
   ipAddressError,
   configurationOf,
@@ -209,7 +209,7 @@ export function WizardPage({ step, ...props }: WizardPageProps): VNode {
     else navigate(changeWizardPage(wizardState, 1));
   };
   const form = useRef<HTMLFormElement>(null);
-  useEffect(() => {
+  useLayoutEffect(() => {
     if (failedAttempts > 0 && form.current) showFirstError(form.current);
   }, [failedAttempts]);
   // Alt plus the underlined letter clicks a button, as in Windows wizards, but only while the form

@@ -182,3 +182,19 @@ for (const width of [320, 390, 1440]) {
     );
   });
 }
+
+test('The next wizard page is in place before it is painted', async ({ page }) => {
+  await openSetUp(page);
+  await answer(page, 'the public network and a heartbeat network').check();
+  await answer(page, 'Clients and heartbeats').check();
+  const next = page.getByRole('button', { name: 'Next ›' });
+  const scrollBeforePaint = await next.evaluate(async (button: HTMLElement) => {
+    button.scrollIntoView();
+    // A click inside an animation frame is painted before any timer can run.
+    requestAnimationFrame(() => button.click());
+    await new Promise(requestAnimationFrame);
+    return scrollY;
+  });
+  await expect(page.locator('.set-up-page .heading')).toBeFocused();
+  expect(await page.evaluate(() => scrollY)).toBe(scrollBeforePaint);
+});
