@@ -39,7 +39,9 @@ const hasChanged = (control: Element | null): boolean =>
   !!control && (control.textContent !== lastClick.label || control.hasAttribute('data-part'));
 
 function isAccidental(click: MouseEvent): boolean {
-  if (isScrollingAutomatically()) return true;
+  // A link to a figure also scrolls the page, but the first click after arriving repeats nothing.
+  const isFirstClick = lastClick.at === -Infinity && click.detail === 1;
+  if (isScrollingAutomatically()) return !isFirstClick;
   if (!isOnSameSpot(click)) return false;
   const isDoubleClick = click.detail > 1 || isWithin(click, DOUBLE_CLICK_MS);
   if (isDoubleClick) return isOnNewControl(click) || hasChanged(controlOf(click));
