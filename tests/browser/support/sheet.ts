@@ -6,11 +6,14 @@ export const backButtonOf = (page: Page): Locator =>
   page.getByRole('button', { name: 'Back to the text' });
 
 /** Centres an element, and returns its distance from the top of the viewport. */
-export const centre = (element: Locator): Promise<number> =>
-  element.evaluate((one) => {
+export async function centre(element: Locator): Promise<number> {
+  const top = await element.evaluate((one) => {
     one.scrollIntoView({ block: 'center' });
-    return one.getBoundingClientRect().top;
+    return one.isConnected ? one.getBoundingClientRect().top : null;
   });
+  // Hydration can replace a link with a button after the locator has found it.
+  return top ?? centre(element);
+}
 
 export async function expectBackAt(control: Locator, top: number): Promise<void> {
   await expect(fullScreenOf(control.page())).toHaveCount(0);
