@@ -9,6 +9,7 @@ import {
   fullScreenOf,
 } from '../support/sheet.ts';
 import { expect, test } from '../support/test.ts';
+import { setTextSize } from '../support/text-size.ts';
 
 const POWER_OFF_NODE1 = 'power-off NODE1';
 
@@ -112,7 +113,7 @@ test('A share link opens the player without a history entry, and closing shows t
 
 test('With 200% text, the player scrolls below its pinned buttons @phone', async ({ page }) => {
   const player = await openPlayer(page);
-  await page.evaluate(() => document.documentElement.style.setProperty('font-size', '200%'));
+  await setTextSize(page, '200%');
   await player.actionLink(POWER_OFF_NODE1).tap();
   await player.button('More').scrollIntoViewIfNeeded();
   for (const name of ['More', 'Back to the text', 'Pause', 'Previous step', 'Next step'])

@@ -1,22 +1,24 @@
-import { setTimeout } from 'node:timers/promises';
 import type { Locator } from '@playwright/test';
 import { scrollToAndMeasure, scrollWithGesture } from '../support/scrolling.ts';
 import { expect, test } from '../support/test.ts';
-
-const REST_MS = 200;
 
 /** Moves a finger from a point that is away from the slider's handle. */
 async function swipe(slider: Locator, dx: number, dy: number): Promise<void> {
   const { x, y, width, height } = await scrollToAndMeasure(slider);
   const session = await slider.page().context().newCDPSession(slider.page());
+  // The events carry their own times, in seconds, so the machine's speed cannot cause a fling.
+  const end = Date.now() / 1000;
   for (let step = 0; step <= 5; step += 1)
     await session.send('Input.dispatchTouchEvent', {
       type: step === 0 ? 'touchStart' : 'touchMove',
+      timestamp: end - 0.3 + step / 50,
       touchPoints: [{ x: x + 0.3 * width + (dx * step) / 5, y: y + height / 2 + (dy * step) / 5 }],
     });
-  // The finger rests before it lifts. Otherwise the page would glide on during the next swipe.
-  await setTimeout(REST_MS);
-  await session.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
+  await session.send('Input.dispatchTouchEvent', {
+    type: 'touchEnd',
+    timestamp: end,
+    touchPoints: [],
+  });
 }
 
 for (const [slug, selector] of [
