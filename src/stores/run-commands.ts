@@ -133,17 +133,18 @@ function precomputeRun(plan: Plan, choice: RunChoice | undefined): void {
   if ('history' in result) stopTimesOf(narrateRun(currentAlternativeRun(result.history)));
 }
 
-/** A repair, or any action during an outage, continues the episode. Any other starts a new one. */
+/** A repair, an ending's advice or any action during an outage, continues the episode. Any other starts a new one. */
 function episodeAfterAction(
   history: RunHistory,
   at: Instant,
   previous: Episode | null,
+  isAdvised: boolean,
 ): Episode | null {
   const run = narrateRun(currentAlternativeRun(history));
   const first = run.execution.run.actions.find((action) => action.at >= at);
   if (!first || run.firstActionAt === null) return null;
   const isOutage = run.worldAt(at - 1).service.value !== 'online';
-  if (!previous || !(isOutage || isResponseToFault(run.execution, first)))
+  if (!previous || !(isAdvised || isOutage || isResponseToFault(run.execution, first)))
     return startEpisode(run, first.at);
   // The wait for a repair has no moments of its own.
   const moments = previous.moments.filter((moment) => moment.at < at);
@@ -169,18 +170,24 @@ export function createRunCommands(
   const refuse = (refusal: string): void => jump($view.get().cursor, { refusal });
   const startWith = (run: Run, isFromArticleText = false): RunHistory =>
     startAlternativeRun($view.get().history, run, isFromArticleText);
-  const addAtCursor = (actionsFrom: (cursor: Instant) => readonly TimedAction[]): void => {
+  const addAtCursor = (
+    actionsFrom: (cursor: Instant) => readonly TimedAction[],
+    isAdvised = false,
+  ): void => {
     const { cursor, history, episode } = $view.get();
     const next = withActions(history, cursor, actionsFrom);
     if ('refusal' in next) refuse(next.refusal);
     else
-      show(cursor + 1, { ...next, episode: episodeAfterAction(next.history, cursor + 1, episode) });
+      show(cursor + 1, {
+        ...next,
+        episode: episodeAfterAction(next.history, cursor + 1, episode, isAdvised),
+      });
   };
   const findScriptedRun = (id: string): Try | undefined => tries.find((one) => one.id === id);
   return {
     act: (text) => addAtCursor((cursor) => parseLines(plan, text, cursor + 1)),
-    takeStep: ({ action, readyAt = 0 }) =>
-      addAtCursor((cursor) => parseLines(plan, action, Math.max(cursor + 1, readyAt))),
+    takeStep: ({ action, readyAt = 0, isFailure }) =>
+      addAtCursor((cursor) => parseLines(plan, action, Math.max(cursor + 1, readyAt)), !isFailure),
     addScriptedRun(id) {
       const scriptedRun = findScriptedRun(id);
       if (scriptedRun) addAtCursor((cursor) => actionsOf(plan, scriptedRun, cursor));

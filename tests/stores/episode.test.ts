@@ -127,6 +127,23 @@ test('a step is stored as an action at its deadline, and the wait has no moments
   expect(episode?.moments[before.length]?.at).toBe(deadline);
 });
 
+test('suspending replication to save a mailbox stays on the clock of the deletion', () => {
+  const simulation = createTestSimulation('scr');
+  perform(simulation, 'purge-mailbox SG1');
+  const { from } = simulation.$view.get().episode ?? {};
+  const step = endingOf(simulation.$view.get())?.next as NextStep;
+  expect(step.action).toMatch(/^suspend/);
+  simulation.takeStep(step);
+  expect(simulation.$view.get().episode?.from).toBe(from);
+});
+
+test('playback passes the sixth missed heartbeat on a cut private network (KB 892422)', () => {
+  const simulation = createTestSimulation('scc-two-nodes');
+  perform(simulation, 'cut private');
+  const { from = 0, until = 0 } = simulation.$view.get().episode ?? {};
+  expect(until - from).toBeGreaterThan(6 * 1_200);
+});
+
 test('an author’s ending applies only while the run and its parameters are as scripted', () => {
   const simulation = createTestSimulation('ag-three-replicas');
   const { ending } = getById(simulation.plan.scenario.tries, 'freeze-15');

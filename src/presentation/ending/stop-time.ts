@@ -28,7 +28,7 @@ export function messageReplayTimeOf({ plan, world }: Situation): Instant | undef
   return Number.isFinite(at) ? at : undefined;
 }
 
-/** Returns the aftermath of the actions at an instant. Log shipping, which has no events, extends it. */
+/** Returns the aftermath of the actions at an instant. Heartbeats and log shipping extend it. */
 function simulateAftermath(execution: Execution, at: Instant): Aftermath {
   const { plan, actions } = execution.run;
   const isFault = actions.some((one) => one.at === at && !isRepairAction(one.action));
@@ -42,8 +42,14 @@ function simulateAftermath(execution: Execution, at: Instant): Aftermath {
   if (last?.kind === 'copy-in-step' && !isFault) return { ...aftermath, endsAt: last.at + 1 };
   if (!isFault || !isOnline(situation) || kinds.includes('service-lost')) return aftermath;
   let { endsAt } = aftermath;
+  const { parameters } = plan.scenario;
+  // Only the heartbeat threshold shows that a lost network causes no failover.
+  if (kinds.includes('contact-lost')) {
+    const threshold = parameters.missedHeartbeatsUntilNodeDown * parameters.heartbeatPeriod;
+    endsAt = Math.max(endsAt, at + threshold + SETTLING_TIME);
+  }
   if (kinds.some((kind) => COPY_STOPPED_EVENTS.has(kind)))
-    endsAt += QUEUED_LOGS_SHOWN * plan.scenario.parameters.logGenerationPeriod;
+    endsAt += QUEUED_LOGS_SHOWN * parameters.logGenerationPeriod;
   else if (kinds.includes('message-written')) {
     situation.simulation.advanceTo(endsAt);
     endsAt = Math.max(endsAt, (messageReplayTimeOf(situation) ?? 0) + SETTLING_TIME);
