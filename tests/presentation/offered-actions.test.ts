@@ -31,6 +31,16 @@ test('every built-in scenario offers one to three different ways to start', () =
   }
 });
 
+test('a figure offers three of the runs that it names', () => {
+  const run = runOf('lcr');
+  const named = ['fail L', 'fail E', 'power-off SERVER1', 'fail array'].map((action) => ({
+    action,
+  }));
+  expect(startChoicesOf(run.plan, run.worldAt(run.plan.scenario.start), named)).toMatchObject(
+    named.slice(0, 3),
+  );
+});
+
 test('a scripted run is offered only while its actions apply', () => {
   const { execution, plan, end } = runOf('scc-two-nodes', '1s power-off NODE1');
   expect(applicableScriptedRuns(execution, plan.scenario.start, [])).toEqual(plan.scenario.tries);

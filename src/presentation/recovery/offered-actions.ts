@@ -19,9 +19,8 @@ export type StartChoice = RunChoice & { readonly label: string };
 
 type ActionChoice = Extract<StartChoice, { action: string }>;
 
-const MAX_START_CHOICES = 3;
-/** The most characters that the labels can have in total and still fit in one row of buttons. */
-const MAX_TOTAL_LABEL_LENGTH = 84;
+/** The number of characters that one, two and three start buttons can have in total. */
+const MAX_TOTAL_LABEL_LENGTHS = [Infinity, 84, 72];
 
 /** Routine operations. A scripted run that starts with one is not offered as a failure. */
 const ROUTINE_VERBS = new Set(['move', 'write', 'stop-writing', 'suspend-copy', 'back-up', 'set']);
@@ -89,18 +88,29 @@ export function anotherFailureOf(
   return choices.find(({ action }) => !tried.has(kindOf(parseAction(plan, action)))) ?? choices[0];
 }
 
-/** Labels the first two runs that an article names. Their labels can be too long for a third button. */
+/** Labels the runs that an article names. */
 function namedChoicesOf(
   plan: Plan,
   world: World,
   named: readonly RunChoice[],
 ): readonly StartChoice[] {
-  const choices = named.flatMap((choice) => {
+  return named.flatMap((choice) => {
     if ('action' in choice) return actionChoice(plan, world, choice.action) ?? [];
     const scriptedRun = plan.scenario.tries.find(({ id }) => id === choice.scriptedRun);
     return scriptedRun ? scriptedChoice(plan, world, scriptedRun) : [];
   });
-  return [...new Map(choices.map((choice) => [choice.label, choice])).values()].slice(0, 2);
+}
+
+/** Keeps the first distinct choices that have room in the panel. */
+function choicesThatFit(plan: Plan, candidates: readonly StartChoice[]): readonly StartChoice[] {
+  const chosen: StartChoice[] = [];
+  for (const candidate of candidates) {
+    const labels = chosen.map(({ label }) => label);
+    const room = MAX_TOTAL_LABEL_LENGTHS[chosen.length] ?? 0;
+    const fits = (labels.join('') + candidate.label).length <= room;
+    if (fits && !labels.includes(candidate.label)) chosen.push(candidate);
+  }
+  return withServerNames(plan, chosen);
 }
 
 /**
@@ -114,7 +124,7 @@ export function startChoicesOf(
   named: readonly RunChoice[] = [],
 ): readonly StartChoice[] {
   const namedChoices = namedChoicesOf(plan, world, named);
-  if (namedChoices.length > 0) return withServerNames(plan, namedChoices);
+  if (namedChoices.length > 0) return choicesThatFit(plan, namedChoices);
   const { tries } = plan.scenario;
   const scripted = tries.flatMap((one, index) => {
     const action = actionsOf(plan, one)[0]?.action;
@@ -135,14 +145,7 @@ export function startChoicesOf(
   // With two scripted failures, the scenario is about failures and the routine run comes last.
   const candidates = [...failures.map(({ choice }) => choice), ...common];
   candidates.splice(failures.length > 1 ? candidates.length : 1, 0, ...routine);
-
-  const chosen: StartChoice[] = [];
-  for (const candidate of candidates) {
-    const labels = chosen.map(({ label }) => label);
-    const fits = (labels.join('') + candidate.label).length <= MAX_TOTAL_LABEL_LENGTH;
-    if (chosen.length === 0 || (fits && !labels.includes(candidate.label))) chosen.push(candidate);
-  }
-  return withServerNames(plan, chosen.slice(0, MAX_START_CHOICES));
+  return choicesThatFit(plan, candidates);
 }
 
 /**
