@@ -92,6 +92,12 @@ test('a restore fills the database disk from the backup while mail queues', () =
   expect(diagram.querySelector('[data-queued]')?.getAttribute('data-queued')).toBe('540');
 });
 
+test('a restored backup has no age while its logs are replayed', () => {
+  const actions = ['0s fail E', '10m repair E', '12m restore-backup mailbox-database'];
+  expect(frameOf('one-server', '1m', ...actions).backup?.word).toContain('12');
+  expect(frameOf('one-server', '47m', ...actions).backup?.word).not.toMatch(/\d/);
+});
+
 test('the simplest diagram draws the quorum disk only if it fails', () => {
   const disksIn = (...actions: string[]) =>
     partsIn(

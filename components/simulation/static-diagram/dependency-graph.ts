@@ -65,7 +65,7 @@ export function dependencyGraphOf(boxes: readonly ResourceBoxView[]): Dependency
     return {
       box,
       dependencies,
-      state: isWaiting ? `waits for ${describeList(awaited)}` : word,
+      state: isWaiting ? `waits for ${describeList(awaited).replaceAll(':', '')}` : word,
       row: rowOf(box),
       column: left - 1,
       rowSpan: 1,

@@ -27,6 +27,8 @@ export function namesOfEvent(
   const subjects = CHANGED_PARTS[kind] ?? namesOfComponent(plan, subject);
   // The reader's own actions have no rule, and no node performs them.
   if (rule === null || plan.nodes.length === 1) return subjects;
-  if ('by' in values && plan.nodeOf[values.by]) return [...subjects, values.by];
+  // The first name is highlighted. A sentence about two nodes starts with the one that acted.
+  if ('by' in values && plan.nodeOf[values.by])
+    return plan.nodeOf[subject] ? [values.by, ...subjects] : [...subjects, values.by];
   return 'node' in values ? [...subjects, values.node] : subjects;
 }

@@ -17,7 +17,8 @@ export function backupView(execution: Execution, world: World, at: Instant): Bac
     isRolledForward && files.file.value !== 'gone' && files.state.value !== 'mounted';
   const view = { database: database.id, isRolledForward, needsReplay };
   const startEvent = restoringSince ?? backingUpSince;
-  if (startEvent === null) return { ...view, job: null, word: describeAge(at - backupAt) };
+  if (startEvent === null)
+    return { ...view, job: null, word: needsReplay ? 'restored' : describeAge(at - backupAt) };
   const startedAt = eventTimeOf(execution, startEvent);
   const progress = animationProgress(at - startedAt, jobEndsAt - startedAt);
   const kind = restoringSince === null ? 'backup' : 'restore';

@@ -49,13 +49,14 @@ interface HubTransportProps {
 export const HubTransport = memo(
   ({ hub, pile, isSimple, hasDataLoss }: HubTransportProps): VNode => {
     const { queued, dumpster, isDumpsterFull, isAtSenders } = hub;
+    const withoutQueue = pile > 0 ? 'delivering' : 'queue empty';
     return (
       <div class="hub-transport" data-term={isAtSenders ? 'sending servers' : 'hub transport'}>
         {pile > 0 && <Pile size={pile} />}
         {!isSimple && <b class="hub-name">{isAtSenders ? 'Sending servers' : 'Hub Transport'}</b>}
         <b>Incoming mail</b>
         <span class={queued === 0 ? 'routine' : undefined} data-queued={queued}>
-          {queued === 0 ? 'queue empty' : `${formatCount(queued)} queued`}
+          {queued === 0 ? withoutQueue : `${formatCount(queued)} queued`}
         </span>
         {dumpster !== null && (
           <span

@@ -158,7 +158,7 @@ export const CopyColumn = memo(
             {...{ logs, note, shortNote, noteTerm, isSmall }}
           />
         )}
-        {isWriting && !isSmall && (
+        {isWriting && database.isMounted && !isSmall && (
           <span class="late-write">
             <span class="routine">write later</span>
           </span>
