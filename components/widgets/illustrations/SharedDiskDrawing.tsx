@@ -42,6 +42,7 @@ export function SharedDiskDrawing({ state, description }: SharedDiskDrawingProps
         <div key={node} class="sharing-node" data-activity={activityOf(state, node)}>
           <b>{node}</b>
           <span>{ACTIVITIES[activityOf(state, node)]}</span>
+          {quorumHolder && activityOf(state, node) !== 'off' && <i />}
         </div>
       ))}
       <div class="lost-link" />
