@@ -128,7 +128,11 @@ function YearDetails(props: YearDetailsProps): VNode {
         Simulated year {(number + 1).toLocaleString('en-GB')}: {title}.
         <span> {withNonBreakingUnits(summary)}</span>
       </p>
-      <details>
+      <details
+        onToggle={({ currentTarget }) =>
+          currentTarget.open && currentTarget.scrollIntoView({ block: 'nearest' })
+        }
+      >
         <summary>Show this year’s failures</summary>
         <svg class="year-timeline" width="100%" height={HEIGHT} aria-hidden="true">
           <line class="baseline" x2="100%" y1={BASELINE} y2={BASELINE} />

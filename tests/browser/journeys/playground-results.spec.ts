@@ -92,6 +92,18 @@ test('The failure buttons are on the first screen of a small laptop @desktop', a
   }
 });
 
+test('In a short window, the panel does not cover the disks @desktop', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 650 });
+  const player = await openPlayground(page);
+  await player.root.locator('[data-start]').first().click();
+  await player.expectEnding('restored');
+  const edgeOf = (selector: string, edge: 'top' | 'bottom') =>
+    player.root.locator(selector).evaluate((one, name) => one.getBoundingClientRect()[name], edge);
+  expect(await edgeOf('[data-elastic]', 'bottom')).toBeLessThanOrEqual(
+    await edgeOf('.player-panel', 'top'),
+  );
+});
+
 test('A keyboard user reaches any double failure of eight nodes with the arrow keys @desktop', async ({
   page,
 }) => {
