@@ -5,7 +5,7 @@ networks:
   - { id: public, role: client }
 try:
   - id: partition
-    label: Disconnect the private network
+    label: Stop all heartbeats
     do: [0s cut private]
     expect:
       - { at: 5m, service: online, owner: NODE1 }
