@@ -113,6 +113,20 @@ test.each(everyScenario)(
   },
 );
 
+test('no copy is removed if its server only needs to be started', () => {
+  const plan = planOf(loadScenario('dag-late'));
+  const faults = [
+    '0s stop-cluster-service MBX3 disabled',
+    '292s suspend-copy DB1.MBX4',
+    '293s power-off MBX2',
+    '319s suspend-copy DB2.MBX1',
+  ];
+  const { recoveryActions } = followRecoveryActions(plan, parseTimedActions(plan, faults));
+  const verbs = recoveryActions.map(({ action }) => action.verb);
+  expect(verbs).toContain('power-on');
+  expect(verbs).not.toContain('remove-copy');
+});
+
 const LOSE_DB1 = ['0s fail DB1.MBX1', '1m fail DB1.MBX3', '2m fail DB1.MBX2'];
 
 describe('the recommended recovery', () => {

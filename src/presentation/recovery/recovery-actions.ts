@@ -12,9 +12,9 @@ import { readyTimeOf } from './waits.ts';
 
 /*
  * Finds the actions that end an outage which does not recover automatically. The search tries
- * repair actions on copies of the simulation and ranks them by data loss, then by hours of
- * downtime, and then by the redundancy that they give up. It suggests only sequences that restored
- * the service when simulated.
+ * repair actions on copies of the simulation and ranks them by data loss, removed copies, hours
+ * of downtime, and then the other redundancy that they give up. It suggests only sequences that
+ * restored the service when simulated.
  */
 
 /** The limit on the actions and events that one search simulates. */
@@ -129,8 +129,12 @@ class RecoverySearch {
       Math.round(((isOnline(trial) ? trial.world.serviceSince : trial.at) - this.#start.at) / HOUR);
     const sacrificesOf = (trial: Trial): number =>
       this.#buttonsOf(trial).filter(isSacrifice).length;
+    // Removing a copy that can catch up would throw away a whole database.
+    const removalsOf = ({ buttons }: Trial): number =>
+      buttons.filter((button) => verbOf(button) === 'remove-copy').length;
     return (
       this.#lossOf(one) - this.#lossOf(other) ||
+      removalsOf(one) - removalsOf(other) ||
       hoursOf(one) - hoursOf(other) ||
       sacrificesOf(one) - sacrificesOf(other)
     );
