@@ -176,7 +176,11 @@ export function Timeline(props: TimelineProps): VNode {
           />
         )}
         {scenario.witness && !frame.databases && isExplaining && !pin && (
-          <WitnessLockTimeline narratedRun={run} {...{ scale, until, widthPx }} />
+          <WitnessLockTimeline
+            narratedRun={run}
+            widthPx={(widthPx * DEFAULT_SIZE.remPx) / remPx}
+            {...{ scale, until }}
+          />
         )}
         <Track class="track" {...{ run, scale }} until={Math.min(until, openFrom)} />
         {original && <Track class="original-track" run={original} scale={scale} until={scale.to} />}

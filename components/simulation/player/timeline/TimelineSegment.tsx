@@ -40,7 +40,7 @@ interface IntervalPosition {
 interface LabelledIntervalProps extends IntervalPosition {
   /** Candidate labels, longest first. The first one that fits is shown. */
   readonly labels: readonly string[];
-  /** The width of the whole timeline. */
+  /** The width of the whole timeline, scaled to the default text size. */
   readonly widthPx?: number;
   readonly class?: string;
   readonly children?: ComponentChildren;
