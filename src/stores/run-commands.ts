@@ -106,11 +106,13 @@ function refusalMessageFor(error: unknown): string {
   throw error;
 }
 
+type ActionsFromCursor = (cursor: Instant) => readonly TimedAction[];
+
 /** Adds actions at the playback position. Returns the new history, or why they were refused. */
 function withActions(
   previousHistory: RunHistory,
   cursor: Instant,
-  actionsFrom: (cursor: Instant) => readonly TimedAction[],
+  actionsFrom: ActionsFromCursor,
 ): { readonly history: RunHistory } | { readonly refusal: string } {
   try {
     const actions = actionsFrom(cursor);
@@ -170,10 +172,7 @@ export function createRunCommands(
   const refuse = (refusal: string): void => jump($view.get().cursor, { refusal });
   const startWith = (run: Run, isFromArticleText = false): RunHistory =>
     startAlternativeRun($view.get().history, run, isFromArticleText);
-  const addAtCursor = (
-    actionsFrom: (cursor: Instant) => readonly TimedAction[],
-    isAdvised = false,
-  ): void => {
+  const addAtCursor = (actionsFrom: ActionsFromCursor, isAdvised = false): void => {
     const { cursor, history, episode } = $view.get();
     const next = withActions(history, cursor, actionsFrom);
     if ('refusal' in next) refuse(next.refusal);
