@@ -85,6 +85,12 @@ for (const setup of setups) {
         await expect(home).toHaveAttribute('href', new URL(site.address).pathname);
         await page.getByText('Repair the disk array').click();
         await expect(page.getByRole('img', { name: /240 of 240 users/ })).toBeVisible();
+        // The page loads its scripts after the load event, once it has found the site's root.
+        await page
+          .locator('script[data-src]')
+          .evaluateAll((scripts) =>
+            Promise.all(scripts.map((script) => import(script.dataset['src'] ?? ''))),
+          );
         await page.getByRole('button', { name: 'Search' }).click();
         await page.getByRole('searchbox').fill('arbitration');
         await expect(page.getByRole('dialog').getByRole('link').first()).toBeVisible();

@@ -6,7 +6,6 @@ import {
   formatRunMetric,
   sentenceFor,
   narrateRun,
-  logLevelOf,
   stopTimesOf,
   keyMomentsOf,
   endingAt,
@@ -77,13 +76,5 @@ export class ExpectedRun {
 
   refusals(): readonly string[] {
     return this.narratedRun.execution.refusals.map(({ reason }) => reason.text);
-  }
-
-  /** Returns the messages of the events in which the cluster makes a decision, in order. */
-  decisions(): readonly string[] {
-    const { plan, execution } = this.narratedRun;
-    return execution.occurrences
-      .filter((event) => logLevelOf(plan, event) === 'decision')
-      .map((event) => `${sentenceFor(plan, event).text}.`);
   }
 }
