@@ -11,7 +11,7 @@ parameters:
 try:
   - id: move-it
     label: Move the mailbox server to NODE2
-    ending: The handoff waited for every log.
+    ending: The planned move waited for every log.
     do: [0s move EXMBX NODE2]
     expect:
       - { at: 90s, service: down }

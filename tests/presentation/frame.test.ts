@@ -22,7 +22,7 @@ test('initially NODE1 hosts the mailbox server and there is no narration', () =>
 test('the caption about a node’s latest decision points to that node in the diagram', () => {
   const { at } = powerCut.single('node-declared-down');
   const declared = {
-    names: ['NODE1', 'NODE2'],
+    names: ['NODE2', 'NODE1'],
     text: expect.stringContaining('declares NODE1 down'),
   };
   expect(frameOfExecution(powerCut.execution, at).moment).toMatchObject(declared);
