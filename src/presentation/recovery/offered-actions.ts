@@ -20,7 +20,7 @@ export type StartChoice = RunChoice & { readonly label: string };
 type ActionChoice = Extract<StartChoice, { action: string }>;
 
 /** The number of characters that one, two and three start buttons can have in total. */
-const MAX_TOTAL_LABEL_LENGTHS = [Infinity, 84, 72];
+const MAX_TOTAL_LABEL_LENGTHS = [84, 84, 72];
 
 /** Routine operations. A scripted run that starts with one is not offered as a failure. */
 const ROUTINE_VERBS = new Set(['move', 'write', 'stop-writing', 'suspend-copy', 'back-up', 'set']);
@@ -101,13 +101,17 @@ function namedChoicesOf(
   });
 }
 
-/** Keeps the first distinct choices that have room in the panel. */
-function choicesThatFit(plan: Plan, candidates: readonly StartChoice[]): readonly StartChoice[] {
+/** Keeps the first distinct choices that have room in the panel, and at least `minimum` of them. */
+function choicesThatFit(
+  plan: Plan,
+  candidates: readonly StartChoice[],
+  minimum = 1,
+): readonly StartChoice[] {
   const chosen: StartChoice[] = [];
   for (const candidate of candidates) {
     const labels = chosen.map(({ label }) => label);
     const room = MAX_TOTAL_LABEL_LENGTHS[chosen.length] ?? 0;
-    const fits = (labels.join('') + candidate.label).length <= room;
+    const fits = chosen.length < minimum || (labels.join('') + candidate.label).length <= room;
     if (fits && !labels.includes(candidate.label)) chosen.push(candidate);
   }
   return withServerNames(plan, chosen);
@@ -124,7 +128,7 @@ export function startChoicesOf(
   named: readonly RunChoice[] = [],
 ): readonly StartChoice[] {
   const namedChoices = namedChoicesOf(plan, world, named);
-  if (namedChoices.length > 0) return choicesThatFit(plan, namedChoices);
+  if (namedChoices.length > 0) return choicesThatFit(plan, namedChoices, 2);
   const { tries } = plan.scenario;
   const scripted = tries.flatMap((one, index) => {
     const action = actionsOf(plan, one)[0]?.action;
