@@ -81,7 +81,7 @@ test('The stage follows the text as the reader scrolls @desktop @quick', async (
       [
         paragraphWithAction(page, 'scc-resources', 'cut NODE1.public'),
         'scc-resources',
-        { service: 'coming-back' },
+        { service: 'down', owner: 'NODE1' },
       ],
       [paragraphWithState(page, 'scc-storage', 'fail array'), 'scc-storage', { service: 'down' }],
       [
