@@ -135,7 +135,7 @@ function precomputeRun(plan: Plan, choice: RunChoice | undefined): void {
   if ('history' in result) stopTimesOf(narrateRun(currentAlternativeRun(result.history)));
 }
 
-/** A repair, an ending's advice or any action during an outage, continues the episode. Any other starts a new one. */
+/** A repair, an ending's advice or any action during an outage continues the episode. */
 function episodeAfterAction(
   history: RunHistory,
   at: Instant,

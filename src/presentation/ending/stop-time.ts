@@ -43,7 +43,7 @@ function simulateAftermath(execution: Execution, at: Instant): Aftermath {
   if (!isFault || !isOnline(situation) || kinds.includes('service-lost')) return aftermath;
   let { endsAt } = aftermath;
   const { parameters } = plan.scenario;
-  // Only the heartbeat threshold shows that a lost network causes no failover.
+  // Play past the heartbeat threshold, so that the reader sees whether a failover follows.
   if (kinds.includes('contact-lost')) {
     const threshold = parameters.missedHeartbeatsUntilNodeDown * parameters.heartbeatPeriod;
     endsAt = Math.max(endsAt, at + threshold + SETTLING_TIME);

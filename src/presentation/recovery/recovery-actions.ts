@@ -129,7 +129,7 @@ class RecoverySearch {
       Math.round(((isOnline(trial) ? trial.world.serviceSince : trial.at) - this.#start.at) / HOUR);
     const sacrificesOf = (trial: Trial): number =>
       this.#buttonsOf(trial).filter(isSacrifice).length;
-    // Removing a copy that can catch up would throw away a whole database.
+    // A removed copy needs a full reseed, so prefer waiting for it to catch up.
     const removalsOf = ({ buttons }: Trial): number =>
       buttons.filter((button) => verbOf(button) === 'remove-copy').length;
     return (
