@@ -119,14 +119,29 @@ export function endOf({ steadyAt, run }: Execution): Instant {
   return Math.max(steadyAt, run.plan.scenario.start) + STEADY_MARGIN;
 }
 
+const snapshotBefore = ({ snapshots }: Execution, instant: Instant): Snapshot | undefined =>
+  snapshots.findLast(({ at }) => at <= instant);
+
 /** Returns the simulation state at a given time, by replaying from the nearest snapshot. */
 export function worldAt(execution: Execution, instant: Instant): World {
   return resumableStateAtTime(execution, instant).state.world;
 }
 
+/** Returns a function like {@link worldAt} that continues from its previous time where it can. */
+export function createWorldReader(execution: Execution): (instant: Instant) => World {
+  let progress: RunProgress | undefined;
+  return (instant) => {
+    const snapshotAt = snapshotBefore(execution, instant)?.at ?? 0;
+    if (progress && snapshotAt <= progress.state.at && progress.state.at <= instant)
+      advanceRun(progress, instant, () => undefined);
+    else progress = resumableStateAtTime(execution, instant);
+    return copyState(progress.state).world;
+  };
+}
+
 /** Returns the run's state after all events at an instant, in a form that can be advanced further. */
 export function resumableStateAtTime(execution: Execution, instant: Instant): RunProgress {
-  const nearest = execution.snapshots.findLast(({ at }) => at <= instant);
+  const nearest = snapshotBefore(execution, instant);
   const progress = nearest ? resume(execution, nearest) : startRun(execution.run);
   advanceRun(progress, instant, () => undefined);
   return progress;

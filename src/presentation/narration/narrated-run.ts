@@ -1,4 +1,4 @@
-import { execute, worldAt, withServerNames } from '#model';
+import { createWorldReader, execute, withServerNames } from '#model';
 import type { Execution, Instant, Milliseconds, Plan, Run, World } from '#model';
 import { buildTimeline } from '../timeline/timeline.ts';
 import type { Timeline } from '../timeline/timeline.ts';
@@ -18,6 +18,7 @@ export class NarratedRun {
   readonly isRestored: boolean;
   /** True if the service is not online at the end and will not recover automatically. */
   readonly isEndless: boolean;
+  readonly #readWorld: (at: Instant) => World;
   /** Caches the last simulation state requested, with the interval for which it is valid. */
   #cachedWorld: { readonly world: World; readonly from: Instant; readonly to: Instant } | null =
     null;
@@ -26,6 +27,7 @@ export class NarratedRun {
     this.plan = execution.run.plan;
     this.execution = execution;
     this.end = end;
+    this.#readWorld = createWorldReader(execution);
     this.timeline = withServerNames(this.plan, buildTimeline(execution, end));
     this.firstActionAt = execution.occurrences[0]?.at ?? null;
     this.isRestored = this.timeline.service.at(-1)?.value === 'online';
@@ -37,7 +39,7 @@ export class NarratedRun {
     if (!this.#cachedWorld || at < this.#cachedWorld.from || at >= this.#cachedWorld.to) {
       const next = this.execution.occurrences.find((one) => one.at > at);
       this.#cachedWorld = {
-        world: worldAt(this.execution, at),
+        world: this.#readWorld(at),
         from: at,
         to: next?.at ?? Infinity,
       };

@@ -1,6 +1,6 @@
 // Rewinding replays from a snapshot, and must give the same state as the original run.
 import { expect, test } from 'vitest';
-import { execute, worldAt } from '#model';
+import { createWorldReader, execute, worldAt } from '#model';
 import type { Execution } from '#model';
 import { cluster } from '../support/cluster.ts';
 import { START } from '../support/scenario.ts';
@@ -26,6 +26,14 @@ test('replaying from a snapshot gives the same state as replaying from the start
   const instants = execution.occurrences.map(({ at }) => at);
   for (const at of new Set([...instants, ...instants.map((one) => one + 700)]))
     expect(stateAt(execution, at)).toEqual(stateAt(withoutSnapshots, at));
+});
+
+test('a world reader agrees with a replay in both directions, and leaves its earlier results intact', () => {
+  const { execution } = eightNodeScript.run();
+  const instants = [...new Set(execution.occurrences.flatMap(({ at }) => [at - 1, at]))];
+  const visits = [...instants, ...instants.toReversed(), execution.steadyAt];
+  const readWorld = createWorldReader(execution);
+  expect(visits.map(readWorld)).toEqual(visits.map((at) => worldAt(execution, at)));
 });
 
 test('continuing a run does not modify its earlier snapshots', () => {
