@@ -34,6 +34,11 @@ function fit(panel: HTMLElement, startsAgain: boolean): void {
   }
 }
 
+/** Waits for the other effects that change the player, so that the browser lays it out only once. */
+function fitAfterRender(panel: RefObject<HTMLElement>, startsAgain: boolean): void {
+  queueMicrotask(() => panel.current && fit(panel.current, startsAgain));
+}
+
 /**
  * Keeps a panel's message whole. Within one `phase`, a part that has given way stays away, so that
  * the timeline does not jump from one `message` to the next. Returns true if the panel is so narrow
@@ -65,7 +70,7 @@ export function usePanelFit(
       current.removeEventListener('change', fitInNextFrame);
     };
   }, [panel]);
-  useLayoutEffect(() => void (panel.current && fit(panel.current, true)), [panel, phase, isNarrow]);
-  useLayoutEffect(() => void (panel.current && fit(panel.current, false)), [panel, message]);
+  useLayoutEffect(() => fitAfterRender(panel, true), [panel, phase, isNarrow]);
+  useLayoutEffect(() => fitAfterRender(panel, false), [panel, message]);
   return isNarrow;
 }
