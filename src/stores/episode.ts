@@ -32,9 +32,16 @@ export function startEpisode(run: NarratedRun, from: Instant, limits?: EpisodeLi
   return { moments, from, until, end: stops.at(-1) ?? stop, limits };
 }
 
+const firstEpisodes = new WeakMap<NarratedRun, Episode>();
+
 /** Returns the episode that covers a run from its first action, or null if it has none. */
-export const firstEpisodeOf = (run: NarratedRun, limits?: EpisodeLimits): Episode | null =>
-  run.firstActionAt === null ? null : startEpisode(run, run.firstActionAt, limits);
+export function firstEpisodeOf(run: NarratedRun, limits?: EpisodeLimits): Episode | null {
+  if (run.firstActionAt === null) return null;
+  if (limits) return startEpisode(run, run.firstActionAt, limits);
+  const episode = firstEpisodes.get(run) ?? startEpisode(run, run.firstActionAt);
+  firstEpisodes.set(run, episode);
+  return episode;
+}
 
 /** Adds the moments from an instant on. The earlier ones are on screen, so they stay as they are. */
 export function continueEpisode(run: NarratedRun, episode: Episode, from: Instant): Episode {

@@ -13,11 +13,14 @@ import {
   withoutScriptedEndings,
 } from '#model';
 import type { RunHistory, Instant, Parameters, Plan, Run, TimedAction, Try } from '#model';
-import { isResponseToFault, narrateRun, stopTimesOf } from '#presentation';
+import { isResponseToFault, narrateRun } from '#presentation';
 import type { ParsedShareLink, RunChoice, NextStep } from '#presentation';
-import { continueEpisode, startEpisode } from './episode.ts';
+import { continueEpisode, firstEpisodeOf, startEpisode } from './episode.ts';
 import type { Episode } from './episode.ts';
 import type { ViewUpdater, ViewStore } from './view.ts';
+
+/** Runs a task at a convenient time. */
+type Scheduler = (task: () => void) => void;
 
 /** Commands that add actions to a simulation run, or start a new run. */
 export interface RunCommands {
@@ -26,7 +29,7 @@ export interface RunCommands {
   /** Schedules a step of an ending for the time at which it is ready. Playback passes the wait. */
   readonly takeStep: (step: NextStep) => void;
   /** Simulates a run in advance, so that it starts quickly. The default is the first scripted run. */
-  readonly precompute: (choice?: RunChoice) => void;
+  readonly precompute: (choice: RunChoice | undefined, schedule: Scheduler) => void;
   /** Starts over and performs the actions of a scripted run. */
   readonly playScriptedRun: (id: string) => void;
   /** Adds the actions of a scripted run to the current run, so existing faults remain. */
@@ -124,15 +127,19 @@ function withActions(
   }
 }
 
-/** Caches a run and its stop times. A refusal is reported only if the reader starts the run. */
-function precomputeRun(plan: Plan, choice: RunChoice | undefined): void {
+/** Caches a run and its episode. A refusal is reported only if the reader starts the run. */
+function precomputeRun(plan: Plan, choice: RunChoice | undefined, schedule: Scheduler): void {
   const { start, tries } = plan.scenario;
   const result = withActions(createRunHistory(plan), start, (cursor) => {
     if (choice && 'action' in choice) return parseLines(plan, choice.action, cursor + 1);
     const scriptedRun = choice ? tries.find(({ id }) => id === choice.scriptedRun) : tries[0];
     return scriptedRun ? actionsOf(plan, scriptedRun, cursor) : [];
   });
-  if ('history' in result) stopTimesOf(narrateRun(currentAlternativeRun(result.history)));
+  if ('refusal' in result) return;
+  const run = narrateRun(currentAlternativeRun(result.history));
+  // Separate tasks let the page respond to input in between.
+  schedule(() => firstEpisodeOf(run));
+  schedule(() => run.frameAt(start + 1));
 }
 
 /** A repair, an ending's advice or any action during an outage continues the episode. */
@@ -147,7 +154,7 @@ function episodeAfterAction(
   if (!first || run.firstActionAt === null) return null;
   const isOutage = run.worldAt(at - 1).service.value !== 'online';
   if (!previous || !(isAdvised || isOutage || isResponseToFault(run.execution, first)))
-    return startEpisode(run, first.at);
+    return first.at === run.firstActionAt ? firstEpisodeOf(run) : startEpisode(run, first.at);
   // The wait for a repair has no moments of its own.
   const moments = previous.moments.filter((moment) => moment.at < at);
   return continueEpisode(run, { ...previous, moments }, first.at);
@@ -191,7 +198,7 @@ export function createRunCommands(
       const scriptedRun = findScriptedRun(id);
       if (scriptedRun) addAtCursor((cursor) => actionsOf(plan, scriptedRun, cursor));
     },
-    precompute: (choice) => precomputeRun(plan, choice),
+    precompute: (choice, schedule) => schedule(() => precomputeRun(plan, choice, schedule)),
     playScriptedRun(id) {
       const scriptedRun = findScriptedRun(id);
       if (!scriptedRun) return;

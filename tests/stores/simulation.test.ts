@@ -210,8 +210,8 @@ test('opening a run that has a changed parameter but no actions applies the para
 
 test('precomputing a run does not change its result', () => {
   const [plain, precomputed] = [createTestSimulation(), createTestSimulation()];
-  precomputed.precompute();
-  precomputed.precompute({ action: 'power-off NODE1' });
+  precomputed.precompute(undefined, (task) => task());
+  precomputed.precompute({ action: 'power-off NODE1' }, (task) => task());
   for (const simulation of [plain, precomputed]) simulation.act('power-off NODE1');
   expect(precomputed.$view.get()).toEqual(plain.$view.get());
   for (const simulation of [plain, precomputed]) simulation.act('cut private');

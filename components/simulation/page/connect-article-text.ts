@@ -13,6 +13,7 @@ import { actionButtonsOf } from '../../article/hydration/action-links.ts';
 import { giveControlToReader } from '../../article/article-store.ts';
 import { figureRootOf, isSingleColumn } from '../../article/figure-elements.ts';
 import { $fullScreen } from '../../article/single-column/full-screen.ts';
+import { cueOfLink } from '../../article/stage/cues.ts';
 import { registerFigure } from '../../article/register-figure.ts';
 import { replayAsStills, showSimulationState } from './show-simulation-state.ts';
 import { scrollToPlayer } from '../../article/scroll-to-player.ts';
@@ -33,10 +34,20 @@ const limitsOf = ({ from, until }: InlineActionData): EpisodeLimits => ({
   until: until ? Number(until) : undefined,
 });
 
+/** Runs a task when the browser is idle. Safari lacks `requestIdleCallback`, so it uses a timer. */
+function whenIdle(task: () => void): void {
+  if ('requestIdleCallback' in window) window.requestIdleCallback(task);
+  else setTimeout(task, 300);
+}
+
 /** Simulates the run of the text's first action in advance, so that its click is fast on a slow phone. */
 export function precomputeFirstAction(id: string, simulation: SimulationStore): void {
-  const [button] = actionButtonsOf(id);
-  simulation.precompute(button && runChoiceOf(button.dataset));
+  whenIdle(() => {
+    const [button] = actionButtonsOf(id);
+    simulation.precompute(button && runChoiceOf(button.dataset), whenIdle);
+    // The click also needs the cues, which are read again once the links have become buttons.
+    if (button) cueOfLink(button);
+  });
 }
 
 /** True if the simulation is still playing the run that the given article link started. */

@@ -58,12 +58,6 @@ interface CustomPlayerProps extends SimulationPlayerProps {
   readonly renderBelow?: (simulation: SimulationStore, commands: PlayerCommands) => VNode;
 }
 
-/** Runs a task when the browser is idle. Safari lacks `requestIdleCallback`, so it uses a timer. */
-function whenIdle(task: () => void): void {
-  if ('requestIdleCallback' in window) window.requestIdleCallback(task);
-  else setTimeout(task, 300);
-}
-
 /** Creates the simulation and connects it to the article text and the page URL. */
 function useSimulation(id: string, packedScenario: string) {
   const [ready, setReady] = useState(false);
@@ -84,7 +78,7 @@ function useSimulation(id: string, packedScenario: string) {
       openRunOnUrlChange(id, simulation),
       restoreRunOnBackNavigation(id, simulation),
     ];
-    whenIdle(() => precomputeFirstAction(id, simulation));
+    precomputeFirstAction(id, simulation);
     return () => cleanups.forEach((cleanup) => cleanup());
   }, [id, simulation, commands]);
   return { ready, simulation, commands, comparison };
