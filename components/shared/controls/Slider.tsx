@@ -27,7 +27,7 @@ export function Slider(props: SliderProps): VNode {
       <svg aria-hidden="true">
         <line x2={x} y1="50%" y2="50%" />
         <svg x={x} y="50%">
-          <rect />
+          <rect class="slider-handle" />
           <text dy="0.35em">{text}</text>
         </svg>
       </svg>

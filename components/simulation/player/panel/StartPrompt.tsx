@@ -38,7 +38,7 @@ export function StartPrompt({
     <>
       <p class="headline">
         {question && <span class="own-question">{question}</span>}
-        <span>{INVITATION}</span>
+        <span class="invitation">{INVITATION}</span>
       </p>
       <div class="start-choices" role="group" aria-label="Simulate a failure">
         {choices.map((choice) => (
