@@ -95,6 +95,11 @@ export const clientChunksPlugin: VitePlugin = {
   name: 'client-chunks',
   apply: 'build',
   applyToEnvironment: ({ name }) => name === 'client',
+  // A repeated literal compresses better than a constant's minified name.
+  options: (options) => ({
+    ...options,
+    optimization: { ...options.optimization, inlineConst: { mode: 'all' } },
+  }),
   outputOptions(options) {
     const groups = CHUNK_RULES.map(({ name, paths }) => ({
       name,
