@@ -153,6 +153,7 @@ function episodeAfterAction(
   const first = run.execution.run.actions.find((action) => action.at >= at);
   if (!first || run.firstActionAt === null) return null;
   const isOutage = run.worldAt(at - 1).service.value !== 'online';
+  // A run's first episode may have been precomputed.
   if (!previous || !(isAdvised || isOutage || isResponseToFault(run.execution, first)))
     return first.at === run.firstActionAt ? firstEpisodeOf(run) : startEpisode(run, first.at);
   // The wait for a repair has no moments of its own.

@@ -45,7 +45,7 @@ export function precomputeFirstAction(id: string, simulation: SimulationStore): 
   whenIdle(() => {
     const [button] = actionButtonsOf(id);
     simulation.precompute(button && runChoiceOf(button.dataset), whenIdle);
-    // The click also needs the cues, which are read again once the links have become buttons.
+    // Refills the cache of cues, which was cleared when the links became buttons.
     if (button) cueOfLink(button);
   });
 }

@@ -135,6 +135,7 @@ export function createWorldReader(execution: Execution): (instant: Instant) => W
     if (progress && snapshotAt <= progress.state.at && progress.state.at <= instant)
       advanceRun(progress, instant, () => undefined);
     else progress = resumableStateAtTime(execution, instant);
+    // The next call modifies this state, and callers keep their results.
     return copyState(progress.state).world;
   };
 }
