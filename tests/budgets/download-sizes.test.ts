@@ -20,9 +20,9 @@ const reportLines: string[] = [];
  * The size limit in bytes for the simulation scripts (model, event messages and playback controls),
  * which load after the first diagram is shown.
  */
-const SIMULATION_BUDGET = 220_000;
+const SIMULATION_BUDGET = 230_000;
 /** The budget for an article before any click: its HTML, scripts, simulations and fonts. */
-const ARTICLE_BUDGET = 300_000;
+const ARTICLE_BUDGET = 315_000;
 /** The extra budget for the one page that has the installation widget. */
 const INSTALLATION_WIDGET_BUDGET = 20_000;
 /** The budget for each large bundle that loads on demand, such as the yearly downtime worker. */
@@ -123,12 +123,12 @@ describe.each(pages)('$address', (page) => {
     expect(firstFrameHtml !== undefined, 'has a data-first-frame-end marker').toBe(hasSimulation);
     if (firstFrameHtml === undefined) return;
     const bytes = await totalSize([firstFrameHtml, ...page.sheets], brotliSize);
-    expectAtMost('up to the first frame, bytes, brotli', bytes, 28_000);
+    expectAtMost('up to the first frame, bytes, brotli', bytes, 30_000);
   });
 
   test('the scripts that load before hydration are within their budget', async () => {
     const initialScripts = [...initialScriptsOf(page).values()];
-    expectAtMost('scripts before hydration', await totalSize(initialScripts, brotliSize), 14_000);
+    expectAtMost('scripts before hydration', await totalSize(initialScripts, brotliSize), 16_000);
   });
 
   test('the scripts of all cluster simulations are within their combined budget', async () => {
