@@ -2,8 +2,8 @@ import { execute, getById, planOf, withServerNames } from '#model';
 import type { Execution, Instant, Run } from '#model';
 import { NarratedRun, describeInThirdPerson } from '#presentation';
 import type { ServiceStatus } from '#presentation';
-import { CHECKS, runCheck } from './checks.ts';
-import type { CheckId, ClusterState, Finding } from './checks.ts';
+import { CHECKS, runCheck } from '../checks.ts';
+import type { CheckId, ClusterState, Finding } from '../checks.ts';
 import type { Choice, ExerciseDefinition } from './types.ts';
 import { describeWorkInProgress } from './work-in-progress.ts';
 

@@ -7,7 +7,7 @@ import {
   MAX_LINK_LENGTH,
 } from '#presentation';
 import type { NarratedRun } from '#presentation';
-import { CHECKS } from './checks.ts';
+import { CHECKS } from '../checks.ts';
 import { diagnosisOf } from './diagnosis.ts';
 import type { Diagnosis } from './diagnosis.ts';
 import { downtimeBetween, explainMiss, toWholeSeconds } from './explain-miss.ts';

@@ -1,5 +1,5 @@
 import type { Action, Expectation, Instant, Milliseconds, Scenario, TimedAction } from '#model';
-import type { CheckId } from './checks.ts';
+import type { CheckId } from '../checks.ts';
 
 /** An action that the reader can take. */
 export interface Choice {

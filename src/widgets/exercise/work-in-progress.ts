@@ -1,5 +1,5 @@
 import { describeCount, describeDuration, nameOf } from '#model';
-import type { ClusterState } from './checks.ts';
+import type { ClusterState } from '../checks.ts';
 
 /** Returns a sentence for each slow operation that an action has started and not yet finished. */
 export function describeWorkInProgress({ plan, world, frame }: ClusterState): string[] {
