@@ -4,54 +4,23 @@ import type { Action } from '../subsystem.ts';
 import { parseAction, parseTimedAction } from '../actions/parse.ts';
 import type { UnknownNameHintBuilder, ActionParseContext } from '../actions/parse.ts';
 import { ActionError } from '../actions/error.ts';
-import {
-  actionVerbs,
-  numericArgumentUnitOf,
-  targetKindsForVerb,
-} from '../actions/action-registry.ts';
+import { numericArgumentUnitOf, targetKindsForVerb } from '../actions/action-registry.ts';
 import { CLUSTER_PROPERTIES } from '../cluster/properties/definitions.ts';
 import { DurationError } from '../wording/duration.ts';
 import { parseDurationWithHints, suggestDuration, unitMeantBy } from './duration-hints.ts';
 import { parameterForProperty } from './windows-property-names.ts';
 import { didYouMean, didYouMeanOrSee } from './suggestions.ts';
-
-/** Action verbs, grouped into faults and repairs. A suggested verb comes from the same group. */
-const VERB_FAMILIES: readonly (readonly string[])[] = [
-  [
-    'power-off',
-    'shut-down',
-    'restart',
-    'cut',
-    'fail',
-    'hang',
-    'crash',
-    'hang-service',
-    'stop-service',
-    'stop-cluster-service',
-    'take-offline',
-    'pause-node',
-  ],
-  [
-    'power-on',
-    'wake',
-    'mend',
-    'repair',
-    'start-service',
-    'start-cluster-service',
-    'bring-online',
-    'resume-node',
-    'restore-backup',
-  ],
-];
+import { isVerb, traitsOf, VERBS } from '../actions/verbs.ts';
 
 const wordsOf = (verb: string): readonly string[] => verb.split('-');
 
 /** Returns related action verbs that apply to a kind of component, most similar first. */
 function alternativeVerbs(verb: string, kind: ClusterComponentKind): readonly string[] {
-  const family = VERB_FAMILIES.find((verbs) => verbs.some((one) => one === verb)) ?? [];
+  const family = isVerb(verb) && traitsOf({ verb }).family;
+  if (!family) return [];
   const sharedWordCount = (other: string): number =>
     wordsOf(other).filter((word) => wordsOf(verb).includes(word)).length;
-  return family
+  return VERBS.filter((one) => traitsOf({ verb: one }).family === family)
     .filter((one) => targetKindsForVerb(one).includes(kind))
     .toSorted((one, other) => sharedWordCount(other) - sharedWordCount(one));
 }
@@ -90,8 +59,6 @@ function hintFor(
       : 'this scenario has no valid targets';
   };
 }
-
-const isVerb = (word: string): boolean => actionVerbs().some((verb) => verb === word);
 
 /** Returns the number of words that make up the start time, which may be mistyped as "3 min". */
 function countTimeWords(words: readonly string[]): number {

@@ -1,10 +1,10 @@
 // What an administrator should know before carrying out the suggested step on a real system.
-import { copyRoleOf, describeCount } from '#model';
+import type { FaultKind, Verb } from '#model';
+import { copyRoleOf, describeCount, verbOf } from '#model';
 import { unsavedCommitsIn } from '../outcome/data-at-risk.ts';
 import { dataBalanceIn } from '../outcome/data-balance.ts';
-import type { Fault, FaultKind } from '../recovery/faults.ts';
+import type { Fault } from '../recovery/faults.ts';
 import type { Recovery } from '../recovery/recovery-actions.ts';
-import { verbOf } from '../recovery/repair-actions.ts';
 import type { Situation } from '../recovery/trial.ts';
 import { describeServers } from './fault-summary.ts';
 import { lastOf } from './survival.ts';
@@ -42,7 +42,7 @@ export function adviceOn(
   recoveries: readonly Recovery[] = [],
 ): string {
   const { plan } = situation;
-  const losesDataBy = (verb: string): boolean =>
+  const losesDataBy = (verb: Verb): boolean =>
     recoveries.some(
       ({ actions, loss }) => loss.messages + loss.edits > 0 && actions.map(verbOf).includes(verb),
     );

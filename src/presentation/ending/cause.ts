@@ -1,43 +1,19 @@
 // Names the failures behind an outage, which may have been repaired since.
-import { describeList, standsForSite } from '#model';
+import { describeList, standsForSite, traitsOf } from '#model';
 import type { Action, Execution, Plan, SimulationEvent } from '#model';
 import { failedSiteName } from '../narration/describe-actions.ts';
 import { partName } from '../recovery/faults.ts';
 import { isResponseToFault } from './run-state.ts';
 import type { RunState } from './run-state.ts';
 
-/** What each action did to its part. Each phrase suits one part or several. */
-const PAST_TENSE: Readonly<Record<string, string>> = {
-  'power-off': 'lost power',
-  'shut-down': 'shut down',
-  restart: 'restarted',
-  hang: 'froze',
-  'hang-service': 'froze',
-  wake: 'froze for a while',
-  crash: 'crashed',
-  fail: 'failed',
-  cut: 'failed',
-  isolate: 'blocked all traffic',
-  firewall: 'blocked heartbeats',
-  fill: 'filled up',
-  'stop-service': 'stopped',
-  'stop-cluster-service': 'left the cluster',
-};
-
-/** The actions that are aimed at a database but damage one of its files. */
-const FILE_DAMAGE: Readonly<Record<string, string>> = {
-  'damage-page': 'a database page was corrupted',
-  'remove-log': 'a log went missing',
-};
-
 const MAX_NAMED_PARTS = 3;
 const MAX_CLAUSES = 2;
 
-const isFailure = (verb: string): boolean => verb in PAST_TENSE || verb in FILE_DAMAGE;
+const isFailure = (action: Action): boolean => Boolean(traitsOf(action).cause);
 
 function describeActions(plan: Plan, actions: readonly Action[]): string | undefined {
   const verbs = [...new Set(actions.map(({ verb }) => verb))];
-  if (!verbs.every(isFailure)) return undefined;
+  if (!actions.every(isFailure)) return undefined;
   if (actions.length > (verbs.length > 1 ? MAX_CLAUSES : MAX_NAMED_PARTS))
     return 'several parts failed';
   const clauses = verbs.flatMap((verb) => {
@@ -45,7 +21,7 @@ function describeActions(plan: Plan, actions: readonly Action[]): string | undef
       one.verb === verb && one.part ? partName(plan, one.part) : [],
     );
     if (names.length === 0) return [];
-    return FILE_DAMAGE[verb] ?? `${describeList([...new Set(names)])} ${PAST_TENSE[verb]}`;
+    return traitsOf({ verb }).cause?.(describeList([...new Set(names)])) ?? [];
   });
   return describeList(clauses) || undefined;
 }
@@ -84,7 +60,7 @@ export function describeCause(
   const failures = actions.filter(
     (one) =>
       one.at === trigger.at ||
-      (one.at >= loss.at && isFailure(one.action.verb) && !isResponseToFault(execution, one)),
+      (one.at >= loss.at && isFailure(one.action) && !isResponseToFault(execution, one)),
   );
   return describeActions(
     run.plan,

@@ -1,9 +1,8 @@
 // States several faults in as few clauses as possible.
-import { describeList } from '#model';
+import { describeList, verbOf } from '#model';
 import type { Plan } from '#model';
 import { siteName } from '../narration/describe-actions.ts';
 import type { Fault } from '../recovery/faults.ts';
-import { verbOf } from '../recovery/repair-actions.ts';
 
 const MAX_NAMED_SERVERS = 3;
 

@@ -8,6 +8,7 @@ import {
   describeDurationIn,
   HOUR,
   MINUTE,
+  verbOf,
 } from '#model';
 import type { ActionButton, Plan, ResourceType, Milliseconds } from '#model';
 import { deletedMailboxesOf, unsavedCommitsIn } from '../outcome/data-at-risk.ts';
@@ -32,7 +33,8 @@ const SERVICE_TYPES: ReadonlySet<ResourceType | undefined> = new Set([
 
 /** Shortens a menu's label where the ending has already named the part or states the loss. */
 export function labelOf(plan: Plan, { action, label }: ActionButton): string {
-  const { verb, part } = parseAction(plan, action);
+  const verb = verbOf({ action });
+  const { part } = parseAction(plan, action);
   const id = part ?? '';
   const kind = plan.parts[id]?.kind;
   const isService = SERVICE_TYPES.has(plan.resources[id]?.type);
@@ -71,7 +73,8 @@ function needsUnknownRestore(plan: Plan, { actions }: Recovery): boolean {
   return (
     !simulatesData(plan) &&
     actions.some(({ action }) => {
-      const { verb, part } = parseAction(plan, action);
+      const verb = verbOf({ action });
+      const { part } = parseAction(plan, action);
       return (
         verb === 'repair' && part !== plan.quorum?.disk && plan.diskOf[part ?? ''] !== undefined
       );

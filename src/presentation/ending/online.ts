@@ -1,5 +1,5 @@
 // The ending of a run whose service is online.
-import { availableActions, describeList, stillHasPurgedMailbox } from '#model';
+import { availableActions, describeList, stillHasPurgedMailbox, verbOf } from '#model';
 import type { SimulationEvent } from '#model';
 import { namesOfComponent } from '../attention/event-names.ts';
 import { layersOfEvent, layersOfPart } from '../attention/layers.ts';
@@ -7,7 +7,6 @@ import { deletedMailboxesOf } from '../outcome/data-at-risk.ts';
 import { isSplitBrain } from '../outcome/service-state.ts';
 import type { Fault } from '../recovery/faults.ts';
 import { anotherFailureOf } from '../recovery/offered-actions.ts';
-import { verbOf } from '../recovery/repair-actions.ts';
 import type { Situation } from '../recovery/trial.ts';
 import { adviceOn, precautionFor } from './advice.ts';
 import {
@@ -95,7 +94,8 @@ function repairVerdict(present: RunState, pending: Fault | undefined): Verdict {
 /** `pending` is the fault to repair next. */
 function verdictOf(present: RunState, pending: Fault | undefined): Verdict {
   const { situation, faults, actions, recent, isRepair } = present;
-  const { verb = '', part } = actions.at(-1)?.action ?? {};
+  const action = actions.at(-1)?.action;
+  const verb = action && verbOf(action);
   if (isSplitBrain(situation.world))
     return {
       state: 'damaged',
@@ -104,7 +104,7 @@ function verdictOf(present: RunState, pending: Fault | undefined): Verdict {
   if (hasRestoration(recent)) return restorationVerdict(present, pending);
   const deletion = describeDeletedMailbox(situation);
   const isReplayed = lastOf(recent, 'purge-replayed') ?? lastOf(recent, 'purge-replayed-late');
-  if (deletion && (isReplayed || ['purge-mailbox', 'suspend-copy'].includes(verb)))
+  if (deletion && (isReplayed || verb === 'purge-mailbox' || verb === 'suspend-copy'))
     return { state: 'damaged', headline: deletion, topic: 'deletion' };
   if (lastOf(recent, 'log-refused'))
     return {
@@ -112,8 +112,8 @@ function verdictOf(present: RunState, pending: Fault | undefined): Verdict {
       headline: 'the corrupt log failed inspection, so replication stopped',
     };
   if (isRepair) return repairVerdict(present, pending);
-  const fault = faults.find((one) => one.part === part);
-  return fault && !['write', 'back-up'].includes(verb)
+  const fault = faults.find((one) => one.part === action?.part);
+  return fault && verb !== 'write' && verb !== 'back-up'
     ? absorptionVerdict(present, fault)
     : { state: 'changed', headline: describeChange(situation, recent) };
 }

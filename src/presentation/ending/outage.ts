@@ -6,18 +6,18 @@ import {
   describeDuration,
   describeList,
   isMounted,
+  verbOf,
 } from '#model';
-import type { Plan } from '#model';
+import type { Plan, FaultKind } from '#model';
 import { namesOfComponent } from '../attention/event-names.ts';
 import { layersOfPart } from '../attention/layers.ts';
 import { hasSecondCopy } from '../outcome/data-at-risk.ts';
 import { simulatesData } from '../outcome/data-balance.ts';
 import { hostNodeOf } from '../outcome/service-state.ts';
 import { partName } from '../recovery/faults.ts';
-import type { Fault, FaultKind } from '../recovery/faults.ts';
+import type { Fault } from '../recovery/faults.ts';
 import { describeRecovery, findRecoveries } from '../recovery/recovery-actions.ts';
 import type { Recovery } from '../recovery/recovery-actions.ts';
-import { verbOf } from '../recovery/repair-actions.ts';
 import type { Situation } from '../recovery/trial.ts';
 import { ADMIN_RESPONSE_MS, REPAIR_TIME_MS } from '../recovery/waits.ts';
 import { adviceOn, precautionFor } from './advice.ts';

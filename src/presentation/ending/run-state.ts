@@ -1,7 +1,8 @@
+import { verbOf, traitsOf } from '#model';
 import type { Execution, Instant, SimulationEvent, TimedAction } from '#model';
 import { faultsIn } from '../recovery/faults.ts';
 import type { Fault } from '../recovery/faults.ts';
-import { isRepairAction, verbOf } from '../recovery/repair-actions.ts';
+import { isRepairAction } from '../recovery/repair-actions.ts';
 import { isOnline, situationAt } from '../recovery/trial.ts';
 import type { Situation } from '../recovery/trial.ts';
 
@@ -18,19 +19,9 @@ export interface RunState {
   readonly isRepair: boolean;
 }
 
-/** The repair verbs that are also routine operations. */
-const ROUTINE_VERBS = new Set([
-  'move',
-  'fail-over',
-  'restart',
-  'back-up',
-  'activate-copy',
-  'remove-copy',
-]);
-
 /** True for a repair, and false for a new fault or a routine operation such as a planned move. */
 export function isResponseToFault(execution: Execution, { at, action }: TimedAction): boolean {
-  if (!ROUTINE_VERBS.has(action.verb)) return isRepairAction(action);
+  if (!traitsOf(action).isPlannedOrResponse) return isRepairAction(action);
   const before = situationAt(execution, at - 1);
   return (
     !isOnline(before) ||

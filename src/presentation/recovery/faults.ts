@@ -14,35 +14,13 @@ import {
   resourceName,
   witnessName,
   standsForSite,
+  verbOf,
+  FAULT_KINDS,
+  traitsOf,
 } from '#model';
-import type { ActionButton, Plan } from '#model';
+import type { ActionButton, Plan, Diagnosis, Verb, FaultKind } from '#model';
 import { hostNodeOf, partitionHostingGroup } from '../outcome/service-state.ts';
-import { verbOf } from './repair-actions.ts';
 import type { Situation } from './trial.ts';
-
-/** The kinds of fault, in repair order. A server starts only after the parts that it needs work. */
-const FAULT_KINDS = [
-  'site',
-  'connection',
-  'device',
-  'startup',
-  'full',
-  'missing-log',
-  'server',
-  'membership',
-  'process',
-  'files',
-  'offline',
-  'deletion',
-  'replication',
-  'reseed',
-  'dirty',
-  'filling',
-  'backup',
-  'outside',
-] as const;
-
-export type FaultKind = (typeof FAULT_KINDS)[number];
 
 export interface Fault {
   readonly kind: FaultKind;
@@ -76,54 +54,45 @@ export function partName(plan: Plan, id: string): string {
   return plan.nodes.length > 1 ? 'the disk array' : 'the server’s storage';
 }
 
-type Diagnosis = readonly [kind: FaultKind, state: string, isPartial?: true];
+type RefinedDiagnosis = Diagnosis & Pick<Fault, 'isPartial'>;
 
-/** The fault that a repair button implies, by its verb. */
-const DIAGNOSES: Readonly<Record<string, Diagnosis>> = {
-  mend: ['connection', 'is disconnected'],
-  repair: ['device', 'has failed'],
-  free: ['full', 'is running out of space'],
-  'schedule-backups': ['filling', 'is filling up with logs'],
-  'power-on': ['server', 'is powered off'],
-  wake: ['server', 'is frozen'],
-  'resume-node': ['membership', 'is paused'],
-  'clear-quarantine': ['membership', 'is quarantined'],
-  'take-back': ['membership', 'is excluded from the DAG'],
-  'start-cluster-service': ['membership', 'is not running the cluster service'],
-  'start-service': ['process', 'is stopped'],
-  'bring-online': ['offline', 'is offline'],
-  'resume-copy': ['replication', 'is suspended'],
-  'seed-copy': ['reseed', 'must be reseeded'],
-};
+const diagnosisOf = (kind: FaultKind, state: string, isPartial?: true): RefinedDiagnosis => ({
+  kind,
+  clause: (name) => `${name} ${state}`,
+  isPartial,
+});
 
 /** Refines the diagnosis for the verbs that repair more than one kind of fault. */
 function diagnose(
   { plan, world, events }: Situation,
   part: string,
-  verb: string,
-): Diagnosis | undefined {
+  verb: Verb,
+): RefinedDiagnosis | null | undefined {
   const traffic = world.traffic[part]?.value;
   const { value } = world.networks[part] ?? world.cables[part] ?? world.link;
   if (verb === 'mend' && traffic && value !== 'cut') {
-    if (traffic.passes === 'nothing') return ['connection', 'blocks all traffic'];
-    if (traffic.passes !== 'all') return ['connection', 'blocks heartbeats', true];
-    if (traffic.lost > 0) return ['connection', 'is losing packets', true];
-    if (traffic.delay > 0) return ['connection', 'is slow', true];
+    if (traffic.passes === 'nothing') return diagnosisOf('connection', 'blocks all traffic');
+    if (traffic.passes !== 'all') return diagnosisOf('connection', 'blocks heartbeats', true);
+    if (traffic.lost > 0) return diagnosisOf('connection', 'is losing packets', true);
+    if (traffic.delay > 0) return diagnosisOf('connection', 'is slow', true);
   }
   if (verb === 'repair' && world.startFaults.some((fault) => fault.part === part)) {
     if (world.sqlServers.some(({ id }) => id === part))
-      return ['startup', 'cannot make new replica connections'];
+      return diagnosisOf('startup', 'cannot make new replica connections');
     const isNode = world.nodes.some(({ id }) => id === part);
-    return ['startup', isNode ? 'cannot start its cluster service' : 'cannot start'];
+    return diagnosisOf('startup', isNode ? 'cannot start its cluster service' : 'cannot start');
   }
   const copy = world.databaseCopies.find(({ id }) => id === part);
-  if (verb === 'seed-copy' && copy?.movement.value === 'removed') return ['reseed', 'was removed'];
+  if (verb === 'seed-copy' && copy?.movement.value === 'removed')
+    return diagnosisOf('reseed', 'was removed');
   if (verb === 'resume-copy' && copy?.movement.value === 'on')
     // A block that the scenario starts with is part of the design.
-    return events[copy.activation.since] && ['replication', 'is blocked from activation'];
+    return (
+      events[copy.activation.since] && diagnosisOf('replication', 'is blocked from activation')
+    );
   if (verb === 'resume-copy' && plan.parts[part]?.kind === 'sql-server')
-    return ['replication', 'receives no data'];
-  return DIAGNOSES[verb];
+    return diagnosisOf('replication', 'receives no data');
+  return traitsOf({ verb }).diagnosis;
 }
 
 /** Returns the faults for which the model offers a repair button. */
@@ -132,12 +101,8 @@ function faultsWithButtons(situation: Situation): Fault[] {
   return Object.values(plan.parts).flatMap(({ id: part, kind }) =>
     availableActions(situation, part).flatMap((repair): Fault | [] => {
       const verb = verbOf(repair);
-      if (verb === 'return-log')
-        return { kind: 'missing-log', part, text: 'a transaction log is missing', repair };
       if (verb === 'bring-online' && kind === 'storage-group')
         return { kind: 'offline', part, text: 'the database is dismounted', repair };
-      if (verb === 'recover-mailbox')
-        return { kind: 'deletion', part, text: 'a mailbox has been deleted', repair };
       if (
         verb === 'power-on' &&
         standsForSite(plan, part) &&
@@ -151,8 +116,8 @@ function faultsWithButtons(situation: Situation): Fault[] {
         return { kind: 'reseed', part, text: 'activation turned replication off', repair };
       const diagnosis = diagnose(situation, part, verb);
       if (!diagnosis) return [];
-      const [faultKind, state, isPartial] = diagnosis;
-      return { kind: faultKind, part, text: `${partName(plan, part)} ${state}`, isPartial, repair };
+      const { clause, isPartial } = diagnosis;
+      return { kind: diagnosis.kind, part, text: clause(partName(plan, part)), isPartial, repair };
     }),
   );
 }

@@ -7,6 +7,7 @@ import {
   parseAction,
   parseTimedAction,
   withServerNames,
+  traitsOf,
 } from '#model';
 import type { Execution, Instant, Plan, TimedAction, Try, World } from '#model';
 import { ownerOf } from '../outcome/service-state.ts';
@@ -21,11 +22,6 @@ type ActionChoice = Extract<StartChoice, { action: string }>;
 
 /** The number of characters that one, two and three start buttons can have in total. */
 const MAX_TOTAL_LABEL_LENGTHS = [84, 84, 72];
-
-/** Routine operations. A scripted run that starts with one is not offered as a failure. */
-const ROUTINE_VERBS = new Set(['move', 'write', 'stop-writing', 'suspend-copy', 'back-up', 'set']);
-/** Recovery actions, which the player offers when the run waits for an administrator. */
-const RECOVERY_VERBS = new Set(['repair', 'restore-backup', 'activate-copy']);
 
 const DISK_ROLES = { quorum: 'quorum', logs: 'log', database: 'database', data: 'data' } as const;
 
@@ -49,7 +45,7 @@ function scriptedChoice(plan: Plan, world: World, scriptedRun: Try): StartChoice
   if (first?.after !== 0) return whole;
   const action = formatAction(first.action);
   if (rest.length === 0) return { label: scriptedRun.label, action };
-  const isRecovery = rest.every((one) => RECOVERY_VERBS.has(one.action.verb));
+  const isRecovery = rest.every((one) => traitsOf(one.action).isLeftToReader);
   return (isRecovery && actionChoice(plan, world, action)) || whole;
 }
 
@@ -133,7 +129,7 @@ export function startChoicesOf(
   const scripted = tries.flatMap((one, index) => {
     const action = actionsOf(plan, one)[0]?.action;
     if (!action) return [];
-    const isRoutine = ROUTINE_VERBS.has(action.verb);
+    const { isRoutine } = traitsOf(action);
     if (isRoutine && index > 0) return [];
     return {
       isRoutine,

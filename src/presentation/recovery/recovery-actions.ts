@@ -1,10 +1,8 @@
-import { availableActions, describeList, HOUR, parseAction } from '#model';
-import type { ActionButton, Execution, Milliseconds } from '#model';
+import { availableActions, describeList, HOUR, parseAction, verbOf, traitsOf } from '#model';
+import type { ActionButton, Execution, Milliseconds, FaultKind } from '#model';
 import { faultsIn } from './faults.ts';
-import type { FaultKind } from './faults.ts';
 import { describeRecoveryCost } from './recovery-cost.ts';
 import type { RecoveryTimeAndLoss } from './recovery-cost.ts';
-import { verbOf } from './repair-actions.ts';
 import { isActiveStorage } from './storage-roles.ts';
 import { isOnline, lossBetween, situationAt, tryAction } from './trial.ts';
 import type { Situation } from './trial.ts';
@@ -21,25 +19,6 @@ import { readyTimeOf } from './waits.ts';
 const MAX_EFFORT = 10_000;
 const MAX_ACTIONS = 16;
 
-const HARDWARE_VERBS = new Set(['repair', 'mend']);
-/** The verbs that continue on another copy or server instead of repairing the fault. */
-const SWITCH_VERBS = new Set([
-  'activate-copy',
-  'move',
-  'accept-loss',
-  'fail-over',
-  'force-failover',
-  'leave-out',
-]);
-/** The verbs that give up a copy, a server or the replication between them. */
-const SACRIFICE_VERBS = new Set([
-  'activate-copy',
-  'accept-loss',
-  'force-failover',
-  'force-quorum',
-  'leave-out',
-  'remove-copy',
-]);
 /** The faults whose repair cannot end an outage. */
 const MAINTENANCE_FAULTS: ReadonlySet<FaultKind> = new Set([
   'deletion',
@@ -64,9 +43,8 @@ interface Trial extends Situation {
   readonly continuations: Map<string, Trial | null>;
 }
 
-const isSacrifice = (button: ActionButton): boolean => SACRIFICE_VERBS.has(verbOf(button));
-const isWorkaround = (button: ActionButton): boolean =>
-  isSacrifice(button) || SWITCH_VERBS.has(verbOf(button));
+const isSacrifice = (button: ActionButton): boolean => traitsOf(button).givesUpRedundancy === true;
+const isWorkaround = (button: ActionButton): boolean => traitsOf(button).role === 'workaround';
 
 const includesAction = (buttons: readonly ActionButton[], { action }: ActionButton): boolean =>
   buttons.some((button) => button.action === action);
@@ -89,7 +67,7 @@ function candidatesIn(situation: Situation): readonly ActionButton[] {
     .filter((id) => !faults.some(({ kind, part }) => kind === 'site' && part === id))
     .flatMap((id) => availableActions(situation, id))
     .filter((button) => button.repairs && !includesAction(repairs, button))
-    .filter((button) => !isDiskFull || !SWITCH_VERBS.has(verbOf(button)));
+    .filter((button) => !isDiskFull || !traitsOf(button).switchesOver);
   return [
     ...faults.flatMap(({ kind, repair }) => (!isFutile(kind) && repair) || []),
     ...workarounds,
@@ -240,7 +218,7 @@ function recoveryFrom(start: Situation, end: Trial | null): Recovery | null {
     takesMs: end.world.serviceSince - start.at - 1 - end.waitsMs,
     waitsMs: end.waitsMs,
     loss: lossBetween(start, end),
-    needsRepair: end.buttons.some((button) => HARDWARE_VERBS.has(verbOf(button))),
+    needsRepair: end.buttons.some((button) => traitsOf(button).repairsHardware),
   };
 }
 
@@ -261,8 +239,7 @@ function alternativeTo({ actions: [first] }: Recovery, start: Trial): Trial | nu
   }
   if (isWorkaround(first) || verbOf(first) === 'bring-online') return null;
   return [...start.continuations.values()].find(
-    (trial) =>
-      trial && isOnline(trial) && trial.buttons.every((one) => SWITCH_VERBS.has(verbOf(one))),
+    (trial) => trial && isOnline(trial) && trial.buttons.every((one) => traitsOf(one).switchesOver),
   );
 }
 

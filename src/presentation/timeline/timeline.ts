@@ -1,12 +1,13 @@
 import {
-  actionDefinitionsOf,
   getGroupState,
   partitionOf,
   isReportedAsJoining,
   forEachStateChange,
   getById,
+  traitsOf,
+  verbOf,
 } from '#model';
-import type { Execution, Instant, Plan, ResolvedResourceGroup, World } from '#model';
+import type { Execution, Instant, Plan, ResolvedResourceGroup, World, Action } from '#model';
 import {
   nodesClaimingOwnership,
   ownerOf,
@@ -109,16 +110,17 @@ class IntervalBuilder<Value extends string> {
   }
 }
 
-/** True for repairs, and for the recovery actions that the player never suggests. */
-const canEndOutage = (verb: string): boolean =>
-  ['force-quorum', 'set'].includes(verb) ||
-  actionDefinitionsOf(verb).some(({ button }) => button?.repairs);
+/** True for repairs and workarounds, and for a change of a property that may block a recovery. */
+function canEndOutage(action: Action): boolean {
+  const { role } = traitsOf(action);
+  return role === 'repair' || role === 'workaround' || verbOf(action) === 'set';
+}
 
 function repairTimesOf({ run, refusals }: Execution): readonly Instant[] {
   return run.actions
     .filter(
       ({ at, action }) =>
-        canEndOutage(action.verb) &&
+        canEndOutage(action) &&
         !refusals.some((refused) => refused.at === at && refused.action.verb === action.verb),
     )
     .map(({ at }) => at);
