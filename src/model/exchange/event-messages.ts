@@ -6,16 +6,11 @@ import {
 import { byAdministrator, fault, reaction, result, turningPoint } from '../wording/headlines.ts';
 import type { Headline } from '../wording/headlines.ts';
 import { describeCount } from '../wording/counts-and-lists.ts';
-import {
-  capitalised,
-  groupName,
-  nameForUseMidSentence,
-  nameOf,
-  plainResourceName,
-} from '../wording/names.ts';
+import { groupName, nameForUseMidSentence, nameOf, plainResourceName } from '../wording/names.ts';
 import { describeAssumedDuration, describeDuration } from '../wording/time.ts';
 import type { Plan } from '../scenario/plan.ts';
 import type { Sentence, EventMessagesByKind } from '../subsystem.ts';
+import { sentenceCase } from '../wording/sentences.ts';
 
 interface ExchangeEvents {
   'recovery-started': {
@@ -122,7 +117,7 @@ function describeServiceLevel(
         why: `New mail ${plan.scenario.parameters.queueIsLostWithServer ? 'is queued' : 'waits in the transport queue'} until the server is reachable and its database is mounted.`,
       }
     : {
-        text: `${capitalised(groupName(plan, values.group))} is unavailable to clients`,
+        text: `${sentenceCase(plan, groupName(plan, values.group))} is unavailable to clients`,
         why: 'The simulation assumes that clients cannot connect until all the resources in the group are online.',
       };
 }
@@ -212,7 +207,7 @@ export const exchangeEventMessages = {
       text:
         server || isStandaloneMailServer
           ? `Users can access their mail again`
-          : `${capitalised(groupName(plan, group))} is available again`,
+          : `${sentenceCase(plan, groupName(plan, group))} is available again`,
       headline: serviceRestoredHeadline(
         isMailboxServer(plan, group) ? 'mail' : groupName(plan, group),
         server,

@@ -1,9 +1,10 @@
 import { byAdministrator, fault, result } from '../wording/headlines.ts';
-import { capitalised, nameOf, withDefiniteArticle, plainResourceName } from '../wording/names.ts';
+import { nameOf, withDefiniteArticle, plainResourceName } from '../wording/names.ts';
 import type { EventMessagesByKind } from '../subsystem.ts';
 import type { StartFaultEvents } from './events.ts';
 import { START_FAULT_DEFINITIONS } from './definitions.ts';
 import type { StartFaultDefinition } from './definitions.ts';
+import { sentenceCase } from '../wording/sentences.ts';
 
 export const startFaultEventMessages = {
   'start-prevented': {
@@ -37,8 +38,8 @@ export const startFaultEventMessages = {
       return {
         text:
           reason === 'hangs'
-            ? `${capitalised(withDefiniteArticle(nameOf(plan, part)))} hangs while starting on ${node}`
-            : `${capitalised(withDefiniteArticle(nameOf(plan, part)))} cannot ${blockedOperation}`,
+            ? `${sentenceCase(plan, withDefiniteArticle(nameOf(plan, part)))} hangs while starting on ${node}`
+            : `${sentenceCase(plan, withDefiniteArticle(nameOf(plan, part)))} cannot ${blockedOperation}`,
         headline: result(
           'failed',
           part === node

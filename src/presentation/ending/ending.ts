@@ -1,4 +1,4 @@
-import { formatAction, actionsOfScriptedRun, withServerNames } from '#model';
+import { formatAction, actionsOfScriptedRun, withServerNames, sentence } from '#model';
 import type { Instant, SimulationEvent, Execution, TimedAction } from '#model';
 import type { NarratedRun } from '../narration/narrated-run.ts';
 import { QUIET_TIME } from '../recovery/aftermath.ts';
@@ -11,7 +11,7 @@ import type { RunState } from './run-state.ts';
 import { aftermathAt, laterIncidentsAt } from './stop-time.ts';
 import { isMessageInCurrentLog, lastOf } from './survival.ts';
 import type { Ending } from './types.ts';
-import { sentence, serviceName } from './wording.ts';
+import { serviceName } from './wording.ts';
 
 /** True if the upcoming effects of the last action will decide the ending. */
 function isUndecided(
@@ -42,9 +42,11 @@ function describeProgress({
     };
   const status = isOnline(situation) ? 'is online for now' : 'is not back yet';
   return {
-    headline: sentence(`${serviceName(situation.plan)} ${status}`),
+    headline: sentence(situation.plan, `${serviceName(situation.plan)} ${status}`),
     cause:
-      fault && ['connection', 'device', 'server'].includes(fault.kind) ? sentence(fault.text) : '',
+      fault && ['connection', 'device', 'server'].includes(fault.kind)
+        ? sentence(situation.plan, fault.text)
+        : '',
   };
 }
 

@@ -1,6 +1,5 @@
 // The buttons of an ending. Every cost comes from simulating the action.
 import {
-  capitalised,
   parseAction,
   describeRoughly,
   sqlServerId,
@@ -9,6 +8,7 @@ import {
   HOUR,
   MINUTE,
   verbOf,
+  sentenceCase,
 } from '#model';
 import type { ActionButton, Plan, ResourceType, Milliseconds } from '#model';
 import { deletedMailboxesOf, unsavedCommitsIn } from '../outcome/data-at-risk.ts';
@@ -108,7 +108,7 @@ export function recoveryStepOf(
 
 /** States the downtime that a repair causes, or else the duration of a long job. */
 function describeRepairCost(before: Situation, after: Situation, { kind }: Fault): string {
-  const service = capitalised(serviceName(before.plan));
+  const service = sentenceCase(before.plan, serviceName(before.plan));
   if (!isOnline(after)) return `${service} stops`;
   const discarded = unsavedCommitsIn(before) - unsavedCommitsIn(after);
   if (discarded > 0) return `Discards ${describeCount(discarded, 'commit')}`;

@@ -1,5 +1,5 @@
 // The ending of a run whose service is online.
-import { availableActions, describeList, stillHasPurgedMailbox, verbOf } from '#model';
+import { availableActions, describeList, stillHasPurgedMailbox, verbOf, sentence } from '#model';
 import type { SimulationEvent } from '#model';
 import { namesOfComponent } from '../attention/event-names.ts';
 import { layersOfEvent, layersOfPart } from '../attention/layers.ts';
@@ -29,7 +29,7 @@ import {
 } from './survival.ts';
 import type { Ending, NextStep } from './types.ts';
 import { warningOf } from './warning.ts';
-import { fitBeside, paragraph, sentence, serviceName, fits } from './wording.ts';
+import { fitBeside, paragraph, serviceName, fits } from './wording.ts';
 import type { Sentences } from './wording.ts';
 
 export const hasRestoration = (events: readonly SimulationEvent[]): boolean =>
@@ -140,7 +140,10 @@ function dataNotesOf(present: RunState, { state, topic }: Verdict): Sentences {
   if (topic === 'deletion') return [paragraph(describeMailboxRecovery(present), precaution)];
   const deletion = describeDeletedMailbox(situation);
   const isRecoverable = deletedMailboxesOf(situation, situation.at).includes(true);
-  const urgent = paragraph(precaution, isRecoverable && deletion && sentence(deletion));
+  const urgent = paragraph(
+    precaution,
+    isRecoverable && deletion && sentence(situation.plan, deletion),
+  );
   if (urgent) return [urgent];
   if (hasRestoration(recent)) return describeDataLoss(present);
   const lost = (state === 'repaired' || deletion) && describeTotalLoss(situation);
@@ -174,7 +177,7 @@ export function onlineEndingOf(present: RunState): Omit<Ending, 'canContinue'> {
   const { state, headline, topic } = verdict;
   const [gap, consequence] = isSplitBrain(world) ? [] : warningOf(present);
   const warning =
-    gap || (pending && topic !== 'fault' && sentence(clauseFor(plan, pending, faults)));
+    gap || (pending && topic !== 'fault' && sentence(plan, clauseFor(plan, pending, faults)));
   const isProtected = state === 'repaired' && !warning && plan.quorum !== null;
   const detail = fitBeside(paragraph(warning), [
     ...dataNotesOf(present, verdict),
@@ -183,18 +186,20 @@ export function onlineEndingOf(present: RunState): Omit<Ending, 'canContinue'> {
   // A warning that only restates the failure makes the cause redundant.
   const isRestated =
     !gap && warning && pending?.part === present.actions.at(-1)?.action.part && !present.isRepair;
-  const fullCause = verdict.cause && !isRestated ? sentence(verdict.cause) : '';
+  const fullCause = verdict.cause && !isRestated ? sentence(plan, verdict.cause) : '';
   const cause = fits(fullCause, detail, warning) ? fullCause : '';
   return {
     state,
     isProtected,
-    headline: sentence(headline),
+    headline: sentence(plan, headline),
     cause,
     detail,
     warning: fitBeside(paragraph(cause, detail), [warning, consequence]),
     why: paragraph(
       !cause && fullCause,
-      ...(faults.length > 1 && state !== 'absorbed' ? clausesFor(plan, faults).map(sentence) : []),
+      ...(faults.length > 1 && state !== 'absorbed'
+        ? clausesFor(plan, faults).map((clause) => sentence(plan, clause))
+        : []),
       repair && adviceOn(situation, pending),
       repair?.fault.kind === 'device' &&
         'While the service is online, the simulation skips the wait for spare parts.',

@@ -7,6 +7,7 @@ import {
   describeList,
   isMounted,
   verbOf,
+  sentence,
 } from '#model';
 import type { Plan, FaultKind } from '#model';
 import { namesOfComponent } from '../attention/event-names.ts';
@@ -28,7 +29,7 @@ import { isProcessFault } from './survival.ts';
 import { takeoverBlockerIn } from './takeover-blocker.ts';
 import type { TakeoverBlocker } from './takeover-blocker.ts';
 import type { Ending } from './types.ts';
-import { paragraph, sentence, serviceName } from './wording.ts';
+import { paragraph, serviceName } from './wording.ts';
 
 const ASSUMED_WAITS = `The simulation assumes that an administrator responds after ${describeDuration(ADMIN_RESPONSE_MS)}, and that failed storage is replaced after ${describeDuration(REPAIR_TIME_MS)}. Restoring power or reconnecting a cable takes no extra time here. The Compare designs page assumes that such hardware must be replaced too.`;
 
@@ -235,6 +236,7 @@ function describeOtherFault(
 function describeWait({ plan, world }: Situation, willRecover: boolean): string {
   const affected = world.service.value === 'degraded' ? 'the database' : serviceName(plan);
   return sentence(
+    plan,
     `${affected} stays down until an administrator acts${willRecover ? ' or the cluster retries' : ''}`,
   );
 }
@@ -253,9 +255,9 @@ export function outageEndingOf(
   return {
     state: 'down',
     isProtected: false,
-    headline: sentence(headline),
+    headline: sentence(plan, headline),
     cause:
-      (cause && sentence(cause)) ||
+      (cause && sentence(plan, cause)) ||
       describeOtherFault(faults, obstacle, best) ||
       describeWayOn(situation, best, alternative) ||
       describeWait(situation, willRecover),

@@ -5,6 +5,7 @@ import {
   describeList,
   passiveCopyReportOf,
   predictDiskFullTime,
+  sentence,
 } from '#model';
 import { hasSecondCopy } from '../outcome/data-at-risk.ts';
 import { partName } from '../recovery/faults.ts';
@@ -12,7 +13,6 @@ import { situationAt } from '../recovery/trial.ts';
 import type { Situation } from '../recovery/trial.ts';
 import { membersOf, warnOfServerFailure } from './protection.ts';
 import type { RunState } from './run-state.ts';
-import { sentence } from './wording.ts';
 
 /** The longest copy queue that needs no warning. */
 const NORMAL_COPY_QUEUE = 3;
@@ -24,12 +24,12 @@ function warnOfCopy({ execution, situation: { plan, world, at } }: RunState): st
     const name = partName(plan, copy.id);
     const behind = `is ${describeCount(copyQueue, 'log')} behind`;
     if (copyStatus !== 'Healthy' && copyStatus !== 'Initializing')
-      return sentence(`${name} receives no logs${copyQueue > 0 ? `, and ${behind}` : ''}`);
+      return sentence(plan, `${name} receives no logs${copyQueue > 0 ? `, and ${behind}` : ''}`);
     if (copyQueue <= NORMAL_COPY_QUEUE) continue;
     // If a scenario starts with a long queue, the queue is news only once it has more than doubled.
     const start = situationAt(execution, plan.scenario.start);
     const usual = passiveCopyReportOf({ ...start, copy }, start.at).copyQueue;
-    if (copyQueue > 2 * usual + NORMAL_COPY_QUEUE) return sentence(`${name} ${behind}`);
+    if (copyQueue > 2 * usual + NORMAL_COPY_QUEUE) return sentence(plan, `${name} ${behind}`);
   }
   return '';
 }

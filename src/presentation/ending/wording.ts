@@ -1,8 +1,5 @@
-import { capitalised, groupName, hasMailboxServer } from '#model';
+import { groupName, hasMailboxServer } from '#model';
 import type { Plan } from '#model';
-
-/** Turns a clause into a sentence. */
-export const sentence = (clause: string): string => `${capitalised(clause)}.`;
 
 export type Sentences = readonly (string | false | null | undefined)[];
 

@@ -1,4 +1,4 @@
-import { withServerNames } from '#model';
+import { withServerNames, sentenceCase } from '#model';
 import type { EventId, Instant } from '#model';
 import { namesOfEvent } from '../attention/event-names.ts';
 import { layersOfEvent } from '../attention/layers.ts';
@@ -7,7 +7,7 @@ import type { DisplayStatus } from '../frame/display-status.ts';
 import type { NarratedRun } from '../narration/narrated-run.ts';
 import { narrateWithSimultaneousActions } from '../narration/narration.ts';
 import type { NarratedEvent } from '../narration/narration.ts';
-import { asSentence, clausesOf, describeInThirdPerson } from '../narration/third-person.ts';
+import { clausesOf, describeInThirdPerson } from '../narration/third-person.ts';
 import { intervalValueAtTime } from '../timeline/timeline.ts';
 import { candidatesOf, isAction, isGoodResult, rankOf } from './candidates.ts';
 import type { Candidate } from './candidates.ts';
@@ -51,7 +51,7 @@ function toMoment({ plan, timeline }: NarratedRun, candidate: Candidate): KeyMom
     id: event.id,
     at: event.at,
     happened: event.at,
-    headline: asSentence(plan, clause),
+    headline: sentenceCase(plan, clause),
     tone: headline.tone,
     names: [...new Set(events.flatMap((one) => namesOfEvent(plan, one)))],
     layers: events.flatMap((one) => layersOfEvent(plan, one)),

@@ -1,6 +1,6 @@
 // Event messages address the reader, who normally performs the actions. Key moments, and runs that
 // an article shows while the reader only scrolls, use each event's third-person headline instead.
-import { capitalised, describeList, withServerNames } from '#model';
+import { describeList, withServerNames, sentenceCase } from '#model';
 import type { Execution, Plan, SimulationEvent } from '#model';
 import { describeActionEvents, failedSiteName, lowercaseFirstWord } from './describe-actions.ts';
 import { headlineOf } from './event-messages.ts';
@@ -40,12 +40,6 @@ export function describeInThirdPerson(plan: Plan, actions: readonly SimulationEv
   return site === undefined ? describeList(clausesOf(plan, actions)) : `${site} fails`;
 }
 
-/** Capitalises a clause, unless it starts with an ID such as `feed-1`. */
-export const asSentence = ({ parts }: Plan, clause: string): string =>
-  Object.keys(parts).some((id) => clause.startsWith(`${id} `) || clause.startsWith(`${id}’`))
-    ? clause
-    : capitalised(clause);
-
 /** Rewrites the caption of an action, such as "You power off NODE1", as "NODE1 loses power". */
 export function inThirdPerson(
   { run: { plan }, occurrences }: Execution,
@@ -55,6 +49,6 @@ export function inThirdPerson(
   if (caption.text !== withServerNames(plan, describeActionEvents(plan, actions))) return caption;
   return {
     ...caption,
-    text: withServerNames(plan, asSentence(plan, describeInThirdPerson(plan, actions))),
+    text: withServerNames(plan, sentenceCase(plan, describeInThirdPerson(plan, actions))),
   };
 }

@@ -1,4 +1,11 @@
-import { capitalised, describeCount, describeDuration, describeList, groupName } from '#model';
+import {
+  capitalised,
+  describeCount,
+  describeDuration,
+  describeList,
+  groupName,
+  sentenceCase,
+} from '#model';
 import type { MailCount, Milliseconds } from '#model';
 import { hasDagDatabases } from '../frame/dag-databases.ts';
 import { hasReplicas } from '../frame/replicas/index.ts';
@@ -84,7 +91,7 @@ export function describeOutcome(run: NarratedRun): string {
       : 'Writes are unavailable until an administrator restores service.';
   if (hasDagDatabases(plan)) return describeDagOutcome(run, downtimeMs) + describeOtherLoss(lost);
   const hasMail = plan.mailboxServers.includes(plan.subject);
-  const service = hasMail ? 'Mail' : capitalised(groupName(plan, plan.subject.id));
+  const service = hasMail ? 'Mail' : sentenceCase(plan, groupName(plan, plan.subject.id));
   const recovery = isRestored ? null : findLeastCostlyRecovery(execution);
   const extent = timeline.service.at(-1)?.value === 'degraded' ? 'partly ' : '';
   const outage = isRestored

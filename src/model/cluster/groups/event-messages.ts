@@ -2,11 +2,12 @@ import { getOrThrow } from '../../kernel/lookup.ts';
 import { byAdministrator, result, turningPoint } from '../../wording/headlines.ts';
 import type { Headline } from '../../wording/headlines.ts';
 import { describeList } from '../../wording/counts-and-lists.ts';
-import { capitalised, groupName, plainResourceName } from '../../wording/names.ts';
+import { groupName, plainResourceName } from '../../wording/names.ts';
 import { eventIdsForWindows2008OrLater } from '../../wording/windows-events.ts';
 import type { Plan } from '../../scenario/plan.ts';
 import type { EventOf, EventMessagesByKind, EventMessage } from '../../subsystem.ts';
 import type { GroupEvents } from './events.ts';
+import { sentenceCase } from '../../wording/sentences.ts';
 
 /**
  * Returns a function that gives these Windows event IDs on Windows Server 2008 and later, unless an
@@ -142,7 +143,7 @@ export const groupEventMessages = {
   'failover-started': {
     logged: eventIdsForWindows2008OrLater(1153),
     describe: ({ values, why }, plan) => ({
-      text: `${capitalised(groupName(plan, values.group))} fails over to ${values.to}`,
+      text: `${sentenceCase(plan, groupName(plan, values.group))} fails over to ${values.to}`,
       headline: turningPoint('pending', ({ count }) =>
         count > 1
           ? `the cluster tries ${count} failovers`
@@ -157,7 +158,7 @@ export const groupEventMessages = {
     explains: true,
     logged: eventIdsUnlessOffline(1203),
     describe: ({ values }, plan) => ({
-      text: `${capitalised(groupName(plan, values.group))} fails back to ${values.to}`,
+      text: `${sentenceCase(plan, groupName(plan, values.group))} fails back to ${values.to}`,
       headline: result(
         'pending',
         `${groupName(plan, values.group)} starts to fail back to ${values.to}`,
@@ -176,7 +177,7 @@ export const groupEventMessages = {
             why: 'The move is cancelled because the target node can no longer host the group.',
           }
         : {
-            text: `${capitalised(groupName(plan, values.group))} moves from ${values.from} to ${values.to}`,
+            text: `${sentenceCase(plan, groupName(plan, values.group))} moves from ${values.from} to ${values.to}`,
             headline: { ...takeoverHeadline(values, plan), importance: 'reaction' },
             why: `${values.to} now owns the resource group and can bring its ${hasDisk(plan, values.group) ? 'disks and other ' : ''}resources online.`,
           },
@@ -184,7 +185,7 @@ export const groupEventMessages = {
   'group-failed': {
     logged: groupFailedEventIds,
     describe: ({ values, why }, plan) => ({
-      text: `${capitalised(groupName(plan, values.group))} is left in the failed state`,
+      text: `${sentenceCase(plan, groupName(plan, values.group))} is left in the failed state`,
       headline: result('failed', `the cluster gives up: ${describeLastObstacle(values, plan)}`),
       why: `A resource in the group has reached its restart limit. ${why}`,
     }),

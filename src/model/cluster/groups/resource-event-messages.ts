@@ -7,7 +7,7 @@ import { getOrThrow } from '../../kernel/lookup.ts';
 import { byAdministrator, fault, reaction, result, turningPoint } from '../../wording/headlines.ts';
 import type { Headline } from '../../wording/headlines.ts';
 import { describeList, describeOrdinal } from '../../wording/counts-and-lists.ts';
-import { capitalised, resourceName, plainResourceName } from '../../wording/names.ts';
+import { resourceName, plainResourceName } from '../../wording/names.ts';
 import { describeAssumedDuration, describeDuration } from '../../wording/time.ts';
 import {
   eventIdsForAllVersions,
@@ -19,6 +19,7 @@ import type { EventOf, EventPayloads, EventMessagesByKind, LogLevel } from '../.
 import type { Parameters } from '../../parameters/types.ts';
 import { RETRY_DISABLED } from '../properties/definitions.ts';
 import type { ResourceEvents } from './events.ts';
+import { sentenceCase } from '../../wording/sentences.ts';
 
 function describeDependencies(
   plan: Plan,
@@ -108,7 +109,7 @@ export const resourceEventMessages = {
       text:
         values.attempt > 1
           ? `${values.node} tries to restart ${resourceName(plan, values.resource)}`
-          : `${capitalised(resourceName(plan, values.resource))} is coming online on ${values.node}`,
+          : `${sentenceCase(plan, resourceName(plan, values.resource))} is coming online on ${values.node}`,
       headline:
         values.attempt > 1
           ? {
@@ -128,25 +129,25 @@ export const resourceEventMessages = {
   'resource-online': defineLogOnlyMessage(({ values }, plan) => ({
     text:
       plan.resources[values.resource]?.type === 'mailbox-database'
-        ? `${capitalised(resourceName(plan, values.resource))} is mounted on ${values.node}`
-        : `${capitalised(resourceName(plan, values.resource))} is online on ${values.node}`,
+        ? `${sentenceCase(plan, resourceName(plan, values.resource))} is mounted on ${values.node}`
+        : `${sentenceCase(plan, resourceName(plan, values.resource))} is online on ${values.node}`,
     why: `${describeDependencies(plan, values)} ${describeStartupTime(values, plan)}`,
   })),
   'resource-going-offline': defineDetailLevelMessage(({ values }, plan) => ({
-    text: `${capitalised(resourceName(plan, values.resource))} is going offline on ${values.node}`,
+    text: `${sentenceCase(plan, resourceName(plan, values.resource))} is going offline on ${values.node}`,
     why: `${plan.quorum ? 'The cluster' : values.node} can now take this resource offline, because all the resources that depend on it are offline.`,
   })),
   'resource-offline': {
     weight: ({ rule }) => (rule === 'terminate' ? 'step' : 'detail'),
     describe: ({ values, why }, plan) => ({
-      text: `${capitalised(resourceName(plan, values.resource))} is offline`,
+      text: `${sentenceCase(plan, resourceName(plan, values.resource))} is offline`,
       why,
     }),
   },
   'resource-failed': {
     logged: eventIdsForAllVersions(1069),
     describe: ({ values, why }, plan) => ({
-      text: `${capitalised(resourceName(plan, values.resource))} fails on ${values.node}`,
+      text: `${sentenceCase(plan, resourceName(plan, values.resource))} fails on ${values.node}`,
       headline: failureHeadline(values, plan),
       why,
     }),

@@ -12,7 +12,7 @@ import {
   turningPoint,
 } from '../../wording/headlines.ts';
 import { describeCount, describeList } from '../../wording/counts-and-lists.ts';
-import { capitalised, networkName, connectionName } from '../../wording/names.ts';
+import { networkName, connectionName } from '../../wording/names.ts';
 import { describeAssumedDuration, describeDuration } from '../../wording/time.ts';
 import { eventIdsForAllVersions, eventIdsForWindows2003 } from '../../wording/windows-events.ts';
 import type { Plan } from '../../scenario/plan.ts';
@@ -29,6 +29,7 @@ import {
   describeStopReason,
 } from './stop-reasons.ts';
 import type { ServiceStartBlocker, ServiceStopTrigger, StopReason } from './stop-reasons.ts';
+import { sentenceCase } from '../../wording/sentences.ts';
 
 interface MembershipEvents {
   /** Too many consecutive heartbeats are lost. `ways` holds space-separated network or link IDs. */
@@ -214,7 +215,7 @@ export const membershipEventMessages = {
     describe: ({ values }, plan) => {
       const { text, why } = NETWORK_STATE_MESSAGES[values.state];
       const name = networkName(plan, values.network);
-      return { text: `${capitalised(name)} ${text}`, why };
+      return { text: `${sentenceCase(plan, name)} ${text}`, why };
     },
   },
   'node-declared-down': {
