@@ -14,6 +14,7 @@ export const SETTING_CHOICES = {
     'array-away',
     'damaged-page',
   ],
+  spares: ['none', 'server', 'copy', 'both'],
   step: ['before', 'failure', 'activation'],
   suspended: ['5m', '10m', '15m', '20m', '30m', '45m', '1h', '90m', '2h', '3h', '4h', '6h', '8h'],
   rule: ['wait', 'take-over', 'quorum-disk'],
@@ -25,6 +26,8 @@ export const SETTING_HELP = {
   mtbf: 'The mean time between failures, from "7d" to "365d".',
   mttr: 'The mean time to repair, from "1m" to "3d".',
   failure: 'The failure that is applied to every design.',
+  spares:
+    'The spares that are switched on: a second server, a second copy, both or none (the default).',
   step: 'The step of the two disk failures to show.',
   suspended: 'How long replication is suspended before the log disk fails.',
   rule: 'The rule that the passive node follows when the heartbeats stop. The default is "wait".',
@@ -44,6 +47,7 @@ export const FIGURE_ID_HELP =
 /** The ID that each adjustable figure has if the author gives it none. */
 export const DEFAULT_FIGURE_IDS = {
   OneFailure: 'one-failure',
+  Protection: 'protection',
   Uptime: 'uptime-strip',
   DiskFailures: 'disk-failures',
   Dumpster: 'dumpster',
@@ -65,6 +69,7 @@ export interface FigureSettings {
   readonly mtbf?: number;
   readonly mttr?: number;
   readonly failure?: (typeof SETTING_CHOICES.failure)[number];
+  readonly spares?: (typeof SETTING_CHOICES.spares)[number];
   readonly step?: (typeof SETTING_CHOICES.step)[number];
   readonly suspended?: (typeof SETTING_CHOICES.suspended)[number];
   readonly rule?: (typeof SETTING_CHOICES.rule)[number];
@@ -123,6 +128,7 @@ const PARSERS: {
   mtbf: (text) => parseHours(text, '7d', '365d'),
   mttr: (text) => parseHours(text, '1m', '3d'),
   failure: (text) => SETTING_CHOICES.failure.find((choice) => choice === text),
+  spares: (text) => SETTING_CHOICES.spares.find((choice) => choice === text),
   step: (text) => SETTING_CHOICES.step.find((choice) => choice === text),
   suspended: (text) => SETTING_CHOICES.suspended.find((choice) => choice === text),
   rule: (text) => SETTING_CHOICES.rule.find((choice) => choice === text),

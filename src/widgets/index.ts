@@ -1,6 +1,6 @@
 import { AvailabilityCalculator } from './availability-calculator/widget.ts';
 import { Adjust, Dependencies, Recovery, Sequence, Uptime } from './concept-figures/widget.ts';
-import { Designs, OneFailure } from './design-comparison/widget.ts';
+import { Designs, OneFailure, Protection } from './design-comparison/widget.ts';
 import { Exercise } from './exercise/widget.ts';
 import { Freeze } from './primary-freeze/widget.ts';
 import {
@@ -36,6 +36,7 @@ export const WIDGETS = {
   Dependencies,
   Designs,
   OneFailure,
+  Protection,
   Exercise,
   Freeze,
   ExchangeDesigns,

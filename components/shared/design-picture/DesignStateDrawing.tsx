@@ -14,7 +14,8 @@ const centreAt = (index: number, count: number): number =>
 function describeState({ servers, disks }: DesignState): string {
   return [
     ...servers.map(
-      ({ label }, index) => `Server ${index + 1}: ${label === 'Server' ? 'running' : label}.`,
+      ({ label, look }, index) =>
+        `Server ${index + 1}: ${servers.length === 1 && look === 'active' ? 'running' : label}.`,
     ),
     ...disks.map(({ label, note }) => `${label}: ${note}.`),
   ].join(' ');

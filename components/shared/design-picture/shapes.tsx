@@ -96,6 +96,7 @@ export function DiskShape({
 
 const ARROWHEADS = {
   right: 'm-6-5 6 5-6 5',
+  left: 'm6-5-6 5 6 5',
   up: 'm-5 6 5-6 5 6',
   down: 'm-5-6 5 6 5-6',
 } as const;

@@ -10,6 +10,7 @@ export interface DiskState {
   readonly label: string;
   readonly note: string;
   readonly look: 'working' | 'offline' | 'failed';
+  readonly isInUse?: true;
 }
 
 export interface DesignState {
@@ -57,7 +58,7 @@ function diskStateOf(disks: CopyDisks, index: number, frame: Frame, outage: Fram
     return { label: logs.word === 'failed' ? 'Both disks' : label, note: 'failed', look: 'failed' };
   if (database.tone !== 'online') return { label, note: 'unreachable', look: 'offline' };
   if (current === copies[0] && frame.service === 'online')
-    return { label, note: isOriginal ? 'in use' : 'now in use', look: 'working' };
+    return { label, note: isOriginal ? 'in use' : 'now in use', look: 'working', isInUse: true };
   // A frame reports a corrupt page only for the active copy.
   const isCorrupt = isOriginal && (outage.copy ?? database).hasDamagedPage;
   return isCorrupt

@@ -31,3 +31,13 @@ export {
 export { compareFailures, failureTableOf, parseDesignList } from './one-failure.ts';
 export type { DesignOutcome, FailureComparison } from './one-failure.ts';
 export type { DesignState } from './design-state.ts';
+export { PROTECTION_NOTE, protectionResultsOf, protectionTableOf } from './protection.ts';
+export {
+  DELETED_MAILBOX,
+  PROTECTION_DESIGNS,
+  PROTECTION_FAILURES,
+  PROTECTION_TITLE,
+  describeProtectionCase,
+  sparesOf,
+} from './protection-designs.ts';
+export type { ProtectionCase, ProtectionResults } from './protection-designs.ts';

@@ -57,7 +57,7 @@ export function parseDesignList(text: string | undefined): readonly PicturedDesi
   );
 }
 
-function outcomeOf(
+export function outcomeOf(
   design: PicturedDesign,
   scenario: Scenario,
   fault: SimulatedFault,

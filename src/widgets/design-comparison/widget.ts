@@ -7,10 +7,14 @@ import {
   computeDesignTable,
   FAULT_IDS,
   FAULTS,
+  PROTECTION_NOTE,
+  PROTECTION_TITLE,
   RESULT_NOTES,
   compareFailures,
   failureTableOf,
   parseDesignList,
+  protectionResultsOf,
+  protectionTableOf,
 } from './index.ts';
 
 /** The design comparison table, which also appears on the page /which-one/. */
@@ -65,5 +69,20 @@ export const OneFailure = {
   toMarkdown({ attributes }, { builtIn }) {
     const table = failureTableOf(compareFailures(parseDesignList(attributes['designs']), builtIn));
     return `**One failure, every design.** ${attributes['caption'] ?? ''}\n\n${table.caption}\n\n${tableToMarkdown(table)}`;
+  },
+} satisfies Widget;
+
+export const Protection = {
+  description:
+    'Shows a server failure, a database disk failure and a permanently deleted mailbox side by side. The reader adds a second server, a second copy or both, and so builds SCC, LCR and CCR. The results are those of <Designs>. If the page is printed or JavaScript is off, a table compares the four designs.',
+  required: { caption: 'A sentence that says what to try. The figure adds its assumptions.' },
+  optional: { id: FIGURE_ID_HELP, spares: SETTING_HELP.spares },
+  choices: { spares: SETTING_CHOICES.spares },
+  allowedChildren: 'nothing',
+  isInteractive: true,
+  example: '<Protection spares="server" caption="Select the spares." />',
+  toMarkdown({ attributes }, { builtIn }) {
+    const table = protectionTableOf(protectionResultsOf(builtIn));
+    return `**${PROTECTION_TITLE}.** ${attributes['caption'] ?? ''} ${PROTECTION_NOTE}\n\n${tableToMarkdown(table)}\n\n${table.caption}`;
   },
 } satisfies Widget;

@@ -1,0 +1,58 @@
+// Places the users, servers and disks of one failure: downwards in a column, or to the right in a row.
+import type { Box } from '../../shared/design-picture/shapes.tsx';
+
+export interface ProtectionLayout {
+  readonly direction: 'column' | 'row';
+  readonly size: Pick<Box, 'width' | 'height'>;
+  /** The box of each part if it has no spare. */
+  readonly users: Box;
+  readonly server: Box;
+  readonly disk: Box;
+  /** The distance between a part and its spare. */
+  readonly pitch: number;
+  /** The arrow from the database to its copy. */
+  readonly replication: { readonly path: string; readonly arrow: 'right' | 'left' };
+}
+
+export const COLUMN_LAYOUT: ProtectionLayout = {
+  direction: 'column',
+  size: { width: 192, height: 264 },
+  users: { x: 64, y: 2, width: 64, height: 27 },
+  server: { x: 58, y: 77, width: 76, height: 60 },
+  disk: { x: 58, y: 185, width: 76, height: 66 },
+  pitch: 96,
+  replication: { path: 'M89 220h13', arrow: 'right' },
+};
+
+export const ROW_LAYOUT: ProtectionLayout = {
+  direction: 'row',
+  size: { width: 264, height: 108 },
+  users: { x: 6, y: 45, width: 40, height: 16 },
+  server: { x: 74, y: 30, width: 70, height: 46 },
+  disk: { x: 174, y: 28.5, width: 72, height: 49 },
+  pitch: 53,
+  replication: { path: 'M249 27h11v53h-11', arrow: 'left' },
+};
+
+/** Returns the box of a part or its spare. `count` includes the spare. */
+export function boxOf(
+  layout: ProtectionLayout,
+  part: 'server' | 'disk',
+  index: number,
+  count: number,
+): Box {
+  const box = layout[part];
+  const offset = (index - (count - 1) / 2) * layout.pitch;
+  return layout.direction === 'column'
+    ? { ...box, x: box.x + offset }
+    : { ...box, y: box.y + offset };
+}
+
+/** Returns the path of a wire. Its end is hidden behind the second box. */
+export function wireBetween({ direction }: ProtectionLayout, from: Box, to: Box): string {
+  const [right, bottom] = [from.x + from.width, from.y + from.height];
+  const [endX, endY] = [to.x + to.width / 2, to.y + to.height / 2];
+  return direction === 'column'
+    ? `M${from.x + from.width / 2} ${bottom}V${(bottom + to.y) / 2}H${endX}V${endY}`
+    : `M${right} ${from.y + from.height / 2}H${(right + to.x) / 2}V${endY}H${endX}`;
+}

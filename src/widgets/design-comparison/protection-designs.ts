@@ -1,0 +1,70 @@
+// The designs and failures of the protection figure. The browser loads this file without the model.
+import type { SETTING_CHOICES } from '../figure-settings.ts';
+import type { DiskState, ServerState } from './design-state.ts';
+
+export type Spares = (typeof SETTING_CHOICES.spares)[number];
+
+export const PROTECTION_TITLE = 'Three failures, and what protects against each';
+export const DELETED_MAILBOX = 'Kim';
+
+export const PROTECTION_FAILURES = {
+  'server-without-power': 'The server fails',
+  'database-disk': 'The database disk fails',
+  // Exchange retains a mailbox after an ordinary deletion.
+  'mailbox-purged': 'A mailbox is permanently deleted',
+} as const;
+
+export const PROTECTION_DESIGNS = {
+  none: {
+    design: 'one-server',
+    hasServer: false,
+    hasCopy: false,
+    name: 'None',
+    lesson: 'With no spares, you must repair or restore.',
+  },
+  server: {
+    design: 'scc',
+    hasServer: true,
+    hasCopy: false,
+    name: 'Second server (SCC)',
+    lesson: 'A second server does not protect the data. This is SCC.',
+  },
+  copy: {
+    design: 'lcr',
+    hasServer: false,
+    hasCopy: true,
+    name: 'Second copy (LCR)',
+    lesson: 'A second copy does not protect the server. This is LCR.',
+  },
+  both: {
+    design: 'ccr',
+    hasServer: true,
+    hasCopy: true,
+    name: 'Both (CCR)',
+    lesson: 'Even with both, you still need a backup. This is CCR.',
+  },
+} as const;
+
+export function sparesOf(hasServer: boolean, hasCopy: boolean): Spares {
+  if (hasServer) return hasCopy ? 'both' : 'server';
+  return hasCopy ? 'copy' : 'none';
+}
+
+/** One failure in one design. */
+export interface ProtectionCase {
+  readonly fault: keyof typeof PROTECTION_FAILURES;
+  /** True if the design recovers without a repair or a backup. */
+  readonly isProtected: boolean;
+  readonly verdict: string;
+  readonly remedy: string;
+  /** Any data loss that the verdict does not mention. */
+  readonly loss: string;
+  /** The original server and disk come before their spares. */
+  readonly servers: readonly (ServerState['look'] | 'without-data')[];
+  readonly disks: readonly (DiskState['look'] | 'in-use')[];
+}
+
+export type ProtectionResults = Readonly<Record<Spares, readonly ProtectionCase[]>>;
+
+export const describeProtectionCase = ({ verdict, remedy, loss }: ProtectionCase): string =>
+  `${verdict}. ${remedy}${loss && `, with ${loss}`}.`;
