@@ -79,7 +79,8 @@ export {
 } from './frame/describe-frame.ts';
 export { runCostsAt } from './outcome/cost-labels.ts';
 export type { DataCost, RunCosts } from './outcome/cost-labels.ts';
-export { runCostAt } from './outcome/run-cost.ts';
+export { endedOutagesIn, totalDowntimeOf } from './outcome/downtime.ts';
+export { downtimeUntil, runCostAt } from './outcome/run-cost.ts';
 export { dataBalanceIn } from './outcome/data-balance.ts';
 export { describeData, describeLoss } from './outcome/describe-loss.ts';
 export { describeOutcome } from './outcome/describe-outcome.ts';

@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { loadScenario } from '#authoring';
-import { INVARIANTS } from '#model';
+import { HOUR, INVARIANTS } from '#model';
 import { buildSimulateShellCommand } from '#presentation';
 import { describeRunFailures } from '../../src/cli/simulate/simulate-command.ts';
 import { runSimulate, runSimulateForJson, projectRoot, simulationOf } from './support/simulate.ts';
@@ -254,6 +254,26 @@ describe('simulate JSON output', () => {
     });
     const last = data.occurrences.at(-1);
     expect(data.end.at).toBe((last?.at ?? 0) + 60_000);
+  });
+
+  test.each([
+    ['scc-two-nodes', [], {}],
+    ['starting-forced --try forced', [], { commits: 6_000 }],
+    ['lcr --try log-disk-dies', [], { edits: 1 }],
+    ['lcr --try mailbox-is-purged', [], { mailboxes: 1 }],
+    ['faults-one-server --try log-disk', [], { messages: 11_520 }],
+    ['one-server', ['60.2s fail E', '60.2s fail L'], { sinceBackupMs: 12 * HOUR }],
+    [
+      'dag-two-sites',
+      [1, 2, 3, 4].map((node) => `1h fail DB1.MBX${node}`),
+      { sinceBackupMs: HOUR },
+    ],
+  ])('the JSON output of %s %j reports the loss %j', (command, actions, loss) => {
+    const none = { mailboxes: 0, messages: 0, edits: 0, logs: 0, commits: 0, sinceBackupMs: null };
+    const { outcome } = runSimulateForJson(
+      [command, ...actions.map((action) => `--do "${action}"`)].join(' '),
+    );
+    expect(outcome.dataLost).toEqual({ ...none, ...loss });
   });
 
   test.each([

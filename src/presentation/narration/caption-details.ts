@@ -2,6 +2,7 @@
 import { describeDuration, describeList, worldAt } from '#model';
 import type { EventOf, Execution, Instant, Plan, SimulationEvent, World } from '#model';
 import { commitsLostIn, describeLostTransactions } from '../recovery/recovery-cost.ts';
+import { endedOutagesIn, totalDowntimeOf } from '../outcome/downtime.ts';
 import { isNodeRunning } from '../outcome/service-state.ts';
 
 /**
@@ -41,10 +42,8 @@ function withTotalDowntime(
   events: readonly SimulationEvent[],
   until: Instant,
 ): string {
-  const outages = events.flatMap(({ kind, at, values }) =>
-    kind === 'service-restored' && at <= until && values.outageMs > 0 ? [values.outageMs] : [],
-  );
-  const total = outages.reduce((sum, outage) => sum + outage, 0);
+  const outages = endedOutagesIn(events).filter(({ to }) => to <= until);
+  const total = totalDowntimeOf(outages);
   return outages.length > 1
     ? `${why.slice(0, -1)}, which brings the total downtime to ${describeDuration(total)} across ${outages.length} outages.`
     : why;

@@ -4,9 +4,9 @@ import { formatDecimalSeconds } from '../frame/replicas/format-seconds.ts';
 import type { Frame } from '../frame/types.ts';
 import type { NarratedRun } from '../narration/narrated-run.ts';
 import { simulatesData } from './data-balance.ts';
-import type { DataBalance } from './data-balance.ts';
 import { listData } from './describe-loss.ts';
 import { runCostAt } from './run-cost.ts';
+import type { RunCost } from './run-cost.ts';
 
 /** The data that a run has lost, or else the data that exists in only one of several copies. */
 export interface DataCost {
@@ -15,6 +15,8 @@ export interface DataCost {
   readonly amount: string;
   /** Further loss, such as `1,921 other changes`, or an empty string. */
   readonly more: string;
+  /** True if the loss is the total of several outages. */
+  readonly isTotal?: true;
 }
 
 /** The downtime and data loss of a run up to an instant. */
@@ -27,7 +29,7 @@ export interface RunCosts {
 }
 
 /** Loss outranks risk. */
-function dataCostOf({ lost, atRisk, isLastCopy }: DataBalance): DataCost {
+function dataCostOf({ lost, atRisk, isLastCopy, outages }: RunCost): DataCost {
   const [risk] = listData(atRisk);
   const isGreatRisk = atRisk.sinceBackup !== null || atRisk.hasDivergedMail;
   const [amount, ...others] = lost.sinceBackup === 'unknown' ? ['Since backup'] : listData(lost);
@@ -37,6 +39,7 @@ function dataCostOf({ lost, atRisk, isLastCopy }: DataBalance): DataCost {
       state: 'lost',
       amount: capitalised(amount),
       more: [...others, ...(isGreatRisk ? [`${risk} at risk`] : [])].join(', '),
+      ...(outages.length > 1 && { isTotal: true }),
     };
   const exposure = isLastCopy && !isGreatRisk && atRisk.mailboxes === 0 ? 'No second copy' : risk;
   return {

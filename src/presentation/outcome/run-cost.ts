@@ -4,20 +4,28 @@ import type { NarratedRun } from '../narration/narrated-run.ts';
 import { findOutages } from '../timeline/timeline.ts';
 import { dataBalanceIn } from './data-balance.ts';
 import type { DataBalance } from './data-balance.ts';
+import { totalDowntimeOf } from './downtime.ts';
+import type { Outage } from './downtime.ts';
 
 export interface RunCost extends DataBalance {
   readonly downtimeMs: Milliseconds;
-  readonly outages: readonly { readonly from: Instant; readonly to: Instant }[];
+  readonly outages: readonly Outage[];
 }
+
+const outagesUntil = (run: NarratedRun, at: Instant): readonly Outage[] =>
+  findOutages(run.timeline.service)
+    .filter(({ from }) => from <= at)
+    .map(({ from, to }) => ({ from, to: Math.min(to, at) }));
+
+export const downtimeUntil = (run: NarratedRun, at: Instant): Milliseconds =>
+  totalDowntimeOf(outagesUntil(run, at));
 
 /** Returns the downtime and data loss of a run up to an instant. */
 export function runCostAt(run: NarratedRun, at: Instant = run.end): RunCost {
-  const outages = findOutages(run.timeline.service)
-    .filter(({ from }) => from <= at)
-    .map(({ from, to }) => ({ from, to: Math.min(to, at) }));
+  const outages = outagesUntil(run, at);
   const events = run.execution.occurrences.filter((event) => event.at <= at);
   return {
-    downtimeMs: outages.reduce((sum, { from, to }) => sum + to - from, 0),
+    downtimeMs: totalDowntimeOf(outages),
     outages,
     ...dataBalanceIn({ plan: run.plan, world: run.worldAt(at), at, events }),
   };

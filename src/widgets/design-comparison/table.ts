@@ -1,6 +1,12 @@
 import { describeCount, endOf, MINUTE, planOf, runTry, describeRoughly, worldAt } from '#model';
 import type { Execution, Milliseconds, Scenario, TimedAction } from '#model';
-import { buildShareLinkFragment, withAutoplay, dataBalanceIn } from '#presentation';
+import {
+  buildShareLinkFragment,
+  withAutoplay,
+  dataBalanceIn,
+  endedOutagesIn,
+  totalDowntimeOf,
+} from '#presentation';
 import { buildComparisonTable } from './designs.ts';
 import { DOCUMENTED_RESULTS, RECENT_CHANGES_LOST } from './documented-results.ts';
 import type { NoteId } from './sources.ts';
@@ -60,12 +66,12 @@ export function faultResultOf(
   execution: Execution,
 ): Omit<SimulatedResultCell, 'kind' | 'otherwise'> {
   const { run } = execution;
-  const recoveries = execution.occurrences.filter((event) => event.kind === 'service-restored');
-  const downtimeMs = recoveries.reduce((sum, { values }) => sum + values.outageMs, 0);
+  const outages = endedOutagesIn(execution.occurrences);
+  const downtimeMs = totalDowntimeOf(outages);
   const isRestored = worldAt(execution, execution.steadyAt).service.value === 'online';
   const [fault] = run.actions;
   const faultAt = fault?.at ?? run.plan.scenario.start;
-  const restoredAt = recoveries.at(-1)?.at ?? faultAt;
+  const restoredAt = outages.at(-1)?.to ?? faultAt;
   const responses = run.actions.filter(({ at }) => at > faultAt && at <= restoredAt);
   return {
     recovery: isRestored ? recoveryTypeOf(responses, fault) : 'never',

@@ -1,6 +1,6 @@
 import { availableActions, countMail, describeDuration, describeList, formatAction } from '#model';
 import type { Instant, Milliseconds, TimedAction } from '#model';
-import { checkExpectation, findOutages } from '#presentation';
+import { checkExpectation, downtimeUntil } from '#presentation';
 import type { NarratedRun } from '#presentation';
 import { clusterStateOf } from './play.ts';
 import { describeWorkInProgress } from './work-in-progress.ts';
@@ -44,17 +44,10 @@ function periodsOf({ run, start, choices }: FinishedAttempt): Period[] {
 export const toWholeSeconds = (time: Milliseconds): Milliseconds =>
   Math.round(time / 1_000) * 1_000;
 
-export function downtimeBetween(run: NarratedRun, from: Instant, to: Instant): Milliseconds {
-  return findOutages(run.timeline.service).reduce(
-    (sum, outage) => sum + Math.max(0, Math.min(to, outage.to) - Math.max(from, outage.from)),
-    0,
-  );
-}
-
 function explainDowntime(attempt: FinishedAttempt): string[] {
   const { run } = attempt;
   const shares = periodsOf(attempt).flatMap(({ when, from, to }) => {
-    const downtime = toWholeSeconds(downtimeBetween(run, from, to));
+    const downtime = toWholeSeconds(downtimeUntil(run, to) - downtimeUntil(run, from));
     return downtime > 0 ? [`${describeDuration(downtime)} ${when}`] : [];
   });
   if (shares.length === 0) return ['The service was never down.'];

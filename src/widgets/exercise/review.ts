@@ -3,6 +3,7 @@ import type { Milliseconds } from '#model';
 import {
   buildShareLinkFragment,
   checkExpectation,
+  downtimeUntil,
   finalOutcomeOfRun,
   MAX_LINK_LENGTH,
 } from '#presentation';
@@ -10,7 +11,7 @@ import type { NarratedRun } from '#presentation';
 import { CHECKS } from '../checks.ts';
 import { diagnosisOf } from './diagnosis.ts';
 import type { Diagnosis } from './diagnosis.ts';
-import { downtimeBetween, explainMiss, toWholeSeconds } from './explain-miss.ts';
+import { explainMiss, toWholeSeconds } from './explain-miss.ts';
 import { clusterStateOf, playSteps, runUntil } from './play.ts';
 import type { ChoiceEntry } from './play.ts';
 import { protectionOf } from './protection.ts';
@@ -52,7 +53,7 @@ export function reviewSteps(exercise: ExerciseDefinition, steps: readonly string
     ),
     diagnosis: diagnosisOf(exercise, log),
     downtime: downtimeMs,
-    downtimeBeforeCall: toWholeSeconds(downtimeBetween(run, 0, start)),
+    downtimeBeforeCall: toWholeSeconds(downtimeUntil(run, start)),
     messagesLost,
     protection: withServerNames(run.plan, protectionOf(clusterStateOf(run))),
   };

@@ -1,6 +1,7 @@
 import { nameOf, withServerNames } from '#model';
 import type { Instant, Milliseconds } from '#model';
 import {
+  downtimeUntil,
   findOutages,
   ownerOf,
   eventMessageWithoutEventIds,
@@ -71,7 +72,7 @@ export function freezeOutcomeOf(run: NarratedRun): FreezeOutcome {
     kind: primary !== plan.subject.owner ? 'moves' : decidingTimeout ? 'restart' : 'pause',
     primary: nameOf(plan, primary),
     finishedAt,
-    outage: findOutages(timeline.service).reduce((sum, { from, to }) => sum + to - from, 0),
+    outage: downtimeUntil(run, finishedAt),
     decidingTimeout: decidingTimeout?.id ?? null,
     text: decidingTimeout
       ? `The ${TIMEOUT_NAMES[decidingTimeout.id]} determines the outcome`

@@ -53,6 +53,7 @@ export interface SimulateJsonOutput {
     outages: readonly { from: number; to: number }[];
     messages: Readonly<Record<string, number>>;
     messagesLost: number;
+    dataLost: Readonly<Record<string, number | null>>;
     phases: readonly { key: string; fromMs: number; toMs: number }[];
   };
   readonly end: {

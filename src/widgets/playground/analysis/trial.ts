@@ -1,5 +1,6 @@
 import { IncrementalRun, MINUTE, parseAction } from '#model';
 import type { Instant, Milliseconds, Plan, TimedAction, World } from '#model';
+import { endedOutagesIn, totalDowntimeOf } from '#presentation';
 
 /** The time between two steps, in which a cluster settles even with the highest thresholds. */
 const STEP_INTERVAL: Milliseconds = 30 * MINUTE;
@@ -60,10 +61,7 @@ export class Trial {
       .filter(({ action }) => run.perform(action, at) === null);
     run.advanceTo(at + STEP_INTERVAL - 1);
     const next = new Trial(plan, run, [...this.actions, ...performed], at + STEP_INTERVAL);
-    next.downtime = run.occurrences.reduce(
-      (sum, { kind, values }) => (kind === 'service-restored' ? sum + values.outageMs : sum),
-      this.downtime,
-    );
+    next.downtime = this.downtime + totalDowntimeOf(endedOutagesIn(run.occurrences));
     return next;
   }
 }
