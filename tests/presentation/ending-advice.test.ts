@@ -28,6 +28,17 @@ test.each([
   expect(Math.abs(runCostAt(afterRepairs(stop).run).downtimeMs / downtime - 1)).toBeLessThan(0.1);
 });
 
+test.each([
+  ['one-server', '0s fail E', 'repair'],
+  ['one-server', '0s fail E; 4h repair E', 'administrator'],
+  ['lcr', '0s power-off SERVER1', 'repair'],
+  ['lcr', '0s fail E', 'administrator'],
+  ['ccr', '0s fail disks-1', 'administrator'],
+  ['scc-two-nodes', '0s power-off NODE1', null],
+])('in %s after %s, the ending waits for: %s', (scenario, script, waitsFor) => {
+  expect(play(scenario, script).ending.waitsFor).toBe(waitsFor);
+});
+
 test('a failover in progress needs no administrator', () => {
   const { run, at } = startOf('scc-two-nodes', '0s power-off NODE1');
   expect(needsAdministrator(run, at + 1)).toBe(false);

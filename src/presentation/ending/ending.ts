@@ -74,6 +74,7 @@ function unfinishedEndingOf(present: RunState): Ending {
   return {
     state: 'unfinished',
     ...describeProgress(present),
+    waitsFor: null,
     isProtected: false,
     detail: '',
     warning: '',

@@ -190,6 +190,7 @@ export function onlineEndingOf(present: RunState): Omit<Ending, 'canContinue'> {
   const cause = fits(fullCause, detail, warning) ? fullCause : '';
   return {
     state,
+    waitsFor: null,
     isProtected,
     headline: sentence(plan, headline),
     cause,

@@ -241,6 +241,9 @@ function describeWait({ plan, world }: Situation, willRecover: boolean): string 
   );
 }
 
+const needsHardware = ({ needsRepair, actions }: Recovery): boolean =>
+  needsRepair || actions.map(verbOf).includes('power-on');
+
 /** `willRecover` is true if a much later retry would end the outage without an administrator. */
 export function outageEndingOf(
   situation: Situation,
@@ -254,6 +257,7 @@ export function outageEndingOf(
   const [headline, cause] = explainOutage(situation, obstacle, faults);
   return {
     state: 'down',
+    waitsFor: recoveries.every(needsHardware) ? 'repair' : 'administrator',
     isProtected: false,
     headline: sentence(plan, headline),
     cause:

@@ -33,6 +33,11 @@ export interface Ending {
     | 'down'
     | 'repaired'
     | 'unfinished';
+  /**
+   * What an outage waits for: an `administrator` if one of its buttons ends it without any work on
+   * the hardware, and otherwise a `repair`. Null unless the state is `down`.
+   */
+  readonly waitsFor: 'repair' | 'administrator' | null;
   /** True if the ending says that protection is back, which simulated failures have confirmed. */
   readonly isProtected: boolean;
   /** The outcome, in about ten words. */
