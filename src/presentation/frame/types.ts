@@ -77,6 +77,21 @@ export interface DisksInWrongGroupView {
   readonly disks: readonly DiskView[];
 }
 
+/** A resource group on the node that owns it. */
+export interface NodeGroupView {
+  readonly id: string;
+  readonly name: string;
+  readonly rows: readonly ResourceRowView[];
+  /** The IDs of the disk rows on which the database, in the first row, depends. */
+  readonly requiredDisks: readonly string[];
+}
+
+/** The settings and resource groups of a node that is being installed. */
+export interface NodeInventoryView {
+  readonly notes: readonly { readonly id: string; readonly text: string }[];
+  readonly groups: readonly NodeGroupView[];
+}
+
 /** The reason why a running server cannot serve clients. */
 export interface BlockedView {
   readonly reason: string;
@@ -109,6 +124,8 @@ export interface NodeView {
   readonly mail: GroupSummaryView | null;
   /** The mailbox server's disks that this node holds in the wrong group, if any. */
   readonly strayDisks: DisksInWrongGroupView | null;
+  /** If present, a shared-storage diagram draws this in place of the node's other contents. */
+  readonly inventory?: NodeInventoryView;
   /** The failover checklist. Empty unless the node suspects a failure. */
   readonly conditions: readonly FailoverConditionView[];
   /** The text shown in an empty node card. */

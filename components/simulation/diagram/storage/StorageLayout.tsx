@@ -14,6 +14,7 @@ import { StoragePaths } from '../parts/StoragePaths.tsx';
 import { busyRoutesOf } from '../traffic/busy-routes.ts';
 import { LocalDisks } from './LocalDisks.tsx';
 import { nodeHeaderOf } from './node-header.ts';
+import { NodeInventory } from './NodeInventory.tsx';
 import { StorageFooter } from './StorageFooter.tsx';
 
 function Disks({
@@ -66,11 +67,15 @@ function SharedStorageCluster({ frame, detail, isLive, isSmall }: DiagramLayoutP
         const offset = isOwner ? moveOffsetOf(frame, isLive) : undefined;
         return (
           <Server key={node.id} node={state} isOwner={isOwner} place={place}>
-            <NodeContents
-              {...{ node, detail, offset }}
-              group={identity.group}
-              canExpand={!isSmall}
-            />
+            {node.inventory ? (
+              <NodeInventory {...node.inventory} />
+            ) : (
+              <NodeContents
+                {...{ node, detail, offset }}
+                group={identity.group}
+                canExpand={!isSmall}
+              />
+            )}
           </Server>
         );
       })}
@@ -105,6 +110,7 @@ export function StorageLayout(props: DiagramLayoutProps): VNode {
   const onlyNode = nodes.length === 1 ? nodes[0] : undefined;
   const isBackupRelevant = onlyNode ?? frame.backup?.job ?? (!isSmall && detail !== 'first');
   const backup = isBackupRelevant ? frame.backup : null;
+  const hasInventory = nodes.some(({ inventory }) => inventory);
   // A player states the outcome in its status band and its ending.
   const outcome = isLive ? null : mail;
   return (
@@ -112,7 +118,10 @@ export function StorageLayout(props: DiagramLayoutProps): VNode {
       class="two-columns storage-layout"
       data-servers={nodes.length}
       data-detail={detail}
-      data-elastic={(!isSmall && detail !== 'first' && mail !== null) || undefined}
+      data-elastic={
+        (!isSmall && detail !== 'first' && (mail !== null || hasInventory)) || undefined
+      }
+      data-inventory={hasInventory || undefined}
       data-mail={mail !== null}
       data-backup={backup && (onlyNode || needsBackup(frame) ? 'used' : 'unused')}
       data-has-switches={frame.publicNetwork.switches.length > 0 || undefined}
