@@ -122,10 +122,24 @@ function Tests({ configurations, simulation, playScriptedRun, startOver }: Tests
   );
 }
 
+/** A test does not apply to a cluster that lacks the network that it disconnects. */
+type TestVerdict = 'passed' | 'failed' | 'inapplicable';
+
+const VERDICT_TONES = { passed: 'online', failed: 'failed', inapplicable: 'offline' } as const;
+
+function verdictOf(cluster: Scenario, reference: Scenario, id: string): TestVerdict {
+  if (!cluster.tries.some((one) => one.id === id)) return 'inapplicable';
+  return isWorseTestResult(runFailoverTest(cluster, id), runFailoverTest(reference, id))
+    ? 'failed'
+    : 'passed';
+}
+
 /** The test results of one cluster, by test ID. */
 interface ResultColumn {
   readonly title: string;
-  readonly cells: Readonly<Record<string, { readonly text: string; readonly isWorse: boolean }>>;
+  readonly cells: Readonly<
+    Record<string, { readonly text: string; readonly verdict: TestVerdict }>
+  >;
 }
 
 interface ResultsProps {
@@ -151,11 +165,11 @@ function Results({ tests, columns }: ResultsProps): VNode {
           <tr key={id}>
             <th scope="row">{label}</th>
             {columns.map(({ title, cells }) => {
-              const { text = '', isWorse = false } = cells[id] ?? {};
-              const tone = isWorse ? 'failed' : text === 'not applicable' ? 'offline' : 'online';
+              const { text = '', verdict = 'inapplicable' } = cells[id] ?? {};
+              const tone = VERDICT_TONES[verdict];
               return (
                 <td key={title} data-tone={tone}>
-                  {tone !== 'offline' && <StateIcon tone={tone} />} {text}
+                  {verdict !== 'inapplicable' && <StateIcon tone={tone} />} {text}
                 </td>
               );
             })}
@@ -174,8 +188,7 @@ function useDiagnosis(
 ) {
   return useMemo(() => {
     const cluster = scenarioForConfiguration(referenceScenario, current);
-    const failsIn = (id: string): boolean =>
-      isWorseTestResult(runFailoverTest(cluster, id), runFailoverTest(referenceScenario, id));
+    const failsIn = (id: string): boolean => verdictOf(cluster, referenceScenario, id) === 'failed';
     const failedId = watchedIds.findLast(failsIn);
     return {
       cluster,
@@ -201,11 +214,8 @@ function useColumns(
     const columnOf = (title: string, configuration: typeof original): ResultColumn => {
       const cluster = scenarioForConfiguration(referenceScenario, configuration);
       const cellOf = ({ id }: Try): readonly [string, ResultColumn['cells'][string]] => {
-        const isApplicable = cluster.tries.some((one) => one.id === id);
-        const isWorse =
-          isApplicable &&
-          isWorseTestResult(runFailoverTest(cluster, id), runFailoverTest(referenceScenario, id));
-        return [id, { text: describeTestResult(cluster, id), isWorse }];
+        const verdict = verdictOf(cluster, referenceScenario, id);
+        return [id, { text: describeTestResult(cluster, id), verdict }];
       };
       return { title, cells: Object.fromEntries(referenceScenario.tries.map(cellOf)) };
     };
@@ -244,7 +254,7 @@ export function FailoverTestPanel(props: TestPanelProps): VNode {
   const columns = useColumns(referenceScenario, configurations, suspect);
   // After a fix, only the tests that failed before need to be repeated.
   const needsRunning = ({ id }: Try): boolean =>
-    !watchedIds.includes(id) && (!isFixed || columns[0]?.cells[id]?.isWorse === true);
+    !watchedIds.includes(id) && (!isFixed || columns[0]?.cells[id]?.verdict === 'failed');
   const isPassed = allTestsPass && !tries.some(needsRunning);
   useRevealSolution(suspect !== null || isPassed);
   const root = useRef<HTMLDivElement>(null);

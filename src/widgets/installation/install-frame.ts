@@ -64,7 +64,7 @@ function withoutHeartbeats(heartbeat: HeartbeatView): HeartbeatView {
   return { ...heartbeat, tone: 'offline', word: 'Heartbeats not started', lanes };
 }
 
-function hasReached(current: InstallStage, stage: InstallStage): boolean {
+export function hasReached(current: InstallStage, stage: InstallStage): boolean {
   return INSTALL_STAGES.indexOf(current) >= INSTALL_STAGES.indexOf(stage);
 }
 
