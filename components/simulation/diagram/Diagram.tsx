@@ -16,6 +16,8 @@ interface DiagramProps
   readonly description?: string | undefined;
   /** The parts that a static diagram emphasises. */
   readonly focus?: DiagramParts | undefined;
+  /** True if a live diagram has traffic, but no buttons or plugs. */
+  readonly isReadOnly?: boolean;
 }
 
 /** Draws the cluster at one instant, in the layout that follows from its structure. */
@@ -24,10 +26,11 @@ export function Diagram(props: DiagramProps): VNode {
   const { description = describeFrame(frame) } = props;
   const { copy } = frame;
   const layoutProps = { frame, detail, isLive, isSmall };
+  const liveMode = props.isReadOnly ? 'animated' : 'live';
   const Layout = diagramLayoutOf(frame) === 'sites' ? SitesLayout : StorageLayout;
   return (
     <Canvas
-      mode={isLive ? 'live' : isSmall ? 'compact' : 'still'}
+      mode={isLive ? liveMode : isSmall ? 'compact' : 'still'}
       description={description}
       focus={props.focus}
     >

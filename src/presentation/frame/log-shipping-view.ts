@@ -59,8 +59,8 @@ export interface DatabaseFileView {
 /** One set of disks. It keeps its place in the diagram when its role changes. */
 export interface CopySideView {
   readonly node: string;
-  /** `former` is the copy that was active before an activation ended replication. */
-  readonly role: 'active' | 'passive' | 'former';
+  /** `former` was active before an activation ended replication. `spare` disks have never held a copy. */
+  readonly role: 'active' | 'passive' | 'former' | 'spare';
   /** The Replication service, if this side holds the passive copy. */
   readonly replicationService: { readonly id: string; readonly isRunning: boolean } | null;
   /** The cable between the server and these disks. */

@@ -8,7 +8,8 @@ import { DiagramModeContext, Label, Part } from './Part.tsx';
 
 /** Draws the heartbeats that two nodes exchange, in a live diagram. */
 export function HeartbeatLanes({ lanes: [forward, back], interval }: HeartbeatView): VNode | null {
-  if (useContext(DiagramModeContext) !== 'live') return null;
+  const mode = useContext(DiagramModeContext);
+  if (mode !== 'live' && mode !== 'animated') return null;
   return <Hearts interval={interval} forward={forward?.beat} back={back?.beat} />;
 }
 

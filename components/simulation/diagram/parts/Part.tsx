@@ -4,8 +4,11 @@ import { useContext } from 'preact/hooks';
 import { ResponsiveLabel } from '../../../shared/controls/ResponsiveLabel.tsx';
 import type { LabelProps } from '../../../shared/controls/ResponsiveLabel.tsx';
 
-/** A `live` diagram has buttons, a `still` one does not, and a `compact` one also omits detail. */
-export type DiagramMode = 'live' | 'still' | 'compact';
+/**
+ * A `live` diagram has buttons and traffic, and an `animated` one has only traffic. A `still` one
+ * has neither, and a `compact` one also omits detail.
+ */
+export type DiagramMode = 'live' | 'animated' | 'still' | 'compact';
 
 export const DiagramModeContext = createContext<DiagramMode>('still');
 

@@ -13,7 +13,10 @@ const ROLES: Readonly<Record<CopySideView['role'], readonly [label: string, term
   active: ['Active copy', 'active copy'],
   passive: ['Passive copy', 'passive copy'],
   former: ['Old copy', 'old copy'],
+  spare: ['No copy yet', 'passive copy'],
 };
+
+const isInUse = (role: CopySideView['role']): boolean => role === 'active' || role === 'passive';
 
 const COPY_STATUS_TONES: Readonly<Record<StorageGroupCopyView['status'], DisplayStatus>> = {
   Healthy: 'online',
@@ -81,7 +84,7 @@ function Services({
 
 /** Draws the arrow into the log disk, which also stands for the cable to the disks. */
 function WriteArrow({ role, path }: CopySideView): VNode | null {
-  if (role === 'former' && !path?.isCut) return null;
+  if (!isInUse(role) && !path?.isCut) return null;
   const action = <span class="routine">{role === 'active' ? 'write first' : 'pull logs'}</span>;
   if (!path) return <span class="flow-arrow to-logs">{action}</span>;
   return (
@@ -163,7 +166,7 @@ export const CopyColumn = memo(
             <span class="routine">write later</span>
           </span>
         )}
-        {!isWriting && role !== 'former' && (
+        {!isWriting && isInUse(role) && (
           <span
             class="flow-arrow to-database"
             data-term="replay step"

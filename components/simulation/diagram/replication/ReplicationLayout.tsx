@@ -90,7 +90,9 @@ export function ReplicationLayout({ copy, ...props }: ReplicationLayoutProps): V
         <LogWrites place={isLocal && sides[0].role !== 'passive' ? 0 : activeIndex} />
       )}
       {!isSmall && <PrivateNetworks frame={frame} />}
-      <ShippingLink group={copy.group} shipping={logShipping} queueLength={copy.toCopy} />
+      {sides.every(({ role }) => role !== 'spare') && (
+        <ShippingLink group={copy.group} shipping={logShipping} queueLength={copy.toCopy} />
+      )}
       {backup?.job && <Backup backup={backup} />}
       {votes && !isSmall && (
         <QuorumRow {...{ votes, witness }} left={sides[0].node} right={sides[1].node} />
