@@ -13,6 +13,7 @@ import { Choices, SetUp, Trials } from './installation/widget.ts';
 import { DiskFailures, Dumpster } from './lcr-figures/widget.ts';
 import { Fault, TwoMasters } from './split-brain/widget.ts';
 import { Vote, Votes } from './quorum-votes/widget.ts';
+import { Step, Walkthrough } from './walkthrough/widget.ts';
 import { Years, YearsQuiz } from './yearly-downtime/widget.ts';
 
 /** All widget definitions. `prose/index.ts` exports their components under the same names. */
@@ -38,6 +39,8 @@ export const WIDGETS = {
   OneFailure,
   Protection,
   Exercise,
+  Walkthrough,
+  Step,
   Freeze,
   ExchangeDesigns,
   SplitBrainIllustration,

@@ -30,6 +30,8 @@ export interface WidgetUsage {
   readonly attributes: Readonly<Partial<Record<string, string>>>;
   /** The component's children, already converted to Markdown. */
   readonly childrenMarkdown: string;
+  /** The components that precede this one in the article. */
+  readonly earlier?: readonly WidgetUsage[];
 }
 
 export interface WidgetScenarioLoader {

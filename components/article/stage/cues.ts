@@ -19,7 +19,10 @@ interface PlacedCue {
 
 /** Returns the text that a marker describes. A marker on its own line describes the next block. */
 const blockOfMarker = (marker: Element): Element =>
-  marker.closest('.predict, li, tr, p') ?? marker.nextElementSibling ?? marker;
+  marker.closest('.predict, li, tr, p') ??
+  marker.closest('.procedure-step') ??
+  marker.nextElementSibling ??
+  marker;
 
 /** True for a `<Reading>` whose paragraph has another marker, which takes precedence. */
 const isOverridden = (marker: Element, block: Element): boolean =>
@@ -63,8 +66,11 @@ function markerCue(
 }
 
 function sectionCue(element: Element, index: number): PlacedCue | null {
-  const figure = element.closest('.scene')?.querySelector(STAGE_FIGURE)?.id;
-  if (!figure) return null;
+  const root = element.closest('.scene')?.querySelector(STAGE_FIGURE);
+  const figure = root?.id;
+  // A procedure continues across headings, so they do not reset a walkthrough.
+  if (!figure || (root.matches('[data-figure="walkthrough"]') && !element.matches('.scene')))
+    return null;
   const cue = { index, block: index, section: index, figure, state: null, run: null };
   return { cue, element, block: element, start: element, answer: null };
 }

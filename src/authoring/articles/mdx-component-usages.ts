@@ -26,6 +26,8 @@ export interface MdxComponentUsage {
   readonly listItemCount: number;
   /** The paragraph that contains the component, if it is part of a sentence. */
   readonly paragraph: MdxNode | undefined;
+  /** True if the component comes directly after a code block. */
+  readonly followsCode: boolean;
   /** The number of headings before the component, down to level 3. */
   readonly section: number;
 }
@@ -98,6 +100,7 @@ class ComponentCollector {
   readonly problems: Problem[] = [];
   readonly #file: ArticleFile;
   readonly #paragraphs = new Map<MdxNode, MdxNode>();
+  readonly #afterCode = new Set<MdxNode>();
   #section = 0;
 
   constructor(file: ArticleFile) {
@@ -107,6 +110,8 @@ class ComponentCollector {
   visit(node: MdxNode): void {
     const errorMessage = explainForbiddenSyntax(node);
     if (errorMessage !== undefined) this.#reportError(node, errorMessage);
+    for (const [index, child] of (node.children ?? []).entries())
+      if (node.children?.[index - 1]?.type === 'code') this.#afterCode.add(child);
     if (node.type === 'paragraph')
       for (const child of walk(node)) this.#paragraphs.set(child, node);
     if (node.depth !== undefined && node.depth <= 3) this.#section += 1;
@@ -184,6 +189,7 @@ class ComponentCollector {
       text,
       listItemCount,
       paragraph: this.#paragraphs.get(node),
+      followsCode: this.#afterCode.has(node),
       section: this.#section,
     });
   }

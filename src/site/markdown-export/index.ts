@@ -212,9 +212,14 @@ export function markdownExportPath({ path }: Pick<ArticleSummary, 'path'>): stri
  */
 export function articleToMarkdown(input: MarkdownExportInput): string {
   const { article, body, format = 'mdx', simulationIndex } = input;
+  const earlier: WidgetUsage[] = [];
   const text = replaceComponents(body, {
     format,
-    component: (usage) => componentToMarkdown(usage, simulationIndex),
+    component(usage) {
+      const markdown = componentToMarkdown({ ...usage, earlier }, simulationIndex);
+      earlier.push(usage);
+      return markdown;
+    },
     link: (url) => (/^\/(?!\/)/.test(url) ? relativeUrl(article.path, url) : url),
   });
   const hasSimulations = simulationIndex.simulations.length > 0;

@@ -1,0 +1,57 @@
+import type { VNode } from 'preact';
+import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { describeCount } from '#model';
+import type { StorageGroupCopyView } from '#presentation';
+import type { WalkthroughSource, WalkthroughStep } from '#widgets/walkthrough/index.ts';
+import { AnimationSwitch } from '../../shared/controls/AnimationSwitch.tsx';
+import { FigureFrame } from '../../shared/controls/FigureFrame.tsx';
+import { StatusBand } from '../../shared/controls/StatusBand.tsx';
+import type { Cost } from '../../shared/controls/StatusBand.tsx';
+import { markParts } from '../../simulation/diagram/mark-parts.ts';
+import { animateTraffic } from '../../simulation/diagram/traffic/animate-traffic.ts';
+import { StepDiagram, statusOf } from './StepDiagram.tsx';
+import { useStep } from './use-step.ts';
+
+/** Downtime is left out, because it depends on how fast the administrator works. */
+function riskOf({ atRisk }: StorageGroupCopyView): Cost {
+  const cell = { name: 'data', label: 'Data at risk' } as const;
+  if (atRisk === 0) return { ...cell, value: 'None' };
+  const value = atRisk === null ? 'No second copy' : describeCount(atRisk, 'change');
+  return { ...cell, value, tone: 'pending' };
+}
+
+interface WalkthroughFigureProps {
+  readonly id: string;
+  readonly title: string;
+  readonly source: WalkthroughSource;
+  readonly initial: WalkthroughStep;
+}
+
+/** Shows the system at the step of a procedure that the reader has reached. */
+export function WalkthroughFigure({ id, title, source, initial }: WalkthroughFigureProps): VNode {
+  const { state, phase, sentence } = useStep(id, source, initial);
+  const { frame, highlight = [] } = state;
+  const area = useRef<HTMLDivElement>(null);
+  const [hasTraffic, setHasTraffic] = useState(false);
+  useEffect(() => {
+    setHasTraffic(true);
+    return animateTraffic(area.current as Element);
+  }, []);
+  useLayoutEffect(() =>
+    markParts(area.current?.firstElementChild as Element, highlight, highlight),
+  );
+  return (
+    <FigureFrame id={id} name={title} class="walkthrough">
+      <StatusBand {...statusOf(state)} costs={frame.copy ? [riskOf(frame.copy)] : []} />
+      <div ref={area} class="diagram-area">
+        <StepDiagram source={source} state={state} isLive />
+      </div>
+      <div class="step-sentence" data-command={phase}>
+        <p class="headline" role="status">
+          {sentence}
+        </p>
+        {hasTraffic && <AnimationSwitch />}
+      </div>
+    </FigureFrame>
+  );
+}

@@ -1,0 +1,131 @@
+import { planOf } from '#model';
+import { checksOf, outputOf, stageOf, stageSetOf } from '#widgets/walkthrough/index.ts';
+import type { WalkthroughSource } from '#widgets/walkthrough/index.ts';
+import { DEFAULT_WALKTHROUGH_ID } from '#widgets/walkthrough/widget.ts';
+import { unknownNameProblems } from '../problems.ts';
+import type { Problem } from '../problems.ts';
+import { loadBuiltInScenario } from '../scenarios/load.ts';
+import type { ScenarioLibrary } from '../scenarios/load.ts';
+import type { MdxComponentUsage } from './mdx-component-usages.ts';
+import { unknownRunProblems } from './simulation-checks.ts';
+import { parseTimeAfterFirstAction, timeAttributeProblems } from './static-figures.ts';
+
+const problemAt = (
+  { location }: Pick<MdxComponentUsage, 'location'>,
+  message: string,
+): Problem[] => [{ ...location, message }];
+
+const idOf = ({ attributes }: MdxComponentUsage): string =>
+  attributes['id']?.value ?? DEFAULT_WALKTHROUGH_ID;
+
+function findSource(
+  { attributes }: MdxComponentUsage,
+  { plans }: ScenarioLibrary,
+): WalkthroughSource | undefined {
+  const stages = attributes['stages']?.value;
+  const set = stageSetOf({ stages });
+  const scenario = set
+    ? loadBuiltInScenario(set.scenario)
+    : plans.get(attributes['scenario']?.value ?? '')?.scenario;
+  return scenario && { scenario, stages };
+}
+
+function figureProblems(
+  use: MdxComponentUsage,
+  earlier: readonly MdxComponentUsage[],
+  { ids }: ScenarioLibrary,
+): Problem[] {
+  const { scenario, stages, id } = use.attributes;
+  if (!scenario === !stages)
+    return problemAt(
+      use,
+      '<Walkthrough> needs either scenario="…" or stages="…"; give exactly one of them',
+    );
+  // Another check reports two figures that state the same ID.
+  if (earlier.some((other) => idOf(other) === idOf(use) && !(id && other.attributes['id'])))
+    return problemAt(
+      use,
+      `another walkthrough has the ID "${idOf(use)}"; give this one its own id="…"`,
+    );
+  return scenario ? unknownNameProblems(scenario.location, scenario.value, 'scenario', ids) : [];
+}
+
+function timeProblems({ attributes: { run, at, from } }: MdxComponentUsage): Problem[] {
+  const time = at ?? from;
+  if (time && !run)
+    return problemAt(time, 'a time needs a scripted run; add run="…" or remove the time');
+  const end = at?.value === 'end' ? undefined : at;
+  const problems = [from, end].flatMap((one) => (one ? timeAttributeProblems(one) : []));
+  if (problems.length > 0 || !from || !end) return problems;
+  return parseTimeAfterFirstAction(from.value) > parseTimeAfterFirstAction(end.value)
+    ? problemAt(from, `"from" is later than "at"; use a time up to ${end.value}`)
+    : [];
+}
+
+function stateProblems(use: MdxComponentUsage, source: WalkthroughSource): Problem[] {
+  const { stage, run } = use.attributes;
+  if (!stage) return unknownRunProblems(planOf(source.scenario), run);
+  if (run)
+    return problemAt(
+      run,
+      'the "stage" and "run" attributes cannot be used together; remove one of them',
+    );
+  const set = stageSetOf(source);
+  return set
+    ? unknownNameProblems(stage.location, stage.value, 'stage', Object.keys(set.stages))
+    : problemAt(
+        stage,
+        'this walkthrough has no named stages; use run="…", or give <Walkthrough> stages="…"',
+      );
+}
+
+/** Checks the attributes that apply to the command of a step whose state is valid. */
+function commandProblems(use: MdxComponentUsage, source: WalkthroughSource): Problem[] {
+  const { check, from, stage, run, at } = use.attributes;
+  const attribute = check ?? from;
+  if (attribute && !use.followsCode)
+    return problemAt(
+      attribute,
+      `"${check ? 'check' : 'from'}" needs a command; put the tag directly after a code block`,
+    );
+  if (!check) return [];
+  const unknown = unknownNameProblems(
+    check.location,
+    check.value,
+    'check',
+    Object.keys(checksOf(source)),
+  );
+  if (unknown.length > 0) return unknown;
+  const state = stageOf(source, { stage: stage?.value, run: run?.value, at: at?.value });
+  return outputOf(source, check.value, state) === ''
+    ? problemAt(
+        check,
+        `no server can answer the check "${check.value}" in this state; choose another check or state`,
+      )
+    : [];
+}
+
+/** Checks an article's `<Walkthrough>` and `<Step>` tags. */
+export function walkthroughProblems(
+  uses: readonly MdxComponentUsage[],
+  library: ScenarioLibrary,
+): Problem[] {
+  return uses.flatMap((use, index) => {
+    if (use.component !== 'Walkthrough' && use.component !== 'Step') return [];
+    if (use.paragraph)
+      return problemAt(
+        use,
+        `<${use.component}> is inside a paragraph; put it on its own line, between blank lines`,
+      );
+    const earlier = uses.slice(0, index).filter(({ component }) => component === 'Walkthrough');
+    const figure = use.component === 'Step' ? earlier.at(-1) : use;
+    if (!figure) return problemAt(use, '<Step> has no figure; add a <Walkthrough> above it');
+    const source = findSource(figure, library);
+    const problems = [
+      ...(figure === use ? figureProblems(use, earlier, library) : []),
+      ...(source ? stateProblems(use, source) : []),
+      ...timeProblems(use),
+    ];
+    return source && problems.length === 0 ? commandProblems(use, source) : problems;
+  });
+}

@@ -1,0 +1,74 @@
+import { defineHastPlugin } from 'satteri';
+import { hastElement } from './html.ts';
+import type { HastContent, HastElement } from './html.ts';
+import { DEFAULT_WALKTHROUGH_ID } from '#widgets/walkthrough/widget.ts';
+
+type Tag = Extract<HastContent, { type: 'mdxJsxFlowElement' }>;
+
+const isTag = (node: HastContent, name: string): boolean =>
+  node.type === 'mdxJsxFlowElement' && node.name === name;
+
+const isCodeBlock = (node: HastContent | undefined): node is HastElement =>
+  node?.type === 'element' &&
+  node.tagName === 'div' &&
+  node.children.some((child) => child.type === 'element' && child.tagName === 'pre');
+
+const attribute = (name: string, value: string): Tag['attributes'][number] => ({
+  type: 'mdxJsxAttribute',
+  name,
+  value,
+});
+
+const slot = (name: string, children: readonly HastContent[]): Tag => ({
+  type: 'mdxJsxFlowElement',
+  name: 'Fragment',
+  attributes: [attribute('slot', name)],
+  children: [...children],
+});
+
+/** Returns the attributes that tell a step which walkthrough it belongs to. */
+function inheritedFrom({ attributes }: Tag): Tag['attributes'] {
+  const named = (...names: string[]): Tag['attributes'] =>
+    attributes.filter((one) => one.type === 'mdxJsxAttribute' && names.includes(one.name));
+  const [id = attribute('id', DEFAULT_WALKTHROUGH_ID)] = named('id');
+  return [id, ...named('scenario', 'stages')];
+}
+
+/** Removes a step's command and paragraph from the end of `blocks`, and returns them as its children. */
+function takeContent(blocks: HastContent[]): HastContent[] {
+  const takeIf = (matches: (node: HastContent) => boolean): HastContent[] => {
+    const index = blocks.findLastIndex(({ type }) => type !== 'text');
+    return blocks[index] && matches(blocks[index]) ? blocks.splice(index, 1) : [];
+  };
+  const [code] = takeIf(isCodeBlock);
+  const text = takeIf((node) => node.type === 'element' && node.tagName === 'p');
+  const [bar, ...command] = isCodeBlock(code) ? code.children : [];
+  return bar?.type === 'element'
+    ? [...text, slot('label', [hastElement('span', {}, bar.children)]), slot('command', command)]
+    : text;
+}
+
+/** Moves each step's paragraph and command into its `<Step>`, which adds a button or output to them. */
+export const stepsPlugin = defineHastPlugin({
+  name: 'steps',
+  after(root, context) {
+    const blocks = root.children as readonly HastContent[];
+    if (!blocks.some((block) => isTag(block, 'Walkthrough'))) return;
+    let inherited: Tag['attributes'] = [];
+    const rewrite = (nodes: readonly HastContent[]): HastContent[] => {
+      const result: HastContent[] = [];
+      for (const node of nodes) {
+        if (node.type === 'element') result.push({ ...node, children: rewrite(node.children) });
+        else if (node.type === 'mdxJsxFlowElement' && node.name === 'Step') {
+          const children = takeContent(result);
+          result.push({ ...node, attributes: [...node.attributes, ...inherited], children });
+        } else {
+          if (isTag(node, 'Walkthrough')) inherited = inheritedFrom(node as Tag);
+          result.push(node);
+        }
+      }
+      return result;
+    };
+    context.replaceNode(root, { ...root, children: rewrite(blocks) });
+  },
+});

@@ -1,0 +1,94 @@
+// The model cannot enable LCR or change drive letters, and it activates a copy in one action. These
+// functions turn the nearest state of a run into the state that an administrator would see.
+import type { CopySideView, DiskView, StorageGroupCopyView } from '#presentation';
+import type { WalkthroughState } from '../stages.ts';
+
+type Change = (state: WalkthroughState) => WalkthroughState;
+/** The original active copy's disks, and the original passive copy's disks. */
+type Sides = readonly [CopySideView, CopySideView];
+
+export function copyOf({ frame }: WalkthroughState): StorageGroupCopyView {
+  if (!frame.copy) throw new Error('the LCR stages need a scenario with a passive copy');
+  return frame.copy;
+}
+
+function withCopy(
+  state: WalkthroughState,
+  changes: Partial<StorageGroupCopyView>,
+  shipping: Partial<StorageGroupCopyView['logShipping']>,
+): WalkthroughState {
+  const copy = copyOf(state);
+  const logShipping = { ...copy.logShipping, ...shipping };
+  return { ...state, frame: { ...state.frame, copy: { ...copy, ...changes, logShipping } } };
+}
+
+const withSides = (state: WalkthroughState, change: (sides: Sides) => Sides): WalkthroughState =>
+  withCopy(state, {}, { sides: change(copyOf(state).logShipping.sides) });
+
+/** Changes both disks of a side. `other` is the matching disk of the other side. */
+function withDisks(
+  side: CopySideView,
+  other: CopySideView,
+  change: (disk: DiskView, other: DiskView) => Partial<DiskView>,
+): CopySideView {
+  const { logDisk, database } = side;
+  return {
+    ...side,
+    logDisk: { ...logDisk, ...change(logDisk, other.logDisk) },
+    database: {
+      ...database,
+      disk: { ...database.disk, ...change(database.disk, other.database.disk) },
+    },
+  };
+}
+
+const emptied = (side: CopySideView): CopySideView => ({
+  ...side,
+  role: 'spare',
+  replicationService: null,
+  logDisk: { ...side.logDisk, tone: 'offline' },
+  database: { ...side.database, word: 'empty', tone: 'offline', seeded: null },
+});
+
+/** Turns the first instant of seeding into a server on which LCR has not been enabled. */
+export const beforeEnabling: Change = (state) => {
+  const [active, passive] = copyOf(state).logShipping.sides;
+  return withCopy(
+    state,
+    { status: 'Disabled' },
+    { link: 'ended', sides: [active, emptied(passive)] },
+  );
+};
+
+/** Restore-StorageGroupCopy has ended replication, and nothing recovers until an administrator continues. */
+export const afterRestore: Change = (state) =>
+  withCopy(
+    { ...state, frame: { ...state.frame, displayedService: 'down' } },
+    { atRisk: 0 },
+    { link: 'ended' },
+  );
+
+/** Turns the instant at which the mount starts into a database that waits for Mount-Database. */
+export const beforeMounting: Change = (state) =>
+  withSides({ ...state, frame: { ...state.frame, displayedService: 'down' } }, ([old, active]) => [
+    old,
+    {
+      ...active,
+      logs: active.logs.filter((log) => log.state !== 'current'),
+      database: { ...active.database, word: 'dismounted', tone: 'offline' },
+    },
+  ]);
+
+/** The activated copy's disks take the old disks' letters. The disks of a new copy take the freed letters. */
+export const withLettersSwapped: Change = (state) =>
+  withSides(state, ([first, second]) => [
+    withDisks(first, second, (_disk, { letter }) =>
+      first.role === 'former'
+        ? { letter: '', label: 'No letter' }
+        : { letter, label: `${letter} new disk` },
+    ),
+    withDisks(second, first, (disk, { letter }) => ({
+      letter,
+      label: `${letter} was ${disk.letter.replace(':', '')}`,
+    })),
+  ]);

@@ -1,0 +1,1 @@
+export { LCR_STAGES } from './stages.ts';

@@ -1,0 +1,127 @@
+import { SECOND } from '#model';
+import type { Instant, Scenario } from '#model';
+import type { NarratedRun } from '#presentation';
+import { formatList } from '../command-output.ts';
+import { runOf, stateAt, statesLeadingUp } from '../run-states.ts';
+import type { Stage, StageSet, WalkthroughState } from '../stages.ts';
+import {
+  afterRestore,
+  beforeEnabling,
+  beforeMounting,
+  copyOf,
+  withLettersSwapped,
+} from './derived-states.ts';
+
+/** The model seeds only a suspended copy. Both actions share an instant, so no frame shows the suspension. */
+const CREATION = ['0s suspend-copy SG1', '0s seed-copy SG1'];
+const RESEED = ['0s suspend-copy SG1', '1m seed-copy SG1'];
+const ACTIVATION = ['0s fail E', '1m activate-copy SG1', '20m repair E', '21m seed-copy SG1'];
+
+/** The IDs of the disks that start as F and M. */
+const [DISK_F, DISK_M] = ['E-copy', 'L-copy'];
+
+/** By this time after an event, the log or the mail that was on its way has arrived. */
+const SETTLING_TIME = 5 * SECOND;
+
+type EventKind = NarratedRun['execution']['occurrences'][number]['kind'];
+
+function timeOf({ execution }: NarratedRun, kind: EventKind): Instant {
+  const event = execution.occurrences.find((one) => one.kind === kind);
+  if (!event) throw new Error(`the run has no ${kind} event`);
+  return event.at;
+}
+
+function stateAfter(
+  scenario: Scenario,
+  actions: readonly string[],
+  kind: EventKind,
+  delay = 0,
+): WalkthroughState {
+  const run = runOf(scenario, actions);
+  return stateAt(run, timeOf(run, kind) + delay);
+}
+
+/** Stops part of the way through, so that the disk is visibly filling. */
+function seeding(
+  scenario: Scenario,
+  actions: readonly string[],
+): Stage & Required<Pick<Stage, 'leadUp'>> {
+  const run = runOf(scenario, actions);
+  const start = timeOf(run, 'seeding-started');
+  const at = start + 0.6 * scenario.parameters.copySeedDuration;
+  return { ...stateAt(run, at), leadUp: () => statesLeadingUp(run, start, at) };
+}
+
+const notEnabled = (scenario: Scenario): Stage =>
+  beforeEnabling(stateAfter(scenario, CREATION, 'seeding-started'));
+
+function firstSeeding(scenario: Scenario): Stage {
+  const { leadUp, ...state } = seeding(scenario, CREATION);
+  return { ...state, leadUp: () => leadUp().with(0, notEnabled(scenario)) };
+}
+
+/** Copying a log takes twice as long as filling one. */
+function fallingBehind(scenario: Scenario): Stage {
+  const copyDurationPerLog = 2 * scenario.parameters.logGenerationPeriod;
+  const run = runOf(
+    { ...scenario, parameters: { ...scenario.parameters, copyDurationPerLog } },
+    [],
+  );
+  return { ...stateAt(run, scenario.start), highlight: ['copy queue'] };
+}
+
+const diskFailed = (scenario: Scenario): Stage =>
+  stateAfter(scenario, ACTIVATION, 'activation-started', -1);
+const restored = (scenario: Scenario): Stage =>
+  afterRestore(stateAfter(scenario, ACTIVATION, 'copy-restored'));
+const relocated = (scenario: Scenario): Stage =>
+  beforeMounting(stateAfter(scenario, ACTIVATION, 'copy-activated'));
+
+function mounted(scenario: Scenario, relabel = (state: WalkthroughState) => state): Stage {
+  const after = (kind: EventKind): WalkthroughState => stateAfter(scenario, ACTIVATION, kind);
+  return {
+    ...relabel(after('queue-delivered')),
+    leadUp: () =>
+      [relocated(scenario), after('recovery-started'), after('clients-reconnected')].map(relabel),
+  };
+}
+
+function newCopy(scenario: Scenario): Stage {
+  const { plan, world, frame } = seeding(scenario, ACTIVATION);
+  return withLettersSwapped({ plan, world, frame });
+}
+
+function checkMounted(state: WalkthroughState): string {
+  const { sides, activeIndex } = copyOf(state).logShipping;
+  return formatList({ Mounted: sides[activeIndex].database.isMounted ? 'True' : 'False' });
+}
+
+/** The stages of creating, monitoring, activating and reseeding an LCR copy. */
+export const LCR_STAGES: StageSet = {
+  scenario: 'lcr',
+  detail: 'parts',
+  stages: {
+    'not-enabled': notEnabled,
+    'log-path-set': (scenario) => ({ ...notEnabled(scenario), highlight: [DISK_M] }),
+    'database-path-set': (scenario) => ({ ...notEnabled(scenario), highlight: [DISK_F] }),
+    seeding: firstSeeding,
+    seeded: (scenario) => stateAfter(scenario, CREATION, 'copy-in-step', SETTLING_TIME),
+    'falling-behind': fallingBehind,
+    'disk-failed': diskFailed,
+    restored: (scenario) => ({ ...restored(scenario), leadUp: () => [diskFailed(scenario)] }),
+    'letters-swapped': (scenario) => ({
+      ...withLettersSwapped(relocated(scenario)),
+      highlight: [DISK_F, DISK_M],
+    }),
+    mounted: (scenario) => mounted(scenario, withLettersSwapped),
+    'new-copy': newCopy,
+    'restored-in-place': (scenario) => ({
+      ...relocated(scenario),
+      leadUp: () => [diskFailed(scenario), restored(scenario)],
+    }),
+    'mounted-in-place': mounted,
+    reseeding: (scenario) => seeding(scenario, RESEED),
+    reseeded: (scenario) => stateAfter(scenario, RESEED, 'copy-in-step', SETTLING_TIME),
+  },
+  checks: { mounted: checkMounted },
+};

@@ -1,0 +1,7 @@
+import { LCR_STAGES } from './lcr-procedures/index.ts';
+import type { StageSet } from './stages.ts';
+
+/** The sets that `<Walkthrough stages="…">` can name. */
+export const STAGE_SETS: Readonly<Record<string, StageSet>> = {
+  lcr: LCR_STAGES,
+};

@@ -1,0 +1,63 @@
+import { STAGE_SETS } from '../stage-sets.ts';
+import type { Widget } from '../widget.ts';
+import { COMMAND_CHECK_IDS, OUTPUT_LABEL, outputOf } from './output.ts';
+import { sourceOf, stageOf } from './steps.ts';
+
+export const DEFAULT_WALKTHROUGH_ID = 'walkthrough';
+
+const listBySet = (key: 'stages' | 'checks'): string =>
+  Object.entries(STAGE_SETS)
+    .map(([name, set]) => `The set "${name}" has ${Object.keys(set[key]).join(', ')}.`)
+    .join(' ');
+
+const SAYS = 'The sentence below the diagram.';
+
+const STATE_ATTRIBUTES = {
+  stage: 'A named stage from the walkthrough’s set.',
+  run: 'The ID of a scripted run, instead of a stage. Without either, the diagram shows normal operation.',
+  at: 'The time after the run’s first action, such as 30s. Defaults to the end of the run.',
+  still: 'Adds a static diagram of this state for phones, print and pages without JavaScript.',
+};
+
+export const Walkthrough = {
+  description:
+    'Shows a diagram beside a procedure. The <Step> tags that follow it decide what the diagram shows.',
+  required: { title: 'The title above the figure.', says: SAYS },
+  optional: {
+    scenario: 'The scenario whose scripted runs the steps name.',
+    stages: `A built-in set of named stages, instead of a scenario. ${listBySet('stages')}`,
+    ...STATE_ATTRIBUTES,
+    caption: 'A note below the figure, shown only while the figure is beside the text.',
+    id: `The figure’s anchor. Defaults to "${DEFAULT_WALKTHROUGH_ID}".`,
+  },
+  choices: { stages: Object.keys(STAGE_SETS), still: ['true'] },
+  allowedChildren: 'nothing',
+  isInteractive: true,
+  example:
+    '<Walkthrough scenario="lcr" title="LCR on one server" says="Both copies are healthy." />',
+  toMarkdown: ({ attributes: { title = '', says = '' } }) => `> **${title}:** ${says}`,
+} satisfies Widget;
+
+export const Step = {
+  description:
+    'Names the state that the <Walkthrough> above it shows for one step. Put it on its own line, after the step’s paragraph or command. A command gets a Simulate button or simulated output.',
+  required: { says: SAYS },
+  optional: {
+    ...STATE_ATTRIBUTES,
+    from: 'The time in the run at which the command is given. Simulate plays from this time until "at". A stage defines its own effect.',
+    check: `The output to show below the command: ${COMMAND_CHECK_IDS.join(', ')}, or a check from the set of stages. ${listBySet('checks')}`,
+  },
+  choices: { still: ['true'] },
+  allowedChildren: 'nothing',
+  namesState: true,
+  example: '<Step run="suspend-and-resume" at="59s" says="Closed logs wait on disk L." />',
+  toMarkdown({ attributes, earlier = [] }, scenarios) {
+    const { says = '', check } = attributes;
+    const sentence = `> **In the example:** ${says}`;
+    const figure = earlier.findLast(({ name }) => name === 'Walkthrough');
+    if (check === undefined || !figure) return sentence;
+    const source = sourceOf(figure.attributes, scenarios);
+    const output = outputOf(source, check, stageOf(source, attributes));
+    return [`${OUTPUT_LABEL}:`, '', '```text', output, '```', '', sentence].join('\n');
+  },
+} satisfies Widget;
