@@ -2,17 +2,21 @@
 import type { Plan } from '../scenario/plan.ts';
 import { capitalised } from './names.ts';
 
-/** True if a clause starts with a server, or with another part that is not named by a plain word. */
-function startsWithName({ scenario, parts, allResources }: Plan, clause: string): boolean {
+/** A name such as `mail` or `the array` reads as ordinary words. */
+const startsWithPlainWord = (name: string): boolean => /^[a-z]*(?: |$)/.test(name);
+
+/** True if a clause starts with the name of a server, a group or a piece of hardware. */
+function startsWithName({ scenario, parts, resources }: Plan, clause: string): boolean {
   const { nodes, groups, feeds, switches, arrays, networks } = scenario;
   const isAtStart = (name: string): boolean =>
     clause.startsWith(name) && !/^[\w-]/.test(clause.slice(name.length));
-  const otherParts = [...groups, ...allResources, ...feeds, ...switches, ...arrays, ...networks];
+  const otherNames = [
+    ...Object.keys(parts).filter((id) => !(id in resources)),
+    ...[...groups, ...feeds, ...switches, ...arrays, ...networks].map(({ name }) => name),
+  ];
   return (
     nodes.some(({ id, name }) => isAtStart(id) || isAtStart(name)) ||
-    [...Object.keys(parts), ...otherParts.map(({ name }) => name)].some(
-      (name) => isAtStart(name) && !/^[a-z]*(?: |$)/.test(name),
-    )
+    otherNames.some((name) => isAtStart(name) && !startsWithPlainWord(name))
   );
 }
 
