@@ -14,7 +14,7 @@ import {
   tallyNoteOf,
   voteOf,
 } from '#widgets/quorum-votes/index.ts';
-import type { QuorumState, SiteLocation } from '#widgets/quorum-votes/index.ts';
+import type { QuorumState, SiteLocation, QuorumProduct } from '#widgets/quorum-votes/index.ts';
 import { Canvas } from '../../simulation/diagram/parts/Canvas.tsx';
 import { Server } from '../../simulation/diagram/parts/Server.tsx';
 import { Users } from '../../simulation/diagram/parts/Users.tsx';
@@ -75,8 +75,9 @@ function VotingWitness({ quorumState }: StateProps): VNode {
     : vote
       ? ({ tone: 'online', word: 'running' } as const)
       : ({ tone: 'offline', word: 'not voting (dynamic quorum)' } as const);
-  const title = QUORUM_PRODUCTS[design.product].witness ?? '';
-  const icon = title === 'Witness' ? remoteWitnessTypeOf().icon : SERVER_ICON;
+  const { witness, isWitnessAServer }: QuorumProduct = QUORUM_PRODUCTS[design.product];
+  const title = witness ?? '';
+  const icon = isWitnessAServer ? SERVER_ICON : remoteWitnessTypeOf().icon;
   return (
     <Witness
       witness={{ id: 'witness', icon, ...state }}

@@ -3,25 +3,22 @@ import type { Instant, Plan, World } from '#model';
 import { diskSpaceView } from './disk-space.ts';
 import { arrayFaultOf } from './storage.ts';
 import type { DatabaseDisksView, DiskView } from './types.ts';
+import { diskStatus } from './disk-view.ts';
+import type { DiskStatus } from './disk-view.ts';
 
 type Server = World['nodes'][number];
 
 /** Tells a failed disk from a healthy one that its server cannot use at the moment. */
-function statusOf(
-  plan: Plan,
-  world: World,
-  server: Server,
-  index: number,
-): Pick<DiskView, 'tone' | 'word'> {
+function statusOf(plan: Plan, world: World, server: Server, index: number): DiskStatus {
   const disk = world.disks[index] as World['disks'][number];
   const array = plan.scenario.arrays[plan.arrayOf[index] ?? 0];
-  if (disk.state.value !== 'working') return { tone: 'failed', word: 'failed' };
+  if (disk.state.value !== 'working') return diskStatus('failed', 'failed');
   const fault = arrayFaultOf(plan, world, array?.id);
-  if (fault) return { tone: 'failed', word: fault === 'failed' ? 'unavailable' : fault };
-  if (server.system.value === 'down') return { tone: 'offline', word: 'offline' };
+  if (fault) return diskStatus(fault === 'failed' ? 'unavailable' : fault, 'failed');
+  if (server.system.value === 'down') return diskStatus('offline', 'offline');
   return canAccessDisk(plan, world, server, disk).holds
-    ? { tone: 'online', word: '' }
-    : { tone: 'offline', word: 'cut off' };
+    ? diskStatus('working', 'online')
+    : diskStatus('cut-off', 'offline');
 }
 
 /** Returns the database disk and the log disk of one database copy. */

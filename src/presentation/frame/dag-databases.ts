@@ -15,7 +15,9 @@ import type { DisplayStatus } from './display-status.ts';
 
 /** The display state of a database copy. `late` is a lagged copy. */
 type CopyDisplayState = 'mounted' | 'follows' | 'late' | Exclude<DisplayStatus, 'online'>;
-type CopyCell = readonly [look: CopyDisplayState, word: string, isBehind?: true];
+/** The states that some views treat differently from others with the same look. */
+type CopyCondition = 'behind' | 'up-to-date' | 'server-down';
+type CopyCell = readonly [look: CopyDisplayState, word: string, condition?: CopyCondition];
 
 /** The table of database copies in a database availability group (DAG). */
 export interface DagDatabasesView {
@@ -28,7 +30,7 @@ export interface DagDatabasesView {
       readonly id: string;
       readonly look: CopyDisplayState;
       readonly word: string;
-      readonly isBehind?: true | undefined;
+      readonly condition?: CopyCondition | undefined;
       /** The copy's place in best copy selection, from 1, while the selected copy is mounting. */
       readonly rank: number | null;
     }[];
@@ -54,10 +56,11 @@ function copyCellOf(
   if (movement.value === 'removed') return ['offline', 'removed'];
   if (disk.value === 'restoring' || disk.value === 'seeding') return ['pending', disk.value];
   if (disk.value !== 'works') return ['failed', `disk ${disk.value}`];
-  if (system.value !== 'up' || service.value !== 'running') return ['offline', 'offline'];
+  if (system.value !== 'up' || service.value !== 'running')
+    return ['offline', 'offline', 'server-down'];
   if (state.value === 'mounted') return ['mounted', 'mounted'];
   if (state.value === 'mounting') return ['pending', 'mounting'];
-  if (movement.value === 'suspended') return ['offline', 'suspended', true];
+  if (movement.value === 'suspended') return ['offline', 'suspended', 'behind'];
   const hasMailbox = lag > 0 ? stillHasPurgedMailbox(context, copy, at) : null;
   if (hasMailbox !== null)
     return hasMailbox ? ['late', 'mailbox intact'] : ['pending', 'mailbox deleted'];
@@ -70,11 +73,11 @@ function copyCellOf(
   const logsBehind =
     Math.max(...reachableCopies.map((one) => newestLogAtTime(context, one, at))) -
     newestLogAtTime(context, copy, at);
-  if (logsBehind > 0) return ['pending', `${describeCount(logsBehind, 'log')} behind`, true];
+  if (logsBehind > 0) return ['pending', `${describeCount(logsBehind, 'log')} behind`, 'behind'];
   const isMountedOnlyElsewhere =
     databaseCopiesOf(world, copy.database).some(isMounted) && !reachableCopies.some(isMounted);
   return logSourceOf(context, copy) && !isMountedOnlyElsewhere
-    ? ['follows', 'up to date']
+    ? ['follows', 'up to date', 'up-to-date']
     : ['offline', 'not replicating'];
 }
 
@@ -82,9 +85,9 @@ function copyCellOf(
 function describePassiveCopies(rows: DagDatabasesView['rows']): string {
   const copies = rows.flatMap((row) => row.copies);
   const down = copies.filter(
-    ({ look, isBehind }) => !isBehind && ['failed', 'offline'].includes(look),
+    ({ look, condition }) => condition !== 'behind' && ['failed', 'offline'].includes(look),
   ).length;
-  const count = down || copies.filter(({ isBehind }) => isBehind).length;
+  const count = down || copies.filter(({ condition }) => condition === 'behind').length;
   if (count === 0) return 'users can access mail';
   return `${describeCount(count, 'passive copy is', 'passive copies are')} ${down > 0 ? 'down' : 'behind'}`;
 }
@@ -150,9 +153,9 @@ export function dagDatabasesView(
     owners: databaseCopiesOf(world, number).filter(({ state }) => state.value === 'mounted').length,
     copies: plan.nodes.map((node) => {
       const part = `${id}.${node}`;
-      const [displayState, word, isBehind] = copyCellOf({ plan, world }, part, at);
+      const [displayState, word, condition] = copyCellOf({ plan, world }, part, at);
       const rank = rankingOf(execution, world, number).indexOf(node) + 1 || null;
-      return { id: part, look: displayState, word, isBehind, rank };
+      return { id: part, look: displayState, word, condition, rank };
     }),
   }));
   return { rows, ...describeMountState(rows, world.service.value) };

@@ -36,6 +36,7 @@ export function diskSpaceView(
   const isFullWithinDay = fullAt !== null && fullAt - at < DAY;
   return {
     used: Math.round(used * 100) / 100,
-    left: isFull ? 'full' : isFullWithinDay ? describeTimeUntilFull(fullAt - at) : '',
+    isFull,
+    left: !isFull && isFullWithinDay ? describeTimeUntilFull(fullAt - at) : '',
   };
 }

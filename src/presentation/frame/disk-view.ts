@@ -3,15 +3,38 @@ import type { DisplayStatus, Fraction } from './display-status.ts';
 
 export interface DiskSpaceView {
   readonly used: Fraction;
-  /** `full`, or the time until the disk is full. Empty if that is more than a day. */
+  readonly isFull: boolean;
+  /** The time until the disk is full. Empty if it is full already, or if that takes more than a day. */
   readonly left: string;
 }
+
+/** The label of each state of a disk. An `unavailable` disk is intact, but its array has failed. */
+const DISK_STATE_LABELS = {
+  working: '',
+  failed: 'failed',
+  unavailable: 'unavailable',
+  'no-power': 'no power',
+  'cut-off': 'cut off',
+  offline: 'offline',
+  empty: 'empty',
+  arbitration: 'arbitration',
+  checking: 'checking',
+} as const;
+
+export type DiskStatus = Pick<DiskView, 'state' | 'tone' | 'word'>;
+
+export const diskStatus = (state: DiskView['state'], tone: DisplayStatus): DiskStatus => ({
+  state,
+  tone,
+  word: DISK_STATE_LABELS[state],
+});
 
 export interface DiskView {
   readonly id: string;
   readonly letter: string;
   /** The contents of the disk, such as a database or logs. Used as its label in the diagram. */
   readonly holds: DiskDefinition['holds'];
+  readonly state: keyof typeof DISK_STATE_LABELS;
   readonly tone: DisplayStatus;
   /** The state in words, such as `failed`. Empty if the disk is working normally. */
   readonly word: string;

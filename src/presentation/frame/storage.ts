@@ -16,6 +16,8 @@ import { MOVE_ANIMATION_DURATION } from './group-move-animation.ts';
 import { animationProgress } from './animation-progress.ts';
 import type { DiskView, DiskReservationCommandView, StorageView } from './types.ts';
 import { arbitratingNodeOf } from './witness.ts';
+import { diskStatus } from './disk-view.ts';
+import type { DiskStatus } from './disk-view.ts';
 
 /** The animation time of a reservation renewal or challenge. */
 const COMMAND_ANIMATION_DURATION: Milliseconds = 1_000;
@@ -44,9 +46,9 @@ export function arrayFaultOf(
   plan: Plan,
   world: World,
   id = firstArray(plan).id,
-): 'failed' | 'no power' | '' {
+): 'failed' | 'no-power' | '' {
   if (getOrThrow(world.arrays, id).value !== 'working') return 'failed';
-  return failedPowerFeedsOf(plan, world, id).length > 0 ? 'no power' : '';
+  return failedPowerFeedsOf(plan, world, id).length > 0 ? 'no-power' : '';
 }
 
 /** True if a disk holds a database file with a corrupt page. */
@@ -60,26 +62,22 @@ function hasDamagedPage(plan: Plan, world: World, disk: string): boolean {
 }
 
 /** Returns the status colour of a disk, and a label unless the disk is working normally. */
-function diskStatusOf(
-  plan: Plan,
-  world: World,
-  { id, root = id }: DiskDefinition,
-): Pick<DiskView, 'tone' | 'word'> {
+function diskStatusOf(plan: Plan, world: World, { id, root = id }: DiskDefinition): DiskStatus {
   const works = [id, root].every((disk) => getById(world.disks, disk).state.value === 'working');
-  if (!works) return { tone: 'failed', word: 'failed' };
+  if (!works) return diskStatus('failed', 'failed');
   const fault = arrayFaultOf(plan, world);
-  if (fault) return { tone: 'offline', word: fault === 'failed' ? 'cut off' : fault };
-  if (isEmpty(plan, world, id)) return { tone: 'offline', word: 'empty' };
+  if (fault) return diskStatus(fault === 'failed' ? 'cut-off' : fault, 'offline');
+  if (isEmpty(plan, world, id)) return diskStatus('empty', 'offline');
   if (id === plan.quorum?.disk && arbitratingNodeOf(world))
-    return { tone: 'pending', word: 'arbitration' };
-  if (getById(world.disks, id).check.value === 'runs') return { tone: 'pending', word: 'checking' };
+    return diskStatus('arbitration', 'pending');
+  if (getById(world.disks, id).check.value === 'runs') return diskStatus('checking', 'pending');
   const servers = world.nodes.filter(({ system }) => system.value !== 'down');
-  if (servers.length === 0) return { tone: 'offline', word: 'offline' };
+  if (servers.length === 0) return diskStatus('offline', 'offline');
   return servers.some(
     (server) => canAccessDisk(plan, world, server, getById(world.disks, id)).holds,
   )
-    ? { tone: 'online', word: '' }
-    : { tone: 'offline', word: 'cut off' };
+    ? diskStatus('working', 'online')
+    : diskStatus('cut-off', 'offline');
 }
 
 /**
@@ -111,9 +109,7 @@ function storageCaptionOf(plan: Plan, world: World): readonly [string, string] {
 
 /** Returns the caption of a disk that is filling up. */
 function fillingDiskCaptionOf({ letter, room }: DiskView): readonly [string, string] {
-  return room?.left === 'full'
-    ? [`Disk ${letter}`, 'full']
-    : [`Disk ${letter} full in`, room?.left ?? ''];
+  return room?.isFull ? [`Disk ${letter}`, 'full'] : [`Disk ${letter} full in`, room?.left ?? ''];
 }
 
 export function diskViews(plan: Plan, world: World, at: Instant): readonly DiskView[] {
@@ -138,7 +134,7 @@ const NO_ARRAY: StorageView = {
 
 const FAULT_CAPTIONS = {
   failed: ['Storage', 'failed'],
-  'no power': ['Storage', 'has no power'],
+  'no-power': ['Storage', 'has no power'],
 } as const;
 
 export function storageView(plan: Plan, world: World, at: Instant): StorageView {
@@ -146,7 +142,7 @@ export function storageView(plan: Plan, world: World, at: Instant): StorageView 
   const array = firstArray(plan);
   const fault = arrayFaultOf(plan, world);
   const disks = diskViews(plan, world, at);
-  const filling = disks.find(({ room, tone }) => room?.left && tone !== 'failed');
+  const filling = disks.find(({ room, tone }) => (room?.isFull || room?.left) && tone !== 'failed');
   return {
     id: array.id,
     tone: fault ? 'failed' : 'online',

@@ -53,3 +53,4 @@ export type { QuorumRun } from './quorum-run.ts';
 export { activeNodesOf } from './active-nodes.ts';
 export { talliesOf, voteOf } from './tallies.ts';
 export { isDownUntilRepaired, nextQuorumRepairOf } from './repair.ts';
+export type { QuorumProduct } from './products.ts';

@@ -19,6 +19,8 @@ export interface QuorumProduct extends QuorumRules {
   readonly name: string;
   /** The product's term for a witness, or null if it has none. */
   readonly witness: string | null;
+  /** True if the witness is a small server that runs the product, not a file share. */
+  readonly isWitnessAServer?: true;
   /** A note that names the component that votes, if it is not the product itself (Patroni). */
   readonly voterNote?: string;
   /** The status while all nodes are connected. */
@@ -106,6 +108,7 @@ export const QUORUM_PRODUCTS = {
     maxVotes: 7,
     name: 'MongoDB',
     witness: 'Arbiter',
+    isWitnessAServer: true,
     healthyStatus: 'Has a primary and accepts writes',
     quorumStatus: 'Has a primary and accepts writes',
     replicaStatus: 'Replicates from the primary',
@@ -130,6 +133,7 @@ export const QUORUM_PRODUCTS = {
     hasFencing: true,
     name: 'Pacemaker',
     witness: 'Quorum device',
+    isWitnessAServer: true,
     healthyStatus: 'Has quorum',
     quorumStatus: 'Keeps quorum',
     noQuorumStatus: 'Loses quorum and stops its resources',

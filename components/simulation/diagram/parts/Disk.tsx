@@ -4,31 +4,36 @@ import type { DiskView, Fraction } from '#presentation';
 import { percent } from '../../../shared/rendering/percent.ts';
 import { Label, Part } from './Part.tsx';
 
+/** An exercise does not reveal a disk's true state. */
+type DrawnDisk = Omit<DiskView, 'state'> & Partial<Pick<DiskView, 'state'>>;
+
 /** Returns a problem with the disk, in full and in short, or null if it has none. */
 function describeProblem({
+  state,
   tone,
   word,
   hasDamagedPage,
   room,
-}: DiskView): readonly [string, string] | null {
-  if (tone === 'failed') return [`✕ ${word}`, word === 'failed' ? '✕ failed' : '✕ offline'];
+}: DrawnDisk): readonly [string, string] | null {
+  const isArrayDown = state === 'unavailable' || state === 'no-power';
+  if (tone === 'failed') return [`✕ ${word}`, isArrayDown ? '✕ offline' : `✕ ${word}`];
   if (hasDamagedPage) return ['✕ damaged page', 'bad page'];
-  if (room?.left === 'full') return ['✕ full', '✕ full'];
+  if (room?.isFull) return ['✕ full', '✕ full'];
   if (room?.left) return [`full in ${room.left}`, 'filling'];
   return word ? [word, word] : null;
 }
 
 /** A working disk is amber while it fills up or holds a damaged page, and red once it is full. */
 function toneOf(
-  { tone, room, hasDamagedPage }: DiskView,
+  { tone, room, hasDamagedPage }: DrawnDisk,
   level: Fraction | null,
 ): DiskView['tone'] {
-  if (room?.left === 'full') return 'failed';
+  if (room?.isFull) return 'failed';
   return tone === 'online' && (hasDamagedPage || level !== null) ? 'pending' : tone;
 }
 
 interface DiskProps {
-  readonly disk: DiskView;
+  readonly disk: DrawnDisk;
   /** The label below the name, unless the disk has a problem to report. */
   readonly note?: ComponentChildren;
   /** The progress of a restore or a seed, which fills the disk. */
@@ -40,7 +45,7 @@ interface DiskProps {
 export function Disk({ disk, note, filled, children }: DiskProps): VNode {
   const { id, letter, holds, hasDamagedPage, room } = disk;
   const problem = describeProblem(disk);
-  const level = filled ?? (room?.left ? room.used : null);
+  const level = filled ?? (room?.isFull || room?.left ? room.used : null);
   return (
     <Part
       id={id}

@@ -13,9 +13,6 @@ const COPY_TERMS: Readonly<Partial<Record<string, string>>> = {
   late: 'lagged copy',
 };
 
-/** The states that a compact diagram shows by their symbol alone. */
-const SYMBOL_ONLY: ReadonlySet<string> = new Set(['up to date', 'offline']);
-
 interface DatabaseCopiesProps extends Pick<DagDatabasesView, 'rows'> {
   /** The index of the server. */
   readonly server: number;
@@ -28,7 +25,8 @@ export const DatabaseCopies = memo(({ rows, server, isSmall }: DatabaseCopiesPro
     {rows.map(({ id: database, owners, copies }) => {
       const copy = copies[server];
       if (!copy?.word) return <span key={database} class="database-copy" />;
-      const { id, look, word, rank } = copy;
+      const { id, look, word, rank, condition } = copy;
+      const isClearFromSymbol = condition === 'up-to-date' || condition === 'server-down';
       const tone = look === 'mounted' || look === 'follows' || look === 'late' ? 'online' : look;
       const icon = look === 'mounted' ? <b aria-hidden="true">★</b> : <StateIcon tone={tone} />;
       return (
@@ -41,7 +39,7 @@ export const DatabaseCopies = memo(({ rows, server, isSmall }: DatabaseCopiesPro
           data-tone={look === 'mounted' && owners > 1 ? 'failed' : tone}
         >
           {rank ? <b class="copy-rank">{rank}</b> : icon} <span>{database}</span>{' '}
-          {!(isSmall && SYMBOL_ONLY.has(word)) && (
+          {!(isSmall && isClearFromSymbol) && (
             <i class={look === 'follows' ? 'routine' : undefined}>{word}</i>
           )}
         </Part>
@@ -71,9 +69,9 @@ const REPLICA_TONES = {
 
 /** Draws a replica's role above its copy of the databases. */
 export const Replica = memo(({ replica, isOffline }: ReplicaProps): VNode => {
-  const { instance, look, word, mode, data } = replica;
+  const { instance, look, word, mode, data, isStarting } = replica;
   const [name, shortName] = COPY_NAMES[look === 'primary' ? look : mode];
-  const tone = word === 'starting' ? 'pending' : isOffline ? 'offline' : REPLICA_TONES[look];
+  const tone = isStarting ? 'pending' : isOffline ? 'offline' : REPLICA_TONES[look];
   return (
     <div class="server-contents replica-contents" data-look={isOffline ? undefined : look}>
       <Resource id={instance} label={capitalised(look === 'still' ? word : look)} tone={tone} />

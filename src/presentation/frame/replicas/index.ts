@@ -53,7 +53,7 @@ export function replicasView(
     replicas: reports.map((report) => {
       const { paused, system } = getById(world.nodes, report.node);
       const view = replicaViewOf(report, owner, paused.value);
-      return system.value === 'booting' ? { ...view, word: 'starting' } : view;
+      return system.value === 'booting' ? { ...view, isStarting: true, word: 'starting' } : view;
     }),
     wires: replicationLinkViews(ownerIndex, reports, takesWrites || canCommit),
     commitProgress: commitProgressAt(at),

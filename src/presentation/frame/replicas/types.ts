@@ -6,6 +6,8 @@ export interface ReplicaView {
   /** The display style of the replica. `still` means that it is not responding. */
   readonly look: 'primary' | 'secondary' | 'resolving' | 'still';
   readonly word: string;
+  /** True while the replica's server boots. */
+  readonly isStarting?: true;
   /** The ID of the SQL Server instance. */
   readonly instance: string;
   readonly mode: 'synchronous' | 'asynchronous';
