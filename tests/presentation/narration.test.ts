@@ -84,7 +84,7 @@ describe('narration', () => {
   test('simultaneous faults are named together', () => {
     const { execution } = standaloneServer().do('0s fail E', '0s fail L').run();
     const { moments } = timelineOfExecution(execution);
-    expect(moments[0]?.text).toBe('You simulate a failure of disks E and L');
+    expect(moments[0]?.text).toBe('You simulate a failure of disk E and disk L');
   });
 
   test('simultaneous actions with the same verb, such as "power off", are narrated with the verb once', () => {

@@ -4,6 +4,7 @@ import { describeCount, describeList } from '../wording/counts-and-lists.ts';
 import { describeAssumedDuration } from '../wording/time.ts';
 import { copyHostKindOf, copyRoleOf } from '../replication/event-messages.ts';
 import type { EventMessagesByKind } from '../subsystem.ts';
+import { you } from '../wording/reader-actions.ts';
 
 interface AutoMountValues {
   readonly group: string;
@@ -143,7 +144,7 @@ export const activationEventMessages = {
       : 'This is a forced activation, so the changes in any logs that have not been copied yet will be lost.';
     const durationNote = describeAssumedDuration('activation', takesMs);
     return {
-      text: `You activate the ${copyRole} copy of ${group}`,
+      ...you('activate', `the ${copyRole} copy of ${group}`),
       headline: byAdministrator(`activates the ${copyRole} copy`),
       why:
         keptBy === 'cluster'

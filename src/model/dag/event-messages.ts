@@ -14,6 +14,7 @@ import { describeAssumedDuration, describeDuration } from '../wording/time.ts';
 import { databaseCopyId } from '../scenario/components.ts';
 import type { Plan } from '../scenario/plan.ts';
 import type { EventMessagesByKind } from '../subsystem.ts';
+import { you } from '../wording/reader-actions.ts';
 
 interface CopyValues {
   readonly database: string;
@@ -125,14 +126,14 @@ function describeSelection({
 
 export const dagEventMessages = {
   'copy-disk-replaced': ({ values }) => ({
-    text: `You replace the ${values.database} disk on ${values.node}`,
+    ...you('replace', `the ${values.database} disk on ${values.node}`),
     headline: repair(`the ${values.database} disk on ${values.node} is replaced`),
     why: values.canReseed
       ? 'The new disk is empty, so the copy must be reseeded.'
       : 'The new disk is empty, and no other copy has the data. The database must be restored from a backup.',
   }),
   'copy-reseed-started': ({ values: { database, node, takesMs, wasRemoved } }) => ({
-    text: `You reseed the copy of ${database} on ${node}`,
+    ...you('reseed', `the copy of ${database} on ${node}`),
     headline: byAdministrator(`reseeds ${node}’s copy of ${database}`),
     why: `${wasRemoved ? 'Add' : 'Update'}-MailboxDatabaseCopy copies the whole database from the active copy. ${describeAssumedDuration('the reseed', takesMs)}`,
   }),
@@ -146,7 +147,7 @@ export const dagEventMessages = {
       : 'The copy can no longer receive data from the active copy. The reseed must be started again.',
   }),
   'database-restore-started': ({ values }) => ({
-    text: `You restore ${values.database} from backup on ${values.node}`,
+    ...you('restore', `${values.database} from backup on ${values.node}`),
     headline: byAdministrator(`restores ${values.database} from backup`),
     why: describeAssumedDuration('the restore', values.takesMs),
   }),
@@ -177,7 +178,7 @@ export const dagEventMessages = {
     }),
   },
   'copy-disk-failed': defineUndetectedFaultMessage(({ values }) => ({
-    text: `You simulate a failure of the ${values.database} disk on ${values.node}`,
+    ...you('simulate a failure of', `the ${values.database} disk on ${values.node}`),
     headline: fault(`the ${values.database} disk on ${values.node} fails`),
     why: 'The database file and the logs on that disk are lost.',
   })),
@@ -220,7 +221,7 @@ export const dagEventMessages = {
     }),
   },
   'loss-accepted': ({ values }) => ({
-    text: `You accept the data loss and mount ${values.database} on ${values.node}`,
+    ...you('accept', `the data loss and mount ${values.database} on ${values.node}`),
     headline: byAdministrator(`mounts ${values.database} despite the loss`),
     why: `Safety Net, Exchange’s store of recently delivered mail, resends the messages that were in the ${values.missing === 1 ? 'missing log' : describeCount(values.missing, 'missing log')}. Other changes, such as drafts and flags, are lost.`,
   }),
@@ -240,24 +241,24 @@ export const dagEventMessages = {
     why,
   })),
   'database-copy-suspended': ({ values }) => ({
-    text: `You suspend the copy of ${values.database} on ${values.node}`,
+    ...you('suspend', `the copy of ${values.database} on ${values.node}`),
     headline: byAdministrator(`suspends ${values.node}’s copy of ${values.database}`),
     why: 'Exchange stops deleting old logs, because the suspended copy will need them when it resumes.',
   }),
   'database-copy-blocked': ({ values }) => ({
-    text: `You block automatic activation of ${values.database} on ${values.node}`,
+    ...you('block', `automatic activation of ${values.database} on ${values.node}`),
     headline: byAdministrator(`blocks activation of ${values.database} on ${values.node}`),
     why: 'The copy continues to receive logs. To block activation in Exchange, run Suspend-MailboxDatabaseCopy -ActivationOnly.',
   }),
   'database-copy-resumed': ({ values }) => ({
-    text: `You resume the copy of ${values.database} on ${values.node}`,
+    ...you('resume', `the copy of ${values.database} on ${values.node}`),
     headline: byAdministrator(`resumes ${values.node}’s copy of ${values.database}`),
     why: values.isSuspended
       ? 'If its server and disk are working, the copy receives the logs that were written while it was suspended.'
       : 'Automatic activation of this copy is no longer blocked.',
   }),
   'database-copy-removed': ({ values }) => ({
-    text: `You remove the copy of ${values.database} on ${values.node}`,
+    ...you('remove', `the copy of ${values.database} on ${values.node}`),
     headline: byAdministrator(`removes ${values.node}’s copy of ${values.database}`),
     why: 'The remaining copies can now delete the logs that they were keeping for this copy. To remove a copy in Exchange, run Remove-MailboxDatabaseCopy.',
   }),
@@ -266,7 +267,7 @@ export const dagEventMessages = {
     why: `${values.node} has confirmed that it can safely mount databases. A server usually confirms this in one of two ways: it contacts one member that can already mount databases, or it contacts every member that is marked as started.`,
   }),
   'member-left-out': ({ values }) => ({
-    text: `You exclude ${values.node} from the DAG`,
+    ...you('exclude', `${values.node} from the DAG`),
     headline: turningPoint(
       'offline',
       happensTo(values.node, 'is excluded from the DAG', 'are excluded'),
@@ -274,7 +275,7 @@ export const dagEventMessages = {
     why: `The other members can continue without ${values.node}. To exclude a server from a real DAG, run Stop-DatabaseAvailabilityGroup -ConfigurationOnly. Next, stop the cluster service on each remaining member. Then run Restore-DatabaseAvailabilityGroup -UsePrimaryWitnessServer.`,
   }),
   'member-taken-back': ({ values }) => ({
-    text: `You add ${values.node} back to the DAG`,
+    ...you('add', `${values.node} back to the DAG`),
     headline: repair(happensTo(values.node, 'is added back to the DAG', 'are added back')),
     why: `${values.node} can now rejoin the DAG. In a real DAG, the command for this step is Start-DatabaseAvailabilityGroup.`,
   }),

@@ -4,6 +4,7 @@ import { diskName } from '../wording/names.ts';
 import { describeDuration } from '../wording/time.ts';
 import { eventIdsForAllVersions } from '../wording/windows-events.ts';
 import type { EventMessagesByKind } from '../subsystem.ts';
+import { you } from '../wording/reader-actions.ts';
 
 interface DiskCheckEvents {
   /** A disk is marked as dirty, which has no effect until it is next brought online. */
@@ -18,7 +19,7 @@ declare module '../subsystem.ts' {
 
 export const diskCheckEventMessages = {
   'disk-marked-dirty': defineUndetectedFaultMessage(({ values }, plan) => ({
-    text: `You mark ${diskName(plan, values.disk)} as dirty`,
+    ...you('mark', `${diskName(plan, values.disk)} as dirty`),
     headline: fault(`${diskName(plan, values.disk)} is marked for a disk check`),
     why: 'There is no immediate effect. Windows detects that the disk is dirty the next time the disk is brought online.',
   })),

@@ -11,6 +11,7 @@ import { describeAssumedDuration, describeDuration } from '../wording/time.ts';
 import type { Plan } from '../scenario/plan.ts';
 import type { Sentence, EventMessagesByKind } from '../subsystem.ts';
 import { sentenceCase } from '../wording/sentences.ts';
+import { you } from '../wording/reader-actions.ts';
 
 interface ExchangeEvents {
   'recovery-started': {
@@ -150,12 +151,12 @@ export const exchangeEventMessages = {
     why: `Exchange replayed ${describeCount(values.logs, 'log')}, and the database is consistent again. ${values.hasNewest ? 'No committed transactions were lost.' : 'Data written after the last replayed log is missing.'}`,
   })),
   'database-damaged': defineUndetectedFaultMessage(({ values }, plan) => ({
-    text: `You corrupt a page of ${databaseName(plan, values.resource)}`,
+    ...you('corrupt', `a page of ${databaseName(plan, values.resource)}`),
     headline: fault(`a page of ${plainResourceName(plan, values.resource)} is corrupted`),
     why: `The corruption is not detected until the page is read.${plan.quorum && plan.copies.length === 0 ? ' A failover would not help, because every node uses the same database file.' : ''}`,
   })),
   'backup-started': ({ values }, plan) => ({
-    text: `You back up ${databaseName(plan, values.resource)}`,
+    ...you('back up', databaseName(plan, values.resource)),
     headline: byAdministrator('starts a backup'),
     why: `${values.isIncremental ? 'An incremental backup contains only logs, so a restore needs the last full backup and every incremental backup since. ' : ''}The database stays mounted during the backup. ${describeAssumedDuration('the backup', values.takesMs)}${plan.quorum ? ' Moving the group to another node would interrupt the backup.' : ''}`,
   }),
@@ -170,7 +171,7 @@ export const exchangeEventMessages = {
     why: 'Either the database was dismounted, or the backup could not read a database page or a log. You must run a new backup from the beginning.',
   }),
   'restore-started': ({ values }, plan) => ({
-    text: `You restore ${databaseName(plan, values.resource)} from the last backup`,
+    ...you('restore', `${databaseName(plan, values.resource)} from the last backup`),
     headline: byAdministrator('restores the last backup'),
     why: describeAssumedDuration('copying the backup to the database disk', values.takesMs),
   }),

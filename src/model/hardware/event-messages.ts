@@ -17,13 +17,15 @@ import type { ResolvedStoragePath, Plan } from '../scenario/plan.ts';
 import type { EventPayloads, EventMessagesByKind, EventMessage } from '../subsystem.ts';
 import type { HardwareEvents } from './events.ts';
 import { remoteWitnessTypeOf } from '../witnesses/index.ts';
+import { you } from '../wording/reader-actions.ts';
+import { sentenceCase } from '../wording/sentences.ts';
 
-/** Starts a sentence with an array's name and the form of a verb that agrees with it. */
+/** Starts a clause with an array's name and the form of a verb that agrees with it. */
 function arrayWithVerb({ scenario }: Plan, id: string, singular: string, plural: string): string {
   const { arrays, nodes } = scenario;
-  const onlyArray = nodes.length === 1 ? 'The local disks' : 'The disk array';
+  const onlyArray = nodes.length === 1 ? 'the local disks' : 'the disk array';
   const name = arrays.length > 1 ? getById(arrays, id).name : onlyArray;
-  const subject = name.replace(/^(First|Second) /, (word) => `The ${word.toLowerCase()}`);
+  const subject = name.replace(/^(First|Second) /, (word) => `the ${word.toLowerCase()}`);
   return `${subject} ${name.endsWith(' disks') ? plural : singular}`;
 }
 
@@ -85,7 +87,7 @@ const reconnectionOf = (name: string, noun?: string): Headline =>
 function describeWitnessAction(plan: Plan, action: 'fail' | 'repair'): EventMessage {
   const { verb, why } = remoteWitnessTypeOf(plan.scenario).actions[action];
   return {
-    text: `You ${verb} ${witnessName(plan)}`,
+    ...you(verb, witnessName(plan)),
     headline: (action === 'fail' ? disconnectionOf : reconnectionOf)(witnessName(plan)),
     why,
   };
@@ -93,7 +95,7 @@ function describeWitnessAction(plan: Plan, action: 'fail' | 'repair'): EventMess
 
 export const hardwareEventMessages = {
   'node-powered-off': defineUndetectedFaultMessage(({ values, rule, why }, plan) => ({
-    text: rule === null ? `You power off ${values.node}` : `${values.node} loses power`,
+    ...(rule === null ? you('power off', values.node) : { text: `${values.node} loses power` }),
     headline: fault(
       standsForSite(plan, values.node)
         ? 'the main site is destroyed'
@@ -106,7 +108,7 @@ export const hardwareEventMessages = {
         : 'When a server loses power, everything on it stops without a clean shutdown.'),
   })),
   'node-powered-on': ({ values, rule }) => ({
-    text: rule === null ? `You power on ${values.node}` : `${values.node} starts to boot`,
+    ...(rule === null ? you('power on', values.node) : { text: `${values.node} starts to boot` }),
     headline:
       rule === null || rule === 'power-returns'
         ? repair(happensTo(values.node, 'is powered on', 'are powered on'))
@@ -125,7 +127,7 @@ export const hardwareEventMessages = {
     why: 'It cannot host any resources until Windows starts again.',
   })),
   'node-hung': defineUndetectedFaultMessage(({ values }, plan) => ({
-    text: `You freeze ${values.node}`,
+    ...you('freeze', values.node),
     headline: fault(happensTo(values.node, 'freezes', 'freeze')),
     why: plan.quorum
       ? `In the simulation, the whole operating system freezes, so ${values.node} sends no heartbeats. A real server often freezes only partly and might keep sending heartbeats.`
@@ -137,101 +139,102 @@ export const hardwareEventMessages = {
     why: 'The cluster service did not respond in time, so Windows deliberately stopped the server with error 0x9E. This is the documented behaviour of Windows Server 2008 R2. The simulation assumes that the server then restarts automatically.',
   })),
   'node-woke': ({ values }, plan) => ({
-    text: `You unfreeze ${values.node}`,
+    ...you('unfreeze', values.node),
     headline: repair(happensTo(values.node, 'responds again', 'respond again')),
     why: `The server was frozen for ${describeDuration(values.hungMs)}${plan.quorum ? ' and received no updates from the other nodes during that time' : ''}.`,
   }),
   'feed-failed': defineUndetectedFaultMessage(({ values }, plan) => ({
-    text: `You simulate a failure of ${nameForUseMidSentence(nameOf(plan, values.feed))}`,
+    ...you('simulate a failure of', nameForUseMidSentence(nameOf(plan, values.feed))),
     headline: failureOf(nameForUseMidSentence(nameOf(plan, values.feed)), 'power feeds'),
     why: 'All equipment connected to this power feed stops, unless it has a second feed that still works.',
   })),
   'feed-repaired': ({ values }, plan) => ({
-    text: `You repair ${nameForUseMidSentence(nameOf(plan, values.feed))}`,
+    ...you('repair', nameForUseMidSentence(nameOf(plan, values.feed))),
     headline: repair(`${nameForUseMidSentence(nameOf(plan, values.feed))} is repaired`),
     why: 'Power is restored to the equipment on this feed.',
   }),
   'network-cut': defineUndetectedFaultMessage(({ values }, plan) => ({
-    text: `You disconnect ${networkName(plan, values.network)}`,
+    ...you('disconnect', networkName(plan, values.network)),
     headline: disconnectionOf(networkName(plan, values.network), 'networks'),
     why: plan.quorum
       ? 'No node can send or receive traffic on this network.'
       : 'Clients cannot reach any server on this network.',
   })),
   'network-mended': ({ values }, plan) => ({
-    text: `You reconnect ${networkName(plan, values.network)}`,
+    ...you('reconnect', networkName(plan, values.network)),
     headline: reconnectionOf(networkName(plan, values.network), 'networks'),
     why: 'Network traffic can flow again.',
   }),
   'link-cut': () => ({
-    text: 'You disconnect the link between the sites',
+    ...you('disconnect', 'the link between the sites'),
     headline: fault('the link between the sites fails'),
     why: 'Nodes in different sites can no longer communicate, although their network adapters still show as connected. The simulation assumes that storage connections are not affected.',
   }),
   'link-mended': () => ({
-    text: 'You reconnect the link between the sites',
+    ...you('reconnect', 'the link between the sites'),
     headline: repair('the link between the sites is back'),
     why: 'Network traffic can flow between the sites again.',
   }),
   'switch-cut': defineUndetectedFaultMessage(({ values, why }, plan) => ({
-    text: `You disconnect ${nameForUseMidSentence(nameOf(plan, values.switch))}`,
+    ...you('disconnect', nameForUseMidSentence(nameOf(plan, values.switch))),
     headline: disconnectionOf(nameForUseMidSentence(nameOf(plan, values.switch)), 'switches'),
     why: `The cables attached to this switch no longer carry traffic. ${why}`,
   })),
   'switch-mended': (event, plan) => ({
-    text: `You reconnect ${nameForUseMidSentence(nameOf(plan, event.values.switch))}`,
+    ...you('reconnect', nameForUseMidSentence(nameOf(plan, event.values.switch))),
     headline: reconnectionOf(nameForUseMidSentence(nameOf(plan, event.values.switch)), 'switches'),
     why: 'The cables attached to this switch can carry traffic again.',
   }),
   'cable-cut': defineUndetectedFaultMessage(({ values, why }, plan) => ({
-    text: `You disconnect ${describeCable(plan, values)}`,
+    ...you('disconnect', describeCable(plan, values)),
     headline: fault(
       `${values.node} loses ${isTeamed(plan, values) ? 'one cable to ' : ''}${networkName(plan, values.network)}`,
     ),
     why,
   })),
   'cable-mended': ({ values }, plan) => ({
-    text: `You reconnect ${values.node} to ${networkName(plan, values.network)}`,
+    ...you('reconnect', `${values.node} to ${networkName(plan, values.network)}`),
     headline: repair(`${values.node} is reconnected to ${networkName(plan, values.network)}`),
     why: `${values.node}’s network adapter can send and receive traffic again.`,
   }),
   'path-cut': defineUndetectedFaultMessage(({ values, why }, plan) => ({
-    text: `You disconnect ${describePath(plan, values, 'from')}`,
+    ...you('disconnect', describePath(plan, values, 'from')),
     headline: fault(
       `${values.node} loses ${hasSeveralPaths(plan, values) ? 'one' : 'its'} connection to the disks`,
     ),
     why,
   })),
   'path-mended': ({ values }, plan) => ({
-    text: `You reconnect ${describePath(plan, values, 'to')}`,
+    ...you('reconnect', describePath(plan, values, 'to')),
     headline: repair(`${values.node}’s connection to the disks is repaired`),
     why: hasSeveralPaths(plan, values)
       ? `${values.node} can use this path for disk reads and writes again.`
       : `${values.node} is connected to the storage again.${plan.quorum ? ' Reconnecting does not change which node owns the disks.' : ''}`,
   }),
   'controller-failed': defineUndetectedFaultMessage(({ values, why }, plan) => ({
-    text: `You simulate a failure of ${nameOf(plan, values.controller)}`,
+    ...you('simulate a failure of', nameOf(plan, values.controller)),
     headline: failureOf(nameOf(plan, values.controller), 'controllers'),
     why: `The storage paths through this controller stop working. ${why}`,
   })),
   'controller-repaired': ({ values }, plan) => ({
-    text: `You repair ${nameOf(plan, values.controller)}`,
+    ...you('repair', nameOf(plan, values.controller)),
     headline: repair(`${nameOf(plan, values.controller)} is repaired`),
     why: 'The storage paths through this controller work again.',
   }),
   'array-failed': {
     breaks: true,
     describe({ values }, plan) {
-      const text = arrayWithVerb(plan, values.array, 'fails', 'fail');
+      const clause = arrayWithVerb(plan, values.array, 'fails', 'fail');
+      const text = sentenceCase(plan, clause);
       if (plan.scenario.copies.length > 0)
         return {
           text,
-          headline: fault(text),
+          headline: fault(clause),
           why: 'All disks in the array are unavailable. The simulation assumes that the data on them is intact.',
         };
       return {
         text,
-        headline: fault(text),
+        headline: fault(clause),
         why: plan.quorum
           ? `No node can access the disks that hold the only copy of the data. The simulation assumes that the data is not damaged, so you do not need to restore a backup.${plan.mailboxServers.length > 0 ? ' If the data were destroyed, recovery would take about a day (Microsoft’s estimate), and restoring a daily backup would lose 12 hours of mail on average.' : ''}`
           : 'The server cannot access the disks that hold the only copy of the data. The simulation assumes that the data is unavailable but not damaged.',
@@ -239,17 +242,17 @@ export const hardwareEventMessages = {
     },
   },
   'array-repaired': ({ values }, plan) => ({
-    text: `${arrayWithVerb(plan, values.array, 'is', 'are')} available again`,
+    text: sentenceCase(plan, `${arrayWithVerb(plan, values.array, 'is', 'are')} available again`),
     headline: repair(`${arrayWithVerb(plan, values.array, 'works', 'work')} again`),
     why: 'The simulation assumes that the data on the disks survived the failure.',
   }),
   'disk-failed': defineUndetectedFaultMessage(({ values }, plan) => ({
-    text: `You simulate a failure of ${diskName(plan, values.disk)}`,
+    ...you('simulate a failure of', diskName(plan, values.disk)),
     headline: failureOf(diskNameWithPurpose(plan, values.disk), 'disks'),
     why: 'The data on a failed disk is no longer accessible.',
   })),
   'disk-repaired': ({ values }, plan) => ({
-    text: `You replace ${diskName(plan, values.disk)}`,
+    ...you('replace', diskName(plan, values.disk)),
     headline: repair(
       happensTo(diskNameWithPurpose(plan, values.disk), 'is replaced', 'are replaced', 'disks'),
     ),

@@ -1,6 +1,7 @@
 import type { EventMessagesByKind } from '../subsystem.ts';
 import { byAdministrator, result } from '../wording/headlines.ts';
 import { describeAssumedDuration } from '../wording/time.ts';
+import { you } from '../wording/reader-actions.ts';
 
 interface MailboxRecoveryEvents {
   'mailbox-recovery-started': { readonly copy: string; readonly takesMs: number };
@@ -13,7 +14,7 @@ declare module '../subsystem.ts' {
 
 export const mailboxRecoveryEventMessages = {
   'mailbox-recovery-started': ({ values }) => ({
-    text: 'You start to recover the deleted mailbox',
+    ...you('start', 'to recover the deleted mailbox'),
     headline: byAdministrator('starts to recover the mailbox'),
     why: `An administrator duplicates the suspended copy, replays the logs from before the deletion, and extracts the mailbox. ${describeAssumedDuration('the recovery', values.takesMs)}`,
   }),

@@ -13,6 +13,7 @@ import type { Plan } from '../scenario/plan.ts';
 import type { ReplicationType } from '../scenario/replication-plan.ts';
 import type { CopyStatus } from '../scenario/types.ts';
 import type { EventMessagesByKind } from '../subsystem.ts';
+import { you } from '../wording/reader-actions.ts';
 
 /** The payloads of replication events. In each, `group` is the ID of the storage group. */
 interface ReplicationEvents {
@@ -93,22 +94,22 @@ function whyTruncated(
 
 export const replicationEventMessages = {
   'replication-service-stopped': ({ values }) => ({
-    text: `You stop the Replication service on ${values.node}`,
+    ...you('stop', `the Replication service on ${values.node}`),
     headline: fault(`the Replication service stops on ${values.node}`),
     why: 'This service copies logs and replays them into the passive copy. Stopping the service does not affect users.',
   }),
   'replication-service-started': ({ values }) => ({
-    text: `You start the Replication service on ${values.node}`,
+    ...you('start', `the Replication service on ${values.node}`),
     headline: repair(`the Replication service starts on ${values.node}`),
     why: 'Log copying and replay can now resume.',
   }),
   'copy-suspended': ({ values }) => ({
-    text: `You suspend replication for ${values.group}`,
+    ...you('suspend', `replication for ${values.group}`),
     headline: byAdministrator('suspends replication'),
     why: whySuspended(values),
   }),
   'copy-resumed': ({ values: { group, logsToCopy, status } }) => ({
-    text: `You resume replication for ${group}`,
+    ...you('resume', `replication for ${group}`),
     headline: byAdministrator('resumes replication'),
     why: NOT_REPLICATING_STATUSES.includes(status)
       ? `The passive copy still cannot receive logs. Exchange reports its status as “${status}”.`
@@ -167,7 +168,7 @@ export const replicationEventMessages = {
     why: `Exchange writes the message to log ${values.log}. That log is still open, so it cannot be copied yet.`,
   }),
   'mailbox-purged': ({ values }) => ({
-    text: 'You permanently delete a mailbox',
+    ...you('permanently delete', 'a mailbox'),
     headline: fault('a mailbox is permanently deleted'),
     why: `Exchange records the deletion in transaction log ${values.log}, like any other change.`,
   }),
@@ -195,7 +196,7 @@ export const replicationEventMessages = {
     };
   },
   'log-damaged': ({ values }) => ({
-    text: `You corrupt log ${values.log}, the current transaction log`,
+    ...you('corrupt', `log ${values.log}, the current transaction log`),
     headline: fault('the current log is corrupted'),
     why: 'Exchange does not read back the logs of a mounted database. It detects the corruption only when the log is replicated and inspected.',
   }),
@@ -205,7 +206,7 @@ export const replicationEventMessages = {
     why: `The log is still corrupt after ${describeCount(values.tries, 'copy attempt')}. Replication cannot skip a log, so the passive copy must be reseeded.`,
   }),
   'seeding-started': ({ values }) => ({
-    text: `You reseed the passive copy of ${values.group}`,
+    ...you('reseed', `the passive copy of ${values.group}`),
     headline: byAdministrator('starts a new copy (reseed)'),
     why: `Exchange copies the entire database while the active copy stays online. ${describeAssumedDuration('seeding', values.takesMs)} There is no usable passive copy until seeding finishes.`,
   }),

@@ -17,6 +17,8 @@ import { describeAssumedDuration, describeDuration } from '../wording/time.ts';
 import type { Plan } from '../scenario/plan.ts';
 import type { EventPayloads, EventMessagesByKind } from '../subsystem.ts';
 import { availabilityGroupResourceOf } from './replica.ts';
+import { you } from '../wording/reader-actions.ts';
+import type { Headline } from '../wording/headlines.ts';
 
 interface OnNode {
   readonly node: string;
@@ -101,15 +103,18 @@ const FAILOVER_OBSTACLE_MESSAGES = {
     'The failover mode of this replica or of the previous primary replica is Manual, so an administrator must start the failover. Automatic failover requires both replicas to be set to Automatic.',
 } as const;
 
+const sqlServerFault = (verb: string, node: string): Headline =>
+  fault({ part: node, text: ({ parts }) => `SQL Server ${verb} on ${describeList(parts)}` });
+
 export const sqlServerEventMessages = {
   'sql-server-hung': defineUndetectedFaultMessage(({ values }) => ({
     text: `SQL Server freezes on ${values.node}`,
-    headline: fault(`SQL Server freezes on ${values.node}`),
+    headline: sqlServerFault('freezes', values.node),
     why: 'This can happen while SQL Server writes a memory dump. Windows keeps running, so the node still sends heartbeats.',
   })),
   'sql-server-stopped': defineUndetectedFaultMessage(({ values }) => ({
     text: `SQL Server crashes on ${values.node}`,
-    headline: fault(`SQL Server crashes on ${values.node}`),
+    headline: sqlServerFault('crashes', values.node),
     why: 'Only SQL Server has stopped. Windows keeps running, so the node still sends heartbeats.',
   })),
   'queries-stuck': defineUndetectedFaultMessage(({ values }) => ({
@@ -122,10 +127,9 @@ export const sqlServerEventMessages = {
     describe: ({ values: { node, stillMs, leaseEnded, startedBy } }) =>
       startedBy
         ? {
-            text:
-              startedBy === 'boot'
-                ? `SQL Server starts on ${node}`
-                : `You start SQL Server on ${node}`,
+            ...(startedBy === 'boot'
+              ? { text: `SQL Server starts on ${node}` }
+              : you('start', `SQL Server on ${node}`)),
             headline: repair(`SQL Server starts on ${node}`),
             why: `SQL Server was unavailable for ${describeDuration(stillMs)}.`,
           }
@@ -235,7 +239,7 @@ export const sqlServerEventMessages = {
             why: `${node} was synchronised, so it has every committed transaction.`,
           },
   'failover-forced': ({ values: { node, gone } }) => ({
-    text: `You force a failover to ${node}`,
+    ...you('force', `a failover to ${node}`),
     headline: byAdministrator(`forces a failover to ${node}`),
     why:
       gone === 0
@@ -261,13 +265,13 @@ export const sqlServerEventMessages = {
         ? `Automatic failover to ${node} is no longer possible.`
         : `${node} falls behind until you resume data movement.`;
     return {
-      text: `You suspend data movement to ${node}`,
+      ...you('suspend', `data movement to ${node}`),
       headline: byAdministrator(`suspends replication to ${node}`),
       why: `The primary replica stops sending transactions to ${node}${waiting}. ${effect}`,
     };
   }),
   'replica-resumed': ({ values: { node, own } }) => ({
-    text: `You resume data movement to ${node}`,
+    ...you('resume', `data movement to ${node}`),
     headline: byAdministrator(`resumes replication to ${node}`),
     why:
       own === 0

@@ -5,6 +5,7 @@ import type { StartFaultEvents } from './events.ts';
 import { START_FAULT_DEFINITIONS } from './definitions.ts';
 import type { StartFaultDefinition } from './definitions.ts';
 import { sentenceCase } from '../wording/sentences.ts';
+import { you } from '../wording/reader-actions.ts';
 
 export const startFaultEventMessages = {
   'start-prevented': {
@@ -13,7 +14,7 @@ export const startFaultEventMessages = {
       const { injectPhrase, latentExplanation } = START_FAULT_DEFINITIONS[reason];
       const where = only === null || only === part ? '' : ` (on ${only} only)`;
       return {
-        text: `You ${injectPhrase(withDefiniteArticle(nameOf(plan, part)))}${where}`,
+        ...you(`${injectPhrase(withDefiniteArticle(nameOf(plan, part)))}${where}`),
         headline: fault(START_FAULT_DEFINITIONS[reason].headline(plainResourceName(plan, part))),
         why: latentExplanation,
       };
@@ -23,7 +24,7 @@ export const startFaultEventMessages = {
     const { repairPhrase, repairExplanation }: StartFaultDefinition =
       START_FAULT_DEFINITIONS[reason];
     return {
-      text: `You ${repairPhrase(withDefiniteArticle(nameOf(plan, part)))}`,
+      ...you(repairPhrase(withDefiniteArticle(nameOf(plan, part)))),
       headline: byAdministrator(`fixes ${START_FAULT_DEFINITIONS[reason].faultyItem}`),
       why:
         repairExplanation ??

@@ -10,6 +10,7 @@ import {
 import { describeSize } from '../wording/size.ts';
 import type { Plan } from '../scenario/plan.ts';
 import type { EventMessagesByKind, EventMessage } from '../subsystem.ts';
+import { you } from '../wording/reader-actions.ts';
 
 /** The reason why the Information Store dismounts a database that is still readable. */
 export type DismountReason = 'disk-full' | 'log-missing';
@@ -55,29 +56,34 @@ const DISMOUNT_MESSAGES: Readonly<Record<DismountReason, (letter: string) => Eve
 
 export const transactionLogEventMessages = {
   'disk-filled': defineUndetectedFaultMessage(({ values }, plan) => ({
-    text:
-      values.bytes === 0
-        ? `You fill ${diskName(plan, values.disk)} completely`
-        : `You reduce the free space on ${diskName(plan, values.disk)} to ${describeSize(values.bytes)}`,
+    ...(values.bytes === 0
+      ? you('fill', `${diskName(plan, values.disk)} completely`)
+      : you(
+          'reduce',
+          `the free space on ${diskName(plan, values.disk)} to ${describeSize(values.bytes)}`,
+        )),
     headline: fault(
       `${diskNameWithPurpose(plan, values.disk)} ${values.bytes === 0 ? 'fills up' : `has only ${describeSize(values.bytes)} left`}`,
     ),
     why: 'There is no immediate effect. Exchange continues to write logs until the disk is full.',
   })),
   'disk-freed': ({ values }, plan) => ({
-    text: `You free up ${describeSize(values.bytes)} on ${diskName(plan, values.disk)}`,
+    ...you('free up', `${describeSize(values.bytes)} on ${diskName(plan, values.disk)}`),
     headline: byAdministrator(
       `frees ${describeSize(values.bytes)} on ${diskName(plan, values.disk)}`,
     ),
     why: 'Exchange can write logs again if the disk has at least 1 MB free. However, a dismounted database stays dismounted until you mount it.',
   }),
   'backups-scheduled': ({ values }, plan) => ({
-    text: 'You schedule regular backups',
+    ...you('schedule', 'regular backups'),
     headline: byAdministrator('schedules regular backups'),
     why: `Each full or incremental backup truncates the logs. The simulation assumes that backups now run often enough to keep ${diskName(plan, values.disk)} from filling up.`,
   }),
   'log-removed': defineUndetectedFaultMessage(({ values: { part, which } }, plan) => ({
-    text: `You remove ${which === 'open' ? 'the current log' : 'the newest closed log'} of ${databaseOrStorageGroupName(plan, part)}`,
+    ...you(
+      'remove',
+      `${which === 'open' ? 'the current log' : 'the newest closed log'} of ${databaseOrStorageGroupName(plan, part)}`,
+    ),
     headline: fault(`${which === 'open' ? 'the current' : 'a closed'} log file is removed`),
     why:
       which === 'open'
@@ -85,7 +91,7 @@ export const transactionLogEventMessages = {
         : 'Exchange does not notice that the log is missing until it needs the log for crash recovery, a restore or replication.',
   })),
   'log-returned': ({ values }, plan) => ({
-    text: `You restore the missing log file for ${databaseOrStorageGroupName(plan, values.part)}`,
+    ...you('restore', `the missing log file for ${databaseOrStorageGroupName(plan, values.part)}`),
     headline: repair('the missing log file is put back'),
     why: 'Exchange can read the log again. If the database was dismounted, you still need to mount it.',
   }),

@@ -1,15 +1,14 @@
-import { countClients, describeCount, describeDuration, execute } from '#model';
+import { countClients, describeCount, describeDuration, execute, sentenceCase } from '#model';
 import type { Plan, Run } from '#model';
-import { lowercaseFirstWord } from '../narration/describe-actions.ts';
 import { hasDagDatabases } from '../frame/dag-databases.ts';
 import { hasReplicas } from '../frame/replicas/index.ts';
-import { eventMessageWithoutEventIds } from '../narration/event-messages.ts';
 import type { NarratedRun } from '../narration/narrated-run.ts';
+import { actionClauseOf } from '../narration/reader-actions.ts';
 
 /** The labels of the two compared runs. */
 export const RUN_LABELS = ['A', 'B'] as const;
 
-/** Describes the reader's actions. `withDelays` adds the delay since the first action. */
+/** Returns a clause for each action. `withDelays` adds the delay since the first action. */
 function actionTextsOf(
   { execution, firstActionAt }: Pick<NarratedRun, 'execution' | 'firstActionAt'>,
   withDelays = false,
@@ -19,8 +18,7 @@ function actionTextsOf(
     .filter(({ rule }) => rule === null)
     .map((event) => {
       const isForced = event.kind === 'activation-started' && !event.values.asked;
-      const text =
-        eventMessageWithoutEventIds(run.plan, event).text + (isForced ? ' with -Force' : '');
+      const text = actionClauseOf(run.plan, [event]) + (isForced ? ' with -Force' : '');
       const delay = event.at - (firstActionAt ?? 0);
       return withDelays && delay > 0 ? `${text} after ${describeDuration(delay)}` : text;
     });
@@ -36,8 +34,8 @@ export function nameRuns(
     const [first, second] = actionTextsOf({ execution, firstActionAt: null });
     if (!first) return '';
     return [
-      first,
-      second ? `, then ${lowercaseFirstWord(second)}` : '',
+      sentenceCase(plan, first),
+      second ? `, then ${second}` : '',
       actions.length > 2 ? `, and ${describeCount(actions.length - 2, 'more action')}` : '',
       plan === originalPlan ? '' : ' (parameter changed)',
     ].join('');
@@ -62,11 +60,11 @@ export function nameComparedRuns(
     length: Math.max(first.length, second.length),
   }).findIndex((_, index) => first[index] !== second[index]);
   const labelOf = (actionTexts: readonly string[]): string => {
-    const [firstAction = 'No actions'] = actionTexts;
+    const firstAction = sentenceCase(originalPlan, actionTexts[0] ?? 'no actions');
     if (firstDifferenceIndex <= 0) return firstAction;
     const differingAction = actionTexts[firstDifferenceIndex];
     return differingAction
-      ? `${firstAction}, then ${differingAction.replace(/^(?:You|The|A) /, (word) => word.toLowerCase())}`
+      ? `${firstAction}, then ${differingAction}`
       : `${firstAction} (no further action)`;
   };
   const parametersKeyOf = ({ scenario }: Plan): string => JSON.stringify(scenario.parameters);

@@ -8,6 +8,7 @@ import type {
   Sentence,
   MessageDefinition,
   LogLevel,
+  ReaderAction,
 } from '#model';
 import {
   DOCUMENTED_EVENT_IDS,
@@ -69,8 +70,17 @@ function describeLoggedEvents(event: SimulationEvent, plan: Plan): string {
 
 /** Returns the headline and explanation of an event, without event IDs. */
 export function eventMessageWithoutEventIds(plan: Plan, event: SimulationEvent): Sentence {
-  const { headline: _headline, ...sentence } = messageDefinitionOf(event).describe(event, plan);
+  const {
+    headline: _headline,
+    byReader: _byReader,
+    ...sentence
+  } = messageDefinitionOf(event).describe(event, plan);
   return withServerNames(plan, sentence);
+}
+
+/** Returns what the reader did, if the event's message addresses the reader. */
+export function readerActionOf(plan: Plan, event: SimulationEvent): ReaderAction | undefined {
+  return messageDefinitionOf(event).describe(event, plan).byReader;
 }
 
 /** Returns the short, third-person form of an event, unless the event is routine. */

@@ -11,7 +11,7 @@ import type {
 } from '#model';
 import { namesOfComponent, namesOfEvent } from '../attention/event-names.ts';
 import { eventToDescribe, explainInCaption, isDagResourceEvent } from './caption-details.ts';
-import { describeActionEvents } from './describe-actions.ts';
+import { describeActionEvents } from './reader-actions.ts';
 import { eventMessageWithoutEventIds, logLevelOf } from './event-messages.ts';
 import type { TimelineStep } from '../timeline/timeline-steps.ts';
 

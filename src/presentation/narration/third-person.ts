@@ -1,10 +1,9 @@
 // Event messages address the reader, who normally performs the actions. Key moments, and runs that
 // an article shows while the reader only scrolls, use each event's third-person headline instead.
 import { describeList, withServerNames, sentenceCase } from '#model';
-import type { Execution, Plan, SimulationEvent } from '#model';
-import { describeActionEvents, failedSiteName, lowercaseFirstWord } from './describe-actions.ts';
+import type { Execution, Plan, SimulationEvent, EventId } from '#model';
+import { failedSiteName } from './describe-actions.ts';
 import { headlineOf } from './event-messages.ts';
-import type { NarratedEvent } from './narration.ts';
 
 /** Returns the distinct clauses for some events. Events with one topic share a clause if they can. */
 export function clausesOf(
@@ -23,10 +22,7 @@ export function clausesOf(
       const parts = [...new Set(names)].toSorted();
       const clause = typeof text === 'string' ? text : text({ count, parts, owner });
       // A clause about several parts has no single subject to share.
-      return [
-        lowercaseFirstWord(clause),
-        parts.length > 1 && subject === part ? undefined : subject,
-      ];
+      return [clause, parts.length > 1 && subject === part ? undefined : subject];
     }),
   );
   return [...subjectsByClause].map(([clause, subject], index, all) =>
@@ -40,13 +36,19 @@ export function describeInThirdPerson(plan: Plan, actions: readonly SimulationEv
   return site === undefined ? describeList(clausesOf(plan, actions)) : `${site} fails`;
 }
 
+interface Caption {
+  readonly id: EventId;
+  readonly text: string;
+}
+
 /** Rewrites the caption of an action, such as "You power off NODE1", as "NODE1 loses power". */
-export function inThirdPerson(
+export function inThirdPerson<Narrated extends Caption>(
   { run: { plan }, occurrences }: Execution,
-  caption: NarratedEvent,
-): NarratedEvent {
-  const actions = occurrences.filter(({ at, rule }) => rule === null && at === caption.happened);
-  if (caption.text !== withServerNames(plan, describeActionEvents(plan, actions))) return caption;
+  caption: Narrated,
+): Narrated {
+  const event = occurrences[caption.id];
+  if (event?.rule !== null) return caption;
+  const actions = occurrences.filter(({ at, rule }) => rule === null && at === event.at);
   return {
     ...caption,
     text: withServerNames(plan, sentenceCase(plan, describeInThirdPerson(plan, actions))),

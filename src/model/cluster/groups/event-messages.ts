@@ -8,6 +8,7 @@ import type { Plan } from '../../scenario/plan.ts';
 import type { EventOf, EventMessagesByKind, EventMessage } from '../../subsystem.ts';
 import type { GroupEvents } from './events.ts';
 import { sentenceCase } from '../../wording/sentences.ts';
+import { you } from '../../wording/reader-actions.ts';
 
 /**
  * Returns a function that gives these Windows event IDs on Windows Server 2008 and later, unless an
@@ -127,7 +128,7 @@ export const groupEventMessages = {
     describe: ({ values, rule }, plan) =>
       rule === null
         ? {
-            text: `You move ${groupName(plan, values.group)} to ${values.to}`,
+            ...you('move', `${groupName(plan, values.group)} to ${values.to}`),
             headline: byAdministrator(`moves ${groupName(plan, values.group)} to ${values.to}`),
             why: `${OFFLINE_ORDER_NOTE}${plan.mailboxServers.some(({ id }) => id === values.group) ? ` ${EXCHANGE_TOOLS_NOTE}` : ''}`,
           }
@@ -195,7 +196,7 @@ export const groupEventMessages = {
   'group-brought-online': {
     logged: eventIdsForWindows2008OrLater(1200),
     describe: ({ values }, plan) => ({
-      text: `You bring ${groupName(plan, values.group)} online`,
+      ...you('bring', `${groupName(plan, values.group)} online`),
       headline: byAdministrator(
         plan.quorum ? `starts ${groupName(plan, values.group)}` : 'starts the services',
       ),
@@ -207,7 +208,7 @@ export const groupEventMessages = {
   'group-taken-offline': {
     logged: eventIdsForWindows2008OrLater(1203),
     describe: ({ values }, plan) => ({
-      text: `You take ${groupName(plan, values.group)} offline`,
+      ...you('take', `${groupName(plan, values.group)} offline`),
       headline: byAdministrator(
         plan.quorum ? `takes ${groupName(plan, values.group)} offline` : 'stops the services',
       ),

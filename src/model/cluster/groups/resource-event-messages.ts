@@ -20,6 +20,7 @@ import type { Parameters } from '../../parameters/types.ts';
 import { RETRY_DISABLED } from '../properties/definitions.ts';
 import type { ResourceEvents } from './events.ts';
 import { sentenceCase } from '../../wording/sentences.ts';
+import { you } from '../../wording/reader-actions.ts';
 
 function describeDependencies(
   plan: Plan,
@@ -158,14 +159,14 @@ export const resourceEventMessages = {
     why: 'The resource has been in the failed state for the whole retry interval.',
   }),
   'resource-brought-online': ({ values }, plan) => ({
-    text: `You bring ${resourceName(plan, values.resource)} online`,
+    ...you('bring', `${resourceName(plan, values.resource)} online`),
     headline: byAdministrator(
       `${isDatabase(plan, values.resource) ? 'mounts' : 'starts'} ${plainResourceName(plan, values.resource)}`,
     ),
     why: 'Any resources that it depends on come online first.',
   }),
   'resource-taken-offline': ({ values }, plan) => ({
-    text: `You take ${resourceName(plan, values.resource)} offline`,
+    ...you('take', `${resourceName(plan, values.resource)} offline`),
     headline: byAdministrator(
       isDatabase(plan, values.resource)
         ? `dismounts ${plainResourceName(plan, values.resource)}`
@@ -174,19 +175,19 @@ export const resourceEventMessages = {
     why: 'Any dependent resources go offline first. This resource and its dependent resources stay offline until an administrator brings them online.',
   }),
   'resource-crashed': defineUndetectedFaultMessage(({ values }, plan) => ({
-    text: `You crash ${resourceName(plan, values.resource)} on ${values.node}`,
+    ...you('crash', `${resourceName(plan, values.resource)} on ${values.node}`),
     headline: fault(`${plainResourceName(plan, values.resource)} crashes`),
     why: plan.quorum
       ? 'The process has stopped. The cluster does not detect the failure until the next health check.'
       : 'The process has stopped. The server is standalone, so there is no cluster service to detect the failure.',
   })),
   'resource-hung': defineUndetectedFaultMessage(({ values }, plan) => ({
-    text: `You simulate a hang of ${resourceName(plan, values.resource)} on ${values.node}`,
+    ...you('simulate', `a hang of ${resourceName(plan, values.resource)} on ${values.node}`),
     headline: fault(`${plainResourceName(plan, values.resource)} hangs`),
     why: `The process is still running but does not respond. ${describeHangDetection(plan, values.resource)}`,
   })),
   'check-hung': ({ values }, plan) => ({
-    text: `You simulate a hung health check for ${resourceName(plan, values.resource)}`,
+    ...you('simulate', `a hung health check for ${resourceName(plan, values.resource)}`),
     headline: fault(`the health check of ${plainResourceName(plan, values.resource)} hangs`),
     why: `The resource keeps working but stops responding to health checks. ${describeCheckTimeout(plan)}`,
   }),
@@ -206,18 +207,18 @@ export const resourceEventMessages = {
     }),
   },
   'resource-stopped-outside': defineUndetectedFaultMessage(({ values }, plan) => ({
-    text: plan.quorum
-      ? `You stop ${resourceName(plan, values.resource)} without using the cluster tools`
-      : `You stop ${resourceName(plan, values.resource)}`,
+    ...(plan.quorum
+      ? you('stop', `${resourceName(plan, values.resource)} without using the cluster tools`)
+      : you('stop', resourceName(plan, values.resource))),
     headline: fault(
       `${plainResourceName(plan, values.resource)} is stopped${plan.quorum ? ' outside the cluster tools' : ''}`,
     ),
     why: 'In the simulation, the process stops immediately and without errors. The next health check detects that the process is not running and reports a failure.',
   })),
   'resource-started-outside': ({ values }, plan) => ({
-    text: plan.quorum
-      ? `You start ${resourceName(plan, values.resource)} without using the cluster tools`
-      : `You start ${resourceName(plan, values.resource)}`,
+    ...(plan.quorum
+      ? you('start', `${resourceName(plan, values.resource)} without using the cluster tools`)
+      : you('start', resourceName(plan, values.resource))),
     headline: byAdministrator(`starts ${plainResourceName(plan, values.resource)}`),
     why: 'The process is running again. If no health check ran while it was stopped, no failure is recorded.',
   }),

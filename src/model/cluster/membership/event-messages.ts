@@ -30,6 +30,7 @@ import {
 } from './stop-reasons.ts';
 import type { ServiceStartBlocker, ServiceStopTrigger, StopReason } from './stop-reasons.ts';
 import { sentenceCase } from '../../wording/sentences.ts';
+import { you } from '../../wording/reader-actions.ts';
 
 interface MembershipEvents {
   /** Too many consecutive heartbeats are lost. `ways` holds space-separated network or link IDs. */
@@ -290,17 +291,17 @@ export const membershipEventMessages = {
     }),
   },
   'cluster-service-start-requested': ({ values }) => ({
-    text: `You start the cluster service on ${values.node}`,
+    ...you('start', `the cluster service on ${values.node}`),
     headline: byAdministrator(`starts ${values.node}’s cluster service`),
     why: `${values.node} looks for a running cluster to join. If there is none, it tries to get quorum and form the cluster itself.`,
   }),
   'cluster-service-hung': defineUndetectedFaultMessage(({ values }, { scenario }) => ({
-    text: `You simulate a hang of the cluster service on ${values.node}`,
+    ...you('simulate', `a hang of the cluster service on ${values.node}`),
     headline: fault(`the cluster service hangs on ${values.node}`),
     why: `The cluster network driver keeps sending heartbeats, so the other nodes do not detect the hang. After ${describeDuration(scenario.parameters.clusterServiceHangTimeout)}, a watchdog timer ${isWindows2008OrLater(scenario.profile) ? 'crashes the node with a stop error. Microsoft documents this behaviour for Windows Server 2008 R2' : 'terminates the service'}.`,
   })),
   'cluster-service-stopping': ({ values }) => ({
-    text: `You ${values.disable ? 'disable' : 'stop'} the cluster service on ${values.node}`,
+    ...you(values.disable ? 'disable' : 'stop', `the cluster service on ${values.node}`),
     headline: byAdministrator(
       `${values.disable ? 'disables' : 'stops'} ${values.node}’s cluster service`,
     ),
@@ -310,7 +311,7 @@ export const membershipEventMessages = {
         : `${values.node} first takes its resource groups offline. They move to another node if one can host them.`,
   }),
   'node-shutting-down': ({ values, why }, plan) => ({
-    text: values.restart ? `You restart ${values.node}` : `You shut down ${values.node}`,
+    ...(values.restart ? you('restart', values.node) : you('shut down', values.node)),
     headline: byAdministrator(values.restart ? 'restarts' : 'shuts down', values.node),
     why: describeShutdown(values, why, plan),
   }),
@@ -335,12 +336,12 @@ export const membershipEventMessages = {
     }),
   },
   'node-paused': ({ values }) => ({
-    text: `You pause ${values.node}`,
+    ...you('pause', values.node),
     headline: byAdministrator('pauses', values.node),
     why: 'A paused node keeps its current resource groups, but no other groups can move to it.',
   }),
   'node-resumed': ({ values }) => ({
-    text: `You resume ${values.node}`,
+    ...you('resume', values.node),
     headline: byAdministrator('resumes', values.node),
     why: 'The node is no longer paused, so resource groups can move to it again.',
   }),

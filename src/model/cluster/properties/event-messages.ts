@@ -3,6 +3,7 @@ import type { EventPayloads, EventMessagesByKind } from '../../subsystem.ts';
 import { RETRY_DISABLED } from './definitions.ts';
 import type { PropertyName } from './definitions.ts';
 import { formatPropertyValue } from './format-value.ts';
+import { you } from '../../wording/reader-actions.ts';
 
 interface PropertyEvents {
   'property-set': { property: string; value: number | string };
@@ -22,7 +23,7 @@ function formatEventValue({ property, value }: EventPayloads['property-set']): s
 
 export const propertyEventMessages = {
   'property-set': ({ values }) => ({
-    text: `You set ${values.property} to ${formatEventValue(values)}`,
+    ...you('set', `${values.property} to ${formatEventValue(values)}`),
     headline: byAdministrator(`sets ${values.property} to ${formatEventValue(values)}`),
     why: 'The new value applies from now on.',
   }),

@@ -4,6 +4,7 @@ import { describeCount } from '../../wording/counts-and-lists.ts';
 import { describeDuration } from '../../wording/time.ts';
 import { eventIdsForAllVersions } from '../../wording/windows-events.ts';
 import type { EventMessagesByKind } from '../../subsystem.ts';
+import { you } from '../../wording/reader-actions.ts';
 
 export const quarantineEventMessages = {
   'node-quarantined': {
@@ -23,7 +24,7 @@ export const quarantineEventMessages = {
     why: 'The quarantine has ended.',
   })),
   'quarantine-cleared': ({ values }) => ({
-    text: `You clear ${values.node}’s quarantine`,
+    ...you('clear', `${values.node}’s quarantine`),
     headline: byAdministrator(`clears ${values.node}’s quarantine`),
     why: `${values.node} tries to rejoin the cluster immediately. Clearing the quarantine does not fix the cause of the failures.`,
   }),

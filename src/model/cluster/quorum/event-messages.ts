@@ -26,6 +26,7 @@ import { usesDynamicQuorum } from './dynamic-quorum.ts';
 import { usesFixQuorumSwitch } from './forced-quorum-state.ts';
 import { describeWitnessLockEffect } from './file-share-witness.ts';
 import { remoteWitnessTypeOf } from '../../witnesses/index.ts';
+import { you } from '../../wording/reader-actions.ts';
 
 interface QuorumEvents {
   /** A set of connected nodes counts its quorum votes (majority quorum models only). */
@@ -335,7 +336,7 @@ export const quorumEventMessages = {
       describeWitnessChange(values, quorumResourceName(plan, values.witness), plan),
   },
   'witness-brought-online': ({ values }, plan) => ({
-    text: `You bring ${quorumResourceName(plan, values.witness)} online`,
+    ...you('bring', `${quorumResourceName(plan, values.witness)} online`),
     headline: byAdministrator('brings the witness online'),
     why: 'The cluster tries to bring the witness online now, instead of waiting for the next automatic attempt.',
   }),
@@ -376,7 +377,7 @@ export const quorumEventMessages = {
   'quorum-forced': {
     logged: eventIdsForAllVersions(1061),
     describe: ({ values }, plan) => ({
-      text: `You force quorum on ${values.node}`,
+      ...you('force', `quorum on ${values.node}`),
       headline: byAdministrator(`forces quorum on ${values.node}`),
       why: `${forcedReason(values, plan)} Forcing quorum can cause split-brain if any unreachable nodes are still running.`,
     }),
