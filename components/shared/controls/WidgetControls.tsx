@@ -60,7 +60,7 @@ export function WidgetControls({
                 <>
                   {moreTools}
                   {share}
-                  {playback && <AnimationSwitch />}
+                  {playback && <AnimationSwitch pause={playback.pause} />}
                 </>
               )}
             </MoreMenu>

@@ -73,7 +73,7 @@ function MoreTools(props: PlayerToolbarProps & { readonly close: () => void }): 
       <button type="button" class="tool" onClick={watchNormalOperation}>
         Watch normal operation
       </button>
-      <AnimationSwitch />
+      <AnimationSwitch pause={simulation.pause} />
     </>
   );
 }

@@ -1,0 +1,28 @@
+import type { Locator } from '@playwright/test';
+import { advanceClock } from '../support/clock.ts';
+import { openPlayerWithClockPaused } from '../support/player.ts';
+import { expect, test } from '../support/test.ts';
+
+for (const [gesture, tag] of [
+  ['click', '@desktop'],
+  ['tap', '@phone'],
+] as const)
+  test(`A ${gesture} opens More, whose tools pause the run and open the event log ${tag}`, async ({
+    page,
+  }) => {
+    const player = await openPlayerWithClockPaused(page);
+    const select = async (control: Locator): Promise<void> => {
+      // The page ignores a click that closely follows a scroll or another click.
+      await advanceClock(page, 1_000);
+      await control[gesture]();
+    };
+    await select(page.locator('.guess').first());
+    await player.expectState({ playing: true });
+    await select(player.button('More'));
+    await select(player.button('Pause animation'));
+    await player.expectState({ playing: false });
+    await expect(player.button('Play animation')).toBeVisible();
+    await select(player.eventsButton);
+    await expect(player.log).toBeVisible();
+    await expect(player.button('More')).toHaveAttribute('aria-expanded', 'false');
+  });
