@@ -25,6 +25,7 @@ for (const { tags, ...size } of SCREENS)
     }) => {
       await page.setViewportSize(size);
       await page.goto(`articles/${slug}/`);
+      let endings = 0;
       for (const action of await page
         .locator('.scene-text :is(.do, .guess:first-child)[data-in]')
         .all()) {
@@ -34,12 +35,14 @@ for (const { tags, ...size } of SCREENS)
         await scrollToReadingLine(action);
         if (!isMobile) await expect(player).toHaveAttribute('data-ready', 'true');
         await action.press('Enter');
-        await expect(player.locator('[data-ending], [data-mode="refusal"]')).toBeInViewport({
+        await expect(player.locator('[data-ending]')).toBeInViewport({
           ratio: 0.99,
         });
         await expect.poll(() => panelProblemsOf(player)).toEqual([]);
         if (isMobile) await page.goBack();
+        endings += 1;
       }
+      expect(endings, 'the article has links that play a run').toBeGreaterThan(0);
     });
 
 test('At rest and while it follows the text, a figure has at most six controls and is silent @desktop', async ({
