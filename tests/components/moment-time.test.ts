@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { describeDuration } from '#model';
-import { describeMomentTime } from '../../components/simulation/player/timeline/KeyMoments.tsx';
+import { describeMomentTime } from '../../components/simulation/player/timeline/markers.ts';
 
 const from = 60_200;
 

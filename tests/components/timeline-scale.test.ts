@@ -1,7 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { HOUR } from '#model';
-import { labelPlacesOf } from '#components/simulation/player/timeline/moment-places.ts';
 import { runScaleOf } from '#components/simulation/player/timeline/run-scale.ts';
 import { linearScaleOf } from '#components/simulation/player/timeline/timeline-scale.ts';
 
@@ -52,8 +51,12 @@ test('a later instant is never placed to the left of an earlier one', () => {
   );
 });
 
-const scaleOf = (landmarks: readonly number[], to: number, isOpenEnded = false) =>
-  runScaleOf({ from: 0, to, landmarks, minGap: 4, isOpenEnded });
+const scaleOf = (
+  landmarks: readonly number[],
+  to: number,
+  isOpenEnded = false,
+  labelled: readonly number[] = [],
+) => runScaleOf({ from: 0, to, landmarks, minGap: 4, isOpenEnded, labelled, labelWidth: 16 });
 
 test('a short run is drawn to scale', () => {
   const { toPercent, breaks } = scaleOf([0, 7_000, 20_000, 45_000], 50_000);
@@ -78,19 +81,35 @@ test('an outage without an end leaves room after the last instant', () => {
   expect(at(95)).toBe(19_000);
 });
 
-test('markers keep their distance, and their labels neither overlap nor leave the timeline', () => {
-  const instants = fc.uniqueArray(fc.nat(100 * HOUR), { minLength: 2, maxLength: 5 });
-  const gapsOf = (places: readonly number[]) =>
-    places.slice(1).map((place, index) => place - (places[index] ?? 0));
+const arbitraryLandmarks = fc
+  .uniqueArray(fc.nat(100 * HOUR), { minLength: 2, maxLength: 5 })
+  .map((instants) => instants.toSorted((one, other) => one - other));
+const gapsOf = (places: readonly number[]): number[] =>
+  places.slice(1).map((place, index) => place - (places[index] ?? 0));
+
+test('markers without labels keep their distance', () => {
   fc.assert(
-    fc.property(instants, fc.nat(HOUR), fc.boolean(), (unsorted, tail, isOpenEnded) => {
-      const landmarks = unsorted.toSorted((one, other) => one - other);
-      const markers = landmarks.map(
-        scaleOf(landmarks, Math.max(...landmarks) + tail, isOpenEnded).toPercent,
-      );
+    fc.property(arbitraryLandmarks, fc.nat(HOUR), fc.boolean(), (landmarks, tail, isOpenEnded) => {
+      const { toPercent } = scaleOf(landmarks, Math.max(...landmarks) + tail, isOpenEnded);
+      const markers = landmarks.map(toPercent);
       expect(Math.min(...gapsOf(markers))).toBeGreaterThan(3.98);
       expect(markers.at(-1)).toBeLessThanOrEqual(100);
-      expect(Math.min(...gapsOf([-20, ...labelPlacesOf(markers), 100]))).toBeGreaterThan(19.99);
+    }),
+  );
+});
+
+test('each label has its width, a longer interval is never narrower, and break marks stay', () => {
+  fc.assert(
+    fc.property(arbitraryLandmarks, fc.nat(HOUR), fc.boolean(), (landmarks, tail, isOpenEnded) => {
+      const end = Math.max(...landmarks) + tail;
+      const { toPercent, breaks } = scaleOf(landmarks, end, isOpenEnded, landmarks);
+      const widths = gapsOf([...landmarks.map(toPercent), 100]);
+      expect(Math.min(...widths)).toBeGreaterThan(15.98);
+      const byDuration = gapsOf(landmarks)
+        .map((duration, index) => ({ duration, width: widths[index] ?? 0 }))
+        .toSorted((one, other) => one.duration - other.duration);
+      expect(Math.min(...gapsOf(byDuration.map(({ width }) => width)))).toBeGreaterThan(-0.03);
+      expect(breaks).toEqual(scaleOf(landmarks, end, isOpenEnded).breaks);
     }),
   );
 });

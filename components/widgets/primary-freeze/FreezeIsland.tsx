@@ -176,12 +176,7 @@ function FreezeRun({ simulation, ready, linkName, thresholds }: FreezeRunProps):
         playback={playback}
         timeline={
           view.episode && (
-            <Timeline
-              {...{ simulation, view }}
-              episode={view.episode}
-              detail="timeouts"
-              moments="markers"
-            />
+            <Timeline {...{ simulation, view }} episode={view.episode} detail="timeouts" />
           )
         }
         reset={reset}

@@ -24,6 +24,8 @@ export interface KeyMoment {
   /** At most ten words, in the third person and without a full stop. */
   readonly headline: string;
   readonly tone: DisplayStatus;
+  /** A `recovery` ends an outage, and a `loss` is a bad result, such as lost data or lost quorum. */
+  readonly role: 'fault' | 'recovery' | 'loss' | 'action' | 'progress';
   /** The names of the parts that the moment is about. */
   readonly names: readonly string[];
   /** The layers of the diagram that the moment needs. */
@@ -40,6 +42,14 @@ interface Span {
 
 const MAX_MOMENTS = 5;
 
+function roleOf({ service }: NarratedRun['timeline'], candidate: Candidate): KeyMoment['role'] {
+  const { event, headline } = candidate;
+  if (isAction(candidate)) return headline.tone === 'failed' ? 'fault' : 'action';
+  if (headline.importance === 'result' && headline.tone === 'failed') return 'loss';
+  const endsOutage = service.some(({ value, from }) => value === 'online' && from === event.at);
+  return endsOutage && isGoodResult(candidate) ? 'recovery' : 'progress';
+}
+
 function toMoment({ plan, timeline }: NarratedRun, candidate: Candidate): KeyMoment {
   const { event, events, headline, count } = candidate;
   const owner = intervalValueAtTime(timeline.owner, event.at);
@@ -53,6 +63,7 @@ function toMoment({ plan, timeline }: NarratedRun, candidate: Candidate): KeyMom
     happened: event.at,
     headline: sentenceCase(plan, clause),
     tone: headline.tone,
+    role: roleOf(timeline, candidate),
     names: [...new Set(events.flatMap((one) => namesOfEvent(plan, one)))],
     layers: events.flatMap((one) => layersOfEvent(plan, one)),
   };
@@ -65,9 +76,8 @@ function foldSetUp(run: NarratedRun, setUp: readonly Candidate[]): readonly KeyM
   if (!last) return [];
   if (!first || first === last) return [toMoment(run, last)];
   const { at } = last.event;
-  return [
-    { ...toMoment(run, first), at, headline: describeSetUp(run, setUp, at), tone: 'offline' },
-  ];
+  const headline = describeSetUp(run, setUp, at);
+  return [{ ...toMoment(run, first), at, headline, tone: 'offline', role: 'action' }];
 }
 
 /** Keeps the start, the last good and bad news, and then the highest ranks, preferring later events. */

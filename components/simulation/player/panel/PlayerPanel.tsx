@@ -1,16 +1,19 @@
 import type { ComponentChildren, VNode } from 'preact';
-import { useRef } from 'preact/hooks';
+import { useMemo, useRef } from 'preact/hooks';
 import { endingOf } from '#stores';
 import { PlaybackRow } from '../../../shared/controls/PlaybackRow.tsx';
 import type { DetailLevel } from '../../diagram/diagram-props.ts';
 import { playbackCommandsFor, useAnimationCommands } from '../controls/playback-commands.ts';
 import { MomentList } from '../timeline/KeyMoments.tsx';
 import { Timeline } from '../timeline/Timeline.tsx';
+import { markersOf } from '../timeline/markers.ts';
 import { RunMessage } from './RunMessage.tsx';
 import { SuggestedActions } from './SuggestedActions.tsx';
 import type { NarrationProps } from './narration-props.ts';
 import { usePanelFit } from './panel-fit.ts';
 import { skipAction, undoAction } from './suggested-actions.ts';
+
+const MAX_LISTED_MOMENTS = 5;
 
 interface PlayerPanelProps extends NarrationProps {
   readonly ready: boolean;
@@ -31,19 +34,29 @@ export function PlayerPanel(props: PlayerPanelProps): VNode {
   const { episode, frame, refusal } = view;
   const root = useRef<HTMLDivElement>(null);
   const ending = mode === 'ending' ? endingOf(view) : null;
-  const isNarrow = usePanelFit(
+  const layout = usePanelFit(
     root,
-    [mode, episode?.until, ending?.headline, props.verdict?.text, suggestedAction?.label].join(),
+    [
+      mode,
+      view.narration,
+      episode?.until,
+      ending?.headline,
+      props.verdict?.text,
+      suggestedAction?.label,
+    ].join(),
     [frame.moment?.at, Boolean(frame.wait), refusal].join(),
   );
   const animation = useAnimationCommands(simulation, ready);
   const isFollowing = mode === 'following';
-  const listsMoments = isNarrow && (mode === 'playing' || mode === 'ending');
+  const moments = useMemo(() => (episode ? markersOf(episode, MAX_LISTED_MOMENTS) : []), [episode]);
+  const hasMoments = moments.length > 1 && mode !== 'rest';
+  const listsMoments = hasMoments && layout === 'list' && mode !== 'stepping' && !refusal;
   return (
     <div
       ref={root}
       class="player-panel"
       data-mode={mode}
+      data-narration={view.narration}
       data-guessed={Boolean(simulation.$guess.get()) || undefined}
       data-ending={ending?.state}
     >
@@ -57,12 +70,14 @@ export function PlayerPanel(props: PlayerPanelProps): VNode {
           )}
         </div>
         {mode !== 'rest' && (
-          <RunMessage {...props}>{listsMoments && <MomentList view={view} />}</RunMessage>
+          <RunMessage {...props}>
+            {listsMoments && <MomentList {...{ view, moments }} />}
+          </RunMessage>
         )}
         {episode && !hidesTimeline && (
           <Timeline
-            {...{ simulation, view, episode, detail }}
-            moments={isFollowing ? 'none' : isNarrow || mode === 'rest' ? 'markers' : 'labels'}
+            {...{ simulation, view, episode, detail, isFollowing }}
+            hasLabels={hasMoments && layout === 'labels'}
           />
         )}
         <PlaybackRow

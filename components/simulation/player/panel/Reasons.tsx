@@ -50,7 +50,7 @@ export function EndingReasons(props: NarrationProps & { readonly ending: Ending 
   const quizReason = quizResultOnDisplay(simulation)?.explanation ?? '';
   return (
     <Reasons {...props} name={ending.headline} paragraphs={[ending.cause, quizReason, ending.why]}>
-      <MomentList view={view} select={simulation.selectMoment} isComplete />
+      <MomentList view={view} select={simulation.selectMoment} />
       <SuggestedActions look="menu-item" actions={furtherActionsOf(props)} />
     </Reasons>
   );

@@ -2,8 +2,15 @@
 import type { RefObject } from 'preact';
 import { useLayoutEffect, useState } from 'preact/hooks';
 
-/** The parts that give way when the message does not fit, in order. */
+/** How a panel shows its key moments: as a list if it is narrow, and only as markers if it is low. */
+type MomentLayout = 'list' | 'labels' | 'markers';
+
+/** The parts that give way, in order, so that a list or the labels can stay. */
+const TO_KEEP_LIST = ['fifth-moment', 'fourth-moment', 'large-text', 'third-moment', 'outcome'];
+const TO_KEEP_LABELS = ['large-text', 'cause', 'whole-explanation'];
+/** The parts that give way, in order, if the message does not fit even then. */
 const CONCESSIONS = ['labels', 'timeline-row', 'cause', 'whole-explanation', 'fixed-height'];
+const MIN_LABELLED_PANEL_REM = 13;
 /** The least room between the buttons in which the timeline is still usable, in pixels. */
 const MIN_TIMELINE_PX = 130;
 
@@ -21,17 +28,35 @@ function hasRoomBetweenButtons(panel: HTMLElement): boolean {
   return panel.clientWidth - widthOf('.playback') - widthOf('.player-tools') >= MIN_TIMELINE_PX;
 }
 
+/** Leaves out one part after another. Returns true if the message then fits. */
+function giveUp(panel: HTMLElement, parts: readonly string[]): boolean {
+  for (const part of parts) {
+    const without = panel.dataset['without'] ?? '';
+    if (!isOverflowing(panel)) return true;
+    if (!without.includes(part) && (part !== 'timeline-row' || hasRoomBetweenButtons(panel)))
+      panel.dataset['without'] = `${without} ${part}`.trim();
+  }
+  return !isOverflowing(panel);
+}
+
 function fit(panel: HTMLElement, startsAgain: boolean): void {
   // The timeline must stay in place while it is dragged.
   if (panel.querySelector('input:active')) return;
   if (startsAgain) delete panel.dataset['without'];
-  for (const part of CONCESSIONS) {
-    const without = panel.dataset['without'] ?? '';
-    if (!isOverflowing(panel)) return;
+  // In the full narration, a step's explanation matters more than the key moments.
+  if (!panel.matches('[data-without~="labels"], [data-mode="stepping"][data-narration="steps"]')) {
+    if (giveUp(panel, panel.querySelector('.moment-labels') ? TO_KEEP_LABELS : TO_KEEP_LIST))
+      return;
+    delete panel.dataset['without'];
     if (panel.querySelector('.moment-labels :focus')) panel.querySelector('input')?.focus();
-    if (!without.includes(part) && (part !== 'timeline-row' || hasRoomBetweenButtons(panel)))
-      panel.dataset['without'] = `${without} ${part}`.trim();
   }
+  giveUp(panel, CONCESSIONS);
+}
+
+function momentLayoutOf(rows: Element): MomentLayout {
+  if (getComputedStyle(rows).getPropertyValue('--moments')) return 'list';
+  const remPx = Number.parseFloat(getComputedStyle(document.documentElement).fontSize);
+  return rows.clientHeight < MIN_LABELLED_PANEL_REM * remPx ? 'markers' : 'labels';
 }
 
 /** Waits for the other effects that change the player, so that the browser lays it out only once. */
@@ -41,15 +66,14 @@ function fitAfterRender(panel: RefObject<HTMLElement>, startsAgain: boolean): vo
 
 /**
  * Keeps a panel's message whole. Within one `phase`, a part that has given way stays away, so that
- * the timeline does not jump from one `message` to the next. Returns true if the panel is so narrow
- * that its key moments are a list.
+ * the timeline does not jump from one `message` to the next.
  */
 export function usePanelFit(
   panel: RefObject<HTMLElement>,
   phase: string,
   message: string,
-): boolean {
-  const [isNarrow, setNarrow] = useState(false);
+): MomentLayout {
+  const [layout, setLayout] = useState<MomentLayout>('labels');
   useLayoutEffect(() => {
     const { current } = panel;
     const rows = current?.firstElementChild;
@@ -59,7 +83,7 @@ export function usePanelFit(
       frame = requestAnimationFrame(() => fit(current, true));
     };
     const observer = new ResizeObserver(() => {
-      setNarrow(getComputedStyle(rows).getPropertyValue('--moments') !== '');
+      setLayout(momentLayoutOf(rows));
       if (current.querySelector('.panel-text')) fitInNextFrame();
     });
     observer.observe(current);
@@ -70,7 +94,7 @@ export function usePanelFit(
       current.removeEventListener('change', fitInNextFrame);
     };
   }, [panel]);
-  useLayoutEffect(() => fitAfterRender(panel, true), [panel, phase, isNarrow]);
+  useLayoutEffect(() => fitAfterRender(panel, true), [panel, phase, layout]);
   useLayoutEffect(() => fitAfterRender(panel, false), [panel, message]);
-  return isNarrow;
+  return layout;
 }

@@ -4,6 +4,7 @@ import { formatCount } from '#model';
 import type { Instant } from '#model';
 import { sampleQueueLengths } from '#presentation';
 import type { NarratedRun } from '#presentation';
+import type { SimulationView } from '#stores';
 import type { TimelineScale } from './timeline-scale.ts';
 
 const SAMPLE_COUNT = 160;
@@ -12,20 +13,21 @@ const HEIGHT = 24;
 const MIN_BACKLOG_LOGS = 2;
 
 interface CopyQueueChartProps {
-  readonly narratedRun: NarratedRun;
+  readonly view: SimulationView;
   readonly scale: TimelineScale;
   readonly until: Instant;
-  /** The length at the playback position, which can lie between two samples. */
-  readonly currentLength: number;
 }
 
+/** Only such a run needs the chart. Two-server diagrams already show the replication lag. */
+export const pausesLocalCopy = ({ plan, execution: { occurrences } }: NarratedRun): boolean =>
+  plan.nodes.length === 1 &&
+  occurrences.some(
+    ({ kind }) => kind === 'copy-suspended' || kind === 'replication-service-stopped',
+  );
+
 /** Charts the copy queue length along the timeline, once there has been a backlog. */
-export function CopyQueueChart({
-  narratedRun,
-  scale,
-  until,
-  currentLength,
-}: CopyQueueChartProps): VNode | null {
+export function CopyQueueChart({ view, scale, until }: CopyQueueChartProps): VNode | null {
+  const { narratedRun, frame } = view;
   const { from, to } = scale;
   const samples = useMemo(
     () => sampleQueueLengths(narratedRun.execution, from, to, SAMPLE_COUNT),
@@ -33,7 +35,8 @@ export function CopyQueueChart({
   );
   const maxQueueLength = Math.max(0, ...samples.map(({ toCopy }) => toCopy));
   const visibleSamples = samples.filter(({ at }) => at <= until);
-  const peak = Math.max(currentLength, ...visibleSamples.map(({ toCopy }) => toCopy));
+  // The playback position can lie between two samples.
+  const peak = Math.max(frame.copy?.toCopy ?? 0, ...visibleSamples.map(({ toCopy }) => toCopy));
   // The chart takes its room from the start of the run.
   if (Math.max(peak, maxQueueLength) < MIN_BACKLOG_LOGS) return null;
   const heightOf = (logs: number): number =>

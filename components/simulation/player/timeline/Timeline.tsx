@@ -9,8 +9,8 @@ import { RangeInput } from '../../../shared/controls/RangeInput.tsx';
 import { useStore } from '../../../shared/rendering/use-store.ts';
 import type { DetailLevel } from '../../diagram/diagram-props.ts';
 import { guessLabelOf } from '../panel/quiz-result.ts';
-import { CopyQueueChart } from './CopyQueueChart.tsx';
-import { MomentList, revealedUntil } from './KeyMoments.tsx';
+import { CopyQueueChart, pausesLocalCopy } from './CopyQueueChart.tsx';
+import { MomentList } from './KeyMoments.tsx';
 import { TimelinePin } from './TimelinePin.tsx';
 import type { TimelinePinData } from './TimelinePin.tsx';
 import { Track } from './Track.tsx';
@@ -29,7 +29,9 @@ interface TimelineProps {
   readonly view: SimulationView;
   readonly episode: Episode;
   readonly detail: DetailLevel;
-  readonly moments: 'none' | 'markers' | 'labels';
+  readonly hasLabels?: boolean;
+  /** True while the article's text chooses the instant. */
+  readonly isFollowing?: boolean;
 }
 
 function useSize(element: RefObject<HTMLElement>): typeof DEFAULT_SIZE {
@@ -67,16 +69,10 @@ function originalRunPin(run: NarratedRun): TimelinePinData {
   return { label: `Before the change: ${formatRunMetric('outage', run, at)}`, at };
 }
 
+type MarksProps = TimelineProps & TimelineLayout & { readonly until: Instant };
+
 /** Draws the open end, the breaks, the key moments and the playback position on the track. */
-function Marks({
-  view,
-  episode,
-  moments,
-  scale,
-  markers,
-  openFrom,
-}: TimelineProps & TimelineLayout): VNode {
-  const until = revealedUntil(view);
+function Marks({ view, episode, scale, markers, openFrom, until }: MarksProps): VNode {
   const placeOf = (at: Instant): string => `${scale.toPercent(at)}%`;
   return (
     <svg class="track-marks" aria-hidden="true">
@@ -92,20 +88,18 @@ function Marks({
             </svg>
           ),
       )}
-      {moments !== 'none' &&
-        episode.moments.map(
-          ({ at, tone }, index) =>
-            at <= until && (
-              <circle
-                key={at}
-                class="moment-marker"
-                data-tone={tone}
-                cx={`${markers[index]}%`}
-                cy="50%"
-                r="5.5"
-              />
-            ),
-        )}
+      {markers
+        .filter(({ at }) => at <= until)
+        .map(({ happened: at, tone }) => (
+          <circle
+            key={at}
+            class="moment-marker"
+            data-tone={tone}
+            cx={placeOf(at)}
+            cy="50%"
+            r="5.5"
+          />
+        ))}
       {view.cursor !== episode.until && (
         <circle class="knob" cx={placeOf(view.cursor)} cy="50%" r="8" />
       )}
@@ -113,10 +107,7 @@ function Marks({
   );
 }
 
-function TimeAxis({
-  ticks,
-  until,
-}: Pick<TimelineLayout, 'ticks'> & { readonly until: Instant }): VNode {
+function TimeAxis({ ticks, until }: Pick<MarksProps, 'ticks' | 'until'>): VNode {
   return (
     <svg class="time-axis" aria-hidden="true">
       {ticks.map(
@@ -144,7 +135,7 @@ function describePosition({
 
 /** Draws a run and its key moments on a timeline, with a slider for seeking. */
 export function Timeline(props: TimelineProps): VNode {
-  const { simulation, view, episode, moments } = props;
+  const { simulation, view, episode, hasLabels = false, isFollowing } = props;
   const { narratedRun: run, cursor, seenUntil, frame } = view;
   const root = useRef<HTMLDivElement>(null);
   const { widthPx, remPx } = useSize(root);
@@ -152,30 +143,23 @@ export function Timeline(props: TimelineProps): VNode {
   const end = Math.max(episode.until, seenUntil);
   const original = useOriginalRun(props);
   const layout = useMemo(
-    () => timelineLayoutOf({ run, original, episode, end, widthPx, remPx }),
-    [run, original, episode, end, widthPx, remPx],
+    () => timelineLayoutOf({ run, original, episode, end, hasLabels, widthPx, remPx }),
+    [run, original, episode, end, hasLabels, widthPx, remPx],
   );
-  const { scale, markers, ticks, openFrom } = layout;
-  const until = revealedUntil(view);
+  const { scale, markers, places, ticks, openFrom } = layout;
+  // A reader who steps back keeps the later moments, but a replay reveals them again.
+  const until = view.narration === 'summary' || isFollowing ? cursor : seenUntil;
   const guess = useStore(simulation.$guess);
   const pin = guess?.at
     ? { label: guessLabelOf(guess), at: guess.at }
     : original && originalRunPin(original);
-  const { storageGroups, scenario } = run.plan;
-  // Two-server diagrams already show the replication lag, so they need no copy queue chart.
-  const hasLocalCopy = storageGroups.length > 0 && scenario.nodes.length === 1;
-  const isExplaining = view.narration !== 'summary' && cursor < end && moments !== 'none';
+  const select = isFollowing ? undefined : simulation.selectMoment;
+  const isExplaining = view.narration !== 'summary' && cursor < end && !isFollowing;
   return (
     <>
-      <div ref={root} class="time-line" data-moments={moments}>
-        {hasLocalCopy && !pin && (
-          <CopyQueueChart
-            narratedRun={run}
-            {...{ scale, until }}
-            currentLength={frame.copy?.toCopy ?? 0}
-          />
-        )}
-        {scenario.witness && !frame.databases && isExplaining && !pin && (
+      <div ref={root} class="time-line">
+        {!pin && pausesLocalCopy(run) && <CopyQueueChart {...{ view, scale, until }} />}
+        {run.plan.scenario.witness && !frame.databases && isExplaining && !pin && (
           <WitnessLockTimeline
             narratedRun={run}
             widthPx={(widthPx * DEFAULT_SIZE.remPx) / remPx}
@@ -186,7 +170,7 @@ export function Timeline(props: TimelineProps): VNode {
         {original && <Track class="original-track" run={original} scale={scale} until={scale.to} />}
         {pin && <TimelinePin pin={pin} scale={scale} />}
         <TimeAxis {...{ ticks, until }} />
-        <Marks {...props} {...layout} />
+        <Marks {...props} {...layout} until={until} />
         <RangeInput
           class="slider-overlay"
           aria-label="Timeline"
@@ -198,9 +182,7 @@ export function Timeline(props: TimelineProps): VNode {
           onInput={(value) => simulation.seek(value < 100 ? scale.at(value) : end)}
         />
       </div>
-      {moments === 'labels' && (
-        <MomentList {...{ view, markers }} select={simulation.selectMoment} />
-      )}
+      {hasLabels && <MomentList {...{ view, places, until, select }} moments={markers} />}
     </>
   );
 }

@@ -3,7 +3,7 @@
 import { HOUR, MINUTE, SECOND } from '#model';
 import type { Instant } from '#model';
 import { piecewiseScale } from './timeline-scale.ts';
-import type { Stop, TimelineScale } from './timeline-scale.ts';
+import type { Stop, Stops, TimelineScale } from './timeline-scale.ts';
 
 export interface RunScale extends TimelineScale {
   /** The middle of each wait that has been shortened. */
@@ -19,6 +19,9 @@ interface RunExtent {
   readonly minGap: number;
   /** True to leave room for an outage that continues after the end. */
   readonly isOpenEnded: boolean;
+  /** The landmarks that have labels, in order, and the width that each label needs after it. */
+  readonly labelled: readonly Instant[];
+  readonly labelWidth: number;
 }
 
 /** The most width that the time after the last landmark can take, relative to the rest. */
@@ -45,7 +48,22 @@ function share(weights: readonly number[], total: number, min: number): readonly
   return weights.map((one) => Math.max(min, (one * room) / weight));
 }
 
-export function runScaleOf({ from, to, landmarks, minGap, isOpenEnded }: RunExtent): RunScale {
+/** Gives each label its width, and shares the rest by duration. */
+function stretch(stops: Stops, { from, to, labelled, labelWidth }: RunExtent): Stops {
+  if (labelled.length === 0) return stops;
+  const starts = [...new Set([from, ...labelled])];
+  const last = Math.max(...starts);
+  const end = Math.min(to, last + (last - from) * MAX_TAIL);
+  const durations = starts.map((at, index) => (starts[index + 1] ?? end) - at);
+  const widths = share(durations, 100, labelWidth);
+  const before = piecewiseScale(stops).toPercent;
+  const moves = starts.map((at, index): Stop => [before(at), sum(widths.slice(0, index))]);
+  const after = piecewiseScale([[0, 0], ...moves, [100, 100]]).toPercent;
+  return [[from, 0], ...stops.map(([at]): Stop => [at, after(before(at))]), [to, 100]];
+}
+
+export function runScaleOf(extent: RunExtent): RunScale {
+  const { from, to, landmarks, minGap, isOpenEnded } = extent;
   const end = Math.max(to, from + 1);
   const inside = landmarks.filter((at) => at > from && at < end);
   const instants = [...new Set([...inside, end])].toSorted((one, other) => one - other);
@@ -61,5 +79,5 @@ export function runScaleOf({ from, to, landmarks, minGap, isOpenEnded }: RunExte
   const breaks = durations.flatMap((duration, index) =>
     duration >= HOUR && duration !== weights[index] ? (instants[index] ?? end) - duration / 2 : [],
   );
-  return { ...piecewiseScale([[from, 0], ...stops, [end, 100]], []), breaks };
+  return { ...piecewiseScale(stretch([[from, 0], ...stops, [end, 100]], extent)), breaks };
 }

@@ -2,12 +2,13 @@ import type { Instant } from '#model';
 import { findOutages, stopTimesOf, needsAdministrator } from '#presentation';
 import type { NarratedRun } from '#presentation';
 import type { Episode } from '#stores';
-import { describeMomentTime } from './KeyMoments.tsx';
-import { markerInstantsOf } from './moment-places.ts';
+import { describeMomentTime, markersOf } from './markers.ts';
+import type { Marker } from './markers.ts';
 import { runScaleOf } from './run-scale.ts';
 import type { RunScale } from './run-scale.ts';
 
 const MARKER_SPACING_PX = 16;
+const LABEL_WIDTH_REM = 8;
 const CHARACTER_WIDTH_REM = 0.45;
 
 interface Tick {
@@ -20,8 +21,8 @@ interface Tick {
 /** The places on a timeline, as percentages of its width. They do not change while a run plays. */
 export interface TimelineLayout {
   readonly scale: RunScale;
-  /** The place of each key moment. */
-  readonly markers: readonly number[];
+  readonly markers: readonly Marker[];
+  readonly places: readonly number[];
   readonly ticks: readonly Tick[];
   /** The instant from which the outage waits for an administrator, or infinity. */
   readonly openFrom: Instant;
@@ -33,6 +34,7 @@ interface TimelineSource {
   readonly original: NarratedRun | null;
   readonly episode: Episode;
   readonly end: Instant;
+  readonly hasLabels: boolean;
   readonly widthPx: number;
   /** The reader's text size. */
   readonly remPx: number;
@@ -41,31 +43,35 @@ interface TimelineSource {
 /** Labels the markers with their times. Where two would overlap, the first and the later ones win. */
 function ticksOf(
   { episode, end, widthPx, remPx }: TimelineSource,
+  markers: readonly Marker[],
   places: readonly number[],
 ): readonly Tick[] {
   const wait = end > episode.end ? [{ at: end, happened: end }] : [];
-  const [first, ...later] = [...episode.moments, ...wait].map((moment, index) => {
+  const [first, ...later] = [...markers, ...wait].map((moment, index) => {
     const label = describeMomentTime(moment, episode);
     const width = (label.length * CHARACTER_WIDTH_REM * remPx * 100) / widthPx;
     const left = Math.max(-1, Math.min((places[index] ?? 0) - width / 2, 102 - width));
     return { at: moment.at, label, left, right: left + width };
   });
   const kept = first ? [first] : [];
-  for (const tick of later.toReversed())
-    if (
-      kept.every(
-        ({ left, right, label }) =>
-          label !== tick.label && (tick.right < left || tick.left > right),
-      )
-    )
-      kept.push(tick);
+  for (const tick of later.toReversed()) {
+    const isClear = kept.every(({ left, right }) => tick.right < left || tick.left > right);
+    if (isClear && kept.every(({ label }) => label !== tick.label)) kept.push(tick);
+  }
   return kept.toSorted((one, other) => one.at - other.at);
 }
 
 export function timelineLayoutOf(source: TimelineSource): TimelineLayout {
-  const { run, original, episode, end, widthPx } = source;
+  const { run, original, episode, end, hasLabels, widthPx, remPx } = source;
   const from = run.firstActionAt ?? episode.from;
-  const instants = markerInstantsOf(episode.moments);
+  const labelWidth = (LABEL_WIDTH_REM * remPx * 100) / widthPx;
+  const slots = hasLabels ? Math.max(3, Math.floor(100 / labelWidth)) : Infinity;
+  // Any time before the first label takes the room of one label.
+  const markers = markersOf(
+    episode,
+    markersOf(episode, slots)[0]?.happened === from ? slots : slots - 1,
+  );
+  const instants = markers.map(({ happened }) => happened);
   const outages = [run, original].flatMap((one) => (one ? findOutages(one.timeline.service) : []));
   const isOpenEnded = needsAdministrator(run, end);
   const scale = runScaleOf({
@@ -77,13 +83,16 @@ export function timelineLayoutOf(source: TimelineSource): TimelineLayout {
     ],
     minGap: (MARKER_SPACING_PX * 100) / widthPx,
     isOpenEnded,
+    labelled: hasLabels ? instants : [],
+    labelWidth,
   });
-  const markers = instants.map(scale.toPercent);
+  const places = instants.map(scale.toPercent);
   const lastOutage = findOutages(run.timeline.service).findLast((outage) => outage.from <= end);
   return {
     scale,
     markers,
-    ticks: ticksOf(source, [...markers, scale.toPercent(end)]),
+    places,
+    ticks: ticksOf(source, markers, [...places, scale.toPercent(end)]),
     openFrom: isOpenEnded ? Math.max(lastOutage?.from ?? from, ...instants) : Infinity,
   };
 }

@@ -24,12 +24,10 @@ const clamp = (value: number, min: number, max: number): number =>
 
 /** An instant and its position as a percentage of the width. */
 export type Stop = readonly [at: Instant, place: number];
+export type Stops = readonly [Stop, ...Stop[]];
 
 /** Returns a time scale that interpolates linearly between `stops`, which must include both ends. */
-export function piecewiseScale(
-  stops: readonly [Stop, ...Stop[]],
-  ticks: readonly Instant[],
-): TimelineScale {
+export function piecewiseScale(stops: Stops, ticks: readonly Instant[] = []): TimelineScale {
   const [[from]] = stops;
   const [to] = stops.at(-1) ?? stops[0];
   /** Interpolates from instant to position (side 0) or from position to instant (side 1). */

@@ -1,0 +1,64 @@
+import { render } from '@testing-library/preact';
+import { assert, expect, test } from 'vitest';
+import { endingOf } from '#stores';
+import type { SimulationStore } from '#stores';
+import { Timeline } from '#components/simulation/player/timeline/Timeline.tsx';
+import { describeMomentTime, markersOf } from '#components/simulation/player/timeline/markers.ts';
+import { createTestSimulation } from './support/test-simulation.ts';
+
+/** Fails LCR's log disk, and then activates the copy, replaces the disk and reseeds. */
+function afterThreeRepairs(): SimulationStore {
+  const simulation = createTestSimulation('lcr');
+  simulation.act('fail L');
+  simulation.skipToEnding();
+  for (let press = 0; press < 3; press += 1) {
+    const next = endingOf(simulation.$view.get())?.next;
+    assert(next);
+    simulation.takeStep(next);
+    simulation.skipToEnding();
+  }
+  return simulation;
+}
+
+function renderTimeline(simulation: SimulationStore, isFollowing = false): Element {
+  const view = simulation.$view.get();
+  const { episode } = view;
+  assert(episode);
+  return render(
+    <Timeline {...{ simulation, view, episode, isFollowing }} detail="parts" hasLabels />,
+  ).container;
+}
+
+test('moments that show the same time share one marker', () => {
+  const { episode } = afterThreeRepairs().$view.get();
+  assert(episode);
+  const times = new Set(episode.moments.map((one) => describeMomentTime(one, episode)));
+  expect(times.size).toBeLessThan(episode.moments.length);
+  expect(markersOf(episode).map((one) => describeMomentTime(one, episode))).toEqual([...times]);
+});
+
+test('the fault, the return of service and the loss are labelled first, and then the latest', () => {
+  const { episode } = afterThreeRepairs().$view.get();
+  assert(episode);
+  expect(markersOf(episode, 2).map(({ role }) => role)).toEqual(['fault', 'recovery']);
+  expect(markersOf(episode, 3).map(({ role }) => role)).toEqual(['fault', 'loss', 'recovery']);
+  expect(markersOf(episode, 4).at(-1)?.id).toBe(episode.moments.at(-1)?.id);
+});
+
+test('following the text shows only the labels reached so far, and none is current', () => {
+  const simulation = createTestSimulation();
+  simulation.act('power-off NODE1');
+  const { cursor } = simulation.$view.get();
+  simulation.skipToEnding();
+  simulation.seek(cursor + 10_000);
+  const timeline = renderTimeline(simulation, true);
+  expect(timeline.querySelectorAll('[data-reached="true"]')).toHaveLength(2);
+  expect(timeline.querySelector('[aria-current]')).toBeNull();
+});
+
+test('the copy queue is charted for a suspension, but not for a reseed', () => {
+  const simulation = afterThreeRepairs();
+  expect(renderTimeline(simulation).querySelector('.queue-line')).toBeNull();
+  simulation.playScriptedRun('suspend-and-resume');
+  expect(renderTimeline(simulation).querySelector('.queue-line')).not.toBeNull();
+});
