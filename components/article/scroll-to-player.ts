@@ -55,8 +55,11 @@ export function scrollToPlayer(player: Element): void {
   const { top: figureTop } = figure.getBoundingClientRect();
   const top = figureTop - headerHeightAbove(figure);
   const bottom = figureTop + Math.min(player.clientHeight, figure.clientHeight);
-  const distance = top < 0 ? top : Math.min(bottom - window.innerHeight, top);
-  if (top >= 0 && distance <= 0) return;
+  const overhang = bottom - window.innerHeight;
+  if (top >= 0 && Math.min(overhang, top) <= 0) return;
+  // A figure can ask to go to the top, where a shorter scroll would cut the heading above it in two.
+  const goesToTop = top < 0 || figure.hasAttribute('data-scrolls-to-top');
+  const distance = goesToTop ? top : Math.min(overhang, top);
   const isNear = bottom > window.innerHeight / 4 && top < window.innerHeight;
   const isInstant = !isNear || prefersReducedMotion();
   settledAt = performance.now() + SCROLL_SETTLE_MS;

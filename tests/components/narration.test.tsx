@@ -80,3 +80,17 @@ test('a refusal is shown without the command that it suggests', () => {
   expect(simulation.$view.get().refusal).not.toContain('take-offline');
   expect(renderNarration(simulation)).toMatch(/Take it offline first\.$/);
 });
+
+test.each([
+  ['scc-two-nodes', 'fail array', 'Until repaired'],
+  ['lcr', 'fail E', 'Needs an administrator'],
+])('in %s, the clock runs after "%s" until the ending says "%s"', (scenario, action, words) => {
+  const simulation = createTestSimulation(scenario);
+  simulation.act(action);
+  simulation.seek((simulation.$view.get().episode?.until ?? 0) - 1);
+  renderNarration(simulation);
+  expect(document.querySelector('.cost.outage b')?.textContent).toMatch(/^\d/);
+  simulation.skipToEnding();
+  renderNarration(simulation);
+  expect(document.querySelector('.cost.outage b')?.textContent).toBe(words);
+});

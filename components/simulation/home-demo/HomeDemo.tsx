@@ -1,7 +1,9 @@
 import type { ComponentChildren, VNode } from 'preact';
+import { endingOf } from '#stores';
 import { AnimationSwitch } from '../../shared/controls/AnimationSwitch.tsx';
 import { ToolRow } from '../../shared/controls/ToolRow.tsx';
 import { useStore } from '../../shared/rendering/use-store.ts';
+import { withNonBreakingUnits } from '../diagram/non-breaking-units.ts';
 import { InteractiveDiagram } from '../player/InteractiveDiagram.tsx';
 import type { RunViewProps } from '../player/RunView.tsx';
 import { PartMenu } from '../player/controls/PartMenu.tsx';
@@ -11,25 +13,44 @@ import { PlayerPanel } from '../player/panel/PlayerPanel.tsx';
 import { quizResultOnDisplay } from '../player/panel/quiz-result.ts';
 import { StatusBar } from '../player/status/StatusBar.tsx';
 
+export interface StartLink {
+  readonly href: string;
+  readonly label: string;
+}
+
 interface HomeDemoProps extends RunViewProps {
+  /** The link to the first article. On a phone, the page's own link scrolls away during a run. */
+  readonly start: StartLink | undefined;
   /** The question, and the buttons that start the run. */
   readonly children: ComponentChildren;
 }
 
 /** The simplified simulation for first-time visitors, who pull a plug or guess the downtime. */
 export function HomeDemo(props: HomeDemoProps): VNode {
-  const { simulation, commands, mode, ready, detail, children } = props;
+  const { simulation, commands, mode, ready, detail, start, children } = props;
   const view = useStore(simulation.$view);
   const isPlaying = useStore(simulation.$playing);
   const result = useStore(simulation.$guess) && quizResultOnDisplay(simulation);
-  const verdict = result && {
-    text: `Mail was down for ${simulation.formatMetric('outage')}. ${result.answer}`,
-    isOutcome: true,
-  };
+  const ending = endingOf(view);
+  const isFirstFault = view.narratedRun.execution.run.actions.length === 1;
+  const answer = isFirstFault && ending?.state === 'restored' && (
+    <span class={result ? 'quiz-answer' : undefined}>
+      {withNonBreakingUnits(
+        `Mail was down for ${simulation.formatMetric('outage')}. ${result?.answer ?? ''} `,
+      )}
+    </span>
+  );
+  const footer = start && (
+    <p class="read-on">
+      <a class="text-button" href={start.href}>
+        {start.label}
+      </a>
+    </p>
+  );
   const menu = useMenu(simulation);
   return (
     <>
-      <StatusBar run={view.narratedRun} frame={view.frame} />
+      <StatusBar run={view.narratedRun} frame={view.frame} ending={ending} />
       <InteractiveDiagram
         frame={displayedFrameOf(view, isPlaying)}
         detail={detail}
@@ -41,10 +62,14 @@ export function HomeDemo(props: HomeDemoProps): VNode {
       {menu.part && (
         <PartMenu key={menu.part} id={menu.part} {...{ view, commands }} close={menu.close} />
       )}
-      <PlayerPanel {...{ simulation, view, mode, menu, ready, detail, verdict }} prompt={children}>
+      <PlayerPanel
+        {...{ simulation, view, mode, menu, ready, detail, answer, footer }}
+        prompt={children}
+      >
         {(view.episode ?? view.refusal) && (
           <ToolRow ready={ready} reset={simulation.startOver}>
-            <AnimationSwitch />
+            {/* At other times, the round button is the pause control. */}
+            {view.episode && !isPlaying && mode !== 'playing' && <AnimationSwitch />}
           </ToolRow>
         )}
       </PlayerPanel>

@@ -1,6 +1,7 @@
 import type { VNode } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { RunChoice } from '#presentation';
+import { endingOf } from '#stores';
 import type { PlayerMode, RunComparisonStore, SimulationStore, SimulationView } from '#stores';
 import { useStore } from '../../shared/rendering/use-store.ts';
 import { isSingleColumn } from '../../article/figure-elements.ts';
@@ -76,9 +77,10 @@ export function RunView(props: RunViewProps): VNode {
 
   const { frame, narratedRun } = view;
   const quizResult = guess && quizResultOnDisplay(simulation);
+  const reason = guess && guess.choice !== guess.correctAnswer ? guess.explanation : '';
   return (
     <>
-      <StatusBar run={narratedRun} frame={frame} />
+      <StatusBar run={narratedRun} frame={frame} ending={endingOf(view)} />
       {props.diagram ?? (
         <InteractiveDiagram
           frame={displayedFrameOf(view, isPlaying)}
@@ -97,7 +99,7 @@ export function RunView(props: RunViewProps): VNode {
         hidesTimeline={Boolean(props.hasOwnControls)}
         isStill={Boolean(props.diagram)}
         // Beside the stage, the question gives its own verdict.
-        verdict={quizResult && isSingleColumn() ? { text: quizResult.answer } : null}
+        verdict={quizResult && isSingleColumn() ? { text: quizResult.answer, reason } : null}
         prompt={
           <StartPrompt {...props} plan={narratedRun.plan} hidesButtons={props.hasOwnControls} />
         }

@@ -68,6 +68,22 @@ test('The question and its answers are on the first screen of a small phone in b
   }
 });
 
+test('Without a guess, the ending gives the downtime and links to the first article @phone', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 390, height: VISIBLE_HEIGHT });
+  await page.goto('./');
+  const player = new PlayerDriver(page, FIRST_SIMULATION_ID);
+  await player.ready();
+  await player.clickUntilVisible(player.mainButton, player.ending);
+  await expect(player.sentence).toContainText(/45\ss/);
+  expect(
+    await bottomOf(page.locator('.home > .start')),
+    'no stub of the top button is left',
+  ).toBeLessThanOrEqual(await bottomOf(page.locator('.site-header')));
+  await player.clickUntilVisible(player.ending.getByRole('link'), page.locator('.article-head'));
+});
+
 test('A guess is pinned on the timeline until Reset, and points past its end if it is too long', async ({
   page,
 }) => {

@@ -72,7 +72,7 @@ for (const { name, path, id, start, tags } of PLACES)
     expect(failover.sizes, 'the diagram keeps its size').toHaveLength(1);
     await player.expectEnding('restored');
     await player.expectState({ service: 'online', owner: 'NODE2' });
-    await expect(player.ending).toContainText(ending.headline);
+    await expect(player.ending).toContainText(ending.cause);
     await expect(player.ending.locator('.run-warning')).toHaveText(ending.warning);
     for (const part of [player.ending.locator('.run-warning'), player.mainButton])
       await expect(part).toBeInViewport({ ratio: 0.99 });
@@ -106,6 +106,17 @@ test('Where the list of moments does not fit, the markers stay and "Why?" has th
   await expect(player.moments.first()).toBeHidden();
   await expect(player.root.locator('.moment-marker')).toHaveCount(keyMoments.length);
   await expect((await player.openReasons()).locator('.key-moments span')).toHaveText(headlines);
+});
+
+test('The home page has one pause control at a time', async ({ page }) => {
+  const player = await openWithClockPaused(page, './');
+  await expect(player.button(/^Pause/)).toHaveCount(1);
+  await player.mainButton.press('Enter');
+  await player.expectState({ playing: true });
+  await expect(player.button(/^Pause/)).toHaveCount(1);
+  await player.button('Skip to the result').press('Enter');
+  await player.expectEnding();
+  await expect(player.button(/^Pause/)).toHaveCount(1);
 });
 
 test('A late tap on Skip does not press the button that has replaced it', async ({ page }) => {

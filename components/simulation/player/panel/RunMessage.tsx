@@ -29,20 +29,24 @@ const phrase = (text: string, className?: string): VNode | null =>
   text ? <span class={className}>{`${withNonBreakingUnits(text)} `}</span> : null;
 
 function endingMessage(props: RunMessageProps, ending: Ending): Message {
-  const { simulation, menu, verdict } = props;
+  const { simulation, menu, verdict, answer, footer } = props;
   const { headline, cause, detail, warning, alternative } = ending;
   const [main, resume] = endingActionsOf(props, ending);
   return {
-    lead: verdict && !verdict.isOutcome && <p class="quiz-answer">{phrase(verdict.text)}</p>,
-    sentence: verdict?.isOutcome ? phrase(verdict.text, 'quiz-answer') : phrase(headline),
+    sentence: (
+      <>
+        {verdict && phrase(verdict.text, 'quiz-answer run-verdict')}
+        {answer || phrase(headline)}
+        <WhyButton menu={menu} />
+      </>
+    ),
     actions: [main && <RunButton key="run" isMain {...main} />],
     children: (
       <>
         <p class="run-details">
-          {phrase(verdict?.isOutcome ? headline : cause, 'run-cause')}
+          {phrase(verdict?.reason || cause, 'run-cause')}
           {phrase(detail)}
-          {phrase(warning, 'run-warning')}
-          <WhyButton menu={menu} />
+          {!verdict?.reason && phrase(warning, 'run-warning')}
           {link(resume)}
           {link(undoAction(simulation))}
         </p>
@@ -56,6 +60,7 @@ function endingMessage(props: RunMessageProps, ending: Ending): Message {
             />
           </p>
         )}
+        {footer}
       </>
     ),
   };
@@ -87,8 +92,10 @@ function messageOf(props: RunMessageProps): Message {
   const { frame, refusal, episode } = view;
   const ending = mode === 'refusal' ? null : endingOf(view);
   const sentence = phrase(ending?.headline ?? frame.moment?.text ?? '');
-  if (mode === 'following')
-    return { sentence, children: !ending && frame.wait && <WaitProgress wait={frame.wait} /> };
+  if (mode === 'following') {
+    const progress = frame.wait && <WaitProgress wait={frame.wait} />;
+    return { sentence, children: ending ? <p>{phrase(ending.cause, 'run-cause')}</p> : progress };
+  }
   if (ending) return endingMessage(props, ending);
   const onwards = episode ? skipAction(props) : suggestedAction;
   return {

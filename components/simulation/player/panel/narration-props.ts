@@ -1,3 +1,4 @@
+import type { ComponentChildren } from 'preact';
 import type { PlayerMode, RunComparisonStore, SimulationStore, SimulationView } from '#stores';
 import type { MenuState } from '../controls/panel-state.ts';
 
@@ -24,10 +25,14 @@ export interface NarrationProps {
   readonly suggestedAction?: SuggestedAction | null;
   /** A quiz's verdict, which leads the ending. */
   readonly verdict?: Verdict | null;
+  /** Replaces the ending's headline, where the page has asked a question of its own. */
+  readonly answer?: ComponentChildren;
+  /** A last line for the ending. */
+  readonly footer?: ComponentChildren;
 }
 
 export interface Verdict {
   readonly text: string;
-  /** True if it states the outcome, and so takes the place of the ending's sentence. */
-  readonly isOutcome?: boolean;
+  /** The explanation of a wrong guess. It takes the place of the ending's cause and warning. */
+  readonly reason: string;
 }

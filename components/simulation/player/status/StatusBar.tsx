@@ -1,16 +1,16 @@
 import type { VNode } from 'preact';
 import { runCostsAt } from '#presentation';
-import type { DataCost, Frame, NarratedRun } from '#presentation';
+import type { DataCost, Ending, Frame, NarratedRun } from '#presentation';
 import { StatusBand } from '../../../shared/controls/StatusBand.tsx';
 import type { Cost, Status } from '../../../shared/controls/StatusBand.tsx';
-import { downtimeCell, elapsedDowntimeCell } from './downtime-cell.ts';
+import { downtimeCell } from './downtime-cell.ts';
 import { serviceStatusOf } from './service-status-labels.ts';
 
 const DATA_TONES = { none: undefined, 'at-risk': 'pending', lost: 'failed' } as const;
 
-const dataCell = ({ state, amount, more }: DataCost): Cost => ({
+const dataCell = ({ state, amount, more, isTotal }: DataCost): Cost => ({
   name: 'data',
-  label: state === 'at-risk' ? 'Data at risk' : 'Data lost',
+  label: state === 'at-risk' ? 'Data at risk' : isTotal ? 'Total data lost' : 'Data lost',
   value: amount,
   note: more && `+ ${more}`,
   tone: DATA_TONES[state],
@@ -19,18 +19,20 @@ const dataCell = ({ state, amount, more }: DataCost): Cost => ({
 interface StatusBarProps {
   readonly run: NarratedRun;
   readonly frame: Frame;
+  /** The ending on display. Until there is one, the clock runs. */
+  readonly ending?: Ending | null;
   /** Replaces the state of the service, for example with the outcome of a finished run. */
   readonly status?: Status | null;
-  /** True to show only the elapsed downtime, where more is beside the point or could give away a fault. */
+  /** True to show only the downtime, where more is beside the point or could give away a fault. */
   readonly hidesData?: boolean;
 }
 
 /** Shows the state of a cluster's service. The costs appear once there is a run or data at risk. */
-export function StatusBar({ run, frame, status, hidesData }: StatusBarProps): VNode {
+export function StatusBar({ run, frame, ending, status, hidesData }: StatusBarProps): VNode {
   const costs = runCostsAt(run, frame);
   const data = hidesData ? null : costs.data;
   const hasRun = run.firstActionAt !== null;
-  const downtime = hidesData ? elapsedDowntimeCell(frame, costs) : downtimeCell(run, frame, costs);
+  const downtime = downtimeCell(run, frame, costs, ending?.waitsFor ?? null);
   const cells = [downtime, ...(data ? [dataCell(data)] : [])];
   return (
     <StatusBand

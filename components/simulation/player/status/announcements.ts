@@ -9,11 +9,11 @@ import { downtimeCell } from './downtime-cell.ts';
 /** Includes the downtime, which sighted readers see in the status band. */
 function spokenEnding(
   simulation: SimulationStore,
-  { headline, cause, detail, warning, next }: Ending,
+  { headline, cause, detail, warning, next, waitsFor }: Ending,
 ): string {
   const { narratedRun, frame } = simulation.$view.get();
   const costs = runCostsAt(narratedRun, frame);
-  const { label, value } = downtimeCell(narratedRun, frame, costs);
+  const { label, value } = downtimeCell(narratedRun, frame, costs, waitsFor);
   const quizResult = quizResultOnDisplay(simulation);
   return [
     quizResult && spokenQuizResult(quizResult),

@@ -1,10 +1,12 @@
 import { describeAge } from '#model';
-import { needsAdministrator, findOutages, REPAIR_TIME_MS } from '#presentation';
-import type { Frame, NarratedRun, RunCosts } from '#presentation';
+import { findOutages, REPAIR_TIME_MS } from '#presentation';
+import type { Ending, Frame, NarratedRun, RunCosts } from '#presentation';
 import type { Cost } from '../../../shared/controls/StatusBand.tsx';
 
+const WAITS = { repair: 'Until repaired', administrator: 'Needs an administrator' } as const;
+
 /** Returns the downtime as it has elapsed. A sum of several outages is labelled as a total. */
-export function elapsedDowntimeCell({ service }: Frame, { downtime, outageCount }: RunCosts): Cost {
+function elapsedDowntimeCell({ service }: Frame, { downtime, outageCount }: RunCosts): Cost {
   const [final, running] =
     outageCount > 1 ? ['Total downtime', 'Total so far'] : ['Downtime', 'Downtime so far'];
   return {
@@ -15,12 +17,17 @@ export function elapsedDowntimeCell({ service }: Frame, { downtime, outageCount 
   };
 }
 
-/** While only an administrator can help, the elapsed time would understate the outage. */
-export function downtimeCell(run: NarratedRun, frame: Frame, costs: RunCosts): Cost {
-  if (!needsAdministrator(run, frame.at)) return elapsedDowntimeCell(frame, costs);
+/** At an ending that waits, the elapsed time would understate the outage. */
+export function downtimeCell(
+  run: NarratedRun,
+  frame: Frame,
+  costs: RunCosts,
+  waitsFor: Ending['waitsFor'],
+): Cost {
+  if (!waitsFor) return elapsedDowntimeCell(frame, costs);
   const outage = findOutages(run.timeline.service).findLast(({ from }) => from <= frame.at);
   const elapsed = frame.at - (outage?.from ?? frame.at);
   // A reader who skips far ahead must see that the time has passed.
   const label = elapsed > 2 * REPAIR_TIME_MS ? `Down for ${describeAge(elapsed)}` : 'Downtime';
-  return { name: 'outage', label, value: 'Until repaired', tone: 'failed' };
+  return { name: 'outage', label, value: WAITS[waitsFor], tone: 'failed' };
 }

@@ -1,0 +1,60 @@
+import type { Locator } from '@playwright/test';
+import { panelProblemsOf } from '../support/panel.ts';
+import { PlayerDriver } from '../support/player.ts';
+import { scrollToReadingLine } from '../support/scrolling.ts';
+import { expect, test } from '../support/test.ts';
+
+test.use({ contextOptions: { reducedMotion: 'reduce' } });
+
+const SERIES = [
+  'high-availability-fundamentals',
+  'local-continuous-replication',
+  'single-copy-clusters',
+  'cluster-continuous-replication',
+  'standby-continuous-replication',
+];
+const SCREENS = [
+  { width: 1440, height: 900, form: 'labels', tags: '@desktop' },
+  { width: 820, height: 1180, form: 'labels', tags: '@phone' },
+  { width: 390, height: 664, form: 'list', tags: '@phone' },
+];
+
+/** Returns the greatest distance from the centre of a marker to the edge of its label, in pixels. */
+const labelOffsetIn = (panel: Locator): Promise<number> =>
+  panel.evaluate((root) => {
+    const boxesOf = (selector: string): DOMRect[] =>
+      [...root.querySelectorAll(selector)].map((one) => one.getBoundingClientRect());
+    const markers = boxesOf('.moment-marker').map(({ x, width }) => x + width / 2);
+    return Math.max(
+      ...boxesOf('.moment-labels li').map(({ x }, index) =>
+        Math.abs(x - (markers[index] ?? Infinity)),
+      ),
+    );
+  });
+
+for (const { form, tags, ...size } of SCREENS)
+  for (const slug of SERIES)
+    test(`At ${size.width}×${size.height}, a wrong guess in the opening quiz of ${slug} keeps its ${form} ${tags}`, async ({
+      page,
+      isMobile,
+    }) => {
+      await page.setViewportSize(size);
+      await page.goto(`articles/${slug}/`);
+      const quiz = page.locator('.predict[data-answer]').first();
+      const guess = quiz
+        .locator('.guess')
+        .nth((await quiz.getAttribute('data-answer')) === '0' ? 1 : 0);
+      const player = new PlayerDriver(page, (await guess.getAttribute('data-in')) ?? '');
+      await scrollToReadingLine(quiz);
+      await expect(guess).toHaveRole('button');
+      await guess.press('Enter');
+      await player.expectEnding();
+      await expect.poll(() => panelProblemsOf(player.root)).toEqual([]);
+      await expect(player.narration.locator(`.moment-${form} li:visible`).nth(1)).toBeInViewport();
+      if (form === 'labels') expect(await labelOffsetIn(player.narration)).toBeLessThan(1);
+      if (!isMobile) return;
+      const reason = player.ending.locator('.run-cause');
+      await expect(reason).toBeVisible();
+      await expect(reason).toHaveText((await quiz.locator('.quiz-reason').textContent()) ?? '');
+      await expect(player.ending.locator('.run-warning')).toHaveCount(0);
+    });
