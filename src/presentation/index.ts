@@ -42,7 +42,7 @@ export type * from './frame/heartbeat-view.ts';
 export type * from './frame/log-shipping-view.ts';
 export type * from './frame/mail-view.ts';
 export type * from './frame/traffic-view.ts';
-export { logInTransit } from './frame/log-transit.ts';
+export { logArrivalTime, logInTransit } from './frame/log-transit.ts';
 export { hasReplicas } from './frame/replicas/index.ts';
 export { timeoutsExpiredInLatestOutage } from './frame/replicas/expired-timeouts.ts';
 export type { TimeoutExpiry } from './frame/replicas/expired-timeouts.ts';

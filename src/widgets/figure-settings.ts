@@ -15,6 +15,8 @@ export const SETTING_CHOICES = {
     'damaged-page',
   ],
   spares: ['none', 'server', 'copy', 'both'],
+  after: ['write', 'close', 'copy', 'inspect', 'replay'],
+  queues: ['hidden', 'shown'],
   step: ['before', 'failure', 'activation'],
   suspended: ['5m', '10m', '15m', '20m', '30m', '45m', '1h', '90m', '2h', '3h', '4h', '6h', '8h'],
   rule: ['wait', 'take-over', 'quorum-disk'],
@@ -28,6 +30,8 @@ export const SETTING_HELP = {
   failure: 'The failure that is applied to every design.',
   spares:
     'The spares that are switched on: a second server, a second copy, both or none (the default).',
+  after: 'The last step of log shipping that the draft has completed. The default is "write".',
+  queues: 'Whether the copy and replay queue lengths appear. The default is "hidden".',
   step: 'The step of the two disk failures to show.',
   suspended: 'How long replication is suspended before the log disk fails.',
   rule: 'The rule that the passive node follows when the heartbeats stop. The default is "wait".',
@@ -49,6 +53,7 @@ export const DEFAULT_FIGURE_IDS = {
   OneFailure: 'one-failure',
   Protection: 'protection',
   Uptime: 'uptime-strip',
+  OneChange: 'one-change',
   DiskFailures: 'disk-failures',
   Dumpster: 'dumpster',
   Takeover: 'takeover',
@@ -70,6 +75,8 @@ export interface FigureSettings {
   readonly mttr?: number;
   readonly failure?: (typeof SETTING_CHOICES.failure)[number];
   readonly spares?: (typeof SETTING_CHOICES.spares)[number];
+  readonly after?: (typeof SETTING_CHOICES.after)[number];
+  readonly queues?: (typeof SETTING_CHOICES.queues)[number];
   readonly step?: (typeof SETTING_CHOICES.step)[number];
   readonly suspended?: (typeof SETTING_CHOICES.suspended)[number];
   readonly rule?: (typeof SETTING_CHOICES.rule)[number];
@@ -129,6 +136,8 @@ const PARSERS: {
   mttr: (text) => parseHours(text, '1m', '3d'),
   failure: (text) => SETTING_CHOICES.failure.find((choice) => choice === text),
   spares: (text) => SETTING_CHOICES.spares.find((choice) => choice === text),
+  after: (text) => SETTING_CHOICES.after.find((choice) => choice === text),
+  queues: (text) => SETTING_CHOICES.queues.find((choice) => choice === text),
   step: (text) => SETTING_CHOICES.step.find((choice) => choice === text),
   suspended: (text) => SETTING_CHOICES.suspended.find((choice) => choice === text),
   rule: (text) => SETTING_CHOICES.rule.find((choice) => choice === text),

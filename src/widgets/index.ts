@@ -10,7 +10,7 @@ import {
   Takeover,
 } from './illustrations/widget.ts';
 import { Choices, SetUp, Trials } from './installation/widget.ts';
-import { DiskFailures, Dumpster } from './lcr-figures/widget.ts';
+import { DiskFailures, Dumpster, OneChange } from './lcr-figures/widget.ts';
 import { Fault, TwoMasters } from './split-brain/widget.ts';
 import { Vote, Votes } from './quorum-votes/widget.ts';
 import { Step, Walkthrough } from './walkthrough/widget.ts';
@@ -29,6 +29,7 @@ export const WIDGETS = {
   YearsQuiz,
   AvailabilityCalculator,
   Uptime,
+  OneChange,
   DiskFailures,
   Dumpster,
   Recovery,

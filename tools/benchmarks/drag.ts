@@ -10,9 +10,10 @@ import { medianOf } from './measure.ts';
 import { printHeading, printMeasurement } from './print.ts';
 
 const FIGURES = [
-  ['designs', 'articles/high-availability-fundamentals/#one-failure'],
+  ['designs', 'articles/single-copy-clusters/#one-failure'],
   ['uptime', 'articles/high-availability-fundamentals/#uptime-strip'],
   ['recovery', 'articles/high-availability-fundamentals/#recovery-timeline'],
+  ['one-change', 'articles/local-continuous-replication/#one-change'],
   ['dumpster', 'articles/local-continuous-replication/#dumpster'],
   ['sequence', 'articles/single-copy-clusters/#scc-arbitration'],
 ] as const;

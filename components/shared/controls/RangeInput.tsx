@@ -6,7 +6,15 @@ const DRAG_THRESHOLD_PX = 8;
 
 type Attributes = Pick<
   InputHTMLAttributes<HTMLInputElement>,
-  'class' | 'min' | 'max' | 'step' | 'disabled' | 'aria-label' | 'aria-valuetext' | 'onChange'
+  | 'class'
+  | 'min'
+  | 'max'
+  | 'step'
+  | 'disabled'
+  | 'aria-label'
+  | 'aria-valuetext'
+  | 'onChange'
+  | 'onKeyDown'
 >;
 
 interface RangeInputProps extends Attributes {

@@ -1,3 +1,4 @@
+import type { Plan } from '#model';
 import { calculatorInputOf, componentNameOf } from '#widgets/availability-calculator/index.ts';
 import { hasArbiter } from '#widgets/concept-figures/index.ts';
 import { parseDesignList } from '#widgets/design-comparison/index.ts';
@@ -7,7 +8,11 @@ import {
   SettingError,
   parseFigureSettings,
 } from '#widgets/figure-settings.ts';
-import { simulateDiskFailures, simulateSuspensions } from '#widgets/lcr-figures/index.ts';
+import {
+  simulateDiskFailures,
+  simulateOneChange,
+  simulateSuspensions,
+} from '#widgets/lcr-figures/index.ts';
 import { catchErrorMessage, unknownNameProblems } from '../problems.ts';
 import type { Problem } from '../problems.ts';
 import type { ScenarioLibrary } from '../scenarios/load.ts';
@@ -89,15 +94,20 @@ function designListProblems({ attributes: { designs } }: MdxComponentUsage): Pro
   return message ? [{ ...designs.location, message }] : [];
 }
 
-/** Reports a scenario in which an LCR figure cannot simulate its failures. */
+const LCR_SIMULATORS: Readonly<Partial<Record<string, (plan: Plan) => unknown>>> = {
+  OneChange: simulateOneChange,
+  DiskFailures: simulateDiskFailures,
+  Dumpster: simulateSuspensions,
+};
+
+/** Reports a scenario that an LCR figure cannot simulate. */
 function lcrScenarioProblems(
   { component, attributes: { scenario } }: MdxComponentUsage,
   { plans }: ScenarioLibrary,
 ): Problem[] {
   const plan = scenario && plans.get(scenario.value);
   if (!plan) return [];
-  const simulate = component === 'Dumpster' ? simulateSuspensions : simulateDiskFailures;
-  const message = catchErrorMessage(() => simulate(plan), SettingError);
+  const message = catchErrorMessage(() => LCR_SIMULATORS[component]?.(plan), SettingError);
   return message ? [{ ...scenario.location, message }] : [];
 }
 
@@ -107,8 +117,7 @@ export function conceptFigureProblems(
   library: ScenarioLibrary,
 ): Problem[] {
   return uses.flatMap((use) => {
-    if (use.component === 'DiskFailures' || use.component === 'Dumpster')
-      return lcrScenarioProblems(use, library);
+    if (use.component in LCR_SIMULATORS) return lcrScenarioProblems(use, library);
     if (use.component === 'Sequence') return sequenceProblems(use, library);
     if (use.component === 'Dependencies') return dependencyProblems(use, library);
     if (use.component === 'Adjust' || use.component === 'Predict') return adjustProblems(use, uses);

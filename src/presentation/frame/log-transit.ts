@@ -8,6 +8,10 @@ import type { LogStage, LogTransit } from './log-shipping-view.ts';
 const CLOSE_SHARE: Fraction = 0.2;
 const INSPECT_SHARE: Fraction = 0.3;
 
+/** Returns the time at which a log is drawn as copied, and its inspection begins. */
+export const logArrivalTime = (replication: ReplicationState, log: number): Instant =>
+  logCopyTime(replication, log) - INSPECT_SHARE * replication.parameters.copyDurationPerLog;
+
 /** Returns the log that is being closed, copied, inspected or replayed, or null if there is none. */
 export function logInTransit(replication: ReplicationState, at: Instant): LogTransit | null {
   const { copy, group, kind, parameters } = replication;
@@ -25,7 +29,7 @@ export function logInTransit(replication: ReplicationState, at: Instant): LogTra
   // A log that waited in the copy queue was closed earlier.
   const hasJustClosed = logCloseTime(group.stream, next) === startsAt;
   const leavesAt = startsAt + (hasJustClosed ? CLOSE_SHARE * duration : 0);
-  const arrivesAt = inspectedAt - INSPECT_SHARE * duration;
+  const arrivesAt = logArrivalTime(replication, next);
   const shipping =
     during(next, 'close', startsAt, leavesAt) ??
     during(next, 'copy', leavesAt, arrivesAt) ??

@@ -52,10 +52,10 @@ export const Recovery = {
 
 export const Adjust = {
   description:
-    'Changes an <Uptime>, <OneFailure>, <Protection>, <Recovery>, <DiskFailures>, <Dumpster>, <Takeover> or <AvailabilityCalculator> figure when the reader scrolls to the tag. Any enclosed text becomes a button that makes the same change. Attributes that you omit take their values from the figure’s own tag.',
+    'Changes an <Uptime>, <OneFailure>, <Protection>, <Recovery>, <OneChange>, <DiskFailures>, <Dumpster>, <Takeover> or <AvailabilityCalculator> figure when the reader scrolls to the tag. Any enclosed text becomes a button that makes the same change. Attributes that you omit take their values from the figure’s own tag.',
   required: {
     figure:
-      'The ID of the figure. The default IDs are "uptime-strip", "one-failure", "protection", "recovery-timeline", "disk-failures", "dumpster", "takeover" and "calculator".',
+      'The ID of the figure. The default IDs are "uptime-strip", "one-failure", "protection", "recovery-timeline", "one-change", "disk-failures", "dumpster", "takeover" and "calculator".',
   },
   optional: SETTING_HELP,
   choices: SETTING_CHOICES,

@@ -27,6 +27,15 @@ function rejectScenario({ scenario }: Plan): never {
 export const copiesAt = (run: NarratedRun, at: Instant): LogShippingView['sides'] =>
   run.frameAt(at).copy?.logShipping.sides ?? rejectScenario(run.plan);
 
+/** Returns the passive copy of one server with separate database and log disks. Throws `SettingError`. */
+export function localCopyOf(run: NarratedRun): Plan['copies'][number] {
+  const { plan } = run;
+  const [copy] = plan.copies;
+  const [{ database, logDisk }] = copiesAt(run, plan.scenario.start);
+  if (!copy || plan.nodes.length > 1 || database.disk.id === logDisk.id) rejectScenario(plan);
+  return copy;
+}
+
 /** Fails a disk of the active copy, and then activates the passive copy. Throws `SettingError`. */
 export function simulateActivation(
   plan: Plan,
@@ -34,9 +43,9 @@ export function simulateActivation(
   suspendedFor: Milliseconds = 0,
 ): Activation {
   const { start } = plan.scenario;
-  const [copy] = plan.copies;
-  const [{ database, logDisk }] = copiesAt(narrateRun({ plan, actions: [] }), start);
-  if (!copy || plan.nodes.length > 1 || database.disk.id === logDisk.id) rejectScenario(plan);
+  const healthy = narrateRun({ plan, actions: [] });
+  const copy = localCopyOf(healthy);
+  const [{ database, logDisk }] = copiesAt(healthy, start);
   const script = [
     ...(suspendedFor > 0 ? [`0s suspend-copy ${copy.id}`] : []),
     `${suspendedFor}ms fail ${disk === 'log' ? logDisk.id : database.disk.id}`,

@@ -1,7 +1,9 @@
-/** The logic of the two LCR figures. The build simulates their results, and the browser looks them up. */
+/** The logic of the LCR figures. The build simulates their results, and the browser looks them up. */
 export { diskFailureTableOf, simulateDiskFailures } from './disk-failures.ts';
 export type { CopyState, DiskFailure, DiskFailureState } from './disk-failures.ts';
 export { dumpsterTableOf, simulateSuspensions } from './dumpster.ts';
 export type { DumpsterResults, Suspension } from './dumpster.ts';
 export { envelopeGridOf } from './envelope-grid.ts';
 export type { EnvelopeGrid } from './envelope-grid.ts';
+export { ONE_CHANGE_NOTE, oneChangeTableOf, simulateOneChange } from './one-change.ts';
+export type { DraftJourney, DraftStep } from './one-change.ts';

@@ -3,9 +3,12 @@ import { FIGURE_ID_HELP, SETTING_CHOICES, SETTING_HELP } from '../figure-setting
 import { tableToMarkdown } from '../widget.ts';
 import type { Widget } from '../widget.ts';
 import {
+  ONE_CHANGE_NOTE,
   diskFailureTableOf,
   dumpsterTableOf,
+  oneChangeTableOf,
   simulateDiskFailures,
+  simulateOneChange,
   simulateSuspensions,
 } from './index.ts';
 
@@ -13,6 +16,26 @@ const required = {
   scenario: 'The name of a scenario with one server and a passive copy, such as "lcr".',
   caption: 'One or two sentences that say what the figure shows and what to try.',
 };
+
+export const OneChange = {
+  description:
+    'Follows one saved draft from an LCR server’s current log to its passive database. The reader drags a slider through the five steps, and sees whether the draft would survive a failure of the log disk. The scenario must have active users and a passive copy that keeps up.',
+  required,
+  optional: { id: FIGURE_ID_HELP, after: SETTING_HELP.after, queues: SETTING_HELP.queues },
+  choices: { after: SETTING_CHOICES.after, queues: SETTING_CHOICES.queues },
+  allowedChildren: 'nothing',
+  isInteractive: true,
+  example:
+    '<OneChange scenario="lcr" queues="shown" caption="Drag the slider to follow the draft." />',
+  toMarkdown({ attributes }, { listed }) {
+    const results = listed(attributes['scenario'] ?? '').flatMap((scenario) => {
+      const table = oneChangeTableOf(simulateOneChange(planOf(scenario)));
+      return [table.caption, tableToMarkdown(table)];
+    });
+    const caption = `**One change.** ${attributes['caption'] ?? ''} ${ONE_CHANGE_NOTE}`;
+    return [caption, ...results].join('\n\n');
+  },
+} satisfies Widget;
 
 export const DiskFailures = {
   description:

@@ -1,0 +1,115 @@
+// Follows one saved draft from the current log to the passive database.
+import {
+  currentLogAtTime,
+  logCloseTime,
+  logCopyTime,
+  logReplayTime,
+  passiveCopyReportOf,
+  replicationStateOf,
+} from '#model';
+import type { Instant, LogNumber, Plan, ReplicationState } from '#model';
+import { logArrivalTime, narrateRun } from '#presentation';
+import type { DiskView } from '#presentation';
+import { SETTING_CHOICES, SettingError } from '../figure-settings.ts';
+import type { FigureSettings } from '../figure-settings.ts';
+import type { Table } from '../widget.ts';
+import { copiesAt, localCopyOf } from './activation.ts';
+
+type StepId = NonNullable<FigureSettings['after']>;
+
+/** The state from the end of one step until the end of the next. */
+export interface DraftStep {
+  readonly id: StepId;
+  readonly label: string;
+  readonly sentence: string;
+  readonly at: Instant;
+  /** The formatted time since the draft was saved. */
+  readonly elapsed: string;
+  readonly copyQueue: number;
+  readonly replayQueue: number;
+  /** What a failure of the active copy's log disk would mean for the draft. */
+  readonly fate: 'lost' | 'unchecked' | 'safe';
+  readonly verdict: string;
+}
+
+interface CopyDisks {
+  readonly logs: DiskView;
+  readonly database: DiskView;
+}
+
+export interface DraftJourney {
+  /** The log that holds the draft. */
+  readonly log: LogNumber;
+  readonly active: CopyDisks;
+  readonly passive: CopyDisks;
+  readonly steps: readonly DraftStep[];
+}
+
+/** Follows the author's caption. */
+export const ONE_CHANGE_NOTE =
+  'The times are simulated. The write to the active database, and the division between copying and inspecting, are illustrative.';
+
+const WORDING: Readonly<Record<StepId, Pick<DraftStep, 'label' | 'sentence'>>> = {
+  write: { label: 'Write', sentence: 'Your draft waits for the log to fill.' },
+  close: { label: 'Close', sentence: 'The log is closed, so it can be copied.' },
+  copy: { label: 'Copy', sentence: 'The copied log could be corrupt.' },
+  inspect: { label: 'Inspect', sentence: 'The log is intact, so it can be replayed.' },
+  replay: { label: 'Replay', sentence: 'Your draft is in both databases.' },
+};
+
+/** The draft is saved as soon as the previous log has left both queues. */
+const stepTimesOf = (replication: ReplicationState, log: LogNumber): Record<StepId, Instant> => ({
+  write: logReplayTime(replication, log - 1),
+  close: logCloseTime(replication.group.stream, log),
+  copy: logArrivalTime(replication, log),
+  inspect: logCopyTime(replication, log),
+  replay: logReplayTime(replication, log),
+});
+
+function fateAt(times: Readonly<Record<StepId, Instant>>, at: Instant): DraftStep['fate'] {
+  if (at >= times.inspect) return 'safe';
+  return at >= times.copy ? 'unchecked' : 'lost';
+}
+
+const describeFate = (fate: DraftStep['fate'], { letter }: DiskView): string =>
+  fate === 'unchecked'
+    ? 'Copied, but not yet checked'
+    : `If disk ${letter.replace(':', '')} fails now, your draft is ${fate}`;
+
+/** Follows the first log that opens after the scenario's start. Throws `SettingError`. */
+export function simulateOneChange(plan: Plan): DraftJourney {
+  const { id: scenario, start } = plan.scenario;
+  const run = narrateRun({ plan, actions: [] });
+  const [active, passive] = copiesAt(run, start);
+  const context = { plan, copy: localCopyOf(run), world: run.worldAt(start) };
+  const replication = replicationStateOf(context);
+  const log = currentLogAtTime(replication.group.stream, start) + 1;
+  const times = stepTimesOf(replication, log);
+  if (times.write >= times.close)
+    throw new SettingError(
+      `scenario "${scenario}" is idle, or fills a log before the previous one is replayed; use a scenario in which users write and the passive copy keeps up, such as lcr`,
+    );
+  const steps = SETTING_CHOICES.after.map((id): DraftStep => {
+    const at = times[id];
+    const { copyQueue, replayQueue } = passiveCopyReportOf(context, at);
+    const fate = fateAt(times, at);
+    const verdict = describeFate(fate, active.logDisk);
+    const elapsed = `${Math.round((at - times.write) / 100) / 10} s`;
+    return { id, ...WORDING[id], at, elapsed, copyQueue, replayQueue, fate, verdict };
+  });
+  return {
+    log,
+    active: { logs: active.logDisk, database: active.database.disk },
+    passive: { logs: passive.logDisk, database: passive.database.disk },
+    steps,
+  };
+}
+
+/** Lists the steps, for print and the Markdown export. */
+export function oneChangeTableOf({ steps }: DraftJourney): Table & { readonly caption: string } {
+  return {
+    caption: 'One saved draft at the end of each step.',
+    headings: ['Step', 'Time', 'Copy queue', 'Replay queue', 'Result'],
+    rows: steps.map((one) => [one.label, one.elapsed, one.copyQueue, one.replayQueue, one.verdict]),
+  };
+}
