@@ -1,6 +1,9 @@
-import { loadScenario, staticDiagramFrameAt } from '#authoring';
+import { loadScenario, runTimedActions, staticDiagramFrameAt } from '#authoring';
 import { dependencyGraphOf } from '#components/simulation/static-diagram/dependency-graph.ts';
 import type { DependencyGraph } from '#components/simulation/static-diagram/dependency-graph.ts';
+import { planOf } from '#model';
+import { describeElapsedTime } from '#presentation';
+import { resourceHistoriesAt } from '#widgets/concept-figures/index.ts';
 import { expect, test } from 'vitest';
 
 const scenario = 'scc-two-nodes';
@@ -25,4 +28,22 @@ test('a resource waits only for the dependencies that are not online yet', () =>
     graphAt(at).resources.find(({ box }) => box.id === 'mailbox-database')?.state;
   expect(databaseStateAt('22s')).toBe('waits for Information Store');
   expect(databaseStateAt('5m')).toBe('online');
+});
+
+test.each([
+  [['0s power-off NODE1'], [], 7],
+  [['0s crash information-store'], ['information-store'], 2],
+  [['0s cut NODE1.public'], ['ip-address'], 7],
+  [['0s crash information-store', '5m power-off NODE1'], [], 7],
+])('the ending of %j marks %j as failed, and keeps %i start times', (actions, failed, started) => {
+  const run = runTimedActions(planOf(loadScenario(scenario)), actions);
+  const { nodes, identity } = run.frameAt(run.end);
+  const histories = resourceHistoriesAt(run, run.end);
+  const { resources } = dependencyGraphOf(nodes[identity.place]?.resources ?? [], histories);
+  expect(resources.filter(({ failure }) => failure).map(({ box }) => box.id)).toEqual(failed);
+  expect(resources.filter(({ state }) => /\d:\d\d/.test(state))).toHaveLength(started);
+  const restored = run.execution.occurrences.findLast(({ kind }) => kind === 'service-restored');
+  expect(histories.get('mailbox-database')?.onlineAt).toBe(
+    describeElapsedTime(restored?.at ?? 0, run.plan.scenario.start),
+  );
 });

@@ -1,5 +1,6 @@
 import type { VNode } from 'preact';
 import type { Frame } from '#presentation';
+import type { ResourceHistory } from '#widgets/concept-figures/index.ts';
 import { Canvas } from '../diagram/parts/Canvas.tsx';
 import { Server } from '../diagram/parts/Server.tsx';
 import { nodeHeaderOf } from '../diagram/storage/node-header.ts';
@@ -33,7 +34,8 @@ function GraphTable({ resources, arrows }: DependencyGraph): VNode {
         data-part={cell.box.id}
         data-tone={cell.box.tone}
       >
-        <b>{cell.box.label}</b> <StateIcon tone={cell.box.tone} />
+        <b>{cell.box.label}</b> {cell.failure && <i class="dependency-failure">{cell.failure}</i>}
+        <StateIcon tone={cell.box.tone} />
         {cell.state}
       </td>
     );
@@ -49,12 +51,17 @@ function GraphTable({ resources, arrows }: DependencyGraph): VNode {
   );
 }
 
+interface DependencyDiagramProps {
+  readonly frame: Frame;
+  readonly histories?: ReadonlyMap<string, ResourceHistory>;
+}
+
 /** Draws the node that owns the resource group, with an arrow from each dependency. */
-export function DependencyDiagram({ frame }: { frame: Frame }): VNode | null {
+export function DependencyDiagram({ frame, histories }: DependencyDiagramProps): VNode | null {
   const { nodes, identity } = frame;
   const node = nodes[identity.place];
   if (!node) return null;
-  const graph = dependencyGraphOf(node.resources);
+  const graph = dependencyGraphOf(node.resources, histories);
   return (
     <div class="dependency-diagram">
       <Canvas

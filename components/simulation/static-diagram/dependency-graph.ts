@@ -1,5 +1,6 @@
 import { describeList } from '#model';
 import type { ResourceBoxView } from '#presentation';
+import type { ResourceHistory } from '#widgets/concept-figures/index.ts';
 
 /** A cell of the graph's table. Rows of resources alternate with rows of arrows. */
 interface Cell {
@@ -14,6 +15,7 @@ export interface GraphResource extends Cell {
   readonly dependencies: readonly ResourceBoxView[];
   /** The resource's state, or the dependencies that it is waiting for. */
   readonly state: string;
+  readonly failure: ResourceHistory['failure'];
 }
 
 export interface GraphArrow extends Cell {
@@ -53,19 +55,25 @@ function arrowsOf(boxes: readonly ResourceBoxView[]): GraphArrow[] {
 }
 
 /** Turns a node's stack of resources into boxes and arrows. */
-export function dependencyGraphOf(boxes: readonly ResourceBoxView[]): DependencyGraph {
+export function dependencyGraphOf(
+  boxes: readonly ResourceBoxView[],
+  histories?: ReadonlyMap<string, ResourceHistory>,
+): DependencyGraph {
   const arrows = arrowsOf(boxes);
-  const isStarting = boxes.some(({ tone, word }) => tone === 'pending' && word !== 'stopping');
+  const isStarting = boxes.some(({ tone, isStopping }) => tone === 'pending' && !isStopping);
   const resources = boxes.map((box) => {
     const dependencies = arrows.filter(({ to }) => to === box).map(({ from }) => from);
     const awaited = dependencies.filter(({ tone }) => tone !== 'online').map(({ label }) => label);
     const isWaiting = isStarting && box.tone === 'offline' && awaited.length > 0;
-    const word = box.tone === 'online' ? 'online' : box.word;
+    const { onlineAt, failure } = histories?.get(box.id) ?? {};
+    const online = onlineAt ? `online at\u00a0${onlineAt}` : 'online';
+    const word = box.tone === 'online' ? online : box.word;
     const [left, , right] = box.place;
     return {
       box,
       dependencies,
       state: isWaiting ? `waits for ${describeList(awaited).replaceAll(':', '')}` : word,
+      failure,
       row: rowOf(box),
       column: left - 1,
       rowSpan: 1,
@@ -79,9 +87,9 @@ export function dependencyGraphOf(boxes: readonly ResourceBoxView[]): Dependency
 export function describeDependencyGraph({ resources }: DependencyGraph): string {
   return resources
     .toSorted((one, other) => other.row - one.row || one.column - other.column)
-    .map(({ box, dependencies, state }) => {
+    .map(({ box, dependencies, state, failure }) => {
       const needs = describeList(dependencies.map(({ label }) => label));
-      return `${box.label} (${state})${needs && ` depends on ${needs}`}.`;
+      return `${box.label} (${failure ? `${failure}, then ` : ''}${state})${needs && ` depends on ${needs}`}.`;
     })
     .join(' ');
 }

@@ -1,4 +1,5 @@
 import type { VNode } from 'preact';
+import { resourceHistoriesAt } from '#widgets/concept-figures/index.ts';
 import { useStore } from '../../shared/rendering/use-store.ts';
 import { ErrorBoundary } from '../../simulation/player/ErrorBoundary.tsx';
 import { RunView } from '../../simulation/player/RunView.tsx';
@@ -8,9 +9,10 @@ import type { SimulationPlayerProps } from '../../simulation/player/SimulationPl
 import { DependencyDiagram } from '../../simulation/static-diagram/DependencyDiagram.tsx';
 
 function DependencyView({ simulation }: RunViewProps): VNode {
+  const { frame, narratedRun, cursor } = useStore(simulation.$view);
   return (
     <div class="diagram-area dependency-view">
-      <DependencyDiagram frame={useStore(simulation.$view).frame} />
+      <DependencyDiagram frame={frame} histories={resourceHistoriesAt(narratedRun, cursor)} />
     </div>
   );
 }

@@ -4,7 +4,6 @@ import type { ResourceBoxView } from './types.ts';
 export interface ResourceBoxBeforeLayout extends Omit<ResourceBoxView, 'place'> {
   /** The progress of a database's log replay, such as `3/20`. */
   readonly replay?: string;
-  readonly isStopping?: true;
   readonly dependsOn: readonly string[];
 }
 

@@ -25,6 +25,8 @@ export interface ResourceBoxView {
   readonly label: string;
   readonly tone: DisplayStatus;
   readonly word: string;
+  /** True if a pending resource is going offline. */
+  readonly isStopping?: true;
   /** The progress of starting or stopping. Null in other states. */
   readonly done: Fraction | null;
   readonly lock: StartFaultView | null;

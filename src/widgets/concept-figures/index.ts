@@ -11,3 +11,5 @@ export type { ArbitrationSequence, SequenceRequest } from './sequence.ts';
 export { simulateRecoveries } from './simulate-recoveries.ts';
 export { MTBF_STOPS, MTTR_STOPS, formatMeanTime, uptimeYearOf } from './uptime.ts';
 export type { UptimeYear } from './uptime.ts';
+export { resourceHistoriesAt } from './resource-history.ts';
+export type { ResourceHistory } from './resource-history.ts';

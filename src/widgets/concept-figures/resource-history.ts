@@ -1,0 +1,46 @@
+// Records what happened to each resource, so that a recovered group does not look untouched.
+import { nameOf } from '#model';
+import type { Instant, Plan, ResolvedResource, SimulationEvent } from '#model';
+import { describeElapsedTime } from '#presentation';
+import type { NarratedRun } from '#presentation';
+
+export interface ResourceHistory {
+  /** The time from the first action until the resource last came online, such as `0:21`. */
+  readonly onlineAt: string | undefined;
+  /** How the resource first failed, such as `crashed`. */
+  readonly failure: string | undefined;
+}
+
+function describeFailure(
+  plan: Plan,
+  { type }: ResolvedResource,
+  { kind, values }: SimulationEvent,
+): string | undefined {
+  if (kind === 'resource-crashed') return 'crashed';
+  if (kind === 'resource-hung') return 'hung';
+  if (kind === 'check-hung') return 'check hung';
+  if (kind === 'resource-stopped-outside') return 'was stopped';
+  if (kind !== 'resource-failed') return undefined;
+  if (values.how === 'attempt' || values.how === 'time-out') return 'did not start';
+  if (values.how === 'damage') return 'read a corrupt page';
+  if (type === 'ip-address') return `lost its network on ${nameOf(plan, values.node)}`;
+  return type === 'physical-disk' ? 'lost access' : 'failed a check';
+}
+
+/** Returns the history of each resource by ID, from the start of the latest outage until `at`. */
+export function resourceHistoriesAt(
+  { plan, execution, firstActionAt }: NarratedRun,
+  at: Instant,
+): ReadonlyMap<string, ResourceHistory> {
+  const past = execution.occurrences.filter((event) => event.at <= at);
+  const since = past.findLast(({ kind }) => kind === 'service-lost')?.at ?? 0;
+  return new Map(
+    plan.subject.resources.map((resource) => {
+      const events = past.filter((event) => event.at >= since && event.subject === resource.id);
+      const online = events.findLast(({ kind }) => kind === 'resource-online');
+      const onlineAt = online && describeElapsedTime(online.at, firstActionAt ?? since);
+      const [failure] = events.flatMap((event) => describeFailure(plan, resource, event) ?? []);
+      return [resource.id, { onlineAt, failure }];
+    }),
+  );
+}
