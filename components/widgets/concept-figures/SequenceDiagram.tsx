@@ -11,10 +11,15 @@ import { Arrow, Handle, Text, Tick } from '../../shared/controls/plot/marks.tsx'
 
 const LANE_HEIGHT = 30;
 const ARBITER_LANE = 1;
+/** A name of up to this many characters fits in the margin beside its lane. */
+const SHORT_NAME = 7;
 
 const topOf = (lane: number): number => 32 + lane * 72;
 const positionIn = ({ from, to }: ArbitrationSequence, at: Instant): Fraction =>
   (at - from) / (to - from);
+
+export const hasShortNames = ({ lanes }: ArbitrationSequence): boolean =>
+  lanes.every(({ name }) => name.length <= SHORT_NAME);
 
 interface RequestMarkProps {
   readonly sequence: ArbitrationSequence;
@@ -60,7 +65,11 @@ export function SequenceDiagram({ sequence, at, hasHandle = false }: SequenceDia
   const x = positionIn(sequence, at);
   return (
     <Canvas mode="still" description={description}>
-      <svg class="plot lanes sequence-plot" height={axis + 34}>
+      <svg
+        class="plot lanes sequence-plot"
+        height={axis + 34}
+        data-short-names={hasShortNames(sequence)}
+      >
         {renewalNote && (
           <g data-tone="owner">
             <Text x={1} y={13} anchor="end">{`↓ ${renewalNote}`}</Text>

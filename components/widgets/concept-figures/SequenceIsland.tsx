@@ -13,7 +13,7 @@ import { SimulationPlayer } from '../../simulation/player/SimulationPlayer.tsx';
 import type { SimulationPlayerProps } from '../../simulation/player/SimulationPlayer.tsx';
 import { useStore } from '../../shared/rendering/use-store.ts';
 import { SegmentedControl } from '../../shared/controls/SegmentedControl.tsx';
-import { SequenceDiagram } from './SequenceDiagram.tsx';
+import { SequenceDiagram, hasShortNames } from './SequenceDiagram.tsx';
 import { RangeInput } from '../../shared/controls/RangeInput.tsx';
 
 const STEP_MS = 200;
@@ -67,7 +67,7 @@ function SequenceView({ simulation, commands, ready }: RunViewProps): VNode | nu
         selected={scriptId}
         onSelect={commands.playScriptedRun}
       />
-      <div class="plot-area">
+      <div class="plot-area" data-short-names={hasShortNames(sequence)}>
         <SequenceDiagram sequence={sequence} at={position} hasHandle />
         <RangeInput
           class="plot-slider"
