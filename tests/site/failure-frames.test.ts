@@ -89,3 +89,10 @@ test('a frame replaces a repeated player, unless the player poses a quiz', () =>
   expect(replaced(action(LOG_DISK, '', 'second'), 'posing-quiz')).toEqual([]);
   expect(replaced('', '')).toEqual([]);
 });
+
+test('a frame stays with the list item that names its run', () => {
+  const article = build(
+    scene('first', `${HEADING}<ul><li>${action(POWER)}</li><li>Other</li></ul>`),
+  );
+  expect(article.querySelectorAll('li:first-child > .failure-frame')).toHaveLength(1);
+});

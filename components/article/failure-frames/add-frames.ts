@@ -44,6 +44,9 @@ export function addFailureFrames(article: HTMLElement, plans: ReadonlyMap<string
     const content = frameContentOf(state, names, layersWithheldAt(marker, article));
     const html = renderToString(h(FailureFrame, content));
     const isInText = !after.matches('.scene-figure');
-    after.insertAdjacentHTML('afterend', isInText ? html : `<div class="scene-text">${html}</div>`);
+    after.insertAdjacentHTML(
+      after.matches('li') ? 'beforeend' : 'afterend',
+      isInText ? html : `<div class="scene-text">${html}</div>`,
+    );
   }
 }

@@ -8,7 +8,7 @@ const OWN_PICTURE = '.static-diagram, [data-figure]';
 export interface FramePlacement {
   /** The inline action, `<Show>`, reading or quiz that names the state. */
   readonly marker: HTMLElement;
-  /** The block that the frame follows. */
+  /** The block that the frame follows, or the list item that it ends. */
   readonly after: HTMLElement;
 }
 
@@ -29,13 +29,15 @@ function sectionsOf(article: HTMLElement): HTMLElement[][] {
   return sections;
 }
 
-/** Returns the marker's block or, if one comes later, a quiz about its run or its own player. */
+/** Returns the marker's block or list item or, if one comes later, a quiz about its run or its own player. */
 function blockBeforeFrame(marker: HTMLElement, blocks: readonly HTMLElement[]): HTMLElement {
   const mustComeFirst = (block: HTMLElement): boolean =>
     within([block], MARKER).includes(marker) ||
     (block.matches('.predict') && runOf(block) === runOf(marker)) ||
     block.querySelector('.simulation-figure')?.id === marker.getAttribute('data-names-state');
   const block = blocks.findLast(mustComeFirst) ?? marker;
+  const item = marker.closest('li');
+  if (item?.parentNode === block) return item;
   // The answer to a quiz stands as far below it as the section allows.
   return marker.matches('.predict') ? (blocks.at(-1) ?? block) : block;
 }
