@@ -43,6 +43,11 @@ export function TakeoverFigure({ id, initial, results }: TakeoverFigureProps): V
         })}
       </div>
       <p class="headline" role="status">
+        <span class="visually-hidden">
+          {results[rule]
+            .map((state) => `${FAILURE_TITLES[state.failure]}: ${verdictOf(state).text}. `)
+            .join('')}
+        </span>
         {TAKEOVER_RULES.find((one) => one.id === rule)?.lesson}
       </p>
       <SettingsRow>
