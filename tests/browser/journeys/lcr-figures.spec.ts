@@ -1,4 +1,5 @@
 import { expectAccessible } from '../support/accessibility.ts';
+import { scrollToReadingLine } from '../support/scrolling.ts';
 import { expect, test } from '../support/test.ts';
 
 const LCR = 'articles/local-continuous-replication/';
@@ -9,6 +10,27 @@ for (const [width, height, colorScheme] of [
 ] as const)
   test.describe(`At ${width} px in the ${colorScheme} theme`, () => {
     test.use({ viewport: { width, height }, colorScheme });
+
+    test('A reader follows one change by keyboard, on one screen', async ({ page }) => {
+      await page.goto(`${LCR}#one-change`);
+      const figure = page.locator('#one-change [data-ready="true"]');
+      const slider = figure.getByRole('slider');
+      await figure.getByRole('button').first().press('Enter');
+      const before = await figure.evaluate((one) => one.scrollHeight);
+      for (const [after, fate, drafts] of [
+        ['close', 'lost', 1],
+        ['copy', 'unchecked', 2],
+        ['inspect', 'safe', 2],
+        ['replay', 'safe', 4],
+      ] as const) {
+        await slider.press('ArrowRight');
+        await expect(figure.locator(`[data-after="${after}"] .draft`)).toHaveCount(drafts);
+        await expect(figure.getByRole('status')).toHaveAttribute('data-fate', fate);
+        await expect(figure).toHaveJSProperty('clientHeight', before);
+      }
+      await expect(figure).toBeInViewport({ ratio: 0.99 });
+      await expectAccessible(page, '#one-change');
+    });
 
     test('A reader steps through both disk failures by keyboard', async ({ page }) => {
       await page.goto(`${LCR}#disk-failures`);
@@ -41,3 +63,19 @@ for (const [width, height, colorScheme] of [
       await expect(figure.getByRole('status')).toContainText('7,437');
     });
   });
+
+test('The text moves the draft, and adds the queues even after a drag @desktop', async ({
+  page,
+}) => {
+  await page.goto(LCR);
+  const figure = page.locator('#one-change [data-ready="true"]');
+  const queues = figure.locator('[data-queue]');
+  await scrollToReadingLine(page.locator('li:has([data-in="one-change"])').nth(2));
+  await expect(figure.getByRole('status')).toHaveAttribute('data-fate', 'unchecked');
+  await expect(queues).toHaveCount(0);
+  await figure.getByRole('slider').fill('3.5');
+  await expect(figure.locator('[data-after="inspect"]')).toHaveCSS('--progress', '0.5');
+  await scrollToReadingLine(page.locator('.do[data-in="one-change"]').last());
+  await expect(queues).toHaveText([/0$/, /0$/]);
+  await expect(figure.getByRole('status')).toHaveAttribute('data-fate', 'lost');
+});
