@@ -18,12 +18,11 @@ export function stateAt(run: NarratedRun, at: Instant): ClusterState {
   return { plan: run.plan, world: run.worldAt(at), frame: run.watchedUntil(at).frameAt(at) };
 }
 
-const SAMPLES = 12;
+/** The evenly spaced points, from 0 to just below 1, at which a command's effect is drawn. */
+export const PROGRESS_SAMPLES = Array.from({ length: 40 }, (_, index) => index / 40);
 
 /** Returns the state just before `from`, and then evenly spaced states from `from` until before `to`. */
 export function statesLeadingUp(run: NarratedRun, from: Instant, to: Instant): ClusterState[] {
-  const instants = Array.from({ length: SAMPLES }, (_, index) =>
-    Math.floor(from + ((to - from) * index) / SAMPLES),
-  );
+  const instants = PROGRESS_SAMPLES.map((progress) => Math.floor(from + (to - from) * progress));
   return [Math.max(0, from - 1), ...instants].map((at) => stateAt(run, at));
 }

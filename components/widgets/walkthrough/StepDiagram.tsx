@@ -10,14 +10,15 @@ import { serviceStatusOf } from '../../simulation/player/status/service-status-l
 export const statusOf = ({ status, frame }: WalkthroughState): Status =>
   status ?? serviceStatusOf(frame);
 
-/** The step has its own sentence, and no clock runs to move a message or a log that is on its way. */
-function atRest(frame: Frame): Frame {
+/** The step has its own sentence, and a log would hang in mid-air unless a command is playing. */
+function simplified(frame: Frame, isPlaying: boolean): Frame {
   const { mail, copy } = frame;
+  const transit = (isPlaying && copy?.logShipping.transit) || null;
   return {
     ...frame,
     moment: null,
     mail: mail && { ...mail, delivery: null },
-    copy: copy && { ...copy, dataLoss: null, logShipping: { ...copy.logShipping, transit: null } },
+    copy: copy && { ...copy, dataLoss: null, logShipping: { ...copy.logShipping, transit } },
   };
 }
 
@@ -25,12 +26,18 @@ interface StepDiagramProps {
   readonly source: WalkthroughSource;
   readonly state: WalkthroughState;
   readonly isLive?: boolean;
+  readonly isPlaying?: boolean;
 }
 
-export function StepDiagram({ source, state, isLive = false }: StepDiagramProps): VNode {
+export function StepDiagram({
+  source,
+  state,
+  isLive = false,
+  isPlaying = false,
+}: StepDiagramProps): VNode {
   return (
     <Diagram
-      frame={atRest(state.frame)}
+      frame={simplified(state.frame, isPlaying)}
       detail={stageSetOf(source)?.detail ?? 'parts'}
       focus={state.highlight}
       isLive={isLive}

@@ -44,7 +44,7 @@ export function WalkthroughFigure({ id, title, source, initial }: WalkthroughFig
     <FigureFrame id={id} name={title} class="walkthrough">
       <StatusBand {...statusOf(state)} costs={frame.copy ? [riskOf(frame.copy)] : []} />
       <div ref={area} class="diagram-area">
-        <StepDiagram source={source} state={state} isLive />
+        <StepDiagram source={source} state={state} isLive isPlaying={phase === 'during'} />
       </div>
       <div class="step-sentence" data-command={phase}>
         <p class="headline" role="status">

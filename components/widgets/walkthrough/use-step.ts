@@ -7,45 +7,57 @@ import { prefersReducedMotion } from '../../shared/browser/reduced-motion.ts';
 import { useFigure } from '../../shared/controls/use-figure.ts';
 
 /** The longest time that the states between a command and its result take together. */
-const EFFECT_MS = 1_800;
+const EFFECT_MS = 2_000;
 
 interface StepView {
   readonly state: WalkthroughState;
   readonly phase: 'before' | 'during' | 'after';
   readonly sentence: string;
-  /** The view that replaces this one, and the delay in milliseconds. */
-  readonly next?: readonly [StepView, number];
 }
 
-function viewOf(source: WalkthroughSource, step: WalkthroughStep, simulates = false): StepView {
-  const stage = stageOf(source, step);
-  let view: StepView = { state: stage, phase: 'after', sentence: step.says };
-  const [before, ...between] = (simulates && stage.leadUp?.()) || [];
-  if (!before) return view;
-  const delay = Math.min(REPLAY_MS, EFFECT_MS / between.length);
-  for (const state of prefersReducedMotion() ? [] : between.toReversed())
-    view = { state, phase: 'during', sentence: 'The command takes effect…', next: [view, delay] };
-  return {
-    state: before,
-    phase: 'before',
-    sentence: 'Before the command',
-    next: [view, REPLAY_MS],
-  };
+interface Playback {
+  /** The views before the result, each with the `performance.now()` at which it ends. */
+  readonly pending: readonly (StepView & { readonly until: number })[];
+  readonly result: StepView;
+}
+
+function schedule([before, ...between]: readonly WalkthroughState[]): Playback['pending'] {
+  if (!before) return [];
+  const start = performance.now() + REPLAY_MS;
+  const interval = Math.min(REPLAY_MS, EFFECT_MS / between.length);
+  return [
+    { state: before, phase: 'before', sentence: 'Before the command', until: start },
+    ...(prefersReducedMotion() ? [] : between).map((state, index) => ({
+      state,
+      phase: 'during' as const,
+      sentence: 'The command takes effect…',
+      until: start + (index + 1) * interval,
+    })),
+  ];
 }
 
 /** Follows the step at the reading line, and plays the effect of a command on request. */
 export function useStep(id: string, source: WalkthroughSource, initial: WalkthroughStep): StepView {
-  const [view, setView] = useState(() => viewOf(source, initial));
-  const parse = (name: string | null): WalkthroughStep =>
-    name === null ? initial : (JSON.parse(name) as WalkthroughStep);
+  const playbackOf = (name: string | null, simulates = false): Playback => {
+    const step = name === null ? initial : (JSON.parse(name) as WalkthroughStep);
+    const state = stageOf(source, step);
+    return {
+      pending: simulates ? schedule(state.leadUp?.() ?? []) : [],
+      result: { state, phase: 'after', sentence: step.says },
+    };
+  };
+  const [{ pending, result }, setPlayback] = useState(() => playbackOf(null));
   useFigure(id, {
-    show: (name) => setView(viewOf(source, parse(name))),
-    act: (name) => setView(viewOf(source, parse(name), true)),
+    show: (name) => setPlayback(playbackOf(name)),
+    act: (name) => setPlayback(playbackOf(name, true)),
   });
   useLayoutEffect(() => {
-    const [next, delay] = view.next ?? [];
-    const timer = next && window.setTimeout(() => setView(next), delay);
+    const [current, ...later] = pending;
+    // A slow device skips states, so that the effect still ends on time.
+    const advance = (): void =>
+      setPlayback({ result, pending: later.filter(({ until }) => until > performance.now()) });
+    const timer = current && window.setTimeout(advance, current.until - performance.now());
     return () => window.clearTimeout(timer);
-  }, [view]);
-  return view;
+  }, [pending, result]);
+  return pending[0] ?? result;
 }

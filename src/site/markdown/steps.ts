@@ -1,11 +1,13 @@
 import { defineHastPlugin } from 'satteri';
+import type { HastNode } from 'satteri';
+import { walk } from '#authoring';
+import { DEFAULT_WALKTHROUGH_ID } from '#widgets/walkthrough/widget.ts';
 import { hastElement } from './html.ts';
 import type { HastContent, HastElement } from './html.ts';
-import { DEFAULT_WALKTHROUGH_ID } from '#widgets/walkthrough/widget.ts';
 
 type Tag = Extract<HastContent, { type: 'mdxJsxFlowElement' }>;
 
-const isTag = (node: HastContent, name: string): boolean =>
+const isTag = (node: HastNode, name: string): boolean =>
   node.type === 'mdxJsxFlowElement' && node.name === name;
 
 const isCodeBlock = (node: HastContent | undefined): node is HastElement =>
@@ -53,7 +55,7 @@ export const stepsPlugin = defineHastPlugin({
   name: 'steps',
   after(root, context) {
     const blocks = root.children as readonly HastContent[];
-    if (!blocks.some((block) => isTag(block, 'Walkthrough'))) return;
+    if (![...walk<HastNode>(root)].some((node) => isTag(node, 'Walkthrough'))) return;
     let inherited: Tag['attributes'] = [];
     const rewrite = (nodes: readonly HastContent[]): HastContent[] => {
       const result: HastContent[] = [];

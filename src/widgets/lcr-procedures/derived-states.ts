@@ -60,11 +60,21 @@ export const beforeEnabling: Change = (state) => {
   );
 };
 
+/** Shows Restore-StorageGroupCopy copying the current log, which log shipping never does. */
+export function copyingLastLog(state: WalkthroughState, progress: number): WalkthroughState {
+  const file = copyOf(state).logShipping.sides[0].logs.at(-1);
+  return withCopy(
+    state,
+    {},
+    { transit: file ? { log: file.log, file, stage: 'copy', progress } : null },
+  );
+}
+
 /** Restore-StorageGroupCopy has ended replication, and nothing recovers until an administrator continues. */
 export const afterRestore: Change = (state) =>
   withCopy(
     { ...state, frame: { ...state.frame, displayedService: 'down' } },
-    { atRisk: 0 },
+    { atRisk: null },
     { link: 'ended' },
   );
 
@@ -82,10 +92,10 @@ export const beforeMounting: Change = (state) =>
 /** The activated copy's disks take the old disks' letters. The disks of a new copy take the freed letters. */
 export const withLettersSwapped: Change = (state) =>
   withSides(state, ([first, second]) => [
-    withDisks(first, second, (_disk, { letter }) =>
+    withDisks(first, second, ({ tone }, { letter }) =>
       first.role === 'former'
-        ? { letter: '', label: 'No letter' }
-        : { letter, label: `${letter} new disk` },
+        ? { letter: '', label: 'No letter', tone: tone === 'failed' ? tone : 'offline' }
+        : { letter, label: `${letter} new` },
     ),
     withDisks(second, first, (disk, { letter }) => ({
       letter,

@@ -2,12 +2,13 @@ import { SECOND } from '#model';
 import type { Instant, Scenario } from '#model';
 import type { NarratedRun } from '#presentation';
 import { formatList } from '../command-output.ts';
-import { runOf, stateAt, statesLeadingUp } from '../run-states.ts';
+import { PROGRESS_SAMPLES, runOf, stateAt, statesLeadingUp } from '../run-states.ts';
 import type { Stage, StageSet, WalkthroughState } from '../stages.ts';
 import {
   afterRestore,
   beforeEnabling,
   beforeMounting,
+  copyingLastLog,
   copyOf,
   withLettersSwapped,
 } from './derived-states.ts';
@@ -20,7 +21,7 @@ const ACTIVATION = ['0s fail E', '1m activate-copy SG1', '20m repair E', '21m se
 /** The IDs of the disks that start as F and M. */
 const [DISK_F, DISK_M] = ['E-copy', 'L-copy'];
 
-/** By this time after an event, the log or the mail that was on its way has arrived. */
+/** By this time after the copy queue empties, the last log has been replayed. */
 const SETTLING_TIME = 5 * SECOND;
 
 type EventKind = NarratedRun['execution']['occurrences'][number]['kind'];
@@ -77,12 +78,16 @@ const restored = (scenario: Scenario): Stage =>
 const relocated = (scenario: Scenario): Stage =>
   beforeMounting(stateAfter(scenario, ACTIVATION, 'copy-activated'));
 
+function restoring(scenario: Scenario): WalkthroughState[] {
+  const before = diskFailed(scenario);
+  return [before, ...PROGRESS_SAMPLES.map((progress) => copyingLastLog(before, progress))];
+}
+
 function mounted(scenario: Scenario, relabel = (state: WalkthroughState) => state): Stage {
   const after = (kind: EventKind): WalkthroughState => stateAfter(scenario, ACTIVATION, kind);
   return {
-    ...relabel(after('queue-delivered')),
-    leadUp: () =>
-      [relocated(scenario), after('recovery-started'), after('clients-reconnected')].map(relabel),
+    ...relabel(after('clients-reconnected')),
+    leadUp: () => [relocated(scenario), after('recovery-started')].map(relabel),
   };
 }
 
@@ -108,7 +113,7 @@ export const LCR_STAGES: StageSet = {
     seeded: (scenario) => stateAfter(scenario, CREATION, 'copy-in-step', SETTLING_TIME),
     'falling-behind': fallingBehind,
     'disk-failed': diskFailed,
-    restored: (scenario) => ({ ...restored(scenario), leadUp: () => [diskFailed(scenario)] }),
+    restored: (scenario) => ({ ...restored(scenario), leadUp: () => restoring(scenario) }),
     'letters-swapped': (scenario) => ({
       ...withLettersSwapped(relocated(scenario)),
       highlight: [DISK_F, DISK_M],
@@ -117,7 +122,7 @@ export const LCR_STAGES: StageSet = {
     'new-copy': newCopy,
     'restored-in-place': (scenario) => ({
       ...relocated(scenario),
-      leadUp: () => [diskFailed(scenario), restored(scenario)],
+      leadUp: () => restoring(scenario),
     }),
     'mounted-in-place': mounted,
     reseeding: (scenario) => seeding(scenario, RESEED),
