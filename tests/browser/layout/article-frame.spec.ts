@@ -4,6 +4,7 @@ test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
 const ARTICLES = [
   'single-copy-clusters',
+  'recovering-etcd-patroni-and-redis-sentinel',
   'managing-local-continuous-replication',
   'high-availability-fundamentals',
   'local-continuous-replication',
@@ -59,6 +60,9 @@ for (const [viewportIndex, viewport] of VIEWPORTS.entries())
           );
         expect(clipped).toEqual([]);
       });
+
+      // Its walkthrough is beside all of the text, so this article has no outline there.
+      if (slug === 'managing-local-continuous-replication') return;
 
       await test.step('the outline marks the current heading', async () => {
         const text = page

@@ -1,0 +1,115 @@
+import type { Locator, Page } from '@playwright/test';
+import { expectAccessible } from '../support/accessibility.ts';
+import { installClock } from '../support/clock.ts';
+import { findLabelProblems } from '../support/diagram-labels.ts';
+import { scrollToReadingLine } from '../support/scrolling.ts';
+import { backButtonOf, centre, expectBackAt, fullScreenOf } from '../support/sheet.ts';
+import { expect, test } from '../support/test.ts';
+
+const PATH = 'articles/managing-local-continuous-replication/';
+
+const stepWith = (page: Page, command: string): Locator =>
+  page.locator('.procedure-step', { has: page.locator('pre', { hasText: command }) }).first();
+
+async function openWalkthrough(page: Page): Promise<Locator> {
+  await page.goto(PATH);
+  const figure = page.locator('[data-widget="walkthrough"]');
+  await expect(figure).toHaveAttribute('data-ready', 'true');
+  return figure;
+}
+
+async function expectStillsOnly(page: Page): Promise<void> {
+  await expect(page.locator('.step-still:visible')).toHaveCount(6);
+  await expect(
+    page.locator('.walkthrough:visible, .code-bar :is(a, [role], button):visible'),
+  ).toHaveCount(0);
+  await expect(page.locator('.command-output').first()).toBeVisible();
+}
+
+test('the walkthrough follows the steps and agrees with their output @desktop', async ({
+  page,
+  context,
+}) => {
+  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+  const figure = await openWalkthrough(page);
+  // The animation switch is the only control, and must not stop the figure from following the text.
+  await figure.getByRole('button').click();
+  const checks = await page.locator('.procedure-step:has([data-check="copy"])').all();
+  expect(checks.length).toBeGreaterThan(1);
+  for (const step of checks) {
+    await scrollToReadingLine(step);
+    const [, queue = ''] = /CopyQueueLength +: (\d+)/.exec(await step.innerText()) ?? [];
+    await expect(figure.locator('[data-length]')).toHaveAttribute('data-length', queue);
+  }
+
+  await test.step('the drive letters change places, and a heading keeps the state', async () => {
+    await scrollToReadingLine(page.locator('[data-moment*="new-copy"]'));
+    await expect(figure.locator('[data-role="active"] [data-holds="database"] b')).toHaveText(
+      /^E:.*F/,
+    );
+    await scrollToReadingLine(page.locator('#activate-the-copy-in-its-current-location'));
+    await expect(figure.locator('[data-active]')).toHaveAttribute('data-active', '1');
+  });
+
+  await test.step('Copy leaves out the output', async () => {
+    const step = stepWith(page, 'Get-StorageGroupCopyStatus');
+    await step.locator('.copy').click();
+    expect(await page.evaluate(() => navigator.clipboard.readText())).toMatch(
+      /^Get-.*Format-List$/,
+    );
+  });
+
+  await page.emulateMedia({ media: 'print' });
+  await expectStillsOnly(page);
+});
+
+test('Simulate shows the state before a command and then its effect, without scrolling @desktop', async ({
+  page,
+}) => {
+  await installClock(page);
+  const figure = await openWalkthrough(page);
+  await page.clock.pauseAt(await page.evaluate(() => Date.now() + 60_000));
+  const link = figure.locator('.shipping-link');
+  for (const [command, before, after, key] of [
+    ['Suspend-', 'running', 'stopped', null],
+    ['Resume-', 'stopped', 'running', 'Enter'],
+    ['Update-', 'stopped', 'seeding', 'Space'],
+  ] as const) {
+    const step = stepWith(page, command);
+    const button = step.locator('.simulate');
+    await scrollToReadingLine(step);
+    await expect(link).toHaveAttribute('data-link', after);
+    const box = await button.boundingBox();
+    await (key ? button.press(key) : button.click());
+    await expect(link).toHaveAttribute('data-link', before);
+    await page.clock.fastForward(3_000);
+    await expect(figure.locator('[data-command]')).toHaveAttribute('data-command', 'after');
+    await expect(link).toHaveAttribute('data-link', after);
+    expect(await button.boundingBox()).toEqual(box);
+  }
+});
+
+test('a phone shows stills, and Simulate opens the walkthrough as a sheet @phone', async ({
+  page,
+}) => {
+  await expect(await openWalkthrough(page)).toBeHidden();
+  for (const still of await page.locator('.step-still .cluster-diagram').all())
+    expect(await findLabelProblems(still)).toEqual([]);
+  const button = stepWith(page, 'Suspend-').locator('.simulate');
+  const top = await centre(button);
+  await button.tap();
+  await expect(fullScreenOf(page).locator('[data-length="4"]')).toBeInViewport();
+  await expect(fullScreenOf(page).locator('[data-command="after"]')).toBeInViewport();
+  await expectAccessible(page, '.walkthrough');
+  await backButtonOf(page).tap();
+  await expectBackAt(button, top);
+});
+
+test.describe('without JavaScript', () => {
+  test.use({ javaScriptEnabled: false });
+
+  test('each procedure has a still and no buttons @desktop', async ({ page }) => {
+    await page.goto(PATH);
+    await expectStillsOnly(page);
+  });
+});
