@@ -2,6 +2,7 @@ import { satteriHeadingIdsPlugin } from '@astrojs/markdown-satteri';
 import { defineHastPlugin } from 'satteri';
 import { hastElement } from './html.ts';
 import type { HastContent } from './html.ts';
+import { tablesPlugin } from './tables.ts';
 
 /** Assigns heading IDs early, because the self-links need them before Astro would add them. */
 const headingIdsPlugin = satteriHeadingIdsPlugin();
@@ -37,23 +38,6 @@ const headingLinksPlugin = defineHastPlugin({
   },
 });
 
-/** Wraps each table in a focusable container that scrolls on narrow screens. */
-const tableWrapperPlugin = defineHastPlugin({
-  name: 'tables',
-  element: {
-    filter: ['table'],
-    visit(node, context) {
-      const wrapperAttributes = {
-        class: 'table',
-        role: 'group',
-        'aria-label': 'Table',
-        tabindex: '0',
-      };
-      context.wrapNode(node, hastElement('div', wrapperAttributes, []));
-    },
-  },
-});
-
 /** Turns the footnotes into a collapsible list of sources. */
 const sourcesListPlugin = defineHastPlugin({
   name: 'sources',
@@ -76,6 +60,6 @@ const sourcesListPlugin = defineHastPlugin({
 export const blockWrapperPlugins = [
   headingIdsPlugin,
   headingLinksPlugin,
-  tableWrapperPlugin,
+  tablesPlugin,
   sourcesListPlugin,
 ];
