@@ -1,4 +1,5 @@
 import {
+  closestDesignsOf,
   recommendDesigns,
   DESIGN_IDS,
   QUESTION_IDS,
@@ -54,12 +55,18 @@ function fillForm(form: HTMLFormElement, answers: RequirementAnswers): void {
   }
 }
 
-/** Marks each design that fails the requirements and highlights the table cell that shows why. */
+/**
+ * Marks each design that fails the requirements and highlights the table cell that shows why. If
+ * all fail, the designs that the recommendation offers instead are emphasised.
+ */
 function markExcludedDesigns(recommendation: Recommendation): void {
+  const closestDesigns = closestDesignsOf(recommendation);
   for (const design of DESIGN_IDS) {
+    const isClosest = closestDesigns.includes(design);
     const exclusionReason = recommendation.exclusionReasons[design];
     for (const element of document.querySelectorAll(`[data-design="${design}"]`)) {
-      element.toggleAttribute('data-out', exclusionReason !== undefined);
+      element.toggleAttribute('data-out', exclusionReason !== undefined && !isClosest);
+      element.toggleAttribute('data-closest', isClosest);
       const rowFault = element.closest('[data-fault]')?.getAttribute('data-fault');
       element.toggleAttribute(
         'data-decides',

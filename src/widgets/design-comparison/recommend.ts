@@ -248,3 +248,7 @@ export function recommendDesigns(
     relaxations: relaxedMatches,
   };
 }
+
+/** Returns the designs that the reader is offered when none meets all the requirements. */
+export const closestDesignsOf = ({ relaxations }: Recommendation): readonly DesignId[] =>
+  relaxations.flatMap(({ closest, simplest }) => closest?.candidate ?? simplest.flat());

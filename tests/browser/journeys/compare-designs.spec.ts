@@ -127,3 +127,17 @@ test.describe('without JavaScript', () => {
     ).toBeVisible();
   });
 });
+
+test('If no design meets the requirements, the closest is emphasised instead of struck out', async ({
+  page,
+}) => {
+  await page.goto(PAGE);
+  await page.getByLabel('Server and disk failures').check();
+  const closest = page.locator('th[data-closest]');
+  await expect(closest).toHaveAttribute('data-design', 'ccr');
+  await expect(closest.locator('a')).toHaveCSS('text-decoration-line', 'none');
+  await expect(page.locator('th[data-out]')).toHaveCount(4);
+  await expect(page.locator('td[data-design="ccr"][data-decides]')).toHaveCount(1);
+  await page.locator('[name="alone"][value="server"]').check();
+  await expect(closest).toHaveCount(0);
+});
