@@ -119,6 +119,13 @@ export function openFullScreen(root: HTMLElement, opening: Opening): void {
   if (!root.contains(document.activeElement)) root.focus();
 }
 
+/** Makes the open figure's back button leave the page. Escape still closes only the figure. */
+export function redirectBackButton(label: string, leave: () => void): void {
+  if (!current || !backButton) return;
+  backButton.ariaLabel = label;
+  backButton.onclick = leave;
+}
+
 function putBack(isFollowingLink: boolean): void {
   const root = $fullScreen.get();
   if (!current || !root) return;

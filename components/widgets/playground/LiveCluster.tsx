@@ -8,6 +8,7 @@ import { formatPlaygroundLink } from '#widgets/playground/index.ts';
 import { scrollToPlayer } from '../../article/scroll-to-player.ts';
 import { figureRootOf } from '../../article/figure-elements.ts';
 import { showFigure, showLinkedFigure, takeFollowedLink } from '../../article/show-figure.ts';
+import { redirectBackButton } from '../../article/single-column/full-screen.ts';
 import { urlFragment } from '../../article/url/url-fragment.ts';
 import { continuePlayback } from '../../simulation/player/commands.ts';
 import { ErrorBoundary } from '../../simulation/player/ErrorBoundary.tsx';
@@ -15,6 +16,7 @@ import { RunView } from '../../simulation/player/RunView.tsx';
 import { SimulationPlayer } from '../../simulation/player/SimulationPlayer.tsx';
 import { useStore } from '../../shared/rendering/use-store.ts';
 import type { PlaygroundView } from './playground-store.ts';
+import { BACK_TO_ARTICLE, findReferringArticle } from './referring-article.ts';
 
 const SIMULATION_ID = 'playground';
 
@@ -27,14 +29,22 @@ interface LinkedRunProps {
   readonly simulationRef: RefObject<SimulationStore>;
 }
 
+function showSharedRun(player: HTMLElement, plays: boolean): void {
+  showLinkedFigure(player);
+  // A reader who follows a link that plays has come to watch one run, not to use the playground.
+  const article = plays && findReferringArticle();
+  if (article) redirectBackButton(BACK_TO_ARTICLE, article.goBack);
+}
+
 function openRun(simulation: SimulationStore, run: string, isShared: boolean): void {
   const linked = parseShareLink(simulation.plan, run);
   simulation.open(linked);
-  if (linked.actions && linked.plays) continuePlayback(simulation);
+  const plays = Boolean(linked.actions && linked.plays);
+  if (plays) continuePlayback(simulation);
   const [player, link] = [figureRootOf(SIMULATION_ID), takeFollowedLink()];
   if (!player) return;
   if (link) showFigure(player, link);
-  else if (isShared) showLinkedFigure(player);
+  else if (isShared) showSharedRun(player, plays);
   // Changing a setting repeats the run, but does not cover the settings with the player.
   else scrollToPlayer(player);
 }

@@ -3,9 +3,10 @@ import { expectAccessible } from '../support/accessibility.ts';
 import { expect, test } from '../support/test.ts';
 
 const FUNDAMENTALS = 'articles/high-availability-fundamentals/';
+const SCC = 'articles/single-copy-clusters/';
 
-async function openFigure(page: Page, id: string): Promise<Locator> {
-  await page.goto(`${FUNDAMENTALS}#${id}`);
+async function openFigure(page: Page, id: string, article = SCC): Promise<Locator> {
+  await page.goto(`${article}#${id}`);
   const figure = page.locator(`#${id} [data-ready="true"]`);
   await expect(figure).toBeVisible();
   return figure;
@@ -20,7 +21,7 @@ test('A reader fails both disks in every design, watches one run and returns @de
   page,
 }) => {
   const figure = await openFigure(page, 'one-failure');
-  const times = [/4 h 40 min/, /12 min/, /4 h 40 min/, /10 min/];
+  const times = [/12 min/, /4 h 40 min/, /10 min/];
   await figure.getByRole('button').nth(2).press('Enter');
   await expect(figure.locator('.outcome-time')).toHaveText(times);
   await expectAccessible(page, '#one-failure');
@@ -29,6 +30,14 @@ test('A reader fails both disks in every design, watches one run and returns @de
   await page.locator('.back-to-article').click();
   await expect(figure).toBeInViewport();
   await expect(figure.locator('.outcome-time')).toHaveText(times);
+});
+
+test('The back button of a watched run returns to the article @phone', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  const figure = await openFigure(page, 'one-failure');
+  await figure.locator('[data-design="lcr"] .outcome-watch').press('Enter');
+  await page.locator('[data-scenario="all-faults-lcr"] .back-to-text').tap();
+  await expect(figure).toBeInViewport();
 });
 
 test('Every failure and the yearly downtime chart fit the smallest stage @desktop', async ({
@@ -43,7 +52,7 @@ test('Every failure and the yearly downtime chart fit the smallest stage @deskto
     expect(await overflowOf(figure), `failure ${index}`).toBe(0);
   }
   await expect(figure.locator('[data-fault="damaged-page"]')).toBeVisible();
-  const years = await openFigure(page, 'years');
+  const years = await openFigure(page, 'years', FUNDAMENTALS);
   await expect(years.locator('.year-groups text')).toHaveCount(2);
   expect(await overflowOf(years)).toBeLessThanOrEqual(1);
 });
