@@ -75,3 +75,9 @@ test('a disk’s menu includes the actions of its database', () => {
   const { presses } = componentMenuOf(run.plan, run.worldAt(run.end), run.end, 'E');
   expect(presses.map(({ action }) => action)).toContain('restore-backup mailbox-database');
 });
+
+test('the button that leaves the local disks intact does not claim to fail them', () => {
+  const run = runOf('one-server');
+  const { presses } = componentMenuOf(run.plan, run.worldAt(0), 0, 'array');
+  expect(presses.find(({ action }) => action === 'fail array')?.label).toContain('offline');
+});

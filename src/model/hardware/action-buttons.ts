@@ -34,12 +34,16 @@ function isWorking({ world, part, kind }: ButtonContext): boolean {
 
 const isBroken = (buttonContext: ButtonContext): boolean => !isWorking(buttonContext);
 
+const isLocalStorage = ({ plan, kind }: ButtonContext): boolean =>
+  kind === 'array' && plan.scenario.arrays.length === 1 && plan.nodes.length === 1;
+
 /** Returns a device's name for a button label, such as "the disk array" if there is only one. */
-function deviceLabel({ plan, part, kind }: ButtonContext): string {
+function deviceLabel(buttonContext: ButtonContext): string {
+  const { plan, part, kind } = buttonContext;
   if (kind === 'disk') return inSentence(nameOf(plan, part));
   const isOnlyArray = kind === 'array' && plan.scenario.arrays.length === 1;
   if (!isOnlyArray) return nameForUseMidSentence(nameOf(plan, part));
-  return plan.nodes.length === 1 ? 'the local disks' : 'the disk array';
+  return isLocalStorage(buttonContext) ? 'the local disks' : 'the disk array';
 }
 
 function witnessVerb({ plan }: ButtonContext, action: 'fail' | 'repair'): string {
@@ -61,8 +65,12 @@ export const reconnectButton: ButtonDefinition = {
 };
 
 export const failButton: ButtonDefinition = {
-  label: (buttonContext) =>
-    `${buttonContext.kind === 'witness' ? witnessVerb(buttonContext, 'fail') : 'Fail'} ${deviceLabel(buttonContext)}`,
+  label(buttonContext) {
+    const device = deviceLabel(buttonContext);
+    // Unlike a disk that fails, these disks keep their data.
+    if (isLocalStorage(buttonContext)) return `Take ${device} offline`;
+    return `${buttonContext.kind === 'witness' ? witnessVerb(buttonContext, 'fail') : 'Fail'} ${device}`;
+  },
   breaks: true,
   isAvailable: isWorking,
 };
