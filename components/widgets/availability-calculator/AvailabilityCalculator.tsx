@@ -46,28 +46,64 @@ function ResultList({
 const accessibleNameOf = (id: string): string =>
   id === 'calculator' ? 'Availability calculator' : `Block diagram: ${id.replaceAll('-', ' ')}`;
 
-function summaryOf(input: CalculatorInput): string {
+function summaryOf(input: CalculatorInput, showsNumbers: boolean): string {
   const { isOnline, unavailability } = blockDiagramOf(input);
-  return `${isOnline ? 'online' : 'down'}, ${formatAvailability(unavailability)}`;
+  const state = isOnline ? 'online' : 'down';
+  return showsNumbers ? `${state}, ${formatAvailability(unavailability)}` : state;
+}
+
+interface CalculationProps {
+  readonly input: CalculatorInput;
+  readonly setInput: (input: CalculatorInput) => void;
+  readonly isValid: boolean;
+  /** The result of the last valid input. */
+  readonly result: ReturnType<typeof calculateResult>;
+  readonly isFormOpen: boolean;
+  readonly setFormOpen: (isOpen: boolean) => void;
+}
+
+function Calculation(props: CalculationProps): VNode {
+  const { input, setInput, isValid, result, isFormOpen, setFormOpen } = props;
+  return (
+    <div class="calculator">
+      <ResultList className="calculator-totals" lines={result?.totals} />
+      <details open={isFormOpen} onToggle={({ currentTarget }) => setFormOpen(currentTarget.open)}>
+        <summary>Enter exact values</summary>
+        <CalculatorForm input={input} onChange={setInput} />
+      </details>
+      {!isValid && (
+        <p class="calculator-error" role="alert">
+          The figure shows the last valid result. To update it, correct the invalid values.
+        </p>
+      )}
+      <div class="calculator-working">
+        <ResultList className="calculator-steps" lines={result?.steps} />
+        <p>{INDEPENDENT_FAILURES_NOTE}</p>
+      </div>
+    </div>
+  );
 }
 
 interface CalculatorProps {
   readonly id: string;
   readonly initial: FigureSettings;
+  readonly hidesNumbers?: boolean;
 }
 
 /** Lets the reader fail components, add spares and enter exact values. */
-export function AvailabilityCalculator({ id, initial }: CalculatorProps): VNode {
+export function AvailabilityCalculator({ id, initial, hidesNumbers }: CalculatorProps): VNode {
   const [input, setInput, earlier] = useTextSettings(id, initial, calculatorInputOf);
   const [isFormOpen, setFormOpen] = useState(!initial.components);
+  const [showsNumbers, setShowsNumbers] = useState(!hidesNumbers);
   const linkError = useShareLink(id, parseCalculatorInput, (linked) => {
     setInput(linked);
+    // A link carries its sender's values.
+    setShowsNumbers(true);
     if (!calculateResult(linked)) setFormOpen(true);
   });
   const lastValid = useRef<CalculatorInput>(input);
   const isValid = calculateResult(input) !== null;
   if (isValid) lastValid.current = input;
-  const result = calculateResult(lastValid.current);
   const diagram = blockDiagramOf(lastValid.current);
   const isSeries = lastValid.current.arrangement === 'series';
   const availability = formatAvailability(diagram.unavailability).replace('more than', '>');
@@ -76,13 +112,14 @@ export function AvailabilityCalculator({ id, initial }: CalculatorProps): VNode 
       <StatusBand
         tone={diagram.isOnline ? 'online' : 'failed'}
         headline={`The service is ${diagram.isOnline ? 'online' : 'down'}`}
-        costs={[{ name: 'outage', label: 'Availability', value: availability }]}
-        earlier={earlier && summaryOf(earlier)}
+        costs={showsNumbers ? [{ name: 'outage', label: 'Availability', value: availability }] : []}
+        earlier={earlier && summaryOf(earlier, showsNumbers)}
         isAnnounced
       />
       <fieldset role="none" disabled={!isValid}>
         <ReliabilityDiagram
           diagram={diagram}
+          showsNumbers={showsNumbers}
           spareActionOf={({ blocks }) => {
             if (isSeries) return blocks.length > 1 ? 'remove' : 'add';
             return input.entries.length < MAX_COMPONENTS ? 'add' : null;
@@ -91,25 +128,12 @@ export function AvailabilityCalculator({ id, initial }: CalculatorProps): VNode 
           onSpare={(index) => setInput(isSeries ? toggleSpare(input, index) : addComponent(input))}
         />
       </fieldset>
-      <div class="calculator">
-        <ResultList className="calculator-totals" lines={result?.totals} />
-        <details
-          open={isFormOpen}
-          onToggle={({ currentTarget }) => setFormOpen(currentTarget.open)}
-        >
-          <summary>Enter exact values</summary>
-          <CalculatorForm input={input} onChange={setInput} />
-        </details>
-        {!isValid && (
-          <p class="calculator-error" role="alert">
-            The figure shows the last valid result. To update it, correct the invalid values.
-          </p>
-        )}
-        <div class="calculator-working">
-          <ResultList className="calculator-steps" lines={result?.steps} />
-          <p>{INDEPENDENT_FAILURES_NOTE}</p>
-        </div>
-      </div>
+      {showsNumbers && (
+        <Calculation
+          {...{ input, setInput, isValid, isFormOpen, setFormOpen }}
+          result={calculateResult(lastValid.current)}
+        />
+      )}
       {linkError}
       <WidgetControls
         reset={() => setInput(calculatorInputOf(initial))}

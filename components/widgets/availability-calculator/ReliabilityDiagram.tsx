@@ -11,6 +11,7 @@ const DIGITS_AFTER_NINES = 2;
 
 interface ReliabilityDiagramProps {
   readonly diagram: BlockDiagram;
+  readonly showsNumbers: boolean;
   readonly spareActionOf: (group: BlockGroup) => 'add' | 'remove' | null;
   /** Fails or repairs a block. */
   readonly onBlock: (id: string) => void;
@@ -21,13 +22,18 @@ const SPARE_LABELS = { add: 'Add a spare', remove: 'Remove spare' };
 
 function BlockButton({
   block,
+  showsNumbers,
   onClick,
 }: {
   readonly block: Block;
+  readonly showsNumbers: boolean;
   readonly onClick: () => void;
 }): VNode {
   const { id, name, isSpare, isFailed, unavailability } = block;
   const tone = isFailed ? 'failed' : 'online';
+  const workingText = showsNumbers
+    ? formatAvailability(unavailability, DIGITS_AFTER_NINES)
+    : 'online';
   return (
     <button
       type="button"
@@ -39,8 +45,7 @@ function BlockButton({
       <span class="visually-hidden">{`${isFailed ? 'Repair' : 'Fail'} ${isSpare ? `${name} ` : ''}`}</span>
       <b>{isSpare ? 'Spare' : name}</b>{' '}
       <span>
-        <StateIcon tone={tone} />{' '}
-        {isFailed ? 'failed' : formatAvailability(unavailability, DIGITS_AFTER_NINES)}
+        <StateIcon tone={tone} /> {isFailed ? 'failed' : workingText}
       </span>
     </button>
   );
@@ -50,6 +55,7 @@ function GroupColumn({
   group,
   index,
   diagram,
+  showsNumbers,
   spareActionOf,
   onBlock,
   onSpare,
@@ -71,7 +77,11 @@ function GroupColumn({
             class="reliability-branch"
             data-used={diagram.isOnline && !block.isFailed}
           >
-            <BlockButton block={block} onClick={() => onBlock(block.id)} />
+            <BlockButton
+              block={block}
+              showsNumbers={showsNumbers}
+              onClick={() => onBlock(block.id)}
+            />
           </div>
         ))}
       </div>
@@ -86,10 +96,12 @@ function GroupColumn({
           {SPARE_LABELS[action]}
         </button>
       )}
-      <p class="reliability-factor">
-        <b>{formatAvailability(unavailability, DIGITS_AFTER_NINES)}</b>{' '}
-        <Label full={`${downtime} down a year`} short={`${downtime}/year`} />
-      </p>
+      {showsNumbers && (
+        <p class="reliability-factor">
+          <b>{formatAvailability(unavailability, DIGITS_AFTER_NINES)}</b>{' '}
+          <Label full={`${downtime} down a year`} short={`${downtime}/year`} />
+        </p>
+      )}
     </div>
   );
 }

@@ -5,11 +5,23 @@ import {
   parseFigureSettings,
 } from '../figure-settings.ts';
 import type { Widget } from '../widget.ts';
-import { INDEPENDENT_FAILURES_NOTE, calculatorInputOf, calculateResult } from './index.ts';
-import type { ResultLine } from './index.ts';
+import {
+  INDEPENDENT_FAILURES_NOTE,
+  blockDiagramOf,
+  calculatorInputOf,
+  calculateResult,
+} from './index.ts';
+import type { CalculatorInput, ResultLine } from './index.ts';
 
 const toMarkdownList = (lines: readonly ResultLine[] = []): string =>
   lines.map(({ label, text }) => `- ${label}: ${text}`).join('\n');
+
+function describePath(input: CalculatorInput): string {
+  const groups = blockDiagramOf(input).groups.map(({ blocks }) =>
+    blocks.map(({ name, isSpare }) => (isSpare ? 'its spare' : name)).join(' or '),
+  );
+  return ['Users', ...groups].join(' → ');
+}
 
 /** The availability calculator. The Markdown export shows its example, worked out. */
 export const AvailabilityCalculator = {
@@ -21,13 +33,18 @@ export const AvailabilityCalculator = {
     components: SETTING_HELP.components,
     arrangement: SETTING_HELP.arrangement,
     failed: SETTING_HELP.failed,
+    numbers:
+      'Use "hidden" to draw only the path, before the text has explained availability. A share link still shows the numbers.',
   },
-  choices: { arrangement: SETTING_CHOICES.arrangement },
+  choices: { arrangement: SETTING_CHOICES.arrangement, numbers: ['shown', 'hidden'] },
   allowedChildren: 'nothing',
   isInteractive: true,
   example: '<AvailabilityCalculator caption="Two components, each 99.9% available." />',
   toMarkdown({ attributes }) {
-    const result = calculateResult(calculatorInputOf(parseFigureSettings(attributes)));
+    const input = calculatorInputOf(parseFigureSettings(attributes));
+    if (attributes['numbers'] === 'hidden')
+      return `**Block diagram.** ${attributes['caption'] ?? ''}\n\n${describePath(input)}`;
+    const result = calculateResult(input);
     return [
       `**Availability calculator.** ${attributes['caption'] ?? ''}`,
       toMarkdownList(result?.totals),
