@@ -119,6 +119,12 @@ function handleQuizToggle({ target }: Event): void {
     ?.removeAttribute('data-unanswered');
 }
 
+/** Gives the stage to the chart that answers a quiz. Its scene is the next one. */
+function handleChartQuiz({ target }: Event): void {
+  const scene = (target as Element).closest('.years-quiz')?.closest('.scene')?.nextElementSibling;
+  if (scene?.querySelector('.years')) holdCueOf(scene);
+}
+
 let isConnected = false;
 
 /** Connects the store to the page. The page script or the first figure to hydrate does this. */
@@ -132,6 +138,7 @@ export function connectArticle(): void {
   // A slider must read its new value first, because taking control renders the figure again.
   for (const type of ['input', 'keydown']) document.addEventListener(type, handleFigureInput);
   document.addEventListener('click', handleLinkClick);
+  document.addEventListener('change', handleChartQuiz);
   document.addEventListener('focusin', handleFocus);
   document.addEventListener('toggle', handleQuizToggle, { capture: true });
   document.addEventListener('scroll', followScroll, { passive: true });

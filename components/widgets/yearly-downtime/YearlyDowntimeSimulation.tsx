@@ -211,7 +211,9 @@ function resultsAnnouncement(titles: readonly string[], rows: readonly ClusterPl
 
 /** Contrasts the median and the average of the last cluster, which the others lead up to. */
 function findingOf(title: string | undefined, row: ClusterPlotData | undefined): string {
-  const [median, average] = [row?.medianMs ?? 0, row?.averageMs ?? 0].map(formatPlotDowntime);
+  const [median, average] = [row?.medianMs ?? 0, row?.averageMs ?? 0].map((downtimeMs) =>
+    formatPlotDowntime(downtimeMs).replaceAll(' ', '\u00A0'),
+  );
   return `${title}: down for ${median} in a typical year, and ${average} on average`;
 }
 

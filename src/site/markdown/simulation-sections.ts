@@ -21,7 +21,7 @@ const definitionOf = (node: HastNode): Partial<MdxComponentDefinition> =>
 const isElement = (node: HastNode, tagName: RegExp): boolean =>
   node.type === 'element' && tagName.test(node.tagName);
 const isSimulation = (node: HastNode): boolean => definitionOf(node).isInteractive === true;
-/** The chart gives this quiz's answer away, so it takes the stage only at its own place in the text. */
+/** The chart gives this quiz's answer away, so its scene starts after the quiz. */
 const isChartQuiz = (node: HastNode): boolean => definitionOf(node) === MDX_COMPONENTS.YearsQuiz;
 const isHeading = (node: HastNode): boolean => isElement(node, /^h[23]$/);
 const isSources = (node: HastNode): boolean =>
@@ -71,7 +71,8 @@ function sectionsOf(blocks: readonly HastContent[]): Section[] {
       isHeading(block) ||
       isFullWidth(block) ||
       section.some(isFullWidth) ||
-      (isSimulation(block) && section.some((one) => isSimulation(one) || isChartQuiz(one))),
+      section.some(isChartQuiz) ||
+      (isSimulation(block) && section.some(isSimulation)),
   );
   const [introduction = [], first = [], ...rest] = sections;
   const isIntroductionPlain = !introduction.some(

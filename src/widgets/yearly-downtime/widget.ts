@@ -44,7 +44,7 @@ export const Years = {
 /** A quiz about average downtime. The Markdown export lists the answers and then gives the result. */
 export const YearsQuiz = {
   description:
-    'Asks the reader whether a scenario’s average yearly downtime is closest to 5 minutes, 1 hour or 1 day. The correct answer is calculated from 1,000 simulated years when the site is built.',
+    'Asks the reader whether a scenario’s average yearly downtime is closest to 5 minutes, 1 hour or 1 day. The correct answer is calculated from 1,000 simulated years when the site is built. A <Years> chart in the same section appears beside the text when the reader answers, or else at the paragraph after the quiz.',
   required: {
     scenario: 'The name of the scenario to simulate.',
     question:

@@ -1,5 +1,6 @@
 import type { Locator, Page } from '@playwright/test';
 import { expectNothingClipped } from '../support/layout.ts';
+import { scrollToReadingLine } from '../support/scrolling.ts';
 import { expect, test } from '../support/test.ts';
 
 async function openYears(page: Page): Promise<Locator> {
@@ -63,4 +64,20 @@ test('Another 1,000 years can be simulated, and the worst year fits 320 and 1440
     await page.setViewportSize({ width, height: 900 });
     await expectNothingClipped(page);
   }
+});
+
+test('The chart takes the stage after its quiz, or as soon as the quiz is answered @desktop', async ({
+  page,
+}) => {
+  await page.goto('articles/high-availability-fundamentals/');
+  const chart = page.locator('[data-widget="years"]');
+  const quiz = page.locator('.years-quiz');
+  await scrollToReadingLine(page.locator('.scene:has(#years) > .scene-text > p').first());
+  await expect(chart).toBeVisible();
+  await scrollToReadingLine(quiz);
+  await expect(chart).toBeHidden();
+  await quiz.getByRole('radio').first().press('Space');
+  await expect(chart).toBeVisible();
+  await scrollToReadingLine(quiz.locator('[data-feedback]:visible'));
+  await expect(chart).toBeVisible();
 });
