@@ -59,7 +59,7 @@ function UserSymbols({ state, layout: { users } }: ProtectionDrawingProps): VNod
   );
 }
 
-/** Draws every wire dashed, and the route of the users' requests on top. */
+/** Draws the route of the users' requests, and the other wires dashed. */
 function Wires({ state: { servers, disks }, layout }: ProtectionDrawingProps): VNode {
   const serverAt = (index: number): Box => boxOf(layout, 'server', index, servers.length);
   const toServer = (server: number): string => wireBetween(layout, layout.users, serverAt(server));
@@ -71,12 +71,13 @@ function Wires({ state: { servers, disks }, layout }: ProtectionDrawingProps): V
     toDisk(0, 0),
     toDisk(servers.length - 1, disks.length - 1),
   ]);
-  const route = active >= 0 && toServer(active) + toDisk(active, disks.indexOf('in-use'));
+  const route = active < 0 ? [] : [toServer(active), toDisk(active, disks.indexOf('in-use'))];
+  const idle = [...wires].filter((wire) => !route.includes(wire));
   return (
     <>
-      <path class="line-shape idle-wire" d={[...wires].join('')} />
-      {route && <Line path={route} look="active" />}
-      {route && <path class="line-shape request-dots" d={route} data-look="active" />}
+      <path class="line-shape idle-wire" d={idle.join('')} />
+      <Line path={route.join('')} look="active" />
+      <path class="line-shape request-dots" d={route.join('')} data-look="active" />
     </>
   );
 }

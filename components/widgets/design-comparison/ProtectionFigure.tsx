@@ -12,7 +12,6 @@ import type { FigureSettings } from '#widgets/figure-settings.ts';
 import { $mayAnimate } from '../../shared/browser/animation.ts';
 import { FigureFrame, SettingsRow } from '../../shared/controls/FigureFrame.tsx';
 import { useTextSettings } from '../../shared/controls/use-text-settings.ts';
-import { withNonBreakingUnits } from '../../simulation/diagram/non-breaking-units.ts';
 import { ProtectionDrawing } from './ProtectionDrawing.tsx';
 import { COLUMN_LAYOUT, ROW_LAYOUT } from './protection-layout.ts';
 
@@ -68,8 +67,7 @@ export function ProtectionFigure({ id, initial, results }: ProtectionFigureProps
             <ProtectionDrawing state={one} layout={COLUMN_LAYOUT} />
             <p data-tone={one.isProtected ? 'online' : 'failed'}>
               <b>
-                <span aria-hidden="true">{one.isProtected ? '✓' : '✕'}</span>{' '}
-                {withNonBreakingUnits(one.verdict)}
+                <span aria-hidden="true">{one.isProtected ? '✓' : '✕'}</span> {one.verdict}
               </b>{' '}
               {one.loss || one.remedy}
             </p>

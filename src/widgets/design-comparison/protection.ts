@@ -44,7 +44,7 @@ function casesOf(spares: Spares, builtIn: (id: string) => Scenario): readonly Pr
     return {
       fault,
       isProtected: outcome.recovered !== null,
-      verdict: `Down for ${outcome.text}`,
+      verdict: `Down for ${outcome.text.replaceAll(' ', '\u00A0')}`,
       remedy: remedyOf(cellOf(design, scenario, fault)),
       loss: outcome.loss,
       ...pictureOf(outcome),
@@ -75,7 +75,7 @@ export function protectionResultsOf(builtIn: (id: string) => Scenario): Protecti
 }
 
 export const PROTECTION_NOTE = withUnitsSpelledOut(
-  `The simulation assumes that a repair takes ${describeDuration(REPAIR_TIME_MS)}, and that a failed disk needs an administrator, who responds in ${describeDuration(ADMIN_RESPONSE_MS)}. The mailbox restore comes from Microsoft’s documentation.`,
+  `Assumptions: a repair takes ${describeDuration(REPAIR_TIME_MS)}, and a failed disk needs an administrator, who responds in ${describeDuration(ADMIN_RESPONSE_MS)}. The mailbox restore comes from the documentation.`,
 );
 
 /** Lists every result, for print, the Markdown export and readers without JavaScript. */

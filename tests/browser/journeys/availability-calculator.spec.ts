@@ -69,6 +69,13 @@ test('The form shows a spare, and accepts percentages', async ({ page }) => {
   await expect(availability).toHaveText('99.999975%');
 });
 
+test('A share link shows its values in a figure that otherwise hides its numbers', async ({
+  page,
+}) => {
+  await page.goto(`${ARTICLE}#single-server=series;999:1,999:1`);
+  await expect(page.locator('#single-server .calculator-totals dd').first()).toHaveText('99.8001%');
+});
+
 test.describe('Without JavaScript', () => {
   // A browser with JavaScript disabled refuses the page's script preloads.
   test.use({ javaScriptEnabled: false, expectedErrors: [/^failed: \S+\.js csp$/] });
@@ -77,7 +84,7 @@ test.describe('Without JavaScript', () => {
     const calculator = await openCalculator(page);
 
     await test.step('the calculator shows a worked example and no controls', async () => {
-      await expect(calculator.getByText(/× [\d.]+% = 99\.98562%/)).toBeVisible();
+      await expect(calculator.getByText(/× [\d.]+% = 99\.8%/)).toBeVisible();
       await expect(calculator.getByRole('textbox')).toHaveCount(0);
     });
 

@@ -63,7 +63,7 @@ test('A reader explores nines, recovery objectives and spares beside the text @q
     await expectTone(figure, 'failed');
     await figure.getByRole('button', { name: 'Add a spare for Power' }).click();
     await expectTone(figure, 'online');
-    await expect(figure.getByRole('status')).toContainText('99.7002%');
+    await expect(figure).not.toContainText('%');
   });
 
   await readSection(page, 'calculating-availability-in-series-and-in-parallel', 'calculator');
@@ -149,9 +149,9 @@ test.describe('On a phone', () => {
     await expect(slider).toHaveValue('24');
     await expectAccessible(page, '#recovery-timeline');
 
-    const figure = page.locator('[data-widget="single-server"]');
+    const figure = page.locator('[data-widget="calculator"]');
     await scrollToAndMeasure(figure);
-    await figure.getByRole('button', { name: 'Fail Disks' }).tap();
+    await figure.getByRole('button', { name: 'Fail Disk array' }).tap();
     await expectTone(figure, 'failed');
     await figure.locator('summary').tap();
     await expect(figure.getByRole('radio').first()).toBeInViewport();
@@ -162,12 +162,15 @@ async function expectStaticVersions(page: Page): Promise<void> {
   const drawings = page.locator('[data-figure] .cluster-diagram:visible');
   await page.goto(FUNDAMENTALS);
   await expect(drawings).toHaveCount(4);
-  await expect(page.locator('#one-failure .drawing:visible')).toHaveCount(4);
-  await expect(page.locator('#one-failure').getByRole('rowheader')).toHaveCount(9);
+  await expect(page.locator('#protection .drawing:visible')).toHaveCount(3);
+  await expect(page.locator('#protection').getByRole('rowheader')).toHaveCount(4);
+  await expect(page.getByRole('switch')).toHaveCount(0);
   await expect(page.locator('#recovery-timeline').getByRole('rowheader')).toHaveCount(4);
   await expect(page.locator('[data-figure]').getByRole('slider')).toHaveCount(0);
   await page.goto(SCC);
   await expect(drawings).toHaveCount(3);
+  await expect(page.locator('#one-failure .drawing:visible')).toHaveCount(3);
+  await expect(page.locator('#one-failure').getByRole('rowheader')).toHaveCount(9);
   await expect(page.locator('#takeover').getByRole('rowheader')).toHaveCount(3);
   await expect(drawings.nth(1).locator('[data-lane="Disk Q"]')).toContainText('NODE2');
   await page.goto(LCR);

@@ -38,7 +38,8 @@ test('A button whose result is already on the stage replays the change @desktop'
   page,
 }) => {
   await page.goto('articles/high-availability-fundamentals/');
-  const buttons = await page.locator('.do[data-do^="{"]').all();
+  // The protection figure has no status band.
+  const buttons = await page.locator('.do[data-do^="{"]:not([data-in="protection"])').all();
   expect(buttons.length).toBeGreaterThan(0);
   for (const button of buttons) {
     const status = page.locator(`[data-widget="${await button.getAttribute('data-in')}"] .status`);

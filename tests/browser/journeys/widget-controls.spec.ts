@@ -93,11 +93,11 @@ test('A reader shares and resets the calculator and the yearly downtime plot @de
   await shareAndReload(
     page,
     calculator,
-    /#calculator=series;70080:4x2:Switch,4212:0\.25x2:Node,46105:4:Disk_array$/,
+    /#calculator=series;999:1x2:Switch,999:1x2:Node,999:1:Disk_array$/,
   );
-  await expect(availability).toHaveText('99.991324%');
+  await expect(availability).toHaveText('99.8998%');
   await pressTool(calculator, 'Reset');
-  await expect(availability).toHaveText('99.98562%');
+  await expect(availability).toHaveText('99.8%');
 
   await page.goto('articles/high-availability-fundamentals/#years');
   const years = page.locator('[data-widget="years"]');

@@ -57,7 +57,7 @@ export const pageStates: readonly PageStates[] = [
     review: select('.exercise-finish button'),
   }),
   article('database-availability-groups', { contents: select('.open-contents') }),
-  article('high-availability-fundamentals', { calculator: scrollTo('[data-figure=reliability]') }),
+  article('high-availability-fundamentals', { calculator: scrollTo('#calculator') }),
   article('votes', { figure: scrollTo('.scene-figure') }),
   article('two-masters', { figure: scrollTo('.scene-figure') }),
   article('why-did-my-availability-group-fail-over', { figure: scrollTo('.scene-figure') }),

@@ -1,0 +1,65 @@
+import { expect, test } from 'vitest';
+import { loadBuiltInScenario } from '#authoring';
+import {
+  PROTECTION_DESIGNS,
+  computeDesignTable,
+  faultScenarioOf,
+  protectionResultsOf,
+  sparesOf,
+} from '#widgets/design-comparison/index.ts';
+import { SETTING_CHOICES } from '#widgets/figure-settings.ts';
+import { WIDGETS } from '#widgets/index.ts';
+
+const table = computeDesignTable(loadBuiltInScenario);
+const results = protectionResultsOf(loadBuiltInScenario);
+const settings = SETTING_CHOICES.spares.map((spares) => ({
+  spares,
+  cases: results[spares],
+  ...PROTECTION_DESIGNS[spares],
+}));
+
+test.each(settings)('$design has the results of the comparison table', ({ design, cases }) => {
+  expect(cases.map(({ fault }) => table[design][fault].kind)).toEqual([
+    'computed',
+    'computed',
+    'documented',
+  ]);
+  for (const { fault, verdict, loss } of cases.slice(0, 2)) {
+    expect(verdict.replaceAll(/\s/g, ' ')).toContain(table[design][fault].text);
+    expect(loss).toBe(table[design][fault].loss);
+  }
+});
+
+test.each(settings)(
+  'in $design, each spare fixes one failure and neither fixes the third',
+  ({ spares, cases, hasServer, hasCopy }) => {
+    expect(sparesOf(hasServer, hasCopy)).toBe(spares);
+    expect(cases.map(({ isProtected }) => isProtected)).toEqual([hasServer, hasCopy, false]);
+  },
+);
+
+test.each(settings)(
+  '$design is drawn with its scenario’s parts, and with a route only if mail is online',
+  ({ design, cases }) => {
+    const { nodes, copies } = loadBuiltInScenario(faultScenarioOf(design));
+    for (const { fault, isProtected, servers, disks } of cases) {
+      const isOnline = isProtected || fault === 'mailbox-purged';
+      expect([servers.length, disks.length]).toEqual([nodes.length, copies.length + 1]);
+      expect([servers.includes('active'), disks.includes('in-use')]).toEqual([isOnline, isOnline]);
+      expect(servers[0] === 'failed').toBe(fault === 'server-without-power');
+      expect(disks[0] === 'failed').toBe(fault === 'database-disk');
+    }
+  },
+);
+
+test('the Markdown export has a row for each design, with any data loss', () => {
+  const markdown = WIDGETS.Protection.toMarkdown(
+    { name: 'Protection', attributes: {}, childrenMarkdown: '' },
+    { builtIn: loadBuiltInScenario, listed: () => [], exercise: () => undefined },
+  );
+  for (const { name, cases } of settings) {
+    const row = markdown.split('\n').find((line) => line.startsWith(`| ${name} |`));
+    for (const text of cases.flatMap(({ verdict, loss }) => [verdict, loss]))
+      expect(row).toContain(text);
+  }
+});
