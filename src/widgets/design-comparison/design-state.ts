@@ -54,8 +54,12 @@ function diskStateOf(disks: CopyDisks, index: number, frame: Frame, outage: Fram
   const { database, logs } = current;
   const isOriginal = index === 0;
   const label = isOriginal ? 'Database' : 'Copy';
-  if (database.word === 'failed')
-    return { label: logs.word === 'failed' ? 'Both disks' : label, note: 'failed', look: 'failed' };
+  if (database.state === 'failed')
+    return {
+      label: logs.state === 'failed' ? 'Both disks' : label,
+      note: 'failed',
+      look: 'failed',
+    };
   if (database.tone !== 'online') return { label, note: 'unreachable', look: 'offline' };
   if (current === copies[0] && frame.service === 'online')
     return { label, note: isOriginal ? 'in use' : 'now in use', look: 'working', isInUse: true };
