@@ -130,7 +130,8 @@ const DESCRIPTIONS: Readonly<Record<string, string>> = {
   'leave-out NODE2':
     'Excludes an unavailable server from a database availability group (DAG), so that the other members can run without it. The server can rejoin only after you add it back.',
   'take-back NODE2': 'Adds an excluded server back to its database availability group (DAG).',
-  'seed-copy DB1.MBX2': 'Reseeds a copy whose disk was replaced, or adds a removed copy again.',
+  'seed-copy DB1.MBX2':
+    'Reseeds a copy that is suspended or whose disk was replaced, or adds a removed copy again.',
   'recover-mailbox SG1':
     'Recovers a deleted mailbox from a suspended copy that has not replayed the deletion.',
 };

@@ -5,12 +5,19 @@ import type { ReadContext, RunContext } from '../subsystem.ts';
 import { createRefusal, refuseAlreadyInState, refuseWithCommand } from '../wording/refusals.ts';
 import type { Refusal } from '../wording/refusals.ts';
 import { copyNamesOf } from './active-manager.ts';
-import { databaseCopiesOf, isMounted, newestLogAtTime, serverHostingCopy } from './state.ts';
+import {
+  databaseCopiesOf,
+  isMounted,
+  newestLogAtTime,
+  serverHostingCopy,
+  hasDatabaseFiles,
+} from './state.ts';
 import type { DatabaseCopy } from './state.ts';
+import { activeCopyRefusal, isPassiveCopy } from './passive-copy.ts';
 
 /*
- * Seeding copies the active database to a new disk, or to a copy that is added again (Microsoft,
- * Update a mailbox database copy). The simulation assumes that it takes as long as a restore.
+ * Seeding copies the active database to a new disk, a suspended copy or a copy that is added again
+ * (Microsoft, Update-MailboxDatabaseCopy). The simulation assumes that it takes as long as a restore.
  */
 
 function seedSourceOf({ plan, world }: ReadContext, copy: DatabaseCopy): DatabaseCopy | undefined {
@@ -27,6 +34,10 @@ function seedSourceOf({ plan, world }: ReadContext, copy: DatabaseCopy): Databas
   });
 }
 
+/** True if only a seed can bring the copy back. A suspended copy can simply be resumed. */
+export const needsSeed = ({ disk, movement }: DatabaseCopy): boolean =>
+  disk.value === 'empty' || movement.value === 'removed';
+
 /** Returns the reason why a copy cannot be reseeded, or null if it can. */
 export function reseedRefusal(context: ReadContext, copy: DatabaseCopy): Refusal | null {
   const { database, node } = copyNamesOf(context, copy);
@@ -37,12 +48,21 @@ export function reseedRefusal(context: ReadContext, copy: DatabaseCopy): Refusal
       `The disk on ${node} has failed. Replace the disk first`,
       `repair ${id}`,
     );
-  if (disk.value !== 'empty' && movement.value !== 'removed')
-    return refuseAlreadyInState(
-      context.plan,
-      id,
-      disk.value === 'seeding' ? 'being reseeded' : 'seeded',
-    );
+  if (!needsSeed(copy)) {
+    if (!hasDatabaseFiles(copy))
+      return refuseAlreadyInState(
+        context.plan,
+        id,
+        disk.value === 'seeding' ? 'being reseeded' : 'being restored',
+      );
+    if (!isPassiveCopy(context.world, copy)) return activeCopyRefusal(context, copy);
+    if (movement.value !== 'suspended')
+      return refuseWithCommand(
+        'not-suspended',
+        'A reseed replaces the files of this copy. Suspend the copy first',
+        `suspend-copy ${id}`,
+      );
+  }
   return seedSourceOf(context, copy)
     ? null
     : createRefusal(

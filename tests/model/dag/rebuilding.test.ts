@@ -1,0 +1,22 @@
+// Tests the administrator's work on database copies: reseeding, removal and mailbox recovery.
+import { expect, test } from 'vitest';
+import { getById } from '#model';
+import { runScenario } from '../support/run-scenario.ts';
+
+// "You must suspend a database copy before you can update it" (Microsoft, Update-MailboxDatabaseCopy).
+test('a suspended copy can be reseeded, and then replicates again', () => {
+  const run = runScenario('dag', ['0s suspend-copy DB1.MBX2', '1m seed-copy DB1.MBX2'], 6);
+  expect(run.all('copy-reseed-ended')).toMatchObject([{ values: { isComplete: true } }]);
+  expect(getById(run.end.world.databaseCopies, 'DB1.MBX2')).toMatchObject({
+    disk: { value: 'works' },
+    movement: { value: 'on' },
+    needs: null,
+  });
+});
+
+test.each([
+  ['DB1.MBX2', 'not-suspended'],
+  ['DB1.MBX1', 'is-active'],
+])('reseeding the working copy %s is refused as %s', (copy, code) => {
+  expect(runScenario('dag', [`0s seed-copy ${copy}`]).refusals).toMatchObject([{ code }]);
+});
