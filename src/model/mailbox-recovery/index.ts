@@ -11,11 +11,13 @@ import {
   pendingMailboxDeletionOf,
   replicationStateOf,
 } from '../replication/copy-progress.ts';
-import { canAccessPassiveDisks } from '../replication/copy-status.ts';
+import { canAccessPassiveDisks, passiveCopyHostOf } from '../replication/copy-status.ts';
 import { getPassiveCopy, isCopyMountable } from '../replication/state.ts';
-import type { ActionDefinition, ReadContext, RunContext, Subsystem } from '../subsystem.ts';
+import type { ActionDefinition, ReadContext, RunContext, Subsystem, Node } from '../subsystem.ts';
 import { createRefusal, refuseWithCommand } from '../wording/refusals.ts';
 import type { Refusal } from '../wording/refusals.ts';
+import { canReachOnNetwork } from '../hardware/reachability.ts';
+import { databaseFilesOf } from '../exchange/state.ts';
 
 /*
  * Recovers a deleted mailbox from a suspended copy that has not replayed the deletion (Microsoft,
@@ -40,15 +42,22 @@ interface Source {
   /** The deletions that the copy has not replayed. */
   readonly deletions: readonly EventId[];
   readonly suspendedSince: EventId | null;
-  /** True if the copy can be read and the active database is mounted. */
+  /** True if the copy can be read, and its server can reach the mounted active database. */
   readonly isUsable: boolean;
 }
+
+/** True if one server can send the recovered mail to another, on any network. */
+const canSendTo = ({ plan, world }: Context, from: Node, to: Node): boolean =>
+  from === to ||
+  plan.scenario.networks.some(({ id }) => canReachOnNetwork(plan, world, from, to, id).holds);
 
 function sourceOf(context: Context, id: string): Source {
   const { plan, world, at } = context;
   const copy = plan.copies.find((one) => one.id === id);
   if (copy) {
     const state = getPassiveCopy(world, copy);
+    const host = passiveCopyHostOf({ plan, world, copy });
+    const { mountedBy } = databaseFilesOf(world, copy.group.database);
     const changes = isCopyMountable(state) ? getById(world.storageGroups, id).deeds : [];
     return {
       deletions: changes.flatMap((one) =>
@@ -56,18 +65,24 @@ function sourceOf(context: Context, id: string): Source {
       ),
       suspendedSince: state.suspended.value ? state.suspended.since : null,
       isUsable:
-        world.service.value === 'online' && canAccessPassiveDisks({ plan, world, copy }).holds,
+        world.service.value === 'online' &&
+        canAccessPassiveDisks({ plan, world, copy }).holds &&
+        world.nodes.some((node) => node.id === mountedBy && canSendTo(context, host, node)),
     };
   }
   const lagged = getById(world.databaseCopies, id);
+  const server = serverHostingCopy(world, lagged);
   const purge = world.purges[lagged.database];
   const hasMailbox = hasDatabaseFiles(lagged) && stillHasPurgedMailbox(context, lagged, at);
   return {
     deletions: purge && hasMailbox ? [purge.since] : [],
     suspendedSince: lagged.movement.value === 'suspended' ? lagged.movement.since : null,
     isUsable:
-      serverHostingCopy(world, lagged).system.value === 'up' &&
-      databaseCopiesOf(world, lagged.database).some(isMounted),
+      server.system.value === 'up' &&
+      databaseCopiesOf(world, lagged.database).some(
+        (active) =>
+          isMounted(active) && canSendTo(context, server, serverHostingCopy(world, active)),
+      ),
   };
 }
 
@@ -100,7 +115,7 @@ function obstacleOf(context: Context, id: string): Refusal | null {
     ? null
     : createRefusal(
         'not-online',
-        'To recover the mailbox, the copy must be readable and the active database must be online.',
+        'To recover the mailbox, the copy must be readable, the active database must be online, and their servers must be connected.',
       );
 }
 

@@ -20,3 +20,20 @@ test.each([
 ])('reseeding the working copy %s is refused as %s', (copy, code) => {
   expect(runScenario('dag', [`0s seed-copy ${copy}`]).refusals).toMatchObject([{ code }]);
 });
+
+test.each([
+  ['dag-late', 'DB1', 'DB1.MBX4', 'cut MBX4.network'],
+  ['dag-late', 'DB1', 'DB1.MBX4', 'isolate MBX4.network'],
+  ['scr', 'SG1', 'SG1', 'cut STANDBY.public'],
+])(
+  'in %s, recovering a mailbox of %s from %s needs the network: %s',
+  (id, database, copy, fault) => {
+    const runWith = (...lines: string[]) =>
+      runScenario(id, [`0s purge-mailbox ${database}`, `5m suspend-copy ${copy}`, ...lines], 12);
+    const recover = `20m recover-mailbox ${copy}`;
+    expect(runWith(`10m ${fault}`, recover).refusals).toMatchObject([{ code: 'not-online' }]);
+    expect(runWith(recover, `30m ${fault}`).all('mailbox-recovery-ended')).toMatchObject([
+      { values: { isComplete: false } },
+    ]);
+  },
+);
