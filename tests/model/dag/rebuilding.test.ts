@@ -37,3 +37,17 @@ test.each([
     ]);
   },
 );
+
+// The cluster database, which every member shares, records the active copy (Microsoft, Active Manager).
+test('after the cluster forms again, every member agrees on the active copy', () => {
+  const { refusals, end } = runScenario('dag', [
+    '2s restart MBX1',
+    '32s cut network',
+    '52s fail DB1.MBX3',
+    '332s mend network',
+    '50m remove-copy DB1.MBX3',
+  ]);
+  expect(refusals).toEqual([]);
+  expect(getById(end.world.databaseCopies, 'DB1.MBX2').state.value).toBe('mounted');
+  expect(end.world.nodes.map(({ actives }) => actives[0]?.value)).toEqual([1, 1, 1]);
+});
