@@ -17,9 +17,30 @@ test.each([
   ['scc-two-nodes', '1s', 'cut NODE1.public', { node: 'NODE1', failsAt: 'cable' }],
   ['scc-two-nodes', '1s', 'cut public', { failsAt: 'network' }],
   ['scc-two-nodes', '5m', 'move EXMBX', { node: 'NODE2', failsAt: null, path: 'NODE2.path-1' }],
+  ['scc-two-nodes', '1s', 'isolate public', { failsAt: 'network' }],
+  ['scc-two-nodes', '1s', 'isolate NODE1.public', { node: 'NODE1', failsAt: 'cable' }],
+  // The router still has NODE1's MAC address (KB 244331).
+  ['stale-arp', '2m', 'power-off NODE1', { node: 'NODE1', failsAt: 'server' }],
+  ['stale-arp', '10m', 'power-off NODE1', { node: 'NODE2', failsAt: null }],
   ['two-of-each', '1m', 'cut switch-1', { switch: 'switch-2', failsAt: null }],
 ])('in %s, %s after "%s", requests take the route %o', (scenario, when, action, route) => {
   expect(frameOf(scenario, when, `0s ${action}`).traffic.routes).toMatchObject([route]);
+});
+
+test.each(['1s', '5m'])('%s after a DAG’s network is isolated, all requests fail at it', (when) => {
+  const { routes } = frameOf('dag', when, '0s isolate network').traffic;
+  expect(new Set(routes.map(({ failsAt }) => failsAt))).toEqual(new Set(['network']));
+});
+
+test.each([
+  ['scc-two-nodes', 'NODE1'],
+  ['patch-night', 'SQL1'],
+])('in %s, no heart is answered while %s is off', (scenario, node) => {
+  const hearts = draw(scenario, '3s', `0s power-off ${node}`).querySelectorAll<HTMLElement>(
+    '.hearts',
+  );
+  const beats = [...hearts].map(({ dataset }) => dataset['forward'] ?? dataset['back']);
+  expect(new Set(beats)).toEqual(new Set(['lost']));
 });
 
 test('hearts stop on a cut private network, and continue on the public one', () => {

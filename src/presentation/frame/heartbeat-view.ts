@@ -13,6 +13,8 @@ export interface OneWayHeartbeatView {
 export interface NodeConnectionView {
   /** True if the node's heartbeats reach the network. */
   readonly isHeard: boolean;
+  /** True if another node's cluster service receives them. */
+  readonly isAnswered: boolean;
 }
 
 /** The heartbeat status of a network, as its nodes see it. */

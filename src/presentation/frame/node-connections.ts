@@ -1,4 +1,4 @@
-import { isConnectedToNetwork, canHeartbeatsPass, getById } from '#model';
+import { isConnectedToNetwork, canHeartbeatsPass, canReachOnNetwork } from '#model';
 import type { Plan, World } from '#model';
 import { isNodeRunning } from '../outcome/service-state.ts';
 import type { NodeConnectionView } from './heartbeat-view.ts';
@@ -9,17 +9,21 @@ export function nodeConnectionViews(
   world: World,
   network: string,
 ): readonly NodeConnectionView[] {
-  return plan.nodes.map((node) => {
-    const nodeState = getById(world.nodes, node);
+  const isListening = ({ id, service }: World['nodes'][number]): boolean =>
+    service.value === 'running' && isNodeRunning(world, id);
+  return world.nodes.map((node) => {
+    const peers = world.nodes.filter(
+      (other) => other !== node && canHeartbeatsPass({ plan, world }, node, other, network).holds,
+    );
     const isHeard =
-      nodeState.service.value === 'running' &&
-      isNodeRunning(world, node) &&
-      isConnectedToNetwork(plan, world, nodeState, network).holds &&
-      world.nodes.some(
-        (other) =>
-          other !== nodeState &&
-          canHeartbeatsPass({ plan, world }, nodeState, other, network).holds,
+      isListening(node) &&
+      isConnectedToNetwork(plan, world, node, network).holds &&
+      peers.length > 0;
+    const isAnswered =
+      isHeard &&
+      peers.some(
+        (peer) => isListening(peer) && canReachOnNetwork(plan, world, node, peer, network).holds,
       );
-    return { isHeard };
+    return { isHeard, isAnswered };
   });
 }

@@ -6,11 +6,11 @@ import {
   getById,
   getOrThrow,
   hasMailboxServer,
-  isConnectedToNetwork,
   isMounted,
   isReachableByClients,
   nextMessageTime,
   serverHostingCopy,
+  SITE_LINK_ID,
 } from '#model';
 import type { Instant, Plan, World } from '#model';
 import { hostNodeOf, isNodeRunning, nodesClaimingOwnership } from '../outcome/service-state.ts';
@@ -33,11 +33,13 @@ function dagDestinationsOf(plan: Plan, world: World, network: string): readonly 
   });
   return world.nodes.flatMap((server) => {
     const hosted = copies.filter((copy) => serverHostingCopy(world, copy) === server);
-    const answers = hosted.some(isMounted);
-    const isReachable =
-      isNodeRunning(world, server.id) && isConnectedToNetwork(plan, world, server, network).holds;
-    // The model counts any mounted database as available, so failing requests would contradict it.
-    return hosted.length > 0 && (isReachable || !answers) ? { node: server.id, answers } : [];
+    const answers =
+      hosted.some(isMounted) &&
+      isNodeRunning(world, server.id) &&
+      isReachableByClients(plan, world, server, network, plan.siteOf[server.number]).holds;
+    // While every database is available elsewhere, no user depends on a server that is cut off.
+    const isUsed = answers || (hosted.length > 0 && world.service.value !== 'online');
+    return isUsed ? { node: server.id, answers } : [];
   });
 }
 
@@ -50,6 +52,9 @@ function destinationOf(plan: Plan, world: World, network: string): Destination {
     );
     return { node: reachable ?? host, answers: true };
   }
+  // A router that ignores gratuitous ARP keeps sending requests to the address's previous node.
+  if (plan.quorum && plan.scenario.parameters.gratuitousArpAccepted === 0)
+    return { node: world.addressKnownAt.value, answers: false };
   // Users try a standby server only after their mailboxes have been reassigned to it.
   const [database] = plan.databases;
   const home = database && databaseFilesOf(world, database).home.value;
@@ -63,6 +68,10 @@ function pathInUse(plan: Plan, world: World, node: string): string | null {
   return paths.find(({ state }) => state !== 'cut')?.id ?? null;
 }
 
+/** True for a connection that is plugged in, but drops all traffic. */
+const isIsolated = (world: World, id: string): boolean =>
+  world.traffic[id]?.value.passes === 'nothing';
+
 function routeTo(
   plan: Plan,
   world: World,
@@ -72,12 +81,17 @@ function routeTo(
   const uplinks = getOrThrow(plan.uplinks, cableId(node, network)).filter(
     ({ switch: id }) => !id || !isSwitchDown(plan, world, id),
   );
-  const uplink = uplinks.find(({ cable }) => getOrThrow(world.cables, cable).value === 'connected');
+  const uplink = uplinks.find(
+    ({ cable }) =>
+      getOrThrow(world.cables, cable).value === 'connected' && !isIsolated(world, cable),
+  );
   const route = { node, switch: (uplink ?? uplinks[0])?.switch ?? null, cable: null, path: null };
   const isBeyondCutLink =
-    plan.siteOf[plan.nodes.indexOf(node)] === 1 && world.link.value !== 'connected';
+    plan.siteOf[plan.nodes.indexOf(node)] === 1 &&
+    (world.link.value !== 'connected' || isIsolated(world, SITE_LINK_ID));
   if (uplinks.length === 0) return { ...route, failsAt: 'switch' };
-  if (getOrThrow(world.networks, network).value !== 'up') return { ...route, failsAt: 'network' };
+  if (getOrThrow(world.networks, network).value !== 'up' || isIsolated(world, network))
+    return { ...route, failsAt: 'network' };
   if (isBeyondCutLink && !answers) return { ...route, failsAt: 'link' };
   if (!uplink) return { ...route, failsAt: 'cable' };
   return answers

@@ -51,7 +51,9 @@ function Uplinks({ frame, node, isLive, isSmall }: ClusterNodeProps): VNode {
                 data-private={network !== publicNetwork.id}
                 data-heard={tap.isHeard}
               >
-                {isLive && tap.isHeard && <Hearts interval={interval} forward="received" />}
+                {isLive && tap.isHeard && (
+                  <Hearts interval={interval} forward={tap.isAnswered ? 'received' : 'lost'} />
+                )}
               </span>
             ),
         )}
