@@ -8,11 +8,11 @@ import {
 } from '#model';
 import type { Instant, PassiveCopyContext } from '#model';
 import { partitionHostingGroup } from '../outcome/service-state.ts';
-import { animationProgress } from './animation-progress.ts';
 import type { DiskView } from './disk-view.ts';
 import type { DatabaseFileView, MailboxView } from './log-shipping-view.ts';
 import type { LogStreamView } from './log-stream-view.ts';
 import { countLogsReplayedDuringMount } from './resource-boxes.ts';
+import { seededPercentOf } from './seed-progress.ts';
 
 /** Sample mailboxes, each with the number of deletions after which it is gone. */
 const MAILBOXES = Object.entries({ Ana: 3, Kim: 1, Lee: 2 });
@@ -68,11 +68,9 @@ export function passiveDatabaseView(
   at: Instant,
 ): DatabaseFileView {
   const copy = getPassiveCopy(context.world, context.copy);
-  if (copy.seeding) {
-    const duration = context.plan.scenario.parameters.copySeedDuration;
-    const seeded = animationProgress(duration - (copy.seeding.endsAt - at), duration);
-    return { ...withoutData(disk, `seeding ${Math.round(seeded * 100)}%`, 'pending'), seeded };
-  }
+  const percent = seededPercentOf(context, at);
+  if (percent !== null)
+    return { ...withoutData(disk, `seeding ${percent}%`, 'pending'), seeded: percent / 100 };
   if (disk.tone === 'failed' || !isCopyMountable(copy))
     return withoutData(disk, copy.files.value === 'none' ? 'no longer used' : 'needs a reseed');
   const { replayed } = logPositionOf(replicationStateOf(context), at);

@@ -9,6 +9,7 @@ import {
 } from '#model';
 import type { Instant, Plan, World } from '#model';
 import { partitionHostingGroup, hostNodeOf, isNodeRunning } from '../outcome/service-state.ts';
+import { seededPercentOf } from './seed-progress.ts';
 
 /** The progress of the operation that the cluster is waiting for. */
 export interface PendingOperationProgressView {
@@ -108,17 +109,11 @@ function copyProgress(plan: Plan, world: World, at: Instant): PendingOperationPr
   const [copy] = plan.copies;
   if (!copy) return null;
   const { copyQueue } = passiveCopyReportOf({ plan, world, copy }, at);
-  const { files, seeding } = getPassiveCopy(world, copy);
+  const { files } = getPassiveCopy(world, copy);
   if (copyQueue > 1 && files.value === 'whole' && world.service.value === 'online')
     return toProgress(0, copyQueue, `${describeCount(copyQueue, 'log')} to copy`);
-  if (!seeding) return null;
-  const seedDuration = plan.scenario.parameters.copySeedDuration;
-  const elapsed = seedDuration - Math.max(0, seeding.endsAt - at);
-  return toProgress(
-    elapsed,
-    seedDuration,
-    `Seeding: ${Math.floor((100 * elapsed) / seedDuration)}%`,
-  );
+  const percent = seededPercentOf({ plan, world, copy }, at);
+  return percent === null ? null : toProgress(percent, 100, `Seeding: ${percent}%`);
 }
 
 /** Returns the progress bar for the current regroup, startup, copy or reconnection, if any. */
