@@ -13,3 +13,16 @@ test('the panel and the disk give the same percentage for a reseed', () => {
   const frame = frameAfter('14m', 'lcr', '0s suspend-copy SG1', '0s seed-copy SG1');
   expect(JSON.stringify(frame).match(/(?<=seeding:? )\d+%/gi)).toEqual(['46%', '46%']);
 });
+
+// The witness's sequence number keeps an outdated node out (KB 947713).
+test('a node that loses quorum keeps its own vote while the witness’s claimant restarts', () => {
+  const { quorum, witness } = frameAfter(
+    '25s',
+    'patch-night',
+    '0s cut SQL2.public',
+    '1s mend SQL2.public',
+    '8s restart SQL2',
+  );
+  expect(quorum?.tallies).toMatchObject([{ counted: 1, of: 3, tone: 'failed' }]);
+  expect(witness).toMatchObject({ word: 'claimed by SQL2', outdatedNodes: ['SQL1'] });
+});

@@ -101,7 +101,10 @@ test('the vote of the witness is lost to a node that the other node has dropped 
   expect(frameAfter(7.5).votes?.voters.at(-1)).toMatchObject({ id: 'NODE1', state: 'missing' });
   expect(frameAfter(7.5).witness?.word).toBe('locked by NODE2');
   expect(frameAfter(15).votes).toMatchObject({ counted: 1, tone: 'failed' });
-  expect(frameAfter(15).witness).toMatchObject({ word: 'not locked', outdatedNodes: ['NODE1'] });
+  expect(frameAfter(15).witness).toMatchObject({
+    word: 'claimed by NODE2',
+    outdatedNodes: ['NODE1'],
+  });
 });
 
 function frameOf(scenario: string, seconds: number, ...actions: string[]) {

@@ -41,7 +41,7 @@ export function buildDiagramFrame(
   world: World,
   at: Instant,
 ): Frame {
-  const { run, occurrences: events } = execution;
+  const { run } = execution;
   const { phases, moments } = timeline;
   const { plan } = run;
   const network = clientNetwork(plan);
@@ -68,7 +68,7 @@ export function buildDiagramFrame(
     isLinked: world.link.value === 'connected',
     heartbeats: heartbeatViews(plan, world, at),
     storage: storageView(plan, world, at),
-    witness: witnessView(plan, world, at, events[0]?.at ?? at),
+    witness: witnessView(execution, world, at),
     votes,
     quorum: quorumView(execution, world),
     identity: clusteredServerView(plan, world),

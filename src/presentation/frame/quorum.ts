@@ -1,6 +1,5 @@
 import { canHeartbeatsPass, canReachOnNetwork, capitalised, describeCount } from '#model';
 import type { Execution, Plan, World } from '#model';
-import { isNodeRunning } from '../outcome/service-state.ts';
 import { diagramNameOf } from './diagram-names.ts';
 import type { QuorumView, TallyView, VoteView } from './quorum-view.ts';
 import { hasVoteCount, runningPartitionsOf, votesOfMembers } from './votes.ts';
@@ -19,12 +18,13 @@ function strandedPartitionsOf(
 ): readonly PartitionVotes[] {
   const isIn = (partitions: readonly PartitionVotes[], { id }: Node): boolean =>
     partitions.some(({ members }) => members.includes(id));
-  const candidates = world.nodes.filter(({ id, service }) => {
+  const candidates = world.nodes.filter(({ system, service }) => {
     const event = occurrences[service.since];
     const isWithdrawn =
       event?.kind === 'cluster-service-stopped' &&
       event.values.reason === 'stopped-by-administrator';
-    return isNodeRunning(world, id) && !isWithdrawn;
+    // A server that is shutting down will not try to form a cluster.
+    return system.value === 'up' && !isWithdrawn;
   });
   const canReach = (one: Node, other: Node): boolean =>
     one === other ||

@@ -1,5 +1,5 @@
 import { isShareLocked, nextWitnessRetryTime, remoteWitnessTypeOf } from '#model';
-import type { Instant, Plan, World } from '#model';
+import type { Instant, World, Execution } from '#model';
 import { describeElapsedTime } from '../timeline/elapsed-time.ts';
 import { diagramNameOf } from './diagram-names.ts';
 import type { WitnessView } from './types.ts';
@@ -12,13 +12,28 @@ export function arbitratingNodeOf({ nodes }: World): World['nodes'][number] | un
   );
 }
 
-/** Returns the view model of the remote witness, if any. Times are shown relative to `start`. */
-export function witnessView(
-  plan: Plan,
+/** Describes a witness that no node holds. An earlier claim still keeps outdated nodes out. */
+function unlockedStateOf(
+  { run: { plan }, occurrences }: Execution,
   world: World,
-  at: Instant,
-  start: Instant,
-): WitnessView | null {
+): Pick<WitnessView, 'tone' | 'word' | 'outdatedNodes'> {
+  const outdated = world.nodes.filter(
+    ({ configuration, system }) => configuration.value === 'old' && system.value === 'up',
+  );
+  const outdatedNodes = outdated.map(({ id }) => diagramNameOf(plan, id));
+  const claim = occurrences[Math.max(...outdated.map(({ configuration }) => configuration.since))];
+  return claim?.kind === 'quorum-reserved'
+    ? {
+        tone: 'pending',
+        word: `claimed by ${diagramNameOf(plan, claim.values.node)}`,
+        outdatedNodes,
+      }
+    : { tone: 'online', word: 'not locked', outdatedNodes };
+}
+
+/** Returns the view model of the remote witness, if any. Times count from the first event. */
+export function witnessView(execution: Execution, world: World, at: Instant): WitnessView | null {
+  const { plan } = execution.run;
   const { witness } = plan.scenario;
   if (!witness) return null;
   const { icon, stateIn } = remoteWitnessTypeOf(plan.scenario);
@@ -31,7 +46,7 @@ export function witnessView(
     isRetryPending: isWorking && retryAt !== null,
   };
   if (retryAt !== null) {
-    const short = `retry at ${describeElapsedTime(retryAt, start)}`;
+    const short = `retry at ${describeElapsedTime(retryAt, execution.occurrences[0]?.at ?? at)}`;
     return { ...baseView, tone: 'failed', word: `failed, ${short}`, short };
   }
   if (!isWorking) return { ...baseView, tone: 'failed', word: 'unavailable' };
@@ -52,9 +67,6 @@ export function witnessView(
       word: `${heldVerb} by ${diagramNameOf(plan, holder)}`,
     };
   const challenger = arbitratingNodeOf(world);
-  const outdatedNodes = world.nodes
-    .filter(({ configuration, system }) => configuration.value === 'old' && system.value === 'up')
-    .map(({ id }) => diagramNameOf(plan, id));
   return challenger
     ? {
         ...baseView,
@@ -62,5 +74,5 @@ export function witnessView(
         tone: 'pending',
         word: `claimed by ${diagramNameOf(plan, challenger.id)}`,
       }
-    : { ...baseView, tone: 'online', word: 'not locked', outdatedNodes };
+    : { ...baseView, ...unlockedStateOf(execution, world) };
 }

@@ -11,11 +11,10 @@ export interface WitnessInterval extends WitnessView {
 /** Returns the witness states since the first event. Empty if there is no remote witness. */
 export function witnessIntervalsOf(execution: Execution): readonly WitnessInterval[] {
   const { plan } = execution.run;
-  const start = execution.occurrences[0]?.at ?? 0;
   const intervals: WitnessInterval[] = [];
   if (!plan.scenario.witness) return intervals;
   forEachStateChange(execution, (at, world) => {
-    const view = witnessView(plan, world, at, start);
+    const view = witnessView(execution, world, at);
     if (view && view.word !== intervals.at(-1)?.word) intervals.push({ ...view, from: at });
   });
   return intervals;
