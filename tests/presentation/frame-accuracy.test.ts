@@ -1,6 +1,7 @@
 // Checks that a frame shows the facts that the articles state beside it.
 import { expect, test } from 'vitest';
 import { parseDuration } from '#model';
+import { runCostAt } from '#presentation';
 import type { Frame } from '#presentation';
 import { startOf } from './support/playthrough.ts';
 
@@ -25,4 +26,13 @@ test('a node that loses quorum keeps its own vote while the witness’s claimant
   );
   expect(quorum?.tallies).toMatchObject([{ counted: 1, of: 3, tone: 'failed' }]);
   expect(witness).toMatchObject({ word: 'claimed by SQL2', outdatedNodes: ['SQL1'] });
+});
+
+test('commits that only powered-off replicas have are at risk', () => {
+  const atRiskAfter = (...lines: string[]): number => {
+    const { run, at } = startOf('ag-three-replicas', ...lines);
+    return runCostAt(run, at + parseDuration('5m')).atRisk.commits;
+  };
+  expect(atRiskAfter('0s power-off SQL1', '0s power-off SQL2')).toBe(50);
+  expect(atRiskAfter('0s power-off SQL3')).toBe(0);
 });

@@ -8,8 +8,14 @@ import {
   quorumToneOf,
   withAction,
   isDownUntilRepaired,
+  SITE_NAMES,
 } from '#widgets/quorum-votes/index.ts';
-import type { QuorumDesign, QuorumRun, SiteLocation } from '#widgets/quorum-votes/index.ts';
+import type {
+  QuorumDesign,
+  QuorumRun,
+  SiteLocation,
+  QuorumState,
+} from '#widgets/quorum-votes/index.ts';
 import { adoptStyles } from '../../shared/styles/adopt-styles.ts';
 import { FigureFrame } from '../../shared/controls/FigureFrame.tsx';
 import { StatusBand } from '../../shared/controls/StatusBand.tsx';
@@ -27,6 +33,7 @@ import { QuorumDiagram } from './QuorumDiagram.tsx';
 import { QuorumSettings } from './QuorumSettings.tsx';
 import { useQuorumRun } from './use-quorum-run.ts';
 import styles from './deferred-styles.css?inline';
+import type { Cost } from '../../shared/controls/StatusBand.tsx';
 
 const ENDLESS_OUTAGE = {
   name: 'outage',
@@ -34,6 +41,14 @@ const ENDLESS_OUTAGE = {
   value: 'Until repaired',
   tone: 'failed',
 } as const;
+
+function costsOf(quorumState: QuorumState): readonly Cost[] {
+  if (isDownUntilRepaired(quorumState)) return [ENDLESS_OUTAGE];
+  const site = quorumState.cluster.overruledSite;
+  return site
+    ? [{ name: 'data', label: 'Writes lost', value: SITE_NAMES[site], tone: 'failed' }]
+    : [];
+}
 
 function withVoterMoved(
   { servers, witness }: QuorumDesign,
@@ -129,7 +144,7 @@ export function QuorumVotingSimulation({
       <StatusBand
         tone={quorumToneOf(quorumState)}
         headline={quorumHeadline(quorumState)}
-        costs={isDownUntilRepaired(quorumState) ? [ENDLESS_OUTAGE] : []}
+        costs={costsOf(quorumState)}
       />
       {isSimple ? (
         <div class="diagram-area">

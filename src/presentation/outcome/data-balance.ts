@@ -69,6 +69,16 @@ const dagCopyCounts = ({ plan, world }: RunSoFar): readonly number[] =>
     ({ number }) => databaseCopiesOf(world, number).filter(hasDatabaseFiles).length,
   );
 
+/** Counts the commits that only one replica has, or that none of the running replicas has. */
+function commitsAtRisk({ plan, world, at }: Omit<RunSoFar, 'events'>): number {
+  if (world.sqlServers.length === 0) return 0;
+  const replicas = replicaReportsAt(plan, world, at).toSorted(
+    (one, other) => one.missing - other.missing,
+  );
+  const bestRunning = replicas.find(({ process }) => process === 'runs');
+  return Math.max(replicas[1]?.missing ?? 0, bestRunning?.missing ?? 0);
+}
+
 /** Counts the data that only the most recent copy has. */
 function uncopiedData({ plan, world, at }: RunSoFar): Partial<DataAmount> {
   const [copy] = plan.copies;
@@ -78,11 +88,8 @@ function uncopiedData({ plan, world, at }: RunSoFar): Partial<DataAmount> {
       .toSorted((one, other) => other - one);
     return newest - next;
   });
-  const [, commits = 0] = (world.sqlServers.length > 0 ? replicaReportsAt(plan, world, at) : [])
-    .map(({ missing }) => missing)
-    .toSorted((one, other) => one - other);
   const edits = copy && passiveCopyReportOf({ plan, world, copy }, at).changesAtRisk;
-  return { edits: edits ?? 0, logs: sum(logs), commits };
+  return { edits: edits ?? 0, logs: sum(logs), commits: commitsAtRisk({ plan, world, at }) };
 }
 
 export function dataBalanceIn(run: RunSoFar): DataBalance {
