@@ -62,12 +62,19 @@ const keepalived: SplitBrainProduct = {
   ],
 };
 
-/** Returns the events after a node is powered on or reconnected. Their durations are assumptions. */
+const PACEMAKER_REJOIN_SECONDS = 20;
+const ASSUMED_REJOIN = `The simulation assumes that this takes ${PACEMAKER_REJOIN_SECONDS} s`;
+
+/** Returns the events after a node is powered on or reconnected. */
 function pacemakerRepairSteps({
   fault,
   choices: [isDelayed, fenceDevice],
 }: SplitBrainSettings): readonly FaultResponseEvent[] {
-  const rejoin = { isRepair: true, at: 20 } as const;
+  const rejoin = {
+    isRepair: true,
+    at: PACEMAKER_REJOIN_SECONDS,
+    why: `${ASSUMED_REJOIN}.`,
+  } as const;
   const asAtStart = { ...rejoin, first: 'active', second: 'passive' } as const;
   if (fault === 'power')
     return [
@@ -75,7 +82,7 @@ function pacemakerRepairSteps({
         ...rejoin,
         first: 'passive',
         text: 'NODE1 rejoins as the passive node',
-        why: 'The simulation assumes that resource stickiness keeps the service on NODE2.',
+        why: `${ASSUMED_REJOIN}, and that resource stickiness keeps the service on NODE2.`,
       },
     ];
   if (fenceDevice === 2)
@@ -90,7 +97,7 @@ function pacemakerRepairSteps({
       {
         ...asAtStart,
         text: 'The service starts on NODE1 only',
-        why: 'Both nodes wrote data, so a real check or restore can take hours.',
+        why: `${ASSUMED_REJOIN}. Both nodes wrote data, so a real check or restore can take hours.`,
       },
     ];
   return isDelayed
@@ -99,7 +106,7 @@ function pacemakerRepairSteps({
         {
           ...asAtStart,
           text: 'The cluster forms again, and NODE1 starts the service',
-          why: 'After a restart, neither node has quorum until it has seen the other (“wait_for_all”).',
+          why: `Neither node has quorum until it has seen the other (“wait_for_all”). ${ASSUMED_REJOIN}.`,
         },
       ];
 }

@@ -4,6 +4,7 @@ import {
   SPLIT_BRAIN_PRODUCTS,
   splitBrainPictureAt,
   splitBrainRepairOf,
+  simulateSplitBrain,
 } from '#widgets/split-brain/index.ts';
 import type { SplitBrainProductId } from '#widgets/split-brain/index.ts';
 
@@ -27,5 +28,16 @@ test.each(Object.keys(SPLIT_BRAIN_PRODUCTS) as SplitBrainProductId[])(
         text,
       ).not.toContain('failed');
     }
+  },
+);
+
+test.each(['power', 'cut', 'cut; 15 s later', 'cut; none'])(
+  'after "%s", the time that Pacemaker takes to recover is marked as an assumption',
+  (text) => {
+    const events = simulateSplitBrain({
+      ...parseSplitBrainRun('pacemaker', text),
+      isRepaired: true,
+    });
+    expect(events.at(-1)?.why).toMatch(/assumes .*20 s/);
   },
 );
