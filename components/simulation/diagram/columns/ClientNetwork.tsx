@@ -71,10 +71,8 @@ interface ClientNetworkProps extends DiagramLayoutProps {
 /** Draws the name that users connect to, above the server that has it. */
 function ServiceName(props: ClientNetworkProps & { readonly place: number }): VNode {
   const { frame, detail, isLive, servers, place } = props;
-  const { publicNetwork, identity, heartbeats } = frame;
-  const isNameAside =
-    publicNetwork.switches.length > 0 ||
-    servers[place]?.cables.some(({ state }) => state === 'cut');
+  const { identity, heartbeats } = frame;
+  const isNameAside = servers[place]?.cables.some(({ state }) => state === 'cut');
   const isClustered = heartbeats.length > 0;
   return (
     <span
