@@ -1,7 +1,7 @@
 // Checks that a frame shows the facts that the articles state beside it.
 import { expect, test } from 'vitest';
 import { parseDuration } from '#model';
-import { runCostAt } from '#presentation';
+import { runCostAt, partsNamed } from '#presentation';
 import type { Frame } from '#presentation';
 import { startOf } from './support/playthrough.ts';
 
@@ -35,4 +35,9 @@ test('commits that only powered-off replicas have are at risk', () => {
   };
   expect(atRiskAfter('0s power-off SQL1', '0s power-off SQL2')).toBe(50);
   expect(atRiskAfter('0s power-off SQL3')).toBe(0);
+});
+
+test.each(['1h', '53h'])('"lagged copy" names the same copy %s after a deletion', (when) => {
+  const frame = frameAfter(when, 'dag-late', '0s purge-mailbox DB1', '24h suspend-copy DB1.MBX2');
+  expect(partsNamed(frame, 'lagged copy')).toEqual(['DB1.MBX4']);
 });

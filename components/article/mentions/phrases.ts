@@ -28,6 +28,7 @@ const PHRASES: Readonly<Record<PartName, string>> = {
   'transport dumpster': '(?:transport )?dumpster',
   'active copy': 'active copy',
   'passive copy': 'passive copy(?: of the database)?|second set of disks',
+  'lagged copy': 'lagged copy',
   'both copies': 'both copies|both sets of disks',
   'log shipping': 'log shipping',
   'replication service': 'Replication service',

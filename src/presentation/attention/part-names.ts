@@ -75,6 +75,8 @@ const RESOLVERS = {
   'transport dumpster': copyTerms('transport dumpster'),
   'active copy': (frame) => copyIn(frame, 'active'),
   'passive copy': (frame) => copyIn(frame, 'passive'),
+  'lagged copy': ({ databases }) =>
+    idsOf(databases?.rows.flatMap(({ copies }) => copies).filter((one) => one.isLagged) ?? []),
   'both copies': (frame) => [...copyIn(frame, 'active'), ...copyIn(frame, 'passive')],
   'log shipping': ({ copy }) => (copy ? [copy.group] : []),
   'replication service': ({ copy }) =>

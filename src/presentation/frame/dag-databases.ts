@@ -31,6 +31,7 @@ export interface DagDatabasesView {
       readonly look: CopyDisplayState;
       readonly word: string;
       readonly condition?: CopyCondition | undefined;
+      readonly isLagged: boolean;
       /** The copy's place in best copy selection, from 1, while the selected copy is mounting. */
       readonly rank: number | null;
     }[];
@@ -155,7 +156,8 @@ export function dagDatabasesView(
       const part = `${id}.${node}`;
       const [displayState, word, condition] = copyCellOf({ plan, world }, part, at);
       const rank = rankingOf(execution, world, number).indexOf(node) + 1 || null;
-      return { id: part, look: displayState, word, condition, rank };
+      const isLagged = world.databaseCopies.some((copy) => copy.id === part && copy.lag > 0);
+      return { id: part, look: displayState, word, condition, isLagged, rank };
     }),
   }));
   return { rows, ...describeMountState(rows, world.service.value) };
