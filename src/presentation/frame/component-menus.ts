@@ -11,6 +11,7 @@ import {
   witnessLabel,
   withServerNames,
   nameOf,
+  isServerDestroyed,
 } from '#model';
 import type { Instant, Plan, World } from '#model';
 import { partitionHostingGroup } from '../outcome/service-state.ts';
@@ -158,6 +159,16 @@ function diagramPartsOf(
   ];
 }
 
+/** Returns a part's actions. Nothing can be done to a destroyed server or to its hardware. */
+const menuActionsOf: typeof availableActions = (context, part) => {
+  const { nodes, homeOf, scenario } = context.plan;
+  const server =
+    nodes.find((node) => part === node || part.startsWith(`${node}.`)) ??
+    scenario.arrays.find(({ id }) => id === part)?.node ??
+    nodes[homeOf[scenario.disks.findIndex(({ id }) => id === part)] ?? -1];
+  return server && isServerDestroyed(context, server) ? [] : availableActions(context, part);
+};
+
 /** Returns the menu of one component, even if no action applies to it now. */
 export function componentMenuOf(
   plan: Plan,
@@ -178,7 +189,7 @@ export function componentMenuOf(
     presses: [id, ...(part.with ?? [])]
       .filter((one) => one in plan.parts)
       .flatMap((one) =>
-        availableActions({ plan, world, at }, one).filter(
+        menuActionsOf({ plan, world, at }, one).filter(
           (button) => !isForAnotherDisk(plan, world, id, one, button),
         ),
       ),
@@ -210,7 +221,7 @@ export function componentMenusOf(
         name,
         word,
         definition: definition ?? componentDefinitionsOf(plan)[id] ?? '',
-        presses: parts.flatMap((part) => availableActions({ plan, world, at }, part)),
+        presses: parts.flatMap((part) => menuActionsOf({ plan, world, at }, part)),
       };
     })
     .concat(siteMenus)

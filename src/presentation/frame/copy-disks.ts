@@ -1,4 +1,4 @@
-import { canAccessDisk, getById } from '#model';
+import { canAccessDisk, getById, isServerDestroyed } from '#model';
 import type { Instant, Plan, World } from '#model';
 import { diskSpaceView } from './disk-space.ts';
 import { arrayFaultOf } from './storage.ts';
@@ -12,6 +12,7 @@ type Server = World['nodes'][number];
 function statusOf(plan: Plan, world: World, server: Server, index: number): DiskStatus {
   const disk = world.disks[index] as World['disks'][number];
   const array = plan.scenario.arrays[plan.arrayOf[index] ?? 0];
+  if (isServerDestroyed({ plan, world }, server.id)) return diskStatus('destroyed', 'failed');
   if (disk.state.value !== 'working') return diskStatus('failed', 'failed');
   const fault = arrayFaultOf(plan, world, array?.id);
   if (fault) return diskStatus(fault === 'failed' ? 'unavailable' : fault, 'failed');
@@ -50,5 +51,5 @@ export function databaseDisksView(
 }
 
 /** True if the disk itself has failed. A disk in a failed array keeps its files. */
-export const hasLostItsFiles = (world: World, { id }: DiskView): boolean =>
-  getById(world.disks, id).state.value === 'failed';
+export const hasLostItsFiles = (world: World, { id, state }: DiskView): boolean =>
+  state === 'destroyed' || getById(world.disks, id).state.value === 'failed';

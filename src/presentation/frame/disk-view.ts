@@ -12,6 +12,7 @@ export interface DiskSpaceView {
 const DISK_STATE_LABELS = {
   working: '',
   failed: 'failed',
+  destroyed: 'destroyed',
   unavailable: 'unavailable',
   'no-power': 'no power',
   'cut-off': 'cut off',

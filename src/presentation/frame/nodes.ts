@@ -1,4 +1,4 @@
-import { getGroupState, passiveCopyHostOf, getById } from '#model';
+import { getGroupState, passiveCopyHostOf, getById, isServerDestroyed } from '#model';
 import type { Execution, Instant, Milliseconds, Plan, World } from '#model';
 import { isTryingToJoin, nodeActivityOf } from '../timeline/timeline.ts';
 import type { NodeActivity } from '../timeline/timeline.ts';
@@ -41,6 +41,7 @@ function nodeLabelsFor(
   activity: NodeActivity,
   isBlocked: boolean,
 ): (typeof NODE_LABELS)[NodeActivity] {
+  if (isServerDestroyed({ plan, world }, node.id)) return ['failed', 'destroyed', 'lost'];
   if (isTryingToJoin(plan, world, node.id)) return ['pending', 'trying to join', 'joining'];
   if (isBlocked) return ['online', 'running', 'up'];
   if (activity === 'hung' && node.system.value !== 'hung')
@@ -127,6 +128,7 @@ export function nodeView(
     word,
     short,
     hasPower: nodeState.power.value === 'on',
+    isDestroyed: isServerDestroyed({ plan, world }, node),
     plug: transitionProgress(
       nodeState.power.value === 'on',
       at - eventTimeOf(execution, nodeState.power.since),

@@ -113,6 +113,8 @@ export interface NodeView {
   /** The label for a narrow node card. */
   readonly short: string;
   readonly hasPower: boolean;
+  /** True if the server was lost with its site, so that it has no plug. */
+  readonly isDestroyed?: boolean;
   /** The position of the power plug, from 0 (pulled out) to 1 (inserted). */
   readonly plug: Fraction;
   /** The node's cables to the client network, and its paths to the first disk array. */

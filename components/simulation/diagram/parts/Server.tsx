@@ -7,7 +7,7 @@ import { DiagramModeContext, Label, Part } from './Part.tsx';
 import { Plug } from './Plug.tsx';
 
 type ServerState = Pick<NodeView, 'id' | 'tone' | 'word' | 'short' | 'hasPower' | 'plug'> &
-  Partial<Pick<NodeView, 'name'>>;
+  Partial<Pick<NodeView, 'name' | 'isDestroyed'>>;
 
 /** In a narrow diagram, a longer name takes the space of the state as well. */
 export const MAX_SHORT_NAME_LENGTH = 7;
@@ -48,7 +48,7 @@ interface ServerProps {
 /** Draws a server with its name, state and power plug. */
 export function Server({ node, isOwner, place, children }: ServerProps): VNode {
   const { id, name = id, tone, word, short, hasPower, plug } = node;
-  const hasPlug = useContext(DiagramModeContext) === 'live';
+  const hasPlug = useContext(DiagramModeContext) === 'live' && !node.isDestroyed;
   return (
     <div
       class="server-box"

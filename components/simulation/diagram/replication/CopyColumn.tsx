@@ -44,7 +44,8 @@ function Services({
   node,
   isClustered,
 }: Pick<CopyColumnProps, 'side' | 'node' | 'isClustered'>): VNode {
-  if (!node.hasPower) return <span class="node-note">No power</span>;
+  if (!node.hasPower)
+    return <span class="node-note">{node.isDestroyed ? 'Lost with the site' : 'No power'}</span>;
   const { role, replicationService } = side;
   const blocked = node.blocked && <BlockedLabel {...node.blocked} />;
   const identity = node.rows.find(({ kind }) => kind === 'identity');
