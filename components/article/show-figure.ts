@@ -75,7 +75,9 @@ export function showLinkedFigure(root: HTMLElement): void {
     root.offsetHeight + headerHeightAbove(root.closest('figure') ?? root) <= innerHeight;
   if (!needsFullScreen(root) || (fitsScreen && !origin)) return scrollToPlayer(root);
   // In an article, a reload would otherwise open the figure again.
-  const onClose = (): void => void (root.closest('.prose') && replaceUrlFragment(''));
+  const onClose = (): void => {
+    if (root.closest('.prose')) replaceUrlFragment('');
+  };
   openFullScreen(root, { origin, hasHistoryEntry: false, onClose });
 }
 

@@ -60,7 +60,7 @@ function createMachine(programs: Record<string, string>, platform = 'linux', arc
   return { root, chooseNode, calls, setProgram };
 }
 
-test.each(['v22.19.0', 'v24.0.0'])('system Node %s is used and nothing is installed', (version) => {
+test.each(['v22.23.4', 'v24.0.0'])('system Node %s is used and nothing is installed', (version) => {
   const { chooseNode } = createMachine({ ...withMicromamba, node: nodeScript(version) });
   expect(chooseNode()).toEqual({ node: 'system/node', linked: undefined, installers: [] });
 });

@@ -29,8 +29,8 @@ test('a package with a different version or integrity hash counts as missing', (
 
 test.each([
   ['v20.20.2', false],
-  ['v22.18.0', false],
-  ['v22.19.0', true],
+  ['v22.23.3', false],
+  ['v22.23.4', true],
   ['v23.5.0', false],
   ['v24.0.0', true],
   ['v25.2.0', false],

@@ -9,7 +9,9 @@ test('container queries for narrow diagrams do not reveal, clip or move content,
   const declarations: string[] = [];
   for (const file of globSync('components/**/*.css')) {
     const sheet = parse(readFileSync(file, 'utf8'));
-    sheet.walkAtRules('media', (rule) => void (rule.params === 'screen' && rule.remove()));
+    sheet.walkAtRules('media', (rule) => {
+      if (rule.params === 'screen') rule.remove();
+    });
     sheet.walkAtRules('container', (rule) => {
       if (NARROW_DIAGRAM_QUERY.test(rule.params))
         rule.walkDecls(({ prop, value }) => void declarations.push(`${prop}: ${value}`));

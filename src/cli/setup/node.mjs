@@ -8,15 +8,16 @@ import { availableNodeDownloadSources } from './node-sources.mjs';
 /** @typedef {import('./node-sources.mjs').Machine} Machine */
 
 /** The versions that every package in package-lock.json supports. All run TypeScript directly. */
-export const SUPPORTED_NODE_VERSIONS = '22 (22.19 or later), 24, or 26 or later';
+export const SUPPORTED_NODE_VERSIONS = '22 (22.23.4 or later), 24, or 26 or later';
 
 /**
- * @param {string} version such as `v22.19.0`
+ * @param {string} version such as `v22.23.4`
  * @returns {boolean} whether that Node can run this project
  */
 export function isSupportedNodeVersion(version) {
-  const [major = 0, minor = 0] = version.replace(/^v/, '').split('.').map(Number);
-  return (major === 22 && minor >= 19) || major === 24 || major >= 26;
+  const [major = 0, minor = 0, patch = 0] = version.replace(/^v/, '').split('.').map(Number);
+  if (major === 22) return minor > 23 || (minor === 23 && patch >= 4);
+  return major === 24 || major >= 26;
 }
 
 /**

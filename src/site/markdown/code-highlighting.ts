@@ -15,7 +15,7 @@ interface TransformerContext {
 export const tokenClassTransformer = {
   name: 'colours as classes',
   /** Disables Shiki's 500 ms limit per line, which would make output depend on machine load. */
-  preprocess(_code: string, options: { tokenizeTimeLimit?: number }): void {
+  preprocess(_code: string, options: { tokenizeTimeLimit?: number | undefined }): void {
     options.tokenizeTimeLimit = 0;
   },
   pre(element: CodeElement): void {
@@ -53,7 +53,7 @@ export const preserveCodeMetaPlugin = defineMdastPlugin({
   name: 'preserve-code-meta',
   code(node, context) {
     if (node.lang === 'math') return;
-    context.setProperty(
+    context.setField(
       node,
       'value',
       `${META_DELIMITER}${node.meta ?? ''}${META_DELIMITER}${node.value}`,

@@ -30,7 +30,7 @@ export const imageUrlsPlugin = defineMdastPlugin({
     if (isExternalUrl(url)) {
       const value = linkTextFor(url, alt, title);
       context.replaceNode(node, { type: 'link', url, children: [{ type: 'text', value }] });
-    } else context.setProperty(node, 'url', escapeInvalidPercentSigns(url));
+    } else context.setField(node, 'url', escapeInvalidPercentSigns(url));
   },
 });
 

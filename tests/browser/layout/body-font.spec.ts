@@ -9,7 +9,9 @@ test('a late font replaces the fallback in regular and bold text', async ({ page
   await page.goto(ARTICLE_PATH, { waitUntil: 'domcontentloaded' });
   await expect(page.locator('[data-ready="true"]').first()).toBeAttached();
   late.resolve();
-  await page.evaluate(async () => void (await document.fonts.ready));
+  await page.evaluate(async () => {
+    await document.fonts.ready;
+  });
 
   // With several files, the text would move once for each.
   await expect(page.locator('link[as="font"]')).toHaveCount(1);

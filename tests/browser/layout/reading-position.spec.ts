@@ -37,7 +37,9 @@ test('rotating keeps the place in a browser without the scrollend event @phone',
     return { end: new Promise((resolve) => addEventListener('resize', resolve)) };
   });
   await page.setViewportSize({ width: 844, height: 390 });
-  await rotation.evaluate(async ({ end }) => void (await end));
+  await rotation.evaluate(async ({ end }) => {
+    await end;
+  });
   await expect(heading).toBeInViewport();
 });
 

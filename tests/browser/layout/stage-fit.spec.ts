@@ -24,7 +24,7 @@ function windowSizes(seed: number, count: number): readonly (typeof SMALLEST)[] 
         Math.round(SMALLEST[side] + (share / 1000) ** 2 * (LARGEST[side] - SMALLEST[side])),
       );
   const size = fc.record({ width: length('width'), height: length('height') });
-  return [SMALLEST, ...fc.sample(size, { seed, numRuns: count, unbiased: true })];
+  return [SMALLEST, ...fc.sample(fc.noBias(size), { seed, numRuns: count })];
 }
 
 /** Lists the parts of a figure that scroll, or that extend beyond their row or the window. */

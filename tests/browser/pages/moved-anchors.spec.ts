@@ -35,7 +35,9 @@ for (const javaScriptEnabled of [true, false]) {
         await route.continue();
       });
       await page.goto(NEAR_THE_END);
-      await page.evaluate(async () => void (await document.fonts.ready));
+      await page.evaluate(async () => {
+        await document.fonts.ready;
+      });
       const heading = page.locator('#footnote-label');
       await expect(heading).toBeInViewport({ ratio: 1 });
       await expect.poll(async () => (await heading.boundingBox())?.y).toBeLessThan(100);

@@ -96,7 +96,9 @@ for (const device of ['@phone', '@desktop']) {
       await expect(page.locator('[data-ready="true"]').first()).toBeAttached();
       slowSite.releaseFonts();
       await page.waitForLoadState('load');
-      await page.evaluate(async () => void (await document.fonts.ready));
+      await page.evaluate(async () => {
+        await document.fonts.ready;
+      });
       await waitForPaint(page);
 
       const shifts = await layoutShiftsOf(page);

@@ -27,7 +27,9 @@ export async function scrollWithGesture(page: Page, gesture: () => Promise<void>
     end: new Promise((resolve) => addEventListener('scrollend', resolve, { once: true })),
   }));
   await gesture();
-  await scroll.evaluate(async ({ end }) => void (await end));
+  await scroll.evaluate(async ({ end }) => {
+    await end;
+  });
 }
 
 /** Scrolls until the top of the text is just above the reading line, and waits for the next frame. */

@@ -1,5 +1,6 @@
 // Tests that punctuation in the text of an image survives an import.
 import { markdownToMdast } from 'satteri';
+import type { MdastNode } from 'satteri';
 import { expect, test } from 'vitest';
 import { walk } from '#authoring';
 import { importedBodyOf } from '../support/import.ts';
@@ -17,7 +18,9 @@ test.each([
   ['{{< figure src="x.png" alt="a ] b" caption="Q&amp;A" >}}', 'a ] b', 'Q&A'],
   [':::image source="x.png" alt-text="a ] b":::', 'a ] b', ''],
 ])('the image in %j keeps its alternative text and title', (text, alt, title) => {
-  const images = [...walk(markdownToMdast(imported(text)))].filter((node) => node.type === 'image');
+  const images = [...walk<MdastNode>(markdownToMdast(imported(text)))].filter(
+    (node) => node.type === 'image',
+  );
   expect(images.map((image) => [image.alt, image.title ?? ''])).toEqual([[alt, title]]);
 });
 

@@ -1,4 +1,5 @@
 import { markdownToMdast } from 'satteri';
+import type { MdastNode } from 'satteri';
 import { rewriteNodes } from './rewrite.ts';
 
 /** Text in which code is replaced with placeholders, and a function that restores the code. */
@@ -62,7 +63,7 @@ export function maskCode(text: string, isMdx: boolean): MaskedCode {
     isMdx ? FORMULAS : CODE_TAGS_AND_FORMULAS,
     mask,
   );
-  const masked = rewriteNodes(
+  const masked = rewriteNodes<MdastNode>(
     partlyMasked,
     markdownToMdast(partlyMasked),
     ({ type }, _childrenSource, source) =>

@@ -80,7 +80,7 @@ export function rewriteLinksAndImages(text: string, rewriteUrl: UrlRewriter): st
       .filter((node) => node.type === 'definition')
       .map((one) => [one.identifier.toLowerCase(), one] as const),
   );
-  return rewriteNodes(text, tree, (node, content) => {
+  return rewriteNodes<MdastNode>(text, tree, (node, content) => {
     // Reference-style links are inlined, so their definitions can be removed.
     if (node.type === 'definition') return '';
     const { line = 1, column = 1 } = node.position?.start ?? {};

@@ -1,4 +1,5 @@
 import { markdownToMdast } from 'satteri';
+import type { MdastNode } from 'satteri';
 import { maskCode, walk } from '#authoring';
 import type { ConversionResult, ImportWarning } from '../types.ts';
 
@@ -33,7 +34,9 @@ function isUnknownTag(name: string, attributes: string, text: string): boolean {
 export function escapeUnknownTags(markdown: string): ConversionResult {
   if (!markdown.includes('<')) return { text: markdown, warnings: [] };
   const { text, restore } = maskCode(markdown, true);
-  const htmlRanges = [...walk(markdownToMdast(text, { features: { frontmatter: false } }))]
+  const htmlRanges = [
+    ...walk<MdastNode>(markdownToMdast(text, { features: { frontmatter: false } })),
+  ]
     .filter(({ type }) => type === 'html')
     .map(({ position }) => [position?.start.offset ?? 0, position?.end.offset ?? 0] as const);
   const warnings: ImportWarning[] = [];
