@@ -1,8 +1,8 @@
 import { atom } from 'nanostores';
 import type { ReadableAtom } from 'nanostores';
 import { logPositionOf, replicationStateOf } from '#model';
-import type { Instant } from '#model';
-import type { NarratedRun } from '#presentation';
+import type { Instant, Milliseconds } from '#model';
+import type { Frame, NarratedRun } from '#presentation';
 import { createPlayback } from './clock.ts';
 import type { FrameScheduler, Playback } from './clock.ts';
 import { advancePosition } from './playback.ts';
@@ -10,6 +10,10 @@ import type { SimulationView, ViewStore } from './view.ts';
 
 /** Playing the model is expensive, so normal operation stops after this many logs. */
 const LOGS_TO_SHIP = 2;
+/** The least real time between renders: every second frame at 60 Hz, which suits the slow movement. */
+const MOVING_INTERVAL: Milliseconds = 28;
+/** The same while no log or message is on its way. */
+const STILL_INTERVAL: Milliseconds = 95;
 
 /**
  * Normal operation that an article plays automatically. It has its own clock, so the player's controls
@@ -20,6 +24,8 @@ export interface NormalOperation extends Playback {
   readonly $isShown: ReadableAtom<boolean>;
   /** Takes over the current view, paused. The view must have no actions. */
   readonly begin: () => void;
+  /** Stays on the current frame, as it does after the last log. */
+  readonly finish: () => void;
   /** Gives the view back, and leaves it as it is. */
   readonly end: () => void;
 }
@@ -40,6 +46,13 @@ function isOver({ narratedRun, cursor, frame }: SimulationView, lastLog: number)
   );
 }
 
+function renderIntervalOf({ mail, copy }: Frame): Milliseconds {
+  const stage = copy?.logShipping.transit?.stage;
+  return mail?.delivery || stage === 'copy' || stage === 'replay'
+    ? MOVING_INTERVAL
+    : STILL_INTERVAL;
+}
+
 export function createNormalOperation(
   { $view, show }: ViewStore,
   frames?: FrameScheduler,
@@ -47,8 +60,13 @@ export function createNormalOperation(
   const $isShown = atom(false);
   let lastLog = 0;
   let position = 0;
+  let sinceRender = 0;
+  let isFinished = false;
   const playback = createPlayback((elapsed) => {
     position = advancePosition($view.get(), 'reading', position, elapsed);
+    sinceRender += elapsed;
+    if (sinceRender < renderIntervalOf($view.get().frame)) return true;
+    sinceRender = 0;
     show(position);
     return !isOver($view.get(), lastLog);
   }, frames);
@@ -59,7 +77,12 @@ export function createNormalOperation(
       const { narratedRun: run, cursor } = $view.get();
       lastLog = Math.min(lastShippedLog(run, cursor) + LOGS_TO_SHIP, lastShippedLog(run, run.end));
       position = cursor;
+      isFinished = false;
       $isShown.set(true);
+    },
+    finish() {
+      isFinished = true;
+      playback.pause();
     },
     end() {
       if (!$isShown.get()) return;
@@ -67,7 +90,7 @@ export function createNormalOperation(
       $isShown.set(false);
     },
     play() {
-      if ($isShown.get() && !isOver($view.get(), lastLog)) playback.play();
+      if ($isShown.get() && !isFinished && !isOver($view.get(), lastLog)) playback.play();
     },
   };
 }

@@ -40,3 +40,30 @@ test.each(['scc-two-nodes', 'lcr-night'])(
     expect(playing(scenario).frames.hasPendingRequest).toBe(false);
   },
 );
+
+test('finished normal operation stays on its frame until the text begins it again', () => {
+  const { frames, normalOperation } = playing('lcr');
+  normalOperation.finish();
+  normalOperation.play();
+  expect(frames.hasPendingRequest).toBe(false);
+  normalOperation.begin();
+  normalOperation.play();
+  expect(frames.hasPendingRequest).toBe(true);
+});
+
+test('fewer than half of the frames are rendered, but a log crosses the link in small steps', () => {
+  const { $view, frames } = playing('lcr');
+  const positions: number[] = [];
+  $view.listen(({ frame }) => {
+    const transit = frame.copy?.logShipping.transit;
+    positions.push(transit?.stage === 'copy' ? transit.progress : Number.NaN);
+  });
+  let frameCount = 0;
+  for (; frames.hasPendingRequest; frameCount += 1) frames.paint(1_000 / 60);
+  expect(positions.length).toBeLessThan(frameCount / 2);
+  const steps = positions
+    .map((at, index) => at - (positions[index - 1] ?? at))
+    .filter(Number.isFinite);
+  expect(steps.length).toBeGreaterThan(50);
+  expect(Math.max(...steps)).toBeLessThan(0.03);
+});

@@ -28,6 +28,7 @@ export function useMenu(simulation: SimulationStore): MenuState {
   const toggle = useCallback(
     (name: MenuName) => {
       simulation.pause();
+      simulation.normalOperation.finish();
       setOpened((current) => (current === name ? null : name));
     },
     [simulation],
