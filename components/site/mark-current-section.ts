@@ -37,6 +37,11 @@ export function markCurrentSection(menu: HTMLElement): void {
   menu.addEventListener('toggle', showCurrentEntries);
   for (const link of menu.querySelectorAll('.outline a'))
     link.addEventListener('click', () => menu.hidePopover());
-  update();
-  showCurrentEntries();
+  // Measuring would force a layout during start-up. An observer reports after the browser's own.
+  const firstLayout = new ResizeObserver(() => {
+    firstLayout.disconnect();
+    if (scrollY > 0) update();
+    showCurrentEntries();
+  });
+  firstLayout.observe(document.documentElement);
 }

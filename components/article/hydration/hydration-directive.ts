@@ -7,17 +7,21 @@ import { followFragment } from '../url/url-fragment.ts';
 
 /**
  * The `client:wanted` directive. It hydrates a page's opening figure at once, and any other island
- * when it nears the viewport or when an action link or the URL targets it.
+ * when it nears the viewport or when an action link or the URL targets it. Their code downloads
+ * at the first scroll, so that it neither delays the opening figure nor keeps the reader waiting.
  */
 const hydrateOnDemand: ClientDirective = (load, _options, element) => {
   const { simulation, widget } = element.querySelector<HTMLElement>(FIGURE_ROOT)?.dataset ?? {};
   const id = simulation ?? widget ?? '';
+  let loading: ReturnType<typeof load> | undefined;
+  const loadOnce = (): ReturnType<typeof load> => (loading ??= load());
+  addEventListener('scroll', () => void loadOnce(), { once: true });
   let started = false;
   const start = (): void => {
     if (started) return;
     started = true;
     observer.disconnect();
-    void load().then((hydrate) => hydrate());
+    void loadOnce().then((hydrate) => hydrate());
   };
   const observer = new IntersectionObserver(
     (entries) => {
