@@ -16,6 +16,8 @@ import type { PageResults } from './measure-page.ts';
 const ARTICLES = ['articles/single-copy-clusters/', 'articles/local-continuous-replication/'];
 
 const METRICS: readonly (readonly [keyof PageResults, label: string, unit: string])[] = [
+  ['loadTime', 'main-thread CPU time to load, at full speed', 'ms'],
+  ['arrivalTime', 'the same for the animation on arrival', 'ms'],
   ['actionsReady', 'time until inline actions work', 'ms'],
   ['blockingTime', 'total blocking time', 'ms'],
   ['clickResponse', 'time from the first click to its visible result', 'ms'],
@@ -52,12 +54,17 @@ function serve(folder: string): Promise<string> {
   return startStaticServer({ folder, host: '127.0.0.1', port, attempts: 100 });
 }
 
+const rangeOf = (values: readonly number[]): string =>
+  `(${formatValue(Math.min(...values))} to ${formatValue(Math.max(...values))})`;
+
 function printComparison(current: readonly PageResults[], baseline: readonly PageResults[]): void {
   for (const [name, label, unit] of METRICS) {
-    const now = medianOf(current.map((results) => results[name]));
-    const before = medianOf(baseline.map((results) => results[name]));
+    const currentValues = current.map((results) => results[name]);
+    const baselineValues = baseline.map((results) => results[name]);
+    const [now, before] = [medianOf(currentValues), medianOf(baselineValues)];
     const ratio = before > 0 ? `${Math.round((100 * now) / before)}% of` : 'against';
-    printMeasurement(label, now, unit, `${ratio} ${formatValue(before)}`);
+    const comparison = `${ratio} ${formatValue(before)} ${rangeOf(baselineValues)}`;
+    printMeasurement(label, now, `${unit} ${rangeOf(currentValues)}`, comparison);
   }
 }
 
@@ -74,7 +81,9 @@ const browser = await chromium.launch({
   args: ['--disable-gpu'],
 });
 for (const article of ARTICLES) {
-  printHeading(`/${article} against ${against} (1440×900, CPU slowed 4×, medians of ${rounds})`);
+  printHeading(
+    `/${article} against ${against} (1440×900, CPU slowed 4×, median and range of ${rounds})`,
+  );
   const baseline: PageResults[] = [];
   const current: PageResults[] = [];
   // The builds alternate, so that other activity on the machine affects both equally.

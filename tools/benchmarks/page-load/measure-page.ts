@@ -1,9 +1,9 @@
 import { brotliCompressSync } from 'node:zlib';
 import type { Browser, CDPSession, Locator, Page } from '@playwright/test';
 import { medianOf } from '../measure.ts';
-import { measureRest } from './measure-rest.ts';
-import type { RestResults } from './measure-rest.ts';
-import { countPlayingFrames, recordLoad, timeNextClick } from './page-probes.ts';
+import { cpuTimeDuring, loadArticle, measureCpu } from './measure-cpu.ts';
+import type { CpuResults } from './measure-cpu.ts';
+import { countPlayingFrames, timeNextClick } from './page-probes.ts';
 import type { LoadRecord, ProbedWindow } from './page-probes.ts';
 
 const CPU_SLOWDOWN = 4;
@@ -14,7 +14,7 @@ const PLAYBACK_MS = 4_000;
 const STEPS = 3;
 
 /** The results of loading a page once and clicking its first action. Times are in milliseconds. */
-export interface PageResults extends Readonly<LoadRecord>, RestResults {
+export interface PageResults extends Readonly<LoadRecord>, CpuResults {
   readonly clickResponse: number;
   readonly stepResponse: number;
   readonly frameTime: number;
@@ -44,15 +44,10 @@ async function measureLoad(
   page: Page,
   session: CDPSession,
   url: string,
-): Promise<Omit<PageResults, keyof ClickResults | keyof RestResults | 'stepResponse'>> {
+): Promise<Omit<PageResults, keyof ClickResults | keyof CpuResults | 'stepResponse'>> {
   const requested: string[] = [];
   page.on('request', (request) => requested.push(request.url()));
-  await page.addInitScript(recordLoad);
-  await page.goto(url);
-  await page.waitForFunction(() => (window as ProbedWindow).loadRecord.actionsReady, null, {
-    polling: 250,
-  });
-  await page.waitForTimeout(SETTLE_MS);
+  await loadArticle(page, url);
   const record = await page.evaluate(() => (window as ProbedWindow).loadRecord);
   await session.send('HeapProfiler.collectGarbage');
   const { usedSize } = await session.send('Runtime.getHeapUsage');
@@ -76,14 +71,16 @@ async function timeClickOn(page: Page, button: Locator): Promise<number> {
 }
 
 async function measureClick(page: Page, session: CDPSession): Promise<ClickResults> {
+  // Playback on arrival would be taken for the result of the click.
+  await page.locator('[data-playing="true"]').waitFor({ state: 'detached' });
   const id = await page.locator('[data-simulation]').first().getAttribute('data-simulation');
   const clickResponse = await timeClickOn(page, page.locator(`[data-do][data-in="${id}"]`).first());
 
-  await session.send('Performance.enable', { timeDomain: 'threadTicks' });
-  const frames = await page.evaluate(countPlayingFrames, PLAYBACK_MS);
-  const { metrics } = await session.send('Performance.getMetrics');
-  const seconds = metrics.find(({ name }) => name === 'TaskDuration')?.value ?? Number.NaN;
-  return { clickResponse, frameTime: (seconds * 1_000) / frames };
+  let frames = 0;
+  const playingTime = await cpuTimeDuring(session, async () => {
+    frames = await page.evaluate(countPlayingFrames, PLAYBACK_MS);
+  });
+  return { clickResponse, frameTime: playingTime / frames };
 }
 
 /** Rewinds the run, and returns the median time of a click on Next. */
@@ -96,8 +93,10 @@ async function measureSteps(page: Page): Promise<number> {
   return medianOf(times);
 }
 
-/** Loads an article with an empty cache and a slowed CPU, and plays the first action in its text. */
-export async function measurePage(browser: Browser, url: string): Promise<PageResults> {
+async function inNewWindow<Results>(
+  browser: Browser,
+  measure: (page: Page, session: CDPSession) => Promise<Results>,
+): Promise<Results> {
   const page = await browser.newPage({
     viewport: { width: 1440, height: 900 },
     serviceWorkers: 'block',
@@ -105,20 +104,22 @@ export async function measurePage(browser: Browser, url: string): Promise<PageRe
   try {
     const session = await page.context().newCDPSession(page);
     await page.waitForTimeout(SETTLE_MS);
-    const slowDown = (rate: number) => session.send('Emulation.setCPUThrottlingRate', { rate });
-    await slowDown(CPU_SLOWDOWN);
-    const load = await measureLoad(page, session, url);
-    // Throttling keeps an idle thread busy, which would count as work.
-    await slowDown(1);
-    const rest = await measureRest(page, session);
-    await slowDown(CPU_SLOWDOWN);
-    return {
-      ...load,
-      ...rest,
-      ...(await measureClick(page, session)),
-      stepResponse: await measureSteps(page),
-    };
+    return await measure(page, session);
   } finally {
     await page.close();
   }
+}
+
+/** Loads an article twice with an empty cache: at full speed, and with a slowed CPU to play its first action. */
+export async function measurePage(browser: Browser, url: string): Promise<PageResults> {
+  const cpu = await inNewWindow(browser, (page, session) => measureCpu(page, session, url));
+  return inNewWindow(browser, async (page, session) => {
+    await session.send('Emulation.setCPUThrottlingRate', { rate: CPU_SLOWDOWN });
+    return {
+      ...cpu,
+      ...(await measureLoad(page, session, url)),
+      ...(await measureClick(page, session)),
+      stepResponse: await measureSteps(page),
+    };
+  });
 }
