@@ -10,6 +10,7 @@ parameters: { bootDuration: 17s }
 try:
   - id: driver
     label: Update the network driver on SQL2
+    ending: SQL2 restarted with the witness’s vote, so SQL1 lost quorum.
     do: [0s cut SQL2.public, 1s mend SQL2.public, 8s restart SQL2]
     expect:
       - { at: 25s, service: down }
@@ -32,6 +33,7 @@ try:
     expect: [{ outage: { atMost: 0s } }, { at: 5m, service: online, owner: SQL1 }]
   - id: second-driver
     label: Stop the cluster service, update a driver, restart the server, then update another driver
+    ending: SQL2 had rejoined, so the second update caused an outage.
     do:
       [
         0s stop-cluster-service SQL2,

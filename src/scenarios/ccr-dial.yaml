@@ -12,7 +12,6 @@ parameters:
 try:
   - id: power-comes-back
     label: Power off NODE1 for 30 minutes
-    ending: No data was lost, because NODE2 waited for NODE1’s logs.
     do: [0s power-off NODE1, 30m power-on NODE1]
     expect:
       - { at: 29m, service: down, owner: NODE2 }

@@ -17,7 +17,7 @@ import { isResponseToFault, narrateRun } from '#presentation';
 import type { ParsedShareLink, RunChoice, NextStep } from '#presentation';
 import { continueEpisode, firstEpisodeOf, startEpisode } from './episode.ts';
 import type { Episode } from './episode.ts';
-import type { ViewUpdater, ViewStore } from './view.ts';
+import type { SimulationView, ViewUpdate, ViewUpdater, ViewStore } from './view.ts';
 
 /** Runs a task at a convenient time. */
 type Scheduler = (task: () => void) => void;
@@ -26,7 +26,7 @@ type Scheduler = (task: () => void) => void;
 export interface RunCommands {
   /** Performs one action per line, such as `power-off NODE1`, 1 ms after the playback position. */
   readonly act: (text: string) => void;
-  /** Schedules a step of an ending for the time at which it is ready. Playback passes the wait. */
+  /** Schedules a step of an ending for the time at which it is ready. It may start over first. */
   readonly takeStep: (step: NextStep) => void;
   /** Simulates a run in advance, so that it starts quickly. The default is the first scripted run. */
   readonly precompute: (choice: RunChoice | undefined, schedule: Scheduler) => void;
@@ -161,6 +161,27 @@ function episodeAfterAction(
   return continueEpisode(run, { ...previous, moments }, first.at);
 }
 
+/** Starts over. Even a run that the article loaded stays in the history, so that it counts as tried. */
+function withFreshRun({ history, cursor, narratedRun: { plan } }: SimulationView): RunHistory {
+  const kept = currentAlternativeRun(history).isLoadedByArticle
+    ? addActions(history, cursor)
+    : history;
+  return startAlternativeRun(kept, { plan, actions: [] });
+}
+
+function viewOfLink(
+  history: RunHistory,
+  link: Extract<ParsedShareLink, { changed: string }>,
+): ViewUpdate {
+  const run = narrateRun(currentAlternativeRun(history));
+  return {
+    history,
+    narratedRun: run.isEndless ? run.watchedUntil(link.at) : run,
+    narration: 'steps',
+    refusal: versionNoticeFor(link),
+  };
+}
+
 const isSameRun = (one: Run, other: Run): boolean =>
   one.plan === other.plan && JSON.stringify(one.actions) === JSON.stringify(other.actions);
 
@@ -193,8 +214,11 @@ export function createRunCommands(
   const findScriptedRun = (id: string): Try | undefined => tries.find((one) => one.id === id);
   return {
     act: (text) => addAtCursor((cursor) => parseLines(plan, text, cursor + 1)),
-    takeStep: ({ action, readyAt = 0, isFailure }) =>
-      addAtCursor((cursor) => parseLines(plan, action, Math.max(cursor + 1, readyAt)), !isFailure),
+    takeStep({ action, readyAt = 0, startsOver }) {
+      if (startsOver) jump(start, { history: withFreshRun($view.get()) });
+      if (action)
+        addAtCursor((cursor) => parseLines(plan, action, Math.max(cursor + 1, readyAt)), true);
+    },
     addScriptedRun(id) {
       const scriptedRun = findScriptedRun(id);
       if (scriptedRun) addAtCursor((cursor) => actionsOf(plan, scriptedRun, cursor));
@@ -215,13 +239,7 @@ export function createRunCommands(
       const history = isSameRun(narratedRun.execution.run, linkedRun)
         ? previousHistory
         : startWith(linkedRun, isFromArticleText);
-      const run = narrateRun(currentAlternativeRun(history));
-      jump(link.at, {
-        history,
-        narratedRun: run.isEndless ? run.watchedUntil(link.at) : run,
-        narration: 'steps',
-        refusal: versionNoticeFor(link),
-      });
+      jump(link.at, viewOfLink(history, link));
     },
     changeParameter(name, value) {
       const run = withParameter(plan, $view.get().narratedRun.execution.run, { [name]: value });

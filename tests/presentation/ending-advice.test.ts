@@ -1,21 +1,9 @@
 // The endings of runs in which the obvious step, claim or cause would be wrong.
 import { expect, test } from 'vitest';
-import { loadScenario } from '#authoring';
 import { HOUR, MINUTE } from '#model';
 import { needsAdministrator, runCostAt } from '#presentation';
 import { restOf } from './support/designs.ts';
-import { followButton, playFrom, press, startOf } from './support/playthrough.ts';
-import type { Stop } from './support/playthrough.ts';
-
-/** Plays a scripted run, or timed actions that are separated by semicolons, past the last action. */
-function play(scenario: string, script: string): Stop {
-  const lines =
-    loadScenario(scenario).tries.find(({ id }) => id === script)?.do ?? script.split('; ');
-  const { run } = startOf(scenario, ...lines);
-  return playFrom({ run, at: run.execution.run.actions.at(-1)?.at ?? 0 });
-}
-
-const afterRepairs = (stop: Stop): Stop => followButton(stop).at(-1) ?? stop;
+import { afterRepairs, followButton, play, press, startOf } from './support/playthrough.ts';
 
 test.each([
   ['scc-two-nodes', '0s fail array', 4 * HOUR],
@@ -112,6 +100,9 @@ test('backups do not stop a disk from filling with logs that a suspended copy ne
 test.each([
   ['ag-two-replicas', '0s crash SQL1.sql', /failover limit/],
   ['ag-silent-secondary', 'lose-two', /asynchronous/],
+  ['scc-two-nodes', '0s fail array', /array is still a single point/],
+  ['scc-two-nodes', '0s fail array; 1s repair array', /single point/],
+  ['ccr', '0s fail E', /^$/],
   ['ag-no-witness', '0s power-off SQL1', /only vote/],
   ['ccr-handoff', '0s hang NODE1', /behind/],
   ['one-server', '0s power-off SERVER1', /^$/],

@@ -22,7 +22,7 @@ describe('the main button does what an administrator would', () => {
     ['lcr', 'cut SERVER1.path-1', ['mend SERVER1.path-1', 'bring-online SG1']],
     ['lcr', 'fill L 160kB', ['free L 2GB', 'bring-online SG1', 'schedule-backups L']],
     ['ccr', 'fail E', ['move EXMBX NODE2', 'repair E', 'seed-copy SG1']],
-    ['one-server', 'crash information-store', ['bring-online mailbox-database']],
+    ['one-server', 'crash information-store', ['bring-online information-store']],
     [
       'one-server',
       'fill L 160kB',
@@ -50,15 +50,15 @@ describe('the main button does what an administrator would', () => {
 });
 
 test.each([
+  ['scc-two-nodes', ['power-off NODE1'], 'restored', /NODE2 took over.*No spare node/],
+  ['scc-two-nodes', ['cut private'], 'absorbed', /private network.*public network/],
+  ['scc-two-nodes', ['fail array'], 'down', /Both nodes need the failed disk array/],
   [
     'scc-two-nodes',
-    ['power-off NODE1'],
+    ['crash information-store'],
     'restored',
-    /NODE2 took over automatically.*No spare node/,
+    /Information Store crashed.*restarted/,
   ],
-  ['scc-two-nodes', ['cut private'], 'absorbed', /public network.*private network/],
-  ['scc-two-nodes', ['fail array'], 'down', /Both nodes need the failed disk array/],
-  ['scc-two-nodes', ['crash information-store'], 'restored', /restarted the Information Store/],
   ['one-server', ['fail array', 'repair array'], 'down', /disks work again.*must be mounted/],
   [
     'one-server',
@@ -124,7 +124,7 @@ test('a button promises nothing about data that the model does not simulate', ()
   const run = narrateRun({ plan: planOf({ ...scenario, groups }), actions: [] });
   const { ending } = press({ run, at: scenario.start }, 'fail E');
   expect(ending).toMatchObject({ state: 'down', next: { action: 'repair E' } });
-  expect(JSON.stringify(ending)).not.toMatch(/data loss|mail/i);
+  expect(JSON.stringify(ending)).not.toMatch(/data loss|\bmail\b/i);
 });
 
 test('a small earlier loss does not hide the mail that a restore would lose', () => {
@@ -171,6 +171,7 @@ test('an early ending ignores later actions, and gives no verdict during a failo
   expect(endingAt(run, at + 10_000)).toMatchObject({ state: 'unfinished', next: null });
   expect(endingAt(run, at + HOUR)).toEqual({
     ...play('scc-two-nodes', 'power-off NODE1').ending,
+    next: expect.objectContaining({ action: 'power-on NODE1', readyAt: at + HOUR + 1 }),
     canContinue: true,
   });
 });

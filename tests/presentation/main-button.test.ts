@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { describe, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { ALL_DESIGNS, restOf } from './support/designs.ts';
 import {
   CORE_SCENARIOS,
@@ -7,7 +7,7 @@ import {
   expectWayBackToHealth,
 } from './support/ending-properties.ts';
 import { menuActionsAt } from './support/frames.ts';
-import { act, startOf } from './support/playthrough.ts';
+import { act, playFrom, startOf } from './support/playthrough.ts';
 
 describe.each(CORE_SCENARIOS)('in %s, the main button keeps its promises and repairs', (id) => {
   const rest = startOf(id);
@@ -19,6 +19,22 @@ describe.each(CORE_SCENARIOS)('in %s, the main button keeps its promises and rep
   test('random runs of two or three actions', () => {
     expectRandomRunsToRecover(rest, 15);
   });
+});
+
+test.each([
+  ['dag', 'logs', ['0s power-off MBX3', '5m fail DB4.MBX1']],
+  ['patch-order', 'commits', ['0s shut-down SQL2', '5m power-off SQL1', '15m power-on SQL2']],
+] as const)('in %s, a forced recovery loses the %s that its button promises', (id, unit, lines) => {
+  const start = startOf(id, ...lines);
+  const { next, alternative } = playFrom(start).ending;
+  expect((alternative ?? next)?.forecast?.loss[unit]).toBeGreaterThan(0);
+  expectWayBackToHealth(start);
+});
+
+test('after the loss of a site, both buttons keep their promises', () => {
+  expectWayBackToHealth(
+    startOf('dag-dac', '0s power-off MBX1', '0s power-off MBX2', '0s fail share'),
+  );
 });
 
 const OTHER_DESIGNS = ALL_DESIGNS.filter((id) => !CORE_SCENARIOS.includes(id));

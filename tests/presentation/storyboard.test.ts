@@ -34,7 +34,7 @@ test('the storyboard of a power cut shows the action, detection, takeover and re
       powerCut.single('service-restored').at,
       powerCut.single('node-powered-off').at,
     ),
-    text: 'NODE2 took over automatically',
+    text: 'Mail is back',
   });
   expect(result?.why).toContain('No spare node is left');
   expect(result?.frame).toMatchObject({ service: 'online', owner: 'NODE2' });

@@ -35,7 +35,7 @@ export interface FrameContent {
   readonly withheld: readonly DiagramLayer[];
   /** True to leave out the users and their network. */
   readonly isCropped: boolean;
-  /** The headline of the run's ending. */
+  /** One sentence of the run's ending. */
   readonly result: string;
   readonly costs: readonly string[];
   readonly link: PlayableState['link'];
@@ -70,29 +70,35 @@ export function playableStateOf(marker: HTMLElement, plan: Plan): PlayableState 
   return { run, at: Math.min(at, stop), stop, link };
 }
 
-function describeCosts(run: NarratedRun, stop: Instant, state: Ending['state']): string[] {
+const WAITS = { repair: 'until repaired', administrator: 'until an administrator acts' } as const;
+
+function describeCosts(run: NarratedRun, stop: Instant, { state, waitsFor }: Ending): string[] {
   if (state === 'unfinished') return [];
   const { downtime, data } = runCostsAt(run, run.frameAt(stop));
-  const outage = `Downtime: ${state === 'down' ? 'until repaired' : (downtime ?? 'none')}`;
+  const outage = `Downtime: ${waitsFor ? WAITS[waitsFor] : (downtime ?? 'none')}`;
   if (data?.state === 'lost')
     return [outage, `Data lost: ${[data.amount, data.more].filter(Boolean).join(' + ')}`];
   const isOver = state === 'restored' || state === 'repaired';
   return data && isOver ? [outage, 'Data lost: none'] : [outage];
 }
 
+/** The costs already say that the service is online, so the caption says why. */
+const captionOf = ({ state, headline, cause }: Ending): string =>
+  (state !== 'down' && state !== 'unfinished' && cause) || headline;
+
 /**
- * Returns the instant to draw, and its headline. The ending proves the most, unless everything has
+ * Returns the instant to draw, and its caption. The ending proves the most, unless everything has
  * been repaired by then. The frame then goes back to the outage.
  */
 function subjectOf({ run, at, stop }: PlayableState, ending: Ending): [Instant, string] {
-  if (ending.names.length > 0) return [stop, ending.headline];
+  if (ending.names.length > 0) return [stop, captionOf(ending)];
   const outage = findOutages(run.timeline.service).findLast(({ to }) => to <= stop);
   if (!outage) return [at, ending.headline];
   const { from, to } = outage;
   const restoration = endingAt(run, to);
   return [
     from <= at && at < to ? at : Math.floor((from + to) / 2),
-    (restoration.state === 'unfinished' ? ending : restoration).headline,
+    captionOf(restoration.state === 'unfinished' ? ending : restoration),
   ];
 }
 
@@ -118,7 +124,7 @@ export function frameContentOf(
     withheld: layersLeftWithheld(layers, ending.layers),
     isCropped: frame.nodes.length === 1 && !ending.layers.includes('transport'),
     result,
-    costs: describeCosts(run, stop, ending.state),
+    costs: describeCosts(run, stop, ending),
     link,
   };
 }

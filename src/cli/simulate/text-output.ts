@@ -181,7 +181,7 @@ function formatSummary(simulation: SimulationResult, from: Instant, columns: num
     ['Outage', [`${describeDuration(outcome.downtimeMs)} in total`, ...outages].join(', ')],
     ...(recovery?.actions ?? []).map(({ label, action }, index) => [
       index === 0 ? 'How to fix' : '',
-      `Step ${index + 1}: ${label} (${action})`,
+      `Step ${index + 1}: ${label} (${action.replaceAll('\n', ', ')})`,
     ]),
     ...(recovery ? [['Impact', describeRecoveryCost(recovery)]] : []),
     ['Phases', formatPhases(outcome) || 'none'],

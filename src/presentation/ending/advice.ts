@@ -1,11 +1,13 @@
 // What an administrator should know before carrying out the suggested step on a real system.
 import type { FaultKind, Verb } from '#model';
-import { copyRoleOf, describeCount, verbOf } from '#model';
+import { copyRoleOf, describeCount, describeDuration, verbOf } from '#model';
 import { unsavedCommitsIn } from '../outcome/data-at-risk.ts';
 import { dataBalanceIn } from '../outcome/data-balance.ts';
 import type { Fault } from '../recovery/faults.ts';
 import type { Recovery } from '../recovery/recovery-actions.ts';
+import { isOnline } from '../recovery/trial.ts';
 import type { Situation } from '../recovery/trial.ts';
+import { readyTimeOf, REPAIR_TIME_MS } from '../recovery/waits.ts';
 import { describeServers } from './fault-summary.ts';
 import { lastOf } from './survival.ts';
 import { paragraph } from './wording.ts';
@@ -46,7 +48,13 @@ export function adviceOn(
     recoveries.some(
       ({ actions, loss }) => loss.messages + loss.edits > 0 && actions.map(verbOf).includes(verb),
     );
+  const awaitsParts =
+    isOnline(situation) &&
+    fault?.repair &&
+    readyTimeOf(situation, fault.repair.action) > situation.at + 1;
   return paragraph(
+    awaitsParts &&
+      `The simulation assumes that storage is replaced ${describeDuration(REPAIR_TIME_MS)} after it fails.`,
     fault && FAULT_ADVICE[fault.kind],
     fault?.kind === 'device' &&
       fault.part === plan.quorum?.disk &&

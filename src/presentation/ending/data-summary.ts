@@ -45,18 +45,18 @@ export const describeTotalLoss = (situation: Situation): string =>
 const beforeOutage = ({ execution, situation }: RunState): Situation =>
   situationAt(execution, (lastOf(situation.events, 'service-lost')?.at ?? 0) - 1);
 
-/** Says which logs the last activation went without, if that lost any data. */
-export function describeLostLogs(state: RunState): string | undefined {
-  const copy = lastOf(state.recent, 'copy-restored')?.values;
-  if (!copy) return undefined;
+/** Says what the last outage lost, if anything, without the figures. */
+export function describeLossInOutage(state: RunState): string | undefined {
   const before = beforeOutage(state);
-  const { messages, edits } = lossBetween(before, state.situation);
-  if (messages + edits === 0) return undefined;
-  if (copy.logsLost > 0)
+  const loss = lossBetween(before, state.situation);
+  if (listData(loss).length === 0) return undefined;
+  const copy =
+    loss.messages + loss.edits > 0 ? lastOf(state.recent, 'copy-restored')?.values : undefined;
+  if (copy && copy.logsLost > 0)
     return before.world.copies.some(({ suspended }) => suspended.value)
       ? 'the logs since the suspension were lost'
       : 'the uncopied logs were lost';
-  return copy.openLogLost ? 'the newest log was lost' : undefined;
+  return copy?.openLogLost ? 'the newest log was lost' : 'data was lost';
 }
 
 /** States the run's total loss after an outage, and the redelivered mail. */
@@ -77,5 +77,7 @@ export function describeDataLoss(state: RunState): Sentences {
   }
   const copy = lastOf(recent, 'copy-restored')?.values;
   const hasEveryLog = copy?.logsLost === 0 && !copy.openLogLost;
-  return [hasEveryLog && 'No data was lost: the last logs were copied first.', redelivered];
+  const reason = hasEveryLog ? ': every log was copied first' : '';
+  // With a passive copy, the reader has learnt that a recovery can lose data.
+  return [situation.plan.copies.length > 0 && `No data was lost${reason}.`, redelivered];
 }

@@ -4,14 +4,16 @@ import type { NarratedRun } from '../narration/narrated-run.ts';
 import { QUIET_TIME } from '../recovery/aftermath.ts';
 import { isOnline } from '../recovery/trial.ts';
 import { describeDeletedMailbox } from './data-summary.ts';
-import { hasRestoration, layersOf, onlineEndingOf } from './online.ts';
+import { failureStepOf, START_AGAIN } from './next-step.ts';
+import { layersOf, onlineEndingOf } from './online.ts';
 import { outageEndingOf } from './outage.ts';
 import { runStateAt } from './run-state.ts';
 import type { RunState } from './run-state.ts';
 import { aftermathAt, laterIncidentsAt } from './stop-time.ts';
 import { isMessageInCurrentLog, lastOf } from './survival.ts';
 import type { Ending } from './types.ts';
-import { serviceName } from './wording.ts';
+import { hasRestoration } from './verdict.ts';
+import { paragraph, serviceName } from './wording.ts';
 
 /** True if the upcoming effects of the last action will decide the ending. */
 function isUndecided(
@@ -87,8 +89,15 @@ function unfinishedEndingOf(present: RunState): Ending {
   };
 }
 
-/** Returns the ending of a run from its state at an instant. Later actions only set `canContinue`. */
-export function endingAt({ execution }: NarratedRun, at: Instant): Ending {
+/**
+ * Returns the ending of a run from its state at an instant. Later actions only set `canContinue`.
+ * `tried` has the actions of the reader's earlier runs, so that the button can offer a new failure.
+ */
+export function endingAt(
+  { execution }: NarratedRun,
+  at: Instant,
+  tried: readonly TimedAction[] = [],
+): Ending {
   const present = runStateAt(execution, at);
   const { situation, faults } = present;
   const { events } = aftermathAt(execution, at);
@@ -100,13 +109,21 @@ export function endingAt({ execution }: NarratedRun, at: Instant): Ending {
   const computed = isOnline(situation)
     ? onlineEndingOf(present)
     : outageEndingOf(situation, faults, willRecover);
-  const ending = { ...computed, headline: scriptedHeadlineAt(execution, at) ?? computed.headline };
   // A script that would only press the main button has nothing more to show.
   const hasOtherAction = execution.run.actions.some(
-    (one) => one.at > at && formatAction(one.action) !== ending.next?.action,
+    (one) => one.at > at && formatAction(one.action) !== computed.next?.action,
   );
-  return {
-    ...withServerNames(situation.plan, ending),
-    canContinue: hasOtherAction || upcoming.length > 0 || incidents.length > 0,
-  };
+  const canContinue = hasOtherAction || upcoming.length > 0 || incidents.length > 0;
+  const headline = scriptedHeadlineAt(execution, at);
+  const isHealthy = isOnline(situation) && faults.length === 0;
+  const newRun = isHealthy
+    ? failureStepOf(situation.plan, [...tried, ...present.actions])
+    : START_AGAIN;
+  return withServerNames(situation.plan, {
+    ...computed,
+    // An author's sentence tells the story, so the computed cause would repeat it.
+    ...(headline && { headline, cause: '', why: paragraph(computed.cause, computed.why) }),
+    next: computed.next ?? (isHealthy || !canContinue ? newRun : null),
+    canContinue,
+  });
 }

@@ -1,8 +1,9 @@
 // The buttons of an ending. Every cost comes from simulating the action.
 import {
-  parseAction,
+  availableActions,
   describeRoughly,
-  sqlServerId,
+  stillHasPurgedMailbox,
+  SECOND,
   describeCount,
   describeDurationIn,
   HOUR,
@@ -10,52 +11,23 @@ import {
   verbOf,
   sentenceCase,
 } from '#model';
-import type { ActionButton, Plan, ResourceType, Milliseconds } from '#model';
+import type { Action, Plan, Milliseconds, TimedAction } from '#model';
 import { deletedMailboxesOf, unsavedCommitsIn } from '../outcome/data-at-risk.ts';
 import { describeData } from '../outcome/describe-loss.ts';
 import { simulatesData, dataBalanceIn } from '../outcome/data-balance.ts';
+import { endedOutagesIn, totalDowntimeOf } from '../outcome/downtime.ts';
 import { SETTLING_TIME } from '../recovery/aftermath.ts';
-import { partName } from '../recovery/faults.ts';
+import { anotherFailureOf } from '../recovery/offered-actions.ts';
 import type { Fault } from '../recovery/faults.ts';
 import type { Recovery } from '../recovery/recovery-actions.ts';
 import type { RecoveryLoss } from '../recovery/recovery-cost.ts';
-import { isOnline, lossBetween, tryAction } from '../recovery/trial.ts';
+import { initialSituationOf, isOnline, lossBetween, tryAction } from '../recovery/trial.ts';
 import type { Situation } from '../recovery/trial.ts';
-import { readyTimeOf } from '../recovery/waits.ts';
-import type { NextStep } from './types.ts';
+import { actionsIn, readyTimeOf } from '../recovery/waits.ts';
+import { describeSeconds } from '../timeline/outage-breakdown.ts';
+import { labelOf } from './step-label.ts';
+import type { NextStep, StepForecast } from './types.ts';
 import { serviceName } from './wording.ts';
-
-const SERVICE_TYPES: ReadonlySet<ResourceType | undefined> = new Set([
-  'system-attendant',
-  'information-store',
-  'generic',
-]);
-
-/** Shortens a menu's label where the ending has already named the part or states the loss. */
-export function labelOf(plan: Plan, { action, label }: ActionButton): string {
-  const verb = verbOf({ action });
-  const { part } = parseAction(plan, action);
-  const id = part ?? '';
-  const kind = plan.parts[id]?.kind;
-  const isService = SERVICE_TYPES.has(plan.resources[id]?.type);
-  if (verb === 'repair' && (kind === 'array' || isService)) return `Repair ${partName(plan, id)}`;
-  if (verb === 'repair' && kind === 'node') return `Restore ${id}’s logon right`;
-  if (verb === 'repair' && plan.resources[id]?.type === 'ip-address')
-    return 'Fix the address conflict';
-  if (verb === 'activate-copy') return `Activate ${partName(plan, id)}`;
-  if (verb === 'repair' && kind === 'database-copy')
-    return `Replace the ${id.replace('.', ' disk on ')}`;
-  if (verb === 'remove-copy') return `Remove ${id.replace('.', ' from ')}`;
-  if (verb === 'accept-loss') return `Mount ${id.replace('.', ' on ')} anyway`;
-  if (verb === 'resume-copy' && kind === 'database-copy')
-    return `Resume ${id.replace('.', ' on ')}`;
-  const replica = plan.nodes.find((node) => sqlServerId(node) === id);
-  if (verb === 'resume-copy' && replica) return `Resume data movement to ${replica}`;
-  if (verb === 'force-failover') return `Force failover to ${replica}`;
-  if (plan.allDatabases.length !== 1 || plan.allDatabases[0]?.id !== id) return label;
-  if (verb === 'restore-backup') return 'Restore the backup';
-  return verb === 'bring-online' ? 'Mount the database' : label;
-}
 
 function withLoss(time: string, loss: RecoveryLoss, otherwise = ''): string {
   const lost = describeData(loss, 'change');
@@ -68,18 +40,25 @@ const describeEstimate = (time: Milliseconds): string =>
     ? describeRoughly(Math.max(1, time), 5 * MINUTE)
     : describeDurationIn(10 * MINUTE, time);
 
-/** True if a recovery replaces a disk whose contents the model does not simulate. */
-function needsUnknownRestore(plan: Plan, { actions }: Recovery): boolean {
-  return (
-    !simulatesData(plan) &&
-    actions.some(({ action }) => {
-      const verb = verbOf({ action });
-      const { part } = parseAction(plan, action);
-      return (
-        verb === 'repair' && part !== plan.quorum?.disk && plan.diskOf[part ?? ''] !== undefined
-      );
-    })
-  );
+/** True if an action replaces a disk whose contents the model does not simulate. */
+export const skipsRestore = (plan: Plan, { verb, part }: Action): boolean =>
+  !simulatesData(plan) &&
+  verb === 'repair' &&
+  part !== plan.quorum?.disk &&
+  plan.diskOf[part ?? ''] !== undefined;
+
+/** Adds up the time on a recovery's button. The parts are rounded first, so that the sum is exact. */
+export function describeRecoveryTime({ waitsMs, takesMs }: Recovery): string {
+  const secondsOf = (time: Milliseconds): number => {
+    const unit = waitsMs + takesMs >= HOUR && time >= MINUTE ? MINUTE : SECOND;
+    return (Math.round(time / unit) * unit) / SECOND;
+  };
+  const [wait, work] = [secondsOf(waitsMs), secondsOf(takesMs)];
+  const total = `From now, that takes ${describeSeconds(Math.max(1, wait + work))}`;
+  if (wait === 0) return `${total}.`;
+  return work === 0
+    ? `${total} of waiting.`
+    : `${total}: ${describeSeconds(wait)} of waiting and ${describeSeconds(work)} of work.`;
 }
 
 /** Returns the first step of a recovery, with the cost of the whole. `isChoice` is true if there are two. */
@@ -89,44 +68,50 @@ export function recoveryStepOf(
   isChoice: boolean,
 ): NextStep {
   const { plan } = situation;
-  const {
-    actions: [first, second],
-    waitsMs,
-    takesMs,
-    loss,
-  } = recovery;
-  const time = `${second ? 'Online in' : 'Takes'} about ${describeEstimate(waitsMs + takesMs)}`;
+  const { actions, waitsMs, takesMs, loss } = recovery;
+  const [first] = actions;
+  const timeMs = waitsMs + takesMs;
+  const time = `Online in about ${describeEstimate(timeMs)}`;
+  const isTimeUnknown = actions
+    .flatMap(({ action }) => actionsIn(plan, action))
+    .some((one) => skipsRestore(plan, one));
   return {
     action: first.action,
     label: labelOf(plan, first),
-    cost: needsUnknownRestore(plan, recovery)
+    cost: isTimeUnknown
       ? 'The new disk needs a restore'
       : withLoss(time, loss, isChoice && simulatesData(plan) ? ', no data loss' : ''),
-    readyAt: readyTimeOf(situation, parseAction(plan, first.action)),
+    forecast: { timeMs, downtimeMs: timeMs, loss },
+    readyAt: readyTimeOf(situation, first.action),
   };
 }
 
-/** States the downtime that a repair causes, or else the duration of a long job. */
-function describeRepairCost(before: Situation, after: Situation, { kind }: Fault): string {
+const forecastOf = (before: Situation, after: Situation): StepForecast => ({
+  timeMs: after.at - before.at - SETTLING_TIME,
+  downtimeMs: totalDowntimeOf(endedOutagesIn(after.events.slice(before.events.length))),
+  loss: lossBetween(before, after),
+});
+
+/** A repair that takes this long states its time. A server's start does not. */
+const LONG_REPAIR: Milliseconds = 10 * MINUTE;
+
+/** States the harm that a repair does, or else the time to the result of a long one. */
+function describeRepairCost(
+  before: Situation,
+  after: Situation,
+  { kind }: Fault,
+  { timeMs, downtimeMs, loss }: StepForecast,
+): string {
   const service = sentenceCase(before.plan, serviceName(before.plan));
   if (!isOnline(after)) return `${service} stops`;
   const discarded = unsavedCommitsIn(before) - unsavedCommitsIn(after);
   if (discarded > 0) return `Discards ${describeCount(discarded, 'commit')}`;
   if (dataBalanceIn(before).atRisk.hasDivergedMail && dataBalanceIn(after).lost.hasDivergedMail)
     return 'Discards one side’s mail';
-  const downtime = after.events
-    .slice(before.events.length)
-    .reduce(
-      (sum, event) => sum + (event.kind === 'service-restored' ? event.values.outageMs : 0),
-      0,
-    );
-  if (downtime > 0)
-    return withLoss(`Offline for ${describeRoughly(downtime)}`, lossBetween(before, after));
+  if (downtimeMs > 0) return withLoss(`Offline for ${describeRoughly(downtimeMs)}`, loss);
   if (kind === 'replication' && deletedMailboxesOf(before, before.at).includes(true))
     return 'The copy will replay the deletion';
-  return kind === 'reseed' || kind === 'backup' || kind === 'deletion'
-    ? `Takes ${describeEstimate(after.at - before.at - SETTLING_TIME)}, with no downtime`
-    : '';
+  return timeMs >= LONG_REPAIR ? `Done in about ${describeEstimate(timeMs)}, no downtime` : '';
 }
 
 /** The repair that comes next while the service is online. */
@@ -149,13 +134,46 @@ export function nextRepairOf(
     const after = repair && tryAction(situation, repair.action);
     if (!after) continue;
     const label = labelOf(situation.plan, repair);
+    const forecast = forecastOf(situation, after);
     const step = {
       action: repair.action,
       label,
-      cost: describeRepairCost(situation, after, fault),
+      cost: describeRepairCost(situation, after, fault, forecast),
+      forecast,
+      readyAt: readyTimeOf(situation, repair.action),
     };
     if (isOnline(after)) return { fault, step };
     disruptive ??= { fault, step };
   }
   return disruptive;
+}
+
+/** Offers to stop a lagged copy that has not replayed a deletion yet. */
+export function rescueStepOf(situation: Situation): NextStep | undefined {
+  const { plan, world, at } = situation;
+  if (!deletedMailboxesOf(situation, at).includes(true)) return undefined;
+  const button = [
+    ...plan.copies,
+    ...world.databaseCopies.filter((copy) => stillHasPurgedMailbox(situation, copy, at)),
+  ]
+    .flatMap(({ id }) => availableActions(situation, id))
+    .find((one) => verbOf(one) === 'suspend-copy');
+  return (
+    button && { action: button.action, label: button.label, cost: 'Keeps the mailbox in the copy' }
+  );
+}
+
+export const START_AGAIN: NextStep = {
+  action: '',
+  label: 'Start again',
+  cost: '',
+  startsOver: true,
+};
+
+/** Suggests a failure for a fresh cluster, given the actions that the reader has tried, oldest first. */
+export function failureStepOf(plan: Plan, tried: readonly TimedAction[]): NextStep {
+  const failure = anotherFailureOf(plan, initialSituationOf(plan).world, tried);
+  return failure
+    ? { ...failure, cost: 'Try another failure', isFailure: true, startsOver: true }
+    : START_AGAIN;
 }

@@ -1,141 +1,33 @@
 // The ending of a run whose service is online.
-import { availableActions, describeList, stillHasPurgedMailbox, verbOf, sentence } from '#model';
-import type { SimulationEvent } from '#model';
+import { sentence } from '#model';
 import { namesOfComponent } from '../attention/event-names.ts';
 import { layersOfEvent, layersOfPart } from '../attention/layers.ts';
 import { deletedMailboxesOf } from '../outcome/data-at-risk.ts';
 import { isSplitBrain } from '../outcome/service-state.ts';
 import type { Fault } from '../recovery/faults.ts';
-import { anotherFailureOf } from '../recovery/offered-actions.ts';
-import type { Situation } from '../recovery/trial.ts';
 import { adviceOn, precautionFor } from './advice.ts';
 import {
   describeDataLoss,
   describeDeletedMailbox,
   describeMailboxRecovery,
-  describeLostLogs,
   describeTotalLoss,
 } from './data-summary.ts';
 import { clauseFor, clausesFor } from './fault-summary.ts';
-import { nextRepairOf } from './next-step.ts';
-import { describeEarlierOutage, describeRestoration, asOneClause } from './restoration.ts';
+import { nextRepairOf, rescueStepOf, skipsRestore } from './next-step.ts';
 import type { RunState } from './run-state.ts';
-import {
-  describeAbsorption,
-  describeChange,
-  describeCompletion,
-  lastOf,
-  describeLatentFault,
-} from './survival.ts';
-import type { Ending, NextStep } from './types.ts';
-import { warningOf } from './warning.ts';
-import { fitBeside, paragraph, serviceName, fits } from './wording.ts';
+import { wasSurvived } from './single-point.ts';
+import type { Ending } from './types.ts';
+import { hasRestoration, verdictOf } from './verdict.ts';
+import type { Verdict } from './verdict.ts';
+import { warningsOf } from './warning.ts';
+import { fitBeside, paragraph } from './wording.ts';
 import type { Sentences } from './wording.ts';
-
-export const hasRestoration = (events: readonly SimulationEvent[]): boolean =>
-  events.some(({ kind }) => kind === 'service-restored');
-
-/** The clauses that open an ending. */
-interface Verdict {
-  readonly state: Ending['state'];
-  readonly headline: string;
-  readonly cause?: string | undefined;
-  /** Set if the clauses state a deleted mailbox, or the faults that remain. */
-  readonly topic?: 'deletion' | 'fault';
-}
-
-function restorationVerdict(present: RunState, pending: Fault | undefined): Verdict {
-  const state = present.isRepair && !pending ? 'repaired' : 'restored';
-  const restoration = describeRestoration(present);
-  const loss = describeLostLogs(present);
-  return loss
-    ? {
-        state,
-        headline: `${serviceName(present.situation.plan)} is back, but ${loss}`,
-        cause: asOneClause(restoration),
-      }
-    : { state, headline: restoration.remedy, cause: restoration.cause };
-}
-
-function absorptionVerdict({ situation, faults, actions }: RunState, fault: Fault): Verdict {
-  const latent = describeLatentFault(situation, fault);
-  const caused = faults.filter(
-    (one) => !(latent && one === fault) && actions.some(({ action }) => action.part === one.part),
-  );
-  return {
-    state: 'absorbed',
-    headline: latent ?? describeAbsorption(situation, fault),
-    cause: describeList(clausesFor(situation.plan, caused)),
-    topic: 'fault',
-  };
-}
-
-function repairVerdict(present: RunState, pending: Fault | undefined): Verdict {
-  const { situation, recent, faults } = present;
-  if (!pending) {
-    // A reseed is a story of its own.
-    const outage = !lastOf(recent, 'seeding-ended') && describeEarlierOutage(present);
-    return {
-      state: 'repaired',
-      headline: describeCompletion(situation, recent),
-      cause: outage ? `earlier, ${outage}` : '',
-    };
-  }
-  return {
-    state: hasRestoration(situation.events) ? 'restored' : 'absorbed',
-    headline: lastOf(recent, 'mailbox-recovery-ended')?.values.isComplete
-      ? 'the deleted mailbox is back'
-      : `${serviceName(situation.plan)} is online, but the repair is not finished`,
-    cause: clauseFor(situation.plan, pending, faults),
-    topic: 'fault',
-  };
-}
-
-/** `pending` is the fault to repair next. */
-function verdictOf(present: RunState, pending: Fault | undefined): Verdict {
-  const { situation, faults, actions, recent, isRepair } = present;
-  const action = actions.at(-1)?.action;
-  const verb = action && verbOf(action);
-  if (isSplitBrain(situation.world))
-    return {
-      state: 'damaged',
-      headline: 'split-brain: the nodes are running as two separate clusters',
-    };
-  if (hasRestoration(recent)) return restorationVerdict(present, pending);
-  const deletion = describeDeletedMailbox(situation);
-  const isReplayed = lastOf(recent, 'purge-replayed') ?? lastOf(recent, 'purge-replayed-late');
-  if (deletion && (isReplayed || verb === 'purge-mailbox' || verb === 'suspend-copy'))
-    return { state: 'damaged', headline: deletion, topic: 'deletion' };
-  if (lastOf(recent, 'log-refused'))
-    return {
-      state: 'damaged',
-      headline: 'the corrupt log failed inspection, so replication stopped',
-    };
-  if (isRepair) return repairVerdict(present, pending);
-  const fault = faults.find((one) => one.part === action?.part);
-  return fault && verb !== 'write' && verb !== 'back-up'
-    ? absorptionVerdict(present, fault)
-    : { state: 'changed', headline: describeChange(situation, recent) };
-}
-
-/** Offers to stop a lagged copy that has not replayed a deletion yet. */
-function rescueStepOf(situation: Situation): NextStep | undefined {
-  const { plan, world, at } = situation;
-  if (!deletedMailboxesOf(situation, at).includes(true)) return undefined;
-  const button = [
-    ...plan.copies,
-    ...world.databaseCopies.filter((copy) => stillHasPurgedMailbox(situation, copy, at)),
-  ]
-    .flatMap(({ id }) => availableActions(situation, id))
-    .find((one) => verbOf(one) === 'suspend-copy');
-  return (
-    button && { action: button.action, label: button.label, cost: 'Keeps the mailbox in the copy' }
-  );
-}
 
 /** Returns the sentences about data, the most important first. */
 function dataNotesOf(present: RunState, { state, topic }: Verdict): Sentences {
-  const { situation, faults, recent } = present;
+  const { situation, faults, recent, actions } = present;
+  if (actions.some(({ action }) => skipsRestore(situation.plan, action)))
+    return ['The new disk would need a restore, which is not simulated.'];
   const precaution = precautionFor(situation, faults);
   if (topic === 'deletion') return [paragraph(describeMailboxRecovery(present), precaution)];
   const deletion = describeDeletedMailbox(situation);
@@ -150,10 +42,34 @@ function dataNotesOf(present: RunState, { state, topic }: Verdict): Sentences {
   return [lost && `Lost earlier: ${lost}.`];
 }
 
-/** Suggests another failure, unless a fault remains that cannot be repaired. */
-function failureStepOf({ situation: { plan, world }, faults, actions }: RunState): NextStep | null {
-  const failure = faults.length === 0 && anotherFailureOf(plan, world, actions);
-  return failure ? { ...failure, cost: 'Try another failure', isFailure: true } : null;
+/** Returns the gaps in the protection, or else the next fault unless the verdict has stated it. */
+function gapsOf(
+  present: RunState,
+  { topic }: Verdict,
+  pending: Fault | undefined,
+): readonly string[] {
+  const { plan, world } = present.situation;
+  const warnings = isSplitBrain(world) ? [] : warningsOf(present);
+  return warnings.length === 0 && pending && topic !== 'fault'
+    ? [sentence(plan, clauseFor(pending, present.faults))]
+    : warnings;
+}
+
+function explain(
+  { situation, faults }: RunState,
+  { state }: Verdict,
+  nextFault: Fault | undefined,
+): string {
+  const { plan } = situation;
+  const clauses = clausesFor(faults);
+  return paragraph(
+    ...(clauses.length > 1 && state !== 'absorbed'
+      ? clauses.map((one) => sentence(plan, one))
+      : []),
+    adviceOn(situation, nextFault),
+    describeDeletedMailbox(situation) &&
+      'Replication copies a deletion like any other change. An administrator can recover the mailbox from an earlier backup, or from a copy that has not replayed the deletion.',
+  );
 }
 
 /** Returns the layers for the remaining fault, and for the logs that the last action was about. */
@@ -170,24 +86,20 @@ export function layersOf(
 
 export function onlineEndingOf(present: RunState): Omit<Ending, 'canContinue'> {
   const { situation, faults } = present;
-  const { plan, world } = situation;
+  const { plan } = situation;
   const repair = nextRepairOf(situation, faults);
   const pending = repair?.fault ?? faults[0];
   const verdict = verdictOf(present, pending);
   const { state, headline, topic } = verdict;
-  const [gap, consequence] = isSplitBrain(world) ? [] : warningOf(present);
-  const warning =
-    gap || (pending && topic !== 'fault' && sentence(plan, clauseFor(plan, pending, faults)));
-  const isProtected = state === 'repaired' && !warning && plan.quorum !== null;
-  const detail = fitBeside(paragraph(warning), [
+  const cause = verdict.cause ? sentence(plan, verdict.cause) : '';
+  const gaps = gapsOf(present, verdict, pending);
+  const isProtected =
+    state === 'repaired' && gaps.length === 0 && plan.quorum !== null && wasSurvived(present);
+  const detail = fitBeside(paragraph(gaps[0]), [
     ...dataNotesOf(present, verdict),
     isProtected && 'Protection is back.',
   ]);
-  // A warning that only restates the failure makes the cause redundant.
-  const isRestated =
-    !gap && warning && pending?.part === present.actions.at(-1)?.action.part && !present.isRepair;
-  const fullCause = verdict.cause && !isRestated ? sentence(plan, verdict.cause) : '';
-  const cause = fits(fullCause, detail, warning) ? fullCause : '';
+  const warning = fitBeside(paragraph(cause, detail), gaps);
   return {
     state,
     waitsFor: null,
@@ -195,22 +107,15 @@ export function onlineEndingOf(present: RunState): Omit<Ending, 'canContinue'> {
     headline: sentence(plan, headline),
     cause,
     detail,
-    warning: fitBeside(paragraph(cause, detail), [warning, consequence]),
+    warning,
     why: paragraph(
-      !cause && fullCause,
-      ...(faults.length > 1 && state !== 'absorbed'
-        ? clausesFor(plan, faults).map((clause) => sentence(plan, clause))
-        : []),
-      repair && adviceOn(situation, pending),
-      repair?.fault.kind === 'device' &&
-        'While the service is online, the simulation skips the wait for spare parts.',
-      describeDeletedMailbox(situation) &&
-        'Replication copies a deletion like any other change. An administrator can recover the mailbox from an earlier backup, or from a copy that has not replayed the deletion.',
+      ...gaps.filter((gap) => !warning.includes(gap)),
+      explain(present, verdict, repair?.fault),
     ),
     names:
       topic === 'deletion' ? ['mailboxes'] : pending ? namesOfComponent(plan, pending.part) : [],
     layers: layersOf(present, pending),
-    next: rescueStepOf(situation) ?? repair?.step ?? failureStepOf(present),
+    next: rescueStepOf(situation) ?? repair?.step ?? null,
     alternative: null,
   };
 }

@@ -17,13 +17,14 @@ import { simulatesData } from '../outcome/data-balance.ts';
 import { hostNodeOf } from '../outcome/service-state.ts';
 import { partName } from '../recovery/faults.ts';
 import type { Fault } from '../recovery/faults.ts';
-import { describeRecovery, findRecoveries } from '../recovery/recovery-actions.ts';
+import { describeRecoverySteps, findRecoveries } from '../recovery/recovery-actions.ts';
 import type { Recovery } from '../recovery/recovery-actions.ts';
 import type { Situation } from '../recovery/trial.ts';
 import { ADMIN_RESPONSE_MS, REPAIR_TIME_MS } from '../recovery/waits.ts';
 import { adviceOn, precautionFor } from './advice.ts';
 import { clauseFor, clausesFor } from './fault-summary.ts';
-import { labelOf, recoveryStepOf } from './next-step.ts';
+import { describeRecoveryTime, recoveryStepOf } from './next-step.ts';
+import { labelOf } from './step-label.ts';
 import { isActiveStorage } from '../recovery/storage-roles.ts';
 import { isProcessFault } from './survival.ts';
 import { takeoverBlockerIn } from './takeover-blocker.ts';
@@ -31,7 +32,7 @@ import type { TakeoverBlocker } from './takeover-blocker.ts';
 import type { Ending } from './types.ts';
 import { paragraph, serviceName } from './wording.ts';
 
-const ASSUMED_WAITS = `The simulation assumes that an administrator responds after ${describeDuration(ADMIN_RESPONSE_MS)}, and that failed storage is replaced after ${describeDuration(REPAIR_TIME_MS)}. Restoring power or reconnecting a cable takes no extra time here. The Compare designs page assumes that such hardware must be replaced too.`;
+const ASSUMED_WAITS = `The simulation assumes that an administrator responds after ${describeDuration(ADMIN_RESPONSE_MS)}, and that failed storage is replaced after ${describeDuration(REPAIR_TIME_MS)}. The administrator then needs another ${describeDuration(ADMIN_RESPONSE_MS)} to prepare the next step. Restoring power or reconnecting a cable takes no extra time here. The Compare designs page assumes that such hardware must be replaced too.`;
 
 const everyNode = ({ nodes }: Plan): string => (nodes.length === 2 ? 'both nodes' : 'all nodes');
 
@@ -94,7 +95,7 @@ function describeLostVotes({ plan }: Situation, faults: readonly Fault[]): strin
       plan.parts[part]?.kind === 'witness' ||
       (QUORUM_FAULTS.has(kind) && plan.parts[part]?.kind !== 'database-copy'),
   );
-  return describeList(clausesFor(plan, lost));
+  return describeList(clausesFor(lost));
 }
 
 function describeStorageObstacle(situation: Situation, { part, text }: Fault): string {
@@ -148,6 +149,7 @@ function explainLocalFault(situation: Situation, fault: Fault): Explanation | un
   if (kind === 'full') return [`${partName(plan, part)} is full, so the database cannot run`];
   if (kind === 'missing-log') return [`${text}, so the database cannot run`];
   if (kind === 'offline' && partKind !== 'witness') return [describeOfflinePart(situation, fault)];
+  if (kind === 'process' && !plan.quorum) return [describeOfflinePart(situation, fault)];
   if (kind === 'files' || kind === 'site') return [text];
   if (partKind === 'disk' || partKind === 'array')
     return [describeStorageObstacle(situation, fault)];
@@ -170,9 +172,12 @@ function explainOutage(
 ): Explanation {
   const { plan, world } = situation;
   const blocker = takeoverBlockerIn(situation);
+  // Bringing a group online resets its failover count, but the limit is why it went offline.
+  if (blocker === 'failover-limit' && fault?.kind === 'offline')
+    return [BLOCKERS[blocker], clauseFor(faults[0] ?? fault, faults)];
   const local = fault && explainLocalFault(situation, fault);
   if (local) return local;
-  const text = fault ? clauseFor(plan, fault, faults) : '';
+  const text = fault ? clauseFor(fault, faults) : '';
   if (blocker)
     return [
       BLOCKERS[blocker],
@@ -230,7 +235,9 @@ function describeOtherFault(
   best: Recovery | null,
 ): string {
   const next = best && faults.find(({ repair }) => repair?.action === best.actions[0].action);
-  return next && next.part !== obstacle?.part ? `Also, ${next.text}.` : '';
+  return next && next.part !== obstacle?.part && next.repair?.action !== obstacle?.repair?.action
+    ? `Also, ${next.text}.`
+    : '';
 }
 
 function describeWait({ plan, world }: Situation, willRecover: boolean): string {
@@ -268,9 +275,9 @@ export function outageEndingOf(
     detail: precautionFor(situation, faults, recoveries),
     warning: '',
     why: paragraph(
-      simulatesData(plan)
-        ? best && describeRecovery(best)
-        : 'The simulation does not model this service’s data, so its times include no restore.',
+      best && paragraph(describeRecoverySteps(best), describeRecoveryTime(best)),
+      !simulatesData(plan) &&
+        'The simulation does not model this service’s data, so its times include no restore.',
       adviceOn(situation, obstacle, recoveries),
       best && ASSUMED_WAITS,
     ),

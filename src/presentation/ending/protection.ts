@@ -1,9 +1,9 @@
-// Tests a cluster's protection by simulating the failure of its servers.
-import { IncrementalRun, isMounted, sqlServerId } from '#model';
+// Tests a cluster's protection by simulating the failure of its servers and their cables.
+import { cableId, isMounted, sqlServerId } from '#model';
 import type { Plan, World } from '#model';
 import { hostNodeOf } from '../outcome/service-state.ts';
 import type { Fault } from '../recovery/faults.ts';
-import { isOnline, situationOf, tryAction } from '../recovery/trial.ts';
+import { initialSituationOf, isOnline, outageAfter, tryAction } from '../recovery/trial.ts';
 import type { Situation } from '../recovery/trial.ts';
 import type { RunState } from './run-state.ts';
 import { takeoverBlockerIn } from './takeover-blocker.ts';
@@ -20,11 +20,24 @@ const POWER_FAILURE: Failure = {
   actionOn: (node) => `power-off ${node}`,
   describe: (node) => `${node} fails`,
 };
-/** Unlike the loss of a node, a crash counts towards the failover limit. */
 const SQL_CRASH: Failure = {
   actionOn: (node) => `crash ${sqlServerId(node)}`,
   describe: (node) => `SQL Server crashes on ${node}`,
 };
+
+const cableFailureOn = (network: string): Failure => ({
+  actionOn: (node) => `cut ${cableId(node, network)}`,
+  describe: (node) => `${node}’s network cable fails`,
+});
+
+/** Unlike the loss of a node, these failures count towards the failover limit. */
+function resourceFailuresOf({ scenario, subject, parts }: Plan): readonly Failure[] {
+  const network = subject.resources.find((one) => one.network)?.network;
+  return [
+    ...(scenario.replicas.length > 0 ? [SQL_CRASH] : []),
+    ...(network && cableId(subject.owner, network) in parts ? [cableFailureOn(network)] : []),
+  ];
+}
 
 const WEAKNESSES: Readonly<Partial<Record<TakeoverBlocker, string>>> = {
   'copy-behind': 'the other copy is too far behind',
@@ -35,21 +48,12 @@ const WEAKNESSES: Readonly<Partial<Record<TakeoverBlocker, string>>> = {
 export const membersOf = ({ world }: Situation): World['nodes'] =>
   world.nodes.filter(({ system, service }) => system.value === 'up' && service.value === 'running');
 
-/** Returns the situation after an action, if the service does not survive it. */
-function outageAfter(situation: Situation, action: string): Situation | null {
-  const after = tryAction(situation, action);
-  return after && !isOnline(after) ? after : null;
-}
-
 const initialResults = new WeakMap<Plan, Map<string, boolean>>();
 
 function isSurvivedAtStart(plan: Plan, action: string): boolean {
   const results = initialResults.get(plan) ?? new Map<string, boolean>();
   if (!results.has(action)) {
-    const { start } = plan.scenario;
-    const simulation = IncrementalRun.of(plan);
-    simulation.advanceTo(start);
-    results.set(action, !outageAfter(situationOf(plan, simulation, start), action));
+    results.set(action, !outageAfter(initialSituationOf(plan), action));
     initialResults.set(plan, results);
   }
   return results.get(action) === true;
@@ -103,12 +107,11 @@ function failuresToTry({ situation, faults }: RunState): readonly (readonly [Fai
   const active = activeNodesOf(situation);
   const failures = active.map((node) => [POWER_FAILURE, node] as const);
   if (faults.length > 0) return failures;
-  const survivesCrash =
-    plan.scenario.replicas.length > 0 &&
-    isSurvivedAtStart(plan, SQL_CRASH.actionOn(plan.subject.owner));
   return [
-    ...(survivesCrash ? active.map((node) => [SQL_CRASH, node] as const) : []),
     ...failures,
+    ...resourceFailuresOf(plan)
+      .filter(({ actionOn }) => isSurvivedAtStart(plan, actionOn(plan.subject.owner)))
+      .flatMap((failure) => active.map((node) => [failure, node] as const)),
     ...plan.nodes
       .filter(
         (node) => !active.includes(node) && isSurvivedAtStart(plan, POWER_FAILURE.actionOn(node)),

@@ -3,6 +3,7 @@ import type { Execution, Instant, SimulationEvent, TimedAction } from '#model';
 import { faultsIn } from '../recovery/faults.ts';
 import type { Fault } from '../recovery/faults.ts';
 import { isRepairAction } from '../recovery/repair-actions.ts';
+import { withSiteFaults } from '../recovery/sites.ts';
 import { isOnline, situationAt } from '../recovery/trial.ts';
 import type { Situation } from '../recovery/trial.ts';
 
@@ -29,6 +30,15 @@ export function isResponseToFault(execution: Execution, { at, action }: TimedAct
   );
 }
 
+/** Returns the actions since the system was last online and free of faults. */
+export function incidentActionsOf({ execution, actions }: RunState): readonly TimedAction[] {
+  const first = actions.findLast(({ at }) => {
+    const before = situationAt(execution, at - 1);
+    return isOnline(before) && faultsIn(before).length === 0;
+  });
+  return actions.filter(({ at }) => at >= (first?.at ?? 0));
+}
+
 export function runStateAt(execution: Execution, at: Instant): RunState {
   const situation = situationAt(execution, at);
   const actions = execution.run.actions
@@ -45,7 +55,7 @@ export function runStateAt(execution: Execution, at: Instant): RunState {
   return {
     execution,
     situation,
-    faults: faultsIn(situation),
+    faults: withSiteFaults(situation.plan, faultsIn(situation)),
     actions,
     recent: situation.events.filter((event) => event.at >= (last?.at ?? 0)),
     isRepair: last !== undefined && isResponseToFault(execution, last),

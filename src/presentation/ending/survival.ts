@@ -1,4 +1,4 @@
-// The headlines of a run whose service is online: what absorbed a fault, or what changed.
+// The clauses of a run whose service is online: what absorbed a fault, or what changed.
 import {
   getOrThrow,
   logPositionOf,
@@ -34,8 +34,7 @@ function describeNetworkRedundancy(
   const removed = world.nodes.filter(
     ({ system, service }) => system.value === 'up' && service.value === 'stopped',
   );
-  if (plan.quorum && removed.length > 0)
-    return `${host} kept quorum, so ${serviceName(plan)} continues`;
+  if (plan.quorum && removed.length > 0) return `${host} kept quorum`;
   const network = plan.scenario.networks.find(({ id }) => part === id || part.endsWith(`.${id}`));
   const intact = plan.internalNetworks.filter((id) =>
     plan.heartbeatLinks.every(
@@ -62,21 +61,20 @@ export function describeLatentFault(
 }
 
 /** Says why a fault did not interrupt the service. */
-export function describeAbsorption(situation: Situation, fault: Fault): string {
+export function describeAbsorption(situation: Situation, fault: Fault): string | undefined {
   const { plan, world } = situation;
   const { kind, part } = fault;
   const partKind = getOrThrow(plan.parts, part).kind;
   const service = serviceName(plan);
   const host = hostNodeOf(plan, world);
-  const fallback = `${service} is still online`;
   const isAboutCopy =
     isPassiveStorage(situation, part) ||
     partKind === 'service' ||
     partKind === 'database-copy' ||
     (partKind === 'storage-group' && kind === 'replication');
-  if (isAboutCopy) return `${service} stays online: users need only the active copy`;
-  if (partKind === 'witness') return `the nodes keep quorum, so ${service} stays online`;
-  if (world.databaseCopies.length > 0) return fallback;
+  if (isAboutCopy) return 'users need only the active copy';
+  if (partKind === 'witness') return 'the nodes keep quorum';
+  if (world.databaseCopies.length > 0) return undefined;
   const isElsewhere = plan.nodes.some(
     (id) => id !== host && (part === id || part.startsWith(`${id}.`)),
   );
@@ -85,7 +83,7 @@ export function describeAbsorption(situation: Situation, fault: Fault): string {
   const redundancy =
     kind === 'connection' && partKind !== 'path' && describeNetworkRedundancy(situation, fault);
   if (redundancy) return redundancy;
-  return isElsewhere ? `${service} keeps running on ${host}` : fallback;
+  return isElsewhere ? `${service} runs on ${host}` : undefined;
 }
 
 /** Says what the last repair achieved, given the events since it. */
@@ -93,7 +91,8 @@ export function describeCompletion(
   { plan, world }: Situation,
   events: readonly SimulationEvent[],
 ): string {
-  const seed = lastOf(events, 'seeding-ended') ?? lastOf(events, 'copy-reseed-ended');
+  if (lastOf(events, 'seeding-ended')) return 'there are two copies again';
+  const seed = lastOf(events, 'copy-reseed-ended');
   if (seed) return `seeding rebuilt ${partName(plan, seed.subject)}`;
   if (lastOf(events, 'tail-discarded'))
     return 'Exchange repaired the returning copy without a reseed';

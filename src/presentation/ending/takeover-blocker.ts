@@ -23,13 +23,16 @@ export function takeoverBlockerIn({ plan, world, events }: Situation): TakeoverB
   )
     return 'copy-behind';
   if (running.some(({ mayMount }) => !mayMount.value)) return 'dac';
+  const outage = events.slice(lastOf(events, 'service-lost')?.id);
+  const isLimitReached = lastOf(outage, 'group-failed')?.values.obstacle === 'used-up';
+  // A group that has tried the other nodes during this outage has a worse problem than its limit.
+  if (isLimitReached && !lastOf(outage, 'failover-started')) return 'failover-limit';
   const primary = world.sqlServers.find(({ id }) => id === world.primary.value);
   if (
     !primary ||
     (primary.isPrimary.value && running.some(({ number }) => number === primary.node))
   )
     return undefined;
-  const outage = events.slice(lastOf(events, 'service-lost')?.id);
-  if (lastOf(outage, 'group-failed')?.values.obstacle === 'used-up') return 'failover-limit';
+  if (isLimitReached) return 'failover-limit';
   return primary.commits === 'asynchronous' ? 'asynchronous-primary' : 'no-replica';
 }

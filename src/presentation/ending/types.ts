@@ -1,16 +1,29 @@
-import type { Instant } from '#model';
+import type { Instant, Milliseconds } from '#model';
 import type { DiagramLayer } from '../attention/layers.ts';
+import type { RecoveryLoss } from '../recovery/recovery-cost.ts';
+
+/** The simulated result of a button. For an outage, it covers every step until the service is back. */
+export interface StepForecast {
+  /** The time from the ending to the result, including any wait. */
+  readonly timeMs: Milliseconds;
+  readonly downtimeMs: Milliseconds;
+  readonly loss: RecoveryLoss;
+}
 
 /** A button in an ending. */
 export interface NextStep {
-  /** The action text, with one action per line. */
+  /** The action text, with one action per line. It is empty if the step only starts over. */
   readonly action: string;
   readonly label: string;
   /** The button's second line: the simulated time and data loss, or an empty string. */
   readonly cost: string;
+  /** The numbers behind `cost`, for a repair or a recovery. */
+  readonly forecast?: StepForecast;
+  /** True if the step leaves this run, and begins a new one on a fresh cluster. */
+  readonly startsOver?: boolean;
   /** True if nothing is left to repair, and the step causes a new failure. */
   readonly isFailure?: boolean;
-  /** During an outage, the time at which the administrator and any spare parts are ready. */
+  /** The time at which the administrator and any spare parts are ready. */
   readonly readyAt?: Instant;
 }
 
@@ -40,9 +53,9 @@ export interface Ending {
   readonly waitsFor: 'repair' | 'administrator' | null;
   /** True if the ending says that protection is back, which simulated failures have confirmed. */
   readonly isProtected: boolean;
-  /** The outcome, in about ten words. */
+  /** The result, in at most about ten words. */
   readonly headline: string;
-  /** One short sentence on the reason. A player that has no room can show it with `why`. */
+  /** One sentence, with the cause before its effect. A player that has no room can show it with `why`. */
   readonly cause: string;
   /** The data loss, or how to avoid one. It must stay visible. */
   readonly detail: string;

@@ -13,6 +13,7 @@ import { situationAt } from '../recovery/trial.ts';
 import type { Situation } from '../recovery/trial.ts';
 import { membersOf, warnOfServerFailure } from './protection.ts';
 import type { RunState } from './run-state.ts';
+import { warnOfSinglePoint } from './single-point.ts';
 
 /** The longest copy queue that needs no warning. */
 const NORMAL_COPY_QUEUE = 3;
@@ -52,13 +53,14 @@ function warnOfRemovedNodes({ plan, world }: Situation): string {
   return `${describeList(removed)} ${removed.length > 1 ? 'are' : 'is'} out of the cluster.`;
 }
 
-/** Returns the most serious gap in the protection, or an empty string, and perhaps its consequence. */
-export function warningOf(state: RunState): readonly [gap: string, consequence?: string] {
+/** Returns the gaps in the protection, the most serious first. */
+export function warningsOf(state: RunState): readonly string[] {
   const { situation } = state;
   const nodeWarning = warnOfServerFailure(state);
   if (nodeWarning && membersOf(situation).length === 1)
     return ['No spare node is left.', nodeWarning];
   return [
     warnOfCopy(state) || nodeWarning || warnOfRemovedNodes(situation) || warnOfFullDisk(situation),
-  ];
+    warnOfSinglePoint(state),
+  ].filter(Boolean);
 }

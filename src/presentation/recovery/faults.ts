@@ -18,7 +18,7 @@ import {
   FAULT_KINDS,
   traitsOf,
 } from '#model';
-import type { ActionButton, Plan, Diagnosis, Verb, FaultKind } from '#model';
+import type { ActionButton, Plan, ResourceType, Diagnosis, Verb, FaultKind } from '#model';
 import { hostNodeOf, partitionHostingGroup } from '../outcome/service-state.ts';
 import type { Situation } from './trial.ts';
 
@@ -30,6 +30,8 @@ export interface Fault {
   readonly text: string;
   /** True for a connection that still carries the users' traffic. */
   readonly isPartial?: true | undefined;
+  /** True if the text and the repair cover the part's whole site. */
+  readonly isInLostSite?: true;
   /** The action that removes the fault, if the model has one. */
   readonly repair?: ActionButton;
 }
@@ -145,15 +147,28 @@ function nodeFaults({ plan, world }: Situation): Fault[] {
   });
 }
 
+const SERVICE_TYPES: ReadonlySet<ResourceType | undefined> = new Set([
+  'system-attendant',
+  'information-store',
+  'generic',
+]);
+
+export const isService = (plan: Plan, id: string): boolean =>
+  SERVICE_TYPES.has(plan.resources[id]?.type);
+
 function resourceFaults({ plan, world }: Situation): Fault[] {
   return plan.allResources.flatMap((resource): Fault | [] => {
     const { id: part, group, type } = resource;
     const { state } = getResourceState(partitionHostingGroup(plan, world, group), resource);
     const name = partName(plan, part);
-    const repair = button(`bring-online ${part}`, `Bring ${name} online`);
-    return state.value === 'failed' && type !== 'mailbox-database'
-      ? { kind: 'offline', part, text: `${name} has failed`, repair }
-      : [];
+    if (state.value !== 'failed' || type === 'mailbox-database') return [];
+    // Without a cluster, an administrator starts the service itself, before mounting any database.
+    const isProcess = !plan.quorum && isService(plan, part);
+    const repair = button(
+      `bring-online ${part}`,
+      isProcess ? `Start ${name}` : `Bring ${name} online`,
+    );
+    return { kind: isProcess ? 'process' : 'offline', part, text: `${name} has failed`, repair };
   });
 }
 

@@ -59,7 +59,7 @@ function commonFailuresOf(plan: Plan, world: World): readonly string[] {
   ];
 }
 
-/** Suggests a failure for a healthy system, preferably of a kind that the run has not had yet. */
+/** Suggests a failure for a healthy system, of the kind that has gone untried for longest. */
 export function anotherFailureOf(
   plan: Plan,
   world: World,
@@ -80,8 +80,10 @@ export function anotherFailureOf(
   ].flatMap((action) => actionChoice(plan, world, action) ?? []);
   const kindOf = ({ verb, part }: TimedAction['action']): string =>
     `${verb} ${plan.diskOf[part ?? '']?.holds}`;
-  const tried = new Set(done.map(({ action }) => kindOf(action)));
-  return choices.find(({ action }) => !tried.has(kindOf(parseAction(plan, action)))) ?? choices[0];
+  const tried = done.map(({ action }) => kindOf(action));
+  const lastTryOf = ({ action }: ActionChoice): number =>
+    tried.lastIndexOf(kindOf(parseAction(plan, action)));
+  return choices.toSorted((one, other) => lastTryOf(one) - lastTryOf(other))[0];
 }
 
 /** Labels the runs that an article names. */

@@ -1,8 +1,9 @@
-import { availableActions, describeList, HOUR, parseAction, verbOf, traitsOf } from '#model';
+import { availableActions, describeList, HOUR, verbOf, traitsOf } from '#model';
 import type { ActionButton, Execution, Milliseconds, FaultKind } from '#model';
 import { faultsIn } from './faults.ts';
 import { describeRecoveryCost } from './recovery-cost.ts';
 import type { RecoveryTimeAndLoss } from './recovery-cost.ts';
+import { siteSwitchoversOf, withSiteFaults } from './sites.ts';
 import { isActiveStorage } from './storage-roles.ts';
 import { isOnline, lossBetween, situationAt, tryAction } from './trial.ts';
 import type { Situation } from './trial.ts';
@@ -51,7 +52,7 @@ const includesAction = (buttons: readonly ActionButton[], { action }: ActionButt
 
 /** Lists the repairs of the present faults, and then the ways around them, such as a move. */
 function candidatesIn(situation: Situation): readonly ActionButton[] {
-  const faults = faultsIn(situation);
+  const faults = withSiteFaults(situation.plan, faultsIn(situation));
   const repairs = faults.flatMap(({ repair }) => repair ?? []);
   // An administrator frees space on a full disk, instead of giving up the copy on it.
   const isDiskFull = faults.some(
@@ -64,7 +65,12 @@ function candidatesIn(situation: Situation): readonly ActionButton[] {
       situation.plan.scenario.quorum === 'disk' &&
       faults.some((fault) => fault.kind === 'device'));
   const workarounds = Object.keys(situation.plan.parts)
-    .filter((id) => !faults.some(({ kind, part }) => kind === 'site' && part === id))
+    .filter(
+      (id) =>
+        !faults.some(
+          ({ kind, part, isInLostSite }) => (kind === 'site' || isInLostSite) && part === id,
+        ),
+    )
     .flatMap((id) => availableActions(situation, id))
     .filter((button) => button.repairs && !includesAction(repairs, button))
     .filter((button) => !isDiskFull || !traitsOf(button).switchesOver);
@@ -153,6 +159,16 @@ class RecoverySearch {
     return best ? this.#shorten(best) : successfulTrial;
   }
 
+  /** Returns the cheapest single action that ends the outage on another copy, server or site. */
+  findSwitchover(): Trial | undefined {
+    const start = this.#start;
+    const buttons = [
+      ...candidatesIn(start).filter((button) => traitsOf(button).switchesOver),
+      ...siteSwitchoversOf(start.plan, faultsIn(start)),
+    ];
+    return this.#cheapest(buttons.map((button) => this.#perform(start, button)).filter(isOnline));
+  }
+
   /** Adds actions greedily for as long as that could lead to a cheaper recovery. */
   find(): Trial | undefined {
     const successes: Trial[] = [];
@@ -190,7 +206,7 @@ const startTrial = (
 
 function continueTrial(before: Trial, button: ActionButton): Trial | null {
   if (!before.continuations.has(button.action)) {
-    const wait = readyTimeOf(before, parseAction(before.plan, button.action)) - before.at - 1;
+    const wait = readyTimeOf(before, button.action) - before.at - 1;
     const after = tryAction(before, button.action);
     before.continuations.set(
       button.action,
@@ -238,10 +254,11 @@ function alternativeTo({ actions: [first] }: Recovery, start: Trial): Trial | nu
     return repaired && followSuggestions(repaired);
   }
   if (isWorkaround(first) || verbOf(first) === 'bring-online') return null;
-  return [...start.continuations.values()].find(
-    (trial) => trial && isOnline(trial) && trial.buttons.every((one) => traitsOf(one).switchesOver),
-  );
+  return new RecoverySearch(start).findSwitchover();
 }
+
+export const canSwitchOver = (outage: Situation): boolean =>
+  new RecoverySearch(startTrial(outage)).findSwitchover() !== undefined;
 
 export function findRecoveries(situation: Situation): Recoveries {
   const start = startTrial(situation);
@@ -256,11 +273,14 @@ export function findLeastCostlyRecovery(execution: Execution): Recovery | null {
   return recoveryFrom(start, followSuggestions(start));
 }
 
-/** Describes a recovery's actions, time and data loss. */
-export function describeRecovery(recovery: Recovery): string {
+export function describeRecoverySteps(recovery: Recovery): string {
   // A button label may end in a drive letter's colon, which does not belong in a sentence.
   const steps = recovery.actions.map(
     ({ label }) => label.charAt(0).toLowerCase() + label.slice(1).replace(/:$/, ''),
   );
-  return `To restore service, ${describeList(steps)}. ${describeRecoveryCost(recovery)}`;
+  return `To restore service, ${describeList(steps)}.`;
 }
+
+/** Describes a recovery's actions, time and data loss. */
+export const describeRecovery = (recovery: Recovery): string =>
+  `${describeRecoverySteps(recovery)} ${describeRecoveryCost(recovery)}`;

@@ -1,10 +1,10 @@
 // Tries actions on copies of a simulation, with the same timing as the player.
-import { IncrementalRun, parseAction } from '#model';
+import { IncrementalRun } from '#model';
 import type { Execution, Instant, Plan } from '#model';
 import { aftermathOf } from './aftermath.ts';
 import { lossIn } from './recovery-cost.ts';
 import type { RecoveryLoss, RunSoFar } from './recovery-cost.ts';
-import { readyTimeOf } from './waits.ts';
+import { actionsIn, readyTimeOf } from './waits.ts';
 
 /** A simulation that is paused at an instant, with no actions pending. */
 export interface Situation extends RunSoFar {
@@ -12,7 +12,7 @@ export interface Situation extends RunSoFar {
   readonly simulation: IncrementalRun;
 }
 
-export function situationOf(plan: Plan, simulation: IncrementalRun, at: Instant): Situation {
+function situationOf(plan: Plan, simulation: IncrementalRun, at: Instant): Situation {
   return { plan, world: simulation.world, at, events: simulation.occurrences, simulation };
 }
 
@@ -20,17 +20,29 @@ export function situationAt(execution: Execution, at: Instant): Situation {
   return situationOf(execution.run.plan, IncrementalRun.from(execution, at), at);
 }
 
+/** Returns a scenario at its start, before any action. */
+export function initialSituationOf(plan: Plan): Situation {
+  const simulation = IncrementalRun.of(plan);
+  simulation.advanceTo(plan.scenario.start);
+  return situationOf(plan, simulation, plan.scenario.start);
+}
+
 export const isOnline = ({ world }: Situation): boolean => world.service.value === 'online';
 
 /** Returns the situation once the effects of an action are over, or null if the action is refused. */
 export function tryAction(before: Situation, text: string): Situation | null {
-  const action = parseAction(before.plan, text);
-  const at = readyTimeOf(before, action);
+  const at = readyTimeOf(before, text);
   const simulation = before.simulation.copy();
-  if (simulation.perform(action, at)) return null;
+  if (actionsIn(before.plan, text).some((action) => simulation.perform(action, at))) return null;
   const { endsAt } = aftermathOf(simulation, at, false);
   simulation.advanceTo(endsAt);
   return situationOf(before.plan, simulation, endsAt);
+}
+
+/** Returns the situation after an action, if the service does not survive it. */
+export function outageAfter(situation: Situation, action: string): Situation | null {
+  const after = tryAction(situation, action);
+  return after && !isOnline(after) ? after : null;
 }
 
 /** Returns the data that is lost between two situations. */

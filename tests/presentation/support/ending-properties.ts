@@ -1,7 +1,7 @@
 // Checks the main button against the model's own state, without the code that chooses the button.
 import fc from 'fast-check';
 import { expect } from 'vitest';
-import { countMail, formatAction, passiveCopyReportOf, MINUTE } from '#model';
+import { countMail, formatAction, passiveCopyReportOf, MINUTE, traitsOf } from '#model';
 import {
   findOutages,
   runCostsAt,
@@ -10,6 +10,7 @@ import {
   keyMomentsOf,
   runCostAt,
 } from '#presentation';
+import type { NextStep } from '#presentation';
 import { menuActionsAt } from './frames.ts';
 import { act, nextStopOf, playFrom, FAILURE_ACTION, followButton, take } from './playthrough.ts';
 import type { Position, Stop } from './playthrough.ts';
@@ -72,20 +73,36 @@ function brokenPartsAt({ run, at }: Position): readonly string[] {
   return checks.flatMap(([id, works]) => (works ? [] : (id ?? [])));
 }
 
-function lossAt({ run, at }: Position): { messages: number; changes: number } {
+const NO_LOSS = { messages: 0, edits: 0, logs: 0, commits: 0 };
+type Loss = typeof NO_LOSS;
+
+function lossAt({ run, at }: Position): Loss {
   const world = run.worldAt(at);
+  const { logs, commits } = runCostAt(run, at).lost;
+  const edits = world.copies[0]?.loss?.editsLost ?? 0;
+  return { messages: countMail(run.plan, world, at).lost, edits, logs, commits };
+}
+
+function lossBetween(from: Position, to: Position): Loss {
+  const [before, after] = [lossAt(from), lossAt(to)];
+  const added = (key: keyof Loss): number => Math.max(0, after[key] - before[key]);
   return {
-    messages: countMail(run.plan, world, at).lost,
-    changes: world.copies[0]?.loss?.editsLost ?? 0,
+    messages: added('messages'),
+    edits: added('edits'),
+    logs: added('logs'),
+    commits: added('commits'),
   };
 }
+
+const sizeOf = ({ messages, edits, logs, commits }: Loss): number =>
+  messages + edits + logs + commits;
 
 /** Reads the number before a unit or noun in a button's text. */
 const numberBefore = (word: string, text: string): number =>
   Number(new RegExp(`(\\d[\\d,.]*) ${word}\\b`).exec(text)?.[1]?.replaceAll(',', '') ?? 0);
 
-/** Checks a button's text against what happened between pressing it and the stop `to`. */
-function expectTruePromise(cost: string, from: Stop, to: Stop, log: string): void {
+/** Checks a button's numbers and text against what happened between pressing it and the stop `to`. */
+function expectTruePromise({ cost, forecast }: NextStep, from: Stop, to: Stop, log: string): void {
   // Without a simulated restore, the button promises no time.
   if (cost.includes('needs a restore')) return;
   const promised =
@@ -102,10 +119,16 @@ function expectTruePromise(cost: string, from: Stop, to: Stop, log: string): voi
   expect(isOnline(to), message).toBe(true);
   expect(isJob ? downtime : 0, message).toBe(0);
   expect(Math.abs(actual - promised), message).toBeLessThanOrEqual(Math.max(5, actual / 10));
-  expect(lossAt(to), message).toEqual({
-    messages: lossAt(from).messages + numberBefore('messages?', cost),
-    changes: lossAt(from).changes + numberBefore('(?:other )?changes?', cost),
+  const loss = lossBetween(from, to);
+  const [, stated = ''] = cost.split('loses');
+  expect(loss, message).toEqual({
+    messages: numberBefore('messages?', stated),
+    edits: numberBefore('(?:other )?changes?', stated),
+    logs: numberBefore('logs?', stated),
+    commits: numberBefore('commits?', stated),
   });
+  expect(forecast?.loss ?? NO_LOSS, message).toMatchObject(loss);
+  expect(Math.abs((forecast?.downtimeMs ?? 0) - outage), message).toBeLessThan(1_000);
 }
 
 /** Checks that an outage is blamed on a part that is broken now, and in the way that is stated. */
@@ -137,7 +160,8 @@ const PROMPT_REPAIR = /^(?:power-on|mend|wake|start-|resume-node|bring-online)/;
 /** Checks that the button forces or loses nothing if a simple repair would end the outage as soon. */
 function expectNoNeedlessHarm(stop: Stop, log: string): void {
   const { next } = stop.ending;
-  if (!next || !(DRASTIC_ACTION.test(next.action) || next.cost.includes('loses'))) return;
+  if (!next || !(DRASTIC_ACTION.test(next.action) || sizeOf(next.forecast?.loss ?? NO_LOSS) > 0))
+    return;
   const { execution } = stop.run;
   const { lost, outages } = runCostAt(stop.run, stop.at);
   const readyAt = Math.max(stop.at + 1, (outages.at(-1)?.from ?? 0) + ADMIN_RESPONSE_MS);
@@ -149,19 +173,44 @@ function expectNoNeedlessHarm(stop: Stop, log: string): void {
   }
 }
 
-/** Checks that the cluster again survives the loss of each server that it could lose at the start. */
+/** Checks that no forced recovery in the menus loses less than one that the ending offers. */
+function expectLeastLoss(stop: Stop, log: string): void {
+  for (const step of [stop.ending.next, stop.ending.alternative]) {
+    if (!step?.forecast || !DRASTIC_ACTION.test(step.action)) continue;
+    for (const { action } of menuActionsAt(stop.run.execution, stop.at)) {
+      const rival = DRASTIC_ACTION.test(action) && take(stop, { ...step, action });
+      if (rival && isOnline(rival))
+        expect(sizeOf(step.forecast.loss), `${log}: ${action}`).toBeLessThanOrEqual(
+          sizeOf(lossBetween(stop, rival)),
+        );
+    }
+  }
+}
+
+/**
+ * Checks that the design survives the failure that has just been repaired, and that the cluster
+ * again survives the loss of each server or public cable that it could lose at the start.
+ */
 function expectProtection(stop: Stop, log: string): void {
-  const { plan } = stop.run;
-  const survives = (position: Position, node: string): boolean => {
-    const failed = act(position, `power-off ${node}`);
+  const { plan, actions } = stop.run.execution.run;
+  const start = { ...stop, at: plan.scenario.start - 1 };
+  const survives = (position: Position, action: string): boolean => {
+    const failed = act(position, action);
     return isOnline({ ...failed, at: nextStopOf(failed) });
   };
   expect(plan.quorum, log).not.toBeNull();
-  for (const node of plan.nodes)
-    if (!survives(stop, node))
-      expect(survives({ ...stop, at: plan.scenario.start - 1 }, node), `${log}: ${node}`).toBe(
-        false,
-      );
+  const fault = actions.findLast(({ action }) => traitsOf(action).role === 'fault');
+  if (fault) expect(survives(start, formatAction(fault.action)), log).toBe(true);
+  const cuts = plan.nodes.flatMap((node) =>
+    `${node}.public` in plan.parts ? `cut ${node}.public` : [],
+  );
+  for (const action of plan.nodes.map((node) => `power-off ${node}`))
+    if (!survives(stop, action)) expect(survives(start, action), `${log}: ${action}`).toBe(false);
+  if (cuts.every((cut) => survives(start, cut)))
+    expect(
+      cuts.filter((cut) => !survives(stop, cut)),
+      log,
+    ).toEqual([]);
 }
 
 /** Checks that the band, the key moments and the summary report the same outage and loss. */
@@ -183,10 +232,10 @@ function expectAgreement({ run, at }: Stop, log: string): void {
 function expectTrueButtons(stop: Stop, later: readonly Stop[], log: string): void {
   const { next, alternative } = stop.ending;
   const result = isOnline(stop) ? later[0] : later.find(isOnline);
-  if (next && result) expectTruePromise(next.cost, stop, result, log);
+  if (next && result) expectTruePromise(next, stop, result, log);
   if (alternative)
     expectTruePromise(
-      alternative.cost,
+      alternative,
       stop,
       followButton(take(stop, alternative), isOnline).at(-1) ?? stop,
       log,
@@ -215,14 +264,15 @@ export function expectWayBackToHealth(start: Position): void {
     if (state === 'down' && CORE_SCENARIOS.includes(plan.scenario.id))
       expectPresentObstacle(stop, log);
     expectNoNeedlessHarm(stop, log);
+    expectLeastLoss(stop, log);
     expectTrueButtons(stop, stops.slice(index + 1), log);
   }
   // "None" is justified only if the run then reaches full health without any loss.
   for (const { run, at } of [start, ...stops])
     if (runCostsAt(run, run.frameAt(at)).data?.state === 'none')
-      expect(lossAt(last), `${log}: "None" at ${at - plan.scenario.start}`).toEqual({
+      expect(lossAt(last), `${log}: "None" at ${at - plan.scenario.start}`).toMatchObject({
         messages: 0,
-        changes: 0,
+        edits: 0,
       });
 }
 

@@ -43,9 +43,12 @@ export const press = (position: Position, text: string): Stop => playFrom(act(po
 export function take(stop: Stop, step = stop.ending.next): Stop {
   if (!step) throw new Error('The ending has no such button.');
   const { plan, actions } = stop.run.execution.run;
-  const added = { at: step.readyAt ?? stop.at + 1, action: parseAction(plan, step.action) };
+  const readyAt = step.readyAt ?? stop.at + 1;
+  const added = step.action
+    .split('\n')
+    .map((line) => ({ at: readyAt, action: parseAction(plan, line) }));
   const earlier = actions.filter(({ at }) => at <= stop.at);
-  return playFrom({ run: narrateRun({ plan, actions: [...earlier, added] }), at: added.at });
+  return playFrom({ run: narrateRun({ plan, actions: [...earlier, ...added] }), at: readyAt });
 }
 
 export const FAILURE_ACTION = /^(?:power-off|fail|cut) /;
@@ -59,8 +62,18 @@ export function followButton(
   const stops = [first];
   for (let stop = first; stops.length <= MAX_PRESSES; stops.push(stop)) {
     const { next } = stop.ending;
-    if (!next || FAILURE_ACTION.test(next.action) || isDone(stop)) break;
+    if (!next || next.startsOver || isDone(stop)) break;
     stop = take(stop);
   }
   return stops;
 }
+
+/** Plays a scripted run, or timed actions that are separated by semicolons, past the last action. */
+export function play(scenario: string, script: string): Stop {
+  const lines =
+    loadScenario(scenario).tries.find(({ id }) => id === script)?.do ?? script.split('; ');
+  const { run } = startOf(scenario, ...lines);
+  return playFrom({ run, at: run.execution.run.actions.at(-1)?.at ?? 0 });
+}
+
+export const afterRepairs = (stop: Stop): Stop => followButton(stop).at(-1) ?? stop;

@@ -11,7 +11,7 @@ export const stepAction = (step: NextStep, simulation: SimulationStore): Suggest
   ...step,
   onClick() {
     simulation.takeStep(step);
-    continuePlayback(simulation);
+    if (step.action) continuePlayback(simulation);
   },
 });
 

@@ -107,7 +107,7 @@ export const scriptedRunSchema = strictMappingSchema('a "try" entry', {
   ],
   ending: [
     optional(nonEmptyTextSchema),
-    'A sentence of about ten words that states the point of the run. It replaces the headline of the ending, unless the reader changes an action or a parameter.',
+    'A sentence of about ten words that states the point of the run. It replaces the headline and the cause of the ending, unless the reader changes an action or a parameter.',
   ],
   expect: [
     optional(nonEmptyListSchema('expectations', expectationSchema)),

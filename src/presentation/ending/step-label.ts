@@ -1,0 +1,30 @@
+import { parseAction, sqlServerId, verbOf } from '#model';
+import type { ActionButton, Plan } from '#model';
+import { isService, partName } from '../recovery/faults.ts';
+
+/** Shortens a menu's label where the ending has already named the part or states the loss. */
+export function labelOf(plan: Plan, { action, label }: ActionButton): string {
+  if (action.includes('\n')) return label;
+  const verb = verbOf({ action });
+  const { part } = parseAction(plan, action);
+  const id = part ?? '';
+  const kind = plan.parts[id]?.kind;
+  if (verb === 'repair' && (kind === 'array' || isService(plan, id)))
+    return `Repair ${partName(plan, id)}`;
+  if (verb === 'repair' && kind === 'node') return `Restore ${id}’s logon right`;
+  if (verb === 'repair' && plan.resources[id]?.type === 'ip-address')
+    return 'Fix the address conflict';
+  if (verb === 'activate-copy') return `Activate ${partName(plan, id)}`;
+  if (verb === 'repair' && kind === 'database-copy')
+    return `Replace the ${id.replace('.', ' disk on ')}`;
+  if (verb === 'remove-copy') return `Remove ${id.replace('.', ' from ')}`;
+  if (verb === 'accept-loss') return `Mount ${id.replace('.', ' on ')} anyway`;
+  if (verb === 'resume-copy' && kind === 'database-copy')
+    return `Resume ${id.replace('.', ' on ')}`;
+  const replica = plan.nodes.find((node) => sqlServerId(node) === id);
+  if (verb === 'resume-copy' && replica) return `Resume data movement to ${replica}`;
+  if (verb === 'force-failover') return `Force failover to ${replica}`;
+  if (plan.allDatabases.length !== 1 || plan.allDatabases[0]?.id !== id) return label;
+  if (verb === 'restore-backup') return 'Restore the backup';
+  return verb === 'bring-online' ? 'Mount the database' : label;
+}

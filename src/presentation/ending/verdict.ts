@@ -1,0 +1,107 @@
+// How an ending opens while the service is online: the result, and then the cause before its effect.
+import { describeList, verbOf } from '#model';
+import type { SimulationEvent } from '#model';
+import { isSplitBrain } from '../outcome/service-state.ts';
+import type { Fault } from '../recovery/faults.ts';
+import { describeDeletedMailbox, describeLossInOutage } from './data-summary.ts';
+import { clauseFor, clausesFor } from './fault-summary.ts';
+import { describeEarlierOutage, describeRestoration } from './restoration.ts';
+import type { RunState } from './run-state.ts';
+import {
+  describeAbsorption,
+  describeChange,
+  describeCompletion,
+  describeLatentFault,
+  lastOf,
+} from './survival.ts';
+import type { Ending } from './types.ts';
+import { serviceName } from './wording.ts';
+
+export const hasRestoration = (events: readonly SimulationEvent[]): boolean =>
+  events.some(({ kind }) => kind === 'service-restored');
+
+/** The clauses that open an ending. */
+export interface Verdict {
+  readonly state: Ending['state'];
+  readonly headline: string;
+  readonly cause?: string | undefined;
+  /** Set if the clauses state a deleted mailbox, or the faults that remain. */
+  readonly topic?: 'deletion' | 'fault';
+}
+
+function restorationVerdict(present: RunState, pending: Fault | undefined): Verdict {
+  const { situation, actions, isRepair } = present;
+  const loss = describeLossInOutage(present);
+  const isCausePending = !isRepair && pending?.part === actions.at(-1)?.action.part;
+  return {
+    state: isRepair && !pending ? 'repaired' : 'restored',
+    headline: `${serviceName(situation.plan)} is back${loss ? `, but ${loss}` : ''}`,
+    cause: describeRestoration(present),
+    ...(isCausePending && { topic: 'fault' }),
+  };
+}
+
+function absorptionVerdict({ situation, faults, actions }: RunState, fault: Fault): Verdict {
+  const latent = describeLatentFault(situation, fault);
+  const caused = faults.filter(
+    (one) => !(latent && one === fault) && actions.some(({ action }) => action.part === one.part),
+  );
+  const clauses = clausesFor(caused);
+  const cause = describeList(clauses);
+  // The reason answers only one fault.
+  const reason = !latent && clauses.length === 1 && describeAbsorption(situation, fault);
+  return {
+    state: 'absorbed',
+    headline: latent ?? `${serviceName(situation.plan)} is still online`,
+    cause: reason ? `${cause}, but ${reason}` : cause,
+    topic: 'fault',
+  };
+}
+
+function repairVerdict(present: RunState, pending: Fault | undefined): Verdict {
+  const { situation, recent, faults } = present;
+  if (!pending) {
+    // A reseed is a story of its own.
+    const outage = !lastOf(recent, 'seeding-ended') && describeEarlierOutage(present);
+    return {
+      state: 'repaired',
+      headline: describeCompletion(situation, recent),
+      cause: outage ? `earlier, ${outage}` : '',
+    };
+  }
+  return {
+    state: hasRestoration(situation.events) ? 'restored' : 'absorbed',
+    headline: lastOf(recent, 'mailbox-recovery-ended')?.values.isComplete
+      ? 'the deleted mailbox is back'
+      : `${serviceName(situation.plan)} is online, but the repair is not finished`,
+    cause: clauseFor(pending, faults),
+    topic: 'fault',
+  };
+}
+
+/** `pending` is the fault to repair next. */
+export function verdictOf(present: RunState, pending: Fault | undefined): Verdict {
+  const { situation, faults, actions, recent, isRepair } = present;
+  const action = actions.at(-1)?.action;
+  const verb = action && verbOf(action);
+  if (isSplitBrain(situation.world))
+    return {
+      state: 'damaged',
+      headline: 'split-brain: the nodes are running as two separate clusters',
+    };
+  if (hasRestoration(recent)) return restorationVerdict(present, pending);
+  const deletion = describeDeletedMailbox(situation);
+  const isReplayed = lastOf(recent, 'purge-replayed') ?? lastOf(recent, 'purge-replayed-late');
+  if (deletion && (isReplayed || verb === 'purge-mailbox' || verb === 'suspend-copy'))
+    return { state: 'damaged', headline: deletion, topic: 'deletion' };
+  if (lastOf(recent, 'log-refused'))
+    return {
+      state: 'damaged',
+      headline: 'the corrupt log failed inspection, so replication stopped',
+    };
+  if (isRepair) return repairVerdict(present, pending);
+  const fault = faults.find((one) => one.part === action?.part);
+  return fault && verb !== 'write' && verb !== 'back-up'
+    ? absorptionVerdict(present, fault)
+    : { state: 'changed', headline: describeChange(situation, recent) };
+}

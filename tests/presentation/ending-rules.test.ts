@@ -1,0 +1,97 @@
+import { expect, test } from 'vitest';
+import { HOUR, MINUTE } from '#model';
+import { runCostAt, runCostsAt } from '#presentation';
+import { restOf } from './support/designs.ts';
+import { afterRepairs, play, press, take } from './support/playthrough.ts';
+import type { Stop } from './support/playthrough.ts';
+
+const textOf = ({ ending: { headline, cause, detail, warning } }: Stop): string =>
+  [headline, cause, detail, warning].join(' ');
+
+const FIRST_SITE = '0s power-off MBX1; 0s power-off MBX2; 0s fail share';
+
+test.each([
+  ['all-faults-one-server', 'database-disk', /^Mail is back\. .*E failed, so .* from backup/],
+  ['scc-two-nodes', '0s power-off NODE1', /^Mail is back\. NODE1 lost power, so NODE2 took over\./],
+  ['scc-two-nodes', '0s cut private', /^Mail is still online\. The private .*, but heartbeats/],
+  ['faults-one-server', 'log-disk', /^Mail is back, but data was lost\. Log disk L failed, so/],
+  ['three-nodes', 'stands-still', /froze.*, so NODE3 took over\./],
+  ['ccr', '0s fail E; 10m move EXMBX NODE2', /failed, so an administrator moved/],
+  ['patch-night', '0s delay public 2s', /delayed packets, so writes paused/],
+])('%s, %s: the result comes first, then the cause and its effect', (scenario, script, text) => {
+  expect(textOf(play(scenario, script))).toMatch(text);
+});
+
+test.each([
+  ['lcr', 'loose-cable-and-patience', /No data was lost/g],
+  ['ccr-dial', 'power-comes-back', /No data was lost/g],
+  ['ccr-handoff', 'move-it', /planned move/g],
+  ['dag-dac', '0s fail share', /witness/g],
+])('%s, %s says %s exactly once', (scenario, script, phrase) => {
+  expect(textOf(play(scenario, script)).match(phrase)).toHaveLength(1);
+});
+
+test('a replaced disk whose data is not simulated comes with a caveat', () => {
+  expect(take(press(restOf('fci-2-first'), 'fail E')).ending.detail).toMatch(
+    /restore.*not simulated/,
+  );
+});
+
+test('after failovers have spent the limit, a cut cable does what the warning says', () => {
+  const stop = afterRepairs(play('scc-two-nodes', '0s fail E'));
+  expect(stop.ending.warning).toMatch(/NODE1.*cable.*failover limit/);
+  expect(press(stop, 'cut NODE1.public').ending.headline).toMatch(/failover limit/);
+});
+
+test('the forced failover goes to the replica that loses least', () => {
+  expect(play('patch-order', 'partner-away').ending.alternative).toMatchObject({
+    action: 'force-failover SQL3.sql',
+    forecast: { loss: { commits: 50 } },
+  });
+});
+
+test('a crashed service on a standalone server is started, which mounts its database', () => {
+  const stop = play('lcr', '0s crash information-store');
+  expect(stop.ending.next?.label).toBe('Start the Information Store');
+  expect(take(stop).ending.state).toBe('repaired');
+});
+
+test('a lost site is restored as a whole, before or after a switchover', () => {
+  const stop = play('dag-dac', FIRST_SITE);
+  const { next, alternative } = stop.ending;
+  expect(next?.action).toBe('repair share\npower-on MBX1\npower-on MBX2');
+  expect(alternative?.action).toBe('force-quorum MBX3 MBX4');
+  expect(take(stop, alternative).ending.next?.action).toBe(next?.action);
+});
+
+test.each(['database-disk', 'array-away'])('the button takes as long as the script %s', (id) => {
+  const scripted = play('all-faults-one-server', id);
+  const fault = id === 'array-away' ? '0s fail array' : '0s fail E';
+  const followed = afterRepairs(play('all-faults-one-server', fault));
+  expect(runCostAt(followed.run).downtimeMs).toBe(runCostAt(scripted.run).downtimeMs);
+});
+
+test.each([
+  ['all-faults-one-server', '5 h', '5 h 4 min: 4 h 10 min of waiting and 54 min of work'],
+  ['ccr', '10 min', '9 min 48 s: 9 min 27 s of waiting and 21 s of work'],
+])('in %s, the button gives the time to its result, and Why? adds it up', (scenario, time, sum) => {
+  const { next, why } = play(scenario, '0s fail E').ending;
+  expect(next?.cost).toBe(`Online in about ${time}`);
+  expect(why).toContain(sum);
+});
+
+test('the button waits 4 hours for a disk while mail is online, but a menu does not', () => {
+  const stop = play('lcr', 'log-disk-dies');
+  expect(stop.ending.next).toMatchObject({
+    action: 'repair L',
+    readyAt: stop.run.plan.scenario.start + 4 * HOUR,
+  });
+  expect(press(stop, 'repair L').at - stop.at).toBeLessThan(MINUTE);
+});
+
+test('the loss of a fault that the reader adds is marked as a total', () => {
+  const first = afterRepairs(play('lcr', '0s fail L'));
+  const second = take(press(first, 'fail L-copy'));
+  const isTotal = ({ run, at }: Stop) => runCostsAt(run, run.frameAt(at)).data?.isTotal;
+  expect([first, second].map(isTotal)).toEqual([undefined, true]);
+});
