@@ -1,7 +1,9 @@
+import { INSTALLATION_STAGES } from './installation/walkthrough/stages.ts';
 import { LCR_STAGES } from './lcr-procedures/index.ts';
 import type { StageSet } from './stages.ts';
 
 /** The sets that `<Walkthrough stages="…">` can name. */
 export const STAGE_SETS: Readonly<Record<string, StageSet>> = {
   lcr: LCR_STAGES,
+  scc: INSTALLATION_STAGES,
 };

@@ -91,7 +91,7 @@ export function describeFrame(frame: Frame): string {
     .join(', ');
   const defaultSentences = [
     nodeStatuses,
-    ...(isStandalone || !host ? [] : [describeHost(identity, host.name)]),
+    ...(isStandalone || !host || !identity.name ? [] : [describeHost(identity, host.name)]),
     ...(copy
       ? [describeReplicationDiagram(frame, copy).slice(0, -1)]
       : [storage.words.join(' ').trim()]),

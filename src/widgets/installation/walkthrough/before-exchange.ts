@@ -1,0 +1,84 @@
+// The model always has a mailbox server, so the earlier frames are derived by taking parts away.
+import type { Scenario } from '#model';
+import type { Frame, NodeInventoryView, NodeView, StorageView } from '#presentation';
+import type { ClusterState } from '../../checks.ts';
+import { hasReached, partialInstallDiagramFrame } from '../install-frame.ts';
+import type { InstallStage } from '../install-frame.ts';
+import { AFTER_SETUP, NO_POWER_NOTE, stateWithExchange } from './with-exchange.ts';
+
+export interface Preparation {
+  readonly stage: InstallStage;
+  readonly poweredOff?: 'NODE1' | 'NODE2';
+  /** Returns the lines to show in a running node. */
+  readonly notes?: (node: string) => NodeInventoryView['notes'];
+  /** True to label each network with the traffic that it carries. */
+  readonly showsNetworkRoles?: boolean;
+}
+
+function nodeFor(node: NodeView, mailboxGroup: string, preparation: Preparation): NodeView {
+  const { stage, poweredOff, notes } = preparation;
+  const isClustered = hasReached(stage, 'cluster');
+  if (node.id === poweredOff)
+    return {
+      ...node,
+      activity: 'off',
+      tone: 'offline',
+      word: 'powered off',
+      short: 'off',
+      hasPower: false,
+      plug: 0,
+      paths: node.paths.map((path) => ({ ...path, state: 'dead' })),
+      inventory: { notes: [NO_POWER_NOTE], groups: [] },
+    };
+  const groups = node.inventory?.groups.filter(({ id }) => isClustered && id !== mailboxGroup);
+  return {
+    ...node,
+    word: isClustered ? 'up' : 'powered on',
+    short: isClustered ? 'up' : 'on',
+    // Without a cluster to reserve the disks, any running node can use them.
+    paths: isClustered ? node.paths : node.paths.map((path) => ({ ...path, state: 'used' })),
+    inventory: { notes: notes?.(node.id) ?? [], groups: groups ?? [] },
+  };
+}
+
+function storageFor(storage: StorageView, stage: InstallStage): StorageView {
+  const unformatted = hasReached(stage, 'array') ? 'unformatted' : 'powered off';
+  const word = hasReached(stage, 'disks') ? 'empty' : unformatted;
+  const isClustered = hasReached(stage, 'cluster');
+  return {
+    ...storage,
+    words: isClustered ? storage.words : ['Shared disks:', word],
+    disks: storage.disks.map((disk) =>
+      isClustered && disk.holds === 'quorum' ? disk : { ...disk, word },
+    ),
+  };
+}
+
+function withNetworkRoles(frame: Frame): Frame {
+  const { publicNetwork, heartbeats } = frame;
+  return {
+    ...frame,
+    publicNetwork: { ...publicNetwork, name: `${publicNetwork.name}: client and cluster traffic` },
+    heartbeats: heartbeats.map((one) => ({ ...one, word: 'Cluster traffic only' })),
+  };
+}
+
+export function stateBeforeExchange(finished: Scenario, preparation: Preparation): ClusterState {
+  const { stage, showsNetworkRoles } = preparation;
+  const state = stateWithExchange(finished, AFTER_SETUP);
+  const partial = partialInstallDiagramFrame(state.frame, {
+    stage,
+    loggedOnNode: '',
+    isSecondNodeOff: false,
+    showsPlaceholders: false,
+  });
+  const frame: Frame = {
+    ...partial,
+    moment: null,
+    clients: { count: 0, connected: 0 },
+    traffic: { isIdle: true, routes: [] },
+    nodes: partial.nodes.map((node) => nodeFor(node, finished.subject, preparation)),
+    storage: storageFor(partial.storage, stage),
+  };
+  return { ...state, frame: showsNetworkRoles ? withNetworkRoles(frame) : frame };
+}

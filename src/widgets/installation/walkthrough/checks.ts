@@ -1,0 +1,58 @@
+import { capitalised, getById } from '#model';
+import type { ResolvedResource } from '#model';
+import { runCheck } from '../../checks.ts';
+import type { ClusterState } from '../../checks.ts';
+import { formatList, formatTable } from '../../command-output.ts';
+import { ownerOfGroup, resourceStatesOf } from './groups.ts';
+
+const isDatabase = ({ type }: ResolvedResource): boolean => type === 'mailbox-database';
+
+const clusterNameOf = ({ plan }: ClusterState, resource: ResolvedResource): string =>
+  isDatabase(resource)
+    ? `First Storage Group/Mailbox Database (${plan.subject.name})`
+    : resource.name;
+
+/** The rows of `cluster res` for the disks and the database. States follow TechNet cc785087. */
+export function listResources(cluster: ClusterState): string {
+  const rows = cluster.plan.allGroups.flatMap((group) =>
+    resourceStatesOf(cluster, group)
+      .filter((resource) => isDatabase(resource) || resource.type === 'physical-disk')
+      .flatMap((resource) => {
+        // The database's name continues on a second line, so that the table fits beside the diagram.
+        const [name = '', ...rest] = clusterNameOf(cluster, resource).split(/(?<=\/)/);
+        const status = resource.state.split('-').map(capitalised).join(' ');
+        return [
+          [name, group.name, ownerOfGroup(cluster, group), status],
+          ...rest.map((line) => [` ${line}`]),
+        ];
+      }),
+  );
+  return formatTable(['Resource', 'Group', 'Node', 'Status'], rows);
+}
+
+/** The main properties of `Get-ClusteredMailboxServerStatus` (TechNet aa998632). */
+export function mailboxServerStatus(cluster: ClusterState): string {
+  const { subject, quorum } = cluster.plan;
+  const machines = runCheck('nodes', cluster)
+    .filter(({ tone }) => tone === 'online')
+    .map(({ part: node }) => {
+      const roles = [
+        ownerOfGroup(cluster, subject) === node && 'Active',
+        quorum?.group && ownerOfGroup(cluster, quorum.group) === node && 'Quorum Owner',
+      ].filter(Boolean);
+      return roles.length > 0 ? `${node} <${roles.join(', ')}>` : node;
+    });
+  const failed = resourceStatesOf(cluster, subject).filter(({ state }) => state === 'failed');
+  return formatList({
+    Identity: subject.name,
+    State: runCheck('groups', cluster).find(({ part }) => part === subject.id)?.status ?? '',
+    OperationalMachines: `{${machines.join(', ')}}`,
+    FailedResources: `{${failed.map((resource) => clusterNameOf(cluster, resource)).join(', ')}}`,
+  });
+}
+
+/** `Get-StorageGroup | Format-List LogFolderPath`. The logs are on the database's last disk. */
+export function logFolderPath({ plan: { subject, scenario } }: ClusterState): string {
+  const disk = subject.resources.find(isDatabase)?.disks?.at(-1) ?? '';
+  return formatList({ LogFolderPath: `${getById(scenario.disks, disk).letter}\\${subject.name}` });
+}

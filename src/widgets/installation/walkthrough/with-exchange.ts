@@ -1,0 +1,94 @@
+// The cluster from the time that Setup has created the mailbox server, which the model can run.
+import type { ResourceDefinition, Scenario } from '#model';
+import type { DiskView, NodeView } from '#presentation';
+import type { ClusterState } from '../../checks.ts';
+import { runOf, stateAt } from '../../run-states.ts';
+import { groupsOnNode } from './groups.ts';
+
+/** How much of the work after Setup has been done. Disks are named by their resource IDs. */
+export interface ClusterLayout {
+  readonly hasPassiveRole: boolean;
+  readonly movedDisks: readonly string[];
+  readonly requiredDisks: readonly string[];
+  readonly areLogsMoved: boolean;
+}
+
+export const AFTER_SETUP: ClusterLayout = {
+  hasPassiveRole: false,
+  movedDisks: [],
+  requiredDisks: [],
+  areLogsMoved: false,
+};
+
+export const ROLE_NOTE = { id: 'role', text: 'Mailbox role installed' };
+export const NO_POWER_NOTE = { id: 'no power', text: 'No power' };
+export const NO_ROLE_NOTE = { id: 'no role', text: 'Exchange not installed' };
+
+/** Undoes the work that the layout still lacks in the finished cluster. */
+function scenarioFor(finished: Scenario, layout: ClusterLayout): Scenario {
+  const resources = finished.groups.flatMap((group) => group.resources);
+  const disks = resources.filter(({ type }) => type === 'physical-disk');
+  const leftBehind = disks.filter(({ id }) => !layout.movedDisks.includes(id));
+  const unlinked = disks.map(({ id }) => id).filter((id) => !layout.requiredDisks.includes(id));
+  const configure = (resource: ResourceDefinition): ResourceDefinition => ({
+    ...resource,
+    dependsOn: resource.dependsOn.filter((id) => !unlinked.includes(id)),
+    ...(resource.type === 'mailbox-database' && !layout.areLogsMoved && { disks: ['E'] }),
+  });
+  return {
+    ...finished,
+    groups: finished.groups.map((group) => ({
+      ...group,
+      resources:
+        group.id === finished.subject
+          ? group.resources.filter((one) => !leftBehind.includes(one)).map(configure)
+          : leftBehind,
+    })),
+  };
+}
+
+const scenarioCache = new WeakMap<Scenario, Map<ClusterLayout, Scenario>>();
+
+/** Runs are cached by scenario, so the instants of one run must share theirs. */
+function cachedScenarioFor(finished: Scenario, layout: ClusterLayout): Scenario {
+  const scenarios = scenarioCache.get(finished) ?? new Map<ClusterLayout, Scenario>();
+  const scenario = scenarios.get(layout) ?? scenarioFor(finished, layout);
+  scenarioCache.set(finished, scenarios.set(layout, scenario));
+  return scenario;
+}
+
+const CONTENTS_BEFORE_LOG_MOVE: Partial<Record<DiskView['holds'], string>> = {
+  logs: 'empty',
+  database: 'and the logs',
+};
+
+/** Returns the state of a cluster at a number of seconds into a list of timed actions. */
+export function stateWithExchange(
+  finished: Scenario,
+  layout: ClusterLayout,
+  actions: readonly string[] = [],
+  seconds = 0,
+): ClusterState {
+  const run = runOf(cachedScenarioFor(finished, layout), actions);
+  const state = stateAt(run, finished.start + seconds * 1_000);
+  const { frame } = state;
+  const nodes = frame.nodes.map((node): NodeView => {
+    const isIdle = node.hasPower && node.rows.length === 0;
+    const notes = isIdle ? [layout.hasPassiveRole ? ROLE_NOTE : NO_ROLE_NOTE] : [];
+    return {
+      ...node,
+      ...(isIdle && !layout.hasPassiveRole && { word: 'up', short: 'up' }),
+      signal: null,
+      inventory: {
+        notes: node.hasPower ? notes : [NO_POWER_NOTE],
+        groups: groupsOnNode(state, node),
+      },
+    };
+  });
+  const disks = frame.storage.disks.map((disk) =>
+    layout.areLogsMoved ? disk : { ...disk, word: CONTENTS_BEFORE_LOG_MOVE[disk.holds] ?? '' },
+  );
+  const storage = { ...frame.storage, disks };
+  const mail = frame.mail && { ...frame.mail, late: 0 };
+  return { ...state, frame: { ...frame, mail, nodes, storage, backup: null, handover: null } };
+}
