@@ -226,17 +226,6 @@ function useColumns(
   }, [referenceScenario, original, current, faultySetting]);
 }
 
-/**
- * Reveals the diagrams of the correct installation once the reader has identified the faulty step or
- * passed the tests. Any earlier, they would give away the answer.
- */
-function useRevealSolution(isSolved: boolean): void {
-  useEffect(() => {
-    if (isSolved)
-      document.querySelector('[data-solution]')?.setAttribute('data-solution', 'revealed');
-  }, [isSolved]);
-}
-
 /** Shows the failover tests, their results and the cause of any failure. */
 export function FailoverTestPanel(props: TestPanelProps): VNode {
   const { referenceScenario, configurations, simulation, commands, fix, startOver } = props;
@@ -256,7 +245,6 @@ export function FailoverTestPanel(props: TestPanelProps): VNode {
   const needsRunning = ({ id }: Try): boolean =>
     !watchedIds.includes(id) && (!isFixed || columns[0]?.cells[id]?.verdict === 'failed');
   const isPassed = allTestsPass && !tries.some(needsRunning);
-  useRevealSolution(suspect !== null || isPassed);
   const root = useRef<HTMLDivElement>(null);
   const playScriptedRun = (id: string): void => {
     commands.playScriptedRun(id);

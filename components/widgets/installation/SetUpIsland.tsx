@@ -67,10 +67,13 @@ function useInstalledCluster(id: string) {
     setReady(true);
     return followFragment(loadFromUrl);
   }, [id]);
-  // Until a cluster is installed, action links in the article open the static diagrams.
+  // Until a cluster is installed, action links in the article open the static summaries.
   useEffect(() => {
     if (!built && !clusterFromUrl(id).built) markFigureUnavailable(id);
   }, [id, built]);
+  useEffect(() => {
+    if (error) document.getElementById(id)?.scrollIntoView();
+  }, [id, error]);
   const build = (next: OriginalAndFixedConfigurations | null): void => {
     saveInHistory('setUp', undefined);
     replaceUrlFragment(next ? `#built=${encodeConfiguration(next.current)}` : '');
@@ -87,7 +90,7 @@ interface InstalledClusterPlayerProps {
   readonly startOver: () => void;
 }
 
-/** Shows the installed cluster in the simulation player, with the failover tests below it. */
+/** Shows the installed cluster in the simulation player, with the failover tests. */
 function InstalledClusterPlayer({
   id,
   referenceScenario,

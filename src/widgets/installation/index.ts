@@ -47,4 +47,3 @@ export {
   testResultsTable,
   runFailoverTest,
 } from './failover-tests.ts';
-export { installStepDiagrams } from './step-diagrams.ts';

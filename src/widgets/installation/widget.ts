@@ -1,11 +1,11 @@
 import { tableToMarkdown } from '../widget.ts';
 import type { Widget } from '../widget.ts';
-import { INSTALL_CHOICES, installStepDiagrams, testResultsTable, VERDICT_LABELS } from './index.ts';
+import { INSTALL_CHOICES, testResultsTable, VERDICT_LABELS } from './index.ts';
 
-/** The installation wizard. The Markdown export lists each step and its purpose. */
+/** The installation wizard. */
 export const SetUp = {
   description:
-    'Embeds a simulation in which readers install and test a cluster. If the page is printed or JavaScript is off, six static diagrams appear instead.',
+    'Embeds a simulation in which readers install and test a cluster. If the page is printed or JavaScript is off, a test of a correctly installed cluster appears instead.',
   required: {
     scenario:
       'The scenario name. This must be "set-up", which represents a correctly installed cluster.',
@@ -19,20 +19,7 @@ export const SetUp = {
   isInteractive: true,
   isWide: true,
   example: '<SetUp scenario="set-up" caption="Install a two-node cluster, and then test it." />',
-  toMarkdown({ attributes }, { builtIn }) {
-    const { scenario = '', caption = '' } = attributes;
-    const steps = installStepDiagrams(builtIn(scenario)).map(
-      ({ title, text, note }, index) =>
-        `${index + 1}. **${title}.** ${text}\n\n   _${note[0]}_ ${note[1]}\n`,
-    );
-    return [
-      `**Simulated installation.** ${caption}`,
-      '',
-      'The simulated installation has six steps:',
-      '',
-      ...steps,
-    ].join('\n');
-  },
+  toMarkdown: ({ attributes }) => `**Simulated installation.** ${attributes['caption'] ?? ''}`,
 } satisfies Widget;
 
 export const Choices = {

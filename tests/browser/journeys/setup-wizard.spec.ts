@@ -8,7 +8,7 @@ test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
 const ARTICLE_PATH = 'articles/setting-up-a-single-copy-cluster/';
 
-async function openSetUp(page: Page, fragment = ''): Promise<PlayerDriver> {
+async function openSetUp(page: Page, fragment = '#set-up'): Promise<PlayerDriver> {
   await page.goto(`${ARTICLE_PATH}${fragment}`);
   const player = new PlayerDriver(page, 'set-up');
   await player.ready();
@@ -72,9 +72,7 @@ test('A reader installs a cluster that survives a power-off but fails a planned 
   page,
 }) => {
   const player = await openSetUp(page);
-  const installationSteps = page.getByText('The installation in six steps');
   await completeWizard(page);
-  await expect(installationSteps).toBeHidden();
   await page.getByRole('button', { name: 'Go live' }).click();
   await player.expectState({ service: 'online', owner: 'NODE1', ready: true });
 
@@ -87,11 +85,11 @@ test('A reader installs a cluster that survives a power-off but fails a planned 
   await runClusterTest('Move the mailbox server to NODE2', 'You move EXMBX to NODE2');
   await player.expectState({ service: 'down', owner: 'NODE2' });
   await expect(player.root.locator('.results')).toContainText('until repaired');
-  await expect(installationSteps).toBeHidden();
 
   const verdictHeading = player.root.locator('.diagnosis .heading');
   await player.button('Find the cause').press('Enter');
   await expectUncovered(verdictHeading);
+  await expectUncovered(player.root.locator('.other-group'));
   await expect(player.root).toContainText('This test failed: “Move the mailbox server to NODE2”.');
   await player.clickUntilVisible(
     player.button(/^Cluster: domain account/),
@@ -102,7 +100,6 @@ test('A reader installs a cluster that survives a power-off but fails a planned 
     player.root.getByText('leaves the disks in a separate group.'),
   );
   await expectUncovered(verdictHeading);
-  await expect(installationSteps).toBeVisible();
   await player.clickUntilVisible(
     player.button('Apply the fix'),
     player.root.getByText('Test the cluster again'),
@@ -122,11 +119,13 @@ test('A reader installs a cluster that survives a power-off but fails a planned 
   expect(page.url()).toContain('disks:both');
 });
 
-test('A shared URL restores the cluster configuration for the article’s simulation links, and an invalid URL shows an error', async ({
+test('A shared URL restores the cluster configuration, and an invalid URL shows an error', async ({
   page,
 }) => {
   const player = await openSetUp(page, '#built=networks:2,disks:left');
-  await player.clickUntilVisible(player.actionLink('move EXMBX NODE2'), player.ending);
+  await player.root
+    .getByRole('button', { name: 'Move the mailbox server to NODE2', exact: true })
+    .press('Enter');
   await expectRunStartsWith(player, 'You move EXMBX to NODE2');
   await page.goto('about:blank');
   await openSetUp(page, '#built=networks:9');
@@ -134,6 +133,28 @@ test('A shared URL restores the cluster configuration for the article’s simula
     '“9” is not a valid value for the “networks” setting',
   );
   await expect(answer(page, 'the public network and a heartbeat network')).toBeVisible();
+});
+
+test('Shared URLs scroll to the exercise at the end of the article', async ({ page }) => {
+  for (const fragment of [
+    '#built=disks:left',
+    '#built=networks:9',
+    '#run=set-up@1;at=97200;do=60200:power-off+NODE1',
+  ]) {
+    await page.goto('about:blank');
+    await page.goto(`${ARTICLE_PATH}${fragment}`);
+    await expect(page.locator('#set-up .cluster-diagram')).toBeInViewport();
+  }
+});
+
+test('The introduction links to the exercise, whose first question fits a small laptop @desktop', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1366, height: 650 });
+  await page.goto(ARTICLE_PATH);
+  await page.locator('.scene-text a[href^="#exercise-"]').click();
+  await expectUncovered(page.locator('.set-up .question').first());
+  await expectUncovered(page.getByRole('button', { name: 'Next ›' }));
 });
 
 test('The setup wizard is accessible while asking a question and after diagnosis @desktop @deep', async ({

@@ -12,7 +12,6 @@ import {
   INSTALL_STAGES,
   findMisconfiguredSettings,
   initialDiagramFrame,
-  installStepDiagrams,
   partialInstallDiagramFrame,
   SOURCES,
   runFailoverTest,
@@ -89,16 +88,6 @@ test('after Setup, the diagram shows the disks in Cluster Group on the same node
   expect(first?.strayDisks).toMatchObject({ name: 'Cluster Group', isApart: false });
   expect(first?.strayDisks?.disks.map(({ letter }) => letter)).toEqual(['Q:', 'L:', 'E:']);
   expect(second?.note).toBe('passive node');
-});
-
-test('the diagrams of the six installation steps include durations from the simulation', () => {
-  const diagrams = installStepDiagrams(documented);
-  expect(diagrams.map(({ title }) => title)).toHaveLength(6);
-  expect(diagrams[5]?.text).toContain('24 s');
-  expect(diagrams[5]?.note.join(' ')).toContain(
-    'mail is unavailable until an administrator intervenes',
-  );
-  expect(diagrams[5]?.frame.nodes[0]?.strayDisks).toBeNull();
 });
 
 describe.each(singleMistakeConfigurations())(
