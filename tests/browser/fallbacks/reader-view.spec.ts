@@ -48,8 +48,7 @@ for (const slug of readdirSync('content/articles').map((name) => name.replace(/\
     await page.evaluate(() => {
       for (const load of window.clickQueue?.loaders.values() ?? []) load();
     });
-    // The installation wizard has no simulation until the reader completes it.
-    await expect(page.locator('main:not(:has([data-set-up])) a[data-do]')).toHaveCount(0);
+    await expect(page.locator('main a[data-do]')).toHaveCount(0);
     expect(await missingFromReaderView(page, blocks)).toEqual([]);
   });
 }

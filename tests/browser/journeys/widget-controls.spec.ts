@@ -115,7 +115,7 @@ test('A reader shares and resets the calculator and the yearly downtime plot @de
 });
 
 test('Reset returns the installation wizard to its first step', async ({ page }) => {
-  await page.goto('articles/setting-up-a-single-copy-cluster/');
+  await page.goto('articles/setting-up-a-single-copy-cluster/#set-up');
   const wizard = page.getByRole('region', { name: 'Simulated cluster installation' });
   await expectControls(wizard, ['Complete the remaining steps', 'Reset']);
   await button(wizard, 'Complete the remaining steps').press('Enter');
