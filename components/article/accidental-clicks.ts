@@ -1,4 +1,5 @@
 import { isScrollingAutomatically } from './scroll-to-player.ts';
+import { $fullScreen } from './single-column/full-screen.ts';
 
 /** The interval within which a second click on the same spot counts as a repeat of the first. */
 const REPEAT_CLICK_MS = 2_000;
@@ -82,12 +83,17 @@ function noteScroll(): void {
   if (lastClick.isFrameOver && !isScrollingAutomatically()) lastClick.hasReaderScrolled = true;
 }
 
+/** The reader cannot scroll the page behind a sheet, but the sheet does whenever its height changes. */
+function notePageScroll(): void {
+  if (!$fullScreen.get()) noteScroll();
+}
+
 /**
  * Ignores clicks that hit the wrong element because the page scrolled or changed under the pointer.
  * Calling it again has no effect.
  */
 export function ignoreAccidentalClicks(): void {
-  document.addEventListener('scroll', noteScroll, { passive: true });
+  document.addEventListener('scroll', notePageScroll, { passive: true });
   // A figure's own scroll events may come from a script, so listen for the reader's input instead.
   // The browser cancels the pointer when a touch starts to scroll.
   for (const type of ['wheel', 'pointercancel'])

@@ -1,6 +1,7 @@
 // Tests which clicks are ignored when a different control has moved under the pointer.
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { ignoreAccidentalClicks } from '#components/article/accidental-clicks.ts';
+import { $fullScreen } from '#components/article/single-column/full-screen.ts';
 
 let now = 0;
 
@@ -51,6 +52,14 @@ test.each([
 test('a click on the same spot is ignored if the previous click scrolled the page', () => {
   document.dispatchEvent(new Event('scroll'));
   expect(sendToNewButton('click', 700)).toBe(false);
+});
+
+test('a repeated tap is ignored if the sheet that it opened scrolls the page in a later frame', () => {
+  $fullScreen.set(document.body);
+  vi.advanceTimersToNextFrame();
+  document.dispatchEvent(new Event('scroll'));
+  $fullScreen.set(null);
+  expect(sendToNewButton('click', 1_000)).toBe(false);
 });
 
 test('the second half of a double click is ignored, even after a scroll', () => {
