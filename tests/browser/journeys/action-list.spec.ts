@@ -42,3 +42,15 @@ test('Every action offered in the diagram is also in the action list, before and
   await expect(player.actions.getByRole('button', { name: 'Power on NODE1' })).toBeVisible();
   await expect(player.actions.getByRole('button', { name: 'Power off NODE1' })).toHaveCount(0);
 });
+
+test('Break something opens at its button, and the legend under More has outlined symbols @desktop', async ({
+  page,
+}) => {
+  await page.goto('articles/local-continuous-replication/');
+  const player = page.locator('[data-simulation="lcr"][data-ready="true"]');
+  await player.locator('[data-opens=actions]').click();
+  const menu = await player.getByRole('dialog').boundingBox();
+  expect(menu?.x).toBeGreaterThan((await player.boundingBox())?.x ?? Infinity);
+  await player.locator('[data-opens=more]').click();
+  await expect(player.locator('.popover .changes').first()).toHaveCSS('fill', 'rgb(255, 255, 255)');
+});

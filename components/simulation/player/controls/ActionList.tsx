@@ -90,13 +90,7 @@ export function ActionList(props: ActionListProps): VNode {
   );
   const repairs = unlistedRepairsOf(view.narratedRun.execution, view.cursor, listed);
   return (
-    <Popover
-      class="actions"
-      name="Break something"
-      anchor="[data-opens=actions]"
-      prefersSide
-      close={close}
-    >
+    <Popover class="actions" name="Break something" anchor="[data-opens=actions]" close={close}>
       {[...menus.slice(first), ...menus.slice(0, first)].map(({ id, name, word, presses }) => (
         <div key={id} class="menu-section" role="group" aria-label={name}>
           <p class="heading">
