@@ -23,9 +23,9 @@ test('rotating keeps the place in a browser without the scrollend event @phone',
   );
   await installClock(page);
   // A figure that hydrates can resize the page, which also saves the position. This article has none.
-  await page.goto('articles/managing-local-continuous-replication/');
+  await page.goto('articles/recovering-etcd-patroni-and-redis-sentinel/');
   await page.waitForLoadState('networkidle');
-  const heading = page.locator('.prose h2').nth(4);
+  const heading = page.locator('.prose h2').nth(2);
   await heading.evaluate(async (element) => {
     element.scrollIntoView({ block: 'center' });
     await new Promise((resolve) => addEventListener('scroll', resolve));
