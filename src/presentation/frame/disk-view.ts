@@ -33,6 +33,8 @@ export const diskStatus = (state: DiskView['state'], tone: DisplayStatus): DiskS
 export interface DiskView {
   readonly id: string;
   readonly letter: string;
+  /** Replaces the letter and contents in the diagram, for example after a change of letter. */
+  readonly label?: string;
   /** The contents of the disk, such as a database or logs. Used as its label in the diagram. */
   readonly holds: DiskDefinition['holds'];
   readonly state: keyof typeof DISK_STATE_LABELS;
