@@ -164,7 +164,7 @@ export const CopyColumn = memo(
         )}
         {isWriting && database.isMounted && !isSmall && (
           <span class="late-write">
-            <span class="routine">write later</span>
+            <span>write later</span>
           </span>
         )}
         {!isWriting && isInUse(role) && (
