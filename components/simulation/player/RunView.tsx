@@ -37,7 +37,7 @@ export interface RunViewProps {
   readonly onListParts?: (isListing: boolean) => void;
   /** True if the event log is open at the start. */
   readonly opensLog?: boolean;
-  /** Replaces the cluster diagram. It has no traffic to pause. */
+  /** Replaces the cluster diagram. It has no traffic to pause, so Play starts the first scripted run. */
   readonly diagram?: VNode;
   /** True if that diagram has its own timeline and start buttons. */
   readonly hasOwnControls?: boolean;
@@ -59,6 +59,12 @@ function ComponentActions({ menu, isFullScreen, ...props }: ComponentActionsProp
   if (isFullScreen && (part || opened === 'actions'))
     return <ActionSheet {...props} part={part} select={togglePart} close={close} />;
   return part ? <PartMenu key={part} id={part} {...props} close={close} /> : null;
+}
+
+function playFirstRun({ simulation, commands }: RunViewProps): void {
+  const [first] = simulation.plan.scenario.tries;
+  if (first) commands.playScriptedRun(first.id);
+  else simulation.play();
 }
 
 /** Renders the status bar, diagram and panel for one run. */
@@ -97,7 +103,7 @@ export function RunView(props: RunViewProps): VNode {
         {...props}
         {...{ view, menu }}
         hidesTimeline={Boolean(props.hasOwnControls)}
-        isStill={Boolean(props.diagram)}
+        playAtRest={props.diagram && (() => playFirstRun(props))}
         // Beside the stage, the question gives its own verdict.
         verdict={quizResult && isSingleColumn() ? { text: quizResult.answer, reason } : null}
         prompt={

@@ -106,6 +106,24 @@ test('A reader crashes the Information Store beside the text on health checks', 
   await expect(figure).toHaveAttribute('data-service', 'online');
 });
 
+test('Play starts the first failure of the sequence and of the dependency graph', async ({
+  page,
+}) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto(SCC);
+  const sequence = await readSection(page, 'arbitration-step-by-step', 'scc-arbitration');
+  await sequence.locator('.segments button').last().click();
+  await (await new PlayerDriver(page, 'scc-arbitration').tool('Reset')).click();
+  await sequence.locator('.play').click();
+  await expect(sequence.locator('[data-request="quorum-reserve-refused"]')).toHaveAttribute(
+    'data-reached',
+    'true',
+  );
+  const graph = await readSection(page, 'resources-groups-and-dependencies', 'scc-resources');
+  await graph.locator('.play').click();
+  await expect(graph).toHaveAttribute('data-owner', 'NODE2');
+});
+
 test('A reader tries each takeover rule with the keyboard', async ({ page }) => {
   await page.goto(SCC);
   const figure = await readSection(page, 'how-the-quorum-disk-prevents-split-brain', 'takeover');
@@ -117,6 +135,8 @@ test('A reader tries each takeover rule with the keyboard', async ({ page }) => 
     await figure.locator('.segments button').nth(index).press('Enter');
     for (const [side, count] of writers.entries())
       await expect(figure.locator('.shared-disk').nth(side)).toHaveAttribute('data-writers', count);
+    for (const verdict of await figure.locator('p[data-tone]').allTextContents())
+      await expect(figure.getByRole('status')).toContainText(verdict.slice('✓ '.length));
   }
 });
 
@@ -175,6 +195,8 @@ async function expectStaticVersions(page: Page): Promise<void> {
   await expect(drawings.nth(1).locator('[data-lane="Disk Q"]')).toContainText('NODE2');
   await page.goto(LCR);
   await expect(page.locator('#disk-failures .cluster-diagram:visible')).toHaveCount(2);
+  await expect(page.locator('#one-change .draft')).toBeVisible();
+  await expect(page.locator('#one-change').getByRole('rowheader')).toHaveCount(5);
   await expect(page.locator('#dumpster .cluster-diagram')).toBeVisible();
   await expect(page.locator('#dumpster').getByRole('rowheader')).toHaveCount(4);
   await expect(page.locator('[data-figure]').getByRole('slider')).toHaveCount(0);

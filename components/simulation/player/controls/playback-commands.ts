@@ -5,8 +5,11 @@ import { useStore } from '../../../shared/rendering/use-store.ts';
 import { playToEnding } from '../commands.ts';
 import { prefersReducedMotion } from '../../../shared/browser/reduced-motion.ts';
 
-/** Returns the commands of the playback row. Before the first action, Play shows normal operation. */
-export function playbackCommandsFor(simulation: SimulationStore): PlaybackCommands {
+/** Returns the commands of the playback row. Before the first action, Play calls `playAtRest`. */
+export function playbackCommandsFor(
+  simulation: SimulationStore,
+  playAtRest: () => void = simulation.play,
+): PlaybackCommands {
   const { cursor, episode } = simulation.$view.get();
   const hasRun = episode !== null;
   const isOver = hasRun && cursor >= episode.end;
@@ -14,7 +17,7 @@ export function playbackCommandsFor(simulation: SimulationStore): PlaybackComman
     isPlaying: simulation.$playing.get(),
     isOver,
     play() {
-      if (!hasRun) return simulation.play();
+      if (!hasRun) return playAtRest();
       // Without motion, a replay would return straight to the ending.
       if (isOver && prefersReducedMotion()) simulation.explainFromStart(true);
       else playToEnding(simulation);

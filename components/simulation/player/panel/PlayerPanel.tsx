@@ -22,8 +22,8 @@ interface PlayerPanelProps extends NarrationProps {
   readonly prompt: ComponentChildren;
   /** True if the figure is itself a timeline. */
   readonly hidesTimeline?: boolean;
-  /** True if the diagram has no traffic to pause. */
-  readonly isStill?: boolean;
+  /** What Play does before the first action, if the diagram has no traffic to pause. */
+  readonly playAtRest?: (() => void) | undefined;
   /** The tools at the end of the control row. */
   readonly children: ComponentChildren;
 }
@@ -82,7 +82,11 @@ export function PlayerPanel(props: PlayerPanelProps): VNode {
         )}
         <PlaybackRow
           ready={ready}
-          playback={episode || props.isStill ? playbackCommandsFor(simulation) : animation}
+          playback={
+            episode || props.playAtRest
+              ? playbackCommandsFor(simulation, props.playAtRest)
+              : animation
+          }
           hasSteps={episode !== null && !isFollowing}
         />
         {props.children}
