@@ -166,6 +166,10 @@ function passagesOf(sections: readonly Section[]): Passage[] {
   });
 }
 
+/** True if enough text follows a scene's last state to keep that state in view. */
+const endsWithPlainText = (scene: Section): boolean =>
+  estimateHeight(scene.slice(scene.findLastIndex((block) => usesStage([block])) + 1)) >= OVERHANG;
+
 /** Short text keeps the previous figure beside it. Long text or a full-width block ends the stage. */
 function layOut(passages: readonly Passage[]): HastContent[] {
   const blocks: HastContent[] = [];
@@ -180,7 +184,9 @@ function layOut(passages: readonly Passage[]): HastContent[] {
     const keepsText = continues || (!isLong(text) && estimateHeight(text) >= OVERHANG);
     scenes.push(keepsText ? [...figure, ...text] : figure);
     if (continues) continue;
-    const options = { isOpening: blocks.length === 0, hasOverhang: !keepsText };
+    // With no text to stand beside, an overhang is a blank gap.
+    const hasOverhang = !keepsText && (text.length > 0 || !endsWithPlainText(figure));
+    const options = { isOpening: blocks.length === 0, hasOverhang };
     blocks.push(wrapStage(scenes.splice(0), options), ...(keepsText ? [] : wrapTextStretch(text)));
   }
   return blocks;

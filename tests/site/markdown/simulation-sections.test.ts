@@ -66,6 +66,11 @@ test('text that fills half a screen keeps the figure, and so needs no overhang',
   ]);
 });
 
+test('a last scene needs an overhang only if its text ends soon after a state', async () => {
+  expect(await outlineOf(SIMULATION, LONG_TEXT)).toContain('with-stage opening no-overhang');
+  expect(await outlineOf(SIMULATION, LONG_TEXT, 'Then <Show />')).toContain('with-stage opening');
+});
+
 test.each([
   ['text-stretch', ''],
   ['text-stretch with-code', CODE],
