@@ -1,8 +1,7 @@
 import { loadScenario, runTimedActions, staticDiagramFrameAt } from '#authoring';
 import { dependencyGraphOf } from '#components/simulation/static-diagram/dependency-graph.ts';
 import type { DependencyGraph } from '#components/simulation/static-diagram/dependency-graph.ts';
-import { planOf } from '#model';
-import { describeElapsedTime } from '#presentation';
+import { describeDuration, planOf } from '#model';
 import { resourceHistoriesAt } from '#widgets/concept-figures/index.ts';
 import { expect, test } from 'vitest';
 
@@ -41,9 +40,9 @@ test.each([
   const histories = resourceHistoriesAt(run, run.end);
   const { resources } = dependencyGraphOf(nodes[identity.place]?.resources ?? [], histories);
   expect(resources.filter(({ failure }) => failure).map(({ box }) => box.id)).toEqual(failed);
-  expect(resources.filter(({ state }) => /\d:\d\d/.test(state))).toHaveLength(started);
+  expect(resources.filter(({ state }) => /\d/.test(state))).toHaveLength(started);
   const restored = run.execution.occurrences.findLast(({ kind }) => kind === 'service-restored');
   expect(histories.get('mailbox-database')?.onlineAt).toBe(
-    describeElapsedTime(restored?.at ?? 0, run.plan.scenario.start),
+    describeDuration((restored?.at ?? 0) - run.plan.scenario.start),
   );
 });

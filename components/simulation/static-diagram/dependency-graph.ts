@@ -66,7 +66,7 @@ export function dependencyGraphOf(
     const awaited = dependencies.filter(({ tone }) => tone !== 'online').map(({ label }) => label);
     const isWaiting = isStarting && box.tone === 'offline' && awaited.length > 0;
     const { onlineAt, failure } = histories?.get(box.id) ?? {};
-    const online = onlineAt ? `online at\u00a0${onlineAt}` : 'online';
+    const online = onlineAt ? `online at\u00a0${onlineAt.replace(' ', '\u00a0')}` : 'online';
     const word = box.tone === 'online' ? online : box.word;
     const [left, , right] = box.place;
     return {

@@ -1,11 +1,10 @@
 // Records what happened to each resource, so that a recovered group does not look untouched.
-import { nameOf } from '#model';
+import { describeDuration, nameOf } from '#model';
 import type { Instant, Plan, ResolvedResource, SimulationEvent } from '#model';
-import { describeElapsedTime } from '#presentation';
 import type { NarratedRun } from '#presentation';
 
 export interface ResourceHistory {
-  /** The time from the first action until the resource last came online, such as `0:21`. */
+  /** The time from the first action until the resource last came online, such as `21 s`. */
   readonly onlineAt: string | undefined;
   /** How the resource first failed, such as `crashed`. */
   readonly failure: string | undefined;
@@ -38,7 +37,7 @@ export function resourceHistoriesAt(
     plan.subject.resources.map((resource) => {
       const events = past.filter((event) => event.at >= since && event.subject === resource.id);
       const online = events.findLast(({ kind }) => kind === 'resource-online');
-      const onlineAt = online && describeElapsedTime(online.at, firstActionAt ?? since);
+      const onlineAt = online && describeDuration(online.at - (firstActionAt ?? since));
       const [failure] = events.flatMap((event) => describeFailure(plan, resource, event) ?? []);
       return [resource.id, { onlineAt, failure }];
     }),
