@@ -57,6 +57,7 @@
   - What is LCR?
 /articles/local-continuous-replication/#how-log-shipping-and-replay-work:
   - How is the second copy kept up to date?
+/articles/local-continuous-replication/#the-two-queues-and-data-at-risk:
   - How far behind is the passive copy?
 /articles/local-continuous-replication/#try-it-fail-the-database-disk-or-the-log-disk:
   - What happens with LCR when a disk dies?

@@ -52,7 +52,7 @@ export const ONE_CHANGE_NOTE =
 const WORDING: Readonly<Record<StepId, Pick<DraftStep, 'label' | 'sentence'>>> = {
   write: { label: 'Write', sentence: 'Your draft waits for the log to fill.' },
   close: { label: 'Close', sentence: 'The log is closed, so it can be copied.' },
-  copy: { label: 'Copy', sentence: 'The copied log could be corrupt.' },
+  copy: { label: 'Copy', sentence: 'The copied log must pass inspection.' },
   inspect: { label: 'Inspect', sentence: 'The log is intact, so it can be replayed.' },
   replay: { label: 'Replay', sentence: 'Your draft is in both databases.' },
 };

@@ -32,7 +32,7 @@ test('Pausing normal operation leaves the text in control @desktop', async ({ pa
   await player.locator('.play').click();
   await expect(player).toHaveAttribute('data-playing', 'true');
 
-  await scrollToReadingLine(page.locator('p:has([data-reveals="queues"])'));
+  await scrollToReadingLine(page.locator('p:has([data-reveals~="queues"])'));
   await expect(player).toHaveAttribute('data-playing', 'false');
   await expect(page.locator('.follow-text')).toHaveCount(0);
 });
@@ -42,7 +42,7 @@ test('Nothing plays with reduced motion or after a share link @desktop', async (
   await page.goto(PATHS.lcr);
   const player = playerOf(page, 'lcr');
   await expect(player).toHaveAttribute('data-playing', 'false');
-  const link = (await page.locator('[data-reveals="queues"]').getAttribute('data-moment')) ?? '';
+  const link = (await page.locator('[data-reveals~="queues"]').getAttribute('data-moment')) ?? '';
   await page.goto('about:blank');
   await page.emulateMedia({ reducedMotion: 'no-preference' });
   await page.goto(PATHS.lcr + link);

@@ -10,13 +10,20 @@ test.use({ viewport: SCREEN, contextOptions: { reducedMotion: 'reduce' } });
 const FRAMES = {
   'high-availability-fundamentals': ['power-off NODE1', 'fail array'],
   'local-continuous-replication': [
+    'suspend-copy SG1',
     'fail L',
     'cut SERVER1.path-1',
     'write SG1',
     'damage-page SG1',
     'fail E',
   ],
-  'single-copy-clusters': ['power-off NODE1', 'cut private', 'fail array', 'cut switch-1'],
+  'single-copy-clusters': [
+    'power-off NODE1',
+    'cut private',
+    'cut private',
+    'fail array',
+    'cut switch-1',
+  ],
 };
 
 const boxOf = (element: Locator): Promise<DOMRect> =>

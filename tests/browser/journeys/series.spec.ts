@@ -9,7 +9,7 @@ const LCR = 'articles/local-continuous-replication/';
 const SCC = 'articles/single-copy-clusters/';
 
 const CONCEPTS = [
-  ['log shipping', LCR, 'lcr', '.term[href$="#replay-queue-length"]'],
+  ['log shipping', LCR, 'lcr', '.term[href$="#log-shipping"]'],
   ['the transport dumpster', LCR, 'lcr-disks', '.term[href$="#transport-dumpster"]'],
   ['the failover steps', SCC, 'scc-two-nodes', 'li .term[href$="#reservation"]'],
   ['redundant storage', SCC, 'two-of-each', 'p [data-do="cut switch-1"]'],
@@ -27,7 +27,7 @@ for (const [concept, path, simulation, selector] of CONCEPTS)
 
 /** A phone pins only a figure's status line, so the figure must adjoin its text. */
 const ADJOINING = [
-  ['log shipping', LCR, '.step-diagram', 'li:has(.step-diagram) strong'],
+  ['log shipping', LCR, '#one-change', 'ol:has([data-in="one-change"])'],
   [
     'the transport dumpster',
     LCR,
