@@ -129,6 +129,11 @@ test('rule 3: an unanswered quiz holds back its own run until it is scrolled pas
   expect(withoutSpoiler(quiz, [])).toBe(quiz);
 });
 
+test('rule 3: a quiz does not hold back the set-up of its run', () => {
+  const setUp = { ...sameRun, isSetUp: true };
+  expect(withoutSpoiler(setUp, [{ cue: quiz, bottom: 0.35 }])).toBe(setUp);
+});
+
 test('rule 4: only a move within one run of one figure animates', () => {
   expect(cues.filter((cue) => transitionBetween(quiz, cue) === 'animate')).toEqual([quiz, sameRun]);
   expect(transitionBetween(null, quiz)).toBe('cut');

@@ -21,6 +21,8 @@ export interface Cue {
   readonly state: string | null;
   /** Identifies the run that the state belongs to. */
   readonly run: string | null;
+  /** True if the state comes before the incident that its run is about. */
+  readonly isSetUp?: boolean;
 }
 
 /** Who decides what a figure shows. */
@@ -205,7 +207,7 @@ export interface UnansweredQuiz {
 export function withoutSpoiler(cue: Cue, quizzes: readonly UnansweredQuiz[]): Cue {
   const isSpoiler = quizzes.some(({ cue: quiz, bottom }) => {
     const isPending = quiz.index < cue.index && bottom > QUIZ_PASSED_LINE;
-    return quiz.index === cue.index || (isPending && isSameRun(quiz, cue));
+    return quiz.index === cue.index || (isPending && isSameRun(quiz, cue) && !cue.isSetUp);
   });
   return isSpoiler ? { ...cue, state: null, run: null } : cue;
 }
