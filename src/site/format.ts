@@ -40,10 +40,3 @@ export function formatIsoDate(date: Date): string {
 export function formatCountWithNoun(count: number, noun: string): string {
   return `${count} ${noun}${count === 1 ? '' : 's'}`;
 }
-
-/** Formats a clock time such as `5:00` as "After 5 min". A time with a day is kept as it is. */
-export function formatThumbnailTimeLabel(clock: string): string {
-  if (!/^\d+(?::\d\d){1,2}$/.test(clock)) return clock;
-  const seconds = clock.split(':').reduce((sum, part) => sum * 60 + Number(part), 0);
-  return `After ${describeDuration(seconds * 1_000)}`;
-}

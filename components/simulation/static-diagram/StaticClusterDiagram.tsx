@@ -3,6 +3,7 @@ import type { DiagramParts, Frame } from '#presentation';
 import { Diagram } from '../diagram/Diagram.tsx';
 import { StateIcon } from '../../shared/controls/StateIcon.tsx';
 import { serviceStatusOf } from '../player/status/service-status-labels.ts';
+import { timeLabelOf } from './time-label.ts';
 
 interface StaticClusterDiagramProps {
   readonly frame: Frame;
@@ -30,7 +31,7 @@ export function StaticClusterDiagram({
       {time !== undefined && (
         <div class="static-status" data-tone={tone}>
           <StateIcon tone={tone} />
-          <b>{headline}</b> <span>{time}</span>
+          <b>{headline}</b> <span>{timeLabelOf(time)}</span>
         </div>
       )}
       <Diagram
