@@ -47,9 +47,15 @@ export function StepReasons(props: NarrationProps & { readonly event: NarratedEv
 
 export function EndingReasons(props: NarrationProps & { readonly ending: Ending }): VNode {
   const { simulation, view, ending } = props;
+  // The panel leaves out the warning when it explains a wrong guess.
+  const warning = props.verdict?.reason ? ending.warning : '';
   const quizReason = quizResultOnDisplay(simulation)?.explanation ?? '';
   return (
-    <Reasons {...props} name={ending.headline} paragraphs={[ending.cause, quizReason, ending.why]}>
+    <Reasons
+      {...props}
+      name={ending.headline}
+      paragraphs={[ending.cause, quizReason, ending.why, warning]}
+    >
       <MomentList view={view} select={simulation.selectMoment} />
       <SuggestedActions look="menu-item" actions={furtherActionsOf(props)} />
     </Reasons>
