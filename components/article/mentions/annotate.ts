@@ -1,12 +1,21 @@
 // Marks, in an article's HTML, the diagram parts that each paragraph is about.
 import { HTMLElement, TextNode, parse } from 'node-html-parser';
 import type { Node } from 'node-html-parser';
+import type { PartName } from '#presentation';
 import { markParts } from '../../simulation/diagram/mark-parts.ts';
 import type { Mention, MentionFinder } from './phrases.ts';
 
 /** A paragraph with more names than this is not about any of them in particular. */
 const MAX_NAMES = 5;
 const MAX_CHOSEN_SUBJECTS = 2;
+
+/** The values that a live diagram leaves out while they are routine, such as a queue of 0. */
+const VALUES: readonly PartName[] = [
+  'copy queue',
+  'replay queue',
+  'copy status',
+  'transport dumpster',
+];
 
 /** Matches the elements whose text does not belong to the paragraph around them. */
 const NOT_PROSE = 'p, li, a, code, sup, svg, style, script, .static-diagram, [data-mention]';
@@ -75,9 +84,24 @@ function markerAttribute(block: HTMLElement, attribute: string): string | undefi
   return marker.getAttribute(attribute);
 }
 
+function noteValues(block: HTMLElement, names: readonly string[]): void {
+  const values = VALUES.filter((value) => names.includes(value));
+  if (values.length > 0) block.setAttribute('data-named-values', values.join());
+}
+
+/** A quiz highlights nothing, because that could give away its answer. */
+function annotateQuiz(quiz: HTMLElement, finders: ReadonlyMap<string, MentionFinder>): void {
+  const mentions = finders.get(quiz.getAttribute('data-names-state') ?? '')?.find(quiz.text) ?? [];
+  noteValues(
+    quiz,
+    mentions.map(({ name }) => name),
+  );
+}
+
 function annotateBlock(block: HTMLElement, finder: MentionFinder): void {
   const mentioned = markMentions(block, finder);
   const chosen = markerAttribute(block, 'data-chosen-focus')?.split(',');
+  noteValues(block, [...mentioned, ...(chosen ?? [])]);
   const names = chosen ?? (finder.count(mentioned) > MAX_NAMES ? [] : mentioned);
   if (names.length === 0) return;
   const subjects = names.slice(0, chosen ? MAX_CHOSEN_SUBJECTS : 1);
@@ -88,6 +112,7 @@ function annotateBlock(block: HTMLElement, finder: MentionFinder): void {
 
 function annotateScene(scene: HTMLElement, finders: ReadonlyMap<string, MentionFinder>): void {
   const sceneFigure = scene.querySelector('.scene-figure > figure')?.id;
+  for (const quiz of scene.querySelectorAll('.predict')) annotateQuiz(quiz, finders);
   let figure = sceneFigure;
   for (const block of scene.querySelectorAll('h2, h3, p, li')) {
     if (block.matches('h2, h3')) figure = sceneFigure;

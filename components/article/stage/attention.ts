@@ -2,8 +2,8 @@
 import { atom, computed } from 'nanostores';
 import { $article, $passage } from '../article-store.ts';
 import { blockOfCue } from './cues.ts';
-import { layersRevealedBy, namesIn, subjectsOf } from './passages.ts';
-import { cueToMark, cueToShow, readerFiguresOf } from './stage-rules.ts';
+import { layersRevealedBy, namesIn, subjectsOf, valuesIn } from './passages.ts';
+import { cueToMark, cueToShow, heldCueOf, readerFiguresOf } from './stage-rules.ts';
 
 /** The name in the text that the reader is pointing at, or an empty string. */
 export const $pointedName = atom('');
@@ -29,6 +29,8 @@ export interface TextAttention {
   readonly names: readonly string[];
   /** The names to highlight. */
   readonly subjects: readonly string[];
+  /** The values that the current paragraph or quiz names, also while its link plays a run. */
+  readonly values: readonly string[];
   readonly pointedName: string;
   readonly revealedLayers: readonly string[];
   /** The IDs of the figures that the reader controls. */
@@ -41,6 +43,7 @@ export const $attention = computed(
     figure: state.onStage,
     names: cueToShow(state) ? namesIn(passage) : [],
     subjects: cueToShow(state) ? subjectsOf(passage) : [],
+    values: valuesIn(cueToShow(state) ? passage : (blockOfCue(heldCueOf(state)) ?? null)),
     pointedName,
     revealedLayers: layersRevealedBy(passage),
     readerFigures: readerFiguresOf(state),

@@ -21,6 +21,9 @@ export function measurePassage(cueBlock: Element): Element {
 export const namesIn = (block: Element | null): readonly string[] =>
   block?.getAttribute('data-about')?.split(',') ?? [];
 
+export const valuesIn = (block: Element | null): readonly string[] =>
+  block?.getAttribute('data-named-values')?.split(',') ?? [];
+
 export const subjectsOf = (block: Element | null): readonly string[] =>
   block?.getAttribute('data-subjects')?.split(',') ?? [];
 

@@ -14,7 +14,7 @@ const MIN_FOCUS_MS = 1_000;
 export interface LayerOptions {
   /** The layers that the article reveals one by one. */
   readonly stagedLayers?: readonly DiagramLayer[];
-  /** The layers that this figure withholds throughout. */
+  /** The layers that this figure withholds unless an action targets them. */
   readonly hiddenLayers?: readonly DiagramLayer[];
 }
 
@@ -26,6 +26,15 @@ function narratedLayersOf(view: SimulationView): readonly DiagramLayer[] {
   const latest = endingOf(view)?.layers ?? (event ? layersOfEvent(plan, event) : []);
   return [...moments.flatMap(({ layers }) => layers), ...latest];
 }
+
+/** Returns the layers of the parts that the run's actions have targeted so far. */
+const targetedLayersOf = ({
+  narratedRun: { plan, execution },
+  cursor,
+}: SimulationView): readonly DiagramLayer[] =>
+  execution.occurrences
+    .filter(({ rule, at }) => rule === null && at <= cursor)
+    .flatMap((action) => layersOfEvent(plan, action));
 
 /** True if the reader is going through the steps of a run, or watching normal operation. */
 const isShowingDetail = ({ episode, narration, cursor, narratedRun }: SimulationView): boolean =>
@@ -42,10 +51,11 @@ export function useWithheldLayers(
   const view = useStore($view);
   // Hydration does not update attributes, so the first render must match the server's.
   const { revealedLayers = [], readerFigures = [] } = isHydrated ? attention : {};
+  const hidden = hiddenLayers.filter((layer) => !targetedLayersOf(view).includes(layer));
   if (readerFigures.includes(id) && isShowingDetail(view) && !normalOperation.$isShown.get())
-    return [];
+    return hidden;
   const unrevealed = stagedLayers.filter((layer) => !revealedLayers.includes(layer));
-  return layersLeftWithheld([...new Set([...unrevealed, ...hiddenLayers])], narratedLayersOf(view));
+  return [...new Set([...layersLeftWithheld(unrevealed, narratedLayersOf(view)), ...hidden])];
 }
 
 /** True if a part of the diagram has appeared or has changed its name. */
@@ -73,6 +83,14 @@ function keepMarked(player: Element, focus: DiagramParts, highlight?: DiagramPar
   return () => observer.disconnect();
 }
 
+/** Returns the values that the text names. They stay with their run if the reader pauses or skips it. */
+function useNamedValues(id: string, { narratedRun: run }: SimulationView): readonly string[] {
+  const { figure, values, readerFigures } = useStore($attention);
+  const named = useRef({ run, values });
+  if (!readerFigures.includes(id)) named.current = { run, values: figure === id ? values : [] };
+  return named.current.run === run ? named.current.values : [];
+}
+
 /** Marks the parts of the player's diagram that are in focus, and highlights the subject. */
 export function useFocus(
   root: RefObject<HTMLElement>,
@@ -84,7 +102,8 @@ export function useFocus(
   const attention = useStore($attention);
   const { names = [], subjects = [] } = attention.figure === id ? attention : {};
   const ending = endingOf(view);
-  const focus = focusOf(frame, names, ending?.names);
+  const values = focusOf(frame, useNamedValues(id, view), []);
+  const focus = [...new Set([...focusOf(frame, names, ending?.names), ...values])];
   const chosen = attention.pointedName ? [attention.pointedName] : subjects;
   // Unless the text chooses, a moment highlights its subject, and an ending nothing.
   const highlight =

@@ -1,7 +1,7 @@
 import type { Locator, Page } from '@playwright/test';
 import { expectAccessible } from '../support/accessibility.ts';
 import { paragraphWithTerm } from '../support/paragraphs.ts';
-import { openPlayer } from '../support/player.ts';
+import { PlayerDriver, openPlayer } from '../support/player.ts';
 import { scrollToReadingLine } from '../support/scrolling.ts';
 import { expect, test } from '../support/test.ts';
 import { pressTool } from '../support/tools.ts';
@@ -131,4 +131,36 @@ test('A phone withholds layers in the opening diagram, and shows them for a late
     await expect(player.locator(`[data-term="${term}"]`)).toHaveCSS('opacity', '0');
   await page.locator('[data-do="suspend-copy SG1"][data-in="lcr"]').first().click();
   await expect(player.locator('[data-term="copy queue"]')).toHaveCSS('opacity', '1');
+});
+
+test('The value that a quiz asks about stays visible at its ending, and under the reader’s control', async ({
+  page,
+}) => {
+  await page.goto(LCR_PATH);
+  const player = new PlayerDriver(page, 'lcr-night');
+  const guess = page.locator('#ask-lcr-night-one-message .guess').first();
+  await scrollToReadingLine(guess);
+  await expect(guess).toHaveRole('button');
+  await guess.press('Enter');
+  await player.expectEnding();
+  const copyQueue = player.diagram.locator('[data-term="copy queue"]');
+  await expect(copyQueue).toHaveCSS('clip-path', 'none');
+  await expect(await player.openReasons()).toBeVisible();
+  await expect(copyQueue).toHaveCSS('clip-path', 'none');
+  await expect(copyQueue).toHaveCSS('opacity', '1');
+});
+
+test('A layer that the author hides appears only when the reader acts on it @desktop', async ({
+  page,
+}) => {
+  await page.goto('articles/high-availability-fundamentals/');
+  const player = new PlayerDriver(page, 'all-faults-scc');
+  await scrollToReadingLine(player.actionLink('fail array'));
+  await player.expectState({ ready: true });
+  await player.actionLink('fail array').press('Enter');
+  await player.expectEnding();
+  await expect(player.part('Q')).toBeHidden();
+  await player.act('fail Q');
+  await expect(player.actions).toBeHidden();
+  await expect(player.part('Q')).toBeVisible();
 });
