@@ -18,12 +18,34 @@ function run(...command: readonly string[]): string {
   return stdout;
 }
 
-test('the example fault in docs/model.md works after adding one file and registering it', () => {
-  for (const name of ['src', 'components', 'content', 'package.json'])
+/** Inserts code into a file of the copy, directly after the first match. */
+function insert(file: string, after: RegExp, code: string): void {
+  const source = readFileSync(join(copy, file), 'utf8');
+  expect(source).toMatch(after);
+  writeFileSync(
+    join(copy, file),
+    source.replace(after, (match) => match + code),
+  );
+}
+
+const PRINT_ENDINGS = `
+  import { actionReferenceOf } from './src/authoring/action-reference.ts';
+  import { followButton, playFrom, startOf } from './tests/presentation/support/playthrough.ts';
+  ['stop-fan', 'replace-fan'].forEach(actionReferenceOf);
+  let stop = playFrom(startOf('scc-two-nodes', '0s stop-fan NODE1'));
+  while (stop.ending.canContinue) stop = playFrom(stop);
+  console.log(JSON.stringify(followButton(stop).map(({ ending }) => ending)));
+`;
+
+test('the example fault in docs/model.md compiles, happens and is repaired', () => {
+  for (const name of ['src', 'components', 'content', 'package.json', 'tests/presentation/support'])
     cpSync(name, join(copy, name), { recursive: true });
   symlinkSync(join(process.cwd(), 'node_modules'), join(copy, 'node_modules'), 'junction');
-  const [, exampleSource = ''] =
-    /```ts\n(.*?)```/s.exec(readFileSync('docs/model.md', 'utf8')) ?? [];
+  const [exampleSource = '', traits = '', condition = '', descriptions = ''] =
+    readFileSync('docs/model.md', 'utf8').match(/(?<=```ts\n).*?(?=```)/gs) ?? [];
+  insert('src/model/actions/verbs.ts', /const VERB_TRAITS.*\n/, traits);
+  insert('src/model/hardware/power.ts', /const startRule.*?conditions: \{/s, condition);
+  insert('src/authoring/action-reference.ts', /const DESCRIPTIONS.*\n/, descriptions);
   writeFileSync(join(copy, 'src/model/hardware/fan.ts'), exampleSource);
   const subsystemsPath = join(copy, 'src/model/subsystems.ts');
   const patchedSubsystems = readFileSync(subsystemsPath, 'utf8')
@@ -45,4 +67,11 @@ test('the example fault in docs/model.md works after adding one file and registe
   run('node_modules/oxlint/bin/oxlint', '--type-aware', '--type-check', '--allow=all', 'src/model');
   const output = run('src/cli/simulate.ts', 'scc-two-nodes', '--do', '60.2s stop-fan NODE1');
   expect(output).toMatch(/\+3:00\.000 +NODE1 loses power +The server overheated/);
+  const endings = run('--input-type=module', '--eval', PRINT_ENDINGS);
+  expect(endings).toContain('NODE1 overheated');
+  expect(JSON.parse(endings)).toMatchObject([
+    { isProtected: false, next: { action: 'replace-fan NODE1' } },
+    { isProtected: false, next: { action: 'power-on NODE1' } },
+    { state: 'repaired' },
+  ]);
 });

@@ -1,4 +1,5 @@
-import { databaseCopyId, sqlServerId } from '#model';
+import type { Verb } from '#model';
+import { databaseCopyId, sqlServerId, traitsOf } from '#model';
 import { MAIN_SITES } from '../../site-layout.ts';
 import {
   automaticFailoverNodes,
@@ -51,15 +52,16 @@ export function failureKey({ fault, parts }: Pick<Failure, 'fault' | 'parts'>): 
 
 /** An action that reverses one action of a failure. */
 export interface Repair {
-  readonly verb: 'power-on' | 'repair' | 'mend';
+  readonly verb: Verb;
   readonly part: string;
 }
 
 /** Returns the repairs that together reverse a failure, including its earlier action. */
 export function repairsOf({ earlierAction, actions }: Failure): readonly Repair[] {
-  return [...(earlierAction ? [earlierAction] : []), ...actions].map((action) => {
-    const [verb, part = ''] = action.split(' ');
-    return { verb: verb === 'fail' ? 'repair' : verb === 'cut' ? 'mend' : 'power-on', part };
+  return [...(earlierAction ? [earlierAction] : []), ...actions].flatMap((action) => {
+    const { repairedBy: verb } = traitsOf({ action });
+    const [, part = ''] = action.split(' ');
+    return verb ? { verb, part } : [];
   });
 }
 
