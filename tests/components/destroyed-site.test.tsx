@@ -19,6 +19,7 @@ test.each([
     expect(container.querySelector('[data-server="SERVER1"] .power-plug') !== null).toBe(canStart);
     expect(actions.includes('power-on SERVER1')).toBe(canStart);
     expect(actions.includes('fail E')).toBe(canStart);
-    expect(mainActionOf(run.execution, at, 'SERVER1') !== undefined).toBe(canStart);
+    for (const part of ['SERVER1', 'E'])
+      expect(mainActionOf(run.execution, at, part) !== undefined).toBe(canStart);
   },
 );

@@ -4,14 +4,12 @@ import {
   passiveCopyHostOf,
   getOrThrow,
   describeCount,
-  availableActions,
   passiveCopyReportOf,
   replicationServiceId,
   sqlServerId,
   witnessLabel,
   withServerNames,
   nameOf,
-  isServerDestroyed,
 } from '#model';
 import type { Instant, Plan, World } from '#model';
 import { partitionHostingGroup } from '../outcome/service-state.ts';
@@ -21,6 +19,7 @@ import { siteMenusOf } from './sites.ts';
 import { describeNodeState } from './nodes.ts';
 import { failedComponentsOf, failedPowerFeedsOf } from './failed-components.ts';
 import { describeSubcomponent, isForAnotherDisk } from './subcomponents.ts';
+import { menuActionsOf } from './menu-actions.ts';
 
 /** Returns the menu entries for each replicated storage group and its replication service. */
 function replicationParts(
@@ -158,16 +157,6 @@ function diagramPartsOf(
     groupPart(plan, world),
   ];
 }
-
-/** Returns a part's actions. Nothing can be done to a destroyed server or to its hardware. */
-const menuActionsOf: typeof availableActions = (context, part) => {
-  const { nodes, homeOf, scenario } = context.plan;
-  const server =
-    nodes.find((node) => part === node || part.startsWith(`${node}.`)) ??
-    scenario.arrays.find(({ id }) => id === part)?.node ??
-    nodes[homeOf[scenario.disks.findIndex(({ id }) => id === part)] ?? -1];
-  return server && isServerDestroyed(context, server) ? [] : availableActions(context, part);
-};
 
 /** Returns the menu of one component, even if no action applies to it now. */
 export function componentMenuOf(

@@ -13,10 +13,10 @@ import {
   nameOf,
   resourceName,
   witnessName,
-  standsForSite,
   verbOf,
   FAULT_KINDS,
   traitsOf,
+  isServerDestroyed,
 } from '#model';
 import type { ActionButton, Plan, ResourceType, Diagnosis, Verb, FaultKind } from '#model';
 import { hostNodeOf, partitionHostingGroup } from '../outcome/service-state.ts';
@@ -105,11 +105,7 @@ function faultsWithButtons(situation: Situation): Fault[] {
       const verb = verbOf(repair);
       if (verb === 'bring-online' && kind === 'storage-group')
         return { kind: 'offline', part, text: 'the database is dismounted', repair };
-      if (
-        verb === 'power-on' &&
-        standsForSite(plan, part) &&
-        situation.world.queueLostSince !== null
-      )
+      if (verb === 'power-on' && isServerDestroyed(situation, part))
         return { kind: 'site', part, text: 'the main site is destroyed' };
       if (
         verb === 'seed-copy' &&

@@ -1,10 +1,11 @@
 // The action that a part's pop-up offers first.
-import { availableActions, cableId, databaseDisksOf, getGroupState, withServerNames } from '#model';
+import { cableId, databaseDisksOf, getGroupState, withServerNames } from '#model';
 import type { ActionButton, Execution, Instant, ResourceType } from '#model';
 import { partitionHostingGroup } from '../outcome/service-state.ts';
 import { faultsIn } from './faults.ts';
 import { situationAt } from './trial.ts';
 import type { Situation } from './trial.ts';
+import { menuActionsOf } from '../frame/menu-actions.ts';
 
 const NETWORK_RESOURCES: readonly ResourceType[] = ['ip-address', 'network-name'];
 
@@ -25,7 +26,7 @@ function hardwareBehind(situation: Situation, id: string): string | undefined {
 }
 
 function failureOf(situation: Situation, id: string): ActionButton | undefined {
-  return availableActions(situation, id).find(({ action, breaks, isQuiet }) =>
+  return menuActionsOf(situation, id).find(({ action, breaks, isQuiet }) =>
     id in situation.plan.resources ? action === `crash ${id}` : breaks && !isQuiet,
   );
 }

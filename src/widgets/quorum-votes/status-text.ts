@@ -70,8 +70,8 @@ export function quorumHeadline(quorumState: QuorumState): string {
   if (isSplitBrain(quorumState)) return 'Split-brain: both partitions are active';
   if (quorumState.cluster.overruledSite !== null)
     return reconfigurationOf(quorumState)
-      ? 'The partitions have reconnected after a split-brain'
-      : `The service runs in the ${quorumState.cluster.activeSite} site because you forced quorum`;
+      ? 'The partitions have reconnected'
+      : `The forced ${quorumState.cluster.activeSite} site keeps the service`;
   const withQuorum = partitions.find(({ verdict }) => verdict === 'goes on');
   const { cluster, design } = quorumState;
   if (withQuorum?.servers.length === cluster.servers.length && !withQuorum.isForced)

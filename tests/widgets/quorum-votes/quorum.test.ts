@@ -363,10 +363,7 @@ test.each([
   ['4 third windows-today lose-the-witness', 'The cluster keeps quorum without the witness'],
   ['4 third windows-today lose-three-servers', 'The second site keeps quorum'],
   ['4 third windows-2008 lose-three-servers', 'The cluster loses quorum'],
-  [
-    '4 second windows-today cut-force-and-mend',
-    'The service runs in the first site because you forced quorum',
-  ],
+  ['4 second windows-today cut-force-and-mend', 'The forced first site keeps the service'],
   ['4 none patroni cut-the-link', 'The cluster loses quorum'],
 ])('the action link "%s" produces the headline "%s"', (sequence, headline) => {
   expect(quorumHeadline(runQuorumActionSequence(sequence))).toBe(headline);
