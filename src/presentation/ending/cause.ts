@@ -1,7 +1,7 @@
 // Names the failures behind an outage, which may have been repaired since.
 import { describeList, standsForSite, traitsOf } from '#model';
 import type { Action, Execution, Plan, SimulationEvent } from '#model';
-import { failedSiteName } from '../narration/describe-actions.ts';
+import { failedSiteName } from '../narration/site-names.ts';
 import { partName } from '../recovery/faults.ts';
 import { isResponseToFault } from './run-state.ts';
 import type { RunState } from './run-state.ts';

@@ -1,7 +1,7 @@
 // States several faults in as few clauses as possible.
 import { describeList } from '#model';
 import type { Plan } from '#model';
-import { siteName } from '../narration/describe-actions.ts';
+import { siteName } from '../narration/site-names.ts';
 import type { Fault } from '../recovery/faults.ts';
 import { isPoweredOff } from '../recovery/sites.ts';
 

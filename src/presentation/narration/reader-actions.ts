@@ -1,7 +1,7 @@
 // Describes the reader's actions in the second person.
 import { describeList, sentenceCase, withServerNames } from '#model';
 import type { Plan, ReaderAction, SimulationEvent } from '#model';
-import { failedSiteName } from './describe-actions.ts';
+import { failedSiteName } from './site-names.ts';
 import { eventMessageWithoutEventIds, readerActionOf } from './event-messages.ts';
 import { clausesOf } from './third-person.ts';
 

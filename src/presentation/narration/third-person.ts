@@ -2,7 +2,7 @@
 // an article shows while the reader only scrolls, use each event's third-person headline instead.
 import { describeList, withServerNames, sentenceCase } from '#model';
 import type { Execution, Plan, SimulationEvent, EventId } from '#model';
-import { failedSiteName } from './describe-actions.ts';
+import { failedSiteName } from './site-names.ts';
 import { headlineOf } from './event-messages.ts';
 
 /** Returns the distinct clauses for some events. Events with one topic share a clause if they can. */

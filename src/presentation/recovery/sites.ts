@@ -1,7 +1,7 @@
 // A site whose parts are all down is one fault. No part of it can be repaired on its own.
 import { verbOf } from '#model';
 import type { ActionButton, Plan } from '#model';
-import { siteName } from '../narration/describe-actions.ts';
+import { siteName } from '../narration/site-names.ts';
 import type { Fault } from './faults.ts';
 
 type Site = Plan['scenario']['sites'][number];
