@@ -140,6 +140,8 @@ export function connectArticle(): void {
   document.addEventListener('click', handleLinkClick);
   document.addEventListener('change', handleChartQuiz);
   document.addEventListener('focusin', handleFocus);
+  // Scrolling the focused link into view may have given the stage to the previous scene.
+  document.addEventListener('keydown', (event) => event.key === 'Tab' && handleFocus(event));
   document.addEventListener('toggle', handleQuizToggle, { capture: true });
   document.addEventListener('scroll', followScroll, { passive: true });
   if (window.scrollY > 0) followScroll();

@@ -119,11 +119,14 @@ test('An anchor or a share link selects its simulation, which then stops followi
 
 test('The Tab key reaches a simulation from its section heading @desktop', async ({ page }) => {
   await openPlayer(page);
-  await page.getByRole('heading', { name: 'Heartbeats and cluster' }).getByRole('link').focus();
-  const focused = page.locator('[data-simulation="scc-heartbeat"]:focus-within');
-  for (let presses = 0; presses < 10 && (await focused.count()) === 0; presses += 1)
-    await page.keyboard.press('Tab');
-  await expect(focused).toBeVisible();
+  for (const id of ['scc-heartbeat', 'scc-split']) {
+    await page.locator(`.scene:has(#${id}) :is(h2, h3) > a`).first().focus();
+    await new PlayerDriver(page, id).expectState({ ready: true });
+    const focused = page.locator(`[data-simulation="${id}"]:focus-within`);
+    for (let presses = 0; presses < 10 && (await focused.count()) === 0; presses += 1)
+      await page.keyboard.press('Tab');
+    await expect(focused).toBeVisible();
+  }
 });
 
 test('Answering a quiz question shows the result immediately, but its share link does not reveal the answer @desktop', async ({
