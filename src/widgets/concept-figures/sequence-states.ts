@@ -64,5 +64,7 @@ export function arbiterStateAt(run: NarratedRun, at: Instant): SequenceLabel {
   if (!world.nodes.some((node) => canAccessDisk(run.plan, world, node, disk).holds))
     return label('failed', 'Unreachable');
   const holder = disk.reservation.value;
-  return holder === null ? label('offline', 'Free') : label('owner', `Reserved by ${holder}`);
+  return holder === null
+    ? label('offline', 'Free')
+    : label('owner', `Reserved by ${holder}`, 'Reserved');
 }
