@@ -52,6 +52,7 @@ copies:
 try:
   - id: suspend-and-resume
     label: Suspend replication for 1 minute
+    ending: Logs waited in the copy queue until replication resumed.
     do: [0s suspend-copy SG1, 1m resume-copy SG1]
     expect:
       - { at: 59s, service: online, copyStatus: Suspended, copyQueue: 4 }
