@@ -14,6 +14,7 @@ import {
   figureRootOf,
   isBesideText,
   isSingleColumn,
+  isWalkthrough,
   stageFigureOf,
 } from './figure-elements.ts';
 import { measurePassage } from './stage/passages.ts';
@@ -96,7 +97,7 @@ function handleFigureInput(event: Event): void {
   const figure = target.closest('astro-island')?.closest(STAGE_FIGURE);
   // A control that handles a key also prevents the key's default action.
   const isOperated = event.type === 'keydown' ? event.defaultPrevented : target.closest(CONTROL);
-  if (!figure || !isOperated) return;
+  if (!figure || !isOperated || isWalkthrough(figure)) return;
   if (target.closest('.reset')) {
     $article.set(afterReset($article.get(), figure.id));
     setSavedRun(figure.id, undefined);

@@ -15,6 +15,10 @@ export function stageFigureOf(id: string | null): HTMLElement | null {
   return id ? document.querySelector(`${STAGE_FIGURE}#${CSS.escape(id)}`) : null;
 }
 
+/** True for the figure of a procedure, whose state only the steps decide. */
+export const isWalkthrough = (figure: Element): boolean =>
+  figure.matches('[data-figure="walkthrough"]');
+
 /** True if the layout is wide enough to show a stage's `<figure>` beside the text. */
 export const isBesideText = (figure: Element): boolean =>
   getComputedStyle(figure).position === 'sticky';

@@ -1,5 +1,5 @@
 // Reads the cues from the article's HTML, and measures where they are.
-import { STAGE_FIGURE, stageFigureOf } from '../figure-elements.ts';
+import { STAGE_FIGURE, isWalkthrough, stageFigureOf } from '../figure-elements.ts';
 import { cueAtReadingLine, withoutSpoiler } from './stage-rules.ts';
 import type { Cue } from './stage-rules.ts';
 
@@ -70,8 +70,7 @@ function sectionCue(element: Element, index: number): PlacedCue | null {
   const root = element.closest('.scene')?.querySelector(STAGE_FIGURE);
   const figure = root?.id;
   // A procedure continues across headings, so they do not reset a walkthrough.
-  if (!figure || (root.matches('[data-figure="walkthrough"]') && !element.matches('.scene')))
-    return null;
+  if (!figure || (isWalkthrough(root) && !element.matches('.scene'))) return null;
   const cue = { index, block: index, section: index, figure, state: null, run: null };
   return { cue, element, block: element, start: element, answer: null };
 }
