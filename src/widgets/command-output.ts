@@ -23,3 +23,6 @@ export function formatTable(
     )
     .join('\n');
 }
+
+/** True for output with a dashed rule, whose columns would be lost if its lines wrapped. */
+export const isTable = (output: string): boolean => /^-+ -/m.test(output);

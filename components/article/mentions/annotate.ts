@@ -137,6 +137,9 @@ export function annotateMentions(
     root.getElementById(id)?.querySelector('.diagram-area > .cluster-diagram'),
   );
   for (const scene of root.querySelectorAll('.scene')) annotateScene(scene, new Map(drawn));
-  for (const diagram of root.querySelectorAll('.cluster-diagram[data-focus]'))
-    markParts(diagram, diagram.getAttribute('data-focus')?.split(',') ?? []);
+  for (const diagram of root.querySelectorAll('.cluster-diagram[data-focus]')) {
+    const focus = diagram.getAttribute('data-focus')?.split(',') ?? [];
+    // A step of a procedure names exactly the parts to highlight.
+    markParts(diagram, focus, diagram.closest('.step-still') ? focus : undefined);
+  }
 }

@@ -8,7 +8,7 @@ const GAP_PX = 12;
 export function showTextAboveSheet(sheet: Element, figure: Element, control?: Element): void {
   const room = sheet.getBoundingClientRect().top;
   if (room < GAP_PX) return;
-  const block = control?.closest('figure, p, li, td, .predict');
+  const block = control?.closest('.code') ?? control?.closest('figure, p, li, td, .predict');
   if (!control?.isConnected || !block || figure.contains(control))
     return window.scrollBy(0, figure.getBoundingClientRect().top - room);
   const text = block.getBoundingClientRect();
