@@ -101,9 +101,9 @@ export function forgetCues(): void {
 export const blockOfCue = (cue: Cue | null): Element | undefined =>
   cue ? placedCues()[cue.index]?.block : undefined;
 
-/** Returns the cue that an inline action or quiz answer belongs to. */
+/** Returns the cue that an inline action or quiz answer belongs to, or a scene's own cue. */
 export function cueOfLink(link: Element): Cue | undefined {
-  const marker = link.closest(MARKER);
+  const marker = link.closest(MARKER) ?? link;
   return placedCues().find(({ element }) => element === marker)?.cue;
 }
 
