@@ -21,6 +21,7 @@ import {
 } from './evidence-keys.ts';
 import type { LogEvidenceKey } from './evidence-keys.ts';
 import { STATED_CAUSES } from './stated-causes/all-causes.ts';
+import { withoutFalseAllClear } from './stated-causes/all-clear.ts';
 import { causesWithNumber } from './stated-causes/match-causes.ts';
 import { orderStatedCauses } from './stated-causes/order-causes.ts';
 import type { StatedFinding } from './stated-causes/order-causes.ts';
@@ -68,6 +69,8 @@ export interface LogAnalysis<Cause extends KnownFailureCause> {
   readonly rankingCaveat: string | undefined;
   /** Messages shown above the list of possible causes, such as a warning about unknown event IDs. */
   readonly notes: readonly string[];
+  /** True if a note quotes text that was not understood, in or beside a command's output. */
+  readonly hasUnreadOutput: boolean;
   /** The unrecognised errors in all logs, except one that a note already quotes. */
   readonly unexplainedErrors: UnexplainedErrors;
   /** The indices of the product messages in the logs. */
@@ -197,7 +200,9 @@ function describeWeakRanking(
     : undefined;
 }
 
-function describeNoEvents(logs: readonly ParsedLog[]): string {
+/** Returns false for a typed phrase, which is a search and is not expected to contain an event. */
+function describeNoEvents(logs: readonly ParsedLog[]): string | false {
+  if (logs.every(({ isPhrase }) => isPhrase)) return false;
   return logs.some(({ isAboutClusters }) => isAboutClusters)
     ? 'The text appears to come from a cluster, SQL Server or Exchange, but the log analyser did not recognise any events in it.'
     : 'The text contains no cluster event ID or error number, such as 1135 or 19407.';
@@ -333,7 +338,8 @@ export function analyzeLogs<Cause extends KnownFailureCause>(
   const isFromOtherProduct = hasNoEvents && !hasEntries && logs.some((log) => log.hasOtherPrograms);
   const eventIds = allEvidence.filter((evidenceKey) => meaning(evidenceKey) !== undefined);
   const inferredIds = listInferredIds(allEvidence, logs, yes);
-  const statedCauses = orderStatedCauses(stops, untimed, timeline);
+  const findings = orderStatedCauses(stops, untimed, timeline);
+  const { statedCauses, unreadNote } = withoutFalseAllClear(findings, logs);
   const diagnostic = evidence.filter(isDiagnosticEvidence);
   const unknownIds = listUnknownIds(diagnostic, [...timeline.entries, ...untimed], isKnown);
   const error = findUnrecognisedError(logs, incidentsAndTimeline);
@@ -345,19 +351,19 @@ export function analyzeLogs<Cause extends KnownFailureCause>(
   const hasStatedCause = statedCauses[0]?.isCause === true;
   const isAnswered = hasStatedCause || (statedCauses.length > 0 && rankedCauses.length === 0);
   const unsimulated = isAnswered ? [] : diagnostic.filter((id) => !hasCause(id) && isListed(id));
-  const hasFindings = [unsimulated, rankedCauses, statedCauses, stops.statements].some(
-    (list) => list.length > 0,
-  );
+  const results = [unsimulated, rankedCauses, findings, stops.statements];
+  const hasFindings = unreadNote !== undefined || results.some((list) => list.length > 0);
   const suspectedError = hasStatedCause || rankedCauses.length > 0 ? undefined : error;
   const notes = [
+    unreadNote,
     unknownIds.length > 0 &&
       `The log analyser does not recognise ${describeEvidenceList(unknownIds)}.`,
     suspectedError !== undefined && describeUnrecognised(suspectedError),
     unsimulated.length > 0 &&
       describeUnsimulated(describeEvidenceList(unsimulated, inferredIds), rankedCauses.length > 0),
     eventIds.length > 0 && !hasFindings && describeInconclusive(eventIds.length),
-    hasNoEvents && !hasFindings && !isFromOtherProduct && logs.length > 0 && describeNoEvents(logs),
-  ].filter((note) => note !== false);
+    hasNoEvents && !hasFindings && !isFromOtherProduct && describeNoEvents(logs),
+  ].filter((note) => typeof note === 'string');
   const question = chooseFollowUpQuestion(
     { unconfirmedIds, evidence, no, ranked: rankedCauses },
     known,
@@ -373,6 +379,7 @@ export function analyzeLogs<Cause extends KnownFailureCause>(
     rankedCauses,
     rankingCaveat: isLookup ? undefined : describeWeakRanking(rankedCauses, hasStatedCause),
     notes,
+    hasUnreadOutput: unreadNote !== undefined,
     unexplainedErrors: listOtherErrors(logs, suspectedError),
     productMessages,
     isFromOtherProduct,

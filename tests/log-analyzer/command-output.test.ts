@@ -22,7 +22,7 @@ test.each([
     'port-unreachable',
     'ComputerName : FS1\nRemotePort : 445\nPingSucceeded : True\nTcpTestSucceeded : False',
   ],
-  ['nodes-listing', 'Name  ID State\n----  -- -----\nNODE1 1  Up\nNODE2 2  Down'],
+  ['node-down', 'Name  ID State\n----  -- -----\nNODE1 1  Up\nNODE2 2  Down'],
   [
     'names-listing',
     'Server:  dc1.example.com\nAddress:  10.0.0.1\n\nName:    sql.example.com\nAddress:  10.0.0.9',
@@ -44,5 +44,7 @@ test.each([
 });
 
 test('an unknown check that failed is not reported as a pass', () => {
-  expect(analyze(HEALTH_CHECKS.replace('FileShareQuorum', 'NewCheck')).statedSlugs).toEqual([]);
+  expect(analyze(HEALTH_CHECKS.replace('FileShareQuorum', 'NewCheck')).statedSlugs).toEqual([
+    'health-check-failed',
+  ]);
 });

@@ -64,7 +64,7 @@ test.each([
       `[PS] C:\\>Get-MailboxDatabaseCopyStatus | ft Name, Status\nDB1\\MBX2 ${status}`,
       `Name : DB1\\MBX2\nStatus : ${status}\nCopyQueueLength : 7`,
       `Name : DB1\\MBX2\nDatabaseName : DB1\nStatus : ${status}`,
-      `Passive database copy 'DB1\\MBX2' has an unhealthy status '${status}'.`,
+      `Passive database copy 'DB1\\MBX2' has ${DAG_WORKING.includes(status) ? 'the' : 'an unhealthy'} status '${status}'.`,
     ].map((text) => ({ status, slug, text })),
   ),
 ])('the copy status $status is explained (%#)', ({ slug, text }) => {

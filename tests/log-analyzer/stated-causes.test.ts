@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { describeEntry, formatEntryDateAndTime, STATED_CAUSES } from '#log-analyzer';
 import cases from './log-cases-2.json' with { type: 'json' };
 import messages from './stated-cause-messages.json' with { type: 'json' };
+import { STATUS_TABLES } from './support/status-tables.ts';
 import { analyze, knowledgeBase } from './support/analyze.ts';
 
 const errorLogLine = (time: string, message: string): string =>
@@ -11,8 +12,9 @@ const REMOVAL = "Cluster node 'N2' was removed from the active failover cluster 
 const DISCONNECTED =
   "Always On Availability Groups connection with secondary database terminated for primary database 'A'.";
 
-test('every stated cause has an example message', () => {
-  expect(Object.keys(messages).toSorted()).toEqual(Object.keys(STATED_CAUSES).toSorted());
+test('every stated cause has an example message or table', () => {
+  const slugs = new Set([...Object.keys(messages), ...STATUS_TABLES.map(({ slug }) => slug)]);
+  expect([...slugs].toSorted()).toEqual(Object.keys(STATED_CAUSES).toSorted());
 });
 
 test.each(Object.entries(messages))(

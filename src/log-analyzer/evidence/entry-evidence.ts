@@ -1,7 +1,7 @@
 import type { RawEntry } from '../reading/entry-splitter.ts';
 import { isEventId } from '../evidence-keys.ts';
 import type { LogEvidenceKey } from '../evidence-keys.ts';
-import { matchCauses, quoteEntry } from '../stated-causes/match-causes.ts';
+import { matchCauses } from '../stated-causes/match-causes.ts';
 import type { CauseMatch } from '../stated-causes/match-causes.ts';
 import { isSqlServerError, checkEventIdMatchesSource } from './event-sources.ts';
 import { extractEvidenceFromMessage } from './messages.ts';
@@ -134,13 +134,6 @@ function findEvidenceKeys(entry: RawEntry, isTyped: boolean): TimedAndUntimedEvi
 
 /** Returns the evidence and the stated causes in an entry. */
 export function findEvidence(entry: RawEntry, isTyped: boolean): TimedAndUntimedEvidence {
-  if (entry.copyStatusCauses) {
-    const causes = entry.copyStatusCauses.map((cause) => ({
-      ...cause,
-      quote: quoteEntry(entry.text),
-    }));
-    return { timed: { evidence: [], names: [], causes } };
-  }
   const found = findEvidenceKeys(entry, isTyped);
   const { text, source } = entry;
   const evidence = found.timed?.evidence ?? [];

@@ -1,5 +1,3 @@
-import { CopyStatusTableReader } from './copy-status-table.ts';
-import type { RowCause } from './copy-status-table.ts';
 import { isErrorLevel, parseFieldLine, restoreRecordLineBreaks } from './field-names.ts';
 import type { LogRecordField } from './field-names.ts';
 import { htmlRowToTabSeparatedText, parseXmlOrJsonLine } from './xml-json-and-html.ts';
@@ -26,8 +24,6 @@ export interface RawEntry {
   computer?: string | undefined;
   /** True if a field or column gives the level as Error or Critical. */
   isError?: boolean;
-  /** For a row of a copy status table, the causes that it states. */
-  copyStatusCauses?: readonly RowCause[];
 }
 
 interface OpenEntry extends RawEntry {
@@ -72,7 +68,6 @@ function isInRunningText(line: string, { start, end, time }: TimestampMatch): bo
 /** Groups the lines of a log into entries, holding only the current entry in memory. */
 export class EntrySplitter {
   readonly #emit: (entry: RawEntry) => void;
-  readonly #copyStatuses = new CopyStatusTableReader();
   #currentEntry: OpenEntry | undefined;
   #header: TableHeader | undefined;
   /** The lines of a CSV row whose quoted cell has not ended yet. */
@@ -86,13 +81,6 @@ export class EntrySplitter {
   }
 
   addLine(line: string): void {
-    const copyStatusCauses = this.#copyStatuses.readLine(line);
-    if (copyStatusCauses.length > 0) {
-      // The time in such a row is that of the last inspected log, not of an event.
-      this.#emit({ kind: 'line', text: line, copyStatusCauses });
-      // A row inside a quoted CSV cell can contain the quote that closes the cell.
-      if (this.#pendingRowLines.length === 0) return;
-    }
     if (this.#addTableLine(htmlRowToTabSeparatedText(line))) return;
     for (const part of restoreRecordLineBreaks(line) ?? [line]) this.#addOtherLine(part);
   }

@@ -1,3 +1,5 @@
+import type { UnreadText } from '../command-output/output-findings.ts';
+import { CommandOutputReader } from '../command-output/output-reader.ts';
 import { findEvidence, isWindowsEntry } from '../evidence/entry-evidence.ts';
 import type { LogEntryEvidence } from '../evidence/entry-evidence.ts';
 import { createProductMessageMatcher, isFromUnrelatedProgram } from '../evidence/other-products.ts';
@@ -31,6 +33,12 @@ const MAX_TIMESTAMPS_IN_DESCRIPTION = 50;
 const MAX_ENTRIES_AFTER_ERROR = 30;
 const MAX_EVENT_KINDS = 300;
 const MAX_DATES = 5_000;
+const NO_LOCATION = {
+  time: undefined,
+  utcTime: undefined,
+  section: undefined,
+  computer: undefined,
+};
 
 /** An entry that contains evidence. */
 export interface LogEvent extends LogEntryEvidence {
@@ -58,11 +66,14 @@ export interface ParsedLog {
   /** The first error in an excerpt that the analyser does not recognise. */
   readonly unrecognisedError: string | undefined;
   readonly unexplainedErrors: UnexplainedErrors;
+  readonly unread: Readonly<UnreadText>;
   /** The indices of the product messages that occur in the log. */
   readonly productMessages: readonly number[];
   /** The number of repeated events that were left out. */
   readonly omittedCount: number;
   readonly isTyped: boolean;
+  /** True if the text is a typed search that contains words. */
+  readonly isPhrase?: boolean;
   readonly isAboutClusters: boolean;
   readonly hasOtherPrograms: boolean;
 }
@@ -75,10 +86,11 @@ const GREP_PREFIX =
 const POWERSHELL_COMMAND =
   /^(?:\[\S{1,100}\]: )?\[?PS\]? [^>]{1,260}> ?(?:\$\w+ ?= ?)?\(?[a-z]+-[a-z]/i;
 
+/** Matches invisible characters, and the colour codes that PowerShell 7 puts around headings. */
+const INVISIBLE = /[\p{Cf}\0]|\p{Cc}\[[\d;]{0,20}m/gu;
+
 function cleanLine(line: string): string {
-  const plain = /^[\t -~]*$/.test(line)
-    ? line
-    : line.normalize('NFKC').replaceAll(/[\p{Cf}\0]/gu, '');
+  const plain = /^[\t -~]*$/.test(line) ? line : line.normalize('NFKC').replaceAll(INVISIBLE, '');
   const unquoted = plain.replace(/^[ \t]{0,8}(?:> ?)+/, '').replaceAll('**', '');
   return POWERSHELL_COMMAND.test(unquoted) ? unquoted.replaceAll(/\b\d+\b/g, '') : unquoted;
 }
@@ -98,6 +110,7 @@ export class LogReader {
   readonly #matchProducts: ProductMessageMatcher;
   readonly #isTyped: boolean;
   readonly #splitter = new EntrySplitter((entry) => this.#addEntry(entry));
+  readonly #output = new CommandOutputReader((line) => this.#splitter.addLine(line));
   readonly #sections: LogSectionTracker;
   readonly #events = new Map<string, { kept: LogEvent[]; count: number }>();
   readonly #dates = new Map<string, UnresolvedLogDate>();
@@ -136,7 +149,11 @@ export class LogReader {
 
   finish(): ParsedLog {
     this.#addLine(this.#unfinishedLine.trimEnd());
-    this.#splitter.flush();
+    this.#flush();
+    const causes = this.#output.findings.causes();
+    // The time in a row of command output is that of the last inspected log, not of an event.
+    if (causes.length > 0)
+      this.#storeEvent({ evidence: [], names: [], causes, ...NO_LOCATION, position: 0 });
     // The numbers in another product's log are not event IDs.
     const isOtherProduct = this.#productMessages.size > 0 && this.#events.size === 0;
     const isExcerpt = this.#timestampCount <= MAX_TIMESTAMPS_IN_DESCRIPTION && !isOtherProduct;
@@ -156,6 +173,7 @@ export class LogReader {
       writtenIds: [...this.#writtenIds, ...this.#mentioned],
       unrecognisedError: isExcerpt ? this.#unrecognisedError : undefined,
       unexplainedErrors: this.#errors.finish(),
+      unread: this.#output.findings.unread,
       productMessages: [...this.#productMessages],
       omittedCount: this.#omittedCount,
       isTyped: this.#isTyped,
@@ -179,9 +197,14 @@ export class LogReader {
     const clean = cleanLine(rawLine);
     const [prefix = '', file = ''] = GREP_PREFIX.exec(clean) ?? [];
     const line = clean.slice(prefix.length);
-    if (file !== this.#grepFile || LogSectionTracker.isHeaderLine(line)) this.#splitter.flush();
+    if (file !== this.#grepFile || LogSectionTracker.isHeaderLine(line)) this.#flush();
     this.#grepFile = file;
-    if (!this.#sections.readHeaderLine(line, file)) this.#splitter.addLine(line);
+    if (!this.#sections.readHeaderLine(line, file)) this.#output.addLine(line);
+  }
+
+  #flush(): void {
+    this.#output.flush();
+    this.#splitter.flush();
   }
 
   #addEntry(entry: RawEntry): void {
@@ -211,8 +234,7 @@ export class LogReader {
         section,
         position,
       });
-    const noTimestamp = { time: undefined, utcTime: undefined, section: undefined };
-    if (untimed) this.#storeEvent({ ...untimed, ...noTimestamp, computer: undefined, position });
+    if (untimed) this.#storeEvent({ ...untimed, ...NO_LOCATION, position });
     if (doubtful !== undefined) this.#doubtful.add(doubtful);
     const isDescription = this.#timestampCount <= MAX_TIMESTAMPS_IN_DESCRIPTION;
     this.#addWrittenIds(filteredEntry, [...(timed?.evidence ?? []), ...(untimed?.evidence ?? [])]);
@@ -282,7 +304,8 @@ export class LogReader {
       this.#omittedCount += 1;
       return;
     }
-    const hasDetail = event.requester ?? event.causes?.some(({ queueLength }) => queueLength);
+    const hasDetail =
+      event.requester ?? event.causes?.some(({ isCommandOutput }) => isCommandOutput);
     if (bucket.count === 0) this.#events.set(detach(key), bucket);
     // A repeated event without a timestamp adds no information, unless it has a detail.
     else if (!event.time && !hasDetail) return;
@@ -303,7 +326,8 @@ export function parseLog(
   productMessages: readonly ProductMessagePattern[] = [],
   name = 'the pasted text',
 ): ParsedLog {
-  const reader = new LogReader(name, productMessages, isShortSearchQuery(text));
+  const isTyped = isShortSearchQuery(text);
+  const reader = new LogReader(name, productMessages, isTyped);
   reader.add(text);
-  return reader.finish();
+  return { ...reader.finish(), isPhrase: isTyped && /\p{L}{2}/u.test(text) };
 }

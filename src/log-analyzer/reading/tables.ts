@@ -24,7 +24,7 @@ export interface TableRow {
   readonly isError: boolean;
 }
 
-const DELIMITERS = ['\t', ',', ';', '|'];
+export const DELIMITERS = ['\t', ',', ';', '|'];
 const MAX_HEADER_LENGTH = 1_000;
 const MAX_TIME_LENGTH = 48;
 

@@ -1,6 +1,7 @@
 import { isEventId } from '../evidence-keys.ts';
 import { AVAILABILITY_GROUP_EFFECTS } from './availability-groups.ts';
 import { CLUSTER_CAUSES } from './cluster.ts';
+import { CLUSTER_STATE_CAUSES } from './cluster-states.ts';
 import { COMMAND_LISTINGS } from './command-listings.ts';
 import { COMMAND_RESULTS } from './command-results.ts';
 import { COPY_STATUS_CAUSES } from './copy-statuses.ts';
@@ -18,6 +19,7 @@ export const STATED_CAUSES: StatedCauses = {
   ...SQL_SERVER_CAUSES,
   ...AVAILABILITY_GROUP_EFFECTS,
   ...EXCHANGE_CAUSES,
+  ...CLUSTER_STATE_CAUSES,
   ...COPY_STATUS_CAUSES,
   ...COMMAND_RESULTS,
   ...COMMAND_LISTINGS,

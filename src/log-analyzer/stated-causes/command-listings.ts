@@ -1,14 +1,15 @@
-import { REPLICA_DISCONNECTED, SQL_LOG_FULL } from './product-sources.ts';
+import { DAG_MONITORING, REPLICA_DISCONNECTED, SQL_LOG_FULL } from './product-sources.ts';
 import {
   CLUSTER_EVENTS,
+  CLUSTER_QUORUM,
   DAC_MODE,
   DAGS,
   DISK_ERRORS,
   ESE_ERRORS,
   KERBEROS,
+  MAILBOX_SERVER_STATUS,
   MPIO,
   NETWORK_NAME,
-  NODE_REMOVAL,
   SQL_NO_FAILOVER,
   SYSTEM_ERRORS,
 } from './sources.ts';
@@ -16,14 +17,31 @@ import type { StatedCauses } from './stated-cause.ts';
 
 /** How to read the output of the recommended commands that give no verdict. */
 export const COMMAND_LISTINGS: StatedCauses = {
-  'nodes-listing': {
+  'quorum-listing': {
     level: 'listing',
-    message: /\bname (?:id state|state (?:type|nodeweight))\b|node node id status/,
-    title: 'The states of the cluster nodes',
+    message:
+      /(?:cluster|quorumtype) quorumresource\b|\bquorumresource(?: ?:| cluster| quorumtype)|quorum resource name path/,
+    title: 'The cluster’s quorum configuration',
     meaning:
-      'An Up node is an active member. A Paused node can vote but accepts no groups. A Down node is off, unreachable or not running the cluster service.',
-    nextStep: 'Check the cluster service and the System log on each node that is Down.',
-    source: NODE_REMOVAL,
+      'The quorum resource is the witness or quorum disk. If none is named, only the nodes vote. This output does not show whether the resource is working.',
+    nextStep:
+      'Run `Get-ClusterResource` (`cluster res` on Windows Server 2003), and check that the quorum resource is Online.',
+    source: CLUSTER_QUORUM,
+  },
+  'mailbox-server-listing': {
+    level: 'listing',
+    title: 'The status of a clustered mailbox server',
+    meaning: 'The server can be Online while its passive node is down.',
+    nextStep: 'Check that `OperationalMachines` lists every node.',
+    source: MAILBOX_SERVER_STATUS,
+  },
+  'copies-listing': {
+    level: 'listing',
+    title: 'Database copies without their status',
+    meaning: 'Short queues or a healthy content index do not show that a copy is working.',
+    nextStep:
+      'Run the command again, and include `Status` or, in Exchange 2007, `SummaryCopyStatus`.',
+    source: DAG_MONITORING,
   },
   'owners-listing': {
     level: 'listing',
@@ -44,7 +62,7 @@ export const COMMAND_LISTINGS: StatedCauses = {
   },
   'adapters-listing': {
     level: 'listing',
-    message: /interfacedescription ifindex status|status for all available network interfaces/,
+    message: /interfacedescription ifindex status/,
     title: 'The states of the network adapters',
     meaning: 'Every adapter that the cluster uses should be Up.',
     nextStep: 'Look for earlier link failures in the System log.',

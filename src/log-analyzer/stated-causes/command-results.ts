@@ -93,8 +93,7 @@ export const COMMAND_RESULTS: StatedCauses = {
   'health-checks-passed': {
     level: 'healthy',
     message:
-      /(?:clusterservice|replayservice|quorumgroup|filesharequorum|copyfailed|keepingup) (?:(?:checkdescription ?:[^:]{0,300})?result ?: )?passed/,
-    unless: /\*failed|\bwarning\b/,
+      /(?:clusterservice|replayservice|quorumgroup|filesharequorum|copyfailed|keepingup) passed/,
     title: 'The Test-ReplicationHealth checks passed',
     meaning: 'These checks found no problem on this server.',
     nextStep: 'Run the command for each of the other servers.',

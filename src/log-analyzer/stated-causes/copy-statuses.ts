@@ -1,5 +1,6 @@
 import {
   DAG_MONITORING,
+  LOST_LOG_RESILIENCE,
   REPLICATION_MONITORING,
   STORAGE_GROUP_COPY_STATUS,
 } from './product-sources.ts';
@@ -121,6 +122,25 @@ export const COPY_STATUS_CAUSES: StatedCauses = {
     nextStep:
       'Check the Exchange search services. In Exchange 2010 to 2016, you can run `Update-MailboxDatabaseCopy -CatalogOnly` to reseed the content index of a passive copy from a healthy copy.',
     source: DATABASE_COPIES,
+  },
+  'copy-above-dial': {
+    level: 'warning',
+    title: 'A storage group copy is more than 6 logs behind',
+    titleWithQueue: (length) => `A storage group copy is ${length} logs behind`,
+    meaning:
+      'The copy has not failed, but the data in these logs is at risk. In CCR, the most tolerant mount dial setting, BestAvailability, accepts the loss of 6 logs. If the active node failed now and its logs could not be copied, the database would not mount automatically.',
+    nextStep:
+      'Check the queue again in a few minutes. If it is not shrinking, check the replication network and the passive copy’s disks.',
+    source: LOST_LOG_RESILIENCE,
+  },
+  'content-index-not-ready': {
+    level: 'warning',
+    title: 'The content index of a database copy may be out of date',
+    meaning:
+      'The content index (search catalogue) is suspended, is being built or has an unknown state. The database itself is not affected, but Exchange prefers to activate a copy whose content index is healthy.',
+    nextStep:
+      'If the state is Crawling or Seeding, wait for it to change to Healthy. Otherwise, read `ContentIndexErrorMessage` in the full copy status, and check the Exchange search services.',
+    source: ACTIVE_MANAGER,
   },
   'replay-behind': {
     level: 'warning',

@@ -301,6 +301,17 @@ export const EXCHANGE_CAUSES: StatedCauses = {
     source: EXCHANGE_BACKUP,
     symptom: 'log-disk-full',
   },
+  'truncation-failed': {
+    level: 'warning',
+    message:
+      /log truncation failed for (?:database|storage group)|failed to notify source server…truncation point|log truncation request to the information store…failed/,
+    title: 'Exchange could not truncate its transaction logs',
+    meaning: 'Old transaction logs are not being deleted, so they can fill the disk.',
+    nextStep:
+      'Check the free space on the log disk of every copy, but do not delete any transaction logs. Check that every copy is healthy, because a failed or suspended copy prevents truncation. Then check that the last backup succeeded.',
+    source: DATABASE_COPIES,
+    symptom: 'log-disk-full',
+  },
   'handoff-refused': {
     level: 'effect',
     message: /replication is in a failed, seeding,? or suspended state/,

@@ -235,7 +235,7 @@ export const HOST_CAUSES: StatedCauses = {
   reservation: {
     level: 'failure',
     message:
-      /reservation (?:of cluster disk…)?(?:has been|was) lost|failed to (?:preempt|reserve) (?:disk|reservation)|physical disk…(?:pr reserve failed|failed to arbitrate|arbitrat\w+ failed)|does not support (?:scsi-3 )?persistent reservations/,
+      /reservation (?:of cluster disk…)?(?:has been|was) lost|failed to (?:preempt|reserve) (?:disk|reservation)|physical disk…(?:pr reserve failed|failed to arbitrate|arbitrat\w+ failed)|(?:does not|doesn.t|do not) support (?:scsi-3 )?persistent reservation|failed to register pr key|fail(?:ed|ure) (?:to \w+|issuing call to) persistent reservation/,
     evidenceKeys: ['1038'],
     title: 'A node could not obtain or keep its reservation on a cluster disk',
     meaning:

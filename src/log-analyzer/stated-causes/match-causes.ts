@@ -7,6 +7,8 @@ export interface CauseMatch {
   readonly slug: string;
   readonly quote: string;
   readonly queueLength?: number;
+  /** True if the quote consists of rows of a table or list. */
+  readonly isCommandOutput?: boolean;
 }
 
 const MAX_QUOTE_LENGTH = 280;
@@ -22,30 +24,33 @@ const LINE_PREFIX = /^(?:\d+ )?[\da-f]{8}\.[\da-f]{8}:: ?|^[|\s]*spid\d+\w?[|\s]
 /** Matches an ellipsis in the source of a pattern, including the escape that a bundler may emit. */
 const ELLIPSIS = /…|\\u2026/g;
 
-/** Returns the patterns for copy statuses in the output of Format-List and in messages. */
+/** Returns the patterns for copy statuses in messages. */
 function copyStatusPatterns(statuses: readonly string[]): string[] {
   const status = `(?:${statuses.join('|').toLowerCase()})\\b`;
   // Other products also report Failed or Suspended, but not a name such as FailedAndSuspended.
   const distinctive = statuses.filter((name) => /And|Source|Page/.test(name));
   return [
     `copystatus ?: ?${status}`,
-    `status ?: ?${status}…(?:copyqueuelength|activedatabasecopy)`,
-    `databasename ?:[^:]{1,70} status ?: ?${status}`,
     `database copy…status (?:of |is )?['‘"]${status}`,
     ...distinctive.map((name) => `\\b${name.toLowerCase()}\\b(?<!indexstate ?: ?\\w+)`),
   ];
 }
 
+/** Exchange prints error -528 as 0xfffffdf0 or, as a backup or replication result, 0xc8000210. */
+const hexadecimalFormsOf = (error: number): string[] =>
+  [error >>> 0, 0xc8_00_00_00 - error].map((code) => code.toString(16));
+
 function eseErrorPatterns(errors: Readonly<Record<string, number>>): string[] {
   return [
     `(?:jet_?err(?:or)?|mapiexception)(?:${Object.keys(errors).join('|').toLowerCase()})`,
     `(?:ec ?= ?|error:? \\(?|err = )(?:${Object.values(errors).join('|')})\\b`,
+    `\\b(?:0x)?(?:${Object.values(errors).flatMap(hexadecimalFormsOf).join('|')})\\b(?<!bugcheck…)`,
   ];
 }
 
-/** Returns the pattern for a check that did not pass, in a table or in the output of Format-List. */
+/** Returns the pattern for a check that did not pass, quoted without the headings of its table. */
 const healthCheckPattern = (checks: readonly string[]): string =>
-  `(?:${checks.join('|').toLowerCase()}) (?:(?:checkdescription ?:[^:]{0,300})?result ?: )?(?:\\*failed\\*|\\*?warning\\b)`;
+  `(?:${checks.join('|').toLowerCase()}) \\*?(?:failed|warning)\\b(?! (?:to|with|over)\\b)`;
 
 function patternOf({
   message,

@@ -18,6 +18,7 @@ export interface StatedFinding {
   readonly time: string | undefined;
   /** False for an effect, a warning, or a fault whose time does not fit the outage. */
   readonly isCause: boolean;
+  readonly isCommandOutput: boolean;
 }
 
 /** The evidence that a node left the cluster. Faults that start afterwards are its effects. */
@@ -129,9 +130,9 @@ export function orderStatedCauses(
       const fitting = causeMatches.filter(({ entry }) => !entry || fitsOutage(entry, cause));
       const candidates = fitting.length > 0 ? fitting : causeMatches;
       const match =
-        candidates.find(
-          ({ quote, queueLength }) => queueLength !== undefined || !NUMBER_ONLY.test(quote),
-        ) ?? candidates[0];
+        candidates.find(({ isCommandOutput }) => isCommandOutput) ??
+        candidates.find(({ quote }) => !NUMBER_ONLY.test(quote)) ??
+        candidates[0];
       if (!match) return [];
       const level = fitting.length > 0 ? LEVELS.indexOf(cause.level) : LEVELS.length;
       const time = match.entry && formatEntryDateAndTime(match.entry, timeline);
@@ -143,6 +144,7 @@ export function orderStatedCauses(
           quote: match.quote,
           time,
           isCause,
+          isCommandOutput: match.isCommandOutput === true,
           order: [level],
         },
       ];

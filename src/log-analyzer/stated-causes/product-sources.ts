@@ -90,3 +90,7 @@ export const REPLICATION_MONITORING = pagesIn('previous-versions/office/exchange
   'Monitoring Continuous Replication',
   'bb629521(v=exchg.80)',
 );
+export const LOST_LOG_RESILIENCE = pagesIn('previous-versions/office/exchange-server-2007')(
+  'Lost Log Resilience and Transaction Log Activity in Exchange 2007',
+  'bb288910(v=exchg.80)',
+);

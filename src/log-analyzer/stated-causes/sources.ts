@@ -148,3 +148,16 @@ export const QUORUM_LOG_RECOVERY: Source = {
   title: 'Microsoft, Recover from a corrupted quorum log or quorum disk',
   url: 'https://technet.microsoft.com/library/cc783947(v=ws.10).aspx',
 };
+export const CLUSTER_QUORUM = learnPage(
+  'Get-ClusterQuorum',
+  'powershell/module/failoverclusters/get-clusterquorum',
+);
+export const MAILBOX_SERVER_STATUS = learnPage(
+  'Get-ClusteredMailboxServerStatus',
+  'previous-versions/office/exchange-server-2007/aa998632(v=exchg.80)',
+);
+export const clusterStatePage = (object: string): Source =>
+  learnPage(
+    `CLUSTER_${object.toUpperCase()}_STATE enumeration`,
+    `windows/win32/api/clusapi/ne-clusapi-cluster_${object}_state`,
+  );

@@ -7,8 +7,8 @@ import type { LogEvidenceKey } from '../evidence-keys.ts';
  * - `effect`: a failure that many faults lead to, such as an expired lease.
  * - `warning`: a problem that often persists for months without causing an outage.
  * - `status`: a state that is not a fault, such as a copy that is being seeded.
- * - `healthy`: normal operation, which is reported only if the log shows nothing else.
- * - `listing`: command output that only the reader can judge, which is also reported only then.
+ * - `listing`: command output that only the reader can judge, reported if the log shows no problem.
+ * - `healthy`: normal operation, reported if the log shows no problem and was understood.
  */
 export const LEVELS = [
   'root',
@@ -16,8 +16,8 @@ export const LEVELS = [
   'effect',
   'warning',
   'status',
-  'healthy',
   'listing',
+  'healthy',
 ] as const;
 
 export interface Source {

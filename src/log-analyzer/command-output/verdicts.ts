@@ -1,0 +1,174 @@
+// Decides which command printed a record, and what the record says.
+import { STATED_CAUSES } from '../stated-causes/all-causes.ts';
+import type { CauseMatch } from '../stated-causes/match-causes.ts';
+import { parseCount } from './output-record.ts';
+import type { OutputRecord } from './output-record.ts';
+import { causeOfState, STATES } from './states.ts';
+import type { States } from './states.ts';
+
+/** What one cell says, or undefined if the cell was not understood. */
+export type Verdict = Omit<CauseMatch, 'quote'> | undefined;
+
+/** True if the record has at least one of the columns. */
+type HasColumn = (...keys: string[]) => boolean;
+
+export interface OutputKind {
+  /** Matches the commands that print this output. */
+  readonly command: RegExp;
+  /** True if only this output has such columns. */
+  readonly isCertain: (has: HasColumn) => boolean;
+  /** Identifies the output if its columns are common ones and the command was not pasted. */
+  readonly isLikely?: (has: HasColumn, record: OutputRecord) => boolean;
+  readonly judge: (record: OutputRecord) => Verdict[];
+}
+
+/** Active Manager prefers a copy whose queues are below these limits. */
+const LONG_COPY_QUEUE = 10;
+const LONG_REPLAY_QUEUE = 50;
+/** The number of logs that BestAvailability, the most tolerant mount dial, can lose in Exchange 2007. */
+const HIGHEST_MOUNT_DIAL = 6;
+
+function judgeState(states: States, printed = ''): Verdict {
+  const slug = causeOfState(states, printed);
+  return slug === undefined ? undefined : { slug };
+}
+
+function judgeQueue(cell: string | undefined, limit: number, slug: string): Verdict[] {
+  if (cell === undefined) return [];
+  const queueLength = parseCount(cell);
+  if (queueLength === undefined) return [undefined];
+  return queueLength >= limit ? [{ slug, queueLength }] : [];
+}
+
+function judgeCopy({ keys, cells }: OutputRecord): Verdict[] {
+  const status = judgeState(STATES.copy, cells.state);
+  // Any other status already explains the queues and the content index.
+  if (status && status.slug !== 'copy-working') return [status];
+  const longQueue = judgeQueue(cells.copyQueue, LONG_COPY_QUEUE, 'copy-behind');
+  const problems = [
+    ...(longQueue.length === 0 && keys.includes('summarycopystatus')
+      ? judgeQueue(cells.copyQueue, HIGHEST_MOUNT_DIAL + 1, 'copy-above-dial')
+      : longQueue),
+    ...judgeQueue(cells.replayQueue, LONG_REPLAY_QUEUE, 'replay-behind'),
+    ...(cells.index ? [judgeState(STATES.index, cells.index)] : []),
+  ].filter((verdict) => verdict?.slug !== 'copy-working');
+  return [cells.state === undefined ? { slug: 'copies-listing' } : status, ...problems];
+}
+
+const CAUSE_BY_CHECK = new Map(
+  Object.entries(STATED_CAUSES).flatMap(([slug, { healthChecks = [] }]) =>
+    healthChecks.map((check) => [check.toLowerCase(), slug]),
+  ),
+);
+
+function judgeHealthCheck({ cells, text }: OutputRecord): Verdict[] {
+  const result = judgeState(STATES.check, cells.state);
+  if (result?.slug !== 'health-check-failed') return [result];
+  const words = text.toLowerCase().split(/\W+/);
+  return [{ slug: words.map((word) => CAUSE_BY_CHECK.get(word)).find(Boolean) ?? result.slug }];
+}
+
+function judgeGroup({ cells: { state = '' }, text }: OutputRecord): Verdict[] {
+  // This group holds the unassigned disks, and is Offline if there are none.
+  const isEmptyStorage = /available storage/i.test(text) && /^offline$/i.test(state);
+  return [isEmptyStorage ? { slug: 'cluster-working' } : judgeState(STATES.group, state)];
+}
+
+const judgeMailboxServer = ({ cells }: OutputRecord): Verdict[] => [
+  { slug: 'mailbox-server-listing' },
+  judgeState(STATES.group, cells.state),
+  ...(/\w/.test(cells.failedResources ?? '') ? [{ slug: 'resource-failed' }] : []),
+  ...(/\w/.test(cells.failedHostNames ?? '') ? [{ slug: 'network-not-up' }] : []),
+];
+
+const byState =
+  (states: States): OutputKind['judge'] =>
+  ({ cells }) => [judgeState(states, cells.state)];
+
+const hasStateOf = (states: States, { cells }: OutputRecord): boolean =>
+  judgeState(states, cells.state) !== undefined;
+
+export const COPY_STATUS: OutputKind = {
+  command: /get-\w+copystatus/i,
+  isCertain: (has) =>
+    has('summarycopystatus', 'copystatus', 'activedatabasecopy') ||
+    has('copyqueuelength', 'replayqueuelength', 'contentindexstate'),
+  isLikely: (has, record) =>
+    has('status') &&
+    (has('databasename') ||
+      (has('name', 'identity') && /^[^\\]*\w\\\w[^\\]*$/.test(record.text))) &&
+    hasStateOf(STATES.copy, record),
+  judge: judgeCopy,
+};
+
+/** The cmdlets print Name and State. Cluster.exe prints the type of the object and Status. */
+const OUTPUT_KINDS: readonly OutputKind[] = [
+  COPY_STATUS,
+  {
+    command: /test-replicationhealth/i,
+    isCertain: (has) => has('check') && has('result') && has('server', 'checkdescription'),
+    isLikely: (has) => has('check') && has('result'),
+    judge: judgeHealthCheck,
+  },
+  {
+    command: /get-clusteredmailboxserverstatus/i,
+    isCertain: (has) => has('operationalmachines', 'clusteredmailboxservername', 'failedresources'),
+    judge: judgeMailboxServer,
+  },
+  {
+    command: /get-netadapter\b/i,
+    isCertain: (has) => has('interfacedescription') && has('status'),
+    judge: byState(STATES.adapter),
+  },
+  {
+    command: /get-cluster(?:resource|sharedvolume)\b/i,
+    isCertain: (has) =>
+      (has('name') && has('state') && has('ownergroup', 'resourcetype')) ||
+      (has('resource') && has('group') && has('status')),
+    judge: byState(STATES.resource),
+  },
+  {
+    command: /get-clustergroup\b/i,
+    isCertain: (has) => has('group') && has('node') && has('status'),
+    isLikely: (has) => has('name') && has('ownernode'),
+    judge: judgeGroup,
+  },
+  {
+    command: /get-clusternetwork/i,
+    isCertain: (has) => has('network') && has('node'),
+    isLikely: (has, record) =>
+      (has('network') ||
+        (has('name') && has('state') && (has('role', 'node') || /network/i.test(record.text)))) &&
+      hasStateOf(STATES.network, record),
+    judge: byState(STATES.network),
+  },
+  {
+    command: /get-clusternode\b/i,
+    isCertain: (has) => has('name', 'node') && has('nodeid', 'nodeweight', 'dynamicweight'),
+    // Get-VM also prints Name and State, and a virtual machine can be Paused.
+    isLikely: (has, record) =>
+      (has('node') || (has('name') && has('state') && !has('cpuusage'))) &&
+      hasStateOf(STATES.node, record),
+    judge: byState(STATES.node),
+  },
+];
+
+/** Returns the output that a command line prints, which the last cmdlet that gets objects decides. */
+export function kindOfCommand(line: string): OutputKind | undefined {
+  const cmdlet =
+    line
+      .split(';', 1)[0]
+      ?.match(/\b(?:get|test)-\w+/gi)
+      ?.at(-1) ?? '';
+  return OUTPUT_KINDS.find(({ command }) => command.test(cmdlet));
+}
+
+/** Returns no verdicts if the record is not from a known command. */
+export function judgeRecord(record: OutputRecord, command: OutputKind | undefined): Verdict[] {
+  const has: HasColumn = (...keys) => keys.some((key) => record.keys.includes(key));
+  const kind =
+    OUTPUT_KINDS.find(({ isCertain }) => isCertain(has)) ??
+    command ??
+    OUTPUT_KINDS.find(({ isLikely }) => isLikely?.(has, record));
+  return kind?.judge(record) ?? [];
+}
