@@ -102,14 +102,18 @@ export function readRows(line: string, { keys, roles, delimiter, spans }: TableL
   }
   const values = spans && alignedValues(line, spans);
   const aligned = values && rowOf(values);
-  if (aligned && hasPlausibleCells(aligned)) return [aligned];
+  const byPosition = aligned && hasPlausibleCells(aligned) ? [aligned] : [];
+  // In a row without gaps, a word can be below the heading of the state by chance.
+  if (byPosition.some(({ cells }) => line.includes('  ') || isStateWord(cells.state ?? '')))
+    return byPosition;
   // A row looks like a log line if its time comes before its state.
   const hasEarlyTime = keys.some((_, column) => isTime(column) && column < roles.indexOf('state'));
-  if (isOtherOutput(line) && !hasEarlyTime) return [];
-  return readUnalignedRows(
+  if (isOtherOutput(line) && !hasEarlyTime) return byPosition;
+  const byType = readUnalignedRows(
     delimiter === undefined ? line : splitCells(line, delimiter).cells.join(' '),
     roles.filter((_, column) => keys[column] !== '' && !isTime(column)),
   );
+  return byType.length > 0 ? byType : byPosition;
 }
 
 /** Separates the headings from the rows in a table that has lost its line breaks. */
