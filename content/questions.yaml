@@ -4,6 +4,7 @@
   - What is high availability?
 /articles/high-availability-fundamentals/#measuring-availability-nines-mtbf-and-mttr:
   - How much downtime does 99.9%, 99.99% or five nines allow?
+  - How many nines?
   - How do I calculate uptime?
   - What is downtime?
 /articles/high-availability-fundamentals/#setting-targets-rto-rpo-and-slas:
@@ -17,6 +18,11 @@
   - Does a cluster mean zero downtime?
 /articles/high-availability-fundamentals/#calculating-availability-in-series-and-in-parallel:
   - How much availability does adding a second server give?
+  - What is the combined SLA?
+  - How do I add up or multiply SLAs?
+  - What is the total SLA of dependent services?
+  - What is the combined uptime?
+  - What is the end-to-end availability?
 /articles/high-availability-fundamentals/#high-availability-disaster-recovery-and-backup:
   - Do I still need backups if I have replication or a cluster?
   - Does replication replace backups?
@@ -130,6 +136,17 @@
   - How many servers can a DAG have?
 /articles/database-availability-groups/#restarting-a-dag-in-dac-mode:
   - Why does a DAG not mount its databases while one server is down?
+
+/symptoms/#passive-copy-failed:
+  - Why has my LCR copy failed?
+  - Why has my CCR copy failed?
+  - Why has my SCR copy failed?
+  - Why has my DAG copy failed?
+/symptoms/#event-mount-failed:
+  - Why am I unable to mount a database?
+  - Why can’t I mount the store?
+/symptoms/#cause-bugcheck:
+  - What caused the BSOD?
 
 /products/#data-loss:
   - Will I lose data in a failover?

@@ -17,3 +17,7 @@
 - [difference, compared, comparison, versus, vs]
 - [lose, lost, loss]
 - [place, put, locate, placement, location]
+- [nines, 9s]
+- [bugcheck, BSOD, bluescreen]
+- [combined, composite, compound, aggregate, cumulative, overall]
+- [unable, cannot]
