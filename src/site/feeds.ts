@@ -136,6 +136,9 @@ export function renderAtomFeed(feed: Feed, home: URL | undefined): string {
   );
 }
 
+/** Feed readers treat an RSS description as HTML once they have decoded the XML. */
+const escapeAsHtml = (text: string): string => text.replace(/<|&(?=#?\w+;)/g, escape);
+
 function rssItem(article: ArticleSummary, resolveUrl: (path: string) => string): Xml {
   const { path, title, authors, date, description, tags, category } = article;
   return xmlElement('item', {}, [
@@ -145,7 +148,7 @@ function rssItem(article: ArticleSummary, resolveUrl: (path: string) => string):
     xmlElement('pubDate', {}, date.toUTCString()),
     ...authors.map((name) => xmlElement('dc:creator', {}, name)),
     ...[category ?? [], tags].flat().map((topic) => xmlElement('category', {}, topic.title)),
-    xmlElement('description', {}, description),
+    xmlElement('description', {}, escapeAsHtml(description)),
   ]);
 }
 
@@ -155,7 +158,7 @@ export function renderRssFeed(feed: Feed, path: string, home: URL): string {
   const channel = xmlElement('channel', {}, [
     xmlElement('title', {}, feed.title),
     xmlElement('link', {}, resolveUrl(feed.page)),
-    xmlElement('description', {}, feed.description),
+    xmlElement('description', {}, escapeAsHtml(feed.description)),
     xmlElement('language', {}, siteConfiguration.language),
     xmlElement('lastBuildDate', {}, feedLastModified(feed).toUTCString()),
     xmlElement('atom:link', { rel: 'self', type: 'application/rss+xml', href: resolveUrl(path) }),

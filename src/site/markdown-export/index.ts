@@ -34,6 +34,7 @@ import { siteConfiguration } from '../configuration.ts';
 import { seriesPositionOf } from '../series.ts';
 import type { Series } from '../series.ts';
 import { formatIsoDate, formatParameterWithUnit } from '../format.ts';
+import { withTextEscaped } from './escape-component-text.ts';
 import { replaceComponents } from './replace-components.ts';
 
 /**
@@ -216,7 +217,9 @@ export function articleToMarkdown(input: MarkdownExportInput): string {
   const text = replaceComponents(body, {
     format,
     component(usage) {
-      const markdown = componentToMarkdown({ ...usage, earlier }, simulationIndex);
+      const markdown = withTextEscaped({ ...usage, earlier }, (escaped) =>
+        componentToMarkdown(escaped, simulationIndex),
+      );
       earlier.push(usage);
       return markdown;
     },

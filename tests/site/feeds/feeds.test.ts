@@ -142,3 +142,10 @@ test('the sitemap lists each page once, sorted, without redirects or the 404 pag
     'https://example.org/blog/tags/scc/',
   ]);
 });
+
+test('a tag in a description stays text in RSS, whose descriptions are HTML', () => {
+  const articles = [articleFixture('one', { description: 'The <u> tag.' })];
+  expect(renderRssFeed({ ...feed, articles }, '/rss.xml', home)).toContain(
+    'The &amp;lt;u&gt; tag.',
+  );
+});

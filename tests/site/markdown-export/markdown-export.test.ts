@@ -4,6 +4,7 @@ import { outcomeOf, transcriptOf } from '#presentation';
 import { articleToMarkdown, markdownExportPath } from '#site';
 import { parse } from 'yaml';
 import { describe, expect, test } from 'vitest';
+import { withTextEscaped } from '../../../src/site/markdown-export/escape-component-text.ts';
 import { articleFixture } from '../support/articles.ts';
 
 const scenario = 'scc-two-nodes';
@@ -182,4 +183,19 @@ test('an article without simulations has no note about running them', () => {
   const note = 'To run the simulations';
   expect(exportArticle('A.')).toContain(note);
   expect(plain).not.toContain(note);
+});
+
+test.each([
+  `<Simulation scenario="${scenario}" caption="<u>*a*" />`,
+  '<Predict question="<u>*a*" right="<u>b" wrong="<u>c" because="<u>d" />',
+])('markup in an attribute is exported as text: %s', (body) => {
+  expect(exportedBody(body)).toContain(String.raw`\<u>\*a\*`);
+  expect(exportedBody(body)).not.toMatch(/(?<!\\)<u>/);
+});
+
+test('a tag in a server name is exported as text, but the author’s HTML and code are kept', () => {
+  const usage = { name: 'Waterfall', attributes: {}, childrenMarkdown: '<kbd>F5</kbd>' };
+  expect(
+    withTextEscaped(usage, ({ childrenMarkdown }) => `<u>YORK \`<Active>\` ${childrenMarkdown}`),
+  ).toBe('\\<u>YORK `<Active>` <kbd>F5</kbd>');
 });
