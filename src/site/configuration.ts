@@ -19,8 +19,8 @@ export const siteConfiguration = {
   language: 'en-GB',
   /** The default author for articles whose front matter has none. */
   author: 'The authors of Pull the Plug',
-  /** The article that the home page recommends first. Falls back to the newest if it is missing. */
-  firstArticle: 'single-copy-clusters',
+  /** The article that the home page recommends first. If it is missing: part 1 of the first series, or the newest. */
+  firstArticle: 'high-availability-fundamentals',
   /**
    * The domain and year used in the IDs of feed entries (`tag:` URIs, RFC 4151). Feed readers use
    * the IDs to recognise new articles, so never change this once a feed is public.

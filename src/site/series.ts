@@ -160,3 +160,12 @@ function adjacentItems<Item>(items: readonly Item[], matches: (item: Item) => bo
   const index = items.findIndex(matches);
   return index === -1 ? [] : [items[index - 1], items[index + 1]];
 }
+
+/** Returns the configured first article, or else the start of a series, or else the newest article. */
+export function chooseStartArticle(
+  slug: string,
+  articles: readonly ArticleSummary[],
+  seriesArticles: readonly ArticleSummary[],
+): ArticleSummary | undefined {
+  return articles.find((article) => article.slug === slug) ?? seriesArticles[0] ?? articles[0];
+}
