@@ -6,12 +6,12 @@ import { mentionFinderFor } from '#components/article/mentions/phrases.ts';
 import { planOf } from '#model';
 
 /** Annotates one paragraph beside a simulation of a scenario. */
-function annotate(scenarioId: string, html: string) {
+function annotate(scenarioId: string, html: string, servers: { id: string; name: string }[] = []) {
   const scenario = loadBuiltInScenario(scenarioId);
   const frame = runTimedActions(planOf(scenario), []).frameAt(scenario.start);
   const scene = `<div class="scene"><div class="scene-text"><p>${html}</p></div><div class="scene-figure"><figure id="a"><div class="diagram-area"><div class="cluster-diagram"></div></div></figure></div></div>`;
   const article = parse(scene);
-  annotateMentions(article, new Map([['a', mentionFinderFor(frame)]]));
+  annotateMentions(article, new Map([['a', mentionFinderFor(frame, servers)]]));
   const paragraph = parse(article.toString()).querySelector('p');
   return {
     names: paragraph?.getAttribute('data-about')?.split(',') ?? [],
@@ -68,4 +68,13 @@ test.each([
   ['<a class="do" data-do="fail E">fail the database disk</a>', ['database disk']],
 ])('%s highlights %j', (html, words) => {
   expect(annotate('scc-two-nodes', html).highlighted).toEqual(words);
+});
+
+test('a server’s name is a mention of that server, unless it is another server’s ID', () => {
+  const servers = [
+    { id: 'NODE1', name: 'York (A)' },
+    { id: 'NODE2', name: 'NODE1' },
+  ];
+  expect(annotate('scc-two-nodes', 'York (A) stops.', servers).names).toEqual(['NODE1']);
+  expect(annotate('scc-two-nodes', 'NODE1 stops.', servers).names).toEqual(['NODE1']);
 });

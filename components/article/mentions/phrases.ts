@@ -1,4 +1,5 @@
 // Finds the names of diagram parts in an article's text.
+import { asPattern } from '#model';
 import { partsNamed } from '#presentation';
 import type { Frame, PartName } from '#presentation';
 
@@ -64,8 +65,11 @@ export interface MentionFinder {
 const wholeWords = (pattern: string, flags: string): RegExp =>
   new RegExp(`(?<![\\w-])(?:${pattern})(?![\\w-])`, flags);
 
-/** Returns a finder for the phrases and IDs whose parts a cluster has. */
-export function mentionFinderFor(frame: Frame): MentionFinder {
+/** Returns a finder for the phrases, IDs and server names whose parts a cluster has. */
+export function mentionFinderFor(
+  frame: Frame,
+  servers: readonly { id: string; name: string }[],
+): MentionFinder {
   const { nodes, identity, databases, heartbeats } = frame;
   const ids = [...nodes, ...(databases?.rows ?? [])].map(({ id }) => id);
   const patterns = [
@@ -73,8 +77,9 @@ export function mentionFinderFor(frame: Frame): MentionFinder {
       .filter(([name]) => partsNamed(frame, name).length > 0)
       .map(([name, pattern]) => [name, wholeWords(`(?:${pattern})s?`, 'gi')] as const),
     ...[...ids, ...(heartbeats.length > 0 ? [identity.group] : [])].map(
-      (id) => [id, wholeWords(id.replaceAll('.', '\\.'), 'g')] as const,
+      (id) => [id, wholeWords(asPattern(id), 'g')] as const,
     ),
+    ...servers.map(({ id, name }) => [id, wholeWords(asPattern(name), 'g')] as const),
   ];
   const find = (text: string): readonly Mention[] => {
     // A line of Markdown can break inside a phrase.

@@ -3,6 +3,7 @@ import { SIMULATION_COMPONENTS } from './components.ts';
 import type { MdxComponentUsage } from './mdx-component-usages.ts';
 import type { ArticleSimulations } from './simulation-checks.ts';
 import { idOfSimulation } from './simulation-plan.ts';
+import { startsWithAction } from './run-reference.ts';
 
 /**
  * Warns about each `<Reading>` that uses the default run although the preceding `<Do>` in its
@@ -26,15 +27,14 @@ export function ambiguousReadingWarnings(
     const simulation = uses.find(
       (use) => SIMULATION_COMPONENTS.includes(use.component) && idOfSimulation(use)?.value === id,
     );
-    const tries = plans.get(id)?.scenario.tries ?? [];
+    const plan = plans.get(id);
+    const tries = plan?.scenario.tries ?? [];
     const defaultRun =
       tries.find((run) => run.id === simulation?.attributes['run']?.value) ?? tries[0];
     if (!defaultRun) return [];
     const { run, action } = button.attributes;
     const buttonRuns = tries.filter((each) =>
-      run
-        ? each.id === run.value
-        : each.do[0]?.replace(/^\S+\s+/, '').toLowerCase() === action?.value.toLowerCase(),
+      run ? each.id === run.value : plan && action && startsWithAction(plan, each, action.value),
     );
     const [buttonRun] = buttonRuns;
     if (!buttonRun || buttonRuns.includes(defaultRun)) return [];

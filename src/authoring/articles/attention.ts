@@ -1,10 +1,13 @@
 // Reads and checks the attributes that control a figure's focus and layers.
+import { planOf, withServerIds } from '#model';
 import type { Plan } from '#model';
-import { DIAGRAM_LAYERS, PART_NAMES } from '#presentation';
+import { DIAGRAM_LAYERS, PART_NAMES, partsNamed } from '#presentation';
 import type { DiagramLayer } from '#presentation';
 import { unknownNameProblems } from '../problems.ts';
 import type { Problem } from '../problems.ts';
 import type { AttributeWithLocation, MdxComponentUsage } from './mdx-component-usages.ts';
+import { loadReferencedScenario, runTimedActions } from './run-reference.ts';
+import type { ScenarioNameAndFirstRun } from './run-reference.ts';
 
 const layerNamesIn = (list = ''): string[] => list.split(/[\s,]+/).filter(Boolean);
 
@@ -12,24 +15,55 @@ const layerNamesIn = (list = ''): string[] => list.split(/[\s,]+/).filter(Boolea
 export const layersIn = (list: string | undefined): DiagramLayer[] =>
   DIAGRAM_LAYERS.filter((layer) => layerNamesIn(list).includes(layer));
 
-/** Returns the names in a `focus` attribute. A name can contain spaces. */
-export const focusNamesIn = (list = ''): string[] =>
-  list
+/** No diagram draws a part called "none", so that name highlights nothing. */
+const validNamesFor = (plans: readonly Plan[]): string[] => [
+  ...PART_NAMES,
+  'none',
+  ...plans.flatMap(({ parts }) => Object.keys(parts)),
+];
+
+function parseFocus(list: string, plans: readonly Plan[]): string[] {
+  const valid = validNamesFor(plans);
+  return list
     .split(',')
     .map((name) => name.trim())
-    .filter(Boolean);
+    .filter(Boolean)
+    .map(
+      (name) =>
+        [name, ...plans.map((plan) => withServerIds(plan, name))].find((one) =>
+          valid.includes(one),
+        ) ?? name,
+    );
+}
 
-/** Reports the names that are neither a standard name nor a component of one of the plans. */
+/** Returns the names in a `focus` attribute, with IDs in place of the names of the simulations' servers. */
+export const focusNamesIn = (
+  list = '',
+  simulations: readonly ScenarioNameAndFirstRun[] = [],
+): string[] =>
+  parseFocus(
+    list,
+    simulations.map((simulation) => planOf(loadReferencedScenario(simulation))),
+  );
+
+/** True if a design has the part. A backup can be started in any design, and is drawn only then. */
+const hasPart = (plan: Plan, name: string): boolean =>
+  name === 'backup' ||
+  partsNamed(runTimedActions(plan, []).frameAt(plan.scenario.start), name).length > 0;
+
+/** Reports unknown names, and warns about standard names for which none of the plans has a part. */
 export function focusProblems(
   focus: AttributeWithLocation | undefined,
   plans: readonly (Plan | null)[],
 ): Problem[] {
-  if (!focus || plans.includes(null)) return [];
-  // No diagram draws a part called "none", so that name highlights nothing.
-  const names = [...PART_NAMES, 'none', ...plans.flatMap((plan) => Object.keys(plan?.parts ?? {}))];
-  return focusNamesIn(focus.value).flatMap((name) =>
-    unknownNameProblems(focus.location, name, 'part', names),
-  );
+  if (!focus || !plans.every((plan) => plan !== null)) return [];
+  return parseFocus(focus.value, plans).flatMap((name) => {
+    const problems = unknownNameProblems(focus.location, name, 'part', validNamesFor(plans));
+    if (problems.length > 0 || name === 'none' || plans.some((plan) => hasPart(plan, name)))
+      return problems;
+    const message = `the diagram has no "${name}" to highlight; choose a part that the scenario has, or "none"`;
+    return [{ ...focus.location, message, isWarning: true }];
+  });
 }
 
 /** Reports unknown layers and parts. */

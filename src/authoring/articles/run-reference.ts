@@ -1,4 +1,11 @@
-import { actionsOfScriptedRun, formatAction, parseAction, parseTimedAction, planOf } from '#model';
+import {
+  actionsOfScriptedRun,
+  formatAction,
+  parseAction,
+  parseTimedAction,
+  planOf,
+  withServerIds,
+} from '#model';
 import type { Plan, Scenario, Try } from '#model';
 import { narrateRun } from '#presentation';
 import type { NarratedRun } from '#presentation';
@@ -78,4 +85,12 @@ export function executeReferencedRun({ run, ...reference }: ScriptedRunReference
   const scriptedRun = plan.scenario.tries.find(({ id }) => run === undefined || id === run);
   if (!scriptedRun) throw new Error(`${reference.scenario} has no "try" entry ${run ?? ''}`);
   return { scriptedRun, run: runTimedActions(plan, scriptedRun.do) };
+}
+
+/** True if a scripted run starts with an action, which need not be a valid one. */
+export function startsWithAction(plan: Plan, scriptedRun: Try, action: string): boolean {
+  const firstAction = scriptedRun.do[0]?.replace(/^\S+\s+/, '') ?? '';
+  return (
+    withServerIds(plan, firstAction).toLowerCase() === withServerIds(plan, action).toLowerCase()
+  );
 }

@@ -23,6 +23,17 @@ function nameProblemsIn({ nodes }: Scenario): ScenarioProblem[] {
     }));
 }
 
+function duplicateNameProblemsIn({ nodes }: Scenario): ScenarioProblem[] {
+  return nodes.flatMap(({ id, name }, index): ScenarioProblem[] => {
+    const earlier = nodes
+      .slice(0, index)
+      .find((other) => other.name.toLowerCase() === name.toLowerCase());
+    if (!earlier) return [];
+    const message = `${earlier.id} and ${id} are both named "${name}", so readers cannot tell them apart; give each server its own name`;
+    return [{ path: ['nodes'], of: 'key', message }];
+  });
+}
+
 function runProblemsIn(scenario: Scenario): ScenarioProblem[] {
   const plan = planOf(scenario);
   return scenario.tries.flatMap((scriptedRun, runIndex) => {
@@ -55,6 +66,7 @@ export function scriptedRunWarnings(content: ContentFolder, { plans }: ScenarioL
     if (!file || isBuiltInScenario(file)) return [];
     const problems = resultCache.get(scenario) ?? [
       ...nameProblemsIn(scenario),
+      ...duplicateNameProblemsIn(scenario),
       ...runProblemsIn(scenario),
     ];
     resultCache.set(scenario, problems);

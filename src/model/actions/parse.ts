@@ -15,6 +15,8 @@ import { CLUSTER_PROPERTIES } from '../cluster/properties/definitions.ts';
 import type { PropertyName, PropertyRange } from '../cluster/properties/definitions.ts';
 import { formatPropertyValue } from '../cluster/properties/format-value.ts';
 import { ActionError } from './error.ts';
+import { withServerIds } from './server-ids.ts';
+import type { ServerNameContext } from './server-ids.ts';
 import { numericArgumentFormatOf, parseNumericArgument } from './numeric-arguments.ts';
 import {
   numericArgumentUnitOf,
@@ -31,7 +33,7 @@ import {
 
 /** The scenario data that is needed to parse actions. */
 export interface ActionParseContext extends Pick<Plan, 'parts'> {
-  readonly scenario: Pick<Scenario, 'profile'>;
+  readonly scenario: Pick<Scenario, 'profile'> & ServerNameContext['scenario'];
 }
 
 /**
@@ -207,12 +209,28 @@ function parseActionDuration(text: string): Milliseconds {
 /**
  * Parses an action such as `power-off NODE1`, `move EXMBX NODE2` or `set EXMBX.FailoverThreshold
  * 3`. IDs and properties are matched case-insensitively and returned as declared, and durations are
- * returned in milliseconds. Throws `ActionError`, using `hint` for unknown names.
+ * returned in milliseconds. A server's name is accepted for its ID. Throws `ActionError`, using
+ * `hint` for unknown names.
  */
 export function parseAction(
   plan: ActionParseContext,
   text: string,
   hint: UnknownNameHintBuilder = listValidNames,
+): Action {
+  try {
+    return parseActionWithIds(plan, text, hint);
+  } catch (error) {
+    // Names are tried second, so that a name cannot hide an option or a property.
+    const withIds = text.trim().replace(/\s.*/s, (words) => withServerIds(plan, words));
+    if (!(error instanceof ActionError) || withIds === text.trim()) throw error;
+    return parseActionWithIds(plan, withIds, hint);
+  }
+}
+
+function parseActionWithIds(
+  plan: ActionParseContext,
+  text: string,
+  hint: UnknownNameHintBuilder,
 ): Action {
   const [verbText = '', ...words] = text.trim().split(/\s+/);
   const verb = actionVerbs().find((name) => name === verbText);

@@ -1,5 +1,7 @@
 import * as v from 'valibot';
 import { ActionError } from '../actions/error.ts';
+import type { ActionParseContext } from '../actions/parse.ts';
+import { withServerIds } from '../actions/server-ids.ts';
 import { LIMITS } from '../kernel/limits.ts';
 import type { Plan } from '../scenario/plan.ts';
 import type { Expectation } from '../scenario/types.ts';
@@ -58,10 +60,18 @@ function hasValidPartIds(file: PartialScenarioFile): boolean {
 const TOO_LATE =
   'this time exceeds the maximum run length of 11 years, which includes the "start" delay; choose an earlier time';
 
+function parseContextOf(file: PartialScenarioFile): ActionParseContext {
+  const parts = Object.fromEntries(declaredComponents(file).map((part) => [part.id, part]));
+  const nodes = definedItemsWithIndex(file.nodes).map(([, { id = '', name = id }]) => ({
+    id,
+    name,
+  }));
+  return { parts, scenario: { profile: file.profile ?? 'windows-server-2003', nodes } };
+}
+
 const checkActions: ScenarioConsistencyCheck = (file) => {
   if (!hasValidPartIds(file)) return [];
-  const parts = Object.fromEntries(declaredComponents(file).map((part) => [part.id, part]));
-  const parseContext = { parts, scenario: { profile: file.profile ?? 'windows-server-2003' } };
+  const parseContext = parseContextOf(file);
   return definedItemsWithIndex(file.try).flatMap(([index, scriptedRun]) => {
     const path = ['try', index, 'do'];
     const actionCount = scriptedRun.do?.length ?? 0;
@@ -93,7 +103,8 @@ function expectationProblems(
   path: KeyPath,
   expected: PartialExpectation,
 ): ScenarioProblem[] {
-  const { owner, outage } = expected;
+  const { outage } = expected;
+  const owner = expected.owner && withServerIds(parseContextOf(file), expected.owner);
   const isPointInTime = POINT_IN_TIME_KEYS.some((key) => key in expected);
   const isForWholeRun = 'outage' in expected || 'messagesLost' in expected || 'never' in expected;
   const problemWith = (message: string): ScenarioProblem[] => invalidValueProblem(path, message);
@@ -150,11 +161,11 @@ type ExpectationResult =
   | { readonly expected: null; readonly objection: string };
 
 /** Validates an expected result that does not come from a scenario file, by the same rules. */
-export function readExpectation({ nodes, scenario }: Plan, data: unknown): ExpectationResult {
+export function readExpectation({ scenario }: Plan, data: unknown): ExpectationResult {
   const { success, output, issues } = v.safeParse(expectationSchema, data);
   if (!success) return { expected: null, objection: issues[0].message };
   const copies = scenario.copies.length > 0 ? { copies: scenario.copies } : {};
-  const file = { nodes: nodes.map((id) => ({ id })), ...copies };
+  const file = { nodes: scenario.nodes.map(({ id, name }) => ({ id, name })), ...copies };
   const [problem] = expectationProblems(file, [], output);
   return problem
     ? { expected: null, objection: problem.message }

@@ -8,12 +8,28 @@ const MAX_TYPO_RATIO = 0.5;
 
 const sortedLetters = (text: string): string => text.split('').toSorted().join('');
 
+/** Returns the name that differs only by having the nearest year. Of two, the later in the list wins. */
+function nearestVersion(given: string, names: readonly string[]): string | undefined {
+  const YEAR = /20\d\d$/;
+  if (!YEAR.test(given)) return undefined;
+  const gapTo = (name: string): number =>
+    Math.abs(Number(name.slice(-4)) - Number(given.slice(-4)));
+  return names
+    .filter(
+      (name) => YEAR.test(name) && name.toLowerCase().slice(0, -4).endsWith(given.slice(0, -4)),
+    )
+    .toSorted((one, other) => gapTo(other) - gapTo(one))
+    .at(-1);
+}
+
 /** Returns the closest name, ignoring case, and whether it is close enough to suggest. */
 function closestName(
   text: string,
   names: readonly string[],
 ): [name: string | undefined, isNear: boolean] {
   const given = text.toLowerCase();
+  const version = nearestVersion(given, names);
+  if (version !== undefined) return [version, true];
   const distanceTo = (name: string): number => {
     const isPrefix = given !== '' && name.toLowerCase().startsWith(given);
     const edits = isPrefix ? 0 : distance(given, name.toLowerCase());

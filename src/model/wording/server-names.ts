@@ -8,7 +8,8 @@ export const isWordLikeId = (id: string): boolean =>
 /** Matches an action that a message quotes for the reader to type, such as `power-on NODE1`. */
 const QUOTED_ACTION = '`[^`]+`';
 
-const asPattern = (text: string): string => text.replaceAll(/[$()*+.?[\\\]^{|}]/g, '\\$&');
+/** Escapes text for use in a regular expression. */
+export const asPattern = (text: string): string => text.replaceAll(/[$()*+.?[\\\]^{|}]/g, '\\$&');
 
 /** Applies `change` to each phrase in plain data. A single word is an ID or a keyword. */
 function mapPhrases(value: unknown, change: (phrase: string) => string): unknown {

@@ -5,6 +5,7 @@ import {
   INVARIANTS,
   runTry,
   forEachStateChange,
+  withServerIds,
   worldAt,
 } from '#model';
 import type { Execution, Expectation, Instant, Plan, Try } from '#model';
@@ -69,7 +70,7 @@ const checkStateAt: ExpectationCheck = ({ at, service, owner, ...rest }, { execu
         : compare(`"${name}"`, String(value), String(state.get(name))),
     ),
     ...compare('the service', service, serviceOf(plan, world)),
-    ...compare('the owner', owner, ownerOf(plan, world)),
+    ...compare('the owner', owner && withServerIds(plan, owner), ownerOf(plan, world)),
   ];
 };
 

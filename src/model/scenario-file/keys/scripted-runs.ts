@@ -82,7 +82,7 @@ const expectationEntries = {
     optional(oneOf(['online', 'degraded', 'coming-back', 'down'])),
     'The expected service status: "online", "degraded", "coming-back" (recovering) or "down".',
   ],
-  owner: [optional(idSchema), 'The ID of the expected owner node, or "none".'],
+  owner: [optional(nonEmptyTextSchema), 'The ID or name of the expected owner node, or "none".'],
   outage: [optional(outageSchema), 'The total downtime in the run.'],
   messagesLost: [optionalCountSchema, 'The total number of messages lost in the run.'],
   ...passiveCopyExpectationSchemaEntries,
