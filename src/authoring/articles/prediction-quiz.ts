@@ -1,7 +1,8 @@
 import { parse, YAMLParseError } from 'yaml';
 import type { Milliseconds, Plan } from '#model';
 import { readExpectation } from '#model/schema';
-import { describeFailedExpectations } from '#presentation';
+import { describeFailedExpectations, endingAt, eventThatDecidedOutcome } from '#presentation';
+import type { NarratedRun } from '#presentation';
 import type { Problem } from '../problems.ts';
 import { unknownRunProblems } from './simulation-checks.ts';
 import type { AttributeWithLocation, MdxComponentUsage } from './mdx-component-usages.ts';
@@ -68,6 +69,19 @@ function parseExpectAttribute(text: string): unknown {
 /** Returns the time that an `expect` attribute checks, measured from the first action, if any. */
 export function expectedTimeOf(plan: Plan, expect: string): Milliseconds | undefined {
   return readExpectation(plan, parseExpectAttribute(expect)).expected?.at;
+}
+
+/** Explains a quiz that has no `because`: the state at the time that it asks about, or else the run. */
+export function defaultExplanationOf(run: NarratedRun, expect: string): string | undefined {
+  const time = expectedTimeOf(run.plan, expect);
+  let event = eventThatDecidedOutcome(run);
+  if (time !== undefined) {
+    const instant = (run.firstActionAt ?? run.plan.scenario.start) + time;
+    const { state, headline, cause, detail } = endingAt(run, instant);
+    if (state !== 'unfinished') return [headline, cause, detail].filter(Boolean).join(' ');
+    event = run.timeline.moments.findLast(({ at }) => at <= instant);
+  }
+  return event && `${event.text}. ${event.why}`;
 }
 
 /** Adds an example like the author's `expect` attribute to a message, unless it already has one. */
