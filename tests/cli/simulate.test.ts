@@ -181,7 +181,7 @@ describe('simulate exit codes', () => {
       'scc-split --until 5000d':
         '--until 5000d: a run can last at most 11 years; choose an earlier time',
       'scc-split --profile windows-server-2007':
-        '--profile: "windows-server-2007" is not a valid profile; did you mean "windows-server-2003"?',
+        '--profile: "windows-server-2007" is not a valid profile; did you mean "windows-server-2008"?',
       'scc-split --set heartbeatPeriod=2s':
         '--set: defenceMargin (1.2s) must be at least heartbeatPeriod (2s), because two nodes can detect the same failure up to one heartbeat interval apart; set defenceMargin to 2s or more, or set heartbeatPeriod to 1.2s or less',
       'scc-split --set arbitrationReserveDelay=15s --set arbitrationOnlineDelay=12s':
