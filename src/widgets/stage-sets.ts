@@ -1,4 +1,4 @@
-import { INSTALLATION_STAGES } from './installation/walkthrough/stages.ts';
+import { INSTALLATION_STAGES } from './installation/index.ts';
 import { LCR_STAGES } from './lcr-procedures/index.ts';
 import type { StageSet } from './stages.ts';
 

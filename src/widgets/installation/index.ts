@@ -47,3 +47,4 @@ export {
   testResultsTable,
   runFailoverTest,
 } from './failover-tests.ts';
+export { INSTALLATION_STAGES } from './walkthrough/stages.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { loadBuiltInScenario } from '#authoring';
 import { getOrThrow } from '#model';
-import { INSTALLATION_STAGES } from '#widgets/installation/walkthrough/stages.ts';
+import { INSTALLATION_STAGES } from '#widgets/installation/index.ts';
 import type { Stage, WalkthroughState } from '#widgets/stages.ts';
 
 const { scenario, stages, checks } = INSTALLATION_STAGES;
