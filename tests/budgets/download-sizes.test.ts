@@ -119,7 +119,8 @@ describe.each(pages)('$address', (page) => {
 
   test('the HTML up to the end of the first simulation diagram is within its size budget', async () => {
     const firstFrameHtml = htmlUpToFirstFrame(page.html);
-    const hasSimulation = page.tree.querySelector('[data-simulation]') !== null;
+    const hasSimulation =
+      page.tree.querySelector('[data-simulation], [data-figure=walkthrough]') !== null;
     expect(firstFrameHtml !== undefined, 'has a data-first-frame-end marker').toBe(hasSimulation);
     if (firstFrameHtml === undefined) return;
     const bytes = await totalSize([firstFrameHtml, ...page.sheets], brotliSize);

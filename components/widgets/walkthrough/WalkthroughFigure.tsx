@@ -46,6 +46,7 @@ export function WalkthroughFigure({ id, title, source, initial }: WalkthroughFig
       <div ref={area} class="diagram-area">
         <StepDiagram source={source} state={state} isLive isPlaying={phase === 'during'} />
       </div>
+      <span data-first-frame-end hidden />
       <div class="step-sentence" data-command={phase}>
         <p class="headline" role="status">
           {sentence}
