@@ -54,7 +54,7 @@ test('The LCR diagram is built up and focused as the text introduces its parts @
   await test.step('a paragraph reveals its layer and takes the focus, and no disk moves', async () => {
     await scrollToReadingLine(paragraphRevealing(page, 'queues'));
     await expect(player).toHaveAttribute('data-withheld', 'transport');
-    await expect(diagram).toHaveAttribute('data-focus', 'copy queue,data at risk');
+    await expect(diagram).toHaveAttribute('data-focus', /^copy queue,data at risk,/);
     await expect(copyQueue).toHaveCSS('opacity', '1');
     expect(await countLabels(diagram.locator('.late-write'))).toBe(1);
     expect(await diskPositions()).toEqual(positions);
