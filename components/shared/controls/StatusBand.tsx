@@ -15,6 +15,8 @@ export interface Cost {
   readonly name: 'outage' | 'data' | 'redelivered';
   readonly label: string;
   readonly value: string;
+  /** True if the value needs two lines in a narrow band. */
+  readonly isLong?: boolean;
   /** A smaller addition to the value, shown if there is room. */
   readonly note?: string | undefined;
   /** Without a tone, the cell is not coloured. */
@@ -48,7 +50,13 @@ export function StatusBand(props: StatusBandProps): VNode {
         {earlier && <span class="earlier-value">Before: {earlier}</span>}
       </p>
       {costs.map((cost) => (
-        <p key={cost.name} class={`cost ${cost.name}`} data-tone={cost.tone} data-layer={costLayer}>
+        <p
+          key={cost.name}
+          class={`cost ${cost.name}`}
+          data-tone={cost.tone}
+          data-long={cost.isLong || undefined}
+          data-layer={costLayer}
+        >
           <span>{cost.label}</span> <b>{cost.value}</b> {cost.note && <small>{cost.note}</small>}
         </p>
       ))}

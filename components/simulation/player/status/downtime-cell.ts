@@ -3,7 +3,10 @@ import { findOutages, REPAIR_TIME_MS } from '#presentation';
 import type { Ending, Frame, NarratedRun, RunCosts } from '#presentation';
 import type { Cost } from '../../../shared/controls/StatusBand.tsx';
 
-const WAITS = { repair: 'Until repaired', administrator: 'Needs an administrator' } as const;
+const WAITS = {
+  repair: { value: 'Until repaired' },
+  administrator: { value: 'Needs an administrator', isLong: true },
+} as const;
 
 /** Returns the downtime as it has elapsed. A sum of several outages is labelled as a total. */
 function elapsedDowntimeCell({ service }: Frame, { downtime, outageCount }: RunCosts): Cost {
@@ -29,5 +32,5 @@ export function downtimeCell(
   const elapsed = frame.at - (outage?.from ?? frame.at);
   // A reader who skips far ahead must see that the time has passed.
   const label = elapsed > 2 * REPAIR_TIME_MS ? `Down for ${describeAge(elapsed)}` : 'Downtime';
-  return { name: 'outage', label, value: WAITS[waitsFor], tone: 'failed' };
+  return { name: 'outage', label, ...WAITS[waitsFor], tone: 'failed' };
 }
