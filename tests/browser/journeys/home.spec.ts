@@ -75,6 +75,7 @@ test('Without a guess, the ending gives the downtime and links to the first arti
   await page.goto('./');
   const player = new PlayerDriver(page, FIRST_SIMULATION_ID);
   await player.ready();
+  await page.evaluate(() => scrollTo(0, 0));
   await player.clickUntilVisible(player.mainButton, player.ending);
   await expect(player.sentence).toContainText(/45\ss/);
   expect(

@@ -40,9 +40,12 @@ async function watchToEnding(player: PlayerDriver) {
   return { lists: [...lists], sizes: [...sizes] };
 }
 
+/** On a phone, the reason for a wrong guess would replace the cause and the warning. */
+const CORRECT_GUESS = '.guess:has-text("It waits")';
+
 const PLACES = [
   { name: 'In an article', path: ARTICLE_PATH, start: '.guess', tags: '@desktop @quick' },
-  { name: 'In the full-screen player', path: ARTICLE_PATH, start: '.guess', tags: '@phone' },
+  { name: 'In the full-screen player', path: ARTICLE_PATH, start: CORRECT_GUESS, tags: '@phone' },
   { name: 'On the home page', path: './', start: '.guess', tags: '' },
   {
     name: 'In the playground',

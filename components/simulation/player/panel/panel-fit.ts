@@ -7,9 +7,17 @@ type MomentLayout = 'list' | 'labels' | 'markers';
 
 /** The parts that give way, in order, so that a list or the labels can stay. */
 const TO_KEEP_LIST = ['fifth-moment', 'fourth-moment', 'large-text', 'third-moment', 'outcome'];
-const TO_KEEP_LABELS = ['large-text', 'cause', 'whole-explanation'];
+const TO_KEEP_LABELS = ['large-text', 'whole-explanation', 'usual-height', 'cause'];
 /** The parts that give way, in order, if the message does not fit even then. */
-const CONCESSIONS = ['labels', 'timeline-row', 'cause', 'whole-explanation', 'fixed-height'];
+const CONCESSIONS = [
+  'labels',
+  'timeline-row',
+  'large-text',
+  'outcome',
+  'cause',
+  'whole-explanation',
+  'fixed-height',
+];
 const MIN_LABELLED_PANEL_REM = 13;
 /** The least room between the buttons in which the timeline is still usable, in pixels. */
 const MIN_TIMELINE_PX = 130;
