@@ -7,6 +7,7 @@ import { startStaticServer } from '../../../src/cli/serve/static-server.ts';
 import { projectRoot } from '../../../src/cli/tools/run-tool.ts';
 import { buildSite } from '../../compare-with-commit/build-site.ts';
 import { extractCommit } from '../../compare-with-commit/extract-commit.ts';
+import { DISABLE_FEATURES_FLAG } from '../../test-runner/programs/chromium-features.ts';
 import { findProgram, installPrograms } from '../../test-runner/programs/find-program.ts';
 import { medianOf } from '../measure.ts';
 import { formatValue, printHeading, printMeasurement } from '../print.ts';
@@ -78,7 +79,7 @@ await installPrograms('chromium');
 const program = findProgram('chromium');
 const browser = await chromium.launch({
   ...(program.type === 'found' && { executablePath: program.path }),
-  args: ['--disable-gpu'],
+  args: ['--disable-gpu', DISABLE_FEATURES_FLAG],
 });
 for (const article of ARTICLES) {
   printHeading(
