@@ -29,7 +29,7 @@ test.each(['power-off sql01', 'hang sql02', 'cut sql01.public'])(
     const text = JSON.stringify(
       stops.map((stop) => [
         stop.ending,
-        keyMomentsOf(stop.run, { from: 0, to: stop.at }),
+        keyMomentsOf(stop.run, { from: 0, until: stop.at }),
         stop.run.frameAt(stop.at),
       ]),
     );

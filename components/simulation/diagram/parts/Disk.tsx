@@ -7,6 +7,12 @@ import { Label, Part } from './Part.tsx';
 /** An exercise does not reveal a disk's true state. */
 type DrawnDisk = Omit<DiskView, 'state'> & Partial<Pick<DiskView, 'state'>>;
 
+const SHORT_FAILURES: Readonly<Partial<Record<DiskView['state'], string>>> = {
+  unavailable: 'offline',
+  'no-power': 'offline',
+  destroyed: 'lost',
+};
+
 /** Returns a problem with the disk, in full and in short, or null if it has none. */
 function describeProblem({
   state,
@@ -15,8 +21,7 @@ function describeProblem({
   hasDamagedPage,
   room,
 }: DrawnDisk): readonly [string, string] | null {
-  const isArrayDown = state === 'unavailable' || state === 'no-power';
-  if (tone === 'failed') return [`✕ ${word}`, isArrayDown ? '✕ offline' : `✕ ${word}`];
+  if (tone === 'failed') return [`✕ ${word}`, `✕ ${(state && SHORT_FAILURES[state]) ?? word}`];
   if (hasDamagedPage) return ['✕ damaged page', 'bad page'];
   if (room?.isFull) return ['✕ full', '✕ full'];
   if (room?.left) return [`full in ${room.left}`, 'filling'];
