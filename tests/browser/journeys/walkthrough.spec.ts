@@ -75,9 +75,10 @@ test('Simulate shows the state before a command and then its effect, without scr
     ['Resume-', 'stopped', 'running', 'Enter'],
     ['Update-', 'stopped', 'seeding', 'Space'],
   ] as const) {
-    const step = stepWith(page, command);
-    const button = step.locator('.simulate');
-    await scrollToReadingLine(step);
+    const button = stepWith(page, command).locator('.simulate');
+    await button.evaluate((one) =>
+      scrollBy(0, one.getBoundingClientRect().top - 0.4 * innerHeight),
+    );
     await expect(link).toHaveAttribute('data-link', after);
     const box = await button.boundingBox();
     await (key ? button.press(key) : button.click());
@@ -106,7 +107,8 @@ test('a phone shows stills, and Simulate opens the walkthrough as a sheet @phone
 });
 
 test.describe('without JavaScript', () => {
-  test.use({ javaScriptEnabled: false });
+  // Chromium reports the preloaded scripts as blocked.
+  test.use({ javaScriptEnabled: false, expectedErrors: [/\.js csp$/] });
 
   test('each procedure has a still and no buttons @desktop', async ({ page }) => {
     await page.goto(PATH);
