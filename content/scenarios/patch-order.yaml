@@ -12,10 +12,12 @@ replicas:
 try:
   - id: primary-last
     label: Restart SQL3 and SQL2, fail over to SQL2, then restart SQL1
+    ending: Only the planned failover interrupted writes.
     do: [0s restart SQL3, 2m restart SQL2, 5m fail-over SQL2.sql, 6m restart SQL1]
     expect: [{ outage: { atLeast: 5s, atMost: 6s } }, { at: 10m, service: online, owner: SQL2 }]
   - id: primary-first
     label: Restart SQL1 while it is the primary replica, then restart SQL2 and SQL3
+    ending: Writes stopped each time the primary replica was restarted.
     do: [0s restart SQL1, 2m restart SQL2, 5m restart SQL3]
     expect: [{ outage: { atLeast: 10s, atMost: 11s } }]
   - id: at-once

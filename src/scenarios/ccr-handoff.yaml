@@ -11,7 +11,7 @@ parameters:
 try:
   - id: move-it
     label: Move the mailbox server to NODE2
-    ending: The planned move waited for every log.
+    ending: The planned move had to wait for the slow link.
     do: [0s move EXMBX NODE2]
     expect:
       - { at: 90s, service: down }

@@ -12,6 +12,7 @@ networks:
 try:
   - id: lose-one-of-two
     label: Simulate a failure of one switch and one storage path
+    ending: Mail is still online, through the other switch and storage path.
     do: [0s cut switch-1, 10s cut NODE1.path-1]
     expect:
       - { at: 5m, service: online, owner: NODE1 }

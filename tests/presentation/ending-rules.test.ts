@@ -17,6 +17,8 @@ test.each([
   ['faults-one-server', 'log-disk', /^Mail is back, but data was lost\. Log disk L failed, so/],
   ['three-nodes', 'stands-still', /froze.*, so NODE3 took over\./],
   ['ccr', '0s fail E; 10m move EXMBX NODE2', /failed, so an administrator moved/],
+  ['all-faults-one-server', 'server-hangs', /SERVER1 froze, so/],
+  ['computer-object-deleted', 'restored', /network name.*, so mail had to wait/],
   ['patch-night', '0s delay public 2s', /delayed packets, so writes paused/],
 ])('%s, %s: the result comes first, then the cause and its effect', (scenario, script, text) => {
   expect(textOf(play(scenario, script))).toMatch(text);

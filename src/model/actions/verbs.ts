@@ -49,7 +49,7 @@ const VERB_TRAITS = defineVerbs({
   isolate: { role: 'fault', cause: part('blocked all traffic'), repairedBy: 'mend' },
   lose: { role: 'fault', cause: part('lost packets'), repairedBy: 'mend' },
   delay: { role: 'fault', cause: part('delayed packets'), repairedBy: 'mend' },
-  refuse: { role: 'fault', cause: null, repairedBy: 'repair' },
+  refuse: { role: 'fault', cause: part('developed a start-up fault'), repairedBy: 'repair' },
   dirty: { role: 'fault', cause: null, repairedBy: 'move' },
   'hang-check': {
     role: 'fault',

@@ -1,9 +1,9 @@
 // Names the failures behind an outage, which may have been repaired since.
 import { describeList, standsForSite, traitsOf } from '#model';
-import type { Action, Execution, Plan, SimulationEvent } from '#model';
+import type { Action, Execution, Plan, SimulationEvent, TimedAction } from '#model';
 import { failedSiteName } from '../narration/site-names.ts';
 import { partName } from '../recovery/faults.ts';
-import { isResponseToFault } from './run-state.ts';
+import { incidentActionsOf, isResponseToFault } from './run-state.ts';
 import type { RunState } from './run-state.ts';
 
 const MAX_NAMED_PARTS = 3;
@@ -11,7 +11,11 @@ const MAX_CLAUSES = 2;
 
 const isFailure = (action: Action): boolean => Boolean(traitsOf(action).cause);
 
-function describeActions(plan: Plan, actions: readonly Action[]): string | undefined {
+function describeActions(plan: Plan, all: readonly TimedAction[]): string | undefined {
+  // Only a part's first failure counts. A frozen server is powered off in order to restart it.
+  const actions = all
+    .map(({ action }) => action)
+    .filter((one, _, list) => one === list.find(({ part }) => part === one.part));
   const verbs = [...new Set(actions.map(({ verb }) => verb))];
   if (!actions.every(isFailure)) return undefined;
   if (actions.length > (verbs.length > 1 ? MAX_CLAUSES : MAX_NAMED_PARTS))
@@ -41,10 +45,8 @@ export function triggerOf(
  * Returns a clause such as `NODE1 lost power`, unless the outage follows from a routine action. It
  * includes the failures since the event `loss`, because the remedy may answer one of those instead.
  */
-export function describeCause(
-  { execution, actions }: RunState,
-  loss: SimulationEvent,
-): string | undefined {
+export function describeCause(state: RunState, loss: SimulationEvent): string | undefined {
+  const { execution, actions, isRepair } = state;
   const { run, occurrences } = execution;
   const trigger = triggerOf(execution, loss);
   if (!trigger) return undefined;
@@ -62,8 +64,11 @@ export function describeCause(
       one.at === trigger.at ||
       (one.at >= loss.at && isFailure(one.action) && !isResponseToFault(execution, one)),
   );
+  const direct = describeActions(run.plan, failures);
+  if (direct !== undefined || !isRepair) return direct;
+  // If a routine action led to a repair, it has only revealed an earlier fault.
   return describeActions(
     run.plan,
-    failures.map(({ action }) => action),
+    incidentActionsOf(state).filter(({ action }) => isFailure(action)),
   );
 }

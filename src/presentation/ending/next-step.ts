@@ -111,7 +111,7 @@ function describeRepairCost(
   if (downtimeMs > 0) return withLoss(`Offline for ${describeRoughly(downtimeMs)}`, loss);
   if (kind === 'replication' && deletedMailboxesOf(before, before.at).includes(true))
     return 'The copy will replay the deletion';
-  return timeMs >= LONG_REPAIR ? `Done in about ${describeEstimate(timeMs)}, no downtime` : '';
+  return timeMs >= LONG_REPAIR ? `Done in about ${describeEstimate(timeMs)}` : '';
 }
 
 /** The repair that comes next while the service is online. */

@@ -111,7 +111,7 @@ function expectTruePromise({ cost, forecast }: NextStep, from: Stop, to: Stop, l
     (sum, outage) => sum + Math.max(0, Math.min(outage.to, to.at) - Math.max(outage.from, from.at)),
     0,
   );
-  const isJob = cost.includes('no downtime');
+  const isJob = cost.startsWith('Done in');
   // A recovery ends when the service is back for good, even if it came back briefly on the way.
   const outage = isOnline(from) ? downtime : to.run.worldAt(to.at).serviceSince - from.at;
   const actual = (isJob ? to.at - from.at : outage) / 1_000;
