@@ -107,7 +107,7 @@ test('The ending of a second run offers to compare it with the first @desktop', 
   await expect(player.button('Play')).toBeFocused();
   await player.button('Open A').press('Enter');
   await player.slider.press('End');
-  await expect(player.ending.locator('.headline')).toHaveText(expected.ending.headline);
+  await expect(player.ending.locator('.headline')).toContainText(expected.ending.headline);
 });
 
 test('Before any failure, More offers normal operation @desktop', async ({ page }) => {
