@@ -1,7 +1,30 @@
 import { scrollToPlayer } from '../scroll-to-player.ts';
-import { giveControlToReader } from '../article-store.ts';
+import { $article, giveControlToReader } from '../article-store.ts';
 import { STAGE_FIGURE, isBesideText } from '../figure-elements.ts';
 import { urlFragment } from './url-fragment.ts';
+
+/**
+ * Until the page has loaded, the browser keeps jumping to the URL's target. A figure on stage moves
+ * with the window, so these jumps can end beside another figure's text.
+ */
+function returnAfterLoad(figure: Element): void {
+  const pending = new AbortController();
+  const options = { signal: pending.signal, passive: true };
+  for (const type of ['wheel', 'pointerdown', 'keydown'])
+    addEventListener(type, () => pending.abort(), options);
+  const returnToFigure = (): void => {
+    pending.abort();
+    if ($article.get().onStage === figure.id) return;
+    figure.closest('.scene')?.scrollIntoView();
+    showFigureTargetedByUrl();
+  };
+  // The last jump happens in the next frame, and its scroll event follows a frame later.
+  addEventListener(
+    'load',
+    () => requestAnimationFrame(() => requestAnimationFrame(returnToFigure)),
+    options,
+  );
+}
 
 /** Puts the figure that the URL refers to on its stage, where it stops following the text. */
 export function showFigureTargetedByUrl(): void {
@@ -12,6 +35,7 @@ export function showFigureTargetedByUrl(): void {
   if (!target || !figure) return;
   giveControlToReader(figure.id);
   if (!isBesideText(figure)) return;
+  if (document.readyState !== 'complete') returnAfterLoad(figure);
   scrollToPlayer(target);
   if (target.matches('.static-run')) target.scrollIntoView({ block: 'nearest' });
 }
