@@ -5,7 +5,7 @@ import { expect, test } from '../support/test.ts';
 
 const ARTICLE = 'articles/high-availability-fundamentals/';
 
-async function openFigure(page: Page, anchor = 'protection'): Promise<Locator> {
+async function openFigure(page: Page, anchor: string): Promise<Locator> {
   await page.goto(`${ARTICLE}#${anchor}`);
   const figure = page.locator('#protection [data-ready="true"]');
   await expect(figure).toBeInViewport();
@@ -16,8 +16,7 @@ const expectDesign = (figure: Locator, design: string): Promise<void> =>
   expect(figure.locator('[data-design]')).toHaveAttribute('data-design', design);
 
 test('The text and then the keyboard build each design @desktop', async ({ page }) => {
-  // This is the anchor of the figure that the article used to have.
-  const figure = await openFigure(page, 'one-failure');
+  const figure = await openFigure(page, 'spare-servers-copies-and-backups');
   for (const [index, design] of ['one-server', 'scc', 'lcr', 'ccr'].entries()) {
     await scrollToReadingLine(page.locator('p:has(.do[data-in="protection"])').nth(index));
     await expectDesign(figure, design);
@@ -40,7 +39,8 @@ for (const [width, height, device] of [
     page,
   }) => {
     await page.setViewportSize({ width, height });
-    const figure = await openFigure(page);
+    // This is the anchor of the figure that the article used to have.
+    const figure = await openFigure(page, 'one-failure');
     await scrollToAndMeasure(figure);
     for (const [index, designs] of [
       ['scc', 'one-server', 'scc'],
