@@ -40,8 +40,8 @@ function diskRowsOf(cluster: ClusterState, group: ResolvedResourceGroup): Resour
 /** Shortens the labels that do not fit beside the dependency arrows. */
 function shortened(row: ResourceRowView): ResourceRowView {
   if (row.kind === 'database') return row;
-  const label = row.kind === 'identity' ? 'Name and IP' : 'Services';
-  return { ...row, label, shortLabel: label };
+  if (row.kind === 'identity') return { ...row, label: 'Name and IP', shortLabel: 'Name, IP' };
+  return { ...row, label: 'Services', shortLabel: 'Services' };
 }
 
 /** Returns the resource groups that a node owns, with the mailbox server's group first. */
