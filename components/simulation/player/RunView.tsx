@@ -1,6 +1,6 @@
 import type { VNode } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import type { RunChoice } from '#presentation';
+import type { DiagramLayer, RunChoice } from '#presentation';
 import { endingOf } from '#stores';
 import type { PlayerMode, RunComparisonStore, SimulationStore, SimulationView } from '#stores';
 import { useStore } from '../../shared/rendering/use-store.ts';
@@ -33,6 +33,8 @@ export interface RunViewProps {
   /** The name that identifies this simulation in a URL fragment. */
   readonly linkName: string;
   readonly suggestedAction: SuggestedAction | null;
+  /** The layers that the author has hidden, and no action has targeted. */
+  readonly hiddenLayers?: readonly DiagramLayer[] | undefined;
   /** Reports whether the event log or the full menu is open. Either can name any part. */
   readonly onListParts?: (isListing: boolean) => void;
   /** True if the event log is open at the start. */

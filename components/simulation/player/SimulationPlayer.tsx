@@ -150,6 +150,7 @@ export function SimulationPlayer(props: CustomPlayerProps): VNode {
           mode,
           ready,
           detail,
+          hiddenLayers: props.hiddenLayers?.filter((layer) => withheldLayers.includes(layer)),
           question: props.question,
           startRuns: props.startRuns,
           suggestedAction: props.suggestedAction ?? null,

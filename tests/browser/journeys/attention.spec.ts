@@ -161,6 +161,7 @@ test('A layer that the author hides appears only when the reader acts on it @des
   await player.actionLink('fail array').press('Enter');
   await player.expectEnding();
   await expect(player.part('Q')).toBeHidden();
+  await expect(player.narration).not.toContainText('quorum');
   await player.act('fail Q');
   await expect(player.actions).toBeHidden();
   await expect(player.part('Q')).toBeVisible();

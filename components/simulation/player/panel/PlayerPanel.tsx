@@ -12,6 +12,7 @@ import { SuggestedActions } from './SuggestedActions.tsx';
 import type { NarrationProps } from './narration-props.ts';
 import { usePanelFit } from './panel-fit.ts';
 import { skipAction, undoAction } from './suggested-actions.ts';
+import { useVisibleEpisode } from './visible-story.ts';
 
 const MAX_LISTED_MOMENTS = 5;
 
@@ -31,7 +32,8 @@ interface PlayerPanelProps extends NarrationProps {
 /** Everything below a player's diagram: one sentence, its button, the timeline and the controls. */
 export function PlayerPanel(props: PlayerPanelProps): VNode {
   const { simulation, view, mode, ready, detail, hidesTimeline, suggestedAction } = props;
-  const { episode, frame, refusal } = view;
+  const { frame, refusal } = view;
+  const episode = useVisibleEpisode(props);
   const root = useRef<HTMLDivElement>(null);
   const ending = mode === 'ending' ? endingOf(view) : null;
   const layout = usePanelFit(

@@ -13,6 +13,7 @@ import { WaitProgress } from './WaitProgress.tsx';
 import { WhyButton } from './WhyButton.tsx';
 import type { NarrationProps, SuggestedAction } from './narration-props.ts';
 import { endingActionsOf, skipAction, stepAction, undoAction } from './suggested-actions.ts';
+import { visibleCaptionOf } from './visible-story.ts';
 
 interface RunMessageProps extends NarrationProps {
   readonly detail: DetailLevel;
@@ -91,7 +92,7 @@ function messageOf(props: RunMessageProps): Message {
   const { simulation, view, mode, suggestedAction } = props;
   const { frame, refusal, episode } = view;
   const ending = mode === 'refusal' ? null : endingOf(view);
-  const sentence = phrase(ending?.headline ?? frame.moment?.text ?? '');
+  const sentence = phrase(ending?.headline ?? visibleCaptionOf(props));
   if (mode === 'following') {
     const progress = frame.wait && <WaitProgress wait={frame.wait} />;
     return { sentence, children: ending ? <p>{phrase(ending.cause, 'run-cause')}</p> : progress };

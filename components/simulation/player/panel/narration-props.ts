@@ -1,4 +1,5 @@
 import type { ComponentChildren } from 'preact';
+import type { DiagramLayer } from '#presentation';
 import type { PlayerMode, RunComparisonStore, SimulationStore, SimulationView } from '#stores';
 import type { MenuState } from '../controls/panel-state.ts';
 
@@ -19,6 +20,8 @@ export interface NarrationProps {
   readonly view: SimulationView;
   readonly menu: MenuState;
   readonly mode: PlayerMode;
+  /** The layers that the author has hidden, and no action has targeted. */
+  readonly hiddenLayers?: readonly DiagramLayer[] | undefined;
   /** Without this store, the player does not offer to compare runs. */
   readonly comparison?: RunComparisonStore;
   /** A wrapping widget's action, offered before a run starts and as the ending's main button. */
