@@ -145,6 +145,7 @@
 /symptoms/#event-mount-failed:
   - Why am I unable to mount a database?
   - Why can’t I mount the store?
+  - What if I cannot mount a database?
 /symptoms/#cause-bugcheck:
   - What caused the BSOD?
 

@@ -123,6 +123,16 @@ test.each([
     'SummaryCopyStatus : Healthy\nFailed : False\nFailedMessage :\nCopyQueueLength : 0',
     ['copy-working'],
   ],
+  [
+    'a table has lost its underline too',
+    'Name SummaryCopyStatus CopyQueueLength SG1 Healthy 0 SG2 Suspended 40',
+    ['copy-suspended'],
+  ],
+  [
+    'a remark follows a double-spaced table',
+    'Name State\n\nOAK1 Up\n\nAnd on OAK2:',
+    ['cluster-working'],
+  ],
   ['a greeting follows the table', `${HEALTHY}\nThanks in advance`, ['copy-working']],
   [
     'a listing that needs checking comes first',

@@ -30,7 +30,7 @@ const COMMAND =
   /^\s{0,40}(?:(?:\[\S{1,100}\]: )?\[?PS\b[^>]{0,260}>|[A-Z]:\\[^>]{0,260}>|(?:Get|Test)-\w+\b(?! ?:))/i;
 const EMPTY_ROW = /^[\s,;"`]*$/;
 const UNDERLINE = /^[\s|:+]*[-=–—][-=–—\s|:+]*$/;
-const SENTENCE_END = /\w[a-z][.?!:]$/i;
+const SENTENCE_END = /\w\w[.?!:]$/;
 
 /**
  * Reads the tables and lists that status commands print, by their headings. It passes all other

@@ -116,10 +116,18 @@ export function readRows(line: string, { keys, roles, delimiter, spans }: TableL
   return byType.length > 0 ? byType : byPosition;
 }
 
+/** Matches headings and rows on one line, with no underline between them. */
+const HEADINGS_THEN_ROWS =
+  /^(Name(?: [A-Za-z]+){0,12} [A-Za-z]*(?:Length|State|Status|Time)) (\D*\d.*)/;
+
 /** Separates the headings from the rows in a table that has lost its line breaks. */
 export function restoreTableLineBreaks(line: string): string[] | undefined {
   const underline = line.includes('-- ') ? /(?<=[a-z]) +((?:-{2,} +){2,})/i.exec(line) : null;
-  if (!underline) return undefined;
+  if (!underline) {
+    const [, headings = '', rows = ''] = HEADINGS_THEN_ROWS.exec(line) ?? [];
+    const withoutSecondLines = headings.replace(/(?: Length)+(?: State)?$/, '');
+    return parseHeadings(withoutSecondLines) && [withoutSecondLines, rows];
+  }
   const [whole, dashes = ''] = underline;
   const words = line.slice(0, underline.index).match(/Node ID|\S+/g) ?? [];
   const first = words.findIndex((word) => /^[A-Z]\w+$/.test(word) && isKnownKey(keyOf(word)));
