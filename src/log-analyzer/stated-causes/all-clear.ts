@@ -12,7 +12,7 @@ const describeUnreadRow = (row: string): string =>
   `The log analyser could not interpret this row, which may show a problem: “${row}”. If a value or heading is missing or cut short, run the command again with “| Format-List” and paste all of its output.`;
 
 const describeUnreadText = (text: string): string =>
-  `The status output shows no failure, but the log analyser could not interpret the following text, so it cannot rule one out: “${text}”`;
+  `The log analyser could not interpret this text, which may report a problem: “${text}” Check it before you rely on the rest of the output.`;
 
 /** Removes reports of normal operation unless the rest of the logs was understood too. */
 export function withoutFalseAllClear(
