@@ -86,6 +86,7 @@
   - How do I set up, turn on or turn off LCR?
 /articles/managing-local-continuous-replication/#monitoring-copy-status-and-queues:
   - How do I check that LCR replication is healthy?
+/articles/managing-local-continuous-replication/#check-the-passive-copy-for-damage:
   - Why is the passive copy in the dirty shutdown state?
 /articles/managing-local-continuous-replication/#activating-the-passive-copy:
   - How do I switch to the LCR copy?
