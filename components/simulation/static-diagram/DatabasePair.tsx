@@ -3,7 +3,12 @@ import type { CopySideView, StorageGroupCopyView } from '#presentation';
 import { Canvas } from '../diagram/parts/Canvas.tsx';
 import { DatabaseDisk } from '../diagram/replication/DatabaseDisk.tsx';
 
-const TITLES = { active: 'Copy in use', passive: 'Second copy', former: 'Old copy' } as const;
+const TITLES = {
+  active: 'Copy in use',
+  passive: 'Second copy',
+  former: 'Old copy',
+  spare: 'No copy yet',
+} as const;
 
 function describeSide({ role, database: { word, mailboxes } }: CopySideView): string {
   const deletions = mailboxes.flatMap(({ name, isDeleted }) =>
