@@ -26,7 +26,9 @@ test('every link in a Markdown export resolves', () => {
 
 test('no Markdown export contains an MDX component', () => {
   const leftoverTags = markdownExports.flatMap(([path, text]) =>
-    [...text.replace(/`[^`]*`/g, '').matchAll(/<\/?[A-Z]\w*/g)].map(([tag]) => `${path}: ${tag}`),
+    [...text.replace(/```.*?```|`[^`]*`/gs, '').matchAll(/<\/?[A-Z]\w*/g)].map(
+      ([tag]) => `${path}: ${tag}`,
+    ),
   );
   expect(leftoverTags).toEqual([]);
 });
