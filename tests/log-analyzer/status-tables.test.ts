@@ -167,3 +167,12 @@ test('a parameter of a stop error is not a database engine error', () => {
 test('a typed phrase gets no warning that it contains no event', () => {
   expect(analyze('LCR copy failed').notes).toEqual([]);
 });
+
+// TechNet aa998632: State describes the clustered mailbox server, not its nodes.
+test('an online mailbox server with a missing node is not reported as healthy', () => {
+  const { statedSlugs, statedCauses } = analyze(
+    'Identity : MAIL1\nState : Online\nOperationalMachines : {OAK2 <Active>}\nFailedResources : {}',
+  );
+  expect(statedSlugs).toEqual(['mailbox-server-listing']);
+  expect(statedCauses[0]?.quote).toContain('OAK2');
+});

@@ -45,6 +45,7 @@ const NAME_KEYS = new Set([
   'group',
   'resource',
   'network',
+  'operationalmachines',
 ]);
 /** Matches the first line of the long headings, which Format-Table can wrap anywhere. */
 const WRAPPED_HEADING = /^(?:summaryc|copyq|realcopyq|replayq|contenti)/;

@@ -76,7 +76,8 @@ function judgeGroup({ cells: { state = '' }, text }: OutputRecord): Verdict[] {
 
 const judgeMailboxServer = ({ cells }: OutputRecord): Verdict[] => [
   { slug: 'mailbox-server-listing' },
-  judgeState(STATES.group, cells.state),
+  // Online does not rule out a fault, because a node that is down is just left out of the output.
+  ...[judgeState(STATES.group, cells.state)].filter((state) => state?.slug !== 'cluster-working'),
   ...(/\w/.test(cells.failedResources ?? '') ? [{ slug: 'resource-failed' }] : []),
   ...(/\w/.test(cells.failedHostNames ?? '') ? [{ slug: 'network-not-up' }] : []),
 ];

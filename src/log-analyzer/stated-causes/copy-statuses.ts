@@ -108,7 +108,7 @@ export const COPY_STATUS_CAUSES: StatedCauses = {
     meaning:
       'The passive copy has not yet copied and inspected these logs, so their data is at risk if the active copy fails. A copy can report Healthy while its queue grows.',
     nextStep:
-      'Check the queue again in a few minutes. If it is not shrinking, check the replication network, the passive copy’s disks and the Application log. Do not activate this copy until it has caught up.',
+      'Check the queue again in a few minutes. If it is not shrinking, check the replication network, the passive copy’s disks and the Application log. If the active copy is working, let this copy catch up before you activate it. If the active copy has failed, activation loses the data in any logs that cannot be copied.',
     source: REPLICATION_MONITORING,
     otherSource: ACTIVE_MANAGER,
   },
