@@ -106,6 +106,14 @@ test('a phone shows stills, and Simulate opens the walkthrough as a sheet @phone
   await expectBackAt(button, top);
 });
 
+test('simulated tables fit without scrolling sideways @phone', async ({ page }) => {
+  await page.goto('articles/setting-up-a-single-copy-cluster/');
+  const overflows = await page
+    .locator('.command-output > pre')
+    .evaluateAll((outputs) => outputs.map((one) => one.scrollWidth - one.clientWidth));
+  expect(Math.max(...overflows)).toBe(0);
+});
+
 test.describe('without JavaScript', () => {
   // Chromium reports the preloaded scripts as blocked.
   test.use({ javaScriptEnabled: false, expectedErrors: [/\.js csp$/] });

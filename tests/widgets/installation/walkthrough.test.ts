@@ -78,7 +78,7 @@ test('without its dependency, the log disk goes offline before the database', ()
 test.each([
   ['resources', 'disks-in-cluster-group', /^Disk E: +Cluster Group +NODE1 +Online$/m],
   ['resources', 'disks-moved', /^Disk E: +EXMBX +NODE1 +Online$/m],
-  ['resources', 'disks-moved', /^First Storage Group\/ +EXMBX +NODE1 +Offline$/m],
+  ['resources', 'disks-moved', /^First Storage +EXMBX +NODE1 +Offline\n Group\/Mailbox$/m],
   ['log-path', 'logs-on-database-disk', 'LogFolderPath : E:\\'],
   ['log-path', 'logs-moved', 'LogFolderPath : L:\\EXMBX'],
   ['server-status', 'finished', '{NODE1 <Active, Quorum Owner>, NODE2}'],

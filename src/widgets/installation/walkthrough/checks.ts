@@ -5,6 +5,9 @@ import type { ClusterState } from '../../checks.ts';
 import { formatList, formatTable } from '../../command-output.ts';
 import { ownerOfGroup, resourceStatesOf } from './groups.ts';
 
+/** One line of a resource's name. A long name wraps at spaces, so that the table fits on a phone. */
+const NAME_LINE = /\S.{0,12}(?= |$)|\S+/g;
+
 const isDatabase = ({ type }: ResolvedResource): boolean => type === 'mailbox-database';
 
 const clusterNameOf = ({ plan }: ClusterState, resource: ResolvedResource): string =>
@@ -18,8 +21,7 @@ export function listResources(cluster: ClusterState): string {
     resourceStatesOf(cluster, group)
       .filter((resource) => isDatabase(resource) || resource.type === 'physical-disk')
       .flatMap((resource) => {
-        // The database's name continues on a second line, so that the table fits beside the diagram.
-        const [name = '', ...rest] = clusterNameOf(cluster, resource).split(/(?<=\/)/);
+        const [name = '', ...rest] = clusterNameOf(cluster, resource).match(NAME_LINE) ?? [];
         const status = resource.state.split('-').map(capitalised).join(' ');
         return [
           [name, group.name, ownerOfGroup(cluster, group), status],
