@@ -5,6 +5,7 @@ import { expect, test } from 'vitest';
 import { loadScenario } from '#authoring';
 import { Diagram } from '#components/simulation/diagram/Diagram.tsx';
 import { StatusBar } from '#components/simulation/player/status/StatusBar.tsx';
+import { SequenceDiagram } from '#components/widgets/concept-figures/SequenceDiagram.tsx';
 import { actionsOfScriptedRun, parseAction, planOf, withServerNames } from '#model';
 import type { Instant, Plan, Scenario } from '#model';
 import * as presentation from '#presentation';
@@ -103,4 +104,18 @@ test.each([
 ])('the name %s is inserted once into “%s”', (name, text, expected) => {
   const plan = renamed(loadScenario('scc-base'), (index) => (index === 0 ? name : 'NODE2'));
   expect(withServerNames(plan, withServerNames(plan, text))).toBe(expected);
+});
+
+test.each([
+  ['EX', 'true'],
+  ['LON-EXCH-MBX-0', 'false'],
+])('a sequence shows the names %s… whole, and in its narrow margin: %s', (prefix, isInMargin) => {
+  const plan = renamed(loadScenario('scc-two-nodes'), (index) => `${prefix}${index}`);
+  const actions = actionsOfScriptedRun(plan, { do: ['0s power-off NODE1'] });
+  const root = document.createElement('div');
+  for (const sequence of arbitrationSequencesOf(presentation.narrateRun({ plan, actions })))
+    render(<SequenceDiagram sequence={sequence} at={sequence.to} />, root);
+  const names = [...root.querySelectorAll('.sequence-name')].map((name) => name.textContent);
+  expect(names).toEqual([`${prefix}0`, 'Disk Q', `${prefix}1`]);
+  expect(root.querySelector('.sequence-plot')?.getAttribute('data-short-names')).toBe(isInMargin);
 });
