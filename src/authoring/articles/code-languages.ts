@@ -17,8 +17,10 @@ const LANGUAGES: readonly string[] = [
 function hintFor(language: string): string {
   const [, nameBeforeOptions = ''] = /^([^{]+)\{/.exec(language) ?? [];
   if (LANGUAGES.includes(nameBeforeOptions)) return `add a space after "${nameBeforeOptions}"`;
+  // Among hundreds of names, an unrelated one is often close by chance.
+  const candidates = LANGUAGES.filter((name) => name[0] === language[0]?.toLowerCase());
   return (
-    didYouMeanIfClose(language, LANGUAGES) ??
+    didYouMeanIfClose(language, candidates) ??
     'use "text", or a language listed at https://shiki.style/languages'
   );
 }
