@@ -75,7 +75,7 @@ export function protectionResultsOf(builtIn: (id: string) => Scenario): Protecti
 }
 
 export const PROTECTION_NOTE = withUnitsSpelledOut(
-  `Assumptions: a repair takes ${describeDuration(REPAIR_TIME_MS)}, and a failed disk needs an administrator, who responds in ${describeDuration(ADMIN_RESPONSE_MS)}. The mailbox restore comes from the documentation.`,
+  `Assumptions: a repair takes ${describeDuration(REPAIR_TIME_MS)}, and a failed disk needs an administrator, who responds in ${describeDuration(ADMIN_RESPONSE_MS)}. The mailbox restore is not simulated, and follows Microsoft’s documentation.`,
 );
 
 /** Lists every result, for print, the Markdown export and readers without JavaScript. */
