@@ -57,9 +57,7 @@ export function DraftPicture({ journey, step, progress, showsQueues }: DraftPict
           <Disk disk={active.logs}>
             <Log step={step} label={step.id === 'write' ? 'current log' : 'closed log'} />
           </Disk>
-          <span class="draft-arrow">
-            <i>write later</i>
-          </span>
+          <i>written later</i>
           <Disk disk={active.database}>{hasBegun('replay') && <Draft />}</Disk>
         </div>
         <span class="draft-arrow">
