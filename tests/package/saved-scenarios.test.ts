@@ -24,6 +24,9 @@ test.each(readdirSync(folder))(
     const actualOutcomes = scenario.tries.map((scriptedRun) =>
       outcomeOf(runTry(plan, scriptedRun)),
     );
-    expect(actualOutcomes).toEqual(outcomes);
+    // These releases did not report `dataLost`.
+    expect(actualOutcomes).toEqual(
+      outcomes.map((outcome) => ({ ...outcome, dataLost: expect.any(Object) as unknown })),
+    );
   },
 );
