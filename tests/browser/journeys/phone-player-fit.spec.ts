@@ -28,7 +28,7 @@ function hiddenPartsOf(root: Locator, mayScroll: boolean): Promise<readonly stri
       ? ['.status', '.diagram-area', '.headline:not([hidden] *)', '.play', '.back-to-text']
       : [
           '[role="status"], .status',
-          '.cluster-diagram, .disk-failures, .outcome-axis, .takeover-cases',
+          '.cluster-diagram, .disk-failures, .outcome-axis, .takeover-cases, .protection-cases',
           '.back-to-text',
         ];
     const offered = ['.panel-text', '.player-panel .main-action'].filter((selector) =>
