@@ -47,11 +47,15 @@ const beforeOutage = ({ execution, situation }: RunState): Situation =>
 
 /** Says what the last outage lost, if anything, without the figures. */
 export function describeLossInOutage(state: RunState): string | undefined {
-  const loss = lossBetween(beforeOutage(state), state.situation);
+  const before = beforeOutage(state);
+  const loss = lossBetween(before, state.situation);
   if (listData(loss).length === 0) return undefined;
   const copy =
     loss.messages + loss.edits > 0 ? lastOf(state.recent, 'copy-restored')?.values : undefined;
-  if (copy && copy.logsLost > 0) return 'the uncopied logs were lost';
+  if (copy && copy.logsLost > 0)
+    return before.world.copies.some(({ suspended }) => suspended.value)
+      ? 'the suspension’s logs were lost'
+      : 'the uncopied logs were lost';
   return copy?.openLogLost ? 'the newest log was lost' : 'data was lost';
 }
 
