@@ -16,6 +16,19 @@ const browserFrameScheduler: FrameScheduler = {
   cancel: (handle) => cancelAnimationFrame(handle),
 };
 
+/** Waits before it requests each frame. Even an unused frame makes the browser update every CSS animation. */
+export function spacedFrameScheduler(gapOf: () => Milliseconds): FrameScheduler {
+  let frame = 0;
+  return {
+    request: (callback) =>
+      Number(setTimeout(() => (frame = requestAnimationFrame(callback)), gapOf())),
+    cancel(timer) {
+      clearTimeout(timer);
+      cancelAnimationFrame(frame);
+    },
+  };
+}
+
 /** A play/pause loop that requests animation frames only while it is playing. */
 export interface Playback {
   readonly $playing: ReadableAtom<boolean>;

@@ -3,7 +3,7 @@ import type { ReadableAtom } from 'nanostores';
 import { logPositionOf, replicationStateOf } from '#model';
 import type { Instant, Milliseconds } from '#model';
 import type { Frame, NarratedRun } from '#presentation';
-import { createPlayback } from './clock.ts';
+import { createPlayback, spacedFrameScheduler } from './clock.ts';
 import type { FrameScheduler, Playback } from './clock.ts';
 import { advancePosition } from './playback.ts';
 import type { SimulationView, ViewStore } from './view.ts';
@@ -11,9 +11,9 @@ import type { SimulationView, ViewStore } from './view.ts';
 /** Playing the model is expensive, so normal operation stops after this many logs. */
 const LOGS_TO_SHIP = 2;
 /** The least real time between renders: every second frame at 60 Hz, which suits the slow movement. */
-const MOVING_INTERVAL: Milliseconds = 28;
-/** The same while no log or message is on its way. */
-const STILL_INTERVAL: Milliseconds = 95;
+const MOVING_INTERVAL: Milliseconds = 20;
+/** The same while no log or message is on its way. After a longer step, the diagram would hide new movement. */
+const STILL_INTERVAL: Milliseconds = 55;
 
 /**
  * Normal operation that an article plays automatically. It has its own clock, so the player's controls
@@ -55,18 +55,16 @@ function renderIntervalOf({ mail, copy }: Frame): Milliseconds {
 
 export function createNormalOperation(
   { $view, show }: ViewStore,
-  frames?: FrameScheduler,
+  frames: FrameScheduler = spacedFrameScheduler(() => renderIntervalOf($view.get().frame)),
 ): NormalOperation {
   const $isShown = atom(false);
   let lastLog = 0;
   let position = 0;
-  let sinceRender = 0;
   let isFinished = false;
   const playback = createPlayback((elapsed) => {
-    position = advancePosition($view.get(), 'reading', position, elapsed);
-    sinceRender += elapsed;
-    if (sinceRender < renderIntervalOf($view.get().frame)) return true;
-    sinceRender = 0;
+    // Playback slows down when a log closes, so one long step would skip that stage.
+    for (let left = elapsed; left > 0; left -= MOVING_INTERVAL)
+      position = advancePosition($view.get(), 'reading', position, Math.min(left, MOVING_INTERVAL));
     show(position);
     return !isOver($view.get(), lastLog);
   }, frames);

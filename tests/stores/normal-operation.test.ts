@@ -1,4 +1,5 @@
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { createSimulation } from '#stores';
 import { createTestSimulation } from './support/simulation.ts';
 
 function playing(scenario: string) {
@@ -51,15 +52,27 @@ test('finished normal operation stays on its frame until the text begins it agai
   expect(frames.hasPendingRequest).toBe(true);
 });
 
-test('fewer than half of the frames are rendered, but a log crosses the link in small steps', () => {
-  const { $view, frames } = playing('lcr');
+test('fewer than half of the frames are requested, but a log crosses the link in small steps', () => {
+  const frameMs = 16;
+  vi.useFakeTimers({ now: 0 });
+  vi.stubGlobal('requestAnimationFrame', (callback: (now: number) => void) =>
+    setTimeout(() => callback(Date.now()), frameMs - (Date.now() % frameMs)),
+  );
+  vi.stubGlobal('cancelAnimationFrame', clearTimeout);
+  onTestFinished(() => {
+    vi.unstubAllGlobals();
+    vi.useRealTimers();
+  });
+  const { $view, normalOperation } = createSimulation(createTestSimulation('lcr').plan.scenario);
   const positions: number[] = [];
   $view.listen(({ frame }) => {
     const transit = frame.copy?.logShipping.transit;
     positions.push(transit?.stage === 'copy' ? transit.progress : Number.NaN);
   });
-  let frameCount = 0;
-  for (; frames.hasPendingRequest; frameCount += 1) frames.paint(1_000 / 60);
+  normalOperation.begin();
+  normalOperation.play();
+  vi.runAllTimers();
+  const frameCount = Date.now() / frameMs;
   expect(positions.length).toBeLessThan(frameCount / 2);
   const steps = positions
     .map((at, index) => at - (positions[index - 1] ?? at))
