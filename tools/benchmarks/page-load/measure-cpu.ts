@@ -28,8 +28,9 @@ export async function cpuTimeDuring(
   work: () => Promise<unknown>,
 ): Promise<number> {
   await session.send('Performance.enable', { timeDomain: 'threadTicks' });
+  const before = await taskSecondsOf(session);
   await work();
-  const seconds = await taskSecondsOf(session);
+  const seconds = (await taskSecondsOf(session)) - before;
   await session.send('Performance.disable');
   return seconds * 1_000;
 }
