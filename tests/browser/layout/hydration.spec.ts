@@ -24,3 +24,16 @@ for (const width of [320, 390, 1440]) {
     expect(await heights('[role="button"]')).toEqual(before);
   });
 }
+
+test('A later figure downloads at the first scroll, long before the reader arrives @desktop', async ({
+  page,
+}) => {
+  const requested: string[] = [];
+  page.on('request', (request) => requested.push(request.url()));
+  const hasDownloaded = (): boolean => requested.some((url) => url.includes('TakeoverFigure'));
+  await page.goto(ARTICLE_PATH);
+  await new PlayerDriver(page).expectState({ ready: true });
+  expect(hasDownloaded()).toBe(false);
+  await page.mouse.wheel(0, 100);
+  await expect.poll(hasDownloaded).toBe(true);
+});
