@@ -3,7 +3,7 @@ import type { Scenario } from '#model';
 import type { DiagramParts, DisplayStatus } from '#presentation';
 import type { ClusterState } from './checks.ts';
 
-/** What a walkthrough draws. Checks read the same state, so their output agrees with the diagram. */
+/** The state that a walkthrough draws. Checks read the same state, so their output agrees with the diagram. */
 export interface WalkthroughState extends ClusterState {
   /** Replaces the state of the service in the status band. */
   readonly status?: { readonly tone: DisplayStatus; readonly headline: string };

@@ -6,7 +6,7 @@ import type { OutputRecord } from './output-record.ts';
 import { causeOfState, STATES } from './states.ts';
 import type { States } from './states.ts';
 
-/** What one cell says, or undefined if the cell was not understood. */
+/** The finding for one cell, or undefined if the cell was not understood. */
 export type Verdict = Omit<CauseMatch, 'quote'> | undefined;
 
 /** True if the record has at least one of the columns. */

@@ -1,4 +1,4 @@
-/** What the reader did, in parts, so that simultaneous actions can share one sentence. */
+/** The reader's action, in parts, so that simultaneous actions can share one sentence. */
 export interface ReaderAction {
   /** The words that several targets can share, such as `power off`. */
   readonly verb: string;

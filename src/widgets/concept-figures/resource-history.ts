@@ -6,7 +6,7 @@ import type { NarratedRun } from '#presentation';
 export interface ResourceHistory {
   /** The time from the first action until the resource last came online, such as `21 s`. */
   readonly onlineAt: string | undefined;
-  /** How the resource first failed, such as `crashed`. */
+  /** The resource's first failure, such as `crashed`. */
   readonly failure: string | undefined;
 }
 

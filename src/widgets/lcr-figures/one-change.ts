@@ -27,7 +27,7 @@ export interface DraftStep {
   readonly elapsed: string;
   readonly copyQueue: number;
   readonly replayQueue: number;
-  /** What a failure of the active copy's log disk would mean for the draft. */
+  /** The outcome for the draft if the active copy's log disk fails. */
   readonly fate: 'lost' | 'unchecked' | 'safe';
   readonly verdict: string;
 }

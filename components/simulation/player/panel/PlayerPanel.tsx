@@ -23,7 +23,7 @@ interface PlayerPanelProps extends NarrationProps {
   readonly prompt: ComponentChildren;
   /** True if the figure is itself a timeline. */
   readonly hidesTimeline?: boolean;
-  /** What Play does before the first action, if the diagram has no traffic to pause. */
+  /** The Play button's handler before the first action, if the diagram has no traffic to pause. */
   readonly playAtRest?: (() => void) | undefined;
   /** The tools at the end of the control row. */
   readonly children: ComponentChildren;

@@ -2,7 +2,7 @@
 import type { RefObject } from 'preact';
 import { useLayoutEffect, useState } from 'preact/hooks';
 
-/** How a panel shows its key moments: as a list if it is narrow, and only as markers if it is low. */
+/** The layout of a panel's key moments: a list if it is narrow, and only markers if it is low. */
 type MomentLayout = 'list' | 'labels' | 'markers';
 
 /** The parts that give way, in order, so that a list or the labels can stay. */

@@ -5,7 +5,7 @@ import type { ClusterState } from '../../checks.ts';
 import { runOf, stateAt } from '../../run-states.ts';
 import { groupsOnNode } from './groups.ts';
 
-/** How much of the work after Setup has been done. Disks are named by their resource IDs. */
+/** The cluster's configuration at one step after Setup. Disks are named by their resource IDs. */
 export interface ClusterLayout {
   readonly hasPassiveRole: boolean;
   readonly movedDisks: readonly string[];
