@@ -1,6 +1,6 @@
 // Download size budgets. Sizes are exact, and 1 kB is 1,000 bytes.
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { brotliSize, gzipSize, uncompressedSize, totalSize } from './support/sizes.ts';
@@ -12,9 +12,10 @@ import {
   distFolder,
   htmlUpToFirstFrame,
 } from './support/page.ts';
+import { formatReport, formatSummary, type Measurement } from './support/report.ts';
 
 const pages = measuredPages();
-const reportLines: string[] = [];
+const measurements: Measurement[] = [];
 
 /**
  * The size limit in bytes for the simulation scripts (model, event messages and playback controls),
@@ -29,13 +30,10 @@ const INSTALLATION_WIDGET_BUDGET = 20_000;
 const ON_DEMAND_BUNDLE_BUDGET = 100_000;
 
 /** Checks a measurement against its limit and records it for the report. */
-function expectAtMost(label: string, measured: number, limit: number): void {
-  reportLines.push(`  ${label.padEnd(44)} ${formatNumber(measured)} of ${formatNumber(limit)}`);
-  expect(measured, label).toBeLessThanOrEqual(limit);
-}
-
-function formatNumber(value: number): string {
-  return value.toLocaleString('en-GB').padStart(8);
+function expectWithinBudget(measurement: Measurement): void {
+  measurements.push(measurement);
+  const { subject, budget, value, limit } = measurement;
+  expect(value, `${subject}: ${budget}`).toBeLessThanOrEqual(limit);
 }
 
 // Compress all pages in parallel. The tests then use the cached sizes, and report them in order.
@@ -51,7 +49,8 @@ beforeAll(async () => {
 afterAll(() => {
   const reports = fileURLToPath(new URL('../../reports/', import.meta.url));
   mkdirSync(reports, { recursive: true });
-  writeFileSync(`${reports}budgets.txt`, reportLines.join('\n'));
+  writeFileSync(`${reports}budgets.txt`, formatReport(measurements));
+  writeFileSync(`${reports}budget-summary.txt`, formatSummary(measurements));
 });
 
 test('the built site has pages to measure', () => {
@@ -64,11 +63,12 @@ test('each web worker bundle is within its budget', async () => {
   expect(workers).not.toEqual([]);
   for (const name of workers) {
     const [kind = ''] = name.split('-');
-    expectAtMost(
-      kind,
-      await brotliSize(readFileSync(join(folder, name), 'utf8')),
-      ON_DEMAND_BUNDLE_BUDGET,
-    );
+    expectWithinBudget({
+      subject: kind,
+      budget: 'web worker',
+      value: await brotliSize(readFileSync(join(folder, name), 'utf8')),
+      limit: ON_DEMAND_BUNDLE_BUDGET,
+    });
   }
 });
 
@@ -90,9 +90,10 @@ test('an article with only cluster simulations loads its scripts in a few reques
 
 describe.each(pages)('$address', (page) => {
   const texts = [page.html, ...page.sheets];
+  const expectAtMost = (budget: string, value: number, limit: number): void =>
+    expectWithinBudget({ subject: page.address, budget, value, limit });
 
   test('the HTML and CSS are within their budgets', async () => {
-    reportLines.push(page.address);
     // The limit allows for four interactive figures and rises with each additional one, because
     // readers can start a long article while it loads.
     const interactiveFigureCount = page.tree.querySelectorAll('figure:not(.static-figure)').length;
@@ -147,11 +148,12 @@ describe.each(pages)('$address', (page) => {
   test('the scripts of each widget that is not a cluster simulation are within their size budget', async () => {
     for (const [name, scripts] of otherIslandScriptsOf(page)) {
       if (scripts.size === 0) continue;
-      expectAtMost(
-        `everything ${name} can load`,
-        await totalSize([...scripts.values()], brotliSize),
-        ON_DEMAND_BUNDLE_BUDGET,
-      );
+      expectWithinBudget({
+        subject: `${page.address} ${name}`,
+        budget: 'everything another widget can load',
+        value: await totalSize([...scripts.values()], brotliSize),
+        limit: ON_DEMAND_BUNDLE_BUDGET,
+      });
     }
   });
 
@@ -170,7 +172,12 @@ describe.each(pages)('$address', (page) => {
     const fonts = nonItalicFontsOf(page);
     expectAtMost('font files', fonts.length, 2);
     for (const { file, bytes } of fonts) {
-      expectAtMost(`font ${file.slice(file.lastIndexOf('/') + 1)}`, bytes, 25_000);
+      expectWithinBudget({
+        subject: `${page.address} ${basename(file)}`,
+        budget: 'font, bytes',
+        value: bytes,
+        limit: 25_000,
+      });
     }
   });
 });

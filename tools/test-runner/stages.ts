@@ -114,7 +114,10 @@ export const stages: Readonly<Record<StageName, Stage>> = {
   budgets: {
     needsBuild: true,
     run: async (context) =>
-      withNotes(await runVitest(['budgets'], 'reports/budgets.json', context), 'budgets.txt'),
+      withNotes(
+        await runVitest(['budgets'], 'reports/budgets.json', context),
+        'budget-summary.txt',
+      ),
   },
   browser: { needsBuild: true, run: runBrowserTests },
 };
