@@ -148,7 +148,7 @@ function FreezeRun({ simulation, ready, linkName, thresholds }: FreezeRunProps):
         status={outcome && finalStatusOf(outcome, narratedRun.plan.subject.name)}
       />
       <DiagramWithDefinitions frame={frame}>
-        <Diagram frame={frame} detail="timeouts" />
+        <Diagram frame={frame} detail="timeouts" isLive isReadOnly />
       </DiagramWithDefinitions>
       <span data-first-frame-end hidden />
       <FreezeNarration thresholds={thresholds} view={view} outcome={outcome} />

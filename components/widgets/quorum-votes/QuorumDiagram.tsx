@@ -28,8 +28,12 @@ import {
 import type { Arrangement } from '../../simulation/diagram/sites/arrangement.ts';
 import { entrySiteOf } from '../../simulation/diagram/sites/frame-queries.ts';
 import { Lines } from '../../simulation/diagram/sites/Lines.tsx';
+import { EntryRequests, NetworkRequests } from '../../simulation/diagram/sites/NetworkRequests.tsx';
+import type { SiteRoute } from '../../simulation/diagram/sites/NetworkRequests.tsx';
 import { SiteMap, SiteTitle, ThirdSite } from '../../simulation/diagram/sites/SiteMap.tsx';
 import { Tallies } from '../../simulation/diagram/sites/Tallies.tsx';
+import { Refusals, Requests } from '../../simulation/diagram/traffic/Traffic.tsx';
+import { quorumRoutesOf } from './quorum-routes.ts';
 
 interface StateProps {
   readonly quorumState: QuorumState;
@@ -112,8 +116,9 @@ function QuorumUsers({ quorumState }: StateProps): VNode {
 }
 
 interface QuorumDiagramProps extends StateProps {
-  /** Returns the buttons for a site. Without it, the diagram is compact and static. */
+  /** Returns the buttons for a site. Without it, the diagram is compact. */
   readonly buttonsFor?: (site: SiteLocation) => ComponentChildren;
+  readonly hasTraffic?: boolean;
 }
 
 function SiteStatus(props: QuorumDiagramProps & { readonly site: SiteLocation }): VNode {
@@ -144,14 +149,42 @@ function mappedSiteOf(props: QuorumDiagramProps, site: SiteLocation) {
   };
 }
 
+interface MappedSites {
+  readonly sites: readonly ReturnType<typeof mappedSiteOf>[];
+  readonly isLinked: boolean;
+}
+
+const withEntryRequests = (map: MappedSites, routes: readonly SiteRoute[]) =>
+  map.sites.map((site, index) => ({
+    ...site,
+    heading: (
+      <>
+        <EntryRequests frame={map} routes={routes} site={index} />
+        {site.heading}
+      </>
+    ),
+  }));
+
+function Uplink({ isUsed, route }: { isUsed: boolean; route: SiteRoute | undefined }): VNode {
+  return (
+    <span class="slot-cables">
+      <span class="wire-part" data-state={isUsed ? 'used' : undefined}>
+        {route && <Requests isFailing={route.failsAt !== null} />}
+      </span>
+      {route?.failsAt && <Refusals />}
+    </span>
+  );
+}
+
 /** Draws the quorum widget's cluster in the sites layout. */
 export function QuorumDiagram(props: QuorumDiagramProps): VNode {
-  const { quorumState, buttonsFor } = props;
+  const { quorumState, buttonsFor, hasTraffic = Boolean(buttonsFor) } = props;
   const { cluster } = quorumState;
   const map = {
     sites: MAIN_SITES.map((site) => mappedSiteOf(props, site)),
     isLinked: !cluster.isCut,
   };
+  const routes = hasTraffic ? quorumRoutesOf(quorumState) : [];
   const third = mappedSiteOf(props, 'third');
   const active = activeNodesOf(quorumState);
   const routed = active.filter((id) => !third.nodes.includes(id));
@@ -174,12 +207,11 @@ export function QuorumDiagram(props: QuorumDiagramProps): VNode {
           <Tallies tallies={talliesOf(quorumState)} />
         </div>
         <SiteMap
-          {...map}
+          sites={withEntryRequests(map, routes)}
+          isLinked={map.isLinked}
           renderServer={(id) => (
             <>
-              <span class="slot-cables">
-                <span class="wire-part" data-state={active.includes(id) ? 'used' : undefined} />
-              </span>
+              <Uplink isUsed={active.includes(id)} route={routes.find(({ node }) => node === id)} />
               {server(id)}
             </>
           )}
@@ -187,6 +219,7 @@ export function QuorumDiagram(props: QuorumDiagramProps): VNode {
             <>
               <Lines kind="network" lines={networkLines(arrangement, 0.46)} />
               <Lines kind="route" lines={routesIn(arrangement)} />
+              {hasTraffic && <NetworkRequests frame={map} {...{ arrangement, routes }} />}
             </>
           )}
         />

@@ -21,6 +21,7 @@ import { FigureFrame } from '../../shared/controls/FigureFrame.tsx';
 import { StatusBand } from '../../shared/controls/StatusBand.tsx';
 import { FaultMenu, ToolPanel } from '../../shared/controls/ToolPanel.tsx';
 import { WidgetControls } from '../../shared/controls/WidgetControls.tsx';
+import { TrafficArea } from '../../simulation/diagram/traffic/TrafficArea.tsx';
 import { FailureToleranceChart } from './FailureToleranceChart.tsx';
 import { QuorumExplanation } from './QuorumExplanation.tsx';
 import { EditableQuorumDiagram, siteActionsOf } from './EditableQuorumDiagram.tsx';
@@ -147,9 +148,9 @@ export function QuorumVotingSimulation({
         costs={costsOf(quorumState)}
       />
       {isSimple ? (
-        <div class="diagram-area">
-          <QuorumDiagram quorumState={quorumState} />
-        </div>
+        <TrafficArea>
+          <QuorumDiagram quorumState={quorumState} hasTraffic />
+        </TrafficArea>
       ) : (
         <EditableQuorumDiagram controller={controller} />
       )}

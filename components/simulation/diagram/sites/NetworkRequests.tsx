@@ -1,10 +1,13 @@
 import type { VNode } from 'preact';
-import type { Frame, RequestRouteView } from '#presentation';
+import type { RequestRouteView } from '#presentation';
 import { memo } from '../../../shared/rendering/memo.ts';
 import { Refusals, Requests, withProperties } from '../traffic/Traffic.tsx';
 import { clientTapOf, routeBetween } from './arrangement.ts';
 import type { Arrangement, Point } from './arrangement.ts';
 import { entrySiteOf } from './frame-queries.ts';
+import type { LinkedSites } from './frame-queries.ts';
+
+export type SiteRoute = Pick<RequestRouteView, 'node' | 'failsAt'>;
 
 /** A straight part of a route, measured in server slots. */
 interface LegProps {
@@ -23,9 +26,9 @@ const Leg = memo(({ column, row, across, down, isFailing }: LegProps): VNode => 
 
 /** Returns the corners of a route along the network, as far as its requests get. */
 function cornersOf(
-  frame: Frame,
+  frame: LinkedSites,
   arrangement: Arrangement,
-  { node, failsAt }: RequestRouteView,
+  { node, failsAt }: SiteRoute,
 ): readonly Point[] {
   const from = clientTapOf(arrangement, failsAt ? 0 : entrySiteOf(frame, node));
   if (failsAt === 'switch' || failsAt === 'network') return [[from.x, from.row]];
@@ -35,9 +38,27 @@ function cornersOf(
 }
 
 interface NetworkRequestsProps {
-  readonly frame: Frame;
+  readonly frame: LinkedSites;
   readonly arrangement: Arrangement;
-  readonly routes: readonly RequestRouteView[];
+  readonly routes: readonly SiteRoute[];
+}
+
+interface EntryRequestsProps extends Omit<NetworkRequestsProps, 'arrangement'> {
+  /** The index of the site in whose heading the requests are drawn. */
+  readonly site: number;
+}
+
+/** Moves requests from the users into a site, or past the first site to the second. */
+export function EntryRequests({ frame, routes, site }: EntryRequestsProps): VNode {
+  const isServedAt = (entry: number): boolean =>
+    routes.some(({ node, failsAt }) => !failsAt && entrySiteOf(frame, node) === entry);
+  const isEntered = isServedAt(site) || (site === 0 && routes.some(({ failsAt }) => failsAt));
+  return (
+    <>
+      {isEntered && <Requests leg="into-site" isFailing={!isServedAt(site)} />}
+      {site === 0 && isServedAt(1) && <Requests leg="past-site" direction="right" />}
+    </>
+  );
 }
 
 /** Moves requests along the sites' network. Each server draws those on its own cable. */

@@ -9,9 +9,9 @@ import { Users } from '../parts/Users.tsx';
 import { Witness } from '../parts/Witness.tsx';
 import { StorageFooter } from '../storage/StorageFooter.tsx';
 import { busyRoutesOf } from '../traffic/busy-routes.ts';
-import { Requests } from '../traffic/Traffic.tsx';
 import { ClusterNode } from './ClusterNode.tsx';
 import { entrySiteOf, servingNodesOf, showsDisks } from './frame-queries.ts';
+import { EntryRequests } from './NetworkRequests.tsx';
 import { Networks } from './Networks.tsx';
 import { SiteMap, SiteTitle, ThirdSite } from './SiteMap.tsx';
 import { Tallies } from './Tallies.tsx';
@@ -110,11 +110,7 @@ export function SitesLayout(props: DiagramLayoutProps): VNode {
   const networks = <Networks {...props} />;
   const entries = new Set(servingNodesOf(frame).map((id) => entrySiteOf(frame, id)));
   const routes = busyRoutesOf(props);
-  const requestsInto = (site: number): VNode | false =>
-    routes.length > 0 &&
-    (entries.has(site) || (site === 0 && routes.some(({ failsAt }) => failsAt))) && (
-      <Requests leg="into-site" isFailing={!entries.has(site)} />
-    );
+  const requestsInto = (site: number): VNode => <EntryRequests {...{ frame, routes, site }} />;
   const hasSites = sites.length > 0;
   const hasDisks = showsDisks(frame, isSmall);
   const mappedSites = hasSites

@@ -8,7 +8,7 @@ export const isGroupMoving = ({ handover, databases }: Frame): boolean =>
 export const servingNodesOf = ({ traffic }: Frame): readonly string[] =>
   traffic.routes.flatMap(({ node, failsAt }) => (failsAt ? [] : node));
 
-interface LinkedSites {
+export interface LinkedSites {
   readonly sites: readonly Pick<Frame['sites'][number], 'nodes' | 'hasFailed'>[];
   readonly isLinked: boolean;
 }

@@ -1,0 +1,18 @@
+import { activeNodesOf, MAIN_SITES, quorumToneOf } from '#widgets/quorum-votes/index.ts';
+import type { QuorumState } from '#widgets/quorum-votes/index.ts';
+import type { SiteRoute } from '../../simulation/diagram/sites/NetworkRequests.tsx';
+
+/**
+ * Returns the route to each active node in the two main sites. Without quorum, the nearest node
+ * refuses the requests. An outcome that depends on chance has no route.
+ */
+export function quorumRoutesOf(quorumState: QuorumState): readonly SiteRoute[] {
+  const { servers, isCut } = quorumState.cluster;
+  const wired = MAIN_SITES.flatMap((site) => servers.filter(({ place }) => place === site));
+  const active = activeNodesOf(quorumState);
+  if (active.length > 0 || quorumToneOf(quorumState) !== 'failed')
+    return wired.flatMap(({ id }) => (active.includes(id) ? { node: id, failsAt: null } : []));
+  const reachable = wired.filter(({ place }) => place === 'first' || !isCut);
+  const nearest = reachable.find(({ isOn }) => isOn) ?? reachable[0];
+  return nearest ? [{ node: nearest.id, failsAt: 'server' }] : [];
+}
