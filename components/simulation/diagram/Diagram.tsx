@@ -1,4 +1,4 @@
-import type { VNode } from 'preact';
+import type { ComponentChildren, VNode } from 'preact';
 import { describeFrame } from '#presentation';
 import type { DiagramParts } from '#presentation';
 import { diagramLayoutOf } from './diagram-layout.ts';
@@ -18,6 +18,8 @@ interface DiagramProps
   readonly focus?: DiagramParts | undefined;
   /** True if a live diagram has traffic, but no buttons or plugs. */
   readonly isReadOnly?: boolean;
+  /** A widget's own parts, drawn below the cluster. */
+  readonly children?: ComponentChildren;
 }
 
 /** Draws the cluster at one instant, in the layout that follows from its structure. */
@@ -35,6 +37,7 @@ export function Diagram(props: DiagramProps): VNode {
       focus={props.focus}
     >
       {copy ? <ReplicationLayout {...layoutProps} copy={copy} /> : <Layout {...layoutProps} />}
+      {props.children}
     </Canvas>
   );
 }
