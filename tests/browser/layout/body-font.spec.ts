@@ -15,6 +15,10 @@ test('a late font replaces the fallback in regular and bold text', async ({ page
 
   // With several files, the text would move once for each.
   await expect(page.locator('link[as="font"]')).toHaveCount(1);
+  const requests = await page.evaluate(() =>
+    performance.getEntriesByType('resource').map(({ name }) => name),
+  );
+  expect(requests.filter((url) => url.endsWith('.woff2'))).toHaveLength(1);
 
   const session = await page.context().newCDPSession(page);
   const { root } = await session.send('DOM.getDocument');
