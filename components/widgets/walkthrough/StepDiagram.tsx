@@ -1,7 +1,6 @@
 import type { VNode } from 'preact';
 import type { Frame } from '#presentation';
 import type { WalkthroughState } from '#widgets/stages.ts';
-import { stageSetOf } from '#widgets/walkthrough/index.ts';
 import type { WalkthroughSource } from '#widgets/walkthrough/index.ts';
 import type { Status } from '../../shared/controls/StatusBand.tsx';
 import { Diagram } from '../../simulation/diagram/Diagram.tsx';
@@ -38,7 +37,7 @@ export function StepDiagram({
   return (
     <Diagram
       frame={simplified(state.frame, isPlaying)}
-      detail={stageSetOf(source)?.detail ?? 'parts'}
+      detail={source.set?.detail ?? 'parts'}
       focus={state.highlight}
       isLive={isLive}
       isReadOnly

@@ -20,15 +20,19 @@ function riskOf({ atRisk }: StorageGroupCopyView): Cost {
   return { ...cell, value, tone: 'pending' };
 }
 
-interface WalkthroughFigureProps {
+export interface WalkthroughFigureProps extends WalkthroughSource {
   readonly id: string;
   readonly title: string;
-  readonly source: WalkthroughSource;
   readonly initial: WalkthroughStep;
 }
 
 /** Shows the system at the step of a procedure that the reader has reached. */
-export function WalkthroughFigure({ id, title, source, initial }: WalkthroughFigureProps): VNode {
+export function WalkthroughFigure({
+  id,
+  title,
+  initial,
+  ...source
+}: WalkthroughFigureProps): VNode {
   const { state, phase, sentence } = useStep(id, source, initial);
   const { frame, highlight = [] } = state;
   const area = useRef<HTMLDivElement>(null);

@@ -1,5 +1,5 @@
 import { planOf } from '#model';
-import { checksOf, outputOf, stageOf, stageSetOf } from '#widgets/walkthrough/index.ts';
+import { checksOf, findStageSet, outputOf, stageOf } from '#widgets/walkthrough/index.ts';
 import type { WalkthroughSource } from '#widgets/walkthrough/index.ts';
 import { DEFAULT_WALKTHROUGH_ID } from '#widgets/walkthrough/widget.ts';
 import { unknownNameProblems } from '../problems.ts';
@@ -22,12 +22,11 @@ function findSource(
   { attributes }: MdxComponentUsage,
   { plans }: ScenarioLibrary,
 ): WalkthroughSource | undefined {
-  const stages = attributes['stages']?.value;
-  const set = stageSetOf({ stages });
+  const set = findStageSet(attributes['stages']?.value);
   const scenario = set
     ? loadBuiltInScenario(set.scenario)
     : plans.get(attributes['scenario']?.value ?? '')?.scenario;
-  return scenario && { scenario, stages };
+  return scenario && { scenario, set };
 }
 
 function figureProblems(
@@ -70,7 +69,7 @@ function stateProblems(use: MdxComponentUsage, source: WalkthroughSource): Probl
       run,
       'the "stage" and "run" attributes cannot be used together; remove one of them',
     );
-  const set = stageSetOf(source);
+  const { set } = source;
   return set
     ? unknownNameProblems(stage.location, stage.value, 'stage', Object.keys(set.stages))
     : problemAt(

@@ -1,3 +1,4 @@
 export { OUTPUT_LABEL, checksOf, outputOf } from './output.ts';
-export { sourceOf, stageOf, stageSetOf } from './steps.ts';
+export { findStageSet, sourceOf } from './source.ts';
+export { stageOf } from './steps.ts';
 export type { WalkthroughSource, WalkthroughStep } from './steps.ts';

@@ -2,7 +2,6 @@ import { CHECK_IDS, CHECKS, runCheck } from '../checks.ts';
 import type { CheckId } from '../checks.ts';
 import { formatList, formatTable } from '../command-output.ts';
 import type { OutputCheck, WalkthroughState } from '../stages.ts';
-import { stageSetOf } from './steps.ts';
 import type { WalkthroughSource } from './steps.ts';
 
 export const OUTPUT_LABEL = 'Simulated output, shortened';
@@ -27,7 +26,7 @@ export function checksOf(source: WalkthroughSource): Readonly<Record<string, Out
     id,
     (state) => printFindings(id, state),
   ]);
-  return { ...Object.fromEntries(shared), ...stageSetOf(source)?.checks };
+  return { ...Object.fromEntries(shared), ...source.set?.checks };
 }
 
 /** Returns the text that a check prints, which is empty if no server can answer. */

@@ -1,15 +1,12 @@
 import { getById, parseDuration } from '#model';
 import type { Instant, Scenario } from '#model';
 import { runOf, stateAt, statesLeadingUp } from '../run-states.ts';
-import { STAGE_SETS } from '../stage-sets.ts';
 import type { Stage, StageSet } from '../stages.ts';
-import type { WidgetScenarioLoader } from '../widget.ts';
 
 /** The origin of a walkthrough's states. */
 export interface WalkthroughSource {
   readonly scenario: Scenario;
-  /** The name of a set of stages. */
-  readonly stages?: string | undefined;
+  readonly set?: StageSet | undefined;
 }
 
 /** The attributes that name a state. Without any, the state is normal operation. */
@@ -22,21 +19,6 @@ export interface StateName {
 
 export interface WalkthroughStep extends StateName {
   readonly says: string;
-}
-
-export const stageSetOf = ({ stages }: Pick<WalkthroughSource, 'stages'>): StageSet | undefined =>
-  STAGE_SETS[stages ?? ''];
-
-/** Loads the scenario of a `<Walkthrough>`. Stages always use the built-in one that they were written for. */
-export function sourceOf(
-  { stages, scenario = '' }: Partial<Record<'stages' | 'scenario', string | undefined>>,
-  load: Pick<WidgetScenarioLoader, 'builtIn' | 'listed'>,
-): WalkthroughSource {
-  const set = stageSetOf({ stages });
-  return {
-    stages,
-    scenario: set ? load.builtIn(set.scenario) : getById(load.listed(scenario), scenario),
-  };
 }
 
 function stageInRun(scenario: Scenario, { run: id, at = 'end', from }: StateName): Stage {
@@ -54,7 +36,7 @@ function stageInRun(scenario: Scenario, { run: id, at = 'end', from }: StateName
 /** Computes the state that a tag names. */
 export function stageOf(source: WalkthroughSource, name: StateName): Stage {
   if (name.stage === undefined) return stageInRun(source.scenario, name);
-  const build = stageSetOf(source)?.stages[name.stage];
+  const build = source.set?.stages[name.stage];
   if (!build) throw new Error(`there is no stage "${name.stage}"`);
   return build(source.scenario);
 }

@@ -1,7 +1,8 @@
 import { STAGE_SETS } from '../stage-sets.ts';
 import type { Widget } from '../widget.ts';
 import { COMMAND_CHECK_IDS, OUTPUT_LABEL, outputOf } from './output.ts';
-import { sourceOf, stageOf } from './steps.ts';
+import { sourceOf } from './source.ts';
+import { stageOf } from './steps.ts';
 
 export const DEFAULT_WALKTHROUGH_ID = 'walkthrough';
 

@@ -1,10 +1,11 @@
 import { expect, test } from 'vitest';
 import { loadBuiltInScenario } from '#authoring';
 import { copyOf } from '#widgets/lcr-procedures/derived-states.ts';
+import { LCR_STAGES } from '#widgets/lcr-procedures/index.ts';
 import type { Stage, WalkthroughState } from '#widgets/stages.ts';
 import { outputOf, stageOf } from '#widgets/walkthrough/index.ts';
 
-const source = { scenario: loadBuiltInScenario('lcr'), stages: 'lcr' };
+const source = { scenario: loadBuiltInScenario('lcr'), set: LCR_STAGES };
 const stage = (name: string): Stage => stageOf(source, { stage: name });
 const played = (result: Stage): WalkthroughState[] => [...(result.leadUp?.() ?? []), result];
 const sidesOf = (state: WalkthroughState) => copyOf(state).logShipping.sides;

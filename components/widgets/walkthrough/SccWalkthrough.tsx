@@ -1,0 +1,8 @@
+import type { VNode } from 'preact';
+import { INSTALLATION_STAGES } from '#widgets/installation/index.ts';
+import { WalkthroughFigure } from './WalkthroughFigure.tsx';
+import type { WalkthroughFigureProps } from './WalkthroughFigure.tsx';
+
+export function SccWalkthrough(props: Omit<WalkthroughFigureProps, 'set'>): VNode {
+  return <WalkthroughFigure {...props} set={INSTALLATION_STAGES} />;
+}
