@@ -70,7 +70,7 @@ answers:
     command:
       purpose: Enable DAC mode
       text: Set-DatabaseAvailabilityGroup DAG1 -DatacenterActivationMode DagOnly
-    procedure: /articles/database-availability-groups/#enable-dac-mode
+    procedure: /articles/managing-database-availability-groups/#enable-dac-mode
     evidence: documented
     source: https://learn.microsoft.com/exchange/high-availability/database-availability-groups/dac-mode
     moreSources:
@@ -119,7 +119,7 @@ answers:
     details: >-
       Exchange does not truncate logs that an unavailable copy still needs, so the log disks can
       fill up. For a long repair, remove the copy and add it again afterwards.
-    procedure: /articles/database-availability-groups/#remove-a-copy-for-a-long-repair
+    procedure: /articles/managing-database-availability-groups/#remove-a-copy-for-a-long-repair
     evidence: documented
     source: https://learn.microsoft.com/exchange/high-availability/manage-ha/manage-database-copies
 
@@ -176,7 +176,7 @@ answers:
         Confirm that the missing member is powered off. If it is running, a database can be mounted
         on two servers. This command evicts the member from the cluster.
       text: Restore-DatabaseAvailabilityGroup DAG1 -UsePrimaryWitnessServer
-    procedure: /articles/database-availability-groups/#mount-databases-in-dac-mode-when-a-member-is-missing
+    procedure: /articles/managing-database-availability-groups/#mount-databases-in-dac-mode-when-a-member-is-missing
     evidence: documented
     source: https://learn.microsoft.com/powershell/module/exchangepowershell/restore-databaseavailabilitygroup
     moreSources:

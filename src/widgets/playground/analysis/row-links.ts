@@ -34,7 +34,11 @@ export const PROCEDURES = {
     AVAILABILITY_GROUPS,
     'recovering-a-group-in-the-resolving-state',
   ],
-  switchover: ['Datacentre switchover', DAGS, 'perform-a-datacentre-switchover'],
+  switchover: [
+    'Datacentre switchover',
+    'managing-database-availability-groups',
+    'perform-a-datacentre-switchover',
+  ],
   dagQuorum: ['Quorum in a DAG', DAGS, 'quorum-and-the-witness-server'],
   restartDag: ['Restarting a DAG', DAGS, 'restarting-a-dag-in-dac-mode'],
   selectCopy: ['Best copy selection', DAGS, 'best-copy-selection'],
