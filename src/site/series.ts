@@ -48,6 +48,16 @@ export function buildSeries(
   return { slug, path, href, title, description, parts: seriesPartsOf(slug, parts, articles) };
 }
 
+/** Returns the articles of all series in reading order, and the other articles in their given order. */
+export function splitBySeries(
+  articles: readonly ArticleSummary[],
+  series: readonly Pick<Series, 'parts'>[],
+): Record<'seriesArticles' | 'otherArticles', readonly ArticleSummary[]> {
+  const seriesArticles = series.flatMap(({ parts }) => parts.flatMap((part) => part.articles));
+  const otherArticles = articles.filter((article) => !seriesArticles.includes(article));
+  return { seriesArticles, otherArticles };
+}
+
 /** An entry in a series' reading order: an article, or a placeholder for an unwritten one. */
 export interface SeriesEntry {
   /** The position in the series, such as `3 of 5`, or `3b` for a companion. */

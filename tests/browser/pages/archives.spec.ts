@@ -70,6 +70,22 @@ test('Following the "next" links visits the articles of a series in order', asyn
   }
 });
 
+test('The Learn page introduces each article once, and leads to the exercises', async ({
+  page,
+}) => {
+  await page.goto('/archive/');
+  const linksIn = (selector: string): Promise<string[]> =>
+    page
+      .locator(selector)
+      .evaluateAll((all: HTMLAnchorElement[]) => all.map(({ href }) => href).sort());
+  expect(await linksIn('.series-path a, .article-rows a')).toEqual(await linksIn('.year a'));
+
+  const exercises = page.locator('.exercise-list a');
+  await expect(exercises).toHaveCount(5);
+  await exercises.last().click();
+  await expect(page.locator('[data-exercise="accept-the-loss"]')).toBeInViewport();
+});
+
 test('The archive lists articles by year, and links to tags and categories', async ({ page }) => {
   await page.goto('/archive/');
   const years = page.locator('.year');
