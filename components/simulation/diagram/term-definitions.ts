@@ -17,7 +17,7 @@ const TERM_DEFINITIONS: Readonly<Partial<Record<string, string>>> = {
   'no vote':
     'Dynamic quorum or an administrator has removed this vote, so it is not part of the total.',
   tally:
-    'A partition is a group of nodes that can reach each other, and has quorum if its votes reach the mark.',
+    'A partition is a group of nodes that can reach each other, and has quorum if it holds a majority of the votes.',
   'failover conditions':
     'A failover to this node happens only when all the listed conditions are met.',
   blocked: 'This server is running, but it cannot serve users until another fault is repaired.',

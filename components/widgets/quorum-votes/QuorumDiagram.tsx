@@ -200,11 +200,11 @@ export function QuorumDiagram(props: QuorumDiagramProps): VNode {
     <Canvas mode={buttonsFor ? 'live' : 'compact'} description={describeDiagram(quorumState)}>
       <div
         class="sites-layout quorum-sites"
+        data-elastic
         data-entries={routed.map((id) => entrySiteOf(map, id)).join(' ')}
       >
         <div class="sites-summary">
           <QuorumUsers quorumState={quorumState} />
-          <Tallies tallies={talliesOf(quorumState)} />
         </div>
         <SiteMap
           sites={withEntryRequests(map, routes)}
@@ -234,6 +234,10 @@ export function QuorumDiagram(props: QuorumDiagramProps): VNode {
             {(third.nodes.length > 0 || cluster.isThirdSiteCut || !third.witness) && third.footer}
           </ThirdSite>
         )}
+        <Tallies
+          tallies={talliesOf(quorumState)}
+          sites={map.sites.map(({ id, nodes }) => ({ name: SITE_NAMES[id], nodes }))}
+        />
         <span class="tally-note">{tallyNoteOf(quorumState)}</span>
       </div>
     </Canvas>

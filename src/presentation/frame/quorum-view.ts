@@ -8,14 +8,19 @@ export interface VoteView {
 
 /** The vote count of one partition. */
 export interface TallyView {
-  /** The verdict, after the partition's name if there are several: `First site: quorum`. */
-  readonly title: string;
+  readonly verdict: string;
+  /** The names of the partition's nodes. */
+  readonly members: readonly string[];
+  /** The index of the site that holds all these nodes and no other partition, or -1. */
+  readonly site: number;
   readonly tone: DisplayStatus;
   readonly counted: number;
   /** The highest possible count, if it is not known which node has lost its vote. */
   readonly atMost?: number;
   readonly of: number;
   readonly needed: number;
+  /** The number of votes that dynamic quorum has removed from the total. */
+  readonly removed: number;
   /** True if the count would omit running members, because quorum is forced. */
   readonly isSuspended?: boolean;
 }

@@ -1,4 +1,4 @@
-import { canHeartbeatsPass, canReachOnNetwork, capitalised, describeCount } from '#model';
+import { canHeartbeatsPass, canReachOnNetwork, usesDynamicQuorum } from '#model';
 import type { Execution, Plan, World } from '#model';
 import { diagramNameOf } from './diagram-names.ts';
 import type { QuorumView, TallyView, VoteView } from './quorum-view.ts';
@@ -6,9 +6,6 @@ import { hasVoteCount, runningPartitionsOf, votesOfMembers } from './votes.ts';
 import type { PartitionVotes } from './votes.ts';
 
 type Node = World['nodes'][number];
-
-/** A longer list of members is replaced by their number. */
-const MAX_NAME_LENGTH = 12;
 
 /** Returns the groups of running servers that reach no cluster member and are too few to form one. */
 function strandedPartitionsOf(
@@ -45,23 +42,32 @@ function strandedPartitionsOf(
   return stranded;
 }
 
-/** Names a partition after its site if it is the only one there, or else after its members. */
-function nameOf(plan: Plan, { members }: PartitionVotes, all: readonly PartitionVotes[]): string {
-  const voters = all.flatMap((partition) => partition.members);
-  const site = plan.scenario.sites.find(({ parts }) =>
-    voters.every((id) => parts.includes(id) === members.includes(id)),
-  );
-  const name = site?.name ?? members.map((id) => diagramNameOf(plan, id)).join(', ');
-  return name.length > MAX_NAME_LENGTH ? describeCount(members.length, 'node') : name;
+function configuredVotesOf({ nodes, nodeOf, quorum }: Plan): number {
+  return nodes.filter((id) => nodeOf[id]?.weight !== 0).length + (quorum?.witness ? 1 : 0);
 }
 
-function tallyOf(plan: Plan, partition: PartitionVotes, all: readonly PartitionVotes[]): TallyView {
-  const { tone, counted, of, needed, isForced, hasRemovedVote } = partition.votes;
-  const undecided = isForced ? 'forced quorum' : 'needs witness';
-  const verdict = tone === 'online' ? 'quorum' : tone === 'failed' ? 'no quorum' : undecided;
-  const title =
-    all.length > 1 ? `${nameOf(plan, partition, all)}: ${verdict}` : capitalised(verdict);
-  return { title, tone, counted, of, needed, isSuspended: isForced && hasRemovedVote };
+function tallyOf(
+  plan: Plan,
+  { members, votes }: PartitionVotes,
+  all: readonly PartitionVotes[],
+): TallyView {
+  const { tone, counted, of, needed, isForced, hasRemovedVote } = votes;
+  const undecided = isForced ? 'Forced quorum' : 'Needs witness';
+  const running = all.flatMap((partition) => partition.members);
+  return {
+    verdict: tone === 'online' ? 'Quorum' : tone === 'failed' ? 'No quorum' : undecided,
+    members: members.map((id) => diagramNameOf(plan, id)),
+    site: plan.scenario.sites.findIndex(
+      ({ parts }) =>
+        members.length > 0 && running.every((id) => parts.includes(id) === members.includes(id)),
+    ),
+    tone,
+    counted,
+    of,
+    needed,
+    removed: usesDynamicQuorum(plan) ? Math.max(0, configuredVotesOf(plan) - of) : 0,
+    isSuspended: isForced && hasRemovedVote,
+  };
 }
 
 function voteStateOf(id: string, partitions: readonly PartitionVotes[]): VoteView['state'] {

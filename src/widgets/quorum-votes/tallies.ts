@@ -1,34 +1,37 @@
-import { capitalised } from '#model';
 import type { TallyView, VoteView } from '#presentation';
+import { MAIN_SITES } from '../site-layout.ts';
+import { QUORUM_PRODUCTS } from './products.ts';
 import { evaluatedPartitionsOf } from './quorum-state.ts';
 import type { QuorumState } from './quorum-state.ts';
 import type { QuorumVerdict } from './quorum.ts';
-import { partitionToneOf, SITE_NAMES, sitesWithRunningNodes } from './status-text.ts';
+import { partitionToneOf, sitesWithRunningNodes } from './status-text.ts';
 
 const VERDICTS: Readonly<Record<QuorumVerdict, string>> = {
-  'goes on': 'quorum',
-  stops: 'no quorum',
-  toss: 'uncertain',
-  open: 'uncertain',
-  dead: 'no quorum',
+  'goes on': 'Quorum',
+  stops: 'No quorum',
+  toss: 'Uncertain',
+  open: 'Uncertain',
+  dead: 'No quorum',
 };
 
 /** Returns the vote count of each partition that has a running node. */
 export function talliesOf(quorumState: QuorumState): readonly TallyView[] {
   const partitions = evaluatedPartitionsOf(quorumState).filter(({ servers }) => servers.length > 0);
+  const { cluster, design } = quorumState;
+  const configuredVotes = cluster.servers.length + Number(cluster.witness !== null);
   return partitions.map((partition) => {
     const { minVotes, votes, total, needed, isForced } = partition;
-    const verdict = isForced ? 'forced quorum' : VERDICTS[partition.verdict];
-    const [site = 'first', another] = sitesWithRunningNodes(partition);
-    const name = another ? 'Two sites' : SITE_NAMES[site];
-    const title = partitions.length > 1 ? `${name}: ${verdict}` : capitalised(verdict);
+    const [site, another] = sitesWithRunningNodes(partition);
     return {
-      title,
+      verdict: isForced ? 'Forced quorum' : VERDICTS[partition.verdict],
+      members: partition.servers.map(({ id }) => id),
+      site: another ? -1 : MAIN_SITES.findIndex((one) => one === site),
       tone: partitionToneOf(partition),
       counted: minVotes,
       atMost: votes,
       of: total,
       needed,
+      removed: QUORUM_PRODUCTS[design.product].hasDynamicQuorum ? configuredVotes - total : 0,
     };
   });
 }

@@ -2,14 +2,14 @@ import type { ComponentChildren, VNode } from 'preact';
 import { useContext } from 'preact/hooks';
 import { DiagramModeContext, Part } from '../parts/Part.tsx';
 import { MAX_SHORT_NAME_LENGTH } from '../parts/Server.tsx';
-import { arrange, WIDTHS } from './arrangement.ts';
+import { arrange, WIDE_COLUMNS, WIDTHS } from './arrangement.ts';
 import type { Arrangement, Width } from './arrangement.ts';
 
 /** The number of servers that fit side by side. */
 const MAX_COLUMNS = {
-  oneSite: { narrow: 3, medium: 3, wide: 4 },
-  crowded: { narrow: 2, medium: 3, wide: 4 },
-  compact: { narrow: 4, medium: 4, wide: 4 },
+  oneSite: { narrow: 3, medium: 3, wide: WIDE_COLUMNS },
+  crowded: { narrow: 2, medium: 3, wide: WIDE_COLUMNS },
+  compact: { narrow: 4, medium: 4, wide: WIDE_COLUMNS },
 } as const;
 
 interface MappedSite {
@@ -101,6 +101,7 @@ export function SiteMap({
     <div
       class="site-map"
       data-witness={witnessColumns && witnessRoom}
+      data-wraps={WIDTHS.filter((width) => at(width).rows > 1).join(' ')}
       data-sites={sites.length}
       data-long-names={hasLongNames || undefined}
     >

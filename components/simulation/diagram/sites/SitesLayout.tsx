@@ -9,6 +9,7 @@ import { Users } from '../parts/Users.tsx';
 import { Witness } from '../parts/Witness.tsx';
 import { StorageFooter } from '../storage/StorageFooter.tsx';
 import { busyRoutesOf } from '../traffic/busy-routes.ts';
+import { WIDE_COLUMNS } from './arrangement.ts';
 import { ClusterNode } from './ClusterNode.tsx';
 import { entrySiteOf, servingNodesOf, showsDisks } from './frame-queries.ts';
 import { EntryRequests } from './NetworkRequests.tsx';
@@ -143,13 +144,13 @@ export function SitesLayout(props: DiagramLayoutProps): VNode {
   return (
     <div
       class="sites-layout"
+      data-elastic={(!isSmall && nodes.length <= WIDE_COLUMNS) || undefined}
       data-detail={detail}
       data-entries={[...entries].join(' ')}
       data-dag={frame.databases ? '' : undefined}
     >
       <div class="sites-summary">
         <Clients frame={frame} />
-        {quorum && <Tallies tallies={quorum.tallies} />}
       </div>
       {hasDisks && thirdSite}
       <SiteMap
@@ -163,6 +164,7 @@ export function SitesLayout(props: DiagramLayoutProps): VNode {
         renderWiring={(arrangement) => <Wiring {...{ frame, arrangement, isSmall, routes }} />}
       />
       {hasDisks ? <DiskArray storage={storage} isShared votes={quorum?.votes} /> : thirdSite}
+      {quorum && <Tallies tallies={quorum.tallies} sites={sites} />}
       {!isSmall && hasSites && networks}
       {!isSmall && <Footer {...props} />}
     </div>

@@ -2,57 +2,125 @@ import type { VNode } from 'preact';
 import { describeCount } from '#model';
 import type { TallyView } from '#presentation';
 import { memo } from '../../../shared/rendering/memo.ts';
+import { Label } from '../parts/Part.tsx';
+import { arrange, WIDE_COLUMNS } from './arrangement.ts';
 
 const MAX_TALLIES = 2;
-const BOX_SPACING = 17;
+/** In a narrow or a wide diagram, a longer list of members is replaced by their number. */
+const MAX_LIST_LENGTH = { narrow: 12, wide: 28 } as const;
 
-const boxes = (from: number, to: number): string =>
-  Array.from(
-    { length: to - from },
-    (_, index) => `M${(from + index) * BOX_SPACING + 1} 3h12v7h-12z`,
-  ).join('');
+function coinStateOf({ counted, atMost = counted, of }: TallyView, index: number): string {
+  if (index < counted) return 'held';
+  if (index < atMost) return 'uncertain';
+  return index < of ? 'missing' : 'removed';
+}
 
-/** Draws a box for each vote, and a line after the last one that quorum needs. */
-function VoteMeter({ counted, of, needed }: TallyView): VNode {
+/** Draws a coin for each vote. A removed vote keeps its element, so that it is seen to leave. */
+function Coins(tally: TallyView): VNode {
+  const { of, removed } = tally;
   return (
-    <svg width={of * BOX_SPACING} height="13" aria-hidden="true">
-      <path class="held-votes" d={boxes(0, counted)} />
-      <path d={boxes(counted, of)} />
-      <path class="majority-mark" d={`M${needed * BOX_SPACING - 1.5} 0v13`} />
-    </svg>
+    <span class="vote-coins" aria-hidden="true">
+      {Array.from({ length: of + removed }, (_, index) => (
+        <i key={index} data-coin={coinStateOf(tally, index)} />
+      ))}
+      {removed > 0 && <span>{removed} removed</span>}
+    </span>
   );
 }
 
-function Tally(tally: TallyView): VNode {
-  const { title, tone, counted, atMost = counted, of, needed, isSuspended } = tally;
+function describeVotes({ counted, atMost = counted, of, needed, isSuspended }: TallyView): string {
+  if (isSuspended) return 'Votes are not counted';
   const count =
     atMost > counted
       ? `${counted} or ${describeCount(atMost, 'vote')}`
       : `${counted} of ${describeCount(of, 'vote')}`;
+  return `${count}, ${needed} needed`;
+}
+
+function Members({ members }: TallyView): VNode {
+  const list = members.join(', ');
+  const within = (length: number): string =>
+    `${list.length > length ? describeCount(members.length, 'node') : list}: `;
+  return <Label full={within(MAX_LIST_LENGTH.wide)} short={within(MAX_LIST_LENGTH.narrow)} />;
+}
+
+interface TallyProps {
+  readonly tally: TallyView;
+  /** The name of the site that the tally stands under. */
+  readonly siteName: string | undefined;
+  readonly hasRivals: boolean;
+}
+
+function Tally({ tally, siteName, hasRivals }: TallyProps): VNode {
+  const { verdict, tone, counted, site, isSuspended } = tally;
   return (
-    <div class="vote-tally" data-term="tally" data-tone={tone} data-votes={counted}>
-      <b>{title}</b> {isSuspended ? 'Votes are not counted' : `${count}, ${needed} needed`}
-      {!isSuspended && <VoteMeter {...tally} />}
+    <div
+      class="vote-tally"
+      data-term="tally"
+      data-tone={tone}
+      data-votes={counted}
+      data-side={siteName && site}
+    >
+      {!isSuspended && <Coins {...tally} />}
+      <span class="tally-text">
+        <span>
+          {hasRivals &&
+            (siteName ? <span class="visually-hidden">{siteName}: </span> : <Members {...tally} />)}
+          <b>{verdict}</b>
+        </span>{' '}
+        {describeVotes(tally)}
+      </span>
     </div>
   );
 }
 
-/** Counts the votes of each partition. If there are many, those without quorum share one entry. */
-export const Tallies = memo(({ tallies }: { readonly tallies: readonly TallyView[] }): VNode => {
+function Minorities({ tallies }: Pick<TalliesProps, 'tallies'>): VNode {
+  return (
+    <div class="vote-tally" data-term="tally" data-tone="failed">
+      <span class="tally-text">
+        <span>
+          {tallies.length} partitions: <b>No quorum</b>
+        </span>{' '}
+        At most {describeCount(Math.max(...tallies.map(({ counted }) => counted)), 'vote')} each
+      </span>
+    </div>
+  );
+}
+
+interface TalliesProps {
+  readonly tallies: readonly TallyView[];
+  readonly sites: readonly { readonly name: string; readonly nodes: readonly string[] }[];
+}
+
+/**
+ * Counts each partition's votes under its site. Partitions that are not sites name their members.
+ * If there are many, those without quorum share one entry.
+ */
+export const Tallies = memo(({ tallies, sites }: TalliesProps): VNode => {
   const viable = tallies.filter(({ tone }) => tone !== 'failed');
   const shown = tallies.length > MAX_TALLIES ? viable.slice(0, MAX_TALLIES) : tallies;
   const others = shown.length < MAX_TALLIES ? tallies.filter((one) => !shown.includes(one)) : [];
+  const isBySite = sites.length > 1 && tallies.every(({ site }) => site >= 0);
+  const [left = 0, right = left] = isBySite
+    ? arrange(
+        sites.map(({ nodes }) => nodes),
+        WIDE_COLUMNS,
+      ).columns
+    : shown.map(({ members }) => members.length);
+  const minorities = others.length > 0 && <Minorities tallies={others} />;
+  const startsWithMinority = others[0] === tallies[0];
   return (
-    <div class="vote-tallies">
+    <div class="vote-tallies" data-wider={left === right ? undefined : Number(right > left)}>
+      {startsWithMinority && minorities}
       {shown.map((tally, index) => (
-        <Tally key={index} {...tally} />
+        <Tally
+          key={index}
+          tally={tally}
+          siteName={isBySite ? sites[tally.site]?.name : undefined}
+          hasRivals={tallies.length > 1}
+        />
       ))}
-      {others.length > 0 && (
-        <div class="vote-tally" data-term="tally" data-tone="failed">
-          <b>{others.length} partitions: no quorum</b> At most{' '}
-          {describeCount(Math.max(...others.map(({ counted }) => counted)), 'vote')} each
-        </div>
-      )}
+      {!startsWithMinority && minorities}
     </div>
   );
 });

@@ -6,6 +6,9 @@ import type { Fraction } from '#presentation';
 export const WIDTHS = ['narrow', 'medium', 'wide'] as const;
 export type Width = (typeof WIDTHS)[number];
 
+/** The number of servers that fit side by side in a wide diagram. */
+export const WIDE_COLUMNS = 4;
+
 /** The width of the site link, in slots. It must match the link's `flex-grow`. */
 const LINK_WIDTH = 0.3;
 /** The distance from the edge of a site to the vertical line that joins its rows. */
