@@ -78,13 +78,19 @@ export const afterRestore: Change = (state) =>
     { link: 'ended' },
   );
 
-/** Turns the instant at which the mount starts into a database that waits for Mount-Database. */
-export const beforeMounting: Change = (state) =>
+/**
+ * Turns the instant at which the mount starts into a database that waits for Mount-Database. Its log
+ * disk still has the same files as in the `restored` state.
+ */
+export const beforeMounting = (
+  state: WalkthroughState,
+  restored: WalkthroughState,
+): WalkthroughState =>
   withSides({ ...state, frame: { ...state.frame, displayedService: 'down' } }, ([old, active]) => [
     old,
     {
       ...active,
-      logs: active.logs.filter((log) => log.state !== 'current'),
+      logs: copyOf(restored).logShipping.sides[1].logs.map((log) => ({ ...log, state: 'at-risk' })),
       database: { ...active.database, word: 'dismounted', tone: 'offline' },
     },
   ]);

@@ -1,5 +1,5 @@
-import { SECOND } from '#model';
-import type { Instant, Scenario } from '#model';
+import { MINUTE, SECOND } from '#model';
+import type { Instant, Milliseconds, Scenario } from '#model';
 import type { NarratedRun } from '#presentation';
 import { formatList } from '../command-output.ts';
 import { PROGRESS_SAMPLES, runOf, stateAt, statesLeadingUp } from '../run-states.ts';
@@ -13,10 +13,15 @@ import {
   withLettersSwapped,
 } from './derived-states.ts';
 
+// Each procedure starts after the previous one has ended, so that the log numbers keep rising.
+
 /** The model seeds only a suspended copy. Both actions share an instant, so no frame shows the suspension. */
 const CREATION = ['0s suspend-copy SG1', '0s seed-copy SG1'];
-const RESEED = ['0s suspend-copy SG1', '1m seed-copy SG1'];
-const ACTIVATION = ['0s fail E', '1m activate-copy SG1', '20m repair E', '21m seed-copy SG1'];
+const MONITORING_TIME = 40 * MINUTE;
+const VERIFICATION = ['50m suspend-copy SG1', '51m resume-copy SG1'];
+const ACTIVATION = ['60m fail E', '61m activate-copy SG1', '80m repair E', '81m seed-copy SG1'];
+const MAINTENANCE = ['120m suspend-copy SG1', '121m resume-copy SG1'];
+const RESEED = ['130m suspend-copy SG1', '131m seed-copy SG1'];
 
 /** The IDs of the disks that start as F and M. */
 const [DISK_F, DISK_M] = ['E-copy', 'L-copy'];
@@ -24,6 +29,7 @@ const [DISK_F, DISK_M] = ['E-copy', 'L-copy'];
 /** By this time after the copy queue empties, the last log has been replayed. */
 const SETTLING_TIME = 5 * SECOND;
 
+type CommandStage = Stage & Required<Pick<Stage, 'leadUp'>>;
 type EventKind = NarratedRun['execution']['occurrences'][number]['kind'];
 
 function timeOf({ execution }: NarratedRun, kind: EventKind): Instant {
@@ -42,16 +48,34 @@ function stateAfter(
   return stateAt(run, timeOf(run, kind) + delay);
 }
 
-/** Stops part of the way through, so that the disk is visibly filling. */
-function seeding(
+/** Returns the stage at a time after a command, which the first event of `kind` records. */
+function commandEffect(
   scenario: Scenario,
   actions: readonly string[],
-): Stage & Required<Pick<Stage, 'leadUp'>> {
+  kind: EventKind,
+  duration: Milliseconds,
+): CommandStage {
   const run = runOf(scenario, actions);
-  const start = timeOf(run, 'seeding-started');
-  const at = start + 0.6 * scenario.parameters.copySeedDuration;
-  return { ...stateAt(run, at), leadUp: () => statesLeadingUp(run, start, at) };
+  const start = timeOf(run, kind);
+  const end = start + duration;
+  return { ...stateAt(run, end), leadUp: () => statesLeadingUp(run, start, end) };
 }
+
+/** Stops part of the way through, so that the disk is visibly filling. */
+const seeding = (scenario: Scenario, actions: readonly string[]): CommandStage =>
+  commandEffect(scenario, actions, 'seeding-started', 0.6 * scenario.parameters.copySeedDuration);
+
+const beforeSuspending = (scenario: Scenario, actions: readonly string[]): Stage =>
+  stateAfter(scenario, actions, 'copy-suspended', -1);
+const suspended = (scenario: Scenario, actions: readonly string[]): Stage =>
+  commandEffect(scenario, actions, 'copy-suspended', 59 * SECOND);
+const resumed = (scenario: Scenario, actions: readonly string[]): Stage =>
+  commandEffect(scenario, actions, 'copy-resumed', 7 * SECOND);
+
+const verifying = (scenario: Scenario, ...highlight: readonly string[]): Stage => ({
+  ...stateAfter(scenario, VERIFICATION, 'copy-suspended', 30 * SECOND),
+  highlight,
+});
 
 const notEnabled = (scenario: Scenario): Stage =>
   beforeEnabling(stateAfter(scenario, CREATION, 'seeding-started'));
@@ -61,14 +85,15 @@ function firstSeeding(scenario: Scenario): Stage {
   return { ...state, leadUp: () => leadUp().with(0, notEnabled(scenario)) };
 }
 
-/** Copying a log takes twice as long as filling one. */
+/** Copying a log takes a second longer than filling one. */
 function fallingBehind(scenario: Scenario): Stage {
-  const copyDurationPerLog = 2 * scenario.parameters.logGenerationPeriod;
+  const copyDurationPerLog = scenario.parameters.logGenerationPeriod + SECOND;
+  const start = scenario.start + MONITORING_TIME;
   const run = runOf(
-    { ...scenario, parameters: { ...scenario.parameters, copyDurationPerLog } },
+    { ...scenario, start, parameters: { ...scenario.parameters, copyDurationPerLog } },
     [],
   );
-  return { ...stateAt(run, scenario.start), highlight: ['copy queue'] };
+  return { ...stateAt(run, start), highlight: ['copy queue'] };
 }
 
 const diskFailed = (scenario: Scenario): Stage =>
@@ -76,7 +101,7 @@ const diskFailed = (scenario: Scenario): Stage =>
 const restored = (scenario: Scenario): Stage =>
   afterRestore(stateAfter(scenario, ACTIVATION, 'copy-restored'));
 const relocated = (scenario: Scenario): Stage =>
-  beforeMounting(stateAfter(scenario, ACTIVATION, 'copy-activated'));
+  beforeMounting(stateAfter(scenario, ACTIVATION, 'copy-activated'), restored(scenario));
 
 function restoring(scenario: Scenario): WalkthroughState[] {
   const before = diskFailed(scenario);
@@ -101,7 +126,7 @@ function checkMounted(state: WalkthroughState): string {
   return formatList({ Mounted: sides[activeIndex].database.isMounted ? 'True' : 'False' });
 }
 
-/** The stages of creating, monitoring, activating and reseeding an LCR copy. */
+/** The stages of creating, monitoring, verifying, activating, suspending and reseeding an LCR copy. */
 export const LCR_STAGES: StageSet = {
   scenario: 'lcr',
   detail: 'parts',
@@ -112,6 +137,11 @@ export const LCR_STAGES: StageSet = {
     seeding: firstSeeding,
     seeded: (scenario) => stateAfter(scenario, CREATION, 'copy-in-step', SETTLING_TIME),
     'falling-behind': fallingBehind,
+    'before-verifying': (scenario) => beforeSuspending(scenario, VERIFICATION),
+    'ready-to-verify': verifying,
+    'verifying-database': (scenario) => verifying(scenario, DISK_F),
+    'verifying-logs': (scenario) => verifying(scenario, DISK_M),
+    verified: (scenario) => resumed(scenario, VERIFICATION),
     'disk-failed': diskFailed,
     restored: (scenario) => ({ ...restored(scenario), leadUp: () => restoring(scenario) }),
     'letters-swapped': (scenario) => ({
@@ -125,6 +155,11 @@ export const LCR_STAGES: StageSet = {
       leadUp: () => restoring(scenario),
     }),
     'mounted-in-place': mounted,
+    'before-suspending': (scenario) => beforeSuspending(scenario, MAINTENANCE),
+    suspended: (scenario) => suspended(scenario, MAINTENANCE),
+    resumed: (scenario) => resumed(scenario, MAINTENANCE),
+    'before-reseeding': (scenario) => beforeSuspending(scenario, RESEED),
+    'ready-to-reseed': (scenario) => suspended(scenario, RESEED),
     reseeding: (scenario) => seeding(scenario, RESEED),
     reseeded: (scenario) => stateAfter(scenario, RESEED, 'copy-in-step', SETTLING_TIME),
   },

@@ -9,6 +9,8 @@ const source = { scenario: loadBuiltInScenario('lcr'), set: LCR_STAGES };
 const stage = (name: string): Stage => stageOf(source, { stage: name });
 const played = (result: Stage): WalkthroughState[] => [...(result.leadUp?.() ?? []), result];
 const sidesOf = (state: WalkthroughState) => copyOf(state).logShipping.sides;
+const logNumbersOf = (state: WalkthroughState, side: 0 | 1): number[] =>
+  sidesOf(state)[side].logs.map(({ log }) => log);
 const lettersOf = (state: WalkthroughState): string[] =>
   sidesOf(state).map(({ role, database, logDisk }) =>
     `${role} ${database.disk.letter}${logDisk.letter}`.trim(),
@@ -24,7 +26,7 @@ test('enabling LCR seeds empty disks, with no earlier copy or suspension (TechNe
   expect(lettersOf(stage('not-enabled'))).toEqual(['active E:L:', 'spare F:M:']);
 });
 
-test.each(['seeded', 'disk-failed', 'reseeded'])(
+test.each(['seeded', 'verified', 'disk-failed', 'resumed', 'reseeded'])(
   'the copy is healthy and up to date at %s',
   (name) => {
     expect(outputOf(source, 'copy', stage(name))).toBe(
@@ -32,6 +34,14 @@ test.each(['seeded', 'disk-failed', 'reseeded'])(
     );
   },
 );
+
+test.each([0, 1] as const)('the newest log number on side %i never goes down', (side) => {
+  // Activation in place is an alternative, which returns to the same failure.
+  const newest = Object.keys(LCR_STAGES.stages)
+    .filter((name) => !name.endsWith('-in-place'))
+    .flatMap((name) => logNumbersOf(stage(name), side).slice(-1));
+  expect(newest).toEqual(newest.toSorted((one, other) => one - other));
+});
 
 test('a slow copy stays healthy, and its output reports the queue in the diagram', () => {
   const state = stage('falling-behind');
@@ -45,7 +55,7 @@ test.each(['restored', 'letters-swapped', 'restored-in-place'])(
   (name) => {
     const state = stage(name);
     const lastLog = sidesOf(state)[1].logs.at(-1);
-    expect(lastLog?.log).toBe(sidesOf(stage('disk-failed'))[0].logs.at(-1)?.log);
+    expect(logNumbersOf(state, 1)).toEqual(logNumbersOf(stage('disk-failed'), 0));
     expect(lastLog?.state).not.toBe('missing');
     expect(copyOf(state).logShipping.link).toBe('ended');
     expect(state.frame.displayedService).toBe('down');
