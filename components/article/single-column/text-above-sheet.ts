@@ -8,7 +8,9 @@ const GAP_PX = 12;
 export function showTextAboveSheet(sheet: Element, figure: Element, control?: Element): void {
   const room = sheet.getBoundingClientRect().top;
   if (room < GAP_PX) return;
-  const block = control?.closest('.code') ?? control?.closest('figure, p, li, td, .predict');
+  // On a phone, there is room for a command but not for its row of buttons as well.
+  const command = control?.closest('.code')?.querySelector('pre');
+  const block = command ?? control?.closest('figure, p, li, td, .predict');
   if (!control?.isConnected || !block || figure.contains(control))
     return window.scrollBy(0, figure.getBoundingClientRect().top - room);
   const text = block.getBoundingClientRect();

@@ -7,6 +7,7 @@ import { backButtonOf, centre, expectBackAt, fullScreenOf } from '../support/she
 import { expect, test } from '../support/test.ts';
 
 const PATH = 'articles/managing-local-continuous-replication/';
+const INSTALLATION_PATH = 'articles/setting-up-a-single-copy-cluster/';
 
 const stepWith = (page: Page, command: string): Locator =>
   page.locator('.procedure-step', { has: page.locator('pre', { hasText: command }) }).first();
@@ -106,8 +107,20 @@ test('a phone shows stills, and Simulate opens the walkthrough as a sheet @phone
   await expectBackAt(button, top);
 });
 
+test('the whole command stays in view above the sheet @phone', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await page.goto(INSTALLATION_PATH);
+  const step = stepWith(page, 'Move-ClusteredMailboxServer');
+  await step.locator('.simulate').tap();
+  await expect(fullScreenOf(page)).toHaveAttribute('data-ready', 'true');
+  const command = step.locator('pre > code');
+  await expect(command).toBeInViewport({ ratio: 1 });
+  const commandEnd = await command.evaluate((one) => one.getBoundingClientRect().bottom);
+  expect((await fullScreenOf(page).boundingBox())?.y).toBeGreaterThanOrEqual(commandEnd);
+});
+
 test('simulated tables fit without scrolling sideways @phone', async ({ page }) => {
-  await page.goto('articles/setting-up-a-single-copy-cluster/');
+  await page.goto(INSTALLATION_PATH);
   const overflows = await page
     .locator('.command-output > pre')
     .evaluateAll((outputs) => outputs.map((one) => one.scrollWidth - one.clientWidth));
