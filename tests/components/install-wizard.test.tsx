@@ -28,6 +28,25 @@ test.each([
   );
 });
 
+// TechNet cc758783: only one node may run while the disks are on and the cluster does not exist.
+test.each([
+  ['networks', 0, 0],
+  ['disks', 1, 1],
+  ['cluster', 2, 1],
+  ['active node', 3, 0],
+])('on the %s page (%i), the number of nodes without power is %i', (_, page, count) => {
+  const { container } = render(
+    <InstallWizard
+      referenceScenario={loadScenario('set-up')}
+      wizardState={{ ...completeRemainingSteps(INITIAL_WIZARD_STATE), page }}
+      error=""
+      navigate={() => undefined}
+      goLive={() => undefined}
+    />,
+  );
+  expect(container.querySelectorAll('[data-power="false"]')).toHaveLength(count);
+});
+
 test('a rejection distinguishes between options that have the same label', () => {
   const answers = { ...INITIAL_WIZARD_STATE.answers, networks: '2', public: 'client' };
   const { container } = render(

@@ -98,7 +98,8 @@ function Tests({ configurations, simulation, playScriptedRun, startOver }: Tests
       </p>
       <p class="about">
         These tests reproduce everyday events: a power failure, planned maintenance and a
-        disconnected cable. Run each test to check your installation.
+        disconnected cable. Run each test to check your installation. Test a real cluster before it
+        goes live.
       </p>
       <ul class="action-buttons">
         {simulation.plan.scenario.tries.map(({ id, label }) => (

@@ -60,7 +60,7 @@ function CompletionPage({ wizardState, navigate, goLive }: WizardNavigationProps
           Setup is complete
         </p>
         <p class="about">
-          Setup reports 0 errors and 0 warnings. The server is ready for its 240 users.
+          Setup reports 0 errors and 0 warnings. If you go live, 240 users will connect.
         </p>
         <div class="finish">
           <button type="button" class="button main-action" onClick={goLive}>
@@ -154,7 +154,7 @@ function useInstallFrame(referenceScenario: Scenario, wizardState: WizardState) 
   return partialInstallDiagramFrame(finishedFrame, {
     stage,
     loggedOnNode: currentStepOf(wizardState)?.loggedOnNode ?? lastInstalledNode(wizardState),
-    isSecondNodeOff: currentStepOf(wizardState)?.id === 'disks' && answers['power'] === 'one',
+    isSecondNodeOff: answers['power'] === 'one',
     showsPlaceholders: currentStepOf(wizardState)?.id === 'mailbox-server',
   });
 }

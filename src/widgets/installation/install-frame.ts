@@ -1,7 +1,7 @@
 import { planOf, describeList } from '#model';
 import type { Scenario } from '#model';
 import { narrateRun } from '#presentation';
-import type { ResourceBoxView, Frame, HeartbeatView, NodeView } from '#presentation';
+import type { ResourceBoxView, Frame, HeartbeatView, NodeView, StorageView } from '#presentation';
 
 /** The installation stages in order, each described for screen readers. */
 const STAGE_DESCRIPTIONS = {
@@ -36,6 +36,7 @@ export interface InstallProgress {
   readonly stage: InstallStage;
   /** The server that the reader is logged on to. */
   readonly loggedOnNode: string;
+  /** True if NODE2 is off from the time that the storage is on until it joins the cluster. */
   readonly isSecondNodeOff: boolean;
   /** True to draw the mailbox server's resources as offline placeholders before they are created. */
   readonly showsPlaceholders: boolean;
@@ -85,12 +86,12 @@ function partiallyInstalledNode(
             : { ...box, tone: 'offline', word: '' },
         )
       : [];
+  const isOff = index === 1 && isSecondNodeOff && isInstalled('array') && !isInstalled('member');
   const noteFor = (isSecond: boolean): string => {
-    if (isSecond && isSecondNodeOff) return 'off';
+    if (isOff) return 'off';
     if (isSecond && isInstalled('passive role')) return 'passive node';
     return isInstalled(isSecond ? 'member' : 'cluster') ? 'without Exchange' : 'Windows';
   };
-  const isOff = index === 1 && isSecondNodeOff;
   const isOwner = isInstalled('cluster') && index === 0;
   return {
     ...node,
@@ -115,6 +116,24 @@ function partiallyInstalledNode(
   };
 }
 
+/** A formatted disk is empty until the cluster or the database that uses it exists. */
+function partiallyInstalledStorage(storage: StorageView, stage: InstallStage): StorageView {
+  const isFormatted = hasReached(stage, 'disks');
+  const isClustered = hasReached(stage, 'cluster');
+  const unformatted = hasReached(stage, 'array') ? 'unformatted' : 'powered off';
+  const word = isFormatted ? 'empty' : unformatted;
+  return {
+    ...storage,
+    words: isClustered ? storage.words : ['Shared disks:', word],
+    disks: storage.disks.map((disk) => ({
+      ...disk,
+      owner: isClustered ? disk.owner : null,
+      word: hasReached(stage, disk.holds === 'quorum' ? 'cluster' : 'database') ? disk.word : word,
+      ...(!isFormatted && { tone: 'offline', letter: '' }),
+    })),
+  };
+}
+
 /** Returns the diagram data for a partly installed cluster. */
 export function partialInstallDiagramFrame(finished: Frame, progress: InstallProgress): Frame {
   const { stage, showsPlaceholders } = progress;
@@ -130,14 +149,7 @@ export function partialInstallDiagramFrame(finished: Frame, progress: InstallPro
     heartbeats: isInstalled('networks')
       ? heartbeats.map((one) => (isInstalled('member') ? one : withoutHeartbeats(one)))
       : [],
-    storage: {
-      ...storage,
-      disks: storage.disks.map((disk) => ({
-        ...disk,
-        owner: isInstalled('cluster') ? disk.owner : null,
-        ...(!isInstalled('disks') && { tone: 'offline', letter: '', word: 'blank' }),
-      })),
-    },
+    storage: partiallyInstalledStorage(storage, stage),
     identity: {
       ...identity,
       isHeld: isInstalled('name'),

@@ -1,6 +1,6 @@
 // The model always has a mailbox server, so the earlier frames are derived by taking parts away.
 import type { Scenario } from '#model';
-import type { Frame, NodeInventoryView, NodeView, StorageView } from '#presentation';
+import type { Frame, NodeInventoryView, NodeView } from '#presentation';
 import type { ClusterState } from '../../checks.ts';
 import { hasReached, partialInstallDiagramFrame } from '../install-frame.ts';
 import type { InstallStage } from '../install-frame.ts';
@@ -41,19 +41,6 @@ function nodeFor(node: NodeView, mailboxGroup: string, preparation: Preparation)
   };
 }
 
-function storageFor(storage: StorageView, stage: InstallStage): StorageView {
-  const unformatted = hasReached(stage, 'array') ? 'unformatted' : 'powered off';
-  const word = hasReached(stage, 'disks') ? 'empty' : unformatted;
-  const isClustered = hasReached(stage, 'cluster');
-  return {
-    ...storage,
-    words: isClustered ? storage.words : ['Shared disks:', word],
-    disks: storage.disks.map((disk) =>
-      isClustered && disk.holds === 'quorum' ? disk : { ...disk, word },
-    ),
-  };
-}
-
 function withNetworkRoles(frame: Frame): Frame {
   const { publicNetwork, heartbeats } = frame;
   return {
@@ -78,7 +65,6 @@ export function stateBeforeExchange(finished: Scenario, preparation: Preparation
     clients: { count: 0, connected: 0 },
     traffic: { isIdle: true, routes: [] },
     nodes: partial.nodes.map((node) => nodeFor(node, finished.subject, preparation)),
-    storage: storageFor(partial.storage, stage),
   };
   return { ...state, frame: showsNetworkRoles ? withNetworkRoles(frame) : frame };
 }
