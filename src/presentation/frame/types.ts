@@ -193,6 +193,8 @@ export interface VotesView {
 export interface ClientsView {
   readonly count: number;
   readonly connected: number;
+  /** The plural noun for the clients. Defaults to "users". */
+  readonly noun?: string;
 }
 
 /** The network through which clients reach the service. */

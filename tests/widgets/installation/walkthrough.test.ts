@@ -27,6 +27,7 @@ test.each([
   ['letters-checked', ['NODE2'], true],
   ['first-node-on', ['NODE1'], true],
   ['cluster-created', ['NODE1'], true],
+  ['disks-listed', ['NODE1'], true],
   ['second-node-joined', ['NODE1', 'NODE2'], true],
 ])('at %s, the running nodes are %j', (name, running, hasStorage) => {
   const { nodes } = stage(name).frame;
@@ -50,6 +51,10 @@ test.each([
 ])('at %s, mail is %s and the groups are %j', (name, service, groups) => {
   expect(stage(name).frame.service).toBe(service);
   expect(groupsOf(stage(name))).toEqual(groups);
+});
+
+test('the new cluster has only test users', () => {
+  expect(stage('handed-off').frame.clients).toEqual({ count: 8, connected: 8, noun: 'test users' });
 });
 
 // Windows Server 2003 cannot add a dependency to an online resource (AddClusterResourceDependency).

@@ -13,16 +13,20 @@ export const userSymbolAt = (index: number): string => `M${7 + index * 16} 1${FI
 const dotAt = (index: number): string =>
   `M${Math.floor(index / CROWD_ROWS)} ${index % CROWD_ROWS}h0`;
 
-function describeUsers({ count, connected }: ClientsView): readonly [string, string] {
+function describeUsers({
+  count,
+  connected,
+  noun = 'users',
+}: ClientsView): readonly [string, string] {
   const total = formatCount(count);
   if (connected > 0 && connected < count)
     return [
-      `${formatCount(connected)} of ${total} users connected`,
+      `${formatCount(connected)} of ${total} ${noun} connected`,
       `${formatCount(connected)} of ${total} connected`,
     ];
   return connected > 0
-    ? [`${total} users connected`, `${total} users online`]
-    : [`${total} users disconnected`, `${total} users offline`];
+    ? [`${total} ${noun} connected`, `${total} ${noun} online`]
+    : [`${total} ${noun} disconnected`, `${total} ${noun} offline`];
 }
 
 /** If only some users are connected, at least one symbol is filled and at least one is not. */

@@ -68,6 +68,7 @@ const DATA_DISKS = ['disk-E', 'disk-L'];
 const DATABASE = 'mailbox-database';
 
 const ON_NODE1: Preparation = { stage: 'disks', poweredOff: 'NODE2', notes: letters };
+const CREATED: Preparation = { stage: 'cluster', poweredOff: 'NODE2', notes: noRole };
 const JOINED: Preparation = { stage: 'member', notes: noRole };
 
 const BOTH_ROLES: ClusterLayout = { ...AFTER_SETUP, hasPassiveRole: true };
@@ -120,11 +121,8 @@ export const INSTALLATION_STAGES: StageSet = {
     ]),
 
     'first-node-on': preparing('failover cluster', ON_NODE1, ['NODE1', 'NODE2']),
-    'cluster-created': preparing(
-      'failover cluster',
-      { ...JOINED, stage: 'cluster', poweredOff: 'NODE2' },
-      ['Q'],
-    ),
+    'cluster-created': preparing('failover cluster', CREATED, ['Q']),
+    'disks-listed': preparing('failover cluster', CREATED, [...DATA_DISKS, 'disk-Q']),
     'second-node-joined': preparing('failover cluster', JOINED, ['NODE2']),
     'cluster-group': preparing('failover cluster', JOINED, ['ClusterGroup group']),
     'network-roles': preparing('failover cluster', { ...JOINED, showsNetworkRoles: true }, [

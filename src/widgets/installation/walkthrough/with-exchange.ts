@@ -24,6 +24,9 @@ export const ROLE_NOTE = { id: 'role', text: 'Mailbox role installed' };
 export const NO_POWER_NOTE = { id: 'no power', text: 'No power' };
 export const NO_ROLE_NOTE = { id: 'no role', text: 'Exchange not installed' };
 
+/** The cluster is not in production yet. The diagram has one symbol for each of these mailboxes. */
+const TEST_MAILBOXES = 8;
+
 /** Undoes the work that the layout still lacks in the finished cluster. */
 function scenarioFor(finished: Scenario, layout: ClusterLayout): Scenario {
   const resources = finished.groups.flatMap((group) => group.resources);
@@ -37,6 +40,7 @@ function scenarioFor(finished: Scenario, layout: ClusterLayout): Scenario {
   });
   return {
     ...finished,
+    parameters: { ...finished.parameters, mailboxes: TEST_MAILBOXES },
     groups: finished.groups.map((group) => ({
       ...group,
       resources:
@@ -90,5 +94,9 @@ export function stateWithExchange(
   );
   const storage = { ...frame.storage, disks };
   const mail = frame.mail && { ...frame.mail, late: 0 };
-  return { ...state, frame: { ...frame, mail, nodes, storage, backup: null, handover: null } };
+  const clients = { ...frame.clients, noun: 'test users' };
+  return {
+    ...state,
+    frame: { ...frame, clients, mail, nodes, storage, backup: null, handover: null },
+  };
 }
