@@ -28,6 +28,9 @@ export interface Freeze {
   readonly seconds: number;
 }
 
+/** The default freeze is long enough for both the lease and the heartbeat threshold to expire. */
+export const DEFAULT_FREEZE: Freeze = { target: 'machine', seconds: 25 };
+
 export const MIN_FREEZE_SECONDS = 5;
 /** The longest freeze that the search for thresholds tries. */
 export const MAX_FREEZE_SECONDS = 60;

@@ -1,5 +1,6 @@
 /** Simulates a frozen primary replica and finds the outcome for each freeze duration. */
 export {
+  DEFAULT_FREEZE,
   freezeAndResumeActions,
   FREEZE_TARGETS,
   parseFreezeFromActions,
@@ -22,3 +23,6 @@ export {
   longestFreezeOf,
 } from './thresholds.ts';
 export type { FreezeThresholds } from './thresholds.ts';
+export { timeoutBarsAt, timeoutRaceOf } from './race.ts';
+export type { TimeoutBar, TimeoutRace } from './race.ts';
+export { describeTimeoutRace, timeoutBarLabel } from './race-labels.ts';

@@ -1,0 +1,46 @@
+import type { Milliseconds } from '#model';
+import { TIMEOUT_NAMES } from './outcome.ts';
+import { timeoutBarsAt } from './race.ts';
+import type { TimeoutBar, TimeoutBarState, TimeoutRace } from './race.ts';
+
+/** A small figure shows only the status, so the status has to make sense alone. */
+type BarLabel = readonly [status: string, detail: string];
+
+const seconds = (time: Milliseconds): string => `${Math.max(1, Math.round(time / 1_000))} s`;
+
+const SIGNALS: Readonly<Record<TimeoutBar['id'], string>> = {
+  lease: 'Lease renewals',
+  session: 'Replies to other replicas',
+  heartbeat: 'Heartbeats',
+  health: 'Health checks',
+};
+
+export function timeoutBarLabel(bar: TimeoutBar, server: string): BarLabel {
+  const { id, state, length, allowance, used, after } = bar;
+  const checker = {
+    lease: server,
+    session: 'the other replicas',
+    heartbeat: 'the other nodes',
+    health: server,
+  }[id];
+  const expired = `Expired at ${seconds(length)}`;
+  const expiry = after > length ? `${expired}, detected at ${seconds(after)}` : expired;
+  const labels: Record<TimeoutBarState, BarLabel> = {
+    ready: [`${seconds(length)} of ${seconds(allowance)} left`, `Checked by ${checker}`],
+    unaffected: ['Not affected', `${SIGNALS[id]} continue`],
+    running: [`Expires in ${seconds(length - used)}`, `Checked by ${checker}`],
+    reset: ['Did not expire', 'The freeze ended in time'],
+    cancelled: [`Stopped at ${seconds(after)}`, `${server} lost the primary role`],
+    unenforced: ['Expired, not enforced', 'A frozen server cannot act'],
+    late: ['Detected too late', expiry],
+    expired: [expired, id === 'session' ? 'Never causes a failover' : 'Another timeout was first'],
+    decides: ['Decides the outcome', expiry],
+  };
+  return labels[state];
+}
+
+/** Returns the text alternative of the bars. */
+export const describeTimeoutRace = (race: TimeoutRace, elapsed: Milliseconds): string =>
+  timeoutBarsAt(race, elapsed)
+    .map((bar) => `The ${TIMEOUT_NAMES[bar.id]}: ${timeoutBarLabel(bar, race.server).join('. ')}.`)
+    .join(' ');
