@@ -5,11 +5,12 @@ import { isAtEnding } from '#stores';
 import type { SimulationStore, SimulationView } from '#stores';
 import { buildShareLinkFragment } from '#presentation';
 import {
+  DEFAULT_FREEZE,
   describeFreezeOutcome,
   freezeAndResumeActions,
   FREEZE_TARGETS,
   OUTCOME_DESCRIPTIONS,
-  parseFreezeFromActions,
+  timeoutRaceOf,
   FREEZE_TARGET_DEFINITIONS,
   freezeOutcomeIfFinished,
   simulateFreeze,
@@ -36,12 +37,10 @@ import { createFreezePlaybackCommands } from './freeze-playback.ts';
 import { withNonBreakingUnits } from '../../simulation/diagram/non-breaking-units.ts';
 import { FreezeDurationAxis } from './FreezeDurationAxis.tsx';
 import { DiagramWithDefinitions } from '../../simulation/diagram/DiagramWithDefinitions.tsx';
-import { Diagram } from '../../simulation/diagram/Diagram.tsx';
+import { FreezeDiagram } from './FreezeDiagram.tsx';
+import { prefersReducedMotion } from '../../shared/browser/reduced-motion.ts';
 import { StatusBar } from '../../simulation/player/status/StatusBar.tsx';
 import type { Status } from '../../shared/controls/StatusBand.tsx';
-
-/** The default freeze is long enough for both the lease and the heartbeat threshold to expire. */
-const DEFAULT_FREEZE: Freeze = { target: 'machine', seconds: 25 };
 
 const outcomeOnDisplay = (view: SimulationView): FreezeOutcome | null =>
   freezeOutcomeIfFinished(view.narratedRun, isAtEnding(view) ? Infinity : view.cursor);
@@ -54,36 +53,39 @@ function useFreeze(simulation: SimulationStore) {
   const [selectedFreeze, setSelectedFreeze] = useState(DEFAULT_FREEZE);
   const { plan } = simulation;
   const { narratedRun } = view;
-  const freeze = parseFreezeFromActions(plan, narratedRun.execution.run.actions) ?? selectedFreeze;
+  const hasRun = narratedRun.firstActionAt !== null;
+  // At rest, the bars have the lengths that they will have when the selected freeze starts.
+  const race = useMemo(
+    () => timeoutRaceOf(hasRun ? narratedRun : simulateFreeze(narratedRun.plan, selectedFreeze)),
+    [hasRun, narratedRun, selectedFreeze],
+  );
+  const freeze = race?.freeze ?? selectedFreeze;
   const outcome = useMemo(() => outcomeOnDisplay(view), [view]);
-  // Once the outcome is known, the timeout dials keep their final readings.
-  const frame = useMemo(() => {
-    const { replicas } = view.frame;
-    // The cluster notices that a frozen node has resumed within one heartbeat period.
-    const detectedAt = (outcome?.finishedAt ?? 0) + plan.scenario.parameters.heartbeatPeriod;
-    const timeouts = outcome && narratedRun.frameAt(detectedAt).replicas?.timeouts;
-    return replicas && timeouts
-      ? { ...view.frame, replicas: { ...replicas, timeouts } }
-      : view.frame;
-  }, [view.frame, plan, narratedRun, outcome]);
+  const elapsed = hasRun && race ? view.cursor - race.startsAt : -Infinity;
   const show = (next: Freeze, at: Instant): void => {
     const actions = freezeAndResumeActions(plan, next);
     simulation.open({ actions, at, changed: '', isLater: false, plays: false });
   };
+  /** Changes the freeze target or duration, and moves playback to the new outcome. */
+  const change = (changes: Partial<Freeze>): void => {
+    const next = { ...freeze, ...changes };
+    setSelectedFreeze(next);
+    show(next, simulateFreeze(plan, next).end);
+  };
+  const restart = (): void => show(freeze, plan.scenario.start + 1);
   return {
     view,
-    frame,
+    hasRun,
+    diagram: { frame: view.frame, race, elapsed: outcome ? Infinity : elapsed },
     freeze,
     outcome,
-    /** Changes the freeze target or duration, and moves playback to the new outcome. */
-    change: (changes: Partial<Freeze>): void => {
-      const next = { ...freeze, ...changes };
-      setSelectedFreeze(next);
-      show(next, simulateFreeze(plan, next).end);
+    change,
+    start: (): void => {
+      if (prefersReducedMotion()) return change({});
+      restart();
+      simulation.play();
     },
-    playback: createFreezePlaybackCommands(simulation, outcome !== null, () =>
-      show(freeze, plan.scenario.start + 1),
-    ),
+    playback: createFreezePlaybackCommands(simulation, outcome !== null, restart),
     reset: (): void => {
       setSelectedFreeze(DEFAULT_FREEZE);
       simulation.startOver();
@@ -93,7 +95,7 @@ function useFreeze(simulation: SimulationStore) {
 
 const QUESTION = {
   text: 'Which timeout takes the availability group offline?',
-  why: 'Each dial shows the time left before one of the four timeouts expires. Freeze the primary replica to see which timeout triggers a restart or failover.',
+  why: 'Each bar is the time left on a timeout when the freeze starts. Select Freeze to see which timeout triggers a restart or failover.',
 };
 
 type ThresholdsByTarget = Readonly<Record<FreezeTarget, FreezeThresholds>>;
@@ -133,9 +135,9 @@ interface FreezeRunProps extends Pick<RunViewProps, 'simulation' | 'ready' | 'li
 
 /** Lets the reader freeze the primary replica, and shows which timeout determines the outcome. */
 function FreezeRun({ simulation, ready, linkName, thresholds }: FreezeRunProps): VNode {
-  const { view, frame, freeze, outcome, change, playback, reset } = useFreeze(simulation);
-  const { narratedRun, cursor } = view;
-  const hasRun = narratedRun.firstActionAt !== null;
+  const { view, hasRun, diagram, freeze, outcome, change, start, playback, reset } =
+    useFreeze(simulation);
+  const { narratedRun, cursor, frame } = view;
   const hasChangedSettings =
     hasChangedParameters(simulation) ||
     narratedRun.execution.run.actions.some(({ action }) => action.verb === 'set');
@@ -148,7 +150,7 @@ function FreezeRun({ simulation, ready, linkName, thresholds }: FreezeRunProps):
         status={outcome && finalStatusOf(outcome, narratedRun.plan.subject.name)}
       />
       <DiagramWithDefinitions frame={frame}>
-        <Diagram frame={frame} detail="timeouts" isLive isReadOnly />
+        <FreezeDiagram {...diagram} isLive />
       </DiagramWithDefinitions>
       <span data-first-frame-end hidden />
       <FreezeNarration thresholds={thresholds} view={view} outcome={outcome} />
@@ -163,6 +165,9 @@ function FreezeRun({ simulation, ready, linkName, thresholds }: FreezeRunProps):
           selected={freeze.target}
           onSelect={(target) => change({ target })}
         />
+        <button type="button" class="button main-action" disabled={!ready} onClick={start}>
+          Freeze
+        </button>
         <FreezeDurationAxis
           {...{ ready, hasRun, outcome }}
           seconds={freeze.seconds}

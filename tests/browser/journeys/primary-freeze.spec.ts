@@ -81,6 +81,22 @@ for (const deviceTag of ['@phone', '@desktop @deep'])
     await expectAccessible(page, '[data-simulation="ag-three-replicas"]');
   });
 
+test('The Freeze button starts the race between the four timeouts', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  await installClock(page);
+  const { freeze } = await openFreeze(page);
+  await page.clock.pauseAt(Date.now() + 60_000);
+  const bars = (state: string): Locator =>
+    freeze.root.locator(`.timeout-bar[data-state="${state}"]`);
+  await expect(bars('ready')).toHaveCount(4);
+  await freeze.button('Freeze').click();
+  await advanceClock(page, 500);
+  await expect(bars('running')).toHaveCount(4);
+  await advanceClock(page, 20_000);
+  await expect(bars('decides')).toHaveAttribute('data-term', 'heartbeat timeout');
+  await freeze.expectState({ owner: 'SQL2', playing: false });
+});
+
 test('The freeze duration slider can be dragged repeatedly with a mouse @desktop', async ({
   page,
 }) => {
