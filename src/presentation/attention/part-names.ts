@@ -67,7 +67,10 @@ const RESOLVERS = {
   'public network': ({ publicNetwork }) => [publicNetwork.id],
   'private network': ({ heartbeats, publicNetwork }) =>
     heartbeats.map(({ network }) => network).filter((id) => id !== publicNetwork.id),
-  heartbeat: ({ heartbeats }) => heartbeats.map(({ network }) => network),
+  heartbeat: ({ heartbeats, replicas }) => [
+    ...(replicas ? ['heartbeat timeout'] : []),
+    ...heartbeats.map(({ network }) => network),
+  ],
   witness: ({ witness }) => idsOf([witness]),
   vote: termsIf(({ votes }) => votes, 'vote', 'tally'),
   backup: termsIf(({ backup, copy }) => (copy ? backup?.job : backup), 'backup'),

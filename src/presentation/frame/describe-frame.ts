@@ -55,7 +55,7 @@ function describeReplicas(
     replicas.map(({ id, word }) => `${getById(nodes, id).name}: ${word}`).join(', '),
     ...(witness ? [`Witness: ${witness.word}${describeOutdatedNodes(witness)}${reason}`] : []),
     timeouts.map(({ name, says }) => `${name} timeout: ${says}`).join('; '),
-  ];
+  ].filter(Boolean);
 }
 
 /** Describes the table of database copies in a database availability group (DAG) as text. */
