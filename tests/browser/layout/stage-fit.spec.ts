@@ -127,13 +127,13 @@ for (const [article, slug] of CORE_ARTICLES.entries()) {
 
 for (const [slug, figure, parts] of [
   ['database-availability-groups', 'figure#dag-two-sites', '.server-title'],
-  ['why-did-my-availability-group-fail-over', '.freeze-figure', '.timeout-dial'],
+  ['why-did-my-availability-group-fail-over', '.freeze-figure', '.timeout-bar'],
 ] as const)
   test(`In ${slug}, a low laptop window shows all four of ${parts} @desktop`, async ({ page }) => {
     await page.setViewportSize({ width: 1280, height: 600 });
     await page.goto(`articles/${slug}/`);
     await page.goto(`articles/${slug}/#${await page.locator(figure).getAttribute('id')}`);
-    const shown = page.locator(`${figure} .diagram-area ${parts}`);
+    const shown = page.locator(`${figure} .simulation .diagram-area ${parts}`);
     await expect(shown).toHaveCount(4);
     for (const part of await shown.all()) await expect(part).toBeInViewport({ ratio: 0.95 });
   });
