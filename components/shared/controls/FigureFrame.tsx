@@ -7,6 +7,8 @@ interface FigureFrameProps {
   /** The accessible name. */
   readonly name: string;
   readonly class?: string;
+  /** True while a run is paused, which also holds the diagram's traffic. */
+  readonly isHeld?: boolean;
   readonly rootRef?: Ref<HTMLElement>;
   readonly children: ComponentChildren;
 }
@@ -21,6 +23,7 @@ export function FigureFrame(props: FigureFrameProps): VNode {
       ref={rootRef}
       class={`figure-frame ${props.class ?? ''}`.trim()}
       data-widget={id}
+      data-held={props.isHeld || undefined}
       data-ready={String(ready)}
       aria-label={name}
     >

@@ -5,13 +5,62 @@ import { Canvas } from '../../simulation/diagram/parts/Canvas.tsx';
 import { Resource } from '../../simulation/diagram/parts/Resource.tsx';
 import { Server } from '../../simulation/diagram/parts/Server.tsx';
 import { Users } from '../../simulation/diagram/parts/Users.tsx';
+import { Hearts, Refusals, Requests } from '../../simulation/diagram/traffic/Traffic.tsx';
+
+const LINK_LABELS: Readonly<Record<SplitBrainPicture['link'], string>> = {
+  advertisements: 'Advertisements',
+  heartbeats: 'Heartbeats',
+  replication: 'Replication',
+};
+/** keepalived's default. Corosync's messages are drawn at the same rate. */
+const MESSAGE_INTERVAL_MS = 1_000;
 
 interface PictureProps {
   readonly picture: SplitBrainPicture;
+  readonly hasTraffic?: boolean;
+}
+
+/** Moves requests from the clients to each node that receives them. */
+function NodeRequests({ picture: { nodes } }: PictureProps): VNode {
+  // The key restarts both routes together, so that their dots coincide on the clients' cable.
+  const key = nodes.map(({ requests }) => requests).join();
+  return (
+    <div key={key} class="pair-requests">
+      {nodes.map(({ id, requests }, place) => {
+        const isFailing = requests === 'refused';
+        return (
+          requests && (
+            <div key={id} class="client-requests" data-place={place}>
+              <Requests leg="from-users" isFailing={isFailing} />
+              <Requests
+                leg="on-network"
+                direction={place ? 'right' : 'left'}
+                isFailing={isFailing}
+              />
+              <Requests leg="on-cable" isFailing={isFailing} />
+              {isFailing && <Refusals />}
+            </div>
+          )
+        );
+      })}
+    </div>
+  );
+}
+
+/** Moves heartbeats or replicated writes along the link between the nodes. */
+function LinkMessages({ picture: { nodes, link } }: PictureProps): VNode | null {
+  const [forward, back] = nodes.map(({ messages }) => messages);
+  if (!forward && !back) return null;
+  return link === 'replication' ? (
+    <Requests leg="replicated" direction={forward ? 'right' : 'left'} />
+  ) : (
+    <Hearts interval={MESSAGE_INTERVAL_MS} forward={forward} back={back} />
+  );
 }
 
 /** Draws the clients and their route to each node that holds the address. */
-function Network({ picture: { nodes, address, serving, warning } }: PictureProps): VNode {
+function Network({ picture, hasTraffic }: PictureProps): VNode {
+  const { nodes, address, serving, warning } = picture;
   const connected = Number(serving !== 'neither');
   return (
     <div class="client-network" data-mail={false} data-serving={serving}>
@@ -33,6 +82,7 @@ function Network({ picture: { nodes, address, serving, warning } }: PictureProps
           )}
         </span>
       ))}
+      {hasTraffic && <NodeRequests picture={picture} />}
     </div>
   );
 }
@@ -61,22 +111,27 @@ function Arbiters({ picture: { arbiters, fencing } }: PictureProps): VNode {
 }
 
 /** Draws the clients, the two nodes, the link between them and whatever decides which is active. */
-export function SplitBrainDiagram({ picture }: PictureProps): VNode {
+export function SplitBrainDiagram({ picture, hasTraffic = false }: PictureProps): VNode {
   const { nodes, link, isLinked, arbiters } = picture;
   return (
-    <Canvas mode="still" description={describeSplitBrainPicture(picture)}>
-      <div class="two-columns node-pair">
-        <Network picture={picture} />
+    <Canvas
+      mode={hasTraffic ? 'animated' : 'still'}
+      description={describeSplitBrainPicture(picture)}
+    >
+      <div class="two-columns node-pair" data-elastic>
+        <Network picture={picture} hasTraffic={hasTraffic} />
         {nodes.map((node, place) => (
           <Server key={node.id} node={node} isOwner={node.isActive} place={place}>
-            {node.resources.map((resource) => (
-              <Resource
-                key={resource.label}
-                id={resource.label}
-                shortWord={resource.word}
-                {...resource}
-              />
-            ))}
+            <div class={arbiters.length > 0 ? 'resource-rows' : 'resource-rows whole-service'}>
+              {node.resources.map((resource) => (
+                <Resource
+                  key={resource.label}
+                  id={resource.label}
+                  shortWord={resource.word}
+                  {...resource}
+                />
+              ))}
+            </div>
           </Server>
         ))}
         <div class="between-servers">
@@ -85,7 +140,10 @@ export function SplitBrainDiagram({ picture }: PictureProps): VNode {
             data-tone={isLinked ? 'online' : 'failed'}
             data-flows={isLinked && nodes.every(({ cable }) => cable !== 'dead')}
           >
-            <span>{link}</span> <span class="heartbeat-wire" />
+            <span>{LINK_LABELS[link]}</span>{' '}
+            <span class="heartbeat-wire" data-cut={!isLinked || undefined}>
+              {hasTraffic && <LinkMessages picture={picture} />}
+            </span>
             <i>{!isLinked && '✕ Link cut'}</i>
           </span>
         </div>

@@ -38,7 +38,7 @@ export function SplitBrainLanes({ events, elapsed, end, seek }: SplitBrainLanesP
           </g>
           {lanes.map(({ name, spans }, lane) => (
             <g key={name} data-lane={name}>
-              <Text x={0} dx={-52} y={topOf(lane) + 15} anchor="start" class="plot-strong">
+              <Text x={0} dx={-56} y={topOf(lane) + 15} anchor="start" class="plot-strong">
                 {name}
               </Text>
               {spans.map(({ from, to, ...display }) => (

@@ -24,6 +24,7 @@ import type { Cost } from '../../shared/controls/StatusBand.tsx';
 import { FaultMenu, ToolPanel } from '../../shared/controls/ToolPanel.tsx';
 import type { MenuAction } from '../../shared/controls/ToolPanel.tsx';
 import { WidgetControls } from '../../shared/controls/WidgetControls.tsx';
+import { TrafficArea } from '../../simulation/diagram/traffic/TrafficArea.tsx';
 import { SplitBrainDiagram } from './SplitBrainDiagram.tsx';
 import { SplitBrainLanes } from './SplitBrainLanes.tsx';
 import { useSplitBrainRun } from './use-split-brain-run.ts';
@@ -152,20 +153,26 @@ export function SplitBrainSimulation({
 }): VNode {
   const { name, choices } = SPLIT_BRAIN_PRODUCTS[product];
   const player = useSplitBrainRun(product);
-  const { run, events, elapsed, end, seek, startRun } = player;
+  const { run, events, elapsed, end, seek, startRun, playback } = player;
   const picture = splitBrainPictureAt(run, elapsed);
   const { serving } = picture;
+  const isPaused = run.fault !== null && !playback.isPlaying && !playback.isOver;
   return (
-    <FigureFrame id={product} name={`Split-brain simulation: ${name}`} class="split-brain">
+    <FigureFrame
+      id={product}
+      name={`Split-brain simulation: ${name}`}
+      class="split-brain"
+      isHeld={isPaused}
+    >
       <StatusBand
         tone={serving === 'both' || serving === 'neither' ? 'failed' : 'online'}
         headline={describeServingNodes(serving)}
         costs={run.fault ? [costOf(player)] : []}
       />
-      <div class="diagram-area">
-        <SplitBrainDiagram picture={picture} />
+      <TrafficArea>
+        <SplitBrainDiagram picture={picture} hasTraffic />
         <SplitBrainLanes {...{ events, elapsed, end, seek }} />
-      </div>
+      </TrafficArea>
       <FigureNote isAnnounced>
         <Narration {...player} />
       </FigureNote>

@@ -9,7 +9,9 @@ import {
   faultAtTime,
 } from './simulate.ts';
 import type { NodesServingClients, SplitBrainEvent, SplitBrainRun } from './simulate.ts';
-import type { NodePairState, SplitBrainNodeState } from './types.ts';
+import { holdsAddress, isDown, messagesFrom, requestsTo } from './traffic.ts';
+import type { NodeTraffic } from './traffic.ts';
+import type { LinkTraffic, NodePairState, SplitBrainNodeState } from './types.ts';
 
 type NodeKey = keyof NodePairState;
 type CableState = ConnectionView['state'] | undefined;
@@ -40,19 +42,17 @@ interface Arbiter extends PartState {
 /** Everything that the diagram shows at one time. */
 export interface SplitBrainPicture {
   readonly serving: NodesServingClients;
-  readonly nodes: readonly PictureNode[];
+  readonly nodes: readonly (PictureNode & NodeTraffic)[];
   readonly address: string;
   /** The problem with the address, or an empty string. */
   readonly warning: string;
-  readonly link: string;
+  readonly link: LinkTraffic;
   readonly isLinked: boolean;
   readonly arbiters: readonly Arbiter[];
   readonly fencing: readonly { target: NodeKey; text: string; tone: DisplayStatus }[];
 }
 
 const NODES: readonly NodeKey[] = ['first', 'second'];
-
-const isDown = (state: SplitBrainNodeState): boolean => state === 'off' || state === 'restarting';
 
 function cableOf(nodes: NodePairState, node: NodeKey): CableState {
   if (nodes[node] === 'active') return 'used';
@@ -93,7 +93,7 @@ function pictureNodeOf(run: SplitBrainRun, nodes: NodePairState, node: NodeKey):
     hasPower: state !== 'off',
     plug: 1,
     isActive: state === 'active',
-    hasAddress: state === 'active' || state === 'no-traffic',
+    hasAddress: holdsAddress(state),
     cable: cableOf(nodes, node),
     resources: resourcesOf(run, node, state),
   };
@@ -157,7 +157,11 @@ export function splitBrainPictureAt(run: SplitBrainRun, seconds: number): SplitB
   const misdirected = nodes.first === 'no-traffic' ? 'Traffic still goes to NODE2' : '';
   return {
     serving,
-    nodes: NODES.map((node) => pictureNodeOf(present, nodes, node)),
+    nodes: NODES.map((node) => ({
+      ...pictureNodeOf(present, nodes, node),
+      requests: requestsTo(node, past),
+      messages: messagesFrom(node, nodes, link, isLinked),
+    })),
     address,
     warning: serving === 'both' ? heldTwice : misdirected,
     link,

@@ -8,7 +8,7 @@ const keepalived: SplitBrainProduct = {
   name: 'keepalived',
   parts: {
     ...VIRTUAL_IP,
-    link: 'Advertisements',
+    link: 'advertisements',
     resource: 'Virtual IP',
     activeWord: 'held',
     passiveWord: 'not held',
@@ -115,7 +115,7 @@ const pacemaker: SplitBrainProduct = {
   name: 'Pacemaker',
   parts: {
     ...VIRTUAL_IP,
-    link: 'Heartbeats',
+    link: 'heartbeats',
     resource: 'Service',
     activeWord: 'running',
     passiveWord: 'stopped',
@@ -212,7 +212,7 @@ const patroni: SplitBrainProduct = {
   parts: {
     address: 'Primary',
     heldTwice: 'Two primaries accept writes',
-    link: 'Replication',
+    link: 'replication',
     resource: 'Database',
     activeWord: 'writable',
     passiveWord: 'replica',
@@ -292,7 +292,7 @@ const sentinel: SplitBrainProduct = {
   parts: {
     address: 'Writable master',
     heldTwice: 'Two masters accept writes',
-    link: 'Replication',
+    link: 'replication',
     resource: 'Redis',
     activeWord: 'writable',
     passiveWord: 'replica',

@@ -53,13 +53,15 @@ export interface SplitBrainRepair {
   readonly isMistake?: boolean;
 }
 
+/** The traffic between the nodes. */
+export type LinkTraffic = 'advertisements' | 'heartbeats' | 'replication';
+
 /** The labels of the diagram's parts. */
 interface DiagramLabels {
   /** The address or role that clients connect to, and the warning if both nodes have it. */
   readonly address: string;
   readonly heldTwice: string;
-  /** The traffic between the nodes. */
-  readonly link: string;
+  readonly link: LinkTraffic;
   /** The resource that fails over, and its state on the active and the passive node. */
   readonly resource: string;
   readonly activeWord: string;

@@ -2,12 +2,18 @@ import type { Page } from '@playwright/test';
 import { installClock } from '../support/clock.ts';
 import { expect, test } from '../support/test.ts';
 
-const SERIES = [
+const ARTICLES = [
   'high-availability-fundamentals',
   'local-continuous-replication',
   'single-copy-clusters',
   'cluster-continuous-replication',
   'standby-continuous-replication',
+  'votes',
+  'two-masters',
+  'database-availability-groups',
+  'why-did-my-availability-group-fail-over',
+  'patch-night',
+  'starting-again',
 ];
 const SCC_PATH = 'articles/single-copy-clusters/';
 
@@ -24,7 +30,7 @@ const expectMovingDiagrams = (page: Page) =>
     }),
   );
 
-for (const path of ['./', ...SERIES.map((slug) => `articles/${slug}/`)])
+for (const path of ['./', ...ARTICLES.map((slug) => `articles/${slug}/`)])
   test(`Traffic moves on arrival at ${path}, unless motion is reduced @desktop`, async ({
     page,
   }) => {
@@ -61,5 +67,21 @@ test('Traffic stops without input, off screen and in a paused run @desktop', asy
   await page.locator('[data-plug]').first().click();
   await expectMovingDiagrams(page).toBe(1);
   await page.getByRole('button', { name: 'Pause', exact: true }).click();
+  await expectMovingDiagrams(page).toBe(0);
+});
+
+test('A widget’s traffic obeys a paused run and the animation switch @desktop', async ({
+  page,
+}) => {
+  await page.goto('articles/two-masters/');
+  const widget = page.locator('[data-widget="keepalived"]');
+  await expectMovingDiagrams(page).toBe(1);
+  await widget.getByRole('slider').press('ArrowRight');
+  await expectMovingDiagrams(page).toBe(0);
+  await widget.getByRole('slider').press('End');
+  await expectMovingDiagrams(page).toBe(1);
+  await expect(widget.locator('.on-cable:not([data-failing]):visible')).toHaveCount(2);
+  await widget.getByRole('button', { name: 'More' }).click();
+  await widget.getByRole('button', { name: 'Pause animation' }).click();
   await expectMovingDiagrams(page).toBe(0);
 });

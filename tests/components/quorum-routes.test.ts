@@ -1,0 +1,16 @@
+import { expect, test } from 'vitest';
+import { quorumRoutesOf } from '#components/widgets/quorum-votes/quorum-routes.ts';
+import { applyQuorumAction, stateAfterLinkFailure } from '#widgets/quorum-votes/index.ts';
+
+const partitioned = stateAfterLinkFailure('2', 'second', 'windows-today');
+
+test('requests go to the site that has quorum, and also to one that is forced', () => {
+  expect(quorumRoutesOf(partitioned)).toEqual([{ node: 'NODE2', failsAt: null }]);
+  const forced = applyQuorumAction(partitioned, { kind: 'force', place: 'first' });
+  expect(quorumRoutesOf(forced).map(({ failsAt }) => failsAt)).toEqual([null, null]);
+});
+
+test('a node without quorum refuses requests', () => {
+  const down = applyQuorumAction(partitioned, { kind: 'site', site: 'second', isOn: false });
+  expect(quorumRoutesOf(down)).toEqual([{ node: 'NODE1', failsAt: 'server' }]);
+});
