@@ -124,7 +124,7 @@ export function QuorumVotingSimulation({
   scenarioUrls,
 }: QuorumVotingSimulationProps): VNode {
   const root = useRef<HTMLElement>(null);
-  const { run, isAtRest, quorumState, show, playback, linkError, guess } = useQuorumRun(
+  const { run, isAtRest, isPaused, quorumState, show, playback, linkError, guess } = useQuorumRun(
     id,
     initial,
   );
@@ -141,6 +141,7 @@ export function QuorumVotingSimulation({
       name={isSimple ? 'Quorum diagram' : 'Quorum simulation'}
       class={isSimple ? 'simple-votes' : 'full-votes stays-inline'}
       rootRef={root}
+      isHeld={isPaused}
     >
       <StatusBand
         tone={quorumToneOf(quorumState)}

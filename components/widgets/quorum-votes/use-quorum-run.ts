@@ -28,12 +28,14 @@ interface RunFlags {
   readonly guess?: QuorumPrediction;
   readonly hasStepped?: boolean;
   readonly isPlaying?: boolean;
+  readonly isPaused?: boolean;
 }
 
 interface QuorumPlayer {
   readonly run: QuorumRun;
   /** True until the run or its cluster changes. Stepping back to the start does not restore it. */
   readonly isAtRest: boolean;
+  readonly isPaused: boolean;
   /** The state at the playback position. */
   readonly quorumState: QuorumState;
   readonly guess: QuorumPrediction | undefined;
@@ -44,7 +46,7 @@ interface QuorumPlayer {
 
 /** Holds the run on display, and connects it to the playback buttons, the text and the URL. */
 export function useQuorumRun(id: string, design: QuorumDesign): QuorumPlayer {
-  const [{ run, guess, hasStepped, isPlaying = false }, setShown] = useState<
+  const [{ run, guess, hasStepped, isPlaying = false, isPaused = false }, setShown] = useState<
     RunFlags & { readonly run: QuorumRun }
   >(() => ({ run: initialQuorumRun(design) }));
   const show = (next: QuorumRun, flags: RunFlags = {}): void => setShown({ run: next, ...flags });
@@ -59,7 +61,7 @@ export function useQuorumRun(id: string, design: QuorumDesign): QuorumPlayer {
       const step = isOver ? 0 : run.step + 1;
       show({ ...run, step }, { isPlaying: step < run.actions.length && !prefersReducedMotion() });
     },
-    pause: () => show(run),
+    pause: () => show(run, { isPaused: isPlaying }),
     previous:
       run.step > 0 ? () => show({ ...run, step: run.step - 1 }, { hasStepped: true }) : null,
     next: isOver ? null : () => show({ ...run, step: run.step + 1 }),
@@ -78,5 +80,5 @@ export function useQuorumRun(id: string, design: QuorumDesign): QuorumPlayer {
   const linkError = useShareLink(id, parseQuorumRun, show);
   const quorumState = useMemo(() => stateOfRun(run), [run]);
   const isAtRest = run.design === design && run.step === 0 && !isPlaying && !hasStepped;
-  return { run, isAtRest, quorumState, guess, show, playback, linkError };
+  return { run, isAtRest, isPaused, quorumState, guess, show, playback, linkError };
 }
