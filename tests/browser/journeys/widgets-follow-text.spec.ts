@@ -95,13 +95,14 @@ test('The split-brain simulations share one stage @desktop', async ({ page }) =>
     await expect(widget.getByText('The fence device does not respond')).toBeInViewport();
   });
 
-  await test.step('every simulation fits in 630 px in every named state', async () => {
+  await test.step('every simulation keeps one height that fits the window in every named state', async () => {
     for (const product of ['keepalived', 'pacemaker', 'patroni', 'sentinel']) {
       await scrollToReadingLine(page.locator(`.scene:has(figure#${product})`));
       const more = page.locator(`#${product}`).getByRole('button', { name: 'More' });
       await expect(more).toBeEnabled();
       const heights = await heightsInNamedStates(page, product);
-      expect(Math.max(...heights), product).toBeLessThanOrEqual(630);
+      expect(new Set(heights).size, product).toBe(1);
+      expect(heights[0], product).toBeLessThan(await page.evaluate(() => innerHeight));
     }
   });
 });
