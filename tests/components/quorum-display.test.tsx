@@ -60,6 +60,16 @@ test.each([
   expect(container.querySelector('[data-entries]')?.getAttribute('data-entries')).toBe(entries);
 });
 
+test.each([
+  ['4 third windows-today lose-three-servers', 'held held missing removed removed'],
+  ['4 third windows-2008 lose-three-servers', 'held held missing missing missing'],
+  ['2 none windows-today lose-one-server', 'uncertain removed'],
+])('only dynamic quorum removes a coin: %s', (sequence, states) => {
+  const { container } = render(<QuorumDiagram quorumState={runQuorumActionSequence(sequence)} />);
+  const coins = [...container.querySelectorAll<HTMLElement>('[data-coin]')];
+  expect(coins.map(({ dataset }) => dataset['coin']).join(' ')).toBe(states);
+});
+
 test('the narration names the event and the node that stops', () => {
   const quorumState = runQuorumActionSequence('2 second windows-today cut-the-link');
   const { headline, text } = narrateQuorumStep(quorumState);

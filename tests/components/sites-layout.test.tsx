@@ -60,6 +60,28 @@ test('each side of a cut link has a tally, even after the minority has stopped',
   expect(read('.server-box .vote-badge', 'state')).toEqual(['counted', 'counted', 'open', 'open']);
 });
 
+test('a tally stands under its site, with a coin for each vote', () => {
+  const read = draw(frameOf('two-sites', '5m', '0s cut link'));
+  expect(read('[data-side="0"] [data-coin="held"]')).toHaveLength(3);
+  expect(read('[data-side="1"] [data-coin]', 'coin').join(' ')).toBe(
+    'held held missing missing missing',
+  );
+  expect(draw(frameOf('two-sites'))('.vote-tally', 'side')).toEqual([undefined]);
+});
+
+test('sides that are not adjacent name their members', () => {
+  const read = draw(frameOf('three-nodes', '5m', '0s cut NODE2.public', '0s cut NODE2.private'));
+  expect(read('.vote-tally')).toEqual([
+    expect.stringContaining('NODE1, NODE3:'),
+    expect.stringContaining('NODE2:'),
+  ]);
+});
+
+test('the votes that dynamic quorum removes leave the tally', () => {
+  const read = draw(frameOf('starting-again', '1m', '0s shut-down SQL3'));
+  expect(read('[data-coin]', 'coin')).toEqual(['held', 'removed', 'removed']);
+});
+
 test('many partitions without quorum share one tally', () => {
   const frame = frameOf('three-nodes', '5m', '0s cut public', '0s cut private');
   expect(frame.quorum?.tallies.map(({ counted }) => counted)).toEqual([1, 1, 1]);

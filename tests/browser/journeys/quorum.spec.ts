@@ -110,7 +110,7 @@ test('A reader uses the quorum diagram on a phone @phone @deep', async ({ page }
 
   await test.step('the votes, both sites and all answers fit on one screen', async () => {
     const votes = page.getByRole('region', { name: 'Quorum diagram', exact: true });
-    const row = await votes.locator('.vote-tallies').boundingBox();
+    const row = await votes.locator('.quorum-sites').boundingBox();
     const answer = await votes
       .getByRole('button', { name: 'Both sites', exact: true })
       .boundingBox();

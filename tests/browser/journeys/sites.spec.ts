@@ -15,6 +15,13 @@ test('The reader cuts the site link, sees a tally for each site and reconnects i
   await player.partMenu.getByRole('button', { name: /^Disconnect/ }).click();
   await player.slider.press('End');
   await expect(player.diagram.locator('.vote-tally')).toContainText(['3 of 5', '2 of 5']);
+  for (const side of [0, 1]) {
+    const site = await player.diagram.locator('.mapped-site').nth(side).boundingBox();
+    const tally = await player.diagram.locator('.vote-tally').nth(side).boundingBox();
+    if (!site || !tally) throw new Error(`Side ${side} is not drawn.`);
+    expect(tally.y).toBeGreaterThan(site.y + site.height);
+    expect(Math.abs(tally.x - site.x)).toBeLessThan(site.width / 4);
+  }
   await expectReadable(page);
   await expectNothingClipped(page);
   await expectAccessible(page);

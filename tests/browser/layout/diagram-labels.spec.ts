@@ -60,7 +60,26 @@ for (const scenario of SCENARIOS)
     }
   });
 
-for (const scenario of ['one-server', 'lcr', 'ccr', 'scr', 'scc-two-nodes', 'two-of-each'])
+const WIDE_AREAS = [
+  { width: 590, height: 300 },
+  { width: 760, height: 480 },
+];
+const NARROW_AREAS = [
+  { width: 430, height: 300 },
+  { width: 430, height: 400 },
+];
+/** In a narrow area, the sites layout may wrap and scroll. */
+const SITES_SCENARIOS = ['two-sites', 'dag', 'dag-two-sites', 'patch-night', 'starting-again'];
+
+for (const scenario of [
+  'one-server',
+  'lcr',
+  'ccr',
+  'scr',
+  'scc-two-nodes',
+  'two-of-each',
+  ...SITES_SCENARIOS,
+])
   test(`The ${scenario} diagram fits an area of any height from 300 px @desktop`, async ({
     page,
   }) => {
@@ -69,10 +88,8 @@ for (const scenario of ['one-server', 'lcr', 'ccr', 'scr', 'scc-two-nodes', 'two
       await page.goto(`embed/${scenario}/${fragment}`);
       await expect(player.root).toHaveAttribute('data-instant', String(at));
       for (const size of [
-        { width: 430, height: 300 },
-        { width: 590, height: 300 },
-        { width: 430, height: 400 },
-        { width: 760, height: 480 },
+        ...WIDE_AREAS,
+        ...(SITES_SCENARIOS.includes(scenario) ? [] : NARROW_AREAS),
       ]) {
         const drawnHeight = await player.root
           .locator('.diagram-area')

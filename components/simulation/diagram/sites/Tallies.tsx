@@ -110,7 +110,11 @@ export const Tallies = memo(({ tallies, sites }: TalliesProps): VNode => {
   const minorities = others.length > 0 && <Minorities tallies={others} />;
   const startsWithMinority = others[0] === tallies[0];
   return (
-    <div class="vote-tallies" data-wider={left === right ? undefined : Number(right > left)}>
+    <div
+      class="vote-tallies"
+      data-slots={isBySite ? left + right : undefined}
+      data-wider={left === right ? undefined : Number(right > left)}
+    >
       {startsWithMinority && minorities}
       {shown.map((tally, index) => (
         <Tally
