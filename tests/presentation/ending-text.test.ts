@@ -34,7 +34,7 @@ test.each([
 });
 
 test.each([
-  ['one-server', ['power-off SERVER1'], /until an administrator acts/],
+  ['one-server', ['power-off SERVER1'], /until the fault is repaired/],
   ['scc-two-nodes', ['cut NODE1.path-1'], /mail stops: NODE1 cannot reach the disks/],
   ['ccr', ['fail share'], /mail stops: too few votes/],
   ['lcr', ['fail L', 'activate-copy SG1', 'repair L', 'seed-copy SG1'], /earlier: 1 change/],

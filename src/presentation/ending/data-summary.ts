@@ -54,7 +54,7 @@ export function describeLossInOutage(state: RunState): string | undefined {
     loss.messages + loss.edits > 0 ? lastOf(state.recent, 'copy-restored')?.values : undefined;
   if (copy && copy.logsLost > 0)
     return before.world.copies.some(({ suspended }) => suspended.value)
-      ? 'the suspension’s logs were lost'
+      ? 'logs since the suspension were lost'
       : 'the uncopied logs were lost';
   return copy?.openLogLost ? 'the newest log was lost' : 'data was lost';
 }
@@ -66,8 +66,7 @@ export function describeDataLoss(state: RunState): Sentences {
     (sum, { kind, values }) => sum + (kind === 'mail-sent-again' ? values.messages : 0),
     0,
   );
-  const redelivered =
-    count > 0 && `${describeCount(count, 'message was', 'messages were')} redelivered.`;
+  const redelivered = count > 0 && `Redelivered: ${describeCount(count, 'message')}.`;
   const total = describeTotalLoss(situation);
   if (total) {
     const before = beforeOutage(state);

@@ -240,11 +240,17 @@ function describeOtherFault(
     : '';
 }
 
-function describeWait({ plan, world }: Situation, willRecover: boolean): string {
+const WAITS = { repair: 'the fault is repaired', administrator: 'an administrator acts' } as const;
+
+function describeWait(
+  { plan, world }: Situation,
+  waitsFor: keyof typeof WAITS,
+  willRecover: boolean,
+): string {
   const affected = world.service.value === 'degraded' ? 'the database' : serviceName(plan);
   return sentence(
     plan,
-    `${affected} stays down until an administrator acts${willRecover ? ' or the cluster retries' : ''}`,
+    `${affected} stays down until ${WAITS[waitsFor]}${willRecover ? ' or the cluster retries' : ''}`,
   );
 }
 
@@ -262,16 +268,17 @@ export function outageEndingOf(
   const recoveries = [best, alternative].flatMap((one) => one ?? []);
   const obstacle = obstacleOf(situation, faults, best);
   const [headline, cause] = explainOutage(situation, obstacle, faults);
+  const waitsFor = recoveries.every(needsHardware) ? 'repair' : 'administrator';
   return {
     state: 'down',
-    waitsFor: recoveries.every(needsHardware) ? 'repair' : 'administrator',
+    waitsFor,
     isProtected: false,
     headline: sentence(plan, headline),
     cause:
       (cause && sentence(plan, cause)) ||
       describeOtherFault(faults, obstacle, best) ||
       describeWayOn(situation, best, alternative) ||
-      describeWait(situation, willRecover),
+      describeWait(situation, waitsFor, willRecover),
     detail: precautionFor(situation, faults, recoveries),
     warning: '',
     why: paragraph(
