@@ -23,6 +23,12 @@ test.each([
   expect(choicesOf(scenario).slice(0, actions.length)).toEqual(actions);
 });
 
+test('an idle server offers its message first, and not as a failure', () => {
+  const run = runOf('lcr-night');
+  const [first] = startChoicesOf(run.plan, run.worldAt(run.plan.scenario.start));
+  expect(first).toMatchObject({ action: 'write SG1', isRoutine: true });
+});
+
 test('every built-in scenario offers one to three different ways to start', () => {
   for (const file of readdirSync('src/scenarios').filter((name) => name.endsWith('.yaml'))) {
     const choices = choicesOf(file.replace('.yaml', ''));

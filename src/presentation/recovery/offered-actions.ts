@@ -16,7 +16,11 @@ import { ownerOf } from '../outcome/service-state.ts';
 export type RunChoice = { readonly action: string } | { readonly scriptedRun: string };
 
 /** A way to start a run: a single action, or the ID of a scripted run. */
-export type StartChoice = RunChoice & { readonly label: string };
+export type StartChoice = RunChoice & {
+  readonly label: string;
+  /** True for an everyday operation, which is not a failure. */
+  readonly isRoutine?: boolean;
+};
 
 type ActionChoice = Extract<StartChoice, { action: string }>;
 
@@ -116,7 +120,7 @@ function choicesThatFit(
 }
 
 /**
- * Returns up to three ways to start a run, a failure first. The scenario's first scripted run is
+ * Returns up to three ways to start a run, normally a failure first. The first scripted run is
  * a candidate even if it is routine, because the article is usually about it. Any `named` runs
  * replace these choices.
  */
@@ -143,10 +147,14 @@ export function startChoicesOf(
   const common = commonFailuresOf(plan, world)
     .filter((action) => !failures.some(({ firstAction }) => firstAction === action))
     .flatMap((action) => actionChoice(plan, world, action) ?? []);
-  const routine = scripted.filter(({ isRoutine }) => isRoutine).map(({ choice }) => choice);
+  const routine = scripted
+    .filter(({ isRoutine }) => isRoutine)
+    .map(({ choice }) => ({ ...choice, isRoutine: true }));
   // With two scripted failures, the scenario is about failures and the routine run comes last.
   const candidates = [...failures.map(({ choice }) => choice), ...common];
-  candidates.splice(failures.length > 1 ? candidates.length : 1, 0, ...routine);
+  const position = failures.length > 1 ? candidates.length : 1;
+  // An idle server has no data at risk until its routine run has written some.
+  candidates.splice(plan.scenario.parameters.usersWrite ? position : 0, 0, ...routine);
   return choicesThatFit(plan, candidates);
 }
 

@@ -14,8 +14,6 @@ interface StartPromptProps {
   readonly commands: PlayerCommands;
 }
 
-const INVITATION = 'Try a failure';
-
 /** Fills the panel before the first action, with a question and failures to try. */
 export function StartPrompt({
   question,
@@ -33,14 +31,15 @@ export function StartPrompt({
       ),
     [plan, startRuns],
   );
-  if (hidesButtons) return <p class="headline">{question ?? INVITATION}</p>;
+  const invitation = choices.some(({ isRoutine }) => isRoutine) ? 'Try an action' : 'Try a failure';
+  if (hidesButtons) return <p class="headline">{question ?? invitation}</p>;
   return (
     <>
       <p class="headline">
         {question && <span class="own-question">{question}</span>}
-        <span class="invitation">{INVITATION}</span>
+        <span class="invitation">{invitation}</span>
       </p>
-      <div class="start-choices" role="group" aria-label="Simulate a failure">
+      <div class="start-choices" role="group" aria-label={invitation}>
         {choices.map((choice) => (
           <button
             key={choice.label}
