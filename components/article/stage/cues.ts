@@ -57,7 +57,7 @@ function markerCue(
       state: moment ?? action ?? null,
       // The actions in a share link identify its run. All states of a widget count as one run.
       run: moment?.split(';do=')[1] ?? '',
-      isSetUp: 'setUp' in element.dataset,
+      isSetUp: 'beforeIncident' in element.dataset,
     },
     element,
     block,
