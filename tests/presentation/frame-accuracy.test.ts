@@ -44,6 +44,7 @@ test.each(['1h', '53h'])('"lagged copy" names the same copy %s after a deletion'
 
 test.each([
   [['0s fill L 11GB', '47h move EXMBX'], true],
+  [['0s fill L 11GB', '24h fill L 1MB'], true],
   [['0s fill L 11GB'], false],
   [['0s fail L', '47h repair L'], false],
 ])('a day into the run %j, the incident is yet to come: %s', (lines, expected) => {
