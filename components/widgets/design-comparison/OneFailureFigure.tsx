@@ -119,7 +119,7 @@ export function OneFailureFigure({ id, initial, comparisons: json }: OneFailureF
   const stepHours = hoursPerAxisStep(comparisons);
   const axisMs = AXIS_STEPS * stepHours * HOUR;
   return (
-    <FigureFrame id={id} name="One failure, every design" class="one-failure">
+    <FigureFrame id={id} name="The same failure in different designs" class="one-failure">
       <FailurePicker choices={comparisons} selected={failure} onSelect={play} />
       <p class="heading failure-name">{label}</p>
       <ul data-fault={failure}>

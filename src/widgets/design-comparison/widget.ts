@@ -68,7 +68,7 @@ export const OneFailure = {
     '<OneFailure designs="lcr, scc" failure="database-disk" caption="Which design recovers first?" />',
   toMarkdown({ attributes }, { builtIn }) {
     const table = failureTableOf(compareFailures(parseDesignList(attributes['designs']), builtIn));
-    return `**One failure, every design.** ${attributes['caption'] ?? ''}\n\n${table.caption}\n\n${tableToMarkdown(table)}`;
+    return `**The same failure in different designs.** ${attributes['caption'] ?? ''}\n\n${table.caption}\n\n${tableToMarkdown(table)}`;
   },
 } satisfies Widget;
 
