@@ -97,7 +97,7 @@ describe('the story of a run', () => {
   test('a failover is the fault, its detection, the takeover and the result', () => {
     expect(storyOf(runOf('scc-two-nodes', 'pull-the-plug'))).toEqual([
       [0, 'failed', 'NODE1 loses power'],
-      [7, 'failed', 'NODE2 notices the missing heartbeats'],
+      [7, 'failed', 'NODE2 declares NODE1 down'],
       [20, 'pending', 'NODE2 takes over the shared disks'],
       [45, 'online', 'Mail is back, on NODE2'],
     ]);

@@ -229,11 +229,7 @@ export const membershipEventMessages = {
           ? happensTo(values.by, 'notices that it is cut off', 'are cut off')
           : plan.nodes.length > 2
             ? `${values.by} gets no heartbeats from ${values.node}`
-            : happensTo(
-                values.by,
-                'notices the missing heartbeats',
-                'notice the missing heartbeats',
-              ),
+            : happensTo(values.by, `declares ${values.node} down`, 'declare each other down'),
       ),
       ...(values.missed === 0
         ? {
