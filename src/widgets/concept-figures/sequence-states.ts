@@ -32,7 +32,7 @@ function arbitrationStateOf(
   { agreement }: World['nodes'][number],
 ): SequenceLabel {
   if (agreement.value === 'defending') return label('online', 'Defends its ownership', 'Defends');
-  if (agreement.value === 'reserved') return label('online', 'Takes over');
+  if (agreement.value === 'reserved') return label('online', 'Wins the lock', 'Wins');
   const cause = execution.occurrences[agreement.since];
   return cause?.kind === 'quorum-challenged'
     ? label('pending', `Waits ${describeDuration(cause.values.waitMs)}`, 'Waits')
