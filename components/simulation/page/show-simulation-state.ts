@@ -3,7 +3,8 @@ import { parseShareLink } from '#presentation';
 import type { ParsedShareLink } from '#presentation';
 import type { SimulationStore } from '#stores';
 import { hasChangedParameters } from '../player/current-run-queries.ts';
-import { REPLAY_MS } from '../../article/stage/stage-rules.ts';
+import { $article } from '../../article/article-store.ts';
+import { REPLAY_MS, controllerOf } from '../../article/stage/stage-rules.ts';
 import type { Transition } from '../../article/stage/stage-rules.ts';
 
 /** The duration of the animation between two states of the same run, in milliseconds. */
@@ -22,7 +23,8 @@ function isCurrentRun(simulation: SimulationStore, { actions }: ParsedShareLink)
 
 /**
  * Moves the playback position to `target` and then calls `finish`. The animation stops if anything
- * else moves the playback position. Returns a function that cancels it.
+ * else moves the playback position, or if the reader takes control, for example by opening a menu.
+ * Returns a function that cancels it.
  */
 function animateTo(simulation: SimulationStore, target: Instant, finish: () => void): () => void {
   simulation.pause();
@@ -31,6 +33,8 @@ function animateTo(simulation: SimulationStore, target: Instant, finish: () => v
   const from = view.cursor;
   const startedAt = performance.now();
   const step = (): void => {
+    const article = $article.get();
+    if (controllerOf(article, article.onStage) === 'reader') return;
     if (simulation.$view.get() !== view || simulation.$playing.get()) return;
     const progress = (performance.now() - startedAt) / TRANSITION_MS;
     if (progress >= 1) return finish();

@@ -1,5 +1,11 @@
 import type { Locator, Page } from '@playwright/test';
-import { ARTICLE_PATH, FIRST_SIMULATION_ID, PlayerDriver, openPlayer } from '../support/player.ts';
+import {
+  ARTICLE_PATH,
+  FIRST_SIMULATION_ID,
+  PlayerDriver,
+  openPlayer,
+  openPlayerWithClockPaused,
+} from '../support/player.ts';
 import {
   paragraphWithAction,
   paragraphWithState,
@@ -38,6 +44,25 @@ test.describe('With animation', () => {
     }
     expect(await page.evaluate(() => history.length)).toBe(historyLength);
     expect(page.url()).toBe(url);
+  });
+
+  test('A menu that is opened between two failover steps stays open @desktop', async ({ page }) => {
+    const player = await openPlayerWithClockPaused(page);
+    for (const index of [0, 2]) {
+      const before = await player.playbackPosition();
+      await phase(page, index).evaluate((step) =>
+        window.scrollBy({ top: step.getBoundingClientRect().top - window.innerHeight / 3 }),
+      );
+      await expect
+        .poll(async () => {
+          await page.clock.runFor(100);
+          return player.playbackPosition();
+        })
+        .toBeGreaterThan(before);
+    }
+    await player.part('NODE2').dispatchEvent('click');
+    await page.clock.runFor(1_000);
+    await expect(player.partMenu).toBeVisible();
   });
 });
 
@@ -82,6 +107,11 @@ test('The stage follows the text as the reader scrolls @desktop @quick', async (
         paragraphWithAction(page, 'scc-resources', 'cut NODE1.public'),
         'scc-resources',
         { service: 'down', owner: 'NODE1' },
+      ],
+      [
+        paragraphWithState(page, 'scc-resources', 'cut NODE1.public'),
+        'scc-resources',
+        { service: 'online', owner: 'NODE2' },
       ],
       [paragraphWithState(page, 'scc-storage', 'fail array'), 'scc-storage', { service: 'down' }],
       [
