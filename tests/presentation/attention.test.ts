@@ -68,6 +68,7 @@ test.each([
   ['lcr', ['0s suspend-copy SG1'], ['queues']],
   ['scc-two-nodes', ['0s power-off NODE1'], ['cluster']],
   ['scc-two-nodes', ['0s cut NODE1.public'], ['transport']],
+  ['scc-two-nodes', ['0s cut private'], ['transport', 'cluster']],
   ['scc-two-nodes', ['0s fail Q'], ['cluster']],
 ])('in %s, the key moments and ending of %j reveal only %j', (scenario, actions, revealed) => {
   const run = runOf(scenario, ...actions);

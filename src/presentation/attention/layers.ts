@@ -41,7 +41,7 @@ const LAYER_EVENTS: readonly (readonly [DiagramLayer, readonly EventKind[]])[] =
   ],
 ];
 
-/** Returns the layer that draws a component, if it can be withheld. */
+/** Returns the layers that the diagram needs in order to show a component's failure. */
 export function layersOfPart(plan: Plan, id: string): readonly DiagramLayer[] {
   const type = plan.resources[id]?.type;
   if (type === 'information-store' || type === 'system-attendant') return ['logs'];
@@ -49,7 +49,8 @@ export function layersOfPart(plan: Plan, id: string): readonly DiagramLayer[] {
   if (id === plan.quorum?.disk || plan.parts[id]?.kind === 'witness') return ['cluster'];
   const network = plan.scenario.networks.find((one) => one.id === id || id.endsWith(`.${one.id}`));
   if (!network) return [];
-  return [network.role === 'internal' ? 'cluster' : 'transport'];
+  // Without the private network, the result depends on the public network's heartbeats.
+  return network.role === 'internal' ? ['cluster', 'transport'] : ['transport'];
 }
 
 /** Returns the layers that the diagram needs in order to show an event. */
