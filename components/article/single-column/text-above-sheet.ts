@@ -18,6 +18,8 @@ export function showTextAboveSheet(sheet: Element, figure: Element, control?: El
   const toStart = text.top - GAP_PX;
   const toEnd = text.bottom + GAP_PX - room;
   const toControl = line.top + (line.height - room) / 2;
+  // A quiz needs the room below it for its explanation, which opens later.
+  if (toEnd <= toStart && block.matches('.predict')) return window.scrollBy(0, toStart);
   // A block that fits moves as little as possible. A longer one shows the lines around the control.
   const distance =
     toEnd <= toStart
