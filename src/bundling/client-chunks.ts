@@ -59,13 +59,15 @@ const CHUNK_RULES: readonly ChunkRule[] = [
       'parts/Witness',
       'sites/frame-queries',
       'sites/Lines',
+      'sites/NetworkRequests',
       'sites/SiteMap',
       'sites/Tallies',
       'sites/arrangement',
+      'traffic/Traffic.',
     ],
   },
-  // The hooks that only widgets use.
-  { name: 'widget-hooks', paths: ['shared/controls/use-'] },
+  // The hooks and the diagram area that only widgets use.
+  { name: 'widget-hooks', paths: ['shared/controls/use-', 'traffic/TrafficArea'] },
   { name: 'player', paths: ['player/SimulationPlayer', 'player/ErrorBoundary'] },
 ];
 
