@@ -188,8 +188,9 @@ for (const article of pagePaths.filter((one) => /^.articles.[^/]+.$/.test(one)))
     const [gap, gapToSources] = await page.evaluate(() => {
       const boxOf = (one?: Element | null) => one?.getBoundingClientRect() ?? new DOMRect();
       const textBlocks =
-        document.querySelector('.prose')?.querySelectorAll('p, li, .exercise, .stage-overhang') ??
-        [];
+        document
+          .querySelector('.prose')
+          ?.querySelectorAll('p, li, .exercise, .wizard-only, .stage-overhang') ?? [];
       const textEnd = Math.max(
         ...[...textBlocks]
           .filter((one) => !one.closest('figure, .beside-text'))
