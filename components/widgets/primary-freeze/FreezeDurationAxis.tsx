@@ -18,7 +18,7 @@ import { Slider } from '../../shared/controls/Slider.tsx';
 const AXIS_OVERHANG = 1.1;
 /** On a phone, the labels of two ticks touch if the ticks are closer than this part of the slider. */
 const TICK_CLEARANCE = 0.1;
-const ROW = { y: 1, height: 22, laneWidth: 1, isReached: true };
+const ROW = { y: 1, height: 22, laneWidth: 1.1, isReached: true };
 
 const positionOf = (seconds: number, max: number): number =>
   Math.min(1, seconds / (max * AXIS_OVERHANG));
@@ -31,7 +31,7 @@ interface AxisProps extends Pick<FreezeThresholds, 'zones'> {
 function displayOf({ kind, primary }: Pick<FreezeOutcome, 'kind' | 'primary'>) {
   return (
     {
-      pause: { tone: 'online', text: 'Writes pause', short: 'Pause' },
+      pause: { tone: 'online', text: 'Writes pause', short: '' },
       restart: { tone: 'pending', text: `Restart on ${primary}`, short: 'Restart' },
       moves: { tone: 'owner', text: `Failover to ${primary}`, short: primary },
     } as const

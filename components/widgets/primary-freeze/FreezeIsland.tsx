@@ -1,5 +1,5 @@
 import type { VNode } from 'preact';
-import { useMemo, useState } from 'preact/hooks';
+import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import type { Instant } from '#model';
 import { isAtEnding } from '#stores';
 import type { SimulationStore, SimulationView } from '#stores';
@@ -42,6 +42,9 @@ import { prefersReducedMotion } from '../../shared/browser/reduced-motion.ts';
 import { StatusBar } from '../../simulation/player/status/StatusBar.tsx';
 import type { Status } from '../../shared/controls/StatusBand.tsx';
 
+/** The race runs at a constant speed, so that a bar that is twice as long takes twice as long. */
+const SPEEDS = { race: 3, afterOutcome: 30 };
+
 const outcomeOnDisplay = (view: SimulationView): FreezeOutcome | null =>
   freezeOutcomeIfFinished(view.narratedRun, isAtEnding(view) ? Infinity : view.cursor);
 
@@ -62,6 +65,8 @@ function useFreeze(simulation: SimulationStore) {
   const freeze = race?.freeze ?? selectedFreeze;
   const outcome = useMemo(() => outcomeOnDisplay(view), [view]);
   const elapsed = hasRun && race ? view.cursor - race.startsAt : -Infinity;
+  const speed = outcome ? SPEEDS.afterOutcome : SPEEDS.race;
+  useLayoutEffect(() => simulation.setSpeed(speed), [simulation, speed]);
   const show = (next: Freeze, at: Instant): void => {
     const actions = freezeAndResumeActions(plan, next);
     simulation.open({ actions, at, changed: '', isLater: false, plays: false });
@@ -95,7 +100,7 @@ function useFreeze(simulation: SimulationStore) {
 
 const QUESTION = {
   text: 'Which timeout takes the availability group offline?',
-  why: 'Each bar is the time left on a timeout when the freeze starts. Select Freeze to see which timeout triggers a restart or failover.',
+  why: 'Each bar is the time left on a timeout when the freeze starts. The shaded area is the freeze.',
 };
 
 type ThresholdsByTarget = Readonly<Record<FreezeTarget, FreezeThresholds>>;

@@ -8,11 +8,9 @@ type BarLabel = readonly [status: string, detail: string];
 
 const seconds = (time: Milliseconds): string => `${Math.max(1, Math.round(time / 1_000))} s`;
 
-const SIGNALS: Readonly<Record<TimeoutBar['id'], string>> = {
-  lease: 'Lease renewals',
-  session: 'Replies to other replicas',
-  heartbeat: 'Heartbeats',
-  health: 'Health checks',
+const WHY_UNAFFECTED: Readonly<Partial<Record<TimeoutBar['id'], string>>> = {
+  lease: 'The lease has its own thread',
+  heartbeat: 'The node still sends heartbeats',
 };
 
 export function timeoutBarLabel(bar: TimeoutBar, server: string): BarLabel {
@@ -27,10 +25,10 @@ export function timeoutBarLabel(bar: TimeoutBar, server: string): BarLabel {
   const expiry = after > length ? `${expired}, detected at ${seconds(after)}` : expired;
   const labels: Record<TimeoutBarState, BarLabel> = {
     ready: [`${seconds(length)} of ${seconds(allowance)} left`, `Checked by ${checker}`],
-    unaffected: ['Not affected', `${SIGNALS[id]} continue`],
+    unaffected: ['Not affected', WHY_UNAFFECTED[id] ?? 'Responses still arrive'],
     running: [`Expires in ${seconds(length - used)}`, `Checked by ${checker}`],
     reset: ['Did not expire', 'The freeze ended in time'],
-    cancelled: [`Stopped at ${seconds(after)}`, `${server} lost the primary role`],
+    cancelled: [`Stopped at ${seconds(after)}`, 'The group went offline first'],
     unenforced: ['Expired, not enforced', 'A frozen server cannot act'],
     late: ['Detected too late', expiry],
     expired: [expired, id === 'session' ? 'Never causes a failover' : 'Another timeout was first'],
