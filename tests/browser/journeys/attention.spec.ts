@@ -146,6 +146,7 @@ test('The value that a quiz asks about stays visible at its ending, and under th
   await player.expectEnding();
   const copyQueue = player.diagram.locator('[data-term="copy queue"]');
   await expect(copyQueue).toHaveCSS('clip-path', 'none');
+  await expect(player.diagram.locator('[data-term="copy status"]')).toHaveCSS('clip-path', 'none');
   await expect(await player.openReasons()).toBeVisible();
   await expect(copyQueue).toHaveCSS('clip-path', 'none');
   await expect(copyQueue).toHaveCSS('opacity', '1');
