@@ -64,6 +64,7 @@ async function completeWizard(page: Page): Promise<void> {
   await next.click();
   await expectUncovered(page.locator('.set-up .logon-bar'));
   await expectUncovered(page.locator('.set-up .diagram-area'));
+  await expect(page.locator('.follow-text:visible')).toHaveCount(0);
   await page.getByRole('button', { name: 'Complete the remaining steps' }).click();
   await expect(page.getByText('Setup reports 0 errors and 0 warnings.')).toBeVisible();
 }
