@@ -17,16 +17,25 @@ interface SplitBrainLanesProps {
   /** The playback position and the length of the run, in seconds. */
   readonly elapsed: number;
   readonly end: number;
+  /** Without a fault the lanes are empty, because a filled lane would read as a prediction. */
+  readonly hasFault: boolean;
   readonly seek: (seconds: number) => void;
 }
 
 /** Draws the state of each node and of the service over time. Its axis is the scrubber. */
-export function SplitBrainLanes({ events, elapsed, end, seek }: SplitBrainLanesProps): VNode {
+export function SplitBrainLanes({
+  events,
+  elapsed,
+  end,
+  hasFault,
+  seek,
+}: SplitBrainLanesProps): VNode {
   const lanes = splitBrainLanesOf(events, end);
   const description = lanes.map(({ name, spans }) => {
     const past = spans.filter(({ from }) => from <= elapsed);
     return `${name}: ${past.map(({ text, from }) => `${text} from ${from} s`).join(', ')}.`;
   });
+  const isReached = (time: number): boolean => hasFault && time <= elapsed;
   const x = elapsed / end;
   const time = `${elapsed.toFixed(1)} s`;
   return (
@@ -46,13 +55,13 @@ export function SplitBrainLanes({ events, elapsed, end, seek }: SplitBrainLanesP
                   key={from}
                   {...display}
                   // The label of a later span would give away the answer to the question.
-                  {...(from > elapsed && { text: '', short: '' })}
+                  {...(!isReached(from) && { text: '', short: '' })}
                   from={from / end}
                   to={to / end}
                   y={topOf(lane)}
                   height={LANE_HEIGHT}
                   laneWidth={LANE_WIDTH}
-                  isReached={from <= elapsed}
+                  isReached={isReached(from)}
                 />
               ))}
             </g>

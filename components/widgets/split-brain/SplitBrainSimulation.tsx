@@ -171,7 +171,7 @@ export function SplitBrainSimulation({
       />
       <TrafficArea>
         <SplitBrainDiagram picture={picture} hasTraffic />
-        <SplitBrainLanes {...{ events, elapsed, end, seek }} />
+        <SplitBrainLanes {...{ events, elapsed, end, seek }} hasFault={run.fault !== null} />
       </TrafficArea>
       <FigureNote isAnnounced>
         <Narration {...player} />

@@ -12,7 +12,10 @@ test('A reader cuts the cluster link, replays the fault with other settings and 
   const widget = page.locator('[data-widget="pacemaker"]');
   const headline = widget.locator('.status b').first();
   const button = (name: string) => widget.getByRole('button', { name, exact: true });
+  const filledSpans = widget.locator('.lanes [data-reached="true"]');
+  await expect(filledSpans).toHaveCount(0);
   await button('NODE1').click();
+  await expect(filledSpans).not.toHaveCount(0);
   await expect(headline).toHaveText('No node is serving clients');
   await expect(widget.getByRole('status')).toBeFocused();
   await expect(widget.getByText('After 10 s: Neither. You answered: NODE1.')).toBeVisible();
