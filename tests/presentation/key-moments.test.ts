@@ -174,6 +174,15 @@ describe('the span', () => {
     expect(ownerOf(run.plan, run.worldAt(setUp?.at ?? 0))).toBe('SQL2');
   });
 
+  test.each([
+    ['0s', ['MBX2', 'MBX3']],
+    ['2m', ['MBX3', 'MBX2']],
+  ])('a set-up with shutdowns %s apart names %s in that order', (gap, names) => {
+    const run = runOf('dag', '0s shut-down MBX3', `${gap} shut-down MBX2`, '9m shut-down MBX1');
+    const [setUp] = momentsOf(run, undefined, run.timeline.actionTimes.at(-1));
+    expect(setUp?.headline.match(/MBX\d/g)).toEqual(names);
+  });
+
   test('an author can end the set-up at a fault that causes no outage', () => {
     const run = runOf('scc-two-nodes', '0s move EXMBX NODE2', '2m cut private');
     const [move, cut] = run.timeline.actionTimes;

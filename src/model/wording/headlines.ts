@@ -5,8 +5,10 @@ import { describeList } from './counts-and-lists.ts';
 export interface HeadlineContext {
   /** The number of times that this kind of event happens before the next action. */
   readonly count: number;
-  /** The parts to which this kind of event happens at the same instant. */
+  /** The parts to which this kind of event happens. */
   readonly parts: readonly string[];
+  /** True if the event happens to each part at a different time, in the order of `parts`. */
+  readonly isInTurn?: boolean;
   /** The server that hosts the service, or null if there is no single server to point out. */
   readonly owner: string | null;
 }
@@ -59,8 +61,8 @@ export const redundancyChange = (tone: Headline['tone'], wording: Wording): Head
 const MAX_LIST_LENGTH = 30;
 
 /** Lists parts, or counts them if their names would not fit in a headline. */
-function listOrCount(parts: readonly string[], noun: string): string {
-  const list = describeList(parts);
+function listOrCount(parts: readonly string[], noun: string, isInTurn = false): string {
+  const list = isInTurn ? parts.join(', then ') : describeList(parts);
   return parts.length > 1 && list.length > MAX_LIST_LENGTH ? `${parts.length} ${noun}` : list;
 }
 
@@ -72,7 +74,8 @@ export const byAdministrator = (phrase: string, node?: string): Headline => ({
       ? `an administrator ${phrase}`
       : {
           part: node,
-          text: ({ parts }) => `an administrator ${phrase} ${listOrCount(parts, 'servers')}`,
+          text: ({ parts, isInTurn }) =>
+            `an administrator ${phrase} ${listOrCount(parts, 'servers', isInTurn)}`,
         },
   ),
   subject: 'an administrator',

@@ -14,13 +14,15 @@ export function clausesOf(
 ): readonly string[] {
   const headlines = events.flatMap((event) => {
     const headline = headlineOf(plan, event);
-    return headline ? { topic: event.kind, ...headline } : [];
+    return headline ? { topic: event.kind, at: event.at, ...headline } : [];
   });
   const subjectsByClause = new Map(
     headlines.map(({ text, topic, subject, part }) => {
-      const names = headlines.flatMap((other) => (other.topic === topic && other.part) || []);
-      const parts = [...new Set(names)].toSorted();
-      const clause = typeof text === 'string' ? text : text({ count, parts, owner });
+      const related = headlines.filter((other) => other.topic === topic);
+      const names = [...new Set(related.flatMap((other) => other.part ?? []))];
+      const isInTurn = new Set(related.map(({ at }) => at)).size === names.length;
+      const parts = isInTurn ? names : names.toSorted();
+      const clause = typeof text === 'string' ? text : text({ count, parts, isInTurn, owner });
       // A clause about several parts has no single subject to share.
       return [clause, parts.length > 1 && subject === part ? undefined : subject];
     }),
