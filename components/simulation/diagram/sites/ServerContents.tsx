@@ -27,6 +27,8 @@ export const DatabaseCopies = memo(({ rows, server, isSmall }: DatabaseCopiesPro
       if (!copy?.word) return <span key={database} class="database-copy" />;
       const { id, look, word, rank, condition } = copy;
       const isClearFromSymbol = condition === 'up-to-date' || condition === 'server-down';
+      // Beside a copy that is behind, being up to date decides which copy is activated.
+      const isRoutine = look === 'follows' && !copies.some((one) => one.condition === 'behind');
       const tone = look === 'mounted' || look === 'follows' || look === 'late' ? 'online' : look;
       const icon = look === 'mounted' ? <b aria-hidden="true">★</b> : <StateIcon tone={tone} />;
       return (
@@ -40,7 +42,7 @@ export const DatabaseCopies = memo(({ rows, server, isSmall }: DatabaseCopiesPro
         >
           {rank ? <b class="copy-rank">{rank}</b> : icon} <span>{database}</span>{' '}
           {!(isSmall && isClearFromSymbol) && (
-            <i class={look === 'follows' ? 'routine' : undefined}>{word}</i>
+            <i class={isRoutine ? 'routine' : undefined}>{word}</i>
           )}
         </Part>
       );
