@@ -10,7 +10,7 @@ parameters: { bootDuration: 17s }
 try:
   - id: driver
     label: Update the network driver on SQL2
-    ending: SQL2 restarted with the witness’s vote, so SQL1 lost quorum.
+    ending: SQL1 had no quorum while SQL2 restarted with the witness’s vote.
     do: [0s cut SQL2.public, 1s mend SQL2.public, 8s restart SQL2]
     expect:
       - { at: 25s, service: down }
