@@ -26,10 +26,10 @@ async function heightsInNamedStates(page: Page, id: string): Promise<number[]> {
   return heights;
 }
 
-async function expectConstantQuorumHeight(page: Page): Promise<void> {
+async function expectConstantQuorumHeight(page: Page, maxHeight = 630): Promise<void> {
   const heights = await heightsInNamedStates(page, 'votes');
   expect(new Set(heights)).toEqual(new Set([heights[0]]));
-  expect(heights[0]).toBeLessThanOrEqual(630);
+  expect(heights[0]).toBeLessThanOrEqual(maxHeight);
 }
 
 test('The quorum diagram shows each named state in any order, without changing its height, the focus or the URL @desktop', async ({
@@ -59,7 +59,8 @@ test('The quorum diagram shows each named state in any order, without changing i
     'BODY',
     url,
   ]);
-  await expectConstantQuorumHeight(page);
+  // On the stage, the diagram grows with the window.
+  await expectConstantQuorumHeight(page, page.viewportSize()?.height);
 });
 
 test('A split-brain simulation that loads late shows the selected state @desktop', async ({

@@ -28,13 +28,18 @@ function Coins(tally: TallyView): VNode {
   );
 }
 
-function describeVotes({ counted, atMost = counted, of, needed, isSuspended }: TallyView): string {
-  if (isSuspended) return 'Votes are not counted';
+function VoteCount({ counted, atMost = counted, of, needed, isSuspended }: TallyView): VNode {
+  if (isSuspended) return <span>Votes are not counted</span>;
   const count =
     atMost > counted
       ? `${counted} or ${describeCount(atMost, 'vote')}`
       : `${counted} of ${describeCount(of, 'vote')}`;
-  return `${count}, ${needed} needed`;
+  return (
+    <span>
+      {count}
+      <span class="votes-needed">, {needed} needed</span>
+    </span>
+  );
 }
 
 function Members({ members }: TallyView): VNode {
@@ -68,7 +73,7 @@ function Tally({ tally, siteName, hasRivals }: TallyProps): VNode {
             (siteName ? <span class="visually-hidden">{siteName}: </span> : <Members {...tally} />)}
           <b>{verdict}</b>
         </span>{' '}
-        {describeVotes(tally)}
+        <VoteCount {...tally} />
       </span>
     </div>
   );
