@@ -38,7 +38,7 @@ interface SiteMapProps {
 function SiteLink({ isLinked }: Pick<SiteMapProps, 'isLinked'>): VNode {
   return (
     <Part id="link" class="site-link" data-whole={isLinked}>
-      {isLinked ? 'Site link' : 'Link cut'}
+      <span>{isLinked ? 'Site link' : 'Link cut'}</span>
     </Part>
   );
 }

@@ -23,7 +23,7 @@ function Coins(tally: TallyView): VNode {
       {Array.from({ length: of + removed }, (_, index) => (
         <i key={index} data-coin={coinStateOf(tally, index)} />
       ))}
-      {removed > 0 && <span>{removed} removed</span>}
+      {removed > 0 && <span>{describeCount(removed, 'vote')} removed</span>}
     </span>
   );
 }
