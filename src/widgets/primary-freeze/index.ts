@@ -3,7 +3,6 @@ export {
   DEFAULT_FREEZE,
   freezeAndResumeActions,
   FREEZE_TARGETS,
-  parseFreezeFromActions,
   FREEZE_TARGET_DEFINITIONS,
   simulateFreeze,
   MIN_FREEZE_SECONDS,
