@@ -24,7 +24,7 @@ test.each([
   ['scr', 'stop-it-in-time', /Recover it before you resume/],
   ['dag-two-sites', 'power-before-line', /^Split-brain/],
   ['ag-two-replicas', 'fail-twice', /failover limit/],
-  ['patch-night', 'driver', /SQL2 restarted.*SQL1 lost quorum/],
+  ['patch-night', 'driver', /SQL1 had no quorum while SQL2 restarted/],
 ])('%s, %s: the ending is short and says %s', (scenario, id, expected) => {
   const script = getById(loadScenario(scenario).tries, id).do;
   const { ending } = playFrom(startOf(scenario, ...script));

@@ -8,8 +8,12 @@ import { createTestSimulation } from '../support/simulation.ts';
 
 const FRAME_MS = 100;
 
+type ButtonData = Partial<
+  Record<'scenario' | 'scriptedRun' | 'action' | 'until', string | undefined>
+>;
+
 /** Returns the data of a page's quiz answers, inline actions and start buttons, without repeats. */
-function buttonsOn(path: string): readonly Readonly<Record<string, string | undefined>>[] {
+function buttonsOn(path: string): readonly ButtonData[] {
   const page = parseHtmlPage(readFileSync(`dist/${path}index.html`, 'utf8'));
   const buttons = page.querySelectorAll('[data-simulation]').flatMap(({ attributes }) => {
     const scenario = attributes['data-scenario'];
