@@ -25,7 +25,7 @@ function captionsFor(...actions: readonly string[]): readonly string[] {
 
 test('the storyboard of a power cut shows the action, detection, takeover and result', () => {
   const [action, detection, takeover, result] = storyboardFramesOf(powerCut);
-  expect(action).toMatchObject({ time: '0:00', text: 'You power off NODE1' });
+  expect(action).toMatchObject({ time: '0:00', until: '0:07', text: 'You power off NODE1' });
   expect(action?.frame).toMatchObject({ service: 'down', owner: 'NODE1' });
   expect(detection?.text).toBe('NODE2 declares NODE1 down');
   expect(takeover?.text).toBe('NODE2 takes over EXMBX');

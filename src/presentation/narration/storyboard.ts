@@ -17,6 +17,8 @@ export interface StoryboardFrame {
   readonly text: string;
   readonly why: string;
   readonly frame: Frame;
+  /** The time of `frame`, which shows the end of the step. */
+  readonly until: string;
 }
 
 /** The events that decide the outcome of a run. */
@@ -87,11 +89,13 @@ export function storyboardOf(run: NarratedRun): readonly StoryboardFrame[] {
     result && timeline.actionTimes.every((at) => at <= result.at) ? result.happened : end;
   const frames = steps.map(({ at, happened, text, why }) => {
     const nextAt = timeline.moments.find((next) => next.at > at)?.at ?? Infinity;
+    const drawnAt = Math.min(nextAt - 1, end);
     return {
       time: describeElapsedTime(happened, firstActionAt),
       text,
       why,
-      frame: run.frameAt(Math.min(nextAt - 1, end)),
+      frame: run.frameAt(drawnAt),
+      until: describeElapsedTime(drawnAt, firstActionAt),
     };
   });
   return [
@@ -102,6 +106,7 @@ export function storyboardOf(run: NarratedRun): readonly StoryboardFrame[] {
       text: headline.slice(0, -1),
       why: [cause, detail, warning].filter(Boolean).join(' '),
       frame: run.frameAt(end),
+      until: describeElapsedTime(end, firstActionAt),
     },
   ];
 }
