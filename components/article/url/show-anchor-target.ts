@@ -8,13 +8,14 @@ import { urlFragment } from './url-fragment.ts';
  * with the window, so these jumps can end beside another figure's text.
  */
 function returnAfterLoad(figure: Element): void {
+  const fragment = urlFragment();
   const pending = new AbortController();
   const options = { signal: pending.signal, passive: true };
   for (const type of ['wheel', 'pointerdown', 'keydown'])
     addEventListener(type, () => pending.abort(), options);
   const returnToFigure = (): void => {
     pending.abort();
-    if ($article.get().onStage === figure.id) return;
+    if (urlFragment() !== fragment || $article.get().onStage === figure.id) return;
     figure.closest('.scene')?.scrollIntoView();
     showFigureTargetedByUrl();
   };
