@@ -31,7 +31,8 @@ export function timeoutBarLabel(bar: TimeoutBar, server: string): BarLabel {
     cancelled: [`Stopped at ${seconds(after)}`, 'The group went offline first'],
     unenforced: ['Expired, not enforced', 'A frozen server cannot act'],
     late: ['Detected too late', expiry],
-    expired: [expired, id === 'session' ? 'Never causes a failover' : 'Another timeout was first'],
+    expired:
+      id === 'session' ? ['Causes no failover', expired] : [expired, 'Another timeout was first'],
     decides: ['Decides the outcome', expiry],
   };
   return labels[state];
