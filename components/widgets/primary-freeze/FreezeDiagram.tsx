@@ -82,12 +82,9 @@ function TimeoutBars({ frame, race, elapsed }: RaceProps): VNode {
         );
       })}
       {elapsed >= 0 && elapsed <= end && (
-        <>
-          <svg class="race-cursor">
-            <line x1={positionOf(elapsed)} x2={positionOf(elapsed)} y2="100%" />
-          </svg>
-          <span class="race-now">{`Now: ${Math.round(elapsed / 1_000)} s`}</span>
-        </>
+        <svg class="race-cursor">
+          <line x1={positionOf(elapsed)} x2={positionOf(elapsed)} y2="100%" />
+        </svg>
       )}
       <svg class="race-axis">
         {ticks.map((time) => (
