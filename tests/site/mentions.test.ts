@@ -17,6 +17,7 @@ function annotate(scenarioId: string, html: string, servers: { id: string; name:
     names: paragraph?.getAttribute('data-about')?.split(',') ?? [],
     marked: paragraph?.querySelectorAll('[data-mention]').map(({ text }) => text),
     highlighted: paragraph?.querySelectorAll('[data-subject]').map(({ text }) => text),
+    linked: paragraph?.querySelector('.do')?.getAttribute('data-mention'),
     text: paragraph?.text,
   };
 }
@@ -35,6 +36,12 @@ test('a term and an inline action name their parts', () => {
   const html =
     '<a class="term" href="/glossary/#quorum-disk">Q</a> <a class="do" data-do="fail array">go</a>';
   expect(annotate('scc-two-nodes', html).names).toEqual(['quorum disk', 'array']);
+});
+
+test('an inline action stands for the part that the author chose in its text', () => {
+  const html =
+    '<a class="do" data-do="fail E">fail <span data-chosen-focus="F" data-mention="F">another disk</span></a>';
+  expect(annotate('lcr', html).linked).toBe('F');
 });
 
 test('code, other links, the verb “logs” and parts of other designs are not mentions', () => {

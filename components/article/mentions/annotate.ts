@@ -23,7 +23,9 @@ const NO_FOCUS = 'figure, form, details, table, .predict';
 
 /** Returns the name that a glossary term or an inline action stands for. */
 function nameOfLink(link: HTMLElement, finder: MentionFinder): string | undefined {
-  const target = link.getAttribute('data-do')?.split(' ')[1];
+  // A scripted run can be about another part than the target of its first action.
+  const chosen = link.querySelector('[data-chosen-focus]')?.getAttribute('data-mention');
+  const target = chosen ?? link.getAttribute('data-do')?.split(' ')[1];
   if (target) return target;
   if (!link.classList.contains('term')) return undefined;
   const term = link.getAttribute('href')?.split('#')[1]?.replaceAll('-', ' ') ?? '';
