@@ -60,6 +60,24 @@ test('the uncopied logs are lost from the start of a forced activation, as in th
   expect(statesAt('21m')).toEqual(['safe', 'lost', 'lost']);
 });
 
+test.each([
+  [
+    ['E', 'L'],
+    ['unused', 'unused', 'lost'],
+  ],
+  [
+    ['E', 'L', 'E-copy', 'L-copy'],
+    ['lost', 'lost', 'lost'],
+  ],
+])('a copied log is lost only with the passive copy: disks %j fail', (disks, states) => {
+  const failed = runReplication(
+    disks.map((disk) => `610s fail ${disk}`),
+    { scenario: 'lcr', from: 0 },
+  );
+  const [active] = logsIn(frameOfExecution(failed.execution, parseDuration('11m'))).sides;
+  expect(active.logs.map(({ state }) => state)).toEqual(states);
+});
+
 test('the predicted data loss matches the actual loss, whenever the power is cut', () => {
   for (let second = 60; second < 180; second += 7) {
     const powerCut = run(`${second}s power-off NODE1`);

@@ -35,7 +35,7 @@ const TERM_DEFINITIONS: Readonly<Partial<Record<string, string>>> = {
   'data at risk':
     'Only the active copy has these changes, so a failure of its log disk would lose them.',
   'lost log':
-    'This log was never copied, so only the messages that are still in the transport dumpster can be recovered.',
+    'This log has no usable copy, so at most the messages that are still in the transport dumpster can be recovered.',
   'missing log': 'The passive copy does not have this log yet.',
   'close step': 'Exchange closes the current log and starts a new one.',
   'diverged logs':

@@ -45,7 +45,7 @@ function linkStateOf({ world, copy }: PassiveCopyContext): LogShippingView['link
 
 function activeSideOf(
   context: PassiveCopyContext,
-  { activeDisks: disks, logStream }: CopyParts,
+  { activeDisks: disks, passiveDisks, logStream }: CopyParts,
   logs: readonly LogFileView[],
   at: Instant,
 ): CopySideView {
@@ -55,6 +55,9 @@ function activeSideOf(
   const { fetched } = getPassiveCopy(context.world, context.copy);
   const currentLogs = fetched ? withUncopiedLogsLost(logs, 'safe') : logs;
   const survivingLogs = files.logs.value === 'gone' ? [] : currentLogs;
+  const isCopyGone = [passiveDisks.logs, passiveDisks.database].every((disk) =>
+    hasLostItsFiles(context.world, disk),
+  );
   return {
     node,
     role: 'active',
@@ -62,7 +65,7 @@ function activeSideOf(
     path: pathTo(context, node, files.disks),
     logDisk: disks.logs,
     logs: hasLostItsFiles(context.world, disks.logs)
-      ? withUncopiedLogsLost(logs, 'unused')
+      ? withUncopiedLogsLost(logs, isCopyGone ? 'lost' : 'unused')
       : survivingLogs,
     database: activeDatabaseView(context, disks.database, logStream, at),
   };
