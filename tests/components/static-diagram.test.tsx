@@ -53,3 +53,9 @@ test('a static diagram of a service without users shows the state of the service
   expect(container.querySelector('.static-status b')?.textContent).toBe(status);
   expect(container.innerHTML).not.toContain('0 of 0');
 });
+
+test('a static diagram shows that the copy on an idle server is still Initializing', () => {
+  const instant = { scenario: 'lcr-night', run: 'service-restarts', at: '7h' };
+  const { container } = render(<StaticClusterDiagram {...staticDiagramFrameAt(instant)} />);
+  expect(container.querySelector('[data-term="replay step"]')?.textContent).toBe('Initializing');
+});

@@ -125,6 +125,8 @@ export const CopyColumn = memo(
     const stream = role === streamRole && logStream?.motion !== 'ended' ? logStream : null;
     const lag = role === 'passive' ? stream?.ages.at(-1) : undefined;
     const isWriting = role === 'active' && !stream;
+    // A small diagram has no row for the status, and its arrows cannot tell Initializing from Healthy.
+    const replayLabel = isSmall && status === 'Initializing' ? status : 'replay';
     return (
       <div
         class="copy-column"
@@ -174,7 +176,7 @@ export const CopyColumn = memo(
             data-current={localTransit?.stage === 'replay' || undefined}
           >
             <span class={lag ? undefined : 'routine'}>
-              <Label full={lag ? `replay after ${lag}` : 'replay'} short="replay" />
+              <Label full={lag ? `replay after ${lag}` : replayLabel} short={replayLabel} />
             </span>
           </span>
         )}
