@@ -48,3 +48,13 @@ test('after a fire, the button starts again without a failure', () => {
   simulation.playScriptedRun('lose-the-office');
   expect(pressUntilNewRun(simulation)).toEqual([]);
 });
+
+test.each([
+  ['move EXMBX NODE2', 'Try a failure'],
+  ['crash information-store', 'Try another failure'],
+])('after %s, the main button says “%s”', (action, caption) => {
+  const simulation = createTestSimulation('scc-two-nodes');
+  simulation.act(action);
+  simulation.skipToEnding();
+  expect(endingOf(simulation.$view.get())?.next?.cost).toBe(caption);
+});

@@ -8,6 +8,7 @@ import {
   describeDurationIn,
   HOUR,
   MINUTE,
+  traitsOf,
   verbOf,
   sentenceCase,
 } from '#model';
@@ -173,7 +174,9 @@ export const START_AGAIN: NextStep = {
 /** Suggests a failure for a fresh cluster, given the actions that the reader has tried, oldest first. */
 export function failureStepOf(plan: Plan, tried: readonly TimedAction[]): NextStep {
   const failure = anotherFailureOf(plan, initialSituationOf(plan).world, tried);
-  return failure
-    ? { ...failure, cost: 'Try another failure', isFailure: true, startsOver: true }
-    : START_AGAIN;
+  const hasTriedFailure = tried
+    .map(({ action }) => traitsOf(action))
+    .some(({ role, isRoutine }) => role === 'fault' && !isRoutine);
+  const cost = hasTriedFailure ? 'Try another failure' : 'Try a failure';
+  return failure ? { ...failure, cost, isFailure: true, startsOver: true } : START_AGAIN;
 }
