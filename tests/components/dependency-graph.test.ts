@@ -46,3 +46,9 @@ test.each([
     describeDuration((restored?.at ?? 0) - run.plan.scenario.start),
   );
 });
+
+test('a restarted resource says when it crashed', () => {
+  const run = runTimedActions(planOf(loadScenario(scenario)), ['0s crash information-store']);
+  const history = resourceHistoriesAt(run, run.end).get('information-store');
+  expect(history?.failure).toContain(describeDuration(0));
+});

@@ -6,7 +6,7 @@ import type { NarratedRun } from '#presentation';
 export interface ResourceHistory {
   /** The time from the first action until the resource last came online, such as `21 s`. */
   readonly onlineAt: string | undefined;
-  /** The resource's first failure, such as `crashed`. */
+  /** The resource's first failure, such as `crashed at 0 s`. */
   readonly failure: string | undefined;
 }
 
@@ -14,9 +14,11 @@ function describeFailure(
   plan: Plan,
   { type }: ResolvedResource,
   { kind, values }: SimulationEvent,
+  time: string,
 ): string | undefined {
-  if (kind === 'resource-crashed') return 'crashed';
-  if (kind === 'resource-hung') return 'hung';
+  // Without a time, these two words would read as the present state.
+  if (kind === 'resource-crashed') return `crashed at ${time}`;
+  if (kind === 'resource-hung') return `hung at ${time}`;
   if (kind === 'check-hung') return 'check hung';
   if (kind === 'resource-stopped-outside') return 'was stopped';
   if (kind !== 'resource-failed') return undefined;
@@ -33,12 +35,16 @@ export function resourceHistoriesAt(
 ): ReadonlyMap<string, ResourceHistory> {
   const past = execution.occurrences.filter((event) => event.at <= at);
   const since = past.findLast(({ kind }) => kind === 'service-lost')?.at ?? 0;
+  const timeOf = (event: SimulationEvent): string =>
+    describeDuration(event.at - (firstActionAt ?? since));
   return new Map(
     plan.subject.resources.map((resource) => {
       const events = past.filter((event) => event.at >= since && event.subject === resource.id);
       const online = events.findLast(({ kind }) => kind === 'resource-online');
-      const onlineAt = online && describeDuration(online.at - (firstActionAt ?? since));
-      const [failure] = events.flatMap((event) => describeFailure(plan, resource, event) ?? []);
+      const onlineAt = online && timeOf(online);
+      const [failure] = events.flatMap(
+        (event) => describeFailure(plan, resource, event, timeOf(event)) ?? [],
+      );
       return [resource.id, { onlineAt, failure }];
     }),
   );
