@@ -152,7 +152,7 @@ export const replicationEventMessages = {
   'copy-in-step': ({ values }, plan) => ({
     text: `The ${copyRoleOf(plan, values.group)} copy of ${values.group} has caught up`,
     headline: {
-      ...redundancyChange('online', `the ${copyRoleOf(plan, values.group)} copy has caught up`),
+      ...redundancyChange('online', 'log copying has caught up'),
       topic: 'copy-healthy',
     },
     why: `Exchange has copied every closed log, up to and including log ${values.log}.`,
