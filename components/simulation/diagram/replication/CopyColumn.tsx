@@ -95,6 +95,27 @@ function WriteArrow({ role, path }: CopySideView): VNode | null {
   );
 }
 
+interface ReplayArrowProps {
+  readonly label: string;
+  readonly lag: string | undefined;
+  readonly isCurrent: boolean;
+}
+
+/** Draws the arrow from the log disk to the database disk. */
+function ReplayArrow({ label, lag, isCurrent }: ReplayArrowProps): VNode {
+  return (
+    <span
+      class="flow-arrow to-database"
+      data-term="replay step"
+      data-current={isCurrent || undefined}
+    >
+      <span class={lag ? undefined : 'routine'}>
+        <Label full={lag ? `replay after ${lag}` : label} short={label} />
+      </span>
+    </span>
+  );
+}
+
 /** Returns the count shown on a log disk: in full, in short, and its term. */
 function logDiskNoteOf(
   { atRisk, toReplay }: StorageGroupCopyView,
@@ -170,15 +191,7 @@ export const CopyColumn = memo(
           </span>
         )}
         {!isWriting && isInUse(role) && (
-          <span
-            class="flow-arrow to-database"
-            data-term="replay step"
-            data-current={localTransit?.stage === 'replay' || undefined}
-          >
-            <span class={lag ? undefined : 'routine'}>
-              <Label full={lag ? `replay after ${lag}` : replayLabel} short={replayLabel} />
-            </span>
-          </span>
+          <ReplayArrow label={replayLabel} lag={lag} isCurrent={localTransit?.stage === 'replay'} />
         )}
         <DatabaseDisk {...database} />
       </div>
