@@ -1,5 +1,4 @@
 import type { Page } from '@playwright/test';
-import { limitFrameRate } from './frame-rate.ts';
 
 /** Twenty frames per second. The fake clock would otherwise render sixty. */
 const FRAME_INTERVAL_MS = 50;
@@ -10,7 +9,13 @@ const JUMP_MS = 250;
 /** Gives the page a fake clock, which runs until it is paused. Call this before opening the page. */
 export async function installClock(page: Page): Promise<void> {
   await page.clock.install();
-  await limitFrameRate(page.context(), FRAME_INTERVAL_MS);
+  await page.context().addInitScript((interval) => {
+    // Keep the clock's functions, in case a test replaces them to count the page's own timers.
+    const setTimeout = window.setTimeout.bind(window);
+    window.requestAnimationFrame = (callback) =>
+      setTimeout(() => callback(performance.now()), interval);
+    window.cancelAnimationFrame = window.clearTimeout.bind(window);
+  }, FRAME_INTERVAL_MS);
 }
 
 /**
