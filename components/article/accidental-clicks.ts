@@ -39,6 +39,10 @@ const isWithin = ({ timeStamp }: Event, ms: number): boolean => timeStamp - last
 const hasChanged = (control: Element | null): boolean =>
   !!control && (control.textContent !== lastClick.label || control.hasAttribute('data-part'));
 
+/** True if the clicked control was rendered again with the same label, like a wizard's Back button. */
+const isReplacement = (control: Element | null): boolean =>
+  !!lastClick.label && !lastClick.control?.isConnected && control?.textContent === lastClick.label;
+
 function isAccidental(click: MouseEvent): boolean {
   // A link to a figure also scrolls the page, but the first click after arriving repeats nothing.
   const isFirstClick = lastClick.at === -Infinity && click.detail === 1;
@@ -46,7 +50,8 @@ function isAccidental(click: MouseEvent): boolean {
   if (!isOnSameSpot(click)) return false;
   const isDoubleClick = click.detail > 1 || isWithin(click, DOUBLE_CLICK_MS);
   if (isDoubleClick) return isOnNewControl(click) || hasChanged(controlOf(click));
-  return isOnNewControl(click) && isWithin(click, REPEAT_CLICK_MS) && !lastClick.hasReaderScrolled;
+  if (lastClick.hasReaderScrolled || isReplacement(controlOf(click))) return false;
+  return isOnNewControl(click) && isWithin(click, REPEAT_CLICK_MS);
 }
 
 function filterClick(click: MouseEvent): void {

@@ -16,7 +16,7 @@ afterEach(() => {
 });
 
 /** Sends a mouse event to a new button, always at the same spot. Returns true if it is accepted. */
-function sendToNewButton(type: string, delay: number, detail = 1): boolean {
+function sendToNewButton(type: string, delay: number, detail = 1, label = ''): boolean {
   const event = new MouseEvent(type, {
     bubbles: true,
     cancelable: true,
@@ -26,7 +26,8 @@ function sendToNewButton(type: string, delay: number, detail = 1): boolean {
   });
   now += delay;
   Object.defineProperty(event, 'timeStamp', { value: now });
-  return document.body.appendChild(document.createElement('button')).dispatchEvent(event);
+  const button = Object.assign(document.createElement('button'), { textContent: label });
+  return document.body.appendChild(button).dispatchEvent(event);
 }
 
 function scrollAsReader(): void {
@@ -86,4 +87,23 @@ test.each([
   sendToNewButton('input', 0);
   document.body.removeEventListener('input', listener);
   expect(listener).toHaveBeenCalledTimes(inputs);
+});
+
+test.each([
+  ['Next', 'Next', 700, true],
+  ['Next', 'Next', 200, false],
+  ['Next', 'Go live', 700, false],
+  ['', '', 700, false],
+])(
+  'if %j is replaced by %j, a click after %i ms is accepted: %s',
+  (first, second, delay, isAccepted) => {
+    sendToNewButton('click', 10_000, 1, first);
+    document.body.replaceChildren();
+    expect(sendToNewButton('click', delay, 1, second)).toBe(isAccepted);
+  },
+);
+
+test('a click on another button with the same label is ignored', () => {
+  sendToNewButton('click', 10_000, 1, 'Simulate');
+  expect(sendToNewButton('click', 700, 1, 'Simulate')).toBe(false);
 });

@@ -1,5 +1,6 @@
 import type { Locator, Page } from '@playwright/test';
 import { expectAccessible } from '../support/accessibility.ts';
+import { installClock } from '../support/clock.ts';
 import { PlayerDriver } from '../support/player.ts';
 import { expectUsable } from '../support/layout.ts';
 import { expect, test } from '../support/test.ts';
@@ -195,7 +196,7 @@ for (const width of [320, 390, 1440]) {
     const back = page.getByRole('button', { name: '‹ Back' });
     while (await back.isEnabled()) {
       await expectUsable(page, project);
-      await back.click();
+      await back.press('Enter');
     }
     await expect(next).toBeVisible();
     // Going back restores the diagram to its earlier state.
@@ -204,6 +205,18 @@ for (const width of [320, 390, 1440]) {
     );
   });
 }
+
+test('Each of several quick clicks on Back goes back one wizard page @phone', async ({ page }) => {
+  await installClock(page);
+  await openSetUp(page);
+  await page.getByRole('button', { name: 'Complete the remaining steps' }).press('Enter');
+  for (const index of [4, 3, 2, 1, 0]) {
+    await page.getByRole('button', { name: '‹ Back' }).click();
+    await expect(page.locator('.set-up-steps li').nth(index)).toHaveAttribute('aria-current');
+    // This is just too long for a double click.
+    await page.clock.fastForward(500);
+  }
+});
 
 test('The next wizard page is in place before it is painted', async ({ page }) => {
   await openSetUp(page);
