@@ -9,6 +9,7 @@ import {
   calculatorInputOf,
   formatCalculatorInput,
   parseCalculatorInput,
+  summaryOf,
   toggleFailure,
   toggleSpare,
 } from '#widgets/availability-calculator/index.ts';
@@ -45,12 +46,6 @@ function ResultList({
 /** Each calculator on a page needs a name of its own. */
 const accessibleNameOf = (id: string): string =>
   id === 'calculator' ? 'Availability calculator' : `Block diagram: ${id.replaceAll('-', ' ')}`;
-
-function summaryOf(input: CalculatorInput, showsNumbers: boolean): string {
-  const { isOnline, unavailability } = blockDiagramOf(input);
-  const state = isOnline ? 'online' : 'down';
-  return showsNumbers ? `${state}, ${formatAvailability(unavailability)}` : state;
-}
 
 interface CalculationProps {
   readonly input: CalculatorInput;

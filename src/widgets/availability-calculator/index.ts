@@ -28,3 +28,4 @@ export type {
 export { INDEPENDENT_FAILURES_NOTE, calculateResult } from './result.ts';
 export type { ResultLine } from './result.ts';
 export { formatCalculatorInput, parseCalculatorInput } from './share-link.ts';
+export { summaryOf } from './summary.ts';
