@@ -159,7 +159,7 @@ test('the ending says that a lagged copy has replayed a mailbox deletion', () =>
 
 test('the last caption of an SCR run calls its copy a standby copy', () => {
   const { moments } = runOf('scr', '0s power-off SERVER1', '10m power-on SERVER1').timeline;
-  expect(moments.at(-1)?.text).toBe('The standby copy of SG1 has caught up');
+  expect(moments.at(-1)?.text).toBe('The standby copy of SG1 has every closed log');
 });
 
 test('missing mail awaits redelivery until the database is mounted', () => {

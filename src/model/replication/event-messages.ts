@@ -150,7 +150,7 @@ export const replicationEventMessages = {
     why: `Exchange has copied log ${values.log} and checked it for corruption. The log is ready to be replayed into the passive copy.`,
   })),
   'copy-in-step': ({ values }, plan) => ({
-    text: `The ${copyRoleOf(plan, values.group)} copy of ${values.group} has caught up`,
+    text: `The ${copyRoleOf(plan, values.group)} copy of ${values.group} has every closed log`,
     headline: {
       ...redundancyChange('online', 'log copying has caught up'),
       topic: 'copy-healthy',

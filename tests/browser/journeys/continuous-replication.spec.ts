@@ -29,7 +29,7 @@ test('A passive database copy falls behind when a link in the article suspends i
   await expect(player.diagram).toContainText('Copy queue 4');
   await expect(player.diagram).toContainText('Suspended');
   await player.expectState({ service: 'online' });
-  await stepTo(player, 'The passive copy of SG1 has caught up');
+  await stepTo(player, 'The passive copy of SG1 has every closed log');
   await expect(player.diagram).toContainText('Copy queue 0');
 });
 
