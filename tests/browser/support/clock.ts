@@ -9,6 +9,7 @@ const JUMP_MS = 250;
 /** Gives the page a fake clock, which runs until it is paused. Call this before opening the page. */
 export async function installClock(page: Page): Promise<void> {
   await page.clock.install();
+  // Unlike in `limitFrameRate`, a frame is a single timer, so that each clock jump renders one.
   await page.context().addInitScript((interval) => {
     // Keep the clock's functions, in case a test replaces them to count the page's own timers.
     const setTimeout = window.setTimeout.bind(window);
