@@ -9,8 +9,8 @@ const input = calculatorInputOf({
   ],
 });
 
-test('an earlier availability comes with its number of components, including spares', () => {
-  expect(summaryOf(input, true).match(/[\d.]+%?/g)).toEqual(['4', '99.8%']);
+test('an earlier availability comes with separate counts of components and spares', () => {
+  expect(summaryOf(input, true).match(/[\d.]+%?/g)).toEqual(['3', '1', '99.8%']);
 });
 
 test('a calculator that hides its numbers gives none for the earlier system', () => {
