@@ -134,9 +134,7 @@ test('Content from the first release still builds, and its scenarios replace the
   fixtureSite,
 }) => {
   const site = readBuiltSite(fixtureSite.folder);
-  // Links on the 404 page include the base path, which this check does not resolve.
-  const basePathLinkOn404Page = /^\/404\.html: \/blog\//;
-  expect(brokenLinks(site).filter((broken) => !basePathLinkOn404Page.test(broken))).toEqual([]);
+  expect(brokenLinks(site, '/blog/')).toEqual([]);
   const titleOf = (address: string): string | undefined =>
     site.pages.find((page) => page.address === address)?.tree.querySelector('title')?.text;
   expect(titleOf('/embed/scc-two-nodes/')).toBe(`Two nodes, one array · ${SITE_NAME}`);

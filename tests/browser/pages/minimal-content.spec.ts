@@ -36,7 +36,7 @@ test('Every page builds with only one article and one scenario @desktop @deep', 
   const { folder, remove } = await buildSiteWith(minimalContent);
   const site = readBuiltSite(folder);
   remove();
-  expect(brokenLinks(site)).toEqual([]);
+  expect(brokenLinks(site, '/blog/')).toEqual([]);
   const articles = [...site.files.keys()].filter((path) => /^\/articles\/.*\.html$/.test(path));
   expect(articles).toEqual(['/articles/index.html', '/articles/my-article/index.html']);
   expect([...site.files.keys()].filter((path) => path.startsWith('/products/'))).toEqual([]);
