@@ -25,6 +25,7 @@ test.each([
   ['disks-formatted', ['NODE1'], true],
   ['second-node-on', ['NODE2'], true],
   ['letters-checked', ['NODE2'], true],
+  ['quorum-disk', ['NODE2'], true],
   ['first-node-on', ['NODE1'], true],
   ['cluster-created', ['NODE1'], true],
   ['disks-listed', ['NODE1'], true],

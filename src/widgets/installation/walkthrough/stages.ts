@@ -72,6 +72,7 @@ const DATA_DISKS = ['disk-E', 'disk-L'];
 const DATABASE = 'mailbox-database';
 
 const ON_NODE1: Preparation = { stage: 'disks', poweredOff: 'NODE2', notes: letters };
+const ON_NODE2: Preparation = { ...ON_NODE1, poweredOff: 'NODE1' };
 const CREATED: Preparation = { stage: 'cluster', poweredOff: 'NODE2', notes: noRole };
 const JOINED: Preparation = { stage: 'member', notes: noRole };
 
@@ -129,9 +130,8 @@ export const INSTALLATION_STAGES: StageSet = {
       { stage: 'disks', poweredOff: 'NODE1', notes: windows },
       ['NODE1', 'NODE2'],
     ),
-    'letters-checked': preparing('shared storage', { ...ON_NODE1, poweredOff: 'NODE1' }, [
-      'letters',
-    ]),
+    'letters-checked': preparing('shared storage', ON_NODE2, ['letters']),
+    'quorum-disk': preparing('shared storage', ON_NODE2, ['Q']),
 
     'first-node-on': preparing('failover cluster', ON_NODE1, ['NODE1', 'NODE2']),
     'cluster-created': preparing('failover cluster', CREATED, ['Q']),
