@@ -4,17 +4,17 @@ import { expect, test } from 'vitest';
 import { fallbackAnchors } from '#components/site/redirect-anchor.ts';
 import { files, pages } from '../support/pages.ts';
 
-/** Maps each page to a space-separated list of anchors. Add the new ones after each release. */
+/** Maps each page to a space-separated list of anchors. `tools/record-anchors.ts` adds a release. */
 const published = JSON.parse(
   readFileSync(new URL('published-anchors.json', import.meta.url), 'utf8'),
 ) as Record<string, string>;
 
-/** A removed footnote or transcript may fall back to the section that contained it. */
-const MAY_FALL_BACK = /^user-content-fn|-story(?:-\d+)?$/;
+/** A removed footnote may fall back to the list of sources. */
+const MAY_FALL_BACK = /^user-content-fn/;
 
 /** An author may delete content, and its pages and anchors with it. */
 const isDeletedContent = (address: string): boolean =>
-  /^\/(?:articles|categories|products|series|tags)\//.test(address) &&
+  /^\/(?:articles|categories|embed|products|series|tags)\//.test(address) &&
   !files.has(`${address}index.html`);
 
 test.each(Object.entries(published).filter(([address]) => !isDeletedContent(address)))(
