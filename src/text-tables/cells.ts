@@ -9,7 +9,7 @@ export interface Word {
 
 /** Matches a word, a collection in braces, or a heading or state of two words. */
 const WORD =
-  /\{[^{}]{0,500}\}|Node ID\b|(?:Member|Operational) Servers|Service Down|Not (?:Supported|Present)|Partially Online|O(?:n|ff)line Pending|\S+/gi;
+  /\{[^{}]{0,500}\}|Node ID\b|(?:Member|Operational) Servers|Service Down|Not (?:Supported|Present|Synchronizing)|Partially Online|O(?:n|ff)line Pending|\S+/gi;
 
 export const wordsOf = (line: string): Word[] =>
   [...line.matchAll(WORD)].map(({ 0: text, index: start }) => ({

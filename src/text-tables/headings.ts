@@ -40,7 +40,7 @@ export function possibleHeadings(line: string): Headings[] {
 
 /** Returns the number of columns that a line underlines, or 0 if it is not an underline. */
 export const underlinedCount = (line = ''): number =>
-  RULE.test(line) && !/[|+]/.test(line) ? line.trim().split(/\s+/).length : 0;
+  RULE.test(line) && !/[|+]/.test(line) && /\S\S/.test(line) ? line.trim().split(/\s+/).length : 0;
 
 function underlinedHeadings([first = '', ...later]: readonly string[]): FoundHeadings | undefined {
   const [second = 0, third = 0, fourth = 0] = later.map(underlinedCount);
@@ -50,11 +50,21 @@ function underlinedHeadings([first = '', ...later]: readonly string[]): FoundHea
   return isWrapped ? { names: headings.names, height: 4, isWrapped } : { ...headings, height: 2 };
 }
 
+/** Tells the rest of the headings that Format-Table has wrapped from a row. */
+function continuesHeadings(line: string, { names }: Headings, vocabulary: Vocabulary): boolean {
+  const words = wordsOf(line).map(({ text }) => text);
+  if (!/^[a-z\s]+$/i.test(line) || words.some(vocabulary.isState)) return false;
+  return (
+    words.length < names.length || vocabulary.isKnownKey(vocabulary.keyOf(`${names[0]}${words[0]}`))
+  );
+}
+
 /** Recognises the headings of a table in the first of the lines. */
 export function findHeadings(
   lines: readonly string[],
-  { isTable }: Vocabulary,
+  vocabulary: Vocabulary,
 ): FoundHeadings | undefined {
+  const { isTable } = vocabulary;
   const candidates = possibleHeadings(lines[0] ?? '');
   if (candidates.length === 0) return undefined;
   const underlined = lines.some((line) => RULE.test(line)) && underlinedHeadings(lines);
@@ -62,8 +72,10 @@ export function findHeadings(
   const found = candidates.find(({ names, delimiter }) =>
     isTable(names, delimiter ? 'delimited' : 'plain'),
   );
-  // Format-Table wraps long headings onto further lines, above the underline.
-  const last = lines.findIndex((line, index) => index > 0 && !/^[a-z\s]+$/i.test(line));
-  const isUnderlined = last === 1 || underlinedCount(lines[last]) === found?.names.length;
-  return found && { ...found, height: isUnderlined && RULE.test(lines[last] ?? '') ? last + 1 : 1 };
+  if (!found) return undefined;
+  const last = lines.findIndex(
+    (line, index) => index > 0 && !continuesHeadings(line, found, vocabulary),
+  );
+  const isUnderlined = last === 1 || underlinedCount(lines[last]) === found.names.length;
+  return { ...found, height: isUnderlined && RULE.test(lines[last] ?? '') ? last + 1 : 1 };
 }

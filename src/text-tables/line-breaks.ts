@@ -29,9 +29,12 @@ function splitTable(line: string, vocabulary: Vocabulary): string[] | undefined 
 }
 
 function splitList(line: string): string[] | undefined {
-  if (!line.includes(' : ') || !/(?:Status|State|Result|QueueLength|QuorumType) +: /.test(line))
+  if (
+    !line.includes(' : ') ||
+    !/(?:Status|State|Result|QueueLength|QuorumType|_desc) +: /.test(line)
+  )
     return undefined;
-  const parts = line.trim().split(/ (?=[A-Z]\w{1,60} +:(?!\S))/);
+  const parts = line.trim().split(/ (?=(?:[A-Z]|[a-z]{1,30}_)\w{1,60} +:(?!\S))/);
   return parts.length > (PROPERTY.test(line) ? 1 : 2) ? parts : undefined;
 }
 

@@ -11,7 +11,11 @@ export function cleanLine(line: string): string {
 
 /** Matches a prompt or a cmdlet, but not an error such as `Get-ClusterNode : Access is denied`. */
 export const COMMAND =
-  /^\s{0,40}(?:(?:\[[^\]]{0,100}\]:? ?)?PS\b[^>]{0,260}>|\[PS\]|[a-z]:\\[^>]{0,260}>|[$(]*(?:\w{1,60} ?= ?[$(]*)?(?:get-[a-z]|test-(?:path|\w{0,40}(?:health|connect))|(?:set|add|remove|move|test)-cluster)\w*\b(?! ?:))/i;
+  /^\s{0,40}(?:(?:\[[^\]]{0,100}\]:? ?)?PS\b[^>]{0,260}>|\[PS\]|[a-z]:\\[^>]{0,260}>|[$(]*(?:\w{1,60} ?= ?[$(]*)?(?:get-[a-z]|test-(?:path|\w{0,40}(?:health|connect))|(?:set|add|remove|move|test)-cluster)[a-z]*(?![\w\\-]| ?:))/i;
+
+/** Matches a prompt, parameter, variable or pipeline, which tells a command from a similar name. */
+export const COMMAND_SYNTAX =
+  /:\\[^>]{0,260}>|\s-[a-z]|^\s*[$(]|\| ?(?:f[lt]|format|select|get)\b/i;
 
 /** Matches a line without values, a code fence, a CSV preamble or SQL Server's row count. */
 export const EMPTY =
@@ -27,5 +31,8 @@ export const PROPERTY = /^\s{0,40}"?(\p{L}[\p{L}\d_]{1,60})"?\s{0,80}:(?!\S)/u;
 export const LOG_LINE = /^[^a-z]{0,30}\d:\d\d:\d\d|::\d{4}\//i;
 
 export const SENTENCE = /\w\w[.?!:]\s*$|^[\w ]{2,40}: /;
+
+/** Matches ordinary words, without the digits, capitals or gaps that most rows have. */
+export const PLAIN_WORDS = /^\p{L}[\p{Ll}'’]*(?:,? [\p{L}'’]+)*,?$/u;
 
 export const indentOf = (text: string): number => text.search(/\S/);

@@ -18,7 +18,9 @@ export class OpenList {
   readonly #emit: (object: TextRecord) => void;
   #fields: OpenField[] = [];
   #lineCount = 0;
+  /** The properties that start and end an object. A list that follows can have another order. */
   #firstName: string | undefined;
+  #lastName: string | undefined;
   /** The number of empty lines that follow every line, as in text that was copied from a web page. */
   #spacing: number | undefined;
 
@@ -31,11 +33,14 @@ export class OpenList {
   add(line: Line): boolean {
     if (this.#fields.length > 0) this.#spacing ??= line.gap.length;
     const isAfterGap = line.gap.length > (this.#spacing ?? 0);
+    const previousName = this.#fields.at(-1)?.name;
     this.#lineCount += 1;
     if (isAfterGap || this.#lineCount > MAX_LINES) this.end();
     const [prefix, name = ''] = PROPERTY.exec(line.text) ?? [];
     if (prefix === undefined) return this.#continueField(line);
-    if (name === this.#firstName || this.#fields.some((field) => field.name === name)) this.end();
+    const startsObject =
+      name === this.#firstName && (this.#lastName ??= previousName) === previousName;
+    if (startsObject || this.#fields.some((field) => field.name === name)) this.end();
     this.#firstName ??= name;
     const value = line.text
       .slice(prefix.length)

@@ -1,5 +1,5 @@
 import { cutAtColumns, parseCount, wordsOf } from './cells.ts';
-import { indentOf, LOG_LINE, PROPERTY, SENTENCE } from './lines.ts';
+import { indentOf, LOG_LINE, PLAIN_WORDS, PROPERTY, SENTENCE } from './lines.ts';
 import { holdsText, readRows, type Layout } from './rows.ts';
 import type { Line, TextRecord } from './types.ts';
 
@@ -38,12 +38,29 @@ export class OpenTable {
     const { text } = line;
     if (PROPERTY.test(text) || (isLoose && (LOG_LINE.test(text) || SENTENCE.test(text))))
       return false;
+    if (last && this.#isRemark(text.trim(), last)) return false;
     if (last && isAfterGap && !rows.some((row) => this.#resembles(row, last))) return false;
     for (const row of rows) {
       this.end();
       this.#last = row;
     }
     return true;
+  }
+
+  /** Says how well a line suits the columns. Only a known state or a count makes a row certain. */
+  fitOf(line: Line): 'certain' | 'possible' | undefined {
+    const { columns, vocabulary } = this.#layout;
+    const [row] = readRows(line, this.#layout);
+    if (row?.kind !== 'row') return undefined;
+    const values = row.fields.map(({ value }) => value);
+    const isCertain = columns.some((column, at) => {
+      const value = values[at] ?? '';
+      return !holdsText(column) && (vocabulary.isState(value) || parseCount(value) !== undefined);
+    });
+    if (isCertain) return 'certain';
+    return line.gap.length <= this.#spacing && values.slice(1).some(Boolean)
+      ? 'possible'
+      : undefined;
   }
 
   /** Emits the last row. */
@@ -78,6 +95,14 @@ export class OpenTable {
     }));
     const text = fields.map(({ value }) => value).join(' ');
     return { ...row, fields, text, lines: [...row.lines, line] };
+  }
+
+  /** Tells text such as "Thanks in advance" from a row with an unknown state. */
+  #isRemark(text: string, last: TextRecord): boolean {
+    const { columns, vocabulary } = this.#layout;
+    if (columns.every(holdsText) || !PLAIN_WORDS.test(text)) return false;
+    if (wordsOf(text).some((word) => vocabulary.isState(word.text))) return false;
+    return / \p{Ll}/u.test(text) || !PLAIN_WORDS.test(last.fields[0]?.value ?? '');
   }
 
   /** Tells a row after an empty line from the text after the table. */

@@ -1,6 +1,6 @@
 import { findHeadings, MAX_HEIGHT, underlinedCount } from './headings.ts';
 import { restoreLineBreaks } from './line-breaks.ts';
-import { COMMAND, EMPTY, PROPERTY, RULE } from './lines.ts';
+import { COMMAND, COMMAND_SYNTAX, EMPTY, PROPERTY, RULE } from './lines.ts';
 import { OpenList } from './open-list.ts';
 import { OpenTable } from './open-table.ts';
 import { layoutOf } from './rows.ts';
@@ -54,7 +54,10 @@ export class RecordReader {
     const line = this.#queue.shift();
     if (!line) return;
     const { text } = line;
-    const isCommand = this.#isInCommand || COMMAND.test(text);
+    // A name such as TEST-ADConnect looks like a cmdlet.
+    const isCommand =
+      this.#isInCommand ||
+      (COMMAND.test(text) && (COMMAND_SYNTAX.test(text) || !this.#fitOf(line)));
     // PowerShell continues a command after a backtick, and Command Prompt after a caret.
     this.#isInCommand = isCommand && / [`^]$/.test(text);
     if (isCommand) this.#emitLine('command', line);
@@ -66,11 +69,19 @@ export class RecordReader {
     } else if (!this.#readHeadings(line)) this.#readContent(line);
   }
 
+  #fitOf(line: Line): ReturnType<OpenTable['fitOf']> {
+    return this.#open instanceof OpenTable ? this.#open.fitOf(line) : undefined;
+  }
+
   #readHeadings(line: Line): boolean {
     if (line.text.includes(':')) return false;
     const texts = [line, ...this.#queue].map(({ text }) => text.replaceAll(/[“”]/g, '"'));
     const headings = findHeadings(texts, this.#vocabulary);
     if (!headings) return false;
+    const { keyOf, isKnownKey } = this.#vocabulary;
+    // A rule below the last row looks like an underline.
+    if (!headings.names.map(keyOf).some(isKnownKey) && this.#fitOf(line) === 'certain')
+      return false;
     const spacing = this.#queue[0]?.gap.length ?? 0;
     this.#emitLine('headings', line);
     for (const rest of this.#queue.splice(0, headings.height - 1)) this.#emitLine('rule', rest);
@@ -79,7 +90,8 @@ export class RecordReader {
   }
 
   #readContent(line: Line): void {
-    const startsOtherTable = this.#open && underlinedCount(this.#queue[0]?.text) > 1;
+    const startsOtherTable =
+      this.#open && underlinedCount(this.#queue[0]?.text) > 1 && this.#fitOf(line) !== 'certain';
     if (!startsOtherTable && this.#open?.add(line)) return;
     if (!PROPERTY.test(line.text)) return this.#emitLine('text', line);
     this.#close();

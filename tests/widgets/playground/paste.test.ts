@@ -298,3 +298,12 @@ Name  State\n----  -----\nLAN      Up\nSAN      Up\n`,
 ])('the nodes are found if the last command is not Get-ClusterNode (%#)', (text) => {
   expect(namesIn(text)).toBe('ELM-A ELM-B');
 });
+
+test.each([
+  ['Name State\nTEST-CLUSTER1 Up\nTEST-CLUSTER2 Down', 'TEST-CLUSTER1 TEST-CLUSTER2'],
+  ['Name State\nALPHA Up\nBETA Down\n- - - - -', 'ALPHA BETA'],
+  ['Name   ID State\nALPHA  1  Up\nBETA   2  Up\nThanks in advance', 'ALPHA BETA'],
+  ['Name State\nALPHA Down\nName State\n---- -----\nBETA Up', 'ALPHA BETA'],
+])('%j has the nodes %s and no others', (text, names) => {
+  expect(namesIn(text)).toBe(names);
+});
