@@ -56,6 +56,17 @@ export function IncidentSummary({ analysis, onIncident }: Props): VNode {
       )}
       {isStopFirst && statedCauses}
       {!unreadOutput?.isFirst && unread}
+      {analysis.otherStates.length > 0 && (
+        <section class="other-states" aria-labelledby="other-states">
+          <h2 id="other-states">Other states in the output</h2>
+          {analysis.otherStates.map(({ slug, cause, quote }) => (
+            <div key={slug}>
+              <p>{cause.title}:</p>
+              <blockquote>{quote}</blockquote>
+            </div>
+          ))}
+        </section>
+      )}
       {isOrderUncertain && (
         <p class="note">
           The events below may be out of order, because the time zone of a log is uncertain. Select

@@ -62,6 +62,8 @@ export interface LogAnalysis<Cause extends KnownFailureCause> {
   readonly isLookup: boolean;
   /** The causes that the log states outright, with a root cause before its consequences. */
   readonly statedCauses: readonly StatedFinding[];
+  /** The results that are not faults, if the logs also show a problem. */
+  readonly otherStates: readonly StatedFinding[];
   /** True if a requested stop may have started the incident and the log states no root cause. */
   readonly isStopFirst: boolean;
   readonly rankedCauses: readonly RankedCause<Cause>[];
@@ -338,7 +340,7 @@ export function analyzeLogs<Cause extends KnownFailureCause>(
     hasNoEvents && !hasEntries && logs.some((log) => log.hasOtherPrograms && !log.isPhrase);
   const eventIds = allEvidence.filter((evidenceKey) => meaning(evidenceKey) !== undefined);
   const inferredIds = listInferredIds(allEvidence, logs, yes);
-  const statedCauses = orderStatedCauses(stops, untimed, timeline);
+  const { statedCauses, otherStates } = orderStatedCauses(stops, untimed, timeline);
   const diagnostic = evidence.filter(isDiagnosticEvidence);
   const unreadOutput = findUnreadOutput(logs, statedCauses, diagnostic.some(hasCause));
   const unknownIds = listUnknownIds(diagnostic, [...timeline.entries, ...untimed], isKnown);
@@ -374,6 +376,7 @@ export function analyzeLogs<Cause extends KnownFailureCause>(
     plannedStops: stops.statements,
     isLookup,
     statedCauses,
+    otherStates,
     isStopFirst: stops.isUnprompted && !hasStatedCause,
     rankedCauses,
     rankingCaveat: isLookup ? undefined : describeWeakRanking(rankedCauses, hasStatedCause),

@@ -1,4 +1,4 @@
-import { MAX_QUOTED_ROWS } from './command-output/output-findings.ts';
+import { MAX_QUOTED_ROWS } from './command-output/unread-text.ts';
 import type { ParsedLog } from './reading/log-reader.ts';
 import type { StatedFinding } from './stated-causes/order-causes.ts';
 import { isFault } from './stated-causes/stated-cause.ts';
@@ -18,7 +18,7 @@ function shortened(quotes: readonly string[]): string[] {
     : distinct;
 }
 
-/** Beside a fault, lists only the unread rows of status tables. Otherwise, lists all unread text. */
+/** Beside a fault, leaves out the lines of log entries. Otherwise, lists all unread text. */
 export function findUnreadOutput(
   logs: readonly ParsedLog[],
   findings: readonly StatedFinding[],
@@ -27,8 +27,11 @@ export function findUnreadOutput(
   const rows = logs.flatMap(({ unread }) => unread.rows);
   const isFirst = !hasEvents && !findings.some(({ cause }) => isFault(cause));
   const isAllListed = isFirst && rows.length + findings.length > 0;
-  const others = isAllListed ? logs.map(({ unread }) => unread) : [];
-  const lines = shortened([...rows, ...others.flatMap((unread) => unread.lines)]);
-  const columns = shortened(others.flatMap((unread) => unread.columns));
+  const others = logs.flatMap(({ unread }) => {
+    if (isAllListed) return unread.lines;
+    return unread.hasOutput ? unread.linesOutsideLogs : [];
+  });
+  const lines = shortened([...rows, ...others]);
+  const columns = shortened(logs.flatMap(({ unread }) => unread.columns));
   return lines.length + columns.length > 0 ? { lines, columns, isFirst } : undefined;
 }

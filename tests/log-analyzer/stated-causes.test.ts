@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { describeEntry, formatEntryDateAndTime, STATED_CAUSES } from '#log-analyzer';
 import cases from './log-cases-2.json' with { type: 'json' };
+import pastes from './mixed-output.json' with { type: 'json' };
 import messages from './stated-cause-messages.json' with { type: 'json' };
 import { STATUS_TABLES } from './support/status-tables.ts';
 import { analyze, knowledgeBase } from './support/analyze.ts';
@@ -13,7 +14,11 @@ const DISCONNECTED =
   "Always On Availability Groups connection with secondary database terminated for primary database 'A'.";
 
 test('every stated cause has an example message or table', () => {
-  const slugs = new Set([...Object.keys(messages), ...STATUS_TABLES.map(({ slug }) => slug)]);
+  const slugs = new Set([
+    ...Object.keys(messages),
+    ...STATUS_TABLES.map(({ slug }) => slug),
+    ...analyze(pastes['mount-succeeded']).statedSlugs,
+  ]);
   expect([...slugs].toSorted()).toEqual(Object.keys(STATED_CAUSES).toSorted());
 });
 

@@ -99,9 +99,9 @@ test('unread text in another file is quoted first too', () => {
   expect(unreadOutput).toMatchObject({ isFirst: true, lines: ['The move failed (reason 7).'] });
 });
 
-test('a fault comes before an unread row, and other text is not quoted', () => {
+test('a fault comes before the unread rows and text', () => {
   const { unreadOutput } = analyze(`${HEALTHY}DB2\\EX2  Failed  0\nDB3\\EX2  Broken  0\n\nThanks`);
-  expect(unreadOutput).toMatchObject({ isFirst: false, lines: ['DB3\\EX2 Broken 0'] });
+  expect(unreadOutput).toMatchObject({ isFirst: false, lines: ['DB3\\EX2 Broken 0', 'Thanks'] });
 });
 
 test.each([

@@ -1,50 +1,57 @@
 import { detach } from '../reading/detach.ts';
 import { STATED_CAUSES } from '../stated-causes/all-causes.ts';
-import { matchCauses, quoteEntry, type CauseMatch } from '../stated-causes/match-causes.ts';
-import { isFault } from '../stated-causes/stated-cause.ts';
+import { quoteEntry, type CauseMatch } from '../stated-causes/match-causes.ts';
 import type { OutputRecord } from './output-record.ts';
 import { ReportedStates } from './reported-states.ts';
+import { MAX_QUOTED_ROWS, UnreadTextCollector } from './unread-text.ts';
 import type { Verdict } from './verdicts.ts';
 
-/** The first few parts of a text that were not interpreted as the output of a command. */
-export interface UnreadText {
-  /** The rows of a status table that were not understood. */
-  readonly rows: string[];
-  /** The headings of the columns and list properties that were ignored. */
-  readonly columns: string[];
-  /** All other lines, including the entries of any log. */
-  readonly lines: string[];
+interface JudgedRecord {
+  readonly record: OutputRecord;
+  readonly verdicts: readonly Verdict[];
 }
 
-export const MAX_QUOTED_ROWS = 8;
-/** Matches a line in which cluster.exe or Test-NetConnection only repeats what it was asked. */
-const ECHO =
-  /^\s*(?:Listing [\w ]+ for .*:\s*$|(?:ComputerName|Remote(?:Address|Port)|InterfaceAlias|SourceAddress) +:)/;
+const MAX_PENDING_RECORDS = 1_000;
 
-/** Keeps one quote more than is shown, so that the page can tell that the list is incomplete. */
-function addQuote(quotes: string[], text: string): void {
-  if (quotes.length > MAX_QUOTED_ROWS) return;
-  const quote = quoteEntry(text);
-  if (!quotes.includes(quote)) quotes.push(detach(quote));
-}
+const slugsOf = (verdicts: readonly Verdict[]): string =>
+  verdicts.map((verdict) => verdict?.slug).join();
 
 /** Collects the verdicts on command output, with the rows that show each one. */
 export class OutputFindings {
-  readonly unread: UnreadText = { rows: [], columns: [], lines: [] };
+  readonly unread = new UnreadTextCollector();
+  /** The records that a repeated command can still replace. */
+  readonly #pending = new Map<string | symbol, JudgedRecord>();
   readonly #bySlug = new Map<string, { rows: CauseMatch[]; count: number }>();
   readonly #states = new ReportedStates();
 
-  addRecord(record: OutputRecord, verdicts: readonly Verdict[]): void {
-    for (const verdict of verdicts) {
-      this.add(verdict, record.text);
-      if (verdict?.reported) this.#states.add(verdict.slug, verdict.reported, record);
+  /** A record that was fully understood replaces an earlier one with the same `identity`. */
+  addRecord(record: OutputRecord, verdicts: readonly Verdict[], identity?: string): void {
+    const isUnderstood = verdicts.every(Boolean);
+    this.unread.startOutput();
+    if (!isUnderstood) this.unread.addRow(record.text);
+    for (const column of record.otherColumns) this.unread.addColumn(column);
+    const key = isUnderstood && identity !== undefined ? identity : Symbol();
+    const earlier = this.#pending.get(key);
+    if (earlier && slugsOf(earlier.verdicts) !== slugsOf(verdicts)) {
+      this.#add({ slug: 'state-changed' }, `Earlier: ${earlier.record.text}`);
+      this.#add({ slug: 'state-changed' }, `Later: ${record.text}`);
     }
-    for (const column of record.otherColumns) addQuote(this.unread.columns, column);
+    this.#pending.delete(key);
+    this.#pending.set(key, { record, verdicts });
+    if (this.#pending.size >= MAX_PENDING_RECORDS) this.#addPending();
   }
 
-  add(verdict: Verdict, text: string): void {
-    if (!verdict) return addQuote(this.unread.rows, text);
-    const { slug, queueLength = 0 } = verdict;
+  #addPending(): void {
+    for (const { record, verdicts } of this.#pending.values()) {
+      for (const verdict of verdicts) {
+        if (verdict) this.#add(verdict, record.text);
+        if (verdict?.reported) this.#states.add(verdict.slug, verdict.reported, record);
+      }
+    }
+    this.#pending.clear();
+  }
+
+  #add({ slug, queueLength = 0 }: NonNullable<Verdict>, text: string): void {
     const found = this.#bySlug.get(slug) ?? { rows: [], count: 0 };
     this.#bySlug.set(slug, found);
     found.count += 1;
@@ -55,15 +62,9 @@ export class OutputFindings {
     found.rows = found.rows.toSpliced(place, 0, row).slice(0, MAX_QUOTED_ROWS);
   }
 
-  /** A result that is known by its wording, such as `State: Clean Shutdown`, counts as read. */
-  addOtherText(text: string): void {
-    if (this.unread.lines.length > MAX_QUOTED_ROWS || ECHO.test(text)) return;
-    const isRead = matchCauses(text, []).some(({ slug }) => !isFault(STATED_CAUSES[slug]));
-    if (!isRead) addQuote(this.unread.lines, text);
-  }
-
   /** Returns one match for each cause. Its quote has one row on each line. */
-  causes(): CauseMatch[] {
+  finish(): CauseMatch[] {
+    this.#addPending();
     const causes = [...this.#bySlug].map(([slug, { rows, count }]) => {
       const lines = rows.map(({ quote }) => quote);
       if (count > rows.length)

@@ -8,9 +8,10 @@ import {
 } from '#text-tables';
 import { fieldKindFromName } from '../reading/field-names.ts';
 import { htmlRowToTabSeparatedText } from '../reading/xml-json-and-html.ts';
+import { CommandRun } from './command-run.ts';
 import { OutputFindings } from './output-findings.ts';
-import { isInterpreted, outputRecordOf, STATUS_VOCABULARY } from './output-record.ts';
-import { COPY_STATUS, judgeRecord, kindOfCommand, type OutputKind } from './verdicts.ts';
+import { isInterpreted, MESSAGE_KEY, outputRecordOf, STATUS_VOCABULARY } from './output-record.ts';
+import { COPY_STATUS, judgeRecord } from './verdicts.ts';
 
 // Rows without headings can come from any Exchange version, so these layouts avoid a DAG's `Status`.
 const NAME_AND_STATUS = layoutOf({ names: ['Name', 'CopyStatus'] }, STATUS_VOCABULARY);
@@ -26,8 +27,7 @@ export class CommandOutputReader {
   readonly findings = new OutputFindings();
   readonly #passOn: (line: string) => void;
   readonly #records = new RecordReader(STATUS_VOCABULARY, (item) => this.#read(item));
-  /** The last command. It identifies only the output with the first headings that follow it. */
-  #command: { readonly kind: OutputKind | undefined; headings?: string } | undefined;
+  #command: CommandRun | undefined;
 
   constructor(passOn: (line: string) => void) {
     this.#passOn = passOn;
@@ -43,7 +43,10 @@ export class CommandOutputReader {
 
   #read(item: TextItem): void {
     const [line] = item.lines;
-    if (item.kind === 'command') this.#command = { kind: kindOfCommand(line.text) };
+    if (item.kind === 'command') {
+      this.#command = new CommandRun(line.text);
+      this.findings.unread.startOutput(line.text);
+    }
     if (item.kind === 'text') this.#readText(line);
     else if (item.kind === 'object') this.#readObject(item);
     else if ('fields' in item) this.#readRow(item);
@@ -55,15 +58,15 @@ export class CommandOutputReader {
   }
 
   #readRow(row: TextRecord): void {
-    if (row.kind === 'loose-row') this.findings.add(undefined, row.text);
+    if (row.kind === 'loose-row') this.findings.unread.addRow(row.text);
     else if (this.#judge(row)) return this.#passOnMessages(row);
-    else this.findings.addOtherText(row.text);
+    else this.findings.unread.addLine(row.text);
     for (const line of row.lines) this.#passOnLine(line);
   }
 
   /** An error message in a row can state a cause. */
   #passOnMessages({ fields, lines: [line] }: TextRecord): void {
-    const messages = fields.filter(({ key }) => /^error|message$/.test(key));
+    const messages = fields.filter(({ key }) => MESSAGE_KEY.test(key));
     this.#passOnLine({ ...line, text: messages.map(({ value }) => value).join(' ') });
     // A row inside an event that was saved as CSV can end with the quote that closes the cell.
     const parts = line.text.split('"');
@@ -93,7 +96,7 @@ export class CommandOutputReader {
       const [row] = readRows({ ...line, text: nameAndStatus ?? '' }, layout);
       if (nameAndStatus !== undefined && row) this.#judge({ ...row, text: line.text });
     }
-    this.findings.addOtherText(line.text);
+    this.findings.unread.addLine(line.text);
     this.#passOnLine(line);
   }
 
@@ -101,11 +104,10 @@ export class CommandOutputReader {
   #judge(textRecord: TextRecord): boolean {
     const record = outputRecordOf(textRecord);
     if (!record) return false;
-    const command = this.#command;
-    if (command && (command.headings ??= record.keys.join()) !== record.keys.join())
-      this.#command = undefined;
+    if (!this.#command?.printed(record)) this.#command = undefined;
     const verdicts = judgeRecord(record, this.#command?.kind);
-    if (verdicts.length > 0) this.findings.addRecord(record, verdicts);
+    if (verdicts.length > 0)
+      this.findings.addRecord(record, verdicts, this.#command?.identify(record));
     return verdicts.length > 0;
   }
 }

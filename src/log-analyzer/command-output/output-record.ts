@@ -1,4 +1,5 @@
 import type { ColumnType, TextRecord, Vocabulary } from '#text-tables';
+import { matchCauses } from '../stated-causes/match-causes.ts';
 import { isStateWord } from './states.ts';
 
 /** The columns whose values decide a verdict, with the type of their values. */
@@ -7,6 +8,9 @@ const ROLE_TYPES = {
   copyQueue: 'count',
   replayQueue: 'count',
   index: 'optional-state',
+  synchronization: 'optional-state',
+  connection: 'optional-state',
+  replicaHealth: 'optional-state',
   mounted: 'text',
   failedResources: 'collection',
   failedHostNames: 'collection',
@@ -38,6 +42,9 @@ const ROLE_BY_KEY = new Map<string, Role>([
   ['replayqueuelength', 'replayQueue'],
   ['contentindexstate', 'index'],
   ['cistate', 'index'],
+  ['synchronizationstatedesc', 'synchronization'],
+  ['connectedstatedesc', 'connection'],
+  ['synchronizationhealthdesc', 'replicaHealth'],
   ['mounted', 'mounted'],
   ['failedresources', 'failedResources'],
   ['failedreplicationhostnames', 'failedHostNames'],
@@ -47,6 +54,7 @@ const NAME_KEYS = new Set([
   'name',
   'identity',
   'databasename',
+  'replicaservername',
   'server',
   'check',
   'node',
@@ -59,6 +67,7 @@ const NAME_KEYS = new Set([
 const DESCRIPTION_KEY =
   /^(?:|(?:node)?id|owner(?:node|group)|(?:resource)?type|role|cluster|\w+(?:name|description))$/;
 const TIME_KEY = /time$|^lastinsp|^latest\w*backup/;
+export const MESSAGE_KEY = /^error|message$/;
 const MAX_COLUMNS = 200;
 /** Matches the first line of the long headings, which Format-Table can wrap anywhere. */
 const WRAPPED_HEADING = /^(?:summaryc|copyq|realcopyq|replayq|contenti)/;
@@ -96,7 +105,13 @@ export const STATUS_VOCABULARY: Vocabulary = {
     if (names.length > MAX_COLUMNS || !known.some((key) => ROLE_BY_KEY.has(key))) return false;
     const plainWords = names.filter((word) => /^[a-z]+\W?$/.test(word) && !isKnownKey(word));
     const isSentence = form === 'plain' && plainWords.length * 2 > known.length;
-    return !isSentence && (known.length > 1 || (form === 'underlined' && names.length === 1));
+    // A SQL query can give its other columns any name.
+    const isSqlResult =
+      known.some((key) => key.endsWith('desc')) && names.every((name) => /^\w+$/.test(name));
+    return (
+      isSqlResult ||
+      (!isSentence && (known.length > 1 || (form === 'underlined' && names.length === 1)))
+    );
   },
 };
 
@@ -114,6 +129,7 @@ export function outputRecordOf({ fields, text }: TextRecord): OutputRecord | und
     name: others.flatMap(({ key, value }) => (NAME_KEYS.has(key) ? value : [])).join(' '),
     otherColumns: others
       .filter(({ key }) => !NAME_KEYS.has(key) && !DESCRIPTION_KEY.test(key) && !TIME_KEY.test(key))
+      .filter(({ key, value }) => !MESSAGE_KEY.test(key) || matchCauses(value, []).length === 0)
       .map(({ name }) => name),
     text,
   };

@@ -49,6 +49,12 @@ export const STATES = {
     'cluster-working': ['Up'],
     'network-not-up': ['Failed', 'Unreachable', 'Unavailable', 'Down', 'Partitioned'],
   }),
+  replica: statesOf({
+    'replicas-listing': ['SYNCHRONIZED', 'SYNCHRONIZING', 'CONNECTED', 'HEALTHY'],
+    'replica-disconnected': ['DISCONNECTED'],
+    'not-synchronizing': ['NOT SYNCHRONIZING', 'NOT_HEALTHY'],
+    reverting: ['REVERTING'],
+  }),
   adapter: statesOf({
     'adapters-listing': ['Up'],
     'adapter-not-up': ['Disconnected', 'Disabled', 'Not Present'],
@@ -76,4 +82,4 @@ export function causeOfState(states: States, printed: string): string | undefine
 
 /** True for any command's state. The capital letter tells it from a word in a sentence. */
 export const isStateWord = (word: string): boolean =>
-  /^\*?[A-Z][A-Za-z *.]+$/.test(word) && possibleCauses(ALL_STATES, word).length > 0;
+  /^\*?[A-Z][A-Za-z *._]+$/.test(word) && possibleCauses(ALL_STATES, word).length > 0;

@@ -15,7 +15,7 @@ type HasColumn = (...keys: string[]) => boolean;
 
 export interface OutputKind {
   /** Matches the commands that print this output. */
-  readonly command: RegExp;
+  readonly command?: RegExp;
   /** True if only this output has such columns. */
   readonly isCertain: (has: HasColumn) => boolean;
   /** Identifies the output if its columns are common ones and the command was not pasted. */
@@ -28,6 +28,8 @@ const LONG_COPY_QUEUE = 10;
 const LONG_REPLAY_QUEUE = 50;
 /** The number of logs that BestAvailability, the most tolerant mount dial, can lose in Exchange 2007. */
 const HIGHEST_MOUNT_DIAL = 6;
+/** The copy queue length of a copy that is protecting itself is just below this. */
+const MAX_INT64 = 2 ** 63;
 
 function judgeState(states: States, printed = ''): Verdict {
   const slug = causeOfState(states, printed);
@@ -44,11 +46,14 @@ function judgeQueue(cell: string | undefined, limit: number, slug: string): Verd
   if (cell === undefined) return [];
   const queueLength = parseCount(cell);
   if (queueLength === undefined) return [undefined];
+  if (!Number.isSafeInteger(queueLength)) return [undefined];
   return queueLength >= limit ? [{ slug, queueLength }] : [];
 }
 
 function judgeCopy({ keys, cells }: OutputRecord): Verdict[] {
   const status = judgeObject(STATES.copy, cells.state, 'copy', 'copies');
+  if ((parseCount(cells.copyQueue ?? '') ?? 0) > MAX_INT64 / 2)
+    return [status, { slug: 'copy-queue-unknown' }];
   // Any other status already explains the queues and the content index.
   if (status && status.slug !== 'copy-working') return [status];
   const longQueue = judgeQueue(cells.copyQueue, LONG_COPY_QUEUE, 'copy-behind');
@@ -90,6 +95,17 @@ const judgeMailboxServer = ({ cells }: OutputRecord): Verdict[] => [
   ...(/\w/.test(cells.failedHostNames ?? '') ? [{ slug: 'network-not-up' }] : []),
 ];
 
+function judgeReplica({ cells }: OutputRecord): Verdict[] {
+  const states = [cells.connection, cells.synchronization, cells.replicaHealth];
+  const slugs = new Set(
+    states
+      .filter((state) => state !== undefined)
+      .map((state) => causeOfState(STATES.replica, state)),
+  );
+  if (slugs.size > 1) slugs.delete('replicas-listing');
+  return [...slugs].map((slug) => (slug === undefined ? undefined : { slug }));
+}
+
 const byState =
   (noun: 'adapter' | 'resource' | 'network' | 'node'): OutputKind['judge'] =>
   ({ cells }) => [judgeObject(STATES[noun], cells.state, noun)];
@@ -113,6 +129,11 @@ export const COPY_STATUS: OutputKind = {
 /** The cmdlets print Name and State. Cluster.exe prints the type of the object and Status. */
 const OUTPUT_KINDS: readonly OutputKind[] = [
   COPY_STATUS,
+  {
+    isCertain: (has) =>
+      has('synchronizationstatedesc', 'connectedstatedesc', 'synchronizationhealthdesc'),
+    judge: judgeReplica,
+  },
   {
     command: /test-replicationhealth/i,
     isCertain: (has) => has('check') && has('result') && has('server', 'checkdescription'),
@@ -169,7 +190,7 @@ export function kindOfCommand(line: string): OutputKind | undefined {
       .split(';', 1)[0]
       ?.match(/\b(?:get|test)-\w+/gi)
       ?.at(-1) ?? '';
-  return OUTPUT_KINDS.find(({ command }) => command.test(cmdlet));
+  return OUTPUT_KINDS.find(({ command }) => command?.test(cmdlet));
 }
 
 /** The values of `Mounted` in the output of `Get-MailboxDatabase -Status`, as copy statuses. */

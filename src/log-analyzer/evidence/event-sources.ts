@@ -56,7 +56,7 @@ const FAMILIES: readonly EventFamily[] = [
     message: /sql|availab|verfügbar|disponib|可用性|replica|database|endpoint/i,
   },
   {
-    has: oneOf(2058, 2095, 2099, 2104, 2127, 2147, 4113, 4114, 9796),
+    has: oneOf(2058, 2059, 2095, 2099, 2104, 2127, 2147, 4113, 4114, 9796),
     source: /exchange/i,
     message: /exchange|database|storage group|log|copy/i,
   },

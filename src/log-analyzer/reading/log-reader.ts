@@ -1,5 +1,5 @@
 import { cleanLine } from '#text-tables';
-import type { UnreadText } from '../command-output/output-findings.ts';
+import type { UnreadText } from '../command-output/unread-text.ts';
 import { CommandOutputReader } from '../command-output/output-reader.ts';
 import { findEvidence, isWindowsEntry, type LogEntryEvidence } from '../evidence/entry-evidence.ts';
 import {
@@ -108,7 +108,9 @@ export class LogReader {
   readonly #matchProducts: ProductMessageMatcher;
   readonly #isTyped: boolean;
   readonly #splitter = new EntrySplitter((entry) => this.#addEntry(entry));
-  readonly #output = new CommandOutputReader((line) => this.#splitter.addLine(line));
+  readonly #output = new CommandOutputReader((line) =>
+    this.#splitter.addLine(withoutFilterNumbers(line)),
+  );
   readonly #sections: LogSectionTracker;
   readonly #events = new Map<string, { kept: LogEvent[]; count: number }>();
   readonly #dates = new Map<string, UnresolvedLogDate>();
@@ -148,7 +150,7 @@ export class LogReader {
   finish(): ParsedLog {
     this.#addLine(this.#unfinishedLine.trimEnd());
     this.#flush();
-    const causes = this.#output.findings.causes();
+    const causes = this.#output.findings.finish();
     // The time in a row of command output is that of the last inspected log, not of an event.
     if (causes.length > 0)
       this.#storeEvent({ evidence: [], names: [], causes, ...NO_LOCATION, position: 0 });
@@ -171,7 +173,7 @@ export class LogReader {
       writtenIds: [...this.#writtenIds, ...this.#mentioned],
       unrecognisedError: isExcerpt ? this.#unrecognisedError : undefined,
       unexplainedErrors: this.#errors.finish(),
-      unread: this.#output.findings.unread,
+      unread: this.#output.findings.unread.text,
       productMessages: [...this.#productMessages],
       omittedCount: this.#omittedCount,
       isTyped: this.#isTyped,
@@ -192,7 +194,7 @@ export class LogReader {
   }
 
   #addLine(rawLine: string): void {
-    const clean = withoutFilterNumbers(cleanLine(rawLine));
+    const clean = cleanLine(rawLine);
     const [prefix = '', file = ''] = GREP_PREFIX.exec(clean) ?? [];
     const line = clean.slice(prefix.length);
     if (file !== this.#grepFile || LogSectionTracker.isHeaderLine(line)) this.#flush();

@@ -1,4 +1,9 @@
-import { ALWAYS_ON_ISSUES, GROUP_CONFIGURATION, RESUME_DATABASE } from './product-sources.ts';
+import {
+  ALWAYS_ON_ISSUES,
+  GROUP_CONFIGURATION,
+  REPLICA_DISCONNECTED,
+  RESUME_DATABASE,
+} from './product-sources.ts';
 import {
   SQL_ERRORS,
   SQL_FAILOVER,
@@ -138,6 +143,24 @@ export const AVAILABILITY_GROUP_EFFECTS: StatedCauses = {
       'On the other replica, check the ERRORLOG, the processor load and the worker thread usage at the time of the timeout. Then check the network.',
     source: SQL_TIMEOUTS,
     followsStop: true,
+  },
+  'replica-disconnected': {
+    level: 'effect',
+    title: 'An availability replica is disconnected',
+    meaning:
+      'A secondary replica that is not connected to the primary replica receives no changes, so it falls behind.',
+    nextStep:
+      'Check that SQL Server and its endpoint are running on both replicas. Then test the endpoint’s port (usually 5022) in both directions, and read both ERRORLOG files.',
+    source: REPLICA_DISCONNECTED,
+  },
+  'not-synchronizing': {
+    level: 'effect',
+    title: 'An availability database is not synchronising',
+    meaning:
+      'Changes are not reaching the secondary database, so a forced failover to its replica can cause data loss.',
+    nextStep:
+      'Check whether the replica is disconnected or data movement is suspended, and read the reason in the ERRORLOG. After a forced failover, save any changes that exist only in a suspended database before you resume it.',
+    source: SQL_NO_FAILOVER,
   },
   reverting: {
     level: 'effect',

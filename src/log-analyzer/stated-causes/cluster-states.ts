@@ -21,7 +21,7 @@ export const CLUSTER_STATE_CAUSES: StatedCauses = {
     meaning:
       'The resource stopped working or could not start. The resources that depend on it cannot come online.',
     nextStep:
-      'On the node that owns the resource, find event 1069 in the System log and read the errors just before it. Fix that fault, and then bring the resource online.',
+      'On the node that owns the resource, find event 1069 in the System log and read the errors just before it. Fix that fault, and then bring the resource online. For a database on shared storage, check that its disks are in the same group: disks left in Cluster Group can be online on the wrong node.',
     source: clusterStatePage('resource'),
   },
   'group-failed': {

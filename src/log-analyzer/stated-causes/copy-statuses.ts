@@ -1,33 +1,15 @@
+import { RESEED_PROCEDURES, RESUME_PROCEDURES } from './procedures.ts';
 import {
+  COPY_SELF_PROTECTION,
   DAG_MONITORING,
   LOST_LOG_RESILIENCE,
   REPLICATION_MONITORING,
   STORAGE_GROUP_COPY_STATUS,
 } from './product-sources.ts';
 import { ACTIVE_MANAGER, DAC_MODE, DATABASE_COPIES } from './sources.ts';
-import type { Source, StatedCauses } from './stated-cause.ts';
+import type { StatedCauses } from './stated-cause.ts';
 
 const BOTH_VERSIONS = { source: DAG_MONITORING, otherSource: STORAGE_GROUP_COPY_STATUS };
-const RESUME_PROCEDURES: readonly Source[] = [
-  {
-    title: 'Suspend and resume replication in LCR (CCR uses the same commands)',
-    url: '/articles/managing-local-continuous-replication/#suspend-and-resume-replication',
-  },
-  {
-    title: 'Suspend, resume or reseed an SCR target',
-    url: '/articles/standby-continuous-replication/#suspend-and-resume-scr',
-  },
-];
-export const RESEED_PROCEDURES: readonly Source[] = [
-  {
-    title: 'Reseed the passive copy in LCR',
-    url: '/articles/managing-local-continuous-replication/#reseed-the-passive-copy',
-  },
-  {
-    title: 'Reseed the passive copy in CCR',
-    url: '/articles/cluster-continuous-replication/#reseed-the-passive-copy',
-  },
-];
 
 /** The copy statuses of Exchange 2007 and of DAGs, and the problems that Healthy can hide, starting with the most serious. */
 export const COPY_STATUS_CAUSES: StatedCauses = {
@@ -48,7 +30,7 @@ export const COPY_STATUS_CAUSES: StatedCauses = {
     meaning:
       'The active copy is offline (Dismounted) or is going offline (Dismounting). If the database serves users, they cannot open their mailboxes. A recovery database (`Recovery : True`) does not serve users.',
     nextStep:
-      'Unless an administrator dismounted the database deliberately, look for the reason in the Application log. Fix that fault, and then run `Mount-Database`.',
+      'Unless an administrator dismounted the database deliberately, look for the reason in the Application log. Fix that fault, check that the database file is at its path, and then run `Mount-Database`. If Exchange offers to create an empty database, decline.',
     source: DAG_MONITORING,
   },
   'copy-failed': {
@@ -109,6 +91,15 @@ export const COPY_STATUS_CAUSES: StatedCauses = {
     nextStep:
       'Check that the `MSExchangeRepl` service is running, and look for its events in the Application log.',
     source: STORAGE_GROUP_COPY_STATUS,
+  },
+  'copy-queue-unknown': {
+    level: 'effect',
+    title: 'Exchange cannot tell how far a database copy is behind',
+    meaning:
+      'A copy queue length such as 9223372036854775766 is a marker, not a number of logs. The active server records its latest log and the time in the cluster registry. If that record appears out of date, a passive copy protects itself from automatic activation with this value.',
+    nextStep:
+      'Check the cluster service and the clock on both servers. Before you force an activation, compare the log files of the two copies, because the data in any missing logs would be lost.',
+    source: COPY_SELF_PROTECTION,
   },
   'copy-behind': {
     level: 'effect',

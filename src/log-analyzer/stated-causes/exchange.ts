@@ -1,4 +1,4 @@
-import { RESEED_PROCEDURES } from './copy-statuses.ts';
+import { ACTIVATION_PROCEDURES, RESEED_PROCEDURES } from './procedures.ts';
 import {
   DAG_MONITORING,
   DAG_OVERVIEW,
@@ -21,6 +21,8 @@ import type { StatedCauses } from './stated-cause.ts';
 /** The damage that the database engine reports, to a file that may belong to the active copy. */
 export const DAMAGE_CAUSES = ['exchange-corrupt', 'log-corrupt', 'log-missing', 'log-mismatch'];
 const ACTIVE_COPY_FAULTS = [...DAMAGE_CAUSES, 'copy-dismounted', 'mounted-twice'];
+const RECOVER_ACTIVE_COPY =
+  'save its database and log files. Then activate a healthy copy or, without one, restore a backup.';
 
 /** Failures that Exchange and its database engine (ESE) report. */
 export const EXCHANGE_CAUSES: StatedCauses = {
@@ -75,9 +77,14 @@ export const EXCHANGE_CAUSES: StatedCauses = {
     title: 'An Exchange database is corrupt',
     meaning:
       'A database page is damaged or is not the version that Exchange expected. A storage fault is a common cause.',
-    nextStep:
-      'Check the storage, and find out which copy the file belongs to. If it is a passive copy, do not activate it: confirm that the active copy is healthy, and then reseed the passive copy. Only if the active copy is damaged, save its database and log files, and then activate a healthy copy or restore a backup. Use `eseutil /p` only as a last resort, because a repair can cause data loss.',
-    procedures: RESEED_PROCEDURES,
+    nextStep: `Check the storage first, and find out which copy the file belongs to. If it is a passive copy, do not activate it: confirm that the active copy is healthy, and then reseed the passive copy. If the active copy is damaged, do not reseed, which deletes the good copy, but ${RECOVER_ACTIVE_COPY} Use \`eseutil /p\` only as a last resort, because a repair can cause data loss.`,
+    procedures: [
+      ...ACTIVATION_PROCEDURES,
+      ...RESEED_PROCEDURES.map(({ title, url }) => ({
+        title: `${title}, only if the active copy is undamaged`,
+        url,
+      })),
+    ],
     source: ESE_ERRORS,
     symptom: 'database-is-corrupt',
   },
@@ -94,8 +101,8 @@ export const EXCHANGE_CAUSES: StatedCauses = {
     title: 'An Exchange log or checkpoint file is corrupt',
     meaning:
       'The database engine could not read a transaction log file or a checkpoint file. As a result, database recovery or a backup might fail.',
-    nextStep:
-      'Check the logs with `eseutil /ml` and the checkpoint file with `eseutil /mk`. Then check the storage and the antivirus exclusions. Do not delete any transaction logs.',
+    nextStep: `Check the logs with \`eseutil /ml\` and the checkpoint file with \`eseutil /mk\`. Then check the storage and the antivirus exclusions. Do not delete any transaction logs. If the active copy cannot be mounted, ${RECOVER_ACTIVE_COPY}`,
+    procedures: ACTIVATION_PROCEDURES,
     source: ESE_ERRORS,
   },
   'log-missing': {
@@ -112,18 +119,21 @@ export const EXCHANGE_CAUSES: StatedCauses = {
     title: 'An Exchange transaction log is missing',
     meaning:
       'The database needs a log file that is not in the log folder. An administrator may have deleted the file, or antivirus software may have quarantined it.',
-    nextStep:
-      'Run `eseutil /mh` on the dismounted database, and compare the “Log Required” range with the log files on the disk. Look for the missing files in the antivirus quarantine and in your backups.',
+    nextStep: `Run \`eseutil /mh\` on the dismounted database, and compare the “Log Required” range with the log files on the disk. Look for the missing files in the antivirus quarantine and in your backups. If the active copy still cannot be mounted, ${RECOVER_ACTIVE_COPY}`,
+    procedures: ACTIVATION_PROCEDURES,
     source: ESE_ERRORS,
   },
   'copy-log-missing': {
     level: 'root',
-    message: /file check failed ?: log ?file …was not found/,
+    message:
+      /file check failed ?: log ?file …was not found|log file …is missing on the production copy/,
+    evidenceKeys: ['2059'],
     title: 'A log file of a database copy is missing',
     meaning:
       'The Replication service did not find a transaction log that the copy needs, so replication to this copy has stopped.',
     nextStep:
       'Look for the file in the antivirus quarantine and in the active copy’s log folder. If you can put it back, resume replication. Otherwise, confirm that the active copy is healthy, and reseed the failed copy.',
+    procedures: RESEED_PROCEDURES,
     yieldsTo: ACTIVE_COPY_FAULTS,
     source: RESEED_COPY,
     symptom: 'passive-copy-failed',
@@ -141,8 +151,8 @@ export const EXCHANGE_CAUSES: StatedCauses = {
     title: 'An Exchange database does not match its transaction logs',
     meaning:
       'A database file is missing, or the database and log files do not belong together. As a result, the database engine cannot replay the logs into this database copy.',
-    nextStep:
-      'Check that the database file is in its original location, and read its header with `eseutil /mh`. If it is a passive copy, confirm that the active copy is healthy, and then reseed. Save the existing database and log files first, because reseeding replaces them.',
+    nextStep: `Check that the database file is in its original location, and read its header with \`eseutil /mh\`. If it is a passive copy, confirm that the active copy is healthy, and then reseed. Save the existing database and log files first, because reseeding replaces them. If the active copy cannot be mounted, ${RECOVER_ACTIVE_COPY}`,
+    procedures: ACTIVATION_PROCEDURES,
     source: ESE_ERRORS,
   },
   'file-locked': {
@@ -172,7 +182,8 @@ export const EXCHANGE_CAUSES: StatedCauses = {
     eseErrors: { DiskIO: -1022, LogWriteFail: -510 },
     title: 'Exchange could not read or write a file',
     meaning: 'A request to read or write a database or log file failed.',
-    nextStep: 'Check the System log for disk events, and check the free space on the disk.',
+    nextStep: `Check the storage first: look for disk events in the System log, and check the free space. If the disk is only offline, reconnect it and mount the database. If the active copy is damaged, ${RECOVER_ACTIVE_COPY}`,
+    procedures: ACTIVATION_PROCEDURES,
     source: ESE_ERRORS,
   },
   'exchange-memory': {
@@ -244,7 +255,7 @@ export const EXCHANGE_CAUSES: StatedCauses = {
       'Confirm that the active copy is mounted and healthy. If a failover lost mail, save the affected copy’s files, because reseeding overwrites them. Then suspend and reseed that copy.',
     procedures: RESEED_PROCEDURES,
     source: RESEED_COPY,
-    symptom: 'copy-failed-after-failover',
+    symptom: 'passive-copy-failed',
   },
   dac: {
     level: 'failure',

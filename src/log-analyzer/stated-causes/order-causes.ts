@@ -114,12 +114,15 @@ function putUrgentFirst(findings: readonly StatedFinding[]): StatedFinding[] {
     .map(({ finding }) => finding);
 }
 
-/** Lists the causes that the entries state, with a root cause before its consequences. */
+/**
+ * Lists the causes that the entries state, with a root cause before its consequences. Beside a
+ * problem, the results that are not faults are listed apart, as `otherStates`.
+ */
 export function orderStatedCauses(
   { unexplained: incident, expectedErrors }: PlannedShutdownAnalysis,
   untimed: readonly LogEntryEvidence[],
   timeline: Timeline,
-): StatedFinding[] {
+): { statedCauses: StatedFinding[]; otherStates: StatedFinding[] } {
   const fitsOutage = createTimeCheck(incident, expectedErrors, timeline);
   const matchesBySlug = Map.groupBy(
     [
@@ -132,7 +135,6 @@ export function orderStatedCauses(
     [...matchesBySlug.keys()].every(reportsNoProblem) &&
     [...incident, ...untimed].every(({ evidence }) => evidence.length === 0);
   const byLevel = Object.entries(STATED_CAUSES)
-    .filter(([slug]) => !reportsNoProblem(slug) || showsNoProblem)
     .flatMap(([slug, cause]) => {
       const causeMatches = (matchesBySlug.get(slug) ?? []).toSorted(
         (one, other) => (other.queueLength ?? 0) - (one.queueLength ?? 0),
@@ -160,5 +162,12 @@ export function orderStatedCauses(
       ];
     })
     .sort(compareBySortKeys);
-  return putUrgentFirst(byLevel);
+  if (showsNoProblem) return { statedCauses: byLevel, otherStates: [] };
+  return {
+    statedCauses: putUrgentFirst(byLevel.filter(({ slug }) => !reportsNoProblem(slug))),
+    otherStates: byLevel.filter(
+      ({ cause: { level }, isCommandOutput }) =>
+        level === 'reading' || (level === 'listing' && isCommandOutput),
+    ),
+  };
 }

@@ -100,3 +100,7 @@ export const TRANSPORT_DATABASE = exchange2007Page(
   'Working with the Queue Database on Transport Servers',
   'bb124343(v=exchg.80)',
 );
+export const COPY_SELF_PROTECTION: Source = {
+  title: 'Tim McMichael, Exchange 2010: The mystery of the 9223372036854775766 copy queue',
+  url: 'https://learn.microsoft.com/en-us/archive/blogs/timmcmic/exchange-2010-the-mystery-of-the-9223372036854775766-copy-queue',
+};

@@ -7,9 +7,9 @@ import type { LogEvidenceKey } from '../evidence-keys.ts';
  * - `effect`: a failure that many faults lead to, such as an expired lease.
  * - `warning`: a problem that often persists for months without causing an outage.
  * - `status`: a state that is not a fault, such as a copy that is being seeded.
- * - `listing`: command output that only the reader can judge, reported if the log shows no problem.
- * - `reading`: a result that is not a fault, reported if the log shows no problem. Its title says only
- *   what was read, because pasted text cannot prove that a system is healthy.
+ * - `listing`: command output that only the reader can judge.
+ * - `reading`: a result that is not a fault. Its title says only what was read, because pasted
+ *   text cannot prove that a system is healthy.
  */
 export const LEVELS = [
   'root',
@@ -52,7 +52,8 @@ export interface StatedCause {
   readonly nextStep: string;
   /** The sections of this site's articles that give the steps. The URLs start at the site's root. */
   readonly procedures?: readonly Source[];
-  readonly source: Source;
+  /** Missing only if the finding makes no claim about a product. */
+  readonly source?: Source;
   /** The reference for a product version that `source` does not cover. */
   readonly otherSource?: Source;
   /** The slug of the simulated symptom that shows this cause. */

@@ -235,7 +235,7 @@ test('Output that was not read comes before the states that were, and a product 
     .getByLabel(FIELD_LABEL)
     .fill('Name ID State\nN1 1 Up\nN2 2 Up\nPS C:\\> Test-Path Q:\nFalse');
   await expect(page.locator('.findings h2')).toHaveText([/could not interpret/, /^Two nodes/]);
-  await expect(page.locator('.unread blockquote')).toHaveText('False');
+  await expect(page.locator('.unread blockquote')).toHaveText(/Test-Path.*False/);
   await page.getByLabel(FIELD_LABEL).fill('patroni');
   await expect(page.locator('.search-results a[href*="/articles/"]').first()).toBeVisible();
   await expect(page.locator('.other-product')).toBeHidden();

@@ -25,6 +25,7 @@ export const STATUS_TABLES = [
       'mounted-twice': 'DB1\\EX2|Mounted|0|0||Healthy',
       'copy-failed': 'DB1\\EX2|Failed|0|0||Healthy',
       'copy-behind': 'Sales DB\\EX2|Healthy|4500|0|4/2/2018 8:05:11 AM|Healthy',
+      'copy-queue-unknown': 'DB1\\EX2|Healthy|9223372036854775766|0||Healthy',
       'replay-behind': 'DB1\\EX2|Healthy|0|1135|4/2/2018 8:05:11 AM|Healthy',
       'content-index': 'DB1\\EX2|Healthy|0|0||FailedAndSuspended',
       'content-index-not-ready': 'DB1\\EX2|Healthy|0|0||Suspended',
@@ -44,6 +45,14 @@ export const STATUS_TABLES = [
     'health-checks-passed': 'EX1|DBCopyFailed|Passed',
     'witness-failed': 'EX1|FileShareQuorum|FAILED',
     'health-check-failed': 'EX1|NewCheck|*FAILED*',
+  }),
+  // The columns of sys.dm_hadr_database_replica_states and sys.dm_hadr_availability_replica_states
+  ...tables('database_name|synchronization_state_desc', 'Sales|SYNCHRONIZED', {
+    'replicas-listing': 'Payroll|SYNCHRONIZING',
+    'not-synchronizing': 'Payroll|NOT SYNCHRONIZING',
+  }),
+  ...tables('replica_server_name|connected_state_desc', 'SQL1|CONNECTED', {
+    'replica-disconnected': 'SQL2|DISCONNECTED',
   }),
   ...tables('Name|ID|State', 'OAK1|1|Up', {
     'cluster-working': 'OAK2|2|Up',
