@@ -7,7 +7,7 @@ import type { Post } from './types.ts';
 const MAX_DESCRIPTION_LENGTH = 300;
 
 /** Matches the start of a paragraph that is an image, a note marker or other markup. */
-const NOT_PROSE = /^(?:[!:|{]|\[!|\$\$|import )/;
+const NOT_PROSE = /^(?:[!:|]|\\?\{|\[!|\$\$|(?:i|&#105;)mport )/;
 const CODE_OR_TEMPLATE_TAG = /(`[^`]*`)|\{[:%{][^}]*\}+/g;
 
 /** Returns the text that a node displays, without the text of its children. */

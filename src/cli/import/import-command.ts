@@ -7,6 +7,7 @@ import { assignSlugs, createLinkToArticleResolver } from './slugs-and-links.ts';
 import { normalisePostDates } from './dates.ts';
 import { readPosts } from './read/posts.ts';
 import { formatReportEntries, formatImportSummary } from './report.ts';
+import { neutraliseCode } from './text/neutralise-code.ts';
 import { rewriteLinksAndImages } from './text/rewrite-links.ts';
 import type { ImportReportEntry } from './types.ts';
 import { ArticleWriter } from './article-writer.ts';
@@ -48,7 +49,13 @@ function removeBrokenLinks(
     });
     return page ?? null;
   });
-  if (after !== before) writeFileSync(join(root, path), unwrapEmptyLinks(after));
+  if (after !== before) {
+    // Without its link, a piece of text can join its neighbours to form code.
+    const [frontMatter = ''] = /^---\n[\s\S]*?\n---\n/.exec(after) ?? [];
+    const { text, warnings } = neutraliseCode(unwrapEmptyLinks(after.slice(frontMatter.length)));
+    writeFileSync(join(root, path), frontMatter + text);
+    entries.push(...warnings.map((warning) => ({ ...warning, place: path })));
+  }
   const remainingErrors = errors.filter(({ line, column }) =>
     unhandledPositions.has(`${line}:${column}`),
   );

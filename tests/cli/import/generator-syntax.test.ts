@@ -28,11 +28,11 @@ function convert(generator: SiteGenerator, text: string, settings = {}) {
 }
 
 test.each([
-  ['hexo', 'Write {% raw %}{{ a }} {% if b %}{% endraw %}.', 'Write {{ a }} {% if b %}.'],
+  ['hexo', 'Write {% raw %}{{ a }} {% if b %}{% endraw %}.', 'Write \\{\\{ a }} \\{% if b %}.'],
   ['hexo', '```\n{% raw %}{{ a }}{% endraw %}\n```', '```\n{% raw %}{{ a }}{% endraw %}\n```'],
   ['jekyll', '```\n{% raw %}\n{{ a }}\n{% endraw %}\n```', '```\n{{ a }}\n```'],
   ['jekyll', '`{% raw %}{{ a }}{% endraw %}`', '`{{ a }}`'],
-  ['hugo', '`{{</* figure */>}}` or {{%/* note */%}}', '`{{< figure >}}` or {{% note %}}'],
+  ['hugo', '`{{</* figure */>}}` or {{%/* note */%}}', '`{{< figure >}}` or \\{\\{% note %}}'],
 ] as const)('escaped template syntax from %s stays as text: %j', (generator, text, article) => {
   expect(convert(generator, text)).toMatchObject({ text: article, warnings: [] });
 });

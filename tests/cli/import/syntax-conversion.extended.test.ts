@@ -26,7 +26,7 @@ test.each([
     '[**a**](https://a.example) and [**b**](https://b.example)',
   ],
   ['emoji shortcodes', 'It works :tada: at 10:30:15.', 'It works 🎉 at 10:30:15.'],
-  ['a formula', '$$a_{n=1}$$', '$$a_{n=1}$$'],
+  ['a formula', '$$a_{n=1}$$', '$$a_\\{n=1}$$'],
   ['template syntax in a pre element', '<pre>{% x %}</pre>', '<pre>{% x %}</pre>'],
   [
     'a theme’s note shortcode',

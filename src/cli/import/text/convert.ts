@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import {
   IMAGE_EXTENSION,
   maskCode,
@@ -27,6 +28,8 @@ import {
   convertPelicanCodeBlocks,
   convertSingleTildes,
 } from './python-markdown.ts';
+import { neutraliseCode } from './neutralise-code.ts';
+import { hasRunnableHtml } from './runnable-code.ts';
 import { convertCodeTagsToFences, convertTemplateTags } from './template-tags.ts';
 import { escapeUnknownTags } from './unknown-tags.ts';
 
@@ -55,6 +58,12 @@ const LINKED_FILE_MESSAGE =
 const MISSING_IMAGE_MESSAGE = 'A missing image was replaced with its alternative text';
 const NOT_AN_IMAGE_MESSAGE =
   'An image was replaced with its alternative text because its file extension is not supported; use a format such as PNG, JPEG or SVG';
+const SCRIPTED_IMAGE_MESSAGE =
+  'An SVG image was replaced with its alternative text because it contains a script; save it as PNG';
+
+/** A script in an SVG file runs when a reader opens the image in its own tab. */
+const isScriptedImage = (file: string): boolean =>
+  /\.svg$/i.test(file) && hasRunnableHtml(readFileSync(file, 'utf8'));
 
 /** Converts inline syntax that is ordinary text in most generators. */
 function convertInlineSyntax(text: string, { sourceSite }: Post): string {
@@ -113,6 +122,10 @@ export function convertPostBody(post: Post, findArticle: ArticleUrlResolver): Co
     const path = url.replace(PATH_PLACEHOLDER, '');
     if (kind === 'image') {
       const file = findImageFile(path, post.file);
+      if (file !== undefined && isScriptedImage(file)) {
+        warnings.push({ message: SCRIPTED_IMAGE_MESSAGE, detail: url });
+        return null;
+      }
       if (file !== undefined && IMAGE_EXTENSION.test(file)) return imageNames.nameOf(file);
       if (/^(?:https?:|data:)?\/\/|^data:/.test(url)) return undefined;
       warnings.push({
@@ -135,5 +148,6 @@ export function convertPostBody(post: Post, findArticle: ArticleUrlResolver): Co
   };
   const masked = maskCode(rewriteLinksAndImages(converted.text, rewriteUrl), false);
   const text = masked.restore(masked.text.replaceAll(/\n(?:[ \t]*\n)+/g, '\n\n').trim());
-  return { text, warnings, images: imageNames.files };
+  const safe = neutraliseCode(text);
+  return { text: safe.text, warnings: [...warnings, ...safe.warnings], images: imageNames.files };
 }

@@ -1,0 +1,117 @@
+// No imported text may run: not in the browser, and not in the build after a rename to .mdx.
+import * as fc from 'fast-check';
+import { parse } from 'node-html-parser';
+import { markdownToHtml, mdxToJs } from 'satteri';
+import { expect, test } from 'vitest';
+import { neutraliseCode } from '../../../src/cli/import/text/neutralise-code.ts';
+import { importedBodyOf, importFixture } from '../support/import.ts';
+
+const post = (text: string): string =>
+  `---\ntitle: One\ndate: 2020-01-01\ncategory: Posts\n---\nFirst.\n\n${text}\n`;
+const pageOf = (markdown: string) =>
+  parse(markdownToHtml(markdown, { features: { rawHtml: true } }).html);
+
+function compiledCodeOf(mdx: string): string {
+  try {
+    return mdxToJs(mdx).code;
+  } catch {
+    return '';
+  }
+}
+
+function expectNoCode(body: string): void {
+  const page = pageOf(body);
+  expect(page.querySelectorAll('script, [onclick], [onerror], [srcdoc]'), body).toEqual([]);
+  for (const link of page.querySelectorAll('a[href]'))
+    expect(link.getAttribute('href'), body).not.toMatch(/^java/i);
+  const code = compiledCodeOf(body);
+  expect(code, body).not.toMatch(/_jsxs?\("script"|"set:html"/);
+  expect(code.replaceAll(/"(?:\\.|[^"\\])*"/g, ''), body).not.toContain('payload');
+}
+
+test.each([
+  '<script>payload()</script>',
+  '<SCRIPT type="module">\n\npayload()\n</SCRIPT>',
+  'Text <script>payload()</script> more.',
+  '> - <script>\n>   payload()\n>   </script>',
+  '<div><svg><script>payload()</script></svg></div>',
+  '<pre><script>payload()</script></pre>',
+  '<script src="https://example.org/payload.js"></script>',
+  '<b onclick="payload()">Text</b>',
+  '<a href="java&#115;cript:payload()">Text</a>',
+  '[Text](javascript:payload())',
+  '<div set:html="&lt;script>payload()&lt;/script>"></div>',
+  'A <abbr title={payload()}>term</abbr>.',
+  '<div {...payload()}>Text</div>',
+  'A <b {...payload()}>word</b>.',
+  'A note.[^1]\n\n[^1]: {payload()}',
+  '| a |\n| - |\n| {payload()} |',
+  '## {payload()}',
+  '<style>{payload()}</style>',
+  'See https://example.org/{payload()} too.',
+  'export const value = payload()',
+  '[export](/missing/) const value = payload()',
+])('%j becomes text, and is reported', (text) => {
+  const { read, report } = importFixture({ 'posts/one.md': post(text) });
+  expectNoCode(read('one.md'));
+  expect(read('one.md')).toContain('---\n\nFirst.');
+  expect(report).toMatch(/one\.md\S* .*(?:payload|<script)/i);
+});
+
+test.each([
+  'Set {name} to \\{one} in C:\\\\{dir}.',
+  'import the mailbox first.',
+  '    if ($a) { payload() }\n    <b>',
+  '1. Run:\n\n       {payload()}\n       next',
+  '> Run:\n>\n>     {payload()}\n>     next',
+  'Run `a\n{payload()}\nb` now.',
+  '<pre>if ($a) { payload() }</pre>',
+  '<style>p { color: red }</style>',
+  'Write `<script>` or:\n\n```html\n<script>{payload()}</script>\n```',
+  '![{payload()}](https://example.org/{a}.png "{b}")',
+])('%j looks the same after the import', (text) => {
+  const body = importedBodyOf(post(text));
+  expect(pageOf(body).toString()).toBe(pageOf(post(text)).toString());
+  expectNoCode(body);
+});
+
+test('a post that hides code between the Markdown and MDX parsers is quoted whole', () => {
+  const text = '<div>\n```\n</div>\n\n```\n\n{payload()}\n\n```';
+  const { text: body, warnings } = neutraliseCode(text);
+  expect(body).toBe(`\`\`\`\`\n${text}\n\`\`\`\``);
+  expect(warnings).toHaveLength(1);
+});
+
+test('an SVG image with a script is reported and not copied', () => {
+  const { names, report } = importFixture({
+    'posts/one.md': post('![A chart](chart.svg)'),
+    'posts/chart.svg': '<svg xmlns="http://www.w3.org/2000/svg"><script>payload()</script></svg>',
+  });
+  expect(names).toEqual(['one.md']);
+  expect(report).toContain('chart.svg');
+});
+
+test('no mixture of markup and code can run', async () => {
+  const markup = [
+    '\n',
+    '\n\n',
+    '    ',
+    '`',
+    '```',
+    '\\',
+    '> ',
+    '- ',
+    '"',
+    '<div>',
+    '</div>',
+    '<b ',
+  ];
+  const code = ['{payload()}', '{...payload()} />', '<script>', '</script>', 'export let payload'];
+  const piece = fc.constantFrom(...markup, ...code, '[^1]\n\n[^1]: ', '<!--', '-->');
+  await fc.assert(
+    fc.property(fc.array(piece, { maxLength: 12 }), (pieces) => {
+      expectNoCode(neutraliseCode(pieces.join('')).text);
+    }),
+    { numRuns: 300 },
+  );
+});
