@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
-import { missingPackages } from '../../src/cli/setup/install.mjs';
+import { installMissingPackages, missingPackages } from '../../src/cli/setup/install.mjs';
 import { isSupportedNodeVersion } from '../../src/cli/setup/node.mjs';
 import { parseStartOptions } from '../../src/cli/start/options.mjs';
 import { parseTestOptions, stageNames } from '../../tools/test-runner/options.mjs';
+import { createTempContent } from '../authoring/support/content.ts';
 
 const astro = { version: '7.3.4', integrity: 'sha512-a' };
 const lockfile = {
@@ -116,9 +117,23 @@ test.each([
   [['--only']],
   [['--only=']],
   [['lint']],
+  [['tests/nowhere']],
   [['--fast']],
   [['--suite', 'slow']],
   [['--deep=no']],
 ])('npm test -- %j is rejected with a one-line message', (args) => {
   expect(parseTestOptions(args)).toEqual({ type: 'bad', reason: expect.stringMatching(/^.+$/) });
+});
+
+test.each([
+  ['./tests/model/', ['unit']],
+  ['tests/hosting', ['unit', 'build', 'budgets']],
+  ['offline.spec', ['build', 'browser']],
+])('npm test -- %s runs the stages %j', (path, stages) => {
+  expect(parseTestOptions([path])).toMatchObject({ stages, suite: 'all' });
+});
+
+test('a pnpm installation is accepted as it is', () => {
+  const { root } = createTempContent({ 'node_modules/.pnpm/lock.yaml': '' });
+  expect(installMissingPackages(root)).toBe(true);
 });

@@ -29,5 +29,5 @@ test.each([20, 21, 22, 23, 24, 25, 26, 27, 28])(
 );
 
 test('the contributing guide lists the same versions as the installer', () => {
-  expect(readFileSync('CONTRIBUTING.md', 'utf8')).toContain(SUPPORTED_NODE_VERSIONS);
+  expect(readFileSync('docs/architecture.md', 'utf8')).toContain(SUPPORTED_NODE_VERSIONS);
 });

@@ -17,7 +17,7 @@ process.on('SIGTERM', () => process.exit(143));
 
 const options = parseTestOptions(process.argv.slice(2));
 if (options.type !== 'run') throw new Error('Invalid options: run.mjs should have rejected them.');
-const { suite, deep } = options;
+const { suite, deep, paths = [] } = options;
 
 if (options.stages.includes('browser')) {
   // Report a missing browser now, rather than after the other stages.
@@ -78,7 +78,7 @@ async function runStage(name: StageName): Promise<FinishedStage> {
   const result: StageResult =
     needsBuild && !isBuilt
       ? { passed: 0, failed: 1, output: 'Skipped because the site failed to build.' }
-      : await run({ suite, deep, isBuilt });
+      : await run({ suite, deep, paths, isBuilt });
   const stage = { name, result, seconds: (performance.now() - started) / 1000 };
   console.log(summaryLineOf(stage));
   if (result.failed > 0) console.log(`\n${result.output.trim()}\n`);

@@ -22,7 +22,7 @@ export async function runBrowserTests(selection: TestSelection): Promise<StageRe
   await installBrowserPrograms(selection);
   const chromium = findProgram('chromium');
   if (chromium.type === 'none') return { passed: 0, failed: 1, output: chromium.reason };
-  const { code, output } = await runTool('playwright', ['test'], {
+  const { code, output } = await runTool('playwright', ['test', ...(selection.paths ?? [])], {
     environment: {
       CHROMIUM_PATH: chromium.path,
       SITE_PORT: String(await findFreePort()),

@@ -128,6 +128,7 @@ async function runVitest(
   if (selection.deep) await installPrograms('chromium', 'firefox');
   const args = [
     'run',
+    ...(selection.paths ?? []),
     ...projects.flatMap((project) => ['--project', project]),
     ...(selection.suite === 'extended' ? ['--passWithNoTests'] : []),
     '--reporter=default',
