@@ -75,7 +75,9 @@ export function openSearch(indexUrl: URL): void {
 
 async function loadIndex(indexUrl: URL): Promise<void> {
   isLoading = true;
-  status.textContent = 'Loading the search index…';
+  status.textContent = import.meta.env.IS_DEV_SERVER
+    ? 'Indexing the pages. In the preview, this can take a minute…'
+    : 'Loading the search index…';
   try {
     const response = await fetch(indexUrl);
     if (!response.ok) throw new Error(`status ${response.status}`);

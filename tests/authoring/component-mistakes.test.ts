@@ -199,7 +199,7 @@ describe('a paragraph that starts with "import" or "export"', () => {
   test('is reported with a fix, and the rest of the article is still checked', () => {
     const text = `${SIMULATION}\n\nexport the database 🎉 first.\n\n## Next\nimport the certificate\n\n<Nothing />`;
     expect(problemsIn(text)).toEqual([
-      'a.mdx:13:1: MDX reads a paragraph that starts with "export" as JavaScript; capitalise the word ("Export") or, if the paragraph is code, put it in a fenced code block',
+      'a.mdx:13:1: MDX reads a paragraph that starts with "export" as JavaScript, and this one is not valid; correct the statement, capitalise the word ("Export") or put the paragraph in a fenced code block',
       expect.stringMatching(/^a\.mdx:16:1: .* capitalise the word \("Import"\)/),
       expect.stringContaining('a.mdx:18:1: there is no component <Nothing>'),
     ]);

@@ -1,5 +1,7 @@
+import { pathToFileURL } from 'node:url';
 import { expect, test } from 'vitest';
 import { authoringIntegration, checkContent, formatProblem } from '#authoring';
+import { articleSource, createTempContent } from './support/content.ts';
 import { invalidContent } from './support/invalid-content.ts';
 
 test('checkContent reports all errors at once, each with its location and a suggested fix', async () => {
@@ -9,21 +11,24 @@ test('checkContent reports all errors at once, each with its location and a sugg
 
 type Setup = NonNullable<ReturnType<typeof authoringIntegration>['hooks']['astro:config:setup']>;
 
-/** Runs the integration's setup hook for a build and returns the warnings. */
-function runSetupHook(integration: ReturnType<typeof authoringIntegration>): string[] {
+/** Runs the integration's first and last hooks of a build, and returns the warnings. */
+function runBuildHooks(integration: ReturnType<typeof authoringIntegration>): string[] {
   const warnings: string[] = [];
   const options = {
     command: 'build',
+    dir: pathToFileURL('public'),
     updateConfig: () => ({}),
     addWatchFile: () => undefined,
     logger: { warn: (message: string) => warnings.push(message) },
   };
   void integration.hooks['astro:config:setup']?.(options as unknown as Parameters<Setup>[0]);
+  expect(warnings).toEqual([]);
+  void integration.hooks['astro:build:done']?.(options as never);
   return warnings;
 }
 
 test('invalid content fails the build with all error messages', () => {
-  const start = () => runSetupHook(authoringIntegration(invalidContent));
+  const start = () => runBuildHooks(authoringIntegration(invalidContent));
   const errors = checkContent(invalidContent).filter(({ isWarning }) => !isWarning);
   const messages = errors.map(formatProblem).join('\n');
   expect(messages).toContain('there is no scenario "sonud"; did you mean "sound"?');
@@ -31,5 +36,12 @@ test('invalid content fails the build with all error messages', () => {
 });
 
 test('the site content passes the build check without warnings', () => {
-  expect(runSetupHook(authoringIntegration())).toEqual([]);
+  expect(runBuildHooks(authoringIntegration())).toEqual([]);
+});
+
+test('a build prints its warnings at the end', () => {
+  const content = createTempContent({ 'content/articles/a.md': articleSource('Ping <host>.') });
+  expect(runBuildHooks(authoringIntegration(content))).toEqual([
+    expect.stringContaining('a.md:8:6'),
+  ]);
 });

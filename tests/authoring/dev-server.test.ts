@@ -84,6 +84,8 @@ test('the dev server reports a failed refresh and still loads later changes', as
 test.each([
   ['.astro/data-store.json', false],
   ['node_modules/a/content/b.js', false],
+  ['content/site.yaml', false],
+  ['content/components/Mine.tsx', false],
   ['public/a.png', true],
   ['src/scenarios/a.yaml', true],
 ])('a change to %s reloads the articles: %s', async (path, isReloaded) => {

@@ -54,7 +54,7 @@ test.each(['index.mdx', 'index.md'])(
         /:8:1: warning: the site does not load external images, so .* is shown as a link/,
       ),
       expect.stringMatching(/:10:1: warning: <iframe> is not supported and is shown as a link/),
-      expect.stringMatching(/:12:1: warning: .* blocks "style" attributes/),
+      expect.stringMatching(/:12:1: warning: .* removes "style" attributes/),
     ]);
   },
 );

@@ -45,7 +45,7 @@ export function attributeFootnoteProblems(file: ArticleFile, tree: MdxNode): Pro
  * Returns the footnotes that are missing from an article's tree. The MDX parser has no footnote
  * syntax, so it reads one without spaces, such as `[^1]: [Docs](/docs/)`, as a link definition.
  */
-function footnotesMissingFrom(tree: MdxNode, file: ArticleFile): MdxNode[] {
+export function footnotesMissingFrom(tree: MdxNode, file: ArticleFile): MdxNode[] {
   const lines = [...walk(tree)]
     .filter(({ type, identifier }) => type === 'definition' && identifier?.startsWith('^'))
     .map(({ position }) => position?.start.line);

@@ -1,6 +1,6 @@
 import { isJsxElement, walk, type MdxNode } from './mdx.ts';
 
-interface Tag {
+export interface Tag {
   /** The tag name. It is converted to lower case, except in MDX. */
   readonly name: string;
   /** The tag name in its original case. */
@@ -48,9 +48,10 @@ function parseHtmlTags({ value = '', position }: MdxNode): Tag[] {
 export function findOpeningTags(node: MdxNode): Tag[] {
   if (node.type === 'html') return parseHtmlTags(node).filter(({ isClosing }) => !isClosing);
   if (!isJsxElement(node)) return [];
-  const attributes = (node.attributes ?? []).map(
-    ({ name = '', value }) => [name, typeof value === 'string' ? value : ''] as const,
-  );
+  const attributes = (node.attributes ?? [])
+    // A computed URL is not known until the page is rendered.
+    .filter(({ name, value }) => name !== 'src' || typeof value === 'string')
+    .map(({ name = '', value }) => [name, typeof value === 'string' ? value : ''] as const);
   const name = node.name ?? '';
   const { position } = node;
   return [{ name, writtenName: name, isClosing: false, attributes: new Map(attributes), position }];

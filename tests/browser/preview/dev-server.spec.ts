@@ -4,7 +4,9 @@ import { SourceMap, type SourceMapPayload } from 'node:module';
 import { join } from 'node:path';
 import type { Page, Request } from '@playwright/test';
 import { startDevServer } from '../../authoring/support/dev-server.ts';
+import { DOCUMENTED_ISLAND } from '../../authoring/support/own-island.ts';
 import { copyProject } from '../../authoring/support/project-copy.ts';
+import { expectDocumentedIslandToRun } from '../support/own-island.ts';
 import { PlayerDriver } from '../support/player.ts';
 import { expect, test as base } from '../support/test.ts';
 
@@ -37,6 +39,8 @@ const test = base.extend<{ root: string }>({
     rmSync(join(root, 'content'), { recursive: true });
     mkdirSync(join(root, 'content/articles'), { recursive: true });
     writeFileSync(join(root, ARTICLE_FILE), articleWith('first'));
+    mkdirSync(join(root, 'content/components'));
+    writeFileSync(join(root, 'content/site.yaml'), 'name: First name\n');
     await use(root);
   },
   async baseURL({ root }, use) {
@@ -107,5 +111,30 @@ test('The dev server reloads once for each save, and shows edits to articles and
       path: `/${MODEL_FILE}`,
       line: sourceLines.findIndex((line) => line.includes(NEW_HEADLINE)),
     });
+  });
+});
+
+test('The dev server runs a new island, searches, and survives a change of settings @desktop', async ({
+  page,
+  root,
+}) => {
+  const read = async (path: string) => (await page.request.get(path)).text();
+  const waitForText = (path: string, text: string) =>
+    expect(async () => expect(await read(path)).toContain(text)).toPass();
+
+  await test.step('articles still load after the settings are saved', async () => {
+    writeFileSync(join(root, 'content/site.yaml'), 'name: Second name\n');
+    await waitForText('articles/sample/', 'Second name');
+    for (const [path, text] of Object.entries(DOCUMENTED_ISLAND))
+      writeFileSync(join(root, path), text);
+    await waitForText('articles/my-island/', 'has 2 nodes');
+  });
+
+  await test.step('the manual’s island runs', () => expectDocumentedIslandToRun(page));
+
+  await test.step('search finds an article', async () => {
+    await page.getByRole('button', { name: 'Search' }).press('Enter');
+    await page.getByRole('searchbox').fill('first wording');
+    await expect(page.locator('dialog a[href$="/articles/sample/"]')).toBeVisible();
   });
 });

@@ -22,6 +22,7 @@ export interface HostedSite {
 
 interface Fixtures {
   setup: HostingSetup;
+  builtFolder: string;
   site: HostedSite;
 }
 
@@ -31,13 +32,17 @@ interface Fixtures {
  */
 export const test = base.extend<Fixtures>({
   setup: [{ server: 'ours', path: '/' }, { option: true }],
+  builtFolder: dist,
   serviceWorkers: 'allow',
-  site: async ({ setup }, use) => {
+  site: async ({ setup, builtFolder }, use) => {
     const root = mkdtempSync(join(tmpdir(), 'site-'));
     const folder = join(root, 'served', setup.path);
     mkdirSync(folder, { recursive: true });
     // The embedded pages are three quarters of the site, and no hosting test opens them.
-    cpSync(dist, folder, { recursive: true, filter: (path) => path !== join(dist, 'embed') });
+    cpSync(builtFolder, folder, {
+      recursive: true,
+      filter: (path) => path !== join(builtFolder, 'embed'),
+    });
     let running: RunningServer | undefined;
     try {
       running = await startServer(setup, join(root, 'served'), root);

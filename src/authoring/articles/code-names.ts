@@ -1,0 +1,66 @@
+// Finds the names that an article's JavaScript declares, uses and imports.
+import { createProcessor } from '@mdx-js/mdx';
+import { walk, type MdxNode } from './mdx.ts';
+
+/** The fields that this module reads from a JavaScript syntax tree. */
+interface CodeNode {
+  readonly type?: string;
+  readonly name?: string;
+  readonly computed?: boolean;
+  readonly source?: { readonly value?: unknown } | null;
+}
+
+interface CodeNames {
+  /** The names that the rest of the article can use. */
+  readonly topLevel: string[];
+  /** The parameters and variables inside functions. */
+  readonly local: string[];
+  readonly used: string[];
+  readonly importPaths: string[];
+}
+
+const DECLARING_FIELD = /^(?:id|local|params?)$/;
+/** An identifier in one of these fields is not a variable, unless it is in square brackets. */
+const LABELLING_FIELD = /^(?:key|property|imported|exported|label|meta)$/;
+
+const isVariable = ({ type, name = '' }: CodeNode): boolean =>
+  type === 'Identifier' || (type === 'JSXIdentifier' && /^[A-Z]/.test(name));
+
+function parseCode(source: string): unknown {
+  try {
+    return createProcessor({ format: 'mdx' }).parse(source);
+  } catch {
+    // A statement such as `export { name }` is valid only with the rest of the article.
+    return undefined;
+  }
+}
+
+/** Lists the names in MDX source: statements, or an expression with its braces. */
+export function namesInCode(source: string): CodeNames {
+  const names: CodeNames = { topLevel: [], local: [], used: [], importPaths: [] };
+  const visit = (value: unknown, scope: string[], isDeclaration: boolean): void => {
+    if (typeof value !== 'object' || value === null) return;
+    const node: CodeNode = value;
+    if (isVariable(node)) (isDeclaration ? scope : names.used).push(node.name ?? '');
+    if (typeof node.source?.value === 'string') names.importPaths.push(node.source.value);
+    for (const [field, child] of Object.entries(node)) {
+      if (LABELLING_FIELD.test(field) && !node.computed) continue;
+      const entersFunction = node.type?.includes('Function') && field !== 'id';
+      const declares = isDeclaration || DECLARING_FIELD.test(field);
+      visit(child, entersFunction ? names.local : scope, declares);
+    }
+  };
+  visit(parseCode(source), names.topLevel, false);
+  return names;
+}
+
+/** Returns the names that an article imports or exports. They win over built-in components. */
+export const ownNamesOf = (tree: MdxNode): string[] =>
+  [...walk(tree)].flatMap(({ type, value = '' }) =>
+    type === 'mdxjsEsm' ? namesInCode(value).topLevel : [],
+  );
+
+/** True for an expression in the text, unless it is a comment. */
+export const isExpression = ({ type, value = '' }: MdxNode): boolean =>
+  /^mdx(?:Flow|Text)Expression$/.test(type) &&
+  value.replaceAll(/\/\*[\s\S]*?\*\/|\/\/.*/g, '').trim() !== '';

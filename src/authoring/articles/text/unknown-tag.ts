@@ -1,0 +1,20 @@
+/** The HTML elements, including obsolete ones that old posts still use. */
+const HTML_ELEMENTS = new Set(
+  `a abbr acronym address applet area article aside audio b base basefont bdi bdo big blink
+  blockquote body br button canvas caption center cite code col colgroup data datalist dd del
+  details dfn dialog dir div dl dt em embed fieldset figcaption figure font footer form frame
+  frameset h1 h2 h3 h4 h5 h6 head header hgroup hr html i iframe img input ins kbd label legend li
+  link main map mark marquee math menu meta meter nav nobr noembed noframes noscript object ol
+  optgroup option output p param picture pre progress q rb rp rt rtc ruby s samp script search
+  section select slot small source span strike strong style sub summary sup svg table tbody td
+  template textarea tfoot th thead time title tr track tt u ul var video wbr xmp`.split(/\s+/),
+);
+
+/** True if a tag is a placeholder or a component, rather than an HTML or custom element. */
+export function isUnknownTag(name: string, attributes: string, text: string): boolean {
+  const lowerCase = name.toLowerCase();
+  const isClosed = (): boolean => text.toLowerCase().includes(`</${lowerCase}>`);
+  if (!HTML_ELEMENTS.has(lowerCase)) return /^[A-Z]/.test(name) || !isClosed();
+  // A capitalised word on its own, such as <Address>, is a placeholder despite its name.
+  return /^[A-Z][a-z]{3}/.test(name) && attributes === '' && !isClosed();
+}

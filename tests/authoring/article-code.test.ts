@@ -1,0 +1,53 @@
+import { expect, test } from 'vitest';
+import { articleSource, problemsForArticle, problemsForFiles } from './support/content.ts';
+import { DOCUMENTED_ISLAND, exampleIn } from './support/own-island.ts';
+
+const problemsIn = (text: string): string[] =>
+  problemsForFiles({
+    'content/articles/a.mdx': articleSource(text),
+    'content/components/Mine.tsx': '',
+  });
+
+test('the examples in the README and the manual have no problems', () => {
+  const readme = { 'content/articles/first.mdx': exampleIn('README.md', 'mdx') };
+  expect(problemsForFiles({ ...DOCUMENTED_ISLAND, ...readme })).toEqual([]);
+});
+
+test.each([
+  '{1 + 1}, {3 - 1}, {frontmatter.title}, {parseInt("2")} and {import.meta.env.MODE}',
+  'export const { nodes } = { nodes: [] };\n\n{nodes.map(({ id }) => <b>{id}</b>)}',
+  "import Mine from '../components/Mine';\n\n<Mine {...{ a: 1 }} b={2} style={{}} client:idle />",
+  "import { Mine as Step } from '../components/Mine.tsx';\n\n<Step any={1} client:load />",
+  "import * as all from '../components/Mine.tsx';\n\n<all.Mine client:load />",
+  'export const url = "/a.png";\n\n<img src={url} alt="" />',
+])('%j is valid', (text) => {
+  expect(problemsIn(text)).toEqual([]);
+});
+
+test.each([
+  ['Replace {name}.', /^a\.mdx:8:9: .*"name".*\\\{/],
+  ['A note.[^1]\n\n[^1]: {name}', /^a\.mdx:10:7: .*"name"/],
+  ['<b title={name}>a</b>', /^a\.mdx:8:4: .*"name"/],
+  ['export const f = (name) => name;\n\n{name}', /^a\.mdx:10:1: .*"name"/],
+  ['export const a = nmae;', /^a\.mdx:8:1: "nmae"/],
+  ['Match a{1,3}.', /^a\.mdx:8:8: warning: .*\\\{/],
+  ['Saved on {Date}.', /^a\.mdx:8:10: warning: .*\\\{/],
+  ['Ping <NodeName> now.', /^a\.mdx:8:6: .*\\</],
+  ['<Mine client:load />', /^a\.mdx:8:1: .*import/],
+  ['{true && <Reading of="outage" />}', /^a\.mdx:8:1: <Reading>/],
+  ["import Mine from '../components/mine.tsx';", /^a\.mdx:8:1: .*"Mine\.tsx"/],
+  ["import Mine from '../components/Mine.tsx;", /^a\.mdx:8:1: .*JavaScript/],
+  [
+    "import Mine from '../components/Mine.tsx';\n\n<Mine a={1 +} />",
+    /^a\.mdx:10:\d+: .*JavaScript/,
+  ],
+])('%j is reported once, with its position', (text, problem) => {
+  expect(problemsIn(text)).toEqual([expect.stringMatching(problem)]);
+});
+
+test('a placeholder in Markdown gets a warning, and HTML does not', () => {
+  const text = 'Ping <servername>, `<other>`, <kbd>A</kbd> and <svg><path d="M0 0" /></svg>.';
+  expect(problemsForArticle(articleSource(text), 'a.md')).toEqual([
+    expect.stringMatching(/^a\.md:8:6: warning: <servername>.*backticks/),
+  ]);
+});
