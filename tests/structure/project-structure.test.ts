@@ -15,8 +15,8 @@ test.each(Object.entries(rules))('%s', (_title, rule) => {
   expect(rule(files).map(formatViolation)).toEqual([]);
 });
 
-test('CONTRIBUTING.md names every folder of src and components', () => {
-  const guide = readFileSync('CONTRIBUTING.md', 'utf8');
+test('docs/architecture.md names every folder of src and components', () => {
+  const guide = readFileSync('docs/architecture.md', 'utf8');
   const folders = files.flatMap(({ path }) => /^(?:src|components)\/[^/]+\//.exec(path) ?? []);
   expect([...new Set(folders)].filter((folder) => !guide.includes(folder))).toEqual([]);
 });
