@@ -7,6 +7,7 @@ import type {
   Try,
 } from '#model';
 import type { InstallConfiguration } from './configuration.ts';
+import { TAKEN_IP_ADDRESSES } from './validation.ts';
 
 const LOG_DISK = 'L';
 
@@ -118,5 +119,26 @@ export function scenarioForConfiguration(
     groups: documented.groups.map(groupFor),
     tries:
       answers.networks === '1' ? documented.tries.filter(worksWithOneNetwork) : documented.tries,
+  };
+}
+
+/** Gives Cluster Group the IP address that it has in a real cluster, and that the diagrams omit. */
+export function withClusterAddress(cluster: Scenario): Scenario {
+  const addresses = cluster.groups
+    .flatMap(({ resources }) => resources)
+    .filter(({ type }) => type === 'ip-address')
+    .map((resource) => ({
+      ...resource,
+      id: `cluster-${resource.id}`,
+      address: TAKEN_IP_ADDRESSES.CLUSTER1,
+      possibleOwners: cluster.nodes.map(({ id }) => id),
+    }));
+  return {
+    ...cluster,
+    groups: cluster.groups.map((group) =>
+      group.id === cluster.subject
+        ? group
+        : { ...group, resources: [...group.resources, ...addresses] },
+    ),
   };
 }

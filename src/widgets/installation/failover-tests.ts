@@ -14,7 +14,7 @@ import {
   type InstallConfiguration,
   type InstallSetting,
 } from './configuration.ts';
-import { scenarioForConfiguration } from './cluster.ts';
+import { scenarioForConfiguration, withClusterAddress } from './cluster.ts';
 import type { InstallMistake } from './questions.ts';
 import { ALL_WIZARD_STEPS } from './steps.ts';
 
@@ -45,8 +45,11 @@ export function describeTestResult(cluster: Scenario, id: string): string {
   if (!cluster.tries.some((one) => one.id === id)) return 'not applicable';
   const { downtime, refusal } = runFailoverTest(cluster, id);
   if (refusal) return 'move not possible';
-  if (downtime === null) return 'until repaired';
-  return downtime === 0 ? 'no outage' : describeDuration(downtime);
+  if (downtime !== null) return downtime === 0 ? 'no outage' : describeDuration(downtime);
+  const withAddress = runFailoverTest(withClusterAddress(cluster), id).downtime;
+  return withAddress === null
+    ? 'until repaired'
+    : `until repaired (${describeDuration(withAddress)} if Cluster Group also fails over)`;
 }
 
 /** Smaller differences in downtime are ignored, because health check timing can cause them. */

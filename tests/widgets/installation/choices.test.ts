@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { loadScenario, runTry } from '#authoring';
 import {
+  describeTestResult,
   getMistakeForSetting,
   INSTALL_CHOICES,
   scenarioForConfiguration,
@@ -38,6 +39,21 @@ test('if the data disks stay in the default "Cluster Group", failover after a po
   expect(runFailoverTest(built, 'planned-move').downtime).toBeNull();
   expect(runFailoverTest(built, 'network-cable').downtime).toBeNull();
 });
+
+// A real Cluster Group has an IP address on the public network, so it follows the mailbox server.
+test.each([
+  [{ disks: 'left' }, '36'],
+  [{ quorum: 'shared' }, '37'],
+  [{ path: 'Q' }, '37'],
+  [{ disks: 'left', second: 'later' }, undefined],
+] as const)(
+  'with %j, the cable test gives the downtime if Cluster Group moves too: %s',
+  (answers, seconds) => {
+    const secondsIn = (id: string) => /\d+/.exec(describeTestResult(fromAnswers(answers), id))?.[0];
+    expect(secondsIn('network-cable')).toBe(seconds);
+    expect(secondsIn('planned-move')).toBeUndefined();
+  },
+);
 
 test('a planned failover takes longer if the database resource does not depend on its log disk', () => {
   // The missing disk dependency is described by T. McMichael (21 September 2009).
