@@ -17,6 +17,11 @@ answers:
     timing:
       detection: 2s
       writesResume: 2s
+      writesResumeAtBest: 1.1s
+      repeatedTest:
+        version: 3.4.23
+        runs: [1195ms, 1413ms, 1176ms]
+        note: The client abandoned each attempt after 200 ms.
     default: --election-timeout=1000
     evidence: source-code
     source: https://github.com/etcd-io/raft/blob/v3.7.0/raft.go#L2053-L2055

@@ -18,6 +18,10 @@ answers:
     timing:
       detection: 5s
       writesResume: 6s
+      repeatedTest:
+        version: 26.4.23, MariaDB 10.11.19
+        runs: [6442ms, 5450ms, 6370ms]
+        note: Every node accepts writes, so the node that took the last write was killed.
     default: 'evs.suspect_timeout: PT5S'
     evidence: measured
     source: https://github.com/mariadb-corporation/mariadb-docs/blob/97b0d93e244bf89115e2b642578c1690c2395ee8/galera-cluster/reference/wsrep-variable-details/wsrep_provider_options.md

@@ -18,6 +18,10 @@ answers:
     timing:
       detection: 10s
       writesResume: 11s
+      repeatedTest:
+        version: 8.3.7, PyMongo 4.18.2
+        runs: [10156ms, 11706ms, 10818ms]
+        note: The driver used the default write concern.
     default: 'settings.electionTimeoutMillis: 10000'
     evidence: measured
     source: https://www.mongodb.com/docs/manual/core/replica-set-elections/

@@ -14,14 +14,18 @@ answers:
   failure-detection:
     summary: 10 s as documented; 21 to 22 s as measured
     details: >-
-      A member is marked `UNREACHABLE` after 5 s and can be expelled 5 s later. However, the check
-      that expels members runs only every 15 s. All four tests took 21 to 22 s, whether the member
+      A member is marked `UNREACHABLE` after 5 s and can be expelled 5 s later. In tests, however,
+      it was expelled 16 s after it was marked. All four tests took 21 to 22 s, whether the member
       was killed or frozen, and whether or not it was the primary. After a clean shutdown, the delay
       was 1 s.
     timing:
       detection: 10s
       measuredDetection: 22s
       writesResume: 22s
+      repeatedTest:
+        version: 9.6.0
+        runs: [21580ms, 21996ms, 22048ms]
+        note: The group used the MYSQL communication stack.
     default: 'group_replication_member_expel_timeout: 5'
     evidence: measured
     source: https://dev.mysql.com/doc/refman/9.5/en/group-replication-responses-failure-expel.html

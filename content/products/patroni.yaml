@@ -19,6 +19,11 @@ answers:
     timing:
       detection: 30s
       writesResume: 31s
+      writesResumeAtBest: 21s
+      repeatedTest:
+        version: 3.0.2, PostgreSQL 15.18, etcd 3.4.23
+        runs: [24733ms, 22620ms, 26058ms, 27261ms]
+        note: The leader lock expires 20 to 30 s after the failure.
     default: 'ttl: 30'
     evidence: measured
     source: https://github.com/patroni/patroni/blob/v4.1.4/docs/dynamic_configuration.rst

@@ -16,6 +16,10 @@ answers:
     timing:
       detection: 30s
       writesResume: 31s
+      repeatedTest:
+        version: 8.8.0
+        runs: [31391ms, 30864ms, 30516ms]
+        note: One of three Sentinels was killed with the master.
     default: sentinel down-after-milliseconds mymaster 30000
     evidence: measured
     source: https://github.com/redis/redis/blob/7.4.1/sentinel.conf

@@ -32,6 +32,12 @@ const articleLink = patternSchema(
 );
 const chartDuration = durationInRangeSchema(1, HOUR);
 
+const REPEATED_TEST_SCHEMA = strictMappingSchema('a repeated test', {
+  version: [nonEmptyTextSchema, 'The versions that you tested.'],
+  runs: [nonEmptyListSchema('times', chartDuration), 'The time until writes resumed in each run.'],
+  note: [optional(nonEmptyTextSchema), 'Details of the setup that affect the result.'],
+});
+
 const TIMING_SCHEMA = strictMappingSchema('a timing', {
   detection: [chartDuration, 'The product’s default failure detection time, such as 30s.'],
   measuredDetection: [
@@ -40,7 +46,15 @@ const TIMING_SCHEMA = strictMappingSchema('a timing', {
   ],
   writesResume: [
     optional(chartDuration),
-    'The measured time from the failure until writes resume.',
+    'The measured time from the failure until writes resume. If the time varies, give the longest.',
+  ],
+  writesResumeAtBest: [
+    optional(chartDuration),
+    'The shortest measured time until writes resume. The chart then shows a range.',
+  ],
+  repeatedTest: [
+    optional(REPEATED_TEST_SCHEMA),
+    'The results of killing the primary’s processes in an idle three-node cluster on one computer. The chart describes this method.',
   ],
 });
 
@@ -185,6 +199,7 @@ export const PRODUCT_FILE_KEYS = {
   'Top-level keys': describeSchemaKeys(PRODUCT_SCHEMA),
   'Answer keys': describeSchemaKeys(ANSWER_SCHEMA),
   'Timing keys': describeSchemaKeys(TIMING_SCHEMA),
+  'Repeated test keys': describeSchemaKeys(REPEATED_TEST_SCHEMA),
   'Command keys': describeSchemaKeys(COMMAND_SCHEMA),
   'Log message keys': describeSchemaKeys(LOG_MESSAGE_SCHEMA),
   'Topic keys': describeSchemaKeys(PRODUCT_TOPIC_SCHEMA),

@@ -1,0 +1,44 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { readProductComparison } from '#authoring';
+import { parseHtmlPage } from '#hosting';
+import { detectionChartRows } from '#site';
+
+const pageAt = (path: string) => parseHtmlPage(readFileSync(`dist/${path}/index.html`, 'utf8'));
+
+/** Returns the links of each case in the innermost list of the LCR procedures that has a text. */
+function linksOfCases(text: string): (string | undefined)[][] | undefined {
+  return pageAt('articles/managing-local-continuous-replication')
+    .querySelectorAll('ol ul')
+    .findLast((list) => list.text.includes(text))
+    ?.querySelectorAll('li')
+    .map((item) => item.querySelectorAll('a').map((link) => link.getAttribute('href')));
+}
+
+// TechNet aa998823: a corrupt log that has already been replayed can be ignored.
+test('a damaged log leads to a reseed only if it has not been replayed', () => {
+  const [replayed, required] = linksOfCases('fully replayed') ?? [];
+  expect(replayed).toEqual([]);
+  expect(required).toContain('#reseed-the-passive-copy');
+});
+
+test('unreadable active logs do not call for a check of the passive copy', () => {
+  const [activeFault, passiveFault] = linksOfCases('failed inspection') ?? [];
+  expect(activeFault).toEqual([]);
+  expect(passiveFault).toContain('#check-the-passive-copy-for-damage');
+});
+
+test('each measured time has its versions and runs beside the chart, and agrees with them', () => {
+  const method = pageAt('products').querySelector('.detection-chart .measurement-method')?.text;
+  const rows = detectionChartRows(readProductComparison().products).filter(
+    (row) => row.writesResume,
+  );
+  expect(rows).not.toEqual([]);
+  for (const { writesResume = 0, writesResumeAtBest = writesResume, repeatedTest } of rows) {
+    expect(method).toContain(repeatedTest?.version);
+    for (const run of repeatedTest?.runs ?? []) {
+      expect(run).toBeGreaterThan(0.9 * writesResumeAtBest);
+      expect(run).toBeLessThan(1.1 * writesResume);
+    }
+  }
+});
