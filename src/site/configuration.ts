@@ -13,7 +13,8 @@ export const siteConfiguration = {
   /** The heading of the page that lists all articles. */
   archiveHeading: 'Learn high availability',
   /** The text in the footer of every page. */
-  footer: 'The simulations run in your browser and are based on documented product behaviour.',
+  footer:
+    'The simulations run in your browser. They draw on product documentation, but most of their timings are estimates.',
   /** The line at the bottom of the site's share image. */
   shareImageFooter: 'Interactive failover simulations in your browser',
   language: 'en-GB',
