@@ -8,7 +8,7 @@
 # feedAuthority: example.org,2027 # Your domain and this year. Never change it after you publish.
 # author: Your name
 # authorType: person # Or organisation
-# logo: logo.png # A square image in this folder
+# logo: logo.png # A square image in this folder. It must show on light and dark backgrounds.
 
 # headerLinks:
 #   - { title: About, url: /about/ } # Needs the file content/pages/about.md

@@ -83,7 +83,7 @@ export const SITE_SETTINGS_SCHEMA = strictMappingSchema('the settings file', {
   ],
   logo: [
     text,
-    'A square image in the content folder, such as logo.png. It replaces the plug in the header, the browser tab and the share images',
+    'A square image in the content folder, such as logo.png. It replaces the plug in the header, the browser tab and the share images. Both themes use the same image, so give a dark or white logo its own background',
   ],
   headerLinks: [links, 'Extra links for the header, such as [{ title: About, url: /about/ }]'],
   footerLinks: [links, 'Extra links for the footer, in the same form'],

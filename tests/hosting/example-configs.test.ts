@@ -42,3 +42,13 @@ test('the CloudFront configuration enables HTTPS redirects and compression', () 
     CachePolicyId: cachingOptimized,
   });
 });
+
+test.each(['json', 'md', 'ps1', 'webp', 'woff2'])(
+  'IIS serves .%s files, whether or not the server already knows the type',
+  (type) => {
+    const attribute = `fileExtension="\\.${type}"`;
+    expect(read('web.config')).toMatch(
+      new RegExp(`<remove ${attribute} />\\s*<mimeMap ${attribute}`),
+    );
+  },
+);

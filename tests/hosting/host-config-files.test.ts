@@ -6,6 +6,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { hostingIntegration } from '../../src/hosting/index.ts';
 import { parseHtmlPage } from '../../src/hosting/html-page.ts';
 import {
+  decodeRulesFile,
   renderHeadersFile,
   parseMetaRefreshRedirect,
   renderRedirectsFile,
@@ -94,4 +95,14 @@ test('the author’s redirects come last, replace generated ones and count towar
   const lines = renderRedirectsFile(redirects, '# Ours\n/0/ /a/ 302\n/b/* /c/').split('\n');
   expect(lines).toHaveLength(2_001);
   expect([lines[0], ...lines.slice(-3)]).toEqual(['/1/ / 301', '/0/ /a/ 302', '/b/* /c/', '']);
+});
+
+const WINDOWS_RULE = '\uFEFF/café /new/ 301\r\n';
+
+test.each([
+  ['UTF-8', Buffer.from(WINDOWS_RULE)],
+  ['UTF-16LE', Buffer.from(WINDOWS_RULE, 'utf16le')],
+  ['UTF-16BE', Buffer.from(WINDOWS_RULE, 'utf16le').swap16()],
+])('an author’s rules can be in %s with a byte order mark', (_, bytes) => {
+  expect(renderRedirectsFile([], decodeRulesFile(bytes))).toBe('/café /new/ 301\n');
 });
