@@ -38,3 +38,9 @@ test('a DAG member blocked by Datacenter Activation Coordination (DAC) mode is l
   const blocked = 'blocked by DAC';
   expect(nodes.map(({ word }) => word)).toEqual([blocked, blocked, blocked, 'powered off']);
 });
+
+test('while DAC mode keeps every database dismounted, no copy looks available', () => {
+  const copies = dagViewAt('dag-dac', 'one-away', 2_400).rows.flatMap((row) => row.copies);
+  expect(new Set(copies.map(({ look }) => look))).toEqual(new Set(['offline']));
+  expect(copies.filter(({ word }) => word === 'dismounted')).toHaveLength(12);
+});

@@ -68,7 +68,14 @@ function copyCellOf(
   const hasMailbox = lag > 0 ? stillHasPurgedMailbox(context, copy, at) : null;
   if (hasMailbox !== null)
     return hasMailbox ? ['late', 'mailbox intact'] : ['pending', 'mailbox deleted'];
-  if (lag > 0)
+  const source = logSourceOf(context, copy);
+  // A green copy would suggest that the database is available.
+  const isDismounted =
+    source !== undefined &&
+    databaseCopiesOf(world, copy.database).every(
+      (one) => !isMounted(one) && one.state.value !== 'mounting',
+    );
+  if (lag > 0 && !isDismounted)
     return ['late', lag % DAY === 0 ? `${lag / DAY}-day lag` : `${describeDuration(lag)} lag`];
   // A database copy cannot know about logs written on the other side of a network partition.
   const reachableCopies = databaseCopiesOf(world, copy.database).filter(
@@ -78,9 +85,10 @@ function copyCellOf(
     Math.max(...reachableCopies.map((one) => newestLogAtTime(context, one, at))) -
     newestLogAtTime(context, copy, at);
   if (logsBehind > 0) return ['pending', `${describeCount(logsBehind, 'log')} behind`, 'behind'];
+  if (isDismounted) return ['offline', 'dismounted'];
   const isMountedOnlyElsewhere =
     databaseCopiesOf(world, copy.database).some(isMounted) && !reachableCopies.some(isMounted);
-  return logSourceOf(context, copy) && !isMountedOnlyElsewhere
+  return source && !isMountedOnlyElsewhere
     ? ['follows', 'up to date', 'up-to-date']
     : ['offline', 'not replicating'];
 }

@@ -80,8 +80,8 @@ function resultOf(scenario: Scenario, threshold: number): ThresholdResult {
             ? { tone: 'online', text: 'Both nodes stay in the cluster', details }
             : {
                 tone: 'failed',
-                text: `False alarm: NODE2 leaves the cluster for ${inSeconds(rejoinedAt - leftAt)}`,
-                details,
+                text: `False alarm: no spare for ${inSeconds(rejoinedAt - leftAt)}`,
+                details: ['NODE1 keeps the quorum disk, so NODE2 leaves the cluster', ...details],
               },
       },
     ],
