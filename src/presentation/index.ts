@@ -32,6 +32,7 @@ export type { Recovery } from './recovery/recovery-actions.ts';
 export { findLeastCostlyRecovery } from './recovery/recovery-actions.ts';
 export { describeRecoveryCost } from './recovery/recovery-cost.ts';
 export { isResponseToFault } from './ending/run-state.ts';
+export { NO_DATA_LOST } from './ending/data-summary.ts';
 export { endingAt } from './ending/ending.ts';
 export { needsAdministrator, stopTimesOf } from './ending/stop-time.ts';
 export type { Ending, NextStep } from './ending/types.ts';

@@ -82,7 +82,7 @@ try:
       - { at: 1h, service: online, editsLost: 1 }
   - id: loose-cable-and-patience
     label: Disconnect the storage cable, then reconnect it
-    ending: The cable is reconnected, and no data was lost.
+    ending: The cable is reconnected, and mail is back.
     do: [0s cut SERVER1.path-1, 10m mend SERVER1.path-1, 10m bring-online mailbox-database]
     expect:
       - { at: 1h, service: online, mailSentAgain: 0, editsLost: 0, copyStatus: Healthy }

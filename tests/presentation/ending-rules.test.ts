@@ -24,8 +24,8 @@ test.each([
 });
 
 test.each([
-  ['lcr', 'loose-cable-and-patience', /No data was lost/g],
-  ['ccr-dial', 'power-comes-back', /No data was lost/g],
+  ['lcr', 'loose-cable-and-patience', /No data was lost/gi],
+  ['ccr-dial', 'power-comes-back', /No data was lost/gi],
   ['ccr-handoff', 'move-it', /planned move/g],
   ['dag-dac', '0s fail share', /witness/g],
 ])('%s, %s says %s exactly once', (scenario, script, phrase) => {
@@ -96,3 +96,22 @@ test('the loss of a fault that the reader adds is marked as a total', () => {
   const isTotal = ({ run, at }: Stop) => runCostsAt(run, run.frameAt(at)).data?.isTotal;
   expect([first, second].map(isTotal)).toEqual([undefined, true]);
 });
+
+test.each([
+  ['0s power-off NODE1; 1m power-off NODE2; 61s power-on NODE1', undefined],
+  ['0s power-off NODE1; 1h power-off NODE2; 70m power-on NODE1', undefined],
+  ['0s power-off NODE1; 0s power-off NODE2; 1s power-on NODE1', undefined],
+  ['0s power-off NODE1; 1h power-off NODE2; 70m power-on NODE2', '10'],
+])('after %s, the minutes without power are given as %s', (script, minutes) => {
+  const { cause } = play('scc-two-nodes', script).ending;
+  expect(cause).toContain('started');
+  expect(/after (\d+)/.exec(cause)?.[1]).toBe(minutes);
+});
+
+test.each(['one-server', 'lcr', 'scc-two-nodes'])(
+  '%s: a storage outage leaves the data intact, unless a disk has failed too',
+  (scenario) => {
+    expect(play(scenario, '0s fail array').ending.detail).toContain('intact');
+    expect(play(scenario, '0s fail E; 1s fail array').ending.detail).not.toContain('intact');
+  },
+);

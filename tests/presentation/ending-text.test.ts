@@ -11,7 +11,7 @@ const textOf = ({ headline, cause, detail, warning }: Ending): string =>
 test.each([
   ['one-server', 'cut-the-power', /SERVER1 lost power.*started SERVER1 again after 10\smin/],
   ['lcr', 'four-hour-power-failure', /started SERVER1 again after 4\sh/],
-  ['all-faults-scc', 'array-away', /disk array failed.*administrator repaired/],
+  ['all-faults-scc', 'array-away', /disk array had an outage.*administrator repaired/],
   ['all-faults-scc', 'server-hangs', /NODE1 froze.*NODE2 took over.*repaired/],
   ['lcr', 'server-burns', /Both copies are gone/],
   ['lcr', 'second-failure', /only copy/],

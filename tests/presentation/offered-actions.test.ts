@@ -89,7 +89,7 @@ test('a disk’s menu includes the actions of its database', () => {
 });
 
 test.each([
-  ['one-server', 'fail array', 'server’s storage'],
+  ['one-server', 'fail array', 'storage outage'],
   ['scr-site-lost', 'power-off SERVER1', 'main site'],
 ])('in %s, the button for %s names the %s, as its key moment does', (scenario, action, subject) => {
   const run = runOf(scenario, `0s ${action}`);

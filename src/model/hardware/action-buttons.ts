@@ -63,8 +63,12 @@ export const reconnectButton: ButtonDefinition = {
 
 export const failButton: ButtonDefinition = {
   label(buttonContext) {
+    const { plan, kind } = buttonContext;
+    // "Fail the server’s storage" would suggest that every disk is destroyed.
+    if (kind === 'array' && plan.nodes.length === 1 && plan.scenario.arrays.length === 1)
+      return 'Cause a storage outage';
     const device = deviceLabel(buttonContext);
-    return `${buttonContext.kind === 'witness' ? witnessVerb(buttonContext, 'fail') : 'Fail'} ${device}`;
+    return `${kind === 'witness' ? witnessVerb(buttonContext, 'fail') : 'Fail'} ${device}`;
   },
   breaks: true,
   isAvailable: isWorking,

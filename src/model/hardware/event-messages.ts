@@ -222,7 +222,10 @@ export const hardwareEventMessages = {
   'array-failed': {
     breaks: true,
     describe({ values }, plan) {
-      const clause = arrayWithVerb(plan, values.array, 'fails', 'fail');
+      const clause =
+        plan.nodes.length === 1 && plan.scenario.arrays.length === 1
+          ? 'the server has a storage outage'
+          : arrayWithVerb(plan, values.array, 'fails', 'fail');
       const text = sentenceCase(plan, clause);
       if (plan.scenario.copies.length > 0)
         return {

@@ -45,7 +45,10 @@ export function describeFailures(state: RunState, all: readonly TimedAction[]): 
   return describeList(
     verbs.flatMap((verb) => {
       const parts = actions.flatMap((one) => (one.verb === verb && one.part) || []);
-      return traitsOf({ verb }).cause?.(describeList(parts.map((id) => partName(plan, id)))) ?? [];
+      const names = describeList(parts.map((id) => partName(plan, id)));
+      // Unlike a failed disk, an array keeps its data.
+      if (parts.every((id) => plan.parts[id]?.kind === 'array')) return `${names} had an outage`;
+      return traitsOf({ verb }).cause?.(names) ?? [];
     }),
   );
 }

@@ -10,6 +10,8 @@ import type { RunState } from './run-state.ts';
 import { lastOf } from './survival.ts';
 import type { Sentences } from './wording.ts';
 
+export const NO_DATA_LOST = 'No data was lost.';
+
 /** Returns a clause that says whether a copy still has a deleted mailbox, if one was deleted. */
 export function describeDeletedMailbox(situation: Situation): string | undefined {
   const { plan, world, at, events } = situation;
@@ -74,5 +76,5 @@ export function describeDataLoss(state: RunState): Sentences {
     return [`Lost${qualifier}: ${total}.`, redelivered];
   }
   // With a passive copy, the reader has learnt that a recovery can lose data.
-  return [situation.plan.copies.length > 0 && 'No data was lost.', redelivered];
+  return [situation.plan.copies.length > 0 && NO_DATA_LOST, redelivered];
 }

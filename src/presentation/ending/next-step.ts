@@ -44,7 +44,7 @@ function withLoss(time: string, loss: RecoveryLoss, otherwise = ''): string {
 }
 
 /** Rounds a time that rests on assumed waits, so that it does not look exact. */
-const describeEstimate = (time: Milliseconds): string =>
+export const describeEstimate = (time: Milliseconds): string =>
   time < 3 * HOUR
     ? describeRoughly(Math.max(1, time), 5 * MINUTE)
     : describeDurationIn(10 * MINUTE, time);

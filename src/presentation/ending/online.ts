@@ -6,6 +6,7 @@ import { deletedMailboxesOf } from '../outcome/data-at-risk.ts';
 import { isSplitBrain } from '../outcome/service-state.ts';
 import type { Fault } from '../recovery/faults.ts';
 import { adviceOn, precautionFor } from './advice.ts';
+import { describeCopyBenefit } from './copy-benefit.ts';
 import {
   describeDataLoss,
   describeDeletedMailbox,
@@ -99,6 +100,7 @@ export function onlineEndingOf(present: RunState): Omit<Ending, 'canContinue'> {
     cause,
     detail,
     warning,
+    copyBenefit: describeCopyBenefit(present),
     why: paragraph(
       ...gaps.filter((gap) => !warning.includes(gap)),
       explain(present, verdict, repair?.fault),

@@ -117,9 +117,10 @@ function describeStorageObstacle(situation: Situation, { part, text }: Fault): s
   if (holds !== 'database' && !hasDatabaseFile(situation))
     return `${text}, and no copy of the database is left`;
   if (plan.copies.length > 0) return `the only copy has lost its ${storage}`;
+  if (kind === 'array') return 'a storage outage has cut off the database’s only copy';
   return holds === 'logs'
     ? 'the database cannot run without its failed log disk'
-    : `the database’s only copy is on the failed ${kind === 'disk' ? 'disk' : 'storage'}`;
+    : 'the database’s only copy is on the failed disk';
 }
 
 /** Says what has to be started manually once nothing prevents it. */
@@ -242,6 +243,17 @@ function describeOtherFault(
     : '';
 }
 
+const DATA_FAULTS: ReadonlySet<FaultKind> = new Set(['site', 'files', 'missing-log', 'backup']);
+
+/** Explains why a failed array costs less than one failed disk, whose data is destroyed. */
+function describeIntactData({ plan, world }: Situation, faults: readonly Fault[]): string {
+  const isArrayOutage =
+    faults.some(({ part }) => plan.parts[part]?.kind === 'array') &&
+    faults.every(({ kind }) => !DATA_FAULTS.has(kind)) &&
+    world.disks.every(({ state }) => state.value === 'working');
+  return isArrayOutage ? 'The data on the disks is intact.' : '';
+}
+
 const WAITS = {
   repair: 'the fault is repaired',
   restore: 'the backup is restored',
@@ -286,7 +298,7 @@ export function outageEndingOf(
       describeOtherFault(faults, obstacle, best) ||
       describeWayOn(situation, best, alternative) ||
       describeWait(situation, waitsFor, willRecover),
-    detail: precautionFor(situation, faults, recoveries),
+    detail: precautionFor(situation, faults, recoveries) || describeIntactData(situation, faults),
     warning: '',
     why: paragraph(
       best && paragraph(describeRecoverySteps(best), describeRecoveryTime(best)),

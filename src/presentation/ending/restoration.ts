@@ -3,6 +3,7 @@
 import {
   describeDuration,
   describeList,
+  MINUTE,
   traitsOf,
   verbOf,
   type EventKind,
@@ -96,12 +97,33 @@ const partsOf = (steps: readonly TimedAction[], verbs: readonly (string | undefi
     ...new Set(steps.flatMap(({ action }) => (verbs.includes(action.verb) && action.part) || [])),
   ].toSorted();
 
-/** Names the last step that matters of those that an administrator took from the instant `from`. */
-function describeManualSteps(
-  { situation: { plan, world } }: RunState,
+/**
+ * Says how long the power was off, if the servers stopped at `from` and started together. A few
+ * seconds only reflect where playback had paused, so they are left out.
+ */
+function describePowerWait(
+  { actions }: RunState,
   steps: readonly TimedAction[],
   from: Instant,
 ): string {
+  const [wait = 0, ...others] = steps
+    .filter(({ action }) => action.verb === 'power-on')
+    .map(({ at, action }) => {
+      const stop = actions.findLast((one) => one.at < at && one.action.part === action.part);
+      return stop?.at === from ? at - from : 0;
+    });
+  return wait >= MINUTE && others.every((one) => one === wait)
+    ? ` after ${describeDuration(wait)}`
+    : '';
+}
+
+/** Names the last step that matters of those that an administrator took from the instant `from`. */
+function describeManualSteps(
+  state: RunState,
+  steps: readonly TimedAction[],
+  from: Instant,
+): string {
+  const { plan, world } = state.situation;
   const last = steps.at(-1);
   if (!last) return '';
   const [host, service] = [hostNodeOf(plan, world), serviceName(plan)];
@@ -119,9 +141,7 @@ function describeManualSteps(
       ? `brought ${repaired.length > MAX_NAMED_PARTS ? 'several parts' : namesOf(repaired)} back online`
       : ((verb && MANUAL_STEPS[verb]?.(namesOf(parts), host)) ?? `brought ${service} back online`);
   // Power failures of different lengths otherwise have the same ending, but not the same cost.
-  const poweredOn = steps.findLast(({ action }) => action.verb === 'power-on');
-  const wait = verb === 'power-on' && poweredOn ? poweredOn.at - from : 0;
-  return `an administrator ${step}${wait >= 1_000 ? ` after ${describeDuration(wait)}` : ''}`;
+  return `an administrator ${step}${verb === 'power-on' ? describePowerWait(state, steps, from) : ''}`;
 }
 
 const isWorkaround = ({ action }: TimedAction): boolean => traitsOf(action).role === 'workaround';

@@ -1,0 +1,45 @@
+import { expect, test } from 'vitest';
+import { loadScenario } from '#authoring';
+import { planOf } from '#model';
+import { narrateRun } from '#presentation';
+import { followButton, play, press, startOf, take } from './support/playthrough.ts';
+
+const numbersIn = (text = ''): readonly string[] => text.match(/\d+(?:,\d+)*/g) ?? [];
+
+test.each(['fail E', 'fail L', 'damage-page mailbox-database'])(
+  'after "%s", the cost without the copy is that of the same server without LCR',
+  (failure) => {
+    const plan = planOf({ ...loadScenario('lcr'), copies: [], tries: [] });
+    const withoutLcr = { run: narrateRun({ plan, actions: [] }), at: plan.scenario.start };
+    const expected = numbersIn(press(withoutLcr, failure).ending.next?.cost);
+    expect(expected).not.toEqual([]);
+    expect(numbersIn(take(press(startOf('lcr'), failure)).ending.copyBenefit)).toEqual(expected);
+  },
+);
+
+// TechNet bb125195: LCR keeps both copies in one server.
+test.each(['power-off SERVER1', 'hang SERVER1', 'cut public', 'crash information-store'])(
+  'the copy cannot help after "%s"',
+  (failure) => {
+    const stops = followButton(press(startOf('lcr'), failure));
+    expect(stops.at(-1)?.ending.copyBenefit).toContain('could not help');
+  },
+);
+
+test.each([
+  ['lcr', 'loose-cable-and-patience'],
+  ['lcr', 'suspend-and-resume'],
+  ['lcr', '0s activate-copy SG1'],
+  ['lcr', '0s fail E; 10m activate-copy SG1; 1h power-off SERVER1; 2h power-on SERVER1'],
+  ['one-server', 'cut-the-power'],
+  ['ccr', '0s power-off NODE1'],
+])('%s, %s: the ending does not judge a copy', (scenario, script) => {
+  expect(play(scenario, script).ending.copyBenefit).toBe('');
+});
+
+test.each(['page-rots', 'suspended-all-day'])(
+  '%s has a comparison, although it acts on the storage group',
+  (script) => {
+    expect(numbersIn(play('lcr', script).ending.copyBenefit)).not.toEqual([]);
+  },
+);
