@@ -85,3 +85,16 @@ test.each([
   simulation.skipToEnding();
   expect(announcementsOf(simulation).at(-1)?.includes('No data was lost.')).toBe(isSaid);
 });
+
+test('an ending that itself says that no data was lost announces it once', () => {
+  const simulation = createTestSimulation('lcr');
+  for (const action of ['fail E', 'activate-copy SG1']) {
+    simulation.act(action);
+    simulation.skipToEnding();
+  }
+  expect(
+    announcementsOf(simulation)
+      .at(-1)
+      ?.match(/no data was lost/gi),
+  ).toHaveLength(1);
+});

@@ -47,7 +47,7 @@ function describeCostWithoutCopy(state: RunState, from: Instant, activatedAt: In
   if (!recovery) return '';
   const downtime = describeEstimate(activatedAt - from + recovery.waitsMs + recovery.takesMs);
   const lost = describeData(recovery.loss, 'change');
-  return `Without the copy: down for about ${downtime}, ${lost || 'nothing'} lost.`;
+  return `Without LCR, this failure would cost about ${downtime}${lost && ` and ${lost}`}.`;
 }
 
 /** Returns a sentence for a standalone server with a passive copy, and otherwise an empty string. */

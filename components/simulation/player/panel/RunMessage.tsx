@@ -31,7 +31,7 @@ const phrase = (text: string, className?: string): VNode | null =>
 
 function endingMessage(props: RunMessageProps, ending: Ending): Message {
   const { simulation, menu, verdict, answer, footer } = props;
-  const { headline, cause, detail, warning, alternative } = ending;
+  const { headline, cause, detail, warning, copyBenefit, alternative } = ending;
   const [main, resume] = endingActionsOf(props, ending);
   return {
     sentence: (
@@ -51,6 +51,7 @@ function endingMessage(props: RunMessageProps, ending: Ending): Message {
           {link(resume)}
           {link(undoAction(simulation))}
         </p>
+        {copyBenefit && <p class="copy-benefit">{phrase(copyBenefit)}</p>}
         {menu.opened === 'why' && <EndingReasons {...props} ending={ending} />}
         {alternative && (
           <p>

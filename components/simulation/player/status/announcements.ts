@@ -1,4 +1,4 @@
-import { describeElapsedTime, runCostsAt, type Ending } from '#presentation';
+import { describeElapsedTime, NO_DATA_LOST, runCostsAt, type Ending } from '#presentation';
 import { endingOf, type SimulationStore } from '#stores';
 import { describeMomentTime } from '../timeline/markers.ts';
 import { quizResultOnDisplay, spokenQuizResult } from '../panel/quiz-result.ts';
@@ -7,20 +7,22 @@ import { downtimeCell } from './downtime-cell.ts';
 /** Includes the downtime and that nothing was lost, which sighted readers see in the status band. */
 function spokenEnding(
   simulation: SimulationStore,
-  { headline, cause, detail, warning, next, waitsFor }: Ending,
+  { headline, cause, detail, warning, copyBenefit, next, waitsFor }: Ending,
 ): string {
   const { narratedRun, frame } = simulation.$view.get();
   const costs = runCostsAt(narratedRun, frame);
   const { label, value } = downtimeCell(narratedRun, frame, costs, waitsFor);
   const quizResult = quizResultOnDisplay(simulation);
+  const isLossless = frame.service === 'online' && costs.data?.state === 'none';
   return [
     quizResult && spokenQuizResult(quizResult),
     headline,
     cause,
     detail,
     costs.downtime && `${label}: ${value}.`,
-    frame.service === 'online' && costs.data?.state === 'none' && 'No data was lost.',
+    isLossless && !detail.includes(NO_DATA_LOST) && NO_DATA_LOST,
     warning,
+    copyBenefit,
     next && `Next: ${next.label}.`,
     next?.cost && `${next.cost}.`,
   ]
