@@ -11,7 +11,8 @@ export const hideOwnNamesPlugin = defineMdastPlugin({
     const names = ownNamesOf(root as MdxNode).filter((name) => /^[A-Z]/.test(name));
     for (const node of names.length > 0 ? walk<MdastNode>(root) : []) {
       if (node.type !== 'mdxJsxFlowElement' && node.type !== 'mdxJsxTextElement') continue;
-      if (names.includes(node.name ?? '')) context.setField(node, 'name', PREFIX + node.name);
+      if (names.includes(node.name ?? ''))
+        context.setField<typeof node, 'name'>(node, 'name', PREFIX + node.name);
     }
   },
 });
