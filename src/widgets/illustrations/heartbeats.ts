@@ -58,7 +58,7 @@ function resultOf(scenario: Scenario, threshold: number): ThresholdResult {
   const [leftAt, rejoinedAt = 0] = [hang('cluster-service-stopped'), hang('node-joined')];
   const describeOutage = (timeOf: typeof power): string =>
     `Mail is down for ${inSeconds(timeOf('service-restored') ?? 0)}`;
-  const details = [describeOutage(hang)];
+  const outage = describeOutage(hang);
   return {
     threshold,
     isDefault: threshold === missedHeartbeatsUntilNodeDown,
@@ -77,11 +77,11 @@ function resultOf(scenario: Scenario, threshold: number): ThresholdResult {
         declaredAfter: hang('node-declared-down') === undefined ? null : describeDuration(deadline),
         verdict:
           leftAt === undefined
-            ? { tone: 'online', text: 'Both nodes stay in the cluster', details }
+            ? { tone: 'online', text: 'Both nodes stay in the cluster', details: [outage] }
             : {
                 tone: 'failed',
                 text: `False alarm: no spare for ${inSeconds(rejoinedAt - leftAt)}`,
-                details: ['NODE1 keeps the quorum disk, so NODE2 leaves the cluster', ...details],
+                details: [`NODE2 loses arbitration and leaves. ${outage}`],
               },
       },
     ],

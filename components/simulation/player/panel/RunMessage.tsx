@@ -51,7 +51,7 @@ function endingMessage(props: RunMessageProps, ending: Ending): Message {
           {link(resume)}
           {link(undoAction(simulation))}
         </p>
-        {copyBenefit && <p class="copy-benefit">{phrase(copyBenefit)}</p>}
+        {!verdict && copyBenefit && <p>{phrase(copyBenefit)}</p>}
         {menu.opened === 'why' && <EndingReasons {...props} ending={ending} />}
         {alternative && (
           <p>
