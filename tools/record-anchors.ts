@@ -1,7 +1,6 @@
-// `node tools/record-anchors.ts [folder]` adds a release's anchors to the record that the tests check.
+// `npm run record:anchors` adds the built site's anchors to the record that the tests check.
 import { readFileSync, writeFileSync } from 'node:fs';
-import { parseHtmlPage } from '../src/hosting/html-page.ts';
-import { readSiteFiles, urlPathOfPage } from '../src/hosting/site-files.ts';
+import { parseHtmlPage, readSiteFiles, urlPathOfPage } from '#hosting';
 
 const RECORD = new URL('../tests/hosting/built/published-anchors.json', import.meta.url);
 /** Menus and labels are not link targets, and footnotes have a fallback. */
