@@ -4,7 +4,7 @@ import { loadTooltipsOnDemand } from '../prose/lazy-tooltips.ts';
 import { TOOLTIP_LINK } from '../prose/tooltip-links.ts';
 import { connectArticle } from '../article/connect-article.ts';
 import { showFigureTargetedByUrl } from '../article/url/show-anchor-target.ts';
-import { collapseLongLists } from './collapse-long-lists.ts';
+import { connectFoldedSections } from './folded-sections.ts';
 import { preserveReadingPosition } from '../article/stage/window-size.ts';
 import { addCopyButtons } from './copy-code.ts';
 import { markCurrentSection } from './mark-current-section.ts';
@@ -29,7 +29,7 @@ function switchTheme(): void {
 }
 
 function initArticle(): void {
-  collapseLongLists();
+  connectFoldedSections();
   connectArticle();
   preserveReadingPosition();
   followFragment(showFigureTargetedByUrl);

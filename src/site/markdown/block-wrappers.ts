@@ -1,5 +1,6 @@
 import { satteriHeadingIdsPlugin } from '@astrojs/markdown-satteri';
 import { defineHastPlugin } from 'satteri';
+import { fold } from './appendix.ts';
 import { hastElement, type HastContent } from './html.ts';
 import { tablesPlugin } from './tables.ts';
 
@@ -37,7 +38,7 @@ const headingLinksPlugin = defineHastPlugin({
   },
 });
 
-/** Turns the footnotes into a collapsible list of sources. */
+/** Turns the footnotes into a folded list of sources. */
 const sourcesListPlugin = defineHastPlugin({
   name: 'sources',
   element: {
@@ -46,12 +47,8 @@ const sourcesListPlugin = defineHastPlugin({
       if (!('dataFootnotes' in node.properties)) return;
       const [heading, ...list] = node.children;
       if (!heading) return;
-      const details = hastElement('details', { open: true }, [
-        hastElement('summary', {}, [heading]),
-        ...list,
-      ]);
       const properties = { ...node.properties, className: ['footnotes', 'sources'] };
-      context.replaceNode(node, { ...node, properties, children: [details] });
+      context.replaceNode(node, { ...node, properties, children: [fold(heading, list)] });
     },
   },
 });

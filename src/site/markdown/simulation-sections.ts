@@ -1,6 +1,7 @@
 import { MDX_COMPONENTS } from '#authoring';
 import type { MdxComponentDefinition } from '#widgets/widget.ts';
 import { defineHastPlugin, type HastNode } from 'satteri';
+import { foldChapter, isAppendixRule } from './appendix.ts';
 import { estimateHeight } from './estimate-height.ts';
 import { hastElement, type HastContent, type HastElement } from './html.ts';
 
@@ -129,9 +130,23 @@ function wrapStage(
 /** The article layout replaces this element with the outline and the series list. */
 export const CONTENTS_PLACEHOLDER = '<div class="contents-placeholder"></div>';
 
-/** Gives long text a place for the lists that stand beside it. */
+const isIllustration = (node: HastNode): boolean =>
+  definitionOf(node) === MDX_COMPONENTS.ExchangeDesigns ||
+  definitionOf(node) === MDX_COMPONENTS.BackupIllustration;
+
+/** Returns the illustration that stands beside long text. Code needs that width for itself. */
+const illustrationBeside = (blocks: readonly HastContent[]): HastContent | undefined =>
+  isLong(blocks) && !hasCode(blocks) ? blocks.find(isIllustration) : undefined;
+
+/** Gives long text a place for the illustration or the lists that stand beside it. */
 function wrapTextStretch(blocks: readonly HastContent[]): readonly HastContent[] {
   if (!isLong(blocks)) return blocks;
+  const illustration = illustrationBeside(blocks);
+  if (illustration) {
+    const side = hastElement('div', { class: 'side-picture' }, [illustration]);
+    const children = blocks.with(blocks.indexOf(illustration), side);
+    return [hastElement('section', { class: 'prose illustrated-text' }, children)];
+  }
   const className = hasCode(blocks) ? 'prose text-stretch with-code' : 'prose text-stretch';
   const placeholder = hastElement('div', { class: 'contents-placeholder' }, []);
   return [hastElement('section', { class: className }, [...blocks, placeholder])];
@@ -182,8 +197,9 @@ function layOut(passages: readonly Passage[]): HastContent[] {
     const keepsText = continues || (!isLong(text) && estimateHeight(text) >= OVERHANG);
     scenes.push(keepsText ? [...figure, ...text] : figure);
     if (continues) continue;
-    // With no text to stand beside, an overhang is a blank gap.
-    const hasOverhang = !keepsText && (text.length > 0 || !endsWithPlainText(figure));
+    // An overhang is a blank gap if no text follows, and it delays the text's own illustration.
+    const hasRoom = text.length > 0 && !illustrationBeside(text);
+    const hasOverhang = !keepsText && (hasRoom || !endsWithPlainText(figure));
     const options = { isOpening: blocks.length === 0, hasOverhang };
     blocks.push(wrapStage(scenes.splice(0), options), ...(keepsText ? [] : wrapTextStretch(text)));
   }
@@ -193,32 +209,44 @@ function layOut(passages: readonly Passage[]): HastContent[] {
 const isExercise = (node: HastNode): boolean => definitionOf(node) === MDX_COMPONENTS.Exercise;
 const isFigure = (node: HastNode): boolean => isSimulation(node) || isFullWidth(node);
 
-/** The article layout puts the link to the next part here, if reference text follows the exercises. */
-export const REFERENCE_MARKER = '<div class="reference-marker"></div>';
-
-/**
- * If the last chapter with figures holds only exercises and follows a short one without figures, such
- * as a summary, wraps the two so that they can stand side by side. Any later chapters are reference text.
- */
-function splitEnding(blocks: readonly HastContent[]): [body: Section, ending: Section] {
-  const chapters = splitBefore(blocks, (block) => isElement(block, /^h2$/));
-  const last = chapters.findLastIndex((chapter) => chapter.some(isFigure));
-  const [summary = [], exercises = [], ...reference] = last > 1 ? chapters.slice(last - 1) : [];
-  const isEnding =
+/** True if a chapter with only exercises follows a short one without figures, such as a summary. */
+function endsWithExercises(chapters: readonly Section[]): boolean {
+  const [summary = [], exercises = []] = chapters.length > 2 ? chapters.slice(-2) : [];
+  return (
     exercises.some(isExercise) &&
     exercises.filter(isFigure).every(isExercise) &&
-    !(summary.some(isFigure) || usesStage(summary) || isLong(summary));
-  if (!isEnding) return [blocks, []];
-  const ending = hastElement('section', { class: 'prose ending' }, [
-    hastElement('div', { class: 'prose ending-summary' }, summary),
-    ...exercises,
-  ]);
-  const marker =
-    reference.length > 0 ? [hastElement('div', { class: 'reference-marker' }, [])] : [];
-  return [
-    chapters.slice(0, last - 1).flat(),
-    [ending, ...marker, ...wrapTextStretch(reference.flat())],
-  ];
+    !(summary.some(isFigure) || usesStage(summary) || isLong(summary))
+  );
+}
+
+/** The appendix follows the author's rule or else the closing exercises, and never has a figure. */
+function splitAppendix(blocks: readonly HastContent[]): [lesson: Section[], appendix: Section[]] {
+  const chapters = splitBefore(blocks, (block) => isElement(block, /^h2$/));
+  const afterFigures = chapters.findLastIndex((chapter) => chapter.some(isFigure)) + 1;
+  const afterRule = chapters.findIndex((chapter) => chapter.some(isAppendixRule)) + 1;
+  const hasAppendix = afterRule > 0 || endsWithExercises(chapters.slice(0, afterFigures));
+  const start = hasAppendix ? Math.max(afterRule, afterFigures) : chapters.length;
+  const withoutRule = chapters.map((chapter) => chapter.filter((block) => !isAppendixRule(block)));
+  return [withoutRule.slice(0, start), withoutRule.slice(start)];
+}
+
+/** The article layout puts the link to the next part here, before the appendix. */
+export const REFERENCE_MARKER = '<div class="reference-marker"></div>';
+
+function wrapAppendix(chapters: readonly Section[]): HastElement[] {
+  const marker = hastElement('div', { class: 'reference-marker' }, []);
+  return chapters.length > 0 ? [marker, ...chapters.flatMap(foldChapter)] : [];
+}
+
+/** Lays out the chapters before the appendix. A summary stands beside the closing exercises. */
+function layOutLesson(chapters: readonly Section[]): HastContent[] {
+  if (!contains(chapters.flat(), isSimulation)) return chapters.flat();
+  const end = chapters.length - (endsWithExercises(chapters) ? 2 : 0);
+  const body = layOut(passagesOf(sectionsOf(chapters.slice(0, end).flat())));
+  const [summary, exercises = []] = chapters.slice(end);
+  if (!summary) return body;
+  const ending = [hastElement('div', { class: 'prose ending-summary' }, summary), ...exercises];
+  return [...body, hastElement('section', { class: 'prose ending' }, ending)];
 }
 
 /**
@@ -229,10 +257,10 @@ export const simulationSectionsPlugin = defineHastPlugin({
   name: 'scenes',
   after(root, context) {
     const blocks = root.children as readonly HastContent[];
-    if (!contains(blocks, isSimulation)) return;
+    if (!contains(blocks, isSimulation) && !blocks.some(isAppendixRule)) return;
     const [text = [], ...sources] = splitBefore(blocks, isSources);
-    const [body, ending] = splitEnding(text);
-    const children = [...layOut(passagesOf(sectionsOf(body))), ...ending, ...sources.flat()];
+    const [lesson, appendix] = splitAppendix(text);
+    const children = [...layOutLesson(lesson), ...wrapAppendix(appendix), ...sources.flat()];
     context.replaceNode(root, { ...root, children });
   },
 });

@@ -45,7 +45,7 @@ test('rotating keeps the place in a browser without the scrollend event @phone',
 
 for (const device of ['@phone', '@desktop']) {
   for (const [path, id] of [
-    [ARTICLE_PATH, 'modern-equivalents'],
+    [ARTICLE_PATH, 'summary'],
     ['articles/high-availability-fundamentals/', 'why-average-downtime-is-misleading'],
   ] as const) {
     test(`reloading ${path} keeps the place ${device}`, async ({ page }) => {

@@ -18,7 +18,7 @@ async function outlineOf(...blocks: string[]): Promise<string[]> {
   const stageDepths: number[] = [];
   let depth = 0;
   for (const [token] of code.matchAll(
-    /[{}]|(?:with-stage|text-stretch|ending-summary)[a-z -]*|data-on-stage|\b[A-Z]{5,}\b/g,
+    /[{}]|(?:with-stage|text-stretch|ending-summary)[a-z -]*|data-on-stage|side-picture|\bfold\b|\b[A-Z]{5,}\b/g,
   )) {
     if (token === '{') depth += 1;
     else if (token === '}') {
@@ -114,9 +114,34 @@ test('a summary stands beside the exercises if only reference text follows them'
     'SUMMARY',
     'end',
     'PRACTICE',
-    'text-stretch',
+    'fold',
   ]);
   expect(await outlineOf(SIMULATION, ...exercises, ...summary)).not.toContain('ending-summary');
+});
+
+test('each chapter after the appendix rule is folded, unless a figure is still to come', async () => {
+  const start = ['FIRST', '<hr class="appendix" />', '## a'];
+  const end = ['## b', 'LIMITS'];
+  expect(await outlineOf(...start, 'ROLES', ...end)).toEqual([
+    'FIRST',
+    'fold',
+    'ROLES',
+    'fold',
+    'LIMITS',
+  ]);
+  expect((await outlineOf(...start, SIMULATION, ...end)).slice(1)).toEqual([
+    'FIRST',
+    'data-on-stage',
+    'end',
+    'fold',
+    'LIMITS',
+  ]);
+});
+
+test('an illustration stands beside long text instead of the outline, unless the text has code', async () => {
+  const text = [SIMULATION, '## a', LONG_TEXT, '<ExchangeDesigns caption="Four." />'];
+  expect((await outlineOf(...text)).slice(3)).toEqual(['side-picture']);
+  expect((await outlineOf(...text, CODE)).slice(3)).toEqual(['text-stretch with-code', 'end']);
 });
 
 test('an article without simulations has no stage', async () => {
