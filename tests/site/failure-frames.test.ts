@@ -2,7 +2,12 @@ import { parse } from 'node-html-parser';
 import { expect, test } from 'vitest';
 import { linkToSimulationState, loadReferencedScenario, scriptedRunOfLink } from '#authoring';
 import { addFailureFrames } from '#components/article/failure-frames/add-frames.ts';
+import {
+  frameContentOf,
+  playableStateOf,
+} from '#components/article/failure-frames/frame-content.ts';
 import { planOf } from '#model';
+import { endingAt } from '#presentation';
 
 const scenario = 'lcr';
 const plan = planOf(loadReferencedScenario({ scenario }));
@@ -96,3 +101,18 @@ test('a frame stays with the list item that names its run', () => {
   );
   expect(article.querySelectorAll('li:first-child > .failure-frame')).toHaveLength(1);
 });
+
+test.each([
+  { scenario: 'all-faults-scc', run: 'array-away', at: '2h' },
+  { scenario: 'lcr', run: 'loose-cable-and-patience', at: '5m' },
+])(
+  'a frame of the outage in $run has the caption of the outage, not of the repair',
+  (reference) => {
+    const [marker] = parse(`<a data-moment="${linkToSimulationState(reference)}"></a>`).children;
+    const shown = marker && playableStateOf(marker, planOf(loadReferencedScenario(reference)));
+    if (!shown) throw new Error('The run cannot be played');
+    const { frame, result } = frameContentOf(shown, [], []);
+    expect(frame.service).toBe('down');
+    expect(endingAt(shown.run, shown.at)).toMatchObject({ state: 'down', headline: result });
+  },
+);

@@ -2,7 +2,7 @@ import type { VNode } from 'preact';
 import { StaticClusterDiagram } from '../../simulation/static-diagram/StaticClusterDiagram.tsx';
 import type { FrameContent } from './frame-content.ts';
 
-/** Shows one instant of a run, how the run ends, and a button that plays it. */
+/** Shows one instant of a run, what the run costs, and a button that plays it. */
 export function FailureFrame(content: FrameContent): VNode {
   const { frame, time, focus, isCropped, withheld, result, costs, link } = content;
   return (

@@ -38,7 +38,7 @@ export interface FrameContent {
   readonly withheld: readonly DiagramLayer[];
   /** True to leave out the users and their network. */
   readonly isCropped: boolean;
-  /** One sentence of the run's ending. */
+  /** One sentence that describes the instant in the diagram. */
   readonly result: string;
   readonly costs: readonly string[];
   readonly link: PlayableState['link'];
@@ -86,10 +86,14 @@ function subjectOf({ run, at, stop }: PlayableState, ending: Ending): [Instant, 
   const outage = findOutages(run.timeline.service).findLast(({ to }) => to <= stop);
   if (!outage) return [at, ending.headline];
   const { from, to } = outage;
+  const instant = from <= at && at < to ? at : Math.floor((from + to) / 2);
+  const present = endingAt(run, instant);
+  if (present.state !== 'unfinished') return [instant, present.headline];
+  // A recovery in progress has no verdict yet, so the caption says that it looks ahead.
   const restoration = endingAt(run, to);
   return [
-    from <= at && at < to ? at : Math.floor((from + to) / 2),
-    captionOf(restoration.state === 'unfinished' ? ending : restoration),
+    instant,
+    `Outcome: ${captionOf(restoration.state === 'unfinished' ? ending : restoration)}`,
   ];
 }
 

@@ -121,15 +121,25 @@ export function thumbnailProblems(
   ];
 }
 
+function phaseNumberProblems(stills: AttributeWithLocation | undefined): Problem[] {
+  if (!stills || stills.value.split(',').every((one) => /^[1-9]\d*$/.test(one.trim()))) return [];
+  const message = `"${stills.value}" is not a list of phase numbers; use the form stills="1, 3, 6"`;
+  return [{ ...stills.location, message }];
+}
+
 /** Checks that a `<Waterfall>` names a valid run and has one list item per failover phase. */
 export function waterfallChartProblems(
   use: MdxComponentUsage,
   simulations: ArticleSimulations,
   library: ScenarioLibrary,
 ): Problem[] {
-  const { run } = use.attributes;
+  const { run, stills } = use.attributes;
   const { plan, problems } = resolveFigureScenario(use, simulations, library);
-  const allProblems = [...problems, ...unknownRunProblems(plan, run)];
+  const allProblems = [
+    ...problems,
+    ...unknownRunProblems(plan, run),
+    ...phaseNumberProblems(stills),
+  ];
   const scriptedRun = plan?.scenario.tries.find(({ id }) => run === undefined || id === run.value);
   if (allProblems.length > 0 || !plan || !scriptedRun || use.listItemCount === 0)
     return allProblems;
