@@ -6,7 +6,7 @@ import {
   openPlayer,
   openPlayerWithClockPaused,
 } from '../support/player.ts';
-import { frameButtonOf } from '../support/sheet.ts';
+import { distantActionOf } from '../support/sheet.ts';
 import { expect, test } from '../support/test.ts';
 
 const FULL_SCREEN = '[data-full-screen]';
@@ -20,7 +20,7 @@ test.beforeEach(async ({ page }) => {
 
 async function fillScreen(page: Page): Promise<PlayerDriver> {
   const player = new PlayerDriver(page);
-  await frameButtonOf(page).press('Space');
+  await distantActionOf(page).press('Space');
   await expect(page.locator(FULL_SCREEN)).toBeVisible();
   return player;
 }
@@ -50,7 +50,7 @@ test('the player is printed in its place, and then fills the screen again @phone
   expect(await popoverCounts.jsonValue()).toEqual([0]);
   await expect(page.locator(FULL_SCREEN)).toBeVisible();
   await player.leaveFullScreen();
-  await expect(frameButtonOf(page)).toBeInViewport();
+  await expect(distantActionOf(page)).toBeInViewport();
 });
 
 test('search works above the player after an earlier search @phone', async ({ page }) => {
@@ -77,7 +77,7 @@ test('after a reload, Back leaves the article @phone', async ({ page }) => {
   await fillScreen(page);
   await page.reload();
   await page.waitForFunction(() => history.state === null);
-  await expect(frameButtonOf(page)).toBeInViewport();
+  await expect(distantActionOf(page)).toBeInViewport();
   await page.goBack();
   await expect(page).toHaveURL('archive/');
 });

@@ -6,7 +6,7 @@ import {
   centre,
   expectAboveSheet,
   expectBackAt,
-  frameButtonOf,
+  distantActionOf,
   fullScreenOf,
 } from '../support/sheet.ts';
 import { expect, test } from '../support/test.ts';
@@ -19,12 +19,12 @@ test.use({ viewport: { width: 390, height: 664 } });
 /** Too low for a player, so that even its own quiz and controls open it as a sheet. */
 const LOW_SCREEN = { width: 375, height: 553 };
 
-test('A still opens its player over the article, and Back returns to the still @phone', async ({
+test('An action opens its player over the article, and Back returns to the action @phone', async ({
   page,
 }) => {
   await installClock(page);
   const player = await openPlayer(page);
-  const play = frameButtonOf(page);
+  const play = distantActionOf(page);
   const top = await centre(play);
   await play.tap();
   await expect(page.getByRole('dialog')).toHaveAttribute('data-simulation', player.id);
@@ -42,7 +42,7 @@ test('Dragging the handle or the status band down closes the sheet, as Back does
   page,
 }) => {
   const player = await openPlayer(page);
-  const play = frameButtonOf(page);
+  const play = distantActionOf(page);
   const session = await page.context().newCDPSession(page);
   const drag = async (fromTop: number, distance: number): Promise<void> => {
     const y = ((await player.root.boundingBox())?.y ?? 0) + fromTop;
@@ -114,7 +114,7 @@ test('A double tap before hydration opens the player at once and performs one ac
   const release = await holdScripts(page);
   await page.goto(ARTICLE_PATH, { waitUntil: 'commit' });
   const player = new PlayerDriver(page);
-  const link = frameButtonOf(page);
+  const link = distantActionOf(page);
   await expect(page.locator('.sources details:not([open])')).toBeAttached();
   const top = await centre(link);
   const { x = 0 } = (await link.boundingBox()) ?? {};

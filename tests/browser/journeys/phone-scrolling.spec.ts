@@ -9,9 +9,9 @@ test.use({ viewport: SCREEN, contextOptions: { reducedMotion: 'reduce' } });
 
 /** The action of each frame, by article. */
 const FRAMES = {
-  'high-availability-fundamentals': ['power-off NODE1', 'fail array'],
+  'high-availability-fundamentals': ['fail array'],
   'local-continuous-replication': ['suspend-copy SG1', 'cut SERVER1.path-1', 'write SG1', 'fail E'],
-  'single-copy-clusters': ['power-off NODE1', 'cut private', 'fail array', 'cut switch-1'],
+  'single-copy-clusters': ['cut private', 'fail array'],
 };
 
 const boxOf = (element: Locator): Promise<DOMRect> =>
@@ -41,7 +41,11 @@ for (const [slug, actions] of Object.entries(FRAMES)) {
           '\n',
         );
         await button.press('Enter');
-        await expect(player.ending).toContainText(result.trim());
+        // A frame of a repaired outage describes that outage, and not the ending.
+        const service = await frames.nth(index).locator('.static-status').innerText();
+        if (service.includes('before recovery')) await player.expectState({ service: 'online' });
+        else await expect(player.ending).toContainText(result.trim());
+        await expect(player.ending).toBeVisible();
         await expect(player.diagram).toBeInViewport();
         await player.leaveFullScreen();
         // Closing restores the position again on the next frame, which would undo the next scroll.
@@ -70,7 +74,7 @@ test('An anchor or a share link opens a player that a frame replaces @phone', as
 test('The step diagrams stay when the reader changes a parameter @phone', async ({ page }) => {
   await openPlayer(page);
   await page.locator('.waterfall select').selectOption({ label: '20' });
-  await expect(page.locator('.waterfall[data-changed] .cluster-diagram:visible')).toHaveCount(7);
+  await expect(page.locator('.waterfall[data-changed] .cluster-diagram:visible')).toHaveCount(3);
 });
 
 test('On a tablet, stills are as wide as the text @phone', async ({ page }) => {

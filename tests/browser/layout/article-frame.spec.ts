@@ -2,13 +2,17 @@ import { expect, test } from '../support/test.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
-const ARTICLES = [
+/** These articles have a figure or exercises beside all of their text. */
+const WITHOUT_OUTLINE = [
   'single-copy-clusters',
-  'recovering-etcd-patroni-and-redis-sentinel',
   'managing-local-continuous-replication',
   'high-availability-fundamentals',
   'local-continuous-replication',
+];
+const ARTICLES = [
   'votes',
+  'recovering-etcd-patroni-and-redis-sentinel',
+  ...WITHOUT_OUTLINE,
   'setting-up-a-single-copy-cluster',
 ];
 const VIEWPORTS = [
@@ -30,14 +34,15 @@ async function screensWithTextAlone(): Promise<number[]> {
   for (let top = 0; (end?.getBoundingClientRect().top ?? 0) > innerHeight; top += innerHeight / 2) {
     scrollTo({ top });
     await new Promise(requestAnimationFrame);
-    if (![...document.querySelectorAll('.wide, .outline')].some(isBesideText)) offsets.push(top);
+    if (![...document.querySelectorAll('.wide, .outline, .illustration')].some(isBesideText))
+      offsets.push(top);
   }
   return offsets;
 }
 
 for (const [viewportIndex, viewport] of VIEWPORTS.entries())
   for (const [articleIndex, slug] of ARTICLES.entries()) {
-    const deepTag = viewportIndex === 0 && articleIndex < 2 ? '' : '@deep';
+    const deepTag = viewportIndex === 0 && articleIndex < 3 ? '' : '@deep';
     test(`At ${viewport.width} px, ${slug} keeps a figure, outline or exercise beside a steady text column @desktop ${deepTag}`, async ({
       page,
     }) => {
@@ -61,8 +66,7 @@ for (const [viewportIndex, viewport] of VIEWPORTS.entries())
         expect(clipped).toEqual([]);
       });
 
-      // Its walkthrough is beside all of the text, so this article has no outline there.
-      if (slug === 'managing-local-continuous-replication') return;
+      if (WITHOUT_OUTLINE.includes(slug)) return;
 
       await test.step('the outline marks the current heading', async () => {
         const text = page

@@ -7,6 +7,7 @@ import {
   test,
 } from './support/fixture-site.ts';
 import { listSiteFiles, readSiteFile } from './support/site.ts';
+import { scrollToReadingLine } from '../support/scrolling.ts';
 import { waitForSimulation } from '../support/wait-for-simulation.ts';
 import { brokenLinks } from '../../hosting/support/links.ts';
 import { readBuiltSite } from '../../hosting/support/site.ts';
@@ -194,4 +195,34 @@ test('A step without a code block has both Simulate and output, with the ownerâ€
   await page.locator('.simulate').click();
   await expect(figure.locator('[data-command]')).toHaveAttribute('data-command', 'after');
   await expect(figure.locator('.disk-array')).toBeInViewport({ ratio: 0.99 });
+});
+
+test('The years chart takes the stage after its quiz, or as soon as the quiz is answered @desktop', async ({
+  page,
+}) => {
+  await page.goto('/articles/years-quiz/');
+  const chart = page.locator('[data-widget="years"]');
+  const quiz = page.locator('.years-quiz');
+  await scrollToReadingLine(page.locator('.scene:has(#years) > .scene-text > p').first());
+  await expect(chart).toBeVisible();
+  await scrollToReadingLine(quiz);
+  await expect(chart).toBeHidden();
+  await quiz.getByRole('radio').first().press('Space');
+  await expect(chart).toBeVisible();
+  await scrollToReadingLine(quiz.locator('[data-feedback]:visible'));
+  await expect(chart).toBeVisible();
+});
+
+test.describe('Without JavaScript', () => {
+  test.use({ javaScriptEnabled: false, expectedErrors: [/^failed: \S+\.js csp$/] });
+
+  test('the years quiz gives feedback on the selected answer @desktop', async ({ page }) => {
+    await page.goto('/articles/years-quiz/');
+    const feedback = page.locator('.years-quiz [data-feedback]:visible');
+    await expect(feedback).toHaveCount(0);
+    await page.locator('.years-quiz label:not([data-correct]) input').first().check();
+    await expect(feedback).toHaveText(/^Incorrect\./);
+    await page.locator('.years-quiz [data-correct] input').check();
+    await expect(feedback).toHaveText(/^Correct\./);
+  });
 });

@@ -4,9 +4,8 @@ import { expect } from './test.ts';
 export const fullScreenOf = (page: Page): Locator => page.locator('[data-full-screen]');
 export const backButtonOf = (page: Page): Locator =>
   page.getByRole('button', { name: 'Back to the text' });
-/** The Play button of an article's first failure frame, which is far from its player. */
-export const frameButtonOf = (page: Page): Locator =>
-  page.locator('.failure-frame [data-do]').first();
+/** The first inline action of an article, which is far from its player. */
+export const distantActionOf = (page: Page): Locator => page.locator('.scene-text .do').first();
 
 /** Centres an element, and returns its distance from the top of the viewport. */
 export async function centre(element: Locator): Promise<number> {

@@ -69,6 +69,25 @@ ${'One of them may go. '.repeat(60)}
 `,
 };
 
+const yearsQuizArticle = `---
+title: Yearly downtime
+description: A quiz before its chart.
+date: 2001-01-01
+---
+
+<Simulation scenario="scc-two-nodes" caption="Two nodes." />
+
+## The average
+
+${'The cluster fails now and then. '.repeat(20)}<Show />
+
+<YearsQuiz scenario="scc-two-nodes" question="What is the average downtime per year?" />
+
+${'The chart has the answer. '.repeat(60)}
+
+<Years scenarios="scc-two-nodes" caption="Each dot is a year." />
+`;
+
 export const SITE_NAME = 'Notes on <b>clusters</b> & "storage" from York';
 
 /** The owner's settings, procedure and plain page. `SITE_URL` must override the URL. */
@@ -108,6 +127,7 @@ const content = {
   ...ownerContent,
   ...firstReleaseContent,
   ...oneClusterContent,
+  'content/articles/years-quiz.mdx': yearsQuizArticle,
   ...Object.fromEntries(
     Array.from({ length: POST_COUNT }, (_, index) => [
       `content/articles/post-${index + 1}.mdx`,
