@@ -1,4 +1,4 @@
-import { Fragment, type VNode } from 'preact';
+import type { VNode } from 'preact';
 import {
   PROTECTION_DESIGNS,
   PROTECTION_FAILURES,
@@ -9,8 +9,7 @@ import {
 import type { FigureSettings } from '#widgets/figure-settings.ts';
 import { CaseFrame } from '../../shared/controls/CaseFrame.tsx';
 import { useTextSettings } from '../../shared/controls/use-text-settings.ts';
-import { ProtectionDrawing } from './ProtectionDrawing.tsx';
-import { COLUMN_LAYOUT, ROW_LAYOUT } from './protection-layout.ts';
+import { ResponsiveDrawing } from './OutcomeDrawing.tsx';
 
 interface SpareSwitchProps {
   readonly label: string;
@@ -41,13 +40,8 @@ export function ProtectionFigure({ id, initial, results }: ProtectionFigureProps
   const cases = results[spares].map((one) => ({
     id: one.fault,
     title: PROTECTION_FAILURES[one.fault],
-    picture: (
-      // The key starts the animation again.
-      <Fragment key={spares}>
-        <ProtectionDrawing state={one} layout={ROW_LAYOUT} />
-        <ProtectionDrawing state={one} layout={COLUMN_LAYOUT} />
-      </Fragment>
-    ),
+    // The key starts the animation again.
+    picture: <ResponsiveDrawing key={spares} state={one.state} />,
     verdict: {
       tone: one.isProtected ? 'online' : 'failed',
       text: one.verdict,

@@ -30,8 +30,8 @@ function readTable(): ComparisonTable<FaultResult> {
     return {
       recovery: cell?.dataset['back'] as RecoveryType,
       lost: cell?.dataset['lost'] as DataLossLevel,
-      text: cell?.querySelector('b')?.textContent ?? '',
-      loss: cell?.querySelector('a:first-child .result-loss')?.textContent ?? '',
+      text: cell?.querySelector('span')?.textContent ?? '',
+      loss: cell?.querySelector('small')?.textContent ?? '',
     };
   });
 }
@@ -104,9 +104,9 @@ function showRecommendation(recommendation: Recommendation, answers: Requirement
     link.hidden = !recommended.includes(link.dataset['article'] ?? '');
 }
 
-/** Gives the stylesheet the recommendation's height, so that the column headers stick below it. */
+/** Gives the stylesheet the recommendation's height, so that it does not cover the focus. */
 function trackHeightOf(recommendationPanel: HTMLElement): void {
-  const layout = recommendationPanel.closest<HTMLElement>('.compare-layout');
+  const layout = recommendationPanel.closest<HTMLElement>('.requirements');
   new ResizeObserver(() => {
     layout?.style.setProperty(
       '--answer-height',
@@ -115,20 +115,19 @@ function trackHeightOf(recommendationPanel: HTMLElement): void {
   }).observe(recommendationPanel);
 }
 
-/** Marks the card that the URL points to. `:target` does not match if the URL also holds answers. */
-function markLinkedCard(section: HTMLElement | null): void {
-  for (const card of document.querySelectorAll('.design'))
-    card.toggleAttribute('data-linked', card.contains(section));
-}
-
 /** Keeps the requirements form, the comparison table and the URL fragment in sync. */
 export function initRequirementsForm(): void {
   const form = document.querySelector<HTMLFormElement>('.requirements-form');
   const recommendationPanel = document.querySelector<HTMLElement>('.answer');
   const linkError = document.querySelector<HTMLElement>('.error');
+  const toggle = document.querySelector('[aria-controls="requirements"]');
   const table = readTable();
-  if (!form || !recommendationPanel || !linkError) return;
+  if (!form || !recommendationPanel || !linkError || !toggle) return;
 
+  const setOpen = (isOpen: boolean): void => {
+    toggle.ariaExpanded = String(isOpen);
+    form.closest('.requirements')?.toggleAttribute('hidden', !isOpen);
+  };
   const updateResults = (): void => {
     const answers = answersIn(form);
     const recommendation = recommendDesigns(answers, table);
@@ -136,13 +135,13 @@ export function initRequirementsForm(): void {
     showRecommendation(recommendation, answers);
   };
   const toFragment = (): string => formatRequirementsFragment(answersIn(form));
-  const restore = (fragment: string, section: HTMLElement | null): void => {
+  const restore = (fragment: string): void => {
     const linked = parseRequirementsFragment(fragment);
     if (linked?.answers) fillForm(form, linked.answers);
     linkError.hidden = linked?.answers !== null;
     if (linked?.answers === null)
       linkError.textContent = `The saved requirements could not be loaded from this link. ${linked.error}`;
-    markLinkedCard(section);
+    setOpen(true);
     updateResults();
   };
   const saveAnswers = (): void => {
@@ -150,6 +149,7 @@ export function initRequirementsForm(): void {
     replaceUrlFragment(toFragment());
     updateResults();
   };
+  toggle.addEventListener('click', () => setOpen(toggle.ariaExpanded !== 'true'));
   form.addEventListener('change', saveAnswers);
   // The browser clears the form only after the reset event has been handled.
   form.addEventListener('reset', () => setTimeout(saveAnswers));

@@ -1,23 +1,30 @@
 // Reduces a diagram frame to the servers and database disks of a design's small picture.
 import type { DatabaseDisksView, Frame, NodeView } from '#presentation';
 
-export interface ServerState {
-  readonly label: string;
-  readonly look: 'active' | 'passive' | 'failed';
-  readonly isOff?: true;
-}
+type ServerFault = 'no-power' | 'frozen' | 'no-network' | 'no-storage' | 'store-down' | 'lost';
+type DiskFault = 'failed' | 'both-failed' | 'corrupt' | 'lost';
 
-export interface DiskState {
-  readonly label: string;
-  readonly note: string;
-  readonly look: 'working' | 'offline' | 'failed';
-  readonly isInUse?: true;
-}
+/** A `running` server is healthy, but neither serves users nor is a spare. */
+export type ServerState = 'active' | 'passive' | 'running' | ServerFault;
 
+/** A `purged` disk works, but one mailbox has been deleted from it. */
+export type DiskState =
+  | 'in-use'
+  | 'intact'
+  | 'offline'
+  | 'cable-cut'
+  | 'purged'
+  | 'not-yet-purged'
+  | DiskFault;
+
+/** Each list starts with the part that was in use before the failure. */
 export interface DesignState {
   readonly servers: readonly ServerState[];
-  /** One disk for each copy of the database, starting with the copy that was active at first. */
+  /** One disk for each copy of the database. */
   readonly disks: readonly DiskState[];
+  readonly sites?: readonly ('intact' | 'lost')[];
+  /** True if the second server is not part of a cluster. */
+  readonly hasStandby?: true;
 }
 
 type CopyDisks = Pick<DatabaseDisksView, 'database' | 'logs'>;
@@ -30,51 +37,40 @@ function copiesIn({ copy, storage }: Frame): readonly CopyDisks[] {
   return database && logs ? [{ database, logs }] : [];
 }
 
-function serverFaultOf(node: NodeView, { nodes, copy }: Frame): string | undefined {
-  if (!node.hasPower) return 'No power';
-  if (node.activity === 'hung') return 'Frozen';
-  if (node.cables.some(({ state }) => state === 'cut')) return 'No network';
+const hasCutPath = ({ paths }: NodeView): boolean => paths.some(({ state }) => state === 'cut');
+
+function serverFaultOf(node: NodeView, { nodes, copy }: Frame): ServerFault | undefined {
+  if (!node.hasPower) return 'no-power';
+  if (node.activity === 'hung') return 'frozen';
+  if (node.cables.some(({ state }) => state === 'cut')) return 'no-network';
   // A shared disk is still reachable from the other server, so the disk cannot show this fault.
   const sharesDisks = nodes.length > 1 && !copy;
-  if (sharesDisks && node.paths.some(({ state }) => state === 'cut')) return 'No storage';
+  if (sharesDisks && hasCutPath(node)) return 'no-storage';
   const store = node.resources.find(({ id }) => id === 'information-store');
-  return store?.tone === 'failed' ? 'Store down' : undefined;
+  return store?.tone === 'failed' ? 'store-down' : undefined;
 }
 
-function serverStateOf(node: NodeView, frame: Frame, outage: Frame): ServerState {
-  const fault = serverFaultOf(node, frame);
-  if (fault) return { label: fault, look: 'failed', ...(!node.hasPower && { isOff: true }) };
-  if (frame.nodes.length === 1) return { label: 'Server', look: 'active' };
-  if (node.id !== frame.owner) return { label: 'Passive', look: 'passive' };
-  return { label: node.id === outage.owner ? 'Active' : 'Now active', look: 'active' };
+function roleOf(node: NodeView, { owner, service, copy }: Frame): ServerState {
+  if (node.id === owner) return service === 'online' ? 'active' : 'running';
+  // The activation of a standby ends replication, so the first server does not become a spare.
+  return copy?.hasPassiveCopy === false ? 'running' : 'passive';
 }
 
 function diskStateOf(disks: CopyDisks, index: number, frame: Frame, outage: Frame): DiskState {
   const copies = copiesIn(frame);
   const current = copies.find(({ database }) => database.id === disks.database.id) ?? disks;
   const { database, logs } = current;
-  const isOriginal = index === 0;
-  const label = isOriginal ? 'Database' : 'Copy';
-  if (database.state === 'failed')
-    return {
-      label: logs.state === 'failed' ? 'Both disks' : label,
-      note: 'failed',
-      look: 'failed',
-    };
-  if (database.tone !== 'online') return { label, note: 'unreachable', look: 'offline' };
-  if (current === copies[0] && frame.service === 'online')
-    return { label, note: isOriginal ? 'in use' : 'now in use', look: 'working', isInUse: true };
+  if (database.state === 'failed') return logs.state === 'failed' ? 'both-failed' : 'failed';
+  if (database.tone !== 'online') return frame.nodes.some(hasCutPath) ? 'cable-cut' : 'offline';
+  if (current === copies[0] && frame.service === 'online') return 'in-use';
   // A frame reports a corrupt page only for the active copy.
-  const isCorrupt = isOriginal && (outage.copy ?? database).hasDamagedPage;
-  return isCorrupt
-    ? { label, note: 'corrupt', look: 'failed' }
-    : { label, note: 'intact', look: 'working' };
+  return index === 0 && (outage.copy ?? database).hasDamagedPage ? 'corrupt' : 'intact';
 }
 
 /** Returns the state in `frame`. `outage` is the frame in which the service went down. */
 export function designStateOf(frame: Frame, outage: Frame): DesignState {
   return {
-    servers: frame.nodes.map((node) => serverStateOf(node, frame, outage)),
+    servers: frame.nodes.map((node) => serverFaultOf(node, frame) ?? roleOf(node, frame)),
     disks: copiesIn(outage).map((disks, index) => diskStateOf(disks, index, frame, outage)),
   };
 }

@@ -13,7 +13,7 @@ export interface Design {
   /** The short name, used as a column heading. */
   readonly name: string;
   readonly fullName: string;
-  /** A two- or three-word description of the design, shown below an abbreviated name. */
+  /** A short description of the design, shown below an abbreviated name. */
   readonly shortDescription: string;
   /** Describes the design. Only a design whose size can change uses the number of nodes. */
   readonly describe: (nodes?: number) => string;
@@ -31,7 +31,7 @@ export interface Design {
   readonly sharesStorage: boolean;
   /** True if the design can be combined with standby continuous replication (SCR). */
   readonly canHaveStandby?: true;
-  /** Old URL anchors that now point to this design's card, so that existing links still work. */
+  /** Old URL anchors that now point to the advice on this design, so that existing links still work. */
   readonly oldAnchors?: readonly string[];
   /** The slug of the article about the design. */
   readonly article?: string;
@@ -44,7 +44,7 @@ export const DESIGNS: Readonly<Record<DesignId, Design>> = {
   'one-server': {
     name: 'One server',
     fullName: 'One server with backups',
-    shortDescription: 'with backups',
+    shortDescription: 'One copy and a backup',
     describe: () => 'A single server with no redundancy, backed up every night.',
     chooseWhen: 'You can accept hours of downtime and the loss of all mail since the last backup.',
     avoidWhen: 'You cannot afford the downtime of repairing the server or restoring a backup.',
@@ -60,7 +60,7 @@ export const DESIGNS: Readonly<Record<DesignId, Design>> = {
   lcr: {
     name: 'LCR',
     fullName: 'Local continuous replication (LCR)',
-    shortDescription: 'local copy',
+    shortDescription: 'One server, two copies',
     describe: () => 'One server that keeps a passive copy of its database on separate disks.',
     chooseWhen:
       'You have only one server and want to recover from a disk failure or a corrupted database without restoring a backup.',
@@ -78,7 +78,7 @@ export const DESIGNS: Readonly<Record<DesignId, Design>> = {
   scc: {
     name: 'SCC',
     fullName: 'Single copy cluster (SCC)',
-    shortDescription: 'shared disks',
+    shortDescription: 'Two servers, one copy',
     describe: (nodes = 2) =>
       `${NODE_COUNTS[nodes - 2] ?? nodes} clustered servers that share one copy of the database on shared storage.`,
     chooseWhen:
@@ -99,7 +99,7 @@ export const DESIGNS: Readonly<Record<DesignId, Design>> = {
   ccr: {
     name: 'CCR',
     fullName: 'Cluster continuous replication (CCR)',
-    shortDescription: 'two copies',
+    shortDescription: 'Two servers, two copies',
     describe: () =>
       'Two clustered servers that each have a copy of the database, with a file share witness for quorum.',
     chooseWhen:
@@ -124,7 +124,7 @@ export const DESIGNS: Readonly<Record<DesignId, Design>> = {
   scr: {
     name: 'SCR',
     fullName: 'Standby continuous replication (SCR)',
-    shortDescription: 'standby server',
+    shortDescription: 'A standby at another site',
     describe: () =>
       'A mailbox server that sends its transaction logs to a standby server at another site. The standby server replays the logs after a delay.',
     chooseWhen:

@@ -17,6 +17,8 @@ const documented = (
 const SITE_LOST = documented('one-room', {
   recovery: 'never',
   text: 'No recovery',
+  brief: { text: 'No recovery', loss: 'on-site mail lost' },
+  reason: 'Everything is at one site',
   lost: 'backup',
   loss: 'Mail can be restored only from an off-site backup',
 });
@@ -25,6 +27,8 @@ const SITE_LOST = documented('one-room', {
 const PURGED = documented('purge-follows', {
   recovery: 'hand',
   text: 'Restore from backup',
+  brief: { text: 'Use a backup', loss: 'new mail lost' },
+  reason: 'Only a backup has the mailbox',
   lost: 'backup',
   loss: 'Mail received after the last backup is lost',
 });
@@ -33,6 +37,8 @@ const PURGED = documented('purge-follows', {
 const PURGED_WITH_LAGGED_COPY = documented('purge-waits', {
   recovery: 'hand',
   text: 'Restore from the standby copy',
+  brief: { text: 'Use the standby', loss: '' },
+  reason: 'Suspend replication before the deletion is replayed',
   ...NO_DATA_LOSS,
 });
 
@@ -49,6 +55,8 @@ export const DOCUMENTED_RESULTS: Readonly<
     'site-lost': documented('ccr-two-sites', {
       recovery: 'hand',
       text: 'Service recovers only if the cluster spans two sites',
+      brief: { text: 'Only if stretched', loss: 'loss risk' },
+      reason: 'Needs one node at each site',
       ...RECENT_CHANGES_LOST,
     }),
     'mailbox-purged': PURGED,

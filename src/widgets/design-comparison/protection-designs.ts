@@ -1,6 +1,6 @@
 // The designs and failures of the protection figure. The browser loads this file without the model.
 import type { SETTING_CHOICES } from '../figure-settings.ts';
-import type { DiskState, ServerState } from './design-state.ts';
+import type { DesignState } from './design-state.ts';
 
 export type Spares = (typeof SETTING_CHOICES.spares)[number];
 
@@ -59,9 +59,7 @@ export interface ProtectionCase {
   readonly remedy: string;
   /** Any data loss that the verdict does not mention. */
   readonly loss: string;
-  /** The original server and disk come before their spares. */
-  readonly servers: readonly (ServerState['look'] | 'without-data')[];
-  readonly disks: readonly (DiskState['look'] | 'in-use')[];
+  readonly state: DesignState;
 }
 
 export type ProtectionResults = Readonly<Record<Spares, readonly ProtectionCase[]>>;

@@ -178,11 +178,18 @@ interface Relaxation extends MatchingDesigns {
   readonly closest: ClosestDesign | null;
 }
 
+/** A candidate that loses no data when a server fails, and the fault in which it does lose data. */
+interface Compromise {
+  readonly candidate: DesignCandidate;
+  readonly exception: ExclusionReason;
+}
+
 export interface Recommendation extends MatchingDesigns {
   /** For each design that fails the requirements, the reason why. */
   readonly exclusionReasons: Readonly<Partial<Record<DesignId, ExclusionReason>>>;
   /** If no design matches, the smallest changes to the answers, with the designs that then match. */
   readonly relaxations: readonly Relaxation[];
+  readonly compromise: Compromise | null;
 }
 
 function matchingDesignsFor(
@@ -225,6 +232,20 @@ function closestOf(
   };
 }
 
+/** A reader who asks for failover and no data loss may have only server failures in mind. */
+function compromiseFor(
+  answers: RequirementAnswers,
+  table: ComparisonTable<FaultResult>,
+): Compromise | null {
+  if (answers.alone !== 'server' || answers.lost !== 'nothing') return null;
+  const { simplest, others } = matchingDesignsFor({ ...answers, lost: 'backup' }, table);
+  const candidate = [...simplest, ...others].find((one) =>
+    SERVER_FAULTS.every((fault) => resultOf(table, one, fault).lost === 'nothing'),
+  );
+  const exception = candidate && exclusionReasonFor(candidate, answers, table);
+  return exception ? { candidate, exception } : null;
+}
+
 /** Returns the designs that meet the requirements, and why the others do not. */
 export function recommendDesigns(
   answers: RequirementAnswers,
@@ -248,9 +269,15 @@ export function recommendDesigns(
     ...matches,
     exclusionReasons: Object.fromEntries(exclusions),
     relaxations: relaxedMatches,
+    compromise: compromiseFor(answers, table),
   };
 }
 
 /** Returns the designs that the reader is offered when none meets all the requirements. */
-export const closestDesignsOf = ({ relaxations }: Recommendation): readonly DesignId[] =>
-  relaxations.flatMap(({ closest, simplest }) => closest?.candidate ?? simplest.flat());
+export const closestDesignsOf = ({
+  relaxations,
+  compromise,
+}: Recommendation): readonly DesignId[] => [
+  ...(compromise?.candidate ?? []),
+  ...relaxations.flatMap(({ closest, simplest }) => closest?.candidate ?? simplest.flat()),
+];

@@ -75,6 +75,12 @@ function describeRelaxations({ relaxations }: Recommendation): string {
   return options.join(' ');
 }
 
+function describeCompromise({ compromise }: Recommendation): string {
+  return compromise
+    ? `No design gives both automatic failover and no data loss in every case. With shared storage, ${candidateName(compromise.candidate)} is a compromise: a server failure loses nothing. ${compromise.exception.text}. `
+    : '';
+}
+
 export interface RecommendationText {
   readonly headline: string;
   /** The reason for the recommendation, or the requirements to relax if no design matches. */
@@ -98,7 +104,7 @@ export function describeRecommendation(
   if (simplest.length === 0)
     return {
       headline: 'No Exchange 2007 design meets all your requirements',
-      explanation: describeRelaxations(recommendation),
+      explanation: describeCompromise(recommendation) + describeRelaxations(recommendation),
       alternatives: '',
     };
   return {
@@ -124,10 +130,11 @@ export function findModernAlternatives(
 
 /** Explains why a design fails the requirements. Empty if it meets them. */
 export function describeExclusion(
-  { exclusionReasons, simplest, others }: Recommendation,
+  { exclusionReasons, simplest, others, compromise }: Recommendation,
   design: DesignId,
 ): string {
   const reason = exclusionReasons[design];
+  if (compromise?.candidate[0] === design) return `${compromise.exception.text}.`;
   const isInMatchingPair = [...simplest, ...others].flat().includes(design);
   return reason
     ? `${reason.text}. ${isInMatchingPair ? 'To meet your requirements, combine this design with another one' : 'This design therefore does not meet your requirements'}.`

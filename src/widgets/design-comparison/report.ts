@@ -9,6 +9,7 @@ import {
   FAULTS,
   RECOVERY_CATEGORIES,
   REPAIR_TIME_MS,
+  SHORT_HEADINGS,
   type DesignId,
   type DocumentedResultCell,
   type FaultId,
@@ -26,13 +27,6 @@ type ResultDetails = Pick<
 >;
 
 export const RESPONSE_TIMES_NOTE = `An administrator responds after ${describeDuration(ADMIN_RESPONSE_MS)}, and a repair takes ${describeDuration(REPAIR_TIME_MS)}. A restore takes longer if the logs survive, because they are replayed.`;
-
-/** The row headings of the faults whose titles need two lines. */
-const SHORT_HEADINGS: Readonly<Partial<Record<FaultId, string>>> = {
-  'both-disks': 'Database and log disk failure',
-  'array-away': 'Storage array outage',
-  'mailbox-purged': 'Mailbox permanently deleted',
-};
 
 /** What an administrator does to restore service, by the verb of a run's last action. */
 const RECOVERY_STEPS: Readonly<Record<string, string>> = {
@@ -116,7 +110,7 @@ export function designReport(design: DesignId, scenario: Scenario, hrefOf: RunHr
       fault,
       parts: [],
       title: FAULTS[fault],
-      heading: SHORT_HEADINGS[fault] ?? FAULTS[fault],
+      heading: SHORT_HEADINGS[fault],
       outcome: cell.recovery === 'itself' ? 'recovers' : 'stays-down',
       category: RECOVERY_CATEGORIES[cell.recovery],
       loss: cell.loss,

@@ -21,6 +21,14 @@ export const FAULTS = {
 
 export type FaultId = keyof typeof FAULTS;
 
+/** Row headings that fit on one line. */
+export const SHORT_HEADINGS: Readonly<Record<FaultId, string>> = {
+  ...FAULTS,
+  'both-disks': 'Database and log disk failure',
+  'array-away': 'Storage array outage',
+  'mailbox-purged': 'Mailbox permanently deleted',
+};
+
 export const FAULT_IDS = Object.keys(FAULTS) as readonly FaultId[];
 
 /** Faults that affect a server but not its disks. */
@@ -80,6 +88,9 @@ export interface SimulatedResultCell extends FaultResult {
 
 export interface DocumentedResultCell extends FaultResult {
   readonly kind: 'documented';
+  /** The result in few enough words for one line of the table. */
+  readonly brief: Pick<FaultResult, 'text' | 'loss'>;
+  readonly reason: string;
   /** The note that explains the result and cites its sources. */
   readonly note: NoteId;
 }

@@ -1,6 +1,7 @@
 import { FIGURE_ID_HELP, SETTING_CHOICES, SETTING_HELP } from '../figure-settings.ts';
 import { tableToMarkdown, type Widget } from '../widget.ts';
 import {
+  ASSUMPTIONS,
   DESIGN_IDS,
   DESIGNS,
   computeDesignTable,
@@ -52,8 +53,8 @@ export const Designs = {
 
 export const OneFailure = {
   description:
-    'Applies the failure that the reader selects to several designs at once, and shows on one time axis when and why each recovers. The results are those of <Designs>. If the page is printed or JavaScript is off, a table lists every failure.',
-  required: { caption: 'One or two sentences that say what the figure shows and what to try.' },
+    'Applies the failure that the reader selects to several designs at once, and shows side by side when and why each recovers. The results are those of <Designs>. If the page is printed or JavaScript is off, a table lists every failure.',
+  required: { caption: 'A sentence that says what to try. The figure adds its assumptions.' },
   optional: {
     id: FIGURE_ID_HELP,
     designs:
@@ -67,7 +68,7 @@ export const OneFailure = {
     '<OneFailure designs="lcr, scc" failure="database-disk" caption="Which design recovers first?" />',
   toMarkdown({ attributes }, { builtIn }) {
     const table = failureTableOf(compareFailures(parseDesignList(attributes['designs']), builtIn));
-    return `**The same failure in different designs.** ${attributes['caption'] ?? ''}\n\n${table.caption}\n\n${tableToMarkdown(table)}`;
+    return `**The same failure in different designs.** ${attributes['caption'] ?? ''} ${ASSUMPTIONS}\n\n${table.caption}\n\n${tableToMarkdown(table)}`;
   },
 } satisfies Widget;
 

@@ -1,10 +1,33 @@
+import { expectAccessible } from '../support/accessibility.ts';
 import { expectNothingClipped, expectReadable } from '../support/layout.ts';
 import { PlayerDriver } from '../support/player.ts';
 import { expect, test } from '../support/test.ts';
 
 const PAGE = 'which-one/';
+const PANEL = '.failure-panel:visible';
+const HELP = '[aria-controls="requirements"]';
 
-test('Choosing requirements filters the cluster designs and updates the URL, and a rejected design links to the simulation that shows why', async ({
+test('The arrow keys select each failure, whose pictures stay in view above its row @desktop', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1366, height: 650 });
+  await page.goto(PAGE);
+  const panel = page.locator(PANEL);
+  await page.getByRole('radio').first().focus();
+  for (const radio of (await page.getByRole('radio').all()).toReversed()) {
+    await page.keyboard.press('ArrowUp');
+    await expect(panel).toHaveAttribute('data-failure', (await radio.getAttribute('value')) ?? '');
+    await expect(panel).toBeInViewport({ ratio: 0.99 });
+    await expect(radio).toBeInViewport();
+    const bottom = await panel.evaluate((box) => box.getBoundingClientRect().bottom);
+    expect((await radio.boundingBox())?.y).toBeGreaterThan(bottom);
+  }
+  await expect(page.getByRole('main').getByRole('img')).toHaveCount(5);
+  await page.emulateMedia({ media: 'print' });
+  await expect(panel).toHaveCount(11);
+});
+
+test('Choosing requirements filters the cluster designs and updates the URL, and a rejected design links to the simulation that shows why @desktop', async ({
   page,
 }) => {
   await page.goto(`${PAGE}#needs=alone:server`);
@@ -17,22 +40,25 @@ test('Choosing requirements filters the cluster designs and updates the URL, and
     'If both the database disk and the log disk fail, everything since the last surviving backup may be lost. To meet your requirements, combine this design with another one.',
   );
   await test.step('the answers and the linked design survive a reload', async () => {
-    await page.locator('th[data-design="scc"] a').click();
+    await page.locator(`${PANEL} [href="#scc"]`).click();
     await expect(page).toHaveURL(/#needs=alone:server,lost:newest&section=scc$/);
     await page.reload();
     await expect(page.getByLabel('Only the most recent changes')).toBeChecked();
-    await expect(page.locator('#scc .description')).toBeInViewport();
+    await expect(page.locator('#scc h3')).toBeInViewport();
   });
-  await page.locator('td[data-design="scc"][data-decides] a').click();
+  await page.locator('td[data-design="scc"][data-decides]').click();
+  await page.getByRole('link', { name: 'Watch SCC' }).click();
   await expect(page).toHaveURL(/\/playground\/#design=all-faults-scc;run=all-faults-scc@/);
   const player = new PlayerDriver(page, 'playground');
   // The linked run replaces the default player, and with it any open log.
   await player.expectState({ service: 'down' });
   await player.openEvents();
   await expect(player.logEntry('You simulate a failure of disk E')).toBeVisible();
+  await page.goBack();
+  await expect(page.locator(PANEL)).toHaveAttribute('data-failure', 'both-disks');
 });
 
-test('The recommended design links to its article and stays visible while scrolling, and the page suggests which requirement to relax', async ({
+test('The recommended design links to its article, and the page suggests which requirement to relax', async ({
   page,
 }) => {
   await page.goto(`${PAGE}#needs=alone:server,lost:newest`);
@@ -46,34 +72,13 @@ test('The recommended design links to its article and stays visible while scroll
     page.locator('.design dt:visible', { hasText: /^(Choose|Avoid) it when$/ }),
   ).toHaveCount(10);
 
-  const gapBetween = async (upper: string, lower: string): Promise<number> => {
-    const above = await page.locator(upper).evaluate((box) => box.getBoundingClientRect().bottom);
-    const below = await page.locator(lower).evaluate((box) => box.getBoundingClientRect().top);
-    return Math.abs(below - above);
-  };
-  for (const width of [390, 1366]) {
-    await page.setViewportSize({ width, height: 680 });
-    await page.locator('[data-fault="network-cable"]').evaluate((row) => row.scrollIntoView());
-    await expect(answer).toBeInViewport({ ratio: 0.99 });
-    // In one column, the recommendation is at the bottom of the window.
-    const isWide = width > 390;
-    if (isWide) await expect.poll(() => gapBetween('.site-header', '.answer')).toBeLessThan(1);
-    await expect
-      .poll(() => gapBetween(isWide ? '.answer' : '.site-header', '.design-table thead'))
-      .toBeLessThan(4);
-    await page
-      .getByLabel('An IT generalist')
-      .evaluate((input) => input.scrollIntoView({ block: 'center' }));
-    await expect(answer).toBeInViewport({ ratio: 0.99 });
-  }
+  await expectAccessible(page);
 
   await page.getByLabel('An IT generalist').check();
   await expect(answer).toContainText(
     'If you bring in a Windows cluster administrator, you can use CCR.',
   );
   await expect(answer.getByRole('link', { name: /^Read about/ })).toHaveCount(0);
-  const documented = page.locator('td[data-out][data-kind="documented"]').first();
-  await expect(documented).toContainText('From docum');
 });
 
 test('A phone shows the results first, and the recommendation sticks only after an answer @phone', async ({
@@ -81,7 +86,11 @@ test('A phone shows the results first, and the recommendation sticks only after 
 }) => {
   await page.setViewportSize({ width: 360, height: 640 });
   await page.goto(PAGE);
-  await expect(page.locator('td[data-design]').first()).toBeInViewport();
+  await page.getByRole('combobox', { name: 'Failure' }).selectOption('site-lost');
+  await expect(page.locator(PANEL).getByRole('img').first()).toBeInViewport();
+  // Only the loss of SCR's site is simulated.
+  await expect(page.locator(`${PANEL} [href*="playground"]`)).toHaveCount(1);
+  await page.locator(HELP).tap();
   const option = page.getByRole('radio').first();
   await option.scrollIntoViewIfNeeded();
   await expect(page.locator('.answer')).not.toBeInViewport();
@@ -122,9 +131,7 @@ test.describe('without JavaScript', () => {
     await page.goto(PAGE);
     await expect(page.getByRole('table')).toBeVisible();
     await expect(page.getByRole('radio').filter({ visible: true })).toHaveCount(0);
-    await expect(
-      page.getByText('Manual recovery from last night’s backup is acceptable.'),
-    ).toBeVisible();
+    await expect(page.locator(PANEL)).toHaveCount(11);
   });
 });
 
@@ -132,22 +139,16 @@ test('If no design meets the requirements, the closest is emphasised instead of 
   page,
 }) => {
   await page.goto(PAGE);
+  await page.locator(HELP).press('Enter');
   await page.getByLabel('Server and disk failures').check();
-  const closest = page.locator('th[data-closest]');
+  const closest = page.locator(`${PANEL} [data-closest]`);
   await expect(closest).toHaveAttribute('data-design', 'ccr');
-  await expect(closest.locator('a')).toHaveCSS('text-decoration-line', 'none');
-  await expect(page.locator('th[data-out]')).toHaveCount(4);
+  await expect(closest.locator('h3 a')).toHaveCSS('text-decoration-line', 'none');
+  await expect(page.locator(`${PANEL} [data-out]`)).toHaveCount(4);
   await expect(page.locator('td[data-design="ccr"][data-decides]')).toHaveCount(1);
   await expect(page.locator('.alternatives a')).toHaveText('database availability group (DAG)');
-  // The column headers would cover an outline that is outside its cell.
-  const outline = await page
-    .locator('td[data-decides]')
-    .first()
-    .evaluate((cell) => {
-      const { inset, borderTopWidth } = getComputedStyle(cell, '::after');
-      return [inset, borderTopWidth];
-    });
-  expect(outline).toEqual(['0px', '2px']);
   await page.locator('[name="alone"][value="server"]').check();
   await expect(closest).toHaveCount(0);
+  await page.locator('[name="lost"][value="nothing"]').check();
+  await expect(closest.first()).toHaveAttribute('data-design', 'scc');
 });

@@ -5,6 +5,8 @@ import {
   compareFailures,
   computeDesignTable,
   parseDesignList,
+  verdictOf,
+  type DesignOutcome,
   type FailureComparison,
 } from '#widgets/design-comparison/index.ts';
 
@@ -13,6 +15,8 @@ const table = computeDesignTable(loadBuiltInScenario);
 const comparisons = compareFailures(designs, loadBuiltInScenario);
 const outcomesOf = (fault: string, all = comparisons): FailureComparison['outcomes'] =>
   all.find(({ id }) => id === fault)?.outcomes ?? [];
+const downtimeOf = ({ cell }: DesignOutcome): number =>
+  cell.kind === 'computed' ? cell.downtimeMs : Number.NaN;
 
 test('the figure offers every failure that is simulated for all four designs', () => {
   const simulated = FAULT_IDS.filter((fault) =>
@@ -23,25 +27,33 @@ test('the figure offers every failure that is simulated for all four designs', (
 
 test.each(comparisons)('$id has the results of the comparison table', ({ id, outcomes }) => {
   expect(outcomes).toHaveLength(4);
-  for (const { design, downtimeMs, text, loss, run, note } of outcomes) {
-    expect(table[design][id]).toMatchObject({ downtimeMs, text, loss, run });
-    expect(note).toBe(table[design][id].note);
+  for (const outcome of outcomes) {
+    const { text, loss } = table[outcome.design][id];
+    const verdict = verdictOf(outcome);
+    expect(outcome.cell).toEqual(table[outcome.design][id]);
+    expect(verdict.text.replaceAll(/\s/g, ' ')).toContain(text);
+    expect(verdict.details?.[1] ?? '').toBe(loss);
   }
 });
 
-test.each(comparisons)('$id is visible in every picture', ({ outcomes }) => {
-  for (const { design, broken } of outcomes)
-    expect([...broken.servers, ...broken.disks].map(({ look }) => look).join(' '), design).toMatch(
-      /failed|offline/,
-    );
-});
+test.each(comparisons)(
+  'a design passes $id only if it recovers much sooner than one server',
+  ({ outcomes }) => {
+    const [standalone = 0] = outcomes.map(downtimeOf);
+    for (const outcome of outcomes) {
+      const { tone } = verdictOf(outcome);
+      expect(tone === 'online').toBe(downtimeOf(outcome) < standalone / 2);
+      expect(tone === 'failed').toBe(outcome.cell.recovery === 'repair');
+    }
+  },
+);
 
 test.each(comparisons)(
   'the lesson of $id names the designs that recover sooner',
   ({ lesson, outcomes }) => {
     const [whatHelps = ''] = lesson.split('.');
     const [server, copy] = [/server|cluster/.test(whatHelps), whatHelps.includes('copy')];
-    const [standalone = 0, ...others] = outcomes.map(({ downtimeMs }) => downtimeMs);
+    const [standalone = 0, ...others] = outcomes.map(downtimeOf);
     expect(others.map((ms) => ms < standalone / 2)).toEqual([copy, server, true]);
   },
 );
@@ -50,26 +62,24 @@ test.each([
   [
     'server-without-power',
     [
-      'failed offline',
-      'failed offline offline',
-      'failed active working',
-      'failed active offline working',
+      'no-power offline',
+      'no-power offline offline',
+      'no-power active in-use',
+      'no-power active offline in-use',
     ],
   ],
   [
     'database-disk',
     [
-      'active failed',
-      'active failed working',
-      'active passive failed',
-      'passive active failed working',
+      'running failed',
+      'active failed in-use',
+      'running passive failed',
+      'passive active failed in-use',
     ],
   ],
 ])('after %s, a picture shows the takeover or stays broken', (fault, looks) => {
-  const states = outcomesOf(fault).map(({ broken, recovered }) => recovered ?? broken);
-  expect(
-    states.map(({ servers, disks }) => [...servers, ...disks].map(({ look }) => look).join(' ')),
-  ).toEqual(looks);
+  const states = outcomesOf(fault).map(({ state }) => state);
+  expect(states.map(({ servers, disks }) => [...servers, ...disks].join(' '))).toEqual(looks);
 });
 
 test('a slower restore delays only the design that restores a backup', () => {
@@ -81,9 +91,9 @@ test('a slower restore delays only the design that restores a backup', () => {
   expect(
     outcomesOf('database-disk')
       .slice(0, 2)
-      .map(({ text }) => text),
+      .map(({ cell }) => cell.text),
   ).toEqual(['5 h 4 min', '12 min']);
-  expect(outcomesOf('database-disk', slower).map(({ text }) => text)).toEqual([
+  expect(outcomesOf('database-disk', slower).map(({ cell }) => cell.text)).toEqual([
     '6 h 4 min',
     '12 min',
   ]);
@@ -96,7 +106,7 @@ test.each(['one-server, scc', 'one-server, lcr'])(
       parseDesignList(list),
       loadBuiltInScenario,
     )) {
-      const [standalone = 0, other = 0] = outcomes.map(({ downtimeMs }) => downtimeMs);
+      const [standalone = 0, other = 0] = outcomes.map(downtimeOf);
       expect(lesson.startsWith('Neither'), id).toBe(other >= standalone / 2);
     }
   },

@@ -3,7 +3,6 @@ import { loadBuiltInScenario } from '#authoring';
 import {
   PROTECTION_DESIGNS,
   computeDesignTable,
-  faultScenarioOf,
   protectionResultsOf,
   sparesOf,
 } from '#widgets/design-comparison/index.ts';
@@ -35,20 +34,6 @@ test.each(settings)(
   ({ spares, cases, hasServer, hasCopy }) => {
     expect(sparesOf(hasServer, hasCopy)).toBe(spares);
     expect(cases.map(({ isProtected }) => isProtected)).toEqual([hasServer, hasCopy, false]);
-  },
-);
-
-test.each(settings)(
-  '$design is drawn with its scenario’s parts, and with a route only if mail is online',
-  ({ design, cases }) => {
-    const { nodes, copies } = loadBuiltInScenario(faultScenarioOf(design));
-    for (const { fault, isProtected, servers, disks } of cases) {
-      const isOnline = isProtected || fault === 'mailbox-purged';
-      expect([servers.length, disks.length]).toEqual([nodes.length, copies.length + 1]);
-      expect([servers.includes('active'), disks.includes('in-use')]).toEqual([isOnline, isOnline]);
-      expect(servers[0] === 'failed').toBe(fault === 'server-without-power');
-      expect(disks[0] === 'failed').toBe(fault === 'database-disk');
-    }
   },
 );
 

@@ -196,3 +196,19 @@ test('CCR is closest to automatic recovery from disk failures, because SCC waits
   expect(explanation).toContain(table.ccr['database-disk'].text);
   expect(explanation).toContain(table.scc['database-disk'].text);
 });
+
+test.each<[RequirementAnswers, readonly DesignId[] | undefined]>([
+  [{}, ['scc']],
+  [{ storage: 'yes' }, ['scc']],
+  [{ site: 'yes' }, ['scc', 'scr']],
+  [{ storage: 'no' }, undefined],
+  [{ cluster: 'no' }, undefined],
+])('with %j, the compromise between failover and no data loss is %j', (others, candidate) => {
+  const { simplest, compromise } = recommendDesigns(
+    { alone: 'server', lost: 'nothing', ...others },
+    table,
+  );
+  expect(simplest).toEqual([]);
+  expect(compromise?.candidate).toEqual(candidate);
+  expect(compromise?.exception.fault).toBe(candidate && 'both-disks');
+});

@@ -75,7 +75,10 @@ export const pageStates: readonly PageStates[] = [
   {
     name: 'compare',
     path: 'which-one/',
-    steps: { answered: (page) => page.getByRole('radio').first().press('Space') },
+    steps: {
+      questions: select('[aria-controls="requirements"]'),
+      answered: (page) => page.getByRole('radio').first().press('Space'),
+    },
     hasVariants: true,
   },
   {

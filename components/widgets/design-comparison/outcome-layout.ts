@@ -1,7 +1,7 @@
 // Places the users, servers and disks of one failure: downwards in a column, or to the right in a row.
 import type { Box } from '../../shared/design-picture/shapes.tsx';
 
-export interface ProtectionLayout {
+export interface OutcomeLayout {
   readonly direction: 'column' | 'row';
   readonly size: Pick<Box, 'width' | 'height'>;
   /** The box of each part if it has no spare. */
@@ -14,7 +14,7 @@ export interface ProtectionLayout {
   readonly replication: { readonly path: string; readonly arrow: 'right' | 'left' };
 }
 
-export const COLUMN_LAYOUT: ProtectionLayout = {
+export const COLUMN_LAYOUT: OutcomeLayout = {
   direction: 'column',
   size: { width: 192, height: 264 },
   users: { x: 64, y: 2, width: 64, height: 27 },
@@ -24,11 +24,22 @@ export const COLUMN_LAYOUT: ProtectionLayout = {
   replication: { path: 'M89 220h13', arrow: 'right' },
 };
 
-export const ROW_LAYOUT: ProtectionLayout = {
+/** A column that leaves room for a table below it, and for the outlines of two sites. */
+export const COMPACT_LAYOUT: OutcomeLayout = {
+  direction: 'column',
+  size: { width: 184, height: 158 },
+  users: { x: 68, y: 1, width: 48, height: 21 },
+  server: { x: 53, y: 43, width: 78, height: 44 },
+  disk: { x: 54, y: 104, width: 76, height: 49 },
+  pitch: 92,
+  replication: { path: 'M86 130h11', arrow: 'right' },
+};
+
+export const ROW_LAYOUT: OutcomeLayout = {
   direction: 'row',
   size: { width: 264, height: 108 },
   users: { x: 6, y: 45, width: 40, height: 16 },
-  server: { x: 74, y: 30, width: 70, height: 46 },
+  server: { x: 71, y: 30, width: 76, height: 46 },
   disk: { x: 174, y: 28.5, width: 72, height: 49 },
   pitch: 53,
   replication: { path: 'M249 27h11v53h-11', arrow: 'left' },
@@ -36,7 +47,7 @@ export const ROW_LAYOUT: ProtectionLayout = {
 
 /** Returns the box of a part or its spare. `count` includes the spare. */
 export function boxOf(
-  layout: ProtectionLayout,
+  layout: OutcomeLayout,
   part: 'server' | 'disk',
   index: number,
   count: number,
@@ -49,7 +60,7 @@ export function boxOf(
 }
 
 /** Returns the path of a wire. Its end is hidden behind the second box. */
-export function wireBetween({ direction }: ProtectionLayout, from: Box, to: Box): string {
+export function wireBetween({ direction }: OutcomeLayout, from: Box, to: Box): string {
   const [right, bottom] = [from.x + from.width, from.y + from.height];
   const [endX, endY] = [to.x + to.width / 2, to.y + to.height / 2];
   return direction === 'column'

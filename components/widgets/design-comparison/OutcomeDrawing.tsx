@@ -1,0 +1,204 @@
+import type { VNode } from 'preact';
+import {
+  DELETED_MAILBOX,
+  type DesignState,
+  type DiskState,
+  type ServerState,
+} from '#widgets/design-comparison/index.ts';
+import {
+  DiskShape,
+  Drawing,
+  Line,
+  SERVER_TITLE_HEIGHT,
+  ServerShape,
+  type Box,
+} from '../../shared/design-picture/shapes.tsx';
+import { userSymbolAt } from '../../simulation/diagram/parts/Users.tsx';
+import {
+  COLUMN_LAYOUT,
+  ROW_LAYOUT,
+  boxOf,
+  wireBetween,
+  type OutcomeLayout,
+} from './outcome-layout.ts';
+
+const SERVER_TEXTS: Readonly<Record<ServerState, string>> = {
+  active: 'Active',
+  passive: 'Passive',
+  running: 'Running',
+  'no-power': 'No power',
+  frozen: 'Frozen',
+  'no-network': 'No network',
+  'no-storage': 'No storage',
+  'store-down': 'Store down',
+  lost: 'Lost',
+};
+const HEALTHY_SERVERS: ReadonlySet<ServerState> = new Set(['active', 'passive', 'running']);
+
+interface DiskAppearance {
+  readonly look: 'working' | 'offline' | 'failed';
+  readonly note: string;
+  /** Replaces the note for screen readers. */
+  readonly description?: string;
+}
+
+const DISKS: Readonly<Record<DiskState, DiskAppearance>> = {
+  'in-use': { look: 'working', note: 'in use' },
+  intact: { look: 'working', note: 'intact' },
+  purged: {
+    look: 'working',
+    note: `✕ ${DELETED_MAILBOX}`,
+    description: `${DELETED_MAILBOX}’s mailbox is deleted`,
+  },
+  'not-yet-purged': { look: 'working', note: `has ${DELETED_MAILBOX}` },
+  offline: { look: 'offline', note: 'offline' },
+  'cable-cut': { look: 'offline', note: 'cable cut' },
+  failed: { look: 'failed', note: '✕ failed', description: 'failed' },
+  'both-failed': { look: 'failed', note: '✕ failed', description: 'failed, with its log disk' },
+  corrupt: { look: 'failed', note: '✕ corrupt', description: 'corrupt' },
+  lost: { look: 'failed', note: '✕ lost', description: 'lost' },
+};
+/** The width of three user symbols before they are scaled. */
+const USERS_WIDTH = 46;
+
+function serverNameAt({ hasStandby }: DesignState, index: number): string {
+  if (index === 0) return 'Server';
+  return hasStandby ? 'Standby' : 'Spare';
+}
+
+const diskNameAt = (index: number): string => (index === 0 ? 'Database' : 'Copy');
+
+function describeDrawing(state: DesignState): string {
+  const { sites = [], servers, disks } = state;
+  return [
+    ...sites.map((site, index) => `Site ${index + 1}: ${site}.`),
+    ...servers.map((server, index) => `${serverNameAt(state, index)}: ${SERVER_TEXTS[server]}.`),
+    ...disks.map(
+      (disk, index) => `${diskNameAt(index)}: ${DISKS[disk].description ?? DISKS[disk].note}.`,
+    ),
+  ].join(' ');
+}
+
+interface OutcomeDrawingProps {
+  readonly state: DesignState;
+  readonly layout: OutcomeLayout;
+}
+
+/** Divides a column between the sites, with each label in an outer corner. */
+function Sites({ state: { sites = [] }, layout: { size, server } }: OutcomeDrawingProps): VNode {
+  const width = size.width / sites.length;
+  const top = server.y - 19;
+  return (
+    <>
+      {sites.map((site, index) => (
+        <g key={index} class="site-shape" data-site={site}>
+          <rect
+            x={index * width + 2}
+            y={top}
+            width={width - 4}
+            height={size.height - top - 1}
+            rx="8"
+          />
+          <text x={index === 0 ? 23 : size.width - 23} y={top + 14}>
+            Site {index + 1}
+          </text>
+        </g>
+      ))}
+    </>
+  );
+}
+
+function UserSymbols({ state, layout: { users } }: OutcomeDrawingProps): VNode {
+  const isOnline = state.servers.includes('active');
+  const haveMail = [isOnline, isOnline && state.disks[0] !== 'purged', isOnline];
+  return (
+    <g
+      class="user-symbols"
+      transform={`translate(${users.x} ${users.y}) scale(${(users.width / USERS_WIDTH).toFixed(2)})`}
+    >
+      {haveMail.map((hasMail, index) => (
+        <path key={index} d={userSymbolAt(index)} data-look={hasMail ? 'working' : 'failed'} />
+      ))}
+    </g>
+  );
+}
+
+/** Draws the route of the users' requests, and the other wires dashed. */
+function Wires({ state: { servers, disks }, layout }: OutcomeDrawingProps): VNode {
+  const serverAt = (index: number): Box => boxOf(layout, 'server', index, servers.length);
+  const toServer = (server: number): string => wireBetween(layout, layout.users, serverAt(server));
+  const toDisk = (server: number, disk: number): string =>
+    wireBetween(layout, serverAt(server), boxOf(layout, 'disk', disk, disks.length));
+  const active = servers.indexOf('active');
+  const wires = new Set([
+    toServer(Math.max(active, 0)),
+    toDisk(0, 0),
+    toDisk(servers.length - 1, disks.length - 1),
+  ]);
+  const diskInUse = disks[1] === 'in-use' ? 1 : 0;
+  const route = active < 0 ? [] : [toServer(active), toDisk(active, diskInUse)];
+  const idle = [...wires].filter((wire) => !route.includes(wire));
+  return (
+    <>
+      <path class="line-shape idle-wire" d={idle.join('')} />
+      <Line path={route.join('')} look="active" />
+      <path class="line-shape request-dots" d={route.join('')} data-look="active" />
+    </>
+  );
+}
+
+/** Draws the route from the users through a server to the database, after one failure. */
+export function OutcomeDrawing(props: OutcomeDrawingProps): VNode {
+  const { state, layout } = props;
+  const { servers, disks } = state;
+  return (
+    <div class="outcome-drawing" data-direction={layout.direction}>
+      <Drawing {...layout.size} description={describeDrawing(state)}>
+        <Sites {...props} />
+        <Wires {...props} />
+        <UserSymbols {...props} />
+        {servers.map((server, index) => {
+          const box = boxOf(layout, 'server', index, servers.length);
+          return (
+            <g key={index}>
+              <ServerShape
+                {...box}
+                label={serverNameAt(state, index)}
+                isActive={server === 'active'}
+                hasFailed={!HEALTHY_SERVERS.has(server)}
+                isOff={server === 'no-power' || server === 'lost'}
+              />
+              <text
+                class="server-state"
+                x={box.x + box.width / 2}
+                y={box.y + (SERVER_TITLE_HEIGHT + box.height) / 2}
+              >
+                {SERVER_TEXTS[server]}
+              </text>
+            </g>
+          );
+        })}
+        {disks.map((disk, index) => (
+          <g key={index} data-disk={disk}>
+            <DiskShape
+              {...boxOf(layout, 'disk', index, disks.length)}
+              {...DISKS[disk]}
+              label={disk === 'both-failed' ? 'Both disks' : diskNameAt(index)}
+            />
+          </g>
+        ))}
+        {disks[1] === 'purged' && <Line {...layout.replication} look="failed" />}
+      </Drawing>
+    </div>
+  );
+}
+
+/** Draws a state as a row and as a column. The width of the figure decides which is shown. */
+export function ResponsiveDrawing({ state }: Pick<OutcomeDrawingProps, 'state'>): VNode {
+  return (
+    <>
+      <OutcomeDrawing state={state} layout={ROW_LAYOUT} />
+      <OutcomeDrawing state={state} layout={COLUMN_LAYOUT} />
+    </>
+  );
+}

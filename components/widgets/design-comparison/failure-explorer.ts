@@ -1,0 +1,35 @@
+import { readFromHistory, saveInHistory } from '../../article/url/history-state.ts';
+
+const HISTORY_KEY = 'failure:compare';
+
+/** Shows the pictures of the failure that the reader selects, also after a return to the page. */
+export function initFailureExplorer(): void {
+  const explorer = document.querySelector<HTMLElement>('.failure-explorer');
+  const list = explorer?.querySelector('select');
+  const panels = explorer?.querySelector('.failure-panels');
+  const status = explorer?.querySelector('[role="status"]');
+  if (!explorer || !list || !panels || !status) return;
+
+  const select = (fault: string): void => {
+    list.value = fault;
+    for (const radio of explorer.querySelectorAll('input')) radio.checked = radio.value === fault;
+    for (const { dataset } of panels.querySelectorAll('section'))
+      dataset['selected'] = String(dataset['failure'] === fault);
+  };
+  const save = (): void => saveInHistory(HISTORY_KEY, list.value);
+  explorer.addEventListener('change', ({ target }) => {
+    select((target as HTMLInputElement | HTMLSelectElement).value);
+    status.textContent = panels.querySelector('[data-selected="true"] header p')?.textContent ?? '';
+    save();
+  });
+  // A link within the page starts a history entry that has no selection yet.
+  panels.addEventListener('click', save);
+  for (const cell of explorer.querySelectorAll('td'))
+    cell.addEventListener('click', () => cell.parentElement?.querySelector('label')?.click());
+  new ResizeObserver(() => {
+    explorer.style.setProperty('--pictures-height', `${panels.clientHeight}px`);
+  }).observe(panels);
+
+  const saved = readFromHistory(HISTORY_KEY);
+  if (typeof saved === 'string') select(saved);
+}
