@@ -30,6 +30,13 @@ test.each(['backup', 'scc'] as const)('%s loses all mail since the backup', (des
       messagesLost: age * 960,
       meetsRpo: age <= 4,
       meetsRto: true,
+      verdicts: [
+        {
+          tone: age <= 4 ? 'online' : 'failed',
+          details: [expect.stringContaining((age * 960).toLocaleString('en-GB'))],
+        },
+        { tone: 'online' },
+      ],
     });
 });
 
@@ -47,6 +54,7 @@ test.each(['lcr', 'ccr'] as const)(
     expect(incidentOf(results, { design, rpo: 1 / 3_600, rto: 0.1 })).toMatchObject({
       meetsRpo: false,
       meetsRto: false,
+      verdicts: [{ tone: 'failed', details: [expect.stringMatching(/^1 /)] }, { tone: 'failed' }],
     });
   },
 );

@@ -1,4 +1,6 @@
 import { expect, test } from 'vitest';
+import { countNines } from '#widgets/availability-format.ts';
+import { TARGET_NINES } from '#widgets/availability-verdict.ts';
 import { MTBF_STOPS, MTTR_STOPS, uptimeYearOf } from '#widgets/concept-figures/index.ts';
 import { Uptime } from '#widgets/concept-figures/widget.ts';
 
@@ -32,7 +34,25 @@ test('the Markdown export uses the author’s values', () => {
   );
 });
 
-test('the default year is well between two ticks of the scale of nines', () => {
+test('the default year is well between two nines', () => {
   const { nines } = uptimeYearOf({});
   expect(Math.abs(nines - Math.round(nines))).toBeGreaterThan(0.25);
+});
+
+test('at every slider position, the suggested MTTR is shorter and gives the next nine', () => {
+  const hoursPerUnit: Record<string, number> = { s: 1 / 3_600, min: 1 / 60, h: 1, days: 24 };
+  const years = MTBF_STOPS.flatMap((mtbf) =>
+    MTTR_STOPS.map((mttr) => uptimeYearOf({ mtbf, mttr })),
+  );
+  for (const { mtbf, mttr, unavailability, lesson } of years.filter(
+    ({ nines }) => nines < TARGET_NINES,
+  )) {
+    const [, amount, unit = ''] = /([\d.]+) (\w+)/.exec(lesson) ?? [];
+    const suggested = Number(amount) * (hoursPerUnit[unit] ?? 0);
+    expect(suggested).toBeLessThan(mttr);
+    expect(uptimeYearOf({ mtbf, mttr: suggested }).nines).toBeCloseTo(
+      countNines(unavailability) + 1,
+      1,
+    );
+  }
 });
