@@ -31,6 +31,10 @@ export interface CalculatorResult {
 export const INDEPENDENT_FAILURES_NOTE =
   'The calculation assumes that failures and repairs are independent. It also assumes that failover between parallel components is instant and always succeeds. Annual downtime is based on a year of 365 days.';
 
+/** Writes the availability of parallel components as a formula of their unavailabilities. */
+export const parallelFormulaOf = (unavailabilities: readonly number[]): string =>
+  `100% − (${unavailabilities.map(formatUnavailability).join(' × ')})`;
+
 function availabilityStep(component: ComponentReliability, name: string): ResultLine {
   const availability = formatAvailability(componentUnavailability(component));
   if ('percent' in component) return { label: name, text: availability };
@@ -45,11 +49,14 @@ function componentSteps(component: ComponentReliability, index: number): ResultL
   const name = componentNameOf(component, index);
   const alone = availabilityStep(component, name);
   if (!component.hasSpare) return [alone];
-  const down = formatUnavailability(componentUnavailability(component));
+  const down = componentUnavailability(component);
   const pair = formatAvailability(unavailabilityWithSpare(component));
   return [
     alone,
-    { label: `${name} in parallel with its spare`, text: `100% − (${down} × ${down}) = ${pair}` },
+    {
+      label: `${name} in parallel with its spare`,
+      text: `${parallelFormulaOf([down, down])} = ${pair}`,
+    },
   ];
 }
 
@@ -68,7 +75,7 @@ function systemStep(
   return {
     label:
       'Multiply the unavailability values of parallel components, and subtract the result from 100%',
-    text: `100% − (${fractions.map(formatUnavailability).join(' × ')}) = ${total}`,
+    text: `${parallelFormulaOf(fractions)} = ${total}`,
   };
 }
 

@@ -27,7 +27,7 @@ function describePath(input: CalculatorInput): string {
 /** The availability calculator. The Markdown export shows its example, worked out. */
 export const AvailabilityCalculator = {
   description:
-    'Draws components in series or in parallel, and calculates availability and yearly downtime. The reader can fail a component, add a spare, or enter percentages or each MTBF and MTTR. By default, there are two components in series. If the page is printed or JavaScript is off, the diagram appears with its calculation.',
+    'Draws components in series or in parallel, and calculates availability and yearly downtime. The reader can fail a component, add a spare, or select More to enter percentages or each MTBF and MTTR. A component whose name contains a word such as router, switch, power, server or disk gets that symbol. By default, there are two components in series. If the page is printed or JavaScript is off, the diagram appears with its calculation.',
   required: { caption: 'One or two sentences that describe the example and suggest what to try.' },
   optional: {
     id: FIGURE_ID_HELP,

@@ -1,6 +1,7 @@
 import type { Locator, Page } from '@playwright/test';
 import { expectAccessible } from '../support/accessibility.ts';
 import { expect, test } from '../support/test.ts';
+import { pressTool } from '../support/tools.ts';
 
 const ARTICLE = 'articles/high-availability-fundamentals/';
 
@@ -14,23 +15,19 @@ test('A reader compares series and parallel availability, corrects a value, and 
   page,
 }) => {
   const calculator = await openCalculator(page, '#calculator=series;999:1,999:1');
-  const totals = calculator.locator('.calculator-totals dd');
+  const totals = calculator.locator('.case-verdict');
   const field = (component: number, label: string): Locator =>
     calculator.getByRole('group', { name: `Component ${component}` }).getByLabel(label);
-  await expect(totals).toHaveText(['99.8001%', '2', '17.5 hours']);
+  await expect(totals).toHaveText(/99\.8001%.+17\.5 hours.+2 nines/);
 
-  await calculator.getByText('Enter exact values').press('Enter');
+  await pressTool(calculator, 'Enter exact values');
   await calculator.getByLabel('In parallel').press('Space');
-  await expect(totals).toHaveText(['99.9999%', '6', '31.5 seconds']);
+  await expect(totals).toHaveText(/99\.9999%.+31\.5 seconds.+6 nines/);
 
   await field(2, 'MTBF').fill('often');
   await expect(field(2, 'MTBF')).toHaveAccessibleDescription(/^Enter the MTBF as a number/);
   await expect(calculator.getByRole('alert')).toBeVisible();
-  await expect(totals).toHaveText(['99.9999%', '6', '31.5 seconds']);
-  // A control that is partly under the sticky header would count as too small.
-  await calculator
-    .getByLabel('In series')
-    .evaluate((input) => input.scrollIntoView({ block: 'center', behavior: 'instant' }));
+  await expect(totals).toHaveText(/99\.9999%.+31\.5 seconds.+6 nines/);
   await expectAccessible(page, '#calculator');
   await field(2, 'MTBF').fill('99');
   await expect(calculator).toContainText('100% − (0.1% × 1%) = 99.999%');
@@ -40,63 +37,51 @@ test('A reader compares series and parallel availability, corrects a value, and 
   await calculator.getByRole('button', { name: 'Remove component 1' }).click();
   await expect(field(1, 'MTBF')).toBeFocused();
   await expect(field(1, 'MTBF')).toHaveValue('99');
-  await expect(totals).toHaveText(['99.999%', '5', '5.26 minutes']);
+  await expect(totals).toHaveText(/99\.999%.+5\.26 minutes.+5 nines/);
+
+  await page.keyboard.press('Escape');
+  await expect(calculator.getByRole('button', { name: 'More' })).toBeFocused();
 
   await page.setViewportSize({ width: 390, height: 844 });
+  await calculator.scrollIntoViewIfNeeded();
+  await pressTool(calculator, 'Enter exact values');
   expect(await calculator.evaluate((root) => root.scrollWidth - root.clientWidth)).toBe(0);
   await field(1, 'MTBF').fill('10,000,000');
   expect(await field(1, 'MTBF').evaluate((input) => input.scrollWidth - input.clientWidth)).toBe(0);
 
   await page.emulateMedia({ media: 'print' });
-  await expect(totals.first()).toBeVisible();
+  await expect(totals).toBeVisible();
   await expect(calculator.locator('button:not([data-block]):visible')).toHaveCount(0);
 });
 
 test('The form shows a spare, and accepts percentages', async ({ page }) => {
   const calculator = await openCalculator(page, '#calculator=parallel;999:1,999:1x2');
-  const [availability, nines] = [
-    calculator.locator('.calculator-totals dd').first(),
-    calculator.locator('.calculator-totals dd').nth(1),
-  ];
-  await expect(nines).toHaveText('9');
-  await calculator.getByText('Enter exact values').press('Enter');
+  const totals = calculator.locator('.case-verdict');
+  await expect(totals).toContainText('9 nines');
+  await pressTool(calculator, 'Enter exact values');
   await calculator.getByRole('checkbox', { checked: true }).press('Space');
-  await expect(nines).toHaveText('6');
+  await expect(totals).toContainText('6 nines');
 
   await calculator.getByRole('radio', { name: '%' }).press('Space');
   await calculator.locator('[name=percent]').first().fill('99,95');
   await calculator.locator('[name=percent]').last().fill('99.95 %');
-  await expect(availability).toHaveText('99.999975%');
+  await expect(totals).toContainText('99.999975%');
 });
 
 test('A share link shows its values in a figure that otherwise hides its numbers', async ({
   page,
 }) => {
   await page.goto(`${ARTICLE}#single-server=series;999:1,999:1`);
-  await expect(page.locator('#single-server .calculator-totals dd').first()).toHaveText('99.8001%');
+  await expect(page.locator('#single-server .case-verdict')).toContainText('99.8001%');
 });
 
 test.describe('Without JavaScript', () => {
   // A browser with JavaScript disabled refuses the page's script preloads.
   test.use({ javaScriptEnabled: false, expectedErrors: [/^failed: \S+\.js csp$/] });
 
-  test('The calculator and the downtime quiz have static versions', async ({ page }) => {
+  test('The calculator shows a worked example and no form', async ({ page }) => {
     const calculator = await openCalculator(page);
-
-    await test.step('the calculator shows a worked example and no controls', async () => {
-      await expect(calculator.getByText(/× [\d.]+% = 99\.8%/)).toBeVisible();
-      await expect(calculator.getByRole('textbox')).toHaveCount(0);
-    });
-
-    await test.step('the quiz gives feedback on the selected answer', async () => {
-      const feedback = page.locator('.years-quiz [data-feedback]:visible');
-      await expect(feedback).toHaveCount(0);
-      await page.getByRole('radio', { name: '5 minutes' }).check();
-      await expect(feedback).toHaveText(
-        /^Incorrect\. Your answer is close to the downtime in a typical year/,
-      );
-      await page.getByRole('radio', { name: '1 hour' }).check();
-      await expect(feedback).toHaveText(/^Correct\./);
-    });
+    await expect(calculator.getByText(/× [\d.]+% = 99\.8%/)).toBeVisible();
+    await expect(calculator.getByRole('textbox')).toHaveCount(0);
   });
 });

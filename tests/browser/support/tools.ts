@@ -7,7 +7,7 @@ export async function toolOf(
   name: string | RegExp,
 ): Promise<Locator> {
   const tool = figure.getByRole('button', { name, exact: typeof name === 'string' });
-  await expect(figure.locator('.player-tools > button').last()).toBeEnabled();
+  await expect(figure.locator(':is(.player-tools, .frame-more) > button').last()).toBeEnabled();
   // Another panel can cover the More button, so it is not clicked.
   if (!(await tool.isVisible())) await figure.locator('[data-opens="more"]').press('Enter');
   return tool;
