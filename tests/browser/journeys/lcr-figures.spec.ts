@@ -60,7 +60,7 @@ for (const [width, height, colorScheme] of [
       await expectAccessible(page, '#dumpster');
       await figure.getByRole('slider').press('Home');
       await page.locator('.do[data-in="dumpster"]').press('Enter');
-      await expect(figure.getByRole('status')).toContainText('7,437');
+      await expect(figure.locator('.case-verdict b').first()).toContainText('7,437');
     });
   });
 

@@ -9,6 +9,7 @@ import {
   simulateDiskFailures,
   simulateRedelivery,
   simulateSuspensions,
+  suspensionVerdictsOf,
 } from '#widgets/lcr-figures/index.ts';
 import { Damage, DiskFailures, Dumpster, Redelivery } from '#widgets/lcr-figures/widget.ts';
 
@@ -94,6 +95,19 @@ test('the dumpster keeps only the newest mail, up to its size limit (aa997963)',
   const doubled = planWith({ dumpsterSize: 2 * lcr.parameters.dumpsterSize });
   expect(lossesOf(doubled)).toEqual(['0', '0', '471', '7,191']);
 });
+
+test.each([
+  ['15m', 1, ['pending', 'online']],
+  ['20m', 1, ['failed', 'online']],
+  ['15m', 0, ['failed', 'pending']],
+])(
+  'a suspension of %s with service pack %i has the verdicts %j (aa997963)',
+  (id, exchangeServicePack, tones) => {
+    const { suspensions } = simulateSuspensions(planWith({ exchangeServicePack }));
+    const verdicts = suspensions.filter((one) => one.id === id).flatMap(suspensionVerdictsOf);
+    expect(verdicts.map(({ tone }) => tone)).toEqual(tones);
+  },
+);
 
 test('a longer suspension has more envelopes, and they all fit the grid', () => {
   const { suspensions } = simulateSuspensions(planWith());

@@ -1,0 +1,23 @@
+import { describeCount, formatCount } from '#model';
+import type { Verdict } from '../verdict.ts';
+import type { Suspension } from './dumpster.ts';
+
+function lossVerdictOf({ messagesLost, changesLost }: Suspension): Verdict {
+  const details = [`${describeCount(changesLost, 'other change')} lost`];
+  return messagesLost > 0
+    ? { tone: 'failed', text: `${describeCount(messagesLost, 'message')} lost`, details }
+    : { tone: changesLost > 0 ? 'pending' : 'online', text: 'No messages lost', details };
+}
+
+/** Returns the verdicts on the lost data and on the redelivered mail. */
+export function suspensionVerdictsOf(suspension: Suspension): readonly Verdict[] {
+  const { redelivered } = suspension;
+  return [
+    lossVerdictOf(suspension),
+    {
+      tone: redelivered > 0 ? 'online' : 'pending',
+      text: `${formatCount(redelivered)} redelivered`,
+      details: ['after the log disk fails'],
+    },
+  ];
+}
