@@ -12,6 +12,7 @@ import {
 import {
   columnForDowntime,
   isSharedFault,
+  LONG_OUTAGE,
   SimulatedYears,
   type ClusterPlotData,
 } from '#components/widgets/yearly-downtime/simulated-years.ts';
@@ -24,6 +25,7 @@ import {
   COLUMN_BOUNDARIES,
   columnPositionOf,
 } from '#components/widgets/yearly-downtime/downtime-scale.ts';
+import { findingOf } from '#components/widgets/yearly-downtime/finding.ts';
 import { YearlyDowntimeSimulation } from '#components/widgets/yearly-downtime/YearlyDowntimeSimulation.tsx';
 
 /** Resolves when every worker request has been fully handled. */
@@ -59,8 +61,6 @@ const simulatedYears = new SimulatedYears([scenario], DEFAULT_YEAR_INPUTS, COLUM
 ]);
 
 function renderWidget(): void {
-  const opened = simulatedYears.aboveAverageYear();
-  if (!opened) throw new Error('no year was worse than the average');
   render(
     <YearlyDowntimeSimulation
       id="years"
@@ -69,19 +69,21 @@ function renderWidget(): void {
       clusters={[packScenario(scenario)]}
       conditions={DEFAULT_YEAR_INPUTS}
       rows={simulatedYears.rows}
-      opened={opened}
     />,
   );
 }
 
 const selectedYearHeading = (): string =>
-  document.querySelector('.selected-year .heading')?.textContent ?? '';
+  document.querySelector('.year-panel b')?.textContent ?? '';
 
-test('the widget opens with one year selected and links its failures to a simulation', () => {
+const yearSlider = (): HTMLElement =>
+  screen.getByRole('slider', { name: /^One server: simulated years/ });
+
+test('a selected year links its failures to a simulation', async () => {
   renderWidget();
-  expect(selectedYearHeading()).toMatch(
-    /^Simulated year \d+: One server\. There (was|were) \d+ failures?, which caused .+ of downtime\./,
-  );
+  expect(selectedYearHeading()).toBe('');
+  fireEvent.input(yearSlider(), { target: { value: '500' } });
+  await waitForResponse();
   const [faultLink] = document.querySelectorAll('.selected-year a');
   expect(faultLink?.getAttribute('href')).toMatch(
     /^\.\.\/\.\.\/playground\/#design=one-server;run=one-server@\d+;play;at=\d+;do=/,
@@ -90,7 +92,7 @@ test('the widget opens with one year selected and links its failures to a simula
 
 test('moving the year slider to its maximum selects one of the worst years', async () => {
   renderWidget();
-  const slider = screen.getByRole('slider', { name: /^One server: simulated years/ });
+  const slider = yearSlider();
   fireEvent.input(slider, { target: { value: '999' } });
   const downtimes = simulateDefaultYears(scenario).map(({ downtimeMs }) => downtimeMs);
   // Years with similar downtime share a chart column, so accept any within 10% of the worst.
@@ -102,20 +104,18 @@ test('moving the year slider to its maximum selects one of the worst years', asy
   expect(slider.getAttribute('aria-valuetext')).toMatch(/^About \d+\sh/);
 });
 
-test('shortening the repair time reruns the 1,000 years and raises availability', async () => {
+test('shortening the repair time reruns the 1,000 years and lowers the average downtime', async () => {
   renderWidget();
-  const [before] = simulatedYears.rows;
-  expect(screen.queryByText(/grey outline/)).toBeNull();
+  const averageColumn = (): number =>
+    parseFloat(document.querySelector('.average')?.getAttribute('d')?.slice(1) ?? '');
+  const before = averageColumn();
+  expect(document.querySelector('.previous-plot')).toBeNull();
   const repairSlider = screen.getByRole('slider', { name: /^Average hardware repair time/ });
   fireEvent.input(repairSlider, { target: { value: '0' } });
   fireEvent.change(repairSlider);
   await waitForResponse();
-  expect(screen.getByText(/^Finished simulating 1,000 years/)).toBeTruthy();
-  expect(screen.getByText('The grey outline shows the previous simulation.')).toBeTruthy();
-  const availabilityPercent = parseFloat(
-    document.querySelector('.availability')?.textContent ?? '',
-  );
-  expect(availabilityPercent).toBeGreaterThan(100 * (before?.availability ?? 1));
+  expect(document.querySelector('.previous-plot')).not.toBeNull();
+  expect(averageColumn()).toBeLessThan(before);
 });
 
 test('a share link keeps its year selected after the plot has been simulated', async () => {
@@ -124,7 +124,7 @@ test('a share link keeps its year selected after the plot has been simulated', a
   location.hash = `years=crashes=2;repair=240m;seed=1;from=0;dot=0,${column},0`;
   renderWidget();
   await waitForResponse();
-  expect(selectedYearHeading()).toContain(`year ${(linked?.number ?? 0) + 1}:`);
+  expect(selectedYearHeading()).toMatch(new RegExp(` ${(linked?.number ?? 0) + 1}$`));
   expect(document.querySelector('.selected-year')?.getAttribute('aria-busy')).toBe('false');
 });
 
@@ -162,10 +162,28 @@ test('a year’s dot in the plot can be found by its sorted index or by its coor
   );
 });
 
-test('a year is selected by default even if no year is worse than the average', () => {
-  const oneYear = simulateDefaultYears(scenario).slice(0, 1);
-  const years = new SimulatedYears([scenario], DEFAULT_YEAR_INPUTS, COLUMN_BOUNDARIES, [oneYear]);
-  expect(years.aboveAverageYear()?.dot).toMatchObject({ cluster: 0, indexInColumn: 0 });
+test('the verdicts count the cluster’s years with a long outage, which are the red dots', () => {
+  const cluster = loadScenario('scc-two-nodes');
+  const years = simulateDefaultYears(cluster);
+  const [row] = new SimulatedYears([cluster], DEFAULT_YEAR_INPUTS, COLUMN_BOUNDARIES, [years])
+    .rows as [ClusterPlotData];
+  const long = years.filter(({ faults }) => faults.some((one) => one.outageMs >= LONG_OUTAGE));
+  const percent = Math.round(long.length / 10);
+  expect(row.groups.dividedBy).toBe('long-outage');
+  expect(row.heights.slice(row.groups.column).reduce((sum, one) => sum + one)).toBe(long.length);
+  const { verdicts, lesson } = findingOf(cluster.title, row);
+  expect(verdicts.map(({ text }) => parseFloat(text))).toEqual([100 - percent, percent]);
+  expect(lesson).toContain(cluster.title);
+});
+
+test('if short outages can add up to more than a long one, the average divides the years', () => {
+  const years = simulateDefaultYears(scenario);
+  const average = years.reduce((sum, { downtimeMs }) => sum + downtimeMs, 0) / years.length;
+  const worse = years.filter(({ downtimeMs }) => downtimeMs > average);
+  expect(simulatedYears.rows[0]?.groups).toMatchObject({
+    dividedBy: 'average',
+    worsePercent: Math.round(worse.length / 10),
+  });
 });
 
 test('going back from a failure link restores the settings and year, not the URL’s', async () => {
@@ -233,7 +251,11 @@ test('disk and array failures are shared in a single copy cluster', () => {
 const detailsOf = (year: SimulatedYear | undefined) =>
   new SimulatedYears([scenario], DEFAULT_YEAR_INPUTS, COLUMN_BOUNDARIES, [
     year ? [year] : [],
-  ]).aboveAverageYear();
+  ]).yearAt({
+    cluster: 0,
+    column: columnForDowntime(year?.downtimeMs ?? 0, COLUMN_BOUNDARIES),
+    indexInColumn: 0,
+  });
 
 test('a crash during a cable outage is labelled as such, and its replay includes the repairs', () => {
   const year = detailsOf(simulateDefaultYears(scenario)[407]);
@@ -281,8 +303,9 @@ test('if the worker fails to load, the settings are restored and the next attemp
   expect(repairTime.value).toBe('3');
 
   vi.stubGlobal('Worker', MainThreadWorker);
-  fireEvent.click(screen.getByRole('button', { name: 'Simulate another 1,000 years' }));
+  fireEvent.click(screen.getByRole('button', { name: 'More' }));
+  fireEvent.click(screen.getByText('Simulate another 1,000 years'));
   await waitForResponse();
   expect(screen.queryByRole('alert')).toBeNull();
-  expect(screen.getByText(/^Finished simulating/)).toBeTruthy();
+  expect(document.querySelector('.frame-verdicts')?.getAttribute('aria-hidden')).toBe('false');
 });

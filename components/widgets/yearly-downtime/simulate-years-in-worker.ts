@@ -72,8 +72,6 @@ export function createWorkerHandler(
       respond({ rows: simulatedYears.rows, yearCount: reportedCount });
       await yieldToEventLoop();
     }
-    if (cached?.simulatedYears === simulatedYears)
-      respondWithYear(simulatedYears.aboveAverageYear());
     return undefined;
   };
 }

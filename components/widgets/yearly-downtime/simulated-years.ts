@@ -23,9 +23,18 @@ import { buildShareLinkFragment, withAutoplay } from '#presentation';
 import { YEARS_PER_PLOT, type PlotDot, type ColumnHeights } from './dot-plot-grid.ts';
 import { MONTHS, formatPlotDowntime } from './format.ts';
 
+/** The better years, on the left of the plot, and the worse ones. */
+interface YearGroups {
+  readonly dividedBy: 'long-outage' | 'average';
+  /** The first column of the worse years. */
+  readonly column: number;
+  readonly worsePercent: number;
+}
+
 /** The plot data and statistics of one cluster. */
 export interface ClusterPlotData {
   readonly heights: ColumnHeights;
+  readonly groups: YearGroups;
   readonly availability: number;
   readonly interval: readonly number[];
   readonly averageMs: Milliseconds;
@@ -58,6 +67,29 @@ function heightsOf(
     heights[column] = (heights[column] ?? 0) + 1;
   }
   return heights;
+}
+
+export const LONG_OUTAGE: Milliseconds = 15 * MINUTE;
+
+/** Sets apart the years with a long outage if they have columns of their own, or else those above average. */
+function groupsOf(
+  years: readonly SimulatedYear[],
+  averageMs: Milliseconds,
+  columnEnds: readonly Milliseconds[],
+): YearGroups {
+  const columnOf = ({ downtimeMs }: SimulatedYear): number =>
+    columnForDowntime(downtimeMs, columnEnds);
+  const percentOf = ({ length }: readonly SimulatedYear[]): number =>
+    Math.round((100 * length) / years.length);
+  const long = years.filter(({ faults }) => faults.some(({ outageMs }) => outageMs >= LONG_OUTAGE));
+  const column = Math.min(columnEnds.length, ...long.map(columnOf));
+  if (years.filter((year) => columnOf(year) >= column).length === long.length)
+    return { dividedBy: 'long-outage', column, worsePercent: percentOf(long) };
+  return {
+    dividedBy: 'average',
+    column: columnForDowntime(averageMs, columnEnds),
+    worsePercent: percentOf(years.filter(({ downtimeMs }) => downtimeMs > averageMs)),
+  };
 }
 
 /** True if the fault affects a single point of failure that all servers depend on. */
@@ -95,6 +127,7 @@ function plotDataOf(
   const averageMs = Math.round(minutesAYear * 60_000);
   return {
     heights: heightsOf(years, columnEnds),
+    groups: groupsOf(years, averageMs, columnEnds),
     availability: roundTo(availability, 6),
     interval: interval.map((end) => roundTo(end, 6)),
     averageMs,
@@ -120,7 +153,7 @@ export interface FaultDetails {
   readonly link: string;
 }
 
-export interface YearSummary {
+interface YearSummary {
   readonly number: number;
   readonly summary: string;
   readonly faults: readonly FaultDetails[];
@@ -300,18 +333,5 @@ export class SimulatedYears {
     }
     const [scenario, year] = [this.#scenarios[cluster], yearsInColumn[indexInColumn]];
     return scenario && year ? { dot, ...summarizeYear(scenario, year) } : null;
-  }
-
-  /** Returns the year to show initially: one with above-average downtime in the second cluster. */
-  aboveAverageYear(): SelectedYear | null {
-    const cluster = Math.min(1, this.#scenarios.length - 1);
-    const averageColumn = this.#columnOf(this.rows[cluster]?.averageMs ?? 0);
-    const columns = (this.#years[cluster] ?? []).map(({ downtimeMs }) =>
-      this.#columnOf(downtimeMs),
-    );
-    const aboveAverageColumn = columns.find((column) => column > averageColumn) ?? columns[0];
-    return aboveAverageColumn === undefined
-      ? null
-      : this.yearAt({ cluster, column: aboveAverageColumn, indexInColumn: 0 });
   }
 }

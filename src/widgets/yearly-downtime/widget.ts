@@ -9,7 +9,7 @@ export const Years = {
     'Shows a chart of yearly downtime for each scenario. Each dot represents one simulated year. The chart initially shows 1,000 simulated years, and readers can simulate more in the browser.',
   required: {
     scenarios:
-      'A comma-separated list of scenario names. The chart shows a row of simulated years for each scenario. Initially, a year from the second scenario is selected.',
+      'A comma-separated list of scenario names. The chart shows a row of simulated years for each scenario. The verdict below the chart describes the last scenario.',
     caption: 'One or two sentences that describe the chart and suggest what to try.',
   },
   optional: {},

@@ -15,12 +15,14 @@ async function readSection(page: Page, heading: string, figureId: string): Promi
   await scrollToReadingLine(page.locator(`#${heading}`));
   const figure = page.locator(`#${figureId} [data-ready="true"]`);
   await expect(figure).toBeVisible();
-  await expect(figure.locator('.cluster-diagram, .cases')).toBeInViewport({ ratio: 0.9 });
+  await expect(figure.locator('.cluster-diagram, .cases, .reliability')).toBeInViewport({
+    ratio: 0.9,
+  });
   return figure;
 }
 
 const expectTone = (figure: Locator, tone: string): Promise<void> =>
-  expect(figure.locator('.status')).toHaveAttribute('data-tone', tone);
+  expect(figure.locator('.case-verdict').first()).toHaveAttribute('data-tone', tone);
 
 test('A reader explores nines, recovery objectives and spares beside the text', async ({
   page,
@@ -39,7 +41,7 @@ test('A reader explores nines, recovery objectives and spares beside the text', 
     await figure.getByRole('slider', { name: 'MTBF' }).press('Home');
     await expect(figure.locator('.uptime-outage')).toHaveCount(52);
     await page.locator('[role="button"][data-in="uptime-strip"]').first().press('Enter');
-    await expect(figure.getByRole('status')).toContainText('4.4 h');
+    await expect(figure.getByRole('status')).toContainText('4.38 hours');
   });
 
   await test.step('the failure stays under the pointer while it is dragged', async () => {
@@ -54,7 +56,7 @@ test('A reader explores nines, recovery objectives and spares beside the text', 
     await page.mouse.up();
     expect(Math.abs(((await handle.boundingBox())?.x ?? 0) - (x - 170))).toBeLessThan(6);
     await figure.getByRole('button', { name: 'CCR' }).click();
-    await expect(figure.locator('[data-selected="true"]')).toContainText('1 mailbox change');
+    await expect(figure.locator('.case-verdict > p').first()).toContainText('1 mailbox change');
   });
 
   await test.step('a spare restores the path past a failed component', async () => {
@@ -63,11 +65,43 @@ test('A reader explores nines, recovery objectives and spares beside the text', 
     await expectTone(figure, 'failed');
     await figure.getByRole('button', { name: 'Add a spare for Power' }).click();
     await expectTone(figure, 'online');
+    const spare = figure.locator('[data-block="2-spare"] g');
+    await expect(spare).toHaveAttribute('data-look', 'working');
+    await figure.getByRole('button', { name: 'None' }).press('Enter');
+    await expect(spare).toHaveAttribute('data-look', 'passive');
     await expect(figure).not.toContainText('%');
   });
 
   await readSection(page, 'calculating-availability-in-series-and-in-parallel', 'calculator');
 });
+
+for (const { tags, ...viewport } of [
+  { width: 1024, height: 700, tags: '@desktop @deep' },
+  { width: 390, height: 664, tags: '@phone' },
+])
+  test(`The figures of part 1 fit ${viewport.width} px and keep their height in each setting ${tags}`, async ({
+    page,
+  }) => {
+    await page.setViewportSize(viewport);
+    for (const id of ['single-server', 'recovery-timeline', 'uptime-strip', 'calculator', 'years'])
+      await test.step(id, async () => {
+        await page.goto(`${FUNDAMENTALS}#${id}`);
+        const figure = page.locator(`#${id} [data-ready="true"]`);
+        await expect(figure).toBeVisible();
+        const height = await figure.evaluate((one) => one.clientHeight);
+        expect(height).toBeLessThan(viewport.height);
+        const press = async (control: Locator, key: string): Promise<void> => {
+          await control.press(key);
+          await expect(figure.locator('.frame-verdicts[aria-hidden="true"]')).toHaveCount(0);
+          await expect(figure).toHaveJSProperty('scrollHeight', height);
+        };
+        for (const button of await figure.locator('.segments button, .reliability-spare').all())
+          await press(button, 'Enter');
+        for (const slider of await figure.locator('.figure-slider input, .plot-slider').all())
+          for (const key of ['End', 'Home']) await press(slider, key);
+        await expectAccessible(page, `#${id}`);
+      });
+  });
 
 test('The sequence view follows the text and moves the playback position', async ({ page }) => {
   await page.goto(SCC);
@@ -177,7 +211,8 @@ test.describe('On a phone', () => {
     await scrollToAndMeasure(figure);
     await figure.getByRole('button', { name: 'Fail Disk array' }).tap();
     await expectTone(figure, 'failed');
-    await figure.locator('summary').tap();
+    await figure.getByRole('button', { name: 'More' }).tap();
+    await figure.getByRole('button', { name: 'Enter exact values' }).tap();
     await expect(figure.getByRole('radio').first()).toBeInViewport();
   });
 });
@@ -185,7 +220,9 @@ test.describe('On a phone', () => {
 async function expectStaticVersions(page: Page): Promise<void> {
   const drawings = page.locator('[data-figure] .cluster-diagram:visible');
   await page.goto(FUNDAMENTALS);
-  await expect(drawings).toHaveCount(4);
+  await expect(page.locator('.frame-picture:visible')).toHaveCount(5);
+  await expect(page.locator('#uptime-strip .slider-handle:visible')).toHaveCount(2);
+  await expect(page.locator('#years .causes:visible')).toHaveCount(2);
   await expect(page.locator('#protection .drawing:visible')).toHaveCount(3);
   await expect(page.locator('#protection').getByRole('rowheader')).toHaveCount(4);
   await expect(page.getByRole('switch')).toHaveCount(0);
@@ -206,7 +243,7 @@ async function expectStaticVersions(page: Page): Promise<void> {
   await expect(page.locator('#damage [data-damaged="true"]:visible')).toHaveCount(3);
   await expect(page.locator('#one-change .draft')).toBeVisible();
   await expect(page.locator('#one-change').getByRole('rowheader')).toHaveCount(5);
-  await expect(page.locator('#dumpster .cluster-diagram')).toBeVisible();
+  await expect(page.locator('#dumpster .dumpster-mail')).toBeVisible();
   await expect(page.locator('#dumpster').getByRole('rowheader')).toHaveCount(4);
   await expect(page.locator('[data-figure]').getByRole('slider')).toHaveCount(0);
 }

@@ -1,12 +1,14 @@
 import type { Locator, Page } from '@playwright/test';
+import { expectAccessible } from '../support/accessibility.ts';
 import { expectNothingClipped } from '../support/layout.ts';
-import { scrollToReadingLine } from '../support/scrolling.ts';
 import { expect, test } from '../support/test.ts';
+import { pressTool } from '../support/tools.ts';
 
 async function openYears(page: Page): Promise<Locator> {
   await page.goto('articles/high-availability-fundamentals/#years');
   const years = page.getByRole('region', { name: 'Downtime in 1,000 simulated years' });
   await years.scrollIntoViewIfNeeded();
+  await expect(years).toHaveAttribute('data-ready', 'true');
   return years;
 }
 
@@ -16,17 +18,21 @@ test('Selecting a simulated year lists its faults, which link to a simulation', 
   const years = await openYears(page);
   const slider = years.getByRole('slider', { name: /simulated years, sorted by downtime/ }).first();
   const yearDetails = years.locator('.selected-year');
-  const before = await yearDetails.textContent();
-  // The first key press may arrive before the script has loaded.
-  await expect(async () => {
-    await slider.press('PageUp');
-    await expect(yearDetails).not.toHaveText(before ?? '', { timeout: 10_000 });
-  }).toPass();
+  await test.step('Tab enters the year’s panel, and Escape returns to the plot', async () => {
+    await slider.press('ArrowRight');
+    await expect(yearDetails).toBeVisible();
+    await page.keyboard.press('Tab');
+    await expect(years.getByRole('button', { name: 'Close' })).toBeFocused();
+    await page.keyboard.press('Escape');
+    await expect(yearDetails).toBeHidden();
+    await expect(slider).toBeFocused();
+  });
+
+  await slider.press('PageUp');
   await expect(yearDetails).toHaveAttribute('aria-busy', 'false');
   const selectedText = await yearDetails.textContent();
 
-  await expect(yearDetails.getByRole('link')).toHaveCount(0);
-  await yearDetails.getByText('Show this year’s failures').press('Enter');
+  await expectAccessible(page, '#years');
   await yearDetails.getByRole('link').first().click();
   await expect(page).toHaveURL(/playground\/#design=/);
   await expect(page.locator('[data-simulation]')).toHaveAttribute('data-scenario', 'one-server');
@@ -44,40 +50,22 @@ test('Another 1,000 years can be simulated, and the worst year fits 320 and 1440
   page,
 }) => {
   const years = await openYears(page);
-  const finishedMessage = years.getByText(/^Finished simulating 1,000 years/);
-  const progress = years.getByRole('button', { name: 'Simulating 1,000 years' });
-  // A click before hydration has no effect.
-  await expect(async () => {
-    await years.getByRole('button', { name: 'Simulate another 1,000 years' }).click();
-    await expect(progress.or(finishedMessage).first()).toBeAttached({ timeout: 5_000 });
-  }).toPass();
-  await expect(finishedMessage).toBeAttached({ timeout: 120_000 });
-  const yearDetails = years.locator('.selected-year');
-  const before = await yearDetails.textContent();
-  await years
-    .getByRole('slider', { name: /simulated years, sorted by downtime/ })
-    .first()
-    .press('End');
-  await expect(yearDetails).not.toHaveText(before ?? '');
-  await yearDetails.getByText('Show this year’s failures').press('Enter');
+  await pressTool(years, 'Simulate another 1,000 years');
+  await expect(years.locator('.previous-plot')).toHaveCount(2);
+  await expect(years.locator('.frame-verdicts')).toHaveAttribute('aria-hidden', 'false');
   for (const width of [320, 1440]) {
     await page.setViewportSize({ width, height: 900 });
+    await years.scrollIntoViewIfNeeded();
+    await years.getByRole('slider').first().press('End');
+    await expect(years.locator('.selected-year')).toHaveAttribute('aria-busy', 'false');
     await expectNothingClipped(page);
+    await page.keyboard.press('Escape');
   }
 });
 
-test('The chart takes the stage after its quiz, or as soon as the quiz is answered @desktop', async ({
-  page,
-}) => {
-  await page.goto('articles/high-availability-fundamentals/');
-  const chart = page.locator('[data-widget="years"]');
-  const quiz = page.locator('.years-quiz');
-  await scrollToReadingLine(page.locator('.scene:has(#years) > .scene-text > p').first());
-  await expect(chart).toBeVisible();
-  await scrollToReadingLine(quiz);
-  await expect(chart).toBeHidden();
-  await quiz.getByRole('radio').first().press('Space');
-  await expect(chart).toBeVisible();
-  await scrollToReadingLine(quiz.locator('[data-feedback]:visible'));
-  await expect(chart).toBeVisible();
+test('A share link opens its year on a phone @phone', async ({ page }) => {
+  await page.goto(
+    'articles/high-availability-fundamentals/#years=crashes=2;repair=240m;seed=1;from=0;dot=1,135,0',
+  );
+  await expect(page.locator('.selected-year[aria-busy="false"] > p')).toBeInViewport();
 });

@@ -87,31 +87,29 @@ test('A reader shares and resets the calculator and the yearly downtime plot @de
 }) => {
   await page.goto('articles/high-availability-fundamentals/#calculator');
   const calculator = page.locator('[data-widget="calculator"]');
-  const availability = calculator.getByRole('definition').first();
-  await expectControls(calculator, ['Reset', 'Share']);
+  const availability = calculator.getByRole('status');
   await calculator.getByRole('button', { name: 'Add a spare for Switch' }).click();
   await shareAndReload(
     page,
     calculator,
     /#calculator=series;999:1x2:Switch,999:1x2:Node,999:1:Disk_array$/,
   );
-  await expect(availability).toHaveText('99.8998%');
+  await expect(availability).toContainText('99.8998%');
   await pressTool(calculator, 'Reset');
-  await expect(availability).toHaveText('99.8%');
+  await expect(availability).toContainText('99.8%');
 
   await page.goto('articles/high-availability-fundamentals/#years');
   const years = page.locator('[data-widget="years"]');
   const crashes = years.getByRole('slider', { name: 'Each server crashes' });
-  const selectedYear = years.locator('.selected-year .heading');
-  await expectControls(years, ['Simulate another 1,000 years', 'Reset', 'More']);
-  const firstYear = await selectedYear.innerText();
   await pressTool(years, 'Share');
-  await expect(page).toHaveURL(/#years=crashes=2;repair=240m;seed=1;from=0;dot=1,\d+,0$/);
+  await expect(page).toHaveURL(/#years=crashes=2;repair=240m;seed=1;from=0$/);
+  await page.keyboard.press('Escape');
   await page.goto(page.url().replace('crashes=2', 'crashes=0.5'));
+  await button(years, 'More').press('Enter');
   await expect(crashes).toHaveAttribute('aria-valuetext', 'every 2 years');
   await pressTool(years, 'Reset');
+  await button(years, 'More').press('Enter');
   await expect(crashes).toHaveAttribute('aria-valuetext', 'twice a year');
-  await expect(selectedYear).toHaveText(firstYear);
 });
 
 test('Reset returns the installation wizard to its first step', async ({ page }) => {
