@@ -102,7 +102,7 @@ for (const rate of [1, 4]) {
       kind === 'plug'
         ? await measurePlug(page)
         : kind === 'designs'
-          ? await measureClicks(page, figure.getByRole('button'))
+          ? await measureClicks(page, figure.locator('.segments button'))
           : await measureDrag(page, figure.locator('[type="range"]').first());
     printMeasurement(
       `${kind}, median of ${times.length} updates`,

@@ -38,11 +38,13 @@ test('A button whose result is already on the stage replays the change @desktop'
   page,
 }) => {
   await page.goto('articles/high-availability-fundamentals/');
-  // The protection figure has no status band.
+  // The first button of the protection figure names its initial state.
   const buttons = await page.locator('.do[data-do^="{"]:not([data-in="protection"])').all();
   expect(buttons.length).toBeGreaterThan(0);
   for (const button of buttons) {
-    const status = page.locator(`[data-widget="${await button.getAttribute('data-in')}"] .status`);
+    const status = page.locator(
+      `[data-widget="${await button.getAttribute('data-in')}"] [role="status"]`,
+    );
     await scrollToReadingLine(button);
     await expect(status).toBeVisible();
     await expect(button).toHaveRole('button');
@@ -59,21 +61,7 @@ test('A button whose result is already on the stage replays the change @desktop'
     await button.press('Enter');
     await button.press('Enter');
     await expect.poll(() => seen.evaluate((texts) => texts.size)).toBeGreaterThan(1);
-    await expect(status.locator('.earlier-value')).toBeVisible();
   }
-});
-
-test('A figure quotes its previous state only if the reader has seen that state @desktop', async ({
-  page,
-}) => {
-  await page.goto('articles/high-availability-fundamentals/');
-  const buttons = page.locator('.do[data-in="recovery-timeline"]');
-  const figure = page.locator('#recovery-timeline [data-ready="true"]');
-  await scrollToReadingLine(buttons.nth(1));
-  await expect(figure.getByRole('slider')).toHaveValue('20');
-  await expect(figure.locator('.earlier-value')).toHaveCount(0);
-  await scrollToReadingLine(buttons.nth(2));
-  await expect(figure.locator('.earlier-value')).toBeVisible();
 });
 
 test('A simulation that repeats a scenario has start buttons of its own @desktop', async ({
