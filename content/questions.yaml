@@ -35,6 +35,7 @@
   - How do I add up or multiply SLAs?
   - What is the total SLA of dependent services?
   - What is the combined uptime?
+  - How much uptime do two or three copies give?
   - What is the end-to-end availability?
 /articles/high-availability-fundamentals/#why-average-downtime-is-misleading:
   - Why was our downtime this year so much worse than the estimate?
@@ -104,6 +105,7 @@
   - Where can I practise recovering a database that is down?
 /articles/local-continuous-replication/#requirements:
   - What hardware and how much disk space does LCR need?
+  - How big must the disk for the passive copy be?
   - Can a storage group with LCR hold two or more databases?
   - Can I use LCR for public folders?
 /articles/local-continuous-replication/#enabling-lcr:
@@ -117,6 +119,7 @@
 
 /articles/managing-local-continuous-replication/#before-you-begin:
   - Which permissions or rights do I need to manage LCR?
+  - Can the LCR copy be on a USB drive?
 /articles/managing-local-continuous-replication/#creating-the-passive-copy:
   - How do I make a second copy of a mailbox database?
 /articles/managing-local-continuous-replication/#enable-lcr-in-the-exchange-management-console:
@@ -261,6 +264,8 @@
   - Why has my CCR copy failed?
   - Why has my SCR copy failed?
   - Why has my DAG copy failed?
+/symptoms/#moved-and-not-mounted:
+  - Why won’t my database mount?
 /symptoms/#event-mount-failed:
   - Why am I unable to mount a database?
   - Why can’t I mount the store?
@@ -273,6 +278,8 @@
 
 /articles/patch-night/:
   - How do I patch or reboot a cluster while the service stays online?
+/articles/patch-night/#related-maintenance-tasks:
+  - How do I install an Exchange service pack on a cluster?
 /articles/patch-night/#when-a-node-returns-from-maintenance:
   - Does the service fail back automatically?
 

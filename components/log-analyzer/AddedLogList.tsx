@@ -43,7 +43,12 @@ export function AddedLogList({ logs, onRemove }: Props): VNode {
               />
             )}
           </span>
-          <button type="button" aria-label={`Remove ${added.name}`} onClick={() => onRemove(added)}>
+          <button
+            type="button"
+            class="secondary-button"
+            aria-label={`Remove ${added.name}`}
+            onClick={() => onRemove(added)}
+          >
             Remove
           </button>
         </li>

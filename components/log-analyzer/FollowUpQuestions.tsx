@@ -21,7 +21,12 @@ export function FollowUpQuestions(props: Props): VNode {
           </h2>
           {question.description && <p>{question.description}</p>}
           {question.choices.map((choice) => (
-            <button key={choice.label} type="button" onClick={() => onAnswer(choice)}>
+            <button
+              key={choice.label}
+              type="button"
+              class="secondary-button"
+              onClick={() => onAnswer(choice)}
+            >
               {choice.label}
             </button>
           ))}
@@ -31,7 +36,12 @@ export function FollowUpQuestions(props: Props): VNode {
         <p class="given-answers">
           Your answers:
           {answerLabels.map((label, index) => (
-            <button key={label} type="button" onClick={() => onUndo(index)}>
+            <button
+              key={label}
+              type="button"
+              class="secondary-button"
+              onClick={() => onUndo(index)}
+            >
               <span class="visually-hidden">Remove your answer: </span>
               {label} <span aria-hidden="true">×</span>
             </button>

@@ -2,6 +2,7 @@ import { Fragment, h } from 'preact';
 import {
   analyzeLogs,
   describeAnswer,
+  isShortSearchQuery,
   MAX_LOG_LENGTH,
   parseLog,
   type FollowUpChoice,
@@ -16,15 +17,17 @@ import { connectEventIdLink } from './event-id-link.ts';
 import { createElementReorderer } from './reorder-elements.ts';
 import { IncidentSummary } from './IncidentSummary.tsx';
 import { FollowUpQuestions } from './FollowUpQuestions.tsx';
-import { parseLookupUrlFragment } from './lookup-link.ts';
+import { formatLookupUrlFragment, parseLookupUrlFragment } from './lookup-link.ts';
 import {
   findEventIdRow,
   readKnowledgeBaseFromPage,
   readProductMessagesFromPage,
   showEventTimes,
-  showCauseMatchSummaries,
-  type LogCauseWithElement,
+  requireElement,
+  type ListedSymptom,
 } from './page-content.ts';
+import { GROUPS_FRAGMENT, PageViews } from './page-views.ts';
+import { RankedCauseList } from './RankedCauseList.tsx';
 import { ProductLogMessageList } from './ProductLogMessageList.tsx';
 import { readSavedEventIds, saveEventIds } from './saved-event-ids.ts';
 import { TimelineView, DateAndTimeZoneNotes } from './TimelineView.tsx';
@@ -40,17 +43,19 @@ const LONGEST_QUERY = 200;
 /** Matches the timestamp, process ID or level of a log line, for which a search gives unrelated results. */
 const LOG_LINE = /\d:\d\d:\d\d|\[\d+\]:|\b(?:DBG|INFO|WARN|ERR) +\[/;
 
-function requireElement<Found extends HTMLElement>(selector: string): Found {
-  const found = document.querySelector<Found>(`.log ${selector}`);
-  if (!found) throw new Error(`The page has no ${selector}`);
-  return found;
-}
-
 const digitsOf = (text: string): string => text.replaceAll(/\D+/g, ' ').trim();
 
-/** Removes a lookup from the URL, so that going back does not replace the reader's own input. */
-function clearLookupFromUrl(): void {
-  if (parseLookupUrlFragment(urlFragment()) !== undefined) replaceUrlFragment('');
+/** New input leaves an answer, and going back must not replace the input with an earlier lookup. */
+function clearUrlFragment(): void {
+  if (urlFragment() !== '') replaceUrlFragment('');
+}
+
+/** Opens the reference list that has the entry in the URL. */
+function revealListedEntry(): void {
+  const entry = document.getElementById(urlFragment().slice(1));
+  if (!entry?.matches('.known-cause, .row')) return;
+  entry.closest('details')?.setAttribute('open', '');
+  entry.scrollIntoView();
 }
 
 /** Analyses the text in the field and the added files. Neither leaves the browser. */
@@ -62,7 +67,7 @@ class LogAnalyzer {
   readonly #searchResults = requireElement('.search-results');
   readonly #showMoreButton = requireElement<HTMLButtonElement>('.possible-causes > button');
   readonly #showEventIdRows = createElementReorderer(requireElement('.matched-events'));
-  readonly #showCauses = createElementReorderer(requireElement('.causes'));
+  readonly #views = new PageViews();
   readonly #showEventIdLink = connectEventIdLink(requireElement('.possible-causes > a'));
   readonly #productMessages = readProductMessagesFromPage();
   readonly #patterns = this.#productMessages.map(({ pattern }) => pattern);
@@ -76,12 +81,25 @@ class LogAnalyzer {
   #followUpAnswers: readonly FollowUpChoice[] = [];
   #fieldDigits = '';
   #showsAllCauses = false;
-  #expandedCause: HTMLDetailsElement | undefined;
+  /** The text that the URL last put into the field. */
+  #textFromUrl: string | undefined;
   #debounceTimer = 0;
 
   constructor() {
     this.#field.addEventListener('beforeinput', (event) => this.#addLongText(event));
     this.#field.addEventListener('input', () => this.#onInput());
+    this.#field.addEventListener('keydown', (event) => {
+      if (
+        event.key !== 'Enter' ||
+        event.shiftKey ||
+        event.isComposing ||
+        this.#field.value.includes('\n')
+      )
+        return;
+      event.preventDefault();
+      this.#lookUp();
+    });
+    requireElement('.look-up').addEventListener('click', () => this.#lookUp());
     this.#showMoreButton.addEventListener('click', () => {
       this.#showsAllCauses = true;
       this.#analyzeAndRender();
@@ -122,7 +140,8 @@ class LogAnalyzer {
   }
 
   #onInput(): void {
-    clearLookupFromUrl();
+    this.#textFromUrl = undefined;
+    clearUrlFragment();
     const previousDigits = this.#fieldDigits;
     this.#fieldDigits = digitsOf(this.#field.value);
     // Answers to follow-up questions and time corrections are kept if the reader appends text, and
@@ -138,34 +157,49 @@ class LogAnalyzer {
     this.#debounceTimer = window.setTimeout(() => this.#analyzeAndRender(), delayMs);
   }
 
+  /** Moves to the results. A short query gets a history entry, but a log stays out of the URL. */
+  #lookUp(): void {
+    const text = this.#field.value;
+    const hasAddedLogs = this.#addedLogs.all.length > 0;
+    if (text.trim() === '' && !hasAddedLogs) return this.#field.focus();
+    if (!hasAddedLogs && isShortSearchQuery(text)) location.assign(formatLookupUrlFragment(text));
+    else clearUrlFragment();
+    this.#analyzeAndRender();
+    requireElement('.log-results').focus({ preventScroll: true });
+  }
+
   /** Follows the URL fragment, and restores the event IDs of any logs that the page no longer has. */
   #openHistoryEntry(): void {
     const saved = readSavedEventIds();
     this.#applyUrlFragment();
-    if (this.#addedLogs.all.length > 0) this.#analyzeAndRender();
-    else if (saved) this.#addedLogs.restore(saved);
+    if (saved && this.#addedLogs.all.length === 0) this.#addedLogs.restore(saved);
+    else this.#analyzeAndRender();
+    revealListedEntry();
   }
 
-  /** Expands the cause that the URL fragment names, or analyses the text in the fragment. */
+  /** Puts the URL's lookup into the field, and removes it when the reader returns to the groups. */
   #applyUrlFragment(): void {
     const hash = urlFragment();
-    const cause = document.getElementById(hash.slice(1));
-    if (cause?.matches('.cause, .known-cause')) {
-      cause.closest('details')?.setAttribute('open', '');
-      cause.scrollIntoView();
-    }
+    if (['', GROUPS_FRAGMENT].includes(hash) && this.#field.value === this.#textFromUrl)
+      this.#field.value = '';
     // A link to an event's table row becomes a lookup of that event ID, which shows the row next to
     // the input field.
     if (/^#event-\d+$/.test(hash)) location.replace(hash.replace('event-', 'events='));
     const text = parseLookupUrlFragment(hash);
     if (text === undefined) return;
+    this.#textFromUrl = text;
+    // Returning from an answer keeps the answers to the follow-up questions.
+    if (text === this.#field.value && this.#addedLogs.all.length === 0) return;
     this.#field.value = text;
     this.#addedLogs.remove(this.#addedLogs.all);
     window.scrollTo({ top: 0 });
   }
 
   #onLogsChanged(): void {
-    if (this.#addedLogs.all.some(({ isRestored }) => !isRestored)) clearLookupFromUrl();
+    if (this.#addedLogs.all.some(({ isRestored }) => !isRestored)) {
+      clearUrlFragment();
+      this.#textFromUrl = undefined;
+    }
     this.#followUpAnswers = [];
     this.#incident = undefined;
     if (this.#addedLogs.all.length === 0) this.#timeSettings = {};
@@ -203,10 +237,11 @@ class LogAnalyzer {
       rankedCauses.length + statedCauses.length > 0 || analysis.unreadOutput || question;
     this.#search(isAnswered || LOG_LINE.test(text) ? '' : text.trim());
     requireElement('.other-product').hidden = !analysis.isFromOtherProduct;
-    this.#field.toggleAttribute('data-full', logs.length > 0);
+    requireElement('.log-results').toggleAttribute('data-lookup', analysis.isLookup);
     this.#field.toggleAttribute('data-long', text.includes('\n'));
     // Older browsers do not resize the field to fit its text.
     this.#field.rows = text.split('\n', 12).length;
+    this.#views.update(logs.length > 0 || isTooLong);
   }
 
   #showAddedLogs(): void {
@@ -217,7 +252,7 @@ class LogAnalyzer {
     renderLive(h(AddedLogList, { logs: this.#addedLogs.all, onRemove }), requireElement('.added'));
   }
 
-  #showTimes({ timeline, inferredIds }: LogAnalysis<LogCauseWithElement>): void {
+  #showTimes({ timeline, inferredIds }: LogAnalysis<ListedSymptom>): void {
     const onSetting = (key: string, value: number | undefined): void => {
       this.#timeSettings = { ...this.#timeSettings, [key]: value };
       this.#incident = undefined;
@@ -239,29 +274,24 @@ class LogAnalyzer {
   #showRanking({
     rankedCauses,
     rankingCaveat,
-    notes,
     eventIds,
     inferredIds,
-  }: LogAnalysis<LogCauseWithElement>): void {
+  }: LogAnalysis<ListedSymptom>): void {
     const minMatchCount = rankedCauses[INITIAL_CAUSE_COUNT - 1]?.matchedEvidence.length ?? 0;
     const candidates = rankedCauses.filter(
       ({ matchedEvidence }, index) =>
         index < INITIAL_CAUSE_COUNT || matchedEvidence.length >= minMatchCount,
     );
     const shown = this.#showsAllCauses ? candidates : candidates.slice(0, INITIAL_CAUSE_COUNT);
-    showCauseMatchSummaries(this.#knowledgeBase.causes, shown, inferredIds);
-    this.#showCauses(shown.map(({ cause }) => cause.element));
+    renderLive(h(RankedCauseList, { rankedCauses: shown, inferredIds }), requireElement('.causes'));
     requireElement('.caveat').textContent = rankingCaveat ?? '';
-    this.#expandBestCause(
-      notes.length === 0 && rankingCaveat === undefined ? shown[0]?.cause.element : undefined,
-    );
     this.#causesPanel.hidden = shown.length === 0;
     this.#showMoreButton.hidden = shown.length === candidates.length;
     this.#showMoreButton.textContent = `Show more possible causes (${candidates.length - shown.length})`;
     this.#showEventIdLink(eventIds);
   }
 
-  #showFindings(analysis: LogAnalysis<LogCauseWithElement>): void {
+  #showFindings(analysis: LogAnalysis<ListedSymptom>): void {
     const onIncident = (index: number): void => {
       this.#incident = index;
       this.#followUpAnswers = [];
@@ -295,13 +325,6 @@ class LogAnalyzer {
     import('./site-search.tsx')
       .then(({ searchSite }) => searchSite(this.#searchResults))
       .catch(() => (this.#searchResults.hidden = true));
-  }
-
-  #expandBestCause(best: HTMLDetailsElement | undefined): void {
-    if (best === this.#expandedCause) return;
-    if (this.#expandedCause) this.#expandedCause.open = false;
-    if (best) best.open = true;
-    this.#expandedCause = best;
   }
 
   #setFollowUpAnswers(answers: readonly FollowUpChoice[]): void {

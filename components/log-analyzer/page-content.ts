@@ -1,6 +1,5 @@
 import {
   formatEventTimes,
-  describeEvidenceList,
   type KnownCausesAndEventIds,
   type LogAnalysis,
   type KnownFailureCause,
@@ -8,9 +7,15 @@ import {
 } from '#log-analyzer';
 import type { ProductLogMessage } from './ProductLogMessageList.tsx';
 
-export interface LogCauseWithElement extends KnownFailureCause {
-  readonly element: HTMLDetailsElement;
-  readonly defaultSummary: string;
+export interface ListedSymptom extends KnownFailureCause {
+  readonly title: string;
+  readonly explanation: string;
+}
+
+export function requireElement<Found extends HTMLElement>(selector: string): Found {
+  const found = document.querySelector<Found>(`.troubleshoot ${selector}`);
+  if (!found) throw new Error(`The page has no ${selector}`);
+  return found;
 }
 
 const splitOnSpaces = (list = ''): string[] => list.split(' ').filter((word) => word !== '');
@@ -19,18 +24,18 @@ export const findEventIdRow = (eventId: LogEvidenceKey): HTMLElement | null =>
   document.getElementById(`event-${eventId}`);
 
 export const symptomTitle = (slug: string): string | undefined =>
-  document.getElementById(slug)?.querySelector('h3')?.textContent ?? undefined;
+  document.getElementById(slug)?.querySelector('h2')?.textContent ?? undefined;
 
 /** Returns the page's link to an article section, or undefined if the author has removed it. */
 export const articleHref = (url: string): string | undefined =>
   document.querySelector<HTMLAnchorElement>(`.known-cause a[href$="${url}"]`)?.href;
 
 /** Reads the known causes and event IDs from the page's HTML, to avoid a second download. */
-export function readKnowledgeBaseFromPage(): KnownCausesAndEventIds<LogCauseWithElement> {
+export function readKnowledgeBaseFromPage(): KnownCausesAndEventIds<ListedSymptom> {
   return {
-    causes: [...document.querySelectorAll<HTMLDetailsElement>('.cause')].map((element) => ({
-      element,
-      defaultSummary: element.querySelector('summary small')?.textContent ?? '',
+    causes: [...document.querySelectorAll<HTMLElement>('.symptom')].map((element) => ({
+      title: symptomTitle(element.id) ?? '',
+      explanation: element.querySelector('.symptom-explanation')?.textContent ?? '',
       slug: element.id,
       expectedEvidence: splitOnSpaces(element.dataset['has']),
       isWindows2003: 'old' in element.dataset,
@@ -43,38 +48,13 @@ export function readKnowledgeBaseFromPage(): KnownCausesAndEventIds<LogCauseWith
 
 export const readProductMessagesFromPage = (): readonly ProductLogMessage[] =>
   JSON.parse(
-    document.querySelector<HTMLElement>('.log')?.dataset['productMessages'] ?? '[]',
+    document.querySelector<HTMLElement>('.troubleshoot')?.dataset['productMessages'] ?? '[]',
   ) as ProductLogMessage[];
 
-/** Shows which of a cause's event IDs appear in the log and which are missing. */
-function showMatchSummary(
-  element: HTMLElement,
-  matched: readonly LogEvidenceKey[],
-  missing: readonly LogEvidenceKey[],
-  inferred: readonly LogEvidenceKey[],
-): void {
-  const confirmationHint =
-    missing.length > 0
-      ? ` If this is the cause, your logs may also contain ${describeEvidenceList(missing.slice(0, 4))}, as in the simulation.`
-      : '';
-  element
-    .querySelector('summary small')
-    ?.replaceChildren(
-      `This could be the cause of ${describeEvidenceList(matched, inferred)}.${confirmationHint}`,
-    );
-}
-
-/** Replaces the summary of each shown cause with how it matches, and restores the others. */
-export function showCauseMatchSummaries(
-  causes: readonly LogCauseWithElement[],
-  shown: LogAnalysis<LogCauseWithElement>['rankedCauses'],
-  inferred: readonly LogEvidenceKey[],
-): void {
-  for (const { element, defaultSummary } of causes)
-    element.querySelector('summary small')?.replaceChildren(defaultSummary);
-  for (const { cause, matchedEvidence, missing } of shown)
-    showMatchSummary(cause.element, matchedEvidence, missing, inferred);
-}
+/** Returns a packed scenario. */
+export const readScenarioFromPage = (name: string): string =>
+  (JSON.parse(requireElement('[data-scenarios]').textContent) as Record<string, string>)[name] ??
+  '';
 
 /** Adds the logged times to each event's row, and marks an ID that was only inferred. */
 export function showEventTimes({
@@ -82,7 +62,7 @@ export function showEventTimes({
   eventIds,
   inferredIds,
 }: LogAnalysis<KnownFailureCause>): void {
-  for (const old of document.querySelectorAll('.log .event-times, .log .inferred')) old.remove();
+  for (const old of document.querySelectorAll('.row .event-times, .row .inferred')) old.remove();
   for (const eventId of eventIds) {
     const timesElement = document.createElement('span');
     timesElement.className = 'event-times';

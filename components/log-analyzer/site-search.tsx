@@ -59,7 +59,7 @@ export async function searchSite(element: HTMLElement): Promise<void> {
       ) : (
         <p>
           {response
-            ? 'No pages match. Try different words, or browse the symptoms below.'
+            ? 'No pages match. Try different words, or select “All symptoms”.'
             : 'The search index could not be loaded. Check your connection and try again.'}
         </p>
       )}

@@ -5,7 +5,9 @@ import {
   definedItemsWithIndex,
   describeSchemaKeys,
   nonEmptyListSchema,
+  oneOf,
   optional,
+  wholeNumberSchema,
   nonEmptyTextSchema,
   parseTimedActionWithHints,
 } from '#model/schema';
@@ -21,14 +23,24 @@ import {
   sourcesSchema,
 } from './yaml/value-schemas.ts';
 
+const GROUP_ICONS = ['failover', 'network', 'resource', 'quorum', 'timeout', 'database'] as const;
 const adviceSchema = optional(shortTextSchema(480));
 
 /** The schema of a symptom's front matter, with a description of each key for authors. */
 const SYMPTOM_SCHEMA = strictMappingSchema('a symptom', {
   symptom: [shortTextSchema(90), 'The symptom, as an administrator or user would describe it'],
+  shortTitle: [optional(shortTextSchema(60)), 'A shorter title for the list of symptoms'],
   group: [
     optional(shortTextSchema(40)),
     'The heading under which the symptom is listed. Symptoms with no heading are listed last',
+  ],
+  groupIcon: [
+    optional(oneOf(GROUP_ICONS)),
+    `The icon beside the group’s heading: ${GROUP_ICONS.join(', ')}. Set it on one symptom in the group`,
+  ],
+  order: [
+    optional(wholeNumberSchema(1)),
+    'The sort order in the list. A group takes the position of its first symptom. Symptoms without this key come last',
   ],
   also: [
     optionalListSchema('search terms', nonEmptyTextSchema),
@@ -42,7 +54,7 @@ const SYMPTOM_SCHEMA = strictMappingSchema('a symptom', {
   later: [adviceSchema, 'How to prevent the problem from happening again'],
   scenario: [
     nonEmptyTextSchema,
-    'The name of a scenario that reproduces the symptom. The symptom links to an article that simulates this scenario, or else to the scenario’s embed page',
+    'The name of a scenario that reproduces the symptom. Its simulation is shown beside the answer',
   ],
   do: [
     nonEmptyListSchema('actions', nonEmptyTextSchema),

@@ -40,3 +40,4 @@ export { ALL_UTC_OFFSETS } from './time/time-zones.ts';
 export type { Timeline } from './time/timeline.ts';
 export type { UnexplainedErrors } from './reading/unexplained-errors.ts';
 export type { UnreadOutput } from './unread-output.ts';
+export { isShortSearchQuery } from './evidence/free-text.ts';

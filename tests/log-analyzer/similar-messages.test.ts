@@ -21,7 +21,7 @@ const event = (source: string, id: number, message: string): string =>
 const ESE_MESSAGES = Object.entries({
   ...messages,
   'log-mismatch': 'Database recovery failed with error -1216',
-}).filter(([slug]) => STATED_CAUSES[slug]?.source.title.includes('Extensible Storage Engine'));
+}).filter(([slug]) => STATED_CAUSES[slug]?.source?.title.includes('Extensible Storage Engine'));
 
 test.each(ESE_MESSAGES)('%s is a cause only if Exchange’s ESE logs it', (slug, message) => {
   for (const text of [

@@ -50,7 +50,7 @@ test('A question in the home page lookup field leads to the product’s answer @
 
   await page.goBack();
   for (const [question, section] of PRODUCT_QUESTIONS) {
-    await page.locator('.log textarea').first().fill(question);
+    await page.locator('.log-input textarea').first().fill(question);
     await expect(page.locator(`.search-results a[href$="products/${section}"]`)).toBeVisible();
   }
 });

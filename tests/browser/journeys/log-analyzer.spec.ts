@@ -19,11 +19,10 @@ test('Looking up an event ID and answering a follow-up question leads to a simul
     .first();
   const { y = 0 } = (await firstCause.boundingBox()) ?? {};
   expect(y).toBeLessThanOrEqual(500);
-  await expect(firstCause.getByText('How to confirm')).toBeVisible();
 
   const question = page.getByRole('group', { name: 'Did a resource group move to another node?' });
   await expect(
-    page.locator('.log-input').getByRole('button', { name: 'Yes' }),
+    page.locator('.log-events').getByRole('button', { name: 'Yes' }),
     'the question is with the causes, not below the list of events',
   ).toHaveCount(0);
   await question.getByRole('button', { name: 'Yes' }).click();
@@ -37,8 +36,9 @@ test('Looking up an event ID and answering a follow-up question leads to a simul
     ),
   ).toBeVisible();
 
-  await firstCause.getByRole('link', { name: 'Watch the simulation' }).click();
-  await expect(page).toHaveURL(/\/articles\/[^/]+\/#run=/);
+  await firstCause.getByRole('link').click();
+  await expect(page.locator('[data-chosen]').getByText('How to confirm')).toBeInViewport();
+  await page.locator('.example-player').scrollIntoViewIfNeeded();
   await expect(page.getByText('Writes are unavailable').first()).toBeInViewport();
 });
 
@@ -98,13 +98,12 @@ test('Published URLs still open their event ID or cause', async ({ page }) => {
   await expect(page.locator('#lease-expired').getByText('How to confirm')).toBeInViewport();
 });
 
-test('The entered text is restored after opening a simulation and navigating back', async ({
+test('The entered text is restored after leaving the page and navigating back', async ({
   page,
 }) => {
   await page.goto('symptoms/');
   await page.getByLabel(FIELD_LABEL).fill('1135');
-  await page.getByRole('link', { name: 'Watch the simulation' }).click();
-  await expect(page).toHaveURL(/#run=/);
+  await page.goto('accessibility/');
   await page.goBack();
   await expect(page.getByText(/^This could be the cause of events? 1135/)).toHaveCount(3);
   await page.getByLabel(FIELD_LABEL).fill('');
@@ -212,7 +211,7 @@ test('Chosen and dropped files are merged into one timeline, each in its own tim
     await page
       .getByLabel(FIELD_LABEL)
       .fill('2026-09-14 03:00:00.10 Server      UTC adjustment: 2:00');
-    await expect(page.locator('.log-input')).toContainText(/contains no .*Timeline/);
+    await expect(page.locator('.log-results')).toContainText(/contains no .*Timeline/);
   });
 });
 
@@ -249,13 +248,4 @@ test('A link opens a listed cause, and a pasted copy status leads to its procedu
   await page.getByLabel(FIELD_LABEL).fill(outputs['copy-suspended']);
   await page.locator('.stated .procedure a').first().click();
   await expect(page.locator('#suspend-and-resume-replication')).toBeInViewport();
-});
-
-test('A symptom whose scenario is in no article plays on the embed page', async ({ page }) => {
-  await page.goto('symptoms/#unreachable-after-failover');
-  await page.locator('#unreachable-after-failover .watch').click();
-  await expect(page.locator('[data-scenario="stale-arp"][data-ready="true"]')).toHaveAttribute(
-    'data-service',
-    /down|coming-back/,
-  );
 });

@@ -55,15 +55,11 @@ test('A link to an older scenario version warns that the simulation has changed'
   await expect(narration).toContainText('This simulation has changed since the link was created');
 });
 
-test('A symptom on the troubleshooting page links to a simulation that reproduces it', async ({
+test('A symptom on the troubleshooting page has a simulation that reproduces it', async ({
   page,
 }) => {
   await page.goto('symptoms/#cluster-service-stopped');
-  await page
-    .locator('#cluster-service-stopped')
-    .getByRole('link', { name: 'Watch the simulation' })
-    .click();
-  const player = new PlayerDriver(page, 'two-sites');
+  const player = new PlayerDriver(page, 'cluster-service-stopped');
   await player.expectState({ ready: true });
   await expect(player.moments.first()).toContainText('link');
   const { end } = ExpectedRun.of('two-sites', 'cut link');

@@ -7,8 +7,8 @@ import { initLogAnalyzer } from '#components/log-analyzer/log-analyzer.ts';
 function openLookup(): HTMLTextAreaElement {
   history.replaceState(null, '', '#events=1135');
   const panels =
-    'add-files added findings matched-events answers other-product times follow-up search-results';
-  document.body.innerHTML = `<div class="log">
+    'look-up views back-link log-results example-player add-files added findings matched-events answers other-product times follow-up search-results';
+  document.body.innerHTML = `<div class="troubleshoot">
     <textarea></textarea><input type="file">
     ${panels.replaceAll(/\S+/g, '<div class="$&"></div>')}
     <div class="possible-causes"><p class="caveat"></p><div class="causes"></div><button></button><a></a></div>

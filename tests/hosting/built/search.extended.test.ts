@@ -65,6 +65,25 @@ test('searching for “corruption” ranks the section with that heading above t
   ]);
 });
 
+test.each([
+  ['how much uptime do I get from three copies', /#calculating-availability-in-series/],
+  [
+    'how big should the disk for the copy be',
+    /local-continuous-replication\/#(?:requirements|before-you-begin)/,
+  ],
+  [
+    'LCR copy on an external USB drive',
+    /local-continuous-replication\/#(?:requirements|before-you-begin)/,
+  ],
+  [
+    'install a service pack on an Exchange 2007 cluster',
+    /patch-night\/(?:$|#related-maintenance-tasks)/,
+  ],
+])('“%s” finds its section in the top three results', (query, expected) => {
+  const addresses = search(searchIndex, query, 3).results.map(({ address }) => address);
+  expect(addresses).toContainEqual(expect.stringMatching(expected));
+});
+
 /** Questions that administrators asked, mostly in public, and the sections that answer them. */
 const QUESTIONS = {
   'is the witness mandatory': 'glossary/#witness',

@@ -1,0 +1,55 @@
+// The player beside a symptom's answer. The page loads this module, with its styles, on demand.
+import type { VNode } from 'preact';
+import { useEffect } from 'preact/hooks';
+import { parseShareLink } from '#presentation';
+import type { SimulationStore } from '#stores';
+import { runFromUrlFragment } from '../article/url/linked-figure.ts';
+import { adoptStyles } from '../shared/styles/adopt-styles.ts';
+import figure from '../shared/styles/figure.css?inline';
+import parts from '../simulation/diagram/parts/index.css?inline';
+import replication from '../simulation/diagram/replication/index.css?inline';
+import sites from '../simulation/diagram/sites/index.css?inline';
+import storage from '../simulation/diagram/storage/index.css?inline';
+import { continuePlayback } from '../simulation/player/commands.ts';
+import { ErrorBoundary } from '../simulation/player/ErrorBoundary.tsx';
+import { SimulationPlayer } from '../simulation/player/SimulationPlayer.tsx';
+
+adoptStyles(parts + replication + sites + storage + figure);
+
+interface Props {
+  readonly slug: string;
+  /** The packed scenario. */
+  readonly scenario: string;
+  /** The share link to the start of the symptom's run. */
+  readonly link: string;
+}
+
+/** Plays the symptom's run, unless the URL names another, which the player opens itself. */
+function Autoplay({
+  slug,
+  link,
+  simulation,
+}: Props & { readonly simulation: SimulationStore }): null {
+  useEffect(() => {
+    if (runFromUrlFragment(slug) === undefined) {
+      simulation.open(parseShareLink(simulation.plan, link.slice(link.indexOf('=') + 1)));
+      continuePlayback(simulation);
+    }
+    return simulation.pause;
+  }, [slug, link, simulation]);
+  return null;
+}
+
+export function SymptomExample(props: Props): VNode {
+  const { slug, scenario } = props;
+  return (
+    <ErrorBoundary id={slug} fallbackId={slug}>
+      <SimulationPlayer
+        id={slug}
+        linkName={slug}
+        scenario={scenario}
+        renderBelow={(simulation) => <Autoplay {...props} simulation={simulation} />}
+      />
+    </ErrorBoundary>
+  );
+}
