@@ -48,10 +48,10 @@ function endingMessage(props: RunMessageProps, ending: Ending): Message {
           {phrase(verdict?.reason || cause, 'run-cause')}
           {phrase(detail)}
           {!verdict?.reason && phrase(warning, 'run-warning')}
+          {!verdict && copyBenefit && phrase(copyBenefit)}
           {link(resume)}
           {link(undoAction(simulation))}
         </p>
-        {!verdict && copyBenefit && <p>{phrase(copyBenefit)}</p>}
         {menu.opened === 'why' && <EndingReasons {...props} ending={ending} />}
         {alternative && (
           <p>
