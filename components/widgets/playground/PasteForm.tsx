@@ -55,7 +55,7 @@ function Questions({ findings, onSubmit }: QuestionsProps): VNode {
           />
         ))}
       </div>
-      <button class="primary">Analyse this cluster</button>
+      <button class="primary-button">Analyse this cluster</button>
     </form>
   );
 }

@@ -32,6 +32,10 @@ export function ResultTables({ report: { singles, matrices }, results }: ResultT
   const hasLongNames = singles.some(
     ({ parts: [name = ''] }) => name.length > MAX_SHORT_NAME_LENGTH,
   );
+  // A result from the documentation has no run to watch, so it follows those that have one.
+  const rows = singles.toSorted(
+    (one, other) => Number(one.runs.length === 0) - Number(other.runs.length === 0),
+  );
   return (
     <div class="result-tables" data-long-names={hasLongNames}>
       <div class="results-heading">
@@ -48,7 +52,7 @@ export function ResultTables({ report: { singles, matrices }, results }: ResultT
         data-layout={matrices.length > 0 ? 'columns' : 'rows'}
       >
         <tbody>
-          {singles.map((result) => (
+          {rows.map((result) => (
             <tr key={result.key}>
               <th scope="row">{result.heading}</th>
               <ResultCell result={result} />
