@@ -223,6 +223,14 @@ test('offline, a URL without a trailing slash gets its page and an unknown URL g
   expect(await worker.open('feed.xml'), 'not an HTML page').toBeUndefined();
 });
 
+test('offline, a page that exists but is not stored is told apart from an unknown URL', async () => {
+  worker = new FakeWorker('1', { ...files, '404.html': '<html>', 'unlinked/': 'text' });
+  await worker.install();
+  worker.network = offline;
+  expect(await worker.open('unlinked/')).toBe('503: <html data-not-stored>');
+  expect(await worker.open('unknown/')).toBe('404: <html>');
+});
+
 test.each(['https://elsewhere/site/', 'https://host/', 'https://host/site/unknown/'])(
   'the worker does not handle %s',
   async (url) => {
@@ -269,7 +277,10 @@ test('the manifest lists the files needed offline, and its version changes with 
 test('series have priority for only part of the cache, and the first series comes first', () => {
   const site = Object.entries({ a: 'second', b: 'first', c: 'first' }).map(([name, series]) => {
     const isPartOf = { '@type': 'CreativeWorkSeries', url: `/series/${series}/` };
-    return builtFile(`${name}/index.html`, JSON.stringify({ isPartOf }).padEnd(1_500_000));
+    return builtFile(
+      `${name}/index.html`,
+      JSON.stringify({ position: 1, isPartOf }).padEnd(1_500_000),
+    );
   });
   expect(buildDeploymentManifest(site, 'code').priorityPages).toEqual(['b/', 'c/']);
 });

@@ -37,15 +37,16 @@ export function addWorkerEventHandlers(scope: WorkerScope, deployment: Deploymen
   const cacheFirst = async (request: Request, name: string): Promise<Response> =>
     (await store.getFromAnyCache(name)) ?? scope.fetch(request);
 
-  const networkOrNotFound = async (request: Request): Promise<Response> => {
-    const pending = scope.fetch(request);
-    try {
-      return await pending;
-    } catch {
+  /** Answers a failed navigation with the 404 page, marked if the requested page does exist. */
+  const orErrorPage = (pending: Promise<Response>, exists: boolean): Promise<Response> =>
+    pending.catch(async () => {
       const page = await store.getFromCurrentCache(deployment.notFoundPage);
-      return page ? new Response(page.body, { status: 404, headers: page.headers }) : pending;
-    }
-  };
+      if (!page) return pending;
+      const { headers } = page;
+      if (!exists) return new Response(page.body, { status: 404, headers });
+      const html = (await page.text()).replace('<html', '<html data-not-stored');
+      return new Response(html, { status: 503, headers });
+    });
 
   scope.addEventListener('install', (event) =>
     event.waitUntil(install(scope, deployment, store, policy)),
@@ -66,10 +67,10 @@ export function addWorkerEventHandlers(scope: WorkerScope, deployment: Deploymen
         // Clone the response before the browser reads it. If caching fails, the next visit retries.
         const caching = response.then((page) => policy.cacheVisitedPage(name, page.clone()));
         event.waitUntil(caching.catch(() => undefined));
-      }
-      event.respondWith(response);
+        event.respondWith(orErrorPage(response, true));
+      } else event.respondWith(response);
     } else if (request.mode === 'navigate' && isPagePath(file)) {
-      event.respondWith(networkOrNotFound(request));
+      event.respondWith(orErrorPage(scope.fetch(request), false));
     }
   });
 }

@@ -36,8 +36,8 @@ export function buildDeploymentManifest(
     if (revision === undefined) fileHashes[urlPath] = hash;
     else pages[urlPath] = revision;
     if (!isAlwaysCached(path)) sizes[urlPath] = bytes.length;
-    const series = revision === undefined ? undefined : seriesUrlOf(bytes.toString());
-    if (series !== undefined) seriesArticles.push({ series, urlPath, size: bytes.length });
+    const place = revision === undefined ? undefined : placeInSeriesOf(bytes.toString());
+    if (place) seriesArticles.push({ ...place, urlPath, size: bytes.length });
     version.update(`${urlPath} ${hash}\n`);
   }
   // Every page offers search, so reserve space for the index to protect it from eviction. An index
@@ -88,22 +88,25 @@ function isNeededOffline(path: string): boolean {
   return `/${path}`.startsWith(HASHED_ASSETS_FOLDER) || /\.(?:html|svg|ico|json)$/.test(path);
 }
 
-/** Returns the URL of the series that a page belongs to, according to its structured data. */
-function seriesUrlOf(html: string): string | undefined {
-  return /"isPartOf":\{"@type":"CreativeWorkSeries".*?"url":"([^"]+)\/"/.exec(html)?.[1];
+/** Returns the URL of a page's series and its part number, according to its structured data. */
+function placeInSeriesOf(html: string): Pick<SeriesArticle, 'series' | 'part'> | undefined {
+  const pattern = /"position":(\d+),"isPartOf":\{"@type":"CreativeWorkSeries".*?"url":"([^"]+)\/"/;
+  const [, part, series] = pattern.exec(html) ?? [];
+  return series === undefined ? undefined : { series, part: Number(part) };
 }
 
 interface SeriesArticle {
   readonly series: string;
+  readonly part: number;
   readonly urlPath: string;
   readonly size: number;
 }
 
-/** Returns the articles that have priority. A later series gets the space that earlier ones leave. */
+/** Returns the articles that have priority. A later series or part gets the space that earlier ones leave. */
 function priorityPagesOf(articles: readonly SeriesArticle[]): string[] {
   let totalBytes = 0;
   return articles
-    .toSorted((one, other) => one.series.localeCompare(other.series, 'en'))
+    .toSorted((one, other) => one.series.localeCompare(other.series, 'en') || one.part - other.part)
     .flatMap(({ urlPath, size }) => {
       totalBytes += size;
       return totalBytes <= priorityLimitBytes ? [urlPath] : [];

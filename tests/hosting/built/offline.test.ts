@@ -3,7 +3,7 @@ import { buildDeploymentManifest } from '../../../src/hosting/offline/service-wo
 import { readSiteFiles } from '../../../src/hosting/site-files.ts';
 import { dist } from '../support/dist.ts';
 
-test('every part of the core series has priority in the offline cache', () => {
+test('every part of the core series has priority in the offline cache, in reading order', () => {
   const { priorityPages } = buildDeploymentManifest(readSiteFiles(dist), '');
   const parts = [
     'high-availability-fundamentals',
@@ -12,6 +12,7 @@ test('every part of the core series has priority in the offline cache', () => {
     'cluster-continuous-replication',
     'standby-continuous-replication',
   ];
-  expect(priorityPages).toEqual(expect.arrayContaining(parts.map((slug) => `articles/${slug}/`)));
+  const paths = parts.map((slug) => `articles/${slug}/`);
+  expect(priorityPages.filter((path) => paths.includes(path))).toEqual(paths);
   expect(priorityPages).not.toContain('archive/');
 });
