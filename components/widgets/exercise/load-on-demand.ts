@@ -46,6 +46,8 @@ function prepare(root: HTMLElement): void {
       urlFragment().startsWith(`#${encodeURI(root.id)}${sign}`),
     );
     if (isLinked || readFromHistory(`exercise:${name}`)) void start();
+    else if (urlFragment() === `#${encodeURI(root.id)}`)
+      void start().then(() => root.scrollIntoView());
   };
   button.addEventListener('click', () => {
     // Safari does not focus a clicked button, and only a focused exercise is scrolled into view.
@@ -56,7 +58,7 @@ function prepare(root: HTMLElement): void {
   followFragment(resume);
 }
 
-/** Loads an exercise when the reader starts it, opens a link to an attempt, or returns to one. */
+/** Loads an exercise when the reader starts it, opens a link to it or to an attempt, or returns to one. */
 export function loadExercisesOnDemand(): void {
   for (const root of document.querySelectorAll<HTMLElement>('[data-exercise]')) prepare(root);
 }

@@ -19,7 +19,6 @@ async function open(page: Page, url: string): Promise<Locator> {
 
 test('an exercise is failed by haste and passed by checking first', async ({ page }) => {
   const exercise = await open(page, LINK);
-  await button(exercise, 'Start').click();
   await takeSteps(exercise, 'activate');
   await button(exercise, 'Finish').click();
   await expect(exercise).toHaveAttribute('data-result', 'missed');
@@ -40,7 +39,7 @@ test('an exercise is failed by haste and passed by checking first', async ({ pag
 test('two faults look and sound the same until they are checked, which works by keyboard', async ({
   page,
 }) => {
-  const exercise = await open(page, LINK);
+  const exercise = await open(page, ARTICLE);
   const twin = page.locator('[data-exercise=dead-database-disk]');
   for (const one of [twin, exercise]) {
     await button(one, 'Start').press('Enter');
@@ -90,7 +89,7 @@ test('a damaged link starts afresh, and a shared attempt opens and replays', asy
 });
 
 test('an exercise that is taller than the screen starts at its top @phone', async ({ page }) => {
-  const exercise = await open(page, LINK);
+  const exercise = await open(page, ARTICLE);
   await button(exercise, 'Start').click();
   await expect(exercise.locator('[data-step=copy]')).toBeFocused();
   await expect(exercise.locator('.exercise-headline')).toBeInViewport();
@@ -113,7 +112,7 @@ for (const [device, width, height] of [
 ] as const) {
   test(`a started exercise shows its targets and its first choices ${device}`, async ({ page }) => {
     await page.setViewportSize({ width, height });
-    const exercise = await open(page, LINK);
+    const exercise = await open(page, ARTICLE);
     await button(exercise, 'Start').click();
     await expect(exercise.locator('.exercise-headline > p')).toBeInViewport({ ratio: 1 });
     await expect(exercise.locator('[data-step]').first()).toBeInViewport({ ratio: 1 });
@@ -124,7 +123,7 @@ test('an action brings the diagram and a scheduled power cut into view @phone', 
   page,
 }) => {
   await page.setViewportSize({ width: 390, height: 664 });
-  await page.goto('articles/single-copy-clusters/#exercise-power-work-in-20-minutes');
+  await page.goto('articles/single-copy-clusters/');
   const exercise = page.locator('[data-exercise=check-before-handoff]');
   await button(exercise, 'Start').click();
   for (const step of ['network', 'wait']) {
