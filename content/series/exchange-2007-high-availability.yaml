@@ -15,3 +15,7 @@ parts:
   - title: Standby continuous replication
     short: SCR
     description: A standby server, usually at another site, keeps a delayed copy.
+next:
+  title: Modern clusters
+  description: See how today’s clusters use the same ideas, starting with quorum.
+  url: /series/modern-clusters/

@@ -1,4 +1,4 @@
-import type { ArticleSeriesDefinition } from '#authoring';
+import type { ArticleSeriesDefinition, PartPictureName } from '#authoring';
 import { withBasePath, seriesPath } from './urls.ts';
 import type { ArticleSummary } from './articles.ts';
 
@@ -18,6 +18,7 @@ export interface Series {
   readonly title: string;
   readonly description: string;
   readonly parts: readonly SeriesPart[];
+  readonly next?: ArticleSeriesDefinition['next'];
 }
 
 export function seriesPartsOf(
@@ -40,12 +41,12 @@ export function seriesPartsOf(
 /** Combines the declaration of a series with its articles. */
 export function buildSeries(
   slug: string,
-  { title, description, parts }: ArticleSeriesDefinition,
+  { parts, ...definition }: ArticleSeriesDefinition,
   articles: readonly ArticleSummary[],
 ): Series {
   const path = seriesPath(slug);
   const href = withBasePath(path);
-  return { slug, path, href, title, description, parts: seriesPartsOf(slug, parts, articles) };
+  return { ...definition, slug, path, href, parts: seriesPartsOf(slug, parts, articles) };
 }
 
 /** Returns the articles of all series in reading order, and the other articles in their given order. */
@@ -73,7 +74,7 @@ export interface SeriesEntry {
 }
 
 /** Returns a label such as `Part 3 · SCC`. */
-export function seriesPartLabel({ number, short }: SeriesPart): string {
+function seriesPartLabel({ number, short }: SeriesPart): string {
   return `Part ${number}${short ? ` · ${short}` : ''}`;
 }
 
@@ -91,13 +92,20 @@ export function seriesColumnCount(partCount: number): number {
   return rows > 1 ? Math.ceil(partCount / rows) : MAX_COLUMNS;
 }
 
-/** Returns the scenario of a part's picture. A series has pictures for all its parts or for none. */
-export function pictureScenarioOf(
+/** A built-in picture, or the design of a scenario. */
+export type SeriesPartPicture = { readonly name: PartPictureName } | { readonly scenario: string };
+
+function ownPictureOf({ picture, articles: [article] }: SeriesPart): SeriesPartPicture | undefined {
+  if (picture) return { name: picture };
+  return article?.scenario ? { scenario: article.scenario } : undefined;
+}
+
+/** Returns a part's picture. A series has pictures for all its parts or for none. */
+export function partPictureOf(
   { parts }: Pick<Series, 'parts'>,
   part: SeriesPart,
-): string | undefined {
-  const scenarioOf = ({ articles }: SeriesPart): string | undefined => articles[0]?.scenario;
-  return parts.every((one) => scenarioOf(one) !== undefined) ? scenarioOf(part) : undefined;
+): SeriesPartPicture | undefined {
+  return parts.every(ownPictureOf) ? ownPictureOf(part) : undefined;
 }
 
 const LETTER_A = 0x61;
@@ -152,6 +160,8 @@ export function seriesEyebrowOf({ parts }: Series, { slug }: Pick<ArticleSummary
 export interface ArticleNeighbours {
   readonly previous: SeriesEntry | undefined;
   readonly next: SeriesEntry | undefined;
+  /** Where the series leads after its last part. */
+  readonly nextStep: Series['next'];
   /** The companions that follow the article within its part. */
   readonly companions: readonly SeriesEntry[];
   readonly older: ArticleSummary | undefined;
@@ -160,8 +170,8 @@ export interface ArticleNeighbours {
 
 /**
  * Returns the previous and next parts of an article's series. A companion leads back to its own
- * part. If the series has no next article, the neighbours by date are returned too. No article is
- * returned twice.
+ * part. If the series has no next article or next step, the neighbours by date are returned too. No
+ * article is returned twice.
  * @param articles All articles, newest first.
  */
 export function articleNeighboursOf(
@@ -176,9 +186,11 @@ export function articleNeighboursOf(
   const next = later.find(({ isCompanion }) => !isCompanion);
   const companions = later.filter(({ part }) => part === entries[index]?.part);
   const linked = new Set([previous, ...companions].map((entry) => entry?.article));
-  const byDate = next?.article ? [] : adjacentItems(articles, (article) => article.slug === slug);
+  const nextStep = next ? undefined : series?.next;
+  const byDate =
+    (next?.article ?? nextStep) ? [] : adjacentItems(articles, (article) => article.slug === slug);
   const [newer, older] = byDate.map((one) => (linked.has(one) ? undefined : one));
-  return { previous, next, companions, older, newer };
+  return { previous, next, nextStep, companions, older, newer };
 }
 
 /** Returns the items before and after the matching item, or an empty array if none matches. */

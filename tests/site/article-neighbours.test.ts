@@ -85,3 +85,10 @@ test('an article outside a series has only links to older and newer articles', (
 test('the only article on a site has no previous or next links', () => {
   expect(articleNeighboursOf(standalone, [standalone], undefined)).toEqual({ companions: [] });
 });
+
+test('only the last part leads to the next step of its series, in place of its neighbours by date', () => {
+  const next = { title: 'Playground', description: 'Try it.', url: '/playground/' };
+  const { nextStep, older, newer } = articleNeighboursOf(four, articles, { ...series, next });
+  expect([nextStep, older, newer]).toEqual([next, undefined, undefined]);
+  expect(articleNeighboursOf(two, articles, { ...series, next }).nextStep).toBeUndefined();
+});

@@ -1,22 +1,29 @@
-import { buildSeries, pictureScenarioOf } from '#site';
+import { buildSeries, partPictureOf, type SeriesPartPicture } from '#site';
 import { expect, test } from 'vitest';
 import { firstScenarioIn } from '../../src/site/article-stats.ts';
 import { seriesArticleFixture } from './support/articles.ts';
 
-function picturesOf(scenarios: readonly (string | undefined)[]): (string | undefined)[] {
-  const parts = ['1', '2'].map((title) => ({ title, description: title }));
+function picturesOf(
+  scenarios: readonly (string | undefined)[],
+  picture?: 'quorum',
+): (SeriesPartPicture | undefined)[] {
+  const parts = ['1', '2'].map((title) => ({ title, description: title, picture }));
   const articles = scenarios.map((scenario, index) => ({
     ...seriesArticleFixture(`part-${index}`, index + 1, '2026-11-01'),
     scenario,
   }));
   const series = buildSeries('availability', { title: 'A', description: 'B', parts }, articles);
-  return series.parts.map((part) => pictureScenarioOf(series, part));
+  return series.parts.map((part) => partPictureOf(series, part));
 }
 
 test('a series has pictures only if every part has a scenario', () => {
-  expect(picturesOf(['lcr', 'ccr'])).toEqual(['lcr', 'ccr']);
+  expect(picturesOf(['lcr', 'ccr'])).toEqual([{ scenario: 'lcr' }, { scenario: 'ccr' }]);
   expect(picturesOf(['lcr', undefined])).toEqual([undefined, undefined]);
   expect(picturesOf(['lcr'])).toEqual([undefined, undefined]);
+});
+
+test('a picture in the series file replaces the design, and needs no article', () => {
+  expect(picturesOf(['lcr'], 'quorum')).toEqual([{ name: 'quorum' }, { name: 'quorum' }]);
 });
 
 test('an article’s scenario is that of its first simulation outside code', () => {

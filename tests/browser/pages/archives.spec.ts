@@ -41,22 +41,22 @@ test('The home page lists each article once, pictures each design and links to t
     .evaluateAll((all) => all.map((link) => link.getAttribute('href')));
   expect(new Set(links).size).toBe(links.length);
   const pictures = page.locator('.series-path').getByRole('img');
-  await expect(pictures).toHaveCount(5);
+  await expect(pictures).toHaveCount(11);
   await expect(pictures.nth(2)).toHaveAccessibleName(/^2 servers .* shared storage/);
   await expect(page.locator('.series-path').nth(1).getByRole('listitem')).toHaveCount(6);
 
-  const parts = page.locator('.card');
+  const parts = page.locator('.series-path > li');
   await page.getByRole('link', { name: 'Exchange Server 2007 high availability' }).click();
   await expect(page).toHaveURL(/\/series\/exchange-2007-high-availability\/$/);
   await expect(parts).toHaveCount(5);
-  await expect(parts.nth(1).locator('.companion a')).toHaveAttribute('href', /\/managing-local/);
+  await expect(parts.nth(1).locator('.part-details a')).toHaveAttribute('href', /\/managing-local/);
   await parts.nth(2).getByRole('link').first().click();
   await expect(page).toHaveURL(new RegExp(`${article}$`));
 });
 
 test('Following the "next" links visits the articles of a series in order', async ({ page }) => {
   await page.goto('/series/exchange-2007-high-availability/');
-  const titles = await page.locator('.card h2 a').allInnerTexts();
+  const titles = await page.locator('.series-path h2 a').allInnerTexts();
   await page.getByRole('link', { name: 'Start with part 1' }).click();
   const heading = page.getByRole('heading', { level: 1 });
   const adjacentLinks = page.getByRole('navigation', { name: 'Next and previous articles' });
@@ -64,7 +64,7 @@ test('Following the "next" links visits the articles of a series in order', asyn
   // Without --deep, only the first link is followed.
   for (const title of titles.slice(1, process.env['DEEP'] ? undefined : 2)) {
     await adjacentLinks.locator('[rel="next"]').click();
-    await expect(heading).toHaveText(title);
+    await expect(heading).toContainText(title);
   }
 });
 
@@ -83,7 +83,9 @@ test('The Learn page introduces each article once, and leads to the exercises', 
   const exercises = page.locator('.exercise-list a');
   await expect(exercises).toHaveCount(5);
   await exercises.last().click();
-  await expect(page.locator('[data-exercise="accept-the-loss"]')).toBeInViewport();
+  await expect(
+    page.locator('[data-exercise="accept-the-loss"] [data-step]').first(),
+  ).toBeInViewport();
 });
 
 test('The archive lists articles by year, and links to tags and categories', async ({ page }) => {
