@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import type * as v from 'valibot';
 import { nonEmptyTextSchema, optional, strictMappingSchema } from '#model/schema';
 import { plainPagePaths } from './articles/files.ts';
-import { ARCHIVE_REDIRECT_PATHS } from './articles/links.ts';
+import { ARCHIVE_REDIRECT_PATHS, staticPagePaths } from './articles/links.ts';
 import {
   listFolder,
   locateProjectContent,
@@ -25,6 +25,16 @@ export type PageFrontMatter = v.InferOutput<typeof PAGE_SCHEMA>;
 
 export function readPageFrontMatter(file: SourceFile): ValidatedYaml<PageFrontMatter> {
   return validateYaml(readFrontMatter(file, ['title']), PAGE_SCHEMA);
+}
+
+/** True if a plain page, a route or a file in `public` is served at a path such as `/learn/`. */
+export function hasOwnPage(path: string, content: ContentFolder = locateProjectContent()): boolean {
+  const name = path.slice(1, -1);
+  return (
+    plainPagePaths(content).some(({ slug }) => slug === name) ||
+    staticPagePaths().includes(path) ||
+    [name, `${name}.html`].some((file) => existsSync(join(content.root, 'public', file)))
+  );
 }
 
 /** Reports pages whose URL belongs to a route, a redirect, the built assets or a page in `public`. */

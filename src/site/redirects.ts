@@ -18,7 +18,16 @@ export interface RedirectSources {
   readonly articles: readonly PublishedArticle[];
   readonly tags: readonly TopicReference[];
   readonly categories: readonly TopicReference[];
+  /** True if the owner has published a page at this path. */
+  readonly hasOwnPage: (path: string) => boolean;
 }
+
+/** The URLs that a reader may guess from the header's labels. */
+const HEADER_SHORTCUTS: readonly Redirect[] = [
+  { from: '/learn/', to: '/archive/' },
+  { from: '/compare/', to: '/which-one/' },
+  { from: '/troubleshoot/', to: '/symptoms/' },
+];
 
 function topicRedirects(
   kind: TopicKind,
@@ -34,9 +43,15 @@ function topicRedirects(
 
 /**
  * Returns all redirects, sorted by source path: old `/tag/x/` and `/category/x/` URLs, folders
- * without an index page, and article aliases. The content check rules out conflicts.
+ * without an index page, article aliases and the header's shortcuts. A shortcut gives way to the
+ * owner's content, and the content check rules out other conflicts.
  */
-export function redirectsOf({ articles, tags, categories }: RedirectSources): Redirect[] {
+export function redirectsOf({
+  articles,
+  tags,
+  categories,
+  hasOwnPage,
+}: RedirectSources): Redirect[] {
   const aliases = articles.flatMap(({ slug, aliases: old }) =>
     old.map((from) => ({ from, to: articlePath(slug) })),
   );
@@ -45,6 +60,9 @@ export function redirectsOf({ articles, tags, categories }: RedirectSources): Re
     ...topicRedirects('tag', tags, articles),
     ...topicRedirects('category', categories, articles),
     ...aliases,
+    ...HEADER_SHORTCUTS.filter(
+      ({ from }) => !hasOwnPage(from) && !aliases.some((alias) => alias.from === from),
+    ),
   ];
   return redirects.sort((one, other) => (one.from < other.from ? -1 : 1));
 }

@@ -5,6 +5,7 @@ const topic = (id: string) => ({ id, slug: id.toLowerCase(), title: id, descript
 const sources = {
   tags: [topic('SCC'), topic('LCR')],
   categories: [topic('Exchange')],
+  hasOwnPage: (path: string) => path === '/compare/',
 };
 const post = (slug: string, aliases: readonly string[] = []) => ({
   slug,
@@ -21,8 +22,17 @@ describe('redirects', () => {
     ['/category/exchange/', '/categories/exchange/'],
     ['/2009/07/old/', '/articles/new/'],
     ['/tags/', '/archive/'],
+    ['/learn/', '/archive/'],
+    ['/troubleshoot/', '/symptoms/'],
   ])('the old URL %s redirects to %s', (from, to) => {
     expect(redirectTargetOf(from, [post('new', ['/2009/07/old/'])])).toBe(to);
+  });
+
+  test('a header shortcut gives way to the owner’s page or alias', () => {
+    const redirects = redirectsOf({ ...sources, articles: [post('new', ['/learn/'])] });
+    expect(redirects.filter(({ from }) => ['/learn/', '/compare/'].includes(from))).toEqual([
+      { from: '/learn/', to: '/articles/new/' },
+    ]);
   });
 
   test('an unused tag gets no redirect', () => {
