@@ -25,7 +25,7 @@ const idOf = (link: Element): string => link.getAttribute('href')?.slice(1) ?? '
 
 /** Marks the current section in every copy of the outline, and closes the menu on selection. */
 export function markCurrentSection(menu: HTMLElement): void {
-  const links = [...document.querySelectorAll('.outline a')];
+  const links = [...document.querySelectorAll('.outline a, a[data-section]')];
   const headings = [...new Set(links.map(idOf))].flatMap((id) => document.getElementById(id) ?? []);
   let current: HTMLElement | undefined;
   const update = (): void => {
@@ -37,7 +37,7 @@ export function markCurrentSection(menu: HTMLElement): void {
   };
   document.addEventListener('scroll', update, { passive: true });
   menu.addEventListener('toggle', showCurrentEntries);
-  for (const link of menu.querySelectorAll('.outline a'))
+  for (const link of menu.querySelectorAll('a[href^="#"]'))
     link.addEventListener('click', () => menu.hidePopover());
   // Measuring would force a layout during start-up. An observer reports after the browser's own.
   const firstLayout = new ResizeObserver(() => {

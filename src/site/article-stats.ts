@@ -37,6 +37,11 @@ export function exerciseNamesIn(body: string): string[] {
   return withoutCode(body).match(/(?<=<Exercise\s+name\s*=\s*["'])[^"']+/g) ?? [];
 }
 
+/** Returns the components in some MDX, once for each use. */
+export function componentNamesIn(body: string): string[] {
+  return withoutCode(body).match(/(?<=<)[A-Z]\w*/g) ?? [];
+}
+
 /** Returns the words of an article, excluding code blocks, tags, link targets and footnotes. */
 function wordsOf(body: string): readonly string[] {
   const words = withoutCode(body)

@@ -76,8 +76,19 @@ export function indexArticleSimulations(
   const key = `${content.root} ${slug}`;
   const cached = indexCache.get(key);
   if (cached?.text === file.text) return cached.simulationIndex;
-  const { uses } = findMdxComponentUsages(file);
-  const names = scenarioNames(content);
+  const simulationIndex = indexSimulations(
+    findMdxComponentUsages(file).uses,
+    scenarioNames(content),
+  );
+  indexCache.set(key, { text: file.text, simulationIndex });
+  return simulationIndex;
+}
+
+/** Lists the simulations among some components. `names` are those of all scenarios. */
+export function indexSimulations(
+  uses: readonly MdxComponentUsage[],
+  names: readonly string[],
+): ArticleSimulationIndex {
   const embedded = uses.flatMap((use, index) => {
     const scenario = scenarioNameOf(use, names);
     const id = idOfSimulation(use)?.value;
@@ -104,7 +115,5 @@ export function indexArticleSimulations(
     ),
     runs: attributesTargeting(id).flatMap(({ run }) => run?.value ?? []),
   }));
-  const simulationIndex = { simulations };
-  indexCache.set(key, { text: file.text, simulationIndex });
-  return simulationIndex;
+  return { simulations };
 }

@@ -7,3 +7,15 @@ test('A glossary entry links to the article section that uses the term', async (
   await expect(page).toHaveURL(/\/articles\/single-copy-clusters\/#failover-step-by-step$/);
   await expect(page.getByRole('heading', { name: 'Failover step by step' })).toBeInViewport();
 });
+
+test('The letters stay in view, and list the terms of the current letter @desktop', async ({
+  page,
+}) => {
+  await page.goto('glossary/');
+  const letters = page.locator('main .letters');
+  await letters.locator('[href="#letter-q"]').press('Enter');
+  await expect(letters.locator('[aria-current]')).toHaveText('Q');
+  await expect(letters).toBeInViewport();
+  await letters.locator('[href="#quorum-disk"]').press('Enter');
+  await expect(page.locator('#quorum-disk')).toBeInViewport();
+});

@@ -4,7 +4,7 @@ import { expectAccessible } from '../support/accessibility.ts';
 import { tabTo } from '../support/keyboard.ts';
 import { expect, test } from '../support/test.ts';
 
-const PAGE = 'authors/#component-Term';
+const PAGE = 'authors/components/term/';
 
 const explanation = findTerm(readGlossary().terms, 'quorum disk')?.tip ?? '';
 
