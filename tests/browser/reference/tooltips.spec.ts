@@ -91,7 +91,7 @@ test('The first tap on a term shows its tooltip, and the second opens the glossa
   await disk.tap();
   await expect(tip).toHaveText(explanation);
   await expect(page).toHaveURL(/\/authors\//);
-  await page.locator('h1').tap();
+  await page.locator('#attributes').tap();
   await expect(tip).toBeHidden();
   await disk.tap();
   await expect(tip).toBeVisible();
