@@ -6,9 +6,6 @@ import { locateProjectContent, type ContentFolder } from './content-files.ts';
 import { findTerm, readGlossary } from './glossary/load.ts';
 import { builtInScenarioName, scenarioNames } from './scenarios/names.ts';
 
-export const componentGuidePath = (name: string): string =>
-  `/authors/components/${name.toLowerCase()}/`;
-
 /** Splits a component's description into its summary and the details. */
 export function splitFirstSentence(text: string): [first: string, rest: string] {
   const [first = '', ...rest] = text.split(/(?<=\.) /);
