@@ -12,6 +12,8 @@ type Section = readonly HastContent[];
 const LONG_TEXT = 1_000;
 /** Text of this estimated height keeps a figure in view for as long as the stage's overhang would. */
 const OVERHANG = 450;
+/** With this much text above it, an opening quiz needs the room that a large title would take. */
+const LONG_INTRODUCTION = 200;
 
 const definitionOf = (node: HastNode): Partial<MdxComponentDefinition> =>
   ((node.type === 'mdxJsxFlowElement' || node.type === 'mdxJsxTextElement') &&
@@ -111,6 +113,10 @@ function wrapScene(blocks: readonly HastContent[], index: number): HastElement {
 
 const hasSimulation = (section: Section): boolean => section.some(isSimulation);
 
+const hasLateQuiz = (scene: Section = []): boolean =>
+  scene.some(isQuiz) &&
+  estimateHeight(scene.slice(0, scene.findIndex(isQuiz))) >= LONG_INTRODUCTION;
+
 function wrapStage(
   scenes: readonly Section[],
   { isOpening, hasOverhang }: { readonly isOpening: boolean; readonly hasOverhang: boolean },
@@ -119,6 +125,7 @@ function wrapStage(
   const classes = [
     'with-stage',
     isWizardOnly ? 'wizard-only' : isOpening && 'opening',
+    isOpening && hasLateQuiz(scenes[0]) && 'late-quiz',
     (isWizardOnly || !hasOverhang) && 'no-overhang',
   ];
   return hastElement('section', { class: classes.filter(Boolean).join(' ') }, [
