@@ -19,8 +19,13 @@ const browserFrameScheduler: FrameScheduler = {
 export function spacedFrameScheduler(gapOf: () => Milliseconds): FrameScheduler {
   let frame = 0;
   return {
-    request: (callback) =>
-      Number(setTimeout(() => (frame = requestAnimationFrame(callback)), gapOf())),
+    request(callback) {
+      const gap = gapOf();
+      const request = (): number => (frame = requestAnimationFrame(callback));
+      if (gap > 0) return Number(setTimeout(request, gap));
+      request();
+      return 0;
+    },
     cancel(timer) {
       clearTimeout(timer);
       cancelAnimationFrame(frame);

@@ -5,8 +5,13 @@ import { createRunCommands, type RunCommands } from './run-commands.ts';
 import { createQuizAnswerStore, type QuizAnswerStore } from './quiz-answer.ts';
 import { createNavigation, type RunNavigation } from './navigation.ts';
 import { createNormalOperation, type NormalOperation } from './normal-operation.ts';
-import { createPlayback, type FrameScheduler, type Playback } from './clock.ts';
-import { advancePosition, type PlaybackSpeed } from './playback.ts';
+import {
+  createPlayback,
+  spacedFrameScheduler,
+  type FrameScheduler,
+  type Playback,
+} from './clock.ts';
+import { advancePosition, frameGapOf, type PlaybackSpeed } from './playback.ts';
 import { createViewStore, type ViewUpdater, type SimulationView } from './view.ts';
 
 /** The store of a live simulation: its current view and all commands that change it. */
@@ -36,6 +41,8 @@ export function createSimulation(scenario: Scenario, frames?: FrameScheduler): S
   const $speed = atom<PlaybackSpeed>('reading');
   /** The unrounded playback position, so that fractions of a millisecond are not lost. */
   let exactCursor: Instant | null = null;
+  const scheduler =
+    frames ?? spacedFrameScheduler(() => frameGapOf($view.get().frame, $speed.get()));
   const playback = createPlayback((elapsedMs) => {
     const view = $view.get();
     const { cursor, narratedRun, episode } = view;
@@ -44,7 +51,7 @@ export function createSimulation(scenario: Scenario, frames?: FrameScheduler): S
     exactCursor = Math.min(advancePosition(view, $speed.get(), from, elapsedMs), end);
     if (Math.floor(exactCursor) !== cursor) show(exactCursor);
     return exactCursor < end;
-  }, frames);
+  }, scheduler);
   const jump: ViewUpdater = (at, change) => {
     playback.pause();
     exactCursor = null;

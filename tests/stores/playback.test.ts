@@ -1,6 +1,7 @@
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { createPlayback } from '#stores';
-import { advancePosition } from '../../src/stores/playback.ts';
+import { spacedFrameScheduler } from '../../src/stores/clock.ts';
+import { advancePosition, frameGapOf } from '../../src/stores/playback.ts';
 import { FakeFrameScheduler } from './support/fake-frame-scheduler.ts';
 import { createTestSimulation } from './support/simulation.ts';
 
@@ -95,4 +96,34 @@ test('before the first action, playback slows down while a log is in transit', (
   };
   expect(speedAfter(1_000)).toBeGreaterThan(1);
   for (const stage of [4_900, 5_300, 5_800, 6_200]) expect(speedAfter(stage)).toBeLessThan(0.5);
+});
+
+test('playback skips frames, except while a group moves or the timeline is fast', () => {
+  const { $view, act, play, frames } = createTestSimulation();
+  act('power-off NODE1');
+  expect(frameGapOf($view.get().frame, 'reading')).toBeGreaterThan(0);
+  expect(frameGapOf($view.get().frame, 5)).toBe(0);
+  play();
+  while (!$view.get().frame.handover && frames.hasPendingRequest) frames.paint(50);
+  expect(frameGapOf($view.get().frame, 'reading')).toBe(0);
+});
+
+test.each([0, 20])('with a gap of %i ms, pausing cancels the next frame', (gap) => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers().unstubAllGlobals());
+  const frames = new FakeFrameScheduler();
+  vi.stubGlobal('requestAnimationFrame', frames.request.bind(frames));
+  vi.stubGlobal('cancelAnimationFrame', frames.cancel.bind(frames));
+  const playback = createPlayback(
+    () => true,
+    spacedFrameScheduler(() => gap),
+  );
+  playback.play();
+  expect(frames.hasPendingRequest).toBe(gap === 0);
+  vi.advanceTimersByTime(gap);
+  expect(frames.hasPendingRequest).toBe(true);
+  frames.paint(16);
+  playback.pause();
+  vi.advanceTimersByTime(gap);
+  expect(frames.hasPendingRequest).toBe(false);
 });
