@@ -1,5 +1,6 @@
 // The parts of the stage that need a live figure. They load with the figures, not with the page.
 import { computed } from 'nanostores';
+import { whenIdle } from '../../shared/browser/when-idle.ts';
 import { $article } from '../article-store.ts';
 import { $highlightingText, $markedBlock, $pointedMention } from './attention.ts';
 import { STAGE_FIGURE, stageFigureOf } from '../figure-elements.ts';
@@ -47,7 +48,8 @@ export function connectStage(): void {
   offerToTakeTurns();
   letReaderChooseParagraphs();
   whenParsed(() => {
-    addRings();
-    addFigureSummaries();
+    // These restyle much of the text, which must not delay the first figure.
+    whenIdle(addRings);
+    whenIdle(addFigureSummaries);
   });
 }

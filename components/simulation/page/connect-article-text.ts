@@ -20,6 +20,7 @@ import { cueOfLink } from '../../article/stage/cues.ts';
 import { registerFigure } from '../../article/register-figure.ts';
 import { replayAsStills, showSimulationState } from './show-simulation-state.ts';
 import { scrollToPlayer } from '../../article/scroll-to-player.ts';
+import { whenIdle } from '../../shared/browser/when-idle.ts';
 import { connectEditableParameters } from './editable-parameters.ts';
 import { connectNormalOperation } from './play-normal-operation.ts';
 import { connectQuizzes } from './quizzes.ts';
@@ -36,12 +37,6 @@ const limitsOf = ({ from, until }: InlineActionData): EpisodeLimits => ({
   from: from ? Number(from) : undefined,
   until: until ? Number(until) : undefined,
 });
-
-/** Runs a task when the browser is idle. Safari lacks `requestIdleCallback`, so it uses a timer. */
-function whenIdle(task: () => void): void {
-  if ('requestIdleCallback' in window) window.requestIdleCallback(task);
-  else setTimeout(task, 300);
-}
 
 /** Simulates the run of the text's first action in advance, so that its click is fast on a slow phone. */
 export function precomputeFirstAction(id: string, simulation: SimulationStore): void {
