@@ -44,10 +44,10 @@ export function queuePreHydrationClicks(): void {
   // A plug cannot follow the pointer yet, so a drag counts as a click.
   let press: PointerEvent | null = null;
   window.addEventListener('pointerdown', (event) => {
-    const cord = (event.target as Element).closest('[data-ready="false"] .power-cord');
-    press = cord && event;
+    const plug = (event.target as Element).closest('[data-ready="false"] .power-plug');
+    press = plug && event;
     // A mouse then clicks the plug wherever it is released.
-    cord?.setPointerCapture(event.pointerId);
+    plug?.setPointerCapture(event.pointerId);
   });
   window.addEventListener('pointerup', ({ pointerType, clientX }) => {
     // A finger that has moved further than a tap allows causes no click of its own.

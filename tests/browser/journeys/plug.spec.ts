@@ -2,6 +2,7 @@ import type { Locator, Page } from '@playwright/test';
 import { holdScripts } from '../support/delay-scripts.ts';
 import { findLabelProblems } from '../support/diagram-labels.ts';
 import { PlayerDriver } from '../support/player.ts';
+import { scrollToAndMeasure } from '../support/scrolling.ts';
 import { expect, test } from '../support/test.ts';
 
 interface Point {
@@ -39,9 +40,19 @@ const centreOf = (plug: Locator): Promise<Point> =>
     return { x: Math.round(x), y: Math.round(y) };
   });
 
+/** Drags from the middle of a plug that has no cord. */
+async function dragSmallPlug(pointer: Pointer, plug: Locator, dx: number, dy = 0): Promise<void> {
+  const { x, y, width, height } = await scrollToAndMeasure(plug.locator('.plug-badge'));
+  await holdAt(pointer, { x: x + width / 2, y: y + height / 2 }, dx, dy);
+  await pointer.release();
+}
+
 /** Takes hold of a plug and moves it, without releasing it. */
 async function hold(pointer: Pointer, plug: Locator, dx: number, dy = 0): Promise<void> {
-  const { x, y } = await centreOf(plug);
+  await holdAt(pointer, await centreOf(plug), dx, dy);
+}
+
+async function holdAt(pointer: Pointer, { x, y }: Point, dx: number, dy: number): Promise<void> {
   await pointer.press({ x, y });
   for (const part of [0.25, 0.5, 0.75, 1])
     await pointer.move({ x: x + part * dx, y: y + part * dy });
@@ -109,6 +120,32 @@ for (const device of ['mouse', 'finger'] as const)
       await expect.poll(() => centreOf(first)).toEqual(seated);
       expect(await actions()).toEqual(['power-off NODE1', 'power-off NODE2', 'power-on NODE1']);
       expect(await page.evaluate(() => String(getSelection()))).toBe('');
+    });
+
+    test('a press that slips a few pixels is a click', async ({ page }) => {
+      const { player, first, actions } = await openHome(page);
+      await player.ready();
+      await drag(await pointerOf(page), first, 8, 3);
+      await expect(first).toHaveAttribute('data-plug', 'out');
+      expect(await actions()).toEqual(['power-off NODE1']);
+    });
+
+    test('a drag switches a small plug once, and opens no menu', async ({ page }) => {
+      await page.goto('articles/cluster-continuous-replication/');
+      const player = new PlayerDriver(page, 'ccr');
+      await player.ready();
+      const pointer = await pointerOf(page);
+      await dragSmallPlug(pointer, player.plug, -60);
+      await expect(player.plug).toHaveAttribute('data-plug', 'out');
+      await expect(player.partMenu).toBeHidden();
+      await player.plug.press('Enter');
+      await expect(player.plug).toHaveAttribute('data-plug', 'in');
+
+      await test.step('upwards, a mouse pulls the plug and a finger scrolls', async () => {
+        const second = player.diagram.locator('[data-plug]').last();
+        await dragSmallPlug(pointer, second, -12, -100);
+        await expect(second).toHaveAttribute('data-plug', device === 'mouse' ? 'out' : 'in');
+      });
     });
 
     test('a drag before hydration counts as a click', async ({ page }) => {

@@ -1,4 +1,4 @@
-import { createContext, type ComponentChildren, type VNode } from 'preact';
+import { createContext, type ComponentChildren, type DOMAttributes, type VNode } from 'preact';
 import { useContext } from 'preact/hooks';
 import { ResponsiveLabel, type LabelProps } from '../../../shared/controls/ResponsiveLabel.tsx';
 
@@ -16,14 +16,23 @@ interface PartProps {
   readonly class: string;
   /** The accessible name of a part that has no visible label. */
   readonly name?: string;
+  /** The event handlers of the button in a live diagram. */
+  readonly handlers?: DOMAttributes<HTMLButtonElement>;
   readonly children?: ComponentChildren;
   readonly [data: `data-${string}`]: string | number | boolean | undefined;
 }
 
 /** A part that can fail. In a live diagram, it is a button that the arrow keys reach. */
-export function Part({ id, name, ...attributes }: PartProps): VNode {
+export function Part({ id, name, handlers, ...attributes }: PartProps): VNode {
   return useContext(DiagramModeContext) === 'live' ? (
-    <button type="button" tabIndex={-1} data-part={id} aria-label={name} {...attributes} />
+    <button
+      type="button"
+      tabIndex={-1}
+      data-part={id}
+      aria-label={name}
+      {...handlers}
+      {...attributes}
+    />
   ) : (
     <span data-part={id} {...attributes} />
   );

@@ -1,6 +1,7 @@
 import type { VNode } from 'preact';
 import { Cord, type CordPlace } from './Cord.tsx';
 import { Part } from './Part.tsx';
+import { useSmallPlugDrag } from './use-small-plug-drag.ts';
 
 interface PlugProps {
   readonly node: string;
@@ -11,8 +12,9 @@ interface PlugProps {
   readonly cord: CordPlace | undefined;
 }
 
-/** Draws a server's power plug, which switches the power as soon as it is selected. */
+/** Draws a server's power plug, which switches the power as soon as it is selected or pulled. */
 export function Plug({ node, name, hasPower, isInSocket, cord }: PlugProps): VNode {
+  const handlers = useSmallPlugDrag();
   const x = isInSocket ? 26 : 17;
   const repair = isInSocket ? `Power on ${name}` : `Plug in ${name}`;
   return (
@@ -20,6 +22,7 @@ export function Plug({ node, name, hasPower, isInSocket, cord }: PlugProps): VNo
       id={node}
       class="power-plug"
       name={hasPower ? `Pull ${name}’s plug` : repair}
+      handlers={handlers}
       data-plug={isInSocket ? 'in' : 'out'}
       data-press={`power-${hasPower ? 'off' : 'on'} ${node}`}
       data-term="power plug"

@@ -3,8 +3,8 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 import { prefersReducedMotion } from '../../../shared/browser/reduced-motion.ts';
 import { GRIP, LOOSE, makesContact, SEATED, withinReach, type Point } from './cord-geometry.ts';
 
-/** A press that moves no further than this is a click. */
-const CLICK_SLOP_PX = 6;
+/** A press that moves no further than this is a click, unless it has already switched the power. */
+const CLICK_SLOP_PX = 16;
 const SETTLE_MS = 220;
 
 interface Drag {
@@ -75,7 +75,6 @@ export function usePlugDrag(isInSocket: boolean, direction: 1 | -1): PlugDrag {
     event.stopPropagation();
     const [dx, dy] = [event.clientX - held.press.x, event.clientY - held.press.y];
     wasDragged.current ||= Math.hypot(dx, dy) > CLICK_SLOP_PX;
-    if (!wasDragged.current) return;
     const next = withinReach({
       x: held.pull.x + (direction * dx) / held.unitPx,
       y: held.pull.y + dy / held.unitPx,
@@ -84,6 +83,7 @@ export function usePlugDrag(isInSocket: boolean, direction: 1 | -1): PlugDrag {
     setPull(next);
     if (makesContact(next, held.hasContact) === held.hasContact) return;
     held.hasContact = !held.hasContact;
+    wasDragged.current = true;
     // Playback may have switched the power already, and a server that was shut down has none to cut.
     const button = event.currentTarget.closest('button');
     if (button?.dataset['press']?.startsWith(held.hasContact ? 'power-on' : 'power-off'))
