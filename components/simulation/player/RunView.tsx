@@ -15,6 +15,7 @@ import { ActionSheet } from './controls/ActionList.tsx';
 import { EventLog } from './events/EventLog.tsx';
 import { HiddenServers } from './HiddenServers.tsx';
 import { InteractiveDiagram } from './InteractiveDiagram.tsx';
+import { useAfterDiagram } from './panel/after-diagram.ts';
 import { PlayerPanel } from './panel/PlayerPanel.tsx';
 import { StartPrompt } from './panel/StartPrompt.tsx';
 import { PartMenu } from './controls/PartMenu.tsx';
@@ -90,6 +91,29 @@ export function RunView(props: RunViewProps): VNode {
   const { frame, narratedRun } = view;
   const quizResult = guess && quizResultOnDisplay(simulation);
   const reason = guess && guess.choice !== guess.correctAnswer ? guess.explanation : '';
+  const panel = useAfterDiagram(
+    <PlayerPanel
+      {...props}
+      {...{ view, menu }}
+      hidesTimeline={Boolean(props.hasOwnControls)}
+      playAtRest={props.diagram && (() => playFirstRun(props))}
+      // Beside the stage, the question gives its own verdict.
+      verdict={quizResult && isSingleColumn() ? { text: quizResult.answer, reason } : null}
+      prompt={
+        <StartPrompt {...props} plan={narratedRun.plan} hidesButtons={props.hasOwnControls} />
+      }
+    >
+      <PlayerToolbar
+        {...props}
+        {...{ view, menu, isFullScreen }}
+        eventCount={seenWithoutMinor}
+        isLogOpen={log.layout !== null}
+        toggleLog={log.toggle}
+      />
+    </PlayerPanel>,
+    narratedRun,
+    isPlaying,
+  );
   return (
     <>
       <StatusBar run={narratedRun} frame={frame} ending={endingOf(view)} />
@@ -105,25 +129,7 @@ export function RunView(props: RunViewProps): VNode {
       {isFullScreen && <HiddenServers view={view} />}
       <span ref={marker} data-first-frame-end hidden />
       <ComponentActions {...{ simulation, view, commands, menu, isFullScreen }} />
-      <PlayerPanel
-        {...props}
-        {...{ view, menu }}
-        hidesTimeline={Boolean(props.hasOwnControls)}
-        playAtRest={props.diagram && (() => playFirstRun(props))}
-        // Beside the stage, the question gives its own verdict.
-        verdict={quizResult && isSingleColumn() ? { text: quizResult.answer, reason } : null}
-        prompt={
-          <StartPrompt {...props} plan={narratedRun.plan} hidesButtons={props.hasOwnControls} />
-        }
-      >
-        <PlayerToolbar
-          {...props}
-          {...{ view, menu, isFullScreen }}
-          eventCount={seenWithoutMinor}
-          isLogOpen={log.layout !== null}
-          toggleLog={log.toggle}
-        />
-      </PlayerPanel>
+      {panel}
       {log.layout && (
         <EventLog
           {...{ narratedRun, occurred, seen }}

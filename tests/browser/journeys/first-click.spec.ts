@@ -2,6 +2,7 @@
 import { readdirSync } from 'node:fs';
 import { parse } from 'node:path';
 import type { Locator, Page } from '@playwright/test';
+import { openPlayerWithClockPaused } from '../support/player.ts';
 import { expect, test } from '../support/test.ts';
 
 test.use({ contextOptions: { reducedMotion: 'no-preference' } });
@@ -44,3 +45,14 @@ for (const [slug, part] of [
     await figure.locator(`[data-part="${part}"]:not([data-press])`).first().click();
     await expectMenuToStayOpen(figure);
   });
+
+test('The diagram answers a click at once, and the panel follows after a paint @desktop', async ({
+  page,
+}) => {
+  const player = await openPlayerWithClockPaused(page);
+  await player.plug.click();
+  await expect(player.nodeBox('NODE1')).toHaveAttribute('data-power', 'false');
+  await expect(player.narration).toHaveAttribute('data-mode', 'rest');
+  await page.clock.runFor(100);
+  await expect(player.narration).toHaveAttribute('data-mode', 'playing');
+});

@@ -22,11 +22,15 @@ async function openWithClockPaused(page: Page, path: string, id?: string): Promi
   return player;
 }
 
+/** The panel shows a new run two animation frames after the diagram. */
+const advanceToPanel = (page: Page): Promise<void> => page.clock.runFor(100);
+
 /** Plays to the ending. Returns each different list of moments and size of the diagram on the way. */
 async function watchToEnding(player: PlayerDriver) {
   const lists = new Set<string>();
   const sizes = new Set<string>();
   await player.expectState({ playing: true });
+  await advanceToPanel(player.page);
   for (let second = 0; second < MAX_SECONDS; second += 1) {
     lists.add(
       await player.moments.evaluateAll((all) =>
@@ -160,6 +164,7 @@ test('The focus stays in the player when Skip gives way to an ending without a r
   const player = await openWithClockPaused(page, 'embed/dag/', 'dag');
   await player.part('DB1.MBX1').press('Enter');
   await player.partMenu.locator('[data-action="fail DB1.MBX1"]').press('Enter');
+  await advanceToPanel(page);
   await player.button('Skip to the result').focus();
   await watchToEnding(player);
   await expect(player.root.locator(':focus')).toHaveCount(1);
