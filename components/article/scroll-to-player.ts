@@ -46,8 +46,8 @@ function revealOnStage(player: Element): void {
     scene.scrollIntoView();
 }
 
-/** Scrolls just far enough to show the player and its playback controls. */
-export function scrollToPlayer(player: Element): void {
+/** Scrolls just far enough to show the player and its playback controls, with `roomBelow` pixels to spare. */
+export function scrollToPlayer(player: Element, roomBelow = 0): void {
   if (player.hasAttribute('popover')) return;
   revealOnStage(player);
   const figure = player.closest('figure') ?? player;
@@ -55,7 +55,7 @@ export function scrollToPlayer(player: Element): void {
   const { top: figureTop } = figure.getBoundingClientRect();
   const top = figureTop - headerHeightAbove(figure);
   const bottom = Math.min(player.getBoundingClientRect().bottom, figureTop + figure.clientHeight);
-  const overhang = bottom - window.innerHeight;
+  const overhang = bottom + roomBelow - window.innerHeight;
   if (top >= 0 && Math.min(overhang, top) <= 0) return;
   // A figure can ask to go to the top, where a shorter scroll would cut the heading above it in two.
   const goesToTop = top < 0 || figure.hasAttribute('data-scrolls-to-top');

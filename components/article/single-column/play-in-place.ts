@@ -4,6 +4,8 @@ import { scrollToPlayer } from '../scroll-to-player.ts';
 
 /** The margin of a figure that can be off screen without hiding any content, in pixels. */
 const EDGE_PX = 4;
+/** With this much of its quiz in view below it, a player does not look like a dialog. */
+const QUIZ_IN_VIEW_PX = 96;
 
 /** Opens the panel of a player above its quiz, which `PlayerPanel.css` keeps closed until then. */
 const IN_USE = 'data-in-use';
@@ -19,9 +21,9 @@ function playingHeightOf(root: HTMLElement): number {
 }
 
 /** False for a figure that is taller than the window, or that has no box in the page. */
-function fitsWindow(root: HTMLElement, spaceAbove: number): boolean {
+function fitsWindow(root: HTMLElement, otherHeight: number): boolean {
   const height = playingHeightOf(root);
-  return height > 0 && spaceAbove + height <= innerHeight + EDGE_PX;
+  return height > 0 && otherHeight + height <= innerHeight + EDGE_PX;
 }
 
 const fitsBelowHeader = (root: HTMLElement): boolean =>
@@ -63,5 +65,7 @@ export function showInPlace(root: HTMLElement): void {
   root.toggleAttribute(IN_USE, true);
   if (!fitsBelowHeader(root)) releaseHeader(figure);
   const { top } = root.getBoundingClientRect();
-  if (top < headerHeightAbove(figure) - EDGE_PX || !fitsWindow(root, top)) scrollToPlayer(root);
+  const roomBelow = root.closest('.posing-quiz') ? QUIZ_IN_VIEW_PX : 0;
+  if (top < headerHeightAbove(figure) - EDGE_PX || !fitsWindow(root, top + roomBelow))
+    scrollToPlayer(root, roomBelow);
 }

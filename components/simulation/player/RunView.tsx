@@ -90,7 +90,9 @@ export function RunView(props: RunViewProps): VNode {
 
   const { frame, narratedRun } = view;
   const quizResult = guess && quizResultOnDisplay(simulation);
-  const reason = guess && guess.choice !== guess.correctAnswer ? guess.explanation : '';
+  // A sheet covers the quiz, which otherwise explains a wrong guess.
+  const reason =
+    isFullScreen && guess && guess.choice !== guess.correctAnswer ? guess.explanation : '';
   const panel = useAfterDiagram(
     <PlayerPanel
       {...props}

@@ -44,12 +44,9 @@ async function watchToEnding(player: PlayerDriver) {
   return { lists: [...lists], sizes: [...sizes] };
 }
 
-/** On a phone, the reason for a wrong guess would replace the cause and the warning. */
-const CORRECT_GUESS = '.guess:has-text("It waits")';
-
 const PLACES = [
   { name: 'In an article', path: ARTICLE_PATH, start: '.guess', tags: '@desktop @quick' },
-  { name: 'In a single column', path: ARTICLE_PATH, start: CORRECT_GUESS, tags: '@phone' },
+  { name: 'In a single column', path: ARTICLE_PATH, start: '.guess', tags: '@phone' },
   { name: 'On the home page', path: './', start: '.guess', tags: '' },
   {
     name: 'In the playground',

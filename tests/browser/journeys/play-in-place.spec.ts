@@ -70,6 +70,11 @@ for (const [slug, id] of Object.entries(OPENING_PLAYERS))
       await expectInPlace(player);
       await expect(player.ending.locator('.quiz-answer')).toContainText(await guess.innerText());
       await expect(page.locator('.quiz-result').first()).toBeVisible();
+      await expect(player.ending).not.toContainText(
+        await page.locator('.quiz-reason').first().innerText(),
+      );
+      await expect(page.getByRole('banner')).toBeInViewport();
+      await expect(page.locator('.predict > p').first()).toBeInViewport({ ratio: 0.25 });
     });
   }
 
@@ -94,7 +99,7 @@ test.describe('With reduced motion', () => {
   test('the site header makes room in a low window, and returns when the reader scrolls on @phone', async ({
     page,
   }) => {
-    await page.setViewportSize({ width: 360, height: 640 });
+    await page.setViewportSize({ width: 360, height: 580 });
     const player = await openPlayer(page);
     await page.locator('.guess').first().press('Enter');
     await expectInPlace(player);

@@ -16,7 +16,7 @@ const SERIES = [
 const SCREENS = [
   { width: 1440, height: 900, form: 'labels', tags: '@desktop' },
   { width: 820, height: 1180, form: 'labels', tags: '@phone' },
-  { width: 390, height: 664, form: 'list', tags: '@phone' },
+  { width: 390, height: 664, form: 'markers', tags: '@phone' },
 ];
 
 /** Returns the greatest distance from the centre of a marker to the edge of its label, in pixels. */
@@ -36,7 +36,6 @@ for (const { form, tags, ...size } of SCREENS)
   for (const slug of SERIES)
     test(`At ${size.width}×${size.height}, a wrong guess in the opening quiz of ${slug} keeps its ${form} ${tags}`, async ({
       page,
-      isMobile,
     }) => {
       await page.setViewportSize(size);
       await page.goto(`articles/${slug}/`);
@@ -50,11 +49,10 @@ for (const { form, tags, ...size } of SCREENS)
       await guess.press('Enter');
       await player.expectEnding();
       await expect.poll(() => panelProblemsOf(player.root)).toEqual([]);
-      await expect(player.narration.locator(`.moment-${form} li:visible`).nth(1)).toBeInViewport();
-      if (form === 'labels') expect(await labelOffsetIn(player.narration)).toBeLessThan(1);
-      if (!isMobile) return;
-      const reason = player.ending.locator('.run-cause');
-      await expect(reason).toBeVisible();
-      await expect(reason).toHaveText((await quiz.locator('.quiz-reason').textContent()) ?? '');
-      await expect(player.ending.locator('.run-warning')).toHaveCount(0);
+      await expect(player.narration.locator('.moment-marker').first()).toBeInViewport();
+      await expect(player.narration.locator('.moment-list')).toBeHidden();
+      await expect(quiz.locator('.quiz-reason')).toBeVisible();
+      if (form === 'markers') return;
+      await expect(player.narration.locator('.moment-labels li:visible').nth(1)).toBeInViewport();
+      expect(await labelOffsetIn(player.narration)).toBeLessThan(1);
     });

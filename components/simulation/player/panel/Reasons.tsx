@@ -46,8 +46,8 @@ export function StepReasons(props: NarrationProps & { readonly event: NarratedEv
 
 export function EndingReasons(props: NarrationProps & { readonly ending: Ending }): VNode {
   const { simulation, view, ending } = props;
-  // The panel leaves out the warning when it explains a wrong guess.
-  const warning = props.verdict?.reason ? ending.warning : '';
+  // The panel may leave out the warning to make room for a verdict.
+  const warning = props.verdict ? ending.warning : '';
   const quizReason = quizResultOnDisplay(simulation)?.explanation ?? '';
   return (
     <Reasons
