@@ -8,11 +8,11 @@ function captionOf(figure: Element): string {
   return nodes.map((node) => (node instanceof HTMLAnchorElement ? '' : node.textContent)).join('');
 }
 
-function summaryOf(figure: HTMLElement): HTMLElement {
+function summaryOf(figure: HTMLElement, number: number): HTMLElement {
   const title = figure.dataset['title'] ?? figure.querySelector(FIGURE_ROOT)?.ariaLabel;
   // The Tab key needs no such button, because it brings each figure on stage as it nears it.
   const button = Object.assign(document.createElement('button'), { tabIndex: -1 });
-  button.append('Show this figure');
+  button.append(`Show figure ${number}: ${title}`);
   button.addEventListener('click', () => {
     putOnStage(figure.id);
     figure.tabIndex = -1;
@@ -20,11 +20,12 @@ function summaryOf(figure: HTMLElement): HTMLElement {
   });
   const summary = document.createElement('div');
   summary.className = 'figure-summary visually-hidden';
-  summary.append(`Figure: ${title}. ${captionOf(figure)}`, button);
+  summary.append(`Figure ${number}: ${title}. ${captionOf(figure)}`, button);
   return summary;
 }
 
 export function addFigureSummaries(): void {
-  for (const figure of document.querySelectorAll<HTMLElement>(STAGE_FIGURE))
-    figure.parentElement?.before(summaryOf(figure));
+  // Figures of one scenario share a title, so they are numbered.
+  for (const [index, figure] of document.querySelectorAll<HTMLElement>(STAGE_FIGURE).entries())
+    figure.parentElement?.before(summaryOf(figure, index + 1));
 }
