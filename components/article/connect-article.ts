@@ -33,9 +33,8 @@ import { urlFragment } from './url/url-fragment.ts';
 
 /** Matches the elements of a figure that respond to a click, except the animation's Pause button. */
 const CONTROL = 'button:not([data-idle="true"]), input, select, label, summary, [data-server]';
-const OPEN_MENU = ':popover-open, [aria-expanded="true"]';
-/** Matches a playing simulation, an open menu or panel, or a control with keyboard focus. */
-const BUSY = `[data-playing="true"], ${OPEN_MENU}, :focus-visible`;
+/** Matches a playing simulation, or a control with keyboard focus. */
+const BUSY = '[data-playing="true"], :focus-visible';
 
 /** Until the page has loaded, the browser can jump to the URL's target several times. */
 const isSeekingFragment = (): boolean => document.readyState !== 'complete' && urlFragment() !== '';
@@ -58,7 +57,6 @@ function followScroll(): void {
     afterScroll(state, {
       cue,
       isStageBusy: canStay && !!figure.querySelector(BUSY),
-      isMenuOpen: canStay && !!figure.querySelector(OPEN_MENU),
       editedFigures: readerFiguresOf(state).filter((id) => figures.get(id)?.isEdited?.()),
       isWatchingFigure: isScrollingAutomatically() || isSeekingFragment(),
       isHeldCueOnScreen: !!heldText && heldText.bottom > 0 && heldText.top < window.innerHeight,

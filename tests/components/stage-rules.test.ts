@@ -1,4 +1,4 @@
-// The rules are listed under "The article store" in CONTRIBUTING.md.
+// The rules are listed under "The article store" in docs/architecture.md.
 import { describe, expect, test } from 'vitest';
 import {
   INITIAL_ARTICLE_STATE,
@@ -35,7 +35,6 @@ const scroll = (state: ArticleState, cue: Cue, facts: Partial<ScrollFacts> = {})
   afterScroll(state, {
     cue,
     isStageBusy: false,
-    isMenuOpen: false,
     editedFigures: [],
     isWatchingFigure: false,
     isHeldCueOnScreen: true,
@@ -83,6 +82,11 @@ describe('rule 2: who is in control', () => {
     expect(cueToShow(scroll(chosen, heading))).toBe(sameRun);
     expect(cueToShow(scroll(chosen, otherRun))).toBe(otherRun);
   });
+  test('a chosen paragraph stays marked while the reader scrolls up towards it', () => {
+    const nearer = scroll(withHeldCue(at(otherRun), quiz, { showsState: true }), sameRun);
+    expect(cueToMark(nearer)).toBe(quiz);
+    expect(cueToMark(scroll(nearer, otherRun))).toBe(otherRun);
+  });
   test('a chosen paragraph gives way once it is off screen, even before the next cue', () => {
     const chosen = withHeldCue(at(otherRun), sameRun, { showsState: true });
     expect(cueToShow(scroll(chosen, otherRun))).toBe(sameRun);
@@ -124,11 +128,6 @@ describe('rule 2: who is in control', () => {
   const nextSection = { ...cueOf(5, 'a', 'disk'), section: 5 };
   test('the text takes over at another heading, even from a run that is playing', () => {
     expect(scroll(used, nextSection, { isStageBusy: true })).toEqual(at(nextSection));
-  });
-  test('an open menu keeps the reader’s run until the first scroll after it closes', () => {
-    const withMenu = scroll(used, nextSection, { isMenuOpen: true });
-    expect(cueToShow(withMenu)).toBeNull();
-    expect(cueToShow(scroll(withMenu, nextSection))).toBe(nextSection);
   });
   test('a changed parameter outlasts the section', () => {
     expect(cueToShow(scroll(used, nextSection, { editedFigures: ['a'] }))).toBeNull();

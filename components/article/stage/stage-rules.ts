@@ -1,4 +1,4 @@
-// The rules of the stage, as pure functions. CONTRIBUTING.md lists them by number.
+// The rules of the stage, as pure functions. docs/architecture.md lists them by number.
 
 /** The position of the line being read, as a fraction of the viewport height. */
 const READING_LINE = 0.4;
@@ -137,9 +137,8 @@ const withoutState = (cue: Cue): Cue => ({ ...cue, state: null, run: null, isFoc
 /** What the page measures when it scrolls. */
 export interface ScrollFacts {
   readonly cue: Cue;
-  /** True if the figure beside the text is playing, or has an open menu or the keyboard focus. */
+  /** True if the figure beside the text is playing or has the keyboard focus. */
   readonly isStageBusy: boolean;
-  readonly isMenuOpen: boolean;
   /** The reader's figures whose changed parameters the text displays. Following the text would undo them. */
   readonly editedFigures: readonly string[];
   /** True while the page scrolls to the figure, or shows it in place of the text on a phone. */
@@ -147,16 +146,15 @@ export interface ScrollFacts {
   readonly isHeldCueOnScreen: boolean;
 }
 
-/** Rule 2. The reader's turn ends at another heading, unless a menu is open or a parameter is changed. */
+/** Rule 2. The reader's turn ends at another heading, unless a parameter is changed. */
 function controlAfterScroll(state: ArticleState, figure: string, facts: ScrollFacts): Control {
-  const { cue, isMenuOpen, editedFigures, isWatchingFigure } = facts;
+  const { cue, editedFigures, isWatchingFigure } = facts;
   const control = controlOf(state, figure);
   if (control.by !== 'reader' || control.section === cue.section) return control;
   if (control.section === null || isWatchingFigure) {
     const hasArrived = controllerOf(state, cue.figure) === 'reader';
     return { ...control, section: hasArrived ? cue.section : null };
   }
-  if (isMenuOpen) return control;
   return editedFigures.includes(figure) ? { ...control, section: cue.section } : BY_TEXT;
 }
 
@@ -178,7 +176,9 @@ function atCue(state: ArticleState, facts: ScrollFacts): ArticleState {
   if (isSameCue(cue, state.cue) && !hasChoiceLeft) return state;
   if (heldCue && !hasChoiceLeft) {
     const hasMoved = cue.index !== state.cue?.index;
-    const hasReadOn = hasMoved && (cue.block > heldCue.block || !facts.isHeldCueOnScreen);
+    // A reader who scrolls up towards the held cue also passes later text.
+    const isLeaving = cue.block > heldCue.block && cue.index > (state.cue?.index ?? 0);
+    const hasReadOn = isLeaving || (hasMoved && !facts.isHeldCueOnScreen);
     if (!hasReadOn || facts.isWatchingFigure) return { ...state, cue };
   }
   const isStaying = facts.isStageBusy && controllerOf(state, state.onStage) === 'reader';

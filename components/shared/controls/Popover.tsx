@@ -1,9 +1,13 @@
 import type { ComponentChildren, VNode } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
+import { isBesideText } from '../../article/figure-elements.ts';
 import { adoptStyles } from '../styles/adopt-styles.ts';
 import { Icon } from './Icon.tsx';
 import { POPOVER_GAP, placeAsSheet, placeAtAnchor, placeBeside } from './popover-placement.ts';
 import styles from './popover.css?inline';
+
+/** The stage never scrolls out of view, so its menus close once the text has moved this far. */
+const READ_ON_PX = 150;
 
 interface PopoverProps {
   /** The title and accessible name. */
@@ -53,8 +57,11 @@ function showPopover(popover: HTMLElement, props: PopoverProps): () => void {
   const figure = figureOf(popover);
   // The diagram can replace its elements, so the anchor is looked up each time.
   const anchor = (): HTMLElement | null => figure.querySelector(props.anchor);
+  const closesOnScroll = !isPersistent && isBesideText(popover.closest('figure') ?? figure);
+  const openedAt = window.scrollY;
   const follow = (): void => {
-    if (!place(popover, anchor(), prefersSide)) close();
+    const hasReadOn = closesOnScroll && Math.abs(window.scrollY - openedAt) > READ_ON_PX;
+    if (hasReadOn || !place(popover, anchor(), prefersSide)) close();
   };
   const closeFromOutside = ({ target }: Event): void => {
     if (![popover, anchor()].some((element) => element?.contains(target as Node))) close();

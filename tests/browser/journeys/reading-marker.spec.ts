@@ -126,6 +126,24 @@ test('The marker follows the reader’s choices, and leaves when the reader oper
   });
 });
 
+for (const menu of ['Break something', 'More'])
+  test(`Reading on closes the ${menu} menu, and later figures appear @desktop`, async ({
+    page,
+  }) => {
+    const player = await openPlayer(page);
+    await player.button(menu).click();
+    await expect(player.root.getByRole('dialog')).toBeVisible();
+    await scrollToReadingLine(step(page, 3));
+    await expect(step(page, 3)).toHaveAttribute('data-now');
+    await expect(player.root.getByRole('dialog')).toBeHidden();
+
+    await player.button(menu).press('Enter');
+    const next = page.locator('.scene').nth(1);
+    await scrollToReadingLine(next);
+    await expect(next.locator('.scene-figure')).toHaveAttribute('data-on-stage');
+    await expect(page.locator('.popover')).toHaveCount(0);
+  });
+
 test.describe('With animation', () => {
   test.use({ contextOptions: { reducedMotion: 'no-preference' } });
 
@@ -177,6 +195,8 @@ test('A screen reader finds every figure, and can skip a diagram’s parts @desk
   const figures = page.locator('.scene-figure > figure');
   const buttons = page.locator('.figure-summary').getByRole('button');
   await expect(buttons).toHaveCount(await figures.count());
+  const labels = await buttons.allTextContents();
+  expect([...new Set(labels)], 'each button names its own figure').toEqual(labels);
   await buttons.nth(2).press('Enter');
   await expect(figures.nth(2)).toBeFocused();
   await expect(figures.nth(2)).toBeInViewport();

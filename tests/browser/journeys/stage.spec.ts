@@ -84,8 +84,8 @@ test('Using the stage stops it following the text until the reader resumes it @d
 
   await player.part('NODE2').click();
   await scrollToReadingLine(paragraphWithAction(page, 'scc-resources', 'power-off NODE1'));
-  await expect(followButton(page)).toBeVisible();
-  await expect(player.partMenu).toBeVisible();
+  await expect(new PlayerDriver(page, 'scc-resources').diagram).toBeVisible();
+  await expect(player.partMenu).toHaveCount(0);
 });
 
 test('The stage follows the text as the reader scrolls @desktop @quick', async ({ page }) => {
