@@ -11,7 +11,7 @@ const DESKTOP = '80em';
 const STAGE_HEIGHT = '600px';
 const TALL = '50em';
 /** A stage in half a window is narrow, so its figures wrap and need more height. */
-const HALF_WINDOW = `((width >= ${LARGE_TABLET}) and (height >= 44em))`;
+const HALF_WINDOW = `((width >= ${LARGE_TABLET}) and (height >= 43em))`;
 const STAGE = `(((width >= ${LAPTOP}) and (height >= ${STAGE_HEIGHT})) or ${HALF_WINDOW})`;
 
 /** Media conditions by name. Each is in parentheses, so that it can be combined with others. */

@@ -78,3 +78,26 @@ test('Scrolling down while the run is paused reveals the result @desktop', async
   await page.evaluate(() => window.scrollBy({ top: 300 }));
   await expect(result).toBeVisible();
 });
+
+for (const slug of [
+  'cluster-continuous-replication',
+  'standby-continuous-replication',
+  'database-availability-groups',
+  'patch-night',
+])
+  test(`In a low laptop window, ${slug} opens with all its quiz answers in view @desktop`, async ({
+    page,
+  }) => {
+    await page.setViewportSize({ width: 1366, height: 650 });
+    await page.goto(`articles/${slug}/`);
+    await expect(page.locator('.guesses').first()).toBeInViewport({ ratio: 1 });
+  });
+
+test('In half a laptop window, the opening figure stands beside its quiz @desktop', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 960, height: 700 });
+  const player = await openPlayer(page);
+  for (const part of [player.root, page.locator('.guesses').first()])
+    await expect(part).toBeInViewport({ ratio: 1 });
+});

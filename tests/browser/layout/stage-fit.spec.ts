@@ -13,7 +13,7 @@ const CORE_ARTICLES = [
   'single-copy-clusters',
 ];
 const SMALLEST = { width: 1024, height: 600 };
-const NARROWEST = { width: 896, height: 704 };
+const NARROWEST = { width: 896, height: 688 };
 const LARGEST = { width: 2560, height: 1400 };
 const NOTCH_PX = 100;
 
