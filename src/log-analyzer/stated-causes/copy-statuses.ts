@@ -96,7 +96,7 @@ export const COPY_STATUS_CAUSES: StatedCauses = {
     level: 'effect',
     title: 'Exchange cannot tell how far a database copy is behind',
     meaning:
-      'A copy queue length such as 9223372036854775766 is a marker, not a number of logs. The active server records its latest log and the time in the cluster registry. If that record appears out of date, a passive copy protects itself from automatic activation with this value.',
+      'A copy queue length such as 9223372036854775766 is a marker, not a number of logs. The passive copy is in self-protection mode. It normally learns the active copy’s latest log, and that log’s time, from the cluster registry.',
     nextStep:
       'Check the cluster service and the clock on both servers. Before you force an activation, compare the log files of the two copies, because the data in any missing logs would be lost.',
     source: COPY_SELF_PROTECTION,
