@@ -35,7 +35,9 @@ export function previewBundlePlugin(): VitePlugin {
     apply: 'serve',
     enforce: 'pre',
     applyToEnvironment: ({ name }) => name === 'client',
-    resolveId(id, importer) {
+    resolveId(id, importer, options) {
+      // Vite's search for packages reads files from disk, so it needs the real ones.
+      if ('scan' in options && options.scan) return undefined;
       if (ENTRY_POINTS.includes(id)) return `${BUNDLE_FOLDER}${nameOf(id)}.js`;
       if (id.startsWith(BUNDLE_FOLDER)) return id;
       const isSharedChunk = importer?.startsWith(BUNDLE_FOLDER) && id.startsWith('./');
