@@ -53,7 +53,7 @@ test('Another 1,000 years can be simulated, and the worst year fits 320 and 1440
   await pressTool(years, 'Simulate another 1,000 years');
   await expect(years.locator('.previous-plot')).toHaveCount(2);
   await expect(years.locator('.frame-verdicts')).toHaveAttribute('aria-hidden', 'false');
-  for (const width of [320, 1440]) {
+  for (const width of [1440, 320]) {
     await page.setViewportSize({ width, height: 900 });
     await years.scrollIntoViewIfNeeded();
     await years.getByRole('slider').first().press('End');
