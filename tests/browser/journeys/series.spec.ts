@@ -11,7 +11,7 @@ const SCC = 'articles/single-copy-clusters/';
 const CONCEPTS = [
   ['log shipping', LCR, 'lcr', '.term[href$="#log-shipping"]'],
   ['a second disk failure', LCR, 'lcr-disks', 'p [data-try="second-failure"]'],
-  ['the failover steps', SCC, 'scc-two-nodes', 'li .term[href$="#reservation"]'],
+  ['the failover steps', SCC, 'scc-two-nodes', 'li .term[href$="#quorum-disk"]'],
   ['redundant storage', SCC, 'two-of-each', 'p [data-do="cut switch-1"]'],
 ] as const;
 
