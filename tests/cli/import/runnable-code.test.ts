@@ -75,6 +75,20 @@ test.each([
   expectNoCode(body);
 });
 
+test.each([
+  ['A <abbr title={payload()}>term</abbr>.', 'A <abbr>term</abbr>.'],
+  ['<pre>\nif ($a) {\n  dir *x* &gt; b\n}\n</pre>', '```\nif ($a) {\n  dir *x* > b\n}\n```'],
+  ['<div>HKLM\\{GUID}</div>', '<div>HKLM&#92;&#123;GUID}</div>'],
+])('%j is converted so that MDX shows the same text', (text, expected) => {
+  expect(importedBodyOf(post(text))).toBe(`First.\n\n${expected}`);
+});
+
+test('a script in an HTML post becomes text, and is reported', () => {
+  const { read, report } = importFixture({ 'posts/one.html': post('<script>payload()</script>') });
+  expectNoCode(read('one.md'));
+  for (const text of [read('one.md'), report]) expect(text).toContain('payload()');
+});
+
 test('a post that hides code between the Markdown and MDX parsers is quoted whole', () => {
   const text = '<div>\n```\n</div>\n\n```\n\n{payload()}\n\n```';
   const { text: body, warnings } = neutraliseCode(text);

@@ -97,6 +97,13 @@ const a: Handle = (state, node) =>
 const textOf = (node: Content): string =>
   [...walk(node)].map((each) => (each.type === 'text' ? each.value : '')).join('');
 
+/** Keeps a script, so that `neutraliseCode` reports it and turns it into text. */
+const script: Handle = (_state, node) => {
+  const { src } = node.properties;
+  const attribute = typeof src === 'string' ? ` src="${src.replaceAll('"', '&quot;')}"` : '';
+  return html(`<script${attribute}>${textOf(node)}</script>`) as Result;
+};
+
 /** True if an element's anchor goes at the start of its text instead of before the element. */
 const holdsAnchor = ({ tagName }: Element): boolean =>
   /^(?:h[1-6]|p|li|d[dt]|t[dhr]|thead|tbody|tfoot|figcaption|summary)$/.test(tagName);
@@ -200,7 +207,17 @@ export function htmlToMarkdown(text: string, hasBreaks = false): string {
     nodeHandlers: {
       root: (state, node) => ({ type: 'root', children: state.toFlow(state.all(node)) }),
     },
-    handlers: { ...inlineTagHandlers, a, anchor, figure, pre, details, div: figure, dl: figure },
+    handlers: {
+      ...inlineTagHandlers,
+      a,
+      anchor,
+      figure,
+      pre,
+      script,
+      details,
+      div: figure,
+      dl: figure,
+    },
   });
   return serialiseMarkdown(normaliseBreaks(tree, hasBreaks));
 }

@@ -1,6 +1,7 @@
 // An article is trusted like source code, so the importer turns a post's code into text.
 import { markdownToMdast, type MdastNode } from 'satteri';
 import { formatUrl, parseHtmlAttributes, rewriteNodes } from '#authoring';
+import { decodeHtmlEntities } from '../plain-text.ts';
 import type { ConversionResult, ImportWarning } from '../types.ts';
 import { continuationPrefixAt } from './line-prefix.ts';
 import {
@@ -22,6 +23,8 @@ type Report = (kind: keyof typeof MESSAGES, detail: string) => void;
 
 const OPENING_TAG = /<[a-z](?:"[^"]*"|'[^']*'|[^"'>])*>/gi;
 const ATTRIBUTE = /\s*([^\s=<>"'/]+)\s*=\s*("[^"]*"|'[^']*'|[^\s>]+)/g;
+const QUOTED_OR_JSX = /"[^"]*"|'[^']*'|\s+((?:[\w:-]+=)?\{[^}]*\}+)/g;
+const PLAIN_LISTING = /^<pre>(?:<code>)?\n?([^<]*\n[^<]*?)(?:<\/code>)?<\/pre>\s*$/i;
 const EXTERNAL_SCRIPT = /<script\s([^>]*)>\s*<\/script>/gi;
 /** MDX reads a block that starts with one of these words as a statement. */
 const MODULE_STATEMENT = /(?<=^|[>\n][ \t]*\n)(?:import|export)[ \t].*/g;
@@ -47,9 +50,11 @@ const escapeStatements = (text: string, report: Report): string =>
   });
 
 function neutraliseTag(tag: string, report: Report): string {
-  // A tag with braces outside its quoted values is JSX, which Markdown cannot display.
-  if (tag.replaceAll(/"[^"]*"|'[^']*'/g, '').includes('{')) return tag.replaceAll('<', '&lt;');
-  return tag.replace(ATTRIBUTE, (attribute, name: string, value: string) => {
+  const withoutJsx = tag.replace(QUOTED_OR_JSX, (match, jsx?: string) => {
+    if (jsx) report('attribute', jsx);
+    return jsx ? '' : match;
+  });
+  return withoutJsx.replace(ATTRIBUTE, (attribute, name: string, value: string) => {
     if (!isRunnableAttribute(name, value.replace(/^["']/, ''))) return attribute;
     report('attribute', attribute.trim());
     return '';
@@ -67,14 +72,18 @@ function neutraliseHtml(original: string, report: Report): string {
     report('element', html.trim());
     return fenced(html.trim(), 'html');
   }
-  reportBraces(html, report);
-  return escapeStatements(html, report)
-    .replace(OPENING_TAG, (tag) => neutraliseTag(tag, report))
+  // MDX would read the lines of a <pre> element as paragraphs.
+  const listing = PLAIN_LISTING.exec(html)?.[1];
+  if (listing) return fenced(decodeHtmlEntities(listing).trimEnd());
+  const withSafeTags = html.replace(OPENING_TAG, (tag) => neutraliseTag(tag, report));
+  reportBraces(withSafeTags, report);
+  return escapeStatements(withSafeTags, report)
     .replaceAll(/<(\/?)([^\s/<>]+)/g, (start, slash: string, name: string) => {
       if (!RUNNABLE_ELEMENT.test(name)) return start;
       if (slash === '') report('element', start);
       return `&lt;${start.slice(1)}`;
     })
+    .replaceAll(/\\(?=\{)/g, characterReferenceOf)
     .replace(EXPRESSION_BRACE, characterReferenceOf);
 }
 
