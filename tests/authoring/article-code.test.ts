@@ -34,6 +34,7 @@ test.each([
   ['Saved on {Date}.', /^a\.mdx:8:10: warning: .*\\\{/],
   ['Ping <NodeName> now.', /^a\.mdx:8:6: .*\\</],
   ['<Mine client:load />', /^a\.mdx:8:1: .*import/],
+  ["import Mine from '../components/Mine';\n\n<Mine client:visble />", /:10:7: .*"client:visible"/],
   ['{true && <Reading of="outage" />}', /^a\.mdx:8:1: <Reading>/],
   ["import Mine from '../components/mine.tsx';", /^a\.mdx:8:1: .*"Mine\.tsx"/],
   ["import Mine from '../components/Mine.tsx;", /^a\.mdx:8:1: .*JavaScript/],
