@@ -99,3 +99,9 @@ test('a number that could belong to either queue is reported, not guessed', () =
   );
   expect([statedSlugs, unread]).toEqual([['copy-working'], ['DB1\\EX2 Healthy 4500']]);
 });
+
+test('a Failed copy links to activation before a reseed, because the fault can be in either copy', () => {
+  const [finding] = analyze(copy('SG1', 'Failed')).statedCauses;
+  const urls = finding?.cause.procedures?.map(({ url }) => url).join(' ');
+  expect(urls).toMatch(/#activating-the-passive-copy.*#reseed/);
+});

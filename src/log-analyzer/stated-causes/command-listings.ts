@@ -203,7 +203,7 @@ export const COMMAND_LISTINGS: StatedCauses = {
   'replicas-listing': {
     level: 'listing',
     message: /\w (?:synchronization_state_desc|is_failover_ready)\b/,
-    title: 'The states of the availability databases',
+    title: 'The states of the availability replicas or databases',
     meaning:
       'A failover without data loss requires every database to be SYNCHRONIZED, with `is_failover_ready` set to 1.',
     nextStep:

@@ -1,4 +1,4 @@
-import { RESEED_PROCEDURES, RESUME_PROCEDURES } from './procedures.ts';
+import { EITHER_COPY_PROCEDURES, RESUME_PROCEDURES } from './procedures.ts';
 import {
   COPY_SELF_PROTECTION,
   DAG_MONITORING,
@@ -45,7 +45,7 @@ export const COPY_STATUS_CAUSES: StatedCauses = {
       'A failed passive copy no longer receives or replays transaction logs, so it cannot protect the database until you repair it. If the failed copy is the active copy (`ActiveCopy : True`), users might be unable to open their mailboxes. In a DAG, Exchange retries a Failed passive copy automatically, but not a copy that is FailedAndSuspended.',
     nextStep:
       'Read the reason in `FailedMessage` (`Get-StorageGroupCopyStatus | Format-List`) or, in a DAG, in `ErrorMessage` (`Get-MailboxDatabaseCopyStatus | Format-List`). Fix that fault. For an active copy, then mount the database or activate a healthy copy. For a passive copy, suspend and resume replication. If the passive copy fails again, confirm that the active copy is healthy, and reseed the failed copy.',
-    procedures: [...RESUME_PROCEDURES, ...RESEED_PROCEDURES],
+    procedures: [...RESUME_PROCEDURES, ...EITHER_COPY_PROCEDURES],
     ...BOTH_VERSIONS,
     symptom: 'passive-copy-failed',
   },

@@ -1,4 +1,4 @@
-import { ACTIVATION_PROCEDURES, RESEED_PROCEDURES } from './procedures.ts';
+import { ACTIVATION_PROCEDURES, EITHER_COPY_PROCEDURES, RESEED_PROCEDURES } from './procedures.ts';
 import {
   DAG_MONITORING,
   DAG_OVERVIEW,
@@ -78,13 +78,7 @@ export const EXCHANGE_CAUSES: StatedCauses = {
     meaning:
       'A database page is damaged or is not the version that Exchange expected. A storage fault is a common cause.',
     nextStep: `Check the storage first, and find out which copy the file belongs to. If it is a passive copy, do not activate it: confirm that the active copy is healthy, and then reseed the passive copy. If the active copy is damaged, do not reseed, which deletes the good copy, but ${RECOVER_ACTIVE_COPY} Use \`eseutil /p\` only as a last resort, because a repair can cause data loss.`,
-    procedures: [
-      ...ACTIVATION_PROCEDURES,
-      ...RESEED_PROCEDURES.map(({ title, url }) => ({
-        title: `${title}, only if the active copy is undamaged`,
-        url,
-      })),
-    ],
+    procedures: EITHER_COPY_PROCEDURES,
     source: ESE_ERRORS,
     symptom: 'database-is-corrupt',
   },

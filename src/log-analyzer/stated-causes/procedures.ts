@@ -35,3 +35,11 @@ export const ACTIVATION_PROCEDURES: readonly Source[] = [
     url: '/articles/standby-continuous-replication/#activate-an-scr-target',
   },
 ];
+/** For a fault that can be in either copy. A reseed deletes the passive copy, which may be the good one. */
+export const EITHER_COPY_PROCEDURES: readonly Source[] = [
+  ...ACTIVATION_PROCEDURES,
+  ...RESEED_PROCEDURES.map(({ title, url }) => ({
+    title: `${title}, only if the active copy is undamaged`,
+    url,
+  })),
+];
