@@ -19,3 +19,9 @@ test('The letters stay in view, and list the terms of the current letter @deskto
   await letters.locator('[href="#quorum-disk"]').press('Enter');
   await expect(page.locator('#quorum-disk')).toBeInViewport();
 });
+
+test('The letters stay in view at the last entry @desktop', async ({ page }) => {
+  await page.goto('glossary/#witness');
+  await expect(page.locator('#witness')).toBeInViewport();
+  await expect(page.locator('main .letters')).toBeInViewport({ ratio: 0.99 });
+});
