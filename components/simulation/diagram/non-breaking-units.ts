@@ -1,4 +1,6 @@
-/** Puts a non-breaking space between each number and its unit. */
+/** Puts a non-breaking space between each number and its unit, and within `1 h 4 min`. */
 export function withNonBreakingUnits(text: string): string {
-  return text.replaceAll(/(\d) (?=(?:ms|s|min|h|%)(?!\w))/g, '$1\u00a0');
+  return text
+    .replaceAll(/(\d h) (?=\d+ min\b)/g, '$1\u00a0')
+    .replaceAll(/(\d) (?=(?:ms|s|min|h|%)(?!\w))/g, '$1\u00a0');
 }

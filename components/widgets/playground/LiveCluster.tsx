@@ -1,4 +1,4 @@
-import type { RefObject, VNode } from 'preact';
+import type { ComponentProps, RefObject, VNode } from 'preact';
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import { packScenario } from '#model';
 import { parseShareLink } from '#presentation';
@@ -14,7 +14,6 @@ import { continuePlayback } from '../../simulation/player/commands.ts';
 import { ErrorBoundary } from '../../simulation/player/ErrorBoundary.tsx';
 import { RunView } from '../../simulation/player/RunView.tsx';
 import { SimulationPlayer } from '../../simulation/player/SimulationPlayer.tsx';
-import { useStore } from '../../shared/rendering/use-store.ts';
 import type { PlaygroundView } from './playground-store.ts';
 import { BACK_TO_ARTICLE, findReferringArticle } from './referring-article.ts';
 
@@ -49,7 +48,7 @@ function openRun(simulation: SimulationStore, run: string, isShared: boolean): v
   else scrollToPlayer(player);
 }
 
-/** Opens the run from the playground's link and brings a new run into view. Renders nothing. */
+/** Opens the run from the playground's link. Renders nothing. */
 function LinkedRun({ simulation, run, isShared, simulationRef }: LinkedRunProps): null {
   useEffect(() => {
     simulationRef.current = simulation;
@@ -60,13 +59,17 @@ function LinkedRun({ simulation, run, isShared, simulationRef }: LinkedRunProps)
     });
     return simulation.pause;
   }, [simulation, run, isShared, simulationRef]);
-  const hasRun = useStore(simulation.$view).episode !== null;
+  return null;
+}
+
+function RunInView(props: ComponentProps<typeof RunView>): VNode {
+  const hasRun = props.mode !== 'rest';
   // The narration grows when a run starts, which can push the ending below a laptop's window.
   useEffect(() => {
     const player = figureRootOf(SIMULATION_ID);
     if (hasRun && player && matchMedia(breakpoints['from-laptop']).matches) scrollToPlayer(player);
   }, [hasRun]);
-  return null;
+  return <RunView {...props} />;
 }
 
 interface LiveClusterProps extends Pick<LinkedRunProps, 'simulationRef'> {
@@ -98,7 +101,7 @@ export function LiveCluster({
           id={SIMULATION_ID}
           scenario={packed}
           linkName={`${settings};run`}
-          renderRun={(props) => <RunView {...props} opensLog={opensLog} />}
+          renderRun={(props) => <RunInView {...props} opensLog={opensLog} />}
           renderBelow={(simulation) => (
             <LinkedRun
               simulation={simulation}
