@@ -1,9 +1,10 @@
 # Tests each fault against CCR; see all-faults-one-server. Disk faults assume a manual move,
 # although sources differ on whether a failed database causes a failover.
 title: Failures with cluster continuous replication (CCR)
-version: 2
+version: 3
 changes:
   2: Disk and storage failures are now included. A failover now gives up missing logs only when the database is about to be mounted.
+  3: ''
 extends: ccr
 try:
   - id: server-without-power
@@ -34,6 +35,12 @@ try:
     expect:
       - { outage: { atLeast: 10m, atMost: 11m }, messagesLost: 0 }
       - { at: 1h, service: online, owner: NODE2, editsLost: 1 }
+  - id: storage-cable-otherwise
+    label: NODE1’s storage cable fails and is repaired after 4 hours
+    do: [0s cut NODE1.path-1, 4h mend NODE1.path-1, 250m bring-online EXMBX]
+    expect:
+      - { outage: { atLeast: 250m, atMost: 251m }, messagesLost: 0 }
+      - { at: 5h, service: online, owner: NODE1, editsLost: 0 }
   - id: database-disk
     label: The database disk fails, and an administrator moves EXMBX
     do: [0s fail E, 10m move EXMBX NODE2]
@@ -52,6 +59,12 @@ try:
     expect:
       - { outage: { atLeast: 10m, atMost: 11m }, messagesLost: 0 }
       - { at: 1h, service: online, owner: NODE2, editsLost: 1 }
+  - id: array-away-otherwise
+    label: NODE1’s storage fails and is repaired after 4 hours
+    do: [0s fail disks-1, 4h repair disks-1, 250m bring-online EXMBX]
+    expect:
+      - { outage: { atLeast: 250m, atMost: 251m }, messagesLost: 0 }
+      - { at: 5h, service: online, owner: NODE1, editsLost: 0 }
   - id: damaged-page
     label: A database page is corrupted, and an administrator performs a handoff
     do: [0s damage-page SG1, 10m move EXMBX NODE2]

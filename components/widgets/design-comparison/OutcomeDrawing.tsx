@@ -18,8 +18,11 @@ import {
   COLUMN_LAYOUT,
   ROW_LAYOUT,
   boxOf,
+  centreOf,
+  middleOfWire,
   wireBetween,
   type OutcomeLayout,
+  type Point,
 } from './outcome-layout.ts';
 
 const SERVER_TEXTS: Readonly<Record<ServerState, string>> = {
@@ -33,7 +36,12 @@ const SERVER_TEXTS: Readonly<Record<ServerState, string>> = {
   'store-down': 'Store down',
   lost: 'Lost',
 };
-const HEALTHY_SERVERS: ReadonlySet<ServerState> = new Set(['active', 'passive', 'running']);
+const HEALTHY_SERVERS: ReadonlySet<ServerState> = new Set([
+  'active',
+  'passive',
+  'running',
+  'no-storage',
+]);
 
 interface DiskAppearance {
   readonly look: 'working' | 'offline' | 'failed';
@@ -147,6 +155,21 @@ function Wires({ state: { servers, disks }, layout }: OutcomeDrawingProps): VNod
   );
 }
 
+function FaultMark({ x, y }: Point): VNode {
+  return (
+    <g class="fault-mark">
+      <circle cx={x} cy={y} r="8" />
+      <path d={`M${x - 3} ${y - 3}l6 6m0-6-6 6`} />
+    </g>
+  );
+}
+
+function CutStorageCable({ state: { servers, disks }, layout }: OutcomeDrawingProps): VNode | null {
+  if (servers[0] !== 'no-storage' && disks[0] !== 'cable-cut') return null;
+  const server = boxOf(layout, 'server', 0, servers.length);
+  return <FaultMark {...middleOfWire(layout, server, boxOf(layout, 'disk', 0, disks.length))} />;
+}
+
 /** Draws the route from the users through a server to the database, after one failure. */
 export function OutcomeDrawing(props: OutcomeDrawingProps): VNode {
   const { state, layout } = props;
@@ -185,9 +208,13 @@ export function OutcomeDrawing(props: OutcomeDrawingProps): VNode {
               {...DISKS[disk]}
               label={disk === 'both-failed' ? 'Both disks' : diskNameAt(index)}
             />
+            {disk === 'purged' && (
+              <FaultMark {...centreOf(boxOf(layout, 'disk', index, disks.length))} />
+            )}
           </g>
         ))}
         {disks[1] === 'purged' && <Line {...layout.replication} look="failed" />}
+        <CutStorageCable {...props} />
       </Drawing>
     </div>
   );

@@ -67,3 +67,18 @@ export function wireBetween({ direction }: OutcomeLayout, from: Box, to: Box): s
     ? `M${from.x + from.width / 2} ${bottom}V${(bottom + to.y) / 2}H${endX}V${endY}`
     : `M${right} ${from.y + from.height / 2}H${(right + to.x) / 2}V${endY}H${endX}`;
 }
+
+export type Point = Pick<Box, 'x' | 'y'>;
+
+export const centreOf = ({ x, y, width, height }: Box): Point => ({
+  x: x + width / 2,
+  y: y + height / 2,
+});
+
+/** Returns the middle of the visible part of a wire. */
+export function middleOfWire({ direction }: OutcomeLayout, from: Box, to: Box): Point {
+  const [start, end] = [centreOf(from), centreOf(to)];
+  return direction === 'column'
+    ? { x: (start.x + end.x) / 2, y: (from.y + from.height + to.y) / 2 }
+    : { x: (from.x + from.width + to.x) / 2, y: (start.y + end.y) / 2 };
+}

@@ -16,8 +16,8 @@ const documented = (
 /** The result of losing the site, for all single-site designs. */
 const SITE_LOST = documented('one-room', {
   recovery: 'never',
-  text: 'No recovery',
-  brief: { text: 'No recovery', loss: 'on-site mail lost' },
+  text: 'Needs a rebuild',
+  brief: { text: 'Needs a rebuild', loss: 'mail lost' },
   reason: 'Everything is at one site',
   lost: 'backup',
   loss: 'Mail can be restored only from an off-site backup',

@@ -26,7 +26,9 @@ type ResultDetails = Pick<
   'summary' | 'downtime' | 'explanation' | 'caveats' | 'runs' | 'sources'
 >;
 
-export const RESPONSE_TIMES_NOTE = `An administrator responds after ${describeDuration(ADMIN_RESPONSE_MS)}, and a repair takes ${describeDuration(REPAIR_TIME_MS)}. A restore takes longer if the logs survive, because they are replayed.`;
+export const RESTORE_NOTE =
+  'A restore takes longer if the logs survive, because they are replayed.';
+export const RESPONSE_TIMES_NOTE = `An administrator responds after ${describeDuration(ADMIN_RESPONSE_MS)}, and a repair takes ${describeDuration(REPAIR_TIME_MS)}. ${RESTORE_NOTE}`;
 
 /** What an administrator does to restore service, by the verb of a run's last action. */
 const RECOVERY_STEPS: Readonly<Record<string, string>> = {

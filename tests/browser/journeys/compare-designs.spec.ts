@@ -152,3 +152,24 @@ test('If no design meets the requirements, the closest is emphasised instead of 
   await page.locator('[name="lost"][value="nothing"]').check();
   await expect(closest.first()).toHaveAttribute('data-design', 'scc');
 });
+
+test('Pictures without labels mark a cut cable and a deleted mailbox @phone', async ({ page }) => {
+  await page.goto(PAGE);
+  const failure = page.getByRole('combobox', { name: 'Failure' });
+  await failure.selectOption('storage-cable');
+  await expect(page.locator('.fault-mark:visible')).toHaveCount(5);
+  await failure.selectOption('mailbox-purged');
+  // Five databases, and the copies of LCR and CCR.
+  await expect(page.locator('.fault-mark:visible')).toHaveCount(7);
+});
+
+test('A watched run has its controls in view on a small laptop @desktop', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 650 });
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  await page.goto(PAGE);
+  await page.locator('input[value="store-crashes"]').check();
+  await page.getByRole('link', { name: 'Watch CCR' }).click();
+  await expect(page.locator('.player-panel:not([data-mode="rest"]) .playback')).toBeInViewport({
+    ratio: 0.9,
+  });
+});
