@@ -1,6 +1,5 @@
 import type { VNode } from 'preact';
 import { formatEntryDateAndTime, type LogAnalysis, type KnownFailureCause } from '#log-analyzer';
-import { articleHref, symptomTitle } from './page-content.ts';
 import { StatedCauses } from './StatedCauses.tsx';
 import { UnreadOutputNotice } from './UnreadOutputNotice.tsx';
 
@@ -13,13 +12,8 @@ interface Props {
 export function IncidentSummary({ analysis, onIncident }: Props): VNode {
   const { incidents, incidentIndex, plannedStops, timeline, isStopFirst, unreadOutput } = analysis;
   const unread = unreadOutput && <UnreadOutputNotice {...unreadOutput} />;
-  const statedCauses = (
-    <StatedCauses
-      findings={analysis.statedCauses}
-      isLookup={analysis.isLookup}
-      symptomTitle={symptomTitle}
-      articleHref={articleHref}
-    />
+  const statedCauses = !analysis.isRankingFirst && (
+    <StatedCauses findings={analysis.statedCauses} isLookup={analysis.isLookup} />
   );
   const isOrderUncertain = timeline.notes.some(
     ({ isWarning, setting }) => isWarning && setting?.kind === 'offset',

@@ -1,22 +1,17 @@
 import type { VNode } from 'preact';
 import type { StatedFinding } from '#log-analyzer';
 import { CodeSpans } from './CodeSpans.tsx';
+import { articleHref, symptomTitle } from './page-content.ts';
 
 interface Props {
   readonly findings: readonly StatedFinding[];
   /** True if the findings are for typed numbers or words, so that there is no log to quote. */
   readonly isLookup: boolean;
-  /** Returns the title of a symptom, or undefined if the page does not have it. */
-  readonly symptomTitle: (slug: string) => string | undefined;
-  /** Returns the link to an article section, or undefined if the site does not have it. */
-  readonly articleHref: (url: string) => string | undefined;
 }
 
 function Explanation({
   finding,
   isLookup,
-  symptomTitle,
-  articleHref,
 }: { readonly finding: StatedFinding } & Omit<Props, 'findings'>): VNode {
   const { cause, quote, time } = finding;
   const symptom = cause.symptom === undefined ? undefined : symptomTitle(cause.symptom);
@@ -71,19 +66,18 @@ function labelInLog({ isCause, isCommandOutput, cause }: StatedFinding): string 
 }
 
 /** Shows the cause that the log states, followed by the other problems that it reports. */
-export function StatedCauses({ findings: [first, ...others], ...shared }: Props): VNode | null {
+export function StatedCauses({ findings: [first, ...others], isLookup }: Props): VNode | null {
   if (!first) return null;
-  const { isLookup } = shared;
   return (
     <section class="finding stated" aria-labelledby="stated-cause">
       <p class="aside">{isLookup ? `Result for “${first.quote}”` : labelInLog(first)}</p>
       <h2 id="stated-cause">{first.cause.title}</h2>
-      <Explanation finding={first} {...shared} />
+      <Explanation finding={first} isLookup={isLookup} />
       {others.length > 0 && <h3>{isLookup ? 'Other results' : 'Also in the log'}</h3>}
       {others.map((finding) => (
         <details key={finding.slug}>
           <summary>{finding.cause.title}</summary>
-          <Explanation finding={finding} {...shared} />
+          <Explanation finding={finding} isLookup={isLookup} />
         </details>
       ))}
     </section>

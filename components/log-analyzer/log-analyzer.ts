@@ -9,7 +9,7 @@ import {
   type LogAnalysis,
   type DateAndTimeZoneOverrides,
 } from '#log-analyzer';
-import { onFragmentChange, replaceUrlFragment, urlFragment } from '../article/url/url-fragment.ts';
+import { onFragmentChange, urlFragment } from '../article/url/url-fragment.ts';
 import { interceptLongText } from '../shared/browser/long-text.ts';
 import { AddedLogList } from './AddedLogList.tsx';
 import { AddedLogStore, LOG_TOO_LONG_MESSAGE, type AddedLog } from './added-logs.ts';
@@ -26,10 +26,11 @@ import {
   requireElement,
   type ListedSymptom,
 } from './page-content.ts';
-import { GROUPS_FRAGMENT, PageViews } from './page-views.ts';
+import { goToResults, isGroupsUrl, PageViews } from './page-views.ts';
 import { RankedCauseList } from './RankedCauseList.tsx';
 import { ProductLogMessageList } from './ProductLogMessageList.tsx';
 import { readSavedEventIds, saveEventIds } from './saved-event-ids.ts';
+import { StatedCauses } from './StatedCauses.tsx';
 import { TimelineView, DateAndTimeZoneNotes } from './TimelineView.tsx';
 import { UnexplainedErrorList } from './UnexplainedErrorList.tsx';
 import { renderLive } from '../shared/rendering/render-live.ts';
@@ -44,11 +45,6 @@ const LONGEST_QUERY = 200;
 const LOG_LINE = /\d:\d\d:\d\d|\[\d+\]:|\b(?:DBG|INFO|WARN|ERR) +\[/;
 
 const digitsOf = (text: string): string => text.replaceAll(/\D+/g, ' ').trim();
-
-/** New input leaves an answer, and going back must not replace the input with an earlier lookup. */
-function clearUrlFragment(): void {
-  if (urlFragment() !== '') replaceUrlFragment('');
-}
 
 /** Opens the reference list that has the entry in the URL. */
 function revealListedEntry(): void {
@@ -105,6 +101,8 @@ class LogAnalyzer {
       this.#analyzeAndRender();
     });
     this.#listenForFiles();
+    // The reader may have typed before this script loaded.
+    if (this.#field.matches(':focus') && this.#field.value !== '') goToResults();
     onFragmentChange(() => this.#openHistoryEntry());
     this.#openHistoryEntry();
     // On back navigation, the browser restores the field's value after this constructor has run.
@@ -141,7 +139,7 @@ class LogAnalyzer {
 
   #onInput(): void {
     this.#textFromUrl = undefined;
-    clearUrlFragment();
+    goToResults();
     const previousDigits = this.#fieldDigits;
     this.#fieldDigits = digitsOf(this.#field.value);
     // Answers to follow-up questions and time corrections are kept if the reader appends text, and
@@ -157,13 +155,13 @@ class LogAnalyzer {
     this.#debounceTimer = window.setTimeout(() => this.#analyzeAndRender(), delayMs);
   }
 
-  /** Moves to the results. A short query gets a history entry, but a log stays out of the URL. */
+  /** Moves to the results. A short query goes into the URL, but a log never does. */
   #lookUp(): void {
     const text = this.#field.value;
     const hasAddedLogs = this.#addedLogs.all.length > 0;
     if (text.trim() === '' && !hasAddedLogs) return this.#field.focus();
-    if (!hasAddedLogs && isShortSearchQuery(text)) location.assign(formatLookupUrlFragment(text));
-    else clearUrlFragment();
+    goToResults();
+    if (!hasAddedLogs && isShortSearchQuery(text)) location.replace(formatLookupUrlFragment(text));
     this.#analyzeAndRender();
     requireElement('.log-results').focus({ preventScroll: true });
   }
@@ -180,8 +178,7 @@ class LogAnalyzer {
   /** Puts the URL's lookup into the field, and removes it when the reader returns to the groups. */
   #applyUrlFragment(): void {
     const hash = urlFragment();
-    if (['', GROUPS_FRAGMENT].includes(hash) && this.#field.value === this.#textFromUrl)
-      this.#field.value = '';
+    if (isGroupsUrl() && this.#field.value === this.#textFromUrl) this.#field.value = '';
     // A link to an event's table row becomes a lookup of that event ID, which shows the row next to
     // the input field.
     if (/^#event-\d+$/.test(hash)) location.replace(hash.replace('event-', 'events='));
@@ -197,7 +194,7 @@ class LogAnalyzer {
 
   #onLogsChanged(): void {
     if (this.#addedLogs.all.some(({ isRestored }) => !isRestored)) {
-      clearUrlFragment();
+      goToResults();
       this.#textFromUrl = undefined;
     }
     this.#followUpAnswers = [];
@@ -305,6 +302,7 @@ class LogAnalyzer {
         this.#setFollowUpAnswers(this.#followUpAnswers.filter((_, at) => at !== index)),
     });
     renderLive(h(IncidentSummary, { analysis, onIncident }), requireElement('.findings'));
+    const effects = h(StatedCauses, { findings: analysis.statedCauses, isLookup: false });
     const products = h(ProductLogMessageList, {
       messages: analysis.productMessages.flatMap((index) => this.#productMessages[index] ?? []),
       isDiagnosed:
@@ -313,7 +311,15 @@ class LogAnalyzer {
     });
     const notes = analysis.notes.map((note) => h('p', { key: note, class: 'note' }, note));
     const errors = h(UnexplainedErrorList, analysis.unexplainedErrors);
-    renderLive(h(Fragment, {}, notes, errors, products), requireElement('.answers'));
+    const { isRankingFirst } = analysis;
+    renderLive(
+      h(Fragment, {}, notes, errors, !isRankingFirst && products),
+      requireElement('.answers'),
+    );
+    renderLive(
+      isRankingFirst ? h(Fragment, {}, effects, products) : null,
+      requireElement('.effects'),
+    );
     renderLive(questions, this.#followUpPanel);
   }
 

@@ -1,11 +1,20 @@
 import { h } from 'preact';
-import { urlFragment } from '../article/url/url-fragment.ts';
+import { pushUrlFragment, replaceUrlFragment, urlFragment } from '../article/url/url-fragment.ts';
 import { renderLive } from '../shared/rendering/render-live.ts';
 import { readScenarioFromPage, requireElement } from './page-content.ts';
 
-export const GROUPS_FRAGMENT = '#all-symptoms';
+const GROUPS_FRAGMENT = '#all-symptoms';
+const RESULTS_FRAGMENT = '#results';
 const LOAD_ERROR =
   'The simulation could not be loaded. Check your connection, and reload the page.';
+
+export const isGroupsUrl = (): boolean => ['', GROUPS_FRAGMENT].includes(urlFragment());
+
+/** Gives new input a history entry after the groups, or in place of an earlier lookup or answer. */
+export function goToResults(): void {
+  if (isGroupsUrl()) pushUrlFragment(RESULTS_FRAGMENT);
+  else if (urlFragment() !== RESULTS_FRAGMENT) replaceUrlFragment(RESULTS_FRAGMENT);
+}
 
 /** Returns the symptom that the URL names, alone or in a link to its run. */
 function symptomInUrl(): HTMLElement | undefined {
@@ -31,14 +40,13 @@ export class PageViews {
   /** Shows the view that the URL and the input call for. */
   update(hasInput: boolean): void {
     const [previous, chosen] = [this.#chosen, symptomInUrl()];
-    if (!chosen)
-      this.#listView = hasInput && urlFragment() !== GROUPS_FRAGMENT ? 'results' : 'groups';
+    if (!chosen) this.#listView = hasInput && !isGroupsUrl() ? 'results' : 'groups';
     this.#view.dataset['view'] = chosen ? 'answer' : this.#listView;
     // Empty results stay in the page, so that a screen reader announces the first ones.
     requireElement('.log-results').hidden =
       chosen !== undefined || (hasInput && this.#listView === 'groups');
     const returnsToResults = chosen && this.#listView === 'results';
-    this.#backLink.href = returnsToResults ? '#results' : GROUPS_FRAGMENT;
+    this.#backLink.href = returnsToResults ? RESULTS_FRAGMENT : GROUPS_FRAGMENT;
     this.#backLink.textContent = returnsToResults ? 'Back to the results' : 'All symptoms';
     const isLinkToRun = chosen && urlFragment() !== `#${encodeURI(chosen.id)}`;
     if (isLinkToRun) void this.#loadExample();

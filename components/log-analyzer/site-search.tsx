@@ -10,6 +10,8 @@ import {
 import { renderLive } from '../shared/rendering/render-live.ts';
 
 const RESULTS_SHOWN = 5;
+const RESULTS_CONSIDERED = 10;
+const MAX_LEADING_SYMPTOMS = 2;
 
 let searchIndex: Promise<PreparedSearchIndex> | undefined;
 
@@ -17,6 +19,16 @@ async function load(indexUrl: URL): Promise<PreparedSearchIndex> {
   const response = await fetch(indexUrl);
   if (!response.ok) throw new Error(`The search index returned status ${response.status}`);
   return prepareSearchIndex((await response.json()) as SearchIndex);
+}
+
+function isSymptom({ address }: SearchResult): boolean {
+  const [path, id = ''] = address.split('#');
+  return path === 'symptoms/' && document.getElementById(id)?.matches('.symptom') === true;
+}
+
+/** Moves the best symptoms to the front, because a reader of this page has a problem to solve. */
+function withSymptomsFirst(results: readonly SearchResult[]): SearchResult[] {
+  return [...new Set([...results.filter(isSymptom).slice(0, MAX_LEADING_SYMPTOMS), ...results])];
 }
 
 interface ResultsProps {
@@ -45,8 +57,8 @@ export async function searchSite(element: HTMLElement): Promise<void> {
   const loadedIndex = await (searchIndex ??= load(indexUrl)).catch(() => (searchIndex = undefined));
   // The query is read after the index has loaded, because the reader may have kept typing.
   const query = element.dataset['query'] ?? '';
-  const response = loadedIndex ? search(loadedIndex, query) : undefined;
-  const results = response?.results.slice(0, RESULTS_SHOWN) ?? [];
+  const response = loadedIndex ? search(loadedIndex, query, RESULTS_CONSIDERED) : undefined;
+  const results = withSymptomsFirst(response?.results ?? []).slice(0, RESULTS_SHOWN);
   const unknownNumbersNote = response && describeUnknownNumbers(response);
   renderLive(
     <>

@@ -67,6 +67,8 @@ export interface LogAnalysis<Cause extends KnownFailureCause> {
   /** True if a requested stop may have started the incident and the log states no root cause. */
   readonly isStopFirst: boolean;
   readonly rankedCauses: readonly RankedCause<Cause>[];
+  /** True if one possible cause stands out, and the log states nothing but its effects. */
+  readonly isRankingFirst: boolean;
   /** A warning that is set if the log does not clearly favour the top-ranked cause. */
   readonly rankingCaveat: string | undefined;
   /** Messages shown above the list of possible causes, such as a warning about unknown event IDs. */
@@ -199,6 +201,20 @@ function describeWeakRanking(
   return best && next && best.matchedEvidence.join() === next.matchedEvidence.join()
     ? 'The log matches more than one possible cause. To narrow down the list, follow the steps under “How to confirm” for each cause.'
     : undefined;
+}
+
+const isEffectOf = (ranked: RankedCause, { cause, isCommandOutput }: StatedFinding): boolean =>
+  cause.level === 'effect' &&
+  !isCommandOutput &&
+  ranked.matchedEvidence.some((evidenceKey) => cause.evidenceKeys?.includes(evidenceKey));
+
+function explainsAllFindings(
+  ranked: readonly RankedCause[],
+  stated: readonly StatedFinding[],
+): boolean {
+  const [best] = ranked;
+  if (!best || describeWeakRanking(ranked, false) !== undefined) return false;
+  return stated.every((finding) => isEffectOf(best, finding));
 }
 
 /** Returns false for a typed phrase, which is a search and is not expected to contain an event. */
@@ -379,6 +395,7 @@ export function analyzeLogs<Cause extends KnownFailureCause>(
     otherStates,
     isStopFirst: stops.isUnprompted && !hasStatedCause,
     rankedCauses,
+    isRankingFirst: !isLookup && explainsAllFindings(rankedCauses, statedCauses),
     rankingCaveat: isLookup ? undefined : describeWeakRanking(rankedCauses, hasStatedCause),
     notes,
     unreadOutput,

@@ -23,3 +23,8 @@ export function replaceUrlFragment(fragment: string): string {
   history.replaceState(history.state, '', location.pathname + location.search + fragment);
   return location.href;
 }
+
+/** Adds a history entry with the fragment, without scrolling or calling the listeners. */
+export function pushUrlFragment(fragment: string): void {
+  history.pushState(history.state, '', location.pathname + location.search + fragment);
+}

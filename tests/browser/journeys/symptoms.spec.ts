@@ -21,6 +21,8 @@ test('A log gets a simulation only after the reader picks a cause', async ({ pag
   await page.getByRole('link', { name: 'Try a sample log' }).click();
   const cause = page.locator('.cause a').first();
   await expect(cause).toHaveAttribute('href', '#witness-gone-then-a-node');
+  await expect(cause).toBeInViewport();
+  await expect(page.locator('.effects .stated')).toBeVisible();
   await expect(page.locator('[data-simulation]')).toHaveCount(0);
   await cause.click();
   await expect(page.locator('[data-simulation="witness-gone-then-a-node"]')).toBeVisible();
@@ -52,6 +54,35 @@ test('Typed words lead to an answer whose next step is in view on a small laptop
   await page.goBack();
   await page.goBack();
   await expect(page.locator('.symptom-groups')).toBeVisible();
+});
+
+test('Back leads from a pasted log to the groups, and Forward to its results', async ({ page }) => {
+  await page.goto('symptoms/');
+  await page.getByRole('textbox').fill('Event ID: 1135\nEvent ID: 1177');
+  await page.locator('.look-up').click();
+  await expect(page).toHaveURL(/symptoms\/#results$/);
+  await page.goBack();
+  await expect(page.locator('.symptom-groups')).toBeVisible();
+  await page.goForward();
+  await expect(page.locator('.matched-events #event-1177')).toBeVisible();
+});
+
+test('A typed term leads with its symptoms, whose examples can be paused and recommend no repair', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1366, height: 650 });
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  await page.goto('symptoms/#q=split+brain');
+  const leading = page.locator('.search-results li:nth-child(-n + 2)');
+  await expect(leading.locator('[href$="#mounted-twice"]')).toBeVisible();
+  await leading.locator('[href$="#both-nodes-active"]').click();
+  const player = page.locator('[data-simulation="both-nodes-active"]');
+  await expect(player.locator('[data-mode="playing"] .playback')).toBeInViewport({ ratio: 0.99 });
+  await player.locator('.run-action').click();
+  await expect(player.locator('.main-action')).toBeVisible();
+  await expect(player.locator('[data-suggests]:visible')).toHaveCount(0);
+  await player.locator('.main-action').click();
+  await expect(player.locator('[data-ending]')).toHaveCount(0);
 });
 
 test('Every answer is printed', async ({ page }) => {

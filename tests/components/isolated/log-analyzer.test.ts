@@ -7,7 +7,7 @@ import { initLogAnalyzer } from '#components/log-analyzer/log-analyzer.ts';
 function openLookup(): HTMLTextAreaElement {
   history.replaceState(null, '', '#events=1135');
   const panels =
-    'look-up views back-link log-results example-player add-files added findings matched-events answers other-product times follow-up search-results';
+    'look-up views back-link log-results example-player add-files added findings effects matched-events answers other-product times follow-up search-results';
   document.body.innerHTML = `<div class="troubleshoot">
     <textarea></textarea><input type="file">
     ${panels.replaceAll(/\S+/g, '<div class="$&"></div>')}
@@ -33,12 +33,12 @@ test('a lookup stays in the URL until the reader edits the text', () => {
   const field = openLookup();
   expect([field.value, location.hash]).toEqual(['1135', '#events=1135']);
   fireEvent.input(field, { target: { value: '1177' } });
-  expect(location.hash).toBe('');
+  expect(location.hash).toBe('#results');
 });
 
 test('adding a log removes the lookup from the URL', () => {
   openLookup().dispatchEvent(new InputEvent('beforeinput', { data: 'a line\n'.repeat(15_000) }));
-  expect(location.hash).toBe('');
+  expect(location.hash).toBe('#results');
 });
 
 test('answers about a lookup are kept if text is added, and cleared if it is replaced', () => {
@@ -78,7 +78,11 @@ test('the link to the event IDs is copied instead of followed, and hidden withou
   expect(fireEvent.click(link)).toBe(false);
   await vi.runOnlyPendingTimersAsync();
   expect(writeText.mock.lastCall?.[0]).toMatch(/#events=1135$/);
-  expect([link.textContent, link.hidden, location.hash]).toEqual(['Link copied', false, '']);
+  expect([link.textContent, link.hidden, location.hash]).toEqual([
+    'Link copied',
+    false,
+    '#results',
+  ]);
 
   writeText.mockRejectedValue(new Error('blocked'));
   fireEvent.click(link);
