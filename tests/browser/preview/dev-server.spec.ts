@@ -123,6 +123,7 @@ test('The dev server runs a new island, searches, and survives a change of setti
     expect(async () => expect(await read(path)).toContain(text)).toPass();
 
   await test.step('articles still load after the settings are saved', async () => {
+    await waitForText('articles/sample/', 'First name');
     writeFileSync(join(root, 'content/site.yaml'), 'name: Second name\n');
     await waitForText('articles/sample/', 'Second name');
     for (const [path, text] of Object.entries(DOCUMENTED_ISLAND))
