@@ -100,8 +100,8 @@ function ComponentFields({ name, entry, change, onSpare, remove }: ComponentFiel
         Has a spare
       </label>
       {remove && (
-        <button type="button" aria-label={`Remove ${name.toLowerCase()}`} onClick={remove}>
-          Remove
+        <button type="button" onClick={remove}>
+          Remove {name.toLowerCase()}
         </button>
       )}
       {fields.map(
