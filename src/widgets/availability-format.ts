@@ -56,10 +56,11 @@ export function formatDowntime(unavailability: number): string {
 }
 
 /** Formats hours compactly, for a label in a figure: `8 s`, `12 min`, `4.7 h`, `90 days`. */
-export function formatHours(hours: number): string {
-  const round = (value: number): string => formatNumber(value, value < 10 ? 2 : 3);
+export function formatHours(hours: number, roundingMode?: 'floor'): string {
+  const round = (value: number, maximumSignificantDigits = value < 10 ? 2 : 3): string =>
+    formatWith(value, { maximumSignificantDigits, roundingMode });
   if (hours >= 48) return `${round(hours / 24)} days`;
   if (hours >= 1) return `${round(hours)} h`;
-  if (hours * 60 >= 1) return `${formatNumber(hours * 60, 2)} min`;
-  return hours * 3_600 < 0.1 ? 'under 0.1 s' : `${formatNumber(hours * 3_600, 2)} s`;
+  if (hours * 60 >= 1) return `${round(hours * 60, 2)} min`;
+  return hours * 3_600 < 0.1 ? 'under 0.1 s' : `${round(hours * 3_600, 2)} s`;
 }

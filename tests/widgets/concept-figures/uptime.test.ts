@@ -50,9 +50,9 @@ test('at every slider position, the suggested MTTR is shorter and gives the next
     const [, amount, unit = ''] = /([\d.]+) (\w+)/.exec(lesson) ?? [];
     const suggested = Number(amount) * (hoursPerUnit[unit] ?? 0);
     expect(suggested).toBeLessThan(mttr);
-    expect(uptimeYearOf({ mtbf, mttr: suggested }).nines).toBeCloseTo(
-      countNines(unavailability) + 1,
-      1,
-    );
+    const { nines } = uptimeYearOf({ mtbf, mttr: suggested });
+    const next = countNines(unavailability) + 1;
+    expect(nines).toBeGreaterThanOrEqual(next);
+    expect(nines).toBeCloseTo(next, 1);
   }
 });
