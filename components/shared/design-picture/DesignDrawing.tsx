@@ -44,24 +44,16 @@ function ClusterLinks({ servers, sharedDisk }: DesignLayout): VNode[] {
 
 interface CopyArrowsProps {
   readonly servers: readonly PlacedServer[];
-  readonly lag: string | undefined;
 }
 
 /** Draws an arrow from the active copy to each passive copy. */
-function CopyArrows({ servers, lag }: CopyArrowsProps): VNode | VNode[] | null {
+function CopyArrows({ servers }: CopyArrowsProps): VNode | VNode[] | null {
   const active = servers.find(({ isActive }) => isActive);
   const [activeDisk, localCopy] = active?.disks ?? [];
   if (!active || !activeDisk) return null;
   const y = middleOf(activeDisk);
   const across = (from: Box, to: Box): VNode => (
-    <>
-      <Line path={`M${rightOf(from) + 5} ${y}H${to.x - 5}`} arrow="right" look="active" />
-      {lag && (
-        <text x={(rightOf(from) + to.x) / 2} y={y - 9} data-look="active">
-          {lag}
-        </text>
-      )}
-    </>
+    <Line path={`M${rightOf(from) + 5} ${y}H${to.x - 5}`} arrow="right" look="active" />
   );
   if (localCopy) return across(activeDisk, localCopy);
   const [first, second, third] = servers;
@@ -88,7 +80,7 @@ function Backup({ server: { box, disks } }: { readonly server: PlacedServer }): 
 export function DesignDrawing({ design }: { readonly design: Design }): VNode {
   const layout = layOutDesign(design);
   const { width, servers, sites, sharedDisk } = layout;
-  const { dataLabel, hasOnlyBackup, lag } = design;
+  const { dataLabel, hasOnlyBackup } = design;
   const hasPassiveCopy = servers.some(({ copies }) => copies.includes('passive'));
   return (
     <div class="design-picture" data-width={width}>
@@ -113,7 +105,7 @@ export function DesignDrawing({ design }: { readonly design: Design }): VNode {
           )),
         ])}
         {sharedDisk && <DiskShape {...sharedDisk} label={dataLabel} />}
-        <CopyArrows servers={servers} lag={lag} />
+        <CopyArrows servers={servers} />
         {hasOnlyBackup && servers[0] && <Backup server={servers[0]} />}
       </Drawing>
     </div>
