@@ -1,5 +1,5 @@
 // The notice that switches between the reader's run and the text. It is an overlay, so it moves no control.
-import { $article, $savedRuns } from '../article-store.ts';
+import { $article, $savedRuns, figures } from '../article-store.ts';
 import { stageFigureOf } from '../figure-elements.ts';
 import { controlOf, withFigureOnStage, withReaderControl, withTextControl } from './stage-rules.ts';
 
@@ -12,6 +12,8 @@ interface Offer {
 function currentOffer(): Offer | null {
   const state = $article.get();
   const { onStage, cue } = state;
+  // Beside its own text, a figure that the text cannot control has nothing to follow.
+  if (cue?.figure === onStage && !figures.has(cue.figure)) return null;
   const control = controlOf(state, onStage);
   if (control.by === 'reader' && control.isBehindText)
     return {
@@ -58,8 +60,9 @@ export function offerToTakeTurns(): void {
     if (button.dataset['offers'] !== offer.id) {
       button.dataset['offers'] = offer.id;
       button.textContent = offer.label;
-      status.hidden = offer.id === 'run';
     }
+    // A link to a figure also gives it to the reader, who then has no run yet.
+    status.hidden = offer.id === 'run' || !figures.get(figure.id)?.save?.();
     // The notice follows the figure's controls in the tab order.
     if (notice.previousElementSibling !== figure) figure.after(notice);
   };

@@ -86,3 +86,16 @@ test('With reduced motion, a button whose ending is on the stage shows the start
   await page.clock.runFor(1_000);
   await player.expectState({ owner: 'NODE2' });
 });
+
+test('A link to a figure does not announce a run that the reader has not made @desktop', async ({
+  page,
+}) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  for (const id of ['uptime-strip', 'years']) {
+    await page.goto(`articles/high-availability-fundamentals/#${id}`);
+    await expect(page.locator(`#${id} astro-island:not([ssr])`)).toBeAttached();
+    await expect(page.locator(`[data-on-stage] > #${id}`)).toBeInViewport();
+    await expect(page.locator('.follow-text span')).toBeHidden();
+  }
+  await expect(page.locator('.follow-text')).toBeHidden();
+});
