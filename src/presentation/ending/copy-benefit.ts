@@ -1,5 +1,5 @@
 // What a passive copy in the same server was worth in an outage that has just ended.
-import { execute, planOf, type FaultKind, type Instant } from '#model';
+import { execute, planOf, targetKindsForVerb, type FaultKind, type Instant } from '#model';
 import { hasSecondCopy } from '../outcome/data-at-risk.ts';
 import { describeData } from '../outcome/describe-loss.ts';
 import { faultsIn } from '../recovery/faults.ts';
@@ -13,7 +13,7 @@ import { lastOf } from './survival.ts';
 const SERVER_FAULTS: ReadonlySet<FaultKind> = new Set(['server', 'connection', 'process']);
 const COPY_MAINTENANCE: ReadonlySet<string> = new Set(['suspend-copy', 'resume-copy', 'seed-copy']);
 /** The verbs that accept either a database or its storage group. */
-const DATABASE_VERBS: ReadonlySet<string> = new Set(['damage-page', 'purge-mailbox', 'back-up']);
+const DATABASE_VERBS: ReadonlySet<string> = new Set(['damage-page', 'back-up']);
 
 /** True if there is a second copy, but the fault is in the server that both copies depend on. */
 function affectsBothCopies(outage: Situation): boolean {
@@ -36,9 +36,10 @@ function replayWithoutCopy({ situation, actions }: RunState, until: Instant): Si
         DATABASE_VERBS.has(action.verb) && scenario.copies.find(({ id }) => id === action.part);
       return { at, action: copy ? { ...action, part: copy.database } : action };
     });
-  return repeated.every(({ action: { part } }) => part && part in plan.parts)
-    ? situationAt(execute({ plan, actions: repeated }), until)
-    : null;
+  const canRepeat = repeated.every(({ action: { verb, part } }) =>
+    targetKindsForVerb(verb).some((kind) => kind === plan.parts[part ?? '']?.kind),
+  );
+  return canRepeat ? situationAt(execute({ plan, actions: repeated }), until) : null;
 }
 
 function describeCostWithoutCopy(state: RunState, from: Instant, activatedAt: Instant): string {
