@@ -85,7 +85,7 @@ export const HOST_CAUSES: StatedCauses = {
     meaning:
       'The server lost access to a disk. The storage or the path to it may have failed, or the disk may have been taken offline.',
     nextStep:
-      'Check the System log for disk events from the time of the failure. Run `Get-Disk` to see the state of the disk (before Windows Server 2012, use Disk Management).',
+      'Check the System log for disk events from the time of the failure. Run `Get-Disk` to see the state of the disk (on Windows Server 2003 or 2008, use Disk Management).',
     source: DISK_ERRORS,
   },
   'disk-error': {
