@@ -72,9 +72,9 @@ function neutraliseHtml(original: string, report: Report): string {
     report('element', html.trim());
     return fenced(html.trim(), 'html');
   }
-  // MDX would read the lines of a <pre> element as paragraphs.
+  // A code block keeps a listing readable, because its braces need no escapes.
   const listing = PLAIN_LISTING.exec(html)?.[1];
-  if (listing) return fenced(decodeHtmlEntities(listing).trimEnd());
+  if (listing?.includes('{')) return fenced(decodeHtmlEntities(listing).trimEnd());
   const withSafeTags = html.replace(OPENING_TAG, (tag) => neutraliseTag(tag, report));
   reportBraces(withSafeTags, report);
   return escapeStatements(withSafeTags, report)
