@@ -50,7 +50,6 @@ function Autoplay({
 }: Props & { readonly simulation: SimulationStore }): null {
   useEffect(() => {
     if (runFromUrlFragment(slug) === undefined) playExample(simulation, link);
-    return simulation.pause;
   }, [slug, link, simulation]);
   return null;
 }

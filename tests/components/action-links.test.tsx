@@ -43,11 +43,17 @@ const playbackButton = (label: string): HTMLElement => {
   return found;
 };
 /** Runs an action and waits for the page to update. */
-const actAndFlush = (action: () => void): Promise<void> =>
-  act(async () => {
+async function actAndFlush(action: () => void): Promise<void> {
+  await act(async () => {
     action();
     await new Promise((resolve) => setTimeout(resolve));
   });
+  // The panel follows the diagram by one painted frame.
+  await act(async () => {
+    await new Promise(requestAnimationFrame);
+    await new Promise(requestAnimationFrame);
+  });
+}
 const click = (element: HTMLElement, detail = 0): Promise<void> =>
   actAndFlush(() => fireEvent.click(element, { detail }));
 const selectValue = (select: HTMLSelectElement, value: string): Promise<void> =>

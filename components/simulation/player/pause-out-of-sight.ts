@@ -29,6 +29,7 @@ export function usePauseOutOfSight(
     });
     if (root.current) observer.observe(root.current);
     const cleanups = [
+      simulation.pause,
       () => observer.disconnect(),
       $article.listen(({ onStage }, before) => before?.onStage === id && onStage !== id && leave()),
       $fullScreen.listen((_, closed) => closed === root.current && leave()),

@@ -120,7 +120,7 @@ for (const { tag, width, height } of SCREENS)
     page,
   }) => {
     // In a low window, a phone opens the player as a sheet.
-    await page.setViewportSize({ width, height: tag === '@phone' ? 600 : height });
+    await page.setViewportSize({ width, height: tag === '@phone' ? 540 : height });
     await page.goto('articles/cluster-continuous-replication/');
     const player = await showPlayer(page, 'ccr');
     await player.part('NODE2').press('Enter');
