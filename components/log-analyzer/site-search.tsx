@@ -26,9 +26,10 @@ function isSymptom({ address }: SearchResult): boolean {
   return path === 'symptoms/' && document.getElementById(id)?.matches('.symptom') === true;
 }
 
-/** Moves the best symptoms to the front, because a reader of this page has a problem to solve. */
-function withSymptomsFirst(results: readonly SearchResult[]): SearchResult[] {
-  return [...new Set([...results.filter(isSymptom).slice(0, MAX_LEADING_SYMPTOMS), ...results])];
+/** The best match stays first, because it may be a procedure. The best symptoms follow it. */
+function promoteSymptoms(results: readonly SearchResult[]): SearchResult[] {
+  const symptoms = results.filter(isSymptom).slice(0, MAX_LEADING_SYMPTOMS);
+  return [...new Set([...results.slice(0, 1), ...symptoms, ...results])];
 }
 
 interface ResultsProps {
@@ -58,7 +59,7 @@ export async function searchSite(element: HTMLElement): Promise<void> {
   // The query is read after the index has loaded, because the reader may have kept typing.
   const query = element.dataset['query'] ?? '';
   const response = loadedIndex ? search(loadedIndex, query, RESULTS_CONSIDERED) : undefined;
-  const results = withSymptomsFirst(response?.results ?? []).slice(0, RESULTS_SHOWN);
+  const results = promoteSymptoms(response?.results ?? []).slice(0, RESULTS_SHOWN);
   const unknownNumbersNote = response && describeUnknownNumbers(response);
   renderLive(
     <>

@@ -67,14 +67,14 @@ test('Back leads from a pasted log to the groups, and Forward to its results', a
   await expect(page.locator('.matched-events #event-1177')).toBeVisible();
 });
 
-test('A typed term leads with its symptoms, whose examples can be paused and recommend no repair', async ({
+test('A typed term lists its symptoms, whose examples can be paused and recommend no repair', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 1366, height: 650 });
   await page.emulateMedia({ reducedMotion: 'no-preference' });
   await page.goto('symptoms/#q=split+brain');
-  const leading = page.locator('.search-results li:nth-child(-n + 2)');
-  await expect(leading.locator('[href$="#mounted-twice"]')).toBeVisible();
+  const leading = page.locator('.search-results li:is(:nth-child(2), :nth-child(3))');
+  await expect(leading.locator('[href$="#mounted-twice"]')).toBeInViewport();
   await leading.locator('[href$="#both-nodes-active"]').click();
   const player = page.locator('[data-simulation="both-nodes-active"]');
   await expect(player.locator('[data-mode="playing"] .playback')).toBeInViewport({ ratio: 0.99 });
