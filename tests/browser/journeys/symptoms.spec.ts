@@ -26,9 +26,9 @@ test('A log gets a simulation only after the reader picks a cause', async ({ pag
   await expect(page.locator('[data-simulation]')).toHaveCount(0);
   await cause.click();
   await expect(page.locator('[data-simulation="witness-gone-then-a-node"]')).toBeVisible();
-  await page.locator('.back-link').click();
+  await page.locator('.back-link').press('Enter');
   await expect(cause).toBeFocused();
-  await page.locator('.back-link').click();
+  await page.locator('.back-link').press('Enter');
   await expect(page.locator('.symptom-groups')).toBeInViewport();
   await expect(page.getByRole('textbox')).toHaveValue('');
 });
