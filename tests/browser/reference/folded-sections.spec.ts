@@ -11,7 +11,7 @@ test('Only folded rows follow the link to the next part, and the keyboard opens 
 }) => {
   await page.goto(ARTICLE_PATH);
   await expect(page.locator('.article-end ~ * .prose :is(p, li):visible')).toHaveCount(0);
-  await expect(page.locator('#requirements + .table')).toBeVisible();
+  await expect(page.locator('#requirements + p + .table')).toBeVisible();
   await page.locator(`summary:has(#${SECTION})`).press('Enter');
   await expect(textOfSection(page)).toBeVisible();
   await page.reload();
