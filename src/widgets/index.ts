@@ -1,5 +1,5 @@
 import { AvailabilityCalculator } from './availability-calculator/widget.ts';
-import { Adjust, Dependencies, Recovery, Sequence, Uptime } from './concept-figures/widget.ts';
+import { Adjust, Dependencies, Recovery, Sequence, Uptime } from './uptime-and-recovery/widget.ts';
 import { Designs, OneFailure, Protection } from './design-comparison/widget.ts';
 import { Exercise } from './exercise/widget.ts';
 import { Freeze } from './primary-freeze/widget.ts';
@@ -10,9 +10,15 @@ import {
   Heartbeats,
   SplitBrainIllustration,
   Takeover,
-} from './illustrations/widget.ts';
+} from './shared-disk/widget.ts';
 import { Choices, SetUp, Trials } from './installation/widget.ts';
-import { Damage, DiskFailures, Dumpster, OneChange, Redelivery } from './lcr-figures/widget.ts';
+import {
+  Damage,
+  DiskFailures,
+  Dumpster,
+  OneChange,
+  Redelivery,
+} from './replication-loss/widget.ts';
 import { Fault, TwoMasters } from './split-brain/widget.ts';
 import { Vote, Votes } from './quorum-votes/widget.ts';
 import { Step, Walkthrough } from './walkthrough/widget.ts';

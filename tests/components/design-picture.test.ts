@@ -10,7 +10,7 @@ import {
   EXCHANGE_DESIGNS,
   passiveCopyBackupOf,
   type Design,
-} from '#widgets/illustrations/index.ts';
+} from '#widgets/shared-disk/index.ts';
 import { expect, test } from 'vitest';
 
 const designNamed = (id: string): Design => designOf(loadBuiltInScenario(id));

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { loadScenario } from '#authoring';
 import { Diagram } from '#components/simulation/diagram/Diagram.tsx';
 import { StatusBar } from '#components/simulation/player/status/StatusBar.tsx';
-import { SequenceDiagram } from '#components/widgets/concept-figures/SequenceDiagram.tsx';
+import { SequenceDiagram } from '#components/widgets/failover-steps/SequenceDiagram.tsx';
 import {
   actionsOfScriptedRun,
   parseAction,
@@ -16,7 +16,7 @@ import {
 } from '#model';
 import * as presentation from '#presentation';
 import type { NarratedRun } from '#presentation';
-import { arbitrationSequencesOf, hasArbiter } from '#widgets/concept-figures/index.ts';
+import { arbitrationSequencesOf, hasArbiter } from '#widgets/uptime-and-recovery/index.ts';
 import { faultRun } from '../model/sweep/faults.ts';
 import { SCENARIO_OF_EACH_LAYOUT } from './support/diagram-frames.ts';
 

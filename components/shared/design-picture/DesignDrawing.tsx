@@ -1,5 +1,5 @@
 import { Fragment, type VNode } from 'preact';
-import { describeDesign, type Design } from '#widgets/illustrations/index.ts';
+import { describeDesign, type Design } from '#widgets/shared-disk/index.ts';
 import {
   BACKUP_GAP,
   bottomOf,

@@ -1,6 +1,6 @@
 import type { Plan } from '#model';
 import { calculatorInputOf, componentNameOf } from '#widgets/availability-calculator/index.ts';
-import { hasArbiter } from '#widgets/concept-figures/index.ts';
+import { hasArbiter } from '#widgets/uptime-and-recovery/index.ts';
 import { parseDesignList } from '#widgets/design-comparison/index.ts';
 import {
   DEFAULT_FIGURE_IDS,
@@ -14,7 +14,7 @@ import {
   simulateOneChange,
   simulateRedelivery,
   simulateSuspensions,
-} from '#widgets/lcr-figures/index.ts';
+} from '#widgets/replication-loss/index.ts';
 import { catchErrorMessage, unknownNameProblems, type Problem } from '../problems.ts';
 import type { ScenarioLibrary } from '../scenarios/load.ts';
 import { MDX_COMPONENTS } from './components.ts';

@@ -27,20 +27,25 @@ export {
   WITNESS_CHOICE_IDS,
   WITNESS_CHOICES,
   witnessChoiceOf,
-} from './cluster.ts';
-export type { Cluster, ClusterNode, ReplicaMode } from './cluster.ts';
-export { applyDesignSettings, canResize, designParametersOf } from './designs.ts';
-export type { DesignSettings, ParameterRanges } from './designs.ts';
-export { withNodeCount, withNodeSettings, withWitness, withWorkload } from './edit-cluster.ts';
-export { InputError, quoted } from './input-error.ts';
-export { formatPlaygroundLink, parsePlaygroundLink } from './link.ts';
-export type { ClusterState, DesignState, PlaygroundState } from './link.ts';
+} from '../playground-link/cluster.ts';
+export type { Cluster, ClusterNode, ReplicaMode } from '../playground-link/cluster.ts';
+export { applyDesignSettings, canResize, designParametersOf } from '../playground-link/designs.ts';
+export type { DesignSettings, ParameterRanges } from '../playground-link/designs.ts';
+export {
+  withNodeCount,
+  withNodeSettings,
+  withWitness,
+  withWorkload,
+} from '../playground-link/edit-cluster.ts';
+export { InputError, quoted } from '../playground-link/input-error.ts';
+export { formatPlaygroundLink, parsePlaygroundLink } from '../playground-link/link.ts';
+export type { ClusterState, DesignState, PlaygroundState } from '../playground-link/link.ts';
 export { readClusterOutput, SUGGESTED_COMMANDS } from './paste/findings.ts';
 export type { Findings } from './paste/findings.ts';
 export { fitsPasteLimit } from './paste/lines.ts';
 export { completeFindings } from './paste/questions.ts';
 export type { Answers, Option } from './paste/questions.ts';
-export { clusterScenario } from './scenario.ts';
-export type { DefaultParameters } from './scenario.ts';
-export { validated } from './validate.ts';
-export { WORKLOAD_IDS, WORKLOADS } from './workloads.ts';
+export { clusterScenario } from '../playground-link/scenario.ts';
+export type { DefaultParameters } from '../playground-link/scenario.ts';
+export { validated } from '../playground-link/validate.ts';
+export { WORKLOAD_IDS, WORKLOADS } from '../playground-link/workloads.ts';

@@ -4,8 +4,8 @@ import {
   MAX_SYNCHRONOUS_REPLICAS,
   synchronousReplicaCount,
   type Cluster,
-} from '../cluster.ts';
-import { usesSharedDisks } from '../workloads.ts';
+} from '../../playground-link/cluster.ts';
+import { usesSharedDisks } from '../../playground-link/workloads.ts';
 
 /** Returns a warning if some SQL Server versions allow fewer synchronous replicas, or else an empty string. */
 export function replicaLimitWarning(synchronousCount: number): string {

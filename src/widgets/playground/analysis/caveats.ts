@@ -1,5 +1,5 @@
-import type { Cluster } from '../cluster.ts';
-import { WORKLOADS } from '../workloads.ts';
+import type { Cluster } from '../../playground-link/cluster.ts';
+import { WORKLOADS } from '../../playground-link/workloads.ts';
 import { procedureFor } from './row-links.ts';
 import type { AnalysisRow, RunResult } from './simulate.ts';
 

@@ -11,9 +11,13 @@ import {
   synchronousReplicaCount,
   type Cluster,
   type ClusterNode,
-} from '../cluster.ts';
-import { withAddedNode, withNodeSettings, withWitness } from '../edit-cluster.ts';
-import { WORKLOADS } from '../workloads.ts';
+} from '../../playground-link/cluster.ts';
+import {
+  withAddedNode,
+  withNodeSettings,
+  withWitness,
+} from '../../playground-link/edit-cluster.ts';
+import { WORKLOADS } from '../../playground-link/workloads.ts';
 
 /** A change to a cluster that might be worth recommending. */
 export interface Change {

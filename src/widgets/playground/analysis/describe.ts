@@ -10,8 +10,8 @@ import {
   witnessChoiceOf,
   type Cluster,
   type ClusterNode,
-} from '../cluster.ts';
-import { WORKLOADS } from '../workloads.ts';
+} from '../../playground-link/cluster.ts';
+import { WORKLOADS } from '../../playground-link/workloads.ts';
 import { failureKey, isSingleFailure } from './failures.ts';
 import type { Recommendation } from './recommend.ts';
 import { procedureFor, type ProcedureId } from './row-links.ts';

@@ -7,9 +7,9 @@ import {
   namesOf,
   nodesIn,
   type Cluster,
-} from '../cluster.ts';
-import { componentId, witnessId } from '../scenario.ts';
-import { usesSharedDisks } from '../workloads.ts';
+} from '../../playground-link/cluster.ts';
+import { componentId, witnessId } from '../../playground-link/scenario.ts';
+import { usesSharedDisks } from '../../playground-link/workloads.ts';
 
 const SINGLE_FAULTS = ['server', 'disk', 'witness', 'link', 'site', 'array'] as const;
 

@@ -1,6 +1,6 @@
 import { isLasting, severityOf } from '../../failure-report.ts';
-import type { Cluster } from '../cluster.ts';
-import type { DefaultParameters } from '../scenario.ts';
+import type { Cluster } from '../../playground-link/cluster.ts';
+import type { DefaultParameters } from '../../playground-link/scenario.ts';
 import { candidateChanges, type Change } from './changes.ts';
 import { failureKey, failuresOf, isSingleFailure, type Failure } from './failures.ts';
 import { FailureSimulator, type AnalysisRow } from './simulate.ts';

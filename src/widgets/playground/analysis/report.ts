@@ -7,8 +7,8 @@ import {
   type ReportLink,
   type ResultCategory,
 } from '../../failure-report.ts';
-import { effectiveCluster, namesOf, type Cluster } from '../cluster.ts';
-import { formatPlaygroundLink } from '../link.ts';
+import { effectiveCluster, namesOf, type Cluster } from '../../playground-link/cluster.ts';
+import { formatPlaygroundLink } from '../../playground-link/link.ts';
 import type { Analysis } from './analyse.ts';
 import { assumptionsOf, configurationWarningOf } from './assumptions.ts';
 import { caveatsOf } from './caveats.ts';

@@ -14,8 +14,12 @@ import {
   namesOf,
   nodesIn,
   type Cluster,
-} from '../cluster.ts';
-import { clusterScenario, type DefaultParameters, type TieBreakers } from '../scenario.ts';
+} from '../../playground-link/cluster.ts';
+import {
+  clusterScenario,
+  type DefaultParameters,
+  type TieBreakers,
+} from '../../playground-link/scenario.ts';
 import { isFirstSiteLoss, repairsOf, type Failure, type Repair } from './failures.ts';
 import { Trial } from './trial.ts';
 

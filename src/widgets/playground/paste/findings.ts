@@ -5,10 +5,10 @@ import {
   type HeartbeatValues,
   type WindowsVersion,
   type WitnessChoice,
-} from '../cluster.ts';
-import { InputError, quoted } from '../input-error.ts';
-import { checkHeartbeat } from '../validate.ts';
-import type { WorkloadId } from '../workloads.ts';
+} from '../../playground-link/cluster.ts';
+import { InputError, quoted } from '../../playground-link/input-error.ts';
+import { checkHeartbeat } from '../../playground-link/validate.ts';
+import type { WorkloadId } from '../../playground-link/workloads.ts';
 import { linesOf } from './lines.ts';
 import { findNodes, type FoundNode } from './nodes.ts';
 import { asCmdletOutput } from './other-tools.ts';

@@ -1,6 +1,6 @@
-import type { ReplicaMode } from '../cluster.ts';
-import { InputError } from '../input-error.ts';
-import { checkNodeCount, checkNodeName } from '../validate.ts';
+import type { ReplicaMode } from '../../playground-link/cluster.ts';
+import { InputError } from '../../playground-link/input-error.ts';
+import { checkNodeCount, checkNodeName } from '../../playground-link/validate.ts';
 import { unreadableLineError } from './lines.ts';
 import { currentMembers, hostNameOf, nodeKeyOf } from './node-lists.ts';
 import type { Output, OutputRecord } from './records.ts';

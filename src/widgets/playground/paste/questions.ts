@@ -8,8 +8,8 @@ import {
   type Cluster,
   type ClusterNode,
   type ReplicaMode,
-} from '../cluster.ts';
-import { WORKLOAD_IDS, WORKLOADS } from '../workloads.ts';
+} from '../../playground-link/cluster.ts';
+import { WORKLOAD_IDS, WORKLOADS } from '../../playground-link/workloads.ts';
 import type { Findings } from './findings.ts';
 import type { FoundNode } from './nodes.ts';
 

@@ -1,0 +1,49 @@
+import type { VNode } from 'preact';
+import type { PassiveCopyBackup } from '#widgets/shared-disk/index.ts';
+import {
+  DiskShape,
+  Drawing,
+  Line,
+  ServerShape,
+  TapeShape,
+} from '../../shared/design-picture/shapes.tsx';
+
+const DISK = { width: 80, height: 46 } as const;
+/** The vertical distance from a copy's log disk to its database disk. */
+const ROW_HEIGHT = 70;
+
+interface CopyDisksProps {
+  readonly x: number;
+  readonly title: string;
+  readonly labels: readonly string[];
+}
+
+function CopyDisks({ x, title, labels }: CopyDisksProps): VNode {
+  return (
+    <g>
+      <text x={x + DISK.width / 2} y="52" font-weight="400">
+        {title}
+      </text>
+      {labels.map((label, row) => (
+        <DiskShape key={label} {...DISK} {...{ x, label }} y={60 + row * ROW_HEIGHT} />
+      ))}
+    </g>
+  );
+}
+
+export function BackupDrawing({ server, active, passive, description }: PassiveCopyBackup): VNode {
+  return (
+    <Drawing width={284} height={198} description={description}>
+      <ServerShape x={6} y={10} width={206} height={178} label={server} isActive />
+      <CopyDisks x={13} title="Active copy" labels={active} />
+      <CopyDisks x={125} title="Passive copy" labels={passive} />
+      <Line path="M97 85h24" arrow="right" />
+      <Line path="M165 110v16" arrow="down" />
+      <Line path="M205 85h17v68h-17m17-34h13" arrow="right" look="active" />
+      <text x="241" y="79" data-look="active">
+        reads
+      </text>
+      <TapeShape x={238} y={107} />
+    </Drawing>
+  );
+}
