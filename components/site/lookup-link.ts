@@ -1,5 +1,3 @@
-import { SAMPLE_LOG } from '../log-analyzer/sample-log.ts';
-
 /** The URL fragment that fills the troubleshooting page's field: `#events=1135,1177` or `#q=split+brain`. */
 export function formatLookupUrlFragment(text: string): string {
   const typed = text.trim();
@@ -10,7 +8,6 @@ export function formatLookupUrlFragment(text: string): string {
 
 /** The text that a URL fragment puts into the field, or undefined if the fragment is not a lookup. */
 export function parseLookupUrlFragment(fragment: string): string | undefined {
-  if (fragment === '#log=sample') return SAMPLE_LOG;
   const values = new URLSearchParams(fragment.slice(1));
   const events = values.get('events') ?? '';
   return /^[\d,]+$/.test(events) ? events.replaceAll(',', ' ') : (values.get('q') ?? undefined);

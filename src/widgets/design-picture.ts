@@ -90,3 +90,11 @@ export function describeDesign(design: Design): string {
   const where = siteCount > 1 ? ` in ${siteCount} sites` : '';
   return `${describeCount(servers.length, 'server')}${where}${contents && ` with ${contents}`}.`;
 }
+
+/** The four Exchange 2007 designs, each with its built-in scenario. */
+export const EXCHANGE_DESIGNS = [
+  { id: 'lcr', scenario: 'lcr', name: 'LCR', summary: 'one server, two copies' },
+  { id: 'scc', scenario: 'scc-two-nodes', name: 'SCC', summary: 'two servers, one copy' },
+  { id: 'ccr', scenario: 'ccr', name: 'CCR', summary: 'two servers, two copies' },
+  { id: 'scr', scenario: 'scr', name: 'SCR', summary: 'a delayed standby copy' },
+] as const;

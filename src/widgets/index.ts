@@ -1,16 +1,12 @@
+import { Adjust } from './adjust.ts';
 import { AvailabilityCalculator } from './availability-calculator/widget.ts';
-import { Adjust, Dependencies, Recovery, Sequence, Uptime } from './uptime-and-recovery/widget.ts';
-import { Designs, OneFailure, Protection } from './design-comparison/widget.ts';
+import { Designs, ExchangeDesigns, OneFailure, Protection } from './design-comparison/widget.ts';
 import { Exercise } from './exercise/widget.ts';
+import { Dependencies, HandoffBars, Heartbeats, Sequence } from './failover-steps/widget.ts';
+import { BackupIllustration } from './lcr-procedures/widget.ts';
 import { Freeze } from './primary-freeze/widget.ts';
-import {
-  BackupIllustration,
-  ExchangeDesigns,
-  HandoffBars,
-  Heartbeats,
-  SplitBrainIllustration,
-  Takeover,
-} from './shared-disk/widget.ts';
+import { SplitBrainIllustration, Takeover } from './shared-disk/widget.ts';
+import { Recovery, Uptime } from './uptime-and-recovery/widget.ts';
 import { Choices, SetUp, Trials } from './installation/widget.ts';
 import {
   Damage,

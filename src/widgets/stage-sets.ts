@@ -7,3 +7,7 @@ export const STAGE_SETS: Readonly<Record<string, StageSet>> = {
   lcr: LCR_STAGES,
   scc: INSTALLATION_STAGES,
 };
+
+// An island imports one set by name, so that its bundle leaves out the others.
+export { INSTALLATION_STAGES } from './installation/index.ts';
+export { LCR_STAGES } from './lcr-procedures/index.ts';

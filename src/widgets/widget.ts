@@ -65,3 +65,11 @@ export function tableToMarkdown({ headings, rows }: Table): string {
   const lines = [headings, headings.map(() => '---'), ...rows];
   return lines.map((cells) => `| ${cells.map(escapeCell).join(' | ')} |`).join('\n');
 }
+
+/** The help for the `caption` attribute of an interactive figure, and of a picture. */
+export const FIGURE_CAPTION = {
+  caption: 'One or two sentences that say what the figure shows and what to try.',
+};
+export const PICTURE_CAPTION = { caption: 'A sentence that describes the picture.' };
+
+export const captionOf = ({ attributes }: WidgetUsage): string => attributes['caption'] ?? '';

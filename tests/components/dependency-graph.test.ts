@@ -4,7 +4,7 @@ import {
   type DependencyGraph,
 } from '#components/simulation/static-diagram/dependency-graph.ts';
 import { describeDuration, planOf } from '#model';
-import { resourceHistoriesAt } from '#widgets/uptime-and-recovery/index.ts';
+import { resourceHistoriesAt } from '#widgets/failover-steps/index.ts';
 import { expect, test } from 'vitest';
 
 const scenario = 'scc-two-nodes';

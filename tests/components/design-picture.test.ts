@@ -5,12 +5,8 @@ import {
   PICTURE_SIZE,
   rightOf,
 } from '#components/shared/design-picture/layout.ts';
-import {
-  designOf,
-  EXCHANGE_DESIGNS,
-  passiveCopyBackupOf,
-  type Design,
-} from '#widgets/shared-disk/index.ts';
+import { designOf, EXCHANGE_DESIGNS, type Design } from '#widgets/design-picture.ts';
+import { passiveCopyBackupOf } from '#widgets/lcr-procedures/index.ts';
 import { expect, test } from 'vitest';
 
 const designNamed = (id: string): Design => designOf(loadBuiltInScenario(id));

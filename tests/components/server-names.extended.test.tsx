@@ -16,7 +16,7 @@ import {
 } from '#model';
 import * as presentation from '#presentation';
 import type { NarratedRun } from '#presentation';
-import { arbitrationSequencesOf, hasArbiter } from '#widgets/uptime-and-recovery/index.ts';
+import { arbitrationSequencesOf, hasArbiter } from '#widgets/failover-steps/index.ts';
 import { faultRun } from '../model/sweep/faults.ts';
 import { SCENARIO_OF_EACH_LAYOUT } from './support/diagram-frames.ts';
 

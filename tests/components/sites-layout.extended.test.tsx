@@ -11,7 +11,7 @@ import {
 import { actionsOfScriptedRun, planOf } from '#model';
 import { componentMenuOf, narrateRun, type Frame } from '#presentation';
 import { createSimulation } from '#stores';
-import { clusterScenario } from '#widgets/playground/index.ts';
+import { clusterScenario } from '#widgets/playground-link/index.ts';
 import { clusterOf, DEFAULTS } from '../widgets/playground/support.ts';
 import { frameOf } from './support/diagram-frames.ts';
 

@@ -1,5 +1,5 @@
 import { Fragment, type VNode } from 'preact';
-import { describeDesign, type Design } from '#widgets/shared-disk/index.ts';
+import { describeDesign, type Design } from '#widgets/design-picture.ts';
 import {
   BACKUP_GAP,
   bottomOf,

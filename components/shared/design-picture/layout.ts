@@ -1,4 +1,4 @@
-import type { Design, DesignServer } from '#widgets/shared-disk/index.ts';
+import type { Design, DesignServer } from '#widgets/design-picture.ts';
 import { SERVER_TITLE_HEIGHT, TAPE_SIZE, type Box } from './shapes.tsx';
 
 /** The size of a picture. A design that does not fit gets a wider one, and so a smaller scale. */

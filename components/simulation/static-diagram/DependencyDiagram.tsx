@@ -1,6 +1,6 @@
 import type { VNode } from 'preact';
 import type { Frame } from '#presentation';
-import type { ResourceHistory } from '#widgets/uptime-and-recovery/index.ts';
+import type { ResourceHistory } from '#widgets/failover-steps/index.ts';
 import { Canvas } from '../diagram/parts/Canvas.tsx';
 import { Server } from '../diagram/parts/Server.tsx';
 import { nodeHeaderOf } from '../diagram/storage/node-header.ts';

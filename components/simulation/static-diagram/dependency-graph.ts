@@ -1,6 +1,6 @@
 import { describeList } from '#model';
 import type { ResourceBoxView } from '#presentation';
-import type { ResourceHistory } from '#widgets/uptime-and-recovery/index.ts';
+import type { ResourceHistory } from '#widgets/failover-steps/index.ts';
 
 /** A cell of the graph's table. Rows of resources alternate with rows of arrows. */
 interface Cell {

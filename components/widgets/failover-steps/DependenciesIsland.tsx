@@ -1,5 +1,5 @@
 import type { VNode } from 'preact';
-import { resourceHistoriesAt } from '#widgets/uptime-and-recovery/index.ts';
+import { resourceHistoriesAt } from '#widgets/failover-steps/index.ts';
 import { useStore } from '../../shared/rendering/use-store.ts';
 import { ErrorBoundary } from '../../simulation/player/ErrorBoundary.tsx';
 import { RunView, type RunViewProps } from '../../simulation/player/RunView.tsx';

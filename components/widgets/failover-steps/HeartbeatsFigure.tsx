@@ -1,7 +1,7 @@
 import type { VNode } from 'preact';
 import { useMemo } from 'preact/hooks';
 import type { FigureSettings } from '#widgets/figure-settings.ts';
-import type { Silence, ThresholdResult } from '#widgets/shared-disk/index.ts';
+import type { Silence, ThresholdResult } from '#widgets/failover-steps/index.ts';
 import { CaseFrame } from '../../shared/controls/CaseFrame.tsx';
 import { Slider } from '../../shared/controls/Slider.tsx';
 import { useTextSettings } from '../../shared/controls/use-text-settings.ts';

@@ -6,7 +6,7 @@ import {
   describeSequence,
   type ArbitrationSequence,
   type SequenceRequest,
-} from '#widgets/uptime-and-recovery/index.ts';
+} from '#widgets/failover-steps/index.ts';
 import { memo } from '../../shared/rendering/memo.ts';
 import { Canvas } from '../../simulation/diagram/parts/Canvas.tsx';
 import { Span, TimeAxis } from '../../shared/controls/plot/lanes.tsx';

@@ -6,7 +6,7 @@ import {
   arbitrationSequencesOf,
   sequenceRunsOf,
   type ArbitrationSequence,
-} from '#widgets/uptime-and-recovery/index.ts';
+} from '#widgets/failover-steps/index.ts';
 import { ErrorBoundary } from '../../simulation/player/ErrorBoundary.tsx';
 import { RunView, type RunViewProps } from '../../simulation/player/RunView.tsx';
 import {

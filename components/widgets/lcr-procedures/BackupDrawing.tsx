@@ -1,5 +1,5 @@
 import type { VNode } from 'preact';
-import type { PassiveCopyBackup } from '#widgets/shared-disk/index.ts';
+import type { PassiveCopyBackup } from '#widgets/lcr-procedures/index.ts';
 import {
   DiskShape,
   Drawing,

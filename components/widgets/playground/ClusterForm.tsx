@@ -18,9 +18,9 @@ import {
   WORKLOADS,
   type Cluster,
   type ClusterNode,
-  type Option,
   type ReplicaMode,
-} from '#widgets/playground/index.ts';
+} from '#widgets/playground-link/index.ts';
+import type { Option } from '#widgets/playground/index.ts';
 import { CountField, SelectField } from './fields.tsx';
 
 export interface ClusterFormProps {

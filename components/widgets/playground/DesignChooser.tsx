@@ -1,7 +1,11 @@
 import type { VNode } from 'preact';
 import { useRef } from 'preact/hooks';
 import { DESIGNS } from '#widgets/design-comparison/index.ts';
-import { DEFAULT_CLUSTER, formatPlaygroundLink, WORKLOADS } from '#widgets/playground/index.ts';
+import {
+  DEFAULT_CLUSTER,
+  formatPlaygroundLink,
+  WORKLOADS,
+} from '#widgets/playground-link/index.ts';
 import type { SeriesDesign } from './site-data.ts';
 import { StateLink } from './StateLink.tsx';
 

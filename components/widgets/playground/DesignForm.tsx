@@ -4,10 +4,10 @@ import {
   canResize,
   MAX_NODES,
   MIN_NODES,
-  replicaLimitWarning,
   designParametersOf,
   type DesignSettings,
-} from '#widgets/playground/index.ts';
+} from '#widgets/playground-link/index.ts';
+import { replicaLimitWarning } from '#widgets/playground/index.ts';
 import { CountField, InputField } from './fields.tsx';
 
 interface DesignFormProps {

@@ -2,12 +2,11 @@ import type { VNode } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
 import {
   changesBetween,
-  formatPlaygroundLink,
   resultsOf,
   type FailureReport,
   type FailureResult,
-  type PlaygroundState,
 } from '#widgets/playground/index.ts';
+import { formatPlaygroundLink, type PlaygroundState } from '#widgets/playground-link/index.ts';
 import { withNonBreakingUnits } from '../../simulation/diagram/non-breaking-units.ts';
 import type { AnalysisView } from './analysis-store.ts';
 import { Recommendations } from './Recommendations.tsx';

@@ -4,7 +4,7 @@ import { packScenario } from '#model';
 import { parseShareLink } from '#presentation';
 import type { SimulationStore } from '#stores';
 import { breakpoints } from '#styles/breakpoints.ts';
-import { formatPlaygroundLink } from '#widgets/playground/index.ts';
+import { formatPlaygroundLink } from '#widgets/playground-link/index.ts';
 import { scrollToPlayer } from '../../article/scroll-to-player.ts';
 import { figureRootOf } from '../../article/figure-elements.ts';
 import { showFigure, showLinkedFigure, takeFollowedLink } from '../../article/show-figure.ts';

@@ -6,7 +6,7 @@ import {
   startsWithTieBreaker,
   withNodeSettings,
   type ClusterNode,
-} from '#widgets/playground/index.ts';
+} from '#widgets/playground-link/index.ts';
 import { ReplicaField, VoteField, type ClusterFormProps } from './ClusterForm.tsx';
 import { InputField, SelectField } from './fields.tsx';
 

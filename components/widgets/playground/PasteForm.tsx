@@ -4,14 +4,12 @@ import { describeList } from '#model';
 import {
   completeFindings,
   fitsPasteLimit,
-  InputError,
   readClusterOutput,
   SUGGESTED_COMMANDS,
-  validated,
   type Answers,
-  type Cluster,
   type Findings,
 } from '#widgets/playground/index.ts';
+import { InputError, validated, type Cluster } from '#widgets/playground-link/index.ts';
 import { interceptLongText } from '../../shared/browser/long-text.ts';
 import { SelectField } from './fields.tsx';
 

@@ -11,7 +11,7 @@ import {
   type ClusterState,
   type DesignState,
   type PlaygroundState,
-} from '#widgets/playground/index.ts';
+} from '#widgets/playground-link/index.ts';
 import { createAnalysisStore, type AnalysisView } from './analysis-store.ts';
 import type { AnalysisRequest } from './analysis.worker.ts';
 import { EXAMPLE_CLUSTERS } from './DesignChooser.tsx';

@@ -1,10 +1,7 @@
 import type { Scenario } from '#model';
 import { designReport } from '#widgets/design-comparison/index.ts';
-import {
-  formatPlaygroundLink,
-  type DesignSettings,
-  type FailureReport,
-} from '#widgets/playground/index.ts';
+import { formatPlaygroundLink, type DesignSettings } from '#widgets/playground-link/index.ts';
+import type { FailureReport } from '#widgets/playground/index.ts';
 import type { SeriesDesign } from './site-data.ts';
 
 /** Analyses a design of the series. Its results play with the reader's settings. */

@@ -1,10 +1,10 @@
 import type { DesignId } from '#widgets/design-comparison/index.ts';
 import type {
   DefaultParameters,
-  FailureReport,
   ParameterRanges,
   PlaygroundState,
-} from '#widgets/playground/index.ts';
+} from '#widgets/playground-link/index.ts';
+import type { FailureReport } from '#widgets/playground/index.ts';
 
 /** One of the Exchange 2007 designs of the series. */
 export interface SeriesDesign {

@@ -1,5 +1,5 @@
 import type { VNode } from 'preact';
-import { LCR_STAGES } from '#widgets/lcr-procedures/index.ts';
+import { LCR_STAGES } from '#widgets/stage-sets.ts';
 import { WalkthroughFigure, type WalkthroughFigureProps } from './WalkthroughFigure.tsx';
 
 export function LcrWalkthrough(props: Omit<WalkthroughFigureProps, 'set'>): VNode {

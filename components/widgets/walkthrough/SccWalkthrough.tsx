@@ -1,5 +1,5 @@
 import type { VNode } from 'preact';
-import { INSTALLATION_STAGES } from '#widgets/installation/index.ts';
+import { INSTALLATION_STAGES } from '#widgets/stage-sets.ts';
 import { WalkthroughFigure, type WalkthroughFigureProps } from './WalkthroughFigure.tsx';
 
 export function SccWalkthrough(props: Omit<WalkthroughFigureProps, 'set'>): VNode {

@@ -1,6 +1,6 @@
 import type { Plan } from '#model';
 import { calculatorInputOf, componentNameOf } from '#widgets/availability-calculator/index.ts';
-import { hasArbiter } from '#widgets/uptime-and-recovery/index.ts';
+import { hasArbiter } from '#widgets/failover-steps/index.ts';
 import { parseDesignList } from '#widgets/design-comparison/index.ts';
 import {
   DEFAULT_FIGURE_IDS,

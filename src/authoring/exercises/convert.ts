@@ -23,7 +23,7 @@ import {
   type ExerciseDefinition,
   type Target,
 } from '#widgets/exercise/index.ts';
-import { formatPlaygroundLink } from '#widgets/playground/index.ts';
+import { formatPlaygroundLink } from '#widgets/playground-link/index.ts';
 import type { ContentFolder } from '../content-files.ts';
 import { ScenarioFileError, UnknownNameError } from '../problems.ts';
 import { loadScenario } from '../scenarios/load.ts';

@@ -1,5 +1,6 @@
+import { EXCHANGE_DESIGNS, describeDesign, designOf } from '../design-picture.ts';
 import { FIGURE_ID_HELP, SETTING_CHOICES, SETTING_HELP } from '../figure-settings.ts';
-import { tableToMarkdown, type Widget } from '../widget.ts';
+import { PICTURE_CAPTION, captionOf, tableToMarkdown, type Widget } from '../widget.ts';
 import {
   ASSUMPTIONS,
   DESIGN_IDS,
@@ -84,5 +85,21 @@ export const Protection = {
   toMarkdown({ attributes }, { builtIn }) {
     const table = protectionTableOf(protectionResultsOf(builtIn));
     return `**${PROTECTION_TITLE}.** ${attributes['caption'] ?? ''} ${PROTECTION_NOTE}\n\n${tableToMarkdown(table)}\n\n${table.caption}`;
+  },
+} satisfies Widget;
+
+export const ExchangeDesigns = {
+  description:
+    'Shows the four Exchange 2007 designs (LCR, SCC, CCR and SCR) side by side, as static pictures.',
+  required: PICTURE_CAPTION,
+  optional: { focus: 'The design to emphasise. By default, all four have equal weight.' },
+  choices: { focus: EXCHANGE_DESIGNS.map(({ id }) => id) },
+  allowedChildren: 'nothing',
+  example: '<ExchangeDesigns focus="lcr" caption="Only LCR uses a single server." />',
+  toMarkdown(usage, { builtIn }) {
+    const items = EXCHANGE_DESIGNS.map(
+      ({ name, scenario }) => `- **${name}:** ${describeDesign(designOf(builtIn(scenario)))}`,
+    );
+    return [captionOf(usage), '', ...items].join('\n');
   },
 } satisfies Widget;

@@ -1,1 +1,3 @@
 export { LCR_STAGES } from './stages.ts';
+export { BACKUP_SCENARIO, passiveCopyBackupOf } from './backup.ts';
+export type { PassiveCopyBackup } from './backup.ts';

@@ -1,6 +1,6 @@
 import { planOf } from '#model';
 import { FIGURE_ID_HELP, SETTING_CHOICES, SETTING_HELP } from '../figure-settings.ts';
-import { tableToMarkdown, type Widget } from '../widget.ts';
+import { FIGURE_CAPTION, tableToMarkdown, type Widget } from '../widget.ts';
 import {
   DAMAGE_TITLE,
   ONE_CHANGE_NOTE,
@@ -17,7 +17,7 @@ import {
 
 const required = {
   scenario: 'The name of a scenario with one server and a passive copy, such as "lcr".',
-  caption: 'One or two sentences that say what the figure shows and what to try.',
+  ...FIGURE_CAPTION,
 };
 
 export const OneChange = {

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { loadBuiltInScenario } from '#authoring';
 import { actionsOfScriptedRun, planOf, type Scenario, type SimulationEvent } from '#model';
 import { narrateRun } from '#presentation';
-import { outageBarsOf, simulateThresholds } from '#widgets/shared-disk/index.ts';
+import { outageBarsOf, simulateThresholds } from '#widgets/failover-steps/index.ts';
 
 const scenario = loadBuiltInScenario('scc-two-nodes');
 const scenarioWith = (parameters: Partial<Scenario['parameters']>): Scenario => ({

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { loadBuiltInScenario, findExercise, runTimedActions } from '#authoring';
 import { planOf } from '#model';
-import { arbitrationSequencesOf } from '#widgets/uptime-and-recovery/index.ts';
-import { Sequence } from '#widgets/uptime-and-recovery/widget.ts';
+import { arbitrationSequencesOf } from '#widgets/failover-steps/index.ts';
+import { Sequence } from '#widgets/failover-steps/widget.ts';
 
 function draw(scenario: string, ...actions: string[]) {
   const run = runTimedActions(planOf(loadBuiltInScenario(scenario)), actions);

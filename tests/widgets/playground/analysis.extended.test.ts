@@ -13,12 +13,12 @@ import { describeRow } from '#widgets/playground/analysis/describe.ts';
 import { runLinkFor } from '#widgets/playground/analysis/row-links.ts';
 import { failureKey, isSingleFailure } from '#widgets/playground/analysis/failures.ts';
 import { FailureSimulator, type LinkedRun } from '#widgets/playground/analysis/simulate.ts';
+import { clusterReport } from '#widgets/playground/index.ts';
 import {
-  clusterReport,
   clusterScenario,
   parsePlaygroundLink,
   type Cluster,
-} from '#widgets/playground/index.ts';
+} from '#widgets/playground-link/index.ts';
 import { analyse, clusterOf, DEFAULTS, rowOf } from './support.ts';
 
 const analysisOf = (code: string) => analyse(clusterOf(code));

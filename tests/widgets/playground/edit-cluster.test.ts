@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { withNodeSettings } from '#widgets/playground/index.ts';
+import { withNodeSettings } from '#widgets/playground-link/index.ts';
 import { clusterOf } from './support.ts';
 
 test('the node without a vote stays the same when a node is renamed', () => {

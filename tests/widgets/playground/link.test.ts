@@ -14,7 +14,7 @@ import {
   withWorkload,
   type Cluster,
   type DesignSettings,
-} from '#widgets/playground/index.ts';
+} from '#widgets/playground-link/index.ts';
 import { clusterOf } from './support.ts';
 
 const codeOf = (cluster: Cluster): string =>

@@ -1,14 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import {
-  completeFindings,
-  formatPlaygroundLink,
-  InputError,
-  readClusterOutput,
-  validated,
-  type Answers,
-} from '#widgets/playground/index.ts';
+import { completeFindings, readClusterOutput, type Answers } from '#widgets/playground/index.ts';
+import { formatPlaygroundLink, InputError, validated } from '#widgets/playground-link/index.ts';
 
 const folder = new URL('cluster-output/', import.meta.url);
 const samples = readdirSync(folder)

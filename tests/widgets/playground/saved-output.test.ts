@@ -1,6 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { InputError, readClusterOutput, type Findings } from '#widgets/playground/index.ts';
+import { InputError } from '#widgets/playground-link/index.ts';
+import { readClusterOutput, type Findings } from '#widgets/playground/index.ts';
 import saved from './saved-output.json' with { type: 'json' };
 
 const oaks = (count: number, more: object = {}): object[] =>

@@ -1,14 +1,13 @@
 import { parametersWith } from '#model/parameters';
 import { failureKey, failuresOf } from '#widgets/playground/analysis/failures.ts';
 import { FailureSimulator, type AnalysisRow } from '#widgets/playground/analysis/simulate.ts';
+import { analyseInSteps, type Analysis } from '#widgets/playground/index.ts';
 import {
-  analyseInSteps,
   parsePlaygroundLink,
   WINDOWS_VERSIONS,
-  type Analysis,
   type Cluster,
   type DefaultParameters,
-} from '#widgets/playground/index.ts';
+} from '#widgets/playground-link/index.ts';
 
 export const DEFAULTS: DefaultParameters = Object.fromEntries(
   Object.values(WINDOWS_VERSIONS).map(({ profile }) => [profile, parametersWith({}, profile)]),

@@ -5,13 +5,13 @@ import { caveatsOf, CLIENT_ACCESS_CAVEAT } from '#widgets/playground/analysis/ca
 import { candidateChanges } from '#widgets/playground/analysis/changes.ts';
 import { describeTradeOff } from '#widgets/playground/analysis/describe.ts';
 import { procedureFor } from '#widgets/playground/analysis/row-links.ts';
+import { clusterReport } from '#widgets/playground/index.ts';
 import {
-  clusterReport,
   clusterScenario,
   nodesIn,
   parsePlaygroundLink,
   type Cluster,
-} from '#widgets/playground/index.ts';
+} from '#widgets/playground-link/index.ts';
 import { analyse, clusterOf, DEFAULTS, rowOf } from './support.ts';
 
 const analysisOf = (code: string) => analyse(clusterOf(code));

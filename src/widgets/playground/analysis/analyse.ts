@@ -1,5 +1,4 @@
-import type { Cluster } from '../../playground-link/cluster.ts';
-import type { DefaultParameters } from '../../playground-link/scenario.ts';
+import type { Cluster, DefaultParameters } from '../../playground-link/index.ts';
 import { failuresOf } from './failures.ts';
 import { recommend, type Recommendation } from './recommend.ts';
 import { FailureSimulator, type AnalysisRow } from './simulate.ts';

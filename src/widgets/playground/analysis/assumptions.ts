@@ -3,9 +3,9 @@ import {
   ignoresWitness,
   MAX_SYNCHRONOUS_REPLICAS,
   synchronousReplicaCount,
+  usesSharedDisks,
   type Cluster,
-} from '../../playground-link/cluster.ts';
-import { usesSharedDisks } from '../../playground-link/workloads.ts';
+} from '../../playground-link/index.ts';
 
 /** Returns a warning if some SQL Server versions allow fewer synchronous replicas, or else an empty string. */
 export function replicaLimitWarning(synchronousCount: number): string {

@@ -1,5 +1,4 @@
-import type { Cluster } from '../../playground-link/cluster.ts';
-import { WORKLOADS } from '../../playground-link/workloads.ts';
+import { WORKLOADS, type Cluster } from '../../playground-link/index.ts';
 import { procedureFor } from './row-links.ts';
 import type { AnalysisRow, RunResult } from './simulate.ts';
 

@@ -9,15 +9,13 @@ import {
   nodesIn,
   normalised,
   synchronousReplicaCount,
-  type Cluster,
-  type ClusterNode,
-} from '../../playground-link/cluster.ts';
-import {
   withAddedNode,
   withNodeSettings,
   withWitness,
-} from '../../playground-link/edit-cluster.ts';
-import { WORKLOADS } from '../../playground-link/workloads.ts';
+  WORKLOADS,
+  type Cluster,
+  type ClusterNode,
+} from '../../playground-link/index.ts';
 
 /** A change to a cluster that might be worth recommending. */
 export interface Change {

@@ -8,10 +8,10 @@ import {
   WINDOWS_VERSIONS,
   WITNESS_CHOICES,
   witnessChoiceOf,
+  WORKLOADS,
   type Cluster,
   type ClusterNode,
-} from '../../playground-link/cluster.ts';
-import { WORKLOADS } from '../../playground-link/workloads.ts';
+} from '../../playground-link/index.ts';
 import { failureKey, isSingleFailure } from './failures.ts';
 import type { Recommendation } from './recommend.ts';
 import { procedureFor, type ProcedureId } from './row-links.ts';

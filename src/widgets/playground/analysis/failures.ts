@@ -6,10 +6,11 @@ import {
   hasTwoSites,
   namesOf,
   nodesIn,
+  componentId,
+  witnessId,
+  usesSharedDisks,
   type Cluster,
-} from '../../playground-link/cluster.ts';
-import { componentId, witnessId } from '../../playground-link/scenario.ts';
-import { usesSharedDisks } from '../../playground-link/workloads.ts';
+} from '../../playground-link/index.ts';
 
 const SINGLE_FAULTS = ['server', 'disk', 'witness', 'link', 'site', 'array'] as const;
 

@@ -1,6 +1,5 @@
 import { isLasting, severityOf } from '../../failure-report.ts';
-import type { Cluster } from '../../playground-link/cluster.ts';
-import type { DefaultParameters } from '../../playground-link/scenario.ts';
+import type { Cluster, DefaultParameters } from '../../playground-link/index.ts';
 import { candidateChanges, type Change } from './changes.ts';
 import { failureKey, failuresOf, isSingleFailure, type Failure } from './failures.ts';
 import { FailureSimulator, type AnalysisRow } from './simulate.ts';

@@ -7,8 +7,12 @@ import {
   type ReportLink,
   type ResultCategory,
 } from '../../failure-report.ts';
-import { effectiveCluster, namesOf, type Cluster } from '../../playground-link/cluster.ts';
-import { formatPlaygroundLink } from '../../playground-link/link.ts';
+import {
+  effectiveCluster,
+  namesOf,
+  formatPlaygroundLink,
+  type Cluster,
+} from '../../playground-link/index.ts';
 import type { Analysis } from './analyse.ts';
 import { assumptionsOf, configurationWarningOf } from './assumptions.ts';
 import { caveatsOf } from './caveats.ts';

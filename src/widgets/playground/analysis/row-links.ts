@@ -1,7 +1,9 @@
 import { formatAction } from '#model';
-import type { Cluster } from '../../playground-link/cluster.ts';
-import { formatPlaygroundLink } from '../../playground-link/link.ts';
-import { CLUSTER_SCENARIO } from '../../playground-link/scenario.ts';
+import {
+  formatPlaygroundLink,
+  CLUSTER_SCENARIO,
+  type Cluster,
+} from '../../playground-link/index.ts';
 import type { AnalysisRow, LinkedRun } from './simulate.ts';
 
 /** Returns the URL fragment that plays a run of the analysis, starting at its failure. */

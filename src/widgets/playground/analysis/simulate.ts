@@ -13,13 +13,11 @@ import {
   effectiveCluster,
   namesOf,
   nodesIn,
-  type Cluster,
-} from '../../playground-link/cluster.ts';
-import {
   clusterScenario,
+  type Cluster,
   type DefaultParameters,
   type TieBreakers,
-} from '../../playground-link/scenario.ts';
+} from '../../playground-link/index.ts';
 import { isFirstSiteLoss, repairsOf, type Failure, type Repair } from './failures.ts';
 import { Trial } from './trial.ts';
 

@@ -2,13 +2,14 @@ import { describeList } from '#model';
 import {
   HEARTBEAT_SETTING_NAMES,
   WITNESS_CHOICE_IDS,
+  InputError,
+  quoted,
+  checkHeartbeat,
   type HeartbeatValues,
   type WindowsVersion,
   type WitnessChoice,
-} from '../../playground-link/cluster.ts';
-import { InputError, quoted } from '../../playground-link/input-error.ts';
-import { checkHeartbeat } from '../../playground-link/validate.ts';
-import type { WorkloadId } from '../../playground-link/workloads.ts';
+  type WorkloadId,
+} from '../../playground-link/index.ts';
 import { linesOf } from './lines.ts';
 import { findNodes, type FoundNode } from './nodes.ts';
 import { asCmdletOutput } from './other-tools.ts';

@@ -1,5 +1,5 @@
 // Decides which nodes belong to the cluster if the pasted text lists them more than once.
-import { InputError } from '../../playground-link/input-error.ts';
+import { InputError } from '../../playground-link/index.ts';
 import type { Output, OutputRecord } from './records.ts';
 
 interface NodeList {

@@ -1,6 +1,9 @@
-import type { ReplicaMode } from '../../playground-link/cluster.ts';
-import { InputError } from '../../playground-link/input-error.ts';
-import { checkNodeCount, checkNodeName } from '../../playground-link/validate.ts';
+import {
+  InputError,
+  checkNodeCount,
+  checkNodeName,
+  type ReplicaMode,
+} from '../../playground-link/index.ts';
 import { unreadableLineError } from './lines.ts';
 import { currentMembers, hostNameOf, nodeKeyOf } from './node-lists.ts';
 import type { Output, OutputRecord } from './records.ts';

@@ -5,11 +5,12 @@ import {
   WINDOWS_VERSION_IDS,
   WINDOWS_VERSIONS,
   WITNESS_CHOICES,
+  WORKLOAD_IDS,
+  WORKLOADS,
   type Cluster,
   type ClusterNode,
   type ReplicaMode,
-} from '../../playground-link/cluster.ts';
-import { WORKLOAD_IDS, WORKLOADS } from '../../playground-link/workloads.ts';
+} from '../../playground-link/index.ts';
 import type { Findings } from './findings.ts';
 import type { FoundNode } from './nodes.ts';
 

@@ -1,5 +1,5 @@
 import { describeList } from '#model';
-import { InputError } from '../../playground-link/input-error.ts';
+import { InputError } from '../../playground-link/index.ts';
 import type { OutputRecord } from './records.ts';
 
 /** A division of the nodes between one or two sites. */

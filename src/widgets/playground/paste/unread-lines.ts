@@ -1,6 +1,6 @@
 import { describeList } from '#model';
 import type { Line } from '#text-tables';
-import { quoted } from '../../playground-link/input-error.ts';
+import { quoted } from '../../playground-link/index.ts';
 import { unreadableLineError } from './lines.ts';
 import { looksLikeNodeRow } from './vocabulary.ts';
 

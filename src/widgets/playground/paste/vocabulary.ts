@@ -1,8 +1,11 @@
 // The words in PowerShell output, including those of localised Windows editions. A word that is not
 // listed here is never guessed at: the reader is asked instead.
 import type { ColumnType, Vocabulary } from '#text-tables';
-import { HEARTBEAT_SETTING_NAMES, type Cluster } from '../../playground-link/cluster.ts';
-import type { WorkloadId } from '../../playground-link/workloads.ts';
+import {
+  HEARTBEAT_SETTING_NAMES,
+  type Cluster,
+  type WorkloadId,
+} from '../../playground-link/index.ts';
 
 /** Translated column headings, by the English property name in lower case. */
 const TRANSLATED_KEYS: Readonly<Record<string, readonly string[]>> = {

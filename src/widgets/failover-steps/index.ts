@@ -1,0 +1,18 @@
+/** The logic of the figures about the steps of a failover: detection, arbitration and restarting. */
+export { HANDOFF_NOTE, HANDOFF_SCENARIO, describeOutageBar, outageBarsOf } from './handoff.ts';
+export {
+  HEARTBEATS_SCENARIO,
+  HEARTBEATS_TITLE,
+  simulateThresholds,
+  thresholdTableOf,
+} from './heartbeats.ts';
+export type { Silence, ThresholdResult } from './heartbeats.ts';
+export {
+  arbitrationSequencesOf,
+  describeSequence,
+  hasArbiter,
+  sequenceRunsOf,
+} from './sequence.ts';
+export type { ArbitrationSequence, SequenceRequest } from './sequence.ts';
+export { resourceHistoriesAt } from './resource-history.ts';
+export type { ResourceHistory } from './resource-history.ts';

@@ -1,0 +1,106 @@
+import { actionsOfScriptedRun, planOf, type Plan } from '#model';
+import { describeOutcome, narrateRun } from '#presentation';
+import { FIGURE_ID_HELP, SETTING_CHOICES, SETTING_HELP } from '../figure-settings.ts';
+import {
+  FIGURE_CAPTION,
+  PICTURE_CAPTION,
+  captionOf,
+  tableToMarkdown,
+  type Widget,
+} from '../widget.ts';
+import { HANDOFF_NOTE, HANDOFF_SCENARIO, describeOutageBar, outageBarsOf } from './handoff.ts';
+import {
+  HEARTBEATS_SCENARIO,
+  HEARTBEATS_TITLE,
+  simulateThresholds,
+  thresholdTableOf,
+} from './heartbeats.ts';
+import { arbitrationSequencesOf, describeSequence, sequenceRunsOf } from './sequence.ts';
+
+export const Heartbeats = {
+  description:
+    'Shows a power failure and a short hang as two rows of heartbeats. The reader chooses how many missed heartbeats the passive node waits for. If the page is printed or JavaScript is off, a table compares three thresholds.',
+  required: PICTURE_CAPTION,
+  optional: { id: FIGURE_ID_HELP, threshold: SETTING_HELP.threshold },
+  choices: { threshold: SETTING_CHOICES.threshold },
+  allowedChildren: 'nothing',
+  isInteractive: true,
+  example: '<Heartbeats threshold="2" caption="A short wait causes a false alarm." />',
+  toMarkdown(usage, { builtIn }) {
+    const table = thresholdTableOf(simulateThresholds(builtIn(HEARTBEATS_SCENARIO)));
+    return `**${HEARTBEATS_TITLE}** ${captionOf(usage)}\n\n${tableToMarkdown(table)}`;
+  },
+} satisfies Widget;
+
+export const HandoffBars = {
+  description:
+    'Shows the outages of a failover and a planned handoff in a single copy cluster, as two static bars on one scale.',
+  required: PICTURE_CAPTION,
+  optional: {},
+  allowedChildren: 'nothing',
+  example: '<HandoffBars caption="A handoff skips the slowest steps." />',
+  toMarkdown(usage, { builtIn }) {
+    const items = outageBarsOf(builtIn(HANDOFF_SCENARIO)).map(
+      (bar) => `- ${describeOutageBar(bar)}`,
+    );
+    return [`${captionOf(usage)} ${HANDOFF_NOTE}`, '', ...items].join('\n');
+  },
+} satisfies Widget;
+
+function sequencesToMarkdown(plan: Plan): string[] {
+  return sequenceRunsOf(plan).flatMap((script) => {
+    const run = narrateRun({ plan, actions: actionsOfScriptedRun(plan, script) });
+    const lists = arbitrationSequencesOf(run).map(
+      (one) => `- ${describeSequence(one).join('\n- ')}`,
+    );
+    return [`_${script.label}:_`, lists.join('\n\nAfter the next action:\n\n')];
+  });
+}
+
+export const Sequence = {
+  description:
+    'Embeds a simulation that shows arbitration as a sequence, with one lane for each node and one for the quorum disk or witness. The reader can switch between the first three runs in the scenario’s "try" list. <Do> and <Show> control it as they control a <Simulation>. Later events are visible in grey, so it does not suit a quiz.',
+  required: {
+    scenario: 'The name of a scenario with a quorum disk or witness.',
+    ...FIGURE_CAPTION,
+  },
+  optional: {
+    id: 'A unique ID for the simulation. Required if the article shows the same scenario twice. Defaults to the scenario name.',
+    question: 'A question to show before the simulation starts.',
+  },
+  allowedChildren: 'nothing',
+  isCluster: true,
+  isInteractive: true,
+  example: '<Sequence scenario="scc-split" caption="Why NODE1 wins arbitration." />',
+  toMarkdown({ attributes }, { listed }) {
+    const runs = listed(attributes['scenario'] ?? '').flatMap((one) =>
+      sequencesToMarkdown(planOf(one)),
+    );
+    return [`**Arbitration sequence.** ${attributes['caption'] ?? ''}`, ...runs].join('\n\n');
+  },
+} satisfies Widget;
+
+export const Dependencies = {
+  description:
+    'Embeds a simulation that shows the resources of the active node as a dependency graph. It offers the first three runs in the scenario’s "try" list. <Do> and <Show> control it as they control a <Simulation>.',
+  required: {
+    scenario: 'The name of a scenario with a cluster on shared storage.',
+    ...FIGURE_CAPTION,
+  },
+  optional: Sequence.optional,
+  allowedChildren: 'nothing',
+  isCluster: true,
+  isInteractive: true,
+  example:
+    '<Dependencies scenario="scc-heartbeat" caption="Resources start from the bottom up." />',
+  toMarkdown({ attributes }, { listed }) {
+    const plans = listed(attributes['scenario'] ?? '').map((one) => planOf(one));
+    const runs = plans.flatMap((plan) =>
+      sequenceRunsOf(plan).map((script) => {
+        const run = narrateRun({ plan, actions: actionsOfScriptedRun(plan, script) });
+        return `_${script.label}:_ ${describeOutcome(run)}`;
+      }),
+    );
+    return [`**Resource dependencies.** ${attributes['caption'] ?? ''}`, ...runs].join('\n\n');
+  },
+} satisfies Widget;
