@@ -55,7 +55,7 @@ export type {
 export { checkScenario } from '#model/schema';
 export { outcomeOf, ownerOf, phaseAt, sentenceFor, serviceOf, transcriptOf } from '#presentation';
 export type { Outcome, PhaseKey, ServiceStatus, TranscriptLine } from '#presentation';
-export type * from './compat/deprecated.ts';
+export type * from './extras/compat/deprecated.ts';
 
 /** Prepares a scenario for `execute`. A scenario saved by an earlier release gets defaults for newer keys. */
 export function planOf(scenario: Scenario): Plan {

@@ -1,6 +1,6 @@
-import { getOrThrow } from './kernel/lookup.ts';
-import type { Refusal } from './wording/refusals.ts';
-import type { ResolvedResource } from './scenario/group-plan.ts';
+import { getOrThrow } from './core/kernel/lookup.ts';
+import type { Refusal } from './core/wording/refusals.ts';
+import type { ResolvedResource } from './core/scenario/group-plan.ts';
 import type {
   Node,
   EventKind,

@@ -1,9 +1,9 @@
-import type { Profile } from './scenario/types.ts';
-import type { Parameter, Parameters, ParameterDefault } from './parameters/types.ts';
+import type { Profile } from './core/scenario/types.ts';
+import type { Parameter, Parameters, ParameterDefault } from './core/parameters/types.ts';
 import { allParameterSections } from './subsystems.ts';
 
-export { technetSource } from './parameters/sources.ts';
-export { WINDOWS_VERSION_NAMES } from './scenario/windows-versions.ts';
+export { technetSource } from './core/parameters/sources.ts';
+export { WINDOWS_VERSION_NAMES } from './core/scenario/windows-versions.ts';
 export type {
   SourceConfidenceLevel,
   Parameter,
@@ -11,7 +11,7 @@ export type {
   Source,
   Unit,
   ParameterDefault,
-} from './parameters/types.ts';
+} from './core/parameters/types.ts';
 
 export type ParameterName = keyof Parameters;
 

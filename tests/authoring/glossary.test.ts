@@ -95,7 +95,9 @@ test('symptom explanations contain no hard-coded numbers', () => {
 });
 
 test('every cause that the event ID table lists has a troubleshooting entry', () => {
-  const rows = readFileSync('src/log-analyzer/event-ids.md', 'utf8').matchAll(/^\| \d+ .*$/gm);
+  const rows = readFileSync('src/extras/log-analyzer/event-ids.md', 'utf8').matchAll(
+    /^\| \d+ .*$/gm,
+  );
   const causeSlugs = [...rows].flatMap(([row]) => row.split('|')[5]?.match(/[\w-]+/g) ?? []);
   expect(causeSlugs.length).toBeGreaterThan(10);
   expect(causeSlugs.filter((slug) => !symptoms.some((symptom) => symptom.slug === slug))).toEqual(

@@ -83,7 +83,7 @@ test('an article with only cluster simulations loads its scripts in a few reques
       ...attributeValuesOf(tree, 'script', 'src'),
       ...attributeValuesOf(tree, 'link[rel=modulepreload]', 'href'),
     ]);
-    const advice = `${address} loads ${[...scripts].join(', ')}; see src/bundling/client-chunks.ts`;
+    const advice = `${address} loads ${[...scripts].join(', ')}; see src/hosting/bundling/client-chunks.ts`;
     expect(scripts.size, advice).toBeLessThanOrEqual(12);
   }
 });

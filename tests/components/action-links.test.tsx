@@ -6,7 +6,7 @@ import { packScenario } from '#model';
 import { $article } from '#components/article/article-store.ts';
 import { INITIAL_ARTICLE_STATE } from '#components/article/stage/stage-rules.ts';
 import { SimulationIsland } from '#components/simulation/player/SimulationIsland.tsx';
-import { powerLossHeadline } from '../presentation/support/power-loss.ts';
+import { powerLossHeadline } from '../player/presentation/support/power-loss.ts';
 
 const packed = packScenario(loadScenario('scc-two-nodes'));
 

@@ -2,8 +2,8 @@ import { render } from '@testing-library/preact';
 import { expect, test } from 'vitest';
 import { Diagram } from '#components/simulation/diagram/Diagram.tsx';
 import { mainActionOf } from '#presentation';
-import { menuActionsAt } from '../presentation/support/frames.ts';
-import { playFrom, startOf } from '../presentation/support/playthrough.ts';
+import { menuActionsAt } from '../player/presentation/support/frames.ts';
+import { playFrom, startOf } from '../player/presentation/support/playthrough.ts';
 
 test.each([
   ['scr-site-lost', 'destroyed', false],

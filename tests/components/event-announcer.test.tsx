@@ -3,7 +3,7 @@ import { beforeEach, expect, test, vi } from 'vitest';
 import { endingOf } from '#stores';
 import { announcementsOf } from '#components/simulation/player/status/announcements.ts';
 import { EventAnnouncer } from '#components/simulation/player/status/EventAnnouncer.tsx';
-import { powerLossHeadline } from '../presentation/support/power-loss.ts';
+import { powerLossHeadline } from '../player/presentation/support/power-loss.ts';
 import { createTestSimulation } from './support/test-simulation.ts';
 
 beforeEach(() => void vi.useFakeTimers());

@@ -4,7 +4,7 @@ import { beforeEach, expect, test, vi } from 'vitest';
 import { loadScenario } from '#authoring';
 import { packScenario } from '#model';
 import { SimulationIsland } from '#components/simulation/player/SimulationIsland.tsx';
-import { powerLossHeadline } from '../presentation/support/power-loss.ts';
+import { powerLossHeadline } from '../player/presentation/support/power-loss.ts';
 
 // With reduced motion, an action's result appears at once instead of being animated.
 beforeEach(() => {

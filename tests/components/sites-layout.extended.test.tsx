@@ -12,7 +12,7 @@ import { actionsOfScriptedRun, planOf } from '#model';
 import { componentMenuOf, narrateRun, type Frame } from '#presentation';
 import { createSimulation } from '#stores';
 import { clusterScenario } from '#widgets/playground-link/index.ts';
-import { clusterOf, DEFAULTS } from '../widgets/playground/support.ts';
+import { clusterOf, DEFAULTS } from '../extras/playground/support.ts';
 import { frameOf } from './support/diagram-frames.ts';
 
 const IDLE_SCHEDULER = { request: () => 0, cancel: () => undefined };

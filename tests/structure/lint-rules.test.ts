@@ -31,7 +31,7 @@ const FILES: Readonly<Record<string, string>> = {
   'src/site/value-b.ts': "import './value-a.ts';",
   'src/site/type-a.ts': "import type { B } from './type-b.ts';\nexport type A = B[];",
   'src/site/type-b.ts': "import type { A } from './type-a.ts';\nexport type B = { a: A };",
-  'src/search/index.ts': "import '#components/alias.ts';",
+  'src/site/search/index.ts': "import '#components/alias.ts';",
   'components/alias.ts': "import '#search';",
   'components/A.astro': "---\nimport B from './B.astro';\n---\n<B />",
   'components/B.astro': "---\nimport A from './A.astro';\n---\n<A />",
@@ -44,7 +44,7 @@ const FILES: Readonly<Record<string, string>> = {
     [...pureLayers, 'stores'].map((layer) => [`src/${layer}/impure.ts`, impureCode]),
   ),
   'src/model/inexact.ts': 'export const x = Math.log(2);',
-  'src/presentation/inexact.ts': 'export const x = Math.log(2);',
+  'src/player/presentation/inexact.ts': 'export const x = Math.log(2);',
   'src/model/allowed.ts': [
     'export const identity = (process: string): string => process;',
     'export const start = Date.UTC(2009, 7, 16) + Math.floor(Math.PI);',
@@ -118,20 +118,20 @@ test.each(pureLayers)('oxlint reports clocks, randomness and host APIs in src/%s
   );
 });
 
-test('oxlint checks the types of the pure layers without the DOM, and those of src/stores with it', () => {
+test('oxlint checks the types of the pure layers without the DOM, and those of src/player/stores with it', () => {
   const paths = [...pureLayers, 'stores'].map((layer) => `src/${layer}/element.ts`);
   for (const path of paths) writeFileSync(join(folder, path), 'export type Root = HTMLElement;');
   const failures = lint('--type-aware', '--type-check', '--allow=all', ...paths);
   expect(failures.map(pathOf).toSorted()).toEqual(paths.slice(0, -1).toSorted());
 });
 
-test('oxlint allows clocks, randomness and browser APIs in src/stores', () => {
-  expect(brokenRulesIn('src/stores/impure.ts')).toEqual([]);
+test('oxlint allows clocks, randomness and browser APIs in src/player/stores', () => {
+  expect(brokenRulesIn('src/player/stores/impure.ts')).toEqual([]);
 });
 
 test('oxlint bans Math functions whose results vary between JavaScript engines, in src/model only', () => {
   expect(brokenRulesIn('src/model/inexact.ts')).toEqual([PROPERTY]);
-  expect(brokenRulesIn('src/presentation/inexact.ts')).toEqual([]);
+  expect(brokenRulesIn('src/player/presentation/inexact.ts')).toEqual([]);
 });
 
 test('oxlint allows Date.UTC, deterministic Math functions and local variables named after globals', () => {

@@ -1,8 +1,8 @@
 // Finds the endings that take longest to compute. run.ts bundles and starts this file.
 import { endingAt } from '#presentation';
-import { ALL_DESIGNS, restOf } from '../../tests/presentation/support/designs.ts';
-import { menuActionsAt } from '../../tests/presentation/support/frames.ts';
-import { act, nextStopOf } from '../../tests/presentation/support/playthrough.ts';
+import { ALL_DESIGNS, restOf } from '../../tests/player/presentation/support/designs.ts';
+import { menuActionsAt } from '../../tests/player/presentation/support/frames.ts';
+import { act, nextStopOf } from '../../tests/player/presentation/support/playthrough.ts';
 import { medianOf } from './measure.ts';
 import { printHeading, printMeasurement } from './print.ts';
 

@@ -1,8 +1,8 @@
 // Benchmarks the playground's failure analysis. run.ts bundles and starts this file. Each sample
 // runs in a new process, because the page starts a new worker for each cluster.
 import { execFileSync } from 'node:child_process';
-import { analyseInSteps } from '#widgets/playground/index.ts';
-import { clusterOf, DEFAULTS } from '../../tests/widgets/playground/support.ts';
+import { analyseInSteps } from '#playground';
+import { clusterOf, DEFAULTS } from '../../tests/extras/playground/support.ts';
 import { cpuMs, medianOf } from './measure.ts';
 import { printHeading, printMeasurement } from './print.ts';
 

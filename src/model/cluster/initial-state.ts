@@ -1,8 +1,8 @@
-import { initialValueWithoutCause, INITIAL_EVENT_ID } from '../kernel/value-with-cause.ts';
-import { getOrThrow } from '../kernel/lookup.ts';
-import type { ResolvedResourceGroup, ResolvedResource } from '../scenario/group-plan.ts';
-import { cableId } from '../scenario/components.ts';
-import type { Plan } from '../scenario/plan.ts';
+import { initialValueWithoutCause, INITIAL_EVENT_ID } from '../core/kernel/value-with-cause.ts';
+import { getOrThrow } from '../core/kernel/lookup.ts';
+import type { ResolvedResourceGroup, ResolvedResource } from '../core/scenario/group-plan.ts';
+import { cableId } from '../core/scenario/components.ts';
+import type { Plan } from '../core/scenario/plan.ts';
 import type { World } from '../subsystem.ts';
 import type { NodeHardware } from '../hardware/state.ts';
 import { initialVoters } from './quorum/dynamic-quorum.ts';

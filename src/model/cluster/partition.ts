@@ -1,5 +1,5 @@
-import { getById } from '../kernel/lookup.ts';
-import type { ResolvedResourceGroup, ResolvedResource } from '../scenario/group-plan.ts';
+import { getById } from '../core/kernel/lookup.ts';
+import type { ResolvedResourceGroup, ResolvedResource } from '../core/scenario/group-plan.ts';
 import type { Node, World } from '../subsystem.ts';
 import type { ClusterGroup, ClusterResource, Partition } from './state.ts';
 

@@ -2,15 +2,15 @@
 import { groupContextInRunningPartition } from '../cluster/groups/group-context.ts';
 import { notOnlineRefusal } from '../cluster/groups/process-actions.ts';
 import { getResourceState } from '../cluster/partition.ts';
-import type { EventId } from '../kernel/value-with-cause.ts';
-import type { Milliseconds } from '../kernel/instant.ts';
-import { eventReasonForUserAction, causeIdsOf } from '../kernel/rule.ts';
+import type { EventId } from '../core/kernel/value-with-cause.ts';
+import type { Milliseconds } from '../core/kernel/instant.ts';
+import { eventReasonForUserAction, causeIdsOf } from '../core/kernel/rule.ts';
 import {
   refuseAlreadyInState,
   refuseOperatingSystemNotRunning,
   type Refusal,
-} from '../wording/refusals.ts';
-import type { ResolvedResource } from '../scenario/group-plan.ts';
+} from '../core/wording/refusals.ts';
+import type { ResolvedResource } from '../core/scenario/group-plan.ts';
 import type { Node, RunContext } from '../subsystem.ts';
 import { databaseFilesOf, type DatabaseFiles } from './state.ts';
 import { notADatabaseRefusal } from './information-store.ts';

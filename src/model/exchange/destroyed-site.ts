@@ -1,5 +1,5 @@
-import { getById } from '../kernel/lookup.ts';
-import { standsForSite } from '../scenario/plan.ts';
+import { getById } from '../core/kernel/lookup.ts';
+import { standsForSite } from '../core/scenario/plan.ts';
 import type { ReadContext } from '../subsystem.ts';
 
 /** True if the server was lost with its site. A script can still power it on, but a reader cannot. */

@@ -10,14 +10,19 @@ import {
   result,
   turningPoint,
   type Headline,
-} from '../wording/headlines.ts';
-import { describeCount } from '../wording/counts-and-lists.ts';
-import { groupName, nameForUseMidSentence, nameOf, plainResourceName } from '../wording/names.ts';
-import { describeAssumedDuration, describeDuration } from '../wording/time.ts';
-import type { Plan } from '../scenario/plan.ts';
+} from '../core/wording/headlines.ts';
+import { describeCount } from '../core/wording/counts-and-lists.ts';
+import {
+  groupName,
+  nameForUseMidSentence,
+  nameOf,
+  plainResourceName,
+} from '../core/wording/names.ts';
+import { describeAssumedDuration, describeDuration } from '../core/wording/time.ts';
+import type { Plan } from '../core/scenario/plan.ts';
 import type { Sentence, EventMessagesByKind } from '../subsystem.ts';
-import { sentenceCase } from '../wording/sentences.ts';
-import { you } from '../wording/reader-actions.ts';
+import { sentenceCase } from '../core/wording/sentences.ts';
+import { you } from '../core/wording/reader-actions.ts';
 
 interface ExchangeEvents {
   'recovery-started': {

@@ -1,7 +1,7 @@
 import { groupTaskHandler, resourceTaskHandler, resourceActionHandler } from '../handlers.ts';
-import { TASK_PRIORITY } from '../kernel/instant.ts';
-import { getOrThrow } from '../kernel/lookup.ts';
-import { nameForUseMidSentence, nameOf } from '../wording/names.ts';
+import { TASK_PRIORITY } from '../core/kernel/instant.ts';
+import { getOrThrow } from '../core/kernel/lookup.ts';
+import { nameForUseMidSentence, nameOf } from '../core/wording/names.ts';
 import type {
   Actions,
   EventHandlers,

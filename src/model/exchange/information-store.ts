@@ -3,8 +3,8 @@ import { failResource } from '../cluster/groups/resource-lifecycle.ts';
 import { getGroupState, partitionOf, getResourceState } from '../cluster/partition.ts';
 import type { Partition } from '../cluster/state.ts';
 import { canAccessDisk } from '../hardware/reachability.ts';
-import type { EventId } from '../kernel/value-with-cause.ts';
-import { getOrThrow, getById } from '../kernel/lookup.ts';
+import type { EventId } from '../core/kernel/value-with-cause.ts';
+import { getOrThrow, getById } from '../core/kernel/lookup.ts';
 import {
   eventReasonForUserAction,
   every,
@@ -17,10 +17,10 @@ import {
   CONDITION_MET,
   type ConditionResult,
   type Rule,
-} from '../kernel/rule.ts';
-import { atSentenceStart } from '../wording/names.ts';
-import { refuseAlreadyInState, createRefusal, type Refusal } from '../wording/refusals.ts';
-import type { ResolvedResource } from '../scenario/group-plan.ts';
+} from '../core/kernel/rule.ts';
+import { atSentenceStart } from '../core/wording/names.ts';
+import { refuseAlreadyInState, createRefusal, type Refusal } from '../core/wording/refusals.ts';
+import type { ResolvedResource } from '../core/scenario/group-plan.ts';
 import type { Disk, Node, EventOf, ResourceBehaviour, RunContext } from '../subsystem.ts';
 import { mailboxDatabaseBehaviour, isInformationStoreWorking, markDismounted } from './database.ts';
 import { databaseDisksOf, databaseFilesOf, type DatabaseFiles } from './state.ts';

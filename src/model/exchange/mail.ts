@@ -1,12 +1,12 @@
-import { INITIAL_EVENT_ID, type EventId } from '../kernel/value-with-cause.ts';
+import { INITIAL_EVENT_ID, type EventId } from '../core/kernel/value-with-cause.ts';
 import {
   firstTickAtOrAfter,
   countTicksInInterval,
   type Instant,
   type PeriodicSchedule,
-} from '../kernel/instant.ts';
-import { causeIdsOf } from '../kernel/rule.ts';
-import { standsForSite, type Plan } from '../scenario/plan.ts';
+} from '../core/kernel/instant.ts';
+import { causeIdsOf } from '../core/kernel/rule.ts';
+import { standsForSite, type Plan } from '../core/scenario/plan.ts';
 import type { EventOf, RunContext, World } from '../subsystem.ts';
 import { userActivityIntervals, userActivityEventIds } from './workload.ts';
 import type { MessageBatch } from './state.ts';

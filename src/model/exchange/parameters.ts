@@ -1,9 +1,9 @@
 import {
   defineAssumedDurationParameter,
   NO_PUBLISHED_FIGURE_NOTE,
-} from '../parameters/assumed-defaults.ts';
-import { SOURCES } from '../parameters/sources.ts';
-import type { ParameterValuesOf, Parameter } from '../parameters/types.ts';
+} from '../core/parameters/assumed-defaults.ts';
+import { SOURCES } from '../core/parameters/sources.ts';
+import type { ParameterValuesOf, Parameter } from '../core/parameters/types.ts';
 
 export const exchangeParameters = {
   checkpointDepthLogs: {
@@ -215,6 +215,6 @@ export const exchangeParameters = {
   ),
 } as const satisfies Record<string, Parameter>;
 
-declare module '../parameters/types.ts' {
+declare module '../core/parameters/types.ts' {
   interface Parameters extends ParameterValuesOf<typeof exchangeParameters> {}
 }

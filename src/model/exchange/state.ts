@@ -3,10 +3,10 @@ import {
   INITIAL_EVENT_ID,
   type ValueWithCause,
   type EventId,
-} from '../kernel/value-with-cause.ts';
-import type { Instant } from '../kernel/instant.ts';
-import type { ResolvedResource } from '../scenario/group-plan.ts';
-import type { Plan } from '../scenario/plan.ts';
+} from '../core/kernel/value-with-cause.ts';
+import type { Instant } from '../core/kernel/instant.ts';
+import type { ResolvedResource } from '../core/scenario/group-plan.ts';
+import type { Plan } from '../core/scenario/plan.ts';
 import type { ReadContext } from '../subsystem.ts';
 
 export interface DamagedLog {

@@ -1,8 +1,12 @@
-import { INITIAL_EVENT_ID, type ValueWithCause, type EventId } from '../kernel/value-with-cause.ts';
-import { turningPoint } from '../wording/headlines.ts';
-import type { Instant } from '../kernel/instant.ts';
-import { eventReasonForUserAction, causeIdsOf } from '../kernel/rule.ts';
-import { createRefusal, type Refusal } from '../wording/refusals.ts';
+import {
+  INITIAL_EVENT_ID,
+  type ValueWithCause,
+  type EventId,
+} from '../core/kernel/value-with-cause.ts';
+import { turningPoint } from '../core/wording/headlines.ts';
+import type { Instant } from '../core/kernel/instant.ts';
+import { eventReasonForUserAction, causeIdsOf } from '../core/kernel/rule.ts';
+import { createRefusal, type Refusal } from '../core/wording/refusals.ts';
 import type {
   ReadContext,
   RunContext,

@@ -1,15 +1,15 @@
-import type { ValueWithCause } from '../kernel/value-with-cause.ts';
-import { getOrThrow, getById } from '../kernel/lookup.ts';
+import type { ValueWithCause } from '../core/kernel/value-with-cause.ts';
+import { getOrThrow, getById } from '../core/kernel/lookup.ts';
 import {
   capitalised,
   inSentence,
   nameForUseMidSentence,
   nameOf,
   connectionName,
-} from '../wording/names.ts';
+} from '../core/wording/names.ts';
 import type { ButtonDefinition, ButtonContext } from '../subsystem.ts';
 import { isImpaired } from './network-impairments.ts';
-import { remoteWitnessTypeOf } from '../witnesses/index.ts';
+import { remoteWitnessTypeOf } from '../core/witnesses/index.ts';
 
 const STATE_MAP_KEYS = {
   feed: 'feeds',

@@ -1,5 +1,5 @@
-import { getById } from '../kernel/lookup.ts';
-import { standsForSite } from '../scenario/plan.ts';
+import { getById } from '../core/kernel/lookup.ts';
+import { standsForSite } from '../core/scenario/plan.ts';
 import type { Actions } from '../subsystem.ts';
 import { nodeActionHandler } from '../handlers.ts';
 import { setDeviceWorking } from './device-failures.ts';

@@ -1,7 +1,7 @@
-import { getOrThrow } from '../kernel/lookup.ts';
-import type { Refusal } from '../wording/refusals.ts';
-import { cableId } from '../scenario/components.ts';
-import type { Plan } from '../scenario/plan.ts';
+import { getOrThrow } from '../core/kernel/lookup.ts';
+import type { Refusal } from '../core/wording/refusals.ts';
+import { cableId } from '../core/scenario/components.ts';
+import type { Plan } from '../core/scenario/plan.ts';
 import type { RunContext } from '../subsystem.ts';
 import { setComponentState, cloneStateMapBeforeWrite } from './set-component-state.ts';
 import type { ConnectionState } from './state.ts';

@@ -1,5 +1,5 @@
-import { getOrThrow, getById } from '../kernel/lookup.ts';
-import type { Refusal } from '../wording/refusals.ts';
+import { getOrThrow, getById } from '../core/kernel/lookup.ts';
+import type { Refusal } from '../core/wording/refusals.ts';
 import type { EventPayloads, RunContext, World } from '../subsystem.ts';
 import { setComponentState, cloneStateMapBeforeWrite } from './set-component-state.ts';
 import type { DeviceState } from './state.ts';

@@ -1,7 +1,7 @@
 import { defineLogOnlyMessage, defineUndetectedFaultMessage } from '../handlers.ts';
-import { getOrThrow, getById } from '../kernel/lookup.ts';
-import { standsForSite, type ResolvedStoragePath, type Plan } from '../scenario/plan.ts';
-import { fault, happensTo, repair, type Headline } from '../wording/headlines.ts';
+import { getOrThrow, getById } from '../core/kernel/lookup.ts';
+import { standsForSite, type ResolvedStoragePath, type Plan } from '../core/scenario/plan.ts';
+import { fault, happensTo, repair, type Headline } from '../core/wording/headlines.ts';
 import {
   diskName,
   nameForUseMidSentence,
@@ -9,14 +9,14 @@ import {
   networkName,
   witnessName,
   diskNameWithPurpose,
-} from '../wording/names.ts';
-import { describeAssumedDuration, describeDuration } from '../wording/time.ts';
-import { cableId } from '../scenario/components.ts';
+} from '../core/wording/names.ts';
+import { describeAssumedDuration, describeDuration } from '../core/wording/time.ts';
+import { cableId } from '../core/scenario/components.ts';
 import type { EventPayloads, EventMessagesByKind, EventMessage } from '../subsystem.ts';
 import type { HardwareEvents } from './events.ts';
-import { remoteWitnessTypeOf } from '../witnesses/index.ts';
-import { you } from '../wording/reader-actions.ts';
-import { sentenceCase } from '../wording/sentences.ts';
+import { remoteWitnessTypeOf } from '../core/witnesses/index.ts';
+import { you } from '../core/wording/reader-actions.ts';
+import { sentenceCase } from '../core/wording/sentences.ts';
 
 /** Starts a clause with an array's name and the form of a verb that agrees with it. */
 function arrayWithVerb({ scenario }: Plan, id: string, singular: string, plural: string): string {

@@ -1,9 +1,9 @@
-import { eventReasonForUserAction } from '../kernel/rule.ts';
+import { eventReasonForUserAction } from '../core/kernel/rule.ts';
 import {
   refuseAlreadyInState,
   refuseOperatingSystemNotRunning,
   type Refusal,
-} from '../wording/refusals.ts';
+} from '../core/wording/refusals.ts';
 import type { Node, RunContext } from '../subsystem.ts';
 
 /** Freezes a node's operating system. Refused unless it is running. */

@@ -1,5 +1,5 @@
-import { getById } from '../kernel/lookup.ts';
-import { cableId } from '../scenario/components.ts';
+import { getById } from '../core/kernel/lookup.ts';
+import { cableId } from '../core/scenario/components.ts';
 import type {
   ActionDefinition,
   Actions,
@@ -7,7 +7,7 @@ import type {
   ButtonDefinition,
   ButtonContext,
 } from '../subsystem.ts';
-import { connectionName } from '../wording/names.ts';
+import { connectionName } from '../core/wording/names.ts';
 import { addImpairment, isImpaired } from './network-impairments.ts';
 import { isInterfaceHealthy } from './reachability.ts';
 

@@ -1,10 +1,10 @@
 import { defineUndetectedFaultMessage } from '../handlers.ts';
-import { fault, repair } from '../wording/headlines.ts';
-import { connectionName } from '../wording/names.ts';
-import { describeDuration } from '../wording/time.ts';
+import { fault, repair } from '../core/wording/headlines.ts';
+import { connectionName } from '../core/wording/names.ts';
+import { describeDuration } from '../core/wording/time.ts';
 import type { EventMessagesByKind } from '../subsystem.ts';
 import type { ImpairmentEvents } from './events.ts';
-import { you } from '../wording/reader-actions.ts';
+import { you } from '../core/wording/reader-actions.ts';
 
 export const impairmentEventMessages = {
   'traffic-filtered': defineUndetectedFaultMessage(({ values }, plan) => ({

@@ -1,4 +1,4 @@
-import { TASK_PRIORITY } from '../kernel/instant.ts';
+import { TASK_PRIORITY } from '../core/kernel/instant.ts';
 import type { KeysOf, Subsystem, TaskKind } from '../subsystem.ts';
 import { nodeTaskHandler } from '../handlers.ts';
 import { hardwareActions } from './actions.ts';

@@ -1,7 +1,7 @@
-import { initialValueWithoutCause, type ValueWithCause } from '../kernel/value-with-cause.ts';
-import { recordFromKeys, getOrThrow } from '../kernel/lookup.ts';
-import { networkCableIds, storagePathsOf } from '../scenario/components.ts';
-import type { Plan } from '../scenario/plan.ts';
+import { initialValueWithoutCause, type ValueWithCause } from '../core/kernel/value-with-cause.ts';
+import { recordFromKeys, getOrThrow } from '../core/kernel/lookup.ts';
+import { networkCableIds, storagePathsOf } from '../core/scenario/components.ts';
+import type { Plan } from '../core/scenario/plan.ts';
 import { NO_IMPAIRMENTS } from './packet-delivery.ts';
 import type { HardwareState, NodeHardware, PhysicalDisk } from './state.ts';
 

@@ -1,7 +1,7 @@
-import { INITIAL_EVENT_ID } from '../kernel/value-with-cause.ts';
-import { causeIdsOf } from '../kernel/rule.ts';
-import { connectionName } from '../wording/names.ts';
-import { createRefusal, type Refusal } from '../wording/refusals.ts';
+import { INITIAL_EVENT_ID } from '../core/kernel/value-with-cause.ts';
+import { causeIdsOf } from '../core/kernel/rule.ts';
+import { connectionName } from '../core/wording/names.ts';
+import { createRefusal, type Refusal } from '../core/wording/refusals.ts';
 import type { SimulationEvent, EventKind, EventPayloads, RunContext, World } from '../subsystem.ts';
 import { setConnected } from './connection-state.ts';
 import type { NetworkImpairments } from './state.ts';

@@ -1,13 +1,13 @@
-import { getOrThrow } from '../kernel/lookup.ts';
+import { getOrThrow } from '../core/kernel/lookup.ts';
 import {
   anyOf,
   every,
   conditionResultFromEvent,
   CONDITION_MET,
   type ConditionResult,
-} from '../kernel/rule.ts';
-import { SITE_LINK_ID } from '../scenario/site-plan.ts';
-import { networkInterfaceIdOf, type Plan } from '../scenario/plan.ts';
+} from '../core/kernel/rule.ts';
+import { SITE_LINK_ID } from '../core/scenario/site-plan.ts';
+import { networkInterfaceIdOf, type Plan } from '../core/scenario/plan.ts';
 import type { World } from '../subsystem.ts';
 import type { NodeHardware, ImpairmentsByComponent } from './state.ts';
 import { isUplinkWorking } from './uplinks.ts';

@@ -1,4 +1,4 @@
-import type { ParameterValuesOf, Parameter } from '../parameters/types.ts';
+import type { ParameterValuesOf, Parameter } from '../core/parameters/types.ts';
 
 export const hardwareParameters = {
   bootDuration: {
@@ -19,6 +19,6 @@ export const hardwareParameters = {
   },
 } as const satisfies Record<string, Parameter>;
 
-declare module '../parameters/types.ts' {
+declare module '../core/parameters/types.ts' {
   interface Parameters extends ParameterValuesOf<typeof hardwareParameters> {}
 }

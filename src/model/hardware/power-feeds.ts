@@ -1,4 +1,4 @@
-import type { EventId } from '../kernel/value-with-cause.ts';
+import type { EventId } from '../core/kernel/value-with-cause.ts';
 import {
   causeIdsOf,
   conditionResultFromEvent,
@@ -9,7 +9,7 @@ import {
   eventReasonFromRule,
   CONDITION_MET,
   type Rule,
-} from '../kernel/rule.ts';
+} from '../core/kernel/rule.ts';
 import type { Node, RunContext } from '../subsystem.ts';
 import { bootTime, hasPower, powerOff, powerOn, type NodeRuleContext } from './power.ts';
 import { hasWorkingPowerFeed } from './uplinks.ts';

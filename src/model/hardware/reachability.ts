@@ -1,4 +1,4 @@
-import { getOrThrow, getById } from '../kernel/lookup.ts';
+import { getOrThrow, getById } from '../core/kernel/lookup.ts';
 import {
   anyOf,
   checkConditionForEveryItem,
@@ -7,9 +7,9 @@ import {
   not,
   CONDITION_MET,
   type ConditionResult,
-} from '../kernel/rule.ts';
-import { networkInterfaceIdOf, type Plan } from '../scenario/plan.ts';
-import type { ArrayDefinition } from '../scenario/types.ts';
+} from '../core/kernel/rule.ts';
+import { networkInterfaceIdOf, type Plan } from '../core/scenario/plan.ts';
+import type { ArrayDefinition } from '../core/scenario/types.ts';
 import type { World } from '../subsystem.ts';
 import { canPacketsPass, NO_IMPAIRMENTS } from './packet-delivery.ts';
 import type { NodeHardware, PhysicalDisk } from './state.ts';

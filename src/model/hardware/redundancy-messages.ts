@@ -1,6 +1,6 @@
-import { getOrThrow, getById } from '../kernel/lookup.ts';
-import { describeList } from '../wording/counts-and-lists.ts';
-import { cableId } from '../scenario/components.ts';
+import { getOrThrow, getById } from '../core/kernel/lookup.ts';
+import { describeList } from '../core/wording/counts-and-lists.ts';
+import { cableId } from '../core/scenario/components.ts';
 import type { Node, RunContext } from '../subsystem.ts';
 import { canReachStorageArray, isConnectedToNetwork, hasStoragePath } from './reachability.ts';
 

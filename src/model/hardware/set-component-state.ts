@@ -1,7 +1,7 @@
-import type { ValueWithCause } from '../kernel/value-with-cause.ts';
-import { getOrThrow } from '../kernel/lookup.ts';
-import { causeIdsOf } from '../kernel/rule.ts';
-import { refuseAlreadyInState, type Refusal } from '../wording/refusals.ts';
+import type { ValueWithCause } from '../core/kernel/value-with-cause.ts';
+import { getOrThrow } from '../core/kernel/lookup.ts';
+import { causeIdsOf } from '../core/kernel/rule.ts';
+import { refuseAlreadyInState, type Refusal } from '../core/wording/refusals.ts';
 import type { EventKind, EventPayloads, RunContext, World } from '../subsystem.ts';
 
 /** The `World` fields that map component IDs to hardware states. */

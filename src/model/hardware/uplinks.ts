@@ -1,12 +1,12 @@
-import { getOrThrow } from '../kernel/lookup.ts';
+import { getOrThrow } from '../core/kernel/lookup.ts';
 import {
   anyOf,
   every,
   checkStateHasValue,
   CONDITION_MET,
   type ConditionResult,
-} from '../kernel/rule.ts';
-import type { Plan } from '../scenario/plan.ts';
+} from '../core/kernel/rule.ts';
+import type { Plan } from '../core/scenario/plan.ts';
 import type { World } from '../subsystem.ts';
 
 /** Holds if a node, switch or array has a working power feed, or does not depend on one. */

@@ -3,8 +3,8 @@ import {
   checkStateHasValue,
   CONDITION_NOT_MET,
   type ConditionResult,
-} from '../kernel/rule.ts';
-import type { Plan } from '../scenario/plan.ts';
+} from '../core/kernel/rule.ts';
+import type { Plan } from '../core/scenario/plan.ts';
 import type { World } from '../subsystem.ts';
 import { isConnectedToNetwork, canReachSite } from './reachability.ts';
 import { canPacketsPass } from './packet-delivery.ts';

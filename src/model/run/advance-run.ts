@@ -1,15 +1,15 @@
-import { peek } from '../kernel/event-queue.ts';
-import type { EventId } from '../kernel/value-with-cause.ts';
-import { TASK_PRIORITY, type Instant } from '../kernel/instant.ts';
-import { LIMITS, RunLimitError } from '../kernel/limits.ts';
-import type { Plan } from '../scenario/plan.ts';
+import { peek } from '../core/kernel/event-queue.ts';
+import type { EventId } from '../core/kernel/value-with-cause.ts';
+import { TASK_PRIORITY, type Instant } from '../core/kernel/instant.ts';
+import { LIMITS, RunLimitError } from '../core/kernel/limits.ts';
+import type { Plan } from '../core/scenario/plan.ts';
 import type { SimulationEvent, TaskKind } from '../subsystem.ts';
-import { performAction } from '../actions/action-registry.ts';
-import type { RefusedAction, TimedAction } from '../actions/types.ts';
+import { performAction } from './actions/action-registry.ts';
+import type { RefusedAction, TimedAction } from './actions/types.ts';
 import { RunContextImpl } from './context.ts';
 import type { RunState } from './state.ts';
 import { allTasks, eventHandlersFor } from './subsystem-tables.ts';
-import { withServerNames } from '../wording/server-names.ts';
+import { withServerNames } from '../core/wording/server-names.ts';
 
 /** The mutable state of a run that is being executed. */
 export interface RunProgress {

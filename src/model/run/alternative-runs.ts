@@ -1,6 +1,6 @@
-import type { Instant } from '../kernel/instant.ts';
-import type { TimedAction } from '../actions/types.ts';
-import type { Plan } from '../scenario/plan.ts';
+import type { Instant } from '../core/kernel/instant.ts';
+import type { TimedAction } from './actions/types.ts';
+import type { Plan } from '../core/scenario/plan.ts';
 import type { Run } from './execute.ts';
 
 /** One alternative timeline of the simulation, built from the user's actions. */

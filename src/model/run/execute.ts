@@ -1,9 +1,9 @@
-import { HOUR } from '../kernel/time-units.ts';
-import type { Instant } from '../kernel/instant.ts';
-import { LIMITS, RunLimitError } from '../kernel/limits.ts';
-import type { Plan } from '../scenario/plan.ts';
+import { HOUR } from '../core/kernel/time-units.ts';
+import type { Instant } from '../core/kernel/instant.ts';
+import { LIMITS, RunLimitError } from '../core/kernel/limits.ts';
+import type { Plan } from '../core/scenario/plan.ts';
 import type { SimulationEvent, World } from '../subsystem.ts';
-import type { RefusedAction, TimedAction } from '../actions/types.ts';
+import type { RefusedAction, TimedAction } from './actions/types.ts';
 import { advanceRun, nextScheduledTime, type RunProgress } from './advance-run.ts';
 import { copyState, initialState, type Snapshot } from './state.ts';
 

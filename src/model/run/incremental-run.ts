@@ -1,6 +1,6 @@
-import type { Instant } from '../kernel/instant.ts';
-import type { Refusal } from '../wording/refusals.ts';
-import type { Plan } from '../scenario/plan.ts';
+import type { Instant } from '../core/kernel/instant.ts';
+import type { Refusal } from '../core/wording/refusals.ts';
+import type { Plan } from '../core/scenario/plan.ts';
 import type { Action, SimulationEvent, World } from '../subsystem.ts';
 import { advanceRun, nextScheduledTime, type RunProgress } from './advance-run.ts';
 import { startRun, resumableStateAtTime, type Execution } from './execute.ts';

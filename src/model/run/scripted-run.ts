@@ -1,7 +1,7 @@
-import { parseTimedAction } from '../actions/parse.ts';
-import type { TimedAction } from '../actions/types.ts';
-import type { Plan } from '../scenario/plan.ts';
-import type { Try, Scenario } from '../scenario/types.ts';
+import { parseTimedAction } from './actions/parse.ts';
+import type { TimedAction } from './actions/types.ts';
+import type { Plan } from '../core/scenario/plan.ts';
+import type { Try, Scenario } from '../core/scenario/types.ts';
 import { execute, type Execution } from './execute.ts';
 
 /** Parses the actions in a scenario's `try` entry and converts their delays to absolute times. */

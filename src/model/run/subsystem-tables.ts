@@ -1,6 +1,6 @@
-import type { QueueEntry } from '../kernel/event-queue.ts';
-import type { Instant } from '../kernel/instant.ts';
-import type { ScheduledTaskTarget } from '../scenario/components.ts';
+import type { QueueEntry } from '../core/kernel/event-queue.ts';
+import type { Instant } from '../core/kernel/instant.ts';
+import type { ScheduledTaskTarget } from '../core/scenario/components.ts';
 import type { SimulationEvent, EventKind, RunContext, TaskKind, Tasks } from '../subsystem.ts';
 import { subsystems } from '../subsystems.ts';
 

@@ -1,20 +1,20 @@
-import type { Milliseconds } from '../kernel/instant.ts';
-import type { ClusterComponentKind } from '../scenario/components.ts';
+import type { Milliseconds } from '../core/kernel/instant.ts';
+import type { ClusterComponentKind } from '../core/scenario/components.ts';
 import type { Action } from '../subsystem.ts';
 import {
   parseAction,
   parseTimedAction,
   type UnknownNameHintBuilder,
   type ActionParseContext,
-} from '../actions/parse.ts';
-import { ActionError } from '../actions/error.ts';
-import { numericArgumentUnitOf, targetKindsForVerb } from '../actions/action-registry.ts';
+} from '../run/actions/parse.ts';
+import { ActionError } from '../run/actions/error.ts';
+import { numericArgumentUnitOf, targetKindsForVerb } from '../run/actions/action-registry.ts';
 import { CLUSTER_PROPERTIES } from '../cluster/properties/definitions.ts';
-import { DurationError } from '../wording/duration.ts';
+import { DurationError } from '../core/wording/duration.ts';
 import { parseDurationWithHints, suggestDuration, unitMeantBy } from './duration-hints.ts';
 import { parameterForProperty } from './windows-property-names.ts';
 import { didYouMean, didYouMeanOrSee } from './suggestions.ts';
-import { isVerb, traitsOf, VERBS } from '../actions/verbs.ts';
+import { isVerb, traitsOf, VERBS } from '../run/actions/verbs.ts';
 import { withAuthorNames } from './author-names.ts';
 
 const wordsOf = (verb: string): readonly string[] => verb.split('-');

@@ -1,7 +1,7 @@
-import { dagParameters } from '../dag/parameters.ts';
-import type { Parameters } from '../parameters/types.ts';
+import { dagParameters } from '../exchange/dag/parameters.ts';
+import type { Parameters } from '../core/parameters/types.ts';
 import { parametersWith } from '../parameter-registry.ts';
-import { withDefaults, type DeepPartial } from '../scenario/defaults.ts';
+import { withDefaults, type DeepPartial } from '../core/scenario/defaults.ts';
 import type {
   GroupDefinition,
   ReplicaDefinition,
@@ -9,7 +9,7 @@ import type {
   ResourceType,
   RestartAction,
   Scenario,
-} from '../scenario/types.ts';
+} from '../core/scenario/types.ts';
 import { sqlServerParameters } from '../sql-server/parameters.ts';
 import type { ParsedScenarioFile } from './keys/scenario.ts';
 import { parseParameterValues } from './parameters.ts';

@@ -1,7 +1,7 @@
-import { withDefaults, type DeepPartial } from '../scenario/defaults.ts';
-import { listClusterComponents, type ClusterComponent } from '../scenario/components.ts';
-import type { Scenario } from '../scenario/types.ts';
-import { describeComponentKinds } from '../wording/component-kinds.ts';
+import { withDefaults, type DeepPartial } from '../core/scenario/defaults.ts';
+import { listClusterComponents, type ClusterComponent } from '../core/scenario/components.ts';
+import type { Scenario } from '../core/scenario/types.ts';
+import { describeComponentKinds } from '../core/wording/component-kinds.ts';
 import {
   definedItemsWithIndex,
   invalidValueProblem,

@@ -1,5 +1,5 @@
-import type { Milliseconds } from '../kernel/instant.ts';
-import { DurationError, formatDuration, parseDuration } from '../wording/duration.ts';
+import type { Milliseconds } from '../core/kernel/instant.ts';
+import { DurationError, formatDuration, parseDuration } from '../core/wording/duration.ts';
 
 /** The words that authors write for each unit. */
 const UNIT_SPELLINGS: Readonly<Record<string, RegExp>> = {

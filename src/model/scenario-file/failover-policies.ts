@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import type { Milliseconds } from '../kernel/instant.ts';
-import { validateWholeHours, formatDuration } from '../wording/duration.ts';
+import type { Milliseconds } from '../core/kernel/instant.ts';
+import { validateWholeHours, formatDuration } from '../core/wording/duration.ts';
 import {
   CLUSTER_PROPERTIES,
   USE_RESOURCE_TYPE_DEFAULT,

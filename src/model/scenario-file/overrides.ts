@@ -1,5 +1,5 @@
-import type { Profile } from '../scenario/types.ts';
-import type { Parameters } from '../parameters/types.ts';
+import type { Profile } from '../core/scenario/types.ts';
+import type { Parameters } from '../core/parameters/types.ts';
 import type { ParameterName } from '../parameter-registry.ts';
 import { formatParameter } from './parameters.ts';
 

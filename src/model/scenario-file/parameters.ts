@@ -1,6 +1,6 @@
-import { validateWholeHours, DurationError, formatDuration } from '../wording/duration.ts';
-import { formatSize, parseSize, SizeError } from '../wording/size.ts';
-import type { Parameter, Parameters } from '../parameters/types.ts';
+import { validateWholeHours, DurationError, formatDuration } from '../core/wording/duration.ts';
+import { formatSize, parseSize, SizeError } from '../core/wording/size.ts';
+import type { Parameter, Parameters } from '../core/parameters/types.ts';
 import {
   isParameterName,
   PARAMETER_NAMES,

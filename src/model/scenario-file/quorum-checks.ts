@@ -2,8 +2,8 @@ import {
   isOlderWindowsVersion,
   isWindows2016OrLater,
   WINDOWS_VERSION_NAMES,
-} from '../scenario/windows-versions.ts';
-import type { QuorumModel } from '../scenario/types.ts';
+} from '../core/scenario/windows-versions.ts';
+import type { QuorumModel } from '../core/scenario/types.ts';
 import { isStandalone } from './hardware-checks.ts';
 import { checkReference } from './reference-checks.ts';
 import {
@@ -15,7 +15,7 @@ import {
   type PartialScenarioFile,
   type ScenarioProblem,
 } from './types.ts';
-import { usesQuorumDisk, usesRemoteWitness, witnessTypeOf } from '../witnesses/index.ts';
+import { usesQuorumDisk, usesRemoteWitness, witnessTypeOf } from '../core/witnesses/index.ts';
 
 /** Returns the quorum model: null for a standalone server, undefined if its value is invalid. */
 function quorumModelOf(file: PartialScenarioFile): QuorumModel | null | undefined {

@@ -1,4 +1,4 @@
-import { isWindows2016OrLater } from '../scenario/windows-versions.ts';
+import { isWindows2016OrLater } from '../core/scenario/windows-versions.ts';
 import { checkReference, checkReferences } from './reference-checks.ts';
 import {
   idsIfAllValid,

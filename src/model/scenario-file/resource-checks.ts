@@ -1,8 +1,8 @@
-import { formatDuration } from '../wording/duration.ts';
-import type { ResourceType } from '../scenario/types.ts';
+import { formatDuration } from '../core/wording/duration.ts';
+import type { ResourceType } from '../core/scenario/types.ts';
 import { isValidRetryPeriod } from '../cluster/properties/retry-period.ts';
 import { RETRY_DISABLED } from '../cluster/properties/definitions.ts';
-import { startFaultReasonsFor } from '../startup-faults/definitions.ts';
+import { startFaultReasonsFor } from '../hardware/startup-faults/definitions.ts';
 import { checkReference, checkReferences } from './reference-checks.ts';
 import { resolveFileParameters } from './parameters.ts';
 import { suggestOneOf } from './suggestions.ts';

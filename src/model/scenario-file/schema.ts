@@ -2,7 +2,7 @@
  * Validates scenario files with a strict schema for keys and values, followed by consistency
  * checks. This module is independent of YAML and the file system; locations are key paths.
  */
-import type { Scenario } from '../scenario/types.ts';
+import type { Scenario } from '../core/scenario/types.ts';
 import { withOverrides, type ScenarioOverrides } from './overrides.ts';
 import { resolveServerNames, withAuthorNames } from './author-names.ts';
 import { convertScenarioFile } from './convert.ts';

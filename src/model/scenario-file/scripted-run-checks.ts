@@ -1,10 +1,10 @@
 import * as v from 'valibot';
-import { ActionError } from '../actions/error.ts';
-import type { ActionParseContext } from '../actions/parse.ts';
-import { withServerIds } from '../actions/server-ids.ts';
-import { LIMITS } from '../kernel/limits.ts';
-import type { Plan } from '../scenario/plan.ts';
-import type { Expectation } from '../scenario/types.ts';
+import { ActionError } from '../run/actions/error.ts';
+import type { ActionParseContext } from '../run/actions/parse.ts';
+import { withServerIds } from '../run/actions/server-ids.ts';
+import { LIMITS } from '../core/kernel/limits.ts';
+import type { Plan } from '../core/scenario/plan.ts';
+import type { Expectation } from '../core/scenario/types.ts';
 import { withAuthorNames } from './author-names.ts';
 import { camelCaseKeys } from './convert.ts';
 import { expectationSchema, passiveCopyExpectationSchemaEntries } from './keys/scripted-runs.ts';

@@ -1,9 +1,9 @@
 import * as v from 'valibot';
-import type { Milliseconds } from '../kernel/instant.ts';
-import { DURATION_PATTERN, DurationError, formatDuration } from '../wording/duration.ts';
-import { parseSize, SIZE_PATTERN, SizeError } from '../wording/size.ts';
-import { WINDOWS_VERSION_NAMES } from '../scenario/windows-versions.ts';
-import type { GroupDefinition, Profile } from '../scenario/types.ts';
+import type { Milliseconds } from '../core/kernel/instant.ts';
+import { DURATION_PATTERN, DurationError, formatDuration } from '../core/wording/duration.ts';
+import { parseSize, SIZE_PATTERN, SizeError } from '../core/wording/size.ts';
+import { WINDOWS_VERSION_NAMES } from '../core/scenario/windows-versions.ts';
+import type { GroupDefinition, Profile } from '../core/scenario/types.ts';
 import { parseDurationWithHints } from './duration-hints.ts';
 import { didYouMean, describeValue, splitJoinedKey } from './suggestions.ts';
 

@@ -1,13 +1,13 @@
-import type { EventId } from '../kernel/value-with-cause.ts';
-import { getById } from '../kernel/lookup.ts';
-import { eventReasonForUserAction } from '../kernel/rule.ts';
-import { describeCount } from '../wording/counts-and-lists.ts';
+import type { EventId } from '../core/kernel/value-with-cause.ts';
+import { getById } from '../core/kernel/lookup.ts';
+import { eventReasonForUserAction } from '../core/kernel/rule.ts';
+import { describeCount } from '../core/wording/counts-and-lists.ts';
 import {
   refuseAlreadyInState,
   createRefusal,
   refuseOperatingSystemNotRunning,
   type Refusal,
-} from '../wording/refusals.ts';
+} from '../core/wording/refusals.ts';
 import type {
   ActionDefinition,
   Actions,

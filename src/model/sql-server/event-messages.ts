@@ -11,14 +11,14 @@ import {
   result,
   turningPoint,
   type Headline,
-} from '../wording/headlines.ts';
-import { describeCount, describeList } from '../wording/counts-and-lists.ts';
-import { nameOf } from '../wording/names.ts';
-import { describeAssumedDuration, describeDuration } from '../wording/time.ts';
-import type { Plan } from '../scenario/plan.ts';
+} from '../core/wording/headlines.ts';
+import { describeCount, describeList } from '../core/wording/counts-and-lists.ts';
+import { nameOf } from '../core/wording/names.ts';
+import { describeAssumedDuration, describeDuration } from '../core/wording/time.ts';
+import type { Plan } from '../core/scenario/plan.ts';
 import type { EventPayloads, EventMessagesByKind } from '../subsystem.ts';
 import { availabilityGroupResourceOf } from './replica.ts';
-import { you } from '../wording/reader-actions.ts';
+import { you } from '../core/wording/reader-actions.ts';
 
 interface OnNode {
   readonly node: string;

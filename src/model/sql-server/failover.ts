@@ -1,4 +1,4 @@
-import { INITIAL_EVENT_ID, type EventId } from '../kernel/value-with-cause.ts';
+import { INITIAL_EVENT_ID, type EventId } from '../core/kernel/value-with-cause.ts';
 import {
   eventReasonForUserAction,
   causeIdsOf,
@@ -8,13 +8,13 @@ import {
   checkStateHasValue,
   withFailureReason,
   type ConditionResult,
-} from '../kernel/rule.ts';
+} from '../core/kernel/rule.ts';
 import {
   createRefusal,
   refuseWithCommand,
   refuseOperatingSystemNotRunning,
   type Refusal,
-} from '../wording/refusals.ts';
+} from '../core/wording/refusals.ts';
 import type {
   ReadContext,
   Node,

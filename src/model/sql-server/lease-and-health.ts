@@ -1,6 +1,6 @@
-import type { EventId } from '../kernel/value-with-cause.ts';
-import { firstTickAtOrAfter, lastTickBeforeTime } from '../kernel/instant.ts';
-import { causeIdsOf } from '../kernel/rule.ts';
+import type { EventId } from '../core/kernel/value-with-cause.ts';
+import { firstTickAtOrAfter, lastTickBeforeTime } from '../core/kernel/instant.ts';
+import { causeIdsOf } from '../core/kernel/rule.ts';
 import type { FailureDetection } from '../cluster/groups/events.ts';
 import { failResource } from '../cluster/groups/resource-lifecycle.ts';
 import { isServiceResponsive } from '../cluster/membership/members.ts';

@@ -1,6 +1,6 @@
-import type { Instant, Milliseconds } from '../kernel/instant.ts';
-import type { Plan } from '../scenario/plan.ts';
-import type { ReplicaDefinition } from '../scenario/types.ts';
+import type { Instant, Milliseconds } from '../core/kernel/instant.ts';
+import type { Plan } from '../core/scenario/plan.ts';
+import type { ReplicaDefinition } from '../core/scenario/types.ts';
 import type { ReadContext, World } from '../subsystem.ts';
 import {
   heartbeatPeriodFor,

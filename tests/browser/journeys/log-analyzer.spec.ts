@@ -1,6 +1,6 @@
-import cases from '../../log-analyzer/log-cases-2.json' with { type: 'json' };
-import outputs from '../../log-analyzer/reported-outputs.json' with { type: 'json' };
-import excerpts from '../../log-analyzer/saved-excerpts.json' with { type: 'json' };
+import cases from '../../extras/log-analyzer/log-cases-2.json' with { type: 'json' };
+import outputs from '../../extras/log-analyzer/reported-outputs.json' with { type: 'json' };
+import excerpts from '../../extras/log-analyzer/saved-excerpts.json' with { type: 'json' };
 import { expect, test } from '../support/test.ts';
 
 const FIELD_LABEL = 'Event ID, symptom or log entries';

@@ -17,7 +17,7 @@ import { pressTool } from '../support/tools.ts';
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
 const TWO_NODES_AND_DR = readFileSync(
-  new URL('../../widgets/playground/cluster-output/2-dr-node-without-vote.txt', import.meta.url),
+  new URL('../../extras/playground/cluster-output/2-dr-node-without-vote.txt', import.meta.url),
   'utf8',
 );
 

@@ -1,7 +1,7 @@
 import { fireEvent } from '@testing-library/preact';
 import { beforeEach, expect, test, vi } from 'vitest';
-import { FollowUpQuestions } from '#components/log-analyzer/FollowUpQuestions.tsx';
-import { initLogAnalyzer } from '#components/log-analyzer/log-analyzer.ts';
+import { FollowUpQuestions } from '#components/extras/log-analyzer/FollowUpQuestions.tsx';
+import { initLogAnalyzer } from '#components/extras/log-analyzer/log-analyzer.ts';
 
 /** Opens the elements that the analyser needs with a lookup in the URL, and returns the field. */
 function openLookup(): HTMLTextAreaElement {
@@ -18,8 +18,8 @@ function openLookup(): HTMLTextAreaElement {
   return document.querySelector('textarea') as HTMLTextAreaElement;
 }
 
-vi.mock('#components/log-analyzer/site-search.tsx', () => ({ searchSite: () => undefined }));
-vi.mock('#components/log-analyzer/FollowUpQuestions.tsx', () => ({
+vi.mock('#components/extras/log-analyzer/site-search.tsx', () => ({ searchSite: () => undefined }));
+vi.mock('#components/extras/log-analyzer/FollowUpQuestions.tsx', () => ({
   FollowUpQuestions: vi.fn<() => null>(() => null),
 }));
 

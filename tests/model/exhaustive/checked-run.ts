@@ -1,5 +1,5 @@
 import { INVARIANTS, type Action, type Instant, type Plan } from '#model';
-import { performAction } from '../../../src/model/actions/action-registry.ts';
+import { performAction } from '../../../src/model/run/actions/action-registry.ts';
 import { RunContextImpl } from '../../../src/model/run/context.ts';
 import {
   advanceRun,

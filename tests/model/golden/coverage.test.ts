@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { CLUSTER_PROPERTIES, type EventPayloads } from '#model';
-import { ALL_EVENT_KINDS } from '../../presentation/support/event-kinds.ts';
+import { ALL_EVENT_KINDS } from '../../player/presentation/support/event-kinds.ts';
 import { ACTION_EXAMPLES } from './action-examples.ts';
 import { toGoldenRun, goldenRuns } from './runs.ts';
 import { executeGoldenRun } from './snapshot.ts';

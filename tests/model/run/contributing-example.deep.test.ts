@@ -52,7 +52,7 @@ test('the example fault in docs/model.md compiles, is repaired and passes its go
   symlinkSync(join(process.cwd(), 'node_modules'), join(copy, 'node_modules'), 'junction');
   const [exampleSource = '', traits = '', condition = '', descriptions = '', goldenCase = ''] =
     readFileSync('docs/model.md', 'utf8').match(/(?<=```ts\n).*?(?=```)/gs) ?? [];
-  insert('src/model/actions/verbs.ts', /const VERB_TRAITS.*\n/, traits);
+  insert('src/model/run/actions/verbs.ts', /const VERB_TRAITS.*\n/, traits);
   insert('src/model/hardware/power.ts', /const startRule.*?conditions: \{/s, condition);
   insert('src/authoring/action-reference.ts', /const DESCRIPTIONS.*\n/, descriptions);
   writeFileSync(join(copy, 'src/model/hardware/fan.ts'), exampleSource);

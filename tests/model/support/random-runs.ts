@@ -11,7 +11,7 @@ import {
 import {
   numericArgumentUnitOf,
   actionOptionsFor,
-} from '../../../src/model/actions/action-registry.ts';
+} from '../../../src/model/run/actions/action-registry.ts';
 import { TEST_CLUSTERS, planWithSeed } from './test-clusters.ts';
 import { memoise } from './memoise.ts';
 import { START, type ClusterOptions } from './scenario.ts';

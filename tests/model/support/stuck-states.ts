@@ -15,7 +15,7 @@ import {
 import { getQuorumStrategy } from '../../../src/model/cluster/quorum/index.ts';
 import { hasQuorumVotes } from '../../../src/model/cluster/quorum/votes.ts';
 import { canReachNode } from '../../../src/model/hardware/reachability.ts';
-import { evaluateRule } from '../../../src/model/kernel/rule.ts';
+import { evaluateRule } from '../../../src/model/core/kernel/rule.ts';
 import type { RunContext } from '../../../src/model/subsystem.ts';
 
 type Node = World['nodes'][number];

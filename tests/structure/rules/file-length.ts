@@ -2,7 +2,7 @@ import type { Rule } from './source-file.ts';
 
 const MAX_LINES = 450;
 /** A snapshot of released declarations, which is never edited. */
-const FROZEN_TYPES = 'src/compat/frozen-types.ts';
+const FROZEN_TYPES = 'src/extras/compat/frozen-types.ts';
 
 /** Limits the length of source files, including the Astro and CSS files that oxlint cannot measure. */
 export const checkFileLength: Rule = (files) =>

@@ -1,13 +1,13 @@
-import type { EventId } from '../../kernel/value-with-cause.ts';
-import type { Milliseconds } from '../../kernel/instant.ts';
+import type { EventId } from '../../core/kernel/value-with-cause.ts';
+import type { Milliseconds } from '../../core/kernel/instant.ts';
 import {
   conditionResult,
   withFailureReason,
   CONDITION_MET,
   type ConditionResult,
-} from '../../kernel/rule.ts';
+} from '../../core/kernel/rule.ts';
 import type { Disk, Node, RunContext } from '../../subsystem.ts';
-import { startDiskCheck } from '../../disk-checks/chkdsk.ts';
+import { startDiskCheck } from '../../hardware/disk-checks/chkdsk.ts';
 import { propertyKey } from '../properties/read.ts';
 
 /** The DiskRunChkDsk values for "never run Chkdsk" and "fail instead of running Chkdsk". */

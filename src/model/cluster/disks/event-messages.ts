@@ -1,10 +1,10 @@
 import { defineDetailLevelMessage, defineLogOnlyMessage } from '../../handlers.ts';
-import { getOrThrow } from '../../kernel/lookup.ts';
-import { turningPoint } from '../../wording/headlines.ts';
-import { withoutDriveLetterColon } from '../../wording/names.ts';
-import { describeDuration } from '../../wording/time.ts';
-import { eventIdsForAllVersions } from '../../wording/windows-events.ts';
-import type { Plan } from '../../scenario/plan.ts';
+import { getOrThrow } from '../../core/kernel/lookup.ts';
+import { turningPoint } from '../../core/wording/headlines.ts';
+import { withoutDriveLetterColon } from '../../core/wording/names.ts';
+import { describeDuration } from '../../core/wording/time.ts';
+import { eventIdsForAllVersions } from '../../core/wording/windows-events.ts';
+import type { Plan } from '../../core/scenario/plan.ts';
 import type { EventMessagesByKind } from '../../subsystem.ts';
 import { hasPersistentReservations } from './reservations.ts';
 

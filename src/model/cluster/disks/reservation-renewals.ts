@@ -1,10 +1,10 @@
 import { canReachDisk } from '../../hardware/reachability.ts';
-import type { EventId } from '../../kernel/value-with-cause.ts';
-import { TASK_PRIORITY } from '../../kernel/instant.ts';
-import { getOrThrow } from '../../kernel/lookup.ts';
-import { causeIdsOf } from '../../kernel/rule.ts';
-import { isQuorumDisk } from '../../scenario/plan.ts';
-import { isWindows2008OrLater } from '../../scenario/windows-versions.ts';
+import type { EventId } from '../../core/kernel/value-with-cause.ts';
+import { TASK_PRIORITY } from '../../core/kernel/instant.ts';
+import { getOrThrow } from '../../core/kernel/lookup.ts';
+import { causeIdsOf } from '../../core/kernel/rule.ts';
+import { isQuorumDisk } from '../../core/scenario/plan.ts';
+import { isWindows2008OrLater } from '../../core/scenario/windows-versions.ts';
 import type { Disk, Node, RunContext } from '../../subsystem.ts';
 import { getResourceContext } from '../groups/group-context.ts';
 import {

@@ -1,14 +1,14 @@
-import { getOrThrow, getById } from '../../kernel/lookup.ts';
-import { eventReasonForUserAction } from '../../kernel/rule.ts';
-import { atSentenceStart, inSentence } from '../../wording/names.ts';
+import { getOrThrow, getById } from '../../core/kernel/lookup.ts';
+import { eventReasonForUserAction } from '../../core/kernel/rule.ts';
+import { atSentenceStart, inSentence } from '../../core/wording/names.ts';
 import {
   refuseAlreadyInState,
   createRefusal,
   refuseWithCommand,
   type Refusal,
-} from '../../wording/refusals.ts';
-import type { ResolvedResourceGroup, ResolvedResource } from '../../scenario/group-plan.ts';
-import { isQuorumDisk } from '../../scenario/plan.ts';
+} from '../../core/wording/refusals.ts';
+import type { ResolvedResourceGroup, ResolvedResource } from '../../core/scenario/group-plan.ts';
+import { isQuorumDisk } from '../../core/scenario/plan.ts';
 import type { ReadContext, Node, ButtonContext, RunContext } from '../../subsystem.ts';
 import { isResponsivePartitionMember, peerStateOf } from '../membership/members.ts';
 import { noClusterRefusal, notAMemberRefusal } from '../membership/admin-requests.ts';

@@ -1,13 +1,18 @@
-import { getOrThrow } from '../../kernel/lookup.ts';
-import { byAdministrator, result, turningPoint, type Headline } from '../../wording/headlines.ts';
-import { describeList } from '../../wording/counts-and-lists.ts';
-import { groupName, plainResourceName } from '../../wording/names.ts';
-import { eventIdsForWindows2008OrLater } from '../../wording/windows-events.ts';
-import type { Plan } from '../../scenario/plan.ts';
+import { getOrThrow } from '../../core/kernel/lookup.ts';
+import {
+  byAdministrator,
+  result,
+  turningPoint,
+  type Headline,
+} from '../../core/wording/headlines.ts';
+import { describeList } from '../../core/wording/counts-and-lists.ts';
+import { groupName, plainResourceName } from '../../core/wording/names.ts';
+import { eventIdsForWindows2008OrLater } from '../../core/wording/windows-events.ts';
+import type { Plan } from '../../core/scenario/plan.ts';
 import type { EventOf, EventMessagesByKind, EventMessage } from '../../subsystem.ts';
 import type { GroupEvents } from './events.ts';
-import { sentenceCase } from '../../wording/sentences.ts';
-import { you } from '../../wording/reader-actions.ts';
+import { sentenceCase } from '../../core/wording/sentences.ts';
+import { you } from '../../core/wording/reader-actions.ts';
 
 /**
  * Returns a function that gives these Windows event IDs on Windows Server 2008 and later, unless an

@@ -1,8 +1,8 @@
-import { INITIAL_EVENT_ID } from '../../kernel/value-with-cause.ts';
-import { describeCount } from '../../wording/counts-and-lists.ts';
-import { resourceName } from '../../wording/names.ts';
-import { describeDuration } from '../../wording/time.ts';
-import type { ResolvedResourceGroup, ResolvedResource } from '../../scenario/group-plan.ts';
+import { INITIAL_EVENT_ID } from '../../core/kernel/value-with-cause.ts';
+import { describeCount } from '../../core/wording/counts-and-lists.ts';
+import { resourceName } from '../../core/wording/names.ts';
+import { describeDuration } from '../../core/wording/time.ts';
+import type { ResolvedResourceGroup, ResolvedResource } from '../../core/scenario/group-plan.ts';
 import type { Node, RunContext } from '../../subsystem.ts';
 import {
   failoverThresholdOf,

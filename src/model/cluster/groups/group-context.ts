@@ -1,7 +1,7 @@
-import type { EventId } from '../../kernel/value-with-cause.ts';
-import { getOrThrow } from '../../kernel/lookup.ts';
-import type { EventReason } from '../../kernel/rule.ts';
-import type { ResolvedResourceGroup, ResolvedResource } from '../../scenario/group-plan.ts';
+import type { EventId } from '../../core/kernel/value-with-cause.ts';
+import { getOrThrow } from '../../core/kernel/lookup.ts';
+import type { EventReason } from '../../core/kernel/rule.ts';
+import type { ResolvedResourceGroup, ResolvedResource } from '../../core/scenario/group-plan.ts';
 import type { ReadContext, Node, RunContext } from '../../subsystem.ts';
 import { groupTaskHandler, resourceTaskHandler, type TaskHandler } from '../../handlers.ts';
 import { isServiceResponsive } from '../membership/members.ts';

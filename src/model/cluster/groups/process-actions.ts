@@ -1,6 +1,6 @@
-import { firstTickAtOrAfter } from '../../kernel/instant.ts';
-import { eventReasonForUserAction } from '../../kernel/rule.ts';
-import { atSentenceStart, witnessName } from '../../wording/names.ts';
+import { firstTickAtOrAfter } from '../../core/kernel/instant.ts';
+import { eventReasonForUserAction } from '../../core/kernel/rule.ts';
+import { atSentenceStart, witnessName } from '../../core/wording/names.ts';
 import {
   refuseAlreadyInState,
   createRefusal,
@@ -8,9 +8,9 @@ import {
   describeState,
   refuseOperatingSystemNotRunning,
   type Refusal,
-} from '../../wording/refusals.ts';
-import type { ResolvedResource } from '../../scenario/group-plan.ts';
-import type { ResourceType } from '../../scenario/types.ts';
+} from '../../core/wording/refusals.ts';
+import type { ResolvedResource } from '../../core/scenario/group-plan.ts';
+import type { ResourceType } from '../../core/scenario/types.ts';
 import type { ButtonContext, RunContext } from '../../subsystem.ts';
 import { isServiceResponsive } from '../membership/members.ts';
 import { noClusterRefusal } from '../membership/admin-requests.ts';

@@ -1,5 +1,5 @@
-import type { EventId } from '../../kernel/value-with-cause.ts';
-import { getById } from '../../kernel/lookup.ts';
+import type { EventId } from '../../core/kernel/value-with-cause.ts';
+import { getById } from '../../core/kernel/lookup.ts';
 import {
   causeIdsOf,
   every,
@@ -9,9 +9,9 @@ import {
   checkStateHasValue,
   CONDITION_MET,
   type ConditionResult,
-} from '../../kernel/rule.ts';
-import type { ResolvedResource } from '../../scenario/group-plan.ts';
-import { isQuorumDisk } from '../../scenario/plan.ts';
+} from '../../core/kernel/rule.ts';
+import type { ResolvedResource } from '../../core/scenario/group-plan.ts';
+import { isQuorumDisk } from '../../core/scenario/plan.ts';
 import type { RunContext } from '../../subsystem.ts';
 import { moveGroupOffLeavingNode } from '../membership/clean-exit.ts';
 import {

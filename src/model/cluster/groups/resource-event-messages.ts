@@ -3,7 +3,7 @@ import {
   defineLogOnlyMessage,
   defineUndetectedFaultMessage,
 } from '../../handlers.ts';
-import { getOrThrow } from '../../kernel/lookup.ts';
+import { getOrThrow } from '../../core/kernel/lookup.ts';
 import {
   byAdministrator,
   fault,
@@ -11,22 +11,22 @@ import {
   result,
   turningPoint,
   type Headline,
-} from '../../wording/headlines.ts';
-import { describeList, describeOrdinal } from '../../wording/counts-and-lists.ts';
-import { resourceName, plainResourceName } from '../../wording/names.ts';
-import { describeAssumedDuration, describeDuration } from '../../wording/time.ts';
+} from '../../core/wording/headlines.ts';
+import { describeList, describeOrdinal } from '../../core/wording/counts-and-lists.ts';
+import { resourceName, plainResourceName } from '../../core/wording/names.ts';
+import { describeAssumedDuration, describeDuration } from '../../core/wording/time.ts';
 import {
   eventIdsForAllVersions,
   eventIdsForWindows2008OrLater,
-} from '../../wording/windows-events.ts';
-import type { Plan } from '../../scenario/plan.ts';
-import type { ResourceType } from '../../scenario/types.ts';
+} from '../../core/wording/windows-events.ts';
+import type { Plan } from '../../core/scenario/plan.ts';
+import type { ResourceType } from '../../core/scenario/types.ts';
 import type { EventOf, EventPayloads, EventMessagesByKind, LogLevel } from '../../subsystem.ts';
-import type { Parameters } from '../../parameters/types.ts';
+import type { Parameters } from '../../core/parameters/types.ts';
 import { RETRY_DISABLED } from '../properties/definitions.ts';
 import type { ResourceEvents } from './events.ts';
-import { sentenceCase } from '../../wording/sentences.ts';
-import { you } from '../../wording/reader-actions.ts';
+import { sentenceCase } from '../../core/wording/sentences.ts';
+import { you } from '../../core/wording/reader-actions.ts';
 
 function describeDependencies(
   plan: Plan,

@@ -1,5 +1,5 @@
-import type { EventId } from '../../kernel/value-with-cause.ts';
-import { getById } from '../../kernel/lookup.ts';
+import type { EventId } from '../../core/kernel/value-with-cause.ts';
+import { getById } from '../../core/kernel/lookup.ts';
 import {
   anyOf,
   causeIdsOf,
@@ -11,8 +11,8 @@ import {
   CONDITION_MET,
   type ConditionResult,
   type EventReason,
-} from '../../kernel/rule.ts';
-import { triggerStartFault } from '../../startup-faults/trigger.ts';
+} from '../../core/kernel/rule.ts';
+import { triggerStartFault } from '../../hardware/startup-faults/trigger.ts';
 import type { Node, EventOf, EventPayloads, RunContext, Tasks } from '../../subsystem.ts';
 import { pendingTimeoutOf, restartPeriodOf } from '../properties/read.ts';
 import type { FailureRecord, ResourceState } from '../state.ts';

@@ -1,4 +1,4 @@
-import { firstTickAtOrAfter, type Instant } from '../../kernel/instant.ts';
+import { firstTickAtOrAfter, type Instant } from '../../core/kernel/instant.ts';
 import {
   causeIdsOf,
   every,
@@ -8,10 +8,10 @@ import {
   CONDITION_NOT_MET,
   not,
   type ConditionResult,
-} from '../../kernel/rule.ts';
-import type { ResolvedResource } from '../../scenario/group-plan.ts';
-import { isQuorumDisk } from '../../scenario/plan.ts';
-import { canStart } from '../../startup-faults/state.ts';
+} from '../../core/kernel/rule.ts';
+import type { ResolvedResource } from '../../core/scenario/group-plan.ts';
+import { isQuorumDisk } from '../../core/scenario/plan.ts';
+import { canStart } from '../../hardware/startup-faults/state.ts';
 import type { Node, RunContext } from '../../subsystem.ts';
 import { isInterfaceHealthy } from '../../hardware/reachability.ts';
 import { isServiceResponsive, membershipViewCauseIds, peerStateOf } from '../membership/members.ts';

@@ -1,4 +1,4 @@
-import { getOrThrow, getById } from '../../kernel/lookup.ts';
+import { getOrThrow, getById } from '../../core/kernel/lookup.ts';
 import {
   anyOf,
   every,
@@ -9,10 +9,10 @@ import {
   withFailureReason,
   CONDITION_MET,
   type ConditionResult,
-} from '../../kernel/rule.ts';
-import type { ResolvedResource } from '../../scenario/group-plan.ts';
+} from '../../core/kernel/rule.ts';
+import type { ResolvedResource } from '../../core/scenario/group-plan.ts';
 import type { Disk, Node, ResourceBehaviour, RunContext } from '../../subsystem.ts';
-import { finishDiskCheck, diskCheckCondition } from '../../disk-checks/chkdsk.ts';
+import { finishDiskCheck, diskCheckCondition } from '../../hardware/disk-checks/chkdsk.ts';
 import { startChkdskIfNeeded, passesDirtyVolumeCheck } from '../disks/chkdsk.ts';
 import {
   canReachOnNetwork,

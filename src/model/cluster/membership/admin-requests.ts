@@ -1,12 +1,12 @@
-import { eventReasonForUserAction } from '../../kernel/rule.ts';
+import { eventReasonForUserAction } from '../../core/kernel/rule.ts';
 import {
   refuseAlreadyInState,
   createRefusal,
   refuseWithCommand,
   refuseOperatingSystemNotRunning,
   type Refusal,
-} from '../../wording/refusals.ts';
-import type { Plan } from '../../scenario/plan.ts';
+} from '../../core/wording/refusals.ts';
+import type { Plan } from '../../core/scenario/plan.ts';
 import type { Node, RunContext } from '../../subsystem.ts';
 import { takeOverGroups } from '../quorum/complete-quorum-decision.ts';
 import { freezeClusterService } from './hung-nodes.ts';

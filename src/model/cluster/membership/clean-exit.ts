@@ -1,9 +1,9 @@
-import type { EventId } from '../../kernel/value-with-cause.ts';
-import { getById } from '../../kernel/lookup.ts';
-import { causeIdsOf } from '../../kernel/rule.ts';
-import { isQuorumDisk } from '../../scenario/plan.ts';
+import type { EventId } from '../../core/kernel/value-with-cause.ts';
+import { getById } from '../../core/kernel/lookup.ts';
+import { causeIdsOf } from '../../core/kernel/rule.ts';
+import { isQuorumDisk } from '../../core/scenario/plan.ts';
 import type { Node, RunContext } from '../../subsystem.ts';
-import { describeList } from '../../wording/counts-and-lists.ts';
+import { describeList } from '../../core/wording/counts-and-lists.ts';
 import {
   beginGroupMove,
   scheduleGroupReconcile,

@@ -10,13 +10,19 @@ import {
   reaction,
   redundancyChange,
   turningPoint,
-} from '../../wording/headlines.ts';
-import { describeCount, describeList } from '../../wording/counts-and-lists.ts';
-import { networkName, connectionName } from '../../wording/names.ts';
-import { describeAssumedDuration, describeDuration } from '../../wording/time.ts';
-import { eventIdsForAllVersions, eventIdsForWindows2003 } from '../../wording/windows-events.ts';
-import type { Plan } from '../../scenario/plan.ts';
-import { isWindows2008OrLater, isWindows2016OrLater } from '../../scenario/windows-versions.ts';
+} from '../../core/wording/headlines.ts';
+import { describeCount, describeList } from '../../core/wording/counts-and-lists.ts';
+import { networkName, connectionName } from '../../core/wording/names.ts';
+import { describeAssumedDuration, describeDuration } from '../../core/wording/time.ts';
+import {
+  eventIdsForAllVersions,
+  eventIdsForWindows2003,
+} from '../../core/wording/windows-events.ts';
+import type { Plan } from '../../core/scenario/plan.ts';
+import {
+  isWindows2008OrLater,
+  isWindows2016OrLater,
+} from '../../core/scenario/windows-versions.ts';
 import type { EventMessagesByKind, LogLevel, Sentence } from '../../subsystem.ts';
 import type { ClusterServiceState } from '../state.ts';
 import {
@@ -31,8 +37,8 @@ import {
   type ServiceStopTrigger,
   type StopReason,
 } from './stop-reasons.ts';
-import { sentenceCase } from '../../wording/sentences.ts';
-import { you } from '../../wording/reader-actions.ts';
+import { sentenceCase } from '../../core/wording/sentences.ts';
+import { you } from '../../core/wording/reader-actions.ts';
 
 interface MembershipEvents {
   /** Too many consecutive heartbeats are lost. `ways` holds space-separated network or link IDs. */

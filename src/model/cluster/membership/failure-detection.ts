@@ -1,5 +1,5 @@
-import type { EventId } from '../../kernel/value-with-cause.ts';
-import { getById } from '../../kernel/lookup.ts';
+import type { EventId } from '../../core/kernel/value-with-cause.ts';
+import { getById } from '../../core/kernel/lookup.ts';
 import {
   causeIdsOf,
   checkConditionForEveryItem,
@@ -10,8 +10,8 @@ import {
   eventReasonFromRule,
   type Conditions,
   type Rule,
-} from '../../kernel/rule.ts';
-import type { HeartbeatPair } from '../../scenario/plan.ts';
+} from '../../core/kernel/rule.ts';
+import type { HeartbeatPair } from '../../core/scenario/plan.ts';
 import type { Node, RunContext } from '../../subsystem.ts';
 import { canReachOnNetwork } from '../../hardware/reachability.ts';
 import {

@@ -6,7 +6,7 @@ import {
   conditionResult,
   CONDITION_MET,
   type ConditionResult,
-} from '../../kernel/rule.ts';
+} from '../../core/kernel/rule.ts';
 import type { ReadContext, Node, RunContext } from '../../subsystem.ts';
 import { canReachOnNetwork, canReachNode } from '../../hardware/reachability.ts';
 import {

@@ -1,5 +1,5 @@
-import { checkStateHasValue, not, type ConditionResult } from '../../kernel/rule.ts';
-import type { HeartbeatLink, HeartbeatPair } from '../../scenario/plan.ts';
+import { checkStateHasValue, not, type ConditionResult } from '../../core/kernel/rule.ts';
+import type { HeartbeatLink, HeartbeatPair } from '../../core/scenario/plan.ts';
 import type { Node, RunContext } from '../../subsystem.ts';
 import { isConnectedToNetwork } from '../../hardware/reachability.ts';
 import type { HeartbeatLinkState } from '../state.ts';

@@ -1,20 +1,20 @@
 import { canReachOnNetwork } from '../../hardware/reachability.ts';
-import { INITIAL_EVENT_ID, type ValueWithCause } from '../../kernel/value-with-cause.ts';
+import { INITIAL_EVENT_ID, type ValueWithCause } from '../../core/kernel/value-with-cause.ts';
 import {
   firstTickAtOrAfter,
   lastTickBeforeTime,
   TASK_PRIORITY,
   type PeriodicSchedule,
-} from '../../kernel/instant.ts';
+} from '../../core/kernel/instant.ts';
 import {
   causeIdsOf,
   every,
   conditionResultFromEvent,
   checkStateHasValue,
   type ConditionResult,
-} from '../../kernel/rule.ts';
-import type { HeartbeatLink, HeartbeatPair, Plan } from '../../scenario/plan.ts';
-import { isWindows2016OrLater } from '../../scenario/windows-versions.ts';
+} from '../../core/kernel/rule.ts';
+import type { HeartbeatLink, HeartbeatPair, Plan } from '../../core/scenario/plan.ts';
+import { isWindows2016OrLater } from '../../core/scenario/windows-versions.ts';
 import type { Node, ReadContext, RunContext } from '../../subsystem.ts';
 import {
   crossSubnetDelay,

@@ -1,8 +1,8 @@
 import { crashNode } from '../../hardware/power-feeds.ts';
-import type { EventId } from '../../kernel/value-with-cause.ts';
-import { firstTickAtOrAfter } from '../../kernel/instant.ts';
-import type { ResolvedResource } from '../../scenario/group-plan.ts';
-import { isWindows2008OrLater } from '../../scenario/windows-versions.ts';
+import type { EventId } from '../../core/kernel/value-with-cause.ts';
+import { firstTickAtOrAfter } from '../../core/kernel/instant.ts';
+import type { ResolvedResource } from '../../core/scenario/group-plan.ts';
+import { isWindows2008OrLater } from '../../core/scenario/windows-versions.ts';
 import type { Node, RunContext } from '../../subsystem.ts';
 import { reservationRenewalSchedule } from '../disks/reservations.ts';
 import {

@@ -1,7 +1,7 @@
 import { isConnectedToNetwork } from '../../hardware/reachability.ts';
-import { anyOf, CONDITION_NOT_MET, not, type ConditionResult } from '../../kernel/rule.ts';
-import { isWindows2008OrLater } from '../../scenario/windows-versions.ts';
-import type { NetworkDefinition } from '../../scenario/types.ts';
+import { anyOf, CONDITION_NOT_MET, not, type ConditionResult } from '../../core/kernel/rule.ts';
+import { isWindows2008OrLater } from '../../core/scenario/windows-versions.ts';
+import type { NetworkDefinition } from '../../core/scenario/types.ts';
 import type { Node, RunContext } from '../../subsystem.ts';
 import { sameSubnetDelay, sameSubnetThreshold } from '../properties/read.ts';
 import { intervalsUntilHeartbeatMiss } from './heartbeats.ts';

@@ -1,11 +1,11 @@
-import type { ValueWithCause } from '../../kernel/value-with-cause.ts';
+import type { ValueWithCause } from '../../core/kernel/value-with-cause.ts';
 import {
   every,
   checkStateHasValue,
   conditionResultFromEvent,
   CONDITION_NOT_MET,
   type ConditionResult,
-} from '../../kernel/rule.ts';
+} from '../../core/kernel/rule.ts';
 import type { Node, RunContext, Tasks } from '../../subsystem.ts';
 import { canServicesCommunicate } from './heartbeat-delivery.ts';
 

@@ -2,8 +2,8 @@ import {
   INITIAL_EVENT_ID,
   type ValueWithCause,
   type EventId,
-} from '../../kernel/value-with-cause.ts';
-import type { Instant } from '../../kernel/instant.ts';
+} from '../../core/kernel/value-with-cause.ts';
+import type { Instant } from '../../core/kernel/instant.ts';
 import {
   causeIdsOf,
   every,
@@ -12,12 +12,12 @@ import {
   not,
   CONDITION_MET,
   type ConditionResult,
-} from '../../kernel/rule.ts';
+} from '../../core/kernel/rule.ts';
 import {
   networkInterfaceIdOf,
   type HeartbeatLink,
   type HeartbeatPair,
-} from '../../scenario/plan.ts';
+} from '../../core/scenario/plan.ts';
 import type { Node, RunContext } from '../../subsystem.ts';
 import { canReachOnNetwork, isInterfaceHealthy } from '../../hardware/reachability.ts';
 import type { InterfaceState, NetworkState } from '../state.ts';

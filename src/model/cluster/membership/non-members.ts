@@ -5,9 +5,9 @@ import {
   checkStateHasValue,
   CONDITION_NOT_MET,
   type ConditionResult,
-} from '../../kernel/rule.ts';
-import type { HeartbeatLink } from '../../scenario/plan.ts';
-import { isWindows2008OrLater } from '../../scenario/windows-versions.ts';
+} from '../../core/kernel/rule.ts';
+import type { HeartbeatLink } from '../../core/scenario/plan.ts';
+import { isWindows2008OrLater } from '../../core/scenario/windows-versions.ts';
 import type { Node, RunContext } from '../../subsystem.ts';
 import { heartbeatLinksBetweenNodes } from './heartbeat-links.ts';
 import { isSenderReachable, nextHeartbeatArrival } from './heartbeats.ts';

@@ -1,9 +1,9 @@
-import { seededExponential } from '../../kernel/random.ts';
-import { TASK_PRIORITY } from '../../kernel/instant.ts';
-import { INITIAL_EVENT_ID } from '../../kernel/value-with-cause.ts';
-import { getOrThrow } from '../../kernel/lookup.ts';
-import { causeIdsOf } from '../../kernel/rule.ts';
-import { SITE_LINK_ID } from '../../scenario/site-plan.ts';
+import { seededExponential } from '../../core/kernel/random.ts';
+import { TASK_PRIORITY } from '../../core/kernel/instant.ts';
+import { INITIAL_EVENT_ID } from '../../core/kernel/value-with-cause.ts';
+import { getOrThrow } from '../../core/kernel/lookup.ts';
+import { causeIdsOf } from '../../core/kernel/rule.ts';
+import { SITE_LINK_ID } from '../../core/scenario/site-plan.ts';
 import type { RunContext, TaskKind, World } from '../../subsystem.ts';
 import {
   heartbeatPeriodFor,

@@ -1,5 +1,5 @@
-import { SOURCES } from '../../parameters/sources.ts';
-import type { ParameterValuesOf, Parameter } from '../../parameters/types.ts';
+import { SOURCES } from '../../core/parameters/sources.ts';
+import type { ParameterValuesOf, Parameter } from '../../core/parameters/types.ts';
 
 export const membershipParameters = {
   heartbeatPeriod: {
@@ -230,6 +230,6 @@ export const membershipParameters = {
   },
 } as const satisfies Record<string, Parameter>;
 
-declare module '../../parameters/types.ts' {
+declare module '../../core/parameters/types.ts' {
   interface Parameters extends ParameterValuesOf<typeof membershipParameters> {}
 }

@@ -1,4 +1,4 @@
-import type { EventId } from '../../kernel/value-with-cause.ts';
+import type { EventId } from '../../core/kernel/value-with-cause.ts';
 import {
   causeIdsOf,
   every,
@@ -7,7 +7,7 @@ import {
   combinedCauses,
   type ConditionResult,
   type EventReason,
-} from '../../kernel/rule.ts';
+} from '../../core/kernel/rule.ts';
 import type { Node, RunContext } from '../../subsystem.ts';
 import { getQuorumStrategy } from '../quorum/index.ts';
 import { largestFullyConnectedMembers } from './fully-connected-nodes.ts';

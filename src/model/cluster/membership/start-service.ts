@@ -1,21 +1,21 @@
 import { canReachDisk } from '../../hardware/reachability.ts';
-import type { EventId } from '../../kernel/value-with-cause.ts';
-import { firstTickAtOrAfter } from '../../kernel/instant.ts';
-import { getOrThrow } from '../../kernel/lookup.ts';
+import type { EventId } from '../../core/kernel/value-with-cause.ts';
+import { firstTickAtOrAfter } from '../../core/kernel/instant.ts';
+import { getOrThrow } from '../../core/kernel/lookup.ts';
 import {
   causeIdsOf,
   evaluateRule,
   eventReasonFromRule,
   combinedCauses,
-} from '../../kernel/rule.ts';
+} from '../../core/kernel/rule.ts';
 import {
   networkInterfaceIdOf,
   getQuorumConfig,
   type HeartbeatPair,
   type Plan,
-} from '../../scenario/plan.ts';
-import { isWindows2008OrLater } from '../../scenario/windows-versions.ts';
-import { canStart as canLogOn } from '../../startup-faults/state.ts';
+} from '../../core/scenario/plan.ts';
+import { isWindows2008OrLater } from '../../core/scenario/windows-versions.ts';
+import { canStart as canLogOn } from '../../hardware/startup-faults/state.ts';
 import type { Node, RunContext } from '../../subsystem.ts';
 import { getQuorumDiskState } from '../disks/reservations.ts';
 import { describeFailback } from '../groups/failback.ts';

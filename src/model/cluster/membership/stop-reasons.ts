@@ -1,10 +1,10 @@
-import { happensTo, result, turningPoint, type Headline } from '../../wording/headlines.ts';
-import { describeList } from '../../wording/counts-and-lists.ts';
-import { describeInterval } from '../../wording/time.ts';
-import type { Plan } from '../../scenario/plan.ts';
-import { isWindows2008OrLater } from '../../scenario/windows-versions.ts';
+import { happensTo, result, turningPoint, type Headline } from '../../core/wording/headlines.ts';
+import { describeList } from '../../core/wording/counts-and-lists.ts';
+import { describeInterval } from '../../core/wording/time.ts';
+import type { Plan } from '../../core/scenario/plan.ts';
+import { isWindows2008OrLater } from '../../core/scenario/windows-versions.ts';
 import type { EventOf, EventPayloads, EventMessage } from '../../subsystem.ts';
-import { remoteWitnessTypeOf } from '../../witnesses/index.ts';
+import { remoteWitnessTypeOf } from '../../core/witnesses/index.ts';
 
 export type StopReason =
   /** The node lost its reservation on the quorum disk, or its majority of votes. */

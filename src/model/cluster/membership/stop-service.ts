@@ -1,11 +1,11 @@
-import type { EventId } from '../../kernel/value-with-cause.ts';
+import type { EventId } from '../../core/kernel/value-with-cause.ts';
 import {
   causeIdsOf,
   checkStateHasValue,
   evaluateRule,
   eventReasonFromRule,
   type Rule,
-} from '../../kernel/rule.ts';
+} from '../../core/kernel/rule.ts';
 import type { Node, RunContext } from '../../subsystem.ts';
 import { stopAllReservationRenewals } from '../disks/reservations.ts';
 import { stopNodeGroupsAbruptly } from '../groups/resource-lifecycle.ts';

@@ -1,4 +1,4 @@
-import type { Instant } from '../../kernel/instant.ts';
+import type { Instant } from '../../core/kernel/instant.ts';
 import type { Node, RunContext } from '../../subsystem.ts';
 import { heartbeatLinksBetweenNodes, heartbeatLinkStateOf } from './heartbeat-links.ts';
 import {

@@ -1,8 +1,8 @@
-import { byAdministrator } from '../../wording/headlines.ts';
+import { byAdministrator } from '../../core/wording/headlines.ts';
 import type { EventPayloads, EventMessagesByKind } from '../../subsystem.ts';
 import { RETRY_DISABLED, type PropertyName } from './definitions.ts';
 import { formatPropertyValue } from './format-value.ts';
-import { you } from '../../wording/reader-actions.ts';
+import { you } from '../../core/wording/reader-actions.ts';
 
 interface PropertyEvents {
   'property-set': { property: string; value: number | string };

@@ -1,4 +1,4 @@
-import { formatDuration } from '../../wording/duration.ts';
+import { formatDuration } from '../../core/wording/duration.ts';
 import { CLUSTER_PROPERTIES, type PropertyName } from './definitions.ts';
 
 /** Formats a property value as it is written in an action: `6h`, `3`, `fail-over`. */

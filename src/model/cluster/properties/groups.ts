@@ -1,5 +1,8 @@
-import { initialValueWithoutCause, type ValueWithCause } from '../../kernel/value-with-cause.ts';
-import type { ResolvedResourceGroup } from '../../scenario/group-plan.ts';
+import {
+  initialValueWithoutCause,
+  type ValueWithCause,
+} from '../../core/kernel/value-with-cause.ts';
+import type { ResolvedResourceGroup } from '../../core/scenario/group-plan.ts';
 import type { RunContext } from '../../subsystem.ts';
 import { parseNodeList, textPropertyOverride } from './read.ts';
 

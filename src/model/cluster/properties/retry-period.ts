@@ -1,4 +1,4 @@
-import type { ResolvedResource } from '../../scenario/group-plan.ts';
+import type { ResolvedResource } from '../../core/scenario/group-plan.ts';
 import { numericPropertyReader } from './read.ts';
 
 /** Returns the delay before a resource that was left failed is retried. */

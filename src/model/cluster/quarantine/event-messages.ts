@@ -1,10 +1,10 @@
 import { defineLogOnlyMessage } from '../../handlers.ts';
-import { byAdministrator, result, turningPoint } from '../../wording/headlines.ts';
-import { describeCount } from '../../wording/counts-and-lists.ts';
-import { describeDuration } from '../../wording/time.ts';
-import { eventIdsForAllVersions } from '../../wording/windows-events.ts';
+import { byAdministrator, result, turningPoint } from '../../core/wording/headlines.ts';
+import { describeCount } from '../../core/wording/counts-and-lists.ts';
+import { describeDuration } from '../../core/wording/time.ts';
+import { eventIdsForAllVersions } from '../../core/wording/windows-events.ts';
 import type { EventMessagesByKind } from '../../subsystem.ts';
-import { you } from '../../wording/reader-actions.ts';
+import { you } from '../../core/wording/reader-actions.ts';
 
 export const quarantineEventMessages = {
   'node-quarantined': {

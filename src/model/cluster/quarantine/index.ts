@@ -1,17 +1,17 @@
-import { initialValueWithoutCause } from '../../kernel/value-with-cause.ts';
-import { TASK_PRIORITY } from '../../kernel/instant.ts';
-import { getById } from '../../kernel/lookup.ts';
+import { initialValueWithoutCause } from '../../core/kernel/value-with-cause.ts';
+import { TASK_PRIORITY } from '../../core/kernel/instant.ts';
+import { getById } from '../../core/kernel/lookup.ts';
 import {
   eventReasonForUserAction,
   causeIdsOf,
   evaluateRule,
   eventReasonFromRule,
-} from '../../kernel/rule.ts';
+} from '../../core/kernel/rule.ts';
 import {
   refuseAlreadyInState,
   refuseOperatingSystemNotRunning,
   type Refusal,
-} from '../../wording/refusals.ts';
+} from '../../core/wording/refusals.ts';
 import type { Node, EventOf, RunContext, Subsystem } from '../../subsystem.ts';
 import { nodeTaskHandler, nodeActionHandler } from '../../handlers.ts';
 import {

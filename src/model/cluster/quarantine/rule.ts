@@ -3,7 +3,7 @@ import {
   checkStateHasValue,
   type ConditionResult,
   type Rule,
-} from '../../kernel/rule.ts';
+} from '../../core/kernel/rule.ts';
 import type { Node, RunContext } from '../../subsystem.ts';
 import { isServiceResponsive } from '../membership/members.ts';
 import type { UnexpectedNodeRemoval } from './state.ts';

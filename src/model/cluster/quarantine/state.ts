@@ -1,4 +1,4 @@
-import type { ValueWithCause } from '../../kernel/value-with-cause.ts';
+import type { ValueWithCause } from '../../core/kernel/value-with-cause.ts';
 import type { FailureRecord } from '../state.ts';
 
 /** An unexpected removal of a node from the cluster, after missed heartbeats. */

@@ -1,4 +1,4 @@
-import { getQuorumConfig } from '../../scenario/plan.ts';
+import { getQuorumConfig } from '../../core/scenario/plan.ts';
 import type { Node, RunContext } from '../../subsystem.ts';
 import { startClusterService } from '../membership/start-service.ts';
 import { peersReadyToFormCluster } from './form-cluster.ts';

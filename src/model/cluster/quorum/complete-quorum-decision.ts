@@ -1,5 +1,5 @@
-import type { EventId } from '../../kernel/value-with-cause.ts';
-import { getOrThrow } from '../../kernel/lookup.ts';
+import type { EventId } from '../../core/kernel/value-with-cause.ts';
+import { getOrThrow } from '../../core/kernel/lookup.ts';
 import {
   causeIdsOf,
   every,
@@ -8,8 +8,8 @@ import {
   evaluateRule,
   type ConditionResult,
   type Rule,
-} from '../../kernel/rule.ts';
-import { isQuorumDisk, quorumDiskOf, getQuorumConfig } from '../../scenario/plan.ts';
+} from '../../core/kernel/rule.ts';
+import { isQuorumDisk, quorumDiskOf, getQuorumConfig } from '../../core/scenario/plan.ts';
 import type { Node, RunContext } from '../../subsystem.ts';
 import {
   scheduleGroupReconcile,

@@ -1,7 +1,7 @@
-import { finishDiskCheck } from '../../disk-checks/chkdsk.ts';
+import { finishDiskCheck } from '../../hardware/disk-checks/chkdsk.ts';
 import { canReachStorageArray, canReachDisk } from '../../hardware/reachability.ts';
-import type { EventId } from '../../kernel/value-with-cause.ts';
-import { getOrThrow } from '../../kernel/lookup.ts';
+import type { EventId } from '../../core/kernel/value-with-cause.ts';
+import { getOrThrow } from '../../core/kernel/lookup.ts';
 import {
   causeIdsOf,
   every,
@@ -11,8 +11,8 @@ import {
   combinedCauses,
   type Conditions,
   type Rule,
-} from '../../kernel/rule.ts';
-import { quorumDiskOf, getQuorumConfig } from '../../scenario/plan.ts';
+} from '../../core/kernel/rule.ts';
+import { quorumDiskOf, getQuorumConfig } from '../../core/scenario/plan.ts';
 import type { Node, RunContext } from '../../subsystem.ts';
 import { startChkdskIfNeeded } from '../disks/chkdsk.ts';
 import {

@@ -1,5 +1,5 @@
-import type { Plan } from '../../scenario/plan.ts';
-import { isWindows2016OrLater } from '../../scenario/windows-versions.ts';
+import type { Plan } from '../../core/scenario/plan.ts';
+import { isWindows2016OrLater } from '../../core/scenario/windows-versions.ts';
 import type { Node, RunContext } from '../../subsystem.ts';
 
 /*

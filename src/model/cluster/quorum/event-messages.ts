@@ -5,13 +5,13 @@ import {
   result,
   turningPoint,
   type Headline,
-} from '../../wording/headlines.ts';
-import { describeCount, describeList } from '../../wording/counts-and-lists.ts';
-import { quorumResourceName } from '../../wording/names.ts';
-import { describeAssumedDuration, describeDuration } from '../../wording/time.ts';
-import { eventIdsForAllVersions } from '../../wording/windows-events.ts';
-import type { Plan } from '../../scenario/plan.ts';
-import { isWindows2008OrLater } from '../../scenario/windows-versions.ts';
+} from '../../core/wording/headlines.ts';
+import { describeCount, describeList } from '../../core/wording/counts-and-lists.ts';
+import { quorumResourceName } from '../../core/wording/names.ts';
+import { describeAssumedDuration, describeDuration } from '../../core/wording/time.ts';
+import { eventIdsForAllVersions } from '../../core/wording/windows-events.ts';
+import type { Plan } from '../../core/scenario/plan.ts';
+import { isWindows2008OrLater } from '../../core/scenario/windows-versions.ts';
 import type {
   EventOf,
   EventPayloads,
@@ -25,8 +25,8 @@ import type { WitnessState } from '../state.ts';
 import { usesDynamicQuorum } from './dynamic-quorum.ts';
 import { usesFixQuorumSwitch } from './forced-quorum-state.ts';
 import { describeWitnessLockEffect } from './file-share-witness.ts';
-import { remoteWitnessTypeOf } from '../../witnesses/index.ts';
-import { you } from '../../wording/reader-actions.ts';
+import { remoteWitnessTypeOf } from '../../core/witnesses/index.ts';
+import { you } from '../../core/wording/reader-actions.ts';
 
 interface QuorumEvents {
   /** A set of connected nodes counts its quorum votes (majority quorum models only). */

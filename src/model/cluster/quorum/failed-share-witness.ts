@@ -1,12 +1,12 @@
-import type { EventId } from '../../kernel/value-with-cause.ts';
-import { firstTickAtOrAfter, type Instant } from '../../kernel/instant.ts';
-import { getById } from '../../kernel/lookup.ts';
-import { checkStateHasValue, type ConditionResult } from '../../kernel/rule.ts';
-import { getQuorumConfig, type Plan } from '../../scenario/plan.ts';
-import { isWindows2008OrLater } from '../../scenario/windows-versions.ts';
+import type { EventId } from '../../core/kernel/value-with-cause.ts';
+import { firstTickAtOrAfter, type Instant } from '../../core/kernel/instant.ts';
+import { getById } from '../../core/kernel/lookup.ts';
+import { checkStateHasValue, type ConditionResult } from '../../core/kernel/rule.ts';
+import { getQuorumConfig, type Plan } from '../../core/scenario/plan.ts';
+import { isWindows2008OrLater } from '../../core/scenario/windows-versions.ts';
 import type { ReadContext, Node, RunContext, World } from '../../subsystem.ts';
 import { getGroupState } from '../partition.ts';
-import { usesRemoteWitness } from '../../witnesses/index.ts';
+import { usesRemoteWitness } from '../../core/witnesses/index.ts';
 
 /**
  * True if the file share witness is a core cluster resource, which can be left failed. Windows

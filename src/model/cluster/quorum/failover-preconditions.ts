@@ -1,6 +1,6 @@
-import type { QuorumModel } from '../../scenario/types.ts';
+import type { QuorumModel } from '../../core/scenario/types.ts';
 import type { MembershipStage } from '../state.ts';
-import { WITNESS_TYPES, type WitnessQuorumModel } from '../../witnesses/index.ts';
+import { WITNESS_TYPES, type WitnessQuorumModel } from '../../core/witnesses/index.ts';
 
 /** A condition that the members must meet before they can take over another node's groups. */
 export interface FailoverPrecondition {

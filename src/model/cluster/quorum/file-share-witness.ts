@@ -1,7 +1,7 @@
 import { canReachWitness } from '../../hardware/witness-reachability.ts';
-import type { EventId } from '../../kernel/value-with-cause.ts';
-import type { PeriodicSchedule } from '../../kernel/instant.ts';
-import { getOrThrow, getById } from '../../kernel/lookup.ts';
+import type { EventId } from '../../core/kernel/value-with-cause.ts';
+import type { PeriodicSchedule } from '../../core/kernel/instant.ts';
+import { getOrThrow, getById } from '../../core/kernel/lookup.ts';
 import {
   causeIdsOf,
   every,
@@ -10,8 +10,8 @@ import {
   not,
   CONDITION_MET,
   type ConditionResult,
-} from '../../kernel/rule.ts';
-import type { Plan } from '../../scenario/plan.ts';
+} from '../../core/kernel/rule.ts';
+import type { Plan } from '../../core/scenario/plan.ts';
 import type { Node, RunContext, World } from '../../subsystem.ts';
 import { takeoverDelayOf } from '../membership/takeover-delay.ts';
 import {

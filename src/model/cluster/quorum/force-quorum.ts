@@ -1,12 +1,12 @@
-import { getById } from '../../kernel/lookup.ts';
-import { eventReasonForUserAction } from '../../kernel/rule.ts';
+import { getById } from '../../core/kernel/lookup.ts';
+import { eventReasonForUserAction } from '../../core/kernel/rule.ts';
 import {
   createRefusal,
   refuseWithCommand,
   refuseOperatingSystemNotRunning,
   type Refusal,
-} from '../../wording/refusals.ts';
-import type { Plan } from '../../scenario/plan.ts';
+} from '../../core/wording/refusals.ts';
+import type { Plan } from '../../core/scenario/plan.ts';
 import type {
   MultiTargetAction,
   Node,

@@ -1,4 +1,4 @@
-import type { EventId } from '../../kernel/value-with-cause.ts';
+import type { EventId } from '../../core/kernel/value-with-cause.ts';
 import type { Node, RunContext } from '../../subsystem.ts';
 import {
   resetResourceFailures,

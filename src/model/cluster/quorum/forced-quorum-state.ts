@@ -1,6 +1,6 @@
-import type { EventId } from '../../kernel/value-with-cause.ts';
-import { getOrThrow } from '../../kernel/lookup.ts';
-import { getQuorumConfig, type Plan } from '../../scenario/plan.ts';
+import type { EventId } from '../../core/kernel/value-with-cause.ts';
+import { getOrThrow } from '../../core/kernel/lookup.ts';
+import { getQuorumConfig, type Plan } from '../../core/scenario/plan.ts';
 import type { Node, RunContext } from '../../subsystem.ts';
 import { getGroupState, partitionOf, getResourceState } from '../partition.ts';
 import { isMajority } from './vote-arithmetic.ts';

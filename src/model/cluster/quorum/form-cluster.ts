@@ -7,8 +7,8 @@ import {
   combinedCauses,
   type ConditionResult,
   type Rule,
-} from '../../kernel/rule.ts';
-import { canStart as canLogOn } from '../../startup-faults/state.ts';
+} from '../../core/kernel/rule.ts';
+import { canStart as canLogOn } from '../../hardware/startup-faults/state.ts';
 import type { Node, RunContext } from '../../subsystem.ts';
 import { largestConnectedSet } from '../membership/fully-connected-nodes.ts';
 import {

@@ -1,4 +1,4 @@
-import { getQuorumConfig } from '../../scenario/plan.ts';
+import { getQuorumConfig } from '../../core/scenario/plan.ts';
 import type { RunContext } from '../../subsystem.ts';
 import { diskOnlyQuorum } from './disk-arbitration.ts';
 import { majorityQuorum } from './majority.ts';

@@ -1,6 +1,6 @@
 import { canReachDisk } from '../../hardware/reachability.ts';
-import type { EventId } from '../../kernel/value-with-cause.ts';
-import { causeIdsOf } from '../../kernel/rule.ts';
+import type { EventId } from '../../core/kernel/value-with-cause.ts';
+import { causeIdsOf } from '../../core/kernel/rule.ts';
 import type { Node, RunContext } from '../../subsystem.ts';
 import { getQuorumDiskState } from '../disks/reservations.ts';
 import {

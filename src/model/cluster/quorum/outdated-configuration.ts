@@ -1,13 +1,13 @@
-import type { EventId } from '../../kernel/value-with-cause.ts';
+import type { EventId } from '../../core/kernel/value-with-cause.ts';
 import {
   anyOf,
   checkStateHasValue,
   CONDITION_MET,
   type ConditionResult,
-} from '../../kernel/rule.ts';
-import type { Plan } from '../../scenario/plan.ts';
+} from '../../core/kernel/rule.ts';
+import type { Plan } from '../../core/scenario/plan.ts';
 import type { Node, RunContext } from '../../subsystem.ts';
-import { witnessTypeOf } from '../../witnesses/index.ts';
+import { witnessTypeOf } from '../../core/witnesses/index.ts';
 
 /** Marks the configuration of every absent node as outdated (KB 947713). */
 export function markAbsentNodesOutdated(context: RunContext, since: EventId): void {

@@ -1,5 +1,5 @@
-import { causeIdsOf } from '../../kernel/rule.ts';
-import { getQuorumConfig } from '../../scenario/plan.ts';
+import { causeIdsOf } from '../../core/kernel/rule.ts';
+import { getQuorumConfig } from '../../core/scenario/plan.ts';
 import type { Node, RunContext } from '../../subsystem.ts';
 import {
   isServiceResponsive,

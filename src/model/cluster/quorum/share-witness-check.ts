@@ -1,8 +1,8 @@
 import { canReachWitness } from '../../hardware/witness-reachability.ts';
-import { firstTickAtOrAfter } from '../../kernel/instant.ts';
-import { getById } from '../../kernel/lookup.ts';
-import { causeIdsOf } from '../../kernel/rule.ts';
-import { getQuorumConfig } from '../../scenario/plan.ts';
+import { firstTickAtOrAfter } from '../../core/kernel/instant.ts';
+import { getById } from '../../core/kernel/lookup.ts';
+import { causeIdsOf } from '../../core/kernel/rule.ts';
+import { getQuorumConfig } from '../../core/scenario/plan.ts';
 import type { Node, RunContext } from '../../subsystem.ts';
 import {
   canReachAllMembers,
@@ -11,7 +11,7 @@ import {
   membershipViewOfNode,
 } from '../membership/members.ts';
 import { stopClusterServices } from '../membership/stop-service.ts';
-import { usesRemoteWitness } from '../../witnesses/index.ts';
+import { usesRemoteWitness } from '../../core/witnesses/index.ts';
 import { scheduleVoteRecalculation } from './dynamic-quorum.ts';
 import { isWitnessAClusterResource } from './failed-share-witness.ts';
 import { hasForcedQuorum } from './forced-quorum-state.ts';

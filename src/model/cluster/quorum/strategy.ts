@@ -1,6 +1,6 @@
-import type { ValueWithCause, EventId } from '../../kernel/value-with-cause.ts';
-import type { PeriodicSchedule } from '../../kernel/instant.ts';
-import type { ConditionResult, Rule } from '../../kernel/rule.ts';
+import type { ValueWithCause, EventId } from '../../core/kernel/value-with-cause.ts';
+import type { PeriodicSchedule } from '../../core/kernel/instant.ts';
+import type { ConditionResult, Rule } from '../../core/kernel/rule.ts';
 import type { Node, RunContext } from '../../subsystem.ts';
 import type { ServiceStartContext } from '../membership/joining.ts';
 import { getResponsiveMembers } from '../membership/members.ts';

@@ -1,4 +1,4 @@
-import { getQuorumConfig } from '../../scenario/plan.ts';
+import { getQuorumConfig } from '../../core/scenario/plan.ts';
 import type { Node, RunContext, World } from '../../subsystem.ts';
 
 /** Returns the total number of votes and the number needed for a majority. */

@@ -1,7 +1,7 @@
-import { getQuorumConfig } from '../../scenario/plan.ts';
+import { getQuorumConfig } from '../../core/scenario/plan.ts';
 import type { RunContext } from '../../subsystem.ts';
-import type { WitnessType } from '../../witnesses/types.ts';
-import { witnessTypeOf } from '../../witnesses/index.ts';
+import type { WitnessType } from '../../core/witnesses/types.ts';
+import { witnessTypeOf } from '../../core/witnesses/index.ts';
 import { diskWitnessProtocol } from './disk-arbitration.ts';
 import type { WitnessProtocol } from './strategy.ts';
 import { shareWitnessProtocol } from './file-share-witness.ts';

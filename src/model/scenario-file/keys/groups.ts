@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { START_FAULT_NAMES } from '../../startup-faults/definitions.ts';
+import { START_FAULT_NAMES } from '../../hardware/startup-faults/definitions.ts';
 import {
   strictMappingSchema,
   durationSchema,

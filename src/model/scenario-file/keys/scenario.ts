@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import type { Profile } from '../../scenario/types.ts';
+import type { Profile } from '../../core/scenario/types.ts';
 import {
   strictMappingSchema,
   durationSchema,
@@ -24,9 +24,12 @@ import {
   witnessSchema,
 } from './hardware.ts';
 import { scriptedRunSchema } from './scripted-runs.ts';
-import { WITNESS_TYPES } from '../../witnesses/index.ts';
-import type { WitnessType } from '../../witnesses/types.ts';
-import { isWindows2008OrLater, WINDOWS_VERSION_NAMES } from '../../scenario/windows-versions.ts';
+import { WITNESS_TYPES } from '../../core/witnesses/index.ts';
+import type { WitnessType } from '../../core/witnesses/types.ts';
+import {
+  isWindows2008OrLater,
+  WINDOWS_VERSION_NAMES,
+} from '../../core/scenario/windows-versions.ts';
 
 function describeQuorumModel({ quorumModel, since }: WitnessType): string {
   return isWindows2008OrLater(since)

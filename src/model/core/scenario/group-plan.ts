@@ -1,0 +1,165 @@
+import { RETRY_DISABLED } from '../../cluster/properties/definitions.ts';
+import { seededRandomStartOffset } from '../kernel/random.ts';
+import type { Milliseconds } from '../kernel/instant.ts';
+import { indexById, getOrThrow } from '../kernel/lookup.ts';
+import type { ScheduledTaskTarget } from './components.ts';
+import type { GroupDefinition, ResourceDefinition, Scenario } from './types.ts';
+
+/** A resource definition with precomputed lookup data. */
+export interface ResolvedResource extends ResourceDefinition, ScheduledTaskTarget {
+  readonly group: ResolvedResourceGroup;
+  /** The resource's index within its group, in scenario file order. */
+  readonly numberInGroup: number;
+  /** The indexes of the resources that this one depends on. `dependents` is the reverse. */
+  readonly providers: readonly number[];
+  readonly dependents: readonly number[];
+  /** The indexes of the disks that hold this resource's files. */
+  readonly filesOn: readonly number[];
+  /** The index among mailbox databases, or -1 for any other resource. */
+  readonly databaseNumber: number;
+  /** The time within the poll period at which the resource's health check runs. */
+  readonly pollOffset: Milliseconds;
+}
+
+/** A group definition with precomputed lookup data. */
+export interface ResolvedResourceGroup extends GroupDefinition, ScheduledTaskTarget {
+  /** The group's resources, in scenario file order. */
+  readonly resources: readonly ResolvedResource[];
+  /** The same resources in dependency order. */
+  readonly steps: readonly ResolvedResource[];
+  /** The indexes of the nodes that are possible owners of all its resources. */
+  readonly possibleNodes: readonly number[];
+}
+
+/** Precomputed data about groups and their resources. */
+export interface ResourceGroupConfig {
+  readonly groups: Readonly<Record<string, ResolvedResourceGroup>>;
+  readonly resources: Readonly<Record<string, ResolvedResource>>;
+  /** All groups, indexed by their `number`. */
+  readonly allGroups: readonly ResolvedResourceGroup[];
+  readonly allResources: readonly ResolvedResource[];
+  /** All mailbox databases, indexed by `databaseNumber`. */
+  readonly allDatabases: readonly ResolvedResource[];
+  /** The physical disk resource for each disk that has one, by disk ID. */
+  readonly resourceOfDisk: Readonly<Record<string, ResolvedResource>>;
+  /** The indexes of the disks that have no resource, such as those of a standalone server. */
+  readonly unwatchedDisks: readonly number[];
+  /** The clustered mailbox servers. A node can host only one at a time. */
+  readonly mailboxServers: readonly ResolvedResourceGroup[];
+  /** For users of the package: whether the scenario sets a retry period for failed resources. */
+  readonly retries: boolean;
+}
+
+/** Sorts resources into dependency order, otherwise keeping file order. Throws on a cycle. */
+function sortByDependency<Resource extends ResourceDefinition>(group: {
+  readonly id: string;
+  readonly resources: readonly Resource[];
+}): readonly Resource[] {
+  const sorted: Resource[] = [];
+  const visit = (resource: Resource, trail: readonly string[]): void => {
+    if (sorted.includes(resource)) return;
+    if (trail.includes(resource.id)) {
+      throw new Error(`circular dependency: ${trail.join(' → ')}`);
+    }
+    for (const id of resource.dependsOn) {
+      const provider = group.resources.find((candidate) => candidate.id === id);
+      if (!provider) throw new Error(`${id} is not in ${group.id}`);
+      visit(provider, [...trail, resource.id]);
+    }
+    sorted.push(resource);
+  };
+  for (const resource of group.resources) visit(resource, []);
+  return sorted;
+}
+
+/** Makes the Information Store depend on the System Attendant, as in Exchange Server 2003. */
+function withSystemAttendantDependency(group: GroupDefinition): GroupDefinition {
+  const attendant = group.resources.find(({ type }) => type === 'system-attendant');
+  if (!attendant) return group;
+  const resources = group.resources.map((resource) =>
+    resource.type === 'information-store' && !resource.dependsOn.includes(attendant.id)
+      ? { ...resource, dependsOn: [...resource.dependsOn, attendant.id] }
+      : resource,
+  );
+  return { ...group, resources };
+}
+
+type Mutable<Value> = { -readonly [Key in keyof Value]: Value[Key] };
+
+export function buildResourceGroupConfig(
+  scenario: Scenario,
+  parts: Readonly<Record<string, ScheduledTaskTarget>>,
+): ResourceGroupConfig {
+  const { groups: declaredGroups, seed, parameters } = scenario;
+  const { looksAlivePollPeriod } = parameters;
+  const definitions = parameters.informationStoreNeedsSystemAttendant
+    ? declaredGroups.map(withSystemAttendantDependency)
+    : declaredGroups;
+  const resourceDefinitions = definitions.flatMap((group) => group.resources);
+  const databases = resourceDefinitions.filter(({ type }) => type === 'mailbox-database');
+  const diskByResource = Object.fromEntries(resourceDefinitions.map(({ id, disk }) => [id, disk]));
+  const resolveResource = (
+    definition: ResourceDefinition,
+    numberInGroup: number,
+    group: ResolvedResourceGroup,
+  ): ResolvedResource => ({
+    ...definition,
+    ...getOrThrow(parts, definition.id),
+    group,
+    numberInGroup,
+    providers: definition.dependsOn.map((id) => getOrThrow(parts, id).number),
+    dependents: resourceDefinitions
+      .filter(({ dependsOn }) => dependsOn.includes(definition.id))
+      .map(({ id }) => getOrThrow(parts, id).number),
+    filesOn: (
+      definition.disks ?? definition.dependsOn.flatMap((one) => diskByResource[one] ?? [])
+    ).map((disk) => getOrThrow(parts, disk).number),
+    databaseNumber: databases.indexOf(definition),
+    pollOffset: seededRandomStartOffset(seed, 'poll', definition.id, looksAlivePollPeriod),
+  });
+  const allGroups = definitions.map((definition): ResolvedResourceGroup => {
+    const group: Mutable<ResolvedResourceGroup> = {
+      ...definition,
+      ...getOrThrow(parts, definition.id),
+      resources: [],
+      possibleNodes: scenario.nodes.flatMap(({ id }, node) =>
+        definition.resources.every(({ possibleOwners }) => possibleOwners.includes(id))
+          ? [node]
+          : [],
+      ),
+      steps: [],
+    };
+    group.resources = definition.resources.map((resource, numberInGroup) =>
+      resolveResource(resource, numberInGroup, group),
+    );
+    group.steps = sortByDependency(group);
+    return group;
+  });
+  const allResources = allGroups.flatMap(({ resources }) => resources);
+  return {
+    groups: indexById(allGroups),
+    resources: indexById(allResources),
+    allGroups,
+    allResources,
+    allDatabases: allResources.filter(({ databaseNumber }) => databaseNumber >= 0),
+    resourceOfDisk: Object.fromEntries(
+      allResources.flatMap((one) => (one.disk === undefined ? [] : [[one.disk, one]])),
+    ),
+    unwatchedDisks: scenario.disks.flatMap(({ id }, number) =>
+      allResources.some(({ disk }) => disk === id) ? [] : [number],
+    ),
+    retries: hasRetryPeriod(scenario),
+    mailboxServers: allGroups.filter(({ resources }) =>
+      resources.some(({ type }) => type === 'mailbox-database'),
+    ),
+  };
+}
+
+function hasRetryPeriod({ parameters, groups }: Scenario): boolean {
+  return (
+    parameters.retryPeriodOnFailure < RETRY_DISABLED ||
+    groups.some(({ resources }) =>
+      resources.some(({ properties }) => 'RetryPeriodOnFailure' in properties),
+    )
+  );
+}

@@ -1,0 +1,110 @@
+// In a CCR cluster, the database is mounted from the copy on the node that runs the mailbox server.
+import {
+  groupContextsPerOwner,
+  isOfflineByRequest,
+  scheduleGroupReconcile,
+  getGroupContext,
+} from '../../cluster/groups/group-context.ts';
+import { isServiceResponsive } from '../../cluster/membership/members.ts';
+import { partitionOf, getResourceState } from '../../cluster/partition.ts';
+import { isReachableByClients } from '../../hardware/reachability.ts';
+import { getById } from '../../core/kernel/lookup.ts';
+import type { EventId, ValueWithCause } from '../../core/kernel/value-with-cause.ts';
+import { passiveCopyHostOf } from '../replication/copy-status.ts';
+import {
+  listPassiveCopyContexts,
+  type PassiveCopy,
+  type PassiveCopyRunContext,
+} from '../replication/state.ts';
+import type { EventOf, Node, RunContext } from '../../subsystem.ts';
+
+/** True if a node has the passive copy and no activation is due, or the other way round. */
+function needsOtherCopy(copyContext: PassiveCopyRunContext, node: Node): boolean {
+  return (passiveCopyHostOf(copyContext) === node) === (copyContext.copyState.awaited === null);
+}
+
+/** Selects a node's copy. If it is the passive copy, the database stays offline until activation. */
+function selectCopyOn(copyContext: PassiveCopyRunContext, node: Node, since: EventId): void {
+  const { world, copyState, database, files } = copyContext;
+  const hasOnlyPassiveCopy = passiveCopyHostOf(copyContext) === node;
+  if (!hasOnlyPassiveCopy && copyState.awaited === null) return;
+  const resourceState = getResourceState(partitionOf(world, node.partition), database);
+  copyState.awaited = hasOnlyPassiveCopy ? since : null;
+  copyState.waits = null;
+  files.replacedSince = copyState.awaited;
+  if (!isOfflineByRequest(resourceState))
+    resourceState.desiredState = hasOnlyPassiveCopy
+      ? { value: 'offline', since, isTemporary: true }
+      : { value: 'online', since };
+}
+
+/** After a failover, keeps the database offline until the new node's passive copy is activated. */
+export function keepOfflineUntilActivated(
+  context: RunContext,
+  { id: since, values }: EventOf<'group-taken'> | EventOf<'group-moved'>,
+): void {
+  for (const copyContext of listPassiveCopyContexts(context))
+    if (
+      copyContext.copy.kind.keptBy === 'cluster' &&
+      copyContext.database.group.id === values.group
+    )
+      selectCopyOn(copyContext, getById(context.world.nodes, values.to), since);
+}
+
+/** True if the cluster will activate the passive copy as soon as the database is due to mount. */
+export function awaitsAutomaticActivation({ awaited, waits, activation }: PassiveCopy): boolean {
+  return awaited !== null && waits === null && activation === null;
+}
+
+/** Defers an administrator's request to mount the database until its copy has been activated. */
+export function deferMountUntilActivated(context: RunContext): void {
+  for (const copyContext of listPassiveCopyContexts(context)) {
+    if (!awaitsAutomaticActivation(copyContext.copyState)) continue;
+    const view = partitionOf(context.world, passiveCopyHostOf(copyContext).partition);
+    const resourceState = getResourceState(view, copyContext.database);
+    const { value, since } = resourceState.desiredState;
+    if (value === 'online')
+      resourceState.desiredState = { value: 'offline', since, isTemporary: true };
+  }
+}
+
+/**
+ * Returns the node at which clients reach the mailbox server, if they have no service and that
+ * node's copy is not selected.
+ *
+ * After forced quorum, both nodes can own the mailbox server without any failover. The model has
+ * only one active copy, so it follows the node whose IP address came online last.
+ */
+function nodeThatNeedsItsCopy(copyContext: PassiveCopyRunContext): ValueWithCause<Node> | null {
+  const { context, plan, world, copy, database } = copyContext;
+  if (copy.kind.keptBy !== 'cluster' || world.service.value === 'online') return null;
+  let latest: ValueWithCause<Node> | null = null;
+  for (const { owner, view } of groupContextsPerOwner(context, database.group))
+    for (const resource of database.group.resources) {
+      const { value, since } = getResourceState(view, resource).state;
+      if (
+        resource.type === 'ip-address' &&
+        value === 'online' &&
+        (latest === null || since > latest.since) &&
+        isServiceResponsive(owner) &&
+        isReachableByClients(plan, world, owner, resource.network ?? '').holds
+      )
+        latest = { value: owner, since };
+    }
+  return latest && needsOtherCopy(copyContext, latest.value) ? latest : null;
+}
+
+export function recheckCopySelection(copyContext: PassiveCopyRunContext): void {
+  const { context, copy } = copyContext;
+  if (nodeThatNeedsItsCopy(copyContext)) context.schedule(context.at, 'copy-is-selected', copy);
+}
+
+/** Selects the copy on the node at which clients reach the mailbox server. */
+export function selectReachableCopy(copyContext: PassiveCopyRunContext): void {
+  const { context, database } = copyContext;
+  const node = nodeThatNeedsItsCopy(copyContext);
+  if (!node) return;
+  selectCopyOn(copyContext, node.value, node.since);
+  scheduleGroupReconcile(getGroupContext(context, database.group, node.value.partition));
+  context.recheck();
+}

@@ -1,0 +1,116 @@
+import { TASK_PRIORITY } from '../../core/kernel/instant.ts';
+import {
+  listPassiveCopyContexts,
+  passiveCopyTaskHandler,
+  passiveCopyActionHandler,
+  createCopyButtonPredicate,
+} from '../replication/state.ts';
+import type {
+  ActionDefinition,
+  Actions,
+  KeysOf,
+  ActionWithOption,
+  Subsystem,
+  TaskKind,
+} from '../../subsystem.ts';
+import {
+  startManualActivation,
+  canActivateCopy,
+  resolveDivergedLogs,
+  copyRemainingLogs,
+  discardPartlyActivatedCopy,
+  interruptActivation,
+  recheckActivation,
+  decideAutoMount,
+} from './activate.ts';
+import {
+  requestMailRedelivery,
+  startRehomingMailboxes,
+  finishActivationReplay,
+  finishRehomingMailboxes,
+  completeActivation,
+} from './complete-activation.ts';
+import {
+  awaitsAutomaticActivation,
+  deferMountUntilActivated,
+  keepOfflineUntilActivated,
+  recheckCopySelection,
+  selectReachableCopy,
+} from './follow-mailbox-server.ts';
+
+const actions = {
+  'activate-copy': {
+    targetKinds: ['storage-group'],
+    button: {
+      label: () => 'Activate the passive copy',
+      repairs: true,
+      isAvailable: createCopyButtonPredicate(
+        (copyContext) =>
+          canActivateCopy(copyContext) &&
+          copyContext.copyState.activation === null &&
+          !awaitsAutomaticActivation(copyContext.copyState),
+      ),
+    },
+    options: ['force'],
+    hasNoDefaultOption: true,
+    perform: passiveCopyActionHandler((copyContext, { option }) =>
+      startManualActivation(copyContext, option !== 'force'),
+    ),
+  } satisfies ActionDefinition<ActionWithOption>,
+} satisfies Actions;
+
+const activationTasks = {
+  'copy-is-selected': {
+    rank: TASK_PRIORITY.decision,
+    run: passiveCopyTaskHandler(selectReachableCopy),
+  },
+  'copy-is-weighed': { rank: TASK_PRIORITY.decision, run: passiveCopyTaskHandler(decideAutoMount) },
+  'last-logs-are-fetched': {
+    rank: TASK_PRIORITY.timeOut,
+    run: passiveCopyTaskHandler(copyRemainingLogs),
+  },
+  'copy-is-in-place': {
+    rank: TASK_PRIORITY.timeOut,
+    run: passiveCopyTaskHandler(completeActivation),
+  },
+  'mailboxes-are-pointed': {
+    rank: TASK_PRIORITY.timeOut,
+    run: passiveCopyTaskHandler(finishRehomingMailboxes),
+  },
+  'activation-breaks-off': {
+    rank: TASK_PRIORITY.timeOut,
+    run: passiveCopyTaskHandler(interruptActivation),
+  },
+  'logs-are-compared': {
+    rank: TASK_PRIORITY.decision,
+    run: passiveCopyTaskHandler(resolveDivergedLogs),
+  },
+} satisfies Record<string, TaskKind>;
+
+declare module '../../subsystem.ts' {
+  interface Tasks extends KeysOf<typeof activationTasks> {}
+}
+
+/** The subsystem for manual and automatic activation of a passive copy. */
+export const activationSubsystem: Subsystem = {
+  actions,
+  tasks: activationTasks,
+  after: {
+    'group-taken': keepOfflineUntilActivated,
+    'group-moved': keepOfflineUntilActivated,
+    'group-brought-online': deferMountUntilActivated,
+    'resource-brought-online': deferMountUntilActivated,
+    'service-restored': requestMailRedelivery,
+    'recovery-ended': finishActivationReplay,
+    'resource-online'(context, event) {
+      discardPartlyActivatedCopy(context, event);
+      startRehomingMailboxes(context, event);
+    },
+  },
+  recheck(context) {
+    for (const copyContext of listPassiveCopyContexts(context)) {
+      recheckCopySelection(copyContext);
+      recheckActivation(copyContext);
+    }
+  },
+};

@@ -1,0 +1,161 @@
+import type { ValueWithCause } from '../../core/kernel/value-with-cause.ts';
+import type { Node, RunContext } from '../../subsystem.ts';
+import { peerStateOf } from '../../cluster/membership/members.ts';
+import { newestLogAfterFinalCopy, remainingReplayTime } from './log-shipping.ts';
+import {
+  databaseCopiesOf,
+  serverHostingCopy,
+  newestLogAtTime,
+  type DatabaseCopy,
+} from './state.ts';
+
+/*
+ * Best copy selection (Microsoft, Active Manager). Only the copy queue and replay queue criteria
+ * apply, because content indexes and monitored components are assumed to be healthy.
+ */
+
+/** Returns the newest record of the active server that any of the members holds. */
+export function latestActiveServerRecord(
+  members: readonly Node[],
+  database: number,
+): ValueWithCause<number> {
+  const records = members.flatMap(({ actives }) => actives[database] ?? []);
+  return records.reduce((one, other) => (other.since > one.since ? other : one));
+}
+
+/** Returns the index of the server that the members believe has the active copy. */
+export const getActiveServerIndex = (members: readonly Node[], database: number): number =>
+  latestActiveServerRecord(members, database).value;
+
+/** Returns the copy that a member has mounted, or else the copy that is recorded as active. */
+function activeCopy(context: RunContext, members: readonly Node[], database: number): DatabaseCopy {
+  const copies = databaseCopiesOf(context.world, database);
+  const mounted = copies.find(
+    ({ state, disk, node }) =>
+      state.value !== 'passive' &&
+      disk.value === 'works' &&
+      members.some(({ number }) => number === node),
+  );
+  const activeServerIndex = getActiveServerIndex(members, database);
+  // A server that was absent can still record a removed copy as the active one.
+  const recorded = context.world.databaseCopies.find(
+    (copy) => copy.database === database && copy.node === activeServerIndex,
+  );
+  return mounted ?? (recorded as DatabaseCopy);
+}
+
+/** The replay and copy queue lengths, in logs, at which a copy gets a lower failover priority. */
+const LONG_REPLAY_QUEUE = 50;
+const LONG_COPY_QUEUE = 10;
+
+/** The reason why Active Manager cannot consider a copy. */
+export type CopyActivationBlocker =
+  | 'unavailable'
+  | 'suspended'
+  | Exclude<DatabaseCopy['disk']['value'], 'works'>;
+
+export function getCopyActivationBlocker(
+  members: readonly Node[],
+  copy: DatabaseCopy,
+): CopyActivationBlocker | null {
+  if (copy.disk.value !== 'works') return copy.disk.value;
+  if (!members.some(({ number }) => number === copy.node)) return 'unavailable';
+  return copy.movement.value === 'on' ? null : 'suspended';
+}
+
+/**
+ * Sorts copies in the order in which Active Manager tries them, before it fetches any logs. Copies
+ * with long queues rank lower. The rest are sorted by copy queue length and then by activation
+ * preference, or by preference alone if AutoDatabaseMountDial is Lossless.
+ */
+function inActivationOrder(
+  context: RunContext,
+  copies: readonly DatabaseCopy[],
+  lastLog: number,
+): readonly DatabaseCopy[] {
+  const { at, parameters } = context;
+  const longReplayMs = LONG_REPLAY_QUEUE * parameters.replayDurationPerLog;
+  const ranked = copies.map((copy) => {
+    const copyQueue = lastLog - newestLogAtTime(context, copy, at);
+    const sortKey = [
+      Number(remainingReplayTime(context, copy, at) >= longReplayMs),
+      Number(copyQueue >= LONG_COPY_QUEUE),
+      parameters.autoDatabaseMountDial === 0 ? 0 : copyQueue,
+      copy.preference,
+    ];
+    return { copy, order: sortKey };
+  });
+  const compare = (one: readonly number[], other: readonly number[]): number =>
+    one.map((value, index) => value - (other[index] ?? 0)).find((difference) => difference !== 0) ??
+    0;
+  return ranked.toSorted((one, other) => compare(one.order, other.order)).map(({ copy }) => copy);
+}
+
+export interface BestCopySelectionResult {
+  readonly copy: DatabaseCopy;
+  /** The number of logs that mounting this copy would lose. Null if it was already active. */
+  readonly missingLogs: number | null;
+  /** The number of logs that this copy has and the active copy lacks, after an earlier failover. */
+  readonly regainedLogs: number;
+  /** True if the active copy is mounted but unreachable, so more logs may be missing. */
+  readonly isActiveUnreachable: boolean;
+  /** The copies that Active Manager may activate, in the order in which it tries them. */
+  readonly ranking: readonly DatabaseCopy[];
+}
+
+/** True if Active Manager can mount the copy without an administrator's approval. */
+export function canMountAutomatically(
+  { parameters }: RunContext,
+  { copy, missingLogs }: BestCopySelectionResult,
+): boolean {
+  if (missingLogs === null) return true;
+  return copy.activation.value === 'allowed' && missingLogs <= parameters.autoDatabaseMountDial;
+}
+
+/**
+ * Returns the first copy that can mount automatically, or else the best one for an administrator
+ * to decide on. Returns `none` if no copy is usable, and undefined if there is nothing to decide.
+ */
+export function selectBestCopy(
+  context: RunContext,
+  members: readonly Node[],
+  database: number,
+): BestCopySelectionResult | 'none' | undefined {
+  if (members.length === 0) return undefined;
+  const { world, at } = context;
+  const active = activeCopy(context, members, database);
+  const host = serverHostingCopy(world, active);
+  const isHostMember = members.some((member) => peerStateOf(member, host).value === 'up');
+  // No copy is activated until the active server has been removed from the cluster.
+  if (isHostMember && !members.includes(host)) return undefined;
+  if (isHostMember && active.disk.value === 'works' && active.movement.value !== 'removed')
+    return active.state.value === 'passive'
+      ? {
+          copy: active,
+          missingLogs: null,
+          regainedLogs: 0,
+          isActiveUnreachable: false,
+          ranking: [],
+        }
+      : undefined;
+  // Across a network partition, these servers cannot know which logs the active copy has written.
+  const isActiveUnreachable = !isHostMember && active.state.value === 'mounted';
+  const lastLog = isActiveUnreachable ? active.mountedAt : newestLogAtTime(context, active, at);
+  const usable = databaseCopiesOf(world, database).filter(
+    (copy) => !getCopyActivationBlocker(members, copy),
+  );
+  const ordered = inActivationOrder(context, usable, lastLog);
+  const ranking = ordered.filter(({ activation }) => activation.value === 'allowed');
+  const choices = ordered.map((copy) => {
+    const behind = lastLog - newestLogAfterFinalCopy(context, copy);
+    const regainedLogs = isActiveUnreachable ? 0 : Math.max(0, -behind);
+    return { copy, missingLogs: Math.max(0, behind), regainedLogs, isActiveUnreachable, ranking };
+  });
+  const byLoss = choices.toSorted((one, other) => one.missingLogs - other.missingLogs);
+  return (
+    choices.find((choice) => canMountAutomatically(context, choice)) ??
+    byLoss.find(({ copy }) => copy.activation.value === 'allowed') ??
+    byLoss[0] ??
+    'none'
+  );
+}

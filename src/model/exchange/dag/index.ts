@@ -1,0 +1,112 @@
+import { initialValueWithoutCause, INITIAL_EVENT_ID } from '../../core/kernel/value-with-cause.ts';
+import { TASK_PRIORITY } from '../../core/kernel/instant.ts';
+import { getOrThrow } from '../../core/kernel/lookup.ts';
+import { nodeTaskHandler, taskHandlerFactory } from '../../handlers.ts';
+import { databaseCopyId } from '../../core/scenario/components.ts';
+import type { KeysOf, Subsystem, TaskKind } from '../../subsystem.ts';
+import { dagActions } from './actions.ts';
+import {
+  activateBestCopy,
+  dismountDatabaseCopy,
+  finishMountingCopy,
+  syncActiveCopyRecords,
+  recheckDagDatabases,
+} from './active-manager.ts';
+import { startPlayDown, replayLaggedMailboxDeletion, recheckLaggedCopy } from './lagged-copy.ts';
+import {
+  updateCopyLogPosition,
+  truncateLogsOnFullDisk,
+  markCopyDiskFull,
+  recheckCopyDiskSpace,
+} from './log-shipping.ts';
+import {
+  resetMountPermission,
+  grantMountPermission,
+  grantMountPermissionManually,
+  recheckMountPermission,
+} from './activation-coordination.ts';
+import { endReseed, recheckReseed } from './reseed.ts';
+import { endCopyRestore, recheckCopyRestore } from './restore.ts';
+import { INITIAL_LOG_NUMBER, type DatabaseCopy } from './state.ts';
+
+const databaseCopyTask = taskHandlerFactory(({ world }) => world.databaseCopies);
+
+const dagTasks = {
+  'copy-dismounts': { rank: TASK_PRIORITY.decision, run: databaseCopyTask(dismountDatabaseCopy) },
+  'mount-permitted': { rank: TASK_PRIORITY.decision, run: nodeTaskHandler(grantMountPermission) },
+  'active-manager-decides': { rank: TASK_PRIORITY.decision, run: activateBestCopy },
+  'late-copy-hurries': { rank: TASK_PRIORITY.timeOut, run: databaseCopyTask(startPlayDown) },
+  'purge-is-replayed': {
+    rank: TASK_PRIORITY.timeOut,
+    run: databaseCopyTask(replayLaggedMailboxDeletion),
+  },
+  'copy-disk-fills': { rank: TASK_PRIORITY.timeOut, run: databaseCopyTask(markCopyDiskFull) },
+  'copy-disk-empties': {
+    rank: TASK_PRIORITY.timeOut,
+    run: databaseCopyTask(truncateLogsOnFullDisk),
+  },
+  'copy-mounts': { rank: TASK_PRIORITY.timeOut, run: databaseCopyTask(finishMountingCopy) },
+  'copy-restore-ends': { rank: TASK_PRIORITY.timeOut, run: databaseCopyTask(endCopyRestore) },
+  'copy-reseed-ends': { rank: TASK_PRIORITY.timeOut, run: databaseCopyTask(endReseed) },
+} satisfies Record<string, TaskKind>;
+
+declare module '../../subsystem.ts' {
+  interface Tasks extends KeysOf<typeof dagTasks> {}
+}
+
+/** The subsystem for a database availability group (DAG), whose databases fail over separately. */
+export const dagSubsystem: Subsystem = {
+  state: ({ scenario: { databases }, parts, nodes }, baseState) => ({
+    purges: {},
+    nodes: baseState.nodes.map((node) => ({
+      ...node,
+      mayMount: initialValueWithoutCause(true),
+      lastPermitted: INITIAL_EVENT_ID,
+      copyObstacles: databases.map(() => ''),
+      actives: databases.map(({ copies }) =>
+        initialValueWithoutCause(nodes.indexOf(copies[0]?.node ?? '')),
+      ),
+    })),
+    databaseCopies: databases.flatMap(({ id, copies }, database) =>
+      copies.map(({ node, lacks, lag, blocked }, index): DatabaseCopy => ({
+        ...getOrThrow(parts, databaseCopyId(id, node)),
+        database,
+        node: nodes.indexOf(node),
+        preference: index + 1,
+        disk: initialValueWithoutCause('works'),
+        movement: initialValueWithoutCause('on'),
+        activation: initialValueWithoutCause(blocked ? 'blocked' : 'allowed'),
+        state: initialValueWithoutCause(index === 0 ? 'mounted' : 'passive'),
+        log: INITIAL_LOG_NUMBER - lacks,
+        logsSince: 0,
+        needs: null,
+        replaysUntil: 0,
+        mountedAt: 0,
+        lag,
+        hurriesFrom: null,
+        replayedLog: null,
+        purged: null,
+        refused: null,
+      })),
+    ),
+  }),
+  actions: dagActions,
+  tasks: dagTasks,
+  after: {
+    'node-booted': resetMountPermission,
+    'node-joined': syncActiveCopyRecords,
+    'quorum-forced': grantMountPermissionManually,
+  },
+  recheck(context) {
+    for (const copy of context.world.databaseCopies) updateCopyLogPosition(context, copy);
+    for (const copy of context.world.databaseCopies) {
+      recheckLaggedCopy(context, copy);
+      recheckCopyDiskSpace(context, copy);
+      recheckCopyRestore(context, copy);
+      recheckReseed(context, copy);
+    }
+    if (context.world.databaseCopies.length === 0) return;
+    recheckMountPermission(context);
+    recheckDagDatabases(context);
+  },
+};

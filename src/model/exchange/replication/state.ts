@@ -1,0 +1,381 @@
+import type { MailSequencePosition } from '../mail.ts';
+import { currentUserActivity } from '../workload.ts';
+import { databaseFilesOf, type DatabaseFiles } from '../state.ts';
+import { actionHandlerFactory, taskHandlerFactory, type TaskHandler } from '../../handlers.ts';
+import { seededRandomStartOffset } from '../../core/kernel/random.ts';
+import {
+  initialValueWithoutCause,
+  INITIAL_EVENT_ID,
+  type ValueWithCause,
+  type EventId,
+} from '../../core/kernel/value-with-cause.ts';
+import type { Instant } from '../../core/kernel/instant.ts';
+import type { Refusal } from '../../core/wording/refusals.ts';
+import type { Parameters } from '../../core/parameters/types.ts';
+import type {
+  ReplicationType,
+  ResolvedPassiveCopy,
+  ResolvedStorageGroup,
+} from '../../core/scenario/replication-plan.ts';
+import type { ResolvedResource } from '../../core/scenario/group-plan.ts';
+import type { ScheduledTaskTarget } from '../../core/scenario/components.ts';
+import type { Plan } from '../../core/scenario/plan.ts';
+import type {
+  ActionDefinition,
+  ButtonDefinition,
+  ReadContext,
+  ButtonContext,
+  SingleTargetAction,
+  RunContext,
+  World,
+} from '../../subsystem.ts';
+import { logFillPeriodOf, type LogProgress, type LogNumber, type LogStream } from './log-stream.ts';
+
+/** The data that an activation lost, and the mail that can be redelivered. */
+export interface DataLoss {
+  /** The number of closed logs that were lost. */
+  readonly logsLost: number;
+  readonly openLogLost: boolean;
+  /** The number of lost messages that the transport dumpster can redeliver. */
+  readonly mailSentAgain: number;
+  readonly mailLost: number;
+  /** Lost changes that never passed through transport, such as drafts, flags and appointments. */
+  readonly editsLost: number;
+}
+
+/** One email or one mailbox deletion that a user action wrote to a transaction log. */
+export interface LoggedChange {
+  readonly kind: 'message' | 'purge';
+  readonly at: Instant;
+  readonly log: LogNumber;
+  readonly since: EventId;
+  /** Set once the passive copy has replayed the change. */
+  readonly isReplayed?: true;
+}
+
+/** A batch of queued mail that was written to several logs at once. */
+interface Delivery {
+  readonly at: Instant;
+  readonly first: LogNumber;
+  readonly last: LogNumber;
+  readonly messages: number;
+}
+
+/** A running backup. `through` is the newest log that was closed when it started. */
+export interface Backup {
+  readonly type: 'full' | 'incremental' | 'copy';
+  readonly through: LogNumber;
+}
+
+/** The state of a storage group: its log stream and the notable changes in it. */
+export interface StorageGroup extends ScheduledTaskTarget {
+  stream: LogStream;
+  deeds: readonly LoggedChange[];
+  deliveries: readonly Delivery[];
+  backup: Backup | null;
+  /** The number of the newest log that a backup has truncated. */
+  deleted: LogNumber;
+  /** The same for the passive copy's log disk. On an SCR target, this can be an older log. */
+  deletedOnCopy: LogNumber;
+  hasDeleted: boolean;
+}
+
+/** A running seed, which copies the whole database. Log shipping then starts at log `from`. */
+interface Seeding {
+  readonly since: EventId;
+  readonly endsAt: Instant;
+  readonly from: LogNumber;
+}
+
+/** The outcome of an activation, known once the last logs are fetched and replication has ended. */
+export interface ActivationOutcome {
+  readonly since: EventId;
+  readonly log: LogNumber;
+  readonly loss: DataLoss;
+  readonly logsToReplay: number;
+  /** The position of the first lost message. */
+  readonly lostFrom: MailSequencePosition;
+  /** The position of the first lost message that can be redelivered. */
+  readonly owedFrom: MailSequencePosition;
+}
+
+/** The changes in one log. `kept` counts messages that the transport dumpster can redeliver. */
+export interface LogContent {
+  readonly log: LogNumber;
+  readonly kept: number;
+  readonly messages: number;
+  readonly edits: number;
+}
+
+/** Logs that the old active node wrote and that were lost. Their numbers have since been reused. */
+export interface DivergedLogs {
+  readonly since: EventId;
+  /** The number of logs, including the one that was current. */
+  readonly many: number;
+  /** The contents of the first few diverged logs, enough to fill the diagram. */
+  readonly logs: readonly LogContent[];
+  readonly loss: DataLoss;
+}
+
+/** The state of a passive copy of a storage group. */
+export interface PassiveCopy extends ScheduledTaskTarget {
+  /** The progress of log copying. A log counts as copied only once it has passed inspection. */
+  copying: LogProgress;
+  replaying: LogProgress;
+  /** The indexes of the disks that hold the copy. */
+  disks: readonly number[];
+  /**
+   * The condition of the copy's files: `whole` (healthy), `ended` (mountable, but cannot receive
+   * more logs), `unusable` (cannot be mounted) or `none` (removed by an activation).
+   */
+  files: ValueWithCause<'whole' | 'ended' | 'unusable' | 'none'>;
+  suspended: ValueWithCause<boolean>;
+  seeding: Seeding | null;
+  /** The events that filled the log disk. Null while there is space for the next log. */
+  lacksRoom: readonly EventId[] | null;
+  /** The events that filled the log disk and then freed space on it. */
+  hasRoomSince: readonly EventId[];
+  /** The log that must be copied to leave the Initializing status. Null once it has been. */
+  proof: LogNumber | null;
+  /** True while more than one log is waiting to be copied. */
+  isBehind: boolean;
+  /** The event that last started replication. */
+  followsSince: EventId;
+  /** Logs that this copy has but the active copy does not, after a lossy failover. */
+  tail: DivergedLogs | null;
+  /** The event that moved the mailbox server to this copy's node. */
+  awaited: EventId | null;
+  /** The event that deferred the automatic mount, for example because too many logs are missing. */
+  waits: EventId | null;
+  /** The activation in progress. `asks` is false if it is forced and skips the final log copy. */
+  activation: {
+    readonly since: EventId;
+    readonly fetchesAt: Instant;
+    readonly asks: boolean;
+    readonly by: 'administrator' | 'cluster';
+  } | null;
+  fetched: ActivationOutcome | null;
+  /** The log at which the copy's last seed began, or 0 if it has never been reseeded. */
+  oldest: LogNumber;
+  /** The total loss of all activations. Null if there has been none. */
+  loss: DataLoss | null;
+  /** Whether an administrator or the cluster performed the last activation. */
+  activatedBy: 'administrator' | 'cluster' | null;
+  /** True if the copy has since discarded diverged logs without needing a full reseed. */
+  hasHealed: boolean;
+  /** The replay queue length at activation. */
+  leftToReplay: number;
+  /** The number of messages still awaiting redelivery, from all activations. */
+  owed: number;
+}
+
+export interface ReplicationWorld {
+  readonly storageGroups: readonly StorageGroup[];
+  readonly copies: readonly PassiveCopy[];
+}
+
+export interface PassiveCopyContext {
+  readonly plan: Plan;
+  readonly world: World;
+  readonly copy: ResolvedPassiveCopy;
+}
+
+/** The arguments for code that handles one passive database copy, whose state is `copyState`. */
+export interface PassiveCopyRunContext<
+  Context extends ReadContext = RunContext,
+> extends PassiveCopyContext {
+  readonly context: Context;
+  readonly copyState: PassiveCopy;
+  readonly group: StorageGroup;
+  readonly database: ResolvedResource;
+  readonly files: DatabaseFiles;
+}
+
+export function getPassiveCopy(
+  { copies }: ReplicationWorld,
+  { number }: ResolvedPassiveCopy,
+): PassiveCopy {
+  return copies[number] as PassiveCopy;
+}
+
+/** True if a copy can be mounted, at least up to its last log. */
+export function isCopyMountable({ files }: PassiveCopy): boolean {
+  return files.value === 'whole' || files.value === 'ended';
+}
+
+export function getStorageGroup(
+  { storageGroups }: ReplicationWorld,
+  { number }: ResolvedStorageGroup,
+): StorageGroup {
+  return storageGroups[number] as StorageGroup;
+}
+
+declare module '../../subsystem.ts' {
+  interface World extends ReplicationWorld {}
+  interface Node {
+    replicationService: ValueWithCause<'running' | 'stopped'>;
+  }
+}
+
+export function passiveCopyRunContextOf<Context extends ReadContext>(
+  context: Context,
+  copy: ResolvedPassiveCopy,
+): PassiveCopyRunContext<Context> {
+  const { plan, world } = context;
+  const { database } = copy.group;
+  const copyState = getPassiveCopy(world, copy);
+  const group = getStorageGroup(world, copy.group);
+  return {
+    context,
+    plan,
+    world,
+    copy,
+    copyState,
+    group,
+    database,
+    files: databaseFilesOf(world, database),
+  };
+}
+
+/** Returns the handler arguments for each passive copy, optionally for one database only. */
+export function listPassiveCopyContexts(
+  context: RunContext,
+  database?: string,
+): readonly PassiveCopyRunContext[] {
+  return context.plan.copies
+    .filter(({ group }) => database === undefined || group.database.id === database)
+    .map((copy) => passiveCopyRunContextOf(context, copy));
+}
+
+const passiveCopiesOf = ({ plan }: RunContext): readonly ResolvedPassiveCopy[] => plan.copies;
+
+/** Wraps a function of one passive database copy as a scheduled task handler. */
+export const passiveCopyTaskHandler = (
+  handle: (copyContext: PassiveCopyRunContext) => void,
+): TaskHandler =>
+  taskHandlerFactory(passiveCopiesOf)((context, copy) =>
+    handle(passiveCopyRunContextOf(context, copy)),
+  );
+
+/** Creates an action handler for a storage group and its copy. */
+export const passiveCopyActionHandler = <PerformedAction extends SingleTargetAction>(
+  perform: (copyContext: PassiveCopyRunContext, action: PerformedAction) => Refusal | null,
+): ActionDefinition<PerformedAction>['perform'] =>
+  actionHandlerFactory(passiveCopiesOf)((context, copy, action: PerformedAction) =>
+    perform(passiveCopyRunContextOf(context, copy), action),
+  );
+
+/** Creates a predicate that decides whether a storage group's action button is shown. */
+export const createCopyButtonPredicate =
+  (
+    isAvailable: (copyContext: PassiveCopyRunContext<ButtonContext>) => boolean,
+  ): ButtonDefinition['isAvailable'] =>
+  (buttonContext) =>
+    buttonContext.plan.copies.some(
+      (copy) =>
+        copy.id === buttonContext.part && isAvailable(passiveCopyRunContextOf(buttonContext, copy)),
+    );
+
+/** The number of the current log when a run starts, typical of a few days' use. */
+export const INITIAL_OPEN_LOG_NUMBER = 5_762;
+
+function initialStorageGroup(
+  plan: Plan,
+  world: World,
+  { id, place, number }: ResolvedStorageGroup,
+): StorageGroup {
+  const { seed, parameters } = plan.scenario;
+  const { logGenerationPeriod, backupAge } = parameters;
+  const period = currentUserActivity(world).value ? logFillPeriodOf(parameters) : null;
+  const filled =
+    period === null ? 0 : seededRandomStartOffset(seed, 'log', id, logGenerationPeriod);
+  const deleted = INITIAL_OPEN_LOG_NUMBER - 1 - Math.floor(backupAge / logGenerationPeriod);
+  const copy = plan.copies.find((candidate) => candidate.id === id);
+  const unreplayed = copy ? initialReplayQueueLength(copy.kind, parameters) : 0;
+  return {
+    id,
+    place,
+    number,
+    stream: [
+      {
+        from: 0,
+        until: INITIAL_OPEN_LOG_NUMBER,
+        log: INITIAL_OPEN_LOG_NUMBER,
+        filled,
+        period,
+      },
+    ],
+    deeds: [],
+    deliveries: [],
+    backup: null,
+    deleted,
+    deletedOnCopy: Math.min(deleted, INITIAL_OPEN_LOG_NUMBER - 1 - unreplayed),
+    hasDeleted: false,
+  };
+}
+
+/** Returns the replay queue length of a copy after a full day of user activity. */
+function initialReplayQueueLength(
+  { lagLogs, lagTime }: ReplicationType,
+  { logGenerationPeriod }: Parameters,
+): number {
+  return Math.max(lagLogs, Math.floor(lagTime / logGenerationPeriod));
+}
+
+function initialPassiveCopy(
+  { scenario }: Plan,
+  { id, place, number, on, kind }: ResolvedPassiveCopy,
+): PassiveCopy {
+  return {
+    id,
+    place,
+    number,
+    copying: { from: 0, next: INITIAL_OPEN_LOG_NUMBER },
+    replaying: {
+      from: 0,
+      next: INITIAL_OPEN_LOG_NUMBER - initialReplayQueueLength(kind, scenario.parameters),
+    },
+    disks: on,
+    files: initialValueWithoutCause('whole'),
+    suspended: initialValueWithoutCause(false),
+    seeding: null,
+    proof: null,
+    isBehind: false,
+    followsSince: INITIAL_EVENT_ID,
+    tail: null,
+    awaited: null,
+    waits: null,
+    activation: null,
+    fetched: null,
+    oldest: 0,
+    loss: null,
+    activatedBy: null,
+    hasHealed: false,
+    leftToReplay: 0,
+    owed: 0,
+    lacksRoom: null,
+    hasRoomSince: [],
+  };
+}
+
+/** Returns the initial state, in which every copy is healthy and up to date. */
+export function initialReplicationState(
+  plan: Plan,
+  baseWorld: World,
+): ReplicationWorld & Pick<World, 'nodes'> {
+  return {
+    nodes: baseWorld.nodes.map((node) => ({
+      ...node,
+      replicationService: initialValueWithoutCause('running'),
+    })),
+    storageGroups: plan.storageGroups.map((group) => initialStorageGroup(plan, baseWorld, group)),
+    copies: plan.copies.map((copy) => initialPassiveCopy(plan, copy)),
+  };
+}
+
+/**
+ * True if a copy has a copy queue and a replay queue. They end only when an activation has copied
+ * the last logs, so the copy queue of a failed copy keeps growing.
+ */
+export const hasLogQueues = ({ files, fetched }: PassiveCopy): boolean =>
+  files.value !== 'none' && !fetched;

@@ -1,0 +1,44 @@
+import type { EventId } from '../../core/kernel/value-with-cause.ts';
+import {
+  causeIdsOf,
+  conditionResultFromEvent,
+  withFailureReason,
+  type ConditionResult,
+} from '../../core/kernel/rule.ts';
+import type { RunContext } from '../../subsystem.ts';
+import { START_FAULT_DEFINITIONS } from './definitions.ts';
+import { startFaultOf } from './state.ts';
+
+/** The result of a start attempt that hit a start fault. */
+interface TriggeredStartFault {
+  readonly since: EventId;
+  /** True if the start hangs instead of reporting a failure. */
+  readonly hangs: boolean;
+  readonly startResult: ConditionResult;
+}
+
+/** Records that a start attempt hit a startup fault. Returns null if the component has none. */
+export function triggerStartFault(
+  context: RunContext,
+  part: string,
+  node: string,
+  since: EventId,
+): TriggeredStartFault | null {
+  const fault = startFaultOf(context.world, part, node);
+  if (!fault) return null;
+  const { reason } = fault;
+  const refusedEvent = context.record(
+    'start-refused',
+    part,
+    { part, node, reason },
+    { because: causeIdsOf(fault, since), rule: 'refuse-start' },
+  );
+  context.world.startFaults = context.world.startFaults.map((one) =>
+    one === fault ? { ...one, isMet: true } : one,
+  );
+  const startResult = withFailureReason(
+    conditionResultFromEvent(false, refusedEvent),
+    START_FAULT_DEFINITIONS[reason].failureExplanation,
+  );
+  return { since: refusedEvent, hangs: reason === 'hangs', startResult };
+}

@@ -1,0 +1,24 @@
+import { expect, test } from 'vitest';
+import { actionDefinitionsOf, ActionError, actionVerbs, traitsOf, verbOf } from '#model';
+import { VERBS } from '../../../../src/model/run/actions/verbs.ts';
+
+test('the table of traits has exactly the verbs that the subsystems define', () => {
+  expect(VERBS.toSorted()).toEqual(actionVerbs().toSorted());
+});
+
+test.each(VERBS)('the role of %s agrees with its buttons and its repair', (verb) => {
+  const { role, repairedBy } = traitsOf({ verb });
+  const buttons = actionDefinitionsOf(verb).flatMap(({ button }) => button ?? []);
+  const contradictions = {
+    'a button breaks something': role !== 'fault' && buttons.some(({ breaks }) => breaks),
+    'a button repairs something':
+      (role === 'fault' || role === 'operation') && buttons.some(({ repairs }) => repairs),
+    'no button repairs anything': role === 'repair' && !buttons.some(({ repairs }) => repairs),
+    'its repair is a fault': repairedBy && traitsOf({ verb: repairedBy }).role === 'fault',
+  };
+  expect(Object.entries(contradictions).filter(([, isTrue]) => isTrue)).toEqual([]);
+});
+
+test.each(['explode NODE1', 'constructor', ''])('"%s" has no verb', (action) => {
+  expect(() => verbOf({ action })).toThrow(ActionError);
+});

@@ -1,0 +1,199 @@
+import * as fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
+import { loadBuiltInScenario } from '#authoring';
+import { actionsOfScriptedRun, planOf } from '#model';
+import {
+  explainKeyMoment,
+  keyMomentsOf,
+  narrateRun,
+  ownerOf,
+  type KeyMoment,
+  type NarratedRun,
+} from '#presentation';
+import { headlineOf } from '../../../src/player/presentation/narration/event-messages.ts';
+import { clausesOf } from '../../../src/player/presentation/narration/third-person.ts';
+import { everyScenario } from '../../model/support/every-scenario.ts';
+import { actionLists, everyAction } from '../../model/support/random-runs.ts';
+import { menuActionsAt } from './support/frames.ts';
+import { powerLossHeadline } from './support/power-loss.ts';
+import { SAMPLE_RUNS } from './support/sample-runs.ts';
+import { expectWellFormedText } from './support/expect-text.ts';
+
+/** Narrates a scripted run, given its ID, or a list of timed actions. */
+function runOf(scenario: string, ...script: readonly string[]): NarratedRun {
+  const plan = planOf(loadBuiltInScenario(scenario));
+  const scripted = plan.scenario.tries.find(({ id }) => id === script[0]) ?? { do: script };
+  return narrateRun({ plan, actions: actionsOfScriptedRun(plan, scripted) });
+}
+
+const momentsOf = (run: NarratedRun, from = run.firstActionAt ?? 0, setUpUntil?: number) =>
+  keyMomentsOf(run, { from, until: run.end, setUpUntil });
+
+const kindsOf = (run: NarratedRun, moments: readonly KeyMoment[] = momentsOf(run)) =>
+  moments.map(({ id }) => run.execution.occurrences[id]?.kind).join(' ');
+
+function expectShortHeadline(headline: string): void {
+  expectWellFormedText(headline);
+  expect(headline.split(' ').length, headline).toBeLessThanOrEqual(10);
+  expect(headline).not.toMatch(/\byou\b|\.$|SCSI|System Attendant/i);
+}
+
+function expectWithinLimits(run: NarratedRun): void {
+  const moments = momentsOf(run);
+  expect(moments.length).toBeLessThanOrEqual(5);
+  expect(moments.length > 0).toBe(run.timeline.actionTimes.length > 0);
+  moments.forEach((moment, index) => {
+    expectShortHeadline(moment.headline);
+    expect(moment.at).toBeGreaterThan(moments[index - 1]?.at ?? -1);
+    expect(moment.at).toBeGreaterThanOrEqual(moment.happened);
+    expect(moment.at).toBeLessThanOrEqual(run.end);
+    expect(explainKeyMoment(run, moment)).toMatchObject({
+      id: moment.id,
+      happened: moment.happened,
+    });
+  });
+  for (const { happened } of moments.filter((one) => kindsOf(run, [one]) === 'service-restored'))
+    expect(run.worldAt(happened).service.value).toBe('online');
+}
+
+describe('limits', () => {
+  test('every action has a headline, and every headline is short and in the third person', () => {
+    for (const { plan, execution } of SAMPLE_RUNS) {
+      const { occurrences: events } = execution;
+      expect(events.filter((one) => one.rule === null && !headlineOf(plan, one))).toEqual([]);
+      events.flatMap((event) => clausesOf(plan, [event])).forEach(expectShortHeadline);
+    }
+  });
+
+  test.each(everyScenario)('the scripted runs of %s', (_, load) => {
+    const plan = load();
+    for (const scripted of plan.scenario.tries)
+      expectWithinLimits(narrateRun({ plan, actions: actionsOfScriptedRun(plan, scripted) }));
+  });
+
+  test.each([
+    'one-server',
+    'lcr',
+    'scc-two-nodes',
+    'ccr',
+    'scr',
+    'dag',
+    'ag-two-replicas',
+    'two-sites',
+  ])('every menu action and random runs of %s', async (id) => {
+    const { execution, plan } = runOf(id);
+    for (const { action } of menuActionsAt(execution, plan.scenario.start))
+      expectWithinLimits(runOf(id, ...action.split('\n').map((line) => `0s ${line}`)));
+    await fc.assert(
+      fc.property(actionLists(plan, everyAction(plan), 4), (actions) =>
+        expectWithinLimits(narrateRun({ plan, actions })),
+      ),
+      { numRuns: 25 },
+    );
+  });
+});
+
+describe('the story of a run', () => {
+  const storyOf = (run: NarratedRun) =>
+    momentsOf(run).map(({ happened, tone, headline }) => [
+      Math.round((happened - run.plan.scenario.start) / 1_000),
+      tone,
+      headline,
+    ]);
+
+  test('a failover is the fault, its detection, the takeover and the result', () => {
+    expect(storyOf(runOf('scc-two-nodes', 'pull-the-plug'))).toEqual([
+      [0, 'failed', powerLossHeadline('NODE1')],
+      [7, 'failed', 'NODE2 declares NODE1 down'],
+      [20, 'pending', 'NODE2 takes over the shared disks'],
+      [45, 'online', 'Mail is back, on NODE2'],
+    ]);
+  });
+
+  test('repeated failovers are one moment with a count', () => {
+    expect(storyOf(runOf('scc-two-nodes', '0s fail L'))).toEqual([
+      [0, 'failed', 'Log disk L fails'],
+      [11, 'pending', 'The cluster tries 10 failovers'],
+      [196, 'failed', 'The cluster gives up: both nodes need disk L'],
+    ]);
+  });
+
+  test.each([
+    [
+      'scc-split',
+      'move-then-cut',
+      'move-started network-cut quorum-reserve-refused group-taken service-restored',
+    ],
+    ['two-of-each', 'lose-one-of-two', 'switch-cut path-cut'],
+    ['lcr-night', 'one-message', 'message-written quiet-log-closed'],
+    [
+      'lcr-night',
+      'service-restarts',
+      'replication-service-stopped replication-service-started copying-started message-written copy-healthy',
+    ],
+    ['lcr', 'server-burns', 'disk-failed'],
+    ['lcr', 'second-failure', 'disk-failed disk-failed'],
+    [
+      'scc-two-nodes',
+      '0s crash information-store',
+      'resource-crashed resource-failed resource-going-online service-restored',
+    ],
+    [
+      'scc-two-nodes',
+      '0s cut NODE1.path-1',
+      'path-cut cluster-service-stopped group-taken service-restored',
+    ],
+    [
+      'ccr',
+      'cut-the-power',
+      'node-powered-off node-declared-down group-taken copy-restored service-restored',
+    ],
+    [
+      'ag-two-replicas',
+      'fail-twice',
+      'sql-server-stopped sql-server-stopped sql-server-missed group-failed',
+    ],
+  ])('%s: %s', (scenario, script, kinds) => {
+    expect(kindsOf(runOf(scenario, script))).toBe(kinds);
+  });
+});
+
+describe('the span', () => {
+  test('a repair is told without the failure before it', () => {
+    const run = runOf('scc-two-nodes', '0s power-off NODE1', '5m power-on NODE1');
+    expect(kindsOf(run, momentsOf(run, run.timeline.actionTimes[1]))).toBe(
+      'node-powered-on node-joined',
+    );
+  });
+
+  test('a span that ends early tells nothing that happens later', () => {
+    const run = runOf('scc-two-nodes', '0s fail L');
+    const from = run.plan.scenario.start;
+    expect(keyMomentsOf(run, { from, until: from + 20_000 }).at(-1)?.headline).toBe(
+      'The cluster starts a failover to NODE2',
+    );
+  });
+
+  test('the set-up appears when the diagram shows its result', () => {
+    const run = runOf('ag-two-replicas', 'fail-twice');
+    const [setUp] = momentsOf(run);
+    expect(setUp?.headline).toBe('Set-up: SQL Server crashes on SQL1; SQL2 takes over');
+    expect(ownerOf(run.plan, run.worldAt(setUp?.at ?? 0))).toBe('SQL2');
+  });
+
+  test.each([
+    ['0s', ['MBX2', 'MBX3']],
+    ['2m', ['MBX3', 'MBX2']],
+  ])('a set-up with shutdowns %s apart names %s in that order', (gap, names) => {
+    const run = runOf('dag', '0s shut-down MBX3', `${gap} shut-down MBX2`, '9m shut-down MBX1');
+    const [setUp] = momentsOf(run, undefined, run.timeline.actionTimes.at(-1));
+    expect(setUp?.headline.match(/MBX\d/g)).toEqual(names);
+  });
+
+  test('an author can end the set-up at a fault that causes no outage', () => {
+    const run = runOf('scc-two-nodes', '0s move EXMBX NODE2', '2m cut private');
+    const [move, cut] = run.timeline.actionTimes;
+    expect(momentsOf(run)).toHaveLength(4);
+    expect(kindsOf(run, momentsOf(run, move, cut))).toBe('move-started network-cut');
+  });
+});

@@ -1,0 +1,35 @@
+import { expect, test } from 'vitest';
+import type { ResourceBoxView } from '#presentation';
+import { cluster } from '../../model/support/cluster.ts';
+import { START } from '../../model/support/scenario.ts';
+import { frameOfExecution } from './support/frames.ts';
+
+/** True if the first box sits directly on the second. */
+function restsOn({ place: upper }: ResourceBoxView, { place: lower }: ResourceBoxView): boolean {
+  return upper[3] === lower[1] && upper[0] < lower[2] && lower[0] < upper[2];
+}
+
+function overlap({ place: one }: ResourceBoxView, { place: other }: ResourceBoxView): boolean {
+  return one[0] < other[2] && other[0] < one[2] && one[1] < other[3] && other[1] < one[3];
+}
+
+test('in the diagram, each resource is drawn directly above the resources that it depends on and no others', () => {
+  const { execution, plan } = cluster().run();
+  const boxes = frameOfExecution(execution, START).nodes[0]?.resources ?? [];
+  const stackedPairs = boxes.flatMap((box) =>
+    boxes.filter((other) => restsOn(box, other)).map((other) => `${box.id} ${other.id}`),
+  );
+  const dependencyPairs = plan.subject.resources.flatMap(({ id, dependsOn }) =>
+    dependsOn.map((provider) => `${id} ${provider}`),
+  );
+  expect(boxes).toHaveLength(plan.subject.resources.length);
+  expect(stackedPairs.toSorted()).toEqual(dependencyPairs.toSorted());
+  for (const [index, box] of boxes.entries())
+    expect(boxes.slice(index + 1).filter((other) => overlap(box, other))).toEqual([]);
+});
+
+test('resources that cannot be stacked by dependency, such as two databases on one disk, are grouped by category', () => {
+  const { execution } = cluster({ secondDatabase: true }).run();
+  const [owner] = frameOfExecution(execution, START).nodes;
+  expect(owner?.resources.map(({ id }) => id)).toContain('Database');
+});
