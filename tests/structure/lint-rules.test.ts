@@ -6,7 +6,10 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { projectRoot } from '../../src/cli/tools/run-tool.ts';
-import { pureLayers } from './rules/layers.ts';
+import { layerFolders, pureLayers } from './rules/layers.ts';
+
+const pureFolders = pureLayers.map((layer) => layerFolders[layer]);
+const checkedFolders = [...pureFolders, layerFolders.stores];
 
 const CYCLE = 'import(no-cycle)';
 const GLOBAL = 'eslint(no-restricted-globals)';
@@ -40,9 +43,7 @@ const FILES: Readonly<Record<string, string>> = {
   'src/site/bottom.ts': 'export const x = 1;',
   'src/site/twice.ts':
     "import { x } from './bottom.ts';\nimport type { X } from './bottom.ts';\nexport const y: X = x;",
-  ...Object.fromEntries(
-    [...pureLayers, 'stores'].map((layer) => [`src/${layer}/impure.ts`, impureCode]),
-  ),
+  ...Object.fromEntries(checkedFolders.map((layer) => [`${layer}/impure.ts`, impureCode])),
   'src/model/inexact.ts': 'export const x = Math.log(2);',
   'src/player/presentation/inexact.ts': 'export const x = Math.log(2);',
   'src/model/allowed.ts': [
@@ -112,14 +113,12 @@ test('oxlint reports a second import statement for the same module', () => {
   expect(brokenRulesIn('src/site/twice.ts')).toEqual(['import(no-duplicates)']);
 });
 
-test.each(pureLayers)('oxlint reports clocks, randomness and host APIs in src/%s', (layer) => {
-  expect(brokenRulesIn(`src/${layer}/impure.ts`)).toEqual(
-    IMPURE_EXPRESSIONS.map(([, rule]) => rule),
-  );
+test.each(pureFolders)('oxlint reports clocks, randomness and host APIs in %s', (layer) => {
+  expect(brokenRulesIn(`${layer}/impure.ts`)).toEqual(IMPURE_EXPRESSIONS.map(([, rule]) => rule));
 });
 
 test('oxlint checks the types of the pure layers without the DOM, and those of src/player/stores with it', () => {
-  const paths = [...pureLayers, 'stores'].map((layer) => `src/${layer}/element.ts`);
+  const paths = checkedFolders.map((layer) => `${layer}/element.ts`);
   for (const path of paths) writeFileSync(join(folder, path), 'export type Root = HTMLElement;');
   const failures = lint('--type-aware', '--type-check', '--allow=all', ...paths);
   expect(failures.map(pathOf).toSorted()).toEqual(paths.slice(0, -1).toSorted());

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { rules, formatViolation } from './rules/index.ts';
+import { layerFolders } from './rules/layers.ts';
 import { readTree } from './read-project-files.ts';
 
 const files = readTree(fileURLToPath(new URL('../../', import.meta.url)));
@@ -20,3 +21,10 @@ test('docs/architecture.md names every folder of src and components', () => {
   const folders = files.flatMap(({ path }) => /^(?:src|components)\/[^/]+\//.exec(path) ?? []);
   expect([...new Set(folders)].filter((folder) => !guide.includes(folder))).toEqual([]);
 });
+
+test.each(Object.values(layerFolders).filter((folder) => folder !== 'content'))(
+  'the layer in %s has files',
+  (folder) => {
+    expect(files.some(({ path }) => path.startsWith(`${folder}/`))).toBe(true);
+  },
+);

@@ -1,6 +1,7 @@
 import { checkImportDirection } from './import-direction.ts';
 import { checkDynamicCycles } from './dynamic-import-cycles.ts';
 import { checkFileLength } from './file-length.ts';
+import { checkKnownFolders } from './known-folders.ts';
 import { checkMachinePaths } from './machine-paths.ts';
 import { checkPurity } from './determinism.ts';
 import type { Rule, Violation } from './source-file.ts';
@@ -9,6 +10,7 @@ import { checkFragmentAccess } from './url-fragment.ts';
 
 /** The structure rules that oxlint does not cover, keyed by test title. */
 export const rules: Readonly<Record<string, Rule>> = {
+  'every folder in src is a layer': checkKnownFolders,
   'imports follow the layer order and use entry points': checkImportDirection,
   'dynamic imports do not create cycles': checkDynamicCycles,
   'the pure layers use Date, Math and ** only in deterministic ways': checkPurity,
