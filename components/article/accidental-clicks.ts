@@ -1,5 +1,5 @@
 import { isScrollingAutomatically } from './scroll-to-player.ts';
-import { $fullScreen } from './single-column/full-screen.ts';
+import { $sheet } from './single-column/sheet.ts';
 
 /** The interval within which a second click on the same spot counts as a repeat of the first. */
 const REPEAT_CLICK_MS = 2_000;
@@ -90,7 +90,7 @@ function noteScroll(): void {
 
 /** The reader cannot scroll the page behind a sheet, but the sheet does whenever its height changes. */
 function notePageScroll(): void {
-  if (!$fullScreen.get()) noteScroll();
+  if (!$sheet.get()) noteScroll();
 }
 
 /**

@@ -3,7 +3,7 @@ import { $article, figures, type Figure } from './article-store.ts';
 import { connectArticle } from './connect-article.ts';
 import { connectStage } from './stage/connect-stage.ts';
 import { figureRootOf } from './figure-elements.ts';
-import { $fullScreen, dismissFullScreen } from './single-column/full-screen.ts';
+import { $sheet, dismissSheet } from './single-column/sheet.ts';
 import { takeQueuedClick } from './hydration/pre-hydration-clicks.ts';
 import { showFigure } from './show-figure.ts';
 import { cueToShow } from './stage/stage-rules.ts';
@@ -35,7 +35,7 @@ export function registerFigure(id: string, figure: Figure): () => void {
   if (clicked) queueMicrotask(() => clicked.click());
   return () => {
     document.removeEventListener('DOMContentLoaded', replaceLinks);
-    if ($fullScreen.get() === root) dismissFullScreen();
+    if ($sheet.get() === root) dismissSheet();
     figures.delete(id);
     restoreLinks(id);
   };

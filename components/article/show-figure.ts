@@ -1,18 +1,13 @@
 // Decides how a figure comes into view: by scrolling, or as a sheet over the article.
 import { ignoreAccidentalClicks } from './accidental-clicks.ts';
 import { FIGURE_ROOT, isSingleColumn } from './figure-elements.ts';
-import {
-  $fullScreen,
-  connectFullScreen,
-  dismissFullScreen,
-  openFullScreen,
-} from './single-column/full-screen.ts';
+import { $sheet, connectSheet, dismissSheet, openSheet } from './single-column/sheet.ts';
 import { canPlayInPlace, showInPlace } from './single-column/play-in-place.ts';
 import { cancelQueuedClick } from './hydration/pre-hydration-clicks.ts';
 import { scrollToPlayer } from './scroll-to-player.ts';
 import { replaceUrlFragment } from './url/url-fragment.ts';
 
-/** Matches the figures that can fill the screen. The home page, embeds and the wizard stay inline. */
+/** Matches the figures that can open as a sheet. The home page, embeds and the wizard stay inline. */
 const OPENING_FIGURE = '.scene-figure > figure:not([data-set-up]), .workbench > figure';
 /** Matches the controls whose result the reader needs the whole figure to see. */
 const PLAYING_CONTROL =
@@ -23,24 +18,24 @@ const MENU_CONTROL =
   '[data-simulation] :is([data-opens="actions"], [data-opens="events"], [data-part], [data-server]),' +
   '.figure-frame:not(.stays-inline) [data-opens="actions"]';
 
-const canFillScreen = (root: Element): boolean =>
+const canBeSheet = (root: Element): boolean =>
   isSingleColumn() && root.closest(OPENING_FIGURE) !== null;
 
-const needsFullScreen = (root: HTMLElement, origin: Element | undefined): boolean =>
-  $fullScreen.get() === root || (canFillScreen(root) && !canPlayInPlace(root, origin));
+const needsSheet = (root: HTMLElement, origin: Element | undefined): boolean =>
+  $sheet.get() === root || (canBeSheet(root) && !canPlayInPlace(root, origin));
 
 const showInPage = (root: HTMLElement): void =>
-  canFillScreen(root) ? showInPlace(root) : scrollToPlayer(root);
+  canBeSheet(root) ? showInPlace(root) : scrollToPlayer(root);
 
 /** Shows the figure that a control has acted on. `root` is the figure's root element. */
 export function showFigure(root: HTMLElement, origin: HTMLElement): void {
-  if (needsFullScreen(root, origin)) openFullScreen(root, { origin, hasHistoryEntry: true });
+  if (needsSheet(root, origin)) openSheet(root, { origin, hasHistoryEntry: true });
   else showInPage(root);
 }
 
 /** Like {@link showFigure}, but never scrolls. */
 export function openIfOutOfView(root: HTMLElement, origin: HTMLElement): void {
-  if (needsFullScreen(root, origin)) showFigure(root, origin);
+  if (needsSheet(root, origin)) showFigure(root, origin);
 }
 
 let followedLink: HTMLElement | undefined;
@@ -55,12 +50,12 @@ export function takeFollowedLink(): HTMLElement | undefined {
 /** Shows the figure whose state is in the URL. That URL already has an entry in the history. */
 export function showLinkedFigure(root: HTMLElement): void {
   const origin = takeFollowedLink();
-  if (!needsFullScreen(root, origin)) return showInPage(root);
+  if (!needsSheet(root, origin)) return showInPage(root);
   // In an article, a reload would otherwise open the figure again.
   const onClose = (): void => {
     if (root.closest('.prose')) replaceUrlFragment('');
   };
-  openFullScreen(root, { origin, hasHistoryEntry: false, onClose });
+  openSheet(root, { origin, hasHistoryEntry: false, onClose });
 }
 
 function handleClick({ target }: Event): void {
@@ -68,7 +63,7 @@ function handleClick({ target }: Event): void {
   followedLink = element.closest<HTMLElement>('a[href^="#"][href*="="]') ?? undefined;
   const control = element.closest<HTMLElement>(`${PLAYING_CONTROL},${MENU_CONTROL}`);
   const root = control?.closest<HTMLElement>(FIGURE_ROOT);
-  if (!control || !root || $fullScreen.get() || !canFillScreen(root)) return;
+  if (!control || !root || $sheet.get() || !canBeSheet(root)) return;
   if (control.matches(PLAYING_CONTROL)) showFigure(root, control);
   else openIfOutOfView(root, control);
 }
@@ -76,10 +71,10 @@ function handleClick({ target }: Event): void {
 export function connectFigureOpening(): void {
   // Its listener must come first, because the second tap of a double tap lands on the open figure.
   ignoreAccidentalClicks();
-  connectFullScreen();
+  connectSheet();
   // The figure opens before it handles the click, so that it places its panels in the new layout.
   document.addEventListener('click', handleClick, { capture: true });
-  document.addEventListener('astro:hydration-error', dismissFullScreen, { capture: true });
+  document.addEventListener('astro:hydration-error', dismissSheet, { capture: true });
   // A reader who closes a figure while it loads no longer wants the action.
-  $fullScreen.listen((root) => root || cancelQueuedClick());
+  $sheet.listen((root) => root || cancelQueuedClick());
 }

@@ -1,6 +1,6 @@
 import { act, fireEvent, render, screen } from '@testing-library/preact';
 import { beforeEach, expect, test, vi } from 'vitest';
-import { $fullScreen } from '#components/article/single-column/full-screen.ts';
+import { $sheet } from '#components/article/single-column/sheet.ts';
 import { SplitBrainSimulation } from '#components/widgets/split-brain/SplitBrainSimulation.tsx';
 
 // With reduced motion, a run goes straight to its end.
@@ -39,13 +39,13 @@ test('keepalived draws the address on both nodes until the link is repaired (RFC
   expect(textsOf('[data-place="0"] .name-tag')).toEqual(textsOf('.name-tag'));
 });
 
-test('closing the full-screen widget pauses its run', async () => {
+test('closing the widget’s sheet pauses its run', async () => {
   vi.restoreAllMocks();
   render(<SplitBrainSimulation product="keepalived" />);
-  $fullScreen.set(document.querySelector<HTMLElement>('[data-widget]'));
+  $sheet.set(document.querySelector<HTMLElement>('[data-widget]'));
   chooseAction('Disconnect the nodes');
   expect(screen.queryByRole('button', { name: 'Pause' })).not.toBeNull();
-  await act(() => $fullScreen.set(null));
+  await act(() => $sheet.set(null));
   expect(screen.queryByRole('button', { name: 'Pause' })).toBeNull();
 });
 

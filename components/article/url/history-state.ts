@@ -3,7 +3,7 @@
 
 type HistoryKey =
   | 'eventIds'
-  | 'fullScreenUrl'
+  | 'sheetUrl'
   | 'setUp'
   | 'years'
   | `exercise:${string}`

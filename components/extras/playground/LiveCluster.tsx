@@ -8,7 +8,7 @@ import { formatPlaygroundLink } from '#widgets/playground-link/index.ts';
 import { scrollToPlayer } from '../../article/scroll-to-player.ts';
 import { figureRootOf } from '../../article/figure-elements.ts';
 import { showFigure, showLinkedFigure, takeFollowedLink } from '../../article/show-figure.ts';
-import { redirectBackButton } from '../../article/single-column/full-screen.ts';
+import { redirectBackButton } from '../../article/single-column/sheet.ts';
 import { urlFragment } from '../../article/url/url-fragment.ts';
 import { continuePlayback } from '../../simulation/player/commands.ts';
 import { ErrorBoundary } from '../../simulation/player/ErrorBoundary.tsx';

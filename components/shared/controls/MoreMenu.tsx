@@ -1,5 +1,5 @@
 import type { ComponentChildren, VNode } from 'preact';
-import { $fullScreen } from '../../article/single-column/full-screen.ts';
+import { $sheet } from '../../article/single-column/sheet.ts';
 import { ToolPanel } from './ToolPanel.tsx';
 
 /** Copies the parts of the figure that are not on display: its static version's link, caption and legend. */
@@ -29,12 +29,7 @@ interface MoreMenuProps {
 /** The tools that are not in a figure's row of controls, and the figure's description. */
 export function MoreMenu({ ready, reset, pause, children }: MoreMenuProps): VNode {
   return (
-    <ToolPanel
-      id="more"
-      name="More"
-      isDisabled={!ready}
-      onOpen={() => $fullScreen.get() && pause?.()}
-    >
+    <ToolPanel id="more" name="More" isDisabled={!ready} onOpen={() => $sheet.get() && pause?.()}>
       {(close) => (
         <>
           {reset && (

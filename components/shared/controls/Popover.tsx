@@ -30,11 +30,11 @@ const figureOf = (popover: Element): Element => popover.closest('section, figure
 /** Positions a popover. Returns false if its figure has been hidden or scrolled out of view. */
 function place(popover: HTMLElement, anchor: Element | null, prefersSide = false): boolean {
   const viewport = { width: document.documentElement.clientWidth, height: window.innerHeight };
-  const fullScreenRows = popover
+  const sheetRows = popover
     .closest('[data-full-screen]')
     ?.querySelector('.player-panel, .figure-note');
-  if (fullScreenRows) {
-    const sheet = placeAsSheet(fullScreenRows.getBoundingClientRect(), viewport);
+  if (sheetRows) {
+    const sheet = placeAsSheet(sheetRows.getBoundingClientRect(), viewport);
     for (const [name, value] of Object.entries(sheet))
       popover.style.setProperty(name, `${value}px`);
     return true;
@@ -66,7 +66,7 @@ function showPopover(popover: HTMLElement, props: PopoverProps): () => void {
   const closeFromOutside = ({ target }: Event): void => {
     if (![popover, anchor()].some((element) => element?.contains(target as Node))) close();
   };
-  // In the full-screen player, a part of the diagram opens a panel that has another anchor.
+  // In the player’s sheet, a part of the diagram opens a panel that has another anchor.
   const openingPart = figure.querySelector<HTMLElement>('[data-full-screen] [data-part]:focus');
   adoptStyles(styles);
   // Without the Popover API, the element is still displayed at a fixed position.

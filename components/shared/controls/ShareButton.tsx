@@ -2,7 +2,7 @@ import type { ComponentChildren, VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import { MAX_LINK_LENGTH } from '#presentation';
 import { copyText } from '../browser/clipboard.ts';
-import { $fullScreen } from '../../article/single-column/full-screen.ts';
+import { $sheet } from '../../article/single-column/sheet.ts';
 import { replaceUrlFragment } from '../../article/url/url-fragment.ts';
 import { TextToCopy } from './CopyButton.tsx';
 import { Popover } from './Popover.tsx';
@@ -23,8 +23,8 @@ async function share(href: string | null, confirmation: string): Promise<Notice>
     return {
       text: `This simulation has too many actions to share. The link would be ${href.length.toLocaleString('en-GB')} characters long, and the limit is ${MAX_LINK_LENGTH.toLocaleString('en-GB')}. Select Reset, and then try again with fewer actions.`,
     };
-  // Closing a full-screen figure goes back in the history, which must not change the fragment.
-  const url = $fullScreen.get() ? new URL(href, location.href).href : replaceUrlFragment(href);
+  // Closing a sheet goes back in the history, which must not change the fragment.
+  const url = $sheet.get() ? new URL(href, location.href).href : replaceUrlFragment(href);
   if (await copyText(url)) return { text: confirmation };
   return { text: 'The link could not be copied automatically. Copy it from here:', url };
 }

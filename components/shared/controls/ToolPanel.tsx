@@ -1,6 +1,6 @@
 import type { ComponentChildren, VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { $fullScreen } from '../../article/single-column/full-screen.ts';
+import { $sheet } from '../../article/single-column/sheet.ts';
 import { Icon } from './Icon.tsx';
 import { Popover } from './Popover.tsx';
 
@@ -26,7 +26,7 @@ export function ToolPanel({
 }: ToolPanelProps): VNode {
   const [isOpen, setOpen] = useState(false);
   const close = (): void => setOpen(false);
-  useEffect(() => $fullScreen.listen((root) => root || setOpen(false)), []);
+  useEffect(() => $sheet.listen((root) => root || setOpen(false)), []);
   return (
     <>
       <button

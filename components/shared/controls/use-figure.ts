@@ -2,7 +2,7 @@ import { useLayoutEffect, useRef } from 'preact/hooks';
 import { actionButtonsOf } from '../../article/hydration/action-links.ts';
 import { $article, type Figure } from '../../article/article-store.ts';
 import { stateBefore } from '../../article/stage/cues.ts';
-import { $fullScreen } from '../../article/single-column/full-screen.ts';
+import { $sheet } from '../../article/single-column/sheet.ts';
 import { registerFigure } from '../../article/register-figure.ts';
 import { REPLAY_MS, controlOf } from '../../article/stage/stage-rules.ts';
 import type { PlaybackCommands } from './PlaybackRow.tsx';
@@ -16,7 +16,7 @@ interface WidgetFigure extends Pick<Figure, 'save'> {
   readonly rewind?: (state: string) => void;
   /** The run on display, or null at rest. A selected link stays highlighted until this changes. */
   readonly run?: unknown;
-  /** Is paused when the reader closes the full-screen widget. */
+  /** Is paused when the reader closes the widget’s sheet. */
   readonly playback?: PlaybackCommands;
 }
 
@@ -80,7 +80,7 @@ export function useFigure(id: string, figure: WidgetFigure): void {
   );
   useLayoutEffect(
     () =>
-      $fullScreen.listen((opened) => {
+      $sheet.listen((opened) => {
         const { playback } = latest.current;
         if (!opened && playback?.isPlaying) playback.pause();
       }),

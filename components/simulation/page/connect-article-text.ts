@@ -15,7 +15,7 @@ import {
 import { actionButtonsOf } from '../../article/hydration/action-links.ts';
 import { giveControlToReader } from '../../article/article-store.ts';
 import { figureRootOf, isSingleColumn } from '../../article/figure-elements.ts';
-import { $fullScreen } from '../../article/single-column/full-screen.ts';
+import { $sheet } from '../../article/single-column/sheet.ts';
 import { cueOfLink } from '../../article/stage/cues.ts';
 import { registerFigure } from '../../article/register-figure.ts';
 import { replayAsStills, showSimulationState } from './show-simulation-state.ts';
@@ -137,7 +137,7 @@ export function connectArticleTextToSimulation(
   const unsubscribe = simulation.$view.listen((view, previous) => {
     if (!previous || !hasSameButtons(view, previous)) updateButtons();
   });
-  const stopExplaining = $fullScreen.listen((_, closed) => {
+  const stopExplaining = $sheet.listen((_, closed) => {
     if (closed?.dataset['simulation'] === id) quizzes.explainInText();
   });
   const disconnectNormalOperation = connectNormalOperation(id, simulation);

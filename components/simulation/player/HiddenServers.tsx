@@ -35,7 +35,7 @@ function describeHiddenServers(plan: Plan, area: Element): string {
 }
 
 /**
- * Follows a diagram that is too tall for the full-screen player. It scrolls to the server of each
+ * Follows a diagram that is too tall for the player’s sheet. It scrolls to the server of each
  * step, and names the servers that are out of view. Render it directly after the diagram.
  */
 export function HiddenServers({ view }: { readonly view: SimulationView }): VNode {

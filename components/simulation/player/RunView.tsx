@@ -23,7 +23,7 @@ import { PlayerToolbar } from './controls/PlayerToolbar.tsx';
 import { StatusBar } from './status/StatusBar.tsx';
 import type { PlayerCommands } from './commands.ts';
 import { useEventCounts } from './events/event-counts.ts';
-import { useEventLog, useIsFullScreen, useMenu, type MenuState } from './controls/panel-state.ts';
+import { useEventLog, useIsSheet, useMenu, type MenuState } from './controls/panel-state.ts';
 import { quizResultOnDisplay } from './panel/quiz-result.ts';
 import type { SuggestedAction } from './panel/narration-props.ts';
 import { displayedFrameOf } from './displayed-frame.ts';
@@ -57,13 +57,13 @@ export interface RunViewProps {
 interface ComponentActionsProps extends Pick<RunViewProps, 'simulation' | 'commands'> {
   readonly view: SimulationView;
   readonly menu: MenuState;
-  readonly isFullScreen: boolean;
+  readonly isSheet: boolean;
 }
 
 /** Renders the actions of the selected component, in a menu beside it or in a sheet. */
-function ComponentActions({ menu, isFullScreen, ...props }: ComponentActionsProps): VNode | null {
+function ComponentActions({ menu, isSheet, ...props }: ComponentActionsProps): VNode | null {
   const { part, opened, close, togglePart } = menu;
-  if (isFullScreen && (part || opened === 'actions'))
+  if (isSheet && (part || opened === 'actions'))
     return <ActionSheet {...props} part={part} select={togglePart} close={close} />;
   return part ? <PartMenu key={part} id={part} {...props} close={close} /> : null;
 }
@@ -81,7 +81,7 @@ export function RunView(props: RunViewProps): VNode {
   const isPlaying = useStore(simulation.$playing);
   const guess = useStore(simulation.$guess);
   const marker = useRef<HTMLSpanElement>(null);
-  const isFullScreen = useIsFullScreen(marker);
+  const isSheet = useIsSheet(marker);
   const menu = useMenu(simulation);
   const log = useEventLog(marker, props.opensLog);
   const isListingParts = menu.opened === 'actions' || log.layout !== null;
@@ -91,8 +91,7 @@ export function RunView(props: RunViewProps): VNode {
   const { frame, narratedRun } = view;
   const quizResult = guess && quizResultOnDisplay(simulation);
   // A sheet covers the quiz, which otherwise explains a wrong guess.
-  const reason =
-    isFullScreen && guess && guess.choice !== guess.correctAnswer ? guess.explanation : '';
+  const reason = isSheet && guess && guess.choice !== guess.correctAnswer ? guess.explanation : '';
   const panel = useAfterDiagram(
     <PlayerPanel
       {...props}
@@ -107,7 +106,7 @@ export function RunView(props: RunViewProps): VNode {
     >
       <PlayerToolbar
         {...props}
-        {...{ view, menu, isFullScreen }}
+        {...{ view, menu, isSheet }}
         eventCount={seenWithoutMinor}
         isLogOpen={log.layout !== null}
         toggleLog={log.toggle}
@@ -128,9 +127,9 @@ export function RunView(props: RunViewProps): VNode {
           onSelect={menu.togglePart}
         />
       )}
-      {isFullScreen && <HiddenServers view={view} />}
+      {isSheet && <HiddenServers view={view} />}
       <span ref={marker} data-first-frame-end hidden />
-      <ComponentActions {...{ simulation, view, commands, menu, isFullScreen }} />
+      <ComponentActions {...{ simulation, view, commands, menu, isSheet }} />
       {panel}
       {log.layout && (
         <EventLog

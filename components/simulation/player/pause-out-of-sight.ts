@@ -2,7 +2,7 @@ import type { RefObject } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import type { RunComparisonStore, SimulationStore, SimulationView } from '#stores';
 import { $article } from '../../article/article-store.ts';
-import { $fullScreen } from '../../article/single-column/full-screen.ts';
+import { $sheet } from '../../article/single-column/sheet.ts';
 
 /**
  * Pauses a player when it scrolls out of view, leaves the stage or is closed. Returns false from then until
@@ -32,7 +32,7 @@ export function usePauseOutOfSight(
       simulation.pause,
       () => observer.disconnect(),
       $article.listen(({ onStage }, before) => before?.onStage === id && onStage !== id && leave()),
-      $fullScreen.listen((_, closed) => closed === root.current && leave()),
+      $sheet.listen((_, closed) => closed === root.current && leave()),
       comparison.$view.listen(() => setLeftAt(null)),
     ];
     return () => cleanups.forEach((cleanup) => cleanup());

@@ -1,6 +1,6 @@
 import actionList from './controls/ActionList.css?inline';
 import eventLog from './events/EventLog.css?inline';
-import fullScreen from './full-screen-player.css?inline';
+import sheet from './sheet-player.css?inline';
 import comparison from './comparison/RunComparison.css?inline';
 import quizzes from '../page/quizzes.css?inline';
 import fit from './panel/panel-fit.css?inline';
@@ -10,4 +10,4 @@ import timeline from './timeline/Timeline.css?inline';
 
 /** The styles that a player needs only after hydration. */
 export const playerStyles: string =
-  quizzes + fit + message + timeline + moments + actionList + eventLog + comparison + fullScreen;
+  quizzes + fit + message + timeline + moments + actionList + eventLog + comparison + sheet;

@@ -17,7 +17,7 @@ for (const deviceTag of ['@desktop', '@phone @deep'])
     const originalTrack = player.root.locator('.original-track');
     await player.revealControls();
     const height = await player.root.evaluate(({ clientHeight }) => clientHeight);
-    await player.leaveFullScreen();
+    await player.leaveSheet();
 
     await parameter.selectOption('20');
     await expect(detection).toHaveText('6.7 s → 24 s');
@@ -32,7 +32,7 @@ for (const deviceTag of ['@desktop', '@phone @deep'])
     await expect(player.root.locator('.timeline-pin')).toHaveText('Before the change: 45 s');
     expect(await player.root.evaluate(({ clientHeight }) => clientHeight)).toBe(height);
 
-    await player.leaveFullScreen();
+    await player.leaveSheet();
     await page.getByRole('button', { name: 'Undo', exact: true }).press('Enter');
     await expect(parameter).toHaveValue('6');
     await expect(parameter).toBeFocused();

@@ -4,7 +4,7 @@ import {
   centre,
   expectAboveSheet,
   expectBackAt,
-  fullScreenOf,
+  sheetOf,
   leaveSheet,
 } from '../support/sheet.ts';
 import { expect, test } from '../support/test.ts';
@@ -65,7 +65,7 @@ for (const article of [...CORE_ARTICLES, ...OTHER_PARTS])
     }) => {
       await page.setViewportSize(viewport);
       await page.goto(`articles/${article}/`);
-      const root = fullScreenOf(page);
+      const root = sheetOf(page);
       const controls = await page.locator('.scene-text [data-do]:not(:empty):visible').all();
       expect(controls).not.toEqual([]);
       for (const control of controls) {

@@ -7,7 +7,7 @@ import {
   expectAboveSheet,
   expectBackAt,
   distantActionOf,
-  fullScreenOf,
+  sheetOf,
 } from '../support/sheet.ts';
 import { expect, test } from '../support/test.ts';
 import { setTextSize } from '../support/text-size.ts';
@@ -57,13 +57,13 @@ test('Dragging the handle or the status band down closes the sheet, as Back does
     await test.step(`the ${grip}`, async () => {
       const top = await centre(play);
       await play.press('Enter');
-      const box = await fullScreenOf(page).boundingBox();
+      const box = await sheetOf(page).boundingBox();
       await drag(fromTop, 40);
-      await expect.poll(() => fullScreenOf(page).boundingBox(), 'a short drag').toEqual(box);
+      await expect.poll(() => sheetOf(page).boundingBox(), 'a short drag').toEqual(box);
       await drag(fromTop, 160);
       await expectBackAt(play, top);
       await expect(player.root).toHaveCSS('translate', 'none');
-      expect(await page.evaluate(() => history.state?.fullScreenUrl)).toBeUndefined();
+      expect(await page.evaluate(() => history.state?.sheetUrl)).toBeUndefined();
       // Closing restores the position again on the next frame, which would undo the next scroll.
       await page.evaluate(() => new Promise(requestAnimationFrame));
     });
@@ -104,7 +104,7 @@ test('In a low window, a diagram part opens the player with its actions, and rot
   for (const part of [player.diagram, player.narration, backButtonOf(page)])
     await expect(part).toBeInViewport({ ratio: 0.99 });
   await backButtonOf(page).press('Enter');
-  await expect(fullScreenOf(page)).toHaveCount(0);
+  await expect(sheetOf(page)).toHaveCount(0);
   await expect(player.root).toBeInViewport();
 });
 
@@ -139,7 +139,7 @@ test('In a low window, a share link opens the player without a history entry, an
   await page.reload();
   const player = new PlayerDriver(page);
   await player.expectState({ service: 'down', instant: 61_000 });
-  await expect(fullScreenOf(page)).toHaveCount(1);
+  await expect(sheetOf(page)).toHaveCount(1);
   expect(await page.evaluate(() => history.length)).toBe(entries);
   const title = await player.root.evaluate((root) => getComputedStyle(root, '::before').content);
   for (const name of (await page.title()).split(' · ')) expect(title).toContain(name);
@@ -167,7 +167,7 @@ test('A concept figure opens below its sentence, and a tap on the text closes it
   const link = page.locator('.do[data-in="uptime-strip"]').first();
   const top = await centre(link);
   await link.tap();
-  await expect(fullScreenOf(page)).toHaveAttribute('data-ready', 'true');
+  await expect(sheetOf(page)).toHaveAttribute('data-ready', 'true');
   await expectAboveSheet(link);
   await page.touchscreen.tap(5, 5);
   await expectBackAt(link, top);

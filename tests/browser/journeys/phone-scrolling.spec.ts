@@ -47,7 +47,7 @@ for (const [slug, actions] of Object.entries(FRAMES)) {
         else await expect(player.ending).toContainText(result.trim());
         await expect(player.ending).toBeVisible();
         await expect(player.diagram).toBeInViewport();
-        await player.leaveFullScreen();
+        await player.leaveSheet();
         // Closing restores the position again on the next frame, which would undo the next scroll.
         await page.evaluate(() => new Promise(requestAnimationFrame));
         await expect(button).toBeInViewport();

@@ -2,7 +2,7 @@
 import type { Locator, Page } from '@playwright/test';
 import { advanceClock, installClock } from '../support/clock.ts';
 import { IN_PLACE_SIMULATION_ID, PlayerDriver, openPlayer } from '../support/player.ts';
-import { centre, fullScreenOf } from '../support/sheet.ts';
+import { centre, sheetOf } from '../support/sheet.ts';
 import { expect, test } from '../support/test.ts';
 
 const PHONE = { width: 390, height: 664 };
@@ -26,7 +26,7 @@ async function expectInPlace({ page, root }: PlayerDriver): Promise<void> {
       return Math.max(-top, (header?.bottom ?? 0) - top, bottom - innerHeight);
     });
   await expect.poll(hiddenHeight).toBeLessThanOrEqual(2);
-  await expect(fullScreenOf(page)).toHaveCount(0);
+  await expect(sheetOf(page)).toHaveCount(0);
 }
 
 /** Two taps that carry their own times, so that the machine's speed cannot separate them. */
@@ -133,6 +133,6 @@ test.describe('With reduced motion', () => {
     await expectInPlace(player);
     await page.evaluate(() => scrollBy(0, innerHeight));
     await link.dispatchEvent('click');
-    await expect(fullScreenOf(page)).toHaveCount(1);
+    await expect(sheetOf(page)).toHaveCount(1);
   });
 });

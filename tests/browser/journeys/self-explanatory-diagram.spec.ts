@@ -53,7 +53,7 @@ test('The diagram of a healthy cluster shows nothing in red and explains its sym
     'Shared storage is connected to every node',
   );
   await page.keyboard.press('Escape');
-  await player.leaveFullScreen();
+  await player.leaveSheet();
 
   const answers = page.locator('.predict').first().getByRole('button');
   const layout = await layoutOf(answers);
@@ -63,7 +63,7 @@ test('The diagram of a healthy cluster shows nothing in red and explains its sym
   await guess.press('Enter');
   await expect(player.moments.first()).toBeVisible();
   expect(await height()).toBe(heightWithLegend);
-  await player.leaveFullScreen();
+  await player.leaveSheet();
   expect(await verdictOf(guess)).toBe('"Your guess"');
   expect(await verdictOf(correct)).toBe('"Correct"');
   expect(await layoutOf(answers)).toEqual(layout);

@@ -37,7 +37,7 @@ test('A run is restored after navigating away and back', async ({ page }) => {
   await player.explainEachStep();
   await player.step();
   const instant = await player.playbackPosition();
-  await player.leaveFullScreen();
+  await player.leaveSheet();
   await page.getByRole('contentinfo').getByRole('link').first().click();
   await page.waitForURL((url) => !url.pathname.endsWith(ARTICLE_PATH));
   await page.goBack();

@@ -3,7 +3,7 @@ import { expectAccessible } from '../support/accessibility.ts';
 import { installClock } from '../support/clock.ts';
 import { findLabelProblems } from '../support/diagram-labels.ts';
 import { scrollToReadingLine } from '../support/scrolling.ts';
-import { backButtonOf, centre, expectBackAt, fullScreenOf } from '../support/sheet.ts';
+import { backButtonOf, centre, expectBackAt, sheetOf } from '../support/sheet.ts';
 import { expect, test } from '../support/test.ts';
 
 const PATH = 'articles/managing-local-continuous-replication/';
@@ -112,8 +112,8 @@ test('a phone shows stills, and Simulate opens the walkthrough as a sheet @phone
   const button = stepWith(page, 'Suspend-').locator('.simulate');
   const top = await centre(button);
   await button.tap();
-  await expect(fullScreenOf(page).locator('[data-length="4"]')).toBeInViewport();
-  await expect(fullScreenOf(page).locator('[data-command="after"]')).toBeInViewport();
+  await expect(sheetOf(page).locator('[data-length="4"]')).toBeInViewport();
+  await expect(sheetOf(page).locator('[data-command="after"]')).toBeInViewport();
   await expectAccessible(page, '.walkthrough');
   await backButtonOf(page).tap();
   await expectBackAt(button, top);
@@ -124,11 +124,11 @@ test('the whole command stays in view above the sheet @phone', async ({ page }) 
   await page.goto(INSTALLATION_PATH);
   const step = stepWith(page, 'Move-ClusteredMailboxServer');
   await step.locator('.simulate').tap();
-  await expect(fullScreenOf(page)).toHaveAttribute('data-ready', 'true');
+  await expect(sheetOf(page)).toHaveAttribute('data-ready', 'true');
   const command = step.locator('pre > code');
   await expect(command).toBeInViewport({ ratio: 1 });
   const commandEnd = await command.evaluate((one) => one.getBoundingClientRect().bottom);
-  expect((await fullScreenOf(page).boundingBox())?.y).toBeGreaterThanOrEqual(commandEnd);
+  expect((await sheetOf(page).boundingBox())?.y).toBeGreaterThanOrEqual(commandEnd);
 });
 
 test('simulated tables fit without scrolling sideways @phone', async ({ page }) => {

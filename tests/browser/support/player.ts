@@ -133,8 +133,8 @@ export class PlayerDriver {
     await expect(this.sentence).toBeVisible();
   }
 
-  /** Returns to the text if the player fills the screen. */
-  async leaveFullScreen(): Promise<void> {
+  /** Returns to the text if the player is open as a sheet. */
+  async leaveSheet(): Promise<void> {
     const back = this.button('Back to the text');
     if (await back.isVisible()) await back.press('Enter');
     await expect(back).toBeHidden();
@@ -155,7 +155,7 @@ export class PlayerDriver {
     await (await this.findAction(action)).press('Enter');
   }
 
-  /** Returns an action's button in the open menu. The full-screen player lists one component at a time. */
+  /** Returns an action's button in the open menu. The player’s sheet lists one component at a time. */
   async findAction(action: string): Promise<Locator> {
     await expect(this.actions).toBeVisible();
     const button = this.actions.locator(`[data-action="${action}"]`);

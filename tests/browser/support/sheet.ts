@@ -1,7 +1,7 @@
 import type { Locator, Page } from '@playwright/test';
 import { expect } from './test.ts';
 
-export const fullScreenOf = (page: Page): Locator => page.locator('[data-full-screen]');
+export const sheetOf = (page: Page): Locator => page.locator('[data-full-screen]');
 export const backButtonOf = (page: Page): Locator =>
   page.getByRole('button', { name: 'Back to the text' });
 /** The first inline action of an article, which is far from its player. */
@@ -19,14 +19,14 @@ export async function centre(element: Locator): Promise<number> {
 
 /** Closes the sheet, if one is open. The page returns to its place once more in the next frame. */
 export async function leaveSheet(page: Page): Promise<void> {
-  if ((await fullScreenOf(page).count()) === 0) return;
+  if ((await sheetOf(page).count()) === 0) return;
   await page.goBack();
-  await expect(fullScreenOf(page)).toHaveCount(0);
+  await expect(sheetOf(page)).toHaveCount(0);
   await page.evaluate(() => new Promise(requestAnimationFrame));
 }
 
 export async function expectBackAt(control: Locator, top: number): Promise<void> {
-  await expect(fullScreenOf(control.page())).toHaveCount(0);
+  await expect(sheetOf(control.page())).toHaveCount(0);
   await expect(control).toBeFocused();
   await expect
     .poll(async () => Math.abs(((await control.boundingBox())?.y ?? 0) - top))

@@ -1,7 +1,7 @@
 // Tests which clicks are ignored when a different control has moved under the pointer.
 import { beforeEach, expect, test, vi } from 'vitest';
 import { ignoreAccidentalClicks } from '#components/article/accidental-clicks.ts';
-import { $fullScreen } from '#components/article/single-column/full-screen.ts';
+import { $sheet } from '#components/article/single-column/sheet.ts';
 
 let now = 0;
 
@@ -52,10 +52,10 @@ test('a click on the same spot is ignored if the previous click scrolled the pag
 });
 
 test('a repeated tap is ignored if the sheet that it opened scrolls the page in a later frame', () => {
-  $fullScreen.set(document.body);
+  $sheet.set(document.body);
   vi.advanceTimersToNextFrame();
   document.dispatchEvent(new Event('scroll'));
-  $fullScreen.set(null);
+  $sheet.set(null);
   expect(sendToNewButton('click', 1_000)).toBe(false);
 });
 

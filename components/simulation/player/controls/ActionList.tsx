@@ -125,7 +125,7 @@ const centreTab = (tab: HTMLElement | null): void =>
 const revealTab = (tab: HTMLElement): void =>
   tab.scrollIntoView({ block: 'nearest', inline: 'nearest' });
 
-/** "Break something" in the full-screen player, which has room for one component at a time. */
+/** "Break something" in the player’s sheet, which has room for one component at a time. */
 export function ActionSheet(props: ActionSheetProps): VNode {
   const { view, commands, close, part, select } = props;
   const { narratedRun, world, cursor } = view;

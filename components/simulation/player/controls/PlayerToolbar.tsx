@@ -26,7 +26,7 @@ interface PlayerToolbarProps {
   readonly eventCount: number;
   readonly isLogOpen: boolean;
   readonly toggleLog: () => void;
-  readonly isFullScreen: boolean;
+  readonly isSheet: boolean;
 }
 
 function Share({ simulation, ready, linkName }: PlayerToolbarProps): VNode {
@@ -80,7 +80,7 @@ function MoreTools(props: PlayerToolbarProps & { readonly close: () => void }): 
 
 /** Renders Break something, More and, once the reader has started a run, Reset. */
 export function PlayerToolbar(props: PlayerToolbarProps): VNode {
-  const { simulation, view, mode, commands, ready, menu, isFullScreen } = props;
+  const { simulation, view, mode, commands, ready, menu, isSheet } = props;
   const hasRun = mode !== 'following' && Boolean(view.episode ?? view.refusal);
   const reset = hasRun ? simulation.startOver : undefined;
   const more = (
@@ -102,7 +102,7 @@ export function PlayerToolbar(props: PlayerToolbarProps): VNode {
         Break something
         <Icon name="expand" />
       </button>
-      {menu.opened === 'actions' && !isFullScreen && (
+      {menu.opened === 'actions' && !isSheet && (
         <ActionList {...{ simulation, view, commands }} close={menu.close} />
       )}
     </ToolRow>

@@ -1,7 +1,7 @@
 import type { RefObject } from 'preact';
 import { useCallback, useEffect, useLayoutEffect, useState } from 'preact/hooks';
 import type { SimulationStore } from '#stores';
-import { $fullScreen } from '../../../article/single-column/full-screen.ts';
+import { $sheet } from '../../../article/single-column/sheet.ts';
 import { holdScrollPosition } from '../../../shared/controls/hold-scroll-position.ts';
 
 /** The "Break something" menu, the current event's explanation or a component's menu. */
@@ -24,7 +24,7 @@ export function useMenu(simulation: SimulationStore): MenuState {
   const [opened, setOpened] = useState<MenuName | null>(null);
   const close = useCallback(() => setOpened(null), []);
   useEffect(() => simulation.$view.listen(close), [simulation, close]);
-  useEffect(() => $fullScreen.listen((root) => root || close()), [close]);
+  useEffect(() => $sheet.listen((root) => root || close()), [close]);
   const toggle = useCallback(
     (name: MenuName) => {
       simulation.pause();
@@ -82,10 +82,10 @@ export function useEventLog(marker: RefObject<HTMLElement>, isInitiallyOpen = fa
     player?.addEventListener('keydown', closeOnEscape);
     return () => player?.removeEventListener('keydown', closeOnEscape);
   }, [marker]);
-  // The log has another layout over the whole screen, so it closes when the player opens or closes.
+  // The log has another layout in a sheet, so it closes when the player opens or closes.
   useEffect(
     () =>
-      $fullScreen.listen((opened, closed) => {
+      $sheet.listen((opened, closed) => {
         if ((opened ?? closed)?.contains(marker.current)) setLayout(null);
       }),
     [marker],
@@ -99,12 +99,12 @@ export function useEventLog(marker: RefObject<HTMLElement>, isInitiallyOpen = fa
   return { layout, toggle };
 }
 
-/** True while the player that contains `marker` fills the screen. */
-export function useIsFullScreen(marker: RefObject<HTMLElement>): boolean {
-  const [isFullScreen, setFullScreen] = useState(false);
+/** True while the player that contains `marker` is open as a sheet. */
+export function useIsSheet(marker: RefObject<HTMLElement>): boolean {
+  const [isSheet, setIsSheet] = useState(false);
   useLayoutEffect(
-    () => $fullScreen.subscribe((root) => setFullScreen(root?.contains(marker.current) === true)),
+    () => $sheet.subscribe((root) => setIsSheet(root?.contains(marker.current) === true)),
     [marker],
   );
-  return isFullScreen;
+  return isSheet;
 }

@@ -1,4 +1,4 @@
-// The commands of the browser and the site while a player fills the screen.
+// The commands of the browser and the site while a player is open as a sheet.
 import type { Page } from '@playwright/test';
 import {
   ARTICLE_PATH,
@@ -9,7 +9,7 @@ import {
 import { distantActionOf } from '../support/sheet.ts';
 import { expect, test } from '../support/test.ts';
 
-const FULL_SCREEN = '[data-full-screen]';
+const SHEET = '[data-full-screen]';
 
 test.use({ viewport: { width: 390, height: 664 } });
 
@@ -21,7 +21,7 @@ test.beforeEach(async ({ page }) => {
 async function fillScreen(page: Page): Promise<PlayerDriver> {
   const player = new PlayerDriver(page);
   await distantActionOf(page).press('Space');
-  await expect(page.locator(FULL_SCREEN)).toBeVisible();
+  await expect(page.locator(SHEET)).toBeVisible();
   return player;
 }
 
@@ -48,8 +48,8 @@ test('the player is printed in its place, and then fills the screen again @phone
   });
   await page.pdf({ pageRanges: '1' });
   expect(await popoverCounts.jsonValue()).toEqual([0]);
-  await expect(page.locator(FULL_SCREEN)).toBeVisible();
-  await player.leaveFullScreen();
+  await expect(page.locator(SHEET)).toBeVisible();
+  await player.leaveSheet();
   await expect(distantActionOf(page)).toBeInViewport();
 });
 
@@ -64,11 +64,11 @@ test('search works above the player after an earlier search @phone', async ({ pa
   await openAndCloseSearch();
   await fillScreen(page);
   await openAndCloseSearch();
-  await expect(page.locator(FULL_SCREEN)).toBeVisible();
+  await expect(page.locator(SHEET)).toBeVisible();
   await page.keyboard.press('/');
   await field.fill('single copy cluster modern equivalents');
   await page.locator('dialog a[href$="single-copy-clusters/#modern-equivalents"]').tap();
-  await expect(page.locator(FULL_SCREEN)).toHaveCount(0);
+  await expect(page.locator(SHEET)).toHaveCount(0);
   await page.evaluate(() => new Promise(requestAnimationFrame));
   await expect(page.locator('#modern-equivalents')).toBeInViewport();
 });

@@ -7,7 +7,7 @@ import { closeOnDrag } from './drag-to-close.ts';
 import { showTextAboveSheet } from './text-above-sheet.ts';
 
 /** The root element of the open figure. */
-export const $fullScreen = atom<HTMLElement | null>(null);
+export const $sheet = atom<HTMLElement | null>(null);
 
 /** Matches the controls that respond to the Space key themselves. */
 const USES_SPACE = 'button, [role="button"], summary, select, textarea, input:not([type="range"])';
@@ -79,7 +79,7 @@ function show(root: HTMLElement, origin: Element | undefined): Undo {
   });
   sizeObserver.observe(root);
   const dragging = new AbortController();
-  closeOnDrag(root, closeFullScreen, dragging.signal);
+  closeOnDrag(root, closeSheet, dragging.signal);
   return (isFollowingLink) => {
     dragging.abort();
     sizeObserver.disconnect();
@@ -95,28 +95,28 @@ function show(root: HTMLElement, origin: Element | undefined): Undo {
 }
 
 /** True if the current history entry differs from the previous one only in having had a figure open. */
-const isOnFigureEntry = (): boolean => readFromHistory('fullScreenUrl') === location.href;
+const isOnFigureEntry = (): boolean => readFromHistory('sheetUrl') === location.href;
 
 function addHistoryEntry(): void {
   // The Forward button can return to the entry of a figure that has closed.
   if (isOnFigureEntry()) return;
   history.pushState(history.state, '');
-  saveInHistory('fullScreenUrl', location.href);
+  saveInHistory('sheetUrl', location.href);
 }
 
 /** Opens a figure. Calling it again for the open figure updates the control to return to. */
-export function openFullScreen(root: HTMLElement, opening: Opening): void {
-  if (current && $fullScreen.get() === root) {
+export function openSheet(root: HTMLElement, opening: Opening): void {
+  if (current && $sheet.get() === root) {
     if (!current.origin?.isConnected) current.origin = opening.origin;
   } else {
-    dismissFullScreen();
+    dismissSheet();
     if (opening.hasHistoryEntry) addHistoryEntry();
     current = { ...opening, undo: show(root, opening.origin) };
-    $fullScreen.set(root);
+    $sheet.set(root);
   }
   backButton ??= Object.assign(document.createElement('button'), { className: 'back-to-text' });
   backButton.ariaLabel = root.closest('.prose') ? 'Back to the text' : 'Back to the results';
-  backButton.onclick = closeFullScreen;
+  backButton.onclick = closeSheet;
   // Hydration removes the button from a figure that was opened before it.
   if (!root.contains(backButton)) root.append(backButton);
   root.tabIndex = -1;
@@ -131,20 +131,20 @@ export function redirectBackButton(label: string, leave: () => void): void {
 }
 
 function putBack(isFollowingLink: boolean): void {
-  const root = $fullScreen.get();
+  const root = $sheet.get();
   if (!current || !root) return;
   const { origin, undo } = current;
   current = null;
   backButton?.remove();
   undo(isFollowingLink);
-  $fullScreen.set(null);
+  $sheet.set(null);
   for (const target of [root, origin]) target?.focus({ preventScroll: true });
 }
 
 /** Puts the figure back in the page at once, without changing the browser's history. */
-export const dismissFullScreen = (): void => putBack(false);
+export const dismissSheet = (): void => putBack(false);
 
-function closeFullScreen(): void {
+function closeSheet(): void {
   if (current?.hasHistoryEntry) {
     // A second key press must not go back a second time.
     current.hasHistoryEntry = false;
@@ -152,12 +152,12 @@ function closeFullScreen(): void {
     return;
   }
   current?.onClose?.();
-  dismissFullScreen();
+  dismissSheet();
 }
 
 /** Puts the figure in the page while it is printed. A popover would cover every sheet. */
 function suspendForPrinting(): void {
-  const root = $fullScreen.get();
+  const root = $sheet.get();
   const opening = current;
   if (!opening || !root?.popover) return;
   backButton?.remove();
@@ -165,15 +165,15 @@ function suspendForPrinting(): void {
   const resume = (): void => {
     if (current !== opening) return;
     opening.undo = show(root, opening.origin);
-    openFullScreen(root, opening);
+    openSheet(root, opening);
   };
   window.addEventListener('afterprint', resume, { once: true });
 }
 
 function handleKey(event: KeyboardEvent): void {
-  const root = $fullScreen.get();
+  const root = $sheet.get();
   if (!root || event.repeat || document.querySelector('dialog[open]')) return;
-  if (event.key === 'Escape' && !root.querySelector(':popover-open')) closeFullScreen();
+  if (event.key === 'Escape' && !root.querySelector(':popover-open')) closeSheet();
   const playButton = root.querySelector<HTMLElement>('.playback > .play');
   if (event.key !== ' ' || !playButton || (event.target as Element).closest(USES_SPACE)) return;
   event.preventDefault();
@@ -188,11 +188,11 @@ function handleLink({ target }: Event): void {
  * Closes the figure on Back, on Escape, on following a link out of it, and when the window becomes wide
  * enough for the stage. Space plays or pauses it.
  */
-export function connectFullScreen(): void {
+export function connectSheet(): void {
   // A reload closes the figure but keeps its entry, so Back would appear to do nothing.
   if (!current && isOnFigureEntry()) history.back();
-  window.addEventListener('popstate', dismissFullScreen);
-  window.addEventListener('resize', () => isSingleColumn() || closeFullScreen());
+  window.addEventListener('popstate', dismissSheet);
+  window.addEventListener('resize', () => isSingleColumn() || closeSheet());
   window.addEventListener('beforeprint', suspendForPrinting);
   document.addEventListener('click', handleLink);
   // This runs before the listener of an open panel, which Escape closes first.
