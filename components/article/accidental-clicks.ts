@@ -3,8 +3,8 @@ import { $sheet } from './single-column/sheet.ts';
 
 /** The interval within which a second click on the same spot counts as a repeat of the first. */
 const REPEAT_CLICK_MS = 2_000;
-/** The double-click interval, for touch screens that do not count clicks. */
-const DOUBLE_CLICK_MS = 400;
+/** The double-click interval. Browsers do not report the system's own, and touch screens do not count clicks. */
+export const DOUBLE_CLICK_MS = 400;
 const SAME_SPOT_PX = 24;
 
 /** The last click that was accepted, and what has happened since. */

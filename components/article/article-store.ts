@@ -25,6 +25,9 @@ export const $article = atom<ArticleState>(INITIAL_ARTICLE_STATE);
 /** The paragraph, quiz or heading at the reading line. */
 export const $passage = atom<Element | null>(null);
 
+/** The latest move of the focus. The stage's modules share one listener, so that they respond in order. */
+export const $lastFocus = atom<FocusEvent | null>(null);
+
 /** The figures that have hydrated, by ID. */
 export const figures = new Map<string, Figure>();
 

@@ -2,6 +2,7 @@
 // so they also cover text that has not been parsed yet.
 import {
   $article,
+  $lastFocus,
   $passage,
   figures,
   giveControlToReader,
@@ -12,6 +13,7 @@ import { blockOfCue, cueOfLink, measureCurrentCue } from './stage/cues.ts';
 import {
   STAGE_FIGURE,
   figureRootOf,
+  hasKeyboardFocusInText,
   isBesideText,
   isSingleColumn,
   isWalkthrough,
@@ -67,7 +69,10 @@ function followScroll(): void {
 /** Gives the stage to a link's cue. Returns false if the link is not beside its figure's stage. */
 function holdCueOf(link: Element): boolean {
   const cue = cueOfLink(link);
-  if (cue) $article.set(withHeldCue({ ...$article.get(), cue: measureCurrentCue() ?? cue }, cue));
+  if (cue)
+    $article.set(
+      withHeldCue({ ...$article.get(), cue: measureCurrentCue() ?? cue }, cue, 'action'),
+    );
   return cue !== undefined;
 }
 
@@ -103,10 +108,15 @@ function handleFigureInput(event: Event): void {
 }
 
 /** Displays a scene's figure when keyboard focus enters its text, so that Tab can reach the figure. */
-function handleFocus({ target }: Event): void {
-  if (!(target instanceof Element) || !target.matches('.scene-text :focus-visible')) return;
+function showFocusedScene({ target }: Event): void {
+  if (!hasKeyboardFocusInText(target)) return;
   const figure = target.closest('.scene')?.querySelector(STAGE_FIGURE);
   if (figure) putOnStage(figure.id);
+}
+
+function handleFocus(event: FocusEvent): void {
+  showFocusedScene(event);
+  $lastFocus.set(event);
 }
 
 /** Releases the content that the layout holds back until a quiz is answered. */
@@ -139,7 +149,7 @@ export function connectArticle(): void {
   document.addEventListener('change', handleChartQuiz);
   document.addEventListener('focusin', handleFocus);
   // Scrolling the focused link into view may have given the stage to the previous scene.
-  document.addEventListener('keydown', (event) => event.key === 'Tab' && handleFocus(event));
+  document.addEventListener('keydown', (event) => event.key === 'Tab' && showFocusedScene(event));
   document.addEventListener('toggle', handleQuizToggle, { capture: true });
   document.addEventListener('scroll', followScroll, { passive: true });
   if (window.scrollY > 0) followScroll();

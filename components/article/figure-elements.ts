@@ -15,6 +15,9 @@ export function stageFigureOf(id: string | null): HTMLElement | null {
   return id ? document.querySelector(`${STAGE_FIGURE}#${CSS.escape(id)}`) : null;
 }
 
+export const hasKeyboardFocusInText = (target: EventTarget | null): target is Element =>
+  target instanceof Element && target.matches('.scene-text :focus-visible');
+
 /** True for the figure of a procedure, whose state only the steps decide. */
 export const isWalkthrough = (figure: Element): boolean =>
   figure.matches('[data-figure="walkthrough"]');

@@ -66,7 +66,7 @@ describe('rule 1: the stage shows the last state above the reading line', () => 
 });
 
 describe('rule 2: who is in control', () => {
-  const playing = withHeldCue(at(heading), sameRun);
+  const playing = withHeldCue(at(heading), sameRun, 'action');
   const used = withReaderControl(at(quiz), 'a', 0);
 
   test('an inline action plays until the reader scrolls to later text or away from it', () => {
@@ -77,18 +77,18 @@ describe('rule 2: who is in control', () => {
     expect(cueToShow(scroll(playing, quiz, { isHeldCueOnScreen: false }))).toBe(quiz);
   });
   test('a ring shows its state, even in the reader’s figure, and holds like an inline action', () => {
-    const chosen = withHeldCue(used, sameRun, { showsState: true });
+    const chosen = withHeldCue(used, sameRun, 'paragraph');
     expect([cueToShow(chosen), cueToMark(chosen)]).toEqual([sameRun, sameRun]);
     expect(cueToShow(scroll(chosen, heading))).toBe(sameRun);
     expect(cueToShow(scroll(chosen, otherRun))).toBe(otherRun);
   });
   test('a chosen paragraph stays marked while the reader scrolls up towards it', () => {
-    const nearer = scroll(withHeldCue(at(otherRun), quiz, { showsState: true }), sameRun);
+    const nearer = scroll(withHeldCue(at(otherRun), quiz, 'paragraph'), sameRun);
     expect(cueToMark(nearer)).toBe(quiz);
     expect(cueToMark(scroll(nearer, otherRun))).toBe(otherRun);
   });
   test('a chosen paragraph gives way once it is off screen, even before the next cue', () => {
-    const chosen = withHeldCue(at(otherRun), sameRun, { showsState: true });
+    const chosen = withHeldCue(at(otherRun), sameRun, 'paragraph');
     expect(cueToShow(scroll(chosen, otherRun))).toBe(sameRun);
     expect(cueToShow(scroll(chosen, otherRun, { isHeldCueOnScreen: false }))).toBe(otherRun);
   });
@@ -143,15 +143,19 @@ describe('rule 2: who is in control', () => {
     expect(cueToShow(scroll(passing, nextSection))).toBeNull();
   });
   test('each figure has one controller, and links hold one figure at a time', () => {
-    const states = [playing, withHeldCue(playing, otherFigure), withHeldCue(used, otherFigure)];
+    const states = [
+      playing,
+      withHeldCue(playing, otherFigure, 'action'),
+      withHeldCue(used, otherFigure, 'action'),
+    ];
     expect(states.map((state) => ['a', 'b'].map((id) => controllerOf(state, id)))).toEqual([
-      ['link', 'text'],
-      ['text', 'link'],
-      ['reader', 'link'],
+      ['action', 'text'],
+      ['text', 'action'],
+      ['reader', 'action'],
     ]);
   });
   test('the last control that the reader used decides', () => {
-    expect(cueToShow(scroll(withHeldCue(used, quiz), otherRun))).toBe(otherRun);
+    expect(cueToShow(scroll(withHeldCue(used, quiz, 'action'), otherRun))).toBe(otherRun);
     expect(cueToShow(scroll(withReaderControl(playing, 'a', 0), otherRun))).toBeNull();
   });
 });

@@ -1,13 +1,12 @@
 // Lets the reader ask the figure to show any paragraph: by its ring, by its text or with the keyboard.
-import { $article } from '../article-store.ts';
-import { isSingleColumn, stageFigureOf } from '../figure-elements.ts';
+import { DOUBLE_CLICK_MS } from '../accidental-clicks.ts';
+import { $article, $lastFocus } from '../article-store.ts';
+import { hasKeyboardFocusInText, isSingleColumn, stageFigureOf } from '../figure-elements.ts';
 import { measureCurrentCue, paragraphCues } from './cues.ts';
 import { canChooseByText, withHeldCue, type Cue } from './stage-rules.ts';
 
 const RING = 'paragraph-ring';
 const CONTROL = 'a, button, [role="button"], select, input, label, summary';
-/** A click on text waits this long for a second click, which would select a word. */
-const DOUBLE_CLICK_MS = 250;
 
 /** A ring is for the pointer only. The keyboard chooses a paragraph by moving the focus into it. */
 export function addRings(): void {
@@ -27,7 +26,7 @@ function cueAround(element: Element): Cue | undefined {
 
 function choose(cue: Cue): void {
   const state = { ...$article.get(), cue: measureCurrentCue() ?? cue };
-  $article.set(withHeldCue(state, cue, { showsState: true }));
+  $article.set(withHeldCue(state, cue, 'paragraph'));
 }
 
 function chooseByText(element: Element): void {
@@ -43,17 +42,15 @@ function handleClick({ target }: MouseEvent): void {
   if (cue) return choose(cue);
   if (!element.closest('.scene-text') || element.closest(CONTROL)) return;
   const before = $article.get();
+  // A second click would select a word.
   window.setTimeout(() => {
     if ($article.get() === before && getSelection()?.isCollapsed) chooseByText(element);
   }, DOUBLE_CLICK_MS);
 }
 
-function handleFocus({ target }: Event): void {
-  if (target instanceof Element && target.matches('.scene-text :focus-visible'))
-    chooseByText(target);
-}
-
 export function letReaderChooseParagraphs(): void {
   document.addEventListener('click', handleClick);
-  document.addEventListener('focusin', handleFocus);
+  $lastFocus.listen((event) => {
+    if (event && hasKeyboardFocusInText(event.target)) chooseByText(event.target);
+  });
 }

@@ -1,7 +1,7 @@
 // The parts of the stage that need a live figure. They load with the figures, not with the page.
 import { computed } from 'nanostores';
 import { whenIdle } from '../../shared/browser/when-idle.ts';
-import { $article } from '../article-store.ts';
+import { $article, $lastFocus } from '../article-store.ts';
 import { $highlightingText, $markedBlock, $pointedMention } from './attention.ts';
 import { STAGE_FIGURE, stageFigureOf } from '../figure-elements.ts';
 import { addRings, letReaderChooseParagraphs } from './choose-paragraph.ts';
@@ -44,7 +44,8 @@ export function connectStage(): void {
   $markedBlock.subscribe(markWith('data-now'));
   $highlightingText.subscribe(markWith('data-highlighting'));
   $illustration.subscribe(markFigure);
-  for (const type of ['pointerover', 'focusin']) document.addEventListener(type, handlePointing);
+  document.addEventListener('pointerover', handlePointing);
+  $lastFocus.listen((event) => event && handlePointing(event));
   offerToTakeTurns();
   letReaderChooseParagraphs();
   whenParsed(() => {

@@ -23,23 +23,39 @@ export interface Cue {
   readonly isFocusOnly?: boolean;
 }
 
+/** The figure shows the cue at the reading line. */
+interface ByText {
+  readonly by: 'text';
+}
+
+/** The figure shows a paragraph that the reader has chosen, until they scroll on. */
+interface ByParagraph {
+  readonly by: 'paragraph';
+  readonly cue: Cue;
+}
+
+/** The figure shows the result of an inline action, a quiz answer or Reset, until the reader scrolls on. */
+interface ByAction {
+  readonly by: 'action';
+  readonly cue: Cue;
+}
+
+/** The reader is operating the figure, until they reset it or reach another heading. */
+interface ByReader {
+  readonly by: 'reader';
+  /** The section in which the reader took control. Null until a link has scrolled to the figure. */
+  readonly section: number | null;
+  /** True if the text has moved on since the figure came on stage. */
+  readonly isBehindText: boolean;
+}
+
+/** Keeps the stage at a cue other than the one at the reading line. */
+type Hold = ByParagraph | ByAction;
+
 /** Who decides what a figure shows. */
-type Control =
-  | { readonly by: 'text' }
-  /** A ring, an inline action, a quiz answer or Reset holds the figure until the reader scrolls on. */
-  | {
-      readonly by: 'link';
-      readonly cue: Cue;
-      /** True if the figure shows the cue's state. Otherwise the link has acted on the figure. */
-      readonly showsState: boolean;
-    }
-  | {
-      readonly by: 'reader';
-      /** The section in which the reader took control. Null until a link has scrolled to the figure. */
-      readonly section: number | null;
-      /** True if the text has moved on since the figure came on stage. */
-      readonly isBehindText: boolean;
-    };
+type Control = ByText | Hold | ByReader;
+
+const isHold = (control: Control): control is Hold => 'cue' in control;
 
 const BY_TEXT: Control = { by: 'text' };
 
@@ -48,7 +64,7 @@ export interface ArticleState {
   readonly cue: Cue | null;
   /** The ID of the figure on stage. */
   readonly onStage: string | null;
-  /** The figures that do not follow the text, by ID. A link holds at most one. */
+  /** The figures that do not follow the text, by ID. At most one is held. */
   readonly controls: ReadonlyMap<string, Control>;
 }
 
@@ -68,7 +84,7 @@ export const readerFiguresOf = (state: ArticleState): readonly string[] =>
   [...state.controls.keys()].filter((figure) => controllerOf(state, figure) === 'reader');
 
 export const heldCueOf = ({ controls }: ArticleState): Cue | null =>
-  [...controls.values()].find((control) => control.by === 'link')?.cue ?? null;
+  [...controls.values()].find(isHold)?.cue ?? null;
 
 function withControl(state: ArticleState, figure: string, control: Control): ArticleState {
   if (control === controlOf(state, figure)) return state;
@@ -117,7 +133,7 @@ export function cueAtReadingLine(
 export function cueToShow(state: ArticleState): Cue | null {
   const { cue, onStage } = state;
   const control = controlOf(state, onStage);
-  if (control.by === 'link') return control.showsState ? control.cue : null;
+  if (control.by === 'paragraph') return control.cue;
   return control.by === 'text' && cue?.figure === onStage ? cue : null;
 }
 
@@ -127,7 +143,7 @@ export const describesFigure = (cue: Cue): boolean => Boolean(cue.state ?? cue.i
 /** Rule 1. Returns the cue whose paragraph describes the stage. */
 export function cueToMark(state: ArticleState): Cue | null {
   const control = controlOf(state, state.onStage);
-  const cue = control.by === 'link' ? control.cue : cueToShow(state);
+  const cue = isHold(control) ? control.cue : cueToShow(state);
   return cue && describesFigure(cue) ? cue : null;
 }
 
@@ -198,21 +214,15 @@ export function withReaderControl(
   return control.section === section ? state : withControl(state, figure, { ...control, section });
 }
 
-/** Rule 2. The reader has selected an inline action or a quiz answer, or with `showsState` a paragraph. */
-export function withHeldCue(
-  state: ArticleState,
-  cue: Cue,
-  { showsState = false } = {},
-): ArticleState {
-  const { figure } = cue;
-  const control: Control = { by: 'link', cue, showsState };
-  return withControl({ ...withoutHeldCue(state), onStage: figure }, figure, control);
+/** Rule 2. A new hold replaces the previous one. */
+export function withHeldCue(state: ArticleState, cue: Cue, by: Hold['by']): ArticleState {
+  return withControl({ ...withoutHeldCue(state), onStage: cue.figure }, cue.figure, { by, cue });
 }
 
 /** Rule 2. Unlike its ring, a paragraph's text never interrupts a run or takes a figure from the reader. */
 export function canChooseByText(state: ArticleState, cue: Cue, isPlaying: boolean): boolean {
-  const controller = controllerOf(state, state.onStage);
-  const isFree = controller === 'text' || (controller === 'link' && !isPlaying);
+  const control = controlOf(state, state.onStage);
+  const isFree = control.by === 'text' || (isHold(control) && !isPlaying);
   const isMarked = cueToMark(state)?.block === cue.block;
   return isFree && !isMarked && controllerOf(state, cue.figure) !== 'reader';
 }
@@ -221,7 +231,7 @@ export function canChooseByText(state: ArticleState, cue: Cue, isPlaying: boolea
 export function afterReset(state: ArticleState, figure: string): ArticleState {
   const { cue } = state;
   return cue?.figure === figure
-    ? withHeldCue(state, withoutState(cue))
+    ? withHeldCue(state, withoutState(cue), 'action')
     : withControl(withoutHeldCue(state), figure, BY_TEXT);
 }
 
