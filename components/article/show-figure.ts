@@ -9,14 +9,9 @@ import { replaceUrlFragment } from './url/url-fragment.ts';
 
 /** Matches the figures that can open as a sheet. The home page, embeds and the wizard stay inline. */
 const OPENING_FIGURE = '.scene-figure > figure:not([data-set-up]), .workbench > figure';
-/** Matches the controls whose result the reader needs the whole figure to see. */
-const PLAYING_CONTROL =
-  '[data-simulation] :is(.panel-prompt button, .panel-message button, .key-moments button, .playback button:not([data-idle="true"]), [data-press], button:is(.part-action, .menu-item)),' +
-  '.figure-frame:not(.stays-inline) :is(.guess, .playback button)';
 /** Matches the controls that open a menu or the event log. The page does not scroll for them. */
 const MENU_CONTROL =
-  '[data-simulation] :is([data-opens="actions"], [data-opens="events"], [data-part], [data-server]),' +
-  '.figure-frame:not(.stays-inline) [data-opens="actions"]';
+  '[data-opens="actions"], [data-simulation] :is([data-opens="events"], [data-part], [data-server])';
 
 const canBeSheet = (root: Element): boolean =>
   isSingleColumn() && root.closest(OPENING_FIGURE) !== null;
@@ -58,14 +53,30 @@ export function showLinkedFigure(root: HTMLElement): void {
   openSheet(root, { origin, hasHistoryEntry: false, onClose });
 }
 
-function handleClick({ target }: Event): void {
-  const element = target as Element;
+/** Returns the figure around a control, if that control may open it or scroll to it. */
+function figureShownBy(control: Element): HTMLElement | null {
+  const root = control.closest<HTMLElement>(`:is(${FIGURE_ROOT}):not(.stays-inline)`);
+  return root && !$sheet.get() && canBeSheet(root) ? root : null;
+}
+
+let lastClick: Event | undefined;
+
+/** A figure calls this as it starts to play. If one of its own buttons started it, it comes into view. */
+export function announceRunStart(): void {
+  if (!lastClick || lastClick.eventPhase === Event.NONE) return;
+  const button = (lastClick.target as Element).closest<HTMLElement>('button, [role="button"]');
+  const root = button && figureShownBy(button);
+  lastClick = undefined;
+  if (root) showFigure(root, button);
+}
+
+function handleClick(click: Event): void {
+  const element = click.target as Element;
+  lastClick = click;
   followedLink = element.closest<HTMLElement>('a[href^="#"][href*="="]') ?? undefined;
-  const control = element.closest<HTMLElement>(`${PLAYING_CONTROL},${MENU_CONTROL}`);
-  const root = control?.closest<HTMLElement>(FIGURE_ROOT);
-  if (!control || !root || $sheet.get() || !canBeSheet(root)) return;
-  if (control.matches(PLAYING_CONTROL)) showFigure(root, control);
-  else openIfOutOfView(root, control);
+  const control = element.closest<HTMLElement>(MENU_CONTROL);
+  const root = control && figureShownBy(control);
+  if (root) openIfOutOfView(root, element.closest('button') ?? control);
 }
 
 export function connectFigureOpening(): void {

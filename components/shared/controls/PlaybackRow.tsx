@@ -1,4 +1,5 @@
 import type { ComponentChildren, VNode } from 'preact';
+import { announceRunStart } from '../../article/show-figure.ts';
 import { Icon } from './Icon.tsx';
 
 /** The state and commands of anything that plays in steps. A null command disables its button. */
@@ -34,6 +35,10 @@ export function PlaybackRow(props: PlaybackRowProps): VNode {
   const startIcon = isOver ? 'replay' : 'play';
   const icon = isPlaying ? 'pause' : startIcon;
   const playLabel = `${PLAY_LABELS[icon]}${isIdle ? ' animation' : ''}`;
+  const start = (command: (() => void) | null): void => {
+    if (command && !isIdle) announceRunStart();
+    command?.();
+  };
   const stepButton = (direction: 'previous' | 'next', label: string): VNode => (
     <button
       type="button"
@@ -43,7 +48,7 @@ export function PlaybackRow(props: PlaybackRowProps): VNode {
       disabled={!ready}
       // Unlike `disabled`, this attribute lets the button keep the focus.
       aria-disabled={!playback[direction]}
-      onClick={() => playback[direction]?.()}
+      onClick={() => start(playback[direction])}
     >
       <Icon name={direction} />
     </button>
@@ -56,7 +61,7 @@ export function PlaybackRow(props: PlaybackRowProps): VNode {
         title={playLabel}
         data-idle={isIdle}
         disabled={!ready}
-        onClick={() => (isPlaying ? pause() : play())}
+        onClick={() => (isPlaying ? pause() : start(play))}
       >
         <Icon name={icon} />
         <span class="visually-hidden">{playLabel}</span>

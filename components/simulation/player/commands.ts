@@ -1,5 +1,6 @@
 import type { RunChoice } from '#presentation';
 import type { SimulationStore } from '#stores';
+import { announceRunStart } from '../../article/show-figure.ts';
 import { prefersReducedMotion } from '../../shared/browser/reduced-motion.ts';
 
 /** The commands that a reader can issue from the text, the diagram or the action list. */
@@ -18,6 +19,7 @@ export function startRun(simulation: SimulationStore, choice: RunChoice): void {
 
 /** Plays the key moments. With reduced motion, it shows them all at once, with the ending. */
 export function playToEnding({ play, prepareToPlay, skipToEnding }: SimulationStore): void {
+  announceRunStart();
   if (!prefersReducedMotion()) return play();
   prepareToPlay();
   skipToEnding();

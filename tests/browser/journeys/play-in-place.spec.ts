@@ -78,6 +78,31 @@ for (const [slug, id] of Object.entries(OPENING_PLAYERS))
     });
   }
 
+test('Pause leaves the page where it is, and Play brings the diagram back @phone', async ({
+  page,
+}) => {
+  await installClock(page);
+  const player = await openPlayer(page);
+  await page.clock.pauseAt(Date.now() + 60_000);
+  await page.locator('.guess').first().tap();
+  await advanceClock(page, 1_000);
+  await expectInPlace(player);
+  const button = player.root.locator('.playback > .play');
+  await centre(button);
+  await advanceClock(page, 1_000);
+  const offset = await scrollOffsetOf(page);
+  // A smooth scroll starts too late for the offset to reveal it.
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await player.expectState({ playing: true });
+  await button.press('Enter');
+  await player.expectState({ playing: false });
+  expect(await scrollOffsetOf(page)).toBe(offset);
+
+  await button.press('Enter');
+  await expectInPlace(player);
+  expect(await scrollOffsetOf(page)).toBeLessThan(offset);
+});
+
 test.describe('With reduced motion', () => {
   test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
