@@ -1,6 +1,6 @@
 // Tests a cluster's protection by simulating the failure of its servers and their cables.
-import { cableId, isMounted, sqlServerId, type Plan, type World } from '#model';
-import { hostNodeOf } from '../outcome/service-state.ts';
+import { cableId, sqlServerId, type Plan, type World } from '#model';
+import { activeNodesOf } from '../outcome/service-state.ts';
 import { initialSituationOf, outageAfter, type Situation } from '../recovery/trial.ts';
 import type { RunState } from './run-state.ts';
 import { takeoverBlockerIn, type TakeoverBlocker } from './takeover-blocker.ts';
@@ -57,20 +57,13 @@ function isSurvivedAtStart(plan: Plan, action: string): boolean {
   return results.get(action) === true;
 }
 
-function activeNodesOf({ plan, world }: Situation): readonly string[] {
-  const mounted = world.databaseCopies.filter(isMounted);
-  return mounted.length > 0
-    ? plan.nodes.filter((_, number) => mounted.some(({ node }) => node === number))
-    : [hostNodeOf(plan, world)];
-}
-
 /**
  * Lists the failures that the cluster should survive: that of each active node and, once everything
  * is repaired, any other that it survived at the start.
  */
 function failuresToTry({ situation, faults }: RunState): readonly (readonly [Failure, string])[] {
-  const { plan } = situation;
-  const active = activeNodesOf(situation);
+  const { plan, world } = situation;
+  const active = activeNodesOf(plan, world);
   const failures = active.map((node) => [POWER_FAILURE, node] as const);
   if (faults.length > 0) return failures;
   return [

@@ -3,6 +3,7 @@ import {
   getPassiveCopy,
   getGroupState,
   getById,
+  isMounted,
   partitionOf,
   getResourceState,
   possibleOwnersOf,
@@ -37,6 +38,13 @@ export function partitionHostingGroup(
 /** Returns the node that owns the client-facing group, even if that node is down. */
 export function hostNodeOf(plan: Plan, world: World): string {
   return getGroupState(partitionHostingGroup(plan, world), plan.subject).owner.value;
+}
+
+/** Returns the nodes that should serve clients: in a DAG, each one with a mounted database. */
+export function activeNodesOf(plan: Plan, world: World): readonly string[] {
+  if (world.databaseCopies.length === 0) return [hostNodeOf(plan, world)];
+  const mounted = world.databaseCopies.filter(isMounted);
+  return plan.nodes.filter((_, number) => mounted.some(({ node }) => node === number));
 }
 
 /** True if a node's operating system is running and not frozen. */
@@ -115,12 +123,11 @@ export function isSplitBrain(world: World): boolean {
  * database availability group, returns the node with all mounted databases, or `several`.
  */
 export function ownerOf(plan: Plan, world: World): string {
-  const mounted = world.databaseCopies.filter(({ state }) => state.value === 'mounted');
-  const [first, ...others] = new Set(mounted.map(({ node }) => plan.nodes[node] ?? 'none'));
-  if (world.databaseCopies.length > 0) return others.length > 0 ? 'several' : (first ?? 'none');
+  const [first = 'none', ...others] = activeNodesOf(plan, world);
+  if (world.databaseCopies.length > 0) return others.length > 0 ? 'several' : first;
   const isUp = (node: string): boolean =>
     isNodeRunning(world, node) || getById(world.nodes, node).system.value === 'hung';
-  return plan.nodes.some(isUp) ? hostNodeOf(plan, world) : 'none';
+  return plan.nodes.some(isUp) ? first : 'none';
 }
 
 /**
