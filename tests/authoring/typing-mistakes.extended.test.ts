@@ -66,7 +66,7 @@ describe('error messages for typing mistakes', () => {
     [
       'power-off',
       'obliterate',
-      '7:10: unknown action "obliterate"; see the list at /authors/#actions',
+      '7:10: unknown action "obliterate"; see the list at /authors/actions/',
     ],
   ])('%j mistyped as %j gets a suggested fix', (original, replacement, message) => {
     expect(problemsAfterReplacing(original, replacement)).toEqual([message]);

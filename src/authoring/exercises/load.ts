@@ -51,7 +51,7 @@ function readExercise(
   // Earlier releases ignored this folder, so it may hold an author's unrelated files.
   if (!source.unreadable && !/\b(?:scenario|hidden|brief)\W?:/.test(source.text)) {
     const message =
-      'this file is ignored because it is not an exercise; add the keys listed at /authors/#exercises, or move the file';
+      'this file is ignored because it is not an exercise; add the keys listed at /authors/exercises/, or move the file';
     return { problems: [{ ...startOfFile(source.path), message, isWarning: true }] };
   }
   const file = validateYaml(parseYaml(source), EXERCISE_SCHEMA);

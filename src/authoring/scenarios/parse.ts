@@ -122,7 +122,7 @@ function withBaseSuggestion(
   if (tree.kind !== 'mapping' || !ids.includes(STARTER_BASE)) return problems;
   if (['extends', 'nodes', 'networks', 'groups'].some((key) => tree.entries.has(key)))
     return problems;
-  const message = `this scenario does not describe a cluster; add "extends: ${STARTER_BASE}" to start from a two-node cluster, or define your own with the keys listed at /authors/#scenarios`;
+  const message = `this scenario does not describe a cluster; add "extends: ${STARTER_BASE}" to start from a two-node cluster, or define your own with the keys listed at /authors/scenarios/`;
   const isInheritable = (problem: ScenarioProblem): boolean =>
     problem.path.length === 0 && /required key "(?!title"|version")/.test(problem.message);
   return [

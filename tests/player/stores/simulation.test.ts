@@ -64,7 +64,7 @@ test('a refused action pauses playback so that its error message stays visible',
 test('invalid action text is refused with the valid values, or a link to them', () => {
   const simulation = createTestSimulation();
   simulation.act('power-of NODE1');
-  expect(simulation.$view.get().refusal).toContain('/authors/#actions');
+  expect(simulation.$view.get().refusal).toContain('/authors/actions/');
   simulation.act('power-off NODE3');
   expect(simulation.$view.get().refusal).toContain('NODE1');
   simulation.act('');

@@ -49,7 +49,7 @@ export type UnknownNameHintBuilder = (
   reference?: string,
 ) => string;
 
-const ACTION_REFERENCE = '/authors/#actions';
+const ACTION_REFERENCE = '/authors/actions/';
 
 const listValidNames: UnknownNameHintBuilder = (_given, names, reference) => {
   if (reference) return `see the list at ${reference}`;

@@ -287,7 +287,7 @@ describe('invalid actions', () => {
       '"NODE4" is not a valid target for `power-off`; use one of: NODE1, NODE2, NODE3',
     );
     expect(() => parseAction(plan, 'kill NODE1')).toThrow(
-      'unknown action "kill"; see the list at /authors/#actions',
+      'unknown action "kill"; see the list at /authors/actions/',
     );
   });
 
