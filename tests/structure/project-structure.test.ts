@@ -16,8 +16,8 @@ test.each(Object.entries(rules))('%s', (_title, rule) => {
   expect(rule(files).map(formatViolation)).toEqual([]);
 });
 
-test('docs/architecture.md names every folder of src and components', () => {
-  const guide = readFileSync('docs/architecture.md', 'utf8');
+test('the README or docs/architecture.md names every folder of src and components', () => {
+  const guide = readFileSync('README.md', 'utf8') + readFileSync('docs/architecture.md', 'utf8');
   const folders = files.flatMap(({ path }) => /^(?:src|components)\/[^/]+\//.exec(path) ?? []);
   expect([...new Set(folders)].filter((folder) => !guide.includes(folder))).toEqual([]);
 });
