@@ -7,6 +7,7 @@ import { expect, test as base } from './support/site.ts';
 const content = {
   ...DOCUMENTED_ISLAND,
   'content/articles/plain.mdx': exampleIn('README.md', 'mdx'),
+  'content/articles/short.mdx': `${exampleIn('README.md', 'mdx')}\n<Designs caption="Designs." />`,
   'content/articles/styled/meter.css': '.my-meter { border-radius: 7px }',
   'content/articles/styled/Meter.jsx': `import { useState } from 'preact/hooks';
 import './meter.css';
@@ -72,6 +73,14 @@ test('An author’s islands work under a base path @desktop', async ({ page, sit
 
   await test.step('another article gets none of the code, styles or policy', async () => {
     expect(await read('articles/plain/')).not.toMatch(/my-meter|PowerOff|own-figure|unsafe-hashes/);
+  });
+
+  await test.step('a wide table starts below the stage, however short the text is', async () => {
+    await page.goto('articles/short/');
+    const edgesOf = (selector: string) =>
+      page.locator(selector).evaluate((one) => one.getBoundingClientRect().toJSON());
+    const [stage, table] = [await edgesOf('.scene-figure'), await edgesOf('.with-stage ~ .wide')];
+    expect(Math.round(table.top - stage.bottom)).toBeGreaterThanOrEqual(0);
   });
 
   await test.step('the manual’s example runs, and then runs offline', async () => {

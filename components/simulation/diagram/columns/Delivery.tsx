@@ -48,7 +48,12 @@ export function Delivery({ delivery, serverPlace, hasLog }: DeliveryProps): VNod
         }
       : { name: 'to-log', x: inServer, y: inServer };
   return (
-    <div class="mail-delivery" data-source={source} data-place={serverPlace}>
+    <div
+      class="mail-delivery"
+      data-source={source}
+      data-place={serverPlace}
+      data-arriving={progress > LEAVES_NETWORK || undefined}
+    >
       <Track class={source === 'new' ? leg.name : `${leg.name} steady`} x={leg.x} y={leg.y}>
         <Envelope {...delivery} />
       </Track>
