@@ -31,6 +31,18 @@ function statusesOf(run: NarratedRun): readonly string[] {
   return statuses.filter((status, index) => status !== statuses[index - 1]);
 }
 
+test.each([
+  ['scc-two-nodes', ['0s fail array']],
+  ['lcr', ['0s fail E', '10m activate-copy SG1']],
+])('in %s, the timeline has the colour of the status band after %j', (scenario, actions) => {
+  const run = runOf(scenario, ...actions);
+  const { service } = run.timeline;
+  expect(service.length).toBeGreaterThan(1);
+  expect(service.map(({ value }) => value)).toEqual(
+    service.map(({ to }) => run.frameAt(to - 1).displayedService),
+  );
+});
+
 describe('step labels', () => {
   test('a fault is undetected only until the health check fails', () => {
     const run = runOf('all-faults-scc', '0s crash information-store');

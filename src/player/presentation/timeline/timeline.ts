@@ -16,7 +16,7 @@ import {
 import {
   nodesClaimingOwnership,
   ownerOf,
-  serviceOf,
+  displayedServiceOf,
   canRunGroup,
   type ServiceStatus,
 } from '../outcome/service-state.ts';
@@ -156,7 +156,7 @@ export function buildTimeline(execution: Execution, to: Instant): Timeline {
     const phase = failoverPhaseOf(plan, world, events, at, steadyAt);
     phases.change(phase, at);
     stepKinds.change(timelineStepOfPhase(plan, world, phase), at);
-    service.change(serviceOf(plan, world), at);
+    service.change(displayedServiceOf(plan, world), at);
     owners.change(ownerOf(plan, world), at);
     for (const { id, lane } of lanes) lane.change(nodeActivityOf(plan, world, id), at);
   });
