@@ -18,7 +18,7 @@ import { createElementReorderer } from './reorder-elements.ts';
 import { IncidentSummary } from './IncidentSummary.tsx';
 import { FollowUpQuestions } from './FollowUpQuestions.tsx';
 import { formatLookupUrlFragment, parseLookupUrlFragment } from '../../site/lookup-link.ts';
-import { SAMPLE_LOG } from './sample-log.ts';
+import { SAMPLE_LOG, SAMPLE_LOG_FRAGMENT } from './sample-log.ts';
 import {
   findEventIdRow,
   readKnowledgeBaseFromPage,
@@ -183,7 +183,7 @@ class LogAnalyzer {
     // A link to an event's table row becomes a lookup of that event ID, which shows the row next to
     // the input field.
     if (/^#event-\d+$/.test(hash)) location.replace(hash.replace('event-', 'events='));
-    const text = hash === '#log=sample' ? SAMPLE_LOG : parseLookupUrlFragment(hash);
+    const text = hash === SAMPLE_LOG_FRAGMENT ? SAMPLE_LOG : parseLookupUrlFragment(hash);
     if (text === undefined) return;
     this.#textFromUrl = text;
     // Returning from an answer keeps the answers to the follow-up questions.

@@ -1,3 +1,5 @@
+export const SAMPLE_LOG_FRAGMENT = '#log=sample';
+
 /** An invented System log, in which a node fails while the witness is unavailable. */
 export const SAMPLE_LOG = `TimeCreated,MachineName,ProviderName,Id,Message
 2026-09-14 03:58:02,NODE1,FailoverClustering,1562,File share witness resource 'Witness' failed a periodic health check.
