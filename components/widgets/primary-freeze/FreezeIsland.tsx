@@ -19,6 +19,7 @@ import {
   type FreezeOutcome,
   type FreezeThresholds,
 } from '#widgets/primary-freeze/index.ts';
+import { announceRunStart } from '../../article/show-figure.ts';
 import { useStore } from '../../shared/rendering/use-store.ts';
 import { ErrorBoundary } from '../../simulation/player/ErrorBoundary.tsx';
 import { SimulationPlayer } from '../../simulation/player/SimulationPlayer.tsx';
@@ -83,6 +84,7 @@ function useFreeze(simulation: SimulationStore) {
     outcome,
     change,
     start: (): void => {
+      announceRunStart();
       if (prefersReducedMotion()) return change({});
       restart();
       simulation.play();

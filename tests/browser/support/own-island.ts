@@ -13,6 +13,7 @@ export async function expectDocumentedIslandToRun(page: Page): Promise<void> {
   );
   await page.goto('articles/my-island/');
   const island = page.locator('[data-on-stage] #power astro-island:not([ssr])');
+  await expect(page.locator('#power > figcaption')).toBeVisible();
   await island.getByRole('button').press('Enter');
   await expect(island.getByRole('status')).toContainText(String(downtimeMs / 1000));
 }

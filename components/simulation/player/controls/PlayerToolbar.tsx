@@ -1,6 +1,7 @@
 import type { VNode } from 'preact';
 import { buildShareLinkFragment } from '#presentation';
 import type { PlayerMode, SimulationStore, SimulationView } from '#stores';
+import { announceRunStart } from '../../../article/show-figure.ts';
 import { AnimationSwitch } from '../../../shared/controls/AnimationSwitch.tsx';
 import { MoreMenu } from '../../../shared/controls/MoreMenu.tsx';
 import { Icon } from '../../../shared/controls/Icon.tsx';
@@ -55,6 +56,7 @@ function MoreTools(props: PlayerToolbarProps & { readonly close: () => void }): 
   const watchNormalOperation = (): void => {
     close();
     if (simulation.$view.get().episode) simulation.startOver();
+    announceRunStart();
     simulation.play();
   };
   return (
