@@ -16,7 +16,7 @@ export interface Import {
 
 const importCache = new WeakMap<SourceFile, Import[]>();
 
-/** Returns a code or MDX file's imports, including dynamic imports and re-exports. */
+/** Returns a code, MDX or CSS file's imports, including dynamic imports and re-exports. */
 export function importsOf(file: SourceFile): Import[] {
   const imports =
     importCache.get(file) ??
@@ -32,6 +32,7 @@ type Specifier = Omit<Import, 'target'>;
 
 function specifiersOf(file: SourceFile): Specifier[] {
   if (file.path.endsWith('.mdx')) return fromMdx(file);
+  if (file.path.endsWith('.css')) return matchesIn(file.text, /^@import ['"]([^'"]+)/gm);
   if (!hasCode(file)) return [];
   return nodesOf(file).flatMap((node) => {
     const literal = moduleNamedBy(node);
@@ -57,8 +58,11 @@ function fromMdx({ text }: SourceFile): Specifier[] {
   const withoutBlocks = text.replace(/^(```|~~~).*?^\1/gms, (block) =>
     block.replace(/[^\n]/g, ' '),
   );
-  const statements = withoutBlocks.matchAll(/^(?:import|export)\b[^;'"]*?['"]([^'"\n]+)['"]/gm);
-  return [...statements].map((match) => ({
+  return matchesIn(withoutBlocks, /^(?:import|export)\b[^;'"]*?['"]([^'"\n]+)['"]/gm);
+}
+
+function matchesIn(text: string, statement: RegExp): Specifier[] {
+  return [...text.matchAll(statement)].map((match) => ({
     specifier: match[1] ?? '',
     line: lineAt(text, match.index),
     isDynamic: false,
