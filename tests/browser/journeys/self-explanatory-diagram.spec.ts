@@ -61,7 +61,7 @@ test('The diagram of a healthy cluster shows nothing in red and explains its sym
   const guess = answers.filter({ hasText: 'It takes the disks' });
   const correct = answers.filter({ hasText: 'It waits' });
   await guess.press('Enter');
-  await expect(player.moments.first()).toBeVisible();
+  await player.expectEnding();
   expect(await height()).toBe(heightWithLegend);
   await player.leaveSheet();
   expect(await verdictOf(guess)).toBe('"Your guess"');

@@ -59,6 +59,7 @@ test('A symptom on the troubleshooting page has a simulation that reproduces it'
   page,
 }) => {
   await page.goto('symptoms/#cluster-service-stopped');
+  await page.locator('.example-player').scrollIntoViewIfNeeded();
   const player = new PlayerDriver(page, 'cluster-service-stopped');
   await player.expectState({ ready: true });
   await expect(player.moments.first()).toContainText('link');

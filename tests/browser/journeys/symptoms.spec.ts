@@ -9,6 +9,8 @@ test('A symptom replaces the groups and plays its own run, and Back returns to i
   await link.press('Enter');
   await expect(page.locator('.symptom:visible h2')).toBeFocused();
   await expect(link).toBeHidden();
+  // On a phone, the example is below the answer, and loads when the reader gets there.
+  await page.locator('.example-player').scrollIntoViewIfNeeded();
   await expect(player).toHaveAttribute('data-scenario', 'stale-arp');
   await expect(player).toHaveAttribute('data-service', /down|coming-back/);
   await page.goBack();
@@ -25,6 +27,7 @@ test('A log gets a simulation only after the reader picks a cause', async ({ pag
   await expect(page.locator('.effects .stated')).toBeVisible();
   await expect(page.locator('[data-simulation]')).toHaveCount(0);
   await cause.click();
+  await page.locator('.example-player').scrollIntoViewIfNeeded();
   await expect(page.locator('[data-simulation="witness-gone-then-a-node"]')).toBeVisible();
   await page.locator('.back-link').press('Enter');
   await expect(cause).toBeFocused();
