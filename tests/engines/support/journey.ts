@@ -18,7 +18,7 @@ export const JOURNEY_PAGE_HTML = `<!doctype html><meta charset="utf-8"><title>A 
     const answer = await until('a quiz answer', () => find('.guess[data-do="power-off NODE1"]'));
     answer.click();
     await until('the outage', () => find(simulation + '[data-service="down"]'));
-    const slider = find(simulation + ' input[type="range"]');
+    const slider = await until('the timeline', () => find(simulation + ' input[type="range"]'));
     slider.value = slider.max;
     slider.dispatchEvent(new InputEvent('input', { bubbles: true }));
     const after = await until('recovery', () => find(simulation + '[data-service="online"]'));

@@ -31,7 +31,7 @@ function insert(file: string, after: RegExp, code: string): void {
 
 const PRINT_ENDINGS = `
   import { actionReferenceOf } from './src/authoring/action-reference.ts';
-  import { followButton, playFrom, startOf } from './tests/presentation/support/playthrough.ts';
+  import { followButton, playFrom, startOf } from './tests/player/presentation/support/playthrough.ts';
   ['stop-fan', 'replace-fan'].forEach(actionReferenceOf);
   let stop = playFrom(startOf('scc-two-nodes', '0s stop-fan NODE1'));
   while (stop.ending.canContinue) stop = playFrom(stop);
