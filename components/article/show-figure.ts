@@ -63,9 +63,11 @@ let lastClick: Event | undefined;
 
 /** A figure calls this as it starts to play. If one of its own buttons started it, it comes into view. */
 export function announceRunStart(): void {
+  // A click that is no longer being handled did not start this run.
   if (!lastClick || lastClick.eventPhase === Event.NONE) return;
   const button = (lastClick.target as Element).closest<HTMLElement>('button, [role="button"]');
   const root = button && figureShownBy(button);
+  // A button and its command can both announce the same run.
   lastClick = undefined;
   if (root) showFigure(root, button);
 }
