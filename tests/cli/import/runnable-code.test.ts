@@ -1,4 +1,6 @@
 // No imported text may run: not in the browser, and not in the build after a rename to .mdx.
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
 import * as fc from 'fast-check';
 import { parse } from 'node-html-parser';
 import { markdownToHtml, mdxToJs } from 'satteri';
@@ -66,7 +68,7 @@ test.each([
   '> Run:\n>\n>     {payload()}\n>     next',
   'Run `a\n{payload()}\nb` now.',
   '<pre>if ($a) { payload() }</pre>',
-  '<style>p { color: red }</style>',
+  '| a |\n| -: |\n| 1 |',
   'Write `<script>` or:\n\n```html\n<script>{payload()}</script>\n```',
   '![{payload()}](https://example.org/{a}.png "{b}")',
 ])('%j looks the same after the import', (text) => {
@@ -96,13 +98,45 @@ test('a post that hides code between the Markdown and MDX parsers is quoted whol
   expect(warnings).toHaveLength(1);
 });
 
-test('an SVG image with a script is reported and not copied', () => {
+const svgWith = (content: string): string =>
+  `<svg xmlns="http://www.w3.org/2000/svg" width="8" height="8">${content}</svg>`;
+
+test.each([
+  ['chart.svg', svgWith('<title><style/></title><script>payload()</script>')],
+  ['chart.svg', `<!DOCTYPE svg [<!ENTITY a "<script>payload()</script>">]>${svgWith('&a;')}`],
+  ['chart.png', svgWith('<script>payload()</script>')],
+])('%s with the content %j becomes a PNG image, and is reported', (name, svg) => {
+  const { root, read, report, problems } = importFixture({
+    'posts/one.md': post(`![A chart](${name})`),
+    [`posts/${name}`]: svg,
+  });
+  expect(readdirSync(join(root, 'content/articles/one')).sort()).toEqual(['chart.png', 'index.md']);
+  expect(read('one/chart.png')).toMatch(/^.PNG/);
+  expect(report).toContain(name);
+  expect(problems).toEqual([]);
+});
+
+test('an invalid SVG image is reported and not copied', () => {
   const { names, report } = importFixture({
     'posts/one.md': post('![A chart](chart.svg)'),
-    'posts/chart.svg': '<svg xmlns="http://www.w3.org/2000/svg"><script>payload()</script></svg>',
+    'posts/chart.svg': svgWith('<script>'),
   });
   expect(names).toEqual(['one.md']);
   expect(report).toContain('chart.svg');
+});
+
+test.each([
+  ['md', '<style>\nheader { display: none }\n\n</style>'],
+  ['md', 'Text <style>header { display: none }</style> more.'],
+  ['md', '<div><svg><style>header { display: none }</style></svg></div>'],
+  ['md', '<link rel="stylesheet" href="/a.css">'],
+  ['md', '<div style=position:fixed>Text</div>'],
+  ['html', '<p>Text</p><style>header { display: none }</style>'],
+])('in a .%s post, %j styles nothing, and is reported', (extension, text) => {
+  const { read, report } = importFixture({ [`posts/one.${extension}`]: post(text) });
+  expect(pageOf(read('one.md')).querySelectorAll('style, link, [style]')).toEqual([]);
+  expect(read('one.md')).toContain('---\n\nFirst.');
+  expect(report).toMatch(/one\.\S* .*(?:style|<link)/);
 });
 
 test('no mixture of markup and code can run', async () => {

@@ -97,6 +97,9 @@ const a: Handle = (state, node) =>
 const textOf = (node: Content): string =>
   [...walk(node)].map((each) => (each.type === 'text' ? each.value : '')).join('');
 
+/** Keeps a style sheet, so that `neutraliseCode` reports its removal. */
+const style: Handle = (_state, node) => html(`<style>${textOf(node)}</style>`) as Result;
+
 /** Keeps a script, so that `neutraliseCode` reports it and turns it into text. */
 const script: Handle = (_state, node) => {
   const { src } = node.properties;
@@ -214,6 +217,7 @@ export function htmlToMarkdown(text: string, hasBreaks = false): string {
       figure,
       pre,
       script,
+      style,
       details,
       div: figure,
       dl: figure,

@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs';
 import {
   IMAGE_EXTENSION,
   maskCode,
@@ -21,7 +20,7 @@ import {
   convertWikiSyntax,
   includeMarkdownFiles,
 } from './markdown-dialects.ts';
-import { findImageFile, UniqueImageNameGenerator } from './images.ts';
+import { ArticleImages, findImageFile } from './images.ts';
 import { protectLiteralText, restoreLiteralText } from './literal-text.ts';
 import {
   convertCaretsAndKeys,
@@ -29,14 +28,14 @@ import {
   convertSingleTildes,
 } from './python-markdown.ts';
 import { neutraliseCode } from './neutralise-code.ts';
-import { hasRunnableHtml } from './runnable-code.ts';
+import { isSvgFile, rasteriseSvg } from './svg-images.ts';
 import { convertCodeTagsToFences, convertTemplateTags } from './template-tags.ts';
 import { escapeUnknownTags } from './unknown-tags.ts';
 
 /** The converted text of a post, with the images to copy next to the article. */
 export interface ConvertedPost extends ConversionResult {
-  /** Maps source file paths to the file names used in the text. */
-  readonly images: ReadonlyMap<string, string>;
+  /** Maps the file names used in the text to their content. */
+  readonly images: ReadonlyMap<string, Uint8Array>;
 }
 
 /** Returns the new URL for a link, or undefined if its target was not imported. */
@@ -58,12 +57,10 @@ const LINKED_FILE_MESSAGE =
 const MISSING_IMAGE_MESSAGE = 'A missing image was replaced with its alternative text';
 const NOT_AN_IMAGE_MESSAGE =
   'An image was replaced with its alternative text because its file extension is not supported; use a format such as PNG, JPEG or SVG';
-const SCRIPTED_IMAGE_MESSAGE =
-  'An SVG image was replaced with its alternative text because it contains a script; save it as PNG';
-
-/** A script in an SVG file runs when a reader opens the image in its own tab. */
-const isScriptedImage = (file: string): boolean =>
-  /\.svg$/i.test(file) && hasRunnableHtml(readFileSync(file, 'utf8'));
+const RASTERISED_IMAGE_MESSAGE =
+  'An SVG image was converted to PNG, because SVG can contain scripts; check its labels, or replace it with the original if you trust that file';
+const INVALID_SVG_MESSAGE =
+  'An SVG image was replaced with its alternative text because it could not be converted; save it as PNG';
 
 /** Converts inline syntax that is ordinary text in most generators. */
 function convertInlineSyntax(text: string, { sourceSite }: Post): string {
@@ -117,16 +114,20 @@ function convertGeneratorSyntax(post: Post): ConversionResult {
 export function convertPostBody(post: Post, findArticle: ArticleUrlResolver): ConvertedPost {
   const converted = convertGeneratorSyntax(post);
   const warnings = [...converted.warnings];
-  const imageNames = new UniqueImageNameGenerator();
+  const images = new ArticleImages();
   const rewriteUrl = ({ kind, url, wrapsImage }: LinkReference): string | null | undefined => {
     const path = url.replace(PATH_PLACEHOLDER, '');
     if (kind === 'image') {
       const file = findImageFile(path, post.file);
-      if (file !== undefined && isScriptedImage(file)) {
-        warnings.push({ message: SCRIPTED_IMAGE_MESSAGE, detail: url });
-        return null;
+      if (file !== undefined && IMAGE_EXTENSION.test(file)) {
+        if (!isSvgFile(file)) return images.add(file);
+        const png = rasteriseSvg(file);
+        warnings.push({
+          message: png ? RASTERISED_IMAGE_MESSAGE : INVALID_SVG_MESSAGE,
+          detail: url,
+        });
+        return png ? images.add(file, png) : null;
       }
-      if (file !== undefined && IMAGE_EXTENSION.test(file)) return imageNames.nameOf(file);
       if (/^(?:https?:|data:)?\/\/|^data:/.test(url)) return undefined;
       warnings.push({
         message: file === undefined ? MISSING_IMAGE_MESSAGE : NOT_AN_IMAGE_MESSAGE,
@@ -149,5 +150,5 @@ export function convertPostBody(post: Post, findArticle: ArticleUrlResolver): Co
   const masked = maskCode(rewriteLinksAndImages(converted.text, rewriteUrl), false);
   const text = masked.restore(masked.text.replaceAll(/\n(?:[ \t]*\n)+/g, '\n\n').trim());
   const safe = neutraliseCode(text);
-  return { text: safe.text, warnings: [...warnings, ...safe.warnings], images: imageNames.files };
+  return { text: safe.text, warnings: [...warnings, ...safe.warnings], images: images.files };
 }

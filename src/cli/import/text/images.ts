@@ -1,4 +1,4 @@
-import { existsSync, statSync } from 'node:fs';
+import { existsSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { safeDecodeUrl } from '#authoring';
 
@@ -47,23 +47,22 @@ export function findImageFile(url: string, postFile: string): string | undefined
   return [...postRelativePaths, ...staticFolderPaths].find(isFile);
 }
 
-/** Assigns unique file names to images that are copied into one folder. */
-export class UniqueImageNameGenerator {
-  readonly #names = new Map<string, string>();
+/** Collects the images of one article, and gives them unique file names. */
+export class ArticleImages {
+  /** Maps each new file name to its content. */
+  readonly files: Map<string, Uint8Array> = new Map();
+  readonly #namesBySource = new Map<string, string>();
 
-  /** Maps each source file to its new name. */
-  get files(): ReadonlyMap<string, string> {
-    return this.#names;
-  }
-
-  nameOf(file: string): string {
-    const known = this.#names.get(file);
+  /** Adds an image file, or a PNG version in its place, and returns the new name. */
+  add(file: string, png?: Uint8Array): string {
+    const known = this.#namesBySource.get(file);
     if (known !== undefined) return known;
-    const preferredName = basename(file).replaceAll(/[\s()<>#?%]+/g, '-');
-    const taken = new Set(this.#names.values());
+    const safeName = basename(file).replaceAll(/[\s()<>#?%]+/g, '-');
+    const preferredName = png ? safeName.replace(/\.\w+$/, '.png') : safeName;
     let name = preferredName;
-    for (let number = 2; taken.has(name); number += 1) name = `${number}-${preferredName}`;
-    this.#names.set(file, name);
+    for (let number = 2; this.files.has(name); number += 1) name = `${number}-${preferredName}`;
+    this.#namesBySource.set(file, name);
+    this.files.set(name, png ?? readFileSync(file));
     return name;
   }
 }

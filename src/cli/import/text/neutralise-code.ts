@@ -15,6 +15,7 @@ import {
 const MESSAGES = {
   element: 'A script or similar tag now appears as text or a link; delete it if it is not needed',
   attribute: 'An attribute or link that would run a script was removed',
+  style: 'A style was removed, because it could change or cover the rest of the page',
   mdx: 'Text that could run as JavaScript in an .mdx file was escaped',
   post: 'The post has code that could not be separated from its text, so all of it is in a code block; remove the code, and then the first and last lines of backticks',
 } as const;
@@ -26,6 +27,7 @@ const ATTRIBUTE = /\s*([^\s=<>"'/]+)\s*=\s*("[^"]*"|'[^']*'|[^\s>]+)/g;
 const QUOTED_OR_JSX = /"[^"]*"|'[^']*'|\s+((?:[\w:-]+=)?\{[^}]*\}+)/g;
 const PLAIN_LISTING = /^<pre>(?:<code>)?\n?([^<]*\n[^<]*?)(?:<\/code>)?<\/pre>\s*$/i;
 const EXTERNAL_SCRIPT = /<script\s([^>]*)>\s*<\/script>/gi;
+const STYLE_SHEET = /<style\b[^>]*>[\s\S]*?<\/style>/gi;
 /** MDX reads a block that starts with one of these words as a statement. */
 const MODULE_STATEMENT = /(?<=^|[>\n][ \t]*\n)(?:import|export)[ \t].*/g;
 
@@ -56,7 +58,7 @@ function neutraliseTag(tag: string, report: Report): string {
   });
   return withoutJsx.replace(ATTRIBUTE, (attribute, name: string, value: string) => {
     if (!isRunnableAttribute(name, value.replace(/^["']/, ''))) return attribute;
-    report('attribute', attribute.trim());
+    report(/^style$/i.test(name) ? 'style' : 'attribute', attribute.trim());
     return '';
   });
 }
@@ -75,7 +77,12 @@ function neutraliseHtml(original: string, report: Report): string {
   // A code block keeps a listing readable, because its braces need no escapes.
   const listing = PLAIN_LISTING.exec(html)?.[1];
   if (listing?.includes('{')) return fenced(decodeHtmlEntities(listing).trimEnd());
-  const withSafeTags = html.replace(OPENING_TAG, (tag) => neutraliseTag(tag, report));
+  const withSafeTags = html
+    .replace(STYLE_SHEET, (sheet) => {
+      report('style', sheet);
+      return '';
+    })
+    .replace(OPENING_TAG, (tag) => neutraliseTag(tag, report));
   reportBraces(withSafeTags, report);
   return escapeStatements(withSafeTags, report)
     .replaceAll(/<(\/?)([^\s/<>]+)/g, (start, slash: string, name: string) => {

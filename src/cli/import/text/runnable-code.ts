@@ -3,8 +3,8 @@ import { htmlToHast, markdownToHtml, mdxToMdast, type HastNode } from 'satteri';
 import { isJsxElement, preprocessArticle, walk, type MdxNode } from '#authoring';
 import { decodeHtmlEntities } from '../plain-text.ts';
 
-/** The elements that run a script, load one, or take the reader to another page. */
-export const RUNNABLE_ELEMENT = /^(?:(?:\S+:)?script|astro-island|base|meta)$/i;
+/** The elements that run a script, load one, restyle the page, or take the reader to another page. */
+export const RUNNABLE_ELEMENT = /^(?:(?:\S+:)?(?:script|style)|astro-island|base|link|meta)$/i;
 
 /** Matches a brace that can start an MDX expression. A Liquid tag or CSS declaration is never a valid one. */
 export const EXPRESSION_BRACE = /\{(?!%|\s*[\w-]+\s*:)/g;
@@ -13,13 +13,17 @@ export const EXPRESSION_BRACE = /\{(?!%|\s*[\w-]+\s*:)/g;
 export const isScriptUrl = (url: string): boolean =>
   /^(?:javascript:|data:text\/html)/i.test(decodeHtmlEntities(url).replaceAll(/[\s\p{Cc}]/gu, ''));
 
-/** True for an event handler, a script URL or an attribute that inserts HTML. */
+/** The only style that Markdown itself produces, for the cells of a table. */
+const CELL_ALIGNMENT = /^text-align: \w+$/;
+
+/** True for an event handler, a script URL, a style or an attribute that inserts HTML. */
 export const isRunnableAttribute = (name: string, value: string): boolean =>
   /^(?:on[a-z]+|srcdoc|set:html)$/i.test(name) ||
+  (/^style$/i.test(name) && !CELL_ALIGNMENT.test(value)) ||
   (!/^(?:alt|title)$/i.test(name) && isScriptUrl(value));
 
-/** True if HTML or SVG has a runnable element or attribute. */
-export const hasRunnableHtml = (html: string): boolean =>
+/** True if HTML has a runnable element or attribute. */
+const hasRunnableHtml = (html: string): boolean =>
   [...walk<HastNode>(htmlToHast(html, { fragment: true }))].some(
     (node) =>
       node.type === 'element' &&
@@ -53,8 +57,9 @@ function hasRunnableMdx(text: string): boolean {
 
 /** Removes all causes of syntax errors, and leaves a valid expression wherever code could start. */
 const withoutSyntaxErrors = (mdx: string): string =>
-  mdx.replaceAll(new RegExp(`(${EXPRESSION_BRACE.source}|<script)|[{<]`, 'gi'), (_match, code) =>
-    code ? '{0}' : '·',
+  mdx.replaceAll(
+    new RegExp(`(${EXPRESSION_BRACE.source}|<script|<style)|[{<]`, 'gi'),
+    (_match, code) => (code ? '{0}' : '·'),
   );
 
 /** True if an article's body has code, as Markdown or once its owner has turned it into valid MDX. */
