@@ -4,7 +4,6 @@ import { TARGET_NINES, availabilityVerdictOf } from '#widgets/availability-verdi
 import {
   MTBF_STOPS,
   MTTR_STOPS,
-  UPTIME_NOTE,
   formatMeanTime,
   uptimeYearOf,
   type UptimeYear,
@@ -13,7 +12,6 @@ import type { FigureSettings } from '#widgets/figure-settings.ts';
 import { percent } from '../../shared/rendering/percent.ts';
 import { Canvas } from '../../simulation/diagram/parts/Canvas.tsx';
 import { PictureFrame } from '../../shared/controls/CaseFrame.tsx';
-import { MoreMenu } from '../../shared/controls/MoreMenu.tsx';
 import { Slider } from '../../shared/controls/Slider.tsx';
 import { Arrow, Bar, Bracket, Text } from '../../shared/controls/plot/marks.tsx';
 import { useTextSettings } from '../../shared/controls/use-text-settings.ts';
@@ -25,6 +23,9 @@ function YearStrip({ mtbf, outages }: UptimeYear): VNode {
   const repair = (from + to) / 2;
   return (
     <svg class="plot" height="156">
+      <Text x={0} y={18} anchor="start">
+        Outages not to scale
+      </Text>
       <g data-tone="online">
         <Text x={(start + Math.min(1, end)) / 2} y={38}>
           MTBF
@@ -126,9 +127,10 @@ export function UptimeStrip({
           <Nines {...year} />
         </Canvas>
       }
-      verdicts={[availabilityVerdictOf(year.unavailability)]}
+      verdicts={[
+        { ...availabilityVerdictOf(year.unavailability), text: `${year.formula} available` },
+      ]}
       lesson={year.lesson}
-      more={<MoreMenu ready>{() => <p>{`${year.formula}. ${UPTIME_NOTE}`}</p>}</MoreMenu>}
     >
       <DurationSlider
         label="Time between failures (MTBF)"

@@ -37,6 +37,14 @@ export interface UptimeYear {
 export const UPTIME_NOTE =
   'Real failures are not evenly spaced. Short outages are drawn wider than they are.';
 
+/** Keeps two digits after the nines, or more if rounding would add a nine. */
+function formatRoundedAvailability(unavailability: number): string {
+  const digits = 2;
+  const gainsNine =
+    countNines(Number(unavailability.toPrecision(digits))) > countNines(unavailability);
+  return formatAvailability(unavailability, gainsNine ? undefined : digits);
+}
+
 /** Says how fast a repair must be to gain the next nine. */
 function describeNextNine(mtbf: number, unavailability: number): string {
   const next = countNines(unavailability) + 1;
@@ -55,7 +63,7 @@ export function uptimeYearOf({ mtbf = 90 * 24, mttr = 8 }: FigureSettings): Upti
     return { from: start / HOURS_PER_YEAR, to: Math.min(1, (start + mttr) / HOURS_PER_YEAR) };
   });
   const [up, down] = [formatMeanTime(mtbf), formatMeanTime(mttr)];
-  const availability = formatAvailability(unavailability);
+  const availability = formatRoundedAvailability(unavailability);
   return {
     mtbf,
     mttr,
