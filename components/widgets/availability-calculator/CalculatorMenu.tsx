@@ -3,7 +3,7 @@ import { useState } from 'preact/hooks';
 import {
   blockDiagramOf,
   calculateResult,
-  formatCalculatorInput,
+  formatCalculatorLink,
   type CalculatorInput,
 } from '#widgets/availability-calculator/index.ts';
 import { availabilityVerdictOf } from '#widgets/availability-verdict.ts';
@@ -48,7 +48,10 @@ export function CalculatorMenu({
                 Enter exact values
               </button>
             )}
-            <ShareButton ready link={() => `#${id}=${formatCalculatorInput(input)}`} />
+            <ShareButton
+              ready
+              link={() => `#${id}=${formatCalculatorLink({ input, showsNumbers })}`}
+            />
           </>
         )}
       </MoreMenu>

@@ -50,3 +50,21 @@ export function parseCalculatorInput(text: string): CalculatorInput | null {
   if (entries.length > MAX_COMPONENTS || !entries.every((entry) => entry !== null)) return null;
   return { arrangement, entries, ...(failed && { failed: failed.split(',') }) };
 }
+
+/** Everything that the sender of a link sees. */
+export interface CalculatorState {
+  readonly input: CalculatorInput;
+  readonly showsNumbers: boolean;
+}
+
+const NO_NUMBERS = ';no-numbers';
+
+export const formatCalculatorLink = ({ input, showsNumbers }: CalculatorState): string =>
+  formatCalculatorInput(input) + (showsNumbers ? '' : NO_NUMBERS);
+
+/** Parses the text that `formatCalculatorLink` returns. Null if the text has another format. */
+export function parseCalculatorLink(text: string): CalculatorState | null {
+  const showsNumbers = !text.endsWith(NO_NUMBERS);
+  const input = parseCalculatorInput(showsNumbers ? text : text.slice(0, -NO_NUMBERS.length));
+  return input && { input, showsNumbers };
+}
