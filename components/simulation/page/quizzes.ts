@@ -92,7 +92,7 @@ export function connectQuizzes(id: string, simulation: SimulationStore): Quizzes
   };
   const answer = (guess: HTMLElement): void => {
     const question = guess.closest<HTMLElement>('.predict, [data-downtimes]');
-    if (!question) return;
+    if (!question || guess.matches('.do')) return;
     // A question inside the player disappears when its run starts, so it has nothing to mark.
     if (!question.matches('.predict')) return pinGuess(simulation, question, guess);
     if (open?.question !== question) abandon();

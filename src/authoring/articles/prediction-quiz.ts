@@ -153,11 +153,12 @@ export function predictionQuizProblems(
   { attributes }: MdxComponentUsage,
   plan: Plan | null,
 ): Problem[] {
-  const { run, expect, right, wrong } = attributes;
+  const { run, compare, expect, right, wrong } = attributes;
   const wrongAnswerCount = wrong ? wrongAnswers(wrong.value).length : 1;
   const message = `the "wrong" attribute has ${wrongAnswerCount} answers; list one to three, separated by semicolons`;
   return [
     ...unknownRunProblems(plan, run),
+    ...unknownRunProblems(plan, compare),
     ...(wrong && (wrongAnswerCount < 1 || wrongAnswerCount > 3)
       ? [{ ...wrong.location, message }]
       : []),
