@@ -5,4 +5,6 @@ export interface Verdict {
   readonly text: string;
   /** Further lines, such as the reason or the cost. */
   readonly details?: readonly string[];
+  /** A last line that links to a caveat. */
+  readonly link?: { readonly text: string; readonly url: string } | undefined;
 }
