@@ -16,8 +16,6 @@ const LANE_HEIGHT = 30;
 const ARBITER_LANE = 1;
 /** A name of up to this many characters fits in the margin beside its lane. */
 const SHORT_NAME = 7;
-/** The handle stops this far short of each end of the axis, clear of the edges of a phone's screen. */
-const HANDLE_INSET = 12;
 
 const topOf = (lane: number): number => 32 + lane * 72;
 const positionIn = ({ from, to }: ArbitrationSequence, at: Instant): Fraction =>
@@ -66,13 +64,13 @@ interface SequenceDiagramProps {
 export function SequenceDiagram({ sequence, at, hasHandle = false }: SequenceDiagramProps): VNode {
   const { from, to, lanes, requests, renewalNote } = sequence;
   const description = useMemo(() => describeSequence(sequence).join(' '), [sequence]);
-  const axis = topOf(lanes.length - 1) + LANE_HEIGHT + 12;
+  const axis = topOf(lanes.length - 1) + LANE_HEIGHT + 18;
   const x = positionIn(sequence, at);
   return (
     <Canvas mode="still" description={description}>
       <svg
         class="plot lanes sequence-plot"
-        height={axis + 34}
+        height={axis + 28}
         data-short-names={hasShortNames(sequence)}
       >
         {renewalNote && (
@@ -107,11 +105,7 @@ export function SequenceDiagram({ sequence, at, hasHandle = false }: SequenceDia
           </g>
         ))}
         <TimeAxis seconds={(to - from) / 1_000} y={axis} handle={hasHandle ? x : null} />
-        {hasHandle && (
-          <g transform={`translate(${(1 - 2 * x) * HANDLE_INSET})`}>
-            <Handle x={x} y={axis + 15} width={30} text="‹ ›" />
-          </g>
-        )}
+        {hasHandle && <Handle x={x} y={axis} width={28} text="‹ ›" />}
       </svg>
     </Canvas>
   );

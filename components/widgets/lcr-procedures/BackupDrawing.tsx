@@ -8,7 +8,7 @@ import {
   TapeShape,
 } from '../../shared/design-picture/shapes.tsx';
 
-const DISK = { width: 80, height: 46 } as const;
+const DISK = { width: 88, height: 46 } as const;
 /** The vertical distance from a copy's log disk to its database disk. */
 const ROW_HEIGHT = 70;
 
@@ -33,17 +33,17 @@ function CopyDisks({ x, title, labels }: CopyDisksProps): VNode {
 
 export function BackupDrawing({ server, active, passive, description }: PassiveCopyBackup): VNode {
   return (
-    <Drawing width={284} height={198} description={description}>
-      <ServerShape x={6} y={10} width={206} height={178} label={server} isActive />
+    <Drawing width={300} height={198} description={description}>
+      <ServerShape x={6} y={10} width={222} height={178} label={server} isActive />
       <CopyDisks x={13} title="Active copy" labels={active} />
-      <CopyDisks x={125} title="Passive copy" labels={passive} />
-      <Line path="M97 85h24" arrow="right" />
-      <Line path="M165 110v16" arrow="down" />
-      <Line path="M205 85h17v68h-17m17-34h13" arrow="right" look="active" />
-      <text x="241" y="79" data-look="active">
+      <CopyDisks x={133} title="Passive copy" labels={passive} />
+      <Line path="M105 85h24" arrow="right" />
+      <Line path="M177 110v16" arrow="down" />
+      <Line path="M221 85h17v68h-17m17-34h13" arrow="right" look="active" />
+      <text x="257" y="79" data-look="active">
         reads
       </text>
-      <TapeShape x={238} y={107} />
+      <TapeShape x={254} y={107} />
     </Drawing>
   );
 }
