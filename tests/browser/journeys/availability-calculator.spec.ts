@@ -73,6 +73,21 @@ test('A share link shows its values in a figure that otherwise hides its numbers
 }) => {
   await page.goto(`${ARTICLE}#single-server=series;999:1,999:1`);
   await expect(page.locator('#single-server .case-verdict')).toContainText('99.8001%');
+  await pressTool(page.locator('#single-server'), 'Reset');
+  await expect(page.locator('#single-server .case-verdict')).not.toContainText('%');
+});
+
+test('The recipient of a figure without numbers sees what its sender saw', async ({ page }) => {
+  await page.goto(`${ARTICLE}#single-server`);
+  const figure = page.locator('#single-server [data-ready="true"]');
+  await figure.locator('.segments button').last().press('Enter');
+  await expect(figure.locator('.case-verdict')).toHaveAttribute('data-tone', 'failed');
+  const picture = await figure.locator('.frame-picture').textContent();
+  await pressTool(figure, 'Share');
+  await expect(page).toHaveURL(/#single-server=/);
+  await page.reload();
+  await expect(figure.locator('.segments button').last()).toHaveAttribute('aria-pressed', 'true');
+  await expect(figure.locator('.frame-picture')).toHaveText(picture ?? '');
 });
 
 test.describe('Without JavaScript', () => {

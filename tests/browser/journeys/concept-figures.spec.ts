@@ -178,15 +178,10 @@ test('A reader tries each takeover rule with the keyboard', async ({ page }) => 
   }
 });
 
-test('The disk failures keep the stage beside an inline action until it is selected @desktop', async ({
-  page,
-}) => {
-  await page.goto(LCR);
-  const action = page.locator('.do[data-do="fail L"]');
-  await scrollToReadingLine(action);
-  await expect(page.locator('[data-widget="disk-failures"]')).toBeVisible();
-  await action.press('Enter');
-  await expect(page.locator('[data-simulation="lcr-disks"][data-playing="true"]')).toBeVisible();
+test('A disputed verdict links to the note on its sources @desktop', async ({ page }) => {
+  await page.goto('articles/single-copy-clusters/#one-failure');
+  await page.locator('#one-failure [data-case="ccr"]').getByRole('link').press('Enter');
+  await expect(page).toHaveURL(/which-one\/#./);
 });
 
 test.describe('On a phone', () => {
@@ -238,7 +233,6 @@ async function expectStaticVersions(page: Page): Promise<void> {
   await expect(page.locator('#heartbeats').getByRole('slider')).toHaveCount(0);
   await expect(drawings.nth(1).locator('[data-lane="Disk Q"]')).toContainText('NODE2');
   await page.goto(LCR);
-  await expect(page.locator('#disk-failures .cluster-diagram:visible')).toHaveCount(2);
   await expect(page.locator('#redelivery [data-place="copy"]')).toBeVisible();
   await expect(page.locator('#damage [data-damaged="true"]:visible')).toHaveCount(3);
   await expect(page.locator('#one-change .draft')).toBeVisible();

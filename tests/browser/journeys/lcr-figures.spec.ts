@@ -32,19 +32,29 @@ for (const [width, height, colorScheme] of [
       await expectAccessible(page, '#one-change');
     });
 
-    test('A reader steps through both disk failures by keyboard', async ({ page }) => {
-      await page.goto(`${LCR}#disk-failures`);
-      const figure = page.locator('#disk-failures [data-ready="true"]');
-      const heights = new Set<number>();
-      for (const [step, failedDisks] of [0, 2, 2].entries()) {
-        await figure.locator('.segments button').nth(step).press('Enter');
-        await expect(figure.locator('.disk-drive[data-tone="failed"]')).toHaveCount(failedDisks);
-        heights.add(await figure.evaluate((one) => one.clientHeight));
+    test('A reader fails each disk and activates the copy by keyboard', async ({ page }) => {
+      await page.goto(`${LCR}#one-change`);
+      const figure = page.locator('#one-change [data-ready="true"]');
+      const buttons = figure.locator('.draft-actions button');
+      await figure.getByRole('slider').press('Home');
+      const before = await figure.evaluate((one) => one.clientHeight);
+      for (const [button, holds, tone] of [
+        [1, 'database', 'online'],
+        [0, 'logs', 'failed'],
+      ] as const) {
+        await buttons.nth(button).press('Enter');
+        await expect(figure.locator('.disk-drive[data-tone="failed"]')).toHaveAttribute(
+          'data-holds',
+          holds,
+        );
+        await buttons.last().press('Enter');
+        await expect(figure.locator('.draft-target .disk-drive > .draft')).toBeVisible();
+        await expect(figure.getByRole('status')).toHaveAttribute('data-tone', tone);
+        await expect(figure).toHaveJSProperty('clientHeight', before);
       }
-      expect(heights.size).toBe(1);
-      await expect(figure.locator('[data-case="database"] [data-state="missing"]')).toHaveCount(0);
-      await expect(figure.locator('[data-case="log"] [data-state="missing"]')).toBeVisible();
-      await expectAccessible(page, '#disk-failures');
+      await expectAccessible(page, '#one-change');
+      await figure.getByRole('slider', { name: 'Disk fails at' }).press('End');
+      await expect(figure.getByRole('status')).toHaveAttribute('data-tone', 'online');
     });
 
     test('A reader overflows the dumpster by keyboard and from the text', async ({ page }) => {
@@ -75,7 +85,20 @@ test('The text moves the draft, and adds the queues even after a drag @desktop',
   await expect(queues).toHaveCount(0);
   await figure.getByRole('slider').fill('5.5');
   await expect(figure.locator('[data-after="inspect"]')).toHaveCSS('--progress', '0.5');
-  await scrollToReadingLine(page.locator('.do[data-in="one-change"]').last());
+  await scrollToReadingLine(page.locator('.do[data-in="one-change"][data-do*="queues"]').last());
   await expect(queues).toHaveText([/0$/, /0$/]);
   await expect(figure.getByRole('status')).toHaveAttribute('data-fate', 'lost');
+});
+
+test('After the opening quiz, a reader watches the other disk fail @desktop', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto(LCR);
+  const quiz = page.locator('#ask-lcr-log-disk-dies');
+  const failedDisk = page.locator('[data-simulation="lcr"] .disk-drive[data-tone="failed"]');
+  const guess = quiz.getByRole('button').first();
+  await guess.press('Enter');
+  await expect(failedDisk).toHaveAttribute('data-holds', 'logs');
+  await quiz.locator('[data-try="database-disk-dies"]').press('Enter');
+  await expect(failedDisk).toHaveAttribute('data-holds', 'database');
+  await expect(guess).toHaveAttribute('aria-pressed', 'true');
 });

@@ -1,6 +1,7 @@
 import type { Locator, Page } from '@playwright/test';
 import { expectAccessible } from '../support/accessibility.ts';
 import { expectNothingClipped } from '../support/layout.ts';
+import { scrollToReadingLine } from '../support/scrolling.ts';
 import { expect, test } from '../support/test.ts';
 import { pressTool } from '../support/tools.ts';
 
@@ -9,6 +10,7 @@ async function openYears(page: Page): Promise<Locator> {
   const years = page.getByRole('region', { name: 'Downtime in 1,000 simulated years' });
   await years.scrollIntoViewIfNeeded();
   await expect(years).toHaveAttribute('data-ready', 'true');
+  await page.locator('.do[data-in="years"]').last().press('Enter');
   return years;
 }
 
@@ -18,22 +20,12 @@ test('Selecting a simulated year lists its faults, which link to a simulation', 
   const years = await openYears(page);
   const slider = years.getByRole('slider', { name: /simulated years, sorted by downtime/ }).first();
   const yearDetails = years.locator('.selected-year');
-  await test.step('Tab enters the year’s panel, and Escape returns to the plot', async () => {
-    await slider.press('ArrowRight');
-    await expect(yearDetails).toBeVisible();
-    await page.keyboard.press('Tab');
-    await expect(years.getByRole('button', { name: 'Close' })).toBeFocused();
-    await page.keyboard.press('Escape');
-    await expect(yearDetails).toBeHidden();
-    await expect(slider).toBeFocused();
-  });
-
   await slider.press('PageUp');
   await expect(yearDetails).toHaveAttribute('aria-busy', 'false');
   const selectedText = await yearDetails.textContent();
 
   await expectAccessible(page, '#years');
-  await yearDetails.getByRole('link').first().click();
+  await yearDetails.getByRole('link').first().press('Enter');
   await expect(page).toHaveURL(/playground\/#design=/);
   await expect(page.locator('[data-simulation]')).toHaveAttribute('data-scenario', 'one-server');
   await expect(page.locator('[data-simulation]')).toHaveAttribute('data-ready', 'true');
@@ -59,7 +51,6 @@ test('Another 1,000 years can be simulated, and the worst year fits 320 and 1440
     await years.getByRole('slider').first().press('End');
     await expect(years.locator('.selected-year')).toHaveAttribute('aria-busy', 'false');
     await expectNothingClipped(page);
-    await page.keyboard.press('Escape');
   }
 });
 
@@ -68,4 +59,23 @@ test('A share link opens its year on a phone @phone', async ({ page }) => {
     'articles/high-availability-fundamentals/#years=crashes=2;repair=240m;seed=1;from=0;dot=1,135,0',
   );
   await expect(page.locator('.selected-year[aria-busy="false"] > p')).toBeInViewport();
+});
+
+test('Each paragraph adds one idea to the chart @desktop', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto('articles/high-availability-fundamentals/');
+  const years = page.locator('#years');
+  for (const [plot, numberedDots, typicalLines, averageLines] of [
+    ['one-year', 1, 0, 0],
+    ['ten-years', 10, 0, 0],
+    ['all-years', 0, 0, 0],
+    ['typical', 0, 1, 0],
+    ['average', 0, 1, 1],
+    ['complete', 0, 2, 2],
+  ] as const) {
+    await scrollToReadingLine(page.locator(`p:has([data-in="years"][data-do*="${plot}"])`));
+    await expect(years.locator('.first-years g')).toHaveCount(numberedDots);
+    await expect(years.locator('.dots .typical')).toHaveCount(typicalLines);
+    await expect(years.locator('.dots .average')).toHaveCount(averageLines);
+  }
 });

@@ -7,9 +7,10 @@ import { Uptime } from '#widgets/uptime-and-recovery/widget.ts';
 // Availability = MTBF ÷ (MTBF + MTTR): https://www.pixelbeat.org/docs/reliability_calculator/
 test.each([
   [999, 1, 3, '999 h ÷ (999 h + 1 h) = 99.9%'],
-  [999, 0.5, 3.301, '999 h ÷ (999 h + 30 min) = 99.94997%'],
-  [1_998, 1, 3.301, '1,998 h ÷ (1,998 h + 1 h) = 99.94997%'],
-  [2_160, 24, 1.959, '90 days ÷ (90 days + 24 h) = 98.901%'],
+  [999, 0.5, 3.301, '999 h ÷ (999 h + 30 min) = 99.95%'],
+  [1_998, 1, 3.301, '1,998 h ÷ (1,998 h + 1 h) = 99.95%'],
+  [2_160, 24, 1.959, '90 days ÷ (90 days + 24 h) = 98.9%'],
+  [998, 1, 3, '998 h ÷ (998 h + 1 h) = 99.8999%'],
 ])('an MTBF of %d hours and an MTTR of %d give %d nines', (mtbf, mttr, nines, formula) => {
   const year = uptimeYearOf({ mtbf, mttr });
   expect(year.nines).toBeCloseTo(nines, 3);

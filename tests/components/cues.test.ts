@@ -1,0 +1,21 @@
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { forgetCues, measureCurrentCue } from '#components/article/stage/cues.ts';
+
+const scene = (id: string, text = ''): string =>
+  `<div class="scene"><div class="scene-figure"><figure id="${id}" class="simulation-figure"></figure></div>${text}</div>`;
+
+test.each([
+  ['', 'lcr'],
+  ['<span data-names-state="damage" data-do="{}"></span>', 'damage'],
+])('an inline action after %j leaves %s on the stage', (marker, figure) => {
+  const action = '<a class="do" data-names-state="lcr" data-do="fail L">Fail the disk</a>';
+  document.body.innerHTML = `<section class="with-stage">${scene('lcr')}${scene('damage', `<p>${marker}${action}</p>`)}</section>`;
+  const boxes = Object.assign([new DOMRect()], { item: () => null });
+  const spy = vi.spyOn(Element.prototype, 'getClientRects').mockReturnValue(boxes);
+  forgetCues();
+  onTestFinished(() => {
+    spy.mockRestore();
+    forgetCues();
+  });
+  expect(measureCurrentCue()?.figure).toBe(figure);
+});

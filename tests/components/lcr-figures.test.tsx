@@ -1,0 +1,61 @@
+import { fireEvent, render, screen } from '@testing-library/preact';
+import { expect, test } from 'vitest';
+import { loadBuiltInScenario, runTimedActions } from '#authoring';
+import { DiskFailurePair } from '#components/widgets/replication-loss/DiskFailurePair.tsx';
+import { OneChangeFigure } from '#components/widgets/replication-loss/OneChangeFigure.tsx';
+import { planOf } from '#model';
+import type { FigureSettings } from '#widgets/figure-settings.ts';
+import { simulateDiskFailures, simulateOneChange } from '#widgets/replication-loss/index.ts';
+
+const plan = planOf(loadBuiltInScenario('lcr'));
+const journey = simulateOneChange(plan);
+const count = (selector: string): number => document.querySelectorAll(selector).length;
+
+function renderOneChange(initial: FigureSettings): void {
+  render(<OneChangeFigure id="one-change" initial={initial} results={JSON.stringify(journey)} />);
+}
+
+const FAILURES = journey.steps.flatMap(({ id, at }) =>
+  (['log', 'database'] as const).map((disk) => ({ after: id, at, disk })),
+);
+
+// TechNet aa998823: activation loses nothing if the active copy's logs can still be read.
+test.each(FAILURES)(
+  'a $disk disk failure after $after has the model’s result',
+  ({ after, at, disk }) => {
+    const run = runTimedActions(plan, [
+      `${at + 1 - plan.scenario.start}ms fail ${disk === 'log' ? 'L' : 'E'}`,
+      '20m activate-copy SG1',
+    ]);
+    const survives = run.execution.occurrences.some(
+      (event) => event.kind === 'copy-restored' && event.values.log >= journey.log,
+    );
+    renderOneChange({ after, disk });
+    expect(screen.getByRole('status').dataset['tone']).toBe(survives ? 'online' : 'failed');
+    expect(count('.draft-target [data-holds="database"] .draft:not(.missing)')).toBe(
+      Number(survives),
+    );
+    expect(count('.draft.missing')).toBe(Number(!survives));
+  },
+);
+
+test.each(FAILURES)(
+  'a $disk disk failure after $after stops mail until the activation',
+  ({ after, disk }) => {
+    renderOneChange({ after, disk, step: 'failure' });
+    expect(screen.getByRole('status').dataset['tone']).toBe('failed');
+    expect(count('.draft.missing')).toBe(0);
+  },
+);
+
+test('<DiskFailures> steps through both failures, and only the log disk loses a log', () => {
+  const results = JSON.stringify(simulateDiskFailures(plan));
+  render(<DiskFailurePair id="disk-failures" initial={{}} results={results} />);
+  const failedDisks = [...document.querySelectorAll('.segments button')].map((button) => {
+    fireEvent.click(button);
+    return count('.disk-drive[data-tone="failed"]');
+  });
+  expect(failedDisks).toEqual([0, 2, 2]);
+  expect(count('[data-case="database"] [data-state="missing"]')).toBe(0);
+  expect(count('[data-case="log"] [data-state="missing"]')).toBe(1);
+});
