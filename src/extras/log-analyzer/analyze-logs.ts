@@ -336,6 +336,15 @@ function collectEvidence(
   };
 }
 
+/** The linked procedures use Exchange 2007's commands, which a DAG does not have. */
+function withApplicableProcedures(
+  findings: readonly StatedFinding[],
+  logs: readonly ParsedLog[],
+): readonly StatedFinding[] {
+  if (!logs.some(({ isFromDag }) => isFromDag)) return findings;
+  return findings.map((finding) => ({ ...finding, cause: { ...finding.cause, procedures: [] } }));
+}
+
 /** Analyses one or more logs. It lists the causes that they state, and ranks other possible ones. */
 export function analyzeLogs<Cause extends KnownFailureCause>(
   logs: readonly ParsedLog[],
@@ -391,7 +400,7 @@ export function analyzeLogs<Cause extends KnownFailureCause>(
     ...incidentsAndTimeline,
     plannedStops: stops.statements,
     isLookup,
-    statedCauses,
+    statedCauses: withApplicableProcedures(statedCauses, logs),
     otherStates,
     isStopFirst: stops.isUnprompted && !hasStatedCause,
     rankedCauses,

@@ -11,6 +11,12 @@ const mounted = (database: string, value: string): string =>
   `[PS] C:\\>Get-MailboxDatabase ${database} -Status | fl Mounted\n\nMounted : ${value}\n\n`;
 const copy = (identity: string, status: string): string =>
   `[PS] C:\\>Get-StorageGroupCopyStatus ${identity}\nName SummaryCopyStatus\nSG1  ${status}\n\n`;
+const nodes = (first: string, second: string): string =>
+  `PS C:\\> Get-ClusterNode\nName State\nN1   ${first}\nN2   ${second}\n\n`;
+const dagCopies = (first: string, second: string): string =>
+  `Name    Status\nDB1\\EX1 ${first}\nDB1\\EX2 ${second}\n\n`;
+const proceduresOf = (text: string): readonly { title: string; url: string }[] =>
+  analyze(text).statedCauses.flatMap(({ cause }) => cause.procedures ?? []);
 
 // TechNet aa996024: Restore-StorageGroupCopy replaces an active copy that has failed.
 test.each([-1018, -1022, -510, -501, -528, -1216])(
@@ -40,10 +46,17 @@ test.each([
     copy('A\\SG1', 'Suspended') + copy('-Identity "a\\sg1" | ft', 'Healthy'),
     /Suspended\n.*Healthy/,
   ],
-])('a repeated command replaces the earlier fault, and both are quoted (%#)', (text, quote) => {
-  const { statedSlugs, statedCauses } = analyze(text);
-  expect(statedSlugs).toEqual(['state-changed', 'copy-working']);
-  expect(statedCauses[0]?.quote).toMatch(quote);
+  [`On A:\n${copy('', 'Failed')}On B:\n${copy('', 'Healthy')}`, /Failed\n.*Healthy/],
+  [nodes('Up', 'Down') + nodes('Down', 'Up'), /N2 Down\nN1 Down\nN1 Up\nN2 Up/],
+])('a repeated command shows every state, faults first (%#)', (text, rows) => {
+  const { statedCauses } = analyze(text);
+  expect(statedCauses.map(({ cause }) => cause.level)).toEqual(['effect']);
+  expect(`${statedCauses[0]?.quote}\n${otherRowsOf(text)}`).toMatch(rows);
+});
+
+test('two servers that each report their own copy as Mounted suggest split-brain', () => {
+  const text = dagCopies('Mounted', 'ServiceDown') + dagCopies('ServiceDown', 'Mounted');
+  expect(analyze(text).statedSlugs[0]).toBe('mounted-twice');
 });
 
 test.each([
@@ -100,8 +113,31 @@ test('a number that could belong to either queue is reported, not guessed', () =
   expect([statedSlugs, unread]).toEqual([['copy-working'], ['DB1\\EX2 Healthy 4500']]);
 });
 
-test('a Failed copy links to activation before a reseed, because the fault can be in either copy', () => {
-  const [finding] = analyze(copy('SG1', 'Failed')).statedCauses;
-  const urls = finding?.cause.procedures?.map(({ url }) => url).join(' ');
-  expect(urls).toMatch(/#activating-the-passive-copy.*#reseed/);
+// TechNet aa998823: activation replaces a damaged active copy.
+test('a Failed copy links to resuming and reseeding, but not to activation', () => {
+  const procedures = proceduresOf(copy('SG1', 'Failed') + mounted('DB1', 'True'));
+  expect(procedures.map(({ url }) => /#(\w+)/.exec(url)?.[1])).toEqual([
+    'suspend',
+    'suspend',
+    'reseed',
+    'reseed',
+  ]);
+});
+
+test('each link to an activation or a reseed states its condition', () => {
+  const procedures = proceduresOf('MSExchangeIS (2100) SG1: failed with error -1018.');
+  expect(procedures).toHaveLength(5);
+  for (const { title } of procedures) expect(title).toContain('only if the active copy');
+});
+
+test.each([
+  dagCopies('Mounted', 'Failed'),
+  'DB1\\EX2 Suspended 80 0',
+  'Name : DB1\\EX2\nStatus : Failed\nCopyQueueLength : 80',
+  '[PS] C:\\>get-mailboxdatabasecopystatus\nDB1 Failed 80 0',
+  'Server Check Result\nEX2 DBCopyFailed *FAILED*',
+  `${dagCopies('Mounted', 'Healthy')}MSExchangeIS (2100) DB1: failed with error -1018.`,
+])('a fault in a DAG links to no Exchange 2007 procedure (%#)', (text) => {
+  expect(analyze(text).statedSlugs[0]).toMatch(/failed|suspended|corrupt/);
+  expect(proceduresOf(text)).toEqual([]);
 });

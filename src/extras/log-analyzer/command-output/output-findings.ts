@@ -6,49 +6,21 @@ import { ReportedStates } from './reported-states.ts';
 import { MAX_QUOTED_ROWS, UnreadTextCollector } from './unread-text.ts';
 import type { Verdict } from './verdicts.ts';
 
-interface JudgedRecord {
-  readonly record: OutputRecord;
-  readonly verdicts: readonly Verdict[];
-}
-
-const MAX_PENDING_RECORDS = 1_000;
-
-const slugsOf = (verdicts: readonly Verdict[]): string =>
-  verdicts.map((verdict) => verdict?.slug).join();
-
 /** Collects the verdicts on command output, with the rows that show each one. */
 export class OutputFindings {
   readonly unread = new UnreadTextCollector();
-  /** The records that a repeated command can still replace. */
-  readonly #pending = new Map<string | symbol, JudgedRecord>();
   readonly #bySlug = new Map<string, { rows: CauseMatch[]; count: number }>();
   readonly #states = new ReportedStates();
 
-  /** A record that was fully understood replaces an earlier one with the same `identity`. */
-  addRecord(record: OutputRecord, verdicts: readonly Verdict[], identity?: string): void {
-    const isUnderstood = verdicts.every(Boolean);
+  /** No record replaces another, because a repeated command may have run on a different server. */
+  addRecord(record: OutputRecord, verdicts: readonly Verdict[]): void {
     this.unread.startOutput();
-    if (!isUnderstood) this.unread.addRow(record.text);
+    if (!verdicts.every(Boolean)) this.unread.addRow(record.text);
     for (const column of record.otherColumns) this.unread.addColumn(column);
-    const key = isUnderstood && identity !== undefined ? identity : Symbol();
-    const earlier = this.#pending.get(key);
-    if (earlier && slugsOf(earlier.verdicts) !== slugsOf(verdicts)) {
-      this.#add({ slug: 'state-changed' }, `Earlier: ${earlier.record.text}`);
-      this.#add({ slug: 'state-changed' }, `Later: ${record.text}`);
+    for (const verdict of verdicts) {
+      if (verdict) this.#add(verdict, record.text);
+      if (verdict?.reported) this.#states.add(verdict.slug, verdict.reported, record);
     }
-    this.#pending.delete(key);
-    this.#pending.set(key, { record, verdicts });
-    if (this.#pending.size >= MAX_PENDING_RECORDS) this.#addPending();
-  }
-
-  #addPending(): void {
-    for (const { record, verdicts } of this.#pending.values()) {
-      for (const verdict of verdicts) {
-        if (verdict) this.#add(verdict, record.text);
-        if (verdict?.reported) this.#states.add(verdict.slug, verdict.reported, record);
-      }
-    }
-    this.#pending.clear();
   }
 
   #add({ slug, queueLength = 0 }: NonNullable<Verdict>, text: string): void {
@@ -64,7 +36,6 @@ export class OutputFindings {
 
   /** Returns one match for each cause. Its quote has one row on each line. */
   finish(): CauseMatch[] {
-    this.#addPending();
     const causes = [...this.#bySlug].map(([slug, { rows, count }]) => {
       const lines = rows.map(({ quote }) => quote);
       if (count > rows.length)

@@ -11,6 +11,7 @@ import { htmlRowToTabSeparatedText } from '../reading/xml-json-and-html.ts';
 import { CommandRun } from './command-run.ts';
 import { OutputFindings } from './output-findings.ts';
 import { isInterpreted, MESSAGE_KEY, outputRecordOf, STATUS_VOCABULARY } from './output-record.ts';
+import { isDagCopy } from './reported-states.ts';
 import { COPY_STATUS, judgeRecord } from './verdicts.ts';
 
 // Rows without headings can come from any Exchange version, so these layouts avoid a DAG's `Status`.
@@ -21,10 +22,15 @@ const DEFAULT_COPY_COLUMNS = layoutOf(
 );
 /** Matches the name of a copy in a DAG, such as `DB1\MBX2`, its status, and what may be its queues. */
 const COPY_ROW = /^([^:\\]{1,100}\\[\w-]+\s+[A-Z][A-Za-z.]+)\s+(?:[A-Z]\w+\s+)?\d+\s+\d+(?!\S)/;
+/** Matches the cmdlets, columns, statuses and health checks that Exchange 2007 does not have. */
+const DAG_TERM =
+  /MailboxDatabaseCopy|DatabaseAvailabilityGroup|ContentIndexState|FailedAndSuspended|DBCopy(?:Failed|Suspended)/i;
 
 /** Judges the tables and lists that status commands print. It passes all other lines on in order. */
 export class CommandOutputReader {
   readonly findings = new OutputFindings();
+  /** True if any of the text is from a database availability group. */
+  isFromDag = false;
   readonly #passOn: (line: string) => void;
   readonly #records = new RecordReader(STATUS_VOCABULARY, (item) => this.#read(item));
   #command: CommandRun | undefined;
@@ -34,6 +40,7 @@ export class CommandOutputReader {
   }
 
   addLine(line: string): void {
+    this.isFromDag ||= DAG_TERM.test(line);
     this.#records.addLine(htmlRowToTabSeparatedText(line));
   }
 
@@ -88,6 +95,7 @@ export class CommandOutputReader {
   /** Reads copy statuses that were pasted without their headings, by assuming the default columns. */
   #readText(line: Line): void {
     const nameAndStatus = line.text.includes('\\') ? COPY_ROW.exec(line.text)?.[1] : undefined;
+    this.isFromDag ||= nameAndStatus !== undefined;
     if (nameAndStatus !== undefined || this.#command?.kind === COPY_STATUS) {
       const layout = /\s\d+\s+\d/.test(line.text) ? DEFAULT_COPY_COLUMNS : NAME_AND_STATUS;
       const rows = readRows(line, layout);
@@ -106,8 +114,8 @@ export class CommandOutputReader {
     if (!record) return false;
     if (!this.#command?.printed(record)) this.#command = undefined;
     const verdicts = judgeRecord(record, this.#command?.kind);
-    if (verdicts.length > 0)
-      this.findings.addRecord(record, verdicts, this.#command?.identify(record));
+    if (verdicts.length > 0) this.findings.addRecord(record, verdicts);
+    this.isFromDag ||= verdicts.some((verdict) => isDagCopy(verdict?.reported, record));
     return verdicts.length > 0;
   }
 }

@@ -8,11 +8,11 @@ export interface ReportedState {
   readonly state: string;
 }
 
-interface LatestReport extends ReportedState {
+interface StateReport extends ReportedState {
   readonly slug: string;
   readonly name: string;
   readonly quote: string;
-  /** A DAG prints `Status`. Exchange 2007 prints `SummaryCopyStatus`, and lists no active copies. */
+  /** Exchange 2007 lists no active copies. */
   readonly isFromDag: boolean;
 }
 
@@ -20,20 +20,31 @@ const MAX_OBJECTS = 10_000;
 const MAX_NAMED_DATABASES = 3;
 const NUMBERS = ['one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine'];
 
-const databaseOf = ({ name }: LatestReport): string => name.slice(0, name.indexOf('\\'));
-const isActive = ({ state }: LatestReport): boolean => /^(?:dis)?mount/i.test(state);
-const quoteOf = (reports: readonly LatestReport[]): string =>
+/** A DAG prints `Status`, where Exchange 2007 prints `SummaryCopyStatus`. */
+export const isDagCopy = (reported: ReportedState | undefined, { keys }: OutputRecord): boolean =>
+  reported?.nouns[0] === 'copy' && keys.includes('status');
+
+const databaseOf = ({ name }: StateReport): string => name.slice(0, name.indexOf('\\'));
+const isActive = ({ state }: StateReport): boolean => /^(?:dis)?mount/i.test(state);
+const quoteOf = (reports: readonly StateReport[]): string =>
   reports.map(({ quote }) => quote).join('\n');
 
-/** Keeps the last state of each object, because a paste can repeat a command. */
-export class ReportedStates {
-  readonly #latest = new Map<string, LatestReport>();
+/** True if each mounted copy is also listed as Healthy, as it is on both sides of a switchover. */
+const haveSwappedRoles = (copies: readonly StateReport[]): boolean =>
+  copies
+    .filter(isActive)
+    .every(({ name }) => copies.some((copy) => copy.name === name && copy.state === 'Healthy'));
 
-  add(slug: string, reported: ReportedState, { keys, name, text }: OutputRecord): void {
-    const isFromDag = keys.includes('status');
-    const key = `${reported.nouns[0]} ${name.toLowerCase() || this.#latest.size}`;
-    if (this.#latest.size < MAX_OBJECTS || this.#latest.has(key))
-      this.#latest.set(
+/** Keeps each state of each object once, because a paste can repeat a command. */
+export class ReportedStates {
+  readonly #reports = new Map<string, StateReport>();
+
+  add(slug: string, reported: ReportedState, record: OutputRecord): void {
+    const { name, text } = record;
+    const isFromDag = isDagCopy(reported, record);
+    const key = `${reported.nouns[0]} ${reported.state} ${name.toLowerCase() || this.#reports.size}`;
+    if (this.#reports.size < MAX_OBJECTS)
+      this.#reports.set(
         detach(key),
         detach({ ...reported, slug, name, isFromDag, quote: quoteEntry(text) }),
       );
@@ -41,7 +52,7 @@ export class ReportedStates {
 
   /** Returns a title such as "Two copies report Healthy", or an empty string. */
   describe(slug: string): string {
-    const reports = [...this.#latest.values()].filter((report) => report.slug === slug);
+    const reports = [...this.#reports.values()].filter((report) => report.slug === slug);
     const groups = Map.groupBy(reports, ({ nouns, state }) => `${nouns[0]} ${state}`);
     const clauses = [...groups.values()].flatMap(([first, ...others]) => {
       if (!first) return [];
@@ -55,6 +66,7 @@ export class ReportedStates {
   /** Finds the databases that have more than one mounted copy. */
   mountedTwice(): CauseMatch[] {
     const copies = this.#copiesByDatabase()
+      .filter((all) => !haveSwappedRoles(all))
       .map((all) => all.filter(({ state }) => state === 'Mounted'))
       .find(({ length }) => length > 1);
     return copies ? [{ slug: 'mounted-twice', quote: quoteOf(copies), isCommandOutput: true }] : [];
@@ -66,7 +78,9 @@ export class ReportedStates {
    */
   noneMounted(): CauseMatch[] {
     const databases = this.#copiesByDatabase().filter(
-      (copies) => copies.length > 1 && copies.every((copy) => copy.isFromDag && !isActive(copy)),
+      (copies) =>
+        new Set(copies.map(({ name }) => name.toLowerCase())).size > 1 &&
+        copies.every((copy) => copy.isFromDag && !isActive(copy)),
     );
     if (databases.length === 0) return [];
     const named = databases.slice(0, MAX_NAMED_DATABASES).flat();
@@ -79,8 +93,8 @@ export class ReportedStates {
   }
 
   /** Groups the copies that have names such as `DB1\MBX2`. */
-  #copiesByDatabase(): LatestReport[][] {
-    const copies = [...this.#latest.values()].filter(
+  #copiesByDatabase(): StateReport[][] {
+    const copies = [...this.#reports.values()].filter(
       ({ nouns, name }) => nouns[0] === 'copy' && name.includes('\\'),
     );
     return [...Map.groupBy(copies, (copy) => databaseOf(copy).toLowerCase()).values()];

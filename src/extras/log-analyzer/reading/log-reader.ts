@@ -78,6 +78,7 @@ export interface ParsedLog {
   readonly isTyped: boolean;
   /** True if the text is a typed search that contains words. */
   readonly isPhrase?: boolean;
+  readonly isFromDag?: boolean;
   readonly isAboutClusters: boolean;
   readonly hasOtherPrograms: boolean;
 }
@@ -177,6 +178,7 @@ export class LogReader {
       productMessages: [...this.#productMessages],
       omittedCount: this.#omittedCount,
       isTyped: this.#isTyped,
+      isFromDag: this.#output.isFromDag,
       isAboutClusters: this.#isAboutClusters,
       hasOtherPrograms: this.#hasOtherPrograms,
     };

@@ -18,14 +18,6 @@ import type { StatedCauses } from './stated-cause.ts';
 
 /** How to read the output of the recommended commands that give no verdict. */
 export const COMMAND_LISTINGS: StatedCauses = {
-  'state-changed': {
-    level: 'listing',
-    title: 'A repeated command reports a different state',
-    meaning:
-      'The same command appears more than once, so the log analyser takes its last output as the current state.',
-    nextStep:
-      'Check that you ran the commands on the same server and pasted them in order. Otherwise, the earlier state may still apply.',
-  },
   'quorum-listing': {
     level: 'listing',
     message:

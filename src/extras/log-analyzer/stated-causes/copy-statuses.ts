@@ -1,4 +1,4 @@
-import { EITHER_COPY_PROCEDURES, RESUME_PROCEDURES } from './procedures.ts';
+import { RESEED_PROCEDURES, RESUME_PROCEDURES } from './procedures.ts';
 import {
   COPY_SELF_PROTECTION,
   DAG_MONITORING,
@@ -15,7 +15,7 @@ const BOTH_VERSIONS = { source: DAG_MONITORING, otherSource: STORAGE_GROUP_COPY_
 export const COPY_STATUS_CAUSES: StatedCauses = {
   'mounted-twice': {
     level: 'failure',
-    title: 'A database is mounted on two servers',
+    title: 'A database is reported as mounted on two servers',
     meaning:
       'If both rows describe the same moment, this is split-brain: each server accepts changes that the other does not get. If a switchover or failover took place between the two rows, only the later row still applies.',
     nextStep:
@@ -44,8 +44,8 @@ export const COPY_STATUS_CAUSES: StatedCauses = {
     meaning:
       'A failed passive copy no longer receives or replays transaction logs, so it cannot protect the database until you repair it. If the failed copy is the active copy (`ActiveCopy : True`), users might be unable to open their mailboxes. In a DAG, Exchange retries a Failed passive copy automatically, but not a copy that is FailedAndSuspended.',
     nextStep:
-      'Read the reason in `FailedMessage` (`Get-StorageGroupCopyStatus | Format-List`) or, in a DAG, in `ErrorMessage` (`Get-MailboxDatabaseCopyStatus | Format-List`). Fix that fault. For an active copy, then mount the database or activate a healthy copy. For a passive copy, suspend and resume replication. If the passive copy fails again, confirm that the active copy is healthy, and reseed the failed copy.',
-    procedures: [...RESUME_PROCEDURES, ...EITHER_COPY_PROCEDURES],
+      'Read the reason in `FailedMessage` (`Get-StorageGroupCopyStatus | Format-List`) or, in a DAG, in `ErrorMessage` (`Get-MailboxDatabaseCopyStatus | Format-List`). Fix that fault. For a passive copy, then suspend and resume replication. If it fails again, reseed it, but only from a healthy, mounted active copy. For an active copy, mount the database. Activate an intact passive copy only if the active copy is lost or damaged.',
+    procedures: [...RESUME_PROCEDURES, ...RESEED_PROCEDURES],
     ...BOTH_VERSIONS,
     symptom: 'passive-copy-failed',
   },

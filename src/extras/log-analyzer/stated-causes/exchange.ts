@@ -1,4 +1,4 @@
-import { ACTIVATION_PROCEDURES, EITHER_COPY_PROCEDURES, RESEED_PROCEDURES } from './procedures.ts';
+import { ACTIVATION_PROCEDURES, RESEED_PROCEDURES } from './procedures.ts';
 import {
   DAG_MONITORING,
   DAG_OVERVIEW,
@@ -77,8 +77,8 @@ export const EXCHANGE_CAUSES: StatedCauses = {
     title: 'An Exchange database is corrupt',
     meaning:
       'A database page is damaged or is not the version that Exchange expected. A storage fault is a common cause.',
-    nextStep: `Check the storage first, and find out which copy the file belongs to. If it is a passive copy, do not activate it: confirm that the active copy is healthy, and then reseed the passive copy. If the active copy is damaged, do not reseed, which deletes the good copy, but ${RECOVER_ACTIVE_COPY} Use \`eseutil /p\` only as a last resort, because a repair can cause data loss.`,
-    procedures: EITHER_COPY_PROCEDURES,
+    nextStep: `Check the storage first, and find out which copy the file belongs to. If it is a passive copy, do not activate it: confirm that the active copy is healthy and mounted, and then reseed the passive copy. If the active copy is damaged, do not reseed, which deletes the good copy, but ${RECOVER_ACTIVE_COPY} Use \`eseutil /p\` only as a last resort, because a repair can cause data loss.`,
+    procedures: [...ACTIVATION_PROCEDURES, ...RESEED_PROCEDURES],
     source: ESE_ERRORS,
     symptom: 'database-is-corrupt',
   },
@@ -126,7 +126,7 @@ export const EXCHANGE_CAUSES: StatedCauses = {
     meaning:
       'The Replication service did not find a transaction log that the copy needs, so replication to this copy has stopped.',
     nextStep:
-      'Look for the file in the antivirus quarantine and in the active copy’s log folder. If you can put it back, resume replication. Otherwise, confirm that the active copy is healthy, and reseed the failed copy.',
+      'Look for the file in the antivirus quarantine and in the active copy’s log folder. If you can put it back, resume replication. Otherwise, confirm that the active copy is healthy and mounted, and reseed the failed copy.',
     procedures: RESEED_PROCEDURES,
     yieldsTo: ACTIVE_COPY_FAULTS,
     source: RESEED_COPY,
@@ -145,7 +145,7 @@ export const EXCHANGE_CAUSES: StatedCauses = {
     title: 'An Exchange database does not match its transaction logs',
     meaning:
       'A database file is missing, or the database and log files do not belong together. As a result, the database engine cannot replay the logs into this database copy.',
-    nextStep: `Check that the database file is in its original location, and read its header with \`eseutil /mh\`. If it is a passive copy, confirm that the active copy is healthy, and then reseed. Save the existing database and log files first, because reseeding replaces them. If the active copy cannot be mounted, ${RECOVER_ACTIVE_COPY}`,
+    nextStep: `Check that the database file is in its original location, and read its header with \`eseutil /mh\`. If it is a passive copy, confirm that the active copy is healthy and mounted, and then reseed. Save the existing database and log files first, because reseeding replaces them. If the active copy cannot be mounted, ${RECOVER_ACTIVE_COPY}`,
     procedures: ACTIVATION_PROCEDURES,
     source: ESE_ERRORS,
   },

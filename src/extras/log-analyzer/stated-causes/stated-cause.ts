@@ -50,7 +50,7 @@ export interface StatedCause {
   readonly titleWithQueue?: (length: string) => string;
   readonly meaning: string;
   readonly nextStep: string;
-  /** The sections of this site's articles that give the steps. The URLs start at the site's root. */
+  /** The article sections that give the steps for Exchange 2007. The URLs start at the site's root. */
   readonly procedures?: readonly Source[];
   /** Missing only if the finding makes no claim about a product. */
   readonly source?: Source;
