@@ -28,6 +28,14 @@ test('unreadable active logs do not call for a check of the passive copy', () =>
   expect(passiveFault).toContain('#check-the-passive-copy-for-damage');
 });
 
+// TechNet aa996024: Restore-StorageGroupCopy ends replication, and -ReplaceLocations changes the paths.
+test('an interrupted activation continues with the method that it began with', () => {
+  expect(linksOfCases('-ReplaceLocations')).toEqual([
+    [],
+    ['#activate-the-copy-in-its-current-location'],
+  ]);
+});
+
 test('each measured time has its versions and runs beside the chart, and agrees with them', () => {
   const method = pageAt('products').querySelector('.detection-chart .measurement-method')?.text;
   const rows = detectionChartRows(readProductComparison().products).filter(
