@@ -1,6 +1,7 @@
 // The account of an outage that is over. It says "X, so Y" only if Y was automatic and X is among
 // Y's recorded causes. What an administrator did is a sentence of its own.
 import {
+  describeCount,
   describeDuration,
   describeList,
   MINUTE,
@@ -122,13 +123,14 @@ function describeManualSteps(
   state: RunState,
   steps: readonly TimedAction[],
   from: Instant,
+  wasDelayed: boolean,
 ): string {
   const { plan, world } = state.situation;
   const last = steps.at(-1);
   if (!last) return '';
   const [host, service] = [hostNodeOf(plan, world), serviceName(plan)];
   if (['move', 'fail-over'].includes(last.action.verb))
-    return last.at === from
+    return last.at === from && !wasDelayed
       ? `a planned move to ${host} caused the outage`
       : `an administrator moved ${service} to ${host}`;
   const verb = steps.map(({ action }) => verbOf(action)).findLast((one) => one in MANUAL_STEPS);
@@ -178,6 +180,23 @@ function explainStep(
     : [cause ? `${cause}, so ${clause}` : clause];
 }
 
+/** Names what users still waited for after a server had been started or had taken over. */
+function describeDelay(
+  { situation: { plan } }: RunState,
+  outage: readonly SimulationEvent[],
+  end: SimulationEvent,
+): string {
+  if (lastOf(outage, 'address-learned')?.at === end.at)
+    return 'clients waited for a router’s stale ARP entry to expire';
+  if (lastOf(outage, 'disk-check-ended'))
+    return `${serviceName(plan)} had to wait until chkdsk finished`;
+  const replay = lastOf(outage, 'recovery-started')?.values;
+  // With a cluster or a copy, the ending needs its room for what that spare did.
+  return replay?.after === 'checkpoint' && !plan.quorum && plan.copies.length === 0
+    ? `Exchange then had to replay ${describeCount(replay.logs, 'log')}`
+    : '';
+}
+
 /** Says what failed and then what ended the last outage, as one clause for each sentence. */
 export function describeRestoration(state: RunState): readonly string[] {
   const { plan, events } = state.situation;
@@ -199,12 +218,13 @@ export function describeRestoration(state: RunState): readonly string[] {
     automaticStepsOf(state, outage, steps.length === 0).find(([, one]) => one) ?? [];
   const isAutomatic =
     clause && event && steps.every((one) => !isWorkaround(one) && one.at > event.at);
+  const delay = describeDelay(state, outage, end);
   return [
     ...(isAutomatic
       ? explainStep(state, outage, clause, event)
       : [describeFailures(state, failures)]),
-    describeManualSteps(state, steps, from),
-    lastOf(outage, 'disk-check-ended') && `${serviceName(plan)} had to wait until chkdsk finished`,
+    describeManualSteps(state, steps, from, delay !== ''),
+    delay,
   ].flatMap((one) => one || []);
 }
 
