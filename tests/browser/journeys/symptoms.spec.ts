@@ -95,3 +95,14 @@ test('Every answer is printed', async ({ page }) => {
     await page.locator('.symptom-groups a').count(),
   );
 });
+
+test('The answer for an event ID has the size and colour of body text', async ({ page }) => {
+  await page.goto('symptoms/#events=5120');
+  const { color, fontSize } = await page.locator('.log-results').evaluate((results) => {
+    const style = getComputedStyle(results);
+    return { color: style.color, fontSize: style.fontSize };
+  });
+  const answer = page.locator('.matched-events .row small');
+  await expect(answer).toHaveCSS('color', color);
+  await expect(answer).toHaveCSS('font-size', fontSize);
+});
