@@ -3,6 +3,7 @@ import { assert, expect, test } from 'vitest';
 import { endingOf, type SimulationStore } from '#stores';
 import { Timeline } from '#components/simulation/player/timeline/Timeline.tsx';
 import { describeMomentTime, markersOf } from '#components/simulation/player/timeline/markers.ts';
+import { timelineLayoutOf } from '#components/simulation/player/timeline/timeline-layout.ts';
 import { createTestSimulation } from './support/test-simulation.ts';
 
 /** Fails LCR's log disk, and then activates the copy, replaces the disk and reseeds. */
@@ -36,12 +37,35 @@ test('moments that show the same time share one marker', () => {
   expect(markersOf(episode).map((one) => describeMomentTime(one, episode))).toEqual([...times]);
 });
 
-test('the fault, the return of service and the loss are labelled first, and then the latest', () => {
+test('the fault, the repair, the return of service and the loss are labelled first, and then the latest', () => {
   const { episode } = afterThreeRepairs().$view.get();
   assert(episode);
-  expect(markersOf(episode, 2).map(({ role }) => role)).toEqual(['fault', 'recovery']);
-  expect(markersOf(episode, 3).map(({ role }) => role)).toEqual(['fault', 'loss', 'recovery']);
-  expect(markersOf(episode, 4).at(-1)?.id).toBe(episode.moments.at(-1)?.id);
+  expect(markersOf(episode, 2).map(({ role }) => role)).toEqual(['fault', 'action']);
+  expect(markersOf(episode, 3).map(({ role }) => role)).toEqual(['fault', 'action', 'recovery']);
+  expect(markersOf(episode, 4).map(({ role }) => role)).toContain('loss');
+  expect(markersOf(episode, 5).at(-1)?.id).toBe(episode.moments.at(-1)?.id);
+});
+
+test.each([
+  ['two-sites', 'lose-the-first-site'],
+  ['log-disk-fills', 'make-room'],
+  ['all-faults-scr', 'network-cable-otherwise'],
+])('%s, %s: a repair and a recovery with the same time each have a label', (scenario, script) => {
+  const simulation = createTestSimulation(scenario);
+  simulation.playScriptedRun(script);
+  const { actions: run, episode } = simulation.$view.get();
+  assert(episode);
+  const { markers, places } = timelineLayoutOf({
+    run,
+    original: null,
+    episode,
+    end: episode.until,
+    hasLabels: true,
+    widthPx: 400,
+    remPx: 16,
+  });
+  expect(markers.map(({ role }) => role)).toEqual(['fault', 'action', 'recovery']);
+  expect((places[2] ?? 0) - (places[1] ?? 0)).toBeGreaterThan(30);
 });
 
 test('following the text shows only the labels reached so far, and none is current', () => {

@@ -19,16 +19,35 @@ export interface Marker extends KeyMoment {
   readonly rank: number;
 }
 
-/** Returns one marker for each time that the moments show, named by its most important moment. */
+/** Returns the actions that led up to the last recovery: the first of each time, latest first. */
+function recoveryActionsOf(episode: Episode): readonly KeyMoment[] {
+  const end = episode.moments.findLastIndex(({ role }) => role === 'recovery');
+  const earlier = episode.moments.slice(1, Math.max(0, end));
+  const start = earlier.findLastIndex(({ role }) => role === 'fault' || role === 'recovery');
+  const actions = earlier.slice(start + 1).filter(({ role }) => role === 'action');
+  const times = Map.groupBy(actions, (one) => describeMomentTime(one, episode));
+  return [...times.values()].flatMap((shared) => shared.slice(0, 1)).toReversed();
+}
+
+/**
+ * Returns one marker for each time that the moments show, named by its most important moment. A
+ * recovery never hides the action that led to it, or the system would seem to have healed itself.
+ */
 export function markersOf(episode: Episode, limit = Infinity): readonly Marker[] {
   const { moments } = episode;
   const latest = moments.toReversed();
+  const [lastAction, ...earlierActions] = recoveryActionsOf(episode);
   const essential = [
     moments.find(({ role }) => role === 'fault') ?? moments[0],
+    lastAction,
     latest.find(({ role }) => role === 'recovery'),
+    ...earlierActions,
     ...latest.filter(({ role }) => role === 'loss'),
   ].filter((moment) => moment !== undefined);
-  const times = Map.groupBy([...essential, ...latest], (one) => describeMomentTime(one, episode));
+  const times = Map.groupBy([...essential, ...latest], (one) => {
+    const isSeparate = lastAction && one.role === 'recovery';
+    return isSeparate ? one : describeMomentTime(one, episode);
+  });
   return [...times.values()]
     .flatMap((shared) => shared.find(({ role }) => role !== 'progress') ?? shared.slice(0, 1))
     .slice(0, limit)
