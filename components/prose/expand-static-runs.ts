@@ -1,6 +1,7 @@
 /**
  * Parses the contents of a static run when a link targets it, and of all static runs before
- * printing. Until then, the browser holds them as the text of a `<noscript>` element.
+ * printing. Until then, the browser holds them as the text of a `<noscript>` element. Each run also
+ * gets a link back to its figure, which closes the run.
  *
  * This function and its arguments must not refer to anything outside themselves. Their source is
  * inlined, because static runs are also the fallback for a page whose modules fail to load.
@@ -10,8 +11,15 @@ export function expandStaticRunsOnDemand(
   onFragmentChange: (listener: () => void) => unknown,
 ): void {
   const expand = (isNeeded: (id: string) => boolean): void => {
-    for (const contents of document.querySelectorAll('.static-run > noscript'))
-      if (isNeeded(contents.parentElement?.id ?? '')) contents.outerHTML = contents.textContent;
+    for (const contents of document.querySelectorAll('.static-run > noscript')) {
+      if (!isNeeded(contents.parentElement?.id ?? '')) continue;
+      const close = document.createElement('a');
+      close.className = 'secondary-button close-static-run';
+      close.href = `#${contents.closest('figure')?.id ?? ''}`;
+      close.textContent = 'Close';
+      contents.before(close);
+      contents.outerHTML = contents.textContent;
+    }
   };
   const expandTarget = (): void => expand((id) => `#${encodeURI(id)}` === urlFragment());
   const expandAll = (): void => expand(() => true);

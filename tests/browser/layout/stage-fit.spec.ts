@@ -150,4 +150,10 @@ test('The caption, legend and lesser tools stay reachable in the smallest window
   await figure.locator('.more-panel .static-version').click();
   await expect(figure.locator('.static-run:target')).toBeInViewport();
   await expect(figure.locator('.more-panel')).toBeHidden();
+  await figure.locator('.static-run:target .transcript li').last().scrollIntoViewIfNeeded();
+  const close = figure.locator('.close-static-run');
+  await expect(close).toBeInViewport();
+  await close.press('Enter');
+  await expect(figure.locator('.static-run:visible')).toHaveCount(0);
+  await expect(figure.locator('.diagram-area').first()).toBeInViewport();
 });
