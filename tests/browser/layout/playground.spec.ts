@@ -17,3 +17,13 @@ test('On a laptop, the playground shows its whole diagram, and its first result 
   await page.locator('[data-fault]').first().click();
   await expect(player).not.toHaveAttribute('data-phase', 'rest');
 });
+
+test('On a phone, the diagram comes before the analysis, whose rows are conditional @phone', async ({
+  page,
+}) => {
+  await page.goto('playground/#cluster=dag-2-2-first');
+  await expect(page.locator('.single-failures th', { hasText: /first site/i })).toHaveText(/^If /);
+  const diagram = await page.locator('.diagram-area').boundingBox();
+  const summary = await page.locator('.analysis-summary').boundingBox();
+  expect(diagram?.y).toBeLessThan(summary?.y ?? 0);
+});

@@ -40,15 +40,15 @@ function headingOf(
   { fault, parts: [part], title }: AnalysisRow,
 ): string {
   const role = workload === 'ag' ? 'primary' : 'active';
-  const headings: Partial<Record<FaultKind, string | undefined>> = {
+  const names: Partial<Record<FaultKind, string | undefined>> = {
     server: part === servers[0]?.id && workload !== 'dag' ? `${part} (${role})` : part,
-    disk: 'Database disk',
-    witness: 'Witness',
-    link: 'Site link',
-    site: part === 'site-1' ? 'First site' : 'Second site',
-    array: 'Shared storage',
+    disk: 'the database disk',
+    witness: 'the witness',
+    link: 'the site link',
+    site: part === 'site-1' ? 'the first site' : 'the second site',
+    array: 'shared storage',
   };
-  return headings[fault] ?? title;
+  return names[fault] ? `If ${names[fault]} fails` : title;
 }
 
 function runsOf(cluster: Cluster, { runs: [worst, best] }: AnalysisRow): readonly ReportLink[] {
@@ -105,7 +105,7 @@ function primaryDiskResult({ servers }: Cluster): FailureResult {
     ...failure,
     key: failureKey(failure),
     title: `A database disk fails on ${primary}`,
-    heading: 'Database disk',
+    heading: 'the database disk',
     outcome: 'stays-down',
     category: 'needs-administrator',
     summary: SUMMARIES['stays-down'],
@@ -136,7 +136,7 @@ function matricesOf(cluster: Cluster, results: readonly FailureResult[]): readon
     {
       title: 'One after the other',
       rowsHeading: 'Already down',
-      columns: [...nodes, ...ifWitness('Witness')],
+      columns: [...nodes, ...ifWitness('the witness')],
       rows: [
         ...nodes.map((node) => ({
           heading: node,
@@ -146,7 +146,7 @@ function matricesOf(cluster: Cluster, results: readonly FailureResult[]): readon
           ],
         })),
         ...ifWitness({
-          heading: 'Witness',
+          heading: 'the witness',
           cells: [...nodes.map((node) => cell('witness-server', node)), null],
         }),
       ],
