@@ -36,7 +36,7 @@ export interface FailureResult {
   readonly fault: string;
   readonly parts: readonly string[];
   readonly title: string;
-  /** The row heading in the table of single failures, such as `First site`. */
+  /** The row heading in the table of single failures, such as `If the first site fails`. */
   readonly heading: string;
   readonly outcome: Outcome;
   readonly category: ResultCategory;
@@ -136,3 +136,11 @@ export function changesBetween(
   }
   return changes;
 }
+
+export const RESULT_TONES = {
+  'no-outage': 'online',
+  recovers: 'online',
+  'needs-administrator': 'pending',
+  'may-stay-down': 'failed',
+  'needs-repair': 'failed',
+} as const satisfies Record<ResultCategory, string>;

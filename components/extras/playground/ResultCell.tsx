@@ -1,7 +1,8 @@
 import { createContext, type KeyboardEventHandler, type VNode } from 'preact';
 import { useContext } from 'preact/hooks';
 import type { FailureResult, ResultChange } from '#playground';
-import { RESULT_TONES, ResultText } from '../../shared/results/ResultText.tsx';
+import { RESULT_TONES } from '#widgets/failure-report.ts';
+import { ResultText } from '../../shared/results/ResultText.tsx';
 import { StateLink } from './StateLink.tsx';
 
 interface ResultSelection {

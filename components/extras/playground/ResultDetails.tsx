@@ -1,8 +1,8 @@
 import type { VNode } from 'preact';
 import { useContext, useEffect } from 'preact/hooks';
-import { CATEGORY_LABELS } from '#widgets/failure-report.ts';
+import { RESULT_TONES, CATEGORY_LABELS } from '#widgets/failure-report.ts';
 import type { FailureResult } from '#playground';
-import { RESULT_TONES, ResultIcon } from '../../shared/results/ResultText.tsx';
+import { ResultIcon } from '../../shared/results/ResultText.tsx';
 import { Selection } from './ResultCell.tsx';
 import { revealSelectedResult, selectedCell } from './reveal-result.ts';
 import { StateLink } from './StateLink.tsx';

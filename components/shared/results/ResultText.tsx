@@ -1,14 +1,6 @@
 import type { VNode } from 'preact';
-import { CATEGORY_LABELS, type ResultCategory } from '#widgets/failure-report.ts';
+import { RESULT_TONES, CATEGORY_LABELS, type ResultCategory } from '#widgets/failure-report.ts';
 import { StateIcon } from '../controls/StateIcon.tsx';
-
-export const RESULT_TONES = {
-  'no-outage': 'online',
-  recovers: 'online',
-  'needs-administrator': 'pending',
-  'may-stay-down': 'failed',
-  'needs-repair': 'failed',
-} as const satisfies Record<ResultCategory, string>;
 
 export const DATA_LOSS_NOTE = 'No data is lost unless the result says so.';
 

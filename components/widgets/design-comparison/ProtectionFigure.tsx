@@ -43,10 +43,10 @@ export function ProtectionFigure({ id, initial, results }: ProtectionFigureProps
     // The key starts the animation again.
     picture: <ResponsiveDrawing key={spares} state={one.state} />,
     verdict: {
-      tone: one.isProtected ? 'online' : 'failed',
+      tone: one.tone,
       text: one.verdict,
       details: [one.loss || one.remedy],
-    } as const,
+    },
   }));
   return (
     <CaseFrame name={PROTECTION_TITLE} setting={design} {...{ id, cases, lesson }}>

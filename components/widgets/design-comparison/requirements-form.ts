@@ -1,5 +1,6 @@
 import {
   closestDesignsOf,
+  decidingFaultOf,
   recommendDesigns,
   DESIGN_IDS,
   QUESTION_IDS,
@@ -20,6 +21,7 @@ import {
 } from '#widgets/design-comparison/index.ts';
 import { followFormInUrl } from '../../article/url/form-in-url.ts';
 import { replaceUrlFragment } from '../../article/url/url-fragment.ts';
+import { hasSavedFailure, selectFailure } from './failure-explorer.ts';
 
 /** Reads the comparison results from the HTML table, so that the script needs no copy of them. */
 function readTable(): ComparisonTable<FaultResult> {
@@ -61,9 +63,10 @@ function markExcludedDesigns(recommendation: Recommendation): void {
   const closestDesigns = closestDesignsOf(recommendation);
   for (const design of DESIGN_IDS) {
     const isClosest = closestDesigns.includes(design);
+    const isOffered = isClosest || recommendation.simplest.flat().includes(design);
     const exclusionReason = recommendation.exclusionReasons[design];
     for (const element of document.querySelectorAll(`[data-design="${design}"]`)) {
-      element.toggleAttribute('data-out', exclusionReason !== undefined && !isClosest);
+      element.toggleAttribute('data-out', exclusionReason !== undefined && !isOffered);
       element.toggleAttribute('data-closest', isClosest);
       const rowFault = element.closest('[data-fault]')?.getAttribute('data-fault');
       element.toggleAttribute(
@@ -128,11 +131,13 @@ export function initRequirementsForm(): void {
     toggle.ariaExpanded = String(isOpen);
     form.closest('.requirements')?.toggleAttribute('hidden', !isOpen);
   };
-  const updateResults = (): void => {
+  const updateResults = ({ keepsFailure = hasSavedFailure() } = {}): void => {
     const answers = answersIn(form);
     const recommendation = recommendDesigns(answers, table);
     markExcludedDesigns(recommendation);
     showRecommendation(recommendation, answers);
+    const fault = decidingFaultOf(recommendation, answers);
+    if (fault && !keepsFailure) selectFailure(fault);
   };
   const toFragment = (): string => formatRequirementsFragment(answersIn(form));
   const restore = (fragment: string): void => {
@@ -147,7 +152,7 @@ export function initRequirementsForm(): void {
   const saveAnswers = (): void => {
     linkError.hidden = true;
     replaceUrlFragment(toFragment());
-    updateResults();
+    updateResults({ keepsFailure: false });
   };
   toggle.addEventListener('click', () => setOpen(toggle.ariaExpanded !== 'true'));
   form.addEventListener('change', saveAnswers);

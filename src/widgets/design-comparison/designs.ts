@@ -25,7 +25,7 @@ export interface Design {
   readonly advantage?: string;
   /** How the design recovers from a failure. Displayed as the reason for a recommendation. */
   readonly recovery: string;
-  /** What to do so that the design survives the loss of a site, if anything is needed. */
+  /** Set if the design survives the loss of a site only when it is stretched or has a standby. */
   readonly siteAdvice?: string;
   readonly infrastructure: (typeof INFRASTRUCTURE_LEVELS)[number];
   readonly sharesStorage: boolean;
@@ -110,7 +110,7 @@ export const DESIGNS: Readonly<Record<DesignId, Design>> = {
     recovery:
       'If one node fails, the other takes over automatically with its own copy of the database.',
     siteAdvice:
-      'To survive the loss of a site, place the two nodes in different datacentres. The nodes must still belong to the same Active Directory site. On Windows Server 2003, they must also be in the same subnet.',
+      'For a second site, Microsoft recommends SCR, which an administrator activates. Stretched CCR has one node in each datacentre instead. The nodes must still belong to the same Active Directory site. On Windows Server 2003, they must also be in the same subnet.',
     infrastructure: 'a cluster',
     sharesStorage: false,
     canHaveStandby: true,

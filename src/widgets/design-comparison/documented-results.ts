@@ -26,19 +26,19 @@ const SITE_LOST = documented('one-room', {
 /** A permanent deletion is replicated to every up-to-date copy like any other change. */
 const PURGED = documented('purge-follows', {
   recovery: 'hand',
-  text: 'Restore from backup',
-  brief: { text: 'Use a backup', loss: 'new mail lost' },
-  reason: 'Only a backup has the mailbox',
+  text: 'Extract the mailbox from a backup',
+  brief: { text: 'Use a backup', loss: 'loss risk' },
+  reason: 'Restore it separately, and extract the mailbox',
   lost: 'backup',
-  loss: 'Mail received after the last backup is lost',
+  loss: 'That mailbox’s new mail needs the logs',
 });
 
 /** A lagged standby still has the mailbox if an administrator suspends replay in time. */
 const PURGED_WITH_LAGGED_COPY = documented('purge-waits', {
   recovery: 'hand',
-  text: 'Restore from the standby copy',
-  brief: { text: 'Use the standby', loss: '' },
-  reason: 'Suspend replication before the deletion is replayed',
+  text: 'Extract the mailbox from a duplicate of the standby copy',
+  brief: { text: 'Extract the mailbox', loss: '' },
+  reason: 'Do not activate. Suspend replication, and replay earlier logs into a duplicate',
   ...NO_DATA_LOSS,
 });
 

@@ -1,5 +1,6 @@
 // The designs and failures of the protection figure. The browser loads this file without the model.
 import type { SETTING_CHOICES } from '../figure-settings.ts';
+import type { Verdict } from '../verdict.ts';
 import type { DesignState } from './design-state.ts';
 
 export type Spares = (typeof SETTING_CHOICES.spares)[number];
@@ -53,8 +54,8 @@ export function sparesOf(hasServer: boolean, hasCopy: boolean): Spares {
 /** One failure in one design. */
 export interface ProtectionCase {
   readonly fault: keyof typeof PROTECTION_FAILURES;
-  /** True if the design recovers without a repair or a backup. */
-  readonly isProtected: boolean;
+  /** `failed` if the design needs a repair or a backup. */
+  readonly tone: Verdict['tone'];
   readonly verdict: string;
   readonly remedy: string;
   /** Any data loss that the verdict does not mention. */

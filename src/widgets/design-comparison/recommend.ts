@@ -3,6 +3,7 @@ import type { RequirementAnswers, QuestionId } from './questions.ts';
 import { suggestRelaxedRequirements } from './relax-requirements.ts';
 import {
   EQUIPMENT_FAULTS,
+  FAULT_IDS,
   RECOVERY_CATEGORIES,
   SERVER_FAULTS,
   type RecoveryType,
@@ -192,6 +193,12 @@ export interface Recommendation extends MatchingDesigns {
   readonly compromise: Compromise | null;
 }
 
+/** True if a candidate meets the requirements only with its nodes at different sites. */
+export const isStretched = (
+  [design, standby]: DesignCandidate,
+  { site }: RequirementAnswers,
+): boolean => site === 'yes' && !standby && DESIGNS[design].siteAdvice !== undefined;
+
 function matchingDesignsFor(
   answers: RequirementAnswers,
   table: ComparisonTable<FaultResult>,
@@ -201,8 +208,10 @@ function matchingDesignsFor(
   // Offer a design with a standby server only if each would fail the requirements alone.
   const isNeeded = (candidate: DesignCandidate): boolean =>
     candidate.length === 1 || !candidate.some((design) => fits([design]));
+  const withStandbyOption = (candidate: DesignCandidate): readonly DesignCandidate[] =>
+    isStretched(candidate, answers) ? [candidate, [candidate[0], 'scr']] : [candidate];
   const [simplest = [], ...others] = CANDIDATES_BY_COMPLEXITY.map((candidates) =>
-    candidates.filter((candidate) => fits(candidate) && isNeeded(candidate)),
+    candidates.filter(isNeeded).flatMap(withStandbyOption).filter(fits),
   ).filter((candidates) => candidates.length > 0);
   return { simplest, others: others.flat() };
 }
@@ -281,3 +290,18 @@ export const closestDesignsOf = ({
   ...(compromise?.candidate ?? []),
   ...relaxations.flatMap(({ closest, simplest }) => closest?.candidate ?? simplest.flat()),
 ];
+
+/** Returns the row of the table that best explains a recommendation, if a row decides it. */
+export function decidingFaultOf(
+  { simplest, exclusionReasons, relaxations, compromise }: Recommendation,
+  { site }: RequirementAnswers,
+): FaultId | undefined {
+  if (site === 'yes' && simplest.length > 0) return 'site-lost';
+  const faults = Object.values(exclusionReasons).map(({ fault }) => fault);
+  // The first rows rule out the simplest designs, so the last row decides between the others.
+  return (
+    compromise?.exception.fault ??
+    relaxations[0]?.closest?.fault ??
+    FAULT_IDS.findLast((fault) => faults.includes(fault))
+  );
+}

@@ -1,5 +1,6 @@
 import {
   FAULT_CONDITIONS,
+  isStretched,
   type ClosestDesign,
   type DesignCandidate,
   type Recommendation,
@@ -13,9 +14,12 @@ import {
   type RequirementAnswers,
 } from './questions.ts';
 
-/** Returns a name such as `SCC with SCR`. */
-function candidateName([design, standby]: DesignCandidate): string {
-  return standby ? `${DESIGNS[design].name} with SCR` : DESIGNS[design].name;
+/** Returns a name such as `SCC with SCR` or `stretched CCR`. */
+function candidateName(candidate: DesignCandidate, answers: RequirementAnswers): string {
+  const [design, standby] = candidate;
+  const { name } = DESIGNS[design];
+  if (standby) return `${name} with SCR`;
+  return isStretched(candidate, answers) ? `stretched ${name}` : name;
 }
 
 function listOf(items: readonly string[], conjunction: 'and' | 'or'): string {
@@ -23,61 +27,59 @@ function listOf(items: readonly string[], conjunction: 'and' | 'or'): string {
   return items.length < 2 ? last : `${items.slice(0, -1).join(', ')} ${conjunction} ${last}`;
 }
 
-function listCandidates(candidates: readonly DesignCandidate[]): string {
-  return listOf(candidates.map(candidateName), 'or');
-}
-
 /** Lists design names for use mid-sentence, with "a single server" in place of "One server". */
-export function formatDesignNameList(candidates: readonly DesignCandidate[]): string {
-  return listCandidates(candidates).replace(DESIGNS['one-server'].name, 'a single server');
+export function formatDesignNameList(
+  candidates: readonly DesignCandidate[],
+  answers: RequirementAnswers = {},
+): string {
+  const names = candidates.map((candidate) => candidateName(candidate, answers));
+  return listOf(names, 'or').replace(DESIGNS['one-server'].name, 'a single server');
 }
 
-/** Describes how a candidate recovers, with advice on sites if the reader needs site resilience. */
-function describeCandidate(
-  [design, standby]: DesignCandidate,
-  { site }: RequirementAnswers,
-): string {
-  const { recovery, siteAdvice } = DESIGNS[design];
-  if (standby) return `${recovery} ${DESIGNS.scr.recovery}`;
-  return site === 'yes' && siteAdvice ? `${recovery} ${siteAdvice}` : recovery;
-}
+const describeRecovery = (candidate: DesignCandidate): string =>
+  candidate.map((design) => DESIGNS[design].recovery).join(' ');
 
 /** Explains why the designs are recommended and, if there are several, how to choose one. */
 function describeReason({ simplest, others }: Recommendation, answers: RequirementAnswers): string {
   const [first] = simplest;
   if (first && simplest.length === 1)
-    return `This is the ${others.length === 0 ? 'only' : 'simplest'} design that meets your requirements. ${describeCandidate(first, answers)}`;
+    return `This is the ${others.length === 0 ? 'only' : 'simplest'} design that meets your requirements. ${describeRecovery(first)}`;
   const advantages = simplest.flatMap((candidate) => {
     const { advantage } = DESIGNS[candidate[0]];
-    return advantage ? `Choose ${candidateName(candidate)} ${advantage}.` : [];
+    return advantage ? `Choose ${candidateName(candidate, answers)} ${advantage}.` : [];
   });
+  const stretched = simplest.find((candidate) => isStretched(candidate, answers));
   return [
     `${simplest.length === 2 ? 'Both' : 'All these'} designs meet your requirements.`,
-    ...advantages,
+    ...(stretched ? [DESIGNS[stretched[0]].siteAdvice] : advantages),
   ].join(' ');
 }
 
-function describeClosest({ candidate, rival, fault, result, rivalResult }: ClosestDesign): string {
-  return `${formatDesignNameList([candidate])} is closest. Its downtime is ${result.text} when ${FAULT_CONDITIONS[fault]}, against ${rivalResult.text} for ${formatDesignNameList([rival])}`;
+function describeClosest(
+  { candidate, rival, fault, result, rivalResult }: ClosestDesign,
+  answers: RequirementAnswers,
+): string {
+  return `${formatDesignNameList([candidate], answers)} is closest. Its downtime is ${result.text} when ${FAULT_CONDITIONS[fault]}, against ${rivalResult.text} for ${formatDesignNameList([rival], answers)}`;
 }
 
 /** Says which requirements to relax, and which designs would then match. */
-function describeRelaxations({ relaxations }: Recommendation): string {
+function describeRelaxations({ relaxations }: Recommendation, answers: RequirementAnswers): string {
   const options = relaxations.map(({ changes, simplest, closest }) => {
     const concessions = QUESTION_IDS.flatMap(
       (question) => getSelectedAnswer(question, changes)?.concession ?? [],
     );
+    const relaxed = { ...answers, ...changes };
     const advice = closest
-      ? describeClosest(closest)
-      : `you can use ${formatDesignNameList(simplest)}`;
+      ? describeClosest(closest, relaxed)
+      : `you can use ${formatDesignNameList(simplest, relaxed)}`;
     return `If you ${listOf(concessions, 'and')}, ${advice}.`;
   });
   return options.join(' ');
 }
 
-function describeCompromise({ compromise }: Recommendation): string {
+function describeCompromise({ compromise }: Recommendation, answers: RequirementAnswers): string {
   return compromise
-    ? `No design gives both automatic failover and no data loss in every case. With shared storage, ${candidateName(compromise.candidate)} is a compromise: a server failure loses nothing. ${compromise.exception.text}. `
+    ? `No design gives both automatic failover and no data loss in every case. With shared storage, ${candidateName(compromise.candidate, answers)} is a compromise: a server failure loses nothing. ${compromise.exception.text}. `
     : '';
 }
 
@@ -104,16 +106,17 @@ export function describeRecommendation(
   if (simplest.length === 0)
     return {
       headline: 'No Exchange 2007 design meets all your requirements',
-      explanation: describeCompromise(recommendation) + describeRelaxations(recommendation),
+      explanation:
+        describeCompromise(recommendation, answers) + describeRelaxations(recommendation, answers),
       alternatives: '',
     };
   return {
-    headline: `Recommended: ${formatDesignNameList(simplest)}`,
+    headline: `Recommended: ${formatDesignNameList(simplest, answers)}`,
     explanation: describeReason(recommendation, answers),
     alternatives:
       others.length === 0
         ? ''
-        : `${listOf(others.map(candidateName), 'and')} would also work, but ${others.length > 1 ? 'are' : 'is'} more complex.`,
+        : `You could also use ${formatDesignNameList(others, answers)}, which ${others.length > 1 ? 'are' : 'is'} more complex.`,
   };
 }
 

@@ -47,6 +47,15 @@ export const SOURCES = {
     title: 'Ben Goodacre, Standby Continuous Replication',
     address: 'https://ben.goodacre.name/tech/Standby_Continuous_Replication_(Exchange_2007)',
   },
+  recoveryMode: {
+    title: 'Microsoft, Eseutil /R Recovery Mode (Exchange Server 2007)',
+    address: `${EXCHANGE_2007}/bb123479(v=exchg.80)`,
+  },
+  laggedCopy: {
+    title: 'Microsoft, Activate a lagged mailbox database copy (Exchange Server)',
+    address:
+      'https://learn.microsoft.com/exchange/high-availability/manage-ha/activate-lagged-db-copies',
+  },
   instance: {
     title: 'Microsoft, Always On Failover Cluster Instances (SQL Server)',
     address:
@@ -91,12 +100,12 @@ export const RESULT_NOTES = {
     sources: ['ccr', 'twoSites'],
   },
   'purge-follows': {
-    text: 'By default, Exchange keeps a deleted mailbox for 30 days, but a permanent deletion bypasses that retention period. The deletion is replicated to any passive copy, like any other change. When the user notices it five hours later, the mailbox exists only in the backup.',
-    sources: ['lcr', 'ccr'],
+    text: 'By default, Exchange keeps a deleted mailbox for 30 days, but a permanent deletion bypasses that retention period. The deletion is replicated to any passive copy, like any other change. Restore the backup to a recovery storage group, not over the live database, and extract the mailbox. Other mailboxes lose nothing. If every log since the backup survives, replaying only the logs from before the deletion also recovers the mailbox’s newer mail. Otherwise, that mail is lost. Microsoft documents this partial replay for lagged copies in later versions, and this page assumes that it also works for a restored backup.',
+    sources: ['lcr', 'ccr', 'recoveryMode', 'laggedCopy'],
   },
   'purge-waits': {
-    text: 'The standby server receives the mailbox deletion immediately, but waits one day before applying it. If an administrator suspends replication within that day, the mailbox can be recovered from the standby copy. This result is based on Microsoft’s recovery procedure for Exchange 2010.',
-    sources: ['scr', 'standbyLogs'],
+    text: 'The standby server receives the mailbox deletion immediately, but waits one day before applying it. Do not activate the standby copy, because activation replays the deletion. Within that day, suspend replication, duplicate the standby’s files, replay the logs from before the deletion into the duplicate, and extract the mailbox. Mail in the same log as the deletion is not recovered. This result is based on Microsoft’s recovery procedure for Exchange 2010.',
+    sources: ['scr', 'standbyLogs', 'laggedCopy'],
   },
 } as const satisfies Record<string, Note>;
 

@@ -1,6 +1,8 @@
 import {
   describeCount,
+  describeDuration,
   endOf,
+  HOUR,
   MINUTE,
   planOf,
   runTry,
@@ -31,8 +33,9 @@ import type {
   ComparisonTable,
 } from './types.ts';
 
-/** Formats a duration compactly for a table cell: `45 s`, `12 min`, `4 h 10 min`. */
-const formatShortDuration = (duration: Milliseconds): string => describeRoughly(duration, MINUTE);
+/** Formats a duration compactly for a table cell: `45 s`, `12 min`, `4 h 10 min`. Hours match the player. */
+const formatShortDuration = (duration: Milliseconds): string =>
+  duration < HOUR ? describeRoughly(duration, MINUTE) : describeDuration(duration);
 
 /** True if an action repairs hardware. Restoring power counts only if the power had failed. */
 function isRepair({ action: { verb } }: TimedAction, fault: TimedAction | undefined): boolean {

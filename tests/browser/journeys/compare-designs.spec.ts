@@ -173,3 +173,12 @@ test('A watched run has its controls in view on a small laptop @desktop', async 
     ratio: 0.9,
   });
 });
+
+test('An answer selects the failure that decides the recommendation', async ({ page }) => {
+  await page.goto(`${PAGE}#needs=alone:server,lost:newest`);
+  await expect(page.locator(PANEL)).toHaveAttribute('data-failure', 'both-disks');
+  await page.locator('[name="site"][value="yes"]').check();
+  await expect(page.locator(PANEL)).toHaveAttribute('data-failure', 'site-lost');
+  await expect(page.locator(`${PANEL} [data-design="scr"]`)).not.toHaveAttribute('data-out');
+  await expect(page.locator('.support-note')).toBeVisible();
+});

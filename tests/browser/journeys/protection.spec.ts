@@ -22,7 +22,7 @@ test('The text and then the keyboard build each design @desktop', async ({ page 
     await expectDesign(figure, design);
   }
   await figure.getByRole('switch', { checked: true }).first().press('Space');
-  await expect(figure.locator('[data-case]:has(> [data-tone="online"])')).toHaveAttribute(
+  await expect(figure.locator('[data-case]:has(> [data-tone="pending"])')).toHaveAttribute(
     'data-case',
     'database-disk',
   );

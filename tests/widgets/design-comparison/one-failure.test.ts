@@ -37,12 +37,13 @@ test.each(comparisons)('$id has the results of the comparison table', ({ id, out
 });
 
 test.each(comparisons)(
-  'a design passes $id only if it recovers much sooner than one server',
+  'a protected design recovers much sooner from $id, and a manual recovery is amber',
   ({ outcomes }) => {
     const [standalone = 0] = outcomes.map(downtimeOf);
     for (const outcome of outcomes) {
       const { tone } = verdictOf(outcome);
-      expect(tone === 'online').toBe(downtimeOf(outcome) < standalone / 2);
+      expect(tone === 'pending').toBe(outcome.cell.recovery === 'hand');
+      expect(outcome.isProtected).toBe(downtimeOf(outcome) < standalone / 2);
       expect(tone === 'failed').toBe(outcome.cell.recovery === 'repair');
     }
   },

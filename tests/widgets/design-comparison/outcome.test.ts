@@ -1,10 +1,12 @@
 // Checks each picture of the comparison against its result.
 import { expect, test } from 'vitest';
 import { loadBuiltInScenario } from '#authoring';
+import { describeDuration, HOUR } from '#model';
 import {
   DESIGN_IDS,
   FAULT_IDS,
   faultScenarioOf,
+  lessonOf,
   outcomeOf,
   type DesignOutcome,
   type FaultId,
@@ -72,4 +74,25 @@ test('after a corrupt page, activating SCR takes about as long as a restore', ()
     cell.kind === 'computed' ? cell.downtimeMs : 0,
   );
   expect((times.at(-1) ?? 0) / (times[0] ?? 0)).toBeCloseTo(1, 1);
+});
+
+// Microsoft, "Activate a lagged mailbox database copy": replay must stop before the unwanted change.
+test('a purged mailbox is extracted, and SCR warns against activation', () => {
+  const outcomes = outcomesOf('mailbox-purged');
+  for (const { cell } of outcomes) expect(cell.text).toMatch(/^Extract/);
+  expect(outcomes.at(-1)?.reason).toMatch(/not activate/);
+  expect(outcomes[0]?.cell.loss).toMatch(/needs the logs/);
+});
+
+test('a downtime of an hour or more reads as it does in the player', () => {
+  const cells = FAULT_IDS.flatMap(outcomesOf).flatMap(({ cell }) =>
+    cell.kind === 'computed' && cell.downtimeMs >= HOUR ? cell : [],
+  );
+  expect(cells.map(({ text }) => text)).toEqual(
+    cells.map(({ downtimeMs }) => describeDuration(downtimeMs)),
+  );
+});
+
+test('the manual restart of a standalone Information Store is marked as an assumption', () => {
+  expect(lessonOf('store-crashes', DESIGN_IDS)).toContain('assumed');
 });

@@ -33,7 +33,11 @@ test.each(settings)(
   'in $design, each spare fixes one failure and neither fixes the third',
   ({ spares, cases, hasServer, hasCopy }) => {
     expect(sparesOf(hasServer, hasCopy)).toBe(spares);
-    expect(cases.map(({ isProtected }) => isProtected)).toEqual([hasServer, hasCopy, false]);
+    expect(cases.map(({ tone }) => tone)).toEqual([
+      hasServer ? 'online' : 'failed',
+      hasCopy ? 'pending' : 'failed',
+      'failed',
+    ]);
   },
 );
 

@@ -9,6 +9,7 @@ import {
   computeDesignTable,
   FAULT_IDS,
   QUESTION_IDS,
+  decidingFaultOf,
   describeExclusion,
   describeRecommendation,
   findModernAlternatives,
@@ -136,7 +137,7 @@ test.each<[RequirementAnswers, string]>([
   ],
   [
     { alone: 'server', site: 'yes', storage: 'no' },
-    'This is the only design that meets your requirements. If one node fails, the other takes over automatically with its own copy of the database. To survive the loss of a site, place the two nodes in different datacentres. The nodes must still belong to the same Active Directory site. On Windows Server 2003, they must also be in the same subnet.',
+    'Both designs meet your requirements. For a second site, Microsoft recommends SCR, which an administrator activates. Stretched CCR has one node in each datacentre instead. The nodes must still belong to the same Active Directory site. On Windows Server 2003, they must also be in the same subnet.',
   ],
   [
     { alone: 'disks', lost: 'nothing' },
@@ -211,4 +212,25 @@ test.each<[RequirementAnswers, readonly DesignId[] | undefined]>([
   expect(simplest).toEqual([]);
   expect(compromise?.candidate).toEqual(candidate);
   expect(compromise?.exception.fault).toBe(candidate && 'both-disks');
+});
+
+// TechNet Magazine dd440969: CCR can span two sites, but Microsoft recommends SCR.
+test('for a second site, CCR is offered only stretched or with SCR', () => {
+  for (const answers of allAnswerCombinations.filter(({ site }) => site === 'yes')) {
+    const text = Object.values(
+      describeRecommendation(recommendDesigns(answers, table), answers),
+    ).join(' ');
+    expect(text).not.toMatch(/(?<!stretched )CCR(?! with SCR)/i);
+    expect(text.includes('CCR with SCR'), text).toBe(text.includes('CCR'));
+  }
+});
+
+test.each<[RequirementAnswers, FaultId | undefined]>([
+  [{ storage: 'no' }, undefined],
+  [{ alone: 'server' }, 'server-without-power'],
+  [{ alone: 'server', lost: 'newest' }, 'both-disks'],
+  [{ alone: 'server', site: 'yes', storage: 'no' }, 'site-lost'],
+  [{ alone: 'disks' }, 'database-disk'],
+])('the row that decides %j is %s', (answers, fault) => {
+  expect(decidingFaultOf(recommendDesigns(answers, table), answers)).toBe(fault);
 });
