@@ -48,12 +48,13 @@ test('the fault, the repair, the return of service and the loss are labelled fir
 
 test.each([
   ['two-sites', 'lose-the-first-site'],
+  ['dag-two-sites', 'power-before-line'],
   ['log-disk-fills', 'make-room'],
   ['all-faults-scr', 'network-cable-otherwise'],
 ])('%s, %s: a repair and a recovery with the same time each have a label', (scenario, script) => {
   const simulation = createTestSimulation(scenario);
   simulation.playScriptedRun(script);
-  const { actions: run, episode } = simulation.$view.get();
+  const { narratedRun: run, episode } = simulation.$view.get();
   assert(episode);
   const { markers, places } = timelineLayoutOf({
     run,
