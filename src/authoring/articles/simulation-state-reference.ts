@@ -27,14 +27,25 @@ import {
 } from './run-reference.ts';
 import { parseTimeAfterFirstAction, timeAttributeProblems } from './static-figures.ts';
 
-/** The value of the `at` attribute that selects the end of a run. */
-const END_OF_RUN = 'end';
+function reconnectionOf({ plan, execution }: NarratedRun): Instant {
+  const event = execution.occurrences.find(({ kind }) => kind === 'clients-reconnected');
+  if (event) return event.at;
+  throw new Error(
+    `at="recovered" needs an outage that ends, but this run of scenario "${plan.scenario.id}" has none; use "end" or a time such as "25s"`,
+  );
+}
+
+/** The values of the `at` attribute that are not times. */
+const NAMED_MOMENTS = new Map<string, (run: NarratedRun) => Instant>([
+  ['end', (run) => run.end],
+  ['recovered', reconnectionOf],
+]);
 
 /** A state that the article text describes. Without `run` and `do`, it is the initial state. */
 export interface SimulationStateReference extends ScriptedRunReference {
   /** Timed actions separated by commas, which are used if there is no scripted run. */
   readonly do?: string | undefined;
-  /** The time after the first action, or `end`. Defaults to the event that decides the run. */
+  /** A time after the first action, or a name. Defaults to the event that decides the run. */
   readonly at?: string | undefined;
 }
 
@@ -49,8 +60,8 @@ function runOf(state: SimulationStateReference): NarratedRun {
 
 function instantOf(run: NarratedRun, at: string | undefined): Instant {
   const start = run.firstActionAt ?? run.plan.scenario.start;
-  if (at === END_OF_RUN) return run.end;
-  if (at !== undefined) return start + parseTimeAfterFirstAction(at);
+  if (at !== undefined)
+    return NAMED_MOMENTS.get(at)?.(run) ?? start + parseTimeAfterFirstAction(at);
   return run.firstActionAt === null ? start : (eventThatDecidedOutcome(run)?.at ?? start);
 }
 
@@ -103,7 +114,7 @@ function playProblems({ attributes }: MdxComponentUsage, plan: Plan | null): Pro
 /** Checks the attributes that say what a `<Do>` or `<Show>` displays. */
 export function stateReferenceProblems(use: MdxComponentUsage, plan: Plan | null): Problem[] {
   const { at } = use.attributes;
-  const isDuration = at !== undefined && at.value !== END_OF_RUN;
+  const isDuration = at !== undefined && !NAMED_MOMENTS.has(at.value);
   return [
     ...timedActionProblems(use, plan),
     ...(isDuration ? timeAttributeProblems(at) : []),
