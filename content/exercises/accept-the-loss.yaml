@@ -1,7 +1,8 @@
 title: Mail is down after a failover
 brief: >-
   NODE1 lost power five minutes ago, and the database has not mounted on NODE2. A technician can restore power in 15
-  minutes. The network is congested today, so copying one log takes 30 seconds.
+  minutes. The network is congested today, so copying one log takes 30 seconds, although users fill one every 15
+  seconds. The transport dumpster holds only about 15 minutes of mail.
 scenario: built-in/ccr
 parameters: { copyDurationPerLog: 30s }
 hidden: [60m power-off NODE1]

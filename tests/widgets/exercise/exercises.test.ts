@@ -165,3 +165,10 @@ test('a scheduled event is reported once, by the choice during which it happens'
   );
   expect(reported).toEqual([[], ['NODE1'], []]);
 });
+
+test('the CCR exercise’s brief says how many minutes of mail the dumpster can redeliver', () => {
+  const { plan, execution } = review('accept-the-loss', 'activate').run;
+  const loss = execution.occurrences.find((event) => event.kind === 'copy-restored')?.values;
+  const minutes = (Number(loss?.mailSentAgain) * plan.scenario.parameters.messagePeriod) / 60_000;
+  expect(load('accept-the-loss').brief).toContain(`${Math.round(minutes)} minutes of mail`);
+});
