@@ -55,9 +55,9 @@ test.each([
   );
 });
 
-test('"recovered" is the moment when the clients have reconnected, and needs an outage that ends', () => {
+test('"recovered" is the moment when the service is restored, and needs an outage that ends', () => {
   const state = { scenario: 'ccr-handoff', at: 'recovered' };
-  expect(encodedStateOf({ ...state, run: 'move-it' })).toMatch(/^at=386495;/);
+  expect(encodedStateOf({ ...state, run: 'move-it' })).toMatch(/^at=371500;/);
   expect(() => encodedStateOf(state)).toThrow(/needs an outage that ends.*use "end"/);
   const text = `${SIMULATION}\n\nText.<Show run="pull-the-plug" at="recovered" />`;
   expect(problemsForArticle(articleSource(text))).toEqual([]);

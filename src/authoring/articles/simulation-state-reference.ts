@@ -27,8 +27,8 @@ import {
 } from './run-reference.ts';
 import { parseTimeAfterFirstAction, timeAttributeProblems } from './static-figures.ts';
 
-function reconnectionOf({ plan, execution }: NarratedRun): Instant {
-  const event = execution.occurrences.find(({ kind }) => kind === 'clients-reconnected');
+function endOfFirstOutage({ plan, execution }: NarratedRun): Instant {
+  const event = execution.occurrences.find(({ kind }) => kind === 'service-restored');
   if (event) return event.at;
   throw new Error(
     `at="recovered" needs an outage that ends, but this run of scenario "${plan.scenario.id}" has none; use "end" or a time such as "25s"`,
@@ -38,7 +38,7 @@ function reconnectionOf({ plan, execution }: NarratedRun): Instant {
 /** The values of the `at` attribute that are not times. */
 const NAMED_MOMENTS = new Map<string, (run: NarratedRun) => Instant>([
   ['end', (run) => run.end],
-  ['recovered', reconnectionOf],
+  ['recovered', endOfFirstOutage],
 ]);
 
 /** A state that the article text describes. Without `run` and `do`, it is the initial state. */
