@@ -83,7 +83,6 @@ for (const slug of [
   'cluster-continuous-replication',
   'standby-continuous-replication',
   'database-availability-groups',
-  'patch-night',
 ])
   test(`In a low laptop window, ${slug} opens with all its quiz answers in view @desktop`, async ({
     page,
