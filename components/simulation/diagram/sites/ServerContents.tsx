@@ -25,10 +25,12 @@ export const DatabaseCopies = memo(({ rows, server, isSmall }: DatabaseCopiesPro
     {rows.map(({ id: database, owners, copies }) => {
       const copy = copies[server];
       if (!copy?.word) return <span key={database} class="database-copy" />;
-      const { id, look, word, rank, condition } = copy;
+      const { id, look, word, rank, condition, preference } = copy;
       const isClearFromSymbol = condition === 'up-to-date' || condition === 'server-down';
-      // Beside a copy that is behind, being up to date decides which copy is activated.
-      const isRoutine = look === 'follows' && !copies.some((one) => one.condition === 'behind');
+      // If a copy is behind, Exchange may not activate the copy that the administrator prefers.
+      const hasCopyBehind = copies.some((one) => one.condition === 'behind');
+      const isCandidate = look === 'follows' || look === 'pending';
+      const isRoutine = look === 'follows' && !hasCopyBehind;
       const tone = look === 'mounted' || look === 'follows' || look === 'late' ? 'online' : look;
       const icon = look === 'mounted' ? <b aria-hidden="true">★</b> : <StateIcon tone={tone} />;
       return (
@@ -41,6 +43,12 @@ export const DatabaseCopies = memo(({ rows, server, isSmall }: DatabaseCopiesPro
           data-tone={look === 'mounted' && owners > 1 ? 'failed' : tone}
         >
           {rank ? <b class="copy-rank">{rank}</b> : icon} <span>{database}</span>{' '}
+          {hasCopyBehind && isCandidate && !isSmall && (
+            <small class="copy-preference">
+              <span class="full-name">preference</span>
+              <span class="short-name">pref.</span> {preference}{' '}
+            </small>
+          )}
           {!(isSmall && isClearFromSymbol) && (
             <i class={isRoutine ? 'routine' : undefined}>{word}</i>
           )}
@@ -56,12 +64,6 @@ interface ReplicaProps {
   readonly isOffline: boolean;
 }
 
-const COPY_NAMES = {
-  primary: ['Databases', 'Databases'],
-  synchronous: ['Synchronous', 'Sync'],
-  asynchronous: ['Asynchronous', 'Async'],
-} as const;
-
 const REPLICA_TONES = {
   primary: 'online',
   secondary: 'online',
@@ -72,7 +74,6 @@ const REPLICA_TONES = {
 /** Draws a replica's role above its copy of the databases. */
 export const Replica = memo(({ replica, isOffline }: ReplicaProps): VNode => {
   const { instance, look, word, mode, data, isStarting } = replica;
-  const [name, shortName] = COPY_NAMES[look === 'primary' ? look : mode];
   const tone = isStarting ? 'pending' : isOffline ? 'offline' : REPLICA_TONES[look];
   return (
     <div class="server-contents replica-contents" data-look={isOffline ? undefined : look}>
@@ -82,8 +83,7 @@ export const Replica = memo(({ replica, isOffline }: ReplicaProps): VNode => {
         data-term={look === 'primary' ? 'commits' : `${mode} commit`}
         data-tone={data.tone}
       >
-        <b class="full-name">{name}</b>
-        <b class="short-name">{shortName}</b> <i>{data.word}</i>
+        <b>Databases</b> <i>{data.word}</i>
       </span>
     </div>
   );

@@ -35,6 +35,8 @@ export interface DagDatabasesView {
       readonly word: string;
       readonly condition?: CopyCondition | undefined;
       readonly isLagged: boolean;
+      /** The activation preference, from 1. Undefined if the server has no copy. */
+      readonly preference?: number | undefined;
       /** The copy's place in best copy selection, from 1, while the selected copy is mounting. */
       readonly rank: number | null;
     }[];
@@ -167,8 +169,8 @@ export function dagDatabasesView(
       const part = `${id}.${node}`;
       const [displayState, word, condition] = copyCellOf({ plan, world }, part, at);
       const rank = rankingOf(execution, world, number).indexOf(node) + 1 || null;
-      const isLagged = world.databaseCopies.some((copy) => copy.id === part && copy.lag > 0);
-      return { id: part, look: displayState, word, condition, isLagged, rank };
+      const { lag = 0, preference } = world.databaseCopies.find((copy) => copy.id === part) ?? {};
+      return { id: part, look: displayState, word, condition, isLagged: lag > 0, preference, rank };
     }),
   }));
   return { rows, ...describeMountState(rows, world.service.value) };
