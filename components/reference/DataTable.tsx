@@ -1,8 +1,10 @@
 import type { VNode } from 'preact';
-import type { Table } from '#widgets/widget.ts';
 
-interface DataTableProps extends Table {
+export interface DataTableProps {
   readonly caption?: string;
+  readonly headings: readonly string[];
+  /** The first cell of a row is its heading. */
+  readonly rows: readonly (readonly (string | VNode)[])[];
 }
 
 export function DataTable({ caption, headings, rows }: DataTableProps): VNode {
@@ -19,8 +21,8 @@ export function DataTable({ caption, headings, rows }: DataTableProps): VNode {
         </tr>
       </thead>
       <tbody>
-        {rows.map(([first, ...cells]) => (
-          <tr key={first}>
+        {rows.map(([first, ...cells], row) => (
+          <tr key={row}>
             <th scope="row">{first}</th>
             {cells.map((cell, column) => (
               <td key={column}>{cell}</td>

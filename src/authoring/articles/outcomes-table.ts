@@ -1,6 +1,6 @@
 import { planOf } from '#model';
 import { quoteNames } from '#model/schema';
-import { describeResultBriefly } from '#presentation';
+import { describeResultBriefly, type NarratedRun } from '#presentation';
 import type { Table } from '#widgets/widget.ts';
 import { unknownNameProblems, type Problem } from '../problems.ts';
 import { loadScenario, type ScenarioLibrary } from '../scenarios/load.ts';
@@ -53,18 +53,31 @@ export function outcomesTableProblems(
   return [...scenarioListProblems(use, ids), ...missingRunProblems];
 }
 
-/** Builds the `<Outcomes>` table, with a column per scenario and a row per scripted run. */
-export function buildOutcomesTable(scenarios: string): Table {
+interface OutcomeRuns {
+  readonly headings: readonly string[];
+  readonly rows: readonly { readonly label: string; readonly runs: readonly NarratedRun[] }[];
+}
+
+/** Simulates the `<Outcomes>` table, with a column per scenario and a row per scripted run. */
+export function simulateOutcomes(scenarios: string): OutcomeRuns {
   const plans = parseScenarioList(scenarios).map((name) => planOf(loadScenario(name)));
-  const describeOutcome = (plan: (typeof plans)[number], id: string): string => {
-    const scriptedRun = plan.scenario.tries.find((one) => one.id === id);
-    return scriptedRun ? describeResultBriefly(runTimedActions(plan, scriptedRun.do)) : '';
-  };
   return {
     headings: ['Event', ...plans.map(({ scenario }) => scenario.title)],
-    rows: (plans[0]?.scenario.tries ?? []).map(({ id, label }) => [
+    rows: (plans[0]?.scenario.tries ?? []).map(({ id, label }) => ({
       label,
-      ...plans.map((plan) => describeOutcome(plan, id)),
-    ]),
+      runs: plans.flatMap((plan) => {
+        const scriptedRun = plan.scenario.tries.find((one) => one.id === id);
+        return scriptedRun ? [runTimedActions(plan, scriptedRun.do)] : [];
+      }),
+    })),
+  };
+}
+
+/** Builds the `<Outcomes>` table as plain text. */
+export function buildOutcomesTable(scenarios: string): Table {
+  const { headings, rows } = simulateOutcomes(scenarios);
+  return {
+    headings,
+    rows: rows.map(({ label, runs }) => [label, ...runs.map(describeResultBriefly)]),
   };
 }

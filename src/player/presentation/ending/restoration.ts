@@ -13,6 +13,8 @@ import {
   type TimedAction,
   type Verb,
 } from '#model';
+import type { NarratedRun } from '../narration/narrated-run.ts';
+import { runCostAt } from '../outcome/run-cost.ts';
 import { hostNodeOf } from '../outcome/service-state.ts';
 import { isService, partName } from '../recovery/faults.ts';
 import { actionsBehind, describeFailures, MAX_NAMED_PARTS } from './cause.ts';
@@ -155,6 +157,14 @@ function isManualStep({ execution }: RunState, one: TimedAction): boolean {
   if (one.action.verb === 'wake' || !isResponseToFault(execution, one)) return false;
   const { events } = aftermathAt(execution, one.at - 1);
   return !events.some(({ kind, at }) => kind === 'service-restored' && at >= one.at);
+}
+
+/** True if an administrator had to act during an outage. A planned move that starts one does not count. */
+export function wasRestoredManually(run: NarratedRun): boolean {
+  const state = runStateAt(run.execution, run.end);
+  return runCostAt(run).outages.some(({ from, to }) =>
+    state.actions.some((one) => one.at > from && one.at <= to && isManualStep(state, one)),
+  );
 }
 
 /** Joins a step to the failure that caused it or, after a partition, to the quorum decision. */

@@ -1,0 +1,25 @@
+import { render } from 'preact';
+import { expect, test } from 'vitest';
+import { loadBuiltInScenario } from '#authoring';
+import { planOf } from '#model';
+import { RunResult } from '../../components/shared/results/RunResult.tsx';
+import { runTimedActions } from '../../src/authoring/articles/run-reference.ts';
+
+const plan = planOf(loadBuiltInScenario('ag-no-witness'));
+
+test.each([
+  ['0s shut-down SQL2', 'online', /^No outage$/],
+  ['0s power-off SQL1', 'online', /^26\ss$/],
+  ['0s fail-over SQL2.sql', 'online', /^5\.2\ss$/],
+  ['0s hang SQL1, 6s wake SQL1', 'online', /^6\ss$/],
+  ['0s power-off SQL2, 1h power-on SQL2', 'pending', /^1\sh/],
+  ['0s power-off SQL2', 'failed', /^No automatic recovery$/],
+])(
+  'the result of "%s" has the tone "%s" and starts with the downtime',
+  (actions, tone, downtime) => {
+    const cell = document.createElement('td');
+    render(<RunResult run={runTimedActions(plan, actions.split(', '))} />, cell);
+    expect(cell.firstElementChild?.getAttribute('data-tone')).toBe(tone);
+    expect(cell.querySelector('b')?.textContent).toMatch(downtime);
+  },
+);
