@@ -11,6 +11,19 @@ interface FormInUrl {
   readonly restore: (fragment: string, section: HTMLElement | null) => void;
 }
 
+/** Returns the ID of the section that the URL points to, with or without a form's values. */
+export function sectionIdInUrl(): string {
+  const [start = '', section] = urlFragment().slice(1).split(SECTION_SEPARATOR);
+  return section?.split('&')[0] ?? (start.includes('=') ? '' : start);
+}
+
+/** Replaces a form's values in the URL, or removes them if `fragment` is empty. Keeps the section. */
+export function replaceFormInUrl(fragment: string): void {
+  const id = sectionIdInUrl();
+  const prefix = fragment ? fragment + SECTION_SEPARATOR : '#';
+  replaceUrlFragment(id ? prefix + id : fragment);
+}
+
 /**
  * Restores a form from the URL fragment, now and whenever the fragment changes. A link to a section
  * keeps the form's values in the URL, as in `#compare=etcd,patroni&section=fencing`.
@@ -18,8 +31,8 @@ interface FormInUrl {
 export function followFormInUrl({ prefix, toFragment, restore }: FormInUrl): void {
   const followUrl = (): void => {
     if (urlFragment().startsWith(prefix)) {
-      const [fragment = '', id = ''] = urlFragment().split(SECTION_SEPARATOR);
-      const section = document.getElementById(id.split('&')[0] ?? '');
+      const [fragment = ''] = urlFragment().split(SECTION_SEPARATOR);
+      const section = document.getElementById(sectionIdInUrl());
       // Restoring the form can change the layout, so scroll afterwards.
       restore(fragment, section);
       section?.scrollIntoView();

@@ -1,5 +1,4 @@
-import { followFormInUrl } from '../../article/url/form-in-url.ts';
-import { replaceUrlFragment } from '../../article/url/url-fragment.ts';
+import { followFormInUrl, replaceFormInUrl } from '../../article/url/form-in-url.ts';
 
 const FRAGMENT_PREFIX = '#compare=';
 
@@ -19,7 +18,7 @@ export function syncProductSelectionWithUrl(picker: HTMLFormElement): void {
     if (!section) picker.scrollIntoView();
   };
 
-  picker.addEventListener('change', () => replaceUrlFragment(toFragment()));
-  picker.addEventListener('reset', () => replaceUrlFragment(''));
+  picker.addEventListener('change', () => replaceFormInUrl(toFragment()));
+  picker.addEventListener('reset', () => replaceFormInUrl(''));
   followFormInUrl({ prefix: FRAGMENT_PREFIX, toFragment, restore });
 }

@@ -1,6 +1,8 @@
 import { PRODUCT_QUESTIONS } from '../../hosting/support/product-questions.ts';
 import { expect, test } from '../support/test.ts';
 
+const SHOWN_TOPIC = '.product-topic:not([hidden])';
+const SHOWN_ANSWERS = `${SHOWN_TOPIC} [data-product]:visible`;
 const QUORUM_ANSWERS = '[aria-labelledby="quorum"] [data-product]:visible';
 
 test('The Compare section leads to both comparisons, and a link restores the selected products', async ({
@@ -22,16 +24,41 @@ test('The Compare section leads to both comparisons, and a link restores the sel
   await expect(page.getByRole('checkbox', { name: 'Patroni' })).toBeChecked();
   await page.getByRole('checkbox', { name: 'etcd' }).check();
   await expect(page).toHaveURL(/#compare=etcd,patroni$/);
-  await expect(page.locator(QUORUM_ANSWERS)).toHaveCount(2);
+  await expect(page.locator(SHOWN_ANSWERS)).toHaveCount(2);
   await test.step('the selection and the topic survive a reload', async () => {
     await page.getByRole('navigation', { name: 'Topics' }).getByText('Fencing').click();
     await expect(page).toHaveURL(/#compare=etcd,patroni&section=fencing$/);
     await page.reload();
-    await expect(page.locator(QUORUM_ANSWERS)).toHaveCount(2);
+    await expect(page.locator(SHOWN_ANSWERS)).toHaveCount(2);
     await expect(page.locator('#fencing')).toBeInViewport();
   });
   await page.getByRole('button', { name: 'Clear selection' }).click();
-  await expect(page).toHaveURL(/products\/$/);
+  await expect(page).toHaveURL(/products\/#fencing$/);
+});
+
+test('One topic is shown at a time, and links, Find and print reach the others @desktop', async ({
+  page,
+}) => {
+  const heading = page.locator(`${SHOWN_TOPIC} h2`);
+  await page.goto('products/#fencing');
+  await expect(heading).toHaveId('fencing');
+  await expect(heading).toBeInViewport();
+  await page.locator('.topic-links [href="#quorum"]').click();
+  await expect(heading).toHaveId('quorum');
+  await page.goBack();
+  await expect(page.locator('.topic-links [aria-current]')).toHaveAttribute('href', '#fencing');
+
+  await page.getByRole('checkbox', { name: 'etcd' }).check();
+  await expect(page).toHaveURL(/#compare=etcd&section=fencing$/);
+  await expect(page.locator(SHOWN_ANSWERS)).toBeInViewport();
+
+  // A text fragment reveals hidden text in the same way as Find.
+  await page.goto('about:blank');
+  await page.goto('products/#:~:text=QDevice');
+  await expect(page.locator(SHOWN_TOPIC)).toContainText('QDevice');
+
+  await page.emulateMedia({ media: 'print' });
+  await expect(page.locator('.product-topic h2').filter({ visible: false })).toHaveCount(0);
 });
 
 test('A question in the home page lookup field leads to the product’s answer @desktop @deep', async ({
