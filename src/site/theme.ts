@@ -16,9 +16,10 @@ export function currentTheme(root: HTMLElement): Theme {
   return themes.find((theme) => theme === root.dataset['theme']) ?? 'system';
 }
 
-/** Returns the next theme in the cycle system, light, dark. */
-export function nextTheme(theme: Theme): Theme {
-  return themes[(themes.indexOf(theme) + 1) % themes.length] ?? 'system';
+/** Returns the next theme. The cycle starts with the colours that the system does not use. */
+export function nextTheme(theme: Theme, prefersDark: boolean): Theme {
+  const cycle: readonly Theme[] = prefersDark ? themes : ['system', 'dark', 'light'];
+  return cycle[cycle.indexOf(theme) + 1] ?? 'system';
 }
 
 /** Applies a theme and saves it in local storage if possible. */

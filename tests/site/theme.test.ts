@@ -27,10 +27,14 @@ test.each(['pageshow', 'storage'])('a page adopts the theme chosen elsewhere on 
   }
 });
 
-test('nextTheme cycles through system, light and dark', () => {
-  expect(nextTheme('system')).toBe('light');
-  expect(nextTheme('light')).toBe('dark');
-  expect(nextTheme('dark')).toBe('system');
+test.each([
+  ['light', 'dark'],
+  ['dark', 'light'],
+] as const)('on a %s system, nextTheme starts its cycle with %s', (system, other) => {
+  const prefersDark = system === 'dark';
+  expect(nextTheme('system', prefersDark)).toBe(other);
+  expect(nextTheme(other, prefersDark)).toBe(system);
+  expect(nextTheme(system, prefersDark)).toBe('system');
 });
 
 describe('the inline theme script', () => {
