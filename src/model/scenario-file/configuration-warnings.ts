@@ -63,7 +63,7 @@ const storagePaths: WarningCheck = ({ nodes, arrays: [array] }) => {
   return [
     ...(singlePathNodes.length > 0
       ? [
-          `${formatList(singlePathNodes)} ${singlePathNodes.length === 1 ? 'has' : 'each have'} only one storage path, so one failed cable or adapter disconnects the node from its disks. Administrators have reported problems with this design (Experts Exchange 19639)`,
+          `${formatList(singlePathNodes)} ${singlePathNodes.length === 1 ? 'has' : 'each have'} only one storage path, so one failed cable or adapter disconnects the node from its disks. An administrator has reported problems with this design (https://www.experts-exchange.com/articles/19639/Adventures-in-Exchange-2007-Clustering.html)`,
         ]
       : []),
     ...(array?.controllers.length === 1

@@ -33,7 +33,11 @@ export const SOURCES = {
   letters: { title: 'Dell and Adaptec guides to Windows clusters' },
   kb280345: { title: 'Microsoft KB 280345: The quorum disk' },
   seed: { title: 'P. Cunningham, “Single Copy Clusters”, theemailadmin.com, 30 July 2009' },
-  onePath: { title: 'Experts Exchange article 19639: Shared storage with a single path' },
+  onePath: {
+    title: 'Experts Exchange: Adventures in Exchange 2007 Clustering',
+    address:
+      'https://www.experts-exchange.com/articles/19639/Adventures-in-Exchange-2007-Clustering.html',
+  },
   singleCopy: technetSource('aa997195(v=exchg.80).aspx', 'Single Copy Cluster Recovery Behavior'),
   mountPoints: {
     title: 'Mount points in Exchange 2007 clusters (T. McMichael, Microsoft, 21 September 2009)',

@@ -137,7 +137,7 @@ describe('power and storage validation', () => {
 
   test('warns about a single storage path or controller', () => {
     expect(warningsFor(withValue(bestPracticeFile(), 'nodes.1.paths', 1))).toEqual([
-      expect.stringMatching(/^NODE2 has only one storage path, .*Experts Exchange 19639/),
+      expect.stringMatching(/^NODE2 has only one storage path, .*https:\S+\/19639\//),
     ]);
     expect(warningsFor(withValue(bestPracticeFile(), 'storage.controllers', ['A']))).toEqual([
       expect.stringMatching(/^All storage paths use the same controller \(A\)\. /),
