@@ -6,8 +6,8 @@ export type IndexedSection = readonly [
   also?: string,
   /** Replaces the heading in results. Its words are ranked as body text. */
   resultTitle?: string,
-  /** The questions that the section's quizzes and figures ask. */
-  prompts?: string,
+  /** Body text that excerpts leave out: citations, lists of IDs and the questions of figures. */
+  unquotedText?: string,
 ];
 
 export interface IndexedPage {
