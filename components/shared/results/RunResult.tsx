@@ -6,8 +6,8 @@ import {
   type NarratedRun,
   type ResultSummary,
 } from '#presentation';
-import { CATEGORY_LABELS, type ResultCategory } from '#widgets/failure-report.ts';
-import { RESULT_TONES, ResultIcon } from './ResultText.tsx';
+import { CATEGORY_LABELS, RESULT_TONES, type ResultCategory } from '#widgets/failure-report.ts';
+import { ResultIcon } from './ResultText.tsx';
 
 function categoryOf(run: NarratedRun, outcome: ResultSummary['outcome']): ResultCategory {
   if (outcome === 'no-outage') return outcome;
