@@ -1,5 +1,6 @@
 // CloudFront viewer request function (runtime cloudfront-js-2.0). It maps folder URLs to
-// index.html, which S3 does not do below the root.
+// index.html, which S3 does not do below the root. A name with a dot is taken for a file; if it is
+// a folder, such as the old URL /post.html, s3.sh uploads a redirect under that name.
 function handler(event) {
   var request = event.request;
   var name = request.uri.split('/').pop();

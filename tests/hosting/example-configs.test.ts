@@ -52,3 +52,14 @@ test.each(['json', 'md', 'ps1', 'webp', 'woff2'])(
     );
   },
 );
+
+// https://developers.cloudflare.com/workers/static-assets/routing/advanced/html-handling
+test('Cloudflare adds a slash only to folders, so the relative URLs in /slides.html still work', () => {
+  expect(read('wrangler.jsonc')).toContain('"html_handling": "auto-trailing-slash"');
+});
+
+test('the nightly job for nginx deletes withdrawn articles, but keeps old assets', () => {
+  expect(read('nginx.conf')).toContain(
+    "rsync -r --delete-after --filter='protect /assets/*' dist/ ",
+  );
+});

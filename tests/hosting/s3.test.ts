@@ -1,11 +1,25 @@
 // Checks the AWS CLI commands that the S3 upload script runs. Uploads must use `cp`, because `sync`
 // skips a changed file that has the same size and is not newer.
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
 import { runWithStubbedProgram } from './support/stub-program.ts';
 
-const calls = runWithStubbedProgram('aws', 'echo "$*"', ['bash', 'hosting/s3.sh', 'bucket'])
-  .trimEnd()
-  .split('\n');
+/** Uploads a site that has these pages, and returns the lines that the stand-in for `aws` prints. */
+function upload(pages: readonly string[], stub: string): string[] {
+  const root = mkdtempSync(join(tmpdir(), 's3-'));
+  for (const page of pages) {
+    mkdirSync(join(root, 'dist', page), { recursive: true });
+    writeFileSync(join(root, 'dist', page, 'index.html'), '');
+  }
+  const command = ['bash', '-c', 'cd "$0" && bash "$1" bucket', root, resolve('hosting/s3.sh')];
+  const output = runWithStubbedProgram('aws', stub, command);
+  rmSync(root, { recursive: true });
+  return output.trimEnd().split('\n');
+}
+
+const calls = upload(['articles/one'], 'echo "$*"');
 const copyCommands = calls.filter((call) => call.startsWith('s3 cp '));
 
 /** Returns the `cp` commands that upload the file. The last filter that matches it decides. */
@@ -40,5 +54,13 @@ test('assets are uploaded first and the service worker last, and then old files 
   expect(copyCommands.at(-1)).toMatch(/^s3 cp dist\/sw\.js /);
   expect(calls.slice(copyCommands.length)).toEqual([
     's3 sync dist s3://bucket --exclude assets/* --delete --size-only',
+  ]);
+});
+
+test('an old URL that looks like a file gets an object that redirects to its folder', () => {
+  const printRedirects = `case "$*" in *text/html*) cd "$3" && grep -ro 'url=[^"]*' .;; esac`;
+  expect(upload(['archive', 'v1.2', 'v1.2/my.post.html'], printRedirects)).toEqual([
+    './v1.2:url=./v1.2/',
+    './v1.2/my.post.html:url=./my.post.html/',
   ]);
 });
