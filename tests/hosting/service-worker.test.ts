@@ -331,3 +331,35 @@ test('after a deployment, the oldest pages are still evicted first', async () =>
   await worker.open('d/');
   expect(await worker.cachedPaths()).toEqual(['b/', 'c/', 'd/']);
 });
+
+test('a large library belongs to the article that loads it', () => {
+  const { onDemandPages } = buildDeploymentManifest(
+    [
+      builtFile('index.html', '<script src="./assets/shared.js">'),
+      builtFile(
+        'articles/large/index.html',
+        '<astro-island component-url="../../assets/chart.js">',
+      ),
+      builtFile('articles/small/index.html', '<script src="../../assets/small.js">'),
+      builtFile('assets/chart.js', 'import"./shared.js";import"./small.js";import(`./library.js`)'),
+      builtFile('assets/library.js', ' '.repeat(1_000_000)),
+      builtFile('assets/shared.js', ''),
+      builtFile('assets/small.js', ''),
+    ],
+    'code',
+  );
+  expect(onDemandPages).toEqual({ 'articles/large/': ['assets/chart.js', 'assets/library.js'] });
+});
+
+test('such an article and its code are stored when it is opened, and stay after a deployment', async () => {
+  const onDemandPages = { 'articles/one/': ['assets/x.1.js'] };
+  const old = new FakeWorker('1', files, undefined, 1000, ['articles/one/'], onDemandPages);
+  await old.install();
+  expect(await old.cachedPaths()).toEqual(['', '404.html']);
+  await old.open('articles/one/');
+  expect(await old.cachedPaths()).toEqual(Object.keys(files));
+  worker = new FakeWorker('2', files, old.caches, 1000, [], onDemandPages);
+  await worker.install();
+  await worker.activate();
+  expect(await worker.cachedPaths()).toEqual(Object.keys(files));
+});

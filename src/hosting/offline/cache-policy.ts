@@ -31,6 +31,13 @@ function freeSpaceAfter(
   return names.reduce((freeSpace, name) => freeSpace - (sizes[name] ?? 0), cacheLimitBytes);
 }
 
+function sharedFilesOf({ pages, files, sizes, onDemandPages }: DeploymentManifest): string[] {
+  const onDemandCode = new Set(Object.values(onDemandPages).flat());
+  return Object.keys({ ...pages, ...files }).filter(
+    (name) => !sizes[name] && !onDemandCode.has(name),
+  );
+}
+
 function inEvictionOrder(
   { priorityPages }: DeploymentManifest,
   oldestFirst: readonly string[],
@@ -48,7 +55,7 @@ export function createCachePolicy(
   deployment: DeploymentManifest,
   store: OfflineStore,
 ): CachePolicy {
-  const { pages, files, sizes, priorityPages } = deployment;
+  const { pages, files, sizes, priorityPages, onDemandPages } = deployment;
   const root = scope.registration.scope;
 
   /** @returns the paths of the pages and files that were added to the cache */
@@ -78,7 +85,7 @@ export function createCachePolicy(
   };
 
   const prefetch = async (wanted: readonly string[]): Promise<void> => {
-    const added = await cacheIfSpaceAllows(wanted);
+    const added = await cacheIfSpaceAllows(wanted.filter((name) => !onDemandPages[name]));
     for (const linkedPage of added.filter((name) => pages[name])) {
       const references = await cachedPageReferences(store, root, linkedPage);
       await cacheIfSpaceAllows(references.filter((name) => files[name]));
@@ -92,9 +99,8 @@ export function createCachePolicy(
     async precache() {
       const windows = await scope.clients.matchAll({ includeUncontrolled: true });
       const openPages = windows.flatMap(({ url }) => store.cacheKeyOf(url) ?? []);
-      const sharedFiles = Object.keys({ ...pages, ...files }).filter((name) => !sizes[name]);
       const results = await Promise.allSettled(
-        [...sharedFiles, ...openPages].map((name) => store.put(name)),
+        [...sharedFilesOf(deployment), ...openPages].map((name) => store.put(name)),
       );
       const failed = results.find((result) => result.status === 'rejected');
       if (failed) throw failed.reason;

@@ -10,7 +10,8 @@ export interface OfflineStore {
   cacheKeyOf(url: string): string | undefined;
   /**
    * Caches a page or file. Uses the given response if there is one, then an unchanged copy from an
-   * older cache, then the network. Skips a page that the host redirects elsewhere.
+   * older cache, then the network. Skips a page that the host redirects elsewhere. A page's own
+   * code is cached first.
    */
   put(name: string, response?: Response): Promise<void>;
   /** Returns the copy in this deployment's cache. */
@@ -45,7 +46,7 @@ export function createOfflineStore(
   deployment: DeploymentManifest,
   verifiedFetch: VerifiedFetch,
 ): OfflineStore {
-  const { pages, immutableFolder } = deployment;
+  const { pages, onDemandPages, immutableFolder } = deployment;
   const root = scope.registration.scope;
   // Include the site root in the cache name, because several sites may share one origin.
   const prefix = `pull-the-plug ${root} `;
@@ -81,15 +82,20 @@ export function createOfflineStore(
     return revision && (await copy.clone().text()).includes(revision) ? copy : undefined;
   };
 
+  const putOne = async (name: string, given?: Response): Promise<void> => {
+    const response = given ?? (await unchangedCopy(name)) ?? (await verifiedFetch(name));
+    if (response) await (await scope.caches.open(currentCacheName)).put(root + name, response);
+  };
+
   return {
     cacheKeyOf,
     getFromCurrentCache,
     getFromAnyCache,
     async put(name, response) {
-      const responseToCache =
-        response ?? (await unchangedCopy(name)) ?? (await verifiedFetch(name));
-      if (!responseToCache) return;
-      await (await scope.caches.open(currentCacheName)).put(root + name, responseToCache);
+      for (const file of onDemandPages[name] ?? []) {
+        if (!(await getFromCurrentCache(file))) await putOne(file);
+      }
+      await putOne(name, response);
     },
     async cachedPaths(generation) {
       const cacheNames = await cacheNamesOf(generation);

@@ -40,6 +40,8 @@ export interface DeploymentManifest {
   readonly files: Readonly<Record<string, string>>;
   /** The size in bytes of each page and file that counts towards the cache limit. */
   readonly sizes: Readonly<Record<string, number>>;
+  /** Maps each page that is never prefetched to the code that is stored with it. */
+  readonly onDemandPages: Readonly<Record<string, readonly string[]>>;
   /** The pages that are cached first and evicted last. */
   readonly priorityPages: readonly string[];
   /** The maximum total size in bytes of the cached entries listed in `sizes`. */

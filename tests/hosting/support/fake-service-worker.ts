@@ -56,6 +56,7 @@ export class FakeWorker {
     caches: FakeCaches = new FakeCaches(),
     limit = 1000,
     priorityPages: readonly string[] = [],
+    onDemandPages: Readonly<Record<string, readonly string[]>> = {},
   ) {
     this.caches = caches;
     this.network = (requestUrl) =>
@@ -93,6 +94,7 @@ export class FakeWorker {
         entries.filter(countsTowardsLimit).map(([name, text]) => [name, text.length]),
       ),
       priorityPages,
+      onDemandPages,
       cacheLimitBytes: limit,
       notFoundPage: '404.html',
       immutableFolder: 'assets/',
