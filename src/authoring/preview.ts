@@ -11,6 +11,9 @@ interface PreviewContent {
   readonly currentErrors: () => readonly Problem[];
 }
 
+const escapeHtml = (text: string): string =>
+  text.replaceAll(/[&<>"]/g, (character) => `&#${character.codePointAt(0)};`);
+
 /**
  * Returns a function that refreshes the content and then reloads the page once. Calls that arrive
  * during a refresh share the next one. Vite's error overlay shows content errors instead of the
@@ -30,7 +33,9 @@ export function connectPreview(
   const hasErrors = (): boolean => currentErrors().length > 0;
   const showErrors = (): void => {
     if (!hasErrors()) return;
-    send({ type: 'error', err: { message: new ContentError(currentErrors()).message, stack: '' } });
+    // Astro's overlay inserts the message as HTML.
+    const message = escapeHtml(new ContentError(currentErrors()).message);
+    send({ type: 'error', err: { message, stack: '' } });
   };
   hot.on('vite:client:connect', showErrors);
   hot.send = (payload: string | { readonly type: string }, data?: unknown): void => {

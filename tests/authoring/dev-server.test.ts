@@ -94,3 +94,11 @@ test.each([
   await new Promise((resolve) => setImmediate(resolve));
   expect(onRefresh.mock.calls.length > 0).toBe(isReloaded);
 });
+
+test('a tag name in an error is escaped, because the overlay reads the message as HTML', async () => {
+  const { addArticle, send } = startFakeServer(() => false);
+  addArticle('b', articleSource('Ping <servername> now.'));
+  await expect
+    .poll(() => JSON.stringify(send.mock.calls), POLLING)
+    .toContain('&#60;servername&#62;');
+});
