@@ -3,14 +3,16 @@ import { join, posix } from 'node:path';
 import { didYouMean } from '#model/schema';
 import { listFolder, type ContentFolder } from '../content-files.ts';
 import type { Problem } from '../problems.ts';
-import { isExpression, namesInCode, ownNamesOf } from './code-names.ts';
+import { isExpression, namesInCode, ownNamesOf, type CodeReference } from './code-names.ts';
 import { MDX_COMPONENTS } from './components.ts';
 import { footnotesMissingFrom } from './footnotes.ts';
-import { locationOfNode, walk, type MdxAttribute, type MdxNode } from './mdx.ts';
+import { isJsxElement, locationOfNode, walk, type MdxAttribute, type MdxNode } from './mdx.ts';
 import type { ArticleFile } from './types.ts';
 
-/** Valid JavaScript that is nearly always prose, such as `{0}`, `{1,3}`, `{1-5}` or `{Date}`. */
-const PLACEHOLDER = /^\s*(?:\d+(?:(?:-|, ?)\d+)*|\w+)\s*$/;
+/** Valid JavaScript that is nearly always prose, such as `{0}`, `{1,3}`, `{1-5}`, `{0|1}` or `{Date}`. */
+const PLACEHOLDER = /^\s*(?:\d+(?:(?:-|, ?)\d+)*|[\d.]+(?:\s*\|\s*[\d.]+)+|\w+(?:\|\w+)*)\s*$/;
+/** The names that Astro defines in every MDX file, apart from `frontmatter` and `props`. */
+const ASTRO_NAMES = new Set(['Fragment', 'file', 'getHeadings', 'url']);
 const ESCAPE_ADVICE = 'write \\{ for a literal brace';
 
 interface Code {
@@ -22,6 +24,7 @@ function codeIn(node: MdxNode, ownNames: readonly string[]): Code[] {
   const name = node.name ?? '';
   if (node.type === 'mdxjsEsm') return [{ node, source: node.value ?? '' }];
   if (isExpression(node)) return [{ node, source: `{${node.value}}` }];
+  if (!isJsxElement(node)) return [];
   // The attributes of a built-in component have their own checks, and must be text.
   if (name in MDX_COMPONENTS && !ownNames.includes(name)) return [];
   return (node.attributes ?? []).flatMap((attribute) => {
@@ -46,7 +49,14 @@ function explainMissingImport(path: string, file: ArticleFile, root: string): st
   const target = posix.join(posix.dirname(file.path), path.replace(/\?.*/, ''));
   const { dir, base } = posix.parse(target);
   const names = listFolder(join(root, dir));
-  if (names.some((name) => name === base || posix.parse(name).name === base)) return [];
+  // Vite also finds `a.ts` as `a` or `a.js`.
+  const spellingsOf = (name: string): string[] => [
+    name,
+    posix.parse(name).name,
+    name.replace(/\.t(sx?)$/, '.j$1'),
+    name.replace(/\.tsx$/, '.js'),
+  ];
+  if (names.flatMap(spellingsOf).includes(base)) return [];
   const fix = names.length > 0 ? didYouMean(base, names) : 'write its path from this article';
   return [`cannot find the imported file "${target}"; ${fix}`];
 }
@@ -57,19 +67,28 @@ export function codeProblems(file: ArticleFile, tree: MdxNode, content?: Content
   const nodes = [tree, ...footnotesMissingFrom(tree, file)].flatMap((root) => [...walk(root)]);
   const check = (code: Code): Problem[] => {
     const location = locationOfNode(file, code.node);
-    const { topLevel, local, used, importPaths } = namesInCode(code.source);
+    const { topLevel, local, used, possiblyUsed, importPaths } = namesInCode(code.source);
+    const locationOf = ({ line }: CodeReference) =>
+      line === 1 ? location : { ...location, line: location.line + line - 1, column: 1 };
     const defined = new Set(['frontmatter', 'props', ...ownNames, ...topLevel, ...local]);
-    const unknown = used.find((name) => !defined.has(name) && !(name in globalThis));
-    if (unknown) return [{ ...location, message: explainUndefinedName(unknown, code) }];
+    const unknown = [...used, ...possiblyUsed.filter(({ name }) => name in MDX_COMPONENTS)].find(
+      ({ name }) => !defined.has(name) && !ASTRO_NAMES.has(name) && !(name in globalThis),
+    );
+    if (unknown)
+      return [{ ...locationOf(unknown), message: explainUndefinedName(unknown.name, code) }];
     const text = code.source.slice(1, -1);
     const isInText = code.node.type.endsWith('Expression');
     if (isInText && PLACEHOLDER.test(text) && !defined.has(text.trim())) {
       const message = `MDX reads ${code.source} as JavaScript, and does not show the braces; ${ESCAPE_ADVICE}`;
       return [{ ...location, message, isWarning: true }];
     }
-    return importPaths
-      .flatMap((path) => (content ? explainMissingImport(path, file, content.root) : []))
-      .map((message) => ({ ...location, message }));
+    if (!content) return [];
+    return importPaths.flatMap((path) =>
+      explainMissingImport(path.name, file, content.root).map((message) => ({
+        ...locationOf(path),
+        message,
+      })),
+    );
   };
   return nodes.flatMap((node) => codeIn(node, ownNames)).flatMap(check);
 }

@@ -7,7 +7,16 @@ interface CodeNode {
   readonly type?: string;
   readonly name?: string;
   readonly computed?: boolean;
-  readonly source?: { readonly value?: unknown } | null;
+  readonly operator?: string;
+  readonly value?: unknown;
+  readonly source?: CodeNode | null;
+  readonly loc?: { readonly start: { readonly line: number } };
+}
+
+/** A variable or an imported path, with its line in the code. */
+export interface CodeReference {
+  readonly name: string;
+  readonly line: number;
 }
 
 interface CodeNames {
@@ -15,8 +24,11 @@ interface CodeNames {
   readonly topLevel: string[];
   /** The parameters and variables inside functions. */
   readonly local: string[];
-  readonly used: string[];
-  readonly importPaths: string[];
+  /** The variables that are read as soon as the code runs. */
+  readonly used: CodeReference[];
+  /** The variables that may never be read, because they are in a function or follow `typeof`. */
+  readonly possiblyUsed: CodeReference[];
+  readonly importPaths: CodeReference[];
 }
 
 const DECLARING_FIELD = /^(?:id|local|params?)$/;
@@ -25,6 +37,8 @@ const LABELLING_FIELD = /^(?:key|property|imported|exported|label|meta)$/;
 
 const isVariable = ({ type, name = '' }: CodeNode): boolean =>
   type === 'Identifier' || (type === 'JSXIdentifier' && /^[A-Z]/.test(name));
+
+const lineOf = ({ loc }: CodeNode): number => loc?.start.line ?? 1;
 
 function parseCode(source: string): unknown {
   try {
@@ -37,12 +51,18 @@ function parseCode(source: string): unknown {
 
 /** Lists the names in MDX source: statements, or an expression with its braces. */
 export function namesInCode(source: string): CodeNames {
-  const names: CodeNames = { topLevel: [], local: [], used: [], importPaths: [] };
+  const names: CodeNames = { topLevel: [], local: [], used: [], possiblyUsed: [], importPaths: [] };
+  let isAfterTypeof = false;
   const visit = (value: unknown, scope: string[], isDeclaration: boolean): void => {
     if (typeof value !== 'object' || value === null) return;
     const node: CodeNode = value;
-    if (isVariable(node)) (isDeclaration ? scope : names.used).push(node.name ?? '');
-    if (typeof node.source?.value === 'string') names.importPaths.push(node.source.value);
+    const { name = '', source: imported } = node;
+    isAfterTypeof ||= node.operator === 'typeof';
+    const uses = isAfterTypeof || scope === names.local ? names.possiblyUsed : names.used;
+    if (isVariable(node) && isDeclaration) scope.push(name);
+    else if (isVariable(node)) uses.push({ name, line: lineOf(node) });
+    if (typeof imported?.value === 'string')
+      names.importPaths.push({ name: imported.value, line: lineOf(imported) });
     for (const [field, child] of Object.entries(node)) {
       if (LABELLING_FIELD.test(field) && !node.computed) continue;
       const entersFunction = node.type?.includes('Function') && field !== 'id';
