@@ -9,6 +9,8 @@
 # author: Your name
 # authorType: person # Or organisation
 # logo: logo.png # A square image in this folder. It must show on light and dark backgrounds.
+# accentColour: '#7a2fa0' # Links and buttons
+# darkAccentColour: '#d9a6f5'
 
 # headerLinks:
 #   - { title: About, url: /about/ } # Needs the file content/pages/about.md
@@ -28,3 +30,6 @@
 # articlesPerPage: 10
 # titlesPerPage: 60
 # articlesPerFeed: 40
+
+# allowedSources: # Pages load nothing from other sites unless you list them here.
+#   frame-src: [https://www.youtube-nocookie.com]

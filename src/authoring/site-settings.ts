@@ -10,8 +10,10 @@ import {
   strictMappingSchema,
   wholeNumberSchema,
 } from '#model/schema';
+import { accentColourSchema, explainLowContrast } from './accent-colour.ts';
+import { ALLOWED_SOURCES_SCHEMA } from './allowed-sources.ts';
 import { articleSlugs } from './articles/files.ts';
-import { explainInvalidImageFile } from './articles/media.ts';
+import { explainInvalidImageFile } from './articles/image-files.ts';
 import {
   findContentFile,
   locateProjectContent,
@@ -85,6 +87,14 @@ export const SITE_SETTINGS_SCHEMA = strictMappingSchema('the settings file', {
     text,
     'A square image in the content folder, such as logo.png. It replaces the plug in the header, the browser tab and the share images. Both themes use the same image, so give a dark or white logo its own background',
   ],
+  accentColour: [
+    accentColourSchema,
+    'The colour of links and buttons, in quotes, such as "#7a2fa0". Diagrams keep their status colours',
+  ],
+  darkAccentColour: [
+    accentColourSchema,
+    'The accent colour in the dark theme. Defaults to a lighter tint of "accentColour"',
+  ],
   headerLinks: [links, 'Extra links for the header, such as [{ title: About, url: /about/ }]'],
   footerLinks: [links, 'Extra links for the footer, in the same form'],
   tagline: [text, 'The text after the name in the title of the home page'],
@@ -105,12 +115,21 @@ export const SITE_SETTINGS_SCHEMA = strictMappingSchema('the settings file', {
   articlesPerPage: [count, 'The number of articles on each page of a tag or category'],
   titlesPerPage: [count, 'The number of articles on each page of Learn'],
   articlesPerFeed: [count, 'The number of recent articles in a feed'],
+  allowedSources: [
+    v.exactOptional(ALLOWED_SOURCES_SCHEMA),
+    'Sources to add to the Content Security Policy of every page, by directive, such as { frame-src: [https://www.youtube-nocookie.com] }. The footer then no longer says that the site has no tracking',
+  ],
 });
 
 /** The keys and their descriptions, for the author guide. */
 export const SITE_SETTINGS_KEYS = describeSchemaKeys(SITE_SETTINGS_SCHEMA);
 
 export type SiteSettings = v.InferOutput<typeof SITE_SETTINGS_SCHEMA>;
+
+const ACCENT_THEMES = [
+  ['accentColour', 'light'],
+  ['darkAccentColour', 'dark'],
+] as const;
 
 interface SiteSettingsFile {
   /** The valid settings. */
@@ -146,6 +165,10 @@ export function readSiteSettings(
     problems: [
       ...problems,
       ...(logoError ? [{ ...locationOf(['logo']), message: logoError }] : []),
+      ...ACCENT_THEMES.flatMap(([key, theme]) => {
+        const message = data[key] && explainLowContrast(data[key], theme);
+        return message ? [{ ...locationOf([key]), message, isWarning: true }] : [];
+      }),
       ...unknownNameProblems(
         locationOf(['firstArticle']),
         firstArticle,

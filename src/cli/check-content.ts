@@ -1,8 +1,13 @@
 // Entry point of npm run check:content, which reports the same content problems as the build.
-import { checkContent, formatProblem, withoutWarnings } from '#authoring';
+import type { AstroUserConfig } from 'astro';
+import { adoptMarkdownSyntax, checkContent, formatProblem, withoutWarnings } from '#authoring';
 
 const formatCount = (number: number, noun: string): string =>
   `${number} ${noun}${number === 1 ? '' : 's'}`;
+
+const configUrl = new URL('../../astro.config.mjs', import.meta.url);
+const { default: config } = (await import(configUrl.href)) as { default: AstroUserConfig };
+adoptMarkdownSyntax(config.markdown?.processor);
 
 const problems = checkContent();
 const errorCount = withoutWarnings(problems).length;

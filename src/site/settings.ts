@@ -1,7 +1,8 @@
 import { readSiteSettings, type SiteSettings } from '#authoring';
 import { siteConfiguration as defaults } from './configuration.ts';
 
-type CompleteSettings = SiteSettings & Required<Omit<SiteSettings, 'url' | 'logo'>>;
+type WithoutDefault = 'url' | 'logo' | 'accentColour' | 'darkAccentColour' | 'allowedSources';
+type CompleteSettings = SiteSettings & Required<Omit<SiteSettings, WithoutDefault>>;
 
 /** Completes the owner's settings with the defaults. */
 export function withDefaultSettings(settings: SiteSettings): CompleteSettings {

@@ -1,4 +1,5 @@
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
+import { adoptMarkdownSyntax } from '#authoring';
 import { articleSource, problemsForArticle, problemsForFiles } from './support/content.ts';
 import { DOCUMENTED_ISLAND, exampleIn } from './support/own-island.ts';
 
@@ -20,6 +21,11 @@ test.each([
   "import { Mine as Step } from '../components/Mine.tsx';\n\n<Step any={1} client:load />",
   "import * as all from '../components/Mine.tsx';\n\n<all.Mine client:load />",
   'export const url = "/a.png";\n\n<img src={url} alt="" />',
+  `import Mine from '../components/Mine.js';\n\n<Mine client:wanted><Fragment slot="a">A</Fragment></Mine>`,
+  '{typeof window === "undefined" ? "Server" : document.title}',
+  'export const titleOf = () => document.title;',
+  'export const components = { Box: "aside" };\n\n<Box />',
+  '## Main\n\n[Up](#main-0)',
 ])('%j is valid', (text) => {
   expect(problemsIn(text)).toEqual([]);
 });
@@ -31,6 +37,10 @@ test.each([
   ['export const f = (name) => name;\n\n{name}', /^a\.mdx:10:1: .*"name"/],
   ['export const a = nmae;', /^a\.mdx:8:1: "nmae"/],
   ['Match a{1,3}.', /^a\.mdx:8:8: warning: .*\\\{/],
+  ['Use {0|1}.', /^a\.mdx:8:5: warning: .*\\\{/],
+  ['Use {2003 | 2008}.', /^a\.mdx:8:5: warning: .*\\\{/],
+  ["import A from '../components/Mine';\nimport B from './Gone';", /^a\.mdx:9:1: .*Gone/],
+  ["import A from '../components/Mine';\nimport B form './B';", /^a\.mdx:9:1: .*JavaScript/],
   ['Saved on {Date}.', /^a\.mdx:8:10: warning: .*\\\{/],
   ['Ping <NodeName> now.', /^a\.mdx:8:6: .*\\</],
   ['<Mine client:load />', /^a\.mdx:8:1: .*import/],
@@ -50,5 +60,15 @@ test('a placeholder in Markdown gets a warning, and HTML does not', () => {
   const text = 'Ping <servername>, `<other>`, <kbd>A</kbd> and <svg><path d="M0 0" /></svg>.';
   expect(problemsForArticle(articleSource(text), 'a.md')).toEqual([
     expect.stringMatching(/^a\.md:8:6: warning: <servername>.*backticks/),
+  ]);
+});
+
+test('the check reads the optional syntax that the build is configured with', () => {
+  const text =
+    'A ratio: $\\frac{a}{b} < 1$.\n\n<Simulation scenario="scc-two-node" caption="A." />';
+  adoptMarkdownSyntax({ options: { features: { math: true, directive: true } } });
+  onTestFinished(() => adoptMarkdownSyntax(undefined));
+  expect(problemsIn(`${text}\n\n::video{id=1}`)).toEqual([
+    expect.stringMatching(/^a\.mdx:10:1: .*"scc-two-nodes"/),
   ]);
 });

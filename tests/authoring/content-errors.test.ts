@@ -11,17 +11,19 @@ test('checkContent reports all errors at once, each with its location and a sugg
 
 type Setup = NonNullable<ReturnType<typeof authoringIntegration>['hooks']['astro:config:setup']>;
 
-/** Runs the integration's first and last hooks of a build, and returns the warnings. */
+/** Runs the integration's hooks for a build, and returns the warnings. */
 function runBuildHooks(integration: ReturnType<typeof authoringIntegration>): string[] {
   const warnings: string[] = [];
   const options = {
     command: 'build',
+    config: { markdown: {} },
     dir: pathToFileURL('public'),
     updateConfig: () => ({}),
     addWatchFile: () => undefined,
     logger: { warn: (message: string) => warnings.push(message) },
   };
   void integration.hooks['astro:config:setup']?.(options as unknown as Parameters<Setup>[0]);
+  void integration.hooks['astro:config:done']?.(options as never);
   expect(warnings).toEqual([]);
   void integration.hooks['astro:build:done']?.(options as never);
   return warnings;

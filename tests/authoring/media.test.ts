@@ -53,7 +53,9 @@ test.each(['index.mdx', 'index.md'])(
       expect.stringMatching(
         /:8:1: warning: the site does not load external images, so .* is shown as a link/,
       ),
-      expect.stringMatching(/:10:1: warning: <iframe> is not supported and is shown as a link/),
+      expect.stringMatching(
+        /:10:1: warning: <iframe> is blocked by the security policy and is shown as a link/,
+      ),
       expect.stringMatching(/:12:1: warning: .* removes "style" attributes/),
     ]);
   },
@@ -101,4 +103,21 @@ test('a broken link on a later line of such a footnote is reported once', () => 
   expect(checkWithImages('A.[^1]\n\n[^1]: See\n    [the docs](/nope/).')).toEqual([
     expect.stringContaining('index.mdx:11:5: there is no page "/nope/"'),
   ]);
+});
+
+test.each([
+  ['<video controls><source src="/a.mp4" /></video>', []],
+  ['<iframe src="https://a.example/1"></iframe>', []],
+  [
+    '<iframe src="https://b.example/1"></iframe>',
+    [/warning: .*"frame-src" under "allowedSources"/],
+  ],
+  ['<audio src="/b.mp3"></audio>', [/warning: .*public\/b\.mp3/]],
+])('%s has the problems %s', (text, expected) => {
+  const problems = problemsForFiles({
+    'content/articles/a.mdx': articleSource(text),
+    'content/site.yaml': 'allowedSources: { frame-src: [https://a.example] }',
+    'public/a.mp4': '',
+  });
+  expect(problems).toEqual(expected.map((pattern) => expect.stringMatching(pattern)));
 });

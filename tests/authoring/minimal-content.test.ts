@@ -62,3 +62,15 @@ test('tags that are taken from the articles get distinct URLs', () => {
   });
   expect(readTopics(content).tags.map(({ slug }) => slug)).toEqual(['c', 'c-2', 'c-3']);
 });
+
+test('links to drafts share one warning, and a link to a missing article is an error', () => {
+  const content = contentWithOnly({
+    'content/articles/a.md': `${frontMatter('')}[B](/articles/b/), [B](/articles/b/#one)\n[C](/articles/c/)`,
+    'content/articles/b.md': `${frontMatter('draft: true\n')}## One`,
+    'content/site.yaml': 'footerLinks: [{ title: B, url: /articles/b/ }]',
+  });
+  expect(checkContent(content).map(formatProblem)).toEqual([
+    expect.stringMatching(/:6:1: warning: .* 2 more .*"b"/),
+    expect.stringMatching(/:7:1: there is no page/),
+  ]);
+});

@@ -2,6 +2,7 @@ import { Ajv, type SchemaObject } from 'ajv';
 import { expect, test } from 'vitest';
 import { checkContent, readSiteSettings } from '#authoring';
 import { siteJsonSchema } from '../../src/authoring/editor-support/json-schemas.ts';
+import { isUrlAllowed } from '#authoring/source-matching';
 import { createTempContent } from './support/content.ts';
 
 const contentWith = (settings: string) =>
@@ -36,6 +37,13 @@ test.each([
   ['authorType: organization', 13, '"organisation"'],
   ['logo: images/Logo.svg', 7, '"logo.svg"'],
   ['firstArticle: gone', 15, '"gone"'],
+  ['accentColour: "red}body{display:none"', 15, '"#7a2fa0"'],
+  ['accentColour: #7a2fa0', 15, 'quotes'],
+  ['allowedSources: { frame-scr: [self] }', 19, '"frame-src"'],
+  ['allowedSources: { frame-src: [a.example] }', 31, 'https://'],
+  ['allowedSources: { frame-src: ["https://a.example/;script-src"] }', 31, 'https://'],
+  ['allowedSources: { frame-src: ["https://a.example\\nX-Header: 1"] }', 31, 'https://'],
+  ['allowedSources: { frame-src: ["https://a.example/\\">"] }', 31, 'https://'],
   ['articlesPerPage: 0', 18, '1'],
   ['headerLinks: [about]', 15, 'url: /about/'],
   ['headerLinks: [{ title: A, url: /abuot/ }]', 32, '"/about/"'],
@@ -55,4 +63,21 @@ test('the schema for editors accepts an empty file and rejects an unknown key', 
     true,
     false,
   ]);
+});
+
+test('an accent colour that is hard to read gets a warning', () => {
+  const { problems } = readSiteSettings(
+    contentWith('accentColour: "#ffcc00"\ndarkAccentColour: "#ffcc00"'),
+  );
+  expect(problems).toMatchObject([{ line: 1, isWarning: true }]);
+});
+
+test.each([
+  ['https://*.a.example', 'https://www.a.example/x', 'https://a.example/x'],
+  ['https://a.example', '//a.example/x', 'https://a.example:8443/x'],
+  ['https://a.example/embed/', 'https://a.example/embed/1', 'https://a.example/1'],
+  ['https:', 'https://a.example/', 'http://a.example/'],
+  ["'self'", '/a.mp4', '//a.example/a.mp4'],
+])('the source %s allows %s, but not %s', (source, ...urls) => {
+  expect(urls.map((url) => isUrlAllowed(url, [source]))).toEqual([true, false]);
 });

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
+import { contrast, PAGE_BACKGROUNDS } from '../../src/authoring/accent-colour.ts';
 
 const css = readFileSync(new URL('../../src/styles/tokens.css', import.meta.url), 'utf8');
 
@@ -14,21 +15,6 @@ function readColours(): Map<string, Record<Theme, string>> {
       { light, dark },
     ]),
   );
-}
-
-/** Relative luminance as WCAG 2.2 defines it, 0 (black) to 1 (white). */
-function luminance(hex: string): number {
-  const [red = 0, green = 0, blue = 0] = [1, 3, 5].map((start) => {
-    const channel = Number.parseInt(hex.slice(start, start + 2), 16) / 255;
-    return channel <= 0.04045 ? channel / 12.92 : ((channel + 0.055) / 1.055) ** 2.4;
-  });
-  return 0.2126 * red + 0.7152 * green + 0.0722 * blue;
-}
-
-/** Contrast ratio as WCAG 2.2 defines it, 1 to 21. */
-function contrast(one: string, other: string): number {
-  const [lighter = 0, darker = 0] = [luminance(one), luminance(other)].sort((a, b) => b - a);
-  return (lighter + 0.05) / (darker + 0.05);
 }
 
 const colours = readColours();
@@ -69,6 +55,10 @@ function ratio(theme: Theme, foreground: string, background: string): number {
 
 test('the contrast of black and white is 21', () => {
   expect(contrast('#000000', '#ffffff')).toBeCloseTo(21, 10);
+});
+
+test('an accent colour is checked against the page’s real background', () => {
+  expect(PAGE_BACKGROUNDS).toEqual(colours.get('paper'));
 });
 
 const [mainCss = '', fallback = ''] = css.split('@supports not');

@@ -2,6 +2,7 @@ import Slugger from 'github-slugger';
 import { htmlToHast, markdownToHast, mdxToHast, type HastNode } from 'satteri';
 import { stripFrontMatter } from '../front-matter.ts';
 import { plainTextOfNode, walk, type MdxNode } from './mdx.ts';
+import { parserOptions } from './text/syntax.ts';
 import type { ArticleFile } from './types.ts';
 
 interface HeadingAnchor {
@@ -9,6 +10,12 @@ interface HeadingAnchor {
   /** The line of the preprocessed article on which the heading, or its HTML block, starts. */
   readonly line: number | undefined;
 }
+
+/** The IDs that the page around an article uses. */
+const LAYOUT_IDS = new Set(['main', 'site-menu', 'article-contents']);
+
+/** Renames a heading's ID if the layout has it. Repeated headings are numbered from 1, so 0 is free. */
+export const avoidLayoutId = (id: string): string => (LAYOUT_IDS.has(id) ? `${id}-0` : id);
 
 /** True for a heading that the build gives an anchor, because it has no ID of its own. */
 function needsAnchor(node: HastNode): boolean {
@@ -26,9 +33,10 @@ const textOf = (heading: HastNode): string =>
 function tryRender({ text, format }: ArticleFile): HastNode | undefined {
   const render = format === 'md' ? markdownToHast : mdxToHast;
   try {
-    return render(stripFrontMatter(text), {
-      features: { frontmatter: false, smartPunctuation: true },
-    });
+    return render(
+      stripFrontMatter(text),
+      parserOptions({ frontmatter: false, smartPunctuation: true }),
+    );
   } catch {
     // The article check reports the syntax error.
     return undefined;
@@ -47,7 +55,7 @@ export function headingAnchors(file: ArticleFile): HeadingAnchor[] | undefined {
     const hasHtmlHeading = node.type === 'raw' && /<h[1-6]/i.test(node.value);
     const nodes = hasHtmlHeading ? [...walk(htmlToHast(node.value, { fragment: true }))] : [node];
     return nodes.filter(needsAnchor).map((heading) => ({
-      anchor: slugger.slug(textOf(heading)),
+      anchor: avoidLayoutId(slugger.slug(textOf(heading))),
       line: node.position?.start.line,
     }));
   });

@@ -5,6 +5,7 @@ import type { Problem } from '../problems.ts';
 import { findUnclosedTag } from './html.ts';
 import { locationOfNode, walk, plainTextOfNode, type MdxNode } from './mdx.ts';
 import { ADMONITION_NAMES, admonitionStyleOf } from './text/admonitions.ts';
+import { parserOptions } from './text/syntax.ts';
 import type { ArticleFile } from './types.ts';
 
 const NOTE_SYNTAXES = [/^\[!([\w-]+)/, /^:::+ *([\w-]+)/, /^(?:!!!|\?\?\?\+?) +([\w-]+)/];
@@ -83,7 +84,7 @@ export function unclosedTagProblems(file: ArticleFile, tree: MdxNode): Problem[]
   if (file.format !== 'md' || !HIDING_TAG.test(file.text)) return [];
   const text = `${stripFrontMatter(file.text)}\n\n${END_MARKER}\n`;
   const names = elementsAroundMarker(
-    markdownToHast(text, { features: { frontmatter: false, rawHtml: true } }),
+    markdownToHast(text, parserOptions({ frontmatter: false, rawHtml: true })),
   );
   const name = names?.find((each) => HIDING_TAG.test(`<${each}`));
   if (name === undefined) return [];

@@ -1,11 +1,23 @@
 import { satteriHeadingIdsPlugin } from '@astrojs/markdown-satteri';
 import { defineHastPlugin } from 'satteri';
+import { avoidLayoutId } from '#authoring';
 import { fold } from './appendix.ts';
 import { hastElement, type HastContent } from './html.ts';
 import { tablesPlugin } from './tables.ts';
 
 /** Assigns heading IDs early, because the self-links need them before Astro would add them. */
 const headingIdsPlugin = satteriHeadingIdsPlugin();
+
+const layoutIdsPlugin = defineHastPlugin({
+  name: 'layout-ids',
+  element: {
+    filter: ['h1', 'h2', 'h3', 'h4', 'h5', 'h6'],
+    visit(node, context) {
+      const { id } = node.properties;
+      if (typeof id === 'string') context.setProperty(node, 'id', avoidLayoutId(id));
+    },
+  },
+});
 
 /** True for an empty element with an ID, such as the old anchor of a renamed heading. */
 const isEmptyAnchor = (child: HastContent): boolean =>
@@ -69,6 +81,7 @@ const sourceLinksPlugin = defineHastPlugin({
 
 export const blockWrapperPlugins = [
   headingIdsPlugin,
+  layoutIdsPlugin,
   headingLinksPlugin,
   tablesPlugin,
   sourcesListPlugin,

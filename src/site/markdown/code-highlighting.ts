@@ -10,7 +10,7 @@ interface TransformerContext {
 
 /**
  * A Shiki transformer that replaces the inline colours of the `css-variables` theme with classes
- * such as `tk-keyword`. The content security policy blocks `style` attributes.
+ * such as `tk-keyword`. Each `style` attribute would need a hash in the security policy.
  */
 export const tokenClassTransformer = {
   name: 'colours as classes',

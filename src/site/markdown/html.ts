@@ -19,33 +19,11 @@ export function hastElement(
   };
 }
 
-/** Maps the alignment styles of table cells to classes. */
-const ALIGNMENT_CLASSES: Readonly<Record<string, string>> = {
-  'text-align: right': 'to-right',
-  'text-align: center': 'centred',
-};
-
-/**
- * Removes `style` attributes, which the content security policy blocks, so that the dev server
- * matches the built site. Table cell alignment becomes a class.
- */
-export const removeStylesPlugin = defineHastPlugin({
-  name: 'styles',
-  element: {
-    filter: [],
-    visit(node, context) {
-      const { style } = node.properties;
-      if (style === undefined) return;
-      context.setProperty(node, 'style', null);
-      const alignmentClass = /^t[hd]$/.test(node.tagName)
-        ? ALIGNMENT_CLASSES[String(style)]
-        : undefined;
-      if (alignmentClass !== undefined) context.setProperty(node, 'className', [alignmentClass]);
-    },
-  },
-});
-
 type JsxElementNode = Extract<HastNode, { type: 'mdxJsxFlowElement' | 'mdxJsxTextElement' }>;
+
+/** Astro leaves out these attributes of media, frames and scripts if their value is empty. */
+const BOOLEAN_ATTRIBUTE =
+  /^(?:allowfullscreen|async|autoplay|controls|default|defer|loop|muted|playsinline)$/i;
 
 /** Converts an HTML tag in MDX to a HAST element. Returns undefined for components. */
 function asElement({
@@ -54,14 +32,13 @@ function asElement({
   children,
 }: Readonly<JsxElementNode>): HastElement | undefined {
   if (!name || !/^[a-z][a-z0-9]*$/.test(name)) return undefined;
-  const properties: Record<string, string> = {};
+  const properties: Record<string, string | boolean> = {};
   for (const attribute of attributes) {
     if (attribute.type !== 'mdxJsxAttribute') return undefined;
-    // The content check has already warned that `style` is blocked.
-    if (attribute.name === 'style') continue;
     const { value } = attribute;
     if (typeof value === 'object' && value !== null) return undefined;
-    properties[attribute.name === 'className' ? 'class' : attribute.name] = value ?? '';
+    properties[attribute.name === 'className' ? 'class' : attribute.name] =
+      BOOLEAN_ATTRIBUTE.test(attribute.name) || (value ?? '');
   }
   return hastElement(name, properties, children);
 }

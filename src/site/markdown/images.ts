@@ -1,5 +1,6 @@
-import { escapeInvalidPercentSigns } from '#authoring';
+import { canEmbed, escapeInvalidPercentSigns } from '#authoring';
 import { defineHastPlugin, defineMdastPlugin, type HastVisitorContext } from 'satteri';
+import { siteConfiguration } from '../settings.ts';
 import { hastElement, type HastContent, type HastElement } from './html.ts';
 
 /** The maximum width of the text column, in pixels. */
@@ -50,8 +51,8 @@ function mediaUrlOf(node: Readonly<HastElement>): string | undefined {
 }
 
 /**
- * Replaces external images and all video, audio and frames with links, because the site does not
- * load them. The content check warns the author.
+ * Replaces the images, video, audio, frames and scripts that the site cannot load with links. The
+ * content check warns the author.
  */
 export const mediaToLinksPlugin = defineHastPlugin({
   name: 'media',
@@ -60,7 +61,8 @@ export const mediaToLinksPlugin = defineHastPlugin({
       filter: ['img'],
       visit(node, context) {
         const { src, alt, title } = node.properties;
-        if (!isExternalUrl(src)) return undefined;
+        if (!isExternalUrl(src) || canEmbed('img', src, siteConfiguration.allowedSources))
+          return undefined;
         const text = [linkTextFor(src, alt, title)];
         // Links cannot be nested, so a linked image becomes the text of the author's link.
         return isInsideLink(node, context)
@@ -72,8 +74,11 @@ export const mediaToLinksPlugin = defineHastPlugin({
       filter: ['iframe', 'video', 'audio', 'embed', 'object', 'script'],
       visit(node, context) {
         const mediaUrl = mediaUrlOf(node);
-        if (node.tagName === 'script' && mediaUrl === undefined) return undefined;
+        // A script can be inline, and the <source> of a video can have a computed URL.
+        if (/^(?:script|video|audio)$/.test(node.tagName) && mediaUrl === undefined)
+          return undefined;
         if (mediaUrl === undefined) return context.removeNode(node);
+        if (canEmbed(node.tagName, mediaUrl, siteConfiguration.allowedSources)) return undefined;
         const linkText = linkTextFor(mediaUrl, node.properties['title']);
         const link = hastElement('a', { href: mediaUrl }, [linkText]);
         const isBlock = context.parent(node).type === 'root';

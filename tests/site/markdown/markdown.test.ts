@@ -171,3 +171,24 @@ test('a line break after a note marker ends the title', async () => {
     '<p class="note-title">Note</p><p>Back up.\nThen go.</p>',
   );
 });
+
+test('an option keeps both hyphens, and dashes and anchors do not change', async () => {
+  const html = await htmlOf('## Use --force\n\nAdd **--dry-run** -- or not--ever, in 2003--2008.');
+  expect(html).toContain('<a href="#use-force">Use --force</a>');
+  expect(html).toContain('<strong>--dry-run</strong> – or not–ever, in 2003–2008.');
+});
+
+test('a heading does not take the ID of the page’s main element', async () => {
+  expect((await htmlOf('## Main\n\n## Main')).match(/(?<=id=")[^"]+/g)).toEqual([
+    'main-0',
+    'main-1',
+  ]);
+});
+
+test('styles are removed from nested tags in MDX', async () => {
+  expect(
+    await moduleOf(
+      '<div style="top:0">\n<b style="top:0">a <i style={{ top: 0 }}>b</i></b>\n</div>',
+    ),
+  ).not.toContain('top');
+});

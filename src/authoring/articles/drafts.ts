@@ -1,0 +1,16 @@
+import { locateProjectContent, type ContentFolder } from '../content-files.ts';
+import { articlePaths, readTexts } from './files.ts';
+import { readArticleFrontMatter } from './front-matter-schema.ts';
+import { articleSlugOfUrl } from './links.ts';
+
+/** Returns a function that tells whether a URL from the site root leads to a draft. */
+export function draftLinkMatcher(
+  content: ContentFolder = locateProjectContent(),
+): (url: string) => boolean {
+  const drafts = new Set(
+    [...readTexts(content, articlePaths(content))]
+      .filter(([, file]) => readArticleFrontMatter(file).data.draft)
+      .map(([slug]) => slug),
+  );
+  return (url) => drafts.has(articleSlugOfUrl(url));
+}

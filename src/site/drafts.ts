@@ -1,0 +1,10 @@
+import { draftLinkMatcher } from '#authoring';
+
+let isDraftLink: ((url: string) => boolean) | undefined;
+
+/** True if the URL leads to a draft, which only the dev server shows. */
+export function isHiddenDraftLink(url: string): boolean {
+  if (import.meta.env.IS_DEV_SERVER) return false;
+  isDraftLink ??= draftLinkMatcher();
+  return isDraftLink(url);
+}
