@@ -37,7 +37,7 @@ export const SITE_ROOT_MARKER_FILE = 'search.json';
  */
 export function prepareNotFoundPage(page: HtmlPage, basePath: string): void {
   rewriteRootRelativeUrls(page, (url) => basePath + url.slice(1));
-  for (const script of page.querySelectorAll('script[src]')) {
+  for (const script of page.querySelectorAll('script[src^="/"]:not([src^="//"])')) {
     script.setAttribute('data-src', script.getAttribute('src') ?? '');
     script.removeAttribute('src');
   }

@@ -1,3 +1,4 @@
+import { HASHED_ASSETS_FOLDER } from './headers.ts';
 import { prependToHead, type HtmlPage } from './html-page.ts';
 
 /**
@@ -28,6 +29,8 @@ export function toPageRelativeUrl(page: string, target: string): string {
 // A URL that starts with two slashes points to another host.
 const SINGLE_URL = /^\/(?!\/).*/;
 const SRCSET_URLS = /(?<=(?:^|,)\s*)\/(?!\/)\S*/g;
+/** The URLs of imported files in an island's props, which are JSON with escaped quotes. */
+const PROP_URLS = new RegExp(`(?<=&quot;|\\d[wx], )${HASHED_ASSETS_FOLDER}[^&\\s]+`, 'g');
 
 /** The attributes that contain URLs, each with a pattern for its root-relative URLs. */
 const URL_ATTRIBUTES: Readonly<Record<string, RegExp>> = {
@@ -38,6 +41,7 @@ const URL_ATTRIBUTES: Readonly<Record<string, RegExp>> = {
   href: SINGLE_URL,
   imagesrcset: SRCSET_URLS,
   poster: SINGLE_URL,
+  props: PROP_URLS,
   'renderer-url': SINGLE_URL,
   src: SINGLE_URL,
   srcset: SRCSET_URLS,

@@ -1,19 +1,23 @@
 import { createHash } from 'node:crypto';
 import { expect, test } from 'vitest';
+import { missingSourcesOfPage } from '../../src/hosting/blocked-resources.ts';
 import { parseHtmlPage } from '../../src/hosting/html-page.ts';
 import {
   contentSecurityPolicyOf,
   addContentSecurityPolicy,
+  serialisePolicy,
+  type Policy,
 } from '../../src/hosting/content-security-policy.ts';
 import { transformHtml } from './support/transform-html.ts';
 
-const policy = (html: string): string => contentSecurityPolicyOf(parseHtmlPage(html));
+const policy = (html: string, added?: Policy): string =>
+  serialisePolicy(contentSecurityPolicyOf(parseHtmlPage(html), added));
 const hash = (text: string): string =>
   `'sha256-${createHash('sha256').update(text).digest('base64')}'`;
 
 test('the policy blocks all scripts and styles on a page that has none', () => {
   expect(policy('<!doctype html><p>x')).toBe(
-    "default-src 'none';img-src 'self';font-src 'self';connect-src 'self';worker-src 'self';" +
+    "default-src 'none';img-src 'self';font-src 'self';media-src 'self';connect-src 'self';worker-src 'self';" +
       "manifest-src 'self';base-uri 'none';form-action 'none'",
   );
 });
@@ -50,4 +54,41 @@ test('the policy is inserted before any script or style in the page', () => {
   expect(transformHtml('<!doctype html><title>x</title>', addContentSecurityPolicy)).toMatch(
     /^<!doctype html><meta http-equiv/,
   );
+});
+
+test('the owner’s sources join the hashes, and replace "none"', () => {
+  const sources = ['https://a.example'];
+  const allowed = policy('<script>one()</script>', {
+    'script-src': sources,
+    'form-action': sources,
+  });
+  expect(allowed).toContain(`script-src ${hash('one()')} https://a.example;`);
+  expect(allowed).toContain('form-action https://a.example');
+});
+
+// CSP Level 3, "Does a source list allow all inline behavior for type?": not if it has a hash.
+test('unsafe-inline replaces the hashes of its own directive only', () => {
+  const html = '<script>one()</script><style>a{}</style><p style="top:0">';
+  expect(policy(html, { 'style-src': ["'unsafe-inline'"] })).toContain(
+    `script-src ${hash('one()')};style-src 'unsafe-inline';img-src`,
+  );
+});
+
+test.each([
+  ['<iframe src="https://a.example/embed/1"></iframe>', 'frame-src', 'https://a.example'],
+  ['<iframe src="../slides.html"></iframe>', 'frame-src', "'self'"],
+  ['<script src="//a.example/a.js"></script>', 'script-src', 'https://a.example'],
+  ['<script>import a from "https://a.example/a.js"</script>', 'script-src', 'https://a.example'],
+  ['<script>fetch("https://a.example:8443/")</script>', 'connect-src', 'https://a.example:8443'],
+  ['<script>document.createElement("style")</script>', 'style-src', "'unsafe-inline'"],
+  ['<style>@font-face{src:url(https://a.example/a)}</style>', 'font-src', 'https://a.example'],
+  ['<script>svg += `<style>`</script>', 'style-src', "'unsafe-inline'"],
+  ['<form action="https://a.example/"></form>', 'form-action', 'https://a.example'],
+  ['<b onclick="a()">a</b>', 'script-src', "'unsafe-inline'"],
+])('%s is reported until %s has %s', (html, directive, source) => {
+  const page = parseHtmlPage(html);
+  const missingWith = (added: Policy) =>
+    missingSourcesOfPage(page, contentSecurityPolicyOf(page, added));
+  expect(missingWith({})).toEqual([{ directive, source }]);
+  expect(missingWith({ [directive]: [source] })).toEqual([]);
 });

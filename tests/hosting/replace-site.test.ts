@@ -60,5 +60,7 @@ test('the Astro integration sets outDir through updateConfig without mutating th
     config: Object.freeze({ root, outDir }),
     updateConfig: (update: object) => updates.push(update),
   });
-  expect(updates).toContainEqual({ outDir: new URL('.astro/site/', root) });
+  expect(updates).toContainEqual(
+    expect.objectContaining({ outDir: new URL('.astro/site/', root) }),
+  );
 });

@@ -1,11 +1,10 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { pathToFileURL } from 'node:url';
 import { runInNewContext } from 'node:vm';
 import { expect, onTestFinished, test } from 'vitest';
 import { parseHtmlPage } from '../../src/hosting/html-page.ts';
-import { hostingIntegration } from '../../src/hosting/index.ts';
+import { postProcessSite } from '../../src/hosting/integration.ts';
 import { addTrailingSlashScript } from '../../src/hosting/relative-urls.ts';
 import { transformHtml } from './support/transform-html.ts';
 
@@ -51,16 +50,13 @@ test('the trailing-slash script is inserted before any element that loads a file
 test.each([
   ['index.html', true],
   ['slides.html', false],
-])('the build adds the trailing-slash script to %s: %s', async (file, isAdded) => {
+])('the build adds the trailing-slash script to %s: %s', (file, isAdded) => {
   const folder = mkdtempSync(join(tmpdir(), 'trailing-slash-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   writeFileSync(
     join(folder, file),
     '<html><head><meta charset="utf-8"></head><body></body></html>',
   );
-  const finishBuild = hostingIntegration().hooks['astro:build:done'] as (
-    options: object,
-  ) => Promise<void>;
-  await finishBuild({ dir: pathToFileURL(`${folder}/`) });
+  postProcessSite(folder);
   expect(readFileSync(join(folder, file), 'utf8').includes('replaceState')).toBe(isAdded);
 });

@@ -1,7 +1,11 @@
-// Builds a site with an author's own components, and serves it under /blog/.
+// Builds a site with an author's own components and other additions, and serves it under /blog/.
+import { once } from 'node:events';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
 import { DOCUMENTED_ISLAND, exampleIn } from '../../authoring/support/own-island.ts';
-import { BUILD_TIMEOUT_MS, buildSiteWith } from '../pages/support/build.ts';
+import { BUILD_TIMEOUT_MS, buildSiteWith, type BuiltSite } from '../pages/support/build.ts';
 import { expectDocumentedIslandToRun } from '../support/own-island.ts';
+import { ownerAdditions } from './support/owner-additions.ts';
 import { expect, test as base } from './support/site.ts';
 
 const content = {
@@ -37,23 +41,39 @@ export const Box = ({ children }) => <aside>{children}</aside>;
 `,
 };
 
-const test = base.extend({
-  builtFolder: [
-    // oxlint-disable-next-line no-empty-pattern -- Playwright reads a fixture's dependencies from the pattern.
-    async ({}, use) => {
-      const { folder, remove } = await buildSiteWith(content);
-      await use(folder);
-      remove();
+const test = base.extend<{ otherSite: string; build: BuiltSite }>({
+  // oxlint-disable-next-line no-empty-pattern -- Playwright reads a fixture's dependencies from the pattern.
+  async otherSite({}, use) {
+    const server = createServer(({ url }, response) =>
+      response.end(url === '/video' ? 'Playing' : 'document.body.dataset.analytics = "ran";'),
+    );
+    await once(server.listen(0, '127.0.0.1'), 'listening');
+    await use(`http://127.0.0.1:${(server.address() as AddressInfo).port}`);
+    server.close();
+  },
+  build: [
+    async ({ otherSite }, use) => {
+      const build = await buildSiteWith({ ...content, ...ownerAdditions(otherSite) });
+      await use(build);
+      build.remove();
     },
     { scope: 'test', timeout: BUILD_TIMEOUT_MS },
   ],
+  builtFolder: ({ build }, use) => use(build.folder),
 });
 test.use({
   setup: { server: 'ours', path: '/blog/' },
-  expectedErrors: [/ERR_(?:CONNECTION|EMPTY_RESPONSE|FAILED)/],
+  expectedErrors: [
+    /ERR_(?:CONNECTION|EMPTY_RESPONSE|FAILED)|^request off the site: .*\/(?:video|analytics\.js)$/,
+  ],
 });
 
-test('An author’s islands work under a base path @desktop', async ({ page, site }) => {
+test('An author’s additions work under a base path @desktop', async ({
+  page,
+  site,
+  build,
+  otherSite,
+}) => {
   const read = async (path: string) => (await page.request.get(path)).text();
 
   await test.step('an imported name wins, and its styles and the owner’s script apply', async () => {
@@ -83,6 +103,59 @@ test('An author’s islands work under a base path @desktop', async ({ page, sit
     expect(Math.round(table.top - stage.bottom)).toBeGreaterThanOrEqual(0);
   });
 
+  await test.step('the build keeps an integration’s output, and reports only what is blocked', async () => {
+    expect(await read('added.txt')).toBe('Added');
+    expect(build.log.match(/"\S+ \S+"(?= under "allowedSources")/g)).toEqual([
+      `"img-src: [${otherSite}]"`,
+    ]);
+    expect(await read('_headers')).not.toContain(otherSite);
+  });
+
+  await test.step('a plugin’s styles stay, and the article’s own do not', async () => {
+    for (const path of ['articles/formula/', 'articles/media/']) {
+      await page.goto(path);
+      await expect(page.locator('.formula')).toHaveCSS('top', '3px');
+      await expect(page.locator('.mine')).toHaveCSS('top', 'auto');
+    }
+  });
+
+  await test.step('the site’s own audio and the allowed sources load', async () => {
+    await expect(page.locator('audio[controls]')).toHaveJSProperty('duration', 1);
+    await expect(page.frameLocator('iframe[allowfullscreen]').locator('body')).toHaveText(
+      'Playing',
+    );
+    await expect(page.locator('body')).toHaveAttribute('data-analytics', 'ran');
+    await expect(page.locator('.site-footer')).not.toContainText('tracking');
+  });
+
+  await test.step('a link has the accent colour, and a link to a draft is text', async () => {
+    await expect(page.getByText('a library')).toHaveCSS('color', 'rgb(122, 47, 160)');
+    expect(await read('articles/media/')).not.toContain('hidden/');
+    expect(await read('articles/media/index.md')).toContain('See a draft, twice, and');
+  });
+
+  await test.step('a large library is stored only when its article is opened', async () => {
+    const hasLibrary = () =>
+      page.evaluate(async () => {
+        await navigator.serviceWorker.ready;
+        const [name = ''] = await caches.keys();
+        return (await (await caches.open(name)).keys()).some(({ url }) =>
+          url.includes('assets/library.'),
+        );
+      });
+    expect(await hasLibrary()).toBe(false);
+    await page.goto('articles/library/');
+    await expect.poll(hasLibrary).toBe(true);
+  });
+
+  await test.step('client-only islands have unique IDs, and their images load', async () => {
+    const fields = page.locator('.field');
+    await expect(fields).toHaveCount(2);
+    expect(new Set(await fields.evaluateAll((all) => all.map(({ id }) => id))).size).toBe(2);
+    for (const image of await fields.locator('img').all())
+      await expect(image).not.toHaveJSProperty('naturalWidth', 0);
+  });
+
   await test.step('the manual’s example runs, and then runs offline', async () => {
     await page.evaluate(() => navigator.serviceWorker.ready);
     await expectDocumentedIslandToRun(page);
@@ -90,5 +163,12 @@ test('An author’s islands work under a base path @desktop', async ({ page, sit
     await expect.poll(isStored).toBe(true);
     await site.stop();
     await expectDocumentedIslandToRun(page);
+  });
+
+  await test.step('the large library loads offline', async () => {
+    await page.goto('articles/library/');
+    const button = page.locator('.field button').first();
+    await button.press('Enter');
+    await expect(button).toHaveText('1000000');
   });
 });

@@ -1,0 +1,94 @@
+// The dev server has no Content Security Policy, so the build reports what the policy will block.
+import { isUrlAllowed } from '#authoring/source-matching';
+import { INLINE_SCRIPT_SELECTOR, UNSAFE_INLINE, type Policy } from './content-security-policy.ts';
+import type { HtmlPage } from './html-page.ts';
+
+/** A source that a directive lacks. */
+export interface MissingSource {
+  readonly directive: string;
+  readonly source: string;
+}
+
+const URL_ATTRIBUTES = [
+  ['script-src', 'script', 'src'],
+  ['style-src', 'link[rel=stylesheet]', 'href'],
+  ['img-src', 'img', 'src'],
+  ['img-src', 'video', 'poster'],
+  ['media-src', 'audio, source, track, video', 'src'],
+  ['frame-src', 'iframe', 'src'],
+  // A static site has nowhere to receive a form, so a script handles any that is not sent elsewhere.
+  ['form-action', 'form[action*="//"]', 'action'],
+] as const;
+
+/** Maps directives to patterns that capture the URLs they apply to. */
+type UrlPatterns = Readonly<Record<string, RegExp>>;
+
+const SCRIPT_URLS: UrlPatterns = {
+  'script-src': /\b(?:from|import)\s*\(?\s*["'`](https?:\/\/[\w.-]+[^\s"'`]*)/g,
+  'connect-src': /\b(?:fetch|sendBeacon|WebSocket)\(\s*["'`](\w+:\/\/[\w.-]+[^\s"'`]*)/g,
+};
+const STYLE_URLS: UrlPatterns = {
+  'style-src': /@import\s*(?:url\()?["']?(https?:[^\s"')]+)/g,
+  'font-src': /@font-face\s*\{[^}]*?url\(["']?((?:https?|data):[^\s"')]+)/g,
+  'img-src': /background(?:-image)?:[^;}]*?url\(["']?(https?:[^\s"')]+)/g,
+};
+/** Libraries such as Mermaid add styles as they run, so the build cannot hash them. */
+const CREATES_STYLE = /createElement\(["'`]style["'`]\)|["'`]<style>/;
+
+function checkUrl(directive: string, url: string | undefined, policy: Policy): MissingSource[] {
+  if (!url || url === 'about:blank' || isUrlAllowed(url, policy[directive])) return [];
+  const parsed = URL.parse(url.replace(/^\/\//, 'https://'));
+  if (!parsed) return [{ directive, source: "'self'" }];
+  return [{ directive, source: parsed.host ? parsed.origin : `'${parsed.protocol}'` }];
+}
+
+const checkUrlsIn = (text: string, patterns: UrlPatterns, policy: Policy): MissingSource[] =>
+  Object.entries(patterns).flatMap(([directive, pattern]) =>
+    [...text.matchAll(pattern)].flatMap(([, url]) => checkUrl(directive, url, policy)),
+  );
+
+const checkInline = (directive: string, policy: Policy): MissingSource[] =>
+  policy[directive]?.includes(UNSAFE_INLINE) ? [] : [{ directive, source: UNSAFE_INLINE }];
+
+/** Finds only the URLs that the script spells out, not those that it computes. */
+export const missingSourcesOfScript = (script: string, policy: Policy): MissingSource[] => [
+  ...checkUrlsIn(script, SCRIPT_URLS, policy),
+  ...(CREATES_STYLE.test(script) ? checkInline('style-src', policy) : []),
+];
+
+export function missingSourcesOfPage(page: HtmlPage, policy: Policy): MissingSource[] {
+  const textsOf = (selector: string): string[] =>
+    page.querySelectorAll(selector).map(({ rawText }) => rawText);
+  const hasEventHandler = page
+    .getElementsByTagName('*')
+    .some(({ rawAttributes }) =>
+      Object.keys(rawAttributes).some((name) => /^on[a-z]+$/i.test(name)),
+    );
+  return [
+    ...URL_ATTRIBUTES.flatMap(([directive, selector, attribute]) =>
+      page
+        .querySelectorAll(selector)
+        .flatMap((element) => checkUrl(directive, element.getAttribute(attribute), policy)),
+    ),
+    ...textsOf(INLINE_SCRIPT_SELECTOR).flatMap((script) => missingSourcesOfScript(script, policy)),
+    ...textsOf('style').flatMap((css) => checkUrlsIn(css, STYLE_URLS, policy)),
+    ...(hasEventHandler ? checkInline('script-src', policy) : []),
+  ];
+}
+
+/** Returns one warning for each missing source, however many files need it. */
+export function blockedResourceWarnings(
+  missingByPath: ReadonlyMap<string, readonly MissingSource[]>,
+): string[] {
+  const pathsBySetting = new Map<string, Set<string>>();
+  for (const [path, missing] of missingByPath) {
+    for (const { directive, source } of missing) {
+      const setting = `${directive}: [${source}]`;
+      pathsBySetting.set(setting, (pathsBySetting.get(setting) ?? new Set<string>()).add(path));
+    }
+  }
+  return [...pathsBySetting].map(([setting, [first, ...others]]) => {
+    const files = others.length > 0 ? `${first} (and ${others.length} more)` : first;
+    return `${files} uses content that the security policy blocks; to allow it, add "${setting}" under "allowedSources" in content/site.yaml`;
+  });
+}

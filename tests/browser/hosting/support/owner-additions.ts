@@ -1,0 +1,74 @@
+// The files of a site whose owner has added settings, media, libraries, a plugin and an integration.
+import { readFileSync } from 'node:fs';
+import { exampleIn } from '../../../authoring/support/own-island.ts';
+
+const article = (text: string, extraKeys = ''): string =>
+  `---\ntitle: Sample\ndescription: A sample.\ndate: 2020-01-01\n${extraKeys}---\n\n${text}\n`;
+
+/** One second of 8-bit mono audio at 8 kHz. */
+const SILENCE = Buffer.concat([
+  Buffer.from('UklGRmQfAABXQVZFZm10IBAAAAABAAEAQB8AAEAfAAABAAgAZGF0YUAfAAA=', 'base64'),
+  Buffer.alloc(8000, 128),
+]);
+
+const CONFIG = `import { writeFileSync } from 'node:fs';
+import { satteri } from '@astrojs/markdown-satteri';
+import { markdownOptions } from '#site';
+import config from './original.config.mjs';
+
+const katex = { renderToString: (tex) => '<span class="formula" style="top:3px">' + tex + '</span>' };
+${exampleIn('docs/own-components.md', 'js')}
+const inner = {
+  name: 'inner',
+  hooks: { 'astro:build:done': ({ dir }) => writeFileSync(new URL('added.txt', dir), 'Added') },
+};
+const outer = {
+  name: 'outer',
+  hooks: { 'astro:config:setup': ({ updateConfig }) => void updateConfig({ integrations: [inner] }) },
+};
+export default {
+  ...config,
+  integrations: [...config.integrations, outer],
+  markdown: { ...config.markdown, processor },
+};`;
+
+const FORMULA = '$\\frac{a}{b}$ is <b class="mine" style="top:3px">styled</b>.';
+
+/** Returns the files. `otherSite` is the origin of a server that stands in for other sites. */
+export const ownerAdditions = (otherSite: string): Record<string, string | Uint8Array> => ({
+  'original.config.mjs': readFileSync('astro.config.mjs'),
+  'astro.config.mjs': CONFIG,
+  'content/site.yaml': `accentColour: '#7a2fa0'
+allowedSources:
+  frame-src: [${otherSite}]
+  script-src: [${otherSite}]`,
+  'public/silence.wav': SILENCE,
+  'public/blocked.html': `<img src="${otherSite}/blocked.png" alt="">`,
+  'content/components/picture.png': readFileSync('public/picture.png'),
+  'content/components/library.js': `export default '${'x'.repeat(1_000_000)}';`,
+  'content/components/Field.jsx': `import { useId, useState } from 'preact/hooks';
+import picture from './picture.png';
+export default function Field({ image = picture }) {
+  const [size, setSize] = useState(0);
+  const load = async () => setSize((await import('./library.js')).default.length);
+  return <p class="field" id={useId()}><img src={image.src} alt="" /><button onClick={load}>{size}</button></p>;
+}`,
+  'content/articles/hidden.md': article('Unpublished.', 'draft: true\n'),
+  'content/articles/formula.md': article(FORMULA),
+  'content/articles/library.mdx': article(`import Field from '../components/Field.jsx';
+import picture from '../components/picture.png';
+
+<Field client:only="preact" />
+<Field client:only="preact" image={picture} />`),
+  'content/articles/media.mdx': article(`${FORMULA}
+
+See [a draft](/articles/hidden/), [twice][draft], and [a library](/articles/library/).
+
+[draft]: /articles/hidden/
+
+<audio src="/silence.wav" controls></audio>
+
+<iframe src="${otherSite}/video" title="Video" allowfullscreen></iframe>
+
+<script src="${otherSite}/analytics.js"></script>`),
+});
