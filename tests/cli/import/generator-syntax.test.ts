@@ -125,14 +125,14 @@ test('a Ghost post keeps its feature image, and __GHOST_URL__ is resolved', () =
   expect(read('two.md')).toContain('---\n\n![](https://x.example/b.png)\n\nSee');
 });
 
-test('a link to a heading in a draft becomes text, and a missing anchor is removed', () => {
+test('a link to a heading in a draft is kept, and a missing anchor is removed', () => {
   const { read, problems } = importFixture({
     'one.md': post('[a](draft.md#setup) [b](two.md#gone)'),
     'two.md': post('Text.'),
     'draft.md': post('## Setup', 'draft: true\n'),
   });
-  expect(read('one.md')).toContain('\na [b](/articles/two/)');
-  expect(problems).toEqual([]);
+  expect(read('one.md')).toContain('\n[a](/articles/draft/#setup) [b](/articles/two/)');
+  expect(problems).toEqual([expect.stringMatching(/warning: .*"draft"/)]);
 });
 
 test('FTP links and links with an upper-case scheme are kept', () => {
@@ -142,11 +142,10 @@ test('FTP links and links with an upper-case scheme are kept', () => {
   expect(problems).toEqual([]);
 });
 
-test('HTML links to a draft are removed and reported, and other HTML links are kept', () => {
-  const [draft, phone] = ['<a href="draft.md">a</a>', '<a href="tel:123">b</a>'];
+test('HTML links to a missing post are removed and reported, and other HTML links are kept', () => {
+  const [broken, phone] = ['<a href="gone.md">a</a>', '<a href="tel:123">b</a>'];
   const { read, report, problems } = importFixture({
-    'one.md': post(`See ${draft}.\n\n<div>${draft}\n  ${phone} ${draft}</div>`),
-    'draft.md': post('Text.', 'draft: true\n'),
+    'one.md': post(`See ${broken}.\n\n<div>${broken}\n  ${phone} ${broken}</div>`),
   });
   expect(read('one.md')).toContain(`See a.\n\n<div>a\n  ${phone} a</div>`);
   expect(report).toContain('A broken link was converted to plain text (3)');
