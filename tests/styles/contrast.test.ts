@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { contrast, PAGE_BACKGROUNDS } from '../../src/authoring/accent-colour.ts';
+import { contrast, PAGE_BACKGROUNDS } from '#authoring';
 
 const css = readFileSync(new URL('../../src/styles/tokens.css', import.meta.url), 'utf8');
 
