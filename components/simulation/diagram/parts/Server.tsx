@@ -46,7 +46,7 @@ interface ServerProps {
   readonly isOwner: boolean;
   /** The server's position in its layout. */
   readonly place?: number | 'both';
-  readonly cord?: CordPlace;
+  readonly cord?: CordPlace | undefined;
   readonly children?: ComponentChildren;
 }
 
