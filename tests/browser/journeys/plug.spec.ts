@@ -131,8 +131,8 @@ for (const device of ['mouse', 'finger'] as const)
     });
 
     test('a drag switches a small plug once, and opens no menu', async ({ page }) => {
-      await page.goto('articles/cluster-continuous-replication/');
-      const player = new PlayerDriver(page, 'ccr');
+      await page.goto('articles/standby-continuous-replication/');
+      const player = new PlayerDriver(page, 'scr');
       await player.ready();
       const pointer = await pointerOf(page);
       await dragSmallPlug(pointer, player.plug, -60);

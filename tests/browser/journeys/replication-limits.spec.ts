@@ -42,8 +42,26 @@ test('CCR’s votes appear only beside text about the witness @desktop', async (
   await expect(player.locator('.quorum-row')).toHaveCSS('opacity', '0');
 });
 
+for (const [width, height] of [
+  [1024, 600],
+  [1366, 650],
+  [1280, 800],
+] as const)
+  test(`At ${width}×${height}, all five designs and their control are in view @desktop`, async ({
+    page,
+  }) => {
+    await page.setViewportSize({ width, height });
+    await page.goto(SCR);
+    const figure = page.locator('#one-failure [data-ready="true"]');
+    await scrollToReadingLine(page.locator('p:has([data-names-state="one-failure"])').last());
+    await expect(figure.locator('.cases')).toHaveAttribute('data-setting', 'mailbox-purged');
+    for (const part of ['.cases', '.segments'])
+      await expect(figure.locator(part)).toBeInViewport({ ratio: 0.99 });
+  });
+
 test.describe('without JavaScript', () => {
-  test.use({ javaScriptEnabled: false });
+  // A browser with JavaScript disabled refuses the page's script preloads.
+  test.use({ javaScriptEnabled: false, expectedErrors: [/^failed: \S+\.js csp$/] });
 
   test('Each CCR and SCR figure has its drawing and every result @phone', async ({ page }) => {
     for (const { path, id, rows } of FIGURES) {
