@@ -44,16 +44,17 @@ export function rarityOf(matchCount: number, documentCount: number): number {
   return Math.log(1 + (documentCount - matchCount + 0.5) / (matchCount + 0.5));
 }
 
-/** Scores each document that contains a variant of one query word. */
+/** Scores each document that contains a variant of one query word. Each index holds other fields. */
 export function scoreVariants<Document>(
-  index: InvertedIndex<Document>,
+  indexes: readonly InvertedIndex<Document>[],
   variants: Variants,
   documentCount: number,
 ): Map<Document, number> {
   const frequencies = new Map<Document, number>();
-  for (const [word, value] of variants)
-    for (const [document, frequency] of index.get(word) ?? [])
-      frequencies.set(document, (frequencies.get(document) ?? 0) + value * frequency);
+  for (const index of indexes)
+    for (const [word, value] of variants)
+      for (const [document, frequency] of index.get(word) ?? [])
+        frequencies.set(document, (frequencies.get(document) ?? 0) + value * frequency);
   const rarity = rarityOf(frequencies.size, documentCount);
   return new Map(
     [...frequencies].map(([document, frequency]) => [

@@ -21,6 +21,9 @@ test.each([
   ['failover step by step', 'articles/single-copy-clusters/#failover-step-by-step'],
   ['enabling LCR', 'articles/local-continuous-replication/#enabling-lcr'],
   ['partition', 'glossary/#partition'],
+  ['reseed', 'glossary/#seeding'],
+  ['master', 'glossary/#active-node'],
+  ['primary', 'glossary/#active-node'],
   ['stun', 'symptoms/#removed-while-running'],
   ['1069', 'symptoms/#event-1069'],
   ['19407', 'symptoms/#event-19407'],
@@ -79,6 +82,8 @@ test.each([
     'install a service pack on an Exchange 2007 cluster',
     /patch-night\/(?:$|#related-maintenance-tasks)/,
   ],
+  ['apply SP3 to my CCR cluster', /patch-night\/#related-maintenance-tasks/],
+  ['Restore-StorageGroupCopy', /#activating-the-passive-copy/],
 ])('“%s” finds its section in the top three results', (query, expected) => {
   const addresses = search(searchIndex, query, 3).results.map(({ address }) => address);
   expect(addresses).toContainEqual(expect.stringMatching(expected));
