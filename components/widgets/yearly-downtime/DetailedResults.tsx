@@ -38,13 +38,13 @@ function Causes({ title, row, maxMs }: CausesProps): VNode {
 }
 
 /** The rows of the results table. */
-const TABLE_ROWS: readonly (readonly [string, (row: ClusterPlotData) => string | number])[] = [
+const TABLE_ROWS: readonly (readonly [string, (row: ClusterPlotData) => string])[] = [
   ...AVAILABILITY_NINES_COLUMN_RANGES.map(
     ({ range, from, to }) =>
       [
         `Simulated years in which availability was ${range}`,
         ({ heights }: ClusterPlotData) =>
-          heights.slice(from, to).reduce((sum, height) => sum + height, 0),
+          String(heights.slice(from, to).reduce((sum, height) => sum + height, 0)),
       ] as const,
   ),
   ['Median downtime per year', ({ medianMs }) => formatPlotDowntime(medianMs)],
