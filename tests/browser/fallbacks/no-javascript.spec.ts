@@ -50,7 +50,7 @@ test('An article can be read without JavaScript @quick', async ({ page, isMobile
       .locator('.waterfall > li')
       .filter({ has: page.getByRole('img', { name: /runs EXMBX|EXMBX is not running/ }) });
     await expect(phases).toHaveCount(7);
-    await expect(phases.first()).toContainText(`${expected.metric('detection')}Failure detection.`);
+    await expect(phases.first().locator('.length')).toHaveText(expected.metric('detection'));
     await expect(phases.first().getByRole('img')).toHaveAccessibleName(
       /EXMBX is not running on any node/,
     );
