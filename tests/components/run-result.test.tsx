@@ -1,9 +1,9 @@
 import { render } from 'preact';
 import { expect, test } from 'vitest';
 import { loadBuiltInScenario } from '#authoring';
-import { planOf } from '#model';
+import { parseTimedAction, planOf } from '#model';
+import { narrateRun } from '#presentation';
 import { RunResult } from '../../components/shared/results/RunResult.tsx';
-import { runTimedActions } from '../../src/authoring/articles/run-reference.ts';
 
 const plan = planOf(loadBuiltInScenario('ag-no-witness'));
 
@@ -16,9 +16,13 @@ test.each([
   ['0s power-off SQL2', 'failed', /^No automatic recovery$/],
 ])(
   'the result of "%s" has the tone "%s" and starts with the downtime',
-  (actions, tone, downtime) => {
+  (script, tone, downtime) => {
+    const actions = script
+      .split(', ')
+      .map((text) => parseTimedAction(plan, text))
+      .map(({ after, action }) => ({ at: plan.scenario.start + after, action }));
     const cell = document.createElement('td');
-    render(<RunResult run={runTimedActions(plan, actions.split(', '))} />, cell);
+    render(<RunResult run={narrateRun({ plan, actions })} />, cell);
     expect(cell.firstElementChild?.getAttribute('data-tone')).toBe(tone);
     expect(cell.querySelector('b')?.textContent).toMatch(downtime);
   },
