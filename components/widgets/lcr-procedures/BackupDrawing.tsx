@@ -33,17 +33,17 @@ function CopyDisks({ x, title, labels }: CopyDisksProps): VNode {
 
 export function BackupDrawing({ server, active, passive, description }: PassiveCopyBackup): VNode {
   return (
-    <Drawing width={300} height={198} description={description}>
-      <ServerShape x={6} y={10} width={222} height={178} label={server} isActive />
-      <CopyDisks x={13} title="Active copy" labels={active} />
-      <CopyDisks x={133} title="Passive copy" labels={passive} />
-      <Line path="M105 85h24" arrow="right" />
-      <Line path="M177 110v16" arrow="down" />
-      <Line path="M221 85h17v68h-17m17-34h13" arrow="right" look="active" />
-      <text x="257" y="79" data-look="active">
+    <Drawing width={284} height={198} description={description}>
+      <ServerShape x={1} y={10} width={214} height={178} label={server} isActive />
+      <CopyDisks x={7} title="Active copy" labels={active} />
+      <CopyDisks x={121} title="Passive copy" labels={passive} />
+      <Line path="M98 85h20" arrow="right" />
+      <Line path="M165 110v16" arrow="down" />
+      <Line path="M209 85h15v68h-15m15-34h12" arrow="right" look="active" />
+      <text x="243" y="79" data-look="active">
         reads
       </text>
-      <TapeShape x={254} y={107} />
+      <TapeShape x={238} y={107} />
     </Drawing>
   );
 }
