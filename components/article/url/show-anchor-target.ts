@@ -1,6 +1,7 @@
 import { scrollToPlayer } from '../scroll-to-player.ts';
 import { $article, giveControlToReader } from '../article-store.ts';
 import { STAGE_FIGURE, isBesideText } from '../figure-elements.ts';
+import { isPinned } from '../pinned/pinned-elements.ts';
 import { urlFragment } from './url-fragment.ts';
 
 /**
@@ -27,6 +28,13 @@ function returnAfterLoad(figure: Element): void {
   );
 }
 
+/** A link leads to the start of a pinned figure's text. A transcript is too long to pin. */
+function showPinnedTarget(target: Element, figure: Element): void {
+  const isTranscript = target.closest('.static-run') !== null;
+  if (isTranscript) figure.closest('.scene')?.removeAttribute('data-pinned');
+  (isTranscript ? target : figure.parentElement)?.scrollIntoView();
+}
+
 /** Puts the figure that the URL refers to on its stage, where it stops following the text. */
 export function showFigureTargetedByUrl(): void {
   // This can run before the browser sets `:target`. A widget's share link is `#<id>=…`.
@@ -35,6 +43,7 @@ export function showFigureTargetedByUrl(): void {
   const figure = target?.closest(STAGE_FIGURE);
   if (!target || !figure) return;
   giveControlToReader(figure.id);
+  if (isPinned(figure)) return showPinnedTarget(target, figure);
   if (!isBesideText(figure)) return;
   if (document.readyState !== 'complete') returnAfterLoad(figure);
   scrollToPlayer(target);

@@ -1,5 +1,7 @@
-import type { QuizAnswer, SimulationStore } from '#stores';
+import type { QuizAnswer, SimulationStore, SimulationView } from '#stores';
 import { copyText } from '../../shared/browser/clipboard.ts';
+import { prefersReducedMotion } from '../../shared/browser/reduced-motion.ts';
+import { trackAbove } from '../../article/pinned/pinned-elements.ts';
 import { replaceUrlFragment } from '../../article/url/url-fragment.ts';
 import { describeQuizResult, spokenQuizResult, verdictOn } from '../player/panel/quiz-result.ts';
 
@@ -41,11 +43,36 @@ async function copyQuestionLink(link: HTMLAnchorElement): Promise<void> {
   if (await copyText(replaceUrlFragment(link.hash))) link.textContent = 'Link copied';
 }
 
+function handleQuestionLink(event: Event, id: string): void {
+  const target = event.target as HTMLAnchorElement;
+  if (!target.matches(`[data-in="${CSS.escape(id)}"] > .question-link`)) return;
+  event.preventDefault();
+  void copyQuestionLink(target);
+}
+
+/** True once a run has reached the time that a question asks about, which can be before its ending. */
+const hasAnswered = ({ cursor, narratedRun }: SimulationView, question: HTMLElement): boolean =>
+  cursor - (narratedRun.firstActionAt ?? cursor) >= Number(question.dataset['answeredAfter']);
+
+/** Below a pinned figure, the explanation can open outside the window. */
+function keepResultInView(question: HTMLElement): void {
+  const { top } = question.getBoundingClientRect();
+  if (!trackAbove(question) || top < 0 || top > window.innerHeight) return;
+  const behavior = prefersReducedMotion() ? 'instant' : 'smooth';
+  question.querySelector('.quiz-result')?.scrollIntoView({ block: 'nearest', behavior });
+}
+
 /** A question whose run has not reached the result. */
 interface OpenQuestion {
   readonly question: HTMLElement;
   readonly guess: HTMLElement;
   readonly answer: QuizAnswer;
+}
+
+function showVerdict({ question, guess, answer }: OpenQuestion): void {
+  question.dataset['revealed'] = 'true';
+  question.querySelector('.quiz-verdict')?.replaceChildren(verdictOn(answer));
+  markAnswers(question, guess);
 }
 
 interface Quizzes {
@@ -67,10 +94,7 @@ export function connectQuizzes(id: string, simulation: SimulationStore): Quizzes
   let open: OpenQuestion | null = null;
 
   const reveal = (): void => {
-    if (!open) return;
-    open.question.dataset['revealed'] = 'true';
-    open.question.querySelector('.quiz-verdict')?.replaceChildren(verdictOn(open.answer));
-    markAnswers(open.question, open.guess);
+    if (open) showVerdict(open);
     open = null;
   };
   /** The player will not announce the result of an abandoned run, so the question does. */
@@ -87,8 +111,10 @@ export function connectQuizzes(id: string, simulation: SimulationStore): Quizzes
     abandon();
   };
   const finish = (): void => {
+    const question = open?.question;
     openExplanation();
     reveal();
+    if (question) keepResultInView(question);
   };
   const answer = (guess: HTMLElement): void => {
     const question = guess.closest<HTMLElement>('.predict, [data-downtimes]');
@@ -106,19 +132,17 @@ export function connectQuizzes(id: string, simulation: SimulationStore): Quizzes
     open = { question, guess, answer: pinned };
     if (!pinned.isPending) finish();
   };
-  const handleClick = (event: Event): void => {
-    const target = event.target as HTMLAnchorElement;
-    if (!target.matches(`[data-in="${CSS.escape(id)}"] > .question-link`)) return;
-    event.preventDefault();
-    void copyQuestionLink(target);
-  };
 
-  document.addEventListener('click', handleClick, { signal });
+  document.addEventListener('click', (event) => handleQuestionLink(event, id), { signal });
   // Pausing does not reveal the result, but scrolling while paused does.
   document.addEventListener('scroll', () => $playing.get() || abandon(), { passive: true, signal });
   const unsubscribe = $guess.listen((guess) => {
     if (!guess) abandon();
     else if (!guess.isPending) finish();
+  });
+  // A pinned figure has no timeline, so its later captions could seem to confirm a wrong guess.
+  const stopWatching = simulation.$view.listen((view) => {
+    if (open && trackAbove(open.question) && hasAnswered(view, open.question)) finish();
   });
   return {
     answer,
@@ -127,6 +151,7 @@ export function connectQuizzes(id: string, simulation: SimulationStore): Quizzes
       abandon();
       listeners.abort();
       unsubscribe();
+      stopWatching();
     },
   };
 }

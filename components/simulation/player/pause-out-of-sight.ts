@@ -2,6 +2,7 @@ import type { RefObject } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import type { RunComparisonStore, SimulationStore, SimulationView } from '#stores';
 import { $article } from '../../article/article-store.ts';
+import { isPinned } from '../../article/pinned/pinned-elements.ts';
 import { $sheet } from '../../article/single-column/sheet.ts';
 
 /**
@@ -32,7 +33,12 @@ export function usePauseOutOfSight(
       simulation.pause,
       () => observer.disconnect(),
       $article.listen(({ onStage }, before) => before?.onStage === id && onStage !== id && leave()),
-      $sheet.listen((_, closed) => closed === root.current && leave()),
+      $sheet.listen((_, closed) => {
+        if (closed !== root.current) return;
+        // A pinned player has room for only one run.
+        if (isPinned(closed) && comparison.$view.get()) comparison.showOnly(1);
+        leave();
+      }),
       comparison.$view.listen(() => setLeftAt(null)),
     ];
     return () => cleanups.forEach((cleanup) => cleanup());

@@ -3,6 +3,9 @@ import type { Locator } from '@playwright/test';
 import { expectAccessible } from '../support/accessibility.ts';
 import { scrollToAndMeasure, scrollToReadingLine } from '../support/scrolling.ts';
 import { expect, test } from '../support/test.ts';
+import { unpinFigures } from '../support/pinned.ts';
+
+test.beforeEach(unpinFigures);
 
 const SCC = 'articles/single-copy-clusters/';
 const LCR = 'articles/local-continuous-replication/';

@@ -3,6 +3,9 @@ import { expectAccessible } from '../support/accessibility.ts';
 import { PlayerDriver } from '../support/player.ts';
 import { scrollToAndMeasure, scrollToReadingLine } from '../support/scrolling.ts';
 import { expect, test } from '../support/test.ts';
+import { unpinFigures } from '../support/pinned.ts';
+
+test.beforeEach(unpinFigures);
 
 const FUNDAMENTALS = 'articles/high-availability-fundamentals/';
 const SCC = 'articles/single-copy-clusters/';

@@ -4,6 +4,9 @@ import { ExpectedRun } from '../support/expected-run.ts';
 import { tabTo } from '../support/keyboard.ts';
 import { ARTICLE_PATH, FIRST_SIMULATION_ID, PlayerDriver, openPlayer } from '../support/player.ts';
 import { expect, test } from '../support/test.ts';
+import { unpinFigures } from '../support/pinned.ts';
+
+test.beforeEach(unpinFigures);
 
 const expected = ExpectedRun.of(FIRST_SIMULATION_ID, 'power-off NODE1');
 const { keyMoments, ending } = expected;

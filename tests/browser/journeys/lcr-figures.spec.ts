@@ -1,6 +1,9 @@
 import { expectAccessible } from '../support/accessibility.ts';
 import { scrollToReadingLine } from '../support/scrolling.ts';
 import { expect, test } from '../support/test.ts';
+import { unpinFigures } from '../support/pinned.ts';
+
+test.beforeEach(unpinFigures);
 
 const LCR = 'articles/local-continuous-replication/';
 

@@ -31,10 +31,16 @@ async function checkPinnedSimulation(page: Page): Promise<void> {
   await expect.poll(() => topOf(status)).toBeGreaterThanOrEqual((await headerBottom(page)) - 1);
 }
 
+/** Uses the keyboard, which also reaches a header that has made room for a pinned figure. */
+async function openContents(page: Page): Promise<void> {
+  const button = header(page).getByRole('button', { name: 'Contents' });
+  await button.press('Enter');
+  await expect(button).toBeInViewport({ ratio: 1 });
+}
+
 async function checkTableOfContents(page: Page): Promise<void> {
   await scrollHalfway(page);
-  const contentsButton = header(page).getByRole('button', { name: 'Contents' });
-  await contentsButton.click();
+  await openContents(page);
   const series = page.getByRole('navigation', { name: 'In this series' });
   await expect(series.locator('[aria-current="page"]')).toHaveAttribute('data-number', '2');
   const links = tableOfContents(page).getByRole('link');
@@ -45,7 +51,7 @@ async function checkTableOfContents(page: Page): Promise<void> {
   const heading = page.locator('.prose h2').nth(1);
   await expect(heading).toBeInViewport();
   expect(await topOf(heading)).toBeGreaterThanOrEqual(await headerBottom(page));
-  await contentsButton.click();
+  await openContents(page);
   await expect(tableOfContents(page).locator('[aria-current]')).toHaveText(
     await heading.innerText(),
   );
@@ -86,7 +92,7 @@ test('The site header can be used halfway down an article on a phone @phone', as
       .locator('.prose h2')
       .last()
       .evaluate((heading) => heading.scrollIntoView());
-    await header(page).getByRole('button', { name: 'Contents' }).tap();
+    await openContents(page);
     await expect(tableOfContents(page).locator('[aria-current]')).toBeInViewport({ ratio: 1 });
     const scrollingLists = await page
       .locator('#article-contents, #article-contents nav')

@@ -10,6 +10,9 @@ import {
 import { expect, test } from '../support/test.ts';
 import { pressTool } from '../support/tools.ts';
 import { waitForSimulation } from '../support/wait-for-simulation.ts';
+import { unpinFigures } from '../support/pinned.ts';
+
+test.beforeEach(unpinFigures);
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 

@@ -2,6 +2,9 @@ import type { Locator } from '@playwright/test';
 import { findLabelProblems } from '../support/diagram-labels.ts';
 import { ARTICLE_PATH, openPlayer, PlayerDriver } from '../support/player.ts';
 import { expect, test } from '../support/test.ts';
+import { unpinFigures } from '../support/pinned.ts';
+
+test.beforeEach(unpinFigures);
 
 const SCREEN = { width: 390, height: 664 };
 

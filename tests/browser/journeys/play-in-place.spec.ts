@@ -4,6 +4,9 @@ import { advanceClock, installClock } from '../support/clock.ts';
 import { IN_PLACE_SIMULATION_ID, PlayerDriver, openPlayer } from '../support/player.ts';
 import { centre, sheetOf } from '../support/sheet.ts';
 import { expect, test } from '../support/test.ts';
+import { unpinFigures } from '../support/pinned.ts';
+
+test.beforeEach(unpinFigures);
 
 const PHONE = { width: 390, height: 664 };
 const TABLET = { width: 820, height: 1180 };
@@ -46,8 +49,7 @@ async function doubleTap(control: Locator): Promise<void> {
 
 for (const [slug, id] of Object.entries(OPENING_PLAYERS))
   for (const viewport of [PHONE, TABLET]) {
-    const quickTag = id === 'scc-two-nodes' && viewport === PHONE ? '@quick' : '';
-    test(`At ${viewport.width}×${viewport.height}, a double tap on the opening quiz of ${slug} plays its run in place @phone ${quickTag}`, async ({
+    test(`At ${viewport.width}×${viewport.height}, a double tap on the opening quiz of ${slug} plays its run in place @phone`, async ({
       page,
     }) => {
       await page.setViewportSize(viewport);

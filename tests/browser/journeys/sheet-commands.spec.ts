@@ -8,6 +8,9 @@ import {
 } from '../support/player.ts';
 import { distantActionOf } from '../support/sheet.ts';
 import { expect, test } from '../support/test.ts';
+import { unpinFigures } from '../support/pinned.ts';
+
+test.beforeEach(unpinFigures);
 
 const SHEET = '[data-full-screen]';
 

@@ -3,6 +3,9 @@ import { panelProblemsOf } from '../support/panel.ts';
 import { PlayerDriver } from '../support/player.ts';
 import { scrollToReadingLine } from '../support/scrolling.ts';
 import { expect, test } from '../support/test.ts';
+import { unpinFigures } from '../support/pinned.ts';
+
+test.beforeEach(unpinFigures);
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 

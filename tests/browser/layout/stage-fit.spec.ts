@@ -4,6 +4,9 @@ import { openPlayer } from '../support/player.ts';
 import { scrollToReadingLine } from '../support/scrolling.ts';
 import { leaveSheet } from '../support/sheet.ts';
 import { expect, test } from '../support/test.ts';
+import { unpinFigures } from '../support/pinned.ts';
+
+test.beforeEach(unpinFigures);
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 

@@ -1,6 +1,10 @@
-/** A page that runs the main user journey in an iframe and posts the results. */
-export const JOURNEY_PAGE_HTML = `<!doctype html><meta charset="utf-8"><title>A journey</title>
-<iframe width="1280" height="800" src="/articles/single-copy-clusters/"></iframe>
+/** Returns a page that opens the SCC article in an iframe, runs a script and posts its `results`. */
+const journeyPage = (
+  width: number,
+  height: number,
+  script: string,
+): string => `<!doctype html><meta charset="utf-8"><title>A journey</title>
+<iframe width="${width}" height="${height}" src="/articles/single-copy-clusters/"></iframe>
 <script type="module">
   const send = (where, body) => fetch(where, { method: 'POST', body });
   const frame = document.querySelector('iframe');
@@ -15,6 +19,17 @@ export const JOURNEY_PAGE_HTML = `<!doctype html><meta charset="utf-8"><title>A 
   };
   const simulation = '[data-simulation="scc-two-nodes"]';
   try {
+    ${script}
+    await send('/answer', JSON.stringify(results));
+  } catch (error) {
+    await send('/failed', String(error));
+  }
+</script>`;
+
+export const JOURNEY_PAGE_HTML = journeyPage(
+  1280,
+  800,
+  `
     const answer = await until('a quiz answer', () => find('.guess[data-do="power-off NODE1"]'));
     answer.click();
     await until('the outage', () => find(simulation + '[data-service="down"]'));
@@ -53,9 +68,35 @@ export const JOURNEY_PAGE_HTML = `<!doctype html><meta charset="utf-8"><title>A 
       const player = '[data-simulation="' + id + '"]';
       (await until(article, () => find(player + '[data-ready="true"] [data-start]'))).click();
       await until('a failure in ' + article, () => find(player + '[data-service="down"]'));
-    }
-    await send('/answer', JSON.stringify(results));
-  } catch (error) {
-    await send('/failed', String(error));
-  }
-</script>`;
+    }`,
+);
+
+export const PHONE_JOURNEY_PAGE_HTML = journeyPage(
+  390,
+  664,
+  `
+    const box = (selector) => find(selector).getBoundingClientRect();
+    const read = (selector) => frame.contentWindow.scrollBy(0, box(selector).top - 480);
+    await until('the player', () =>
+      find(simulation + ' .pinned-controls') && frame.contentDocument.readyState === 'complete');
+    read('.waterfall > :nth-child(3)');
+    await until('arbitration', () => find(simulation + '[data-phase="arbitration"]'));
+    await until('the picture at the top', () => Math.abs(box(simulation).top) < 1);
+    const array = box(simulation + ' .disk-array');
+    const results = {
+      height: Math.round(box(simulation).height),
+      diagramFits: array.bottom <= box('.pinned-controls').top && array.right <= 390,
+      isStepBelowPicture: box('[data-now]').top > box(simulation).bottom,
+    };
+    read('.waterfall > :last-child');
+    await until('recovery', () => find(simulation + '[data-service="online"][data-owner="NODE2"]'));
+
+    read('.do[data-do="move EXMBX NODE2"]');
+    (await until('the handoff', () => find('[data-now] .do[data-do="move EXMBX NODE2"]'))).click();
+    await until('a caption', () => find(simulation + ' .pinned-caption'));
+    results.actionOpensSheet = find('[data-full-screen]') !== null;
+
+    read('[data-in="takeover"][data-do*="quorum-disk"]');
+    await until('the last rule', () => find('#takeover [data-setting="quorum-disk"]'));
+    results.widgetFits = box('#takeover .case-verdict').bottom <= box('#takeover .segments').top;`,
+);

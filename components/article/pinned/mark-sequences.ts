@@ -1,0 +1,51 @@
+// Prepares an article's HTML for `pinned.css`, which lays out a scene as a grid with a row for each block.
+import type { HTMLElement } from 'node-html-parser';
+import { h } from 'preact';
+import { renderToString } from 'preact-render-to-string';
+import { STAGE_FIGURE } from '../figure-elements.ts';
+import { PinnedTools } from './PinnedTools.tsx';
+import { canPin, findSequence, textBlocksOf, type Sequence } from './sequence.ts';
+
+/** A caption's links lead to other forms of the figure. */
+const textWithoutLinks = ({ childNodes }: HTMLElement): string =>
+  childNodes
+    .map((node) => (node.rawTagName === 'a' ? '' : node.text))
+    .join('')
+    .trim();
+
+/** Returns the CSS rules that place the scene's blocks and its figure. */
+function markScene(scene: HTMLElement, figure: HTMLElement, { start, end }: Sequence): string[] {
+  // Rows count from 1, and the figure has the row above its first block.
+  const rowOf = (index: number): number => index + (index < start ? 1 : 2);
+  const [figureRow, endRow] = [rowOf(start) - 1, rowOf(end)];
+  const rows = `${figureRow}-${endRow}`;
+  scene.setAttribute('data-pinned', rows);
+  // A player's caption is in its More menu.
+  const caption = figure.querySelector('.simulation') ? null : figure.querySelector('figcaption');
+  if (caption) scene.setAttribute('data-caption', textWithoutLinks(caption));
+  figure.insertAdjacentHTML('beforeend', renderToString(h(PinnedTools, {})));
+  const rules = [`[data-pinned="${rows}"]{--figure-row:${figureRow};--end-row:${endRow}}`];
+  for (const [index, block] of textBlocksOf(scene).entries()) {
+    block.setAttribute('data-grid-row', String(rowOf(index)));
+    if (index >= start && index < end) block.setAttribute('data-below-figure', '');
+    rules.push(`[data-grid-row="${rowOf(index)}"]{grid-row:${rowOf(index)}}`);
+  }
+  return rules;
+}
+
+/**
+ * Marks the scenes whose figures a phone pins, and returns the stylesheet with their rows. Each
+ * `style` attribute would need its own hash in the page's security policy.
+ */
+export function markSequences(article: HTMLElement): string {
+  const rules = article.querySelectorAll('.with-stage').flatMap((stage) => {
+    const figures = stage.querySelectorAll(STAGE_FIGURE).filter(canPin);
+    const ids = new Set(figures.map(({ id }) => id));
+    return figures.flatMap((figure) => {
+      const scene = figure.closest('.scene');
+      const sequence = scene && findSequence(scene, ids);
+      return sequence ? markScene(scene, figure, sequence) : [];
+    });
+  });
+  return rules.length > 0 ? `@layer components{${[...new Set(rules)].join('')}}` : '';
+}

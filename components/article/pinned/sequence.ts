@@ -1,0 +1,74 @@
+// Decides at build time which figures a phone pins, and above which text.
+import type { HTMLElement } from 'node-html-parser';
+
+const CUE = '[data-names-state], [data-chosen-focus]:not([data-chosen-focus="none"])';
+/** Matches the pictures that have a compact form. */
+const COMPACT_PICTURE = `.case-frame, .one-change, .sequence-view, .dependency-view,
+  .simulation:has(> .player-panel) [data-elastic]`;
+/** Matches the figures, and the parts of a diagram, that need more than half a phone's window. */
+const TOO_LARGE = [
+  '[data-set-up]',
+  '[data-figure="walkthrough"]',
+  '[data-figure="disks"]',
+  // Two designs fit, and five are a list without drawings.
+  '[data-figure="designs"] .cases > :last-child:is(:nth-child(3), :nth-child(4))',
+  '.sites-layout > [data-wraps~="narrow"]',
+  '.sites-layout > .disk-array',
+  '.sites-layout[data-detail="timeouts"]',
+].join();
+
+/** The blocks of a scene that scroll below its figure, as indices. `end` is exclusive. */
+export interface Sequence {
+  readonly start: number;
+  readonly end: number;
+}
+
+export const textBlocksOf = (scene: HTMLElement): readonly HTMLElement[] =>
+  scene.querySelectorAll('.scene-text > :not(style, script)');
+
+const matchesIn = (block: HTMLElement, selector: string): readonly HTMLElement[] =>
+  block.matches(selector) ? [block] : block.querySelectorAll(selector);
+
+export const canPin = (figure: HTMLElement): boolean =>
+  matchesIn(figure, TOO_LARGE).length === 0 && figure.querySelector(COMPACT_PICTURE) !== null;
+
+/** Returns the index of the block below the figure. A single column shows a figure above its quiz. */
+function figurePositionIn(scene: HTMLElement, blocks: readonly HTMLElement[]): number {
+  const next = scene.querySelectorAll('.scene-quiz > *, .scene-figure ~ .scene-text > *');
+  const index = blocks.findIndex((block) => next.includes(block));
+  return index === -1 ? blocks.length : index;
+}
+
+/**
+ * A sequence starts at the figure or at an earlier cue, and ends with the last cue before any
+ * procedure. Returns null if no text drives the scene's figure.
+ * @param pinnableIds the figures that can appear above this text
+ */
+export function findSequence(
+  scene: HTMLElement,
+  pinnableIds: ReadonlySet<string>,
+): Sequence | null {
+  const { id = '' } = scene.querySelector('.scene-figure > figure') ?? {};
+  const blocks = textBlocksOf(scene);
+  const cuedIds = blocks.map((block) =>
+    matchesIn(block, CUE).map((cue) => cue.getAttribute('data-names-state') ?? id),
+  );
+  const position = figurePositionIn(scene, blocks);
+  // The text above the opening quiz introduces both the figure and the question.
+  const earliest = scene.matches('.opening > .posing-quiz:first-child') ? position : 0;
+  const firstCue = cuedIds.findIndex((ids, index) => index >= earliest && ids.includes(id));
+  if (firstCue === -1 || !pinnableIds.has(id)) return null;
+  const hasTableFirst = blocks.slice(position, firstCue).some((block) => block.matches('.table'));
+  const start = hasTableFirst ? firstCue : Math.min(position, firstCue);
+  const procedure = blocks.findIndex(
+    (block, index) => index >= start && matchesIn(block, '.code').length > 0,
+  );
+  const lastCue = cuedIds
+    .slice(0, procedure === -1 ? undefined : procedure)
+    .findLastIndex((ids) => ids.some((one) => pinnableIds.has(one)));
+  if (lastCue < firstCue) return null;
+  // A marker on its own line describes the next block.
+  const described = lastCue + Number(blocks[lastCue]?.matches('span'));
+  const end = blocks.findIndex((one, index) => index > described && !one.matches('.failure-frame'));
+  return { start, end: end === -1 ? blocks.length : end };
+}
