@@ -30,7 +30,7 @@ const PURGED = documented('purge-follows', {
   brief: { text: 'Use a backup', loss: 'loss risk' },
   reason: 'Restore it separately, and extract the mailbox',
   lost: 'backup',
-  loss: 'That mailbox’s new mail needs the logs',
+  loss: 'Newer mail needs the logs before the deletion',
 });
 
 /** A lagged standby still has the mailbox if an administrator suspends replay in time. */
