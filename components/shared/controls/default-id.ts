@@ -3,7 +3,7 @@ import { DEFAULT_FIGURE_IDS } from '#widgets/figure-settings.ts';
 const usedByPage = new WeakMap<object, readonly string[]>();
 
 /** Returns `id`, numbered if the page has already taken it. `page` is `Astro.locals`. */
-export function takeId(page: object, id: string): string {
+function takeId(page: object, id: string): string {
   const used = [...(usedByPage.get(page) ?? []), id];
   usedByPage.set(page, used);
   const count = used.filter((one) => one === id).length;
