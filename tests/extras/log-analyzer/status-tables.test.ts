@@ -115,10 +115,10 @@ test.each([
   expect([statedCauses.map(({ cause }) => cause.title), unread]).toEqual([[title], []]);
 });
 
-test('a switchover between two runs of a command is not split-brain', () => {
-  const before = 'DB1\\EX1 Mounted 0 0\nDB1\\EX2 Healthy 0 0\n';
-  const after = 'DB1\\EX1 Healthy 0 0\nDB1\\EX2 Mounted 0 0\n';
-  expect(analyze(before + after).statedSlugs).toEqual(['copy-working']);
+test('two servers that each report their own copy as Mounted may be in split-brain', () => {
+  const fromEx1 = 'DB1\\EX1 Mounted 0 0\nDB1\\EX2 Healthy 0 0\n';
+  const fromEx2 = 'DB1\\EX1 Healthy 0 0\nDB1\\EX2 Mounted 0 0\n';
+  expect(analyze(fromEx1 + fromEx2).statedSlugs[0]).toBe('mounted-twice');
 });
 
 test.each([

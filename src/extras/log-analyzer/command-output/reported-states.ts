@@ -29,12 +29,6 @@ const isActive = ({ state }: StateReport): boolean => /^(?:dis)?mount/i.test(sta
 const quoteOf = (reports: readonly StateReport[]): string =>
   reports.map(({ quote }) => quote).join('\n');
 
-/** True if each mounted copy is also listed as Healthy, as it is on both sides of a switchover. */
-const haveSwappedRoles = (copies: readonly StateReport[]): boolean =>
-  copies
-    .filter(isActive)
-    .every(({ name }) => copies.some((copy) => copy.name === name && copy.state === 'Healthy'));
-
 /** Keeps each state of each object once, because a paste can repeat a command. */
 export class ReportedStates {
   readonly #reports = new Map<string, StateReport>();
@@ -66,7 +60,6 @@ export class ReportedStates {
   /** Finds the databases that have more than one mounted copy. */
   mountedTwice(): CauseMatch[] {
     const copies = this.#copiesByDatabase()
-      .filter((all) => !haveSwappedRoles(all))
       .map((all) => all.filter(({ state }) => state === 'Mounted'))
       .find(({ length }) => length > 1);
     return copies ? [{ slug: 'mounted-twice', quote: quoteOf(copies), isCommandOutput: true }] : [];
