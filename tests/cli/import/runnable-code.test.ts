@@ -1,10 +1,12 @@
 // No imported text may run: not in the browser, and not in the build after a rename to .mdx.
-import { readdirSync } from 'node:fs';
+import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import * as fc from 'fast-check';
 import { parse } from 'node-html-parser';
 import { markdownToHtml, mdxToJs } from 'satteri';
-import { expect, test } from 'vitest';
+import sharp from 'sharp';
+import { expect, onTestFinished, test } from 'vitest';
 import { neutraliseCode } from '../../../src/cli/import/text/neutralise-code.ts';
 import { importedBodyOf, importFixture } from '../support/import.ts';
 
@@ -68,6 +70,8 @@ test.each([
   '> Run:\n>\n>     {payload()}\n>     next',
   'Run `a\n{payload()}\nb` now.',
   '<pre>if ($a) { payload() }</pre>',
+  '<table><tr><td style="text-align: right">1</td></tr></table>',
+  '![A dot](data:image/svg+xml;base64,PHN2Zy8+)',
   '| a |\n| -: |\n| 1 |',
   'Write `<script>` or:\n\n```html\n<script>{payload()}</script>\n```',
   '![{payload()}](https://example.org/{a}.png "{b}")',
@@ -98,6 +102,11 @@ test('a post that hides code between the Markdown and MDX parsers is quoted whol
   expect(warnings).toHaveLength(1);
 });
 
+test.each(['style-box', 'script-box'])('the custom element %s is not code', (name) => {
+  const text = `<${name}>Text</${name}>`;
+  expect(neutraliseCode(text)).toEqual({ text, warnings: [] });
+});
+
 const svgWith = (content: string): string =>
   `<svg xmlns="http://www.w3.org/2000/svg" width="8" height="8">${content}</svg>`;
 
@@ -114,6 +123,22 @@ test.each([
   expect(read('one/chart.png')).toMatch(/^.PNG/);
   expect(report).toContain(name);
   expect(problems).toEqual([]);
+});
+
+test('an SVG image is drawn without the local file that it links to', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'linked-image-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const linked = join(folder, 'red.png');
+  await sharp({ create: { width: 8, height: 8, channels: 3, background: 'red' } }).toFile(linked);
+  const images = [linked, `file://${linked}`].map(
+    (url) => `<image href="${url}" width="8" height="8"/>`,
+  );
+  const { root } = importFixture({
+    'posts/one.md': post('![A chart](chart.svg)'),
+    'posts/chart.svg': svgWith(`<rect width="8" height="8" fill="blue"/>${images.join('')}`),
+  });
+  const { channels } = await sharp(join(root, 'content/articles/one/chart.png')).stats();
+  expect(channels.map(({ max }) => max)).toEqual([0, 0, 255, 255]);
 });
 
 test('an invalid SVG image is reported and not copied', () => {

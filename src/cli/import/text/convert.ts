@@ -58,7 +58,7 @@ const MISSING_IMAGE_MESSAGE = 'A missing image was replaced with its alternative
 const NOT_AN_IMAGE_MESSAGE =
   'An image was replaced with its alternative text because its file extension is not supported; use a format such as PNG, JPEG or SVG';
 const RASTERISED_IMAGE_MESSAGE =
-  'An SVG image was converted to PNG, because SVG can contain scripts; check its labels, or replace it with the original if you trust that file';
+  'An SVG image was converted to PNG, because SVG can contain scripts, and any pictures that it links to are lost; check its labels, or replace it with the original if you trust that file';
 const INVALID_SVG_MESSAGE =
   'An SVG image was replaced with its alternative text because it could not be converted; save it as PNG';
 

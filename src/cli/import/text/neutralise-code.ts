@@ -27,7 +27,7 @@ const ATTRIBUTE = /\s*([^\s=<>"'/]+)\s*=\s*("[^"]*"|'[^']*'|[^\s>]+)/g;
 const QUOTED_OR_JSX = /"[^"]*"|'[^']*'|\s+((?:[\w:-]+=)?\{[^}]*\}+)/g;
 const PLAIN_LISTING = /^<pre>(?:<code>)?\n?([^<]*\n[^<]*?)(?:<\/code>)?<\/pre>\s*$/i;
 const EXTERNAL_SCRIPT = /<script\s([^>]*)>\s*<\/script>/gi;
-const STYLE_SHEET = /<style\b[^>]*>[\s\S]*?<\/style>/gi;
+const STYLE_SHEET = /<style(?![\w-])[^>]*>[\s\S]*?<\/style>/gi;
 /** MDX reads a block that starts with one of these words as a statement. */
 const MODULE_STATEMENT = /(?<=^|[>\n][ \t]*\n)(?:import|export)[ \t].*/g;
 
@@ -57,7 +57,7 @@ function neutraliseTag(tag: string, report: Report): string {
     return jsx ? '' : match;
   });
   return withoutJsx.replace(ATTRIBUTE, (attribute, name: string, value: string) => {
-    if (!isRunnableAttribute(name, value.replace(/^["']/, ''))) return attribute;
+    if (!isRunnableAttribute(name, value.replaceAll(/^["']|["']$/g, ''))) return attribute;
     report(/^style$/i.test(name) ? 'style' : 'attribute', attribute.trim());
     return '';
   });

@@ -28,8 +28,15 @@ type UrlReplacement = string | null | undefined;
 type UrlRewriter = (reference: LinkReference) => UrlReplacement;
 
 const URL_ATTRIBUTE = /(<(img|a)\b[^>]*?\s(?:src|href)=)(?:"([^"]*)"|'([^']*)')/gi;
-const STYLE = /(<[a-z][^>]*?)\s+style=(?:"[^"]*"|'[^']*')/gi;
+const STYLE = /(<[a-z][^>]*?)\s+style=("[^"]*"|'[^']*')/gi;
+const ALIGNMENT = /\btext-align:\s*(left|center|right)\b/;
 const LONE_IMAGE_TAG = /^\s*<img\s[^>]*>\s*$/i;
+
+/** The site removes every style from an article's HTML except the alignment of a table cell. */
+function keepOnlyCellAlignment(_match: string, tagStart: string, style: string): string {
+  const alignment = /^<t[dh]\b/i.test(tagStart) && ALIGNMENT.exec(style)?.[1];
+  return alignment ? `${tagStart} style="text-align: ${alignment}"` : tagStart;
+}
 
 /** Converts a lone `<img>` to a Markdown image. In other HTML, rewrites the URLs in place. */
 function rewriteHtmlUrls(
@@ -46,7 +53,7 @@ function rewriteHtmlUrls(
     return `![${alt}](${formatUrl(newUrl ?? url)}${formatTitle(title)})`;
   }
   return renderMarkdownInHtml(html)
-    .replace(STYLE, '$1')
+    .replace(STYLE, keepOnlyCellAlignment)
     .replace(
       URL_ATTRIBUTE,
       (

@@ -58,7 +58,7 @@ function hasRunnableMdx(text: string): boolean {
 /** Removes all causes of syntax errors, and leaves a valid expression wherever code could start. */
 const withoutSyntaxErrors = (mdx: string): string =>
   mdx.replaceAll(
-    new RegExp(`(${EXPRESSION_BRACE.source}|<script|<style)|[{<]`, 'gi'),
+    new RegExp(`(${EXPRESSION_BRACE.source}|<(?:script|style)(?![\\w-]))|[{<]`, 'gi'),
     (_match, code) => (code ? '{0}' : '·'),
   );
 
