@@ -23,6 +23,8 @@ test.each([
   'export const url = "/a.png";\n\n<img src={url} alt="" />',
   `import Mine from '../components/Mine.js';\n\n<Mine client:wanted><Fragment slot="a">A</Fragment></Mine>`,
   '{typeof window === "undefined" ? "Server" : document.title}',
+  '{import.meta.env.SSR ? "" : window.name}',
+  '{globalThis.window && window.name}',
   'export const titleOf = () => document.title;',
   'export const components = { Box: "aside" };\n\n<Box />',
   '## Main\n\n[Up](#main-0)',
@@ -31,6 +33,7 @@ test.each([
 });
 
 test.each([
+  ['{(1 || 2) + name ? 1 : 2}', /"name"/],
   ['Replace {name}.', /^a\.mdx:8:9: .*"name".*\\\{/],
   ['A note.[^1]\n\n[^1]: {name}', /^a\.mdx:10:7: .*"name"/],
   ['<b title={name}>a</b>', /^a\.mdx:8:4: .*"name"/],

@@ -26,7 +26,7 @@ interface CodeNames {
   readonly local: string[];
   /** The variables that are read as soon as the code runs. */
   readonly used: CodeReference[];
-  /** The variables that may never be read, because they are in a function or follow `typeof`. */
+  /** The variables that may never be read, because they are in a function or a branch, or follow `typeof`. */
   readonly possiblyUsed: CodeReference[];
   readonly importPaths: CodeReference[];
 }
@@ -37,6 +37,10 @@ const LABELLING_FIELD = /^(?:key|property|imported|exported|label|meta)$/;
 
 const isVariable = ({ type, name = '' }: CodeNode): boolean =>
   type === 'Identifier' || (type === 'JSXIdentifier' && /^[A-Z]/.test(name));
+
+const isBranch = ({ type }: CodeNode, field: string): boolean =>
+  (type === 'ConditionalExpression' && field !== 'test') ||
+  (type === 'LogicalExpression' && field === 'right');
 
 const lineOf = ({ loc }: CodeNode): number => loc?.start.line ?? 1;
 
@@ -53,12 +57,18 @@ function parseCode(source: string): unknown {
 export function namesInCode(source: string): CodeNames {
   const names: CodeNames = { topLevel: [], local: [], used: [], possiblyUsed: [], importPaths: [] };
   let isAfterTypeof = false;
-  const visit = (value: unknown, scope: string[], isDeclaration: boolean): void => {
+  const visit = (
+    value: unknown,
+    scope: string[],
+    isDeclaration: boolean,
+    isInBranch = false,
+  ): void => {
     if (typeof value !== 'object' || value === null) return;
     const node: CodeNode = value;
     const { name = '', source: imported } = node;
     isAfterTypeof ||= node.operator === 'typeof';
-    const uses = isAfterTypeof || scope === names.local ? names.possiblyUsed : names.used;
+    const mayBeSkipped = isInBranch || isAfterTypeof || scope === names.local;
+    const uses = mayBeSkipped ? names.possiblyUsed : names.used;
     if (isVariable(node) && isDeclaration) scope.push(name);
     else if (isVariable(node)) uses.push({ name, line: lineOf(node) });
     if (typeof imported?.value === 'string')
@@ -67,7 +77,12 @@ export function namesInCode(source: string): CodeNames {
       if (LABELLING_FIELD.test(field) && !node.computed) continue;
       const entersFunction = node.type?.includes('Function') && field !== 'id';
       const declares = isDeclaration || DECLARING_FIELD.test(field);
-      visit(child, entersFunction ? names.local : scope, declares);
+      visit(
+        child,
+        entersFunction ? names.local : scope,
+        declares,
+        isInBranch || isBranch(node, field),
+      );
     }
   };
   visit(parseCode(source), names.topLevel, false);
