@@ -178,6 +178,12 @@ test('an option keeps both hyphens, and dashes and anchors do not change', async
   expect(html).toContain('<strong>--dry-run</strong> – or not–ever, in 2003–2008.');
 });
 
+test('two hyphens are an option only at the start of a word', async () => {
+  expect(await htmlOf('--and (--and) "--and" "no"--and (twice)--then **bold**--and')).toContain(
+    '--and (--and) “--and” “no”–and (twice)–then <strong>bold</strong>–and',
+  );
+});
+
 test('a heading does not take the ID of the page’s main element', async () => {
   expect((await htmlOf('## Main\n\n## Main')).match(/(?<=id=")[^"]+/g)).toEqual([
     'main-0',
