@@ -16,20 +16,23 @@ aws s3 cp dist "s3://$bucket" --recursive --exclude "*" --include "*.md" --exclu
 aws s3 cp dist "s3://$bucket" --recursive --exclude "*" --include "*.txt" --exclude "assets/*" --cache-control "no-cache" --content-type "text/plain; charset=utf-8"
 # The service worker is uploaded after all the files that it caches.
 aws s3 cp dist/sw.js "s3://$bucket/sw.js" --cache-control "no-cache"
-# Deletes old files. Old assets stay because open or cached pages may still use them.
-aws s3 sync dist "s3://$bucket" --exclude "assets/*" --delete --size-only
 # cloudfront.js cannot tell that an old URL such as /post.html is a folder. S3 allows an object with
 # the same name as a folder, so each such folder gets a page that adds the slash.
 redirects=$(mktemp -d)
 trap 'rm -rf "$redirects"' EXIT
-find dist -type d -name '?*.*' | while IFS= read -r folder; do
+keep=(--exclude "assets/*")
+while IFS= read -r folder; do
   [ -f "$folder/index.html" ] || continue
   # A local folder cannot have the same name as a file, so each depth is uploaded separately.
   slashes=${folder//[!\/]/}
   page=$redirects/${#slashes}/${folder#dist/}
   mkdir -p "${page%/*}"
   printf '<!doctype html><meta http-equiv="refresh" content="0; url=./%s/">' "${folder##*/}" >"$page"
-done
+  keep+=(--exclude "${folder#dist/}")
+done < <(find dist -type d -name '?*.*')
+# Deletes old files. Old assets stay because open or cached pages may still use them. Windows limits
+# the length of a command, so only about 250 redirects stay; the next step restores any others.
+aws s3 sync dist "s3://$bucket" "${keep[@]:0:500}" --delete --size-only
 for batch in "$redirects"/*/; do
   [ -d "$batch" ] || continue
   aws s3 cp "$batch" "s3://$bucket" --recursive --cache-control "no-cache" --content-type "text/html; charset=utf-8"

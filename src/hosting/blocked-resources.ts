@@ -27,6 +27,12 @@ const SCRIPT_URLS: UrlPatterns = {
   'script-src': /\b(?:from|import)\s*\(?\s*["'`](https?:\/\/[\w.-]+[^\s"'`]*)/g,
   'connect-src': /\b(?:fetch|sendBeacon|WebSocket)\(\s*["'`](\w+:\/\/[\w.-]+[^\s"'`]*)/g,
 };
+/** An analytics snippet creates a script element, and sets its source before it creates another element. */
+const CREATED_SCRIPT_URLS: UrlPatterns = {
+  'script-src':
+    /createElement\(["'`]script["'`]\)(?:(?!createElement|\.src\b).){0,300}\.src\s*=\s*["'`]((?:https?:)?\/\/[\w.-]+[^\s"'`]*)/gs,
+};
+const SRCSET_URLS: UrlPatterns = { 'img-src': /(?:^|,)\s*((?:https?:)?\/\/[^\s,]+)/g };
 const STYLE_URLS: UrlPatterns = {
   'style-src': /@import\s*(?:url\()?["']?(https?:[^\s"')]+)/g,
   'font-src': /@font-face\s*\{[^}]*?url\(["']?((?:https?|data):[^\s"')]+)/g,
@@ -53,12 +59,15 @@ const checkInline = (directive: string, policy: Policy): MissingSource[] =>
 /** Finds only the URLs that the script spells out, not those that it computes. */
 export const missingSourcesOfScript = (script: string, policy: Policy): MissingSource[] => [
   ...checkUrlsIn(script, SCRIPT_URLS, policy),
+  ...checkUrlsIn(script, CREATED_SCRIPT_URLS, policy),
   ...(CREATES_STYLE.test(script) ? checkInline('style-src', policy) : []),
 ];
 
 export function missingSourcesOfPage(page: HtmlPage, policy: Policy): MissingSource[] {
   const textsOf = (selector: string): string[] =>
     page.querySelectorAll(selector).map(({ rawText }) => rawText);
+  const valuesOf = (attribute: string): string[] =>
+    page.querySelectorAll(`[${attribute}]`).map((element) => element.getAttribute(attribute) ?? '');
   const hasEventHandler = page
     .getElementsByTagName('*')
     .some(({ rawAttributes }) =>
@@ -71,7 +80,10 @@ export function missingSourcesOfPage(page: HtmlPage, policy: Policy): MissingSou
         .flatMap((element) => checkUrl(directive, element.getAttribute(attribute), policy)),
     ),
     ...textsOf(INLINE_SCRIPT_SELECTOR).flatMap((script) => missingSourcesOfScript(script, policy)),
-    ...textsOf('style').flatMap((css) => checkUrlsIn(css, STYLE_URLS, policy)),
+    ...valuesOf('srcset').flatMap((srcset) => checkUrlsIn(srcset, SRCSET_URLS, policy)),
+    ...[...textsOf('style'), ...valuesOf('style')].flatMap((css) =>
+      checkUrlsIn(css, STYLE_URLS, policy),
+    ),
     ...(hasEventHandler ? checkInline('script-src', policy) : []),
   ];
 }

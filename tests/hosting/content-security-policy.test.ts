@@ -83,6 +83,17 @@ test.each([
   ['<script>document.createElement("style")</script>', 'style-src', "'unsafe-inline'"],
   ['<style>@font-face{src:url(https://a.example/a)}</style>', 'font-src', 'https://a.example'],
   ['<script>svg += `<style>`</script>', 'style-src', "'unsafe-inline'"],
+  [
+    '<p style="background-image: url(&quot;https://a.example/a.jpg&quot;)"></p>',
+    'img-src',
+    'https://a.example',
+  ],
+  ['<img srcset="a.png 1x, https://a.example/a.png 2x">', 'img-src', 'https://a.example'],
+  [
+    "<script>s = document.createElement('script');\ns.async = true;\ns.src = 'https://a.example/a.js'</script>",
+    'script-src',
+    'https://a.example',
+  ],
   ['<form action="https://a.example/"></form>', 'form-action', 'https://a.example'],
   ['<b onclick="a()">a</b>', 'script-src', "'unsafe-inline'"],
 ])('%s is reported until %s has %s', (html, directive, source) => {

@@ -57,6 +57,12 @@ test('assets are uploaded first and the service worker last, and then old files 
   ]);
 });
 
+test('a redirect that is still needed is not deleted', () => {
+  expect(upload(['2009/post.html'], 'echo "$*"')).toContain(
+    's3 sync dist s3://bucket --exclude assets/* --exclude 2009/post.html --delete --size-only',
+  );
+});
+
 test('an old URL that looks like a file gets an object that redirects to its folder', () => {
   const printRedirects = `case "$*" in *text/html*) cd "$3" && grep -ro 'url=[^"]*' .;; esac`;
   expect(upload(['archive', 'v1.2', 'v1.2/my.post.html'], printRedirects)).toEqual([
