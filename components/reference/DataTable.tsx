@@ -1,10 +1,10 @@
-import type { VNode } from 'preact';
+import type { ComponentChild, VNode } from 'preact';
 
 export interface DataTableProps {
   readonly caption?: string;
   readonly headings: readonly string[];
   /** The first cell of a row is its heading. */
-  readonly rows: readonly (readonly (string | VNode)[])[];
+  readonly rows: readonly (readonly ComponentChild[])[];
 }
 
 export function DataTable({ caption, headings, rows }: DataTableProps): VNode {

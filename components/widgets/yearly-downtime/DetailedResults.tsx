@@ -72,7 +72,7 @@ export function DetailedResults({ titles, rows }: DetailedResultsProps): VNode {
       ))}
       <DataTable
         headings={['Results of 1,000 simulated years', ...titles]}
-        rows={TABLE_ROWS.map(([name, format]) => [name, ...rows.map(format).map(String)])}
+        rows={TABLE_ROWS.map(([name, format]) => [name, ...rows.map(format)])}
       />
     </>
   );
