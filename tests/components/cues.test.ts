@@ -12,9 +12,14 @@ test.each([
   document.body.innerHTML = `<section class="with-stage">${scene('lcr')}${scene('damage', `<p>${marker}${action}</p>`)}</section>`;
   const boxes = Object.assign([new DOMRect()], { item: () => null });
   const spy = vi.spyOn(Element.prototype, 'getClientRects').mockReturnValue(boxes);
+  // The simulated DOM cannot evaluate the query for a single column.
+  const media = vi
+    .spyOn(window, 'matchMedia')
+    .mockReturnValue({ matches: false } as MediaQueryList);
   forgetCues();
   onTestFinished(() => {
     spy.mockRestore();
+    media.mockRestore();
     forgetCues();
   });
   expect(measureCurrentCue()?.figure).toBe(figure);

@@ -5,6 +5,9 @@ import { locate } from '../support/light-dom.ts';
 import { scrollToAndMeasure } from '../support/scrolling.ts';
 import { waitForSimulation } from '../support/wait-for-simulation.ts';
 import { expect, test } from '../support/test.ts';
+import { unpinFigures } from '../support/pinned.ts';
+
+test.beforeEach(unpinFigures);
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
