@@ -88,6 +88,8 @@ test('An article with one custom scenario has its sources after the text and a p
       .getByText(text)
       .first()
       .evaluate((element) => element.getBoundingClientRect().top);
+  // Folded text need not have a position.
+  await page.locator('details.fold').evaluate((sources) => sources.setAttribute('open', ''));
   expect(await topOf('This is the source.')).toBeGreaterThan(await topOf(/^One of them/));
   await page.locator('[data-start]').first().click();
   await expect(page.getByRole('button', { name: 'Pause', exact: true })).toBeVisible();
