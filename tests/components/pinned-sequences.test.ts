@@ -18,7 +18,7 @@ function pinnedBlocksOf(outline: string, picture = '<div class="case-frame"></di
     const blocks = names.replaceAll(/\w+/g, (name) => BLOCKS[name] ?? '');
     return `<div class="scene-text">${blocks}</div>`;
   });
-  const figure = `<div class="scene-figure"><figure id="own">${picture}</figure></div>`;
+  const figure = `<div class="scene-figure"><figure id="own" data-figure="designs">${picture}</figure></div>`;
   const article = parse(
     `<section class="with-stage"><div class="scene">${before}${figure}${after}</div></section>`,
   );
@@ -39,6 +39,14 @@ test.each([
   ['does not exist without a cue', 'text | text', []],
 ])('a sequence %s', (_, outline, expected) => {
   expect(pinnedBlocksOf(outline)).toEqual(expected);
+});
+
+test('a comparison is pinned only with two or five designs', () => {
+  const pinned = [2, 3, 4, 5].filter((count) => {
+    const picture = `<div class="case-frame"><div class="cases" data-count="${count}"></div></div>`;
+    return pinnedBlocksOf('| cue', picture).length > 0;
+  });
+  expect(pinned).toEqual([2, 5]);
 });
 
 test('an author’s own island is not pinned, because its size is unknown', () => {

@@ -11,7 +11,7 @@ const TOO_LARGE = [
   '[data-figure="walkthrough"]',
   '[data-figure="disks"]',
   // Two designs fit, and five are a list without drawings.
-  '[data-figure="designs"] .cases:is([data-count="3"], [data-count="4"])',
+  '[data-figure="designs"]:has(.cases[data-count="3"], .cases[data-count="4"])',
   '.sites-layout > [data-wraps~="narrow"]',
   '.sites-layout > .disk-array',
   '.sites-layout[data-detail="timeouts"]',
