@@ -41,7 +41,7 @@ for (const [slug, selector] of [
     await scrollWithGesture(page, () => swipe(slider, 12, -120));
     await expect.poll(async () => (await slider.boundingBox())?.y).toBeLessThan(y - 50);
     await expect(slider).toHaveValue(value);
-    await swipe(slider, 60, 0);
+    await swipe(slider, 90, 0);
     await expect(slider).not.toHaveAttribute('aria-valuetext', text);
   });
 }

@@ -101,12 +101,14 @@ test('The stage and its text do not move while the HTML arrives', async ({ page,
 test.describe('the playground', () => {
   test.use({ stalledPath: 'playground/' });
 
-  test('The player waits for the verdict that goes above it @phone', async ({ page, stalled }) => {
+  test('The player stays in place when the verdict arrives @phone', async ({ page, stalled }) => {
     const player = page.locator('.workbench > figure');
     stalled.sendThrough('</figure>');
     await page.goto('playground/', { waitUntil: 'commit' });
-    await expect(player).toHaveCSS('visibility', 'hidden');
-    stalled.sendThrough('</html>');
     await expect(player).toBeVisible();
+    const before = await player.boundingBox();
+    stalled.sendThrough('</html>');
+    await expect(page.locator('.analysis-summary')).toBeVisible();
+    expect((await player.boundingBox())?.y).toBe(before?.y);
   });
 });
