@@ -1,4 +1,5 @@
 import type { Locator, Page } from '@playwright/test';
+import { unpinFigures } from '../support/pinned.ts';
 import { expectAccessible } from '../support/accessibility.ts';
 import { expectNothingClipped } from '../support/layout.ts';
 import { scrollToReadingLine } from '../support/scrolling.ts';
@@ -41,6 +42,7 @@ test('Selecting a simulated year lists its faults, which link to a simulation', 
 test('Another 1,000 years can be simulated, and the worst year fits 320 and 1440 px @deep', async ({
   page,
 }) => {
+  await unpinFigures({ page });
   const years = await openYears(page);
   await pressTool(years, 'Simulate another 1,000 years');
   await expect(years.locator('.previous-plot')).toHaveCount(2);

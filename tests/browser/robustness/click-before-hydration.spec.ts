@@ -52,19 +52,20 @@ test('Clicking an action link hydrates a simulation that is far off screen', asy
 test.describe('When the simulation script fails to load', () => {
   test.use({ expectedErrors: [/SimulationIsland/] });
 
-  test('if the script fails to load, a click opens the static version of the simulation', async ({
-    page,
-  }) => {
-    await page.route(/SimulationIsland/, (route) => route.abort());
-    await page.goto(ARTICLE_PATH);
-    await expect(page.locator('.simulation.broken').first()).toBeAttached();
-    await page.locator('.guess').first().click();
-    const fallback = page.locator(`#${FIRST_SIMULATION_ID}-story`);
-    await expect(fallback).toBeVisible();
-    await expect(fallback).toBeInViewport();
-    const nodeDownMessage = ExpectedRun.of(FIRST_SIMULATION_ID, POWER_OFF_NODE1).sentence(
-      'node-declared-down',
-    );
-    await expect(fallback).toContainText(nodeDownMessage.text);
-  });
+  for (const device of ['@desktop', '@phone'])
+    test(`if the script fails to load, a click opens the static version of the simulation ${device}`, async ({
+      page,
+    }) => {
+      await page.route(/SimulationIsland/, (route) => route.abort());
+      await page.goto(ARTICLE_PATH);
+      await expect(page.locator('.simulation.broken').first()).toBeAttached();
+      await page.locator('.guess').first().click();
+      const fallback = page.locator(`#${FIRST_SIMULATION_ID}-story`);
+      await expect(fallback).toBeVisible();
+      await expect(fallback).toBeInViewport();
+      const nodeDownMessage = ExpectedRun.of(FIRST_SIMULATION_ID, POWER_OFF_NODE1).sentence(
+        'node-declared-down',
+      );
+      await expect(fallback).toContainText(nodeDownMessage.text);
+    });
 });
