@@ -3,6 +3,7 @@ import { unpinFigures } from '../support/pinned.ts';
 import { expectAccessible } from '../support/accessibility.ts';
 import { expectNothingClipped } from '../support/layout.ts';
 import { scrollToReadingLine } from '../support/scrolling.ts';
+import { leaveSheet } from '../support/sheet.ts';
 import { expect, test } from '../support/test.ts';
 import { pressTool } from '../support/tools.ts';
 
@@ -44,6 +45,7 @@ test('Another 1,000 years can be simulated, and the worst year fits 320 and 1440
 }) => {
   await unpinFigures({ page });
   const years = await openYears(page);
+  await leaveSheet(page);
   await pressTool(years, 'Simulate another 1,000 years');
   await expect(years.locator('.previous-plot')).toHaveCount(2);
   await expect(years.locator('.frame-verdicts')).toHaveAttribute('aria-hidden', 'false');

@@ -1,6 +1,9 @@
 import type { Locator, Page } from '@playwright/test';
 import { expect, test } from '../support/test.ts';
 import { pressTool } from '../support/tools.ts';
+import { unpinFigures } from '../support/pinned.ts';
+
+test.beforeEach(unpinFigures);
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
