@@ -52,20 +52,20 @@ export function normalizeMessage<Kind extends EventKind>(
   spec: EventMessageFunctionOrDefinition<Kind>,
 ): MessageDefinition<Kind> {
   const definition = typeof spec === 'function' ? { describe: spec } : spec;
-  return { weight: 'decision', ...definition };
+  return { logLevel: 'decision', ...definition };
 }
 
 /** Defines an event message that appears in the event log but is not announced to the reader. */
 export const defineLogOnlyMessage = <Kind extends EventKind>(
   describe: MessageDefinition<Kind>['describe'],
-): EventMessageFunctionOrDefinition<Kind> => ({ weight: 'step', describe });
+): EventMessageFunctionOrDefinition<Kind> => ({ logLevel: 'step', describe });
 
 /** Defines a message that appears only in the detailed log. */
 export const defineDetailLevelMessage = <Kind extends EventKind>(
   describe: MessageDefinition<Kind>['describe'],
-): EventMessageFunctionOrDefinition<Kind> => ({ weight: 'detail', describe });
+): EventMessageFunctionOrDefinition<Kind> => ({ logLevel: 'detail', describe });
 
 /** Defines a message for a fault that has not been detected yet. */
 export const defineUndetectedFaultMessage = <Kind extends EventKind>(
   describe: MessageDefinition<Kind>['describe'],
-): EventMessageFunctionOrDefinition<Kind> => ({ breaks: true, describe });
+): EventMessageFunctionOrDefinition<Kind> => ({ isUndetectedFault: true, describe });

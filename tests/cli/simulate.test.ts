@@ -121,7 +121,7 @@ describe('simulate exit codes', () => {
   test('each violated invariant is reported once, at its first violation', () => {
     onTestFinished(() => void vi.restoreAllMocks());
     for (const [index, invariant] of INVARIANTS.slice(0, 2).entries())
-      vi.spyOn(invariant, 'broken').mockImplementation((_plan, { service }) =>
+      vi.spyOn(invariant, 'findViolation').mockImplementation((_plan, { service }) =>
         service.value === 'online' ? null : `rule ${index} fails while ${service.value}`,
       );
     const { code, errorOutput } = runSimulate('scc-two-nodes');

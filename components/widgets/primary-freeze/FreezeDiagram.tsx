@@ -28,7 +28,7 @@ const TICK_UNIT: Milliseconds = 10_000;
 
 /** Returns an axis that covers the freeze and every timeout. */
 function axisOf({ freeze, timeouts }: TimeoutRace) {
-  const longest = Math.max(freeze.seconds * 1_000, ...timeouts.map((one) => one.allowance));
+  const longest = Math.max(freeze.seconds * 1_000, ...timeouts.map((one) => one.duration));
   const end = Math.ceil(longest / TICK_UNIT) * TICK_UNIT;
   const step = Math.ceil(end / MAX_INTERVALS / TICK_UNIT) * TICK_UNIT;
   return {

@@ -113,8 +113,7 @@ function expectationProblems(
   if (data === null)
     return [{ ...location, message: withExample('"expect" is not valid YAML', value) }];
   const parsed = readExpectation(plan, data);
-  if (parsed.expected === null)
-    return [{ ...location, message: withExample(parsed.objection, value) }];
+  if (parsed.expected === null) return [{ ...location, message: withExample(parsed.error, value) }];
   return describeFailedExpectations(plan, { ...scriptedRun, expect: [parsed.expected] }).map(
     (failure) => ({
       ...location,

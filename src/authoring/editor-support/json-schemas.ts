@@ -44,12 +44,16 @@ function addKeywords(root: JsonSchema, path: string, keywords: object): void {
 }
 
 function parameterJsonSchema(name: ParameterName): JsonSchema {
-  const { label, note, unit, range, only } = PARAMETER_REGISTRY[name];
+  const { label, note, unit, range, allowedValues } = PARAMETER_REGISTRY[name];
   const [minimum, maximum] = range;
   const description = `${label}. ${note}`;
   if (unit === 'switch') return { description, enum: ['on', 'off'] };
   if (unit === 'count')
-    return { description, type: 'integer', ...(only ? { enum: [...only] } : { minimum, maximum }) };
+    return {
+      description,
+      type: 'integer',
+      ...(allowedValues ? { enum: [...allowedValues] } : { minimum, maximum }),
+    };
   return {
     ...convert(unit === 'ms' ? durationSchema : sizeSchema),
     description: `${description} Range: ${formatParameter(name, minimum)} to ${formatParameter(name, maximum)}.`,

@@ -86,7 +86,7 @@ function readTarget(plan: Plan, data: unknown, path: KeyPath, report: Report): T
       '"label" must be text; describe the target or remove the key',
     );
   const parsed = readExpectation(plan, label === undefined ? data : rest);
-  if (parsed.expected === null) return report(path, parsed.objection);
+  if (parsed.expected === null) return report(path, parsed.error);
   return [{ ...parsed.expected, ...(label && { label }) }];
 }
 

@@ -26,8 +26,8 @@ export function performBackup(
   const { id: resource } = database;
   if (database.type !== 'mailbox-database') return notADatabaseRefusal(database);
   const files = databaseFilesOf(world, database);
-  const { owner: node, view } = groupContextInRunningPartition(context, database.group);
-  const { state } = getResourceState(view, database);
+  const { owner: node, partitionState } = groupContextInRunningPartition(context, database.group);
+  const { state } = getResourceState(partitionState, database);
   if (state.value !== 'online') return notOnlineRefusal(database, state.value);
   if (files.state.value !== 'mounted') return notOnlineRefusal(database, files.state.value);
   const { system } = node;

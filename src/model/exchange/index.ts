@@ -54,7 +54,7 @@ const exchangeActions: Actions = {
     targetKinds: ['resource'],
     button: {
       label: ({ plan, part }) => `Restore ${nameForUseMidSentence(nameOf(plan, part))} from backup`,
-      repairs: true,
+      isRepair: true,
       isAvailable({ plan, world, part }) {
         const database = getOrThrow(plan.resources, part);
         return (
@@ -68,24 +68,30 @@ const exchangeActions: Actions = {
 
 const exchangeTasks = {
   'write-fails': {
-    rank: TASK_PRIORITY.decision,
+    priority: TASK_PRIORITY.decision,
     run: resourceTaskHandler(dismountAfterWriteFailure),
   },
-  'damaged-page-read': { rank: TASK_PRIORITY.timeOut, run: resourceTaskHandler(readCorruptPage) },
-  'backup-ends': { rank: TASK_PRIORITY.timeOut, run: resourceTaskHandler(endBackup) },
-  'restore-ends': { rank: TASK_PRIORITY.timeOut, run: resourceTaskHandler(endRestore) },
-  'job-breaks-off': { rank: TASK_PRIORITY.timeOut, run: resourceTaskHandler(interruptBackupJob) },
-  'address-forgotten': { rank: TASK_PRIORITY.timeOut, run: groupTaskHandler(expireArpCache) },
-  'clients-look': { rank: TASK_PRIORITY.client, run: updateClientAvailability },
-  'clients-return': { rank: TASK_PRIORITY.client, run: finishClientReconnection },
-  'queue-retries': { rank: TASK_PRIORITY.client, run: deliverQueuedMail },
+  'damaged-page-read': {
+    priority: TASK_PRIORITY.timeOut,
+    run: resourceTaskHandler(readCorruptPage),
+  },
+  'backup-ends': { priority: TASK_PRIORITY.timeOut, run: resourceTaskHandler(endBackup) },
+  'restore-ends': { priority: TASK_PRIORITY.timeOut, run: resourceTaskHandler(endRestore) },
+  'job-breaks-off': {
+    priority: TASK_PRIORITY.timeOut,
+    run: resourceTaskHandler(interruptBackupJob),
+  },
+  'address-forgotten': { priority: TASK_PRIORITY.timeOut, run: groupTaskHandler(expireArpCache) },
+  'clients-look': { priority: TASK_PRIORITY.client, run: updateClientAvailability },
+  'clients-return': { priority: TASK_PRIORITY.client, run: finishClientReconnection },
+  'queue-retries': { priority: TASK_PRIORITY.client, run: deliverQueuedMail },
 } satisfies Record<string, TaskKind>;
 
 declare module '../subsystem.ts' {
   interface Tasks extends KeysOf<typeof exchangeTasks> {}
 }
 
-const after: EventHandlers = {
+const eventHandlers: EventHandlers = {
   'node-hung': (context, { values }) => postponeDatabaseTasks(context, values.node, null),
   'node-powered-off': loseQueuedMail,
   'services-started': mountDatabasesAtStartup,
@@ -117,7 +123,7 @@ export const exchangeSubsystem: Subsystem = {
   state: initialExchangeState,
   actions: exchangeActions,
   tasks: exchangeTasks,
-  after,
+  eventHandlers,
   recheck,
   resourceTypes: exchangeResourceTypes,
 };

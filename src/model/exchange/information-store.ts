@@ -170,11 +170,11 @@ const readPageRule: Rule<MountedDatabase> = {
       resource,
       resourceState,
       node,
-      partition,
+      partitionIndex,
     }) =>
       every(
         checkStateHasValue(node.system, 'up', 'shutting-down'),
-        isInformationStoreWorking(context, resource, partition),
+        isInformationStoreWorking(context, resource, partitionIndex),
         checkStateHasValue(resourceState.state, 'online'),
       ),
   },
@@ -189,7 +189,7 @@ export function readCorruptPage(context: RunContext, database: ResolvedResource)
   const { because } = verdict;
   const why =
     'The Information Store read a corrupt page. The simulation assumes that this error dismounts the whole database.';
-  failResource(mounted, { how: 'damage', why, because });
+  failResource(mounted, { detectedBy: 'damage', why, because });
 }
 
 /** Schedules the read of a corrupt page. It takes effect only if the database is mounted then. */
@@ -297,7 +297,7 @@ function failMountedDatabase(
     getById(world.nodes, mountedBy).partition,
   );
   if (state.value === 'mounted' && resourceContext.resourceState.state.value === 'online')
-    failResource(resourceContext, { how: 'access', why, because });
+    failResource(resourceContext, { detectedBy: 'access', why, because });
 }
 
 /** Fails a mounted database when it loses a disk that is missing from its resource dependencies. */

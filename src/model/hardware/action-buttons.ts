@@ -49,14 +49,14 @@ function witnessVerb({ plan }: ButtonContext, action: 'fail' | 'repair'): string
 
 export const disconnectButton: ButtonDefinition = {
   label: ({ plan, part }) => `Disconnect ${connectionName(plan, part)}`,
-  breaks: true,
+  causesFault: true,
   isAvailable: isWorking,
 };
 
 export const reconnectButton: ButtonDefinition = {
   label: (buttonContext) =>
     `${isBroken(buttonContext) ? 'Reconnect' : 'Repair'} ${connectionName(buttonContext.plan, buttonContext.part)}`,
-  repairs: true,
+  isRepair: true,
   isAvailable: (buttonContext) =>
     isBroken(buttonContext) || isImpaired(buttonContext.world, buttonContext.part),
 };
@@ -70,7 +70,7 @@ export const failButton: ButtonDefinition = {
     const device = deviceLabel(buttonContext);
     return `${kind === 'witness' ? witnessVerb(buttonContext, 'fail') : 'Fail'} ${device}`;
   },
-  breaks: true,
+  causesFault: true,
   isAvailable: isWorking,
 };
 
@@ -80,6 +80,6 @@ export const repairButton: ButtonDefinition = {
       return `${witnessVerb(buttonContext, 'repair')} ${deviceLabel(buttonContext)}`;
     return `${buttonContext.kind === 'disk' ? 'Replace' : 'Repair'} ${deviceLabel(buttonContext)}`;
   },
-  repairs: true,
+  isRepair: true,
   isAvailable: isBroken,
 };

@@ -20,7 +20,7 @@ export const hardwareActions: Actions = {
     button: {
       label: ({ plan, part }) =>
         standsForSite(plan, part) ? 'Destroy the main site' : `Power off ${part}`,
-      breaks: true,
+      causesFault: true,
       isAvailable: ({ world, part }) => getById(world.nodes, part).power.value === 'on',
     },
     perform: nodeActionHandler((context, node) => pressPowerButton(context, node, 'off')),
@@ -29,7 +29,7 @@ export const hardwareActions: Actions = {
     targetKinds: ['node'],
     button: {
       label: ({ part }) => `Power on ${part}`,
-      repairs: true,
+      isRepair: true,
       // The power button has no effect without a working power feed.
       isAvailable: ({ plan, world, part }) =>
         getById(world.nodes, part).power.value === 'off' &&
@@ -41,7 +41,7 @@ export const hardwareActions: Actions = {
     targetKinds: ['node'],
     button: {
       label: ({ part }) => `Freeze ${part}`,
-      breaks: true,
+      causesFault: true,
       isAvailable: ({ world, part }) => getById(world.nodes, part).system.value === 'up',
     },
     perform: nodeActionHandler(freezeNode),
@@ -50,7 +50,7 @@ export const hardwareActions: Actions = {
     targetKinds: ['node'],
     button: {
       label: ({ part }) => `Unfreeze ${part}`,
-      repairs: true,
+      isRepair: true,
       isAvailable: ({ world, part }) => getById(world.nodes, part).system.value === 'hung',
     },
     perform: nodeActionHandler(unfreezeNode),

@@ -220,7 +220,7 @@ export const hardwareEventMessages = {
     why: 'The storage paths through this controller work again.',
   }),
   'array-failed': {
-    breaks: true,
+    isUndetectedFault: true,
     describe({ values }, plan) {
       const clause =
         plan.nodes.length === 1 && plan.scenario.arrays.length === 1

@@ -47,12 +47,12 @@ function impairmentButton(
 ): ButtonDefinition {
   return {
     label: ({ plan, part }) => label(connectionName(plan, part)),
-    breaks: true,
-    isQuiet: hasSpareNetwork,
+    causesFault: true,
+    isLatent: hasSpareNetwork,
     isAvailable: (buttonContext) =>
       buttonContext.world.traffic[buttonContext.part]?.value.passes !== 'nothing' &&
       isAvailable(buttonContext),
-    ...(argument !== undefined && { words: () => [argument] }),
+    ...(argument !== undefined && { argumentChoices: () => [argument] }),
   };
 }
 
@@ -79,14 +79,14 @@ export const impairmentActions = {
         (name) => `Block all traffic on ${name}`,
         ({ kind }) => kind !== 'cable',
       ),
-      isQuiet: isRedundantNetwork,
+      isLatent: isRedundantNetwork,
     },
     perform: (context, { part }) =>
       addImpairment(context, part, { passes: 'nothing' }, ['traffic-stopped', { part }]),
   },
   lose: {
     targetKinds: SHARED_MEDIUM_KINDS,
-    amount: 'percent',
+    amountUnit: 'percent',
     button: impairmentButton(
       (name) => `Drop 30% of heartbeats on ${name}`,
       (buttonContext) =>
@@ -99,7 +99,7 @@ export const impairmentActions = {
   } satisfies ActionDefinition<ActionWithNumericArgument>,
   delay: {
     targetKinds: SHARED_MEDIUM_KINDS,
-    amount: 'duration',
+    amountUnit: 'duration',
     button: impairmentButton(
       (name) => `Delay replies on ${name}`,
       (buttonContext) =>

@@ -8,8 +8,8 @@ import { initialHardware } from './initial-state.ts';
 import { completeBoot } from './power.ts';
 
 const hardwareTasks = {
-  'boot-ends': { rank: TASK_PRIORITY.timeOut, run: nodeTaskHandler(completeBoot) },
-  'shut-down-ends': { rank: TASK_PRIORITY.timeOut, run: nodeTaskHandler(completeShutdown) },
+  'boot-ends': { priority: TASK_PRIORITY.timeOut, run: nodeTaskHandler(completeBoot) },
+  'shut-down-ends': { priority: TASK_PRIORITY.timeOut, run: nodeTaskHandler(completeShutdown) },
 } satisfies Record<string, TaskKind>;
 
 declare module '../subsystem.ts' {
@@ -21,7 +21,7 @@ export const hardwareSubsystem: Subsystem = {
   state: initialHardware,
   actions: hardwareActions,
   tasks: hardwareTasks,
-  after: {
+  eventHandlers: {
     'feed-failed': applyPowerFeedChange,
     'feed-repaired': applyPowerFeedChange,
     'network-mended': clearImpairments,

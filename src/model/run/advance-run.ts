@@ -17,7 +17,7 @@ export interface RunProgress {
   /** The run's actions, sorted by time. */
   readonly actions: readonly TimedAction[];
   readonly state: RunState;
-  readonly trace: SimulationEvent[];
+  readonly events: SimulationEvent[];
   /** The ID of the first event in `events`, if earlier events have been dropped. */
   readonly firstId?: EventId;
   readonly refusals: RefusedAction[];
@@ -36,13 +36,13 @@ function step(context: RunContextImpl, { actions, state, refusals }: RunProgress
   const nextAction = actions[state.done];
   if (nextAction && (!task || nextAction.at <= task.at)) {
     state.done += 1;
-    context.rank = TASK_PRIORITY.action;
+    context.priority = TASK_PRIORITY.action;
     const reason = performAction(context, nextAction.action);
     if (reason) refusals.push({ ...nextAction, reason: withServerNames(context.plan, reason) });
   } else if (task) {
     state.agenda.pop();
-    const { rank, run } = allTasks[task.kind] as TaskKind;
-    context.rank = rank;
+    const { priority, run } = allTasks[task.kind] as TaskKind;
+    context.priority = priority;
     run(context, task.subject, task.index);
   }
 }
@@ -55,12 +55,12 @@ class LimitGuard {
 
   constructor(progress: RunProgress) {
     this.#progress = progress;
-    this.#eventCountAtInstantStart = progress.trace.length;
+    this.#eventCountAtInstantStart = progress.events.length;
   }
 
   beginInstant(): void {
     this.#steps = 0;
-    this.#eventCountAtInstantStart = this.#progress.trace.length;
+    this.#eventCountAtInstantStart = this.#progress.events.length;
   }
 
   countStep(): void {
@@ -69,13 +69,13 @@ class LimitGuard {
   }
 
   checkEventLimits(): void {
-    const { length } = this.#progress.trace;
+    const { length } = this.#progress.events;
     this.#checkLimit(
       length - this.#eventCountAtInstantStart,
-      LIMITS.occurrencesInAnInstant,
+      LIMITS.eventsPerInstant,
       'events at the same simulated time',
     );
-    this.#checkLimit(length, LIMITS.occurrencesInARun, 'events');
+    this.#checkLimit(length, LIMITS.eventsPerRun, 'events');
   }
 
   #checkLimit(count: number, limit: number, description: string): void {
@@ -91,10 +91,10 @@ class LimitGuard {
 
 /** Runs all actions and tasks up to and including `until`, calling `afterStep` after each. */
 export function advanceRun(progress: RunProgress, until: Instant, afterStep: () => void): void {
-  const { plan, state, trace } = progress;
-  const context = new RunContextImpl(plan, state, trace, progress.firstId);
+  const { plan, state, events } = progress;
+  const context = new RunContextImpl(plan, state, events, progress.firstId);
   const guard = new LimitGuard(progress);
-  let handledCount = trace.length;
+  let handledCount = events.length;
   for (
     let at = nextScheduledTime(progress);
     at !== undefined && at <= until;
@@ -105,10 +105,10 @@ export function advanceRun(progress: RunProgress, until: Instant, afterStep: () 
     context.at = at;
     guard.countStep();
     step(context, progress);
-    const hasNewEvents = handledCount < trace.length;
+    const hasNewEvents = handledCount < events.length;
     // Handlers can record further events, which this loop then also handles.
-    for (; handledCount < trace.length; handledCount += 1) {
-      const event = trace[handledCount] as SimulationEvent;
+    for (; handledCount < events.length; handledCount += 1) {
+      const event = events[handledCount] as SimulationEvent;
       guard.checkEventLimits();
       for (const handler of eventHandlersFor(event.kind)) handler(context, event);
     }

@@ -8,7 +8,7 @@ export interface AlternativeRun extends Run {
   /** The latest time that the reader has viewed. */
   readonly seenUntil: Instant;
   /** The timeline that this one forked from and when, or null if it starts from the beginning. */
-  readonly from: { readonly branch: number; readonly at: Instant } | null;
+  readonly forkPoint: { readonly branch: number; readonly at: Instant } | null;
   /** True if the article loaded this run and the reader has not acted on it yet. */
   readonly isLoadedByArticle?: true;
 }
@@ -20,7 +20,7 @@ export interface RunHistory {
 }
 
 function branchFromStart({ plan, actions }: Run): AlternativeRun {
-  return { plan, actions, seenUntil: plan.scenario.start, from: null };
+  return { plan, actions, seenUntil: plan.scenario.start, forkPoint: null };
 }
 
 export function createRunHistory(plan: Plan): RunHistory {
@@ -60,7 +60,7 @@ export function addActions(
   const kept = branch.actions.filter(({ at }) => at <= cursor);
   const next = { ...branch, actions: [...kept, ...actions], seenUntil: cursor };
   if (isLoadedByArticle || branch.seenUntil <= cursor) return replaceCurrent(history, next);
-  return addBranch(history, { ...next, from: { branch: history.current, at: cursor } });
+  return addBranch(history, { ...next, forkPoint: { branch: history.current, at: cursor } });
 }
 
 /** Starts a new timeline from the beginning, replacing the current timeline if that is unused. */

@@ -54,17 +54,17 @@ function sortedActionsOf(run: Run): readonly TimedAction[] {
 
 export function startRun(run: Run): RunProgress {
   const state = initialState(run.plan);
-  return { plan: run.plan, actions: sortedActionsOf(run), state, trace: [], refusals: [] };
+  return { plan: run.plan, actions: sortedActionsOf(run), state, events: [], refusals: [] };
 }
 
 /** Restores a run from a snapshot, with the events that precede it. */
 function resume({ run, occurrences }: Execution, snapshot: Snapshot): RunProgress {
-  const trace = occurrences.slice(0, snapshot.happened);
+  const events = occurrences.slice(0, snapshot.happened);
   return {
     plan: run.plan,
     actions: sortedActionsOf(run),
     state: copyState(snapshot),
-    trace,
+    events,
     refusals: [],
   };
 }
@@ -72,16 +72,16 @@ function resume({ run, occurrences }: Execution, snapshot: Snapshot): RunProgres
 /** Executes a run up to `until`. Throws `RunLimitError`. */
 function executeUntil(run: Run, until: Instant): Execution {
   const progress = startRun(run);
-  const { state, trace, refusals } = progress;
+  const { state, events, refusals } = progress;
   const snapshots: Snapshot[] = [];
   let eventCountAtSnapshot = 0;
   advanceRun(progress, until, () => {
-    if (trace.length - eventCountAtSnapshot < EVENTS_BETWEEN_SNAPSHOTS) return;
-    eventCountAtSnapshot = trace.length;
-    snapshots.push({ ...copyState(state), happened: trace.length });
+    if (events.length - eventCountAtSnapshot < EVENTS_BETWEEN_SNAPSHOTS) return;
+    eventCountAtSnapshot = events.length;
+    snapshots.push({ ...copyState(state), happened: events.length });
   });
   const unfinished = nextScheduledTime(progress) !== undefined;
-  return { run, occurrences: trace, refusals, steadyAt: state.at, unfinished, snapshots };
+  return { run, occurrences: events, refusals, steadyAt: state.at, unfinished, snapshots };
 }
 
 /**

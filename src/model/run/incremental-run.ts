@@ -25,26 +25,26 @@ export class IncrementalRun {
   }
 
   copy(): IncrementalRun {
-    const { plan, state, trace, firstId = 0 } = this.#progress;
+    const { plan, state, events, firstId = 0 } = this.#progress;
     const copiedState = { ...copyState(state), done: 0 };
     return new IncrementalRun({
       plan,
       actions: [],
       state: copiedState,
-      trace: [...trace],
+      events: [...events],
       firstId,
       refusals: [],
     });
   }
 
   /** Discards the recorded events to save memory, without affecting the IDs of later events. */
-  dropOccurrences(): void {
-    const { trace, firstId = 0 } = this.#progress;
-    this.#progress = { ...this.#progress, trace: [], firstId: firstId + trace.length };
+  dropEvents(): void {
+    const { events, firstId = 0 } = this.#progress;
+    this.#progress = { ...this.#progress, events: [], firstId: firstId + events.length };
   }
 
   /** The time of the next scheduled task, or undefined if there is none. */
-  get next(): Instant | undefined {
+  get nextTaskAt(): Instant | undefined {
     return nextScheduledTime(this.#progress);
   }
 
@@ -58,8 +58,8 @@ export class IncrementalRun {
     return this.#progress.state.world;
   }
 
-  get occurrences(): readonly SimulationEvent[] {
-    return this.#progress.trace;
+  get events(): readonly SimulationEvent[] {
+    return this.#progress.events;
   }
 
   /** Runs the simulation up to and including the time `until`. */
@@ -70,11 +70,11 @@ export class IncrementalRun {
   /** Advances to `at` and performs an action. Returns the refusal, or null on success. */
   perform(action: Action, at: Instant): Refusal | null {
     this.advanceTo(at - 1);
-    const { plan, state, trace, firstId = 0 } = this.#progress;
+    const { plan, state, events, firstId = 0 } = this.#progress;
     state.done = 0;
     const refusals: RunProgress['refusals'] = [];
     advanceRun(
-      { plan, actions: [{ at, action }], state, trace, firstId, refusals },
+      { plan, actions: [{ at, action }], state, events, firstId, refusals },
       at,
       () => undefined,
     );

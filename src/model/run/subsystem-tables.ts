@@ -39,15 +39,17 @@ export function createTask(
   index: number,
 ): Task {
   const kind = taskIndexByName[name];
-  const { rank } = allTasks[kind] as NumberedTask;
-  const order = ((rank * 5_000 + place) * 200 + kind) * 1_000 + index;
+  const { priority } = allTasks[kind] as NumberedTask;
+  const order = ((priority * 5_000 + place) * 200 + kind) * 1_000 + index;
   return { at, order, kind, subject: number, index };
 }
 
 type EventHandler = (context: RunContext, event: SimulationEvent) => void;
 
 const eventHandlers = new Map<string, readonly EventHandler[]>();
-for (const [kind, handler] of subsystems.flatMap(({ after = {} }) => Object.entries(after)))
+for (const [kind, handler] of subsystems.flatMap(({ eventHandlers = {} }) =>
+  Object.entries(eventHandlers),
+))
   eventHandlers.set(kind, [...(eventHandlers.get(kind) ?? []), handler as EventHandler]);
 
 /** Returns the handlers that run immediately after an event of this kind, in subsystem order. */

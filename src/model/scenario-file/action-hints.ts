@@ -101,7 +101,7 @@ function takesDuration(verb: string, target: string): boolean {
   if (verb !== 'set') return numericArgumentUnitOf(verb) === 'duration';
   const property = target.split('.').at(-1)?.toLowerCase();
   return Object.entries(CLUSTER_PROPERTIES).some(
-    ([name, { takes }]) => name.toLowerCase() === property && takes === 'ms',
+    ([name, { valueType }]) => name.toLowerCase() === property && valueType === 'ms',
   );
 }
 

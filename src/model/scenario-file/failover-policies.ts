@@ -28,9 +28,9 @@ export function failoverPolicySchema(
   key: Policy,
 ): v.OptionalSchema<v.GenericSchema<unknown, number>, undefined> {
   const name = POLICIES[key];
-  const { takes, from, to, inHours }: PropertyRange = CLUSTER_PROPERTIES[name];
-  if (takes !== 'ms') return optional(wholeNumberSchema(from, to));
-  const durationInRange = durationInRangeSchema(from, to);
+  const { valueType, min, max, inHours }: PropertyRange = CLUSTER_PROPERTIES[name];
+  if (valueType !== 'ms') return optional(wholeNumberSchema(min, max));
+  const durationInRange = durationInRangeSchema(min, max);
   if (!inHours) return optional(durationInRange);
   const inWholeHours = v.check<Milliseconds, v.ErrorMessage<v.CheckIssue<Milliseconds>>>(
     (period) => validateWholeHours(period) === null,

@@ -64,9 +64,9 @@ export function parseParameter(
     const hoursProblem = parameter.inHours ? validateWholeHours(parsed) : null;
     if (hoursProblem !== null)
       throw new ParameterError(`${name} cannot be ${describeValue(value)}; ${hoursProblem}`);
-    if (parameter.only && !parameter.only.includes(parsed))
+    if (parameter.allowedValues && !parameter.allowedValues.includes(parsed))
       throw new ParameterError(
-        `${name} cannot be ${describeValue(value)}; use one of these values: ${parameter.only.join(', ')}`,
+        `${name} cannot be ${describeValue(value)}; use one of these values: ${parameter.allowedValues.join(', ')}`,
       );
     if (parsed >= min && parsed <= max) return { name, value: parsed };
   } catch (error) {
@@ -100,40 +100,40 @@ export function parseParameterValues(
   );
 }
 
-/** Pairs of parameters in which `more` must be at least `less`, with the reason. */
+/** Pairs of parameters in which `larger` must be at least `smaller`, with the reason. */
 const ORDER_CONSTRAINTS: readonly {
-  readonly more: ParameterName;
-  readonly less: ParameterName;
+  readonly larger: ParameterName;
+  readonly smaller: ParameterName;
   readonly why: string;
 }[] = [
   {
-    more: 'arbitrationOnlineDelay',
-    less: 'arbitrationReserveDelay',
+    larger: 'arbitrationOnlineDelay',
+    smaller: 'arbitrationReserveDelay',
     why: 'a disk comes online only after it has been reserved',
   },
   {
-    more: 'missedHeartbeatsUntilNodeDown',
-    less: 'missedHeartbeatsUntilContactLost',
+    larger: 'missedHeartbeatsUntilNodeDown',
+    smaller: 'missedHeartbeatsUntilContactLost',
     why: 'a node must lose contact on a network before it is declared down',
   },
   {
-    more: 'crossSubnetMissedHeartbeatsUntilNodeDown',
-    less: 'missedHeartbeatsUntilContactLost',
+    larger: 'crossSubnetMissedHeartbeatsUntilNodeDown',
+    smaller: 'missedHeartbeatsUntilContactLost',
     why: 'a node must lose contact on a network before it is declared down',
   },
   {
-    more: 'arbitrationTimeMax',
-    less: 'arbitrationReserveDelay',
+    larger: 'arbitrationTimeMax',
+    smaller: 'arbitrationReserveDelay',
     why: 'arbitration cannot time out before the node has tried to reserve the disk',
   },
   {
-    more: 'retryPeriodOnFailure',
-    less: 'restartPeriod',
+    larger: 'retryPeriodOnFailure',
+    smaller: 'restartPeriod',
     why: 'Windows rejects a shorter value',
   },
   {
-    more: 'defenceMargin',
-    less: 'heartbeatPeriod',
+    larger: 'defenceMargin',
+    smaller: 'heartbeatPeriod',
     why: 'two nodes can detect the same failure up to one heartbeat interval apart',
   },
 ];
@@ -153,16 +153,16 @@ export function findParameterConflicts(
   values: Parameters,
   given: readonly ParameterName[],
 ): ParameterConflict[] {
-  const conflicts = ORDER_CONSTRAINTS.flatMap(({ more, less, why }) => {
-    if (values[more] >= values[less]) return [];
-    const isGiven = given.includes(more);
-    const moreText = formatParameter(more, values[more]);
-    const lessText = formatParameter(less, values[less]);
+  const conflicts = ORDER_CONSTRAINTS.flatMap(({ larger, smaller, why }) => {
+    if (values[larger] >= values[smaller]) return [];
+    const isGiven = given.includes(larger);
+    const moreText = formatParameter(larger, values[larger]);
+    const lessText = formatParameter(smaller, values[smaller]);
     const remedy = isGiven
-      ? `set ${more} to ${lessText} or more`
-      : `set ${more} to ${lessText} or more, or set ${less} to ${moreText} or less`;
-    const message = `${more} (${moreText}) must be at least ${less} (${lessText}), because ${why}; ${remedy}`;
-    return [{ name: isGiven ? more : less, message, pair: [more, less] }];
+      ? `set ${larger} to ${lessText} or more`
+      : `set ${larger} to ${lessText} or more, or set ${smaller} to ${moreText} or less`;
+    const message = `${larger} (${moreText}) must be at least ${smaller} (${lessText}), because ${why}; ${remedy}`;
+    return [{ name: isGiven ? larger : smaller, message, pair: [larger, smaller] }];
   });
   return conflicts.filter(
     ({ name }, index) => conflicts.findIndex((one) => one.name === name) === index,

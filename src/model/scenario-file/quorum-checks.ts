@@ -29,9 +29,9 @@ const checkQuorumModel: ScenarioConsistencyCheck = (file) => {
     return invalidKeyProblem(['quorum'], message);
   }
   const type = witnessTypeOf(file.quorum);
-  if (!type || file.profile === undefined || !isOlderWindowsVersion(file.profile, type.since))
+  if (!type || file.profile === undefined || !isOlderWindowsVersion(file.profile, type.minVersion))
     return [];
-  const message = `the quorum model "${type.quorumModel}" requires ${WINDOWS_VERSION_NAMES[type.since]} or later; choose another quorum model or change "profile"`;
+  const message = `the quorum model "${type.quorumModel}" requires ${WINDOWS_VERSION_NAMES[type.minVersion]} or later; choose another quorum model or change "profile"`;
   return invalidValueProblem(['quorum'], message);
 };
 

@@ -157,16 +157,16 @@ export const scriptedRunChecks: readonly ScenarioConsistencyCheck[] = [
 /** A parsed expectation, or the reason why it is invalid. */
 type ExpectationResult =
   | { readonly expected: Expectation }
-  | { readonly expected: null; readonly objection: string };
+  | { readonly expected: null; readonly error: string };
 
 /** Validates an expected result that does not come from a scenario file, by the same rules. */
 export function readExpectation({ scenario }: Plan, data: unknown): ExpectationResult {
   const { success, output, issues } = v.safeParse(expectationSchema, data);
-  if (!success) return { expected: null, objection: issues[0].message };
+  if (!success) return { expected: null, error: issues[0].message };
   const copies = scenario.copies.length > 0 ? { copies: scenario.copies } : {};
   const file = { nodes: scenario.nodes.map(({ id, name }) => ({ id, name })), ...copies };
   const [problem] = expectationProblems(file, [], output);
   return problem
-    ? { expected: null, objection: withAuthorNames(parseContextOf(file), problem.message) }
+    ? { expected: null, error: withAuthorNames(parseContextOf(file), problem.message) }
     : { expected: camelCaseKeys(output) };
 }

@@ -206,11 +206,11 @@ function unknownKeyMessage(given: string, what: string, keys: readonly string[])
 }
 
 /**
- * Returns a schema that rejects unknown keys. `what` is its name in messages, such as "a node". If
+ * Returns a schema that rejects unknown keys. `mappingName` is its name in messages, such as "a node". If
  * the value is not a mapping, the message shows `example`, or else lists the keys.
  */
 export function strictMappingSchema<const Entries extends Keys>(
-  what: string,
+  mappingName: string,
   entries: Entries,
   example?: string,
 ): v.GenericSchema<unknown, v.InferOutput<v.StrictObjectSchema<Schemas<Entries>, undefined>>> {
@@ -231,14 +231,14 @@ export function strictMappingSchema<const Entries extends Keys>(
   const schema = v.pipe(
     v.custom<object>(isMapping, ({ input }) =>
       example
-        ? `${what} must be a mapping of keys to values, not ${describeValue(input)}; use the form "${example}"`
-        : `${what} must be a mapping of keys to values, not ${describeValue(input)} (valid keys: ${keys.join(', ')})`,
+        ? `${mappingName} must be a mapping of keys to values, not ${describeValue(input)}; use the form "${example}"`
+        : `${mappingName} must be a mapping of keys to values, not ${describeValue(input)} (valid keys: ${keys.join(', ')})`,
     ),
     v.strictObject(schemas as Schemas<Entries>, ({ expected, input }) =>
       expected === 'never'
-        ? unknownKeyMessage(String(input), what, keys)
-        : `${what} is missing the required key ${expected}; add the key and set it to ${descriptionOf(expected)}`,
+        ? unknownKeyMessage(String(input), mappingName, keys)
+        : `${mappingName} is missing the required key ${expected}; add the key and set it to ${descriptionOf(expected)}`,
     ),
   );
-  return Object.assign(schema, { what, keys: entries });
+  return Object.assign(schema, { mappingName, keys: entries });
 }

@@ -27,6 +27,6 @@ export function parameterForProperty(property: string): ParameterName | undefine
 export function setActionSyntaxFor(name: string): string | undefined {
   const property = findIgnoringCase(Object.keys(CLUSTER_PROPERTIES) as PropertyName[], name);
   if (property === undefined) return undefined;
-  const { of } = CLUSTER_PROPERTIES[property];
-  return `set ${of === 'cluster' ? '' : `${of.toUpperCase()}.`}${property} VALUE`;
+  const { scope } = CLUSTER_PROPERTIES[property];
+  return `set ${scope === 'cluster' ? '' : `${scope.toUpperCase()}.`}${property} VALUE`;
 }

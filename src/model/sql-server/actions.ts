@@ -75,7 +75,7 @@ function isSecondary({ context, sql }: Replica<ReadContext>): boolean {
 
 /** Creates a button that is shown only while the replica's node is up. */
 function sqlButton(
-  effect: 'breaks' | 'repairs',
+  effect: 'causesFault' | 'isRepair',
   label: (node: string, replica: Replica<ButtonContext>) => string,
   isAvailable: (replica: Replica<ButtonContext>) => boolean,
 ): ButtonDefinition {
@@ -201,7 +201,7 @@ export const sqlServerActions: Actions = {
   'hang-service': {
     targetKinds: ['sql-server'],
     button: sqlButton(
-      'breaks',
+      'causesFault',
       (node) => `Freeze SQL Server on ${node}`,
       ({ sql }) => isSqlServerHealthy(sql),
     ),
@@ -210,7 +210,7 @@ export const sqlServerActions: Actions = {
   'hang-check': {
     targetKinds: ['sql-server'],
     button: sqlButton(
-      'breaks',
+      'causesFault',
       (node) => `Stall the health check on ${node}`,
       ({ sql }) => isSqlServerHealthy(sql),
     ),
@@ -219,7 +219,7 @@ export const sqlServerActions: Actions = {
   wake: {
     targetKinds: ['sql-server'],
     button: sqlButton(
-      'repairs',
+      'isRepair',
       (node) => `Resume SQL Server on ${node}`,
       ({ sql }) => !isSqlServerHealthy(sql) && sql.process.value !== 'stopped',
     ),
@@ -238,7 +238,7 @@ export const sqlServerActions: Actions = {
   crash: {
     targetKinds: ['sql-server'],
     button: sqlButton(
-      'breaks',
+      'causesFault',
       (node) => `Crash SQL Server on ${node}`,
       ({ sql }) => sql.process.value !== 'stopped',
     ),
@@ -247,7 +247,7 @@ export const sqlServerActions: Actions = {
   'start-service': {
     targetKinds: ['sql-server'],
     button: sqlButton(
-      'repairs',
+      'isRepair',
       (node) => `Start SQL Server on ${node}`,
       ({ sql }) => sql.process.value === 'stopped',
     ),
@@ -264,7 +264,7 @@ export const sqlServerActions: Actions = {
   'suspend-copy': {
     targetKinds: ['sql-server'],
     button: sqlButton(
-      'breaks',
+      'causesFault',
       (node) => `Suspend data movement to ${node}`,
       (replica) => isSecondary(replica) && replica.sql.movement.value === 'on',
     ),
@@ -273,7 +273,7 @@ export const sqlServerActions: Actions = {
   'resume-copy': {
     targetKinds: ['sql-server'],
     button: sqlButton(
-      'repairs',
+      'isRepair',
       (node, { sql: { own } }) =>
         own === 0
           ? `Resume data movement to ${node}`
@@ -284,7 +284,7 @@ export const sqlServerActions: Actions = {
   },
   'fail-over': {
     targetKinds: ['sql-server'],
-    button: sqlButton('repairs', (node) => `Fail over to ${node}`, awaitsManualFailover),
+    button: sqlButton('isRepair', (node) => `Fail over to ${node}`, awaitsManualFailover),
     // While there is no primary replica, the previous primary is a valid target too.
     perform: secondaryReplicaAction(
       performManualFailover,
@@ -294,7 +294,7 @@ export const sqlServerActions: Actions = {
   'force-failover': {
     targetKinds: ['sql-server'],
     button: sqlButton(
-      'repairs',
+      'isRepair',
       (node, replica) => `Force failover to ${node} (${describeDataLoss(replica)})`,
       (replica) =>
         forcedFailoverRefusal(replica) === null &&

@@ -123,7 +123,7 @@ export const sqlServerEventMessages = {
     why: 'An unresponsive disk can block writes and stall the health check (sp_server_diagnostics). The lease does not expire, because a separate thread renews it.',
   })),
   'sql-server-answers': {
-    errors: ({ values }) => (values.leaseEnded ? SQL_SERVER_LATE_ERRORS : []),
+    sqlErrorNumbers: ({ values }) => (values.leaseEnded ? SQL_SERVER_LATE_ERRORS : []),
     describe: ({ values: { node, stillMs, leaseEnded, startedBy } }) =>
       startedBy
         ? {
@@ -140,8 +140,8 @@ export const sqlServerEventMessages = {
           },
   },
   'lease-expired': {
-    explains: true,
-    errors: ({ values }) => (values.isWritten ? CLUSTER_LATE_ERRORS : []),
+    explainsOutage: true,
+    sqlErrorNumbers: ({ values }) => (values.isWritten ? CLUSTER_LATE_ERRORS : []),
     describe: ({ values: { node, isHeard, isWritten } }, plan) =>
       isHeard
         ? {
@@ -156,8 +156,8 @@ export const sqlServerEventMessages = {
           },
   },
   'lease-found-expired': {
-    explains: true,
-    errors: () => SQL_SERVER_LATE_ERRORS,
+    explainsOutage: true,
+    sqlErrorNumbers: () => SQL_SERVER_LATE_ERRORS,
     describe: ({ values }, plan) => ({
       text: `${values.node} starts responding again and gives up the primary role for ${availabilityGroupName(plan)}`,
       headline: result('failed', `${values.node} finds its lease expired and steps down`),
@@ -165,7 +165,7 @@ export const sqlServerEventMessages = {
     }),
   },
   'health-silent': {
-    explains: true,
+    explainsOutage: true,
     describe: ({ values }, { scenario: { parameters } }) => ({
       text: `The SQL Server health check on ${values.node} times out`,
       headline: result('failed', 'the health check times out'),
@@ -173,7 +173,7 @@ export const sqlServerEventMessages = {
     }),
   },
   'sql-server-missed': {
-    explains: true,
+    explainsOutage: true,
     describe: ({ values }) => ({
       text: `The cluster detects that SQL Server on ${values.node} has stopped`,
       headline: result('failed', 'the cluster notices that SQL Server has stopped'),
@@ -182,11 +182,11 @@ export const sqlServerEventMessages = {
   },
   'session-lost': {
     // Commits do not wait for an asynchronous replica, so losing one matters less.
-    weight: ({ subject }, { scenario, parts }) =>
+    logLevel: ({ subject }, { scenario, parts }) =>
       scenario.replicas[parts[subject]?.number ?? 0]?.commits === 'synchronous'
         ? 'decision'
         : 'step',
-    errors: ({ values }) =>
+    sqlErrorNumbers: ({ values }) =>
       values.silentMs === 0 ? CONNECTION_CLOSED_ERRORS : SESSION_TIMEOUT_ERRORS,
     describe: ({ values: { by, node, silentMs } }) => ({
       text: `${by} loses its connection to the replica on ${node}`,
@@ -247,7 +247,7 @@ export const sqlServerEventMessages = {
         : `${node} never received the last ${gone === 1 ? 'committed transaction' : describeCount(gone, 'committed transaction')}. Replication to the other replicas is suspended. Another replica might still have the missing data. Recover that data before you resume replication, or it will be discarded.`,
   }),
   'takeover-refused': {
-    explains: true,
+    explainsOutage: true,
     describe: ({ values: { node, obstacle } }) => ({
       text: `${node} cannot take over automatically`,
       headline: result(
@@ -294,8 +294,8 @@ export const sqlServerEventMessages = {
         }
       : exchangeEventMessages['service-restored'](event, plan),
   'group-left-offline': {
-    explains: true,
-    weight: ({ values }, plan) => (isBlockedBySqlServer(values, plan) ? 'detail' : 'decision'),
+    explainsOutage: true,
+    logLevel: ({ values }, plan) => (isBlockedBySqlServer(values, plan) ? 'detail' : 'decision'),
     describe: (event, plan) =>
       isBlockedBySqlServer(event.values, plan)
         ? {

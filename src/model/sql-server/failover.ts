@@ -153,25 +153,25 @@ export const availabilityGroupBehaviour: ResourceBehaviour = {
   onlineDuration: ({ primaryOnlineDuration }) => primaryOnlineDuration,
   offlineDuration: ({ primaryOnlineDuration }) => primaryOnlineDuration,
   failedAttemptDuration: ({ sqlServerAnswerTimeout }) => sqlServerAnswerTimeout,
-  cameOnline(context, _resource, { id }, since) {
+  onOnline(context, _resource, { id }, since) {
     const replica = replicaOnNode(context, id);
     if (replica) becomePrimary(replica, since);
   },
-  wentOffline: (context, _resource, node, since) => stepDown(context, node, since),
-  wasDropped: (context, _resource, node, since) => stepDown(context, node, since),
-  serves: (readContext) => canConfirmCommits(readContext),
+  onOffline: (context, _resource, node, since) => stepDown(context, node, since),
+  onTerminated: (context, _resource, node, since) => stepDown(context, node, since),
+  isServing: (readContext) => canConfirmCommits(readContext),
 };
 
 /** Reschedules a blocked attempt to bring the group online, so that it ends after the usual time. */
 function shortenOnlineAttempt(replica: Replica): ClusterResource | null {
   const { context, node } = replica;
-  const { state, partition, resource, resourceState } =
+  const { state, partitionIndex, resource, resourceState } =
     availabilityGroupInReplicaPartition(replica);
   const isOwner = state.owner.value === node.id;
   if (!isOwner || resourceState.state.value !== 'online-pending' || !resourceState.obstacle)
     return null;
   resourceState.dueAt = context.at + context.parameters.primaryOnlineDuration;
-  context.schedule(resourceState.dueAt, 'resource-step-ends', resource, partition);
+  context.schedule(resourceState.dueAt, 'resource-step-ends', resource, partitionIndex);
   return resourceState;
 }
 
@@ -218,8 +218,8 @@ const isSynchronizedReplica = ({ commits, isSynchronized }: SqlServer): boolean 
 export function awaitsManualFailover({ context, sql, node }: Replica<ReadContext>): boolean {
   const resource = availabilityGroupResourceOf(context.plan);
   const groupContext = groupContextForAdminRequest(context, resource.group);
-  const { state, view } = groupContext;
-  const { desiredState } = getResourceState(view, resource);
+  const { state, partitionState } = groupContext;
+  const { desiredState } = getResourceState(partitionState, resource);
   const isLeftOffline =
     (state.desiredState.value !== 'online' || desiredState.value === 'offline') &&
     !state.awaitsForce &&
@@ -230,10 +230,10 @@ export function awaitsManualFailover({ context, sql, node }: Replica<ReadContext
 }
 
 /** Marks the group and its offline resources to come online on the target node. */
-function requestAllOnline({ group, state, view }: GroupContext, since: EventId): void {
+function requestAllOnline({ group, state, partitionState }: GroupContext, since: EventId): void {
   for (const target of [
     state,
-    ...group.resources.map((resource) => getResourceState(view, resource)),
+    ...group.resources.map((resource) => getResourceState(partitionState, resource)),
   ])
     if (target.desiredState.value === 'offline') target.desiredState = { value: 'online', since };
 }
@@ -294,8 +294,8 @@ export function forcedFailoverRefusal(replica: Replica<ReadContext>): Refusal | 
       'has-primary',
       `${getPrimaryReplica(context).node.id} is the primary replica. The simulation allows a forced failover only when there is no primary replica.`,
     );
-  const { group, state, view, owner } = availabilityGroupInReplicaPartition(replica);
-  const resources = group.resources.map((resource) => getResourceState(view, resource));
+  const { group, state, partitionState, owner } = availabilityGroupInReplicaPartition(replica);
+  const resources = group.resources.map((resource) => getResourceState(partitionState, resource));
   const isLeftOffline =
     state.awaitsForce ||
     state.desiredState.value === 'failed' ||
@@ -345,7 +345,7 @@ export function performForcedFailover(replica: Replica): Refusal | null {
   )
     return performManualFailover(replica);
   const resourceContext = availabilityGroupInReplicaPartition(replica);
-  const { group, state, view } = resourceContext;
+  const { group, state, partitionState } = resourceContext;
   const reason = eventReasonForUserAction(node.service, node.agreement, state.desiredState);
   const values = { node: node.id, gone: missingCommitsOf(replica), regained: sql.own };
   const since = context.record('failover-forced', sql.id, values, reason);
@@ -369,7 +369,7 @@ export function performForcedFailover(replica: Replica): Refusal | null {
     failovers: [],
   });
   for (const resource of group.resources)
-    Object.assign(getResourceState(view, resource), {
+    Object.assign(getResourceState(partitionState, resource), {
       state: { value: 'offline', since },
       desiredState: { value: 'online', since },
       failures: [],

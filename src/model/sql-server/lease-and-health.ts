@@ -20,7 +20,7 @@ import {
 /** Ends the primary role, and fails the group if the cluster still has it online on this node. */
 export function relinquishPrimaryRole(
   replica: Replica,
-  how: FailureDetection,
+  detectedBy: FailureDetection,
   why: string,
   since: EventId,
 ): void {
@@ -31,7 +31,7 @@ export function relinquishPrimaryRole(
   const resourceIds = group.resources.map(({ id }) => id);
   node.claims = node.claims.filter((claim) => !resourceIds.includes(claim));
   if (state.owner.value === node.id && resourceState.state.value === 'online')
-    failResource(resourceContext, { how, why, because: [since] });
+    failResource(resourceContext, { detectedBy, why, because: [since] });
 }
 
 function monitorEventValues({ context, node }: Replica): {

@@ -29,7 +29,7 @@ export interface ReplicaReport {
   readonly mode: ReplicaDefinition['commits'];
   readonly state: 'synchronized' | 'synchronizing' | 'not-synchronizing' | 'suspended';
   /** The number of commits that the replica is behind. */
-  readonly missing: number;
+  readonly commitsBehind: number;
 }
 
 function processOf({ sql, node: { system } }: Replica<ReadContext>): ReplicaReport['process'] {
@@ -65,7 +65,7 @@ export function replicaReportsAt(plan: Plan, world: World, at: Instant): readonl
       process: processOf(replica),
       mode: sql.commits,
       state: stateOf(sql, isPrimary),
-      missing: missingCommitsOf(replica),
+      commitsBehind: missingCommitsOf(replica),
     };
   });
 }
@@ -74,12 +74,12 @@ export function replicaReportsAt(plan: Plan, world: World, at: Instant): readonl
 export interface TimeoutReport {
   readonly id: 'lease' | 'session' | 'heartbeat' | 'health';
   /** The length of the timeout. */
-  readonly allowance: Milliseconds;
+  readonly duration: Milliseconds;
   /** The time remaining: 0 once it has expired, and null while responses arrive. */
-  readonly left: Milliseconds | null;
-  readonly rangAt: Instant | null;
+  readonly remaining: Milliseconds | null;
+  readonly expiredAt: Instant | null;
   /** True if the component that enforces the timeout is responsive. */
-  readonly isHeard: boolean;
+  readonly isEnforced: boolean;
 }
 
 /**
@@ -134,10 +134,10 @@ export function timeoutReportsAt(
     isEnforcerResponsive: boolean,
   ): TimeoutReport => ({
     id,
-    allowance: timeoutMs,
-    left: endsAt === null ? null : Math.max(0, endsAt - at),
-    rangAt: endsAt !== null && endsAt <= at ? endsAt : null,
-    isHeard: isEnforcerResponsive,
+    duration: timeoutMs,
+    remaining: endsAt === null ? null : Math.max(0, endsAt - at),
+    expiredAt: endsAt !== null && endsAt <= at ? endsAt : null,
+    isEnforced: isEnforcerResponsive,
   });
   const heartbeat = heartbeatTimeoutOf(readContext, sql.node);
   return [

@@ -71,7 +71,7 @@ export class ClusterStateTracker {
     const incrementalRun = originRun.copy();
     const firstActionAt = this.#actionsSinceOrigin[0]?.at ?? at;
     const timeOffset = readyAt - (firstActionAt - (firstActionAt % MINUTE));
-    const { length: eventCount } = incrementalRun.occurrences;
+    const { length: eventCount } = incrementalRun.events;
     for (const performed of this.#actionsSinceOrigin)
       incrementalRun.perform(performed.labelledAction.action, performed.at + timeOffset);
     const transition = performUntilSteadyState(incrementalRun, labelledAction, at + timeOffset);

@@ -47,7 +47,7 @@ export class SteadyState {
     this.settledRun = settledRun;
     this.#cache = cache;
     this.#previous = previous;
-    settledRun.incrementalRun.dropOccurrences();
+    settledRun.incrementalRun.dropEvents();
     cache.countCachedState();
   }
 

@@ -29,7 +29,7 @@ export function findAvailabilityChanges(
   firstEventIndex: number,
   startTime: Milliseconds,
 ): AvailabilityChange[] {
-  return incrementalRun.occurrences
+  return incrementalRun.events
     .slice(firstEventIndex)
     .filter(({ kind }) => kind === 'service-lost' || kind === 'service-restored')
     .map(({ kind, at }) => ({ at: at - startTime, isOnline: kind === 'service-restored' }));
@@ -41,14 +41,14 @@ export function performUntilSteadyState(
   { action }: LabelledAction,
   at: Milliseconds,
 ): SteadyStateTransition | null {
-  const { length } = incrementalRun.occurrences;
+  const { length } = incrementalRun.events;
   if (incrementalRun.perform(action, at)) return null;
   incrementalRun.advanceTo(at + SETTLING_LIMIT);
-  const durationMs = incrementalRun.next === undefined ? incrementalRun.at - at : Infinity;
+  const durationMs = incrementalRun.nextTaskAt === undefined ? incrementalRun.at - at : Infinity;
   return {
     changes: findAvailabilityChanges(incrementalRun, length, at),
     durationMs,
-    dependsOnFailureCounts: incrementalRun.occurrences
+    dependsOnFailureCounts: incrementalRun.events
       .slice(length)
       .some(({ kind }) => HISTORY_DEPENDENT_EVENTS.includes(kind)),
   };

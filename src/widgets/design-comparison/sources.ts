@@ -8,27 +8,27 @@ const EXCHANGE_2007 =
 export const SOURCES = {
   strategies: {
     title: 'Microsoft, High Availability Strategies (Exchange Server 2007)',
-    address: 'https://technet.microsoft.com/en-us/library/bb123523(v=exchg.80)',
+    url: 'https://technet.microsoft.com/en-us/library/bb123523(v=exchg.80)',
   },
   lcr: {
     title: 'Microsoft, Local Continuous Replication (Exchange Server 2007)',
-    address: `${EXCHANGE_2007}/bb125195(v=exchg.80)`,
+    url: `${EXCHANGE_2007}/bb125195(v=exchg.80)`,
   },
   scc: {
     title: 'Microsoft, Single Copy Cluster Recovery Behavior (Exchange Server 2007)',
-    address: 'https://technet.microsoft.com/en-us/library/aa997195(v=exchg.80).aspx',
+    url: 'https://technet.microsoft.com/en-us/library/aa997195(v=exchg.80).aspx',
   },
   ccr: {
     title: 'Microsoft, Cluster Continuous Replication (Exchange Server 2007)',
-    address: `${EXCHANGE_2007}/bb124521(v=exchg.80)`,
+    url: `${EXCHANGE_2007}/bb124521(v=exchg.80)`,
   },
   movesForDatabase: {
     title: 'SearchExchange: CCR overview (describes failover after a database failure)',
-    address: 'http://searchexchange.techtarget.com/generic/0,295582,sid43_gci1304351,00.html',
+    url: 'http://searchexchange.techtarget.com/generic/0,295582,sid43_gci1304351,00.html',
   },
   partlyOnline: {
     title: 'Microsoft, Get-ClusteredMailboxServerStatus (describes the Partially Online state)',
-    address: `${EXCHANGE_2007}/aa998632(v=exchg.80)`,
+    url: `${EXCHANGE_2007}/aa998632(v=exchg.80)`,
   },
   handoff: {
     title: 'Exchange Server 2007 help, Scheduled and Unscheduled Outages (CCR)',
@@ -36,45 +36,39 @@ export const SOURCES = {
   twoSites: {
     title:
       'Henrik Walther, “Exchange Queue & A” column in TechNet Magazine (covers CCR across two sites)',
-    address:
-      'https://docs.microsoft.com/en-us/previous-versions/technet-magazine/dd440969(v=msdn.10)',
+    url: 'https://docs.microsoft.com/en-us/previous-versions/technet-magazine/dd440969(v=msdn.10)',
   },
   scr: {
     title: 'Microsoft, Activating Standby Continuous Replication Targets (Exchange Server 2007)',
-    address: `${EXCHANGE_2007}/bb691321(v=exchg.80)`,
+    url: `${EXCHANGE_2007}/bb691321(v=exchg.80)`,
   },
   standbyLogs: {
     title: 'Ben Goodacre, Standby Continuous Replication',
-    address: 'https://ben.goodacre.name/tech/Standby_Continuous_Replication_(Exchange_2007)',
+    url: 'https://ben.goodacre.name/tech/Standby_Continuous_Replication_(Exchange_2007)',
   },
   recoveryMode: {
     title: 'Microsoft, Eseutil /R Recovery Mode (Exchange Server 2007)',
-    address: `${EXCHANGE_2007}/bb123479(v=exchg.80)`,
+    url: `${EXCHANGE_2007}/bb123479(v=exchg.80)`,
   },
   laggedCopy: {
     title: 'Microsoft, Activate a lagged mailbox database copy (Exchange Server)',
-    address:
-      'https://learn.microsoft.com/exchange/high-availability/manage-ha/activate-lagged-db-copies',
+    url: 'https://learn.microsoft.com/exchange/high-availability/manage-ha/activate-lagged-db-copies',
   },
   instance: {
     title: 'Microsoft, Always On Failover Cluster Instances (SQL Server)',
-    address:
-      'https://learn.microsoft.com/en-us/sql/sql-server/failover-clusters/windows/always-on-failover-cluster-instances-sql-server',
+    url: 'https://learn.microsoft.com/en-us/sql/sql-server/failover-clusters/windows/always-on-failover-cluster-instances-sql-server',
   },
   availabilityGroup: {
     title: 'Microsoft, Availability modes of an Always On availability group (SQL Server)',
-    address:
-      'https://learn.microsoft.com/en-us/sql/database-engine/availability-groups/windows/availability-modes-always-on-availability-groups',
+    url: 'https://learn.microsoft.com/en-us/sql/database-engine/availability-groups/windows/availability-modes-always-on-availability-groups',
   },
   databaseGroup: {
     title: 'Microsoft, Database availability groups (Exchange Server)',
-    address:
-      'https://learn.microsoft.com/en-us/exchange/high-availability/database-availability-groups/database-availability-groups',
+    url: 'https://learn.microsoft.com/en-us/exchange/high-availability/database-availability-groups/database-availability-groups',
   },
   logShipping: {
     title: 'Microsoft, About Log Shipping (SQL Server)',
-    address:
-      'https://learn.microsoft.com/en-us/sql/database-engine/log-shipping/about-log-shipping-sql-server',
+    url: 'https://learn.microsoft.com/en-us/sql/database-engine/log-shipping/about-log-shipping-sql-server',
   },
 } as const satisfies Record<string, Source>;
 

@@ -13,7 +13,7 @@ const WHY_UNAFFECTED: Readonly<Partial<Record<TimeoutBar['id'], string>>> = {
 };
 
 export function timeoutBarLabel(bar: TimeoutBar, server: string): BarLabel {
-  const { id, state, length, allowance, used, after } = bar;
+  const { id, state, length, duration, used, after } = bar;
   const checker = {
     lease: server,
     session: 'the other replicas',
@@ -23,7 +23,7 @@ export function timeoutBarLabel(bar: TimeoutBar, server: string): BarLabel {
   const expired = `Expired at ${seconds(length)}`;
   const expiry = after > length ? `${expired}, detected at ${seconds(after)}` : expired;
   const labels: Record<TimeoutBarState, BarLabel> = {
-    ready: [`${seconds(length)} of ${seconds(allowance)} left`, `Checked by ${checker}`],
+    ready: [`${seconds(length)} of ${seconds(duration)} left`, `Checked by ${checker}`],
     unaffected: ['Not affected', WHY_UNAFFECTED[id] ?? 'Responses still arrive'],
     running: [`Expires in ${seconds(length - used)}`, `Checked by ${checker}`],
     reset: ['Did not expire', 'The freeze ended in time'],

@@ -32,7 +32,7 @@ interface StateChange {
   readonly after: Milliseconds;
 }
 
-interface RacingTimeout extends Pick<TimeoutReport, 'id' | 'allowance'> {
+interface RacingTimeout extends Pick<TimeoutReport, 'id' | 'duration'> {
   /** The time left when the freeze starts, or 0 if the freeze does not affect the timeout. */
   readonly length: Milliseconds;
   /** The states that follow `running`, in order. */
@@ -76,21 +76,21 @@ function expiriesOf(run: NarratedRun, id: TimeoutReport['id'], from: Instant): S
 
 function changesOf(
   run: NarratedRun,
-  { id, left, isHeard }: TimeoutReport,
+  { id, remaining, isEnforced }: TimeoutReport,
   from: Instant,
   until: Instant,
 ): readonly StateChange[] {
-  if (left === null) return [{ state: 'unaffected', after: 0 }];
+  if (remaining === null) return [{ state: 'unaffected', after: 0 }];
   const expiries = expiriesOf(run, id, from);
   if (expiries.length > 0) return expiries;
-  const deadline = from + left;
+  const deadline = from + remaining;
   const cancellation = run.execution.occurrences
     .filter(({ at }) => at > from && at < Math.min(until, deadline))
-    .find(({ at }) => reportsAt(run, at).find((one) => one.id === id)?.left !== deadline - at);
+    .find(({ at }) => reportsAt(run, at).find((one) => one.id === id)?.remaining !== deadline - at);
   if (cancellation) return [{ state: 'cancelled', after: cancellation.at - from }];
   if (until <= deadline) return [{ state: 'reset', after: until - from }];
   // A frozen server records no event when its health check is overdue.
-  return [{ state: isHeard ? 'cancelled' : 'unenforced', after: left }];
+  return [{ state: isEnforced ? 'cancelled' : 'unenforced', after: remaining }];
 }
 
 /** Returns the race, or null unless the run is one freeze, which may follow changes to settings. */
@@ -106,8 +106,8 @@ export function timeoutRaceOf(run: NarratedRun): TimeoutRace | null {
     server: nameOf(plan, plan.subject.owner),
     timeouts: reportsAt(run, start.at).map((report) => ({
       id: report.id,
-      allowance: report.allowance,
-      length: report.left ?? 0,
+      duration: report.duration,
+      length: report.remaining ?? 0,
       changes: changesOf(run, report, start.at, end.at),
     })),
   };

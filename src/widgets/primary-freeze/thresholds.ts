@@ -110,9 +110,9 @@ function findThresholdsBetween(
 function runningTimeoutsOf(plan: Plan, target: FreezeTarget): FreezeThresholds['expiries'] {
   const run = simulateFreeze(plan, { target, seconds: MAX_FREEZE_SECONDS });
   const from = run.firstActionAt ?? 0;
-  return timeoutReportsAt(plan, run.worldAt(from), from).flatMap(({ id, left }) => {
-    if (left === null) return [];
-    const seconds = Math.round(left / 100) / 10;
+  return timeoutReportsAt(plan, run.worldAt(from), from).flatMap(({ id, remaining }) => {
+    if (remaining === null) return [];
+    const seconds = Math.round(remaining / 100) / 10;
     return [{ id, seconds, timeLeftRange: timeLeftRangeOf(plan, id, seconds) }];
   });
 }

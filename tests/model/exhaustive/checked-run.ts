@@ -34,7 +34,7 @@ export function forkRun(progress: RunProgress): RunProgress {
   return {
     ...progress,
     state: copyState(progress.state),
-    trace: progress.trace.slice(),
+    events: progress.events.slice(),
     refusals: [],
   };
 }
@@ -44,8 +44,8 @@ export function advanceChecked(progress: RunProgress, until: Instant): void {
   const { plan, state } = progress;
   advanceRun(progress, until, () => {
     if (nextScheduledTime(progress) === state.at) return;
-    for (const { name, broken } of INVARIANTS) {
-      const violation = broken(plan, state.world);
+    for (const { name, findViolation } of INVARIANTS) {
+      const violation = findViolation(plan, state.world);
       if (violation !== null)
         throw new InvariantError(`${name}: ${violation} (instant ${state.at})`);
     }
@@ -68,8 +68,8 @@ export function acceptedActions(
   let cleanFork: RunProgress | null = null;
   return actions.filter((action) => {
     cleanFork ??= forkRun(from);
-    const { plan, state, trace } = cleanFork;
-    const context = Object.assign(new RunContextImpl(plan, state, trace), { at });
+    const { plan, state, events } = cleanFork;
+    const context = Object.assign(new RunContextImpl(plan, state, events), { at });
     try {
       if (performAction(context, action) !== null) return false;
     } catch {
@@ -89,6 +89,6 @@ export function advanceUntilSteady(progress: RunProgress): void {
 }
 
 /** Returns the distinct times of a run's events, skipping the first `skipCount` events. */
-export function instantsSince({ trace }: RunProgress, skipCount: number): Instant[] {
-  return [...new Set(trace.slice(skipCount).map(({ at }) => at))];
+export function instantsSince({ events }: RunProgress, skipCount: number): Instant[] {
+  return [...new Set(events.slice(skipCount).map(({ at }) => at))];
 }

@@ -142,7 +142,7 @@ export function exploreFaultsAndRepair(plan: Plan, limit: number): SearchReport 
     const finishedRun = tryAction(report, from, at, fault);
     if (!finishedRun) continue;
     const runInProgress = forkWithAction(from, at, fault);
-    for (const repairAt of sampleInstants(plan, instantsSince(finishedRun, from.trace.length))) {
+    for (const repairAt of sampleInstants(plan, instantsSince(finishedRun, from.events.length))) {
       advanceChecked(runInProgress, repairAt - 1);
       report.states += 1;
       for (const repair of acceptedActions(runInProgress, repairAt, repairs))

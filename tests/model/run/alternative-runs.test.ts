@@ -39,7 +39,7 @@ test('an action added after rewinding starts an alternative run and keeps the or
       { at: 41, action: powerOff },
     ],
     seenUntil: 40,
-    from: { branch: 0, at: 40 },
+    forkPoint: { branch: 0, at: 40 },
   });
 });
 
@@ -93,8 +93,8 @@ test('no sequence of actions and rewinds discards a run that the reader has alre
         );
         expect(isKept).toBe(true);
       }
-      for (const [index, { from }] of history.branches.entries()) {
-        expect(from?.branch ?? -1).toBeLessThan(index);
+      for (const [index, { forkPoint }] of history.branches.entries()) {
+        expect(forkPoint?.branch ?? -1).toBeLessThan(index);
       }
     }),
   );

@@ -84,7 +84,7 @@ test('too many actions or an invalid time throw an error with the scenario, seed
 test('200 actions can occur at one instant without exceeding the event limit', () => {
   const flapping = Array.from({ length: 200 }, (_, index) => (index % 2 ? reconnect(9) : cut(9)));
   expect(execute({ plan, actions: flapping }).occurrences).toHaveLength(200);
-  expect(LIMITS.occurrencesInAnInstant).toBeGreaterThan(LIMITS.actionsInARun);
+  expect(LIMITS.eventsPerInstant).toBeGreaterThan(LIMITS.actionsInARun);
 });
 
 test('a run that repeats itself for ever is cut off an hour after the last action', () => {

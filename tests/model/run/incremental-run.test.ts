@@ -17,8 +17,8 @@ test('an incremental run records the same events as a run with all actions given
   const incremental = IncrementalRun.of(plan);
   for (const { at, action } of actions) expect(incremental.perform(action, at)).toBeNull();
   incremental.advanceTo(END);
-  expect(incremental.next).toBeUndefined();
-  expect(incremental.occurrences).toEqual(execute({ plan, actions }, END).occurrences);
+  expect(incremental.nextTaskAt).toBeUndefined();
+  expect(incremental.events).toEqual(execute({ plan, actions }, END).occurrences);
 });
 
 test('a copy of an incremental run advances independently', () => {
@@ -30,7 +30,7 @@ test('a copy of an incremental run advances independently', () => {
   incremental.advanceTo(END);
   expect(copy.world.service.value).toBe('down');
   expect(incremental.world.service.value).toBe('online');
-  expect(incremental.occurrences).toEqual(
+  expect(incremental.events).toEqual(
     execute({ plan, actions: actions.slice(0, 1) }, END).occurrences,
   );
 });
@@ -38,7 +38,7 @@ test('a copy of an incremental run advances independently', () => {
 test('a refused action returns its reason and records no events', () => {
   const incremental = IncrementalRun.of(plan);
   expect(incremental.perform(parseAction(plan, 'power-on NODE1'), START)?.text).toContain('NODE1');
-  expect(incremental.occurrences).toEqual([]);
+  expect(incremental.events).toEqual([]);
 });
 
 test('dropping the recorded events does not change later events, even in a copy', () => {
@@ -46,12 +46,12 @@ test('dropping the recorded events does not change later events, even in a copy'
   const recorded = [];
   for (const { at, action } of actions) {
     incremental.perform(action, at);
-    recorded.push(...incremental.occurrences);
-    incremental.dropOccurrences();
-    expect(incremental.occurrences).toEqual([]);
+    recorded.push(...incremental.events);
+    incremental.dropEvents();
+    expect(incremental.events).toEqual([]);
     incremental = incremental.copy();
   }
   incremental.advanceTo(END);
-  recorded.push(...incremental.occurrences);
+  recorded.push(...incremental.events);
   expect(recorded).toEqual(execute({ plan, actions }, END).occurrences);
 });

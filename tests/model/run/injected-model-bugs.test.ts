@@ -13,8 +13,8 @@ function firstViolation(script: Script, intended: Plan = script.plan): string {
   const { execution } = script.run();
   let violation = '';
   forEachStateChange(execution, (at, world) => {
-    for (const { name, broken } of INVARIANTS) {
-      if (violation !== '' || broken(intended, world) === null) continue;
+    for (const { name, findViolation } of INVARIANTS) {
+      if (violation !== '' || findViolation(intended, world) === null) continue;
       violation = `${name}\n  ${buildSimulateShellCommand(execution.run)}\n  ${buildShareLinkFragment(execution.run, at)}`;
     }
   });

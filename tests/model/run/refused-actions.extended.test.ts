@@ -20,7 +20,7 @@ test.each(everyScenario)('a refused action changes nothing: %s', async (_, loadP
         const incremental = baseRun.copy();
         for (const command of commands) incremental.perform(command, at);
         incremental.advanceTo(at + 5 * HOUR);
-        return JSON.stringify([incremental.occurrences, incremental.world]);
+        return JSON.stringify([incremental.events, incremental.world]);
       };
       const refused = everyAction(plan).filter((action) => baseRun.copy().perform(action, at));
       const baseline = stateAfter([]);

@@ -28,8 +28,8 @@ test('interleaved runs record the same events as separate runs', () => {
   const runs = scripts.map(({ plan, actions }) => startRun({ plan, actions }));
   let hasMoreSteps = true;
   while (hasMoreSteps) hasMoreSteps = runs.map(step).includes(true);
-  for (const [index, { trace }] of runs.entries())
-    expect(trace).toEqual(scripts[index]?.run().occurrences);
+  for (const [index, { events }] of runs.entries())
+    expect(events).toEqual(scripts[index]?.run().occurrences);
 });
 
 test('rewinding to before RetryPeriodOnFailure was set shows the old value, and does not change the run', () => {

@@ -104,14 +104,14 @@ function periodicTasksIn({ plan }: RunProgress, world: World): PeriodicTask[] {
 
 /** Runs the first two ticks of every periodic process between the current time and `to`. */
 function runSkippedTicks(progress: RunProgress, to: Instant): void {
-  const { plan, state, trace } = progress;
-  const context = new RunContextImpl(plan, state, trace);
+  const { plan, state, events } = progress;
+  const context = new RunContextImpl(plan, state, events);
   for (const { task, subject, index = 0, ...schedule } of periodicTasksIn(progress, state.world)) {
     const definition = allTasks.find(({ name }) => name === task);
     const first = firstTickAtOrAfter(schedule, state.at + 1);
     for (const at of [first, first + schedule.period]) {
       if (!definition || at >= to) continue;
-      Object.assign(context, { at, rank: definition.rank });
+      Object.assign(context, { at, rank: definition.priority });
       definition.run(context, subject, index);
     }
   }
@@ -131,6 +131,6 @@ test.each(goldenRuns())(
       runSkippedTicks(progress, at);
       advanceRun(progress, at, () => undefined);
     }
-    expect(progress.trace).toEqual(execution.occurrences);
+    expect(progress.events).toEqual(execution.occurrences);
   },
 );

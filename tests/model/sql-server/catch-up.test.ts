@@ -9,7 +9,7 @@ function missingCommitsAt(lines: readonly string[], ...minutes: readonly number[
   const { plan } = execution.run;
   return minutes.map((minute) => {
     const at = plan.scenario.start + minute * 60_000;
-    return replicaReportsAt(plan, worldAt(execution, at), at)[2]?.missing;
+    return replicaReportsAt(plan, worldAt(execution, at), at)[2]?.commitsBehind;
   });
 }
 

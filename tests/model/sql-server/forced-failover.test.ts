@@ -14,7 +14,7 @@ describe('a forced quorum also requires a forced failover (Microsoft: Perform a 
     const buttons = availableActions({ plan, world: worldAt(execution, at), at }, 'SQL3.sql');
     expect(primaryAt('2h')).toBeNull();
     // SQL3 is asynchronous and assumed to be 1 s behind.
-    expect(buttons.filter(({ repairs }) => repairs).map(({ label }) => label)).toEqual([
+    expect(buttons.filter(({ isRepair }) => isRepair).map(({ label }) => label)).toEqual([
       'Force failover to SQL3 (lose 50 transactions)',
     ]);
   });

@@ -38,7 +38,7 @@ test('a replica that becomes the primary without a forced failover has every con
       for (const { kind, values, at } of execute(run).occurrences) {
         if (kind !== 'became-primary' || values.isForced) continue;
         const before = replicaReportsAt(run.plan, worldAt(execute(run, at - 1), at - 1), at - 1);
-        expect(before.find(({ node }) => node === values.node)?.missing).toBe(0);
+        expect(before.find(({ node }) => node === values.node)?.commitsBehind).toBe(0);
       }
     }),
     { numRuns: 200 },

@@ -4,8 +4,8 @@ import { INVARIANTS, forEachStateChange, type Execution } from '#model';
 export function firstInvariantViolation(execution: Execution): string | null {
   let first: string | null = null;
   forEachStateChange(execution, (at, world) => {
-    for (const { name, broken } of INVARIANTS) {
-      const violation = first === null ? broken(execution.run.plan, world) : null;
+    for (const { name, findViolation } of INVARIANTS) {
+      const violation = first === null ? findViolation(execution.run.plan, world) : null;
       if (violation !== null) first = `${at}: ${name}: ${violation}`;
     }
   });

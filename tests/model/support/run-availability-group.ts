@@ -53,7 +53,7 @@ export function runAvailabilityGroup(
     execution,
     primaryAt: (when) => reportsAt(when).find(({ role }) => role === 'primary')?.node ?? null,
     missingCommitsOn: (node, when) =>
-      reportsAt(when).find((one) => one.node === node)?.missing ?? Number.NaN,
+      reportsAt(when).find((one) => one.node === node)?.commitsBehind ?? Number.NaN,
     writeDowntimeSeconds: hasRecovered ? downtimeMs / 1_000 : Infinity,
     when(kind) {
       const found = execution.occurrences.find((one) => one.kind === kind);

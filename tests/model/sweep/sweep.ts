@@ -20,9 +20,9 @@ function nodesOutsideCluster({ state: { world } }: RunProgress): readonly string
 }
 
 /** Returns the messages, event values and refusals that contain "undefined" or "NaN". */
-function brokenTexts({ plan, trace, refusals }: RunProgress): readonly string[] {
+function brokenTexts({ plan, events, refusals }: RunProgress): readonly string[] {
   const texts = [
-    ...trace.flatMap((event) => [
+    ...events.flatMap((event) => [
       ...Object.values(sentenceFor(plan, event)),
       `${event.kind}: ${Object.values(event.values).map(String).join(' ')}`,
     ]),

@@ -112,11 +112,11 @@ test('the menu of a file share witness offers to fail it and then to repair it',
   const { plan, execution } = script.run();
   const id = plan.scenario.witness?.id ?? '';
   expect(menuActionsAt(execution, START, id)).toMatchObject([
-    { action: `fail ${id}`, breaks: true },
+    { action: `fail ${id}`, causesFault: true },
   ]);
   const witnessFailed = script.at('0s', `fail ${id}`).run();
   expect(menuActionsAt(witnessFailed.execution, START + 1_000, id)).toMatchObject([
-    { action: `repair ${id}`, breaks: false },
+    { action: `repair ${id}`, causesFault: false },
   ]);
 });
 

@@ -14,7 +14,7 @@ describe.each(builtInScenarioIds())('the menus of %s', (scenario) => {
   test('list a fault as having no immediate symptoms only if the service keeps running', () => {
     const outages = parts
       .flatMap((part) => availableActions(end, part))
-      .filter(({ isQuiet }) => isQuiet)
+      .filter(({ isLatent }) => isLatent)
       .filter(
         ({ action }) =>
           runScenario(plan.scenario, [`0s ${action}`], ONE_MINUTE_IN_HOURS).all('service-lost')
@@ -40,7 +40,7 @@ test.each([
   (actions, isQuiet) => {
     const buttons = availableActions(runScenario('scc-two-nodes', actions).end, 'private');
     expect(
-      buttons.filter(({ action }) => action === 'isolate private').map((one) => one.isQuiet),
+      buttons.filter(({ action }) => action === 'isolate private').map((one) => one.isLatent),
     ).toEqual([isQuiet]);
   },
 );

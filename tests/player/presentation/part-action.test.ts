@@ -14,7 +14,7 @@ test.each(['one-server', 'lcr', 'scc-two-nodes', 'two-of-each', 'ccr', 'dag', 'a
     const parts = Object.keys(plan.parts).filter(
       (id) => !plan.movingDatabases.some((one) => one.id === id),
     );
-    expect(parts.filter((id) => !mainActionOf(execution, end, id)?.breaks)).toEqual([]);
+    expect(parts.filter((id) => !mainActionOf(execution, end, id)?.causesFault)).toEqual([]);
   },
 );
 

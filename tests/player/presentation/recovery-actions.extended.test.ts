@@ -49,7 +49,7 @@ const endsInOutage = (run: Execution, since = Infinity): boolean =>
  * faults.
  */
 const isHarmlessVerb = (verb: string): boolean =>
-  actionDefinitionsOf(verb).some(({ button }) => button !== undefined && !button.breaks);
+  actionDefinitionsOf(verb).some(({ button }) => button !== undefined && !button.causesFault);
 
 /** Performs up to 12 recommended actions, until the service recovers or none is left. */
 function followRecoveryActions(plan: Plan, faults: readonly TimedAction[]) {

@@ -26,7 +26,7 @@ const harmlessActionsIn = (
   at: number,
 ): readonly ActionButton[] =>
   componentMenusOf(plan, world, at).flatMap(({ presses }) =>
-    presses.filter((button) => !button.breaks),
+    presses.filter((button) => !button.causesFault),
   );
 
 /** Repairs everything in several rounds, because one repair can reveal another fault. */
@@ -45,19 +45,19 @@ function repairAll(plan: Plan, run: IncrementalRun): void {
  * True if the service is online now or came back at any time after the given instant. A temporary
  * recovery counts, because a log disk can fill up again.
  */
-const hasRecovered = ({ world, occurrences }: IncrementalRun, after: number): boolean =>
+const hasRecovered = ({ world, events }: IncrementalRun, after: number): boolean =>
   world.service.value === 'online' ||
-  occurrences.some(({ kind, at }) => kind === 'service-restored' && at > after);
+  events.some(({ kind, at }) => kind === 'service-restored' && at > after);
 
 /**
  * True if an administrator started single resources of a group that its node could not host. The
  * other resources then stay offline, so they still have to be brought online after a move.
  */
-function isPartlyStartedOnBarredNode({ occurrences }: IncrementalRun): boolean {
-  const barred = occurrences.find(({ values }) => 'barred' in values && Boolean(values.barred));
+function isPartlyStartedOnBarredNode({ events }: IncrementalRun): boolean {
+  const barred = events.find(({ values }) => 'barred' in values && Boolean(values.barred));
   return (
     barred !== undefined &&
-    occurrences.slice(barred.id).some(({ kind }) => kind === 'resource-brought-online')
+    events.slice(barred.id).some(({ kind }) => kind === 'resource-brought-online')
   );
 }
 

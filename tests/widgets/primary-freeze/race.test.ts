@@ -81,7 +81,7 @@ test('a higher heartbeat threshold lengthens its bar, so the lease decides a 25 
   );
   const [lease, , heartbeat] = barsOf(run, Infinity);
   expect(lease).toMatchObject({ state: 'decides', after: 25_000 });
-  expect(heartbeat).toMatchObject({ state: 'reset', allowance: 41_000, used: 25_000 });
+  expect(heartbeat).toMatchObject({ state: 'reset', duration: 41_000, used: 25_000 });
   expect(heartbeat?.length).toBeGreaterThan(40_000);
 });
 

@@ -17,7 +17,7 @@ interface ActionListProps extends MenuProps {
 
 /** True if a part still works, so that there is something to break. */
 const canBreak = ({ narratedRun, cursor }: MenuProps['view'], id: string): boolean =>
-  Boolean(mainActionOf(narratedRun.execution, cursor, id)?.breaks);
+  Boolean(mainActionOf(narratedRun.execution, cursor, id)?.causesFault);
 
 /** Lists the reader's runs by their actions, if there is another run to return to. */
 function EarlierRuns({ simulation, view, close }: ActionListProps): VNode | null {

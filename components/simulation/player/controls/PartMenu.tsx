@@ -50,10 +50,10 @@ export function PartActions({ buttons, ...menuProps }: PartActionsProps): VNode 
   const item = (button: ActionButton): VNode => (
     <ActionItem key={button.action} button={button} {...menuProps} />
   );
-  const latentFaults = buttons.filter(({ isQuiet }) => isQuiet);
+  const latentFaults = buttons.filter(({ isLatent }) => isLatent);
   return (
     <div>
-      {buttons.filter(({ isQuiet }) => !isQuiet).map(item)}
+      {buttons.filter(({ isLatent }) => !isLatent).map(item)}
       {latentFaults.length > 0 && (
         <details class="silent-faults">
           <summary class="menu-item">Faults with no immediate symptoms</summary>

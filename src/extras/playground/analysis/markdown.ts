@@ -16,8 +16,7 @@ function rowOf({ title, category, explanation, loss, caveats, sources }: Failure
   const details = [
     ...[explanation, ...caveats].map(escapeMarkdown),
     ...sources.map(
-      (source) =>
-        `Source: ${source.address ? `[${source.title}](${source.address})` : source.title}.`,
+      (source) => `Source: ${source.url ? `[${source.title}](${source.url})` : source.title}.`,
     ),
   ];
   return [escapeMarkdown(title), CATEGORY_LABELS[category], details.join(' '), loss];

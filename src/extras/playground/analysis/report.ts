@@ -118,8 +118,7 @@ function primaryDiskResult({ servers }: Cluster): FailureResult {
     sources: [
       {
         title: 'Microsoft, Failover and failover modes',
-        address:
-          'https://learn.microsoft.com/sql/database-engine/availability-groups/windows/failover-and-failover-modes-always-on-availability-groups',
+        url: 'https://learn.microsoft.com/sql/database-engine/availability-groups/windows/failover-and-failover-modes-always-on-availability-groups',
       },
     ],
     guide: null,

@@ -100,7 +100,7 @@ const losesClientAccess = ({ workload, version }: Cluster, failure: Failure): bo
 function dataLossIn(trial: Trial, before: Trial): DataLoss {
   const { run } = trial;
   const loss = { commitsLost: 0, logsLost: 0 };
-  for (const { kind, values } of run.occurrences) {
+  for (const { kind, values } of run.events) {
     if (kind === 'failover-forced') loss.commitsLost += values.gone;
     else if (kind === 'copy-selected') loss.logsLost += values.missing;
   }
@@ -241,7 +241,7 @@ export class FailureSimulator {
     const downtime = trial.downtime - before.downtime;
     const cause = this.#causeOf(failure, trial);
     const canRecover = cause === 'quorum' || cause === 'no-failover-target';
-    const hasRestarted = trial.run.occurrences.some(({ kind }) => kind === 'resource-online');
+    const hasRestarted = trial.run.events.some(({ kind }) => kind === 'resource-online');
     const owners = [ownerOf(plan, before.world), ownerOf(plan, trial.world)] as const;
     const isOnPartner = namesOf(automaticFailoverNodes(this.#cluster)).includes(owners[1]);
     return {

@@ -63,13 +63,13 @@ export class Trial {
   after(actionTexts: readonly string[]): Trial {
     const { plan, nextStepAt: at } = this;
     const run = this.run.copy();
-    run.dropOccurrences();
+    run.dropEvents();
     const performed = actionTexts
       .map((text) => ({ at, action: parseAction(plan, text) }))
       .filter(({ action }) => run.perform(action, at) === null);
     run.advanceTo(at + STEP_INTERVAL - 1);
     const next = new Trial(plan, run, [...this.actions, ...performed], at + STEP_INTERVAL);
-    next.downtime = this.downtime + totalDowntimeOf(endedOutagesIn(run.occurrences));
+    next.downtime = this.downtime + totalDowntimeOf(endedOutagesIn(run.events));
     return next;
   }
 }

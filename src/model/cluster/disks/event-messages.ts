@@ -40,8 +40,8 @@ export const diskEventMessages = {
       : `The bus reset cleared the reservation. However, ${values.node} is still running and renews the reservation every ${describeReservationRenewalPeriod(plan)}, so it keeps the disk.`,
   })),
   'reservation-lost': {
-    weight: 'step',
-    logged: eventIdsForAllVersions(1038),
+    logLevel: 'step',
+    windowsEventIds: eventIdsForAllVersions(1038),
     describe: ({ values, why }, plan) => ({
       text: `${values.node} cannot renew its SCSI reservation on disk ${letterOf(plan, values.disk)}`,
       why,

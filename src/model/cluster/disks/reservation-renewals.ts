@@ -40,7 +40,7 @@ export function recheckReservationRenewals(context: RunContext): void {
     if (disk.givenUpSince === disk.reservation.since && shouldYieldQuorumDisk(context, node, disk))
       continue;
     // If the renewal due at this exact time has already run, schedule the following one.
-    const hasRenewalRun = context.rank > TASK_PRIORITY.periodic;
+    const hasRenewalRun = context.priority > TASK_PRIORITY.periodic;
     if (!plan.quorum) context.schedule(context.at, 'renewal-due', disk);
     else scheduleReservationRenewal(context, disk, hasRenewalRun ? context.at + 1 : context.at);
   }
@@ -69,7 +69,11 @@ export function renewReservation(context: RunContext, disk: Disk): void {
     const since = context.record('reservation-renewed', disk.id, values, reason);
     disk.reservation = { value: node.id, since };
   } else if (!plan.quorum) {
-    failDisk(context, node, disk, { how: 'access', why: 'The disk does not respond.', because });
+    failDisk(context, node, disk, {
+      detectedBy: 'access',
+      why: 'The disk does not respond.',
+      because,
+    });
   } else if (isServiceResponsive(node)) {
     loseReservation(context, node, disk, because);
   }

@@ -92,10 +92,10 @@ export function moveTargetsOf(buttonContext: ButtonContext): readonly string[] {
     buttonContext,
     getOrThrow(buttonContext.plan.groups, buttonContext.part),
   );
-  const { owner, partition } = groupContext;
+  const { owner, partitionIndex } = groupContext;
   const isValidTarget = (node: Node): boolean =>
     node !== owner &&
-    isResponsivePartitionMember(node, partition) &&
+    isResponsivePartitionMember(node, partitionIndex) &&
     node.agreement.value === 'settled' &&
     targetRefusal(groupContext, node) === null;
   return ownerNotReadyRefusal(groupContext)
@@ -188,18 +188,18 @@ export function bringOnline(context: RunContext, part: string): Refusal | null {
   const groupContext = groupContextForAdminRequest(context, group);
   const refusal = ownerNotReadyRefusal(groupContext);
   if (refusal) return refusal;
-  const { state, view, owner } = groupContext;
-  const ownerResources = resourcesRunByOwner(view, group);
+  const { state, partitionState, owner } = groupContext;
+  const ownerResources = resourcesRunByOwner(partitionState, group);
   if (resource && !ownerResources.includes(resource))
     return createRefusal(
       'belongs-elsewhere',
       `${owner.id} is a standby server, so it cannot take over the network name or services of ${inSentence(group.name)}. Those resources are tied to the original server. To recover them, rebuild that server with Setup /m:RecoverServer.`,
     );
   const chain = resource ? dependencyChainOf(groupContext, resource) : group.resources;
-  const downStates = failedOrTakenOffline(view, resource ? chain : ownerResources);
+  const downStates = failedOrTakenOffline(partitionState, resource ? chain : ownerResources);
   if (downStates.length === 0 && state.desiredState.value === 'online')
     return resource
-      ? refuseAlreadyInState(plan, part, getResourceState(view, resource).state.value)
+      ? refuseAlreadyInState(plan, part, getResourceState(partitionState, resource).state.value)
       : createRefusal(
           'nothing-failed',
           `${atSentenceStart(group.name)} is already online or coming online.`,
@@ -221,7 +221,8 @@ export function bringOnline(context: RunContext, part: string): Refusal | null {
     : context.record('group-brought-online', part, { group: part }, reason);
   if (!resource) {
     state.failovers = [];
-    for (const ownerResource of ownerResources) getResourceState(view, ownerResource).failures = [];
+    for (const ownerResource of ownerResources)
+      getResourceState(partitionState, ownerResource).failures = [];
   } else if (state.desiredState.value !== 'online') keepOthersOffline(groupContext, chain, since);
   state.desiredState = { value: 'online', since };
   for (const downState of downStates) {
@@ -232,10 +233,10 @@ export function bringOnline(context: RunContext, part: string): Refusal | null {
 }
 
 function dependencyChainOf(
-  { context, view }: GroupContext<ReadContext>,
+  { context, partitionState }: GroupContext<ReadContext>,
   resource: ResolvedResource,
 ): readonly ResolvedResource[] {
-  if (getResourceState(view, resource).aloneSince !== null) return [resource];
+  if (getResourceState(partitionState, resource).aloneSince !== null) return [resource];
   const dependencies = new Set([resource]);
   for (const { providers } of dependencies)
     for (const providerIndex of providers)
@@ -256,12 +257,12 @@ function failedOrTakenOffline(
 
 /** Keeps a group's other resources offline when an administrator starts only some of them. */
 function keepOthersOffline(
-  { group, view }: GroupContext,
+  { group, partitionState }: GroupContext,
   chain: readonly ResolvedResource[],
   since: number,
 ): void {
   for (const resource of group.resources) {
-    const resourceState = getResourceState(view, resource);
+    const resourceState = getResourceState(partitionState, resource);
     if (chain.includes(resource)) resourceState.desiredState = { value: 'online', since };
     else if (resourceState.state.value !== 'online')
       resourceState.desiredState = { value: 'offline', since };
@@ -274,13 +275,13 @@ export function isResourceDownInOnlineGroup(
   resource: ResolvedResource,
 ): boolean {
   const groupContext = groupContextForAdminRequest(context, resource.group);
-  const { state, view } = groupContext;
+  const { state, partitionState } = groupContext;
   const chain = dependencyChainOf(groupContext, resource);
   return (
     state.desiredState.value === 'online' &&
-    resourcesRunByOwner(view, resource.group).includes(resource) &&
-    isResourceDown(getResourceState(view, resource)) &&
-    failedOrTakenOffline(view, chain).length > 0 &&
+    resourcesRunByOwner(partitionState, resource.group).includes(resource) &&
+    isResourceDown(getResourceState(partitionState, resource)) &&
+    failedOrTakenOffline(partitionState, chain).length > 0 &&
     ownerNotReadyRefusal(groupContext) === null &&
     bringOnlineRefusal(groupContext, chain, [resource]) === null
   );
@@ -297,10 +298,10 @@ export function isGroupLeftOffline(
   const group = buttonContext.plan.groups[buttonContext.part];
   if (!group) return false;
   const groupContext = groupContextForAdminRequest(buttonContext, group);
-  const { state, view } = groupContext;
+  const { state, partitionState } = groupContext;
   const isLeftOffline = checkManualOffline
-    ? resourcesRunByOwner(view, group).some((one) =>
-        isOfflineByRequest(getResourceState(view, one)),
+    ? resourcesRunByOwner(partitionState, group).some((one) =>
+        isOfflineByRequest(getResourceState(partitionState, one)),
       )
     : state.desiredState.value !== 'online';
   return (
@@ -327,8 +328,8 @@ export function takeOffline(context: RunContext, part: string): Refusal | null {
   const groupContext = groupContextForAdminRequest(context, group);
   const refusal = ownerNotReadyRefusal(groupContext);
   if (refusal) return refusal;
-  const { state, view, owner } = groupContext;
-  const resourceState = resource && getResourceState(view, resource);
+  const { state, partitionState, owner } = groupContext;
+  const resourceState = resource && getResourceState(partitionState, resource);
   const { desiredState } = resourceState ?? state;
   if (isOfflineByRequest(resourceState ?? state))
     return refuseAlreadyInState(plan, part, 'offline');

@@ -113,7 +113,7 @@ function describeLastObstacle(
 
 export const groupEventMessages = {
   'group-taken': {
-    logged: eventIdsForWindows2008OrLater(1153),
+    windowsEventIds: eventIdsForWindows2008OrLater(1153),
     describe: ({ values, rule, why }, plan) => ({
       text:
         rule === 'keep-group'
@@ -128,7 +128,7 @@ export const groupEventMessages = {
     }),
   },
   'move-started': {
-    logged: eventIdsUnlessOffline(1203),
+    windowsEventIds: eventIdsUnlessOffline(1203),
     describe: ({ values, rule }, plan) =>
       rule === null
         ? {
@@ -146,7 +146,7 @@ export const groupEventMessages = {
           },
   },
   'failover-started': {
-    logged: eventIdsForWindows2008OrLater(1153),
+    windowsEventIds: eventIdsForWindows2008OrLater(1153),
     describe: ({ values, why }, plan) => ({
       text: `${sentenceCase(plan, groupName(plan, values.group))} fails over to ${values.to}`,
       headline: turningPoint('pending', ({ count }) =>
@@ -160,8 +160,8 @@ export const groupEventMessages = {
     }),
   },
   'failback-started': {
-    explains: true,
-    logged: eventIdsUnlessOffline(1203),
+    explainsOutage: true,
+    windowsEventIds: eventIdsUnlessOffline(1203),
     describe: ({ values }, plan) => ({
       text: `${sentenceCase(plan, groupName(plan, values.group))} fails back to ${values.to}`,
       headline: result(
@@ -172,8 +172,8 @@ export const groupEventMessages = {
     }),
   },
   'group-moved': {
-    weight: 'step',
-    logged: eventIdsUnlessOffline(1204, 1200),
+    logLevel: 'step',
+    windowsEventIds: eventIdsUnlessOffline(1204, 1200),
     describe: ({ values }, plan) =>
       values.from === values.to
         ? {
@@ -188,7 +188,7 @@ export const groupEventMessages = {
           },
   },
   'group-failed': {
-    logged: groupFailedEventIds,
+    windowsEventIds: groupFailedEventIds,
     describe: ({ values, why }, plan) => ({
       text: `${sentenceCase(plan, groupName(plan, values.group))} is left in the failed state`,
       headline: result('failed', `the cluster gives up: ${describeLastObstacle(values, plan)}`),
@@ -198,7 +198,7 @@ export const groupEventMessages = {
   'group-left-offline': ({ values }, plan) =>
     describeLeftOffline(values, groupName(plan, values.group)),
   'group-brought-online': {
-    logged: eventIdsForWindows2008OrLater(1200),
+    windowsEventIds: eventIdsForWindows2008OrLater(1200),
     describe: ({ values }, plan) => ({
       ...you('bring', `${groupName(plan, values.group)} online`),
       headline: byAdministrator(
@@ -210,7 +210,7 @@ export const groupEventMessages = {
     }),
   },
   'group-taken-offline': {
-    logged: eventIdsForWindows2008OrLater(1203),
+    windowsEventIds: eventIdsForWindows2008OrLater(1203),
     describe: ({ values }, plan) => ({
       ...you('take', `${groupName(plan, values.group)} offline`),
       headline: byAdministrator(

@@ -13,15 +13,15 @@ export class GroupContext<Context extends ReadContext = RunContext> {
   readonly context: Context;
   readonly group: ResolvedResourceGroup;
   readonly state: ClusterGroup;
-  readonly partition: number;
-  readonly view: Partition;
+  readonly partitionIndex: number;
+  readonly partitionState: Partition;
 
   constructor(context: Context, group: ResolvedResourceGroup, partition: number) {
     this.context = context;
     this.group = group;
-    this.partition = partition;
-    this.view = partitionOf(context.world, partition);
-    this.state = getGroupState(this.view, group);
+    this.partitionIndex = partition;
+    this.partitionState = partitionOf(context.world, partition);
+    this.state = getGroupState(this.partitionState, group);
   }
 
   /** The group's current owner node. Object spread omits this getter, so use `copyGroupContext`. */
@@ -52,8 +52,8 @@ export function getGroupContext<Context extends ReadContext>(
 export function copyGroupContext<Context extends ReadContext>(
   groupContext: GroupContext<Context>,
 ): Readonly<GroupContext<Context>> {
-  const { context, group, state, partition, view, owner } = groupContext;
-  return { context, group, state, partition, view, owner };
+  const { context, group, state, partitionIndex, partitionState, owner } = groupContext;
+  return { context, group, state, partitionIndex, partitionState, owner };
 }
 
 /** Bundles a resource with its state and owner node. The result is stale once the group moves. */
@@ -62,9 +62,9 @@ export function resourceContextOf<Context extends ReadContext>(
   resource: ResolvedResource,
 ): ResourceContext<Context> {
   // Listing the fields is much faster than object spread, and this runs at almost every step.
-  const { context, group, state, partition, view, owner } = groupContext;
-  const resourceState = getResourceState(view, resource);
-  return { context, group, state, partition, view, owner, resource, resourceState };
+  const { context, group, state, partitionIndex, partitionState, owner } = groupContext;
+  const resourceState = getResourceState(partitionState, resource);
+  return { context, group, state, partitionIndex, partitionState, owner, resource, resourceState };
 }
 
 export function getResourceContext<Context extends ReadContext>(
@@ -110,7 +110,7 @@ export function groupContextsPerOwner<Context extends ReadContext>(
 ): readonly GroupContext<Context>[] {
   const groupContexts = groupInAllPartitions(context, group);
   const ownerContexts = groupContexts.filter(
-    ({ owner, partition }) => owner.partition === partition,
+    ({ owner, partitionIndex }) => owner.partition === partitionIndex,
   );
   return ownerContexts.length > 0 ? ownerContexts : groupContexts.slice(0, 1);
 }
@@ -127,8 +127,10 @@ export function groupContextInRunningPartition<Context extends ReadContext>(
   const notHung = groupContexts.filter(({ owner }) => owner.system.value !== 'hung');
   const isOnlineOrStarting = ({ state }: ClusterResource): boolean =>
     state.value.startsWith('online');
-  const active = [...notHung, ...groupContexts].find(({ view }) =>
-    group.resources.some((resource) => isOnlineOrStarting(getResourceState(view, resource))),
+  const active = [...notHung, ...groupContexts].find(({ partitionState }) =>
+    group.resources.some((resource) =>
+      isOnlineOrStarting(getResourceState(partitionState, resource)),
+    ),
   );
   return active ?? (groupContexts[0] as GroupContext<Context>);
 }
@@ -149,8 +151,8 @@ export function groupContextForAdminRequest<Context extends ReadContext>(
  * Schedules a re-evaluation of what the group must start, stop or move. It runs after the other
  * tasks that are due at the same time.
  */
-export function scheduleGroupReconcile({ context, group, partition }: GroupContext): void {
-  context.schedule(context.at, 'group-decides', group, partition);
+export function scheduleGroupReconcile({ context, group, partitionIndex }: GroupContext): void {
+  context.schedule(context.at, 'group-decides', group, partitionIndex);
 }
 
 /** Schedules a check of what a group must start, stop or move, on all sides of a split cluster. */

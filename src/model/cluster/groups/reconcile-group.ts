@@ -66,11 +66,11 @@ import { describeFailedGroup } from './failure-explanations.ts';
  * 3. Starts the resources that can start, dependencies first.
  */
 export function reconcileGroup(groupContext: GroupContext): void {
-  const { context, group, state, view, partition, owner } = groupContext;
-  if (owner.partition !== partition || !isServiceResponsive(owner)) return;
+  const { context, group, state, partitionState, partitionIndex, owner } = groupContext;
+  if (owner.partition !== partitionIndex || !isServiceResponsive(owner)) return;
   // Resources cannot start until the resource host process has started.
   if (owner.hostStartsAt > context.at)
-    return context.schedule(owner.hostStartsAt, 'group-decides', group, partition);
+    return context.schedule(owner.hostStartsAt, 'group-decides', group, partitionIndex);
   if (owner.leaving.value !== 'no') moveGroupOffLeavingNode(groupContext);
   const toStop = resourcesToStopIn(groupContext);
   for (const resource of group.steps.toReversed())
@@ -79,8 +79,8 @@ export function reconcileGroup(groupContext: GroupContext): void {
   if (state.movingTo.value !== null) completeMove(groupContext);
   for (const resource of group.steps) {
     // Start no resources if the group is about to move or this view of the cluster was replaced.
-    if (state.movingTo.value !== null || getGroupState(view, group) !== state) return;
-    if (!toStop.has(resource.number) && isResourceDown(getResourceState(view, resource)))
+    if (state.movingTo.value !== null || getGroupState(partitionState, group) !== state) return;
+    if (!toStop.has(resource.number) && isResourceDown(getResourceState(partitionState, resource)))
       startResourceIfReady(resourceContextOf(groupContext, resource), toStop);
   }
 }
@@ -90,11 +90,11 @@ type ResourcesToStop = ReadonlyMap<number, readonly EventId[]>;
 
 /** Returns the resources to stop because of a group stop, a request or an offline dependency. */
 function resourcesToStopIn(groupContext: GroupContext): ResourcesToStop {
-  const { group, view } = groupContext;
+  const { group, partitionState } = groupContext;
   const groupStopCauses = causesToStopGroup(groupContext);
   const toStop = new Map<number, readonly EventId[]>();
   for (const resource of group.steps) {
-    const { desiredState, state } = getResourceState(view, resource);
+    const { desiredState, state } = getResourceState(partitionState, resource);
     const shouldBeOnline = desiredState.value === 'online';
     // Skip a resource that is already offline: it cannot start before its dependencies anyway.
     if (shouldBeOnline && state.value === 'offline' && toStop.size === 0 && !groupStopCauses)
@@ -140,12 +140,12 @@ function isRetainedQuorumDisk(
 
 /** Returns the events that left a resource's dependencies unmet, or undefined if they are met. */
 function missingProviderCauses(
-  { view, resource, resourceState }: ResourceContext,
+  { partitionState, resource, resourceState }: ResourceContext,
   toStop: ResourcesToStop,
 ): readonly EventId[] | undefined {
   if (resourceState.aloneSince !== null) return undefined;
   const causesByProvider = resource.providers.map((provider) => {
-    const { state } = resourceAtIndex(view, provider);
+    const { state } = resourceAtIndex(partitionState, provider);
     return state.value === 'online'
       ? toStop.get(provider)
       : conditionResultFromEvent(false, state.since).since;
@@ -159,7 +159,7 @@ function missingProviderCauses(
 
 /** Holds if all dependent resources are down, ignoring those that have an online alternative. */
 function dependentsDown(
-  { context, view, resource }: ResourceContext,
+  { context, partitionState, resource }: ResourceContext,
   toStop: ResourcesToStop,
 ): ConditionResult {
   const { allResources } = context.plan;
@@ -167,7 +167,7 @@ function dependentsDown(
     (index) => toStop.has(index) || !allResources[index]?.dependsOnAny,
   );
   return checkConditionForEveryItem(blockingDependents, (index) =>
-    checkStateHasValue(resourceAtIndex(view, index).state, 'offline', 'failed'),
+    checkStateHasValue(resourceAtIndex(partitionState, index).state, 'offline', 'failed'),
   );
 }
 
@@ -265,7 +265,7 @@ function recoverFailedResource(
     context,
     group,
     state,
-    partition,
+    partitionIndex,
     resource,
     resourceState,
     owner: from,
@@ -277,7 +277,7 @@ function recoverFailedResource(
   if (!plan.quorum && (!restartAllowed.holds || resource.disk !== undefined)) return;
   if (restartAllowed.holds) {
     const restartAt = resourceState.stateSince + parameters.restartDelay;
-    if (at < restartAt) return context.schedule(restartAt, 'restart-due', resource, partition);
+    if (at < restartAt) return context.schedule(restartAt, 'restart-due', resource, partitionIndex);
     return beginResourceOnline(
       resourceContext,
       causeIdsOf(resourceState.state, restartAllowed, dependentsAreDown, state.desiredState),
@@ -327,9 +327,9 @@ function recoverFailedResource(
 }
 
 /** True if the group contains the quorum disk and it is online, even if other resources failed. */
-function isQuorumDiskOnline({ context, group, view }: GroupContext): boolean {
+function isQuorumDiskOnline({ context, group, partitionState }: GroupContext): boolean {
   const disk = group.steps.find((resource) => isQuorumDisk(context.plan, resource.disk));
-  return disk !== undefined && getResourceState(view, disk).state.value === 'online';
+  return disk !== undefined && getResourceState(partitionState, disk).state.value === 'online';
 }
 
 /**
@@ -339,8 +339,8 @@ function isQuorumDiskOnline({ context, group, view }: GroupContext): boolean {
  * stays offline.
  */
 function completeMove(groupContext: GroupContext): void {
-  const { context, group, state, view, owner: from } = groupContext;
-  const resourceStates = group.steps.map((resource) => getResourceState(view, resource));
+  const { context, group, state, partitionState, owner: from } = groupContext;
+  const resourceStates = group.steps.map((resource) => getResourceState(partitionState, resource));
   if (state.movingTo.value === null || !resourceStates.every(isResourceDown)) return;
   const to = getById(context.world.nodes, state.movingTo.value);
   const peerState = peerStateOf(from, to);

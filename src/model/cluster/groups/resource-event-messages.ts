@@ -111,7 +111,7 @@ function failureHeadline(
 
 export const resourceEventMessages = {
   'resource-going-online': {
-    weight: attemptLogLevel,
+    logLevel: attemptLogLevel,
     describe: ({ values }, plan) => ({
       text:
         values.attempt > 1
@@ -145,14 +145,14 @@ export const resourceEventMessages = {
     why: `${plan.quorum ? 'The cluster' : values.node} can now take this resource offline, because all the resources that depend on it are offline.`,
   })),
   'resource-offline': {
-    weight: ({ rule }) => (rule === 'terminate' ? 'step' : 'detail'),
+    logLevel: ({ rule }) => (rule === 'terminate' ? 'step' : 'detail'),
     describe: ({ values, why }, plan) => ({
       text: `${sentenceCase(plan, resourceName(plan, values.resource))} is offline`,
       why,
     }),
   },
   'resource-failed': {
-    logged: eventIdsForAllVersions(1069),
+    windowsEventIds: eventIdsForAllVersions(1069),
     describe: ({ values, why }, plan) => ({
       text: `${sentenceCase(plan, resourceName(plan, values.resource))} fails on ${values.node}`,
       headline: failureHeadline(values, plan),
@@ -198,7 +198,7 @@ export const resourceEventMessages = {
     why: `The resource keeps working but stops responding to health checks. ${describeCheckTimeout(plan)}`,
   }),
   'resource-host-ended': {
-    logged: eventIdsForWindows2008OrLater(1230, 1146),
+    windowsEventIds: eventIdsForWindows2008OrLater(1230, 1146),
     describe: ({ values }, plan) => ({
       text: `${values.node} terminates the ${values.isAlone ? `resource host process for ${resourceName(plan, values.resource)}` : 'process that hosts its resources'}`,
       headline: result(

@@ -54,32 +54,32 @@ export function recordResourceEvent<Kind extends NodeResourceEventKind>(
 }
 
 function setResourceState(
-  { context, resource, resourceState, owner, partition }: ResourceContext,
+  { context, resource, resourceState, owner, partitionIndex }: ResourceContext,
   value: ResourceState,
   since: EventId,
 ): void {
   resourceState.state = { value, since };
   resourceState.stateSince = context.at;
   // Only an online resource can have a hung health check, so any change of state ends the call.
-  if (owner.hungCheck?.part === resource.id && owner.partition === partition) {
+  if (owner.hungCheck?.part === resource.id && owner.partition === partitionIndex) {
     owner.hungCheck = null;
     context.cancel('resource-host-ends', owner);
   }
 }
 
 function cancelResourceTasks(
-  { context, resource, partition }: ResourceContext,
+  { context, resource, partitionIndex }: ResourceContext,
   ...tasks: (keyof Tasks)[]
 ): void {
-  for (const task of tasks) context.cancel(task, resource, partition);
+  for (const task of tasks) context.cancel(task, resource, partitionIndex);
 }
 
 function scheduleTransitionEnd(
-  { context, resource, partition, resourceState }: ResourceContext,
+  { context, resource, partitionIndex, resourceState }: ResourceContext,
   duration: number,
 ): void {
   resourceState.dueAt = context.at + duration;
-  context.schedule(resourceState.dueAt, 'resource-step-ends', resource, partition);
+  context.schedule(resourceState.dueAt, 'resource-step-ends', resource, partitionIndex);
 }
 
 /** Holds if the resource's own requirements, such as disk access, are met on its owner node. */
@@ -87,10 +87,10 @@ export function canResourceRun({
   context,
   resource,
   owner,
-  partition,
+  partitionIndex,
 }: ResourceContext): ConditionResult {
   const { canComeOnline } = context.resourceTypes[resource.type];
-  return canComeOnline(context, resource, owner, partition);
+  return canComeOnline(context, resource, owner, partitionIndex);
 }
 
 /** Holds if a resource passes both its run-time checks and its start-only checks. */
@@ -103,7 +103,7 @@ export function canResourceStart(resourceContext: ResourceContext): ConditionRes
 
 /** Holds if all of a resource's dependencies are online (any one, for an OR dependency). */
 export function areDependenciesOnline({
-  view,
+  partitionState,
   resource,
   resourceState,
 }: ResourceContext): ConditionResult {
@@ -111,7 +111,7 @@ export function areDependenciesOnline({
   if (resourceState.aloneSince !== null)
     return conditionResultFromEvent(true, resourceState.aloneSince);
   const isOnline = (index: number): ConditionResult =>
-    checkStateHasValue(resourceAtIndex(view, index).state, 'online');
+    checkStateHasValue(resourceAtIndex(partitionState, index).state, 'online');
   const online = dependsOnAny
     ? anyOf(providers, isOnline)
     : checkConditionForEveryItem(providers, isOnline);
@@ -212,7 +212,7 @@ function finishOfflineTransition(resourceContext: ResourceContext): void {
       })
     : recordUncleanStop(resourceContext, because, canRun);
   setResourceState(resourceContext, 'offline', since);
-  type[isClean ? 'wentOffline' : 'wasDropped']?.(context, resource, owner, since);
+  type[isClean ? 'onOffline' : 'onTerminated']?.(context, resource, owner, since);
 }
 
 const UNCLEAN_STOP_REASONS = {
@@ -261,7 +261,7 @@ function finishOnlineAttempt(resourceContext: ResourceContext): void {
   const isStuck = health.value === 'hung' || (obstacle === null && onlineMs > limit);
   if (isStuck && !resourceState.preparing && context.at - resourceState.stateSince >= limit) {
     const why = 'The resource did not come online within the timeout.';
-    return failResource(resourceContext, { how: 'time-out', why, because: [health.since] });
+    return failResource(resourceContext, { detectedBy: 'time-out', why, because: [health.since] });
   }
   const startResult =
     obstacle ?? every(canResourceRun(resourceContext), areDependenciesOnline(resourceContext));
@@ -270,14 +270,14 @@ function finishOnlineAttempt(resourceContext: ResourceContext): void {
       'The resource did not come online, because its process stopped or hung.';
     const why = health.value === 'well' ? startResult.why : processEndedReason;
     return failResource(resourceContext, {
-      how: 'attempt',
+      detectedBy: 'attempt',
       why,
       because: [...startResult.since, health.since],
     });
   }
   if (resourceState.preparing) {
     resourceState.preparing = false;
-    type.prepared?.(context, resource, resourceState.attemptSince);
+    type.onPrepared?.(context, resource, resourceState.attemptSince);
     // The pending timeout starts again once preparation, such as log replay, has finished.
     resourceState.stateSince = context.at;
     return scheduleTransitionEnd(resourceContext, Math.min(onlineMs, limit));
@@ -287,7 +287,7 @@ function finishOnlineAttempt(resourceContext: ResourceContext): void {
   const since = recordResourceEvent(resourceContext, 'resource-online', reason, { tookMs });
   setResourceState(resourceContext, 'online', since);
   resourceState.pollBase = context.at + resource.pollOffset;
-  type.cameOnline?.(context, resource, owner, since);
+  type.onOnline?.(context, resource, owner, since);
 }
 
 /** Reschedules a pending transition when the resource's process crashes, stops or hangs. */
@@ -318,20 +318,20 @@ export function failuresSinceTime(
 
 /** Describes how a resource failure was detected and what caused it. */
 export interface ResourceFailure {
-  readonly how: FailureDetection;
+  readonly detectedBy: FailureDetection;
   readonly why: string;
   readonly because: readonly EventId[];
 }
 
 export function lostReservationFailure(lossEventId: EventId): ResourceFailure {
   const why = 'The node could not renew its SCSI reservation on the disk.';
-  return { how: 'reservation', why, because: [lossEventId] };
+  return { detectedBy: 'reservation', why, because: [lossEventId] };
 }
 
 /** Marks a resource as failed. The group then stops its dependents and tries to recover it. */
 export function failResource(
   resourceContext: ResourceContext,
-  { how, why, because }: ResourceFailure,
+  { detectedBy, why, because }: ResourceFailure,
 ): void {
   const { context, resource, resourceState, owner } = resourceContext;
   const recentFailures = failuresSinceTime(
@@ -344,7 +344,10 @@ export function failResource(
     rule: 'fail-resource',
     why: `${why} ${describeFailureResponse(context, resource, owner, failures)}`.trim(),
   };
-  const since = recordResourceEvent(resourceContext, 'resource-failed', reason, { failures, how });
+  const since = recordResourceEvent(resourceContext, 'resource-failed', reason, {
+    failures,
+    how: detectedBy,
+  });
   resourceState.failures = [...recentFailures, { at: context.at, id: since }];
   abortResource(resourceContext, 'failed', since);
   scheduleGroupReconcile(resourceContext);
@@ -359,7 +362,7 @@ function abortResource(
   cancelResourceTasks(resourceContext, 'poll-due', 'resource-step-ends');
   setResourceState(resourceContext, state, since);
   resourceState.preparing = false;
-  context.resourceTypes[resource.type].wasDropped?.(context, resource, owner, since);
+  context.resourceTypes[resource.type].onTerminated?.(context, resource, owner, since);
 }
 
 /** Stops a resource immediately, without a clean shutdown. */

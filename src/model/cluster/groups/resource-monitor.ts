@@ -71,7 +71,7 @@ export function recheckResourceMonitors(context: RunContext): void {
  */
 function nextDetectedFault(
   resourceContext: ResourceContext,
-): { readonly finding: ConditionResult; readonly at: Instant } | null {
+): { readonly result: ConditionResult; readonly at: Instant } | null {
   const { context, resource, resourceState, owner } = resourceContext;
   const { state, health, pollBase: base } = resourceState;
   if (state.value !== 'online' || !isServiceResponsive(owner)) return null;
@@ -83,11 +83,11 @@ function nextDetectedFault(
     firstTickAtOrAfter({ base, period: interval(context, resource).value }, context.at);
   const nextIsAliveAt = nextPollAt(isAlivePollIntervalOf);
   const firstPollAt = Math.min(nextIsAliveAt, nextPollAt(looksAlivePollIntervalOf));
-  if (networkLost) return { finding: networkLost, at: firstPollAt };
+  if (networkLost) return { result: networkLost, at: firstPollAt };
   // For a generic service, both polls test only whether the process is running (KB 914458).
   if (health.value === 'hung' && resource.type === 'generic') return null;
   const at = health.value === 'hung' ? nextIsAliveAt : firstPollAt;
-  return { finding: conditionResultFromEvent(false, health.since), at };
+  return { result: conditionResultFromEvent(false, health.since), at };
 }
 
 /**
@@ -122,10 +122,14 @@ export function pollResource(resourceContext: ResourceContext): void {
   const fault = nextDetectedFault(resourceContext);
   if (!fault || fault.at > resourceContext.context.at) return;
   const because = causeIdsOf(
-    fault.finding,
+    fault.result,
     checkStateHasValue(resourceContext.owner.system, 'up', 'shutting-down'),
   );
-  failResource(resourceContext, { how: 'poll', why: describeFailedPoll(resourceContext), because });
+  failResource(resourceContext, {
+    detectedBy: 'poll',
+    why: describeFailedPoll(resourceContext),
+    because,
+  });
 }
 
 function describeFailedPoll({ context, resource }: ResourceContext): string {
@@ -220,7 +224,7 @@ export function terminateResourceHost(context: RunContext, node: Node): void {
   const reason = { because: causeIdsOf(hungCheck, currentState), rule: 'end-resource-host' };
   const since = context.record('resource-host-ended', node.id, values, reason);
   const failure = {
-    how: 'time-out',
+    detectedBy: 'time-out',
     why: 'The resource did not respond to its health check.',
     because: [since],
   } as const;

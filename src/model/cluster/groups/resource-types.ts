@@ -52,12 +52,12 @@ const physicalDisk: ResourceBehaviour = {
   failedAttemptDuration: ({ failedDiskAttemptDuration }) => failedDiskAttemptDuration,
   prepare: (context, resource, node, since) =>
     startChkdskIfNeeded(context, diskOf(context, resource), node, since),
-  prepared: (context, resource) => finishDiskCheck(context, diskOf(context, resource)),
-  cameOnline: (context, resource, node, since) =>
+  onPrepared: (context, resource) => finishDiskCheck(context, diskOf(context, resource)),
+  onOnline: (context, resource, node, since) =>
     takeReservation(context, node, diskOf(context, resource), since),
-  wentOffline: (context, resource, node, since) =>
+  onOffline: (context, resource, node, since) =>
     releaseReservation(context, node, diskOf(context, resource), since),
-  wasDropped: (context, resource, node, since) =>
+  onTerminated: (context, resource, node, since) =>
     stopRenewingReservation(context, node, diskOf(context, resource), since),
 };
 

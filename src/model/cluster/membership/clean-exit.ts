@@ -82,10 +82,11 @@ export function moveGroupOffLeavingNode(groupContext: GroupContext): void {
 }
 
 /** True if all of a group's resources are down, ignoring the quorum disk, which stops last. */
-function isDrained({ context, group, view }: GroupContext): boolean {
+function isDrained({ context, group, partitionState }: GroupContext): boolean {
   return group.resources.every(
     (resource) =>
-      isQuorumDisk(context.plan, resource.disk) || isResourceDown(getResourceState(view, resource)),
+      isQuorumDisk(context.plan, resource.disk) ||
+      isResourceDown(getResourceState(partitionState, resource)),
   );
 }
 
@@ -133,7 +134,9 @@ function departureCauses(context: RunContext, node: Node): readonly EventId[] {
       movingTo.value === null
         ? nextOwnerOf(groupContext).since
         : canReachClusterService(context, node, getById(context.world.nodes, movingTo.value)).since;
-    const states = group.resources.map((resource) => getResourceState(groupContext.view, resource));
+    const states = group.resources.map((resource) =>
+      getResourceState(groupContext.partitionState, resource),
+    );
     return [
       owner.since,
       ...targetCauses,

@@ -195,32 +195,32 @@ export const membershipEventMessages = {
     why: `An expected heartbeat did not arrive on ${networkName(plan, values.network)}. The cluster tolerates a single missed heartbeat.`,
   })),
   'contact-lost': {
-    weight: levelByClusterSize('step', 'detail'),
-    logged: eventIdsForWindows2003(1123),
+    logLevel: levelByClusterSize('step', 'detail'),
+    windowsEventIds: eventIdsForWindows2003(1123),
     describe: ({ values }, plan) => ({
       text: `${values.by} loses contact with ${values.node} on ${networkName(plan, values.network)}`,
       why: `${values.by} has missed ${describeCount(values.missed, 'consecutive heartbeat')} on this network, so it treats the connection as lost.`,
     }),
   },
   'contact-restored': {
-    weight: levelByClusterSize('step', 'detail'),
-    logged: eventIdsForWindows2003(1122),
+    logLevel: levelByClusterSize('step', 'detail'),
+    windowsEventIds: eventIdsForWindows2003(1122),
     describe: ({ values }, plan) => ({
       text: `${values.by} regains contact with ${values.node} on ${networkName(plan, values.network)}`,
       why: `${values.by} has received a heartbeat from ${values.node}.`,
     }),
   },
   'interface-state-changed': {
-    weight: ({ values }) => (values.state === 'up' ? 'detail' : 'step'),
-    logged: ({ values }) => [INTERFACE_STATE_MESSAGES[values.state].event],
+    logLevel: ({ values }) => (values.state === 'up' ? 'detail' : 'step'),
+    windowsEventIds: ({ values }) => [INTERFACE_STATE_MESSAGES[values.state].event],
     describe: ({ values }, plan) => ({
       text: `${values.node} ${INTERFACE_STATE_MESSAGES[values.state].text} ${networkName(plan, values.network)}`,
       why: INTERFACE_STATE_MESSAGES[values.state].why,
     }),
   },
   'network-state-changed': {
-    weight: 'step',
-    logged: ({ values }) => NETWORK_STATE_MESSAGES[values.state].events,
+    logLevel: 'step',
+    windowsEventIds: ({ values }) => NETWORK_STATE_MESSAGES[values.state].events,
     describe: ({ values }, plan) => {
       const { text, why } = NETWORK_STATE_MESSAGES[values.state];
       const name = networkName(plan, values.network);
@@ -228,7 +228,7 @@ export const membershipEventMessages = {
     },
   },
   'node-declared-down': {
-    weight: levelByClusterSize('decision', 'step'),
+    logLevel: levelByClusterSize('decision', 'step'),
     describe: ({ values }, plan) => ({
       text: `${values.by} declares ${values.node} down`,
       headline: reaction(
@@ -261,15 +261,15 @@ export const membershipEventMessages = {
   }),
   'regroup-ended': defineLogOnlyMessage(({ values }, plan) => describeRegroupResult(values, plan)),
   'node-removed': {
-    weight: levelByClusterSize('step', 'decision'),
-    logged: eventIdsForAllVersions(1135),
+    logLevel: levelByClusterSize('step', 'decision'),
+    windowsEventIds: eventIdsForAllVersions(1135),
     describe: ({ values }) => ({
       text: `${values.by} removes ${values.node} from its list of cluster members`,
       why: `The cluster removes any node that it can no longer reach.`,
     }),
   },
   'cluster-service-stopped': {
-    logged: serviceStopEventIds,
+    windowsEventIds: serviceStopEventIds,
     describe: ({ values }, plan) => ({
       text: `The cluster service stops on ${values.node}`,
       headline: serviceStopHeadline(values),
@@ -281,13 +281,13 @@ export const membershipEventMessages = {
     why: START_REASONS[values.to],
   })),
   'cluster-not-found': {
-    weight: ({ values }) => (values.isRetry ? 'step' : 'decision'),
-    logged: clusterNotFoundEventIds,
+    logLevel: ({ values }) => (values.isRetry ? 'step' : 'decision'),
+    windowsEventIds: clusterNotFoundEventIds,
     describe: describeClusterNotFound,
   },
   'cluster-formed': {
-    weight: 'step',
-    logged: eventIdsForAllVersions(1061),
+    logLevel: 'step',
+    windowsEventIds: eventIdsForAllVersions(1061),
     describe: ({ values }) => ({
       text: `${values.node} forms the cluster`,
       headline: turningPoint('pending', `${values.node} starts the cluster again`),
@@ -329,7 +329,7 @@ export const membershipEventMessages = {
     why: 'A standalone server does not need quorum to start its services.',
   })),
   'node-joined': {
-    logged: (_, is2008) => (is2008 ? [1062] : [1062, 1122]),
+    windowsEventIds: (_, is2008) => (is2008 ? [1062] : [1062, 1122]),
     describe: ({ values, why }) => ({
       text: `${values.node} rejoins the cluster`,
       headline: redundancyChange(

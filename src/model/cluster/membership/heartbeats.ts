@@ -120,7 +120,7 @@ export function areHeartbeatsArriving(context: RunContext, link: HeartbeatLink):
 function lastArrival(context: RunContext, link: HeartbeatLink): number {
   const schedule = heartbeatScheduleFor(context, link);
   const delay = context.parameters.nodeMessageDelay;
-  const sentBefore = context.rank > TASK_PRIORITY.action ? context.at + 1 : context.at;
+  const sentBefore = context.priority > TASK_PRIORITY.action ? context.at + 1 : context.at;
   const hasJustJoined = heartbeatLinkStateOf(context, link).lastHeard === context.at;
   const isInTransit = isPathIntact(context, link).holds && !hasJustJoined;
   return lastTickBeforeTime(schedule, isInTransit ? sentBefore : sentBefore - delay) + delay;

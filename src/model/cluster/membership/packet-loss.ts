@@ -174,6 +174,6 @@ function endBurst(context: RunContext, networkIndex: number, scope: number): voi
 }
 
 export const packetLossTasks = {
-  'losses-begin': { rank: TASK_PRIORITY.action, run: beginBurst },
-  'losses-end': { rank: TASK_PRIORITY.action, run: endBurst },
+  'losses-begin': { priority: TASK_PRIORITY.action, run: beginBurst },
+  'losses-end': { priority: TASK_PRIORITY.action, run: endBurst },
 } satisfies Record<string, TaskKind>;

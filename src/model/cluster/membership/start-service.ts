@@ -227,7 +227,7 @@ export function recordClusterNotFound(context: RunContext, node: Node): void {
     return;
   const formVerdict = evaluateRule(getQuorumStrategy(context).formRule, subject);
   const causes = [readyToStart, checkConditionForAnyPeer(context, node, wouldPeerAdmitNode)];
-  if (!formVerdict.holds) causes.push(formVerdict.finding);
+  if (!formVerdict.holds) causes.push(formVerdict.result);
   if (isStartBlockedByNetworkLoss(context, node)) causes.push(hasLostAllNetworks(context, node));
   const logOn = canLogOn(context.world, node.id, node.id);
   if (!logOn.holds) causes.push(logOn);

@@ -8,7 +8,7 @@ import { you } from '../../core/wording/reader-actions.ts';
 
 export const quarantineEventMessages = {
   'node-quarantined': {
-    logged: eventIdsForAllVersions(1672),
+    windowsEventIds: eventIdsForAllVersions(1672),
     describe: ({ values }, { scenario }) => ({
       text: `${values.node} is quarantined for ${describeDuration(values.forMs)}`,
       headline: result(

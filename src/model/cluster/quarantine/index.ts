@@ -93,7 +93,7 @@ export const quarantineSubsystem: Subsystem = {
       targetKinds: ['node'],
       button: {
         label: ({ part }) => `Clear ${part}’s quarantine`,
-        repairs: true,
+        isRepair: true,
         isAvailable({ world, part }) {
           const node = getById(world.nodes, part);
           return node.quarantine.value && node.system.value === 'up';
@@ -103,10 +103,13 @@ export const quarantineSubsystem: Subsystem = {
     },
   },
   tasks: {
-    'departures-counted': { rank: TASK_PRIORITY.decision, run: nodeTaskHandler(countDepartures) },
-    'quarantine-ends': { rank: TASK_PRIORITY.timeOut, run: nodeTaskHandler(expireQuarantine) },
+    'departures-counted': {
+      priority: TASK_PRIORITY.decision,
+      run: nodeTaskHandler(countDepartures),
+    },
+    'quarantine-ends': { priority: TASK_PRIORITY.timeOut, run: nodeTaskHandler(expireQuarantine) },
   },
-  after: {
+  eventHandlers: {
     'node-removed': recordDeparture,
     // A newly formed cluster does not remember earlier quarantines (assumption).
     'cluster-formed'(context, { id }) {

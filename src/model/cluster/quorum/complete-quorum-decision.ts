@@ -103,11 +103,11 @@ export function assignQuorumDisk(context: RunContext, node: Node, since: EventId
   const { group } = getQuorumConfig(plan);
   if (!group) return;
   const groupContext = getGroupContext(context, group, node.partition);
-  const { state, view } = groupContext;
+  const { state, partitionState } = groupContext;
   setGroupOwner(state, node.id, since);
   state.desiredState = { value: 'online', since };
   const resource = getOrThrow(plan.resourceOfDisk, quorumDiskOf(plan));
-  const disk = getResourceState(view, resource);
+  const disk = getResourceState(partitionState, resource);
   // Quorum depends on the disk, even if another node's /fixquorum start has held it offline.
   if (disk.desiredState.value !== 'online') disk.desiredState = { value: 'online', since };
   context.cancel('resource-step-ends', resource, node.partition);
@@ -220,13 +220,13 @@ function moveStrandedGroup(
 
 /** Stops the group on its previous owner. A hung owner still believes that it runs the resources. */
 function dropFromPreviousOwner(groupContext: GroupContext, since: EventId): void {
-  const { group, partition, view, owner: previousOwner } = groupContext;
+  const { group, partitionIndex, partitionState, owner: previousOwner } = groupContext;
   const isOwnerRunningOrHung =
     previousOwner.service.value === 'running' || previousOwner.service.value === 'hung';
   const onlineResources = group.resources.filter(
-    (one) => getResourceState(view, one).state.value === 'online',
+    (one) => getResourceState(partitionState, one).state.value === 'online',
   );
-  if (isOwnerRunningOrHung && previousOwner.partition === partition)
+  if (isOwnerRunningOrHung && previousOwner.partition === partitionIndex)
     previousOwner.claims = [...previousOwner.claims, ...onlineResources.map(({ id }) => id)];
   stopGroupAbruptly(groupContext, since);
 }

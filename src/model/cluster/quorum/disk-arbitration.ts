@@ -199,7 +199,7 @@ export function tryToReserveQuorumDisk(context: RunContext, node: Node): void {
   const verdict = evaluateRule(rule, { context, node });
   if (!verdict.holds) {
     const reason = verdict.condition === REACHES_DISK_CONDITION ? 'unreachable' : 'held';
-    return loseArbitration(context, node, reason, verdict.finding.since);
+    return loseArbitration(context, node, reason, verdict.result.since);
   }
   if (hasArbitrationTimedOut(context, node)) return loseArbitration(context, node, 'too-late', []);
   const reason = { because: causeIdsOf(node.agreement, verdict.because), rule: rule.name };
@@ -277,7 +277,7 @@ export function endDiskArbitration(context: RunContext, node: Node): void {
   const disk = getQuorumDiskState(context);
   const verdict = evaluateRule(takeQuorumDiskRule, { context, node });
   if (!verdict.holds) {
-    const because = causeIdsOf(node.agreement, verdict.finding);
+    const because = causeIdsOf(node.agreement, verdict.result);
     stopClusterServices(context, members, 'quorum-lost', because);
     return;
   }

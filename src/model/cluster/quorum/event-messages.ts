@@ -327,8 +327,8 @@ export const quorumEventMessages = {
   'votes-counted-again': defineLogOnlyMessage(({ values }, plan) => describeVoters(values, plan)),
   'vote-moved': defineLogOnlyMessage(({ values }, plan) => describeMovedVote(values, plan)),
   'witness-state-changed': {
-    weight: ({ values }) => (values.state === 'there' ? 'step' : 'decision'),
-    logged: ({ values }, is2008OrLater, plan) =>
+    logLevel: ({ values }) => (values.state === 'there' ? 'step' : 'decision'),
+    windowsEventIds: ({ values }, is2008OrLater, plan) =>
       is2008OrLater && values.isShare
         ? (remoteWitnessTypeOf(plan?.scenario).eventIds.state[values.state] ?? [])
         : [],
@@ -341,7 +341,7 @@ export const quorumEventMessages = {
     why: 'The cluster tries to bring the witness online now, instead of waiting for the next automatic attempt.',
   }),
   'quorum-challenged': {
-    logged: ({ values }) => (values.by === 'reset' ? [1209] : []),
+    windowsEventIds: ({ values }) => (values.by === 'reset' ? [1209] : []),
     describe: ({ values }, plan) => ({
       text: `${values.node} starts arbitration for ${quorumResourceName(plan, values.disk)}`,
       why: challengeReason(values, plan),
@@ -357,7 +357,7 @@ export const quorumEventMessages = {
     why: reserveReason(values, plan),
   })),
   'quorum-reserve-refused': {
-    logged: refusalEventIds,
+    windowsEventIds: refusalEventIds,
     describe: (event, plan) => ({
       text: `${event.values.node} ${REFUSAL_VERBS[event.values.reason]} ${quorumResourceName(plan, event.values.disk)}`,
       headline: refusalHeadline(event.values, plan),
@@ -375,7 +375,7 @@ export const quorumEventMessages = {
     why: `${values.node} has won the arbitration, so it still has quorum. ${describeAssumedDuration('arbitration', values.tookMs)}`,
   }),
   'quorum-forced': {
-    logged: eventIdsForAllVersions(1061),
+    windowsEventIds: eventIdsForAllVersions(1061),
     describe: ({ values }, plan) => ({
       ...you('force', `quorum on ${values.node}`),
       headline: byAdministrator(`forces quorum on ${values.node}`),

@@ -5,25 +5,25 @@ import { WITNESS_TYPES, type WitnessQuorumModel } from '../../core/witnesses/ind
 /** A condition that the members must meet before they can take over another node's groups. */
 export interface FailoverPrecondition {
   /** The stages of the membership protocol in which this condition is checked. */
-  readonly during: readonly MembershipStage[];
-  readonly words: string;
+  readonly stages: readonly MembershipStage[];
+  readonly label: string;
   /** A short label for the condition, such as `has majority`. */
-  readonly short: string;
+  readonly shortLabel: string;
   /** What the members do while they check the condition, such as `counting votes`. */
   readonly activity: string;
 }
 
 const MEMBERSHIP_PRECONDITIONS: readonly FailoverPrecondition[] = [
   {
-    during: ['settled'],
-    words: 'No heartbeats on any network',
-    short: 'no heartbeats',
+    stages: ['settled'],
+    label: 'No heartbeats on any network',
+    shortLabel: 'no heartbeats',
     activity: 'no heartbeats',
   },
   {
-    during: ['regrouping'],
-    words: 'Membership is agreed',
-    short: 'regrouped',
+    stages: ['regrouping'],
+    label: 'Membership is agreed',
+    shortLabel: 'regrouped',
     activity: 'regrouping',
   },
 ];
@@ -33,16 +33,16 @@ const MEMBERSHIP_PRECONDITIONS: readonly FailoverPrecondition[] = [
  * which they only wait for the minority to stop.
  */
 const MAJORITY_PRECONDITION: FailoverPrecondition = {
-  during: ['counting', 'reserved'],
-  words: 'The nodes have a majority of votes',
-  short: 'has majority',
+  stages: ['counting', 'reserved'],
+  label: 'The nodes have a majority of votes',
+  shortLabel: 'has majority',
   activity: 'counting votes',
 };
 
-const arbitrationPrecondition = (resourceName: string, words: string): FailoverPrecondition => ({
-  during: ['challenging', 'defending'],
-  words,
-  short: `${resourceName} available`,
+const arbitrationPrecondition = (resourceName: string, label: string): FailoverPrecondition => ({
+  stages: ['challenging', 'defending'],
+  label,
+  shortLabel: `${resourceName} available`,
   activity: 'arbitrating',
 });
 
@@ -65,9 +65,9 @@ export const FAILOVER_PRECONDITIONS: Readonly<
     ...MEMBERSHIP_PRECONDITIONS,
     arbitrationPrecondition('disk', 'No other node holds the disk'),
     {
-      during: ['reserved'],
-      words: 'The quorum disk is online',
-      short: 'disk online',
+      stages: ['reserved'],
+      label: 'The quorum disk is online',
+      shortLabel: 'disk online',
       activity: 'mounting disk',
     },
   ],

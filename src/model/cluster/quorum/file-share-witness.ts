@@ -78,7 +78,7 @@ function updateSequenceNumber(context: RunContext, members: readonly Node[], sin
 
 interface ShareObstacle {
   readonly reason: 'failed' | 'unreachable' | 'held' | 'outdated';
-  readonly finding: ConditionResult;
+  readonly result: ConditionResult;
 }
 
 const shareIdOf = ({ plan }: RunContext): string => plan.scenario.witness?.id ?? '';
@@ -114,31 +114,31 @@ function obstacleFor(
   isAttemptingLock: boolean,
 ): ShareObstacle | null {
   const failed = isWitnessResourceFailed(context);
-  if (failed.holds) return { reason: 'failed', finding: failed };
+  if (failed.holds) return { reason: 'failed', result: failed };
   const reach = canReachWitness(context.plan, context.world, node);
   const lockedByOther = isLockedByAnotherNode(context, node);
-  if (isAttemptingLock && !reach.holds) return { reason: 'unreachable', finding: reach };
-  if (isAttemptingLock && lockedByOther.holds) return { reason: 'held', finding: lockedByOther };
+  if (isAttemptingLock && !reach.holds) return { reason: 'unreachable', result: reach };
+  if (isAttemptingLock && lockedByOther.holds) return { reason: 'held', result: lockedByOther };
   const outdated = every(
     checkStateHasValue(node.configuration, 'old'),
     checkStateHasValue(node.service, 'running'),
     reach,
   );
-  return isAttemptingLock && outdated.holds ? { reason: 'outdated', finding: outdated } : null;
+  return isAttemptingLock && outdated.holds ? { reason: 'outdated', result: outdated } : null;
 }
 
 /** Records that a node failed to get the share's vote, and stops its side of the cluster. */
 function loseShareArbitration(
   context: RunContext,
   node: Node,
-  { reason, finding }: ShareObstacle,
+  { reason, result }: ShareObstacle,
   because: EventId,
 ): void {
   const holder = reason === 'held' ? context.world.witnessHolder.value : null;
   const values = { node: node.id, disk: shareIdOf(context), reason, holder };
   const why =
     holder === null ? '' : `${holder} is still running and holds the lock on the witness.`;
-  const fullReason = { because: causeIdsOf(because, finding), rule: 'lock-witness', why };
+  const fullReason = { because: causeIdsOf(because, result), rule: 'lock-witness', why };
   stopPartition(context, node, [
     context.record('quorum-reserve-refused', node.id, values, fullReason),
   ]);

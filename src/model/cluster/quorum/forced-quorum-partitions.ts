@@ -96,12 +96,12 @@ export function makeForcedQuorumPartitionPrimary(
 
 /** Retries a group that failed because the other side of the split held its disks (assumption). */
 function retryFailedGroup(groupContext: GroupContext, since: EventId): void {
-  const { group, state, view } = groupContext;
+  const { group, state, partitionState } = groupContext;
   if (state.desiredState.value !== 'failed' || isGroupOnIneligibleNode(groupContext).holds) return;
   state.desiredState = { value: 'online', since };
   state.failovers = [];
   for (const resource of group.resources)
-    resetResourceFailures(getResourceState(view, resource), since);
+    resetResourceFailures(getResourceState(partitionState, resource), since);
 }
 
 /** Returns an all-offline cluster state, used as a placeholder to keep array indexes stable. */

@@ -5,9 +5,9 @@ import type { Node, RunContext, World } from '../../subsystem.ts';
 export function quorumThreshold(
   world: World,
   voters = world.voters.value,
-): { readonly of: number; readonly needed: number } {
-  const totalVotes = voters.length;
-  return { of: totalVotes, needed: Math.floor(totalVotes / 2) + 1 };
+): { readonly total: number; readonly needed: number } {
+  const total = voters.length;
+  return { total, needed: Math.floor(total / 2) + 1 };
 }
 
 /** Counts the votes of the nodes, including the witness's vote if `hasWitness` is true. */

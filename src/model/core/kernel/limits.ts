@@ -2,8 +2,8 @@ import type { Instant } from './instant.ts';
 
 /** Safety limits. A run that exceeds one indicates a bug in the model or the scenario. */
 export const LIMITS = {
-  occurrencesInARun: 100_000,
-  occurrencesInAnInstant: 1_000,
+  eventsPerRun: 100_000,
+  eventsPerInstant: 1_000,
   /** The maximum number of tasks and actions at one instant, including those that record no event. */
   stepsInAnInstant: 10_000,
   actionsInARun: 500,

@@ -21,14 +21,14 @@ export interface Rule<Subject> {
 /** The result of a rule: all its causes if it holds, or else the first failed condition. */
 export type RuleResult =
   | { readonly holds: true; readonly because: readonly EventId[] }
-  | { readonly holds: false; readonly condition: string; readonly finding: ConditionResult };
+  | { readonly holds: false; readonly condition: string; readonly result: ConditionResult };
 
 /** Evaluates a rule's conditions in order and stops at the first one that fails. */
 export function evaluateRule<Subject>(rule: Rule<Subject>, subject: Subject): RuleResult {
   let combined = CONDITION_MET;
   for (const condition in rule.conditions) {
     const result = getOrThrow(rule.conditions, condition)(subject);
-    if (!result.holds) return { holds: false, condition, finding: result };
+    if (!result.holds) return { holds: false, condition, result };
     combined = every(combined, result);
   }
   return { holds: true, because: causeIdsOf(combined) };

@@ -9,7 +9,7 @@ export type SourceConfidenceLevel = 'documented' | 'reported' | 'derived' | 'ass
 /** A document in which a reader can verify a value. */
 export interface Source {
   readonly title: string;
-  readonly address?: string;
+  readonly url?: string;
 }
 
 /** The unit of a parameter. A `switch` is 0 (off) or 1 (on). */
@@ -33,7 +33,7 @@ export interface Parameter extends ParameterDefault {
   /** The inclusive range of valid values. */
   readonly range: readonly [number, number];
   /** If present, only these values are valid. */
-  readonly only?: readonly number[];
+  readonly allowedValues?: readonly number[];
   /** True if the duration must be a whole number of hours. */
   readonly inHours?: true;
   /** Names for the values that have a special meaning, which the reference pages show instead. */

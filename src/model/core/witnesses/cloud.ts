@@ -12,7 +12,7 @@ export const cloudWitness: RemoteWitnessType<'node-and-cloud-majority'> = {
   name: 'cloud witness',
   shortName: 'blob',
   storeName: 'storage account',
-  since: 'windows-server-2016',
+  minVersion: 'windows-server-2016',
   arbitration: 'lock',
   storesConfiguration: false,
   canBeInSite: false,

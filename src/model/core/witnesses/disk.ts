@@ -5,7 +5,7 @@ export const diskWitness: StorageWitnessType<'node-and-disk-majority'> = {
   quorumModel: 'node-and-disk-majority',
   name: 'disk witness',
   shortName: 'disk',
-  since: 'windows-server-2008',
+  minVersion: 'windows-server-2008',
   arbitration: 'reservation',
   storesConfiguration: true,
   stateIn({ disks }, id) {

@@ -6,7 +6,7 @@ export const fileShareWitness: RemoteWitnessType<'node-and-file-share-majority'>
   name: 'file share witness',
   shortName: 'share',
   storeName: 'file share',
-  since: 'windows-server-2003',
+  minVersion: 'windows-server-2003',
   arbitration: 'lock',
   storesConfiguration: false,
   canBeInSite: true,

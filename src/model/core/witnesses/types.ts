@@ -20,7 +20,7 @@ interface CommonWitnessType<Model extends string> {
   /** A one-word name for the witness, such as `share` or `disk`. */
   readonly shortName: string;
   /** The first version of Windows Server that has this witness. */
-  readonly since: Profile;
+  readonly minVersion: Profile;
   /** True if the witness stores a copy of the cluster configuration. */
   readonly storesConfiguration: boolean;
   /** Returns whether the witness with the given ID works, and which node holds its vote. */

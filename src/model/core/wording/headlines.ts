@@ -8,7 +8,7 @@ export interface HeadlineContext {
   /** The parts to which this kind of event happens. */
   readonly parts: readonly string[];
   /** True if the event happens to each part at a different time, in the order of `parts`. */
-  readonly isInTurn?: boolean;
+  readonly isSequential?: boolean;
   /** The server that hosts the service, or null if there is no single server to point out. */
   readonly owner: string | null;
 }
@@ -74,8 +74,8 @@ export const byAdministrator = (phrase: string, node?: string): Headline => ({
       ? `an administrator ${phrase}`
       : {
           part: node,
-          text: ({ parts, isInTurn }) =>
-            `an administrator ${phrase} ${listOrCount(parts, 'servers', isInTurn)}`,
+          text: ({ parts, isSequential }) =>
+            `an administrator ${phrase} ${listOrCount(parts, 'servers', isSequential)}`,
         },
   ),
   subject: 'an administrator',

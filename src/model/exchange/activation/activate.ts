@@ -117,7 +117,7 @@ export function startManualActivation(
   if (!verdict.holds)
     return createRefusal(
       'cannot-activate',
-      `The passive copy of ${id} cannot be activated. ${verdict.finding.why}`,
+      `The passive copy of ${id} cannot be activated. ${verdict.result.why}`,
     );
   // If the last logs were copied before an interruption, the activation resumes from that point.
   const fetchesAt = copyState.fetched
@@ -138,7 +138,7 @@ export function startManualActivation(
     database.group,
     passiveCopyHostOf(copyContext).partition,
   );
-  const resourceState = getResourceState(groupContext.view, database);
+  const resourceState = getResourceState(groupContext.partitionState, database);
   if (resourceState.state.value.startsWith('online')) {
     resourceState.desiredState = { value: 'offline', since };
     scheduleGroupReconcile(groupContext);
@@ -154,7 +154,7 @@ export function startManualActivation(
  */
 function isActivationDue(copyContext: PassiveCopyRunContext): ConditionResult {
   const { context, database } = copyContext;
-  const { why: logsReadable, damaged } = lastUsableLogOfCopy(copyContext, context.at, true);
+  const { result: logsReadable, damaged } = lastUsableLogOfCopy(copyContext, context.at, true);
   if (logsReadable.holds && damaged === null) return CONDITION_MET;
   const { partition } = passiveCopyHostOf(copyContext);
   const resourceContext = resourceContextOf(
@@ -174,7 +174,7 @@ interface AutoMountCheck {
   /** Holds if the active copy's logs are readable, in which case none will be lost. */
   readonly logsReadable: ConditionResult;
   /** The number of closed logs that the passive copy is missing. */
-  readonly missing: number;
+  readonly missingLogs: number;
   readonly canAutoMount: boolean;
 }
 
@@ -182,16 +182,16 @@ function autoMountCheckOf(copyContext: PassiveCopyRunContext): AutoMountCheck {
   const { at, parameters } = copyContext.context;
   const canActivate = evaluateRule(activateRule, copyContext);
   const logsReadable = canReadActiveLogs(copyContext);
-  const missing = dataLossAfterLog(
+  const missingLogs = dataLossAfterLog(
     copyContext,
     currentLogPosition(copyContext).inspected,
     at,
   ).logsLost;
-  const isWithinDial = missing <= parameters.autoDatabaseMountDial;
+  const isWithinDial = missingLogs <= parameters.autoDatabaseMountDial;
   return {
     canActivate,
     logsReadable,
-    missing,
+    missingLogs,
     canAutoMount: canActivate.holds && (logsReadable.holds || isWithinDial),
   };
 }
@@ -203,17 +203,17 @@ export function decideAutoMount(copyContext: PassiveCopyRunContext): void {
   const { id } = copyContext.copy;
   const { awaited, waits } = copyState;
   if (awaited === null || copyState.activation) return;
-  const { canActivate, logsReadable, missing, canAutoMount } = autoMountCheckOf(copyContext);
+  const { canActivate, logsReadable, missingLogs, canAutoMount } = autoMountCheckOf(copyContext);
   const isDue = isActivationDue(copyContext);
   if (canAutoMount ? !isDue.holds : waits !== null) return;
   const values = {
     group: id,
     node: passiveCopyHostOf(copyContext).id,
-    missing,
+    missing: missingLogs,
     accepted: parameters.autoDatabaseMountDial,
     canReadLogs: logsReadable.holds,
   };
-  const activationCauses = canActivate.holds ? canActivate.because : canActivate.finding;
+  const activationCauses = canActivate.holds ? canActivate.because : canActivate.result;
   const userActivitySince = currentUserActivity(world).since;
   const because = causeIdsOf(
     awaited,
@@ -224,7 +224,7 @@ export function decideAutoMount(copyContext: PassiveCopyRunContext): void {
     userActivitySince,
   );
   if (!canAutoMount) {
-    const why = canActivate.holds ? '' : canActivate.finding.why;
+    const why = canActivate.holds ? '' : canActivate.result.why;
     copyState.waits = context.record('database-waits', id, values, {
       because,
       rule: 'weigh-copy',
@@ -260,14 +260,14 @@ export function copyRemainingLogs(copyContext: PassiveCopyRunContext): void {
     copyState.activation = null;
     return decideAutoMount(copyContext);
   }
-  const { log, why, damaged } = lastUsableLogOfCopy(copyContext, at, activation.asks);
+  const { log, result, damaged } = lastUsableLogOfCopy(copyContext, at, activation.asks);
   const loss = dataLossAfterLog(copyContext, log, at);
   const logsToReplay = Math.max(0, log - currentLogPosition(copyContext).replayed);
   const isLogMissing =
     damaged !== null && replicationStateOf(copyContext).damaged?.isMissing === true;
-  const copyOutcome = { canReadLogs: why.holds, asked: activation.asks, damaged, isLogMissing };
+  const copyOutcome = { canReadLogs: result.holds, asked: activation.asks, damaged, isLogMissing };
   const values = { group: copy.id, log, ...loss, logsToReplay, ...copyOutcome };
-  const reason = { because: causeIdsOf(activation, why, files.state), rule: activateRule.name };
+  const reason = { because: causeIdsOf(activation, result, files.state), rule: activateRule.name };
   const since = context.record('copy-restored', copy.id, values, reason);
   const lostFrom = mailPositionBeforeLog(group, log + 1);
   const dumpster = transportDumpsterContents(plan, world, copy.kind, at);
@@ -281,8 +281,8 @@ export function interruptActivation(copyContext: PassiveCopyRunContext): void {
   const { context, copy, copyState, files } = copyContext;
   const verdict = evaluateRule(activateRule, copyContext);
   if (copyState.activation === null || verdict.holds) return;
-  const { why } = verdict.finding;
-  const because = causeIdsOf(copyState.activation, verdict.finding);
+  const { why } = verdict.result;
+  const because = causeIdsOf(copyState.activation, verdict.result);
   const reason = { because, rule: activateRule.name, why };
   context.record('activation-interrupted', copy.id, { group: copy.id }, reason);
   copyState.activation = null;

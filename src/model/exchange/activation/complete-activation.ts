@@ -154,7 +154,7 @@ export function completeActivation(copyContext: PassiveCopyRunContext): void {
   copyState.owed += loss.mailSentAgain;
   if (copy.kind.keptBy === 'standby') moveDatabaseToStandby(context, database, node, since);
   const groupContext = getGroupContext(context, database.group, node.partition);
-  const resourceState = getResourceState(groupContext.view, database);
+  const resourceState = getResourceState(groupContext.partitionState, database);
   if (activation.by !== 'cluster' || !isOfflineByRequest(resourceState))
     resourceState.desiredState = { value: 'online', since };
   // Failures to mount the previous copy do not count against this one.

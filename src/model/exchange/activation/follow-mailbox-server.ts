@@ -79,9 +79,9 @@ function nodeThatNeedsItsCopy(copyContext: PassiveCopyRunContext): ValueWithCaus
   const { context, plan, world, copy, database } = copyContext;
   if (copy.kind.keptBy !== 'cluster' || world.service.value === 'online') return null;
   let latest: ValueWithCause<Node> | null = null;
-  for (const { owner, view } of groupContextsPerOwner(context, database.group))
+  for (const { owner, partitionState } of groupContextsPerOwner(context, database.group))
     for (const resource of database.group.resources) {
-      const { value, since } = getResourceState(view, resource).state;
+      const { value, since } = getResourceState(partitionState, resource).state;
       if (
         resource.type === 'ip-address' &&
         value === 'online' &&

@@ -43,7 +43,7 @@ const actions = {
     targetKinds: ['storage-group'],
     button: {
       label: () => 'Activate the passive copy',
-      repairs: true,
+      isRepair: true,
       isAvailable: createCopyButtonPredicate(
         (copyContext) =>
           canActivateCopy(copyContext) &&
@@ -61,28 +61,31 @@ const actions = {
 
 const activationTasks = {
   'copy-is-selected': {
-    rank: TASK_PRIORITY.decision,
+    priority: TASK_PRIORITY.decision,
     run: passiveCopyTaskHandler(selectReachableCopy),
   },
-  'copy-is-weighed': { rank: TASK_PRIORITY.decision, run: passiveCopyTaskHandler(decideAutoMount) },
+  'copy-is-weighed': {
+    priority: TASK_PRIORITY.decision,
+    run: passiveCopyTaskHandler(decideAutoMount),
+  },
   'last-logs-are-fetched': {
-    rank: TASK_PRIORITY.timeOut,
+    priority: TASK_PRIORITY.timeOut,
     run: passiveCopyTaskHandler(copyRemainingLogs),
   },
   'copy-is-in-place': {
-    rank: TASK_PRIORITY.timeOut,
+    priority: TASK_PRIORITY.timeOut,
     run: passiveCopyTaskHandler(completeActivation),
   },
   'mailboxes-are-pointed': {
-    rank: TASK_PRIORITY.timeOut,
+    priority: TASK_PRIORITY.timeOut,
     run: passiveCopyTaskHandler(finishRehomingMailboxes),
   },
   'activation-breaks-off': {
-    rank: TASK_PRIORITY.timeOut,
+    priority: TASK_PRIORITY.timeOut,
     run: passiveCopyTaskHandler(interruptActivation),
   },
   'logs-are-compared': {
-    rank: TASK_PRIORITY.decision,
+    priority: TASK_PRIORITY.decision,
     run: passiveCopyTaskHandler(resolveDivergedLogs),
   },
 } satisfies Record<string, TaskKind>;
@@ -95,7 +98,7 @@ declare module '../../subsystem.ts' {
 export const activationSubsystem: Subsystem = {
   actions,
   tasks: activationTasks,
-  after: {
+  eventHandlers: {
     'group-taken': keepOfflineUntilActivated,
     'group-moved': keepOfflineUntilActivated,
     'group-brought-online': deferMountUntilActivated,

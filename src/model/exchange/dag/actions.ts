@@ -37,7 +37,7 @@ const databaseCopyAction = (perform: (context: RunContext, copy: DatabaseCopy) =
   );
 
 function copyButton(
-  flags: Pick<ButtonDefinition, 'breaks' | 'repairs'>,
+  flags: Pick<ButtonDefinition, 'causesFault' | 'isRepair'>,
   label: (copyNames: ReturnType<typeof copyNamesOf>, copy: DatabaseCopy) => string,
   isAvailable: (copy: DatabaseCopy, buttonContext: ButtonContext) => boolean,
 ): ButtonDefinition {
@@ -64,7 +64,7 @@ const rebuildAction = (
 ): ActionDefinition => ({
   targetKinds: ['database-copy'],
   button: {
-    ...copyButton({ repairs: true }, label, () => true),
+    ...copyButton({ isRepair: true }, label, () => true),
     isAvailable: (context) => isOffered(context, databaseCopyOf(context)),
   },
   perform: anyCopyAction(perform),
@@ -107,7 +107,7 @@ export const dagActions: Actions = {
   fail: {
     targetKinds: ['database-copy'],
     button: copyButton(
-      { breaks: true },
+      { causesFault: true },
       ({ database }) => `Simulate a disk failure for ${database}`,
       ({ disk }) => disk.value === 'works',
     ),
@@ -140,7 +140,7 @@ export const dagActions: Actions = {
   'restore-backup': {
     targetKinds: ['database-copy'],
     button: copyButton(
-      { repairs: true },
+      { isRepair: true },
       ({ database }) => `Restore ${database} from backup`,
       (copy, buttonContext) =>
         copy.disk.value === 'empty' && restoreRefusal(buttonContext, copy) === null,
@@ -150,7 +150,7 @@ export const dagActions: Actions = {
   'suspend-copy': {
     targetKinds: ['database-copy'],
     button: copyButton(
-      { breaks: true },
+      { causesFault: true },
       ({ database }) => `Suspend the copy of ${database}`,
       (copy, { world }) => isPassiveCopy(world, copy) && copy.movement.value === 'on',
     ),
@@ -192,7 +192,7 @@ export const dagActions: Actions = {
   'resume-copy': {
     targetKinds: ['database-copy'],
     button: copyButton(
-      { repairs: true },
+      { isRepair: true },
       ({ database }) => `Resume the copy of ${database}`,
       isSuspendedOrBlocked,
     ),
@@ -212,7 +212,7 @@ export const dagActions: Actions = {
   'remove-copy': {
     targetKinds: ['database-copy'],
     button: copyButton(
-      { repairs: true },
+      { isRepair: true },
       ({ database }) => `Remove the copy of ${database}`,
       (copy, { world }) => isPassiveCopy(world, copy),
     ),
@@ -231,7 +231,7 @@ export const dagActions: Actions = {
   'accept-loss': {
     targetKinds: ['database-copy'],
     button: copyButton(
-      { repairs: true },
+      { isRepair: true },
       ({ database }, { refused }) =>
         `Mount ${database} and accept the loss of ${describeCount(Number(refused), 'log')}`,
       (copy, buttonContext) => awaitsLossAcceptance(buttonContext, copy),
@@ -257,7 +257,7 @@ export const dagActions: Actions = {
     targetKinds: ['node'],
     button: {
       label: ({ part }) => `Exclude ${part} from the DAG`,
-      repairs: true,
+      isRepair: true,
       isAvailable: ({ world, part }) =>
         isUnavailableMember(world, getById(world.nodes, part)) &&
         world.nodes.some(isServiceResponsive) &&
@@ -290,7 +290,7 @@ export const dagActions: Actions = {
     targetKinds: ['node'],
     button: {
       label: ({ part }) => `Add ${part} back to the DAG`,
-      repairs: true,
+      isRepair: true,
       isAvailable: ({ world, part }) => {
         const node = getById(world.nodes, part);
         return (

@@ -162,7 +162,7 @@ export const dagEventMessages = {
       : `${node} stopped running. The restore must be started again.`,
   }),
   'no-copy-found': {
-    explains: true,
+    explainsOutage: true,
     describe: ({ values }) => ({
       text: `Active Manager cannot mount any copy of ${values.database}`,
       headline: turningPoint(
@@ -183,7 +183,7 @@ export const dagEventMessages = {
     why: 'The database file and the logs on that disk are lost.',
   })),
   'copy-disk-filled': {
-    explains: true,
+    explainsOutage: true,
     describe: ({ values }, plan) => ({
       text: `The disk that holds ${copyName(plan, values.copy)} is full`,
       headline: result('failed', `logs fill the disk of ${copyName(plan, values.copy)}`),
@@ -207,8 +207,8 @@ export const dagEventMessages = {
     why: describeSelection(values),
   }),
   'copy-refused': {
-    explains: true,
-    asks: true,
+    explainsOutage: true,
+    needsDecision: true,
     describe: ({ values: { database, node, missing, accepted, isApart, isBlocked } }) => ({
       text: `Active Manager leaves ${database} dismounted`,
       headline: result(

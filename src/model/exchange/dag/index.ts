@@ -32,22 +32,28 @@ import { INITIAL_LOG_NUMBER, type DatabaseCopy } from './state.ts';
 const databaseCopyTask = taskHandlerFactory(({ world }) => world.databaseCopies);
 
 const dagTasks = {
-  'copy-dismounts': { rank: TASK_PRIORITY.decision, run: databaseCopyTask(dismountDatabaseCopy) },
-  'mount-permitted': { rank: TASK_PRIORITY.decision, run: nodeTaskHandler(grantMountPermission) },
-  'active-manager-decides': { rank: TASK_PRIORITY.decision, run: activateBestCopy },
-  'late-copy-hurries': { rank: TASK_PRIORITY.timeOut, run: databaseCopyTask(startPlayDown) },
+  'copy-dismounts': {
+    priority: TASK_PRIORITY.decision,
+    run: databaseCopyTask(dismountDatabaseCopy),
+  },
+  'mount-permitted': {
+    priority: TASK_PRIORITY.decision,
+    run: nodeTaskHandler(grantMountPermission),
+  },
+  'active-manager-decides': { priority: TASK_PRIORITY.decision, run: activateBestCopy },
+  'late-copy-hurries': { priority: TASK_PRIORITY.timeOut, run: databaseCopyTask(startPlayDown) },
   'purge-is-replayed': {
-    rank: TASK_PRIORITY.timeOut,
+    priority: TASK_PRIORITY.timeOut,
     run: databaseCopyTask(replayLaggedMailboxDeletion),
   },
-  'copy-disk-fills': { rank: TASK_PRIORITY.timeOut, run: databaseCopyTask(markCopyDiskFull) },
+  'copy-disk-fills': { priority: TASK_PRIORITY.timeOut, run: databaseCopyTask(markCopyDiskFull) },
   'copy-disk-empties': {
-    rank: TASK_PRIORITY.timeOut,
+    priority: TASK_PRIORITY.timeOut,
     run: databaseCopyTask(truncateLogsOnFullDisk),
   },
-  'copy-mounts': { rank: TASK_PRIORITY.timeOut, run: databaseCopyTask(finishMountingCopy) },
-  'copy-restore-ends': { rank: TASK_PRIORITY.timeOut, run: databaseCopyTask(endCopyRestore) },
-  'copy-reseed-ends': { rank: TASK_PRIORITY.timeOut, run: databaseCopyTask(endReseed) },
+  'copy-mounts': { priority: TASK_PRIORITY.timeOut, run: databaseCopyTask(finishMountingCopy) },
+  'copy-restore-ends': { priority: TASK_PRIORITY.timeOut, run: databaseCopyTask(endCopyRestore) },
+  'copy-reseed-ends': { priority: TASK_PRIORITY.timeOut, run: databaseCopyTask(endReseed) },
 } satisfies Record<string, TaskKind>;
 
 declare module '../../subsystem.ts' {
@@ -92,7 +98,7 @@ export const dagSubsystem: Subsystem = {
   }),
   actions: dagActions,
   tasks: dagTasks,
-  after: {
+  eventHandlers: {
     'node-booted': resetMountPermission,
     'node-joined': syncActiveCopyRecords,
     'quorum-forced': grantMountPermissionManually,

@@ -132,7 +132,7 @@ const recoverMailbox: ActionDefinition = {
   targetKinds: ['storage-group', 'database-copy'],
   button: {
     label: () => 'Recover the mailbox',
-    repairs: true,
+    isRepair: true,
     isAvailable: (context) => refusalOf(context, context.part) === null,
   },
   perform(context, { part: copy }) {
@@ -179,7 +179,7 @@ function recheck(context: RunContext): void {
 export const mailboxRecoverySubsystem: Subsystem = {
   state: () => ({ mailboxRecovery: null }),
   actions: { 'recover-mailbox': recoverMailbox },
-  tasks: { 'mailbox-recovery-ends': { rank: TASK_PRIORITY.client, run: endRecovery } },
-  after: { 'service-lost': recheck },
+  tasks: { 'mailbox-recovery-ends': { priority: TASK_PRIORITY.client, run: endRecovery } },
+  eventHandlers: { 'service-lost': recheck },
   recheck,
 };

@@ -276,13 +276,13 @@ export function updateLogShipping(copyContext: PassiveCopyRunContext): void {
     );
   } else if (!mayCopy.holds && wasCopying) {
     const status = copyStatusOf(copyContext);
-    const { finding } = mayCopy;
+    const { result } = mayCopy;
     // In a cluster, the last failover determines which node hosts the copy, so it is a cause.
     const failoverCause = kind.keptBy === 'cluster' ? copyState.files.since : [];
     const reason = {
-      because: causeIdsOf(finding, failoverCause),
+      because: causeIdsOf(result, failoverCause),
       rule: logShippingRule.name,
-      why: finding.why,
+      why: result.why,
     };
     // A deliberate stop, such as a suspension, already has its own event.
     if (status === 'Failed' || status === 'Service Down')

@@ -134,15 +134,19 @@ export function lastUsableLogOfCopy(
   copyContext: PassiveCopyContext,
   at: Instant,
   copiesLastLogs = true,
-): { readonly log: LogNumber; readonly why: ConditionResult; readonly damaged: LogNumber | null } {
+): {
+  readonly log: LogNumber;
+  readonly result: ConditionResult;
+  readonly damaged: LogNumber | null;
+} {
   const replicationState = replicationStateOf(copyContext);
   const { open, inspected } = logPositionOf(replicationState, at);
-  const why = copiesLastLogs ? canReadActiveLogs(copyContext) : FORCED_WITHOUT_LOGS;
-  const lastReadableLog = why.holds ? open : inspected;
+  const result = copiesLastLogs ? canReadActiveLogs(copyContext) : FORCED_WITHOUT_LOGS;
+  const lastReadableLog = result.holds ? open : inspected;
   const damaged = replicationState.damaged?.log ?? Number.POSITIVE_INFINITY;
   return damaged <= lastReadableLog
-    ? { log: damaged - 1, why, damaged }
-    : { log: lastReadableLog, why, damaged: null };
+    ? { log: damaged - 1, result, damaged }
+    : { log: lastReadableLog, result, damaged: null };
 }
 
 /**
@@ -174,8 +178,8 @@ export function dataLossAfterLog(
 
 /** A log of the active copy and its replication state. */
 export interface LogReport extends LogContent {
-  /** `open` means the current log, not yet copied. `alone` means that there is no passive copy. */
-  readonly copy: 'replayed' | 'inspected' | 'copying' | 'missing' | 'open' | 'alone';
+  /** `open` means the current log, not yet copied. */
+  readonly copy: 'replayed' | 'inspected' | 'copying' | 'missing' | 'open' | 'no-passive-copy';
   /** True if the log is corrupt at its source, so it cannot be copied or replayed. */
   readonly isDamaged: boolean;
 }
@@ -218,7 +222,7 @@ export function newestLogReports(
     log === inspected + 1 &&
     logProcessingEndTime(copy.copying, copyTimes, log) - copyTimes.durationPerLog <= at;
   const stateOf = (log: LogNumber): LogReport['copy'] => {
-    if (!isCopyMountable(copy)) return 'alone';
+    if (!isCopyMountable(copy)) return 'no-passive-copy';
     if (log <= replayed) return 'replayed';
     if (log <= inspected) return 'inspected';
     if (log === open) return 'open';

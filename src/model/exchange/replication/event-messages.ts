@@ -173,7 +173,7 @@ export const replicationEventMessages = {
     why: `Exchange records the deletion in transaction log ${values.log}, like any other change.`,
   }),
   'purge-noticed': {
-    asks: true,
+    needsDecision: true,
     describe: ({ values }) => ({
       text: 'A user reports that their mailbox is missing',
       headline: result('pending', 'a user reports the missing mailbox'),

@@ -104,7 +104,7 @@ const replicationActions = {
     targetKinds: ['storage-group'],
     button: {
       label: () => 'Mount the database',
-      repairs: true,
+      isRepair: true,
       isAvailable: createCopyButtonPredicate(
         (copyContext) =>
           copyContext.copyState.activation === null &&
@@ -117,7 +117,7 @@ const replicationActions = {
     targetKinds: ['storage-group'],
     button: {
       label: () => 'Suspend replication',
-      breaks: true,
+      causesFault: true,
       isAvailable: createCopyButtonPredicate(
         (copyContext) =>
           isCopyIntact(copyContext) &&
@@ -131,7 +131,7 @@ const replicationActions = {
     targetKinds: ['storage-group'],
     button: {
       label: () => 'Resume replication',
-      repairs: true,
+      isRepair: true,
       isAvailable: createCopyButtonPredicate(
         (copyContext) =>
           isCopyIntact(copyContext) &&
@@ -146,7 +146,7 @@ const replicationActions = {
     targetKinds: ['storage-group'],
     button: {
       label: seedLabelOf,
-      repairs: true,
+      isRepair: true,
       isAvailable: createCopyButtonPredicate(
         (copyContext) =>
           !isCopyIntact(copyContext) &&
@@ -181,7 +181,7 @@ const replicationActions = {
     targetKinds: ['storage-group'],
     button: {
       label: () => 'Permanently delete a mailbox',
-      breaks: true,
+      causesFault: true,
       isAvailable: createCopyButtonPredicate(isWritable),
     },
     perform: passiveCopyActionHandler(purgeMailbox),
@@ -190,7 +190,7 @@ const replicationActions = {
     targetKinds: ['storage-group'],
     button: {
       label: () => 'Corrupt a database page',
-      breaks: true,
+      causesFault: true,
       isAvailable: createCopyButtonPredicate(
         (copyContext) => isMounted(copyContext) && copyContext.files.pages.value !== 'damaged',
       ),
@@ -203,7 +203,7 @@ const replicationActions = {
     targetKinds: ['storage-group'],
     button: {
       label: () => 'Corrupt the current log',
-      breaks: true,
+      causesFault: true,
       isAvailable: createCopyButtonPredicate(
         (copyContext) =>
           isMounted(copyContext) &&
@@ -216,7 +216,7 @@ const replicationActions = {
     targetKinds: ['service'],
     button: {
       label: () => 'Stop the Replication service',
-      breaks: true,
+      causesFault: true,
       isAvailable: isReplicationService('running'),
     },
     perform: replicationServiceAction('stopped'),
@@ -225,7 +225,7 @@ const replicationActions = {
     targetKinds: ['service'],
     button: {
       label: () => 'Start the Replication service',
-      repairs: true,
+      isRepair: true,
       isAvailable: isReplicationService('stopped'),
     },
     perform: replicationServiceAction('running'),
@@ -233,25 +233,34 @@ const replicationActions = {
 } satisfies Actions;
 
 const replicationTasks = {
-  'copy-looks': { rank: TASK_PRIORITY.decision, run: passiveCopyTaskHandler(updateLogShipping) },
-  'copy-proves': { rank: TASK_PRIORITY.arrival, run: passiveCopyTaskHandler(markCopyHealthy) },
+  'copy-looks': {
+    priority: TASK_PRIORITY.decision,
+    run: passiveCopyTaskHandler(updateLogShipping),
+  },
+  'copy-proves': { priority: TASK_PRIORITY.arrival, run: passiveCopyTaskHandler(markCopyHealthy) },
   'copy-catches-up': {
-    rank: TASK_PRIORITY.arrival,
+    priority: TASK_PRIORITY.arrival,
     run: passiveCopyTaskHandler(recordCopyCaughtUp),
   },
   'purge-is-noticed': {
-    rank: TASK_PRIORITY.client,
+    priority: TASK_PRIORITY.client,
     run: passiveCopyTaskHandler(recordMailboxDeletionReported),
   },
   'purge-arrives': {
-    rank: TASK_PRIORITY.arrival,
+    priority: TASK_PRIORITY.arrival,
     run: passiveCopyTaskHandler(recordMailboxDeletionReplayed),
   },
-  'log-is-refused': { rank: TASK_PRIORITY.arrival, run: passiveCopyTaskHandler(rejectCorruptLog) },
-  'quiet-log-closes': { rank: TASK_PRIORITY.timeOut, run: passiveCopyTaskHandler(performLogRoll) },
-  'seeding-ends': { rank: TASK_PRIORITY.timeOut, run: passiveCopyTaskHandler(endSeeding) },
+  'log-is-refused': {
+    priority: TASK_PRIORITY.arrival,
+    run: passiveCopyTaskHandler(rejectCorruptLog),
+  },
+  'quiet-log-closes': {
+    priority: TASK_PRIORITY.timeOut,
+    run: passiveCopyTaskHandler(performLogRoll),
+  },
+  'seeding-ends': { priority: TASK_PRIORITY.timeOut, run: passiveCopyTaskHandler(endSeeding) },
   'seeding-breaks-off': {
-    rank: TASK_PRIORITY.timeOut,
+    priority: TASK_PRIORITY.timeOut,
     run: passiveCopyTaskHandler(interruptSeeding),
   },
 } satisfies Record<string, TaskKind>;
@@ -302,6 +311,6 @@ export const replicationSubsystem: Subsystem = {
   state: initialReplicationState,
   actions: replicationActions,
   tasks: replicationTasks,
-  after: eventHandlers,
+  eventHandlers,
   recheck,
 };

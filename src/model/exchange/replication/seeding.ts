@@ -115,7 +115,7 @@ export function startSeeding(copyContext: PassiveCopyRunContext): Refusal | null
   const takesMs = parameters.copySeedDuration;
   const reason = eventReasonForUserAction(
     seedCheck,
-    logShipping.finding,
+    logShipping.result,
     copyState.files,
     copyState.suspended,
   );

@@ -96,7 +96,7 @@ export const transactionLogEventMessages = {
     why: 'Exchange can read the log again. If the database was dismounted, you still need to mount it.',
   }),
   'database-dismounted': {
-    explains: true,
+    explainsOutage: true,
     describe: ({ values: { reason, disk } }, plan) =>
       DISMOUNT_MESSAGES[reason](letterOf(plan, disk)),
   },

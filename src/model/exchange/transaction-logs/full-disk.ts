@@ -362,7 +362,7 @@ export function dismountForLogFailure(
   });
   markDismounted(context, database, mountedBy, shutdownState, since);
   failResource(resourceContext, {
-    how: 'access',
+    detectedBy: 'access',
     why: 'Exchange has dismounted the database.',
     because: [since],
   });

@@ -69,10 +69,10 @@ function isLeftDismounted({ plan, world, part }: ButtonContext): boolean {
 const logActions = {
   fill: {
     targetKinds: ['disk'],
-    amount: 'size',
+    amountUnit: 'size',
     button: {
       label: ({ plan, part }) => `Simulate low space on ${inSentence(nameOf(plan, part))}`,
-      breaks: true,
+      causesFault: true,
       isAvailable: (buttonContext) =>
         isLogDisk(buttonContext, buttonContext.part) &&
         diskFreeBytes(
@@ -80,18 +80,18 @@ const logActions = {
           getById(buttonContext.world.disks, buttonContext.part),
           buttonContext.at,
         ) > BYTES_LEFT_BY_FILL,
-      words: () => [formatSize(BYTES_LEFT_BY_FILL)],
+      argumentChoices: () => [formatSize(BYTES_LEFT_BY_FILL)],
     },
     perform: (context, action) => changeFreeSpace(context, action, false),
   } satisfies ActionDefinition<ActionWithNumericArgument>,
   free: {
     targetKinds: ['disk'],
-    amount: 'size',
+    amountUnit: 'size',
     button: {
       label: ({ plan, part }) => `Free up space on ${inSentence(nameOf(plan, part))}`,
-      repairs: true,
+      isRepair: true,
       isAvailable: (buttonContext) => isNearlyFull(buttonContext, buttonContext.part),
-      words: () => [formatSize(BYTES_FREED)],
+      argumentChoices: () => [formatSize(BYTES_FREED)],
     },
     perform: (context, action) => changeFreeSpace(context, action, true),
   } satisfies ActionDefinition<ActionWithNumericArgument>,
@@ -99,7 +99,7 @@ const logActions = {
     targetKinds: ['disk'],
     button: {
       label: () => 'Schedule regular backups',
-      repairs: true,
+      isRepair: true,
       isAvailable: (buttonContext) =>
         getById(buttonContext.world.disks, buttonContext.part).room !== null &&
         !keepsLogsForCopy(buttonContext, buttonContext.part) &&
@@ -112,12 +112,12 @@ const logActions = {
     options: ['open', 'closed'],
     button: {
       label: () => 'Remove the current log file',
-      breaks: true,
+      causesFault: true,
       isAvailable(buttonContext) {
         const files = databaseFilesTargetedByButton(buttonContext);
         return files?.state.value === 'mounted' && missingLogsOf(files).length === 0;
       },
-      words: () => ['open'],
+      argumentChoices: () => ['open'],
     },
     perform: (context, { part, option }) =>
       removeLog(context, part, option === 'closed' ? 'closed' : 'open'),
@@ -126,7 +126,7 @@ const logActions = {
     targetKinds: ['storage-group', 'resource'],
     button: {
       label: () => 'Restore the missing log',
-      repairs: true,
+      isRepair: true,
       isAvailable(buttonContext) {
         const files = databaseFilesTargetedByButton(buttonContext);
         return files !== null && missingLogsOf(files).length > 0;
@@ -138,7 +138,7 @@ const logActions = {
     targetKinds: ['resource'],
     button: {
       label: ({ plan, part }) => `Mount ${nameForUseMidSentence(nameOf(plan, part))}`,
-      repairs: true,
+      isRepair: true,
       isAvailable: isLeftDismounted,
     },
     perform: (context, { part }) => bringOnline(context, part),
@@ -146,8 +146,8 @@ const logActions = {
 } satisfies Actions;
 
 const logTasks = {
-  'log-disk-fills': { rank: TASK_PRIORITY.timeOut, run: diskTaskHandler(handleFullLogDisk) },
-  'log-is-missed': { rank: TASK_PRIORITY.timeOut, run: resourceTaskHandler(detectMissingLog) },
+  'log-disk-fills': { priority: TASK_PRIORITY.timeOut, run: diskTaskHandler(handleFullLogDisk) },
+  'log-is-missed': { priority: TASK_PRIORITY.timeOut, run: resourceTaskHandler(detectMissingLog) },
 } satisfies Record<string, TaskKind>;
 
 declare module '../../subsystem.ts' {
@@ -213,6 +213,6 @@ export const transactionLogSubsystem: Subsystem = {
   },
   actions: logActions,
   tasks: logTasks,
-  after: eventHandlers,
+  eventHandlers,
   recheck,
 };

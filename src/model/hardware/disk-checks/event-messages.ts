@@ -24,7 +24,7 @@ export const diskCheckEventMessages = {
     why: 'There is no immediate effect. Windows detects that the disk is dirty the next time the disk is brought online.',
   })),
   'disk-check-started': {
-    logged: eventIdsForAllVersions(1066),
+    windowsEventIds: eventIdsForAllVersions(1066),
     describe: ({ values }, plan) => ({
       text: `${values.node} runs Chkdsk on ${diskName(plan, values.disk)}`,
       headline: result(

@@ -46,14 +46,14 @@ export const diskCheckSubsystem: Subsystem = {
       targetKinds: ['disk'],
       button: {
         label: ({ plan, part }) => `Mark ${inSentence(nameOf(plan, part))} as dirty`,
-        breaks: true,
-        isQuiet: true,
+        causesFault: true,
+        isLatent: true,
         isAvailable: canBeMarked,
       },
       perform: (context, { part }) => markDiskDirty(context, part),
     },
   },
-  after: {
+  eventHandlers: {
     // A replacement disk is empty, so it needs no check.
     'disk-repaired'({ plan, world }, { id: since, values }) {
       const disk = world.disks[getOrThrow(plan.parts, values.disk).number];

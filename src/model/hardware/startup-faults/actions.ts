@@ -88,7 +88,7 @@ export const startFaultActions = {
   refuse: {
     targetKinds: ['resource', 'node', 'sql-server'],
     options: START_FAULT_NAMES,
-    onNode: true,
+    acceptsNode: true,
     button: {
       label(buttonContext) {
         const { injectPhrase } = START_FAULT_DEFINITIONS[defaultReasonOf(buttonContext) ?? 'fails'];
@@ -96,8 +96,8 @@ export const startFaultActions = {
           injectPhrase(withDefiniteArticle(nameOf(buttonContext.plan, buttonContext.part))),
         );
       },
-      breaks: true,
-      isQuiet: true,
+      causesFault: true,
+      isLatent: true,
       isAvailable: (buttonContext) =>
         defaultReasonOf(buttonContext) !== undefined && !hasStartFault(buttonContext),
     },
@@ -114,7 +114,7 @@ export const startFaultActions = {
           ),
         );
       },
-      repairs: true,
+      isRepair: true,
       isAvailable: hasStartFault,
     },
     perform: (context, { part }) => repairStart(context, part),

@@ -8,7 +8,7 @@ import { you } from '../../core/wording/reader-actions.ts';
 
 export const startFaultEventMessages = {
   'start-prevented': {
-    breaks: true,
+    isUndetectedFault: true,
     describe({ values: { part, reason, only } }, plan) {
       const { injectPhrase, latentExplanation } = START_FAULT_DEFINITIONS[reason];
       const where = only === null || only === part ? '' : ` (on ${only} only)`;
@@ -31,7 +31,7 @@ export const startFaultEventMessages = {
     };
   },
   'start-refused': {
-    logged: ({ values: { reason } }) => START_FAULT_DEFINITIONS[reason].windowsEventIds,
+    windowsEventIds: ({ values: { reason } }) => START_FAULT_DEFINITIONS[reason].windowsEventIds,
     describe({ values: { part, node, reason } }, plan) {
       const { failureExplanation, blockedOperation = `start on ${node}` }: StartFaultDefinition =
         START_FAULT_DEFINITIONS[reason];

@@ -39,12 +39,12 @@ export function defaultActionOption(verb: string, kind: ClusterComponentKind): s
 
 /** Returns the unit of a verb's numeric argument, such as bytes, or undefined if it has none. */
 export function numericArgumentUnitOf(verb: string): NumericArgumentUnit | undefined {
-  return actionDefinitionsOf(verb).find((definition) => definition.amount)?.amount;
+  return actionDefinitionsOf(verb).find((definition) => definition.amountUnit)?.amountUnit;
 }
 
 /** True if an action verb accepts a node argument, which limits the action to that node. */
 export function takesNodeArgument(verb: string): boolean {
-  return actionDefinitionsOf(verb).some((definition) => definition.onNode);
+  return actionDefinitionsOf(verb).some((definition) => definition.acceptsNode);
 }
 
 export function takesMultipleTargets(verb: string): boolean {

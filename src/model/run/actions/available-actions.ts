@@ -12,11 +12,11 @@ export interface ActionButton {
   /** The button label, such as `Power off NODE1`. */
   readonly label: string;
   /** True if the action causes a fault; false for repairs and moves. */
-  readonly breaks: boolean;
+  readonly causesFault: boolean;
   /** True for a fault that leaves the service running for now. */
-  readonly isQuiet?: true;
+  readonly isLatent?: true;
   /** True if the action can end an outage or restore redundancy. */
-  readonly repairs?: true;
+  readonly isRepair?: true;
 }
 
 /** Returns the action buttons that are currently available for a component, in subsystem order. */
@@ -28,13 +28,13 @@ export function availableActions(
   const buttonContext = { ...context, part, kind };
   return actionEntries.flatMap(([verb, { targetKinds, button }]) => {
     if (!button || !targetKinds.includes(kind) || !button.isAvailable(buttonContext)) return [];
-    const isQuiet = button.isQuiet === true || button.isQuiet?.(buttonContext);
-    return (button.words?.(buttonContext) ?? ['']).map((argument) => ({
+    const isLatent = button.isLatent === true || button.isLatent?.(buttonContext);
+    return (button.argumentChoices?.(buttonContext) ?? ['']).map((argument) => ({
       action: `${verb} ${part} ${argument}`.trimEnd(),
       label: withServerNames(context.plan, button.label(buttonContext, argument)),
-      breaks: button.breaks ?? false,
-      ...(isQuiet && { isQuiet: true }),
-      ...(button.repairs && { repairs: true }),
+      causesFault: button.causesFault ?? false,
+      ...(isLatent && { isLatent: true }),
+      ...(button.isRepair && { isRepair: true }),
     }));
   });
 }

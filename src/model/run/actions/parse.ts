@@ -151,46 +151,46 @@ class ArgumentParser {
         `\`set\` does not support the property "${given}"; ${this.#hint(given, PROPERTY_NAMES, ACTION_REFERENCE)}`,
       );
     }
-    const { of } = CLUSTER_PROPERTIES[property];
-    const isClusterProperty = of === 'cluster';
+    const { scope } = CLUSTER_PROPERTIES[property];
+    const isClusterProperty = scope === 'cluster';
     if (isClusterProperty !== dotIndex < 0) {
       throw new ActionError(
         isClusterProperty
           ? `${property} is a cluster property; remove "${name.slice(0, dotIndex + 1)}" before it`
-          : `${property} is a ${of} property; write it as ${of.toUpperCase()}.${property}`,
+          : `${property} is a ${scope} property; write it as ${scope.toUpperCase()}.${property}`,
       );
     }
-    const part = isClusterProperty ? null : this.parsePartId(name.slice(0, dotIndex), [of]);
+    const part = isClusterProperty ? null : this.parsePartId(name.slice(0, dotIndex), [scope]);
     return { verb: 'set', part, property, value: this.#parsePropertyValue(property, text) };
   }
 
   #parsePropertyValue(property: PropertyName, text: string): number | string {
     const {
-      takes,
-      from,
-      to: maxBefore2016,
-      since2016 = maxBefore2016,
+      valueType,
+      min,
+      max: maxBefore2016,
+      maxSince2016 = maxBefore2016,
       inHours,
     }: PropertyRange = CLUSTER_PROPERTIES[property];
-    const max = isWindows2016OrLater(this.#profile) ? since2016 : maxBefore2016;
-    if (takes === 'nodes')
-      return from === 0 && /^none$/i.test(text)
+    const max = isWindows2016OrLater(this.#profile) ? maxSince2016 : maxBefore2016;
+    if (valueType === 'nodes')
+      return min === 0 && /^none$/i.test(text)
         ? 'none'
         : this.parseIdList(text.split(','), ['node']).join();
-    if (takes === 'failback' || takes === 'restart') {
-      const word = findIgnoringCase(PROPERTY_KEYWORDS[takes], text);
+    if (valueType === 'failback' || valueType === 'restart') {
+      const word = findIgnoringCase(PROPERTY_KEYWORDS[valueType], text);
       if (word !== undefined) return word;
       throw new ActionError(
-        `${property} cannot be "${text}"; ${this.#hint(text, PROPERTY_KEYWORDS[takes])}`,
+        `${property} cannot be "${text}"; ${this.#hint(text, PROPERTY_KEYWORDS[valueType])}`,
       );
     }
-    const isDuration = takes === 'ms';
+    const isDuration = valueType === 'ms';
     if (!isDuration && !/^-?\d{1,10}$/.test(text)) {
       throw new ActionError(`${property} must be a whole number, not "${text}"`);
     }
     const value = isDuration ? parseActionDuration(text) : Number(text);
-    const [minText, maxText] = [from, max].map(isDuration ? formatDuration : String);
-    const isInRange = value >= from && value <= max;
+    const [minText, maxText] = [min, max].map(isDuration ? formatDuration : String);
+    const isInRange = value >= min && value <= max;
     const remedy = isInRange
       ? inHours && validateWholeHours(value)
       : `use a value from ${minText} to ${maxText}`;

@@ -6,7 +6,7 @@ export const FAULT_KINDS = [
   'connection',
   'device',
   'startup',
-  'full',
+  'disk-full',
   'missing-log',
   'server',
   'membership',
@@ -17,7 +17,7 @@ export const FAULT_KINDS = [
   'replication',
   'reseed',
   'dirty',
-  'filling',
+  'disk-filling',
   'backup',
   'outside',
 ] as const;

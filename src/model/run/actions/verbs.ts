@@ -120,10 +120,13 @@ const VERB_TRAITS = defineVerbs({
     role: 'repair',
     diagnosis: { kind: 'membership', clause: part('is excluded from the DAG') },
   },
-  free: { role: 'repair', diagnosis: { kind: 'full', clause: part('is running out of space') } },
+  free: {
+    role: 'repair',
+    diagnosis: { kind: 'disk-full', clause: part('is running out of space') },
+  },
   'schedule-backups': {
     role: 'repair',
-    diagnosis: { kind: 'filling', clause: part('is filling up with logs') },
+    diagnosis: { kind: 'disk-filling', clause: part('is filling up with logs') },
   },
   'return-log': {
     role: 'repair',

@@ -31,9 +31,9 @@ import {
   WINDOWS_VERSION_NAMES,
 } from '../../core/scenario/windows-versions.ts';
 
-function describeQuorumModel({ quorumModel, since }: WitnessType): string {
-  return isWindows2008OrLater(since)
-    ? `"${quorumModel}" (${WINDOWS_VERSION_NAMES[since]} and later)`
+function describeQuorumModel({ quorumModel, minVersion }: WitnessType): string {
+  return isWindows2008OrLater(minVersion)
+    ? `"${quorumModel}" (${WINDOWS_VERSION_NAMES[minVersion]} and later)`
     : `"${quorumModel}"`;
 }
 
@@ -154,32 +154,32 @@ export type ParsedScenarioFile = v.InferOutput<typeof scenarioSchema>;
 
 /** The documentation of one mapping in a scenario file: its name, location and keys. */
 interface MappingReference {
-  readonly what: string;
-  readonly where: string;
+  readonly name: string;
+  readonly location: string;
   readonly keys: Readonly<Record<string, string>>;
 }
 
 /** The fields of a Valibot schema that lead to its nested schemas. */
 interface Schema {
-  readonly what?: string;
+  readonly mappingName?: string;
   readonly keys?: Readonly<Record<string, readonly [Schema, string]>>;
   readonly item?: Schema;
   readonly wrapped?: Schema;
 }
 
 function mappingsIn(
-  { what, keys, item, wrapped }: Schema,
+  { mappingName, keys, item, wrapped }: Schema,
   path: string,
-  where = path === '' ? 'the top level of the file' : `the "${path}" key`,
+  location = path === '' ? 'the top level of the file' : `the "${path}" key`,
 ): MappingReference[] {
   if (wrapped) return mappingsIn(wrapped, path);
   if (item) return mappingsIn(item, path, `an item in the "${path}" list`);
-  if (what === undefined || !keys) return [];
+  if (mappingName === undefined || !keys) return [];
   const entries = Object.entries(keys);
   return [
     {
-      what,
-      where,
+      name: mappingName,
+      location,
       keys: Object.fromEntries(entries.map(([key, [, description]]) => [key, description])),
     },
     ...entries.flatMap(([key, [schema]]) => mappingsIn(schema, path ? `${path}.${key}` : key)),
@@ -189,10 +189,10 @@ function mappingsIn(
 /** Returns the description of each key in a mapping, and whether the key is required. */
 export function describeSchemaKeys(
   mappingSchema: object,
-): Readonly<Record<string, { readonly required: boolean; readonly wanted: string }>> {
+): Readonly<Record<string, { readonly required: boolean; readonly description: string }>> {
   const keys = Object.entries((mappingSchema as Schema).keys ?? {});
   return Object.fromEntries(
-    keys.map(([key, [schema, wanted]]) => [key, { required: !schema.wrapped, wanted }]),
+    keys.map(([key, [schema, description]]) => [key, { required: !schema.wrapped, description }]),
   );
 }
 

@@ -22,8 +22,8 @@ const LOG_TRUNCATION =
   'Exchange keeps every log until a full or incremental backup truncates it. Freeing space only buys time: without regular backups, the disk fills again.';
 
 const FAULT_ADVICE: Readonly<Partial<Record<FaultKind, string>>> = {
-  full: LOG_TRUNCATION,
-  filling: LOG_TRUNCATION,
+  'disk-full': LOG_TRUNCATION,
+  'disk-filling': LOG_TRUNCATION,
   reseed:
     'A new copy starts with seeding, which copies the whole database. Until then, it gives no protection.',
   deletion: 'Recover the mailbox before you resume replication, which would replay the deletion.',
@@ -104,7 +104,8 @@ export function precautionFor(
     return `Save the ${plan.copies[0] ? copyRoleOf(plan, plan.copies[0].id) : 'lagged'} copy’s files first: only they have the deleted mailbox.`;
   const isLosslessSwitchover = ({ actions, loss }: Recovery): boolean =>
     loss.logs === 0 && traitsOf(actions[0]).givesUpRedundancy === true;
-  if (faults.some(({ kind }) => kind === 'full')) return 'Never delete log files to free up space.';
+  if (faults.some(({ kind }) => kind === 'disk-full'))
+    return 'Never delete log files to free up space.';
   if (world.databaseCopies.length > 0 && recoveries.some(isLosslessSwitchover))
     return 'A real switchover can lose unreplicated mail.';
   return recoveries.some(

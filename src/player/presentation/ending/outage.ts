@@ -68,7 +68,7 @@ function obstacleOf(
   const isBlocking = ({ kind, part }: Fault): boolean =>
     kind === 'missing-log' ||
     ((kind === 'server' || kind === 'process') && [host, sqlServerId(host)].includes(part)) ||
-    (kind !== 'filling' && kind !== 'dirty' && isActiveStorage(situation, part));
+    (kind !== 'disk-filling' && kind !== 'dirty' && isActiveStorage(situation, part));
   return faults.find(isBlocking) ?? repaired[0];
 }
 
@@ -147,9 +147,9 @@ function explainLocalFault(situation: Situation, fault: Fault): Explanation | un
   const { plan, world } = situation;
   const { kind, part, text } = fault;
   const partKind = getOrThrow(plan.parts, part).kind;
-  if (kind === 'full' && partKind === 'database-copy')
+  if (kind === 'disk-full' && partKind === 'database-copy')
     return [text, 'Exchange keeps every log that another copy still needs'];
-  if (kind === 'full') return [`${partName(plan, part)} is full, so the database cannot run`];
+  if (kind === 'disk-full') return [`${partName(plan, part)} is full, so the database cannot run`];
   if (kind === 'missing-log') return [`${text}, so the database cannot run`];
   if (kind === 'offline' && partKind !== 'witness') return [describeOfflinePart(situation, fault)];
   if (kind === 'process' && !plan.quorum) return [describeOfflinePart(situation, fault)];

@@ -109,7 +109,7 @@ export function needsAdministrator({ execution, timeline }: NarratedRun, at: Ins
 /** Returns the times at which a script waits for a decision that none of its later actions makes. */
 function decisionTimesOf(execution: Execution): readonly Instant[] {
   return execution.occurrences.flatMap(({ kind, at, subject }) => {
-    if (!EVENT_MESSAGES[kind].asks) return [];
+    if (!EVENT_MESSAGES[kind].needsDecision) return [];
     const remaining = execution.run.actions.filter((one) => one.at > at);
     if (remaining.some(({ action }) => action.part === subject)) return [];
     const { endsAt, events } = aftermathAt(execution, at);

@@ -67,7 +67,7 @@ export function describeLatentFault(
     return `${partKind === 'node' ? `${part}’s cluster service` : partName(plan, part)} ${world.startFaults.some((one) => one.part === part && one.isMet) ? 'could not start' : 'will fail the next time it starts'}`;
   if (kind === 'dirty')
     return `${partName(plan, part)} works, but chkdsk will delay its next start`;
-  return kind === 'filling' ? text : undefined;
+  return kind === 'disk-filling' ? text : undefined;
 }
 
 /** Says why a fault did not interrupt the service. */

@@ -69,10 +69,10 @@ export function failoverConditionsOf(
   );
   if (agreement.value === 'settled' && !suspectsFailure) return [];
   const preconditions = FAILOVER_PRECONDITIONS[plan.quorum.model];
-  const currentIndex = preconditions.findIndex(({ during }) => during.includes(agreement.value));
-  return preconditions.map(({ words, short, activity }, index) => ({
-    words,
-    short,
+  const currentIndex = preconditions.findIndex(({ stages }) => stages.includes(agreement.value));
+  return preconditions.map(({ label, shortLabel, activity }, index) => ({
+    words: label,
+    short: shortLabel,
     activity,
     state: index < currentIndex ? 'done' : index === currentIndex ? 'pending' : 'open',
   }));

@@ -49,7 +49,7 @@ export function localDataLossOf(
     return world.service.value === 'online'
       ? null
       : {
-          caption: lastUsableLogOfCopy(context, at).why.holds
+          caption: lastUsableLogOfCopy(context, at).result.holds
             ? 'Activation can still copy the last logs'
             : 'If activated now',
           loss: dataLossAfterLog(context, lastUsableLogOfCopy(context, at).log, at),

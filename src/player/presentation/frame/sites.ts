@@ -35,8 +35,8 @@ export function siteMenusOf(plan: Plan, world: World): readonly ComponentMenuVie
       word: hasFailed ? 'no power' : 'has power',
       definition: componentDefinitionsOf(plan)[id] ?? '',
       presses: [
-        { action: switchPower(false), label: `Power off all of ${name}`, breaks: true },
-        { action: switchPower(true), label: `Power on all of ${name}`, breaks: false },
+        { action: switchPower(false), label: `Power off all of ${name}`, causesFault: true },
+        { action: switchPower(true), label: `Power on all of ${name}`, causesFault: false },
       ].filter(({ action }) => action !== ''),
     };
   });

@@ -121,7 +121,7 @@ export function votesOfMembers(plan: Plan, world: World, members: readonly strin
     .toSorted(
       (one, other) => VOTE_STATE_ORDER.indexOf(one.state) - VOTE_STATE_ORDER.indexOf(other.state),
     );
-  const { of, needed } = quorumThreshold(world);
+  const { total, needed } = quorumThreshold(world);
   const counted = voters.filter(({ state }) => state === 'counted').length;
   const possibleVotes = voters.filter(({ state }) => state !== 'missing').length;
   const isForced =
@@ -129,7 +129,7 @@ export function votesOfMembers(plan: Plan, world: World, members: readonly strin
   return {
     voters,
     counted,
-    of,
+    of: total,
     needed,
     isForced,
     hasRemovedVote:

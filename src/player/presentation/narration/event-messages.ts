@@ -32,12 +32,14 @@ export function windowsEventIdsForEvent(
   profile: Profile,
   plan?: Plan,
 ): readonly number[] {
-  return messageDefinitionOf(event).logged?.(event, isWindows2008OrLater(profile), plan) ?? [];
+  return (
+    messageDefinitionOf(event).windowsEventIds?.(event, isWindows2008OrLater(profile), plan) ?? []
+  );
 }
 
 /** Returns the error numbers that SQL Server logs for an event. */
 export function sqlErrorNumbersForEvent(event: SimulationEvent): readonly number[] {
-  return messageDefinitionOf(event).errors?.(event) ?? [];
+  return messageDefinitionOf(event).sqlErrorNumbers?.(event) ?? [];
 }
 
 /** True if Microsoft documents an event ID for this Windows version and not only for a later one. */
@@ -99,6 +101,6 @@ export function sentenceFor(plan: Plan, event: SimulationEvent): Sentence {
 
 /** Returns the log level of an event. */
 export function logLevelOf(plan: Plan, event: SimulationEvent): LogLevel {
-  const { weight } = messageDefinitionOf(event);
-  return typeof weight === 'function' ? weight(event, plan) : weight;
+  const { logLevel } = messageDefinitionOf(event);
+  return typeof logLevel === 'function' ? logLevel(event, plan) : logLevel;
 }

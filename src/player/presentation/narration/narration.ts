@@ -49,14 +49,14 @@ function narrateEvent(execution: Execution, event: SimulationEvent): NarratedEve
   const isUnanswered = !events.some(
     (one) => one.at > at && one.rule === null && one.subject === subject,
   );
-  const { asks } = EVENT_MESSAGES[event.kind];
+  const { needsDecision } = EVENT_MESSAGES[event.kind];
   return {
     id,
     at,
     happened: at,
     ...sentence,
     why: explainInCaption(execution, event, sentence.why),
-    ...(asks && isUnanswered && { asks }),
+    ...(needsDecision && isUnanswered && { asks: needsDecision }),
     names: namesOfEvent(run.plan, event),
   };
 }
@@ -71,7 +71,7 @@ function mostSignificantEvent(
 ): SimulationEvent | undefined {
   return (
     simultaneousEvents.find(({ rule }) => rule === null) ??
-    simultaneousEvents.find(({ kind }) => EVENT_MESSAGES[kind].explains) ??
+    simultaneousEvents.find(({ kind }) => EVENT_MESSAGES[kind].explainsOutage) ??
     simultaneousEvents.findLast(({ subject }) => subject === plan.subject.id) ??
     simultaneousEvents.at(-1)
   );

@@ -27,9 +27,9 @@ export function clausesOf(
     headlines.map(({ text, topic, subject, part }) => {
       const related = headlines.filter((other) => other.topic === topic);
       const names = [...new Set(related.flatMap((other) => other.part ?? []))];
-      const isInTurn = new Set(related.map(({ at }) => at)).size === names.length;
-      const parts = isInTurn ? names : names.toSorted();
-      const clause = typeof text === 'string' ? text : text({ count, parts, isInTurn, owner });
+      const isSequential = new Set(related.map(({ at }) => at)).size === names.length;
+      const parts = isSequential ? names : names.toSorted();
+      const clause = typeof text === 'string' ? text : text({ count, parts, isSequential, owner });
       // A clause about several parts has no single subject to share.
       return [clause, parts.length > 1 && subject === part ? undefined : subject];
     }),

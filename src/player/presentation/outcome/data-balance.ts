@@ -73,10 +73,10 @@ const dagCopyCounts = ({ plan, world }: RunSoFar): readonly number[] =>
 function commitsAtRisk({ plan, world, at }: Omit<RunSoFar, 'events'>): number {
   if (world.sqlServers.length === 0) return 0;
   const replicas = replicaReportsAt(plan, world, at).toSorted(
-    (one, other) => one.missing - other.missing,
+    (one, other) => one.commitsBehind - other.commitsBehind,
   );
   const bestRunning = replicas.find(({ process }) => process === 'runs');
-  return Math.max(replicas[1]?.missing ?? 0, bestRunning?.missing ?? 0);
+  return Math.max(replicas[1]?.commitsBehind ?? 0, bestRunning?.commitsBehind ?? 0);
 }
 
 /** Counts the data that only the most recent copy has. */

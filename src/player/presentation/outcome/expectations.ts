@@ -35,7 +35,7 @@ export function brokenInvariants(execution: Execution): { at: Instant; what: str
   const unbroken = new Set(INVARIANTS);
   forEachStateChange(execution, (at, world) => {
     for (const invariant of unbroken) {
-      const what = invariant.broken(plan, world);
+      const what = invariant.findViolation(plan, world);
       if (what === null) continue;
       broken.push({ at, what });
       unbroken.delete(invariant);

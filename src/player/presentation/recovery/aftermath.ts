@@ -67,18 +67,23 @@ export function aftermathOf(present: IncrementalRun, from: Instant, isFault: boo
   const events: SimulationEvent[] = [];
   let lastAt = from;
   let awaitsEffects = isFault && run.world.service.value === 'online';
-  while (run.next !== undefined && run.next <= from + MAX_WAIT && events.length < MAX_EVENTS) {
-    const eventCount = run.occurrences.length;
-    run.advanceTo(run.next);
+  while (
+    run.nextTaskAt !== undefined &&
+    run.nextTaskAt <= from + MAX_WAIT &&
+    events.length < MAX_EVENTS
+  ) {
+    const eventCount = run.events.length;
+    run.advanceTo(run.nextTaskAt);
     const isOnline = run.world.service.value === 'online';
-    for (const event of run.occurrences.slice(eventCount)) {
+    for (const event of run.events.slice(eventCount)) {
       const { kind, at } = event;
       if (kind === 'cluster-not-found' || (!isOnline && BACKGROUND_EVENTS.has(kind))) continue;
       const isSeparate = DISTANT_EVENTS.has(kind) || (DELAYED_EFFECTS.has(kind) && !awaitsEffects);
       if (isSeparate && at > lastAt + QUIET_TIME)
         return { events, endsAt: lastAt + SETTLING_TIME, later: event };
       // One burst of packet loss shows what the others would do.
-      awaitsEffects &&= isOnline && kind !== 'heartbeats-unanswered' && !EVENT_MESSAGES[kind].asks;
+      awaitsEffects &&=
+        isOnline && kind !== 'heartbeats-unanswered' && !EVENT_MESSAGES[kind].needsDecision;
       events.push(event);
       lastAt = at;
     }

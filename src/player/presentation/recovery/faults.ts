@@ -125,7 +125,11 @@ function faultsWithButtons(situation: Situation): Fault[] {
   );
 }
 
-const button = (action: string, label: string): ActionButton => ({ action, label, breaks: false });
+const button = (action: string, label: string): ActionButton => ({
+  action,
+  label,
+  causesFault: false,
+});
 
 const restartButton = (node: string): ActionButton => button(`restart ${node}`, `Restart ${node}`);
 
@@ -212,7 +216,7 @@ function dagDiskFaults(situation: Situation): Fault[] {
     if (verbs.includes('repair') || verbs.includes('seed-copy')) return [];
     const state = disk.value === 'failed' ? 'has failed' : `is ${disk.value}`;
     const text = `the disk for ${part.replace('.', ' on ')} ${state}`;
-    return { kind: disk.value === 'full' ? 'full' : 'reseed', part, text };
+    return { kind: disk.value === 'full' ? 'disk-full' : 'reseed', part, text };
   });
 }
 

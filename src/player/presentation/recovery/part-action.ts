@@ -33,8 +33,8 @@ function hardwareBehind(situation: Situation, id: string): string | undefined {
 }
 
 function failureOf(situation: Situation, id: string): ActionButton | undefined {
-  return menuActionsOf(situation, id).find(({ action, breaks, isQuiet }) =>
-    id in situation.plan.resources ? action === `crash ${id}` : breaks && !isQuiet,
+  return menuActionsOf(situation, id).find(({ action, causesFault, isLatent }) =>
+    id in situation.plan.resources ? action === `crash ${id}` : causesFault && !isLatent,
   );
 }
 

@@ -32,7 +32,7 @@ const MAINTENANCE_FAULTS: ReadonlySet<FaultKind> = new Set([
   'deletion',
   'reseed',
   'dirty',
-  'filling',
+  'disk-filling',
   'backup',
 ]);
 
@@ -63,7 +63,7 @@ function candidatesIn(situation: Situation): readonly ActionButton[] {
   const repairs = faults.flatMap(({ repair }) => repair ?? []);
   // An administrator frees space on a full disk, instead of giving up the copy on it.
   const isDiskFull = faults.some(
-    ({ kind, part }) => kind === 'full' && isActiveStorage(situation, part),
+    ({ kind, part }) => kind === 'disk-full' && isActiveStorage(situation, part),
   );
   // A cluster service cannot start without the quorum disk, and retries automatically.
   const isFutile = (kind: FaultKind): boolean =>
@@ -79,7 +79,7 @@ function candidatesIn(situation: Situation): readonly ActionButton[] {
         ),
     )
     .flatMap((id) => availableActions(situation, id))
-    .filter((button) => button.repairs && !includesAction(repairs, button))
+    .filter((button) => button.isRepair && !includesAction(repairs, button))
     .filter((button) => !isDiskFull || !traitsOf(button).switchesOver);
   return [
     ...faults.flatMap(({ kind, repair }) => (!isFutile(kind) && repair) || []),

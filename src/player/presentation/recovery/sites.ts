@@ -40,6 +40,6 @@ export function siteSwitchoversOf(plan: Plan, faults: readonly Fault[]): readonl
     const nodes = plan.nodes.filter((id) => site.parts.includes(id));
     if (lost.includes(site) || nodes.length === 0) return [];
     const label = `Switch over to ${siteName(site)}`;
-    return { action: `force-quorum ${nodes.join(' ')}`, label, breaks: false };
+    return { action: `force-quorum ${nodes.join(' ')}`, label, causesFault: false };
   });
 }

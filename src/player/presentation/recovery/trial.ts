@@ -11,7 +11,7 @@ export interface Situation extends RunSoFar {
 }
 
 function situationOf(plan: Plan, simulation: IncrementalRun, at: Instant): Situation {
-  return { plan, world: simulation.world, at, events: simulation.occurrences, simulation };
+  return { plan, world: simulation.world, at, events: simulation.events, simulation };
 }
 
 export function situationAt(execution: Execution, at: Instant): Situation {

@@ -118,5 +118,5 @@ function isUnnoticed(events: readonly SimulationEvent[], at: Instant): boolean {
     ({ kind, at: when, rule }) =>
       when <= at && !FAULT_CONSEQUENCES.includes(kind) && rule !== 'end-with-service',
   );
-  return last !== undefined && EVENT_MESSAGES[last.kind].breaks === true;
+  return last !== undefined && EVENT_MESSAGES[last.kind].isUndetectedFault === true;
 }

@@ -35,21 +35,21 @@ const idsOf = (...kinds: readonly ClusterComponentKind[]): string[] =>
 const nodeLists = fc.shuffledSubarray(idsOf('node'), { minLength: 1 });
 
 const valueFor = (property: PropertyName): fc.Arbitrary<number | string> => {
-  const { takes, from, to, inHours }: PropertyRange = CLUSTER_PROPERTIES[property];
-  if (takes === 'failback') return fc.constantFrom('prevent', 'allow');
-  if (takes === 'restart') return fc.constantFrom('leave', 'restart', 'fail-over');
+  const { valueType, min, max, inHours }: PropertyRange = CLUSTER_PROPERTIES[property];
+  if (valueType === 'failback') return fc.constantFrom('prevent', 'allow');
+  if (valueType === 'restart') return fc.constantFrom('leave', 'restart', 'fail-over');
   if (inHours)
-    return fc.integer({ min: from / 3_600_000, max: to / 3_600_000 }).map((h) => h * 3_600_000);
-  if (takes !== 'nodes') return fc.integer({ min: from, max: to });
+    return fc.integer({ min: min / 3_600_000, max: max / 3_600_000 }).map((h) => h * 3_600_000);
+  if (valueType !== 'nodes') return fc.integer({ min, max });
   const lists = nodeLists.map((ids) => ids.join(','));
-  return from === 0 ? fc.oneof(lists, fc.constant('none')) : lists;
+  return min === 0 ? fc.oneof(lists, fc.constant('none')) : lists;
 };
 
 const setActions = fc
   .constantFrom(...(Object.keys(CLUSTER_PROPERTIES) as PropertyName[]))
   .chain((property): fc.Arbitrary<Action> => {
-    const { of } = CLUSTER_PROPERTIES[property];
-    const part = of === 'cluster' ? fc.constant(null) : fc.constantFrom(...idsOf(of));
+    const { scope } = CLUSTER_PROPERTIES[property];
+    const part = scope === 'cluster' ? fc.constant(null) : fc.constantFrom(...idsOf(scope));
     return fc.record({
       verb: fc.constant('set'),
       part,

@@ -10,10 +10,10 @@ test.each(VERBS)('the role of %s agrees with its buttons and its repair', (verb)
   const { role, repairedBy } = traitsOf({ verb });
   const buttons = actionDefinitionsOf(verb).flatMap(({ button }) => button ?? []);
   const contradictions = {
-    'a button breaks something': role !== 'fault' && buttons.some(({ breaks }) => breaks),
+    'a button breaks something': role !== 'fault' && buttons.some(({ causesFault }) => causesFault),
     'a button repairs something':
-      (role === 'fault' || role === 'operation') && buttons.some(({ repairs }) => repairs),
-    'no button repairs anything': role === 'repair' && !buttons.some(({ repairs }) => repairs),
+      (role === 'fault' || role === 'operation') && buttons.some(({ isRepair }) => isRepair),
+    'no button repairs anything': role === 'repair' && !buttons.some(({ isRepair }) => isRepair),
     'its repair is a fault': repairedBy && traitsOf({ verb: repairedBy }).role === 'fault',
   };
   expect(Object.entries(contradictions).filter(([, isTrue]) => isTrue)).toEqual([]);

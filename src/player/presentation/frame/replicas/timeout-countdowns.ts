@@ -21,17 +21,17 @@ function dialStateOf(
   timeout: TimeoutState,
   outage: TimeoutsExpiredInOutage | null,
 ): TimeoutCountdownView['look'] {
-  const { id, left, isHeard, isIdle } = timeout;
-  if (!outage) return left === null ? 'rests' : left === 0 ? 'rang' : 'runs';
+  const { id, remaining, isEnforced, isIdle } = timeout;
+  if (!outage) return remaining === null ? 'rests' : remaining === 0 ? 'rang' : 'runs';
   const expiry = outage.rings.find((one) => one.id === id);
   if (expiry && outage.decides?.id === id) return 'decides';
   if (expiry) return expiry.isHeard ? 'rang' : 'unheard';
   if (isIdle) return 'idle';
-  if (left === null) return 'goes';
+  if (remaining === null) return 'goes';
   // A session ends without a timeout event when no replica is the primary.
-  if (id === 'session' && isHeard && left === 0) return 'idle';
+  if (id === 'session' && isEnforced && remaining === 0) return 'idle';
   // If a timeout reached zero but logged no event, its server was frozen at the time.
-  return isHeard && left > 0 ? 'runs' : 'unheard';
+  return isEnforced && remaining > 0 ? 'runs' : 'unheard';
 }
 
 /** Returns a dial. Like the event log, it gives the time of an expiry since the first action. */
@@ -41,10 +41,10 @@ export function timeoutCountdownView(
   { node, other, partner }: Readonly<Record<'node' | 'other' | 'partner', string>>,
   firstActionAt: Instant,
 ): TimeoutCountdownView {
-  const { id, allowance } = timeout;
+  const { id, duration } = timeout;
   const dialState = dialStateOf(timeout, outage);
   const hasExpired = outage?.rings.some((one) => one.id === id) ?? false;
-  const left = hasExpired ? 0 : (timeout.left ?? allowance);
+  const left = hasExpired ? 0 : (timeout.remaining ?? duration);
   const expiry =
     dialState === 'decides'
       ? outage?.decides
@@ -72,6 +72,6 @@ export function timeoutCountdownView(
     says: closedOn ? `closed by ${closedOn}` : statusText,
     // Rounded like the time of the expiry, but never to 0 while the timeout is still running.
     seconds: left > 0 ? Math.max(1, Math.round(left / 1_000)) : 0,
-    left: Math.round((left / allowance) * 1_000) / 1_000,
+    left: Math.round((left / duration) * 1_000) / 1_000,
   };
 }

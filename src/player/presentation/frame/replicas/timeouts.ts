@@ -28,12 +28,12 @@ function localTimeoutOf(
   isOff: boolean,
   primaryTimeouts: readonly TimeoutReport[] | null,
 ): TimeoutState {
-  if (isOff) return { ...nodeTimeout, left: 0, isHeard: false, isIdle: false };
-  if (!nodeTimeout.isHeard) return { ...nodeTimeout, isIdle: false };
+  if (isOff) return { ...nodeTimeout, remaining: 0, isEnforced: false, isIdle: false };
+  if (!nodeTimeout.isEnforced) return { ...nodeTimeout, isIdle: false };
   const primaryTimeout = primaryTimeouts?.find(({ id }) => id === nodeTimeout.id);
   return primaryTimeout
     ? { ...primaryTimeout, isIdle: false }
-    : { ...nodeTimeout, left: null, rangAt: null, isIdle: true };
+    : { ...nodeTimeout, remaining: null, expiredAt: null, isIdle: true };
 }
 
 /** Returns the state of the lease, session, heartbeat and health check timeouts for a node. */
@@ -53,15 +53,15 @@ export function timeoutStatesOf(
     if (nodeTimeout.id === 'lease' || nodeTimeout.id === 'health')
       return localTimeoutOf(nodeTimeout, isOff, primaryTimeouts);
     if (nodeTimeout.id === 'session') {
-      const isHeard = replicas.some(({ process }) => process === 'runs');
+      const isEnforced = replicas.some(({ process }) => process === 'runs');
       const closure = execution.occurrences.find(
-        (event) => event.at === nodeTimeout.rangAt && isSessionClosure(event),
+        (event) => event.at === nodeTimeout.expiredAt && isSessionClosure(event),
       );
       const closedOn = closure?.kind === 'session-lost' ? closure.values.node : undefined;
-      return { ...nodeTimeout, isHeard, isIdle: !isHeard && !primaryTimeouts, closedOn };
+      return { ...nodeTimeout, isEnforced, isIdle: !isEnforced && !primaryTimeouts, closedOn };
     }
     const runningTimeout = [nodeTimeout, ...replicas.flatMap((one) => timeoutsFor(one.node))].find(
-      ({ id, left }) => id === nodeTimeout.id && left !== null,
+      ({ id, remaining }) => id === nodeTimeout.id && remaining !== null,
     );
     return { ...(runningTimeout ?? nodeTimeout), isIdle: false };
   });
