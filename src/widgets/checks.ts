@@ -136,9 +136,12 @@ function checkStorage({ plan, world }: ClusterState): Finding[] {
 
 function checkCopy({ frame: { copy } }: ClusterState): Finding[] {
   if (!copy) return [];
-  const { group: part, status, toCopy, toReplay, hasPassiveCopy } = copy;
+  const { group: part, status, copyQueueLength, replayQueueLength, hasPassiveCopy } = copy;
   const summary = status === 'Healthy' ? good : status === 'Failed' ? bad : doubtful;
-  const queues = Object.entries({ CopyQueueLength: toCopy, ReplayQueueLength: toReplay });
+  const queues = Object.entries({
+    CopyQueueLength: copyQueueLength,
+    ReplayQueueLength: replayQueueLength,
+  });
   return [
     { part, cells: ['SummaryCopyStatus'], ...summary(status) },
     ...(hasPassiveCopy ? queues : []).map(([name, length]) => ({

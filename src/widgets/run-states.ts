@@ -13,7 +13,7 @@ export function runOf(scenario: Scenario, actions: readonly string[]): NarratedR
 }
 
 export function stateAt(run: NarratedRun, at: Instant): ClusterState {
-  return { plan: run.plan, world: run.worldAt(at), frame: run.watchedUntil(at).frameAt(at) };
+  return { plan: run.plan, world: run.worldAt(at), frame: run.extendedTo(at).frameAt(at) };
 }
 
 /** The evenly spaced points, from 0 to just below 1, at which a command's effect is drawn. */

@@ -134,7 +134,7 @@ describe('simulate exit codes', () => {
 
   test('a violated invariant is reported with a command and a link that reproduce it', () => {
     const simulation = simulationOf('scc-two-nodes --do "60.2s power-off NODE1"');
-    const invariantViolations = [{ at: 97_200, what: 'two nodes write to one disk' }];
+    const invariantViolations = [{ at: 97_200, message: 'two nodes write to one disk' }];
     const [message, command, link] = describeRunFailures({ ...simulation, invariantViolations });
     expect(message).toBe(
       'scc-two-nodes: invariant violated at 97200 ms (seed 1): two nodes write to one disk',

@@ -7,7 +7,7 @@ test('the comparison chart connects every shared phase and labels only the longe
   const difference: RunDifference = {
     headline: '',
     names: ['', ''],
-    waits: [[], []],
+    downtimeSteps: [[], []],
     seconds: [45, 40],
     shared: [
       { length: 3_000, from: [0, 0] },

@@ -10,8 +10,12 @@ import { expect, test } from 'vitest';
 const scenario = 'scc-two-nodes';
 
 function graphAt(at: string): DependencyGraph {
-  const { nodes, identity } = staticDiagramFrameAt({ scenario, run: 'pull-the-plug', at }).frame;
-  return dependencyGraphOf(nodes[identity.place]?.resources ?? []);
+  const { nodes, clusteredServer } = staticDiagramFrameAt({
+    scenario,
+    run: 'pull-the-plug',
+    at,
+  }).frame;
+  return dependencyGraphOf(nodes[clusteredServer.ownerIndex]?.resources ?? []);
 }
 
 test('the graph has one arrow for each dependency in the scenario', () => {
@@ -38,9 +42,12 @@ test.each([
   [['0s crash information-store', '5m power-off NODE1'], [], 7],
 ])('the ending of %j marks %j as failed, and keeps %i start times', (actions, failed, started) => {
   const run = runTimedActions(planOf(loadScenario(scenario)), actions);
-  const { nodes, identity } = run.frameAt(run.end);
+  const { nodes, clusteredServer } = run.frameAt(run.end);
   const histories = resourceHistoriesAt(run, run.end);
-  const { resources } = dependencyGraphOf(nodes[identity.place]?.resources ?? [], histories);
+  const { resources } = dependencyGraphOf(
+    nodes[clusteredServer.ownerIndex]?.resources ?? [],
+    histories,
+  );
   expect(resources.filter(({ failure }) => failure).map(({ box }) => box.id)).toEqual(failed);
   expect(resources.filter(({ state }) => /\d/.test(state))).toHaveLength(started);
   const restored = run.execution.occurrences.findLast(({ kind }) => kind === 'service-restored');

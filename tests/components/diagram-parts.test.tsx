@@ -57,7 +57,7 @@ test.each([
   ['ag-three-replicas', ['0s power-off SQL1', '0s power-off SQL2'], 'SQL3', 'no quorum'],
 ])('in %s, after %j, %s is blocked but not drawn as failed', (scenario, actions, id, reason) => {
   const frame = frameOf(scenario, scenario === 'scr' ? '2h' : '50s', ...actions);
-  expect(frame.nodes.find((node) => node.id === id)?.blocked?.short).toBe(reason);
+  expect(frame.nodes.find((node) => node.id === id)?.blocked?.shortText).toBe(reason);
   const server = draw(frame).querySelector<HTMLElement>(`[data-server="${id}"]`);
   expect(server?.dataset).toMatchObject({ tone: 'online', owns: 'false' });
   expect(server?.textContent).toMatch(/quorum|array|disk failure/i);
@@ -88,7 +88,7 @@ test.each([
 ])('in %s, "%s" is not drawn as a failure, but "%s" is', (scenario, planned, fault) => {
   const failuresAfter = (action: string): number =>
     draw(frameOf(scenario, '20m', `0s ${action}`)).querySelectorAll(
-      '[data-tone="failed"]:not(.glyph), [data-failed="true"], [data-look="still"]',
+      '[data-tone="failed"]:not(.glyph), [data-failed="true"], [data-state="unresponsive"]',
     ).length;
   expect(failuresAfter(planned)).toBe(0);
   expect(failuresAfter(fault)).toBeGreaterThan(0);

@@ -60,7 +60,7 @@ test('a step is announced with its explanation, and the ending with the next act
   const simulation = createTestSimulation();
   simulation.act('fail array');
   simulation.explainFromStart();
-  const { text, why } = simulation.$view.get().frame.moment ?? {};
+  const { text, why } = simulation.$view.get().frame.narratedEvent ?? {};
   expect(announcementsOf(simulation)).toEqual([`0:00. ${text}. ${why}`]);
   simulation.skipToEnding();
   const { label, cost } = endingOf(simulation.$view.get())?.next ?? {};

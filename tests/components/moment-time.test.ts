@@ -10,12 +10,12 @@ test.each([
   [659_600, '11 min'],
   [765_000, '12 min'],
 ])('a moment after %i ms is labelled %s', (elapsed, label) => {
-  expect(describeMomentTime({ happened: from + elapsed }, { from })).toBe(label);
+  expect(describeMomentTime({ eventAt: from + elapsed }, { from })).toBe(label);
 });
 
 test('the moment that ends a long outage has the same time as the downtime', () => {
   for (let downtime = 14_400_000; downtime < 14_520_000; downtime += 700)
-    expect(describeMomentTime({ happened: from + downtime }, { from })).toBe(
+    expect(describeMomentTime({ eventAt: from + downtime }, { from })).toBe(
       describeDuration(downtime),
     );
 });

@@ -30,7 +30,7 @@ test('Narration shows why an action was refused instead of the current event', (
   simulation.act('move EXMBX NODE2');
   renderNarration(simulation);
   expect(document.querySelector('.panel-text .headline')?.textContent).toBe(
-    simulation.$view.get().refusal,
+    simulation.$view.get().notice,
   );
 });
 
@@ -77,7 +77,7 @@ test('playback shows only headlines, and stepping shows the explanation', () => 
 test('a refusal is shown without the command that it suggests', () => {
   const simulation = createTestSimulation();
   simulation.act('restore-backup mailbox-database');
-  expect(simulation.$view.get().refusal).not.toContain('take-offline');
+  expect(simulation.$view.get().notice).not.toContain('take-offline');
   expect(renderNarration(simulation)).toMatch(/Take it offline first\.$/);
 });
 

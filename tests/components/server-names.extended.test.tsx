@@ -43,7 +43,7 @@ function viewsAt(run: NarratedRun, at: Instant) {
     diagram: renderedText(<Diagram frame={frame} detail="parts" />),
     status: renderedText(<StatusBar run={run} frame={frame} />),
     description: presentation.describeFrame(frame),
-    wait: frame.wait,
+    wait: frame.pendingOperation,
     menus: presentation.componentMenusOf(plan, world, at),
     repairs: presentation.unlistedRepairsOf(execution, at, []),
     owner: presentation.runMetricForDisplay('owner', run).text,

@@ -49,7 +49,7 @@ test('a static diagram names the failed hardware in text', () => {
 test('a static diagram of a service without users shows the state of the service', () => {
   const still = staticDiagramFrameAt({ scenario: 'failback', run: 'back-at-noon', at: '11h' });
   const { container } = render(<StaticClusterDiagram {...still} />);
-  const status = `${still.frame.identity.name} is online`;
+  const status = `${still.frame.clusteredServer.name} is online`;
   expect(container.querySelector('.static-status b')?.textContent).toBe(status);
   expect(container.innerHTML).not.toContain('0 of 0');
 });

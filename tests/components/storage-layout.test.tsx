@@ -16,7 +16,7 @@ const partsIn = (diagram: Element, selector: string) =>
 test('a static diagram is one image without controls or inline styles, even during a move', () => {
   const frame = frameOf('scc-two-nodes', '25s', '0s power-off NODE1');
   const { container } = render(
-    <Diagram frame={{ ...frame, handover: { from: 0, done: 0.5 } }} detail="parts" />,
+    <Diagram frame={{ ...frame, groupMove: { from: 0, progress: 0.5 } }} detail="parts" />,
   );
   expect(container.querySelector('[role="img"]')?.getAttribute('aria-label')).toContain('NODE2');
   expect(container.querySelectorAll('button, [tabindex], [style]')).toHaveLength(0);
@@ -119,8 +119,8 @@ test('a restore fills the database disk from the backup while mail queues', () =
 
 test('a restored backup has no age while its logs are replayed', () => {
   const actions = ['0s fail E', '10m repair E', '12m restore-backup mailbox-database'];
-  expect(frameOf('one-server', '1m', ...actions).backup?.word).toContain('12');
-  expect(frameOf('one-server', '47m', ...actions).backup?.word).not.toMatch(/\d/);
+  expect(frameOf('one-server', '1m', ...actions).backup?.statusText).toContain('12');
+  expect(frameOf('one-server', '47m', ...actions).backup?.statusText).not.toMatch(/\d/);
 });
 
 test('the simplest diagram draws the quorum disk only if it fails', () => {
@@ -158,7 +158,7 @@ test('after a restore, logs travel from the log disk to the database disk, and b
   const actions = ['0s fail E', '10m repair E', '12m restore-backup mailbox-database'];
   const { replay, nodes } = frameOf('one-server', '47m', ...actions);
   const { replayed = 0, total = 0 } = replay ?? {};
-  expect(nodes[0]?.rows[0]?.shortWord).toBe(`${replayed + 1}/${formatCount(total)}`);
+  expect(nodes[0]?.rows[0]?.shortStatusText).toBe(`${replayed + 1}/${formatCount(total)}`);
   const diagram = draw('one-server', '47m', ...actions);
   const countOn = (disk: string) =>
     Number(diagram.querySelector(`[data-part="${disk}"] .log-count`)?.getAttribute('data-count'));

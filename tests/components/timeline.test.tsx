@@ -56,7 +56,7 @@ test.each([
   simulation.playScriptedRun(script);
   const { narratedRun: run, episode } = simulation.$view.get();
   assert(episode);
-  const { markers, places } = timelineLayoutOf({
+  const { markers, markerPositions } = timelineLayoutOf({
     run,
     original: null,
     episode,
@@ -66,7 +66,7 @@ test.each([
     remPx: 16,
   });
   expect(markers.map(({ role }) => role)).toEqual(['fault', 'action', 'recovery']);
-  expect((places[2] ?? 0) - (places[1] ?? 0)).toBeGreaterThan(30);
+  expect((markerPositions[2] ?? 0) - (markerPositions[1] ?? 0)).toBeGreaterThan(30);
 });
 
 test('following the text shows only the labels reached so far, and none is current', () => {

@@ -82,7 +82,7 @@ const captionOf = ({ state, headline, cause }: Ending): string =>
  * been repaired by then. The frame then goes back to the outage.
  */
 function subjectOf({ run, at, stop }: PlayableState, ending: Ending): [Instant, string] {
-  if (ending.names.length > 0) return [stop, captionOf(ending)];
+  if (ending.partNames.length > 0) return [stop, captionOf(ending)];
   const outage = findOutages(run.timeline.service).findLast(({ to }) => to <= stop);
   if (!outage) return [at, ending.headline];
   const { from, to } = outage;

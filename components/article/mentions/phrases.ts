@@ -69,13 +69,13 @@ export function mentionFinderFor(
   frame: Frame,
   servers: readonly { id: string; name: string }[],
 ): MentionFinder {
-  const { nodes, identity, databases, heartbeats } = frame;
+  const { nodes, clusteredServer, databases, heartbeats } = frame;
   const ids = [...nodes, ...(databases?.rows ?? [])].map(({ id }) => id);
   const patterns = [
     ...Object.entries(PHRASES)
       .filter(([name]) => partsNamed(frame, name).length > 0)
       .map(([name, pattern]) => [name, wholeWords(`(?:${pattern})s?`, 'gi')] as const),
-    ...[...ids, ...(heartbeats.length > 0 ? [identity.group] : [])].map(
+    ...[...ids, ...(heartbeats.length > 0 ? [clusteredServer.group] : [])].map(
       (id) => [id, wholeWords(asPattern(id), 'g')] as const,
     ),
     ...servers.map(({ id, name }) => [id, wholeWords(asPattern(name), 'g')] as const),

@@ -38,7 +38,7 @@ function showSharedRun(player: HTMLElement, plays: boolean): void {
 function openRun(simulation: SimulationStore, run: string, isShared: boolean): void {
   const linked = parseShareLink(simulation.plan, run);
   simulation.open(linked);
-  const plays = Boolean(linked.actions && linked.plays);
+  const plays = Boolean(linked.actions && linked.autoplay);
   if (plays) continuePlayback(simulation);
   const [player, link] = [figureRootOf(SIMULATION_ID), takeFollowedLink()];
   if (!player) return;
@@ -63,7 +63,7 @@ function LinkedRun({ simulation, run, isShared, simulationRef }: LinkedRunProps)
 }
 
 function RunInView(props: ComponentProps<typeof RunView>): VNode {
-  const hasRun = props.mode !== 'rest';
+  const hasRun = props.mode !== 'idle';
   // The narration grows when a run starts, which can push the ending below a laptop's window.
   useEffect(() => {
     const player = figureRootOf(SIMULATION_ID);

@@ -105,7 +105,7 @@ function placeTooltip(tooltip: HTMLElement, part: Element): void {
 }
 
 interface DiagramElementDefinitionProps {
-  readonly frame: Pick<Frame, 'definitions' | 'moment'>;
+  readonly frame: Pick<Frame, 'definitions' | 'narratedEvent'>;
   /** The ID of the component whose menu is open. The menu already shows its definition. */
   readonly selected: string;
 }
@@ -119,7 +119,7 @@ export function DiagramElementDefinition({
   const [part, setPart] = useState<Element | null>(null);
   useEffect(() => trackPart(tooltip.current?.parentElement as HTMLElement, setPart), []);
   // Hides the tooltip on each new event, so that it does not cover what changed.
-  useEffect(() => setPart(null), [frame.moment?.id]);
+  useEffect(() => setPart(null), [frame.narratedEvent?.id]);
   useLayoutEffect(() => {
     const diagram = part?.closest('.cluster-diagram');
     const mark = (isDefined: boolean): void => {

@@ -5,7 +5,7 @@ import { DiagramElementDefinition } from './DiagramElementDefinition.tsx';
 import { animateTraffic } from './traffic/animate-traffic.ts';
 
 interface DiagramAreaProps {
-  readonly frame: Pick<Frame, 'definitions' | 'moment'>;
+  readonly frame: Pick<Frame, 'definitions' | 'narratedEvent'>;
   /** The ID of the component whose menu is open, if any. */
   readonly selected?: string;
   /** True while playback is too fast to show moving objects. */

@@ -51,7 +51,7 @@ export function HomeDemo(props: HomeDemoProps): VNode {
   return (
     <>
       <StatusBar run={view.narratedRun} frame={view.frame} ending={ending} />
-      {mode === 'rest' && <span class="invites-pull" hidden />}
+      {mode === 'idle' && <span class="invites-pull" hidden />}
       <InteractiveDiagram
         frame={displayedFrameOf(view, isPlaying)}
         detail={detail}
@@ -67,7 +67,7 @@ export function HomeDemo(props: HomeDemoProps): VNode {
         {...{ simulation, view, mode, menu, ready, detail, answer, footer }}
         prompt={children}
       >
-        {(view.episode ?? view.refusal) && (
+        {(view.episode ?? view.notice) && (
           <ToolRow ready={ready} reset={simulation.startOver}>
             {/* At other times, the round button is the pause control. */}
             {view.episode && !isPlaying && mode !== 'playing' && <AnimationSwitch />}

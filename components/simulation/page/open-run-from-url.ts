@@ -15,7 +15,7 @@ export function openRunOnUrlChange(id: string, simulation: SimulationStore): () 
     if (encodedRun === undefined) return;
     const linked = parseShareLink(simulation.plan, encodedRun);
     simulation.open(linked);
-    if (linked.actions && linked.plays) continuePlayback(simulation);
+    if (linked.actions && linked.autoplay) continuePlayback(simulation);
     // A link to the state that its own paragraph describes leaves the text in control.
     if (heldCueOf($article.get())?.state !== urlFragment()) giveControlToReader(id);
     const player = figureRootOf(id);

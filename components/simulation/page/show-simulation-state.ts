@@ -9,7 +9,13 @@ import { REPLAY_MS, controllerOf, type Transition } from '../../article/stage/st
 const TRANSITION_MS = 600;
 
 function initialStateOf({ plan }: SimulationStore): ParsedShareLink {
-  return { actions: [], at: plan.scenario.start, changed: '', isLater: false, plays: false };
+  return {
+    actions: [],
+    at: plan.scenario.start,
+    scenarioChanges: '',
+    isNewerVersion: false,
+    autoplay: false,
+  };
 }
 
 function isCurrentRun(simulation: SimulationStore, { actions }: ParsedShareLink): boolean {
@@ -69,10 +75,10 @@ export function showSimulationState(
     : initialStateOf(simulation);
   if (state.actions === null) return undefined;
   const open = (): void => simulation.open(state, {}, true);
-  if (transition === 'animate' && !state.plays && isCurrentRun(simulation, state))
+  if (transition === 'animate' && !state.autoplay && isCurrentRun(simulation, state))
     return animateTo(simulation, state.at, open);
   // Rewinding would make a log jump back on its way.
-  if (!(state.plays && normalOperation.$playing.get())) open();
-  if (state.plays) normalOperation.begin();
+  if (!(state.autoplay && normalOperation.$playing.get())) open();
+  if (state.autoplay) normalOperation.begin();
   return undefined;
 }

@@ -27,7 +27,7 @@ export interface LayerOptions {
 function narratedLayersOf(view: SimulationView): readonly DiagramLayer[] {
   const { plan, execution } = view.narratedRun;
   const moments = view.episode?.moments.filter(({ at }) => at <= view.cursor) ?? [];
-  const event = view.frame.moment && execution.occurrences[view.frame.moment.id];
+  const event = view.frame.narratedEvent && execution.occurrences[view.frame.narratedEvent.id];
   const latest = endingOf(view)?.layers ?? (event ? layersOfEvent(plan, event) : []);
   return [...moments.flatMap(({ layers }) => layers), ...latest];
 }
@@ -114,7 +114,7 @@ export function useFocus(
   const { names = [], subjects = [] } = attention.figure === id ? attention : {};
   const ending = endingOf(view);
   const values = focusOf(frame, useNamedValues(id, view), []);
-  const focus = [...new Set([...focusOf(frame, names, ending?.names), ...values])];
+  const focus = [...new Set([...focusOf(frame, names, ending?.partNames), ...values])];
   const chosen = attention.pointedName ? [attention.pointedName] : subjects;
   // Unless the text chooses, a moment highlights its subject, and an ending nothing.
   const highlight =

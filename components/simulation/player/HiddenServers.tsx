@@ -9,7 +9,7 @@ import { prefersReducedMotion } from '../../shared/browser/reduced-motion.ts';
 function serverOfStep(view: SimulationView): string | undefined {
   const { frame, episode } = view;
   const { plan, execution, timeline } = view.narratedRun;
-  const event = frame.moment && execution.occurrences[frame.moment.id];
+  const event = frame.narratedEvent && execution.occurrences[frame.narratedEvent.id];
   if (!event) return undefined;
   const ids = ['node' in event.values ? event.values.node : null, ...event.subject.split('.')];
   const named = plan.nodes.find((id) => ids.includes(id));

@@ -4,15 +4,15 @@ import { isAtEnding, type SimulationView } from '#stores';
 /** Returns the frame to draw. When playback stops, nothing is left in mid-air to contradict the text. */
 export function displayedFrameOf(view: SimulationView, isPlaying: boolean): Frame {
   const { frame } = view;
-  const { mail, handover, copy } = frame;
+  const { mail, groupMove, copy } = frame;
   if (isAtEnding(view))
     return {
       ...frame,
-      handover: null,
+      groupMove: null,
       mail: mail && { ...mail, delivery: null },
       copy: copy && { ...copy, logShipping: { ...copy.logShipping, transit: null } },
     };
-  return !isPlaying && handover?.done === 0
-    ? { ...frame, handover: { ...handover, done: 1 } }
+  return !isPlaying && groupMove?.progress === 0
+    ? { ...frame, groupMove: { ...groupMove, progress: 1 } }
     : frame;
 }

@@ -10,11 +10,11 @@ const TITLES = {
   spare: 'No copy yet',
 } as const;
 
-function describeSide({ role, database: { word, mailboxes } }: CopySideView): string {
+function describeSide({ role, database: { statusText, mailboxes } }: CopySideView): string {
   const deletions = mailboxes.flatMap(({ name, isDeleted }) =>
     isDeleted ? `mailbox ${name} deleted` : [],
   );
-  return `${TITLES[role]}: ${deletions.join(', ') || word}.`;
+  return `${TITLES[role]}: ${deletions.join(', ') || statusText}.`;
 }
 
 /** Draws only the two databases of a replicated storage group. */
@@ -27,7 +27,7 @@ export function DatabasePair({ copy }: { readonly copy: StorageGroupCopyView }):
           {sides.map(({ role, database }) => (
             <div key={role}>
               <b>{TITLES[role]}</b>
-              <DatabaseDisk {...database} word="" />
+              <DatabaseDisk {...database} statusText="" />
             </div>
           ))}
         </div>

@@ -62,8 +62,8 @@ interface DependencyDiagramProps {
 
 /** Draws the node that owns the resource group, with an arrow from each dependency. */
 export function DependencyDiagram({ frame, histories }: DependencyDiagramProps): VNode | null {
-  const { nodes, identity } = frame;
-  const node = nodes[identity.place];
+  const { nodes, clusteredServer } = frame;
+  const node = nodes[clusteredServer.ownerIndex];
   if (!node) return null;
   const graph = dependencyGraphOf(node.resources, histories);
   return (
@@ -72,7 +72,10 @@ export function DependencyDiagram({ frame, histories }: DependencyDiagramProps):
         mode="still"
         description={`Resources on ${node.name}: ${describeDependencyGraph(graph)}`}
       >
-        <Server node={nodeHeaderOf(frame, node, identity.isHeld)} isOwner={identity.isHeld}>
+        <Server
+          node={nodeHeaderOf(frame, node, clusteredServer.isOwnerRunning)}
+          isOwner={clusteredServer.isOwnerRunning}
+        >
           <GraphTable {...graph} />
         </Server>
       </Canvas>

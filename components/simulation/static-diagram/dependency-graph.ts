@@ -28,17 +28,17 @@ export interface DependencyGraph {
   readonly arrows: readonly GraphArrow[];
 }
 
-const rowOf = ({ place }: ResourceBoxView): number => 2 * (place[3] - 2);
+const rowOf = ({ gridArea }: ResourceBoxView): number => 2 * (gridArea[3] - 2);
 
 export const countTo = (length: number): number[] => Array.from({ length }, (_, index) => index);
 
 /** In the stack of resources, each column is a chain of dependencies, read from the bottom up. */
 function arrowsOf(boxes: readonly ResourceBoxView[]): GraphArrow[] {
-  const columnCount = Math.max(0, ...boxes.map(({ place }) => place[2] - 1));
+  const columnCount = Math.max(0, ...boxes.map(({ gridArea }) => gridArea[2] - 1));
   const arrows: GraphArrow[] = [];
   for (const column of countTo(columnCount)) {
     const chain = boxes
-      .filter(({ place: [left, , right] }) => left <= column + 1 && column + 1 < right)
+      .filter(({ gridArea: [left, , right] }) => left <= column + 1 && column + 1 < right)
       .toSorted((one, other) => rowOf(one) - rowOf(other));
     for (const [index, to] of chain.entries()) {
       const from = chain[index + 1];
@@ -67,8 +67,8 @@ export function dependencyGraphOf(
     const isWaiting = isStarting && box.tone === 'offline' && awaited.length > 0;
     const { onlineAt, failure } = histories?.get(box.id) ?? {};
     const online = onlineAt ? `online at\u00a0${onlineAt.replace(' ', '\u00a0')}` : 'online';
-    const word = box.tone === 'online' ? online : box.word;
-    const [left, , right] = box.place;
+    const word = box.tone === 'online' ? online : box.statusText;
+    const [left, , right] = box.gridArea;
     return {
       box,
       dependencies,

@@ -16,22 +16,22 @@ import { Wire } from '../../simulation/diagram/parts/Wire.tsx';
 import '../../simulation/diagram/parts/DiskArray.css';
 
 interface Knowledge extends Pick<Finding, 'tone'> {
-  readonly word: string;
+  readonly statusText: string;
   readonly isChecked: boolean;
 }
 
 interface Inspection extends ClusterState {
-  /** Returns what the reader knows about a part. Its word is empty if no check covers it. */
+  /** Returns what the reader knows about a part. Its statusText is empty if no check covers it. */
   readonly about: (part: string) => Knowledge;
 }
 
 function Cable({ id, about }: Pick<Inspection, 'about'> & { readonly id: string }): VNode {
-  const { tone, word } = about(id);
-  const intactState = tone === 'offline' && word ? 'dead' : 'idle';
+  const { tone, statusText } = about(id);
+  const intactState = tone === 'offline' && statusText ? 'no-link' : 'idle';
   return (
     <div class="inspected-cable" data-tone={tone}>
       <Wire id={id} name={id} state={tone === 'failed' ? 'cut' : intactState} />
-      <i>{word}</i>
+      <i>{statusText}</i>
     </div>
   );
 }
@@ -43,16 +43,16 @@ function InspectedServer({
   about,
 }: Inspection & { readonly node: NodeView }): VNode {
   const { id, name } = node;
-  const { tone, word, isChecked } = plan.quorum ? about(id) : { ...node, isChecked: true };
+  const { tone, statusText, isChecked } = plan.quorum ? about(id) : { ...node, isChecked: true };
   const group = about(plan.subject.id);
   const isOwner = frame.owner === id && (group.isChecked || !plan.quorum);
   // A standalone server has no cluster checks, so its state and its service are always shown.
   const service =
     frame.service === 'online'
-      ? ({ tone: 'online', word: 'available' } as const)
-      : ({ tone: 'failed', word: 'unavailable' } as const);
+      ? ({ tone: 'online', statusText: 'available' } as const)
+      : ({ tone: 'failed', statusText: 'unavailable' } as const);
   const hosted =
-    group.isChecked && !isOwner ? ({ tone: 'offline', word: 'not here' } as const) : group;
+    group.isChecked && !isOwner ? ({ tone: 'offline', statusText: 'not here' } as const) : group;
   const row = plan.quorum
     ? { ...hosted, label: plan.subject.name }
     : { ...service, label: 'Mailbox database' };
@@ -60,15 +60,23 @@ function InspectedServer({
     <div>
       <Cable id={cableId(id, frame.publicNetwork.id)} about={about} />
       <Server
-        node={{ id, name, tone, word, short: word, hasPower: !isChecked || node.hasPower, plug: 1 }}
+        node={{
+          id,
+          name,
+          tone,
+          statusText,
+          shortStatusText: statusText,
+          hasPower: !isChecked || node.hasPower,
+          plugPosition: 1,
+        }}
         isOwner={isOwner}
       >
         <Resource
           id={plan.subject.id}
           label={row.label}
           tone={row.tone}
-          word={row.word}
-          shortWord={row.word}
+          statusText={row.statusText}
+          shortStatusText={row.statusText}
         />
       </Server>
       <div class="inspected-row">
@@ -95,11 +103,18 @@ function InspectedArrays({ plan, frame: { copy }, about }: Inspection): VNode {
               <b>{name}</b> <i>{role}</i>
             </span>
             {disks.map((disk) => {
-              const { tone, word } = about(disk.id);
+              const { tone, statusText } = about(disk.id);
               return (
                 <Disk
                   key={disk.id}
-                  disk={{ ...disk, tone, word, owner: null, hasDamagedPage: false, room: null }}
+                  disk={{
+                    ...disk,
+                    tone,
+                    statusText,
+                    owner: null,
+                    hasDamagedPage: false,
+                    space: null,
+                  }}
                 />
               );
             })}
@@ -113,11 +128,11 @@ function InspectedArrays({ plan, frame: { copy }, about }: Inspection): VNode {
 function LogShipping({ frame: { copy }, about }: Inspection): VNode | null {
   if (!copy) return null;
   const status = about(copy.group);
-  const isBehind = status.isChecked && copy.hasPassiveCopy && copy.toCopy > 1;
+  const isBehind = status.isChecked && copy.hasPassiveCopy && copy.copyQueueLength > 1;
   return (
     <div class="inspected-shipping" data-tone={isBehind ? 'pending' : status.tone}>
       <span>
-        <b>Log shipping</b> {isBehind ? `${copy.toCopy} logs behind` : status.word}
+        <b>Log shipping</b> {isBehind ? `${copy.copyQueueLength} logs behind` : status.statusText}
       </span>
     </div>
   );
@@ -146,10 +161,11 @@ export function InspectionDiagram({
   );
   const about = (id: string): Knowledge => {
     const finding = known.find(({ part }) => part === id);
-    if (finding) return { tone: finding.tone, word: finding.status.toLowerCase(), isChecked: true };
+    if (finding)
+      return { tone: finding.tone, statusText: finding.status.toLowerCase(), isChecked: true };
     return {
       tone: 'offline',
-      word: findings.some(({ part }) => part === id) ? 'not checked' : '',
+      statusText: findings.some(({ part }) => part === id) ? 'not checked' : '',
       isChecked: false,
     };
   };

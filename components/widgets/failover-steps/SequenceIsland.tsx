@@ -57,7 +57,8 @@ function SequenceView({ simulation, commands, ready }: RunViewProps): VNode | nu
   const { from, to } = sequence;
   const position = Math.min(to, Math.max(from, cursor));
   const seek = (at: Instant): void => {
-    if (isPreview) simulation.open({ actions, at, changed: '', isLater: false, plays: false });
+    if (isPreview)
+      simulation.open({ actions, at, scenarioChanges: '', isNewerVersion: false, autoplay: false });
     else simulation.seek(at);
   };
   return (

@@ -67,7 +67,7 @@ function useFreeze(simulation: SimulationStore) {
   useLayoutEffect(() => simulation.setSpeed(speed), [simulation, speed]);
   const show = (next: Freeze, at: Instant): void => {
     const actions = freezeAndResumeActions(plan, next);
-    simulation.open({ actions, at, changed: '', isLater: false, plays: false });
+    simulation.open({ actions, at, scenarioChanges: '', isNewerVersion: false, autoplay: false });
   };
   /** Changes the freeze target or duration, and moves playback to the new outcome. */
   const change = (changes: Partial<Freeze>): void => {
@@ -112,11 +112,11 @@ interface FreezeNarrationProps {
 
 /** Shows the question, then the current event, then the outcome. */
 function FreezeNarration({ thresholds, view, outcome }: FreezeNarrationProps): VNode {
-  const { refusal, frame, narratedRun } = view;
-  const { text, why } = refusal
-    ? { text: refusal, why: '' }
+  const { notice, frame, narratedRun } = view;
+  const { text, why } = notice
+    ? { text: notice, why: '' }
     : ((outcome && describeFreezeOutcome(narratedRun, outcome, thresholds)) ??
-      frame.moment ??
+      frame.narratedEvent ??
       QUESTION);
   return (
     <FigureNote>

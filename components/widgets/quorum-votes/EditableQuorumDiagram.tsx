@@ -129,7 +129,7 @@ export function EditableQuorumDiagram({ controller }: QuorumControllerProps): VN
   useLayoutEffect(() => listen(area.current as HTMLElement, controller), [controller]);
   return (
     <DiagramWithDefinitions
-      frame={{ definitions: hintsOf(controller), moment: null }}
+      frame={{ definitions: hintsOf(controller), narratedEvent: null }}
       areaRef={area}
     >
       <QuorumDiagram

@@ -62,10 +62,17 @@ function VotingServer({ quorumState, id, isActive }: VotingServerProps): VNode {
     : hasQuorum
       ? (['online', 'Running'] as const)
       : (['pending', siteTone === 'failed' ? 'No quorum' : 'Running'] as const);
-  const word = isActive ? 'active' : '';
+  const statusText = isActive ? 'active' : '';
   return (
     <Server
-      node={{ id, tone, word, short: word, hasPower: isOn, plug: Number(isOn) }}
+      node={{
+        id,
+        tone,
+        statusText,
+        shortStatusText: statusText,
+        hasPower: isOn,
+        plugPosition: Number(isOn),
+      }}
       isOwner={isActive}
     >
       <span class="server-state">
@@ -80,10 +87,10 @@ function VotingWitness({ quorumState }: StateProps): VNode {
   const { cluster, design } = quorumState;
   const vote = voteOf(quorumState, 'witness');
   const state = !cluster.isWitnessOn
-    ? ({ tone: 'failed', word: 'no power' } as const)
+    ? ({ tone: 'failed', statusText: 'no power' } as const)
     : vote
-      ? ({ tone: 'online', word: 'running' } as const)
-      : ({ tone: 'offline', word: 'not voting (dynamic quorum)' } as const);
+      ? ({ tone: 'online', statusText: 'running' } as const)
+      : ({ tone: 'offline', statusText: 'not voting (dynamic quorum)' } as const);
   const { witness, isWitnessAServer }: QuorumProduct = QUORUM_PRODUCTS[design.product];
   const title = witness ?? '';
   const icon = isWitnessAServer ? SERVER_ICON : remoteWitnessTypeOf().icon;
@@ -198,7 +205,10 @@ export function QuorumDiagram(props: QuorumDiagramProps): VNode {
   );
   const routesIn = (arrangement: Arrangement) =>
     routed.flatMap((id) => {
-      const [from, to] = [clientTapOf(arrangement, entrySiteOf(map, id)), arrangement.taps.get(id)];
+      const [from, to] = [
+        clientTapOf(arrangement, entrySiteOf(map, id)),
+        arrangement.connectionPoints.get(id),
+      ];
       return to ? [routeBetween(arrangement, from, to)] : [];
     });
   return (

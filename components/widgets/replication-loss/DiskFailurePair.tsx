@@ -49,7 +49,7 @@ function Copy({ role, logDisk, logs, databaseDisk, databaseState }: CopyState): 
 }
 
 const describeCopy = ({ role, logDisk, databaseDisk, databaseState }: CopyState): string =>
-  `${role}: log disk ${logDisk.word || 'working'}, database ${databaseDisk.word || databaseState}.`;
+  `${role}: log disk ${logDisk.statusText || 'working'}, database ${databaseDisk.statusText || databaseState}.`;
 
 function ServerPicture({ copies, canCopyLogs }: DiskFailureState): VNode {
   return (

@@ -70,7 +70,9 @@ function Network({ picture, hasTraffic }: PictureProps): VNode {
       {warning && <b class="network-warning">{warning}</b>}
       {nodes.map(({ id, cable, hasAddress }, place) => (
         <span key={id} data-place={place}>
-          {(cable === 'used' || cable === 'asks') && <i class="client-route" data-state={cable} />}
+          {(cable === 'used' || cable === 'requesting') && (
+            <i class="client-route" data-state={cable} />
+          )}
           <span class="client-cables">
             <span class="wire-part" data-state={cable} />
           </span>
@@ -90,13 +92,13 @@ function Network({ picture, hasTraffic }: PictureProps): VNode {
 function Arbiters({ picture: { arbiters, fencing } }: PictureProps): VNode {
   return (
     <div class="arbiters">
-      {arbiters.map(({ name, word, tone, cables }, index) => (
+      {arbiters.map(({ name, statusText, tone, cables }, index) => (
         <div key={index} class="arbiter" data-shared={cables.length > 1}>
           {cables.map((state, cable) => (
             <span key={cable} class="wire-part" data-state={state} />
           ))}
           <span class="witness-box" data-tone={tone}>
-            <b>{name}</b> <i>{word}</i>
+            <b>{name}</b> <i>{statusText}</i>
           </span>
         </div>
       ))}
@@ -119,14 +121,14 @@ export function SplitBrainDiagram({ picture, hasTraffic = false }: PictureProps)
     >
       <div class="two-columns node-pair" data-elastic>
         <Network picture={picture} hasTraffic={hasTraffic} />
-        {nodes.map((node, place) => (
-          <Server key={node.id} node={node} isOwner={node.isActive} place={place}>
+        {nodes.map((node, position) => (
+          <Server key={node.id} node={node} isOwner={node.isActive} position={position}>
             <div class={arbiters.length > 0 ? 'resource-rows' : 'resource-rows whole-service'}>
               {node.resources.map((resource) => (
                 <Resource
                   key={resource.label}
                   id={resource.label}
-                  shortWord={resource.word}
+                  shortStatusText={resource.statusText}
                   {...resource}
                 />
               ))}
@@ -137,7 +139,7 @@ export function SplitBrainDiagram({ picture, hasTraffic = false }: PictureProps)
           <span
             class="heartbeat-link"
             data-tone={isLinked ? 'online' : 'failed'}
-            data-flows={isLinked && nodes.every(({ cable }) => cable !== 'dead')}
+            data-flows={isLinked && nodes.every(({ cable }) => cable !== 'no-link')}
           >
             <span>{LINK_LABELS[link]}</span>{' '}
             <span class="heartbeat-wire" data-cut={!isLinked || undefined}>

@@ -15,7 +15,7 @@ function simplified(frame: Frame, isPlaying: boolean): Frame {
   const transit = (isPlaying && copy?.logShipping.transit) || null;
   return {
     ...frame,
-    moment: null,
+    narratedEvent: null,
     mail: mail && { ...mail, delivery: null },
     copy: copy && { ...copy, dataLoss: null, logShipping: { ...copy.logShipping, transit } },
   };

@@ -32,7 +32,7 @@ export interface SimulationResult {
   /** The scripted run (the scenario's `try` entry) that was executed, if any. */
   readonly scriptedRun: Try | undefined;
   readonly expectations: readonly ExpectationResult[];
-  readonly invariantViolations: readonly { readonly at: Instant; readonly what: string }[];
+  readonly invariantViolations: readonly { readonly at: Instant; readonly message: string }[];
 }
 
 function loadWithOverrides(options: SimulateOptions, folders: readonly string[]): Scenario {

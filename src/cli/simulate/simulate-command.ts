@@ -82,8 +82,8 @@ export function describeRunFailures({
     ...expectations
       .filter(({ holds }) => !holds)
       .map(({ expected, found }) => `${id}: expected ${expected}, but the result was ${found}`),
-    ...invariantViolations.flatMap(({ at, what }) => [
-      `${id}: invariant violated at ${at} ms (seed ${seed}): ${what}`,
+    ...invariantViolations.flatMap(({ at, message }) => [
+      `${id}: invariant violated at ${at} ms (seed ${seed}): ${message}`,
       `  ${buildSimulateShellCommand(run)}`,
       `  ${buildShareLinkFragment(run, at)}`,
     ]),

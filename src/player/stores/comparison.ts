@@ -97,9 +97,9 @@ const PLAYBACK_DURATION: Milliseconds = 20_000;
 const TIMELINE_PADDING_FACTOR = 4 / 3;
 
 /** Returns the times that the next and previous buttons jump to, in order. */
-function stopTimesOf({ rows, waits: downtimeSteps }: RunDifference): readonly Milliseconds[] {
+function stopTimesOf({ rows, downtimeSteps }: RunDifference): readonly Milliseconds[] {
   const ends = [
-    ...rows.flatMap(({ seen: interval }) => (interval ? [interval.to - 1] : [])),
+    ...rows.flatMap(({ interval }) => (interval ? [interval.to - 1] : [])),
     ...downtimeSteps.flatMap((one) => one.slice(-1).map(({ to }) => to)),
   ].toSorted((one, other) => one - other);
   return ends.filter((at, index) => at - (ends[index - 1] ?? -2) > 1);

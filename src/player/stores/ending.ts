@@ -10,7 +10,7 @@ export function isAtEnding({
   narratedRun,
 }: SimulationView): boolean {
   if (!episode || cursor < episode.until || narration === 'moment') return false;
-  return cursor >= narratedRun.end || (frame.moment?.at ?? 0) <= episode.until;
+  return cursor >= narratedRun.end || (frame.narratedEvent?.at ?? 0) <= episode.until;
 }
 
 const endings = new WeakMap<SimulationView, Ending>();

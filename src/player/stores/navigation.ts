@@ -44,7 +44,7 @@ function stepTimesOf(
 }
 
 function prepareToPlay({ $view, show }: ViewStore): void {
-  const { cursor, narratedRun, episode, narration, refusal } = $view.get();
+  const { cursor, narratedRun, episode, narration, notice } = $view.get();
   if (!episode) return show(cursor < narratedRun.end ? cursor : 0);
   const { from, until, end } = episode;
   const summary = { narration: 'summary' } as const;
@@ -53,7 +53,7 @@ function prepareToPlay({ $view, show }: ViewStore): void {
   else if (cursor < from && from === narratedRun.firstActionAt) show(cursor, replay());
   else if (cursor < from) show(cursor, { ...summary, episode: firstEpisodeOf(narratedRun) });
   else if (cursor === until) show(cursor + 1, summary);
-  else if (narration !== 'summary' || refusal) show(cursor, summary);
+  else if (narration !== 'summary' || notice) show(cursor, summary);
 }
 
 /**
@@ -85,14 +85,14 @@ export function createNavigation(viewStore: ViewStore, jump: ViewUpdater): RunNa
     },
     prepareToPlay: () => prepareToPlay(viewStore),
     limitEpisode(limits) {
-      const { cursor, narratedRun, refusal } = $view.get();
-      show(cursor, { episode: firstEpisodeOf(narratedRun, limits), refusal });
+      const { cursor, narratedRun, notice } = $view.get();
+      show(cursor, { episode: firstEpisodeOf(narratedRun, limits), notice });
     },
     waitLonger() {
       const { cursor, narratedRun } = $view.get();
       const from = narratedRun.firstActionAt ?? cursor;
       const until = from + (cursor < from + DAY ? DAY : 7 * DAY);
-      jump(until, { narratedRun: narratedRun.watchedUntil(until), narration: 'summary' });
+      jump(until, { narratedRun: narratedRun.extendedTo(until), narration: 'summary' });
     },
   };
 }

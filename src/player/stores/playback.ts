@@ -75,7 +75,7 @@ export function advancePosition(
 const STILL_GAP: Milliseconds = 20;
 
 /** Returns the real time to wait before requesting the next frame. */
-export function frameGapOf({ handover, mail, copy }: Frame, speed: PlaybackSpeed): Milliseconds {
+export function frameGapOf({ groupMove, mail, copy }: Frame, speed: PlaybackSpeed): Milliseconds {
   const isTimelineFast = speed !== 'reading' && speed > 1;
-  return isTimelineFast || handover || mail?.delivery || copy?.logShipping.transit ? 0 : STILL_GAP;
+  return isTimelineFast || groupMove || mail?.delivery || copy?.logShipping.transit ? 0 : STILL_GAP;
 }

@@ -37,12 +37,12 @@ export interface SimulationView {
    * The message to show: why an action or link was refused, or a notice that the link is from
    * another scenario version. Empty if there is none.
    */
-  readonly refusal: string;
+  readonly notice: string;
 }
 
 type ViewSource = Pick<
   SimulationView,
-  'history' | 'narratedRun' | 'episode' | 'narration' | 'refusal'
+  'history' | 'narratedRun' | 'episode' | 'narration' | 'notice'
 >;
 
 /** The fields to change in the view. With a new `history`, the run and episode default to its own. */
@@ -62,8 +62,11 @@ function captionOf(
   frame: Frame,
 ): NarratedEvent | null {
   const moment = narration !== 'steps' && episode?.moments.findLast(({ at }) => at <= frame.at);
-  if (moment && narration === 'summary') return { ...moment, text: moment.headline, why: '' };
-  const caption = moment ? explainKeyMoment(narratedRun, moment) : frame.moment;
+  if (moment && narration === 'summary') {
+    const { id, at, eventAt, headline, partNames } = moment;
+    return { id, at, happened: eventAt, text: headline, why: '', names: partNames };
+  }
+  const caption = moment ? explainKeyMoment(narratedRun, moment) : frame.narratedEvent;
   return caption && currentAlternativeRun(history).isLoadedByArticle
     ? inThirdPerson(narratedRun.execution, caption)
     : caption;
@@ -80,7 +83,7 @@ function viewOf(source: ViewSource, at: Instant): SimulationView {
     ...source,
     cursor,
     episode,
-    frame: { ...frame, moment: captionOf({ ...source, episode }, frame) },
+    frame: { ...frame, narratedEvent: captionOf({ ...source, episode }, frame) },
     world: narratedRun.worldAt(cursor),
     history,
     seenUntil: currentAlternativeRun(history).seenUntil,
@@ -90,7 +93,7 @@ function viewOf(source: ViewSource, at: Instant): SimulationView {
 function sourceOf(history: RunHistory, change: ViewUpdate = {}): ViewSource {
   const narratedRun = change.narratedRun ?? narrateRun(currentAlternativeRun(history));
   const episode = change.episode ?? firstEpisodeOf(narratedRun);
-  return { history, narratedRun, episode, narration: 'summary', refusal: '' };
+  return { history, narratedRun, episode, narration: 'summary', notice: '' };
 }
 
 /** Creates a view store at the start of a scenario, with no actions. */
@@ -101,7 +104,7 @@ export function createViewStore(plan: Plan): ViewStore {
     show(at, change = {}) {
       const previousView = $view.get();
       const source = change.history ? sourceOf(change.history, change) : previousView;
-      const view = viewOf({ ...source, refusal: '', ...change }, at);
+      const view = viewOf({ ...source, notice: '', ...change }, at);
       $view.set({ ...view, frame: reuseUnchanged(previousView.frame, view.frame) });
     },
   };

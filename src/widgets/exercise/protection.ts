@@ -21,9 +21,9 @@ function protectionByCopy(copy: NonNullable<ClusterState['frame']['copy']>): Pro
       remainingTask: 'Restore replication. Until then, the passive copy receives no new logs.',
     };
   // One log is normally in transit.
-  if (copy.toCopy <= 1) return { summary: 'Passive copy up to date' };
+  if (copy.copyQueueLength <= 1) return { summary: 'Passive copy up to date' };
   return {
-    summary: `Passive copy ${describeCount(copy.toCopy, 'log')} behind`,
+    summary: `Passive copy ${describeCount(copy.copyQueueLength, 'log')} behind`,
     remainingTask:
       'Fix the slow log shipping. Until the passive copy catches up, the mail in the copy queue is at risk.',
   };

@@ -5,7 +5,7 @@ import type { ClusterState } from '../checks.ts';
 export function describeWorkInProgress({ plan, world, frame }: ClusterState): string[] {
   const starting = world.nodes.filter(({ system }) => system.value === 'booting');
   const isActivating = world.copies.some(({ activation }) => activation !== null);
-  const logs = isActivating ? (frame.copy?.toCopy ?? 0) : 0;
+  const logs = isActivating ? (frame.copy?.copyQueueLength ?? 0) : 0;
   const rate = describeDuration(plan.scenario.parameters.copyDurationPerLog);
   return [
     ...starting.map(({ id }) => `${nameOf(plan, id)} is starting.`),

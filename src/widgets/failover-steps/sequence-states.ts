@@ -70,8 +70,8 @@ export function arbiterStateAt(run: NarratedRun, at: Instant): SequenceLabel {
   const world = run.worldAt(at);
   const disk = world.disks.find(({ id }) => id === run.plan.quorum?.disk);
   if (!disk) {
-    const { tone = 'offline', word = '' } = run.frameAt(at).witness ?? {};
-    return label(tone === 'online' ? 'owner' : tone, capitalised(word));
+    const { tone = 'offline', statusText = '' } = run.frameAt(at).witness ?? {};
+    return label(tone === 'online' ? 'owner' : tone, capitalised(statusText));
   }
   if (!world.nodes.some((node) => canAccessDisk(run.plan, world, node, disk).holds))
     return label('failed', 'Unreachable');

@@ -66,8 +66,12 @@ export function initialDiagramFrame(cluster: Scenario): Frame {
 
 /** Shows a network that does not carry heartbeats yet. */
 function withoutHeartbeats(heartbeat: HeartbeatView): HeartbeatView {
-  const lanes = heartbeat.lanes.map((lane) => ({ ...lane, flows: false, beat: null }));
-  return { ...heartbeat, tone: 'offline', word: 'Heartbeats not started', lanes };
+  const directions = heartbeat.directions.map((lane) => ({
+    ...lane,
+    isLinkUp: false,
+    delivery: null,
+  }));
+  return { ...heartbeat, tone: 'offline', statusText: 'Heartbeats not started', directions };
 }
 
 export function hasReached(current: InstallStage, stage: InstallStage): boolean {
@@ -88,7 +92,7 @@ function partiallyInstalledNode(
       ? boxes.map((box) =>
           isInstalled(STAGE_BY_RESOURCE_BOX[box.id] ?? 'servers')
             ? box
-            : { ...box, tone: 'offline', word: '' },
+            : { ...box, tone: 'offline', statusText: '' },
         )
       : [];
   const isOff = index === 1 && isSecondNodeOff && isInstalled('array') && !isInstalled('member');
@@ -102,18 +106,18 @@ function partiallyInstalledNode(
     ...node,
     activity: isOff ? 'off' : isOwner && isInstalled('database') ? 'active' : 'passive',
     tone: isOff ? 'offline' : 'online',
-    word: node.id === loggedOnNode ? 'logged on' : '',
+    statusText: node.id === loggedOnNode ? 'logged on' : '',
     // A narrow diagram has no room for the label, but the wizard's title bar also names the node.
-    short: '',
+    shortStatusText: '',
     hasPower: !isOff,
-    plug: isOff ? 0 : 1,
+    plugPosition: isOff ? 0 : 1,
     cables: isInstalled('networks')
       ? node.cables.map((cable) => ({ ...cable, state: 'idle' }))
       : [],
     paths: isInstalled('array')
       ? node.paths.map((path) => ({ ...path, state: isOwner ? 'used' : 'idle' }))
       : [],
-    signal: null,
+    reservationCommand: null,
     resources: installedBoxes(node.resources),
     rows: installedBoxes(node.rows),
     strayDisks: isInstalled('cluster') ? node.strayDisks : null,
@@ -129,11 +133,13 @@ function partiallyInstalledStorage(storage: StorageView, stage: InstallStage): S
   const word = isFormatted ? 'empty' : unformatted;
   return {
     ...storage,
-    words: isClustered ? storage.words : ['Shared disks:', word],
+    caption: isClustered ? storage.caption : ['Shared disks:', word],
     disks: storage.disks.map((disk) => ({
       ...disk,
       owner: isClustered ? disk.owner : null,
-      word: hasReached(stage, disk.holds === 'quorum' ? 'cluster' : 'database') ? disk.word : word,
+      statusText: hasReached(stage, disk.holds === 'quorum' ? 'cluster' : 'database')
+        ? disk.statusText
+        : word,
       ...(!isFormatted && { tone: 'offline', letter: '' }),
     })),
   };
@@ -143,7 +149,7 @@ function partiallyInstalledStorage(storage: StorageView, stage: InstallStage): S
 export function partialInstallDiagramFrame(finished: Frame, progress: InstallProgress): Frame {
   const { stage, showsPlaceholders } = progress;
   const isInstalled = (other: InstallStage): boolean => hasReached(stage, other);
-  const { storage, identity, heartbeats } = finished;
+  const { storage, clusteredServer, heartbeats } = finished;
   return {
     ...finished,
     // Users connect only after the installation.
@@ -155,13 +161,13 @@ export function partialInstallDiagramFrame(finished: Frame, progress: InstallPro
       ? heartbeats.map((one) => (isInstalled('member') ? one : withoutHeartbeats(one)))
       : [],
     storage: partiallyInstalledStorage(storage, stage),
-    identity: {
-      ...identity,
-      isHeld: isInstalled('name'),
-      name: isInstalled('address') || showsPlaceholders ? identity.name : '',
+    clusteredServer: {
+      ...clusteredServer,
+      isOwnerRunning: isInstalled('name'),
+      name: isInstalled('address') || showsPlaceholders ? clusteredServer.name : '',
     },
     // A placeholder event, which only supplies the diagram's alternative text.
-    moment: {
+    narratedEvent: {
       id: 0,
       at: finished.at,
       happened: finished.at,

@@ -47,7 +47,7 @@ const emptied = (side: CopySideView): CopySideView => ({
   role: 'spare',
   replicationService: null,
   logDisk: { ...side.logDisk, tone: 'offline' },
-  database: { ...side.database, word: 'empty', tone: 'offline', seeded: null },
+  database: { ...side.database, statusText: 'empty', tone: 'offline', seedProgress: null },
 });
 
 /** Turns the first instant of seeding into a server on which LCR has not been enabled. */
@@ -98,7 +98,7 @@ export const beforeMounting = (
     {
       ...active,
       logs: copyOf(restored).logShipping.sides[1].logs.map((log) => ({ ...log, state: 'at-risk' })),
-      database: { ...active.database, word: 'dismounted', tone: 'offline' },
+      database: { ...active.database, statusText: 'dismounted', tone: 'offline' },
     },
   ]);
 

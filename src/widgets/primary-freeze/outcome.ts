@@ -46,7 +46,7 @@ function explainOutcome(
   decidingTimeout: TimeoutExpiry,
   primary: string,
 ): string {
-  const timeoutEvent = execution.occurrences[decidingTimeout.occurrence];
+  const timeoutEvent = execution.occurrences[decidingTimeout.eventId];
   if (!timeoutEvent) return '';
   const { text, why } = eventMessageWithoutEventIds(plan, timeoutEvent);
   const { name, owner } = plan.subject;
@@ -67,7 +67,8 @@ export function freezeOutcomeOf(run: NarratedRun): FreezeOutcome {
   const finishedAt = finishTimeOf(run);
   const primary = ownerOf(plan, run.worldAt(finishedAt));
   const decidingTimeout =
-    timeoutsExpiredInLatestOutage(execution.occurrences, timeline, finishedAt)?.decides ?? null;
+    timeoutsExpiredInLatestOutage(execution.occurrences, timeline, finishedAt)?.decidingExpiry ??
+    null;
   return withServerNames(plan, {
     kind: primary !== plan.subject.owner ? 'moves' : decidingTimeout ? 'restart' : 'pause',
     primary: nameOf(plan, primary),

@@ -62,15 +62,15 @@ function expiriesOf(run: NarratedRun, id: TimeoutReport['id'], from: Instant): S
   const { execution, timeline, plan } = run;
   const { finishedAt } = freezeOutcomeOf(run);
   const outage = timeoutsExpiredInLatestOutage(execution.occurrences, timeline, finishedAt);
-  const [first, second] = (outage?.rings ?? []).filter(
+  const [first, second] = (outage?.expiries ?? []).filter(
     (one) => one.id === id && (id === 'session' ? !one.wasClosed : one.node === plan.subject.owner),
   );
   if (!first) return [];
   const change = (expiry: typeof first, state: TimeoutBarState): StateChange => ({
-    state: expiry === outage?.decides ? 'decides' : state,
+    state: expiry === outage?.decidingExpiry ? 'decides' : state,
     after: expiry.at - from,
   });
-  if (first.isHeard) return [change(first, 'expired')];
+  if (first.isEnforced) return [change(first, 'expired')];
   return [change(first, 'unenforced'), ...(second ? [change(second, 'late')] : [])];
 }
 

@@ -28,7 +28,7 @@ export function talliesOf(quorumState: QuorumState): readonly TallyView[] {
       tone: partitionToneOf(partition),
       counted: minVotes,
       atMost: votes,
-      of: total,
+      total: total,
       needed,
       removed: QUORUM_PRODUCTS[design.product].hasDynamicQuorum ? configuredVotes - total : 0,
     };
@@ -53,5 +53,5 @@ export function voteOf(
     isWitness ? hasWitness : servers.some(({ id }) => id === voter),
   );
   if (!partition) return 'missing';
-  return partition.verdict === 'goes on' ? 'counted' : 'open';
+  return partition.verdict === 'goes on' ? 'counted' : 'uncounted';
 }

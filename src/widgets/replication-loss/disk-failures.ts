@@ -39,9 +39,9 @@ function copyStateOf(
   { logDisk, database }: CopySideView,
   logs: readonly LogFileView[],
 ): CopyState {
-  const { disk, tone, word } = database;
+  const { disk, tone, statusText } = database;
   const databaseDisk = disk.tone === 'online' ? { ...disk, tone } : disk;
-  return { role, logDisk, logs, databaseDisk, databaseState: word };
+  return { role, logDisk, logs, databaseDisk, databaseState: statusText };
 }
 
 function pictureAt({ run, copiedAt }: Activation, at: Instant): Picture {

@@ -19,17 +19,17 @@ type CableState = ConnectionView['state'] | undefined;
 
 interface PartState {
   readonly tone: DisplayStatus;
-  readonly word: string;
+  readonly statusText: string;
 }
 
 interface PictureNode extends PartState {
   readonly id: string;
-  readonly short: string;
+  readonly shortStatusText: string;
   readonly hasPower: boolean;
-  readonly plug: number;
+  readonly plugPosition: number;
   readonly isActive: boolean;
   readonly hasAddress: boolean;
-  /** The cable to the clients. It is `asks` if it carries requests that the node does not answer. */
+  /** The cable to the clients. It is `requesting` if it carries requests that the node does not answer. */
   readonly cable: CableState;
   readonly resources: readonly (PartState & { readonly label: string })[];
 }
@@ -57,8 +57,8 @@ const NODES: readonly NodeKey[] = ['first', 'second'];
 
 function cableOf(nodes: NodePairState, node: NodeKey): CableState {
   if (nodes[node] === 'active') return 'used';
-  if (node === 'second' && nodes.first === 'no-traffic') return 'asks';
-  return isDown(nodes[node]) ? 'dead' : undefined;
+  if (node === 'second' && nodes.first === 'no-traffic') return 'requesting';
+  return isDown(nodes[node]) ? 'no-link' : undefined;
 }
 
 function resourcesOf(
@@ -68,18 +68,18 @@ function resourcesOf(
 ): PictureNode['resources'] {
   const { resource, activeWord, passiveWord, manager } = SPLIT_BRAIN_PRODUCTS[product].parts;
   const states: Readonly<Record<SplitBrainNodeState, PartState>> = {
-    active: { tone: 'online', word: activeWord },
-    'no-traffic': { tone: 'online', word: activeWord },
-    passive: { tone: 'offline', word: passiveWord },
-    stopped: { tone: 'pending', word: 'read-only' },
-    frozen: { tone: 'failed', word: 'frozen' },
-    restarting: { tone: 'offline', word: 'stopped' },
-    off: { tone: 'offline', word: 'stopped' },
+    active: { tone: 'online', statusText: activeWord },
+    'no-traffic': { tone: 'online', statusText: activeWord },
+    passive: { tone: 'offline', statusText: passiveWord },
+    stopped: { tone: 'pending', statusText: 'read-only' },
+    frozen: { tone: 'failed', statusText: 'frozen' },
+    restarting: { tone: 'offline', statusText: 'stopped' },
+    off: { tone: 'offline', statusText: 'stopped' },
   };
   const service = { label: resource, ...states[state] };
   if (!manager) return [service];
   const isFrozen = fault === 'hang' && node === 'first';
-  const running: PartState = isFrozen ? states.frozen : { tone: 'online', word: 'running' };
+  const running: PartState = isFrozen ? states.frozen : { tone: 'online', statusText: 'running' };
   return [service, { label: manager, ...(isDown(state) ? states.off : running) }];
 }
 
@@ -89,10 +89,10 @@ function pictureNodeOf(run: SplitBrainRun, nodes: NodePairState, node: NodeKey):
   return {
     id: SERVING_NODE_LABELS[node],
     tone: tone === 'owner' || tone === 'offline' ? 'online' : tone,
-    word: text,
-    short: text,
+    statusText: text,
+    shortStatusText: text,
     hasPower: state !== 'off',
-    plug: 1,
+    plugPosition: 1,
     isActive: state === 'active',
     hasAddress: holdsAddress(state),
     cable: cableOf(nodes, node),
@@ -113,11 +113,12 @@ function fenceDevicesOf(
     .filter((node) => isSilent || isDown(nodes[node]));
   const arbiters = NODES.map((node): Arbiter => {
     const device = { name: 'Fence device', cables: [undefined] };
-    if (fenceDevice === 2) return { ...device, tone: 'offline', word: 'none', cables: ['dead'] };
-    if (isSilent) return { ...device, tone: 'failed', word: 'unavailable' };
+    if (fenceDevice === 2)
+      return { ...device, tone: 'offline', statusText: 'none', cables: ['no-link'] };
+    if (isSilent) return { ...device, tone: 'failed', statusText: 'unavailable' };
     return targets.includes(node)
-      ? { ...device, tone: 'pending', word: 'used' }
-      : { ...device, tone: 'online', word: 'ready' };
+      ? { ...device, tone: 'pending', statusText: 'used' }
+      : { ...device, tone: 'online', statusText: 'ready' };
   });
   const fencing = targets.map((target) => {
     const sender = SERVING_NODE_LABELS[target === 'first' ? 'second' : 'first'];
@@ -142,10 +143,10 @@ function sharedArbitersOf(
   if (!arbiter) return [];
   const { name } = arbiter;
   if (fault === 'stop-etcd')
-    return [{ name, tone: 'failed', word: 'not responding', cables: ['dead', 'dead'] }];
-  const word = past.findLast((event) => event.arbiter)?.arbiter ?? arbiter.word;
-  const firstCable = fault === 'hang' ? 'dead' : undefined;
-  return [{ name, word, tone: 'online', cables: [isLinked ? firstCable : 'cut', undefined] }];
+    return [{ name, tone: 'failed', statusText: 'not responding', cables: ['no-link', 'no-link'] }];
+  const statusText = past.findLast((event) => event.arbiter)?.arbiter ?? arbiter.word;
+  const firstCable = fault === 'hang' ? 'no-link' : undefined;
+  return [{ name, statusText, tone: 'online', cables: [isLinked ? firstCable : 'cut', undefined] }];
 }
 
 export function splitBrainPictureAt(run: SplitBrainRun, seconds: number): SplitBrainPicture {
@@ -179,9 +180,9 @@ export function describeSplitBrainPicture(picture: SplitBrainPicture): string {
   const sentences = [
     describeServingNodes(serving),
     warning,
-    ...nodes.map(({ id, word }) => `${id}: ${word}`),
+    ...nodes.map(({ id, statusText }) => `${id}: ${statusText}`),
     `The link between the nodes is ${isLinked ? 'up' : 'down'}`,
-    ...arbiters.map(({ name, word }) => `${name}: ${word}`),
+    ...arbiters.map(({ name, statusText }) => `${name}: ${statusText}`),
     ...fencing.map(({ text }) => text),
   ];
   return `${sentences.filter(Boolean).join('. ')}.`;

@@ -169,7 +169,7 @@ test('A watched run has its controls in view on a small laptop @desktop', async 
   await page.goto(PAGE);
   await page.locator('input[value="store-crashes"]').check();
   await page.getByRole('link', { name: 'Watch CCR' }).click();
-  await expect(page.locator('.player-panel:not([data-mode="rest"]) .playback')).toBeInViewport({
+  await expect(page.locator('.player-panel:not([data-mode="idle"]) .playback')).toBeInViewport({
     ratio: 0.9,
   });
 });

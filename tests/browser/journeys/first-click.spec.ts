@@ -52,7 +52,7 @@ test('The diagram answers a click at once, and the panel follows after a paint @
   const player = await openPlayerWithClockPaused(page);
   await player.plug.click();
   await expect(player.nodeBox('NODE1')).toHaveAttribute('data-power', 'false');
-  await expect(player.narration).toHaveAttribute('data-mode', 'rest');
+  await expect(player.narration).toHaveAttribute('data-mode', 'idle');
   await page.clock.runFor(100);
   await expect(player.narration).toHaveAttribute('data-mode', 'playing');
 });

@@ -113,7 +113,7 @@ test('A guess is not compared with a later run', async ({ page }) => {
   await player.explainEachStep();
   await player.button('Previous step').press('Enter');
   await player.diagram.locator('[data-plug][data-part="NODE2"]').press('Enter');
-  await player.expectEnding('absorbed');
+  await player.expectEnding('tolerated');
   await expect(player.root.locator('.quiz-answer')).toHaveCount(0);
 });
 
@@ -122,7 +122,7 @@ test('Powering off the passive node does not interrupt mail @desktop', async ({ 
   const player = new PlayerDriver(page, FIRST_SIMULATION_ID);
   await player.ready();
   await player.diagram.locator('[data-plug][data-part="NODE2"]').dblclick();
-  await player.expectEnding('absorbed');
+  await player.expectEnding('tolerated');
   await expect(player.mainButton).toHaveAttribute('data-suggests', 'power-on NODE2');
   await player.expectState({ service: 'online', owner: 'NODE1' });
   await player.clickUntilVisible(player.part('NODE2'), player.partMenu);
@@ -136,7 +136,7 @@ for (const { part, fault, repair, ending, service } of [
     part: 'private',
     fault: 'cut private',
     repair: 'mend private',
-    ending: 'absorbed',
+    ending: 'tolerated',
     service: 'online',
   },
 ] as const)

@@ -130,7 +130,7 @@ export class PlayerDriver {
     if (await this.sentence.isVisible()) return;
     await this.plug.press('Enter');
     await pressTool(this.root, 'Reset');
-    await expect(this.narration).toHaveAttribute('data-mode', 'rest');
+    await expect(this.narration).toHaveAttribute('data-mode', 'idle');
     await expect(this.sentence).toBeVisible();
   }
 

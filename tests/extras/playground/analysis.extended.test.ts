@@ -35,7 +35,7 @@ function play(cluster: Cluster, run: LinkedRun) {
   if (!state || !('cluster' in state)) throw new Error('the link has no cluster');
   const plan = planOf(clusterScenario(state.cluster, DEFAULTS, state));
   const parsed = parseShareLink(plan, state.run ?? '');
-  if (!parsed.actions) throw new Error(parsed.objection);
+  if (!parsed.actions) throw new Error(parsed.error);
   return narrateRun({ plan, actions: parsed.actions });
 }
 

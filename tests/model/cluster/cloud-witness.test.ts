@@ -63,7 +63,7 @@ test('messages, event IDs and the diagram describe a cloud witness, not a file s
   expect(log).toContain('SQL2 locks the cloud witness');
   expect(log).toContain('1658');
   expect(log).not.toMatch(/share|156[234]/);
-  const states = witnessIntervalsOf(execution).map(({ word }) => word);
+  const states = witnessIntervalsOf(execution).map(({ statusText }) => statusText);
   expect(states.join()).toContain('SQL2');
   expect(states.join()).not.toContain('share');
 });

@@ -45,8 +45,8 @@ describe('a synchronous secondary stops responding (Microsoft: Availability mode
 
 describe('lease errors in the SQL Server error log (errors 19407, 19419 and 19421)', () => {
   const errorsOf = (lines: readonly string[]): (readonly [number, string])[] =>
-    systemLogEventsOf(runAvailabilityGroup(lines).execution).flatMap(({ id, word }) =>
-      [19407, 19419, 19421].includes(id) ? [[id, word] as const] : [],
+    systemLogEventsOf(runAvailabilityGroup(lines).execution).flatMap(({ id, label }) =>
+      [19407, 19419, 19421].includes(id) ? [[id, label] as const] : [],
     );
 
   test('a frozen SQL Server logs the errors only when it resumes', () => {

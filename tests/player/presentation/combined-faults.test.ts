@@ -28,7 +28,7 @@ describe('hardware', () => {
 
   test('a disk that fails while it is filling is described as failed', () => {
     const { storage } = frameAfter('one-server', ['0s fill L 160kB', '1s fail L'], 3);
-    expect(storage.words).toEqual(['Disk L:', 'failed']);
+    expect(storage.caption).toEqual(['Disk L:', 'failed']);
   });
 });
 
@@ -58,15 +58,15 @@ describe('availability groups', () => {
     [['0s suspend-copy SQL2.sql', '15s resume-copy SQL2.sql']],
     [['0s hang SQL2', '1s suspend-copy SQL2.sql']],
   ])('no session timeout runs or expires after %j', (lines) => {
-    expect(sessionDialAfter(lines, 15)).toMatchObject({ left: 1 });
+    expect(sessionDialAfter(lines, 15)).toMatchObject({ remainingFraction: 1 });
   });
 
   test('the session timeout does not apply while the group is offline', () => {
-    expect(sessionDialAfter(['0s take-offline AG1'], 30)?.says).toBe('does not apply');
+    expect(sessionDialAfter(['0s take-offline AG1'], 30)?.statusText).toBe('does not apply');
   });
 
   test('a replica whose server is booting is labelled as starting', () => {
-    expect(replicasAfter(['0s restart SQL2'], 60)?.replicas[1]?.word).toBe('starting');
+    expect(replicasAfter(['0s restart SQL2'], 60)?.replicas[1]?.statusText).toBe('starting');
   });
 
   test('suspending a replica ends only the waiting and automatic failover that it had', () => {

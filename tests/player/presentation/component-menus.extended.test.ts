@@ -151,8 +151,8 @@ test('a node that has lost quorum and finds no cluster is shown as trying to joi
     .run();
   const at = execution.steadyAt;
   const menus = componentMenusOf(execution.run.plan, worldAt(execution, at), at);
-  expect(menus.find(({ id }) => id === 'NODE2')?.word).toBe('trying to join the cluster');
-  expect(frameOfExecution(execution, at).nodes[1]?.word).toBe('trying to join');
+  expect(menus.find(({ id }) => id === 'NODE2')?.statusText).toBe('trying to join the cluster');
+  expect(frameOfExecution(execution, at).nodes[1]?.statusText).toBe('trying to join');
 });
 
 test.each([
@@ -161,7 +161,7 @@ test.each([
 ])('only the log disk offers %s', (verb, at) => {
   const { execution } = cluster().at('0s', 'remove-log mailbox-database open').run();
   const disks = ['Q', 'L', 'E'].filter((id) =>
-    componentMenuOf(execution.run.plan, worldAt(execution, at), at, id).presses.some(({ action }) =>
+    componentMenuOf(execution.run.plan, worldAt(execution, at), at, id).buttons.some(({ action }) =>
       action.startsWith(verb),
     ),
   );
@@ -173,10 +173,10 @@ test.each(['fail array', 'stop-cluster-service NODE2', 'hang NODE2', 'power-off 
   (action) => {
     const { execution } = cluster().at('0s', action).run();
     for (const { at } of execution.occurrences.slice(0, 40))
-      for (const { id, word, activity } of frameOfExecution(execution, at).nodes) {
+      for (const { id, statusText, activity } of frameOfExecution(execution, at).nodes) {
         const menu = componentMenuOf(execution.run.plan, worldAt(execution, at), at, id);
-        expect(menu.word).toContain(word);
-        expect(menu.word.includes('cluster service')).toBe(activity === 'stopped');
+        expect(menu.statusText).toContain(statusText);
+        expect(menu.statusText.includes('cluster service')).toBe(activity === 'stopped');
       }
   },
 );

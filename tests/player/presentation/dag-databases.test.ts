@@ -16,31 +16,40 @@ function dagViewAt(scenario: string, id: string, seconds: number) {
 test('a failed disk affects one database copy, and the other databases stay mounted', () => {
   const { rows, status } = dagViewAt('dag', 'disk', 5);
   expect(status).toEqual(['DB1 is unavailable', '3 of 4 databases mounted']);
-  expect(rows[0]?.copies.map(({ word }) => word)).toEqual([
+  expect(rows[0]?.copies.map(({ statusText }) => statusText)).toEqual([
     'disk failed',
     '5 logs behind',
     'mounting',
   ]);
-  expect(dagViewAt('dag', 'disk', 11).rows.map(({ owners }) => owners)).toEqual([1, 1, 1, 1]);
-  expect(dagViewAt('dag', '0s remove-copy DB1.MBX2', 1).rows[0]?.copies[1]?.word).toBe('removed');
+  expect(dagViewAt('dag', 'disk', 11).rows.map(({ mountedCount }) => mountedCount)).toEqual([
+    1, 1, 1, 1,
+  ]);
+  expect(dagViewAt('dag', '0s remove-copy DB1.MBX2', 1).rows[0]?.copies[1]?.statusText).toBe(
+    'removed',
+  );
 });
 
 test('the diagram shows split-brain in a two-site DAG as a failure, and counts only the first site’s votes', () => {
   const { votes, status, tone } = dagViewAt('dag-two-sites', 'power-before-line', 7_345);
   expect(status[0]).toBe('Every database is mounted on two servers at once');
   expect(tone).toBe('failed');
-  expect(votes).toMatchObject({ counted: 3, of: 3 });
+  expect(votes).toMatchObject({ counted: 3, total: 3 });
 });
 
 test('a DAG member blocked by Datacenter Activation Coordination (DAC) mode is labelled as unable to mount databases', () => {
   const { nodes, status } = dagViewAt('dag-dac', 'one-away', 1_930);
   expect(status[0]).toBe('No database is mounted');
   const blocked = 'blocked by DAC';
-  expect(nodes.map(({ word }) => word)).toEqual([blocked, blocked, blocked, 'powered off']);
+  expect(nodes.map(({ statusText }) => statusText)).toEqual([
+    blocked,
+    blocked,
+    blocked,
+    'powered off',
+  ]);
 });
 
 test('while DAC mode keeps every database dismounted, no copy looks available', () => {
   const copies = dagViewAt('dag-dac', 'one-away', 2_400).rows.flatMap((row) => row.copies);
-  expect(new Set(copies.map(({ look }) => look))).toEqual(new Set(['offline']));
-  expect(copies.filter(({ word }) => word === 'dismounted')).toHaveLength(12);
+  expect(new Set(copies.map(({ state }) => state))).toEqual(new Set(['offline']));
+  expect(copies.filter(({ statusText }) => statusText === 'dismounted')).toHaveLength(12);
 });

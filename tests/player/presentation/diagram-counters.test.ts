@@ -24,7 +24,7 @@ test('the queue samples include a peak that lies between the evenly spaced times
     '1h resume-copy SG1',
   ]);
   const samples = sampleQueueLengths(execution, 0, end, 2);
-  expect(Math.max(...samples.map(({ toCopy }) => toCopy))).toBe(240);
+  expect(Math.max(...samples.map(({ copyQueueLength }) => copyQueueLength))).toBe(240);
 });
 
 test('the progress of a quorum challenge counts the challenger’s 7 s, even if the owner defends', () => {
@@ -33,5 +33,8 @@ test('the progress of a quorum challenge counts the challenger’s 7 s, even if 
     '0s cut public',
   ]);
   const challenge = run.execution.occurrences.find(({ kind }) => kind === 'quorum-challenged');
-  expect(run.frameAt((challenge?.at ?? 0) + 4_000).wait).toMatchObject({ done: 4, of: 7 });
+  expect(run.frameAt((challenge?.at ?? 0) + 4_000).pendingOperation).toMatchObject({
+    completed: 4,
+    total: 7,
+  });
 });

@@ -41,7 +41,7 @@ describe('the main button does what an administrator would', () => {
     expect(stop.ending).toMatchObject({
       state: 'repaired',
       warning: '',
-      names: [],
+      partNames: [],
       canContinue: false,
     });
     expect(stop.run.isRestored).toBe(true);
@@ -50,7 +50,7 @@ describe('the main button does what an administrator would', () => {
 
 test.each([
   ['scc-two-nodes', ['power-off NODE1'], 'restored', /NODE2 took over.*No spare node/],
-  ['scc-two-nodes', ['cut private'], 'absorbed', /private network.*public network/],
+  ['scc-two-nodes', ['cut private'], 'tolerated', /private network.*public network/],
   ['scc-two-nodes', ['fail array'], 'down', /Both nodes need the failed disk array/],
   [
     'scc-two-nodes',
@@ -68,12 +68,12 @@ test.each([
   ['one-server', ['fail L'], 'down', /Keep a copy of the database file/],
   ['one-server', ['fill L 160kB'], 'down', /backup truncates/],
   ['lcr', ['fail E'], 'down', /never activates the passive copy automatically/],
-  ['lcr', ['fail E-copy', 'repair E-copy'], 'absorbed', /must be reseeded.*no second copy/],
-  ['lcr', ['suspend-copy SG1'], 'absorbed', /5 logs behind/],
+  ['lcr', ['fail E-copy', 'repair E-copy'], 'tolerated', /must be reseeded.*no second copy/],
+  ['lcr', ['suspend-copy SG1'], 'tolerated', /5 logs behind/],
   ['lcr', ['purge-mailbox SG1'], 'damaged', /from the passive copy too/],
   ['lcr-night', ['write SG1'], 'changed', /reached the passive copy after 15 min/],
   ['ccr', ['power-off NODE1'], 'restored', /1 change.*2 messages/],
-  ['ccr', ['fail share'], 'absorbed', /If NODE1 fails now, mail stops/],
+  ['ccr', ['fail share'], 'tolerated', /If NODE1 fails now, mail stops/],
   ['dag-late', ['purge-mailbox DB1'], 'damaged', /from the lagged copy too/],
   ['scc-two-nodes', ['power-off NODE1', 'power-off NODE2'], 'down', /Both nodes are powered off/],
   ['scc-two-nodes', ['fail Q', 'fail L'], 'down', /log disk L.*Also, the quorum disk/],
@@ -128,7 +128,7 @@ test('a button promises nothing about data that the model does not simulate', ()
 
 test('a small earlier loss does not hide the mail that a restore would lose', () => {
   const { run, at } = ['activate-copy SG1', 'fail L-copy'].reduce(press, play('lcr', 'fail L'));
-  expect(runCostsAt(run, run.frameAt(at)).data?.more).toMatch(/of mail at risk/);
+  expect(runCostsAt(run, run.frameAt(at)).data?.additionalLoss).toMatch(/of mail at risk/);
 });
 
 describe('playback stops', () => {

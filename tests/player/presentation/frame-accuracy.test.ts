@@ -23,8 +23,8 @@ test('a node that loses quorum keeps its own vote while the witness’s claimant
     '1s mend SQL2.public',
     '8s restart SQL2',
   );
-  expect(quorum?.tallies).toMatchObject([{ counted: 1, of: 3, tone: 'failed' }]);
-  expect(witness).toMatchObject({ word: 'claimed by SQL2', outdatedNodes: ['SQL1'] });
+  expect(quorum?.tallies).toMatchObject([{ counted: 1, total: 3, tone: 'failed' }]);
+  expect(witness).toMatchObject({ statusText: 'claimed by SQL2', outdatedNodes: ['SQL1'] });
 });
 
 test('commits that only powered-off replicas have are at risk', () => {

@@ -12,11 +12,21 @@ const powerCut = cluster().at('0s', 'power-off NODE1').run();
 
 test('initially NODE1 hosts the mailbox server and there is no narration', () => {
   const frame = frameOfExecution(cluster().run().execution, START);
-  expect(frame).toMatchObject({ phase: 'rest', service: 'online', owner: 'NODE1', moment: null });
+  expect(frame).toMatchObject({
+    phase: 'rest',
+    service: 'online',
+    owner: 'NODE1',
+    narratedEvent: null,
+  });
   const [first, second] = frame.nodes;
-  expect(first).toMatchObject({ activity: 'active', mail: { tone: 'online' } });
+  expect(first).toMatchObject({ activity: 'active', groupSummary: { tone: 'online' } });
   expect(new Set(first?.resources.map(({ tone }) => tone))).toEqual(new Set(['online']));
-  expect(second).toMatchObject({ activity: 'passive', resources: [], mail: null, conditions: [] });
+  expect(second).toMatchObject({
+    activity: 'passive',
+    resources: [],
+    groupSummary: null,
+    conditions: [],
+  });
 });
 
 test('the caption about a node’s latest decision points to that node in the diagram', () => {
@@ -25,8 +35,8 @@ test('the caption about a node’s latest decision points to that node in the di
     names: ['NODE2', 'NODE1'],
     text: expect.stringContaining('declares NODE1 down'),
   };
-  expect(frameOfExecution(powerCut.execution, at).moment).toMatchObject(declared);
-  expect(frameOfExecution(powerCut.execution, at - 1).moment).not.toMatchObject(declared);
+  expect(frameOfExecution(powerCut.execution, at).narratedEvent).toMatchObject(declared);
+  expect(frameOfExecution(powerCut.execution, at - 1).narratedEvent).not.toMatchObject(declared);
 });
 
 test('missed heartbeats are counted towards the threshold of six', () => {
@@ -49,9 +59,9 @@ test('the failover checklist of the passive node is completed in order', () => {
   }
   expect([...checklistStates]).toEqual([
     '',
-    'pending open open open',
-    'done pending open open',
-    'done done pending open',
+    'pending not-started not-started not-started',
+    'done pending not-started not-started',
+    'done done pending not-started',
     'done done done pending',
   ]);
   expect(frameOfExecution(powerCut.execution, restoredAt).nodes[1]?.conditions).toEqual([]);
@@ -78,7 +88,8 @@ test('after a failover, the diagram shows clients reconnecting gradually', () =>
 
 test('the power plug is out from the instant of a power-off until that of the power-on', () => {
   const { execution } = cluster().at('0s', 'power-off NODE1').at('1h', 'power-on NODE1').run();
-  const plugAt = (after: number) => frameOfExecution(execution, START + after).nodes[0]?.plug;
+  const plugAt = (after: number) =>
+    frameOfExecution(execution, START + after).nodes[0]?.plugPosition;
   expect([-1, 0, 3_599_999, 3_600_000].map(plugAt)).toEqual([1, 0, 0, 1]);
 });
 
@@ -86,13 +97,16 @@ test('a failed power feed leaves the plug in', () => {
   const { execution } = cluster({ feeds: { NODE1: ['feed-1'] } })
     .at('0s', 'fail feed-1')
     .run();
-  expect(frameOfExecution(execution, START).nodes[0]).toMatchObject({ hasPower: false, plug: 1 });
+  expect(frameOfExecution(execution, START).nodes[0]).toMatchObject({
+    hasPower: false,
+    plugPosition: 1,
+  });
 });
 
 test('the diagram shows no owner for the quorum disk until arbitration ends, even if a node has already reserved the disk', () => {
   const ownerAt = (at: number) => {
-    const { words } = frameOfExecution(powerCut.execution, at).storage;
-    return words[1];
+    const { caption } = frameOfExecution(powerCut.execution, at).storage;
+    return caption[1];
   };
   expect(ownerAt(powerCut.single('quorum-challenged').at - 1)).toBe('NODE1');
   expect(ownerAt(powerCut.single('quorum-challenged').at)).toBe('none');
@@ -103,11 +117,20 @@ test('the diagram shows no owner for the quorum disk until arbitration ends, eve
 test('the marker for a node’s claim on the quorum disk moves to the disk during arbitration and stays briefly after the node wins', () => {
   const challengedAt = powerCut.single('quorum-challenged').at;
   const wonAt = powerCut.single('quorum-taken').at;
-  const signalAt = (at: number) => frameOfExecution(powerCut.execution, at).nodes[1]?.signal;
-  expect(signalAt(challengedAt + 700)).toEqual({ kind: 'challenge', at: 0.7, waited: 0.1 });
-  expect(signalAt(challengedAt + 3_500)).toEqual({ kind: 'challenge', at: 1, waited: 0.5 });
-  expect(signalAt(wonAt - 1)).toEqual({ kind: 'challenge', at: 1, waited: 1 });
-  expect(signalAt(wonAt + 899)).toEqual({ kind: 'won', at: 1, waited: 1 });
+  const signalAt = (at: number) =>
+    frameOfExecution(powerCut.execution, at).nodes[1]?.reservationCommand;
+  expect(signalAt(challengedAt + 700)).toEqual({
+    kind: 'challenge',
+    position: 0.7,
+    waitProgress: 0.1,
+  });
+  expect(signalAt(challengedAt + 3_500)).toEqual({
+    kind: 'challenge',
+    position: 1,
+    waitProgress: 0.5,
+  });
+  expect(signalAt(wonAt - 1)).toEqual({ kind: 'challenge', position: 1, waitProgress: 1 });
+  expect(signalAt(wonAt + 899)).toEqual({ kind: 'won', position: 1, waitProgress: 1 });
   expect(signalAt(wonAt + 900)?.kind).not.toBe('won');
 });
 
@@ -123,8 +146,8 @@ test('a standalone server stops showing a disk as failed once the disk is replac
 test('the diagram keeps the mailbox server on the failed node until failover, then moves it without the disks', () => {
   const takenAt = powerCut.single('group-taken', 'EXMBX').at;
   const viewAt = (at: number) => {
-    const { identity, handover, storage } = frameOfExecution(powerCut.execution, at);
-    return { ...identity, handover, disks: storage.disks.map(({ id }) => id) };
+    const { clusteredServer, groupMove, storage } = frameOfExecution(powerCut.execution, at);
+    return { ...clusteredServer, groupMove, disks: storage.disks.map(({ id }) => id) };
   };
   const [before, beforeTakeover, atTakeover, halfway, arrived] = [
     START - 1,
@@ -133,49 +156,49 @@ test('the diagram keeps the mailbox server on the failed node until failover, th
     takenAt + 450,
     takenAt + 3_000,
   ].map(viewAt);
-  expect(before).toMatchObject({ place: 0, isHeld: true, handover: null });
-  expect(beforeTakeover).toMatchObject({ place: 0, isHeld: false, handover: null });
+  expect(before).toMatchObject({ ownerIndex: 0, isOwnerRunning: true, groupMove: null });
+  expect(beforeTakeover).toMatchObject({ ownerIndex: 0, isOwnerRunning: false, groupMove: null });
   expect(atTakeover).toMatchObject({
-    place: 1,
-    isHeld: true,
-    handover: { from: 0, done: 0 },
+    ownerIndex: 1,
+    isOwnerRunning: true,
+    groupMove: { from: 0, progress: 0 },
   });
-  expect(halfway?.handover).toEqual({ from: 0, done: 0.5 });
-  expect(arrived).toMatchObject({ place: 1, handover: { from: 0, done: 1 } });
+  expect(halfway?.groupMove).toEqual({ from: 0, progress: 0.5 });
+  expect(arrived).toMatchObject({ ownerIndex: 1, groupMove: { from: 0, progress: 1 } });
   expect(arrived?.disks).toEqual(before?.disks);
 });
 
 test('a planned move is animated from a running node', () => {
   const run = cluster().at('0s', 'move EXMBX NODE2').run();
   const { at } = run.single('group-moved', 'EXMBX');
-  expect(frameOfExecution(run.execution, at - 1).identity).toMatchObject({
-    place: 0,
-    isHeld: true,
+  expect(frameOfExecution(run.execution, at - 1).clusteredServer).toMatchObject({
+    ownerIndex: 0,
+    isOwnerRunning: true,
   });
-  expect(frameOfExecution(run.execution, at + 450).handover).toEqual({ from: 0, done: 0.5 });
+  expect(frameOfExecution(run.execution, at + 450).groupMove).toEqual({ from: 0, progress: 0.5 });
 });
 
 describe('with more than two nodes', () => {
   const fourNodes = { nodes: 4, quorum: 'node-majority' } as const;
 
   test('the diagram has a box for every node, and exactly one node hosts the mailbox server', () => {
-    const { nodes, identity } = frameOfExecution(cluster(fourNodes).run().execution, START);
+    const { nodes, clusteredServer } = frameOfExecution(cluster(fourNodes).run().execution, START);
     const activities = nodes.map(({ activity }) => activity);
     expect(activities).toEqual(['active', 'passive', 'passive', 'passive']);
-    expect(identity.place).toBe(0);
+    expect(clusteredServer.ownerIndex).toBe(0);
   });
 
   test('the mailbox server moves to the node that took it over', () => {
     const run = cluster(fourNodes).at('0s', 'move EXMBX NODE3').run();
     const { at } = run.single('group-moved', 'EXMBX');
-    const { identity, handover } = frameOfExecution(run.execution, at);
-    expect([handover?.from, identity.place]).toEqual([0, 2]);
+    const { clusteredServer, groupMove } = frameOfExecution(run.execution, at);
+    expect([groupMove?.from, clusteredServer.ownerIndex]).toEqual([0, 2]);
   });
 
   test('the heartbeat status reflects the nodes that are still cluster members', () => {
     const { execution } = cluster(fourNodes).at('0s', 'power-off NODE4').run();
     const statusAt = (after: number) =>
-      frameOfExecution(execution, START + after).heartbeats[0]?.word;
+      frameOfExecution(execution, START + after).heartbeats[0]?.statusText;
     expect(statusAt(-1)).toBe('Heartbeat every 1.2 s');
     expect(statusAt(5_000)).toMatch(/^[34] heartbeats missed$/);
     expect(statusAt(60_000)).toBe('Heartbeat every 1.2 s');
@@ -185,7 +208,7 @@ describe('with more than two nodes', () => {
     const { execution } = cluster(fourNodes).at('0s', 'cut NODE4.private').run();
     expect(frameOfExecution(execution, START + 60_000).heartbeats[0]).toMatchObject({
       tone: 'failed',
-      word: expect.not.stringMatching(/\d/),
+      statusText: expect.not.stringMatching(/\d/),
     });
   });
 
@@ -195,7 +218,7 @@ describe('with more than two nodes', () => {
       .at('5m', 'force-quorum NODE1')
       .run();
     const { nodes } = frameOfExecution(execution, execution.steadyAt);
-    expect(nodes.map(({ mail }) => mail !== null)).toEqual([true, false, true]);
+    expect(nodes.map(({ groupSummary }) => groupSummary !== null)).toEqual([true, false, true]);
   });
 });
 
@@ -211,14 +234,14 @@ describe('with redundant hardware', () => {
     const { execution } = cluster({ switches: { public: ['switch-1'] } })
       .at('0s', 'cut switch-1')
       .run();
-    expect(frameOfExecution(execution, START).nodes[0]?.cables[0]?.state).toBe('dead');
+    expect(frameOfExecution(execution, START).nodes[0]?.cables[0]?.state).toBe('no-link');
   });
 
   test('an array without power is the failed part, and its disks are offline', () => {
     const { execution } = cluster(redundant).at('0s', 'fail feed-1').run();
-    const { tone, words, disks } = frameOfExecution(execution, START).storage;
+    const { tone, caption, disks } = frameOfExecution(execution, START).storage;
     expect(tone).toBe('failed');
-    expect(words.join(' ')).toContain('no power');
+    expect(caption.join(' ')).toContain('no power');
     expect(disks.every((disk) => disk.tone === 'offline')).toBe(true);
   });
 });
@@ -227,13 +250,13 @@ test('a resource is never drawn as online unless its dependencies are online', a
   await fc.assert(
     fc.property(randomRuns(), fc.integer({ min: 0, max: 900_000 }), (run, after) => {
       const { plan } = run;
-      const { nodes, moment } = frameOfExecution(execute(run), START + after);
-      if (moment) {
-        expectWellFormedText(moment.text);
-        expectWellFormedText(moment.why);
+      const { nodes, narratedEvent } = frameOfExecution(execute(run), START + after);
+      if (narratedEvent) {
+        expectWellFormedText(narratedEvent.text);
+        expectWellFormedText(narratedEvent.why);
       }
-      for (const { word, note, resources } of nodes) {
-        expectWellFormedText(word);
+      for (const { statusText, note, resources } of nodes) {
+        expectWellFormedText(statusText);
         if (note) expectWellFormedText(note);
         const isOnline = (id: string) => resources.find((box) => box.id === id)?.tone === 'online';
         const onlineWithoutDependencies = plan.subject.resources.filter(

@@ -45,15 +45,15 @@ function expectWithinLimits(run: NarratedRun): void {
   moments.forEach((moment, index) => {
     expectShortHeadline(moment.headline);
     expect(moment.at).toBeGreaterThan(moments[index - 1]?.at ?? -1);
-    expect(moment.at).toBeGreaterThanOrEqual(moment.happened);
+    expect(moment.at).toBeGreaterThanOrEqual(moment.eventAt);
     expect(moment.at).toBeLessThanOrEqual(run.end);
     expect(explainKeyMoment(run, moment)).toMatchObject({
       id: moment.id,
-      happened: moment.happened,
+      happened: moment.eventAt,
     });
   });
-  for (const { happened } of moments.filter((one) => kindsOf(run, [one]) === 'service-restored'))
-    expect(run.worldAt(happened).service.value).toBe('online');
+  for (const { eventAt } of moments.filter((one) => kindsOf(run, [one]) === 'service-restored'))
+    expect(run.worldAt(eventAt).service.value).toBe('online');
 }
 
 describe('limits', () => {
@@ -95,8 +95,8 @@ describe('limits', () => {
 
 describe('the story of a run', () => {
   const storyOf = (run: NarratedRun) =>
-    momentsOf(run).map(({ happened, tone, headline }) => [
-      Math.round((happened - run.plan.scenario.start) / 1_000),
+    momentsOf(run).map(({ eventAt, tone, headline }) => [
+      Math.round((eventAt - run.plan.scenario.start) / 1_000),
       tone,
       headline,
     ]);

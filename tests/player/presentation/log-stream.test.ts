@@ -54,7 +54,7 @@ test('a mailbox deletion reaches the standby database after the 24-hour lag', ()
 test('suspending the copy stops the log stream, and logs accumulate on the source', () => {
   const { logStreamAt } = run('1h purge-mailbox SG1', '6h suspend-copy SG1', '40h resume-copy SG1');
   const [first, later] = [logStreamAt('7h'), logStreamAt('39h')];
-  expect(first).toMatchObject({ motion: 'stopped', link: 'stopped', uncopiedLogs: 240 });
+  expect(first).toMatchObject({ state: 'stopped', link: 'stopped', uncopiedLogs: 240 });
   expect(later.batches).toEqual(first.batches);
   expect(later.purges).toEqual(first.purges);
   expect(later.uncopiedLogs).toBe(33 * 240);
@@ -90,12 +90,12 @@ test('an activated standby replays its queued logs and then hosts the mailboxes'
   const { logStreamAt } = run('1h power-off SERVER1', '2h activate-copy SG1 force');
   expect(logStreamAt('2h').caption).toBe('STANDBY must first replay 5,520 logs (46 min)');
   expect(logStreamAt('150m')).toMatchObject({
-    motion: 'activating',
+    state: 'activating',
     activeIndex: 1,
   });
   expect(logStreamAt('150m').caption).toMatch(/^STANDBY is replaying 2,\d{3} logs: 18 min left$/);
   const after = logStreamAt('3h');
-  expect(after).toMatchObject({ motion: 'ended', batches: [] });
+  expect(after).toMatchObject({ state: 'ended', batches: [] });
   expect(remainingMailboxes(after)).toEqual(['', 'Ana Kim Lee']);
 });
 
@@ -104,7 +104,7 @@ test('an activated standby names the data that it lost, if any', () => {
     run('3607s fail E', `2h activate-copy SG1${flag}`).logStreamAt('4h');
   const [forced, lossless] = [activate(' force'), activate('')];
   expect(forced.caption).toMatch(/^Lost during activation: \d messages? and 1 other change$/);
-  expect(forced.sides[1].database.word).toBe('mounted');
+  expect(forced.sides[1].database.statusText).toBe('mounted');
   expect(lossless.caption).toBe('STANDBY has the only copy of the database');
 });
 

@@ -26,7 +26,11 @@ describe.each(builtInScenarioIds())('the menus of %s', (scenario) => {
   test('show no IDs such as array-2 or NODE1.public', () => {
     const texts = parts
       .map((part) => componentMenuOf(plan, world, at, part))
-      .flatMap(({ name, word, presses }) => [name, word, ...presses.map(({ label }) => label)]);
+      .flatMap(({ name, statusText, buttons }) => [
+        name,
+        statusText,
+        ...buttons.map(({ label }) => label),
+      ]);
     expect(texts.filter((text) => /[a-z]-\d|\w\.[a-z]/i.test(text))).toEqual([]);
   });
 });

@@ -25,9 +25,9 @@ test('watchedUntil extends the timeline of an ongoing outage to the requested pl
     actions: [...runWithAction('power-off NODE1').actions, ...actions],
   });
   const aDayLater = narrated.end + 86_400_000;
-  expect(narrated).toMatchObject({ isRestored: false, isEndless: true });
-  const watched = narrated.watchedUntil(aDayLater);
+  expect(narrated).toMatchObject({ isRestored: false, staysDown: true });
+  const watched = narrated.extendedTo(aDayLater);
   expect(watched.end).toBe(aDayLater);
   expect(watched.timeline.service.at(-1)).toMatchObject({ value: 'down', to: aDayLater });
-  expect(watched.watchedUntil(narrated.end)).toBe(watched);
+  expect(watched.extendedTo(narrated.end)).toBe(watched);
 });

@@ -84,8 +84,8 @@ test.each(['two-of-each', 'lcr', 'ccr'])(
 
 test('a disk’s menu includes the actions of its database', () => {
   const run = runOf('one-server', '0s fail E', '10m repair E');
-  const { presses } = componentMenuOf(run.plan, run.worldAt(run.end), run.end, 'E');
-  expect(presses.map(({ action }) => action)).toContain('restore-backup mailbox-database');
+  const { buttons } = componentMenuOf(run.plan, run.worldAt(run.end), run.end, 'E');
+  expect(buttons.map(({ action }) => action)).toContain('restore-backup mailbox-database');
 });
 
 test.each([
@@ -93,7 +93,7 @@ test.each([
   ['scr-site-lost', 'power-off SERVER1', 'main site'],
 ])('in %s, the button for %s names the %s, as its key moment does', (scenario, action, subject) => {
   const run = runOf(scenario, `0s ${action}`);
-  const { presses } = componentMenuOf(run.plan, run.worldAt(0), 0, action.split(' ')[1] ?? '');
-  expect(presses.find((one) => one.action === action)?.label).toContain(subject);
+  const { buttons } = componentMenuOf(run.plan, run.worldAt(0), 0, action.split(' ')[1] ?? '');
+  expect(buttons.find((one) => one.action === action)?.label).toContain(subject);
   expect(keyMomentsOf(run, { from: 0, until: run.end })[0]?.headline).toContain(subject);
 });

@@ -71,8 +71,8 @@ test('after all four LCR disks fail, the captions admit that data is lost', () =
     ),
   );
   const end = instantOf(execution, '1h');
-  expect(sampleQueueLengths(execution, end - 1, end, 2).at(-1)?.toCopy).toBe(
-    frameOfExecution(execution, end).copy?.toCopy,
+  expect(sampleQueueLengths(execution, end - 1, end, 2).at(-1)?.copyQueueLength).toBe(
+    frameOfExecution(execution, end).copy?.copyQueueLength,
   );
 });
 
@@ -101,7 +101,7 @@ test('a DAG copy is not up to date while the database is mounted only in the oth
   const { plan } = run('dag-two-sites').run;
   const execution = run('dag-two-sites', ...(plan.scenario.tries[0]?.do ?? []));
   const [copyOnFirstServer] = frameAt(execution, '7328s').databases?.rows[0]?.copies ?? [];
-  expect(copyOnFirstServer?.word).toBe('not replicating');
+  expect(copyOnFirstServer?.statusText).toBe('not replicating');
 });
 
 test('a recovery brings the group online instead of waiting for an automatic retry', () => {

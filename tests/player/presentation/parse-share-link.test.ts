@@ -10,7 +10,7 @@ const { plan } = cluster().run();
 /** Returns the parsed link or its error message. */
 function parseOrError(text: string): unknown {
   const parsed = parseShareLink(plan, text);
-  return parsed.actions === null ? parsed.objection : parsed;
+  return parsed.actions === null ? parsed.error : parsed;
 }
 
 test('encoding any run as a link and parsing that link gives the same run', async () => {
@@ -26,8 +26,10 @@ test('encoding any run as a link and parsing that link gives the same run', asyn
 
 test('a link to an older scenario version reports the changes', () => {
   const changed = { ...plan, scenario: { ...plan.scenario, changes: { 2: 'Longer silence.' } } };
-  expect(parseShareLink(changed, 'two-nodes@1;at=5')).toMatchObject({ changed: 'Longer silence.' });
-  expect(parseShareLink(changed, 'two-nodes@2;at=5')).toMatchObject({ changed: '' });
+  expect(parseShareLink(changed, 'two-nodes@1;at=5')).toMatchObject({
+    scenarioChanges: 'Longer silence.',
+  });
+  expect(parseShareLink(changed, 'two-nodes@2;at=5')).toMatchObject({ scenarioChanges: '' });
   expect(unpackScenario(packScenario(changed.scenario)).changes).toEqual({ 2: 'Longer silence.' });
 });
 
@@ -63,7 +65,7 @@ describe('a link still opens after being altered in transit', () => {
     ['tracking parameters are appended', `${intactLink}&utm_source=x&fbclid=y;z`],
   ])('a share link still opens when %s', (_, text) => {
     expect(parseOrError(intactLink)).toMatchObject({
-      plays: true,
+      autoplay: true,
       actions: [{ at: 60_200 }, { at: 70_000 }],
     });
     expect(parseOrError(text)).toEqual(parseOrError(intactLink));

@@ -12,11 +12,11 @@ test('a paused node is shown as paused and named as the reason for no failover',
   const run = runWith('0s pause-node SQL2', '1m power-off SQL1');
   const { moments } = run.timeline;
   expect(moments.at(-1)?.why).toMatch(/^SQL2 is paused\./);
-  const statuses = run.frameAt(run.end).replicas?.replicas.map(({ word }) => word);
+  const statuses = run.frameAt(run.end).replicas?.replicas.map(({ statusText }) => statusText);
   expect(statuses).toEqual(['powered off', 'paused', 'RESOLVING']);
-  const looks = run.frameAt(run.end).replicas?.replicas.map(({ look }) => look);
-  expect(looks, 'a resolving replica is not drawn as healthy').toEqual([
-    'still',
+  const states = run.frameAt(run.end).replicas?.replicas.map(({ state }) => state);
+  expect(states, 'a resolving replica is not drawn as healthy').toEqual([
+    'unresponsive',
     'resolving',
     'resolving',
   ]);
@@ -30,13 +30,16 @@ test.each([
 ])('a cleanly closed session is not shown as an expired timeout %s', (_, actions) => {
   const run = runWith(...actions);
   const session = run.frameAt(run.end).replicas?.timeouts.find(({ id }) => id === 'session');
-  expect(session).toMatchObject({ look: 'idle', says: `closed by ${actions.at(-1)?.slice(-4)}` });
+  expect(session).toMatchObject({
+    state: 'idle',
+    statusText: `closed by ${actions.at(-1)?.slice(-4)}`,
+  });
 });
 
 test('a session that times out without an outage is shown as expired', () => {
   const run = runWith('0s power-off SQL3');
   const session = run.frameAt(run.end).replicas?.timeouts.find(({ id }) => id === 'session');
-  expect(session).toMatchObject({ look: 'rang', says: 'expired' });
+  expect(session).toMatchObject({ state: 'expired', statusText: 'expired' });
 });
 
 test('the run summary says whether a group failed over, failed back or stayed on its node', () => {

@@ -25,8 +25,8 @@ const harmlessActionsIn = (
   { world }: IncrementalRun,
   at: number,
 ): readonly ActionButton[] =>
-  componentMenusOf(plan, world, at).flatMap(({ presses }) =>
-    presses.filter((button) => !button.causesFault),
+  componentMenusOf(plan, world, at).flatMap(({ buttons }) =>
+    buttons.filter((button) => !button.causesFault),
   );
 
 /** Repairs everything in several rounds, because one repair can reveal another fault. */

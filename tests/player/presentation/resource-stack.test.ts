@@ -5,11 +5,17 @@ import { START } from '../../model/support/scenario.ts';
 import { frameOfExecution } from './support/frames.ts';
 
 /** True if the first box sits directly on the second. */
-function restsOn({ place: upper }: ResourceBoxView, { place: lower }: ResourceBoxView): boolean {
+function restsOn(
+  { gridArea: upper }: ResourceBoxView,
+  { gridArea: lower }: ResourceBoxView,
+): boolean {
   return upper[3] === lower[1] && upper[0] < lower[2] && lower[0] < upper[2];
 }
 
-function overlap({ place: one }: ResourceBoxView, { place: other }: ResourceBoxView): boolean {
+function overlap(
+  { gridArea: one }: ResourceBoxView,
+  { gridArea: other }: ResourceBoxView,
+): boolean {
   return one[0] < other[2] && other[0] < one[2] && one[1] < other[3] && other[1] < one[3];
 }
 

@@ -16,7 +16,7 @@ test('lost messages come before other lost changes', () => {
   expect(costsOf('lcr', 'suspended-all-day')).toEqual({
     downtime: '12 min 2 s',
     outageCount: 1,
-    data: { state: 'lost', amount: '7,437 messages', more: '1,921 other changes' },
+    data: { state: 'lost', amount: '7,437 messages', additionalLoss: '1,921 other changes' },
   });
 });
 

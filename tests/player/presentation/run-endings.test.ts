@@ -115,7 +115,7 @@ test('a run that leaves a diverged copy ends on the reseed, without a progress b
   const actions = ['16m power-off NODE1', '26m activate-copy SG1', '2h power-on NODE1'];
   const run = runOf('ccr-return', ...actions);
   expect(endingOf(run).next?.action).toBe('seed-copy SG1');
-  expect(run.frameAt(run.end).wait).toBeNull();
+  expect(run.frameAt(run.end).pendingOperation).toBeNull();
   expect(endingOf(runOf('ccr-return', ...actions, '3h seed-copy SG1')).next?.action).not.toBe(
     'seed-copy SG1',
   );
@@ -145,9 +145,9 @@ test.each([
 ])(
   'the ending blames %s for the outage in %s, not the last event',
   (part, scenario, ...actions) => {
-    const { state, names } = endingOf(runOf(scenario, ...actions));
+    const { state, partNames } = endingOf(runOf(scenario, ...actions));
     expect(state).toBe('down');
-    expect(names).toContain(part);
+    expect(partNames).toContain(part);
   },
 );
 
@@ -172,5 +172,5 @@ test('missing mail awaits redelivery until the database is mounted', () => {
 test('an array with a failed disk is not described as working', () => {
   const run = runOf('scc-two-nodes', '0s fail E');
   const menus = componentMenusOf(run.plan, run.worldAt(run.end), run.end);
-  expect(menus.find(({ id }) => id === 'array')?.word).toBe('1 disk failed');
+  expect(menus.find(({ id }) => id === 'array')?.statusText).toBe('1 disk failed');
 });

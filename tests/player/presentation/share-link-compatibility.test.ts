@@ -33,8 +33,8 @@ test.each(releases)(
     const problems = linksOf(release).flatMap(([scenario, scriptedRun, outage, link]) => {
       const plan = plans.get(scenario) ?? planOf(loadBuiltInScenario(scenario));
       const parsed = parseShareLink(plan, link);
-      if (parsed.actions === null) return [`${scenario}, ${scriptedRun}: ${parsed.objection}`];
-      if (parsed.changed !== '') return [];
+      if (parsed.actions === null) return [`${scenario}, ${scriptedRun}: ${parsed.error}`];
+      if (parsed.scenarioChanges !== '') return [];
       const currentOutage = outageOf({ plan, actions: parsed.actions });
       return currentOutage === outage
         ? []

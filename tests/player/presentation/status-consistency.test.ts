@@ -84,7 +84,9 @@ describe('the status', () => {
     ['scr-site-lost', 5_516],
   ])('counts the logs that the activated copy replays in %s', (scenario, logs) => {
     const run = runOf(scenario);
-    expect(run.frameAt(captionOf(run, /^Log replay starts/)?.at ?? 0).copy?.toReplay).toBe(logs);
+    expect(run.frameAt(captionOf(run, /^Log replay starts/)?.at ?? 0).copy?.replayQueueLength).toBe(
+      logs,
+    );
     expect(captionOf(run, /^Log replay starts/)?.why).toContain(logs.toLocaleString('en-GB'));
   });
 
@@ -92,7 +94,7 @@ describe('the status', () => {
     const run = runOf('ag-no-witness', '0s power-off SQL2');
     const dialAt = (seconds: number) =>
       frameAt(run, seconds).replicas?.timeouts.find(({ id }) => id === 'heartbeat');
-    expect(dialAt(30)?.says).toContain(`0:${dialAt(0)?.seconds}`);
+    expect(dialAt(30)?.statusText).toContain(`0:${dialAt(0)?.remainingSeconds}`);
   });
 });
 
@@ -137,6 +139,6 @@ describe('captions', () => {
 
   test('explain a blocked mount for as long as it lasts', () => {
     const run = runOf('ccr-dial', '0s power-off NODE1', '30m power-on NODE1');
-    expect(frameAt(run, 600).moment?.text).toBe('NODE2 cannot mount the database');
+    expect(frameAt(run, 600).narratedEvent?.text).toBe('NODE2 cannot mount the database');
   });
 });

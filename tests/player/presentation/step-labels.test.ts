@@ -79,7 +79,7 @@ test('the time to reassign mailboxes after an SCR activation is named and explai
   const at = steps[3]?.from ?? 0;
   expect(breakdownOf(run).at(-1)).toBe('240 s to reassign mailboxes');
   expect(formatStepLabel(steps, at)).toBe('Step 4 of 5 · Reassigning mailboxes');
-  expect(run.frameAt(at).moment?.why).toContain('an administrator has reassigned');
+  expect(run.frameAt(at).narratedEvent?.why).toContain('an administrator has reassigned');
 });
 
 test('the time for which every replica is powered off does not count as detection', () => {

@@ -6,7 +6,7 @@ const frameAfterMinutes = (run: string, minutes: number) =>
   executeReferencedRun({ scenario: 'two-sites', run }).run.frameAt(60_200 + minutes * 60_000);
 
 test('the failure of all hardware in a site is narrated as the loss of the site', () => {
-  expect(frameAfterMinutes('lose-the-first-site', 0).moment?.text).toBe(
+  expect(frameAfterMinutes('lose-the-first-site', 0).narratedEvent?.text).toBe(
     'You simulate a failure of the first site',
   );
 });

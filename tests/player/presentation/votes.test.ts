@@ -11,13 +11,13 @@ const quorum = 'node-and-file-share-majority';
 test('two surviving nodes with two of four votes keep quorum once they lock the witness', () => {
   const run = cluster({ nodes: 3, quorum }).at('0s', 'power-off NODE1').run();
   const votesAt = (at: number) => frameOfExecution(run.execution, at).votes;
-  expect(votesAt(START - 1)).toMatchObject({ counted: 4, of: 4, needed: 3, tone: 'online' });
+  expect(votesAt(START - 1)).toMatchObject({ counted: 4, total: 4, needed: 3, tone: 'online' });
   const duringArbitration = votesAt(run.single('quorum-challenged').at);
   expect(duringArbitration).toMatchObject({ counted: 2, tone: 'pending' });
   expect(duringArbitration?.voters.map(({ state }) => state)).toEqual([
     'counted',
     'counted',
-    'open',
+    'uncounted',
     'missing',
   ]);
   expect(votesAt(run.single('quorum-reserved').at)).toMatchObject({ counted: 3, tone: 'online' });
@@ -28,7 +28,7 @@ test('without a witness, two surviving nodes out of five lose quorum', () => {
     .do('0s power-off NODE1', '0s power-off NODE2', '0s power-off NODE3')
     .run();
   const { votes } = frameOfExecution(run.execution, START + 2_000);
-  expect(votes).toMatchObject({ counted: 2, of: 5, needed: 3, tone: 'failed' });
+  expect(votes).toMatchObject({ counted: 2, total: 5, needed: 3, tone: 'failed' });
 });
 
 test('no votes are shown with disk-only quorum', () => {
@@ -37,7 +37,7 @@ test('no votes are shown with disk-only quorum', () => {
 
 test('during arbitration, the file share witness is shown as unlocked, then claimed, then locked', () => {
   const { execution } = cluster({ nodes: 3, quorum }).at('0s', 'power-off NODE1').run();
-  expect(witnessIntervalsOf(execution).map(({ word }) => word)).toEqual([
+  expect(witnessIntervalsOf(execution).map(({ statusText }) => statusText)).toEqual([
     'not locked',
     'claimed by NODE2',
     'locked by NODE2',
@@ -49,8 +49,11 @@ test('a failed witness shows its next retry time, even after the file share is a
     .do('0s fail witness', '5m repair witness')
     .run();
   const frame = frameOfExecution(run.execution, START + 600_000);
-  expect(frame.witness).toMatchObject({ word: 'failed, retry at 1:01:01', isRetryPending: true });
-  expect(frame.votes).toMatchObject({ counted: 2, of: 3, tone: 'online' });
+  expect(frame.witness).toMatchObject({
+    statusText: 'failed, retry at 1:01:01',
+    isRetryPending: true,
+  });
+  expect(frame.votes).toMatchObject({ counted: 2, total: 3, tone: 'online' });
 });
 
 test('if a node cannot use the witness to form the cluster, the node’s copy of the cluster configuration is shown as outdated', () => {
@@ -59,7 +62,7 @@ test('if a node cannot use the witness to form the cluster, the node’s copy of
     .do('5m power-off NODE1', '6m power-on NODE2')
     .run();
   const { nodes } = frameOfExecution(run.execution, run.execution.steadyAt);
-  expect(nodes.map(({ blocked }) => blocked?.short)).toEqual([undefined, 'outdated']);
+  expect(nodes.map(({ blocked }) => blocked?.shortText)).toEqual([undefined, 'outdated']);
 });
 
 test('with the site link cut, heartbeats stay within each site', () => {
@@ -69,7 +72,11 @@ test('with the site link cut, heartbeats stay within each site', () => {
     .run();
   const { heartbeats, isLinked, votes } = frameOfExecution(execution, execution.steadyAt);
   expect(isLinked).toBe(false);
-  expect(heartbeats[0]?.taps.map(({ isHeard }) => isHeard)).toEqual([true, true, false]);
+  expect(heartbeats[0]?.connections.map(({ reachesNetwork }) => reachesNetwork)).toEqual([
+    true,
+    true,
+    false,
+  ]);
   expect(votes).toMatchObject({ counted: 2, tone: 'online' });
 });
 
@@ -86,7 +93,7 @@ test('with dynamic quorum, the diagram shows the recalculated votes instead of t
   const twoNodes = cluster({ profile: 'windows-server-2019', quorum: 'node-majority' }).run();
   expect(frameOfExecution(twoNodes.execution, START).votes).toMatchObject({
     counted: 1,
-    of: 1,
+    total: 1,
     needed: 1,
   });
 });
@@ -99,10 +106,10 @@ test('the vote of the witness is lost to a node that the other node has dropped 
   const frameAfter = (seconds: number) => frameOfExecution(run.execution, START + seconds * 1_000);
   expect(frameAfter(3).votes).toMatchObject({ counted: 2, tone: 'online' });
   expect(frameAfter(7.5).votes?.voters.at(-1)).toMatchObject({ id: 'NODE1', state: 'missing' });
-  expect(frameAfter(7.5).witness?.word).toBe('locked by NODE2');
+  expect(frameAfter(7.5).witness?.statusText).toBe('locked by NODE2');
   expect(frameAfter(15).votes).toMatchObject({ counted: 1, tone: 'failed' });
   expect(frameAfter(15).witness).toMatchObject({
-    word: 'claimed by NODE2',
+    statusText: 'claimed by NODE2',
     outdatedNodes: ['NODE1'],
   });
 });
@@ -150,7 +157,7 @@ test('the witness is unavailable while every booted node is outdated', () => {
     '10m power-on SQL2',
     '10m power-on SQL3',
   );
-  expect(frame.votes?.voters.map(({ state }) => state)).not.toContain('open');
+  expect(frame.votes?.voters.map(({ state }) => state)).not.toContain('uncounted');
   expect(describeFrame(frame)).toContain(
     'Witness: not locked; SQL2 and SQL3 cannot lock it without an up-to-date cluster configuration.',
   );
@@ -164,6 +171,6 @@ test.each([
     .do('0s fail witness')
     .run();
   const { witness } = frameOfExecution(execution, START - 1);
-  expect(witness?.word).toBe(word);
+  expect(witness?.statusText).toBe(word);
   expect(narrateRun(execution.run).timeline.moments[0]?.why).toMatch(why);
 });

@@ -38,7 +38,7 @@ test('a repair during playback drops the moments that it prevents', () => {
   simulation.seek(simulation.$view.get().cursor + 1_000);
   const moments = perform(simulation, 'wake NODE1');
   const { occurrences } = simulation.$view.get().narratedRun.execution;
-  expect(moments.map(({ id }) => occurrences[id]?.at)).toEqual(moments.map((one) => one.happened));
+  expect(moments.map(({ id }) => occurrences[id]?.at)).toEqual(moments.map((one) => one.eventAt));
   expect(moments.map(({ id }) => occurrences[id]?.kind)).not.toContain('node-declared-down');
 });
 
@@ -47,12 +47,12 @@ test('selecting a moment explains it, and the ending is one command away', () =>
   for (const moment of perform(simulation, 'power-off NODE1')) {
     simulation.selectMoment(moment);
     const view = simulation.$view.get();
-    expect([view.cursor, view.frame.moment?.id, endingOf(view)]).toEqual([
+    expect([view.cursor, view.frame.narratedEvent?.id, endingOf(view)]).toEqual([
       moment.at,
       moment.id,
       null,
     ]);
-    expect(view.frame.moment?.why).not.toBe('');
+    expect(view.frame.narratedEvent?.why).not.toBe('');
   }
   simulation.skipToEnding();
   expect(endingOf(simulation.$view.get())?.next?.action).toBe('power-on NODE1');
@@ -112,7 +112,7 @@ test('a second fault during an outage joins its moments and its clock', () => {
   const { narratedRun, episode } = simulation.$view.get();
   expect(moments[0]).toEqual(first);
   expect(runCostAt(narratedRun).outages).toEqual([
-    { from: episode?.from, to: moments.at(-1)?.happened },
+    { from: episode?.from, to: moments.at(-1)?.eventAt },
   ]);
 });
 

@@ -29,7 +29,7 @@ test('a quiz about a given time pauses at that time, before later events change 
   const { cursor, narratedRun, frame } = $view.get();
   expect([$guess.get()?.isPending, $playing.get()]).toEqual([false, false]);
   expect(cursor - (narratedRun.firstActionAt ?? 0)).toBe(1_000);
-  expect(frame.copy).toMatchObject({ toCopy: 0, atRisk: 1 });
+  expect(frame.copy).toMatchObject({ copyQueueLength: 0, atRisk: 1 });
 });
 
 test('pausing keeps a guess pending, and Reset clears it', () => {

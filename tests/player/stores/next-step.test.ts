@@ -35,7 +35,11 @@ test('a failure that the article played counts as tried', () => {
     at: at + index,
     action: parseAction(plan, text),
   }));
-  simulation.open({ actions, at, changed: '', isLater: false, plays: false }, {}, true);
+  simulation.open(
+    { actions, at, scenarioChanges: '', isNewerVersion: false, autoplay: false },
+    {},
+    true,
+  );
   expect([1, 2].flatMap(() => pressUntilNewRun(simulation))).toEqual([
     'power-off SERVER1',
     'fail L',

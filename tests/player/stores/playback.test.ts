@@ -104,7 +104,7 @@ test('playback skips frames, except while a group moves or the timeline is fast'
   expect(frameGapOf($view.get().frame, 'reading')).toBeGreaterThan(0);
   expect(frameGapOf($view.get().frame, 5)).toBe(0);
   play();
-  while (!$view.get().frame.handover && frames.hasPendingRequest) frames.paint(50);
+  while (!$view.get().frame.groupMove && frames.hasPendingRequest) frames.paint(50);
   expect(frameGapOf($view.get().frame, 'reading')).toBe(0);
 });
 

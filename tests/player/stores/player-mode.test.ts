@@ -5,7 +5,7 @@ import { createTestSimulation } from '../../components/support/test-simulation.t
 test('the player has one mode at each point of a run, and follows the text only on a step', () => {
   const simulation = createTestSimulation();
   const modes = () => [false, true].map((isLed) => playerModeOf(simulation.$view.get(), isLed));
-  expect(modes()).toEqual(['rest', 'rest']);
+  expect(modes()).toEqual(['idle', 'idle']);
   simulation.act('mend private');
   expect(modes()).toEqual(['refusal', 'refusal']);
   simulation.act('power-off NODE1');
@@ -15,5 +15,5 @@ test('the player has one mode at each point of a run, and follows the text only 
   simulation.skipToEnding();
   expect(modes()).toEqual(['ending', 'ending']);
   simulation.seek(0);
-  expect(modes()).toEqual(['rest', 'rest']);
+  expect(modes()).toEqual(['idle', 'idle']);
 });

@@ -41,14 +41,14 @@ test('playback stops at the ending and restarts from the first action', () => {
 test('an inapplicable action is refused with a reason and changes nothing', () => {
   const simulation = createTestSimulation();
   simulation.act('mend private');
-  const { refusal, cursor, narratedRun, history } = simulation.$view.get();
-  expect(refusal).toMatch(/^The private network is already running\.$/);
+  const { notice, cursor, narratedRun, history } = simulation.$view.get();
+  expect(notice).toMatch(/^The private network is already running\.$/);
   expect(cursor).toBe(simulation.plan.scenario.start);
   expect(narratedRun.execution.occurrences).toEqual([]);
   expect(history.branches).toHaveLength(1);
 
   simulation.act('cut private');
-  expect(simulation.$view.get().refusal).toBe('');
+  expect(simulation.$view.get().notice).toBe('');
 });
 
 test('a refused action pauses playback so that its error message stays visible', () => {
@@ -58,17 +58,17 @@ test('a refused action pauses playback so that its error message stays visible',
   simulation.act('mend private');
   expect(simulation.$playing.get()).toBe(false);
   simulation.frames.paintUntilIdle();
-  expect(simulation.$view.get().refusal).toMatch(/is already running\.$/);
+  expect(simulation.$view.get().notice).toMatch(/is already running\.$/);
 });
 
 test('invalid action text is refused with the valid values, or a link to them', () => {
   const simulation = createTestSimulation();
   simulation.act('power-of NODE1');
-  expect(simulation.$view.get().refusal).toContain('/authors/actions/');
+  expect(simulation.$view.get().notice).toContain('/authors/actions/');
   simulation.act('power-off NODE3');
-  expect(simulation.$view.get().refusal).toContain('NODE1');
+  expect(simulation.$view.get().notice).toContain('NODE1');
   simulation.act('');
-  expect(simulation.$view.get().refusal).not.toBe('');
+  expect(simulation.$view.get().notice).not.toBe('');
   expect(displayedEventKinds(simulation)).toEqual([]);
 });
 
@@ -79,8 +79,8 @@ test('an action beyond the run’s action limit shows a message instead of throw
   const simulation = createSimulation({ ...scenario, tries }, new FakeFrameScheduler());
   simulation.playScriptedRun('much');
   simulation.act('power-off NODE1');
-  expect(simulation.$view.get().refusal).toMatch(/limit of 500 actions.*Select Reset/);
-  expect(simulation.$view.get().refusal).not.toMatch(/seed|instant/);
+  expect(simulation.$view.get().notice).toMatch(/limit of 500 actions.*Select Reset/);
+  expect(simulation.$view.get().notice).not.toMatch(/seed|instant/);
 });
 
 test('nextStep and previousStep move between narrated events', () => {
@@ -90,11 +90,11 @@ test('nextStep and previousStep move between narrated events', () => {
   const texts = moments.slice(1).map(({ at }) => {
     simulation.nextStep();
     expect(simulation.$view.get().cursor).toBe(at);
-    return simulation.$view.get().frame.moment?.text;
+    return simulation.$view.get().frame.narratedEvent?.text;
   });
   expect(texts).toEqual(moments.slice(1).map(({ text }) => text));
   simulation.previousStep();
-  expect(simulation.$view.get().frame.moment?.text).toBe(moments.at(-2)?.text);
+  expect(simulation.$view.get().frame.narratedEvent?.text).toBe(moments.at(-2)?.text);
 });
 
 test('with reduced motion, nextStep stops at the end of each narrated event', () => {
@@ -103,14 +103,14 @@ test('with reduced motion, nextStep stops at the end of each narrated event', ()
   const [first, second] = simulation.$view.get().narratedRun.timeline.moments;
   simulation.nextStep(true);
   expect(simulation.$view.get().cursor).toBe((second?.at ?? 0) - 1);
-  expect(simulation.$view.get().frame.moment?.text).toBe(first?.text);
+  expect(simulation.$view.get().frame.narratedEvent?.text).toBe(first?.text);
 });
 
 test('waitLonger advances an unresolved outage to one day and then one week', () => {
   const simulation = createTestSimulation();
   simulation.act('fail array');
   const from = simulation.$view.get().cursor;
-  expect(simulation.$view.get().narratedRun.isEndless).toBe(true);
+  expect(simulation.$view.get().narratedRun.staysDown).toBe(true);
   const DAY = 86_400_000;
   simulation.waitLonger();
   expect(simulation.$view.get().cursor).toBe(from + DAY);
@@ -200,7 +200,13 @@ test('changing a parameter before any action starts the scenario’s first scrip
 
 test('opening a run that has a changed parameter but no actions applies the parameter and performs no actions', () => {
   const simulation = createTestSimulation();
-  const emptyLink = { actions: [], at: 70_000, changed: '', isLater: false, plays: false };
+  const emptyLink = {
+    actions: [],
+    at: 70_000,
+    scenarioChanges: '',
+    isNewerVersion: false,
+    autoplay: false,
+  };
   simulation.open(emptyLink, { missedHeartbeatsUntilNodeDown: 2 });
   expect(displayedEventKinds(simulation)).toEqual([]);
   const { cursor, narratedRun } = simulation.$view.get();

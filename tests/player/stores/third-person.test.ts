@@ -8,7 +8,11 @@ function showFromText(...texts: readonly string[]): ReturnType<typeof createTest
   const simulation = createTestSimulation();
   const at = simulation.plan.scenario.start + 1;
   const actions = texts.map((text) => ({ at, action: parseAction(simulation.plan, text) }));
-  simulation.open({ actions, at, changed: '', isLater: false, plays: false }, {}, true);
+  simulation.open(
+    { actions, at, scenarioChanges: '', isNewerVersion: false, autoplay: false },
+    {},
+    true,
+  );
   return simulation;
 }
 
@@ -21,12 +25,12 @@ test.each([
   [['move EXMBX NODE2'], 'An administrator moves EXMBX to NODE2'],
   [['pause-node NODE2', 'shut-down NODE1'], 'An administrator pauses NODE2 and shuts down NODE1'],
 ])('a run that the text shows does not attribute %j to the reader', (actions, headline) => {
-  expect(showFromText(...actions).$view.get().frame.moment?.text).toBe(headline);
+  expect(showFromText(...actions).$view.get().frame.narratedEvent?.text).toBe(headline);
 });
 
 test('an action that the reader adds to such a run addresses the reader', () => {
   const { act, explainFromStart, $view } = showFromText('cut private');
   act('power-off NODE1');
   explainFromStart();
-  expect($view.get().frame.moment?.text).toBe('You power off NODE1');
+  expect($view.get().frame.narratedEvent?.text).toBe('You power off NODE1');
 });

@@ -25,7 +25,7 @@ const cells = DESIGN_IDS.flatMap((design) =>
 function resultOfLinkedRun({ scenario, fragment }: SimulationRunLink): FaultResult {
   const plan = planOf(loadBuiltInScenario(scenario));
   const parsed = parseShareLink(plan, fragment.replace('#run=', ''));
-  if (parsed.actions === null) throw new Error(parsed.objection);
+  if (parsed.actions === null) throw new Error(parsed.error);
   return faultResultOf(execute({ plan, actions: parsed.actions }));
 }
 

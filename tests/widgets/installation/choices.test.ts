@@ -101,7 +101,7 @@ test('the number of diagram elements never decreases as the installation progres
 
 test('after Setup, the diagram shows the disks in Cluster Group on the same node as the mailbox server', () => {
   const [first, second] = frameAtStage('passive role').nodes;
-  expect(first?.strayDisks).toMatchObject({ name: 'Cluster Group', isApart: false });
+  expect(first?.strayDisks).toMatchObject({ name: 'Cluster Group', isServerOnOtherNode: false });
   expect(first?.strayDisks?.disks.map(({ letter }) => letter)).toEqual(['Q:', 'L:', 'E:']);
   expect(second?.note).toBe('passive node');
 });

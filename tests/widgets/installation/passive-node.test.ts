@@ -14,10 +14,10 @@ test('a node without Exchange is never drawn as the mailbox server', () => {
   for (const failoverTest of cluster.tries) {
     const run = narrateRun({ plan, actions: actionsOfScriptedRun(plan, failoverTest) });
     for (const at of [0, ...run.timeline.moments.map((moment) => moment.at), run.end]) {
-      const { nodes, identity } = run.frameAt(at);
+      const { nodes, clusteredServer } = run.frameAt(at);
       expect(nodes[1]).toMatchObject({ note: 'without Exchange', rows: [] });
       expect(nodes[1]?.activity).not.toBe('active');
-      expect(identity.place).toBe(0);
+      expect(clusteredServer.ownerIndex).toBe(0);
     }
   }
 });

@@ -45,9 +45,11 @@ test.each([0, 1] as const)('the newest log number on side %i never goes down', (
 
 test('a slow copy stays healthy, and its output reports the queue in the diagram', () => {
   const state = stage('falling-behind');
-  const { toCopy } = copyOf(state);
-  expect(toCopy).toBeGreaterThan(3);
-  expect(outputOf(source, 'copy', state)).toContain(`Healthy\nCopyQueueLength   : ${toCopy}\n`);
+  const { copyQueueLength } = copyOf(state);
+  expect(copyQueueLength).toBeGreaterThan(3);
+  expect(outputOf(source, 'copy', state)).toContain(
+    `Healthy\nCopyQueueLength   : ${copyQueueLength}\n`,
+  );
 });
 
 test.each(['restored', 'letters-swapped', 'restored-in-place'])(
@@ -83,14 +85,18 @@ test('the new copy is seeded onto F, while the disk that became E stays mounted'
   const state = stage('new-copy');
   const [target, live] = sidesOf(state);
   expect(lettersOf(state)).toEqual(['passive F:M:', 'active E:L:']);
-  expect(target.database.seeded).toBeGreaterThan(0);
-  expect(live.database).toMatchObject({ isMounted: true, seeded: null, disk: { id: 'E-copy' } });
+  expect(target.database.seedProgress).toBeGreaterThan(0);
+  expect(live.database).toMatchObject({
+    isMounted: true,
+    seedProgress: null,
+    disk: { id: 'E-copy' },
+  });
 });
 
 test('reseeding empties a suspended copy (TechNet aa998853)', () => {
   const [before, first] = played(stage('reseeding')).map(copyOf);
   expect(before).toMatchObject({ status: 'Suspended', hasPassiveCopy: true });
-  expect(first?.logShipping.sides[1]).toMatchObject({ logs: [], database: { seeded: 0 } });
+  expect(first?.logShipping.sides[1]).toMatchObject({ logs: [], database: { seedProgress: 0 } });
 });
 
 test('a command in a scripted run plays from the instant before it, and stops before the next', () => {
@@ -98,5 +104,7 @@ test('a command in a scripted run plays from the instant before it, and stops be
     copyOf,
   );
   expect([...new Set(copies.map(({ status }) => status))]).toEqual(['Healthy', 'Suspended']);
-  expect([...new Set(copies.map(({ toCopy }) => toCopy))]).toEqual([0, 1, 2, 3, 4]);
+  expect([...new Set(copies.map(({ copyQueueLength }) => copyQueueLength))]).toEqual([
+    0, 1, 2, 3, 4,
+  ]);
 });

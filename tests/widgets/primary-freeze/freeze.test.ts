@@ -91,19 +91,21 @@ test('the text says that the result depends on timing only for durations at whic
 test('12 s into a server freeze, the session timeout has expired, but the frozen server is not checking its lease or health check timeouts', () => {
   const run = simulateFreeze(plan, { target: 'machine', seconds: 25 });
   const { replicas } = run.frameAt((run.firstActionAt ?? 0) + 12_000);
-  expect(replicas?.timeouts.map(({ name, look, says }) => `${name} ${look}: ${says}`)).toEqual([
-    'Lease unheard: not enforced',
-    'Session rang: expired at\u00a00:10',
-    'Heartbeat runs: checked by every node',
-    'Health check unheard: not enforced',
+  expect(
+    replicas?.timeouts.map(({ name, state, statusText }) => `${name} ${state}: ${statusText}`),
+  ).toEqual([
+    'Lease unenforced: not enforced',
+    'Session expired: expired at\u00a00:10',
+    'Heartbeat counting-down: checked by every node',
+    'Health check unenforced: not enforced',
   ]);
   expect(replicas?.replicas[0]).toEqual({
     id: 'SQL1',
-    look: 'still',
-    word: 'frozen',
+    state: 'unresponsive',
+    statusText: 'frozen',
     instance: 'SQL1.sql',
     mode: 'synchronous',
-    data: { tone: 'offline', word: 'unavailable' },
+    databaseState: { tone: 'offline', statusText: 'unavailable' },
   });
   expect(replicas?.status).toEqual(['Writes are unavailable', 'commits are waiting']);
 });
@@ -196,7 +198,7 @@ test.each([
     });
     const { replicas } = narrateRun({ plan: scenarioPlan, actions }).frameAt(from + at * 1_000);
     const dialLabels = replicas?.timeouts.map(
-      (dial) => `${dial.name}: ${dial.says.replace('\u00a0', ' ')}`,
+      (dial) => `${dial.name}: ${dial.statusText.replace('\u00a0', ' ')}`,
     );
     expect(dialLabels).toEqual(DIAL_NAMES.map((name, index) => `${name}: ${says[index]}`));
   },

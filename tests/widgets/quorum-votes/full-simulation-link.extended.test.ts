@@ -51,7 +51,7 @@ function availableQuorumActions(quorumState: QuorumState): readonly QuorumAction
 /** Simulates the run in a link, and returns the final running nodes and mailbox server owner. */
 function endOfRun(plan: Plan, run: string): { running: readonly string[]; owner: string } {
   const parsed = parseShareLink(plan, `${plan.scenario.id}@${plan.scenario.version};${run}`);
-  if (parsed.actions === null) throw new Error(parsed.objection);
+  if (parsed.actions === null) throw new Error(parsed.error);
   const execution = execute({ plan, actions: parsed.actions });
   expect(execution.refusals, run).toEqual([]);
   expect(buildShareLinkFragment(execution.run, parsed.at)).toContain(run);

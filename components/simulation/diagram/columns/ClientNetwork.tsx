@@ -12,8 +12,8 @@ import { ClientRequests } from './ClientRequests.tsx';
 import { moveOffsetOf } from './move-offset.ts';
 
 const Cables = memo(
-  ({ cables, place }: { cables: readonly ConnectionView[]; place: number }): VNode => (
-    <span class="client-cables" data-place={place}>
+  ({ cables, column }: { cables: readonly ConnectionView[]; column: number }): VNode => (
+    <span class="client-cables" data-place={column}>
       {cables.map((cable) => (
         <Wire key={cable.id} {...cable} />
       ))}
@@ -36,11 +36,11 @@ const Switches = memo(({ switches }: Pick<PublicNetworkView, 'switches'>): VNode
 
 const NetworkLine = memo(
   ({ network, status }: { network: PublicNetworkView; status: string }): VNode => {
-    const { id, name, whole } = network;
+    const { id, name, isConnected } = network;
     const shortName = name.split(' ')[0] ?? name;
     return (
       <Part id={id} class="network-label">
-        {whole ? (
+        {isConnected ? (
           <Label full={status ? `${name}: ${status}` : name} short={shortName} />
         ) : (
           <Label full={`✕ ${name} disconnected`} short={`✕ ${shortName}`} />
@@ -56,7 +56,7 @@ function publicHeartbeatStatus({ heartbeats, publicNetwork }: Frame, isDiscussed
   if (!heartbeat) return isDiscussed ? 'clients only' : '';
   // The networks are out of step, so a second count would seem to contradict the first.
   const isCountedElsewhere = heartbeats.some(
-    (one) => one !== heartbeat && one.whole && one.missed > 0,
+    (one) => one !== heartbeat && one.isConnected && one.missed > 0,
   );
   if (heartbeat.missed > 0)
     return isCountedElsewhere ? 'heartbeats missed' : describeHeartbeats(heartbeat)[0];
@@ -69,23 +69,23 @@ interface ClientNetworkProps extends DiagramLayoutProps {
 }
 
 /** Draws the name that users connect to, above the server that has it. */
-function ServiceName(props: ClientNetworkProps & { readonly place: number }): VNode {
-  const { frame, detail, isLive, servers, place } = props;
-  const { identity, heartbeats } = frame;
-  const isNameAside = servers[place]?.cables.some(({ state }) => state === 'cut');
+function ServiceName(props: ClientNetworkProps & { readonly column: number }): VNode {
+  const { frame, detail, isLive, servers, column } = props;
+  const { clusteredServer, heartbeats } = frame;
+  const isNameAside = servers[column]?.cables.some(({ state }) => state === 'cut');
   const isClustered = heartbeats.length > 0;
   return (
     <span
       class="service-name"
       data-aside={isNameAside || undefined}
-      data-place={place}
+      data-place={column}
       style={moveOffsetOf(frame, isLive)}
     >
-      <Part id={identity.group} class="name-tag" data-held={identity.isHeld}>
-        {identity.name}
-        {isClustered && detail !== 'first' && identity.address && (
+      <Part id={clusteredServer.group} class="name-tag" data-held={clusteredServer.isOwnerRunning}>
+        {clusteredServer.name}
+        {isClustered && detail !== 'first' && clusteredServer.address && (
           <span class="routine">
-            <Label full={` · ${identity.address}`} />
+            <Label full={` · ${clusteredServer.address}`} />
           </span>
         )}
       </Part>
@@ -96,7 +96,7 @@ function ServiceName(props: ClientNetworkProps & { readonly place: number }): VN
 /** Draws the users, Hub Transport and the network that connects them to one or two servers. */
 export function ClientNetwork(props: ClientNetworkProps): VNode {
   const { frame, detail, isLive, servers } = props;
-  const { clients, mail, publicNetwork, identity, heartbeats, nodes, traffic } = frame;
+  const { clients, mail, publicNetwork, clusteredServer, heartbeats, nodes, traffic } = frame;
   const placeOf = (node?: string): number =>
     Math.max(
       0,
@@ -108,32 +108,33 @@ export function ClientNetwork(props: ClientNetworkProps): VNode {
   const isSimple = detail === 'first';
 
   // The simplest diagram names the public network only when a network has failed.
-  const isNamed = !isSimple || [publicNetwork, ...heartbeats].some(({ whole }) => !whole);
-  const pile = mail ? pileSizeOf(mail) : 0;
+  const isNamed =
+    !isSimple || [publicNetwork, ...heartbeats].some(({ isConnected }) => !isConnected);
+  const pileSize = mail ? pileSizeOf(mail) : 0;
   return (
     <div
       class="client-network"
-      data-whole={publicNetwork.whole}
+      data-whole={publicNetwork.isConnected}
       data-mail={mail !== null}
       data-uses-second-switch={
         (route && route.switch === publicNetwork.switches[1]?.id) || undefined
       }
-      data-has-queue={pile > 0 || undefined}
+      data-has-queue={pileSize > 0 || undefined}
     >
       {mail && <Users clients={clients} showsEveryUser={isSimple && isLive} />}
       {mail && (
         <HubTransport
           hub={mail.hub}
-          {...{ pile, isSimple }}
+          {...{ pileSize, isSimple }}
           hasDataLoss={Boolean(frame.copy?.dataLoss)}
         />
       )}
       {route?.failsAt === null && <i class="client-route" data-place={placeOf(route.node)} />}
       {route && busyRoutesOf(props).includes(route) && (
-        <ClientRequests route={route} place={placeOf(route.node)} />
+        <ClientRequests route={route} column={placeOf(route.node)} />
       )}
       {publicNetwork.switches.length > 0 && <Switches switches={publicNetwork.switches} />}
-      {heartbeat?.whole && isNamed && <HeartbeatLanes {...heartbeat} />}
+      {heartbeat?.isConnected && isNamed && <HeartbeatLanes {...heartbeat} />}
       {isNamed && (
         <NetworkLine
           network={publicNetwork}
@@ -141,10 +142,10 @@ export function ClientNetwork(props: ClientNetworkProps): VNode {
         />
       )}
       {servers.map(({ id, cables }, index) => (
-        <Cables key={id} cables={cables} place={index} />
+        <Cables key={id} cables={cables} column={index} />
       ))}
-      {identity.name && nodes.length > 1 && (
-        <ServiceName {...props} place={placeOf(nodes[identity.place]?.id)} />
+      {clusteredServer.name && nodes.length > 1 && (
+        <ServiceName {...props} column={placeOf(nodes[clusteredServer.ownerIndex]?.id)} />
       )}
     </div>
   );

@@ -6,17 +6,17 @@ import { Refusals, Requests } from '../traffic/Traffic.tsx';
 interface ClientRequestsProps {
   readonly route: RequestRouteView;
   /** The column of the route's server. */
-  readonly place: number;
+  readonly column: number;
 }
 
 /** Moves requests from the users along the network and into a server, as far as they get. */
-export const ClientRequests = memo(({ route, place }: ClientRequestsProps): VNode => {
+export const ClientRequests = memo(({ route, column }: ClientRequestsProps): VNode => {
   const { failsAt } = route;
   const isFailing = failsAt !== null;
   const isOnNetwork = failsAt !== 'switch' && failsAt !== 'network';
   // The key restarts all legs together, which keeps their dots in step.
   return (
-    <div key={failsAt} class="client-requests" data-place={place} data-fails-at={failsAt}>
+    <div key={failsAt} class="client-requests" data-place={column} data-fails-at={failsAt}>
       {failsAt !== 'switch' && <Requests leg="from-users" isFailing={isFailing} />}
       {isOnNetwork && <Requests leg="on-network" direction="right" isFailing={isFailing} />}
       {/* In a narrow diagram, a switch can be to the right of the first server. */}

@@ -26,13 +26,13 @@ function Envelope({ source, messages }: DeliveryView): VNode {
 interface DeliveryProps {
   readonly delivery: DeliveryView;
   /** The column of the server that receives the mail. */
-  readonly serverPlace: number;
+  readonly serverColumn: number;
   /** True if the current log is drawn. Otherwise, the mail goes straight down into the server. */
   readonly hasLog?: boolean;
 }
 
 /** Moves mail from Hub Transport along the network, into the server and on to the current log. */
-export function Delivery({ delivery, serverPlace, hasLog }: DeliveryProps): VNode {
+export function Delivery({ delivery, serverColumn, hasLog }: DeliveryProps): VNode {
   const { progress, source } = delivery;
   const entersServer = hasLog ? ENTERS_SERVER : 1;
   const share = (from: number, to: number): number =>
@@ -51,7 +51,7 @@ export function Delivery({ delivery, serverPlace, hasLog }: DeliveryProps): VNod
     <div
       class="mail-delivery"
       data-source={source}
-      data-place={serverPlace}
+      data-place={serverColumn}
       data-arriving={progress > LEAVES_NETWORK || undefined}
     >
       <Track class={source === 'new' ? leg.name : `${leg.name} steady`} x={leg.x} y={leg.y}>

@@ -5,9 +5,11 @@ import type { Frame } from '#presentation';
  * live diagram gets one: the Content Security Policy forbids style attributes in built pages.
  */
 export function moveOffsetOf(
-  { handover, identity }: Frame,
+  { groupMove, clusteredServer }: Frame,
   isLive: boolean,
 ): Record<string, number> | undefined {
-  if (!isLive || !handover || handover.done === 1) return undefined;
-  return { '--offset': Math.sign(handover.from - identity.place) * (1 - handover.done) };
+  if (!isLive || !groupMove || groupMove.progress === 1) return undefined;
+  return {
+    '--offset': Math.sign(groupMove.from - clusteredServer.ownerIndex) * (1 - groupMove.progress),
+  };
 }

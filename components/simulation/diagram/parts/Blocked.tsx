@@ -4,10 +4,10 @@ import type { BlockedView, NodeView } from '#presentation';
 import { StateIcon } from '../../../shared/controls/StateIcon.tsx';
 
 /** Says in one line why a running server cannot serve clients. */
-export function BlockedLabel({ short }: BlockedView): VNode {
+export function BlockedLabel({ shortText }: BlockedView): VNode {
   return (
     <b class="blocked-note" data-term="blocked">
-      <StateIcon tone="blocked" /> {capitalised(short)}
+      <StateIcon tone="blocked" /> {capitalised(shortText)}
     </b>
   );
 }

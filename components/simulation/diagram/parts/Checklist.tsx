@@ -11,10 +11,10 @@ export const Checklist = memo(
       <b>
         <Label full="Must confirm before a failover:" short="Must confirm:" />
       </b>
-      {conditions.map(({ words, short, state }) => (
-        <span key={short} data-state={state}>
-          <StateIcon tone={state === 'open' ? 'offline' : state} />
-          <Label full={words} short={short} />
+      {conditions.map(({ label, shortLabel, state }) => (
+        <span key={shortLabel} data-state={state}>
+          <StateIcon tone={state === 'not-started' ? 'offline' : state} />
+          <Label full={label} short={shortLabel} />
         </span>
       ))}
     </div>

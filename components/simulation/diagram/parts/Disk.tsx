@@ -17,23 +17,24 @@ const SHORT_FAILURES: Readonly<Partial<Record<DiskView['state'], string>>> = {
 function describeProblem({
   state,
   tone,
-  word,
+  statusText,
   hasDamagedPage,
-  room,
+  space,
 }: DrawnDisk): readonly [string, string] | null {
-  if (tone === 'failed') return [`✕ ${word}`, `✕ ${(state && SHORT_FAILURES[state]) ?? word}`];
+  if (tone === 'failed')
+    return [`✕ ${statusText}`, `✕ ${(state && SHORT_FAILURES[state]) ?? statusText}`];
   if (hasDamagedPage) return ['✕ damaged page', 'bad page'];
-  if (room?.isFull) return ['✕ full', '✕ full'];
-  if (room?.left) return [`full in ${room.left}`, 'filling'];
-  return word ? [word, word] : null;
+  if (space?.isFull) return ['✕ full', '✕ full'];
+  if (space?.timeUntilFull) return [`full in ${space.timeUntilFull}`, 'filling'];
+  return statusText ? [statusText, statusText] : null;
 }
 
 /** A working disk is amber while it fills up or holds a damaged page, and red once it is full. */
 function toneOf(
-  { tone, room, hasDamagedPage }: DrawnDisk,
+  { tone, space, hasDamagedPage }: DrawnDisk,
   level: Fraction | null,
 ): DiskView['tone'] {
-  if (room?.isFull) return 'failed';
+  if (space?.isFull) return 'failed';
   return tone === 'online' && (hasDamagedPage || level !== null) ? 'pending' : tone;
 }
 
@@ -48,9 +49,9 @@ interface DiskProps {
 }
 
 export function Disk({ disk, note, filled, children }: DiskProps): VNode {
-  const { id, letter, holds, hasDamagedPage, room } = disk;
+  const { id, letter, holds, hasDamagedPage, space } = disk;
   const problem = describeProblem(disk);
-  const level = filled ?? (room?.isFull || room?.left ? room.used : null);
+  const level = filled ?? (space?.isFull || space?.timeUntilFull ? space.used : null);
   return (
     <Part
       id={id}

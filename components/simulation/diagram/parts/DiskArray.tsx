@@ -34,7 +34,7 @@ export function ArrayTitle({ storage, isShared, owner }: ArrayTitleProps): VNode
   return (
     <Part id={storage.id} class="array-title">
       <b>{isShared ? <Label full="Shared disk array" short="Shared disks" /> : 'Local disks'}</b>{' '}
-      {hasFailed && <i>✕ {storage.words[1]}</i>}
+      {hasFailed && <i>✕ {storage.caption[1]}</i>}
       {!hasFailed && owner && (
         <i>
           <Label full={`Reserved by ${owner}`} short={`Owner: ${owner}`} />
@@ -50,14 +50,14 @@ interface DiskArrayProps {
   /** True to leave out a healthy quorum disk, for readers who have not met it yet. */
   readonly isSimple?: boolean;
   /** The progress of a restore to the database disk. */
-  readonly restored?: Fraction | null;
+  readonly restoreProgress?: Fraction | null;
   /** The cluster's votes, if the quorum disk is a witness. */
   readonly votes?: QuorumView['votes'] | undefined;
 }
 
 /** Draws a disk array and names the node that has reserved it, or the owner of each disk. */
 export const DiskArray = memo(
-  ({ storage, isShared, isSimple, restored = null, votes }: DiskArrayProps): VNode => {
+  ({ storage, isShared, isSimple, restoreProgress = null, votes }: DiskArrayProps): VNode => {
     const disks = storage.disks.filter(
       ({ holds, tone }) => !isSimple || holds !== 'quorum' || tone === 'failed',
     );
@@ -68,14 +68,14 @@ export const DiskArray = memo(
         <ArrayTitle {...{ storage, isShared }} owner={owners.size === 1 ? owner : null} />
         {disks.map((disk) => {
           const isDatabase = disk.holds === 'database';
-          const isRestoring = isDatabase && restored !== null;
+          const isRestoring = isDatabase && restoreProgress !== null;
           const isWitness = votes !== undefined && disk.holds === 'quorum';
           const purpose =
             isWitness && !votes[disk.id] ? 'dynamic quorum' : <DiskPurpose disk={disk} />;
           return (
             <Disk
               key={disk.id}
-              disk={isRestoring ? { ...disk, tone: 'pending', word: 'restoring' } : disk}
+              disk={isRestoring ? { ...disk, tone: 'pending', statusText: 'restoring' } : disk}
               note={
                 owners.size > 1 ? (
                   <span class="disk-owner">{disk.owner ?? 'no owner'}</span>
@@ -83,7 +83,7 @@ export const DiskArray = memo(
                   purpose
                 )
               }
-              filled={isRestoring ? restored : null}
+              filled={isRestoring ? restoreProgress : null}
             >
               {isWitness && <Vote state={votes[disk.id]} />}
             </Disk>

@@ -7,23 +7,29 @@ import { Hearts } from '../traffic/Traffic.tsx';
 import { DiagramModeContext, Label, Part } from './Part.tsx';
 
 /** Draws the heartbeats that two nodes exchange, in a live diagram. */
-export function HeartbeatLanes({ lanes: [forward, back], interval }: HeartbeatView): VNode | null {
+export function HeartbeatLanes({
+  directions: [forward, back],
+  interval,
+}: HeartbeatView): VNode | null {
   const mode = useContext(DiagramModeContext);
   if (mode !== 'live' && mode !== 'animated') return null;
-  return <Hearts interval={interval} forward={forward?.beat} back={back?.beat} />;
+  return <Hearts interval={interval} forward={forward?.delivery} back={back?.delivery} />;
 }
 
-type HeartbeatState = Pick<HeartbeatView, 'whole' | 'word' | 'missed' | 'limit' | 'tone'>;
+type HeartbeatState = Pick<
+  HeartbeatView,
+  'isConnected' | 'statusText' | 'missed' | 'limit' | 'tone'
+>;
 
 /** Returns the state of a network's heartbeats, in full and in short. */
 export function describeHeartbeats({
-  whole,
-  word,
+  isConnected,
+  statusText,
   missed,
   limit,
 }: HeartbeatState): readonly [string, string] {
-  if (!whole) return ['✕ disconnected', '✕ cut'];
-  return [withNonBreakingUnits(word), missed > 0 ? `${missed}/${limit} missed` : ''];
+  if (!isConnected) return ['✕ disconnected', '✕ cut'];
+  return [withNonBreakingUnits(statusText), missed > 0 ? `${missed}/${limit} missed` : ''];
 }
 
 /** Higher thresholds are given only as a number. */
@@ -31,9 +37,9 @@ const MAX_COUNTER_LENGTH = 10;
 
 const HeartbeatStatus = memo((state: HeartbeatState): VNode => {
   const [full, short] = describeHeartbeats(state);
-  const { missed, limit, whole, tone } = state;
+  const { missed, limit, isConnected, tone } = state;
   return (
-    <i class={whole && tone === 'online' ? 'routine' : undefined}>
+    <i class={isConnected && tone === 'online' ? 'routine' : undefined}>
       <Label full={full} short={short} />
       {missed > 0 && limit <= MAX_COUNTER_LENGTH && (
         <span class="missed-counter" aria-hidden="true">
@@ -48,21 +54,21 @@ const HeartbeatStatus = memo((state: HeartbeatState): VNode => {
 
 /** Draws a private network between two nodes, and counts the heartbeats that it has missed. */
 export const HeartbeatLink = memo(({ heartbeat }: { heartbeat: HeartbeatView }): VNode => {
-  const { network, name, tone, word, whole, lanes, missed, limit } = heartbeat;
+  const { network, name, tone, statusText, isConnected, directions, missed, limit } = heartbeat;
   return (
     <Part
       id={network}
       class="heartbeat-link"
-      data-tone={whole ? tone : 'failed'}
-      data-flows={lanes.every(({ flows }) => flows)}
+      data-tone={isConnected ? tone : 'failed'}
+      data-flows={directions.every(({ isLinkUp }) => isLinkUp)}
     >
       <span>
         <Label full={name} short={name.split(' ')[0] ?? name} />
       </span>{' '}
-      <span class="heartbeat-wire" data-cut={!whole || undefined}>
+      <span class="heartbeat-wire" data-cut={!isConnected || undefined}>
         <HeartbeatLanes {...heartbeat} />
       </span>
-      <HeartbeatStatus {...{ word, whole, missed, limit, tone }} />
+      <HeartbeatStatus {...{ statusText, isConnected, missed, limit, tone }} />
     </Part>
   );
 });

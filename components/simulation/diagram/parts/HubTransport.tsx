@@ -38,7 +38,7 @@ function Pile({ size }: { readonly size: number }): VNode {
 
 interface HubTransportProps {
   readonly hub: HubTransportView;
-  readonly pile: number;
+  readonly pileSize: number;
   /** True for readers who have not met Hub Transport yet. */
   readonly isSimple: boolean;
   /** True after a failure that makes the contents of the dumpster matter. */
@@ -47,12 +47,12 @@ interface HubTransportProps {
 
 /** Draws the mail that is waiting for delivery, and counts the mail that the dumpster keeps. */
 export const HubTransport = memo(
-  ({ hub, pile, isSimple, hasDataLoss }: HubTransportProps): VNode => {
+  ({ hub, pileSize, isSimple, hasDataLoss }: HubTransportProps): VNode => {
     const { queued, dumpster, isDumpsterFull, isAtSenders } = hub;
-    const withoutQueue = pile > 0 ? 'delivering' : 'queue empty';
+    const withoutQueue = pileSize > 0 ? 'delivering' : 'queue empty';
     return (
       <div class="hub-transport" data-term={isAtSenders ? 'sending servers' : 'hub transport'}>
-        {pile > 0 && <Pile size={pile} />}
+        {pileSize > 0 && <Pile size={pileSize} />}
         {!isSimple && <b class="hub-name">{isAtSenders ? 'Sending servers' : 'Hub Transport'}</b>}
         <b>Incoming mail</b>
         <span class={queued === 0 ? 'routine' : undefined} data-queued={queued}>

@@ -18,7 +18,7 @@ interface NodeContentsProps {
 
 /** Draws a cluster node's resources. A node with none shows its failover checklist or a note. */
 export function NodeContents({ node, offset, ...options }: NodeContentsProps): VNode {
-  const { resources, rows, mail, conditions, note, strayDisks } = node;
+  const { resources, rows, groupSummary, conditions, note, strayDisks } = node;
   const idleContents =
     conditions.length > 0 ? (
       <>
@@ -42,13 +42,13 @@ export function NodeContents({ node, offset, ...options }: NodeContentsProps): V
         <BlockedNode node={node} />
       ) : rows.length > 0 ? (
         <div class="resource-group" style={offset} data-moving={offset && true}>
-          <ResourceGroup {...{ resources, rows, mail }} {...options} />
+          <ResourceGroup {...{ resources, rows, groupSummary }} {...options} />
         </div>
       ) : (
         idleContents
       )}
       {strayDisks && (
-        <span class="other-group" data-apart={strayDisks.isApart}>
+        <span class="other-group" data-apart={strayDisks.isServerOnOtherNode}>
           {strayDisks.name}: <b>{strayDisks.disks.map(({ letter }) => letter).join(' ')}</b>
         </span>
       )}

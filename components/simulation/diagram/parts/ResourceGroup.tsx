@@ -11,22 +11,22 @@ import { Resource } from './Resource.tsx';
 function DependencyStack({ boxes }: { readonly boxes: readonly ResourceBoxView[] }): VNode {
   const linesUpTo = (edge: 2 | 3): readonly number[] =>
     Array.from(
-      { length: Math.max(...boxes.map(({ place }) => place[edge])) - 1 },
+      { length: Math.max(...boxes.map(({ gridArea }) => gridArea[edge])) - 1 },
       (_, index) => index + 1,
     );
   const columns = linesUpTo(2);
   const cellAt = (column: number, row: number): VNode | null => {
     const box = boxes.find(
-      ({ place: [left, top, right, bottom] }) =>
+      ({ gridArea: [left, top, right, bottom] }) =>
         left <= column && column < right && top <= row && row < bottom,
     );
     if (!box) return <td key={column} aria-hidden="true" />;
-    const [left, top, right, bottom] = box.place;
+    const [left, top, right, bottom] = box.gridArea;
     if (left !== column || top !== row) return null;
     const isWide = (right - left) * 2 > columns.length;
     return (
       <td key={column} colSpan={right - left} rowSpan={bottom - top}>
-        <Resource {...box} word={isWide && box.done !== null ? box.word : ''} />
+        <Resource {...box} statusText={isWide && box.progress !== null ? box.statusText : ''} />
       </td>
     );
   };
@@ -42,7 +42,7 @@ function DependencyStack({ boxes }: { readonly boxes: readonly ResourceBoxView[]
   );
 }
 
-interface ResourceGroupProps extends Pick<NodeView, 'resources' | 'rows' | 'mail'> {
+interface ResourceGroupProps extends Pick<NodeView, 'resources' | 'rows' | 'groupSummary'> {
   readonly group: string;
   readonly detail: DetailLevel;
   /** True if there is room to show each resource with its dependencies. */
@@ -51,15 +51,15 @@ interface ResourceGroupProps extends Pick<NodeView, 'resources' | 'rows' | 'mail
 
 /** Draws the resources that fail over together: as one box, as four rows or individually. */
 export const ResourceGroup = memo(
-  ({ group, resources, rows, mail, detail, canExpand }: ResourceGroupProps): VNode => {
-    if (mail && detail === 'first')
+  ({ group, resources, rows, groupSummary, detail, canExpand }: ResourceGroupProps): VNode => {
+    if (groupSummary && detail === 'first')
       return (
         <div class="resource-rows whole-service">
           <Resource
             id={group}
-            label={mail.role ?? 'Mail service'}
-            {...mail}
-            shortWord={mail.word}
+            label={groupSummary.role ?? 'Mail service'}
+            {...groupSummary}
+            shortStatusText={groupSummary.statusText}
           />
         </div>
       );

@@ -7,7 +7,10 @@ import type { CordPlace } from './Cord.tsx';
 import { DiagramModeContext, Label, Part } from './Part.tsx';
 import { Plug } from './Plug.tsx';
 
-type ServerState = Pick<NodeView, 'id' | 'tone' | 'word' | 'short' | 'hasPower' | 'plug'> &
+type ServerState = Pick<
+  NodeView,
+  'id' | 'tone' | 'statusText' | 'shortStatusText' | 'hasPower' | 'plugPosition'
+> &
   Partial<Pick<NodeView, 'name' | 'isDestroyed'>>;
 
 /** In a narrow diagram, a longer name takes the space of the state as well. */
@@ -18,10 +21,10 @@ const ServerHeader = memo(
     id,
     name = id,
     tone,
-    word,
-    short,
+    statusText,
+    shortStatusText,
     hasPower,
-    plug,
+    plugPosition,
     hasPlug,
     cord,
   }: ServerState & { hasPlug: boolean; cord: CordPlace | undefined }): VNode => (
@@ -30,11 +33,20 @@ const ServerHeader = memo(
         <StateIcon tone={tone} />
         <span>
           <b>{name}</b>{' '}
-          <Label full={word} short={name.length > MAX_SHORT_NAME_LENGTH ? '' : short} />
+          <Label
+            full={statusText}
+            short={name.length > MAX_SHORT_NAME_LENGTH ? '' : shortStatusText}
+          />
         </span>
       </Part>
       {hasPlug && (
-        <Plug node={id} name={name} hasPower={hasPower} isInSocket={plug === 1} cord={cord} />
+        <Plug
+          node={id}
+          name={name}
+          hasPower={hasPower}
+          isInSocket={plugPosition === 1}
+          cord={cord}
+        />
       )}
     </>
   ),
@@ -45,25 +57,27 @@ interface ServerProps {
   /** True if this server runs the service, which makes it blue. */
   readonly isOwner: boolean;
   /** The server's position in its layout. */
-  readonly place?: number | 'both';
+  readonly position?: number | 'both';
   readonly cord?: CordPlace | undefined;
   readonly children?: ComponentChildren;
 }
 
 /** Draws a server with its name, state and power plug. */
-export function Server({ node, isOwner, place, cord, children }: ServerProps): VNode {
-  const { id, name = id, tone, word, short, hasPower, plug } = node;
+export function Server({ node, isOwner, position, cord, children }: ServerProps): VNode {
+  const { id, name = id, tone, statusText, shortStatusText, hasPower, plugPosition } = node;
   const hasPlug = useContext(DiagramModeContext) === 'live' && !node.isDestroyed;
   return (
     <div
       class="server-box"
       data-server={id}
-      data-place={place}
+      data-place={position}
       data-tone={tone}
       data-owns={isOwner}
       data-power={hasPower}
     >
-      <ServerHeader {...{ id, name, tone, word, short, hasPower, plug, hasPlug, cord }} />
+      <ServerHeader
+        {...{ id, name, tone, statusText, shortStatusText, hasPower, plugPosition, hasPlug, cord }}
+      />
       {children}
     </div>
   );

@@ -6,7 +6,7 @@ export type VoteState = VoteView['state'] | 'uncertain';
 
 const VOTE_LABELS: Readonly<Record<VoteState, string>> = {
   counted: '✓ 1 vote',
-  open: '1 vote',
+  uncounted: '1 vote',
   uncertain: '1 vote?',
   missing: '✕ 1 vote',
 };

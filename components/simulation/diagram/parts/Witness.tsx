@@ -4,20 +4,20 @@ import { Label, Part } from './Part.tsx';
 import { Vote, type VoteState } from './Vote.tsx';
 
 interface WitnessProps {
-  readonly witness: Pick<WitnessView, 'id' | 'icon' | 'tone' | 'word'>;
+  readonly witness: Pick<WitnessView, 'id' | 'icon' | 'tone' | 'statusText'>;
   readonly title: string;
   readonly shortTitle?: string;
   /** The state in one line, for a narrow diagram. */
-  readonly shortWord?: string | undefined;
+  readonly shortStatusText?: string | undefined;
   readonly vote: VoteState | undefined;
 }
 
 /** Draws the witness in a box of its own, because it is not on any of the nodes. */
 export function Witness({
-  witness: { id, icon, tone, word },
+  witness: { id, icon, tone, statusText },
   title,
   shortTitle = 'Witness',
-  shortWord = word,
+  shortStatusText = statusText,
   vote,
 }: WitnessProps): VNode {
   const mark = tone === 'failed' ? '✕ ' : '';
@@ -31,7 +31,7 @@ export function Witness({
       </b>{' '}
       <Vote state={vote} />{' '}
       <i>
-        <Label full={mark + word} short={mark + shortWord} />
+        <Label full={mark + statusText} short={mark + shortStatusText} />
       </i>
     </Part>
   );

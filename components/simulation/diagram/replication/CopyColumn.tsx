@@ -33,7 +33,7 @@ interface CopyColumnProps {
   readonly copy: StorageGroupCopyView;
   readonly side: CopySideView;
   readonly node: NodeView;
-  readonly place: number;
+  readonly column: number;
   readonly isClustered: boolean;
   readonly isSmall: boolean;
 }
@@ -53,7 +53,7 @@ function Services({
   const database = node.rows.find(({ kind }) => kind === 'database');
   const condition = node.conditions.find(({ state }) => state === 'pending');
   const clusterRow = identity ? (
-    <Resource {...identity} word="" />
+    <Resource {...identity} statusText="" />
   ) : (
     <span class="node-note">{condition && capitalised(condition.activity)}</span>
   );
@@ -76,7 +76,7 @@ function Services({
           label="Replication service"
           shortLabel="Replication"
           tone={replicationService.isRunning ? 'online' : 'offline'}
-          word={replicationService.isRunning ? '' : 'stopped'}
+          statusText={replicationService.isRunning ? '' : 'stopped'}
         />
       )}
     </div>
@@ -118,11 +118,12 @@ function ReplayArrow({ label, lag, isCurrent }: ReplayArrowProps): VNode {
 
 /** Returns the count shown on a log disk: in full, in short, and its term. */
 function logDiskNoteOf(
-  { atRisk, toReplay }: StorageGroupCopyView,
+  { atRisk, replayQueueLength }: StorageGroupCopyView,
   { role, logs }: CopySideView,
 ): readonly [full: string, short: string, term?: string] {
   if (logs.length === 0) return ['empty', 'empty'];
-  if (role === 'passive') return [`Replay queue ${formatCount(toReplay)}`, '', 'replay queue'];
+  if (role === 'passive')
+    return [`Replay queue ${formatCount(replayQueueLength)}`, '', 'replay queue'];
   // An activation can also copy the current log, which leaves nothing at risk.
   if (role === 'former' || logs.every(({ state }) => state === 'safe')) return ['', ''];
   if (atRisk === null) return ['unprotected', ''];
@@ -134,7 +135,7 @@ function logDiskNoteOf(
 
 /** Draws one copy from top to bottom: its role, its service, its log disk and its database disk. */
 export const CopyColumn = memo(
-  ({ copy, side, node, place, isClustered, isSmall }: CopyColumnProps): VNode => {
+  ({ copy, side, node, column, isClustered, isSmall }: CopyColumnProps): VNode => {
     const { role, logDisk, logs, database } = side;
     const { status, logShipping, logStream } = copy;
     const [label, term] = ROLES[role];
@@ -142,8 +143,8 @@ export const CopyColumn = memo(
     const { transit } = logShipping;
     const transitRole = transit?.stage === 'close' ? 'active' : 'passive';
     const localTransit = role === transitRole && transit?.stage !== 'copy' ? transit : null;
-    const streamRole = logStream?.motion === 'activating' ? 'active' : 'passive';
-    const stream = role === streamRole && logStream?.motion !== 'ended' ? logStream : null;
+    const streamRole = logStream?.state === 'activating' ? 'active' : 'passive';
+    const stream = role === streamRole && logStream?.state !== 'ended' ? logStream : null;
     const lag = role === 'passive' ? stream?.ages.at(-1) : undefined;
     const isWriting = role === 'active' && !stream;
     // A small diagram has no row for the status, and its arrows cannot tell Initializing from Healthy.
@@ -151,7 +152,7 @@ export const CopyColumn = memo(
     return (
       <div
         class="copy-column"
-        data-place={place}
+        data-place={column}
         data-role={role}
         data-running={role === 'active' ? database.isMounted : logShipping.link === 'running'}
       >
@@ -180,7 +181,7 @@ export const CopyColumn = memo(
             disk={logDisk}
             transit={localTransit}
             isNoteRoutine={
-              logs.length > 0 && (role === 'passive' ? copy.toReplay : copy.atRisk) === 0
+              logs.length > 0 && (role === 'passive' ? copy.replayQueueLength : copy.atRisk) === 0
             }
             {...{ logs, note, shortNote, noteTerm, isSmall }}
           />

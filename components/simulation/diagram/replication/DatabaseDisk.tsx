@@ -5,17 +5,17 @@ import { Disk } from '../parts/Disk.tsx';
 
 /** Draws a database disk, with sample mailboxes that show whether a deletion has reached it. */
 export const DatabaseDisk = memo(
-  ({ disk, word, tone, seeded, mailboxes, isMounted }: DatabaseFileView): VNode => (
+  ({ disk, statusText, tone, seedProgress, mailboxes, isMounted }: DatabaseFileView): VNode => (
     <Disk
       disk={disk.tone === 'online' ? { ...disk, tone } : disk}
       note={
         isMounted || (tone === 'online' && mailboxes.length === 0) ? (
-          <span class="routine">{word}</span>
+          <span class="routine">{statusText}</span>
         ) : (
-          word
+          statusText
         )
       }
-      filled={seeded}
+      filled={seedProgress}
     >
       {mailboxes.length > 0 && (
         <span class="sample-mailboxes" data-term="sample mailboxes">

@@ -32,8 +32,8 @@ function Marker({ kind, position, text }: MarkerProps): VNode {
 /** Draws a standby's log disk as a stack, in which each log sinks until its replay lag has passed. */
 export const DelayedLogs = memo(
   ({ disk, stream }: { disk: DiskView; stream: LogStreamView }): VNode => {
-    const { batches, purges, usable, waiting, ages, motion } = stream;
-    const marksUsable = motion === 'stopped' && usable > 0;
+    const { batches, purges, usable, waiting, ages, state } = stream;
+    const marksUsable = state === 'stopped' && usable > 0;
     return (
       <Disk
         disk={disk}
@@ -41,7 +41,7 @@ export const DelayedLogs = memo(
           <Label full={`${describeCount(waiting, 'log')} waiting`} short={formatCount(waiting)} />
         }
       >
-        <span class="delayed-logs" data-term="replay queue" data-motion={motion} aria-hidden="true">
+        <span class="delayed-logs" data-term="replay queue" data-motion={state} aria-hidden="true">
           <span>
             {ages.map((age) => (
               <i key={age}>{age}</i>

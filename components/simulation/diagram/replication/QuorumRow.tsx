@@ -15,11 +15,11 @@ interface QuorumRowProps {
 
 /** Draws each node's vote below it, the witness between them, and the total. */
 export const QuorumRow = memo(({ votes, witness, left, right }: QuorumRowProps): VNode => {
-  const { voters, counted, of, needed, tone, isForced } = votes;
+  const { voters, counted, total, needed, tone, isForced } = votes;
   const voteOf = (id: string): VoteView['state'] | undefined =>
     voters.find((voter) => voter.id === id)?.state;
   const nodeVote = (id: string): VNode => (
-    <span class="node-vote" data-holds-witness={witness?.by === id}>
+    <span class="node-vote" data-holds-witness={witness?.lockingNode === id}>
       <Vote state={voteOf(id)} />
     </span>
   );
@@ -30,7 +30,7 @@ export const QuorumRow = memo(({ votes, witness, left, right }: QuorumRowProps):
         <Witness
           witness={witness}
           title="Witness on a third server"
-          shortWord={witness.short}
+          shortStatusText={witness.shortStatusText}
           vote={voteOf(witness.id)}
         />
       ) : (
@@ -39,8 +39,8 @@ export const QuorumRow = memo(({ votes, witness, left, right }: QuorumRowProps):
       {nodeVote(right)}
       <b data-tone={tone} data-votes={counted}>
         <Label
-          full={`${counted} of ${of} votes,\n${needed} needed${isForced ? ' (quorum forced)' : ''}`}
-          short={`${counted} of ${of}\n${isForced ? 'forced' : 'votes'}`}
+          full={`${counted} of ${total} votes,\n${needed} needed${isForced ? ' (quorum forced)' : ''}`}
+          short={`${counted} of ${total}\n${isForced ? 'forced' : 'votes'}`}
         />
       </b>
     </div>

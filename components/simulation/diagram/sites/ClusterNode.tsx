@@ -26,7 +26,7 @@ interface ClusterNodeProps extends DiagramLayoutProps {
 
 /** Draws the cables above a node, and the service's name if clients find it on this node. */
 function Uplinks({ frame, node, isLive, isSmall }: ClusterNodeProps): VNode {
-  const { nodes, heartbeats, publicNetwork, identity, databases } = frame;
+  const { nodes, heartbeats, publicNetwork, clusteredServer, databases } = frame;
   const index = nodes.indexOf(node);
   const route = busyRoutesOf({ frame, isLive }).find((one) => one.node === node.id);
   const working = servingNodesOf(frame).includes(node.id) ? 'used' : 'idle';
@@ -37,7 +37,7 @@ function Uplinks({ frame, node, isLive, isSmall }: ClusterNodeProps): VNode {
           <Wire
             key={cable.id}
             {...cable}
-            state={state === 'cut' || state === 'dead' ? state : working}
+            state={state === 'cut' || state === 'no-link' ? state : working}
           >
             {route?.cable === cable.id && <Requests isFailing={route.failsAt !== null} />}
           </Wire>
@@ -46,24 +46,28 @@ function Uplinks({ frame, node, isLive, isSmall }: ClusterNodeProps): VNode {
       </span>
       {!isSmall &&
         heartbeats.map(
-          ({ network, interval, taps: { [index]: tap } }) =>
+          ({ network, interval, connections: { [index]: tap } }) =>
             tap && (
               <span
                 key={network}
                 class="cable-heartbeat"
                 data-private={network !== publicNetwork.id}
-                data-heard={tap.isHeard}
+                data-heard={tap.reachesNetwork}
               >
-                {isLive && tap.isHeard && (
-                  <Hearts interval={interval} forward={tap.isAnswered ? 'received' : 'lost'} />
+                {isLive && tap.reachesNetwork && (
+                  <Hearts interval={interval} forward={tap.reachesPeer ? 'received' : 'lost'} />
                 )}
               </span>
             ),
         )}
-      {!databases && identity.place === index && !isGroupMoving(frame) && (
+      {!databases && clusteredServer.ownerIndex === index && !isGroupMoving(frame) && (
         <span class="service-name">
-          <Part id={identity.group} class="name-tag" data-held={identity.isHeld}>
-            {identity.name}
+          <Part
+            id={clusteredServer.group}
+            class="name-tag"
+            data-held={clusteredServer.isOwnerRunning}
+          >
+            {clusteredServer.name}
           </Part>
         </span>
       )}
@@ -72,7 +76,7 @@ function Uplinks({ frame, node, isLive, isSmall }: ClusterNodeProps): VNode {
 }
 
 function Contents({ frame, node, detail, isSmall }: ClusterNodeProps): VNode {
-  const { nodes, databases, replicas, identity } = frame;
+  const { nodes, databases, replicas, clusteredServer } = frame;
   if (databases)
     return <DatabaseCopies isSmall={isSmall} rows={databases.rows} server={nodes.indexOf(node)} />;
   if (replicas) {
@@ -85,9 +89,9 @@ function Contents({ frame, node, detail, isSmall }: ClusterNodeProps): VNode {
     );
   }
   return isSmall || (mayWrap(nodes) && detail !== 'resources') ? (
-    <GroupSummary node={node} group={identity.group} />
+    <GroupSummary node={node} group={clusteredServer.group} />
   ) : (
-    <NodeContents node={node} detail={detail} group={identity.group} canExpand={false} />
+    <NodeContents node={node} detail={detail} group={clusteredServer.group} canExpand={false} />
   );
 }
 
@@ -105,8 +109,8 @@ function Timeouts({ timeouts, node }: Pick<ReplicasView, 'timeouts'> & { node: s
  */
 function headerOf({ replicas, databases }: Frame, node: NodeView): NodeView {
   if (!(replicas ?? databases) || (node.tone !== 'online' && !node.blocked)) return node;
-  const word = node.blocked?.short ?? 'up';
-  return { ...node, word, short: word };
+  const statusText = node.blocked?.shortText ?? 'up';
+  return { ...node, statusText, shortStatusText: statusText };
 }
 
 /** Draws a node with its cables, contents, vote and storage paths. */
@@ -124,7 +128,11 @@ export function ClusterNode(props: ClusterNodeProps): VNode {
         <Timeouts timeouts={replicas.timeouts} node={node.id} />
       )}
       {showsDisks(frame, isSmall) && (
-        <StoragePaths paths={node.paths} signal={node.signal} routes={busyRoutesOf(props)} />
+        <StoragePaths
+          paths={node.paths}
+          reservationCommand={node.reservationCommand}
+          routes={busyRoutesOf(props)}
+        />
       )}
     </>
   );

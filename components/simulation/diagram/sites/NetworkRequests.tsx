@@ -31,7 +31,9 @@ function cornersOf(
   const from = clientTapOf(arrangement, failsAt ? 0 : entrySiteOf(frame, node));
   if (failsAt === 'switch' || failsAt === 'network') return [[from.x, from.row]];
   const to =
-    failsAt === 'link' ? { ...from, x: arrangement.columns[0] ?? 1 } : arrangement.taps.get(node);
+    failsAt === 'link'
+      ? { ...from, x: arrangement.columns[0] ?? 1 }
+      : arrangement.connectionPoints.get(node);
   return routeBetween(arrangement, from, to ?? from);
 }
 

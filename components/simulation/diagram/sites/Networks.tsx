@@ -8,22 +8,22 @@ import { Timeout } from './Timeout.tsx';
 interface NetworkKeyProps {
   readonly id: string;
   readonly name: string;
-  readonly whole: boolean;
+  readonly isConnected: boolean;
   readonly heartbeat: HeartbeatView | undefined;
   readonly isPrivate?: boolean;
 }
 
-function NetworkKey({ id, name, whole, heartbeat, isPrivate }: NetworkKeyProps): VNode {
-  const clientsOnly = whole ? ['', ''] : ['✕ disconnected', '✕ cut'];
+function NetworkKey({ id, name, isConnected, heartbeat, isPrivate }: NetworkKeyProps): VNode {
+  const clientsOnly = isConnected ? ['', ''] : ['✕ disconnected', '✕ cut'];
   const [full = '', short = ''] = heartbeat ? describeHeartbeats(heartbeat) : clientsOnly;
   return (
     <Part
       id={id}
       class="network-key"
       data-private={isPrivate}
-      data-tone={whole ? heartbeat?.tone : 'failed'}
+      data-tone={isConnected ? heartbeat?.tone : 'failed'}
     >
-      {whole && heartbeat?.tone === 'online' ? (
+      {isConnected && heartbeat?.tone === 'online' ? (
         <>
           <span>{name}</span>
           <span class="routine if-wide"> · {full}</span>

@@ -22,25 +22,26 @@ interface DatabaseCopiesProps extends Pick<DagDatabasesView, 'rows'> {
 /** Draws a DAG member's copies. Each database has the same row in every server. */
 export const DatabaseCopies = memo(({ rows, server, isSmall }: DatabaseCopiesProps): VNode => (
   <div class="server-contents">
-    {rows.map(({ id: database, owners, copies }) => {
+    {rows.map(({ id: database, mountedCount, copies }) => {
       const copy = copies[server];
-      if (!copy?.word) return <span key={database} class="database-copy" />;
-      const { id, look, word, rank, condition, preference } = copy;
+      if (!copy?.statusText) return <span key={database} class="database-copy" />;
+      const { id, state, statusText, rank, condition, preference } = copy;
       const isClearFromSymbol = condition === 'up-to-date' || condition === 'server-down';
       // If a copy is behind, Exchange may not activate the copy that the administrator prefers.
       const hasCopyBehind = copies.some((one) => one.condition === 'behind');
-      const isCandidate = look === 'follows' || look === 'pending';
-      const isRoutine = look === 'follows' && !hasCopyBehind;
-      const tone = look === 'mounted' || look === 'follows' || look === 'late' ? 'online' : look;
-      const icon = look === 'mounted' ? <b aria-hidden="true">★</b> : <StateIcon tone={tone} />;
+      const isCandidate = state === 'passive' || state === 'pending';
+      const isRoutine = state === 'passive' && !hasCopyBehind;
+      const tone =
+        state === 'mounted' || state === 'passive' || state === 'lagged' ? 'online' : state;
+      const icon = state === 'mounted' ? <b aria-hidden="true">★</b> : <StateIcon tone={tone} />;
       return (
         <Part
           key={database}
           id={id}
           class="resource-bar database-copy"
-          data-term={COPY_TERMS[look]}
-          data-look={look}
-          data-tone={look === 'mounted' && owners > 1 ? 'failed' : tone}
+          data-term={COPY_TERMS[state]}
+          data-state={state}
+          data-tone={state === 'mounted' && mountedCount > 1 ? 'failed' : tone}
         >
           {rank ? <b class="copy-rank">{rank}</b> : icon} <span>{database}</span>{' '}
           {hasCopyBehind && isCandidate && !isSmall && (
@@ -50,7 +51,7 @@ export const DatabaseCopies = memo(({ rows, server, isSmall }: DatabaseCopiesPro
             </small>
           )}
           {!(isSmall && isClearFromSymbol) && (
-            <i class={isRoutine ? 'routine' : undefined}>{word}</i>
+            <i class={isRoutine ? 'routine' : undefined}>{statusText}</i>
           )}
         </Part>
       );
@@ -68,22 +69,26 @@ const REPLICA_TONES = {
   primary: 'online',
   secondary: 'online',
   resolving: 'pending',
-  still: 'failed',
+  unresponsive: 'failed',
 } as const;
 
 /** Draws a replica's role above its copy of the databases. */
 export const Replica = memo(({ replica, isOffline }: ReplicaProps): VNode => {
-  const { instance, look, word, mode, data, isStarting } = replica;
-  const tone = isStarting ? 'pending' : isOffline ? 'offline' : REPLICA_TONES[look];
+  const { instance, state, statusText, mode, databaseState, isStarting } = replica;
+  const tone = isStarting ? 'pending' : isOffline ? 'offline' : REPLICA_TONES[state];
   return (
-    <div class="server-contents replica-contents" data-look={isOffline ? undefined : look}>
-      <Resource id={instance} label={capitalised(look === 'still' ? word : look)} tone={tone} />
+    <div class="server-contents replica-contents" data-state={isOffline ? undefined : state}>
+      <Resource
+        id={instance}
+        label={capitalised(state === 'unresponsive' ? statusText : state)}
+        tone={tone}
+      />
       <span
         class="disk-drive"
-        data-term={look === 'primary' ? 'commits' : `${mode} commit`}
-        data-tone={data.tone}
+        data-term={state === 'primary' ? 'commits' : `${mode} commit`}
+        data-tone={databaseState.tone}
       >
-        <b>Databases</b> <i>{data.word}</i>
+        <b>Databases</b> <i>{databaseState.statusText}</i>
       </span>
     </div>
   );
@@ -91,14 +96,19 @@ export const Replica = memo(({ replica, isOffline }: ReplicaProps): VNode => {
 
 /** Draws a node's whole resource group as one row, where there is no room for its resources. */
 export function GroupSummary({ node, group }: { node: NodeView; group: string }): VNode {
-  const { mail, conditions, note, shortNote, blocked } = node;
+  const { groupSummary, conditions, note, shortNote, blocked } = node;
   const activity = conditions.find(({ state }) => state === 'pending')?.activity;
   return (
     <div class="server-contents group-summary">
       {blocked ? (
         <BlockedLabel {...blocked} />
-      ) : mail && node.hasPower ? (
-        <Resource id={group} label={capitalised(mail.word)} tone={mail.tone} done={mail.done} />
+      ) : groupSummary && node.hasPower ? (
+        <Resource
+          id={group}
+          label={capitalised(groupSummary.statusText)}
+          tone={groupSummary.tone}
+          progress={groupSummary.progress}
+        />
       ) : (
         <span class="node-note">{capitalised(activity ?? shortNote ?? note)}</span>
       )}

@@ -26,7 +26,7 @@ interface FrameProps {
 function Clients({ frame: { clients, databases, replicas, service } }: FrameProps): VNode {
   if (clients.count > 0 && !databases) return <Users clients={clients} />;
   const count = databases?.rows.length ?? 2;
-  const mounted = databases?.rows.filter(({ owners }) => owners > 0).length ?? 1;
+  const mounted = databases?.rows.filter(({ mountedCount }) => mountedCount > 0).length ?? 1;
   const connected =
     service === 'online' ? count : service === 'degraded' ? Math.min(mounted, count - 1) : 0;
   const noun = databases ? 'Users' : 'Clients';
@@ -52,17 +52,17 @@ const MAX_LISTED_NAMES_LENGTH = 10;
 
 function RemoteWitness({ frame: { witness, quorum, sites } }: FrameProps): VNode | null {
   if (!witness) return null;
-  const { id, word, isRetryPending, outdatedNodes = [] } = witness;
+  const { id, statusText, isRetryPending, outdatedNodes = [] } = witness;
   const refusal =
     outdatedNodes.join('').length > MAX_LISTED_NAMES_LENGTH
       ? '; outdated nodes cannot lock it'
       : describeOutdatedNodes(witness);
-  const status = isRetryPending ? `reachable, but ${word}` : word + refusal;
+  const status = isRetryPending ? `reachable, but ${statusText}` : statusText + refusal;
   return (
     <Witness
-      witness={{ ...witness, word: status }}
+      witness={{ ...witness, statusText: status }}
       title="Witness"
-      shortWord={sites.length > 0 ? (witness.short ?? word) : undefined}
+      shortStatusText={sites.length > 0 ? (witness.shortStatusText ?? statusText) : undefined}
       vote={quorum?.votes[id]}
     />
   );

@@ -9,18 +9,18 @@ const MAX_TALLIES = 2;
 /** In a narrow or a wide diagram, a longer list of members is replaced by their number. */
 const MAX_LIST_LENGTH = { narrow: 12, wide: 28 } as const;
 
-function coinStateOf({ counted, atMost = counted, of }: TallyView, index: number): string {
+function coinStateOf({ counted, atMost = counted, total }: TallyView, index: number): string {
   if (index < counted) return 'held';
   if (index < atMost) return 'uncertain';
-  return index < of ? 'missing' : 'removed';
+  return index < total ? 'missing' : 'removed';
 }
 
 /** Draws a coin for each vote. A removed vote keeps its element, so that it is seen to leave. */
 function Coins(tally: TallyView): VNode {
-  const { of, removed } = tally;
+  const { total, removed } = tally;
   return (
     <span class="vote-coins" aria-hidden="true">
-      {Array.from({ length: of + removed }, (_, index) => (
+      {Array.from({ length: total + removed }, (_, index) => (
         <i key={index} data-coin={coinStateOf(tally, index)} />
       ))}
       {removed > 0 && <span>{describeCount(removed, 'vote')} removed</span>}
@@ -28,12 +28,12 @@ function Coins(tally: TallyView): VNode {
   );
 }
 
-function VoteCount({ counted, atMost = counted, of, needed, isSuspended }: TallyView): VNode {
+function VoteCount({ counted, atMost = counted, total, needed, isSuspended }: TallyView): VNode {
   if (isSuspended) return <span>Votes are not counted</span>;
   const count =
     atMost > counted
       ? `${counted} or ${describeCount(atMost, 'vote')}`
-      : `${counted} of ${describeCount(of, 'vote')}`;
+      : `${counted} of ${describeCount(total, 'vote')}`;
   return (
     <span>
       {count}
@@ -53,10 +53,10 @@ interface TallyProps {
   readonly tally: TallyView;
   /** The name of the site that the tally stands under. */
   readonly siteName: string | undefined;
-  readonly hasRivals: boolean;
+  readonly hasOtherPartitions: boolean;
 }
 
-function Tally({ tally, siteName, hasRivals }: TallyProps): VNode {
+function Tally({ tally, siteName, hasOtherPartitions }: TallyProps): VNode {
   const { verdict, tone, counted, site, isSuspended } = tally;
   return (
     <div
@@ -69,7 +69,7 @@ function Tally({ tally, siteName, hasRivals }: TallyProps): VNode {
       {!isSuspended && <Coins {...tally} />}
       <span class="tally-text">
         <span>
-          {hasRivals &&
+          {hasOtherPartitions &&
             (siteName ? <span class="visually-hidden">{siteName}: </span> : <Members {...tally} />)}
           <b>{verdict}</b>
         </span>{' '}
@@ -126,7 +126,7 @@ export const Tallies = memo(({ tallies, sites }: TalliesProps): VNode => {
           key={index}
           tally={tally}
           siteName={isBySite ? sites[tally.site]?.name : undefined}
-          hasRivals={tallies.length > 1}
+          hasOtherPartitions={tallies.length > 1}
         />
       ))}
       {!startsWithMinority && minorities}

@@ -25,19 +25,23 @@ interface CommitProps {
 }
 
 /** Moves a commit to a secondary replica, and a synchronous replica's acknowledgement back. */
-function Commit({ link: { state, isAnswered }, route, commitProgress }: CommitProps): VNode {
+function Commit({ link: { state, isSynchronous }, route, commitProgress }: CommitProps): VNode {
   const travelled =
-    state === 'waits' ? 0 : isAnswered ? 1 - Math.abs(1 - 2 * commitProgress) : commitProgress;
+    state === 'blocking'
+      ? 0
+      : isSynchronous
+        ? 1 - Math.abs(1 - 2 * commitProgress)
+        : commitProgress;
   const inCable = Math.max(0, 1 - Math.min(travelled, 1 - travelled) / CABLE_SHARE);
   const [x, y] = pointAlong(route, Math.max(0, (travelled - CABLE_SHARE) / (1 - 2 * CABLE_SHARE)));
   const kind =
-    state === 'waits'
+    state === 'blocking'
       ? 'waiting'
-      : isAnswered && commitProgress > 0.5
+      : isSynchronous && commitProgress > 0.5
         ? 'acknowledgement'
         : 'commit';
   return (
-    <Track class={state === 'waits' ? 'steady' : ''} x={x} y={y}>
+    <Track class={state === 'blocking' ? 'steady' : ''} x={x} y={y}>
       <rect
         data-commit={kind}
         x="-6"
@@ -69,14 +73,14 @@ interface WiringProps {
 
 /** Draws the networks, the clients' way to the service, and everything that travels along them. */
 export function Wiring({ frame, arrangement, isSmall, routes }: WiringProps): VNode {
-  const { nodes, publicNetwork, heartbeats, replicas, identity, handover } = frame;
+  const { nodes, publicNetwork, heartbeats, replicas, clusteredServer, groupMove } = frame;
   const privateNetwork = heartbeats.find(({ network }) => network !== publicNetwork.id);
-  const tapOf = (id = '') => arrangement.taps.get(id) ?? clientTapOf(arrangement, 0);
+  const tapOf = (id = '') => arrangement.connectionPoints.get(id) ?? clientTapOf(arrangement, 0);
   const route = (from?: string, to?: string) => routeBetween(arrangement, tapOf(from), tapOf(to));
-  const commits = replicas?.wires.map((link) => {
+  const commits = replicas?.links.map((link) => {
     const [from, to] = [link.from, link.to].map((index) => replicas.replicas[index]?.id);
     const isBlocked = !frame.isLinked && tapOf(from).site !== tapOf(to).site;
-    if (link.state === 'off' || (link.state === 'flows' && isBlocked)) return null;
+    if (link.state === 'off' || (link.state === 'replicating' && isBlocked)) return null;
     return (
       <Commit
         key={to}
@@ -88,12 +92,16 @@ export function Wiring({ frame, arrangement, isSmall, routes }: WiringProps): VN
   });
   return (
     <>
-      <Lines kind="network" lines={networkLines(arrangement, 0.46)} isCut={!publicNetwork.whole} />
+      <Lines
+        kind="network"
+        lines={networkLines(arrangement, 0.46)}
+        isCut={!publicNetwork.isConnected}
+      />
       {privateNetwork && !isSmall && (
         <Lines
           kind="private"
           lines={networkLines(arrangement, 0.3)}
-          isCut={!privateNetwork.whole}
+          isCut={!privateNetwork.isConnected}
         />
       )}
       {showsDisks(frame, isSmall) && <Lines kind="storage" lines={storageLines(arrangement)} />}
@@ -105,10 +113,13 @@ export function Wiring({ frame, arrangement, isSmall, routes }: WiringProps): VN
       />
       {routes.length > 0 && <NetworkRequests {...{ frame, arrangement, routes }} />}
       {!isSmall && commits}
-      {handover && isGroupMoving(frame) && (
+      {groupMove && isGroupMoving(frame) && (
         <MovingGroup
-          name={identity.name}
-          at={pointAlong(route(nodes[handover.from]?.id, nodes[identity.place]?.id), handover.done)}
+          name={clusteredServer.name}
+          at={pointAlong(
+            route(nodes[groupMove.from]?.id, nodes[clusteredServer.ownerIndex]?.id),
+            groupMove.progress,
+          )}
         />
       )}
     </>

@@ -30,7 +30,7 @@ export interface Arrangement {
   readonly columns: readonly number[];
   readonly rows: number;
   /** The point above the centre of each server, by server ID. */
-  readonly taps: ReadonlyMap<string, Tap>;
+  readonly connectionPoints: ReadonlyMap<string, Tap>;
 }
 
 const sum = (values: readonly number[]): number => values.reduce((total, one) => total + one, 0);
@@ -57,7 +57,7 @@ export function arrange(sites: readonly (readonly string[])[], maxColumns: numbe
       { site, x: left + (index % perRow) + 0.5, row: Math.floor(index / perRow) },
     ]);
   });
-  return { columns, rows, taps: new Map(taps) };
+  return { columns, rows, connectionPoints: new Map(taps) };
 }
 
 /** Returns the position of the line that joins a site's rows, on the side of the site link. */
@@ -94,7 +94,7 @@ export function pointAlong(route: readonly Point[], fraction: Fraction): Point {
 
 /** Returns the lines of a network inside the sites. `reach` extends them past the outer servers. */
 export function networkLines(arrangement: Arrangement, reach: number): readonly Point[][] {
-  const taps = [...arrangement.taps.values()];
+  const taps = [...arrangement.connectionPoints.values()];
   const outermost = taps.filter(
     ({ site, row, x }) =>
       !taps.some((one) => one.site === site && one.row === row && (site ? one.x > x : one.x < x)),
@@ -110,9 +110,9 @@ export function networkLines(arrangement: Arrangement, reach: number): readonly 
 }
 
 /** Returns the lines that lead the storage paths of upper rows around the servers below them. */
-export function storageLines({ columns, rows, taps }: Arrangement): readonly Point[][] {
+export function storageLines({ columns, rows, connectionPoints }: Arrangement): readonly Point[][] {
   const edges = [TRUNK_INSET, sum(columns) + LINK_WIDTH - TRUNK_INSET];
-  return [...taps.values()]
+  return [...connectionPoints.values()]
     .filter(({ row }) => row < rows - 1)
     .map(({ site, x, row }) => [
       [x + (site === 0 ? 0.4 : 0.15), row + 1],

@@ -1,8 +1,8 @@
 import type { Frame } from '#presentation';
 
 /** True while the service's name travels to its new owner. */
-export const isGroupMoving = ({ handover, databases }: Frame): boolean =>
-  !databases && handover !== null && handover.from >= 0 && handover.done < 1;
+export const isGroupMoving = ({ groupMove, databases }: Frame): boolean =>
+  !databases && groupMove !== null && groupMove.from >= 0 && groupMove.progress < 1;
 
 /** Returns the IDs of the servers that are answering clients. */
 export const servingNodesOf = ({ traffic }: Frame): readonly string[] =>

@@ -7,13 +7,13 @@ import { LogFile } from '../parts/LogFile.tsx';
 import { Label } from '../parts/Part.tsx';
 import { Track } from '../parts/Track.tsx';
 
-function ReplayArrow({ travelling, progress }: LogReplayView): VNode {
+function ReplayArrow({ logInTransit, progress }: LogReplayView): VNode {
   return (
     <>
       <b>replay</b>
       <Track class="steady" x={progress} y={0}>
         <g transform="translate(-21 -27)">
-          <LogFile file={travelling} />
+          <LogFile file={logInTransit} />
         </g>
       </Track>
     </>
@@ -35,7 +35,10 @@ function DatabaseDisk({ disk, frame }: { disk: DiskView; frame: Frame }): VNode 
   const { backup, replay } = frame;
   if (backup?.job?.kind === 'restore')
     return (
-      <Disk disk={{ ...disk, tone: 'pending', word: 'restoring' }} filled={backup.job.progress} />
+      <Disk
+        disk={{ ...disk, tone: 'pending', statusText: 'restoring' }}
+        filled={backup.job.progress}
+      />
     );
   if (!replay && backup?.needsReplay && disk.tone === 'online')
     return <Disk disk={{ ...disk, tone: 'pending' }} note="restored" />;

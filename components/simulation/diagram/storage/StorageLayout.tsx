@@ -25,8 +25,8 @@ function Disks({
   isSimple: boolean;
 }): VNode | null {
   if (storage.disks.length === 0) return null;
-  const restored = backup?.job?.kind === 'restore' ? backup.job.progress : null;
-  return <DiskArray {...{ storage, restored, isSimple }} isShared={nodes.length > 1} />;
+  const restoreProgress = backup?.job?.kind === 'restore' ? backup.job.progress : null;
+  return <DiskArray {...{ storage, restoreProgress, isSimple }} isShared={nodes.length > 1} />;
 }
 
 /** Draws a server with its own disks. Its name and address are shown only if they are the problem. */
@@ -39,14 +39,18 @@ function SingleServer({ frame, isLive, node }: DiagramLayoutProps & { node: Node
     (one, other) => Number(other.holds === 'logs') - Number(one.holds === 'logs'),
   );
   return (
-    <Server node={node} isOwner={frame.identity.isHeld} place={0} cord="beside">
+    <Server node={node} isOwner={frame.clusteredServer.isOwnerRunning} position={0} cord="beside">
       <div class="local-hardware">
         <div class="resource-rows">
           {rows.map((row) => (
             <Resource key={row.kind} {...row} />
           ))}
         </div>
-        <StoragePaths paths={node.paths} signal={null} routes={busyRoutesOf({ frame, isLive })} />
+        <StoragePaths
+          paths={node.paths}
+          reservationCommand={null}
+          routes={busyRoutesOf({ frame, isLive })}
+        />
         {logs?.holds === 'logs' && database?.holds === 'database' && others.length === 0 ? (
           <LocalDisks {...{ frame, logs, database }} />
         ) : (
@@ -58,11 +62,11 @@ function SingleServer({ frame, isLive, node }: DiagramLayoutProps & { node: Node
 }
 
 function SharedStorageCluster({ frame, detail, isLive, isSmall }: DiagramLayoutProps): VNode {
-  const { nodes, identity } = frame;
+  const { nodes, clusteredServer } = frame;
   return (
     <>
-      {nodes.map((node, place) => {
-        const isOwner = identity.isHeld && identity.place === place;
+      {nodes.map((node, position) => {
+        const isOwner = clusteredServer.isOwnerRunning && clusteredServer.ownerIndex === position;
         const state = nodeHeaderOf(frame, node, isOwner);
         const offset = isOwner ? moveOffsetOf(frame, isLive) : undefined;
         return (
@@ -70,15 +74,15 @@ function SharedStorageCluster({ frame, detail, isLive, isSmall }: DiagramLayoutP
             key={node.id}
             node={state}
             isOwner={isOwner}
-            place={place}
-            cord={place === 0 ? 'left' : 'right'}
+            position={position}
+            cord={position === 0 ? 'left' : 'right'}
           >
             {node.inventory ? (
               <NodeInventory {...node.inventory} />
             ) : (
               <NodeContents
                 {...{ node, detail, offset }}
-                group={identity.group}
+                group={clusteredServer.group}
                 canExpand={!isSmall}
               />
             )}
@@ -87,11 +91,11 @@ function SharedStorageCluster({ frame, detail, isLive, isSmall }: DiagramLayoutP
       })}
       <PrivateNetworks frame={frame} />
       <div class="shared-paths">
-        {nodes.map(({ id, paths, signal }) => (
+        {nodes.map(({ id, paths, reservationCommand }) => (
           <StoragePaths
             key={id}
             paths={paths}
-            signal={signal}
+            reservationCommand={reservationCommand}
             routes={busyRoutesOf({ frame, isLive })}
           />
         ))}
@@ -112,7 +116,7 @@ const needsBackup = ({ backup, storage }: Frame): boolean =>
 /** Draws one server with its own disks, or two nodes that share a disk array. */
 export function StorageLayout(props: DiagramLayoutProps): VNode {
   const { frame, detail, isLive, isSmall } = props;
-  const { nodes, mail, identity } = frame;
+  const { nodes, mail, clusteredServer } = frame;
   const onlyNode = nodes.length === 1 ? nodes[0] : undefined;
   const isBackupRelevant = onlyNode ?? frame.backup?.job ?? (!isSmall && detail !== 'first');
   const backup = isBackupRelevant ? frame.backup : null;
@@ -143,7 +147,7 @@ export function StorageLayout(props: DiagramLayoutProps): VNode {
         hasReservations={!onlyNode}
       />
       {isLive && mail?.delivery && (
-        <Delivery delivery={mail.delivery} serverPlace={identity.place} />
+        <Delivery delivery={mail.delivery} serverColumn={clusteredServer.ownerIndex} />
       )}
     </div>
   );

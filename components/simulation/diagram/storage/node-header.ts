@@ -7,5 +7,7 @@ export function nodeHeaderOf(
   isOwner: boolean,
 ): NodeView {
   const isStarting = isOwner && displayedService === 'coming-back' && node.activity === 'active';
-  return isStarting ? { ...node, word: 'starting services', short: 'starting' } : node;
+  return isStarting
+    ? { ...node, statusText: 'starting services', shortStatusText: 'starting' }
+    : node;
 }

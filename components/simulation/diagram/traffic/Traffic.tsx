@@ -38,8 +38,8 @@ export function Refusals(): VNode {
 interface HeartsProps {
   readonly interval: Milliseconds;
   /** The heartbeats from the start of the wire, and those from its end. */
-  readonly forward: OneWayHeartbeatView['beat'] | undefined;
-  readonly back?: OneWayHeartbeatView['beat'] | undefined;
+  readonly forward: OneWayHeartbeatView['delivery'] | undefined;
+  readonly back?: OneWayHeartbeatView['delivery'] | undefined;
 }
 
 /** Draws heartbeats in slow motion: each takes one interval to cross its wire. */

@@ -86,7 +86,7 @@ export function ComparisonTimelines({
   end,
   seek,
 }: ComparisonTimelinesProps): VNode {
-  const { waits: downtimeSteps, seconds, shared } = difference;
+  const { downtimeSteps, seconds, shared } = difference;
   const scale = linearScaleOf(0, end);
   const [first, second] = RUN_LABELS.map((letter, index) => (
     <OutageBar

@@ -59,13 +59,13 @@ function ComparedDiagrams({ view, shownRun, setShownRun }: ComparedDiagramsProps
 }
 
 function DifferenceItem({ row, at }: { readonly row: DifferenceRow; readonly at: number }): VNode {
-  const { amount, text, more, seen } = row;
-  const isNow = seen !== null && at >= seen.from && at < seen.to;
+  const { amount, text, detail, interval } = row;
+  const isNow = interval !== null && at >= interval.from && at < interval.to;
   return (
     <li data-now={isNow}>
       <b>{withNonBreakingUnits(amount)}</b>{' '}
       <div>
-        {withNonBreakingUnits(text)} <span class="wide-only">{more}</span>
+        {withNonBreakingUnits(text)} <span class="wide-only">{detail}</span>
       </div>
     </li>
   );

@@ -49,8 +49,8 @@ function EarlierRuns({ simulation, view, close }: ActionListProps): VNode | null
 function Runs(props: ActionListProps): VNode {
   const { view, commands, close } = props;
   const { narratedRun, world, cursor } = view;
-  const listedActions = componentMenusOf(narratedRun.plan, world, cursor).flatMap(({ presses }) =>
-    presses.map(({ action }) => action),
+  const listedActions = componentMenusOf(narratedRun.plan, world, cursor).flatMap(({ buttons }) =>
+    buttons.map(({ action }) => action),
   );
   const scriptedRuns = applicableScriptedRuns(narratedRun.execution, cursor, listedActions);
   return (
@@ -82,7 +82,7 @@ function Runs(props: ActionListProps): VNode {
 export function ActionList(props: ActionListProps): VNode {
   const { view, commands, close } = props;
   const menus = componentMenusOf(view.narratedRun.plan, view.world, view.cursor);
-  const listed = menus.flatMap(({ presses }) => presses);
+  const listed = menus.flatMap(({ buttons }) => buttons);
   const first = Math.max(
     0,
     menus.findIndex(({ id }) => canBreak(view, id)),
@@ -90,14 +90,16 @@ export function ActionList(props: ActionListProps): VNode {
   const repairs = unlistedRepairsOf(view.narratedRun.execution, view.cursor, listed);
   return (
     <Popover class="actions" name="Break something" anchor="[data-opens=actions]" close={close}>
-      {[...menus.slice(first), ...menus.slice(0, first)].map(({ id, name, word, presses }) => (
-        <div key={id} class="menu-section" role="group" aria-label={name}>
-          <p class="heading">
-            {name} <span>{word}</span>
-          </p>
-          <PartActions buttons={presses} commands={commands} close={close} />
-        </div>
-      ))}
+      {[...menus.slice(first), ...menus.slice(0, first)].map(
+        ({ id, name, statusText, buttons }) => (
+          <div key={id} class="menu-section" role="group" aria-label={name}>
+            <p class="heading">
+              {name} <span>{statusText}</span>
+            </p>
+            <PartActions buttons={buttons} commands={commands} close={close} />
+          </div>
+        ),
+      )}
       {repairs.length > 0 && (
         <div class="menu-section" role="group" aria-label="Other repairs">
           <p class="heading">Other repairs</p>

@@ -70,8 +70,8 @@ export function PartDetails({
   view,
   ...menuProps
 }: MenuProps & { readonly part: ComponentMenuView }): VNode {
-  const main = mainActionOf(view.narratedRun.execution, view.cursor, part.id) ?? part.presses[0];
-  const others = part.presses.filter(({ action }) => action !== main?.action);
+  const main = mainActionOf(view.narratedRun.execution, view.cursor, part.id) ?? part.buttons[0];
+  const others = part.buttons.filter(({ action }) => action !== main?.action);
   return (
     <>
       {main && <ActionItem button={main} isMain {...menuProps} />}
@@ -89,7 +89,7 @@ export function PartMenu({ id, view, ...menuProps }: MenuProps & { readonly id: 
     <Popover
       class="part-menu"
       name={part.name}
-      note={part.word}
+      note={part.statusText}
       anchor={`[data-part="${CSS.escape(id)}"]:not([data-plug])`}
       close={menuProps.close}
     >

@@ -19,11 +19,10 @@ const progressOf = ({ moments, until }: Episode, cursor: number): number =>
 /** Replaces the panel while a player is pinned above its text. Only the reader's own run has a caption. */
 export function PinnedControls(props: PinnedControlsProps): VNode {
   const { simulation, view, mode, menu, ready, playAtRest } = props;
-  const { episode, cursor, refusal } = view;
+  const { episode, cursor, notice } = view;
   const animation = useAnimationCommands(simulation, ready);
-  const isReadersRun = mode !== 'rest' && mode !== 'following';
-  const caption =
-    isReadersRun && (refusal || (endingOf(view)?.headline ?? visibleCaptionOf(props)));
+  const isReadersRun = mode !== 'idle' && mode !== 'following';
+  const caption = isReadersRun && (notice || (endingOf(view)?.headline ?? visibleCaptionOf(props)));
   return (
     <div class="pinned-controls" data-mode={mode}>
       <PlaybackRow

@@ -10,40 +10,43 @@ import { memo } from '../../../shared/rendering/memo.ts';
 interface EventRowsProps extends Pick<EventCounts, 'occurred' | 'seen'> {
   readonly narratedRun: NarratedRun;
   readonly seek: (at: Instant) => void;
-  /** True to include minor events. */
-  readonly all: boolean;
+  readonly includesMinorEvents: boolean;
 }
 
 /** The props hold event counts, not the playback time, so the rows re-render only on new events. */
-const EventRows = memo(({ narratedRun, occurred, seen, seek, all }: EventRowsProps): VNode => {
-  const { occurrences } = narratedRun.execution;
-  const shown = all ? occurrences.slice(0, seen) : withoutMinorEvents(narratedRun, seen);
-  const now = occurrences[occurred - 1]?.at ?? Number.NEGATIVE_INFINITY;
-  const latest = shown.findLast(({ at }) => at <= now);
-  const [focusedId, setFocusedId] = useState<number | null>(null);
-  const tabStop = shown.find(({ id }) => id === focusedId) ?? latest ?? shown[0];
-  return shown.length === 0 ? (
-    <p class="log-empty">
-      No events yet. Cause a failure to see each event and its explanation here.
-    </p>
-  ) : (
-    <ol aria-label="Events. Use the arrow keys to move between them.">
-      {shown.map((event) => (
-        <EventLogEntry
-          key={event.id}
-          narratedRun={narratedRun}
-          event={event}
-          isCurrent={event.at === latest?.at}
-          isTabStop={event === tabStop}
-          onFocus={() => setFocusedId(event.id)}
-          seek={seek}
-        />
-      ))}
-    </ol>
-  );
-});
+const EventRows = memo(
+  ({ narratedRun, occurred, seen, seek, includesMinorEvents }: EventRowsProps): VNode => {
+    const { occurrences } = narratedRun.execution;
+    const shown = includesMinorEvents
+      ? occurrences.slice(0, seen)
+      : withoutMinorEvents(narratedRun, seen);
+    const now = occurrences[occurred - 1]?.at ?? Number.NEGATIVE_INFINITY;
+    const latest = shown.findLast(({ at }) => at <= now);
+    const [focusedId, setFocusedId] = useState<number | null>(null);
+    const tabStop = shown.find(({ id }) => id === focusedId) ?? latest ?? shown[0];
+    return shown.length === 0 ? (
+      <p class="log-empty">
+        No events yet. Cause a failure to see each event and its explanation here.
+      </p>
+    ) : (
+      <ol aria-label="Events. Use the arrow keys to move between them.">
+        {shown.map((event) => (
+          <EventLogEntry
+            key={event.id}
+            narratedRun={narratedRun}
+            event={event}
+            isCurrent={event.at === latest?.at}
+            isTabStop={event === tabStop}
+            onFocus={() => setFocusedId(event.id)}
+            seek={seek}
+          />
+        ))}
+      </ol>
+    );
+  },
+);
 
-interface EventLogProps extends Omit<EventRowsProps, 'all'> {
+interface EventLogProps extends Omit<EventRowsProps, 'includesMinorEvents'> {
   readonly isFloating: boolean;
   readonly close: () => void;
 }
@@ -66,7 +69,7 @@ export function EventLog({ isFloating, close, ...rows }: EventLogProps): VNode {
   const content = (
     <>
       <div ref={list} class="log-rows">
-        <EventRows {...rows} all={showsMinorEvents} />
+        <EventRows {...rows} includesMinorEvents={showsMinorEvents} />
       </div>
       <label class="log-all">
         <input

@@ -56,7 +56,7 @@ export function EndingReasons(props: NarrationProps & { readonly ending: Ending 
       paragraphs={[ending.cause, quizReason, ending.why, warning]}
     >
       <MomentList view={view} select={simulation.selectMoment} />
-      <SuggestedActions look="menu-item" actions={furtherActionsOf(props)} />
+      <SuggestedActions variant="menu-item" actions={furtherActionsOf(props)} />
     </Reasons>
   );
 }

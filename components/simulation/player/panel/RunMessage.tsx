@@ -70,38 +70,38 @@ function endingMessage(props: RunMessageProps, ending: Ending): Message {
 
 function StepDetails(props: RunMessageProps): VNode | null {
   const { narratedRun, cursor, frame } = props.view;
-  const { moment, wait, service } = frame;
-  if (!moment) return null;
+  const { narratedEvent, pendingOperation, service } = frame;
+  if (!narratedEvent) return null;
   return (
     <>
       <div class="step-explanation">
-        <Explanation key={moment.id} text={moment.why} />
+        <Explanation key={narratedEvent.id} text={narratedEvent.why} />
       </div>
       <div class="step-notes">
         <WhyButton menu={props.menu} />
         <span class="step-label">
           {formatStepLabel(timelineStepsOf(narratedRun, props.detail), cursor, service)}
         </span>
-        {wait && <WaitProgress wait={wait} />}
+        {pendingOperation && <WaitProgress operation={pendingOperation} />}
       </div>
-      {props.menu.opened === 'why' && <StepReasons {...props} event={moment} />}
+      {props.menu.opened === 'why' && <StepReasons {...props} event={narratedEvent} />}
     </>
   );
 }
 
 function messageOf(props: RunMessageProps): Message {
   const { simulation, view, mode, suggestedAction } = props;
-  const { frame, refusal, episode } = view;
+  const { frame, notice, episode } = view;
   const ending = mode === 'refusal' ? null : endingOf(view);
   const sentence = phrase(ending?.headline ?? visibleCaptionOf(props));
   if (mode === 'following') {
-    const progress = frame.wait && <WaitProgress wait={frame.wait} />;
+    const progress = frame.pendingOperation && <WaitProgress operation={frame.pendingOperation} />;
     return { sentence, children: ending ? <p>{phrase(ending.cause, 'run-cause')}</p> : progress };
   }
   if (ending) return endingMessage(props, ending);
   const onwards = episode ? skipAction(props) : suggestedAction;
   return {
-    sentence: refusal || sentence,
+    sentence: notice || sentence,
     actions: [
       onwards && <RunButton key="run" isMain={false} {...onwards} />,
       link(undoAction(simulation)),

@@ -24,16 +24,16 @@ export function SuggestedActionButton(props: ActionButtonProps): VNode {
 
 interface SuggestedActionsProps {
   readonly actions: readonly (SuggestedAction | null | undefined)[];
-  readonly look?: 'text-button' | 'menu-item';
+  readonly variant?: 'text-button' | 'menu-item';
 }
 
 /** Renders the actions that apply. */
 export function SuggestedActions({
   actions,
-  look = 'text-button',
+  variant = 'text-button',
 }: SuggestedActionsProps): VNode | null {
   const buttons = actions.flatMap((action) =>
-    action ? <SuggestedActionButton key={action.label} class={look} {...action} /> : [],
+    action ? <SuggestedActionButton key={action.label} class={variant} {...action} /> : [],
   );
   return buttons.length > 0 ? <p>{buttons}</p> : null;
 }

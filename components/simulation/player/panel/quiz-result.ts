@@ -23,8 +23,8 @@ export function describeQuizResult(guess: QuizAnswer, isChanged: boolean): QuizR
 /** Returns the result of a quiz while the player shows the frame that proves it. */
 export function quizResultOnDisplay(simulation: SimulationStore): QuizResult | null {
   const guess = simulation.$guess.get();
-  const { cursor, refusal } = simulation.$view.get();
-  return guess?.resultAt === cursor && !refusal
+  const { cursor, notice } = simulation.$view.get();
+  return guess?.resultAt === cursor && !notice
     ? describeQuizResult(guess, hasChangedParameters(simulation))
     : null;
 }

@@ -19,7 +19,7 @@ export const stepAction = (step: NextStep, simulation: SimulationStore): Suggest
 function waitAction({ $view, waitLonger }: SimulationStore): SuggestedAction | null {
   const { cursor, narratedRun } = $view.get();
   const waited = cursor - (narratedRun.firstActionAt ?? cursor);
-  if (!narratedRun.isEndless || waited >= 7 * DAY) return null;
+  if (!narratedRun.staysDown || waited >= 7 * DAY) return null;
   return { label: waited < DAY ? 'Wait a day' : 'Wait a week', onClick: waitLonger };
 }
 

@@ -26,8 +26,8 @@ export function useVisibleEpisode({
 /** Returns the current caption or, if it is about a hidden layer, the last key moment that is not. */
 export function visibleCaptionOf({ view, mode, hiddenLayers = [] }: NarrationProps): string {
   const { narratedRun, frame, episode, cursor } = view;
-  const caption = frame.moment?.text ?? '';
-  const event = frame.moment && narratedRun.execution.occurrences[frame.moment.id];
+  const caption = frame.narratedEvent?.text ?? '';
+  const event = frame.narratedEvent && narratedRun.execution.occurrences[frame.narratedEvent.id];
   if (
     !event ||
     mode === 'stepping' ||

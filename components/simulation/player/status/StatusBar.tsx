@@ -12,11 +12,11 @@ import { serviceStatusOf } from './service-status-labels.ts';
 
 const DATA_TONES = { none: undefined, 'at-risk': 'pending', lost: 'failed' } as const;
 
-const dataCell = ({ state, amount, more, isTotal }: DataCost): Cost => ({
+const dataCell = ({ state, amount, additionalLoss, isTotal }: DataCost): Cost => ({
   name: 'data',
   label: state === 'at-risk' ? 'Data at risk' : isTotal ? 'Total data lost' : 'Data lost',
   value: amount,
-  note: more && `+ ${more}`,
+  note: additionalLoss && `+ ${additionalLoss}`,
   tone: DATA_TONES[state],
 });
 

@@ -33,8 +33,8 @@ function spokenEnding(
 /** Returns the statements on display: the key moments so far and the ending, or else one step. */
 export function announcementsOf(simulation: SimulationStore): readonly string[] {
   const view = simulation.$view.get();
-  const { refusal, frame, narratedRun, episode, narration, cursor } = view;
-  if (refusal || !episode) return [refusal];
+  const { notice, frame, narratedRun, episode, narration, cursor } = view;
+  if (notice || !episode) return [notice];
   const ending = endingOf(view);
   const closing = ending ? [spokenEnding(simulation, ending)] : [];
   if (narration === 'summary')
@@ -42,8 +42,8 @@ export function announcementsOf(simulation: SimulationStore): readonly string[] 
       .filter(({ at }) => at <= cursor)
       .map((moment) => `${describeMomentTime(moment, episode)}. ${moment.headline}.`)
       .concat(closing);
-  if (ending || !frame.moment) return closing;
-  const { happened, text, why } = frame.moment;
+  if (ending || !frame.narratedEvent) return closing;
+  const { happened, text, why } = frame.narratedEvent;
   const from = happened < episode.from ? (narratedRun.firstActionAt ?? 0) : episode.from;
   return [`${describeElapsedTime(happened, from)}. ${text}. ${why}`];
 }

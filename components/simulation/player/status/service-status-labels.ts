@@ -13,7 +13,7 @@ export const SERVICE_STATUS_LABELS: Readonly<
 
 /** Describes the state of a cluster's service, in the terms of its kind of cluster. */
 export function serviceStatusOf(frame: Frame): Status {
-  const { replicas, databases, service, displayedService, clients, identity } = frame;
+  const { replicas, databases, service, displayedService, clients, clusteredServer } = frame;
   if (replicas) {
     const [headline, detail] = replicas.status;
     return { tone: replicas.takesWrites ? 'online' : 'failed', headline, detail };
@@ -23,5 +23,5 @@ export function serviceStatusOf(frame: Frame): Status {
   if (frame.isSplit && (service === 'online' || service === 'degraded'))
     return { tone: 'failed', headline: 'Split-brain: two active partitions' };
   const { tone, label } = SERVICE_STATUS_LABELS[displayedService];
-  return { tone, headline: `${clients.count > 0 ? 'Mail' : identity.name} is ${label}` };
+  return { tone, headline: `${clients.count > 0 ? 'Mail' : clusteredServer.name} is ${label}` };
 }

@@ -31,16 +31,19 @@ export function CopyQueueChart({ view, scale, until }: CopyQueueChartProps): VNo
     () => sampleQueueLengths(narratedRun.execution, from, to, SAMPLE_COUNT),
     [narratedRun, from, to],
   );
-  const maxQueueLength = Math.max(0, ...samples.map(({ toCopy }) => toCopy));
+  const maxQueueLength = Math.max(0, ...samples.map(({ copyQueueLength }) => copyQueueLength));
   const visibleSamples = samples.filter(({ at }) => at <= until);
   // The playback position can lie between two samples.
-  const peak = Math.max(frame.copy?.toCopy ?? 0, ...visibleSamples.map(({ toCopy }) => toCopy));
+  const peak = Math.max(
+    frame.copy?.copyQueueLength ?? 0,
+    ...visibleSamples.map(({ copyQueueLength }) => copyQueueLength),
+  );
   // The chart takes its room from the start of the run.
   if (Math.max(peak, maxQueueLength) < MIN_BACKLOG_LOGS) return null;
   const heightOf = (logs: number): number =>
     logs < MIN_BACKLOG_LOGS ? 0 : (logs * HEIGHT) / maxQueueLength;
   const points = visibleSamples.map(
-    ({ at, toCopy }) => `${scale.toPercent(at)},${HEIGHT - heightOf(toCopy)}`,
+    ({ at, copyQueueLength }) => `${scale.toPercent(at)},${HEIGHT - heightOf(copyQueueLength)}`,
   );
   const endPercent = scale.toPercent(visibleSamples.at(-1)?.at ?? from);
   return (

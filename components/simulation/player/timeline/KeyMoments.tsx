@@ -14,17 +14,20 @@ interface MomentListProps {
   /** Goes to a moment. A list without it is compact, because its rows are not touch targets. */
   readonly select?: ((moment: KeyMoment) => void) | undefined;
   /** The position of each moment's marker. It turns the list into labels below the timeline. */
-  readonly places?: readonly number[];
+  readonly positions?: readonly number[];
 }
 
-export function MomentList({ view, select, places, ...props }: MomentListProps): VNode | null {
+export function MomentList({ view, select, positions, ...props }: MomentListProps): VNode | null {
   const { episode, cursor } = view;
   if (!episode) return null;
   const { moments = episode.moments, until = cursor } = props;
   const current = cursor < episode.until && episode.moments.findLast(({ at }) => at <= cursor)?.at;
   const Row = select ? 'button' : 'p';
   return (
-    <ol class={`key-moments ${places ? 'moment-labels' : 'moment-list'}`} aria-label="Key moments">
+    <ol
+      class={`key-moments ${positions ? 'moment-labels' : 'moment-list'}`}
+      aria-label="Key moments"
+    >
       {moments.map((moment, index) => (
         <li
           key={moment.at}
@@ -33,7 +36,9 @@ export function MomentList({ view, select, places, ...props }: MomentListProps):
           data-rank={props.moments?.[index]?.rank}
           data-reached={moment.at <= until}
           style={
-            places && { marginInline: `${places[index]}% ${100 - (places[index + 1] ?? 100)}%` }
+            positions && {
+              marginInline: `${positions[index]}% ${100 - (positions[index + 1] ?? 100)}%`,
+            }
           }
         >
           <Row

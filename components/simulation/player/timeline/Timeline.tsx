@@ -53,15 +53,15 @@ function useOriginalRun({ simulation: { plan }, view }: TimelineProps): Narrated
 }
 
 /** Returns the time at which the last outage ends, or 0 if there is none or it never ends. */
-function outageEnd({ timeline: { service }, isEndless }: NarratedRun): Instant {
-  return isEndless ? 0 : (service.findLast(({ value }) => value !== 'online')?.to ?? 0);
+function outageEnd({ timeline: { service }, staysDown }: NarratedRun): Instant {
+  return staysDown ? 0 : (service.findLast(({ value }) => value !== 'online')?.to ?? 0);
 }
 
 /** Returns the label that identifies the original run, placed at the end of its outage. */
 function originalRunPin(run: NarratedRun): TimelinePinData {
   const at = outageEnd(run);
   if (at === 0)
-    return { label: `Before the change: no ${run.isEndless ? 'recovery' : 'downtime'}`, at: null };
+    return { label: `Before the change: no ${run.staysDown ? 'recovery' : 'downtime'}`, at: null };
   return { label: `Before the change: ${formatRunMetric('outage', run, at)}`, at };
 }
 
@@ -86,7 +86,7 @@ function Marks({ view, episode, scale, markers, openFrom, until }: MarksProps): 
       )}
       {markers
         .filter(({ at }) => at <= until)
-        .map(({ happened: at, tone }) => (
+        .map(({ eventAt: at, tone }) => (
           <circle
             key={at}
             class="moment-marker"
@@ -142,7 +142,7 @@ export function Timeline(props: TimelineProps): VNode {
     () => timelineLayoutOf({ run, original, episode, end, hasLabels, widthPx, remPx }),
     [run, original, episode, end, hasLabels, widthPx, remPx],
   );
-  const { scale, markers, places, ticks, openFrom } = layout;
+  const { scale, markers, markerPositions, ticks, openFrom } = layout;
   // A reader who steps back keeps the later moments, but a replay reveals them again.
   const until = view.narration === 'summary' || isFollowing ? cursor : seenUntil;
   const guess = useStore(simulation.$guess);
@@ -178,7 +178,9 @@ export function Timeline(props: TimelineProps): VNode {
           onInput={(value) => simulation.seek(value < 100 ? scale.at(value) : end)}
         />
       </div>
-      {hasLabels && <MomentList {...{ view, places, until, select }} moments={markers} />}
+      {hasLabels && (
+        <MomentList {...{ view, positions: markerPositions, until, select }} moments={markers} />
+      )}
     </>
   );
 }

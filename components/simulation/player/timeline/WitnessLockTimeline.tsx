@@ -22,11 +22,11 @@ export function WitnessLockTimeline({
   const intervals = useMemo(() => witnessIntervalsOf(narratedRun.execution), [narratedRun]);
   return (
     <svg class="witness-line" aria-hidden="true">
-      {intervals.map(({ word, tone, from }, index) => {
+      {intervals.map(({ statusText, tone, from }, index) => {
         const to = Math.min(intervals[index + 1]?.from ?? until, until);
         const [left, right] = [scale.toPercent(from), scale.toPercent(to)];
         if (to <= scale.from || right <= left) return null;
-        const labels = [`Witness ${word}`, word];
+        const labels = [`Witness ${statusText}`, statusText];
         return (
           <LabelledInterval
             key={from}

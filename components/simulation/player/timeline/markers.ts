@@ -7,10 +7,10 @@ import type { Episode } from '#stores';
  * are rounded down, so that they agree with the downtime in the status bar.
  */
 export function describeMomentTime(
-  { happened }: Pick<KeyMoment, 'happened'>,
+  { eventAt }: Pick<KeyMoment, 'eventAt'>,
   { from }: Pick<Episode, 'from'>,
 ): string {
-  const elapsed: Milliseconds = Math.round((happened - from) / 1_000) * 1_000;
+  const elapsed: Milliseconds = Math.round((eventAt - from) / 1_000) * 1_000;
   return describeDuration(elapsed < 600_000 ? elapsed : elapsed - (elapsed % 60_000));
 }
 

@@ -5,7 +5,7 @@ import { partsNamed, type DiagramParts } from './part-names.ts';
 export function focusOf(
   frame: Frame,
   names: readonly string[] = [],
-  narratedNames: readonly string[] = frame.moment?.names ?? [],
+  narratedNames: readonly string[] = frame.narratedEvent?.names ?? [],
 ): DiagramParts {
   const resolve = (all: readonly string[]): string[] =>
     all.flatMap((name) => partsNamed(frame, name));

@@ -26,9 +26,9 @@ function nodesWhere(
 function copyIn({ copy, databases }: Frame, role: 'active' | 'passive'): DiagramParts {
   const side = copy?.logShipping.sides.find((one) => one.role === role);
   if (side) return [`${role} copy`, side.logDisk.id, side.database.disk.id];
-  const look = role === 'active' ? 'mounted' : 'follows';
+  const state = role === 'active' ? 'mounted' : 'passive';
   return idsOf(
-    databases?.rows.flatMap(({ copies }) => copies).filter((one) => one.look === look) ?? [],
+    databases?.rows.flatMap(({ copies }) => copies).filter((one) => one.state === state) ?? [],
   );
 }
 
@@ -45,10 +45,13 @@ const UNCOPIED_LOGS = ['current log', 'log at risk', 'lost log'];
 const RESOLVERS = {
   users: () => ['users'],
   server: ({ nodes }) => (nodes.length === 1 ? idsOf(nodes) : []),
-  'active node': (frame) => nodesWhere(frame, (_, index) => index === frame.identity.place),
-  'passive node': (frame) => nodesWhere(frame, (_, index) => index !== frame.identity.place),
-  'mailbox server': ({ identity, heartbeats }) => (heartbeats.length > 0 ? [identity.group] : []),
-  'network name': (frame) => [frame.identity.group, ...rowsOf(frame, 'identity')],
+  'active node': (frame) =>
+    nodesWhere(frame, (_, index) => index === frame.clusteredServer.ownerIndex),
+  'passive node': (frame) =>
+    nodesWhere(frame, (_, index) => index !== frame.clusteredServer.ownerIndex),
+  'mailbox server': ({ clusteredServer, heartbeats }) =>
+    heartbeats.length > 0 ? [clusteredServer.group] : [],
+  'network name': (frame) => [frame.clusteredServer.group, ...rowsOf(frame, 'identity')],
   'information store': (frame) => rowsOf(frame, 'services'),
   database: (frame) => disksHolding(frame, 'database'),
   logs: (frame) => disksHolding(frame, 'logs'),
@@ -93,7 +96,7 @@ const RESOLVERS = {
   'replay queue': copyTerms('replay queue'),
   'copy status': copyTerms('copy status'),
   mailboxes: copyTerms('sample mailboxes'),
-  'primary replica': ({ replicas }) => idsOf([replicas?.replicas[replicas.on]]),
+  'primary replica': ({ replicas }) => idsOf([replicas?.replicas[replicas.ownerIndex]]),
   lease: replicaTerms('lease timeout'),
   'session timeout': replicaTerms('session timeout'),
   'health check timeout': replicaTerms('health timeout'),

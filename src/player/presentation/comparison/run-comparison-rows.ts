@@ -36,9 +36,9 @@ export interface DifferenceRow {
   readonly amount: string;
   readonly text: string;
   /** A further explanation of the row, shown if there is space. */
-  readonly more: string;
+  readonly detail: string;
   /** When the step happened, timed from the first action. Null if it took equally long in both runs. */
-  readonly seen: { readonly from: Milliseconds; readonly to: Milliseconds } | null;
+  readonly interval: { readonly from: Milliseconds; readonly to: Milliseconds } | null;
 }
 
 export interface ComparedRun {
@@ -101,8 +101,8 @@ function rowOf(
     seconds,
     amount: `${seconds < 0 ? '−' : '+'}${describeSeconds(Math.abs(seconds))}`,
     text: `${timeSpent} ${describeList(category.activities)}.`,
-    more: logReplayNote,
-    seen: { from: slowerSteps[0]?.from ?? 0, to: slowerSteps.at(-1)?.to ?? 0 },
+    detail: logReplayNote,
+    interval: { from: slowerSteps[0]?.from ?? 0, to: slowerSteps.at(-1)?.to ?? 0 },
   };
 }
 
@@ -125,6 +125,6 @@ export function differenceRowsOf(
     if (comparison !== equalCategories[0]) return [];
     const activities = equalCategories.flatMap(({ category }) => category.activities);
     const text = `No difference in the time spent ${describeList(activities)}.`;
-    return [{ seconds: 0, amount: '0 s', text, more: '', seen: null }];
+    return [{ seconds: 0, amount: '0 s', text, detail: '', interval: null }];
   });
 }

@@ -55,7 +55,7 @@ export interface RunDifference {
   /** A sentence for each run that lost data. Empty if neither did. */
   readonly dataLoss?: string;
   readonly names: readonly [string, string];
-  readonly waits: readonly [readonly DowntimeStep[], readonly DowntimeStep[]];
+  readonly downtimeSteps: readonly [readonly DowntimeStep[], readonly DowntimeStep[]];
   /** The downtime of each run. Null if the service is still down at the end. */
   readonly seconds: readonly [number | null, number | null];
   readonly shared: readonly SharedStep[];
@@ -98,21 +98,21 @@ function singleRunRow(
   downtimeLabel: string,
 ): DifferenceRow {
   const interval = { from: downtimeSteps[0]?.from ?? 0, to: downtimeSteps.at(-1)?.to ?? 0 };
-  const baseRow = { seconds: null, seen: downtimeSteps.length > 0 ? interval : null };
+  const baseRow = { seconds: null, interval: downtimeSteps.length > 0 ? interval : null };
   const text = `of ${downtimeLabel} in run ${letter}.`;
-  if (isRestored) return { ...baseRow, amount: describeSeconds(seconds), text, more: '' };
+  if (isRestored) return { ...baseRow, amount: describeSeconds(seconds), text, detail: '' };
   return run.execution.unfinished
     ? {
         ...baseRow,
         amount: `At least ${describeSeconds(seconds)}`,
         text,
-        more: 'The service had not recovered when the simulation ended.',
+        detail: 'The service had not recovered when the simulation ended.',
       }
     : {
         ...baseRow,
         amount: 'Ongoing',
         text: `outage at the end of run ${letter}.`,
-        more: 'The service does not recover automatically.',
+        detail: 'The service does not recover automatically.',
       };
 }
 
@@ -126,8 +126,8 @@ function sumRow(longer: ComparedRun, shorter: ComparedRun, downtimeLabel: string
       differenceSeconds === 0
         ? `Both runs had ${downtime}.`
         : `In total, run ${longer.letter} had ${downtime} and run ${shorter.letter} had ${describeSeconds(shorter.seconds)}.`,
-    more: '',
-    seen: null,
+    detail: '',
+    interval: null,
   };
 }
 
@@ -156,7 +156,7 @@ export function compareRunOutages(
     headline: headlineOf(longer, shorter, downtimeLabel),
     dataLoss: [first, second].map(dataLossOf).join(' ').trim(),
     names: nameComparedRuns(runs, originalPlan),
-    waits: [first.downtimeSteps, second.downtimeSteps],
+    downtimeSteps: [first.downtimeSteps, second.downtimeSteps],
     seconds: [first.isRestored ? first.seconds : null, second.isRestored ? second.seconds : null],
     shared: findSharedSteps(first.downtimeSteps, second.downtimeSteps),
     rows: areBothRestored

@@ -87,7 +87,7 @@ function unfinishedEndingOf(present: RunState): Ending {
     detail: '',
     warning: '',
     why: '',
-    names: [],
+    partNames: [],
     layers: layersOf(present),
     next: null,
     alternative: null,

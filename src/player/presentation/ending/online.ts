@@ -61,7 +61,7 @@ function explain(
   const { plan } = situation;
   const clauses = clausesFor(faults);
   return paragraph(
-    ...(clauses.length > 1 && state !== 'absorbed'
+    ...(clauses.length > 1 && state !== 'tolerated'
       ? clauses.map((one) => sentence(plan, one))
       : []),
     adviceOn(situation, nextFault),
@@ -105,7 +105,7 @@ export function onlineEndingOf(present: RunState): Omit<Ending, 'canContinue'> {
       ...gaps.filter((gap) => !warning.includes(gap)),
       explain(present, verdict, repair?.fault),
     ),
-    names:
+    partNames:
       topic === 'deletion' ? ['mailboxes'] : pending ? namesOfComponent(plan, pending.part) : [],
     layers: layersOf(present, pending),
     next: rescueStepOf(situation) ?? repair?.step ?? null,

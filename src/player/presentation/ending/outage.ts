@@ -307,7 +307,7 @@ export function outageEndingOf(
       adviceOn(situation, obstacle, recoveries),
       best && ASSUMED_WAITS,
     ),
-    names: namesOfComponent(plan, obstacle?.part ?? plan.subject.id),
+    partNames: namesOfComponent(plan, obstacle?.part ?? plan.subject.id),
     layers: obstacle ? layersOfPart(plan, obstacle.part) : [],
     next: best && recoveryStepOf(situation, best, alternative !== null),
     alternative: alternative && recoveryStepOf(situation, alternative, true),

@@ -30,7 +30,7 @@ export interface NextStep {
 /** The result of a run at an instant, and the way on from there. Any text but the headline can be empty. */
 export interface Ending {
   /**
-   * - `absorbed`: a fault did not interrupt the service.
+   * - `tolerated`: a fault did not interrupt the service.
    * - `restored`: the service is back after an outage.
    * - `changed`: nothing failed.
    * - `damaged`: the service is online, but data is corrupt, deleted or diverging.
@@ -39,7 +39,7 @@ export interface Ending {
    * - `unfinished`: the result is not known yet.
    */
   readonly state:
-    | 'absorbed'
+    | 'tolerated'
     | 'restored'
     | 'changed'
     | 'damaged'
@@ -65,7 +65,7 @@ export interface Ending {
   /** A longer explanation, with the whole recovery. */
   readonly why: string;
   /** The names of the parts that the ending is about. */
-  readonly names: readonly string[];
+  readonly partNames: readonly string[];
   /** The layers of the diagram that the ending needs. */
   readonly layers: readonly DiagramLayer[];
   /** The next repair, or a failure once nothing more can be repaired. */

@@ -51,7 +51,7 @@ function absorptionVerdict({ situation, faults, actions }: RunState, fault: Faul
   // The reason answers only one fault.
   const reason = !latent && clauses.length === 1 && describeAbsorption(situation, fault);
   return {
-    state: 'absorbed',
+    state: 'tolerated',
     headline: latent ?? `${serviceName(situation.plan)} is still online`,
     cause: [reason ? `${cause}, but ${reason}` : cause],
     topic: 'fault',
@@ -70,7 +70,7 @@ function repairVerdict(present: RunState, pending: Fault | undefined): Verdict {
     };
   }
   return {
-    state: hasRestoration(situation.events) ? 'restored' : 'absorbed',
+    state: hasRestoration(situation.events) ? 'restored' : 'tolerated',
     headline: lastOf(recent, 'mailbox-recovery-ended')?.values.isComplete
       ? 'the deleted mailbox is back'
       : `${serviceName(situation.plan)} is online, but the repair is not finished`,

@@ -25,9 +25,13 @@ export function backupView(execution: Execution, world: World, at: Instant): Bac
   const view = { database: database.id, isRolledForward, needsReplay };
   const startEvent = restoringSince ?? backingUpSince;
   if (startEvent === null)
-    return { ...view, job: null, word: needsReplay ? 'restored' : describeAge(at - backupAt) };
+    return {
+      ...view,
+      job: null,
+      statusText: needsReplay ? 'restored' : describeAge(at - backupAt),
+    };
   const startedAt = eventTimeOf(execution, startEvent);
   const progress = animationProgress(at - startedAt, jobEndsAt - startedAt);
   const kind = restoringSince === null ? 'backup' : 'restore';
-  return { ...view, job: { kind, progress }, word: `${Math.round(progress * 100)}%` };
+  return { ...view, job: { kind, progress }, statusText: `${Math.round(progress * 100)}%` };
 }

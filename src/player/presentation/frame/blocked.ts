@@ -5,7 +5,7 @@ import type { BlockedView } from './types.ts';
 
 type Node = World['nodes'][number];
 
-const blocked = (reason: string, short: string): BlockedView => ({ reason, short });
+const blocked = (reason: string, shortText: string): BlockedView => ({ reason, shortText });
 
 const NO_QUORUM = blocked('It does not have quorum.', 'no quorum');
 const NO_NETWORK = blocked('It lost every network.', 'no network');

@@ -6,16 +6,19 @@ export type { ActionButton } from '#model';
 export interface SelectableDiagramElement {
   readonly id: string;
   readonly name: string;
-  readonly word: string;
+  readonly statusText: string;
   /** The definition of a component that is not drawn, and so has none in the diagram. */
   readonly definition?: string;
   /** The IDs of subcomponents that are not drawn. Their actions appear in this component's menu. */
-  readonly with?: readonly string[];
+  readonly subcomponentIds?: readonly string[];
 }
 
 /** The menu of an item in the cluster diagram: its name, status, definition and actions. */
-export interface ComponentMenuView extends Pick<SelectableDiagramElement, 'id' | 'name' | 'word'> {
+export interface ComponentMenuView extends Pick<
+  SelectableDiagramElement,
+  'id' | 'name' | 'statusText'
+> {
   /** One sentence that explains what kind of component this is. */
   readonly definition: string;
-  readonly presses: readonly ActionButton[];
+  readonly buttons: readonly ActionButton[];
 }

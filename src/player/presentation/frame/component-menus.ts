@@ -37,12 +37,12 @@ function replicationParts(
       {
         id,
         name: `Storage group ${id}`,
-        word: `copy status ${copyStatus}`,
+        statusText: `copy status ${copyStatus}`,
       },
       {
         id: replicationServiceId(plan.scenario.nodes, node.id),
         name: 'Replication service',
-        word: node.replicationService.value === 'running' ? 'running' : 'stopped',
+        statusText: node.replicationService.value === 'running' ? 'running' : 'stopped',
         definition: REPLICATION_SERVICE_DEFINITION,
       },
     ];
@@ -57,8 +57,8 @@ function nodePart(plan: Plan, world: World, node: string): SelectableDiagramElem
   return {
     id: node,
     name: nameOf(plan, node),
-    word: describeNodeState(plan, world, node),
-    with: [
+    statusText: describeNodeState(plan, world, node),
+    subcomponentIds: [
       ...[sqlServerId(node)].filter((id) => id in plan.parts),
       ...failedPowerFeedsOf(plan, world, node),
       ...cables,
@@ -82,8 +82,8 @@ function storageParts(plan: Plan, world: World): readonly SelectableDiagramEleme
   return arrays.map(({ id, name, controllers }, arrayIndex) => ({
     id,
     name,
-    word: describeArrayState(plan, world, id, arrayIndex),
-    with: [
+    statusText: describeArrayState(plan, world, id, arrayIndex),
+    subcomponentIds: [
       ...failedPowerFeedsOf(plan, world, id),
       ...failedComponentsOf(world.controllers, controllers),
       ...disks.filter((_, disk) => plan.arrayOf[disk] === arrayIndex).map((disk) => disk.id),
@@ -99,8 +99,8 @@ function networkAndWitnessParts(plan: Plan, world: World): readonly SelectableDi
     ...networks.map(({ id, name, switches }) => ({
       id,
       name,
-      word: getOrThrow(world.networks, id).value === 'up' ? 'connected' : 'disconnected',
-      with: [
+      statusText: getOrThrow(world.networks, id).value === 'up' ? 'connected' : 'disconnected',
+      subcomponentIds: [
         ...switches.flatMap((one) => failedPowerFeedsOf(plan, world, one)),
         ...failedComponentsOf(world.switches, switches),
       ],
@@ -110,7 +110,7 @@ function networkAndWitnessParts(plan: Plan, world: World): readonly SelectableDi
           {
             id: 'link',
             name: 'Link between the sites',
-            word: world.link.value === 'connected' ? 'connected' : 'disconnected',
+            statusText: world.link.value === 'connected' ? 'connected' : 'disconnected',
           },
         ]
       : []),
@@ -119,7 +119,7 @@ function networkAndWitnessParts(plan: Plan, world: World): readonly SelectableDi
           {
             id: witness.id,
             name: witnessLabel(plan),
-            word: world.witness.value === 'working' ? 'available' : 'unavailable',
+            statusText: world.witness.value === 'working' ? 'available' : 'unavailable',
           },
         ]
       : []),
@@ -136,8 +136,8 @@ function groupPart(plan: Plan, world: World): SelectableDiagramElement {
   return {
     id,
     name: nameOf(plan, id),
-    word: `${plan.quorum ? 'owned by' : 'on'} ${owner.value}`,
-    with: nonDatabaseResources.map((resource) => resource.id),
+    statusText: `${plan.quorum ? 'owned by' : 'on'} ${owner.value}`,
+    subcomponentIds: nonDatabaseResources.map((resource) => resource.id),
   };
 }
 
@@ -154,7 +154,7 @@ function diagramPartsOf(
     ...world.databaseCopies.map(({ id, state }) => ({
       id,
       name: id.replace('.', ' on '),
-      word: state.value,
+      statusText: state.value,
     })),
     groupPart(plan, world),
   ];
@@ -175,9 +175,9 @@ export function componentMenuOf(
   return withServerNames(plan, {
     id,
     name: part.name,
-    word: part.word,
+    statusText: part.statusText,
     definition: componentDefinitionsOf(plan)[id] ?? part.definition ?? '',
-    presses: [id, ...(part.with ?? [])]
+    buttons: [id, ...(part.subcomponentIds ?? [])]
       .filter((one) => one in plan.parts)
       .flatMap((one) =>
         menuActionsOf({ plan, world, at }, one).filter(
@@ -199,23 +199,23 @@ export function componentMenusOf(
   // A site's action on a single part is already in that part's menu.
   const siteMenus = siteMenusOf(plan, world).map((menu) => ({
     ...menu,
-    presses: menu.presses.filter(({ action }) => action.includes('\n')),
+    buttons: menu.buttons.filter(({ action }) => action.includes('\n')),
   }));
   // Hardware that several items share, such as a power feed, appears only in the first menu.
   const listedParts = new Set<string>();
   const menus = diagramPartsOf(plan, world, at)
-    .map(({ id, name, word, definition, with: subcomponentIds = [] }): ComponentMenuView => {
+    .map(({ id, name, statusText, definition, subcomponentIds = [] }): ComponentMenuView => {
       const parts = [id, ...subcomponentIds].filter((part) => !listedParts.has(part));
       for (const part of parts) listedParts.add(part);
       return {
         id,
         name,
-        word,
+        statusText,
         definition: definition ?? componentDefinitionsOf(plan)[id] ?? '',
-        presses: parts.flatMap((part) => menuActionsOf({ plan, world, at }, part)),
+        buttons: parts.flatMap((part) => menuActionsOf({ plan, world, at }, part)),
       };
     })
     .concat(siteMenus)
-    .filter(({ presses: buttons }) => buttons.length > 0);
+    .filter(({ buttons }) => buttons.length > 0);
   return withServerNames(plan, menus);
 }

@@ -33,7 +33,7 @@ export function publicNetworkView(
   return {
     id,
     name,
-    whole: getOrThrow(world.networks, id).value === 'up',
+    isConnected: getOrThrow(world.networks, id).value === 'up',
     switches: switches.map((switchId, index) => ({
       id: switchId,
       name: numbered('Switch', index, switches.length),
@@ -57,7 +57,7 @@ export function clientCableViews(
     serviceOf(plan, world) === 'online';
   const stateOf = ({ cable, switch: switchId }: Plan['uplinks'][string][number]): CableState => {
     if (getOrThrow(world.cables, cable).value !== 'connected') return 'cut';
-    if (!hasLink || (switchId && isSwitchDown(plan, world, switchId))) return 'dead';
+    if (!hasLink || (switchId && isSwitchDown(plan, world, switchId))) return 'no-link';
     return isServing ? 'used' : 'idle';
   };
   return getOrThrow(plan.uplinks, cableId(node, network)).map((uplink, index, { length }) => ({
@@ -76,8 +76,8 @@ export function storagePathViews(
 ): readonly ConnectionView[] {
   const stateOf = (id: string): CableState => {
     if (getOrThrow(world.paths, id).value !== 'connected') return 'cut';
-    if (getById(world.nodes, node).power.value !== 'on') return 'dead';
-    if (plan.quorum?.disk && arbitratingNodeOf(world)?.id === node) return 'asks';
+    if (getById(world.nodes, node).power.value !== 'on') return 'no-link';
+    if (plan.quorum?.disk && arbitratingNodeOf(world)?.id === node) return 'requesting';
     return diskReservedByNode(plan, world, node) ? 'used' : 'idle';
   };
   return getOrThrow(plan.paths, node)

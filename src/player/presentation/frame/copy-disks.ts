@@ -45,7 +45,7 @@ export function databaseDisksView(
       ...statusOf(plan, world, server, index),
       owner: null,
       hasDamagedPage: false,
-      room: diskSpaceView(plan, world, id, at),
+      space: diskSpaceView(plan, world, id, at),
     };
   };
   return {

@@ -16,23 +16,23 @@ import {
 } from '#model';
 import type { DisplayStatus } from './display-status.ts';
 
-/** The display state of a database copy. `late` is a lagged copy. */
-type CopyDisplayState = 'mounted' | 'follows' | 'late' | Exclude<DisplayStatus, 'online'>;
+/** The display state of a database copy. */
+type CopyDisplayState = 'mounted' | 'passive' | 'lagged' | Exclude<DisplayStatus, 'online'>;
 /** The states that some views treat differently from others with the same look. */
 type CopyCondition = 'behind' | 'up-to-date' | 'server-down';
-type CopyCell = readonly [look: CopyDisplayState, word: string, condition?: CopyCondition];
+type CopyCell = readonly [look: CopyDisplayState, statusText: string, condition?: CopyCondition];
 
 /** The table of database copies in a database availability group (DAG). */
 export interface DagDatabasesView {
   readonly rows: readonly {
     readonly id: string;
     /** The number of servers that have the database mounted. */
-    readonly owners: number;
+    readonly mountedCount: number;
     /** One entry per server, in server order. */
     readonly copies: readonly {
       readonly id: string;
-      readonly look: CopyDisplayState;
-      readonly word: string;
+      readonly state: CopyDisplayState;
+      readonly statusText: string;
       readonly condition?: CopyCondition | undefined;
       readonly isLagged: boolean;
       /** The activation preference, from 1. Undefined if the server has no copy. */
@@ -56,7 +56,7 @@ function copyCellOf(
 ): CopyCell {
   const { world } = context;
   const copy = world.databaseCopies.find((one) => one.id === id);
-  if (!copy) return ['follows', ''];
+  if (!copy) return ['passive', ''];
   const { disk, state, movement, lag } = copy;
   const { system, service, partition } = serverHostingCopy(world, copy);
   if (movement.value === 'removed') return ['offline', 'removed'];
@@ -69,7 +69,7 @@ function copyCellOf(
   if (movement.value === 'suspended') return ['offline', 'suspended', 'behind'];
   const hasMailbox = lag > 0 ? stillHasPurgedMailbox(context, copy, at) : null;
   if (hasMailbox !== null)
-    return hasMailbox ? ['late', 'mailbox intact'] : ['pending', 'mailbox deleted'];
+    return hasMailbox ? ['lagged', 'mailbox intact'] : ['pending', 'mailbox deleted'];
   const source = logSourceOf(context, copy);
   // A green copy would suggest that the database is available.
   const isDismounted =
@@ -78,7 +78,7 @@ function copyCellOf(
       (one) => !isMounted(one) && one.state.value !== 'mounting',
     );
   if (lag > 0 && !isDismounted)
-    return ['late', lag % DAY === 0 ? `${lag / DAY}-day lag` : `${describeDuration(lag)} lag`];
+    return ['lagged', lag % DAY === 0 ? `${lag / DAY}-day lag` : `${describeDuration(lag)} lag`];
   // A database copy cannot know about logs written on the other side of a network partition.
   const reachableCopies = databaseCopiesOf(world, copy.database).filter(
     (other) => serverHostingCopy(world, other).partition === partition,
@@ -91,7 +91,7 @@ function copyCellOf(
   const isMountedOnlyElsewhere =
     databaseCopiesOf(world, copy.database).some(isMounted) && !reachableCopies.some(isMounted);
   return source && !isMountedOnlyElsewhere
-    ? ['follows', 'up to date', 'up-to-date']
+    ? ['passive', 'up to date', 'up-to-date']
     : ['offline', 'not replicating'];
 }
 
@@ -99,7 +99,7 @@ function copyCellOf(
 function describePassiveCopies(rows: DagDatabasesView['rows']): string {
   const copies = rows.flatMap((row) => row.copies);
   const down = copies.filter(
-    ({ look, condition }) => condition !== 'behind' && ['failed', 'offline'].includes(look),
+    ({ state, condition }) => condition !== 'behind' && ['failed', 'offline'].includes(state),
   ).length;
   const count = down || copies.filter(({ condition }) => condition === 'behind').length;
   if (count === 0) return 'users can access mail';
@@ -112,8 +112,8 @@ function describeMountState(
   service: World['service']['value'],
 ): Pick<DagDatabasesView, 'status' | 'tone'> {
   const databaseCount = rows.length;
-  const mountedTwiceCount = rows.filter(({ owners }) => owners > 1).length;
-  const dismounted = rows.filter(({ owners }) => owners === 0).map(({ id }) => id);
+  const mountedTwiceCount = rows.filter(({ mountedCount }) => mountedCount > 1).length;
+  const dismounted = rows.filter(({ mountedCount }) => mountedCount === 0).map(({ id }) => id);
   const verb = mountedTwiceCount === 1 ? 'is' : 'are';
   const subject =
     mountedTwiceCount === databaseCount
@@ -164,13 +164,22 @@ export function dagDatabasesView(
   if (!hasDagDatabases(plan)) return null;
   const rows = plan.movingDatabases.map(({ id, number }) => ({
     id,
-    owners: databaseCopiesOf(world, number).filter(({ state }) => state.value === 'mounted').length,
+    mountedCount: databaseCopiesOf(world, number).filter(({ state }) => state.value === 'mounted')
+      .length,
     copies: plan.nodes.map((node) => {
       const part = `${id}.${node}`;
-      const [displayState, word, condition] = copyCellOf({ plan, world }, part, at);
+      const [displayState, statusText, condition] = copyCellOf({ plan, world }, part, at);
       const rank = rankingOf(execution, world, number).indexOf(node) + 1 || null;
       const { lag = 0, preference } = world.databaseCopies.find((copy) => copy.id === part) ?? {};
-      return { id: part, look: displayState, word, condition, isLagged: lag > 0, preference, rank };
+      return {
+        id: part,
+        state: displayState,
+        statusText,
+        condition,
+        isLagged: lag > 0,
+        preference,
+        rank,
+      };
     }),
   }));
   return { rows, ...describeMountState(rows, world.service.value) };

@@ -28,11 +28,11 @@ export function describeReplicationDiagram(
   { nodes }: Pick<Frame, 'nodes'>,
   copy: StorageGroupCopyView,
 ): string {
-  const { status, toCopy, toReplay, atRisk, logShipping, logStream } = copy;
+  const { status, copyQueueLength, replayQueueLength, atRisk, logShipping, logStream } = copy;
   const summary =
     atRisk === null
       ? 'There is no passive copy.'
-      : `Passive copy status: ${status}. Copy queue length: ${toCopy}. Replay queue length: ${toReplay}. Messages and mailbox changes not yet copied: ${atRisk}.`;
+      : `Passive copy status: ${status}. Copy queue length: ${copyQueueLength}. Replay queue length: ${replayQueueLength}. Messages and mailbox changes not yet copied: ${atRisk}.`;
   if (logStream) return `${summary} ${logStream.caption}.`;
   const damage = copy.hasDamagedPage ? ' The active database has a damaged page.' : '';
   return summary + damage + describeLostLogs(logShipping, nodes);
@@ -52,9 +52,11 @@ function describeReplicas(
     : '';
   return [
     status[0],
-    replicas.map(({ id, word }) => `${getById(nodes, id).name}: ${word}`).join(', '),
-    ...(witness ? [`Witness: ${witness.word}${describeOutdatedNodes(witness)}${reason}`] : []),
-    timeouts.map(({ name, says }) => `${name} timeout: ${says}`).join('; '),
+    replicas.map(({ id, statusText }) => `${getById(nodes, id).name}: ${statusText}`).join(', '),
+    ...(witness
+      ? [`Witness: ${witness.statusText}${describeOutdatedNodes(witness)}${reason}`]
+      : []),
+    timeouts.map(({ name, statusText }) => `${name} timeout: ${statusText}`).join('; '),
   ].filter(Boolean);
 }
 
@@ -68,33 +70,36 @@ const describeDatabases = (
   servers,
   ...rows.map(
     ({ id, copies }) =>
-      `${id}: ${copies.map(({ word }, index) => `${word || 'no copy'} on ${nodes[index]?.name}`).join(', ')}`,
+      `${id}: ${copies.map(({ statusText }, index) => `${statusText || 'no copy'} on ${nodes[index]?.name}`).join(', ')}`,
   ),
 ];
 
-function describeHost({ isHeld, name }: ClusteredServerView, host: string): string {
-  if (name === host) return `${isHeld ? host : 'No server'} hosts the mailboxes`;
-  return isHeld ? `${host} runs ${name}` : `${name} is not running on any node`;
+function describeHost({ isOwnerRunning, name }: ClusteredServerView, host: string): string {
+  if (name === host) return `${isOwnerRunning ? host : 'No server'} hosts the mailboxes`;
+  return isOwnerRunning ? `${host} runs ${name}` : `${name} is not running on any node`;
 }
 
 /** Returns the text alternative of the cluster diagram, for screen readers. */
 export function describeFrame(frame: Frame): string {
-  const { nodes, identity, storage, clients, copy, moment, replicas, databases } = frame;
-  const host = nodes[identity.place];
+  const { nodes, clusteredServer, storage, clients, copy, narratedEvent, replicas, databases } =
+    frame;
+  const host = nodes[clusteredServer.ownerIndex];
   const isStandalone = nodes.length === 1;
-  const narration = moment ? [moment.text] : [];
+  const narration = narratedEvent ? [narratedEvent.text] : [];
   const nodeStatuses = nodes
     .map(
-      ({ name, word, blocked }) =>
-        `${name}: ${word}${blocked ? ` but blocked (${blocked.short})` : ''}`,
+      ({ name, statusText, blocked }) =>
+        `${name}: ${statusText}${blocked ? ` but blocked (${blocked.shortText})` : ''}`,
     )
     .join(', ');
   const defaultSentences = [
     nodeStatuses,
-    ...(isStandalone || !host || !identity.name ? [] : [describeHost(identity, host.name)]),
+    ...(isStandalone || !host || !clusteredServer.name
+      ? []
+      : [describeHost(clusteredServer, host.name)]),
     ...(copy
       ? [describeReplicationDiagram(frame, copy).slice(0, -1)]
-      : [storage.words.join(' ').trim()]),
+      : [storage.caption.join(' ').trim()]),
     ...(clients.count > 0 ? [`${clients.connected} of ${clients.count} users are connected`] : []),
   ];
   const designSentences = databases

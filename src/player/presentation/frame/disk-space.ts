@@ -40,6 +40,6 @@ export function diskSpaceView(
   return {
     used: Math.round(used * 100) / 100,
     isFull,
-    left: !isFull && isFullWithinDay ? describeTimeUntilFull(fullAt - at) : '',
+    timeUntilFull: !isFull && isFullWithinDay ? describeTimeUntilFull(fullAt - at) : '',
   };
 }

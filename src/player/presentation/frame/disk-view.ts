@@ -5,7 +5,7 @@ export interface DiskSpaceView {
   readonly used: Fraction;
   readonly isFull: boolean;
   /** The time until the disk is full. Empty if it is full already, or if that takes more than a day. */
-  readonly left: string;
+  readonly timeUntilFull: string;
 }
 
 /** The label of each state of a disk. An `unavailable` disk is intact, but its array has failed. */
@@ -22,12 +22,12 @@ const DISK_STATE_LABELS = {
   checking: 'checking',
 } as const;
 
-export type DiskStatus = Pick<DiskView, 'state' | 'tone' | 'word'>;
+export type DiskStatus = Pick<DiskView, 'state' | 'tone' | 'statusText'>;
 
 export const diskStatus = (state: DiskView['state'], tone: DisplayStatus): DiskStatus => ({
   state,
   tone,
-  word: DISK_STATE_LABELS[state],
+  statusText: DISK_STATE_LABELS[state],
 });
 
 export interface DiskView {
@@ -40,12 +40,12 @@ export interface DiskView {
   readonly state: keyof typeof DISK_STATE_LABELS;
   readonly tone: DisplayStatus;
   /** The state in words, such as `failed`. Empty if the disk is working normally. */
-  readonly word: string;
+  readonly statusText: string;
   /** The name of the node that has reserved the disk. */
   readonly owner: string | null;
   readonly hasDamagedPage: boolean;
   /** The disk space. Null if it is unlimited. */
-  readonly room: DiskSpaceView | null;
+  readonly space: DiskSpaceView | null;
 }
 
 export interface BackupView {
@@ -58,5 +58,5 @@ export interface BackupView {
   /** True if the database was last recovered from this backup and the logs written since. */
   readonly isRolledForward: boolean;
   /** The age of the backup, or the progress of the job. */
-  readonly word: string;
+  readonly statusText: string;
 }

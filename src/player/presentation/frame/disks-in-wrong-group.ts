@@ -36,7 +36,7 @@ export function findDisksInWrongGroup(
   const disks = group.resources.flatMap(({ disk }) => disk ?? []);
   return {
     name: group.name,
-    isApart: getGroupState(partition, plan.subject).owner.value !== node,
+    isServerOnOtherNode: getGroupState(partition, plan.subject).owner.value !== node,
     disks: diskViews(plan, world, at).filter(({ id }) => disks.includes(id)),
   };
 }

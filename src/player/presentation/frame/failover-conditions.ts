@@ -71,9 +71,9 @@ export function failoverConditionsOf(
   const preconditions = FAILOVER_PRECONDITIONS[plan.quorum.model];
   const currentIndex = preconditions.findIndex(({ stages }) => stages.includes(agreement.value));
   return preconditions.map(({ label, shortLabel, activity }, index) => ({
-    words: label,
-    short: shortLabel,
+    label,
+    shortLabel,
     activity,
-    state: index < currentIndex ? 'done' : index === currentIndex ? 'pending' : 'open',
+    state: index < currentIndex ? 'done' : index === currentIndex ? 'pending' : 'not-started',
   }));
 }

@@ -44,7 +44,7 @@ export function groupMoveView(
   if (at - move.at >= MOVE_ANIMATION_DURATION && (latestMoment?.at ?? 0) > move.at) return null;
   return {
     from: nodes.indexOf(move.from),
-    done: easeInOut(animationProgress(at - move.at, MOVE_ANIMATION_DURATION, 1_000)),
+    progress: easeInOut(animationProgress(at - move.at, MOVE_ANIMATION_DURATION, 1_000)),
   };
 }
 
@@ -60,8 +60,8 @@ export function clusteredServerView(plan: Plan, world: World): ClusteredServerVi
     // Show a standby server's own name once it has taken over the database.
     name: diagramNameOf(plan, ownerResources === resources ? id : owner),
     address: ownerResources.find(({ type }) => type === 'ip-address')?.address ?? '',
-    place: plan.nodes.indexOf(canRun ? owner : plan.subject.owner),
-    isHeld:
+    ownerIndex: plan.nodes.indexOf(canRun ? owner : plan.subject.owner),
+    isOwnerRunning:
       canRun &&
       isNodeRunning(world, owner) &&
       getById(world.nodes, owner).service.value === 'running',

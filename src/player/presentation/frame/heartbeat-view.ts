@@ -4,17 +4,17 @@ import type { DisplayStatus } from './display-status.ts';
 /** The heartbeats from one node to another. */
 export interface OneWayHeartbeatView {
   /** True if the sender is running and the link is up, even if heartbeats are blocked on it. */
-  readonly flows: boolean;
+  readonly isLinkUp: boolean;
   /** The fate of the heartbeats, or null if none leave the sender. */
-  readonly beat: 'received' | 'lost' | null;
+  readonly delivery: 'received' | 'lost' | null;
 }
 
 /** The connection of a node to a network that several nodes share. */
 export interface NodeConnectionView {
   /** True if the node's heartbeats reach the network. */
-  readonly isHeard: boolean;
+  readonly reachesNetwork: boolean;
   /** True if another node's cluster service receives them. */
-  readonly isAnswered: boolean;
+  readonly reachesPeer: boolean;
 }
 
 /** The heartbeat status of a network, as its nodes see it. */
@@ -23,13 +23,13 @@ export interface HeartbeatView {
   readonly name: string;
   readonly tone: DisplayStatus;
   /** The state in words, such as `Heartbeat every 1.2 s`. */
-  readonly word: string;
+  readonly statusText: string;
   /** True if the network itself is up. */
-  readonly whole: boolean;
+  readonly isConnected: boolean;
   /** In a two-node cluster, the heartbeats in each direction. Empty for larger clusters. */
-  readonly lanes: readonly OneWayHeartbeatView[];
+  readonly directions: readonly OneWayHeartbeatView[];
   /** One connection for each node, in the order of the nodes. */
-  readonly taps: readonly NodeConnectionView[];
+  readonly connections: readonly NodeConnectionView[];
   /** The number of missed heartbeats. At `limit`, the node is declared down. */
   readonly missed: number;
   readonly limit: number;

@@ -22,7 +22,7 @@ interface ReceivedHeartbeats {
   readonly sender: number;
   readonly level: string;
   readonly lastHeard: Instant;
-  readonly flows: boolean;
+  readonly isFlowing: boolean;
   readonly acrossSubnets: boolean;
   /** True if the receiver considers the sender a cluster member. */
   readonly isMember: boolean;
@@ -49,7 +49,7 @@ function heartbeatsReceivedOn(
         sender,
         level: level.value,
         lastHeard,
-        flows: flowing.value,
+        isFlowing: flowing.value,
         acrossSubnets,
         isMember,
       };
@@ -72,18 +72,19 @@ function heartbeatSettingsOf(
 /** Returns the heartbeat lane from one node of a two-node cluster to the other. */
 function laneFrom(plan: Plan, world: World, network: string, from: number): OneWayHeartbeatView {
   const [sender, receiver] = [world.nodes[from], world.nodes[1 - from]];
-  if (!sender || !receiver || !isListening(world, sender.id)) return { flows: false, beat: null };
-  const flows = canReachOnNetwork(plan, world, sender, receiver, network).holds;
+  if (!sender || !receiver || !isListening(world, sender.id))
+    return { isLinkUp: false, delivery: null };
+  const isLinkUp = canReachOnNetwork(plan, world, sender, receiver, network).holds;
   const isReceived =
-    flows &&
+    isLinkUp &&
     isListening(world, receiver.id) &&
     canHeartbeatsPass({ plan, world }, sender, receiver, network).holds;
-  if (isReceived) return { flows, beat: 'received' };
+  if (isReceived) return { isLinkUp, delivery: 'received' };
   const isOwnCableDown =
     world.networks[network]?.value === 'up' &&
     !isConnectedToNetwork(plan, world, sender, network).holds;
   const isSent = sender.peers[receiver.number]?.value === 'up' && !isOwnCableDown;
-  return { flows, beat: isSent ? 'lost' : null };
+  return { isLinkUp, delivery: isSent ? 'lost' : null };
 }
 
 /** Returns the status label for a network whose nodes no longer see each other as members. */
@@ -91,7 +92,7 @@ function describeNetworkWithoutMembers(
   plan: Plan,
   received: readonly ReceivedHeartbeats[],
 ): string {
-  if (received.some(({ flows }) => flows)) return 'Heartbeats not monitored';
+  if (received.some(({ isFlowing }) => isFlowing)) return 'Heartbeats not monitored';
   const [sender = '', ...others] = new Set(received.map((one) => plan.nodes[one.sender]));
   return others.length === 0
     ? `No heartbeat from ${diagramNameOf(plan, sender)}`
@@ -115,24 +116,25 @@ function heartbeatView(plan: Plan, world: World, network: string, at: Instant): 
   const view = {
     network,
     name,
-    whole: world.networks[network]?.value === 'up',
-    lanes:
+    isConnected: world.networks[network]?.value === 'up',
+    directions:
       plan.nodes.length === 2 ? [0, 1].map((from) => laneFrom(plan, world, network, from)) : [],
-    taps: nodeConnectionViews(plan, world, network),
+    connections: nodeConnectionViews(plan, world, network),
     interval: period,
     missed: Math.min(limit, Math.max(0, missedCount)),
     limit,
   };
-  if (received.length === 0) return { ...view, tone: 'offline', word: 'Heartbeats not checked' };
+  if (received.length === 0)
+    return { ...view, tone: 'offline', statusText: 'Heartbeats not checked' };
   if (members.length === 0)
-    return { ...view, tone: 'offline', word: describeNetworkWithoutMembers(plan, received) };
+    return { ...view, tone: 'offline', statusText: describeNetworkWithoutMembers(plan, received) };
   if (silentMembers.length === 0)
-    return { ...view, tone: 'online', word: `Heartbeat every ${describeDuration(period)}` };
+    return { ...view, tone: 'online', statusText: `Heartbeat every ${describeDuration(period)}` };
   const isLost = silentMembers.some(({ level }) => level !== 'missed');
   return {
     ...view,
     tone: isLost ? 'failed' : 'pending',
-    word:
+    statusText:
       missedCount > limit
         ? 'Heartbeats missed'
         : `${describeCount(view.missed, 'heartbeat')} missed`,

@@ -69,13 +69,13 @@ export function buildDiagramFrame(
     witness: witnessView(execution, world, at),
     votes,
     quorum: quorumView(execution, world),
-    identity: clusteredServerView(plan, world),
-    handover: groupMoveView(plan, timeline, at),
+    clusteredServer: clusteredServerView(plan, world),
+    groupMove: groupMoveView(plan, timeline, at),
     copy: storageGroupCopyView(execution, world, votes, at),
     databases: dagDatabasesView(execution, world, at),
     replicas: replicasView({ execution, timeline }, world, at),
-    moment: currentEvent,
-    wait: pendingOperationProgressView(plan, world, at),
+    narratedEvent: currentEvent,
+    pendingOperation: pendingOperationProgressView(plan, world, at),
     definitions: componentDefinitionsOf(plan),
   };
 }

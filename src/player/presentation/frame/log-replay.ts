@@ -25,7 +25,7 @@ export function logReplayView(plan: Plan, world: World, at: Instant): LogReplayV
     replayed,
     total,
     isFromBackup: countedFrom === 'backup',
-    travelling: stackOf(replayed + 1, 1, 'safe'),
+    logInTransit: stackOf(replayed + 1, 1, 'safe'),
     progress: animationProgress(at - leftAt, count * perLog),
   };
 }

@@ -46,12 +46,12 @@ export interface MailboxView {
 export interface DatabaseFileView {
   readonly disk: DiskView;
   /** The state of the file, such as `mounted` or `up to log 5781`. */
-  readonly word: string;
+  readonly statusText: string;
   readonly isMounted: boolean;
   /** The state of the file, which colours its disk if the disk itself works. */
   readonly tone: DiskView['tone'];
   /** The progress of seeding, or null at other times. */
-  readonly seeded: Fraction | null;
+  readonly seedProgress: Fraction | null;
   /** Empty unless a mailbox has been deleted or replay is delayed. */
   readonly mailboxes: readonly MailboxView[];
 }
@@ -90,6 +90,6 @@ export interface LogReplayView {
   /** True if the logs are replayed into a restored backup. */
   readonly isFromBackup: boolean;
   /** The logs that are being replayed, and their progress from the log disk to the database disk. */
-  readonly travelling: LogFileView;
+  readonly logInTransit: LogFileView;
   readonly progress: Fraction;
 }

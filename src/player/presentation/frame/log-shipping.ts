@@ -123,7 +123,7 @@ function asLeftByActivation(
       logs: withUncopiedLogsLost(logs, side.logDisk.tone === 'failed' ? 'unused' : 'safe'),
     };
   const database = isReplaced(side.database.disk)
-    ? { ...side.database, word: 'empty' }
+    ? { ...side.database, statusText: 'empty' }
     : {
         ...side.database,
         disk: { ...side.database.disk, hasDamagedPage: oldFiles.pages.value === 'damaged' },

@@ -19,7 +19,7 @@ import type { LogStreamView } from './log-stream-view.ts';
 
 interface LogStreamSummary extends Pick<
   LogStreamView,
-  'motion' | 'waiting' | 'uncopiedLogs' | 'usable'
+  'state' | 'waiting' | 'uncopiedLogs' | 'usable'
 > {
   /** The replay lag. `isByCount` is true if a minimum log count, not a time, determines it. */
   readonly lag: Milliseconds;
@@ -42,16 +42,16 @@ export function describeLogStream(
   at: Instant,
 ): string {
   const { plan, world } = context;
-  const { motion, waiting, uncopiedLogs, usable, lag, isByCount, newestLog, loss } = logStream;
+  const { state, waiting, uncopiedLogs, usable, lag, isByCount, newestLog, loss } = logStream;
   const source = diagramNameOf(plan, activeCopyHostOf(context).id);
   const standby = diagramNameOf(plan, passiveCopyHostOf(context).id);
   const waitingLogsText = describeCount(waiting, 'log');
   const describeReplayTime = (count: number): string =>
     describeRoundedDuration(count * plan.scenario.parameters.recoveryDurationPerLog);
   const replayTime = describeReplayTime(waiting);
-  if (motion === 'activating')
+  if (state === 'activating')
     return `${source} is replaying ${waitingLogsText}: ${replayTime} left`;
-  if (motion === 'ended')
+  if (state === 'ended')
     return loss ? `Lost during activation: ${loss}` : `${source} has the only copy of the database`;
   if (world.service.value === 'down' && canActivateCopy(context))
     return `${standby} must first replay ${waitingLogsText} (${replayTime})`;
@@ -70,7 +70,7 @@ export function describeLogStream(
     return `The standby copy will replay the deletion ${when}`;
   }
   if (purges.length > 0) return 'The permanently deleted mailbox exists only in a backup';
-  if (motion === 'stopped')
+  if (state === 'stopped')
     return uncopiedLogs === 0
       ? `Log replay on ${standby} has stopped`
       : `${describeCount(uncopiedLogs, 'log')} not yet copied from ${source}`;

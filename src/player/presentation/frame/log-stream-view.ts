@@ -10,7 +10,7 @@ type LogStreamState = 'running' | 'stopped' | 'activating' | 'ended';
 
 /** The stream of logs that are waiting for replay on a lagged standby copy. */
 export interface LogStreamView {
-  readonly motion: LogStreamState;
+  readonly state: LogStreamState;
   /** The number of logs waiting for replay. */
   readonly waiting: number;
   readonly ages: readonly string[];

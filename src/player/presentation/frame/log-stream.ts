@@ -81,7 +81,7 @@ function newestReplayedLog(context: PassiveCopyContext, replayed: number, at: In
 }
 
 /** Returns the state of log replay for a standby copy that has a replay queue. */
-function replayMotionOf({ world, copy }: PassiveCopyContext): LogStreamView['motion'] {
+function replayMotionOf({ world, copy }: PassiveCopyContext): LogStreamView['state'] {
   const { files, replaying } = getPassiveCopy(world, copy);
   if (files.value === 'none') return 'activating';
   return replaying.from === null ? 'stopped' : 'running';
@@ -106,7 +106,7 @@ export function logStreamView(
   const isActivated = passiveCopy.files.value === 'none';
   const loss = isActivated ? describeLoss(lost) : '';
   const hasReplayQueue = isActivated ? waiting > 0 : isCopyMountable(passiveCopy);
-  const motion = hasReplayQueue ? replayMotionOf(context) : 'ended';
+  const state = hasReplayQueue ? replayMotionOf(context) : 'ended';
 
   const { isByCount, lag, batches } = lagOf(replication, inspected);
   const nextReplayAt = logCloseTime(stream, replayed + 1) + lag;
@@ -121,7 +121,7 @@ export function logStreamView(
   const nextPurge = purges.find(({ log }) => log > replayed);
   const usable = nextPurge ? Math.min(nextPurge.log - 1, inspected) - replayed : 0;
   return {
-    motion,
+    state,
     waiting,
     ages: ['now', describeRoundedDuration(lag / 2), describeRoundedDuration(lag)],
     batches: hasReplayQueue
@@ -135,7 +135,7 @@ export function logStreamView(
     caption: describeLogStream(
       context,
       replication,
-      { motion, waiting, uncopiedLogs, usable, lag, isByCount, newestLog: inspected, loss },
+      { state, waiting, uncopiedLogs, usable, lag, isByCount, newestLog: inspected, loss },
       at,
     ),
   };

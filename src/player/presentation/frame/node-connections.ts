@@ -20,15 +20,15 @@ export function nodeConnectionViews(
     const peers = world.nodes.filter(
       (other) => other !== node && canHeartbeatsPass({ plan, world }, node, other, network).holds,
     );
-    const isHeard =
+    const reachesNetwork =
       isListening(node) &&
       isConnectedToNetwork(plan, world, node, network).holds &&
       peers.length > 0;
-    const isAnswered =
-      isHeard &&
+    const reachesPeer =
+      reachesNetwork &&
       peers.some(
         (peer) => isListening(peer) && canReachOnNetwork(plan, world, node, peer, network).holds,
       );
-    return { isHeard, isAnswered };
+    return { reachesNetwork, reachesPeer };
   });
 }

@@ -128,7 +128,13 @@ export function nodeView(
   const isPossibleOwner = plan.subject.possibleNodes.includes(plan.nodes.indexOf(node));
   const nodeState = getById(world.nodes, node);
   const blocked = blockedViewOf(execution, world, nodeState, activity === 'active');
-  const [tone, word, short] = nodeLabelsFor(plan, world, nodeState, activity, blocked !== null);
+  const [tone, statusText, shortStatusText] = nodeLabelsFor(
+    plan,
+    world,
+    nodeState,
+    activity,
+    blocked !== null,
+  );
   const isCandidate = activity === 'passive' && isPossibleOwner;
   const noFailoverNote = isCandidate ? noFailoverReason(plan, world, node) : null;
   return {
@@ -137,17 +143,17 @@ export function nodeView(
     activity,
     blocked,
     tone: !blocked && wasStoppedCleanly(execution, nodeState, activity) ? 'offline' : tone,
-    word,
-    short,
+    statusText,
+    shortStatusText,
     hasPower: nodeState.power.value === 'on',
     isDestroyed: isServerDestroyed({ plan, world }, node),
-    plug: isUnplugged(execution, nodeState) ? 0 : 1,
+    plugPosition: isUnplugged(execution, nodeState) ? 0 : 1,
     cables: clientCableViews(plan, world, node, network),
     paths: storagePathViews(plan, world, node),
-    signal: reservationCommandView(execution, world, node, at),
+    reservationCommand: reservationCommandView(execution, world, node, at),
     ...(owns
       ? resourceBoxesOf(plan, world, partition, node, at)
-      : { resources: [], rows: [], mail: null }),
+      : { resources: [], rows: [], groupSummary: null }),
     strayDisks: findDisksInWrongGroup(plan, world, node, at),
     conditions: failoverConditionsOf(plan, world, node),
     isStandby: isCandidate && !noFailoverNote,

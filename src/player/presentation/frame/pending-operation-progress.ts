@@ -15,12 +15,12 @@ import { seededPercentOf } from './seed-progress.ts';
 
 /** The progress of the operation that the cluster is waiting for. */
 export interface PendingOperationProgressView {
-  readonly done: number;
-  readonly of: number;
+  readonly completed: number;
+  readonly total: number;
   /** The progress as text, such as `Replaying log 4 of 6`. */
-  readonly words: string;
+  readonly label: string;
   /** True if the progress is drawn as one mark per item instead of as a bar. */
-  readonly asMarks: boolean;
+  readonly isDiscrete: boolean;
 }
 
 /** Longer counts are drawn as a progress bar instead of individual marks. */
@@ -28,7 +28,7 @@ const MAX_MARKS = 12;
 
 function toProgress(done: number, total: number, label: string): PendingOperationProgressView {
   const clampedDone = Math.max(0, Math.min(done, total));
-  return { done: clampedDone, of: total, words: label, asMarks: total <= MAX_MARKS };
+  return { completed: clampedDone, total, label, isDiscrete: total <= MAX_MARKS };
 }
 
 /** Returns the progress of a regroup or quorum check in seconds, preferring a challenger's wait. */

@@ -1,9 +1,9 @@
 import type { DisplayStatus } from './display-status.ts';
 
-/** One quorum vote. An `open` vote is available, but is not part of a majority. */
+/** One quorum vote. An `uncounted` vote is available, but is not part of a majority. */
 export interface VoteView {
   readonly id: string;
-  readonly state: 'counted' | 'open' | 'missing';
+  readonly state: 'counted' | 'uncounted' | 'missing';
 }
 
 /** The vote count of one partition. */
@@ -17,7 +17,7 @@ export interface TallyView {
   readonly counted: number;
   /** The highest possible count, if it is not known which node has lost its vote. */
   readonly atMost?: number;
-  readonly of: number;
+  readonly total: number;
   readonly needed: number;
   /** The number of votes that dynamic quorum has removed from the total. */
   readonly removed: number;

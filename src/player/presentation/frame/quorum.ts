@@ -56,7 +56,7 @@ function tallyOf(
   { members, votes }: PartitionVotes,
   all: readonly PartitionVotes[],
 ): TallyView {
-  const { tone, counted, of, needed, isForced, hasRemovedVote } = votes;
+  const { tone, counted, total, needed, isForced, hasRemovedVote } = votes;
   const undecided = isForced ? 'Forced quorum' : 'Needs witness';
   const running = all.flatMap((partition) => partition.members);
   return {
@@ -68,9 +68,9 @@ function tallyOf(
     ),
     tone,
     counted,
-    of,
+    total,
     needed,
-    removed: usesDynamicQuorum(plan) ? Math.max(0, configuredVotesOf(plan) - of) : 0,
+    removed: usesDynamicQuorum(plan) ? Math.max(0, configuredVotesOf(plan) - total) : 0,
     isSuspended: isForced && hasRemovedVote,
   };
 }
@@ -78,9 +78,9 @@ function tallyOf(
 function voteStateOf(id: string, partitions: readonly PartitionVotes[]): VoteView['state'] {
   const states = partitions.map(({ votes: { voters, tone } }) => {
     const state = voters.find((voter) => voter.id === id)?.state;
-    return state === 'counted' && tone === 'failed' ? 'open' : state;
+    return state === 'counted' && tone === 'failed' ? 'uncounted' : state;
   });
-  return (['counted', 'open'] as const).find((state) => states.includes(state)) ?? 'missing';
+  return (['counted', 'uncounted'] as const).find((state) => states.includes(state)) ?? 'missing';
 }
 
 /** Returns every vote and one tally for each partition, or null if the cluster counts no votes. */

@@ -59,7 +59,7 @@ function startFaultOf({ startFaults }: World, id: string): StartFaultView | null
   if (resourceFaults.length === 0) return null;
   const nodes = resourceFaults.flatMap(({ only }) => only ?? []);
   const where = resourceFaults.length > nodes.length ? 'on any node' : `on ${describeList(nodes)}`;
-  return { isMet: resourceFaults.some(({ isMet }) => isMet), words: `Cannot start ${where}` };
+  return { isRevealed: resourceFaults.some(({ isMet }) => isMet), label: `Cannot start ${where}` };
 }
 
 /** Returns the number of logs replayed during a mount, or null if the database is not replaying. */
@@ -88,38 +88,42 @@ function resourceBoxOf(
     id: resource.id,
     label: labelOf(plan, resource),
     tone: TONES[state.value] ?? 'offline',
-    done: null,
-    lock: startFaultOf(world, resource.id),
+    progress: null,
+    startFault: startFaultOf(world, resource.id),
     dependsOn: aloneSince === null ? resource.dependsOn : [],
   };
   switch (state.value) {
     case 'online':
-      return { ...view, word: onlineLabel(plan, resource) };
+      return { ...view, statusText: onlineLabel(plan, resource) };
     case 'offline':
     case 'failed':
-      return { ...view, word: state.value };
+      return { ...view, statusText: state.value };
     case 'offline-pending':
       return {
         ...view,
-        word: 'stopping',
+        statusText: 'stopping',
         isStopping: true,
-        done: 1 - animationProgress(at - stateSince, dueAt - stateSince),
+        progress: 1 - animationProgress(at - stateSince, dueAt - stateSince),
       };
     case 'online-pending': {
       const starting = {
         ...view,
-        word: 'starting',
-        done: animationProgress(at - stateSince, dueAt - stateSince),
+        statusText: 'starting',
+        progress: animationProgress(at - stateSince, dueAt - stateSince),
       };
       if (!preparing) return starting;
-      if (resource.type === 'physical-disk') return { ...starting, word: 'checking' };
+      if (resource.type === 'physical-disk') return { ...starting, statusText: 'checking' };
       const { logsToReplay } = databaseFilesOf(world, resource);
       const log = Math.min(
         (countLogsReplayedDuringMount(plan, world, partition, resource, at) ?? 0) + 1,
         logsToReplay,
       );
       const [current, total] = [log, logsToReplay].map(formatCount);
-      return { ...starting, word: `log ${current} of ${total}`, replay: `${current}/${total}` };
+      return {
+        ...starting,
+        statusText: `log ${current} of ${total}`,
+        replay: `${current}/${total}`,
+      };
     }
   }
 }
@@ -131,13 +135,13 @@ export function resourceBoxesOf(
   partition: Partition,
   node: string,
   at: Instant,
-): Pick<NodeView, 'resources' | 'rows' | 'mail'> {
+): Pick<NodeView, 'resources' | 'rows' | 'groupSummary'> {
   const unmarkedBoxes = resourcesRunByOwner(partition, plan.subject).map((resource) => {
     const box = resourceBoxOf(plan, world, partition, resource, at);
     if (box.tone === 'failed' && isRepairedStandaloneDisk(plan, world, node, resource))
-      return { ...box, tone: 'offline' as const, word: 'offline' };
+      return { ...box, tone: 'offline' as const, statusText: 'offline' };
     return isResourceUnresponsive(plan, world, partition, node, resource)
-      ? { ...box, tone: 'failed' as const, word: 'no reply', done: null }
+      ? { ...box, tone: 'failed' as const, statusText: 'no reply', progress: null }
       : box;
   });
   const boxes = markUnusableDependents(plan, unmarkedBoxes);
@@ -145,6 +149,6 @@ export function resourceBoxesOf(
     resources:
       layOutResourceStack(boxes) ?? layOutResourceStack(groupBoxesByCategory(plan, boxes)) ?? [],
     rows: resourceRowsOf(plan, boxes),
-    mail: groupSummaryOf(plan, boxes),
+    groupSummary: groupSummaryOf(plan, boxes),
   };
 }

@@ -26,15 +26,15 @@ function mergeBoxes(
   const worst = (['failed', 'pending', 'offline'] as const).find((tone) => tones.includes(tone));
   const isPartlyOnline = worst === 'offline' && tones.includes('online');
   const slowestBox = boxes
-    .filter(({ done }) => done !== null)
-    .toSorted((one, other) => (one.done ?? 0) - (other.done ?? 0))[0];
+    .filter(({ progress }) => progress !== null)
+    .toSorted((one, other) => (one.progress ?? 0) - (other.progress ?? 0))[0];
   return {
     id: label,
     label,
     tone: isPartlyOnline ? 'pending' : (worst ?? 'online'),
-    word: slowestBox?.replay ?? '',
-    done: slowestBox?.done ?? null,
-    lock: boxes.find(({ lock }) => lock)?.lock ?? null,
+    statusText: slowestBox?.replay ?? '',
+    progress: slowestBox?.progress ?? null,
+    startFault: boxes.find(({ startFault }) => startFault)?.startFault ?? null,
     dependsOn,
   };
 }
@@ -79,12 +79,12 @@ export function groupSummaryOf(
   const { tone } = mergeBoxes('', boxes, []);
   const isStopping = boxes.some((box) => box.isStopping);
   const isDown = tone === 'failed' || (tone === 'offline' && !isStopping);
-  const fractions = boxes.map((box) => box.done ?? (box.tone === 'online' ? 1 : 0));
+  const fractions = boxes.map((box) => box.progress ?? (box.tone === 'online' ? 1 : 0));
   const done = fractions.reduce((sum, fraction) => sum + fraction, 0) / fractions.length;
   return {
     ...(!mailboxServers.includes(subject) && { role: subject.name }),
     tone: isStopping ? 'pending' : tone,
-    word: isStopping ? 'stopping' : SUMMARY_LABELS[tone],
-    done: isDown || tone === 'online' ? null : Math.round(done * 100) / 100,
+    statusText: isStopping ? 'stopping' : SUMMARY_LABELS[tone],
+    progress: isDown || tone === 'online' ? null : Math.round(done * 100) / 100,
   };
 }

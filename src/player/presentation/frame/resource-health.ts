@@ -65,6 +65,8 @@ export function markUnusableDependents(
     if (isOnline && areDependenciesUsable) usable.add(id);
   }
   return boxes.map((box) =>
-    box.tone !== 'online' || isUsable(box.id) ? box : { ...box, tone: 'offline', word: 'unusable' },
+    box.tone !== 'online' || isUsable(box.id)
+      ? box
+      : { ...box, tone: 'offline', statusText: 'unusable' },
   );
 }

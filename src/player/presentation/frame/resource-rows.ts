@@ -38,12 +38,12 @@ function sharedLabelsOf(plan: Plan, kind: RowKind, boxes: Boxes): readonly [stri
 function rowOf(plan: Plan, kind: RowKind, boxes: Boxes): ResourceRowView | null {
   const worstTone = TONES_WORST_FIRST.find((tone) => boxes.some((box) => box.tone === tone));
   const worstBoxes = boxes.filter(({ tone }) => tone === worstTone);
-  const [box] = worstBoxes.toSorted((one, other) => (one.done ?? 0) - (other.done ?? 0));
+  const [box] = worstBoxes.toSorted((one, other) => (one.progress ?? 0) - (other.progress ?? 0));
   if (!box) return null;
-  const { id, tone, done, replay } = box;
+  const { id, tone, progress, replay } = box;
   const [label, shortLabel] =
     worstBoxes.length === 1 ? [box.label, box.label] : sharedLabelsOf(plan, kind, boxes);
-  const word = tone === 'online' && kind !== 'database' ? '' : box.word;
+  const word = tone === 'online' && kind !== 'database' ? '' : box.statusText;
   return {
     id,
     kind,
@@ -51,10 +51,10 @@ function rowOf(plan: Plan, kind: RowKind, boxes: Boxes): ResourceRowView | null 
     label: word && kind === 'identity' ? shortLabel : label,
     shortLabel,
     tone,
-    word: replay ? `replaying ${word}` : word,
-    shortWord: replay ?? '',
-    done,
-    lock: boxes.find(({ lock }) => lock)?.lock ?? null,
+    statusText: replay ? `replaying ${word}` : word,
+    shortStatusText: replay ?? '',
+    progress,
+    startFault: boxes.find(({ startFault }) => startFault)?.startFault ?? null,
   };
 }
 

@@ -1,7 +1,7 @@
 import type { ResourceBoxView } from './types.ts';
 
 /** A resource's box in the dependency diagram, before it is given a grid position. */
-export interface ResourceBoxBeforeLayout extends Omit<ResourceBoxView, 'place'> {
+export interface ResourceBoxBeforeLayout extends Omit<ResourceBoxView, 'gridArea'> {
   /** The progress of a database's log replay, such as `3/20`. */
   readonly replay?: string;
   readonly dependsOn: readonly string[];
@@ -79,13 +79,13 @@ export function layOutResourceStack(
     const [first = 0] = columns;
     const last = columns.at(-1) ?? first;
     if (last - first + 1 !== columns.length) return null;
-    const place = [
+    const gridArea = [
       columnLines[first] ?? 1,
       maxLevel - topLevelOf(box) + 1,
       columnLines[last + 1] ?? 2,
       maxLevel - levelOf(box.id) + 2,
     ] as const;
-    placed.push({ ...view, place });
+    placed.push({ ...view, gridArea });
   }
   return placed;
 }

@@ -32,9 +32,9 @@ export function siteMenusOf(plan: Plan, world: World): readonly ComponentMenuVie
     return {
       id,
       name,
-      word: hasFailed ? 'no power' : 'has power',
+      statusText: hasFailed ? 'no power' : 'has power',
       definition: componentDefinitionsOf(plan)[id] ?? '',
-      presses: [
+      buttons: [
         { action: switchPower(false), label: `Power off all of ${name}`, causesFault: true },
         { action: switchPower(true), label: `Power on all of ${name}`, causesFault: false },
       ].filter(({ action }) => action !== ''),

@@ -55,8 +55,8 @@ export function storageGroupCopyView(
   const view = {
     group: copy.id,
     status: copyStatus,
-    toCopy: copyQueue,
-    toReplay: replayQueue + countLogsLeftFromActivation(context, at),
+    copyQueueLength: copyQueue,
+    replayQueueLength: replayQueue + countLogsLeftFromActivation(context, at),
     atRisk: changesAtRisk,
     hasPassiveCopy: isCopyMountable(passiveCopy),
     hasDamagedPage: files.pages.value === 'damaged',

@@ -111,8 +111,10 @@ function storageCaptionOf(plan: Plan, world: World): readonly [string, string] {
 }
 
 /** Returns the caption of a disk that is filling up. */
-function fillingDiskCaptionOf({ letter, room }: DiskView): readonly [string, string] {
-  return room?.isFull ? [`Disk ${letter}`, 'full'] : [`Disk ${letter} full in`, room?.left ?? ''];
+function fillingDiskCaptionOf({ letter, space }: DiskView): readonly [string, string] {
+  return space?.isFull
+    ? [`Disk ${letter}`, 'full']
+    : [`Disk ${letter} full in`, space?.timeUntilFull ?? ''];
 }
 
 export function diskViews(plan: Plan, world: World, at: Instant): readonly DiskView[] {
@@ -123,7 +125,7 @@ export function diskViews(plan: Plan, world: World, at: Instant): readonly DiskV
     ...diskStatusOf(plan, world, disk),
     owner: diskOwnerOf(plan, world, disk.id),
     hasDamagedPage: hasDamagedPage(plan, world, disk.id),
-    room: diskSpaceView(plan, world, disk.id, at),
+    space: diskSpaceView(plan, world, disk.id, at),
   }));
 }
 
@@ -131,7 +133,7 @@ export function diskViews(plan: Plan, world: World, at: Instant): readonly DiskV
 const NO_ARRAY: StorageView = {
   id: '',
   tone: 'offline',
-  words: ['', ''],
+  caption: ['', ''],
   disks: [],
 };
 
@@ -145,11 +147,13 @@ export function storageView(plan: Plan, world: World, at: Instant): StorageView 
   const array = firstArray(plan);
   const fault = arrayFaultOf(plan, world);
   const disks = diskViews(plan, world, at);
-  const filling = disks.find(({ room, tone }) => (room?.isFull || room?.left) && tone !== 'failed');
+  const filling = disks.find(
+    ({ space, tone }) => (space?.isFull || space?.timeUntilFull) && tone !== 'failed',
+  );
   return {
     id: array.id,
     tone: fault ? 'failed' : 'online',
-    words: fault
+    caption: fault
       ? FAULT_CAPTIONS[fault]
       : filling
         ? fillingDiskCaptionOf(filling)
@@ -184,11 +188,11 @@ function challengeOf(
   if (arbitratingNodeOf(world)?.id === node) {
     const elapsed = at - agreementSince;
     const hasReserved = agreement.value === 'reserved';
-    const waited = hasReserved ? 1 : animationProgress(elapsed, stepEndsAt - agreementSince);
+    const waitProgress = hasReserved ? 1 : animationProgress(elapsed, stepEndsAt - agreementSince);
     return {
       kind: 'challenge',
-      at: animationProgress(elapsed, COMMAND_ANIMATION_DURATION),
-      waited,
+      position: animationProgress(elapsed, COMMAND_ANIMATION_DURATION),
+      waitProgress,
     };
   }
   const resultEvent = execution.occurrences[agreement.since];
@@ -196,7 +200,7 @@ function challengeOf(
     resultEvent?.kind === 'quorum-taken' &&
     resultEvent.subject === node &&
     at < resultEvent.at + MOVE_ANIMATION_DURATION;
-  return hasJustWon ? { kind: 'won', at: 1, waited: 1 } : null;
+  return hasJustWon ? { kind: 'won', position: 1, waitProgress: 1 } : null;
 }
 
 /** Returns the reservation renewal or challenge that a node is sending to the disks, or null. */
@@ -215,6 +219,10 @@ export function reservationCommandView(
   const { reservationRenewalPeriod: period } = plan.scenario.parameters;
   const elapsed = (((at - reservedDisk.renewalBase) % period) + period) % period;
   return elapsed <= COMMAND_ANIMATION_DURATION
-    ? { kind: 'renewal', at: animationProgress(elapsed, COMMAND_ANIMATION_DURATION), waited: null }
+    ? {
+        kind: 'renewal',
+        position: animationProgress(elapsed, COMMAND_ANIMATION_DURATION),
+        waitProgress: null,
+      }
     : null;
 }

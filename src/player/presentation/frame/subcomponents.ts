@@ -41,16 +41,17 @@ export function describeSubcomponent(
     return {
       id,
       name: `Disk ${disk.letter.replace(/:$/, '')}`,
-      word: world.disks[diskIndex]?.state.value === 'working' ? '' : 'failed',
-      with: plan.allDatabases
+      statusText: world.disks[diskIndex]?.state.value === 'working' ? '' : 'failed',
+      subcomponentIds: plan.allDatabases
         .filter((database) => databaseFilesOf(world, database).disks.includes(diskIndex))
         .map((database) => database.id),
     };
   const kind = plan.parts[id]?.kind;
   const unnamed = kind && UNNAMED_KINDS[kind];
-  if (unnamed) return { id, name: unnamed[0], word: nameOf(plan, id), definition: unnamed[1] };
+  if (unnamed)
+    return { id, name: unnamed[0], statusText: nameOf(plan, id), definition: unnamed[1] };
   const named = plan.allGroups.flatMap((group) => [group, ...group.resources]);
-  return { id, name: named.find((one) => one.id === id)?.name ?? id, word: '' };
+  return { id, name: named.find((one) => one.id === id)?.name ?? id, statusText: '' };
 }
 
 /** The actions on a database that change only its log files. */

@@ -22,7 +22,7 @@ import type { RequestRouteView, TrafficView } from './traffic-view.ts';
 
 interface Destination {
   readonly node: string;
-  readonly answers: boolean;
+  readonly isResponding: boolean;
 }
 
 /** Returns each server that has a mounted database, or was the last to mount one that is now down. */
@@ -35,13 +35,13 @@ function dagDestinationsOf(plan: Plan, world: World, network: string): readonly 
   });
   return world.nodes.flatMap((server) => {
     const hosted = copies.filter((copy) => serverHostingCopy(world, copy) === server);
-    const answers =
+    const isResponding =
       hosted.some(isMounted) &&
       isNodeRunning(world, server.id) &&
       isReachableByClients(plan, world, server, network, plan.siteOf[server.number]).holds;
     // While every database is available elsewhere, no user depends on a server that is cut off.
-    const isUsed = answers || (hosted.length > 0 && world.service.value !== 'online');
-    return isUsed ? { node: server.id, answers } : [];
+    const isUsed = isResponding || (hosted.length > 0 && world.service.value !== 'online');
+    return isUsed ? { node: server.id, isResponding } : [];
   });
 }
 
@@ -52,15 +52,15 @@ function destinationOf(plan: Plan, world: World, network: string): Destination {
     const reachable = [host, ...nodesClaimingOwnership(plan, world)].find(
       (id) => isReachableByClients(plan, world, getById(world.nodes, id), network).holds,
     );
-    return { node: reachable ?? host, answers: true };
+    return { node: reachable ?? host, isResponding: true };
   }
   // A router that ignores gratuitous ARP keeps sending requests to the address's previous node.
   if (plan.quorum && plan.scenario.parameters.gratuitousArpAccepted === 0)
-    return { node: world.addressKnownAt.value, answers: false };
+    return { node: world.addressKnownAt.value, isResponding: false };
   // Users try a standby server only after their mailboxes have been reassigned to it.
   const [database] = plan.databases;
   const home = database && databaseFilesOf(world, database).home.value;
-  return { node: home ?? (plan.quorum ? host : plan.subject.owner), answers: false };
+  return { node: home ?? (plan.quorum ? host : plan.subject.owner), isResponding: false };
 }
 
 function pathInUse(plan: Plan, world: World, node: string): string | null {
@@ -78,7 +78,7 @@ function routeTo(
   plan: Plan,
   world: World,
   network: string,
-  { node, answers }: Destination,
+  { node, isResponding }: Destination,
 ): RequestRouteView {
   const uplinks = getOrThrow(plan.uplinks, cableId(node, network)).filter(
     ({ switch: id }) => !id || !isSwitchDown(plan, world, id),
@@ -94,9 +94,9 @@ function routeTo(
   if (uplinks.length === 0) return { ...route, failsAt: 'switch' };
   if (getOrThrow(world.networks, network).value !== 'up' || isIsolated(world, network))
     return { ...route, failsAt: 'network' };
-  if (isBeyondCutLink && !answers) return { ...route, failsAt: 'link' };
+  if (isBeyondCutLink && !isResponding) return { ...route, failsAt: 'link' };
   if (!uplink) return { ...route, failsAt: 'cable' };
-  return answers
+  return isResponding
     ? { ...route, failsAt: null, cable: uplink.cable, path: pathInUse(plan, world, node) }
     : { ...route, failsAt: 'server', cable: uplink.cable };
 }

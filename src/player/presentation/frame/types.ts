@@ -24,58 +24,61 @@ export interface ResourceBoxView {
   readonly id: string;
   readonly label: string;
   readonly tone: DisplayStatus;
-  readonly word: string;
+  readonly statusText: string;
   /** True if a pending resource is going offline. */
   readonly isStopping?: true;
   /** The progress of starting or stopping. Null in other states. */
-  readonly done: Fraction | null;
-  readonly lock: StartFaultView | null;
+  readonly progress: Fraction | null;
+  readonly startFault: StartFaultView | null;
   /** The 1-based grid lines of the box: left, top, right, bottom. */
-  readonly place: readonly [number, number, number, number];
+  readonly gridArea: readonly [number, number, number, number];
 }
 
 /** A row that stands for one or more related resources. `id` is the one that matters most now. */
-export interface ResourceRowView extends Omit<ResourceBoxView, 'place'> {
+export interface ResourceRowView extends Omit<ResourceBoxView, 'gridArea'> {
   readonly kind: 'database' | 'services' | 'identity' | 'disks';
   readonly shortLabel: string;
-  readonly shortWord: string;
+  readonly shortStatusText: string;
 }
 
-/** A fault that prevents a resource from starting. `isMet` is true once a start has been attempted. */
+/** A fault that prevents a resource from starting. `isRevealed` is true once a start has been attempted. */
 export interface StartFaultView {
-  readonly isMet: boolean;
-  readonly words: string;
+  readonly isRevealed: boolean;
+  readonly label: string;
 }
 
 /** The overall status of the mailbox server. */
-export interface GroupSummaryView extends Pick<ResourceBoxView, 'tone' | 'word' | 'done'> {
+export interface GroupSummaryView extends Pick<
+  ResourceBoxView,
+  'tone' | 'statusText' | 'progress'
+> {
   /** The name of the clustered role, unless it is a mailbox server. */
   readonly role?: string;
 }
 
 /** A condition that a node must confirm before a failover. */
 export interface FailoverConditionView {
-  readonly words: string;
+  readonly label: string;
   /** The label for a narrow node card. */
-  readonly short: string;
+  readonly shortLabel: string;
   /** The label for a diagram that shows only the pending condition, such as `regrouping`. */
   readonly activity: string;
-  readonly state: 'done' | 'pending' | 'open';
+  readonly state: 'done' | 'pending' | 'not-started';
 }
 
 /** An animated reservation renewal or challenge, sent from a node to a shared disk. */
 export interface DiskReservationCommandView {
   readonly kind: 'renewal' | 'challenge' | 'won';
-  readonly at: Fraction;
+  readonly position: Fraction;
   /** The progress of the wait for a response. Null for a renewal. */
-  readonly waited: Fraction | null;
+  readonly waitProgress: Fraction | null;
 }
 
 /** Disks that the mailbox server needs but that belong to another group. */
 export interface DisksInWrongGroupView {
   readonly name: string;
   /** True if the mailbox server is on another node. */
-  readonly isApart: boolean;
+  readonly isServerOnOtherNode: boolean;
   readonly disks: readonly DiskView[];
 }
 
@@ -98,7 +101,7 @@ export interface NodeInventoryView {
 export interface BlockedView {
   readonly reason: string;
   /** The reason in two or three words. */
-  readonly short: string;
+  readonly shortText: string;
 }
 
 export interface NodeView {
@@ -109,23 +112,23 @@ export interface NodeView {
   /** The reason why this server cannot serve clients although it is running, if there is one. */
   readonly blocked: BlockedView | null;
   readonly tone: DisplayStatus;
-  readonly word: string;
+  readonly statusText: string;
   /** The label for a narrow node card. */
-  readonly short: string;
+  readonly shortStatusText: string;
   readonly hasPower: boolean;
   /** True if the server was lost with its site, so that it has no plug. */
   readonly isDestroyed?: boolean;
   /** The position of the power plug: 0 if it is pulled out, or 1 if it is in the socket. */
-  readonly plug: Fraction;
+  readonly plugPosition: Fraction;
   /** The node's cables to the client network, and its paths to the first disk array. */
   readonly cables: readonly ConnectionView[];
   readonly paths: readonly ConnectionView[];
-  readonly signal: DiskReservationCommandView | null;
+  readonly reservationCommand: DiskReservationCommandView | null;
   /** One box per cluster resource on this node. */
   readonly resources: readonly ResourceBoxView[];
   /** The same resources in up to four rows, with the database first. */
   readonly rows: readonly ResourceRowView[];
-  readonly mail: GroupSummaryView | null;
+  readonly groupSummary: GroupSummaryView | null;
   /** The mailbox server's disks that this node holds in the wrong group, if any. */
   readonly strayDisks: DisksInWrongGroupView | null;
   /** If present, a shared-storage diagram draws this in place of the node's other contents. */
@@ -141,10 +144,10 @@ export interface NodeView {
 }
 
 /**
- * The state of a network cable or storage path. `used`: it carries traffic. `asks`: it carries a
- * quorum disk challenge. `dead`: it is plugged in, but has no link. `cut`: it is disconnected.
+ * The state of a network cable or storage path. `used`: it carries traffic. `requesting`: it carries
+ * a quorum disk challenge. `no-link`: it is plugged in, but has no link. `cut`: it is disconnected.
  */
-export type CableState = 'idle' | 'used' | 'asks' | 'dead' | 'cut';
+export type CableState = 'idle' | 'used' | 'requesting' | 'no-link' | 'cut';
 
 /** A network cable, a storage path or a switch. */
 export interface ConnectionView {
@@ -157,7 +160,7 @@ export interface StorageView {
   readonly id: string;
   readonly tone: DisplayStatus;
   /** The caption as a label and a value, such as `Quorum owner:` and `NODE1`. */
-  readonly words: readonly [string, string];
+  readonly caption: readonly [string, string];
   readonly disks: readonly DiskView[];
 }
 
@@ -168,21 +171,21 @@ export interface WitnessView {
   /** True if the share is available again but the cluster has not retried it yet. */
   readonly isRetryPending: boolean;
   /** The node that has locked the file share witness, or is trying to. */
-  readonly by: string | null;
+  readonly lockingNode: string | null;
   /** The names of the nodes that cannot claim the unlocked witness, because their configuration is outdated. */
   readonly outdatedNodes?: readonly string[];
   readonly id: string;
   readonly tone: DisplayStatus;
-  readonly word: string;
-  /** A shorter form of a long `word`. */
-  readonly short?: string;
+  readonly statusText: string;
+  /** A shorter form of a long `statusText`. */
+  readonly shortStatusText?: string;
 }
 
 /** The votes of the partition that has quorum or can get it, or else of the owner's partition. */
 export interface VotesView {
   readonly voters: readonly VoteView[];
   readonly counted: number;
-  readonly of: number;
+  readonly total: number;
   readonly needed: number;
   /** True if these nodes lack a majority, and run only because quorum was forced. */
   readonly isForced: boolean;
@@ -203,7 +206,7 @@ export interface ClientsView {
 export interface PublicNetworkView {
   readonly id: string;
   readonly name: string;
-  readonly whole: boolean;
+  readonly isConnected: boolean;
   /** The switch that carries the clients' traffic is `used`. */
   readonly switches: readonly ConnectionView[];
 }
@@ -224,9 +227,9 @@ export interface ClusteredServerView {
   readonly name: string;
   readonly address: string;
   /** The index of the owner's node card. */
-  readonly place: number;
+  readonly ownerIndex: number;
   /** True if the owner node is running. If not, the server is drawn there until it fails over. */
-  readonly isHeld: boolean;
+  readonly isOwnerRunning: boolean;
 }
 
 /** The animation that moves the clustered mailbox server to its new owner. */
@@ -234,7 +237,7 @@ export interface GroupMoveView {
   /** The index of the previous owner's node card. */
   readonly from: number;
   /** The progress of the move animation, from 0 to 1. */
-  readonly done: Fraction;
+  readonly progress: Fraction;
 }
 
 /** The disks that hold one copy of a database. */
@@ -249,9 +252,8 @@ export interface StorageGroupCopyView {
   readonly group: string;
   /** The status as reported by Get-StorageGroupCopyStatus. */
   readonly status: CopyStatus;
-  /** The copy queue length. `toReplay` is the replay queue length. */
-  readonly toCopy: number;
-  readonly toReplay: number;
+  readonly copyQueueLength: number;
+  readonly replayQueueLength: number;
   /** The number of changes not yet copied. Null if there is no passive copy. */
   readonly atRisk: number | null;
   readonly hasPassiveCopy: boolean;
@@ -298,9 +300,9 @@ export interface Frame {
   /** The quorum vote count, or null if the diagram does not show votes. */
   readonly votes: VotesView | null;
   readonly quorum: QuorumView | null;
-  readonly identity: ClusteredServerView;
+  readonly clusteredServer: ClusteredServerView;
   /** The animation of the mailbox server moving between nodes, while one is shown. */
-  readonly handover: GroupMoveView | null;
+  readonly groupMove: GroupMoveView | null;
   /** The storage group and its passive copy, or null if there is no log shipping. */
   readonly copy: StorageGroupCopyView | null;
   /** The table of database copies in a database availability group, or null for other designs. */
@@ -308,8 +310,8 @@ export interface Frame {
   /** The SQL Server availability group, or null if there is none. */
   readonly replicas: ReplicasView | null;
   /** The event that the caption currently describes. Null before the first event. */
-  readonly moment: NarratedEvent | null;
-  readonly wait: PendingOperationProgressView | null;
+  readonly narratedEvent: NarratedEvent | null;
+  readonly pendingOperation: PendingOperationProgressView | null;
   /** A one-sentence definition of each component, by ID. */
   readonly definitions: Readonly<Record<string, string>>;
 }

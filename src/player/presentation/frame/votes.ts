@@ -67,11 +67,11 @@ function witnessVote(
     nodes.every(({ configuration }) => configuration.value === 'old');
   return {
     id,
-    state: works && isCounted ? 'counted' : works && !isRefused ? 'open' : 'missing',
+    state: works && isCounted ? 'counted' : works && !isRefused ? 'uncounted' : 'missing',
   };
 }
 
-const VOTE_STATE_ORDER: readonly VoteView['state'][] = ['counted', 'open', 'missing'];
+const VOTE_STATE_ORDER: readonly VoteView['state'][] = ['counted', 'uncounted', 'missing'];
 
 export interface PartitionVotes {
   readonly members: readonly string[];
@@ -129,7 +129,7 @@ export function votesOfMembers(plan: Plan, world: World, members: readonly strin
   return {
     voters,
     counted,
-    of: total,
+    total,
     needed,
     isForced,
     hasRemovedVote:

@@ -22,7 +22,7 @@ export function arbitratingNodeOf({ nodes }: World): World['nodes'][number] | un
 function unlockedStateOf(
   { run: { plan }, occurrences }: Execution,
   world: World,
-): Pick<WitnessView, 'tone' | 'word' | 'outdatedNodes'> {
+): Pick<WitnessView, 'tone' | 'statusText' | 'outdatedNodes'> {
   const outdated = world.nodes.filter(
     ({ configuration, system }) => configuration.value === 'old' && system.value === 'up',
   );
@@ -31,10 +31,10 @@ function unlockedStateOf(
   return claim?.kind === 'quorum-reserved'
     ? {
         tone: 'pending',
-        word: `claimed by ${diagramNameOf(plan, claim.values.node)}`,
+        statusText: `claimed by ${diagramNameOf(plan, claim.values.node)}`,
         outdatedNodes,
       }
-    : { tone: 'online', word: 'not locked', outdatedNodes };
+    : { tone: 'online', statusText: 'not locked', outdatedNodes };
 }
 
 /** Returns the view model of the remote witness, if any. Times count from the first event. */
@@ -48,37 +48,42 @@ export function witnessView(execution: Execution, world: World, at: Instant): Wi
   const baseView = {
     id: witness.id,
     icon,
-    by: null,
+    lockingNode: null,
     isRetryPending: isWorking && retryAt !== null,
   };
   if (retryAt !== null) {
-    const short = `retry at ${describeElapsedTime(retryAt, execution.occurrences[0]?.at ?? at)}`;
-    return { ...baseView, tone: 'failed', word: `failed, ${short}`, short };
+    const shortStatusText = `retry at ${describeElapsedTime(retryAt, execution.occurrences[0]?.at ?? at)}`;
+    return {
+      ...baseView,
+      tone: 'failed',
+      statusText: `failed, ${shortStatusText}`,
+      shortStatusText,
+    };
   }
-  if (!isWorking) return { ...baseView, tone: 'failed', word: 'unavailable' };
+  if (!isWorking) return { ...baseView, tone: 'failed', statusText: 'unavailable' };
   // A lock on a witness that has no vote does not affect quorum.
   if (!world.voters.value.includes(witness.id))
     return {
       ...baseView,
       tone: 'offline',
-      word: 'not voting (dynamic quorum)',
-      short: 'not voting',
+      statusText: 'not voting (dynamic quorum)',
+      shortStatusText: 'not voting',
     };
   const heldVerb = isShareLocked(plan, world) ? 'locked' : 'owned';
   if (holder !== null)
     return {
       ...baseView,
-      by: holder,
+      lockingNode: holder,
       tone: 'online',
-      word: `${heldVerb} by ${diagramNameOf(plan, holder)}`,
+      statusText: `${heldVerb} by ${diagramNameOf(plan, holder)}`,
     };
   const challenger = arbitratingNodeOf(world);
   return challenger
     ? {
         ...baseView,
-        by: challenger.id,
+        lockingNode: challenger.id,
         tone: 'pending',
-        word: `claimed by ${diagramNameOf(plan, challenger.id)}`,
+        statusText: `claimed by ${diagramNameOf(plan, challenger.id)}`,
       }
     : { ...baseView, ...unlockedStateOf(execution, world) };
 }

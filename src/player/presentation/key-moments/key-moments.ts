@@ -16,14 +16,14 @@ export interface KeyMoment {
   /** The time at which the moment appears. Simultaneous events appear 1 ms apart. */
   readonly at: Instant;
   /** The time of the event, for the moment's label. */
-  readonly happened: Instant;
+  readonly eventAt: Instant;
   /** At most ten words, in the third person and without a full stop. */
   readonly headline: string;
   readonly tone: DisplayStatus;
   /** A `recovery` ends an outage, and a `loss` is a bad result, such as lost data or lost quorum. */
   readonly role: 'fault' | 'recovery' | 'loss' | 'action' | 'progress';
   /** The names of the parts that the moment is about. */
-  readonly names: readonly string[];
+  readonly partNames: readonly string[];
   /** The layers of the diagram that the moment needs. */
   readonly layers: readonly DiagramLayer[];
 }
@@ -56,11 +56,11 @@ function toMoment({ plan, timeline }: NarratedRun, candidate: Candidate): KeyMom
   return {
     id: event.id,
     at: event.at,
-    happened: event.at,
+    eventAt: event.at,
     headline: sentenceCase(plan, clause),
     tone: headline.tone,
     role: roleOf(timeline, candidate),
-    names: [...new Set(events.flatMap((one) => namesOfEvent(plan, one)))],
+    partNames: [...new Set(events.flatMap((one) => namesOfEvent(plan, one)))],
     layers: events.flatMap((one) => layersOfEvent(plan, one)),
   };
 }

@@ -16,20 +16,20 @@ export type ParsedShareLink =
       readonly actions: readonly TimedAction[];
       readonly at: Instant;
       /** The changes to the scenario since the link was created. Empty if there are none. */
-      readonly changed: string;
+      readonly scenarioChanges: string;
       /** True if the link uses a newer scenario version than the page. */
-      readonly isLater: boolean;
+      readonly isNewerVersion: boolean;
       /** True if playback starts automatically. */
-      readonly plays: boolean;
+      readonly autoplay: boolean;
     }
-  | { readonly actions: null; readonly objection: string };
+  | { readonly actions: null; readonly error: string };
 
 const LINK_PATTERN = /^([^@;]{1,100})@(\d{1,6})(;play)?;at=(\d{1,15})(?:;do=(.+))?$/s;
 const TIMED_ACTION_PATTERN = /^(\d{1,15}):(.+)$/s;
 /** Matches a comma between two actions, but not a comma inside an action. */
 const ACTION_SEPARATOR = /,(?=\d+:)/;
 
-const invalidLink = (reason: string): ParsedShareLink => ({ actions: null, objection: reason });
+const invalidLink = (reason: string): ParsedShareLink => ({ actions: null, error: reason });
 
 const INCOMPLETE_LINK_MESSAGE = 'This link is incomplete. Copy the whole link and try again.';
 
@@ -106,8 +106,8 @@ export function parseShareLink(
   return {
     actions,
     at: Math.min(Number(at) + delay, LIMITS.longestRun),
-    changed: changeNotes.join(' '),
-    isLater: Number(version) > scenario.version,
-    plays: play !== undefined,
+    scenarioChanges: changeNotes.join(' '),
+    isNewerVersion: Number(version) > scenario.version,
+    autoplay: play !== undefined,
   };
 }

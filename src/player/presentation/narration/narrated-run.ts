@@ -25,7 +25,7 @@ export class NarratedRun {
   /** True if the service is online at the end. */
   readonly isRestored: boolean;
   /** True if the service is not online at the end and will not recover automatically. */
-  readonly isEndless: boolean;
+  readonly staysDown: boolean;
   readonly #readWorld: (at: Instant) => World;
   /** Caches the last simulation state requested, with the interval for which it is valid. */
   #cachedWorld: { readonly world: World; readonly from: Instant; readonly to: Instant } | null =
@@ -39,7 +39,7 @@ export class NarratedRun {
     this.timeline = withServerNames(this.plan, buildTimeline(execution, end));
     this.firstActionAt = execution.occurrences[0]?.at ?? null;
     this.isRestored = this.timeline.service.at(-1)?.value === 'online';
-    this.isEndless = !this.isRestored && !execution.unfinished;
+    this.staysDown = !this.isRestored && !execution.unfinished;
   }
 
   /** Returns the simulation state after all events at the given time. */
@@ -61,7 +61,7 @@ export class NarratedRun {
   }
 
   /** Returns the same run with its timeline extended to `at`, to show that an outage continues. */
-  watchedUntil(at: Instant): NarratedRun {
+  extendedTo(at: Instant): NarratedRun {
     return at > this.end ? new NarratedRun(this.execution, at) : this;
   }
 }

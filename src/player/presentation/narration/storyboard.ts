@@ -87,7 +87,7 @@ export function storyboardOf(run: NarratedRun): readonly StoryboardFrame[] {
     const nextAt = Math.min(nextCaption?.at ?? Infinity, nextStep?.at ?? Infinity);
     const drawnAt = Math.min(nextAt - 1, end);
     return {
-      time: describeElapsedTime(moment.happened, firstActionAt),
+      time: describeElapsedTime(moment.eventAt, firstActionAt),
       text: moment.headline,
       why: explainKeyMoment(run, moment).why,
       frame: run.frameAt(drawnAt),
@@ -98,7 +98,7 @@ export function storyboardOf(run: NarratedRun): readonly StoryboardFrame[] {
     ...frames,
     {
       // Playback runs on while clients reconnect, so the time of the recovery matches the downtime better.
-      time: describeElapsedTime(recovery?.happened ?? end, firstActionAt),
+      time: describeElapsedTime(recovery?.eventAt ?? end, firstActionAt),
       // Like the captions before it, the heading of the last frame has no full stop.
       text: headline.slice(0, -1),
       why: [cause, detail, warning, copyBenefit].filter(Boolean).join(' '),

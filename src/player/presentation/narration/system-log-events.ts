@@ -9,11 +9,11 @@ import {
 /** A Windows system log event or SQL Server error that a run produces. */
 export interface SystemLogEvent {
   readonly id: number;
-  readonly by: 'Windows' | 'SQL Server';
+  readonly source: 'Windows' | 'SQL Server';
   /** False if the ID is documented only for a later version of Windows than the simulated one. */
   readonly isDocumented: boolean;
   /** A label of two or three words. */
-  readonly word: string;
+  readonly label: string;
   /** The description of the first event with this ID. */
   readonly text: string;
   /** The time of the first event with this ID. */
@@ -34,9 +34,9 @@ export function systemLogEventsOf({
       if (entriesById.has(id)) continue;
       entriesById.set(id, {
         id,
-        by: errors.includes(id) ? 'SQL Server' : 'Windows',
+        source: errors.includes(id) ? 'SQL Server' : 'Windows',
         isDocumented: errors.includes(id) || isEventIdDocumented(id, profile),
-        word: event.kind.replaceAll('-', ' '),
+        label: event.kind.replaceAll('-', ' '),
         text: sentenceFor(plan, event).text,
         at: event.at,
       });

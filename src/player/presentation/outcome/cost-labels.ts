@@ -12,7 +12,7 @@ export interface DataCost {
   /** The most important figure, such as `7,437 messages`. */
   readonly amount: string;
   /** Further loss, such as `1,921 other changes`, or an empty string. */
-  readonly more: string;
+  readonly additionalLoss: string;
   /** True if the loss is the total of several outages. */
   readonly isTotal?: true;
 }
@@ -36,14 +36,14 @@ function dataCostOf({ lost, atRisk, isLastCopy, outages }: RunCost): DataCost {
     return {
       state: 'lost',
       amount: capitalised(amount),
-      more: [...others, ...(isGreatRisk ? [`${risk} at risk`] : [])].join(', '),
+      additionalLoss: [...others, ...(isGreatRisk ? [`${risk} at risk`] : [])].join(', '),
       ...(outages.length > 1 && { isTotal: true }),
     };
   const exposure = isLastCopy && !isGreatRisk && atRisk.mailboxes === 0 ? 'No second copy' : risk;
   return {
     state: exposure ? 'at-risk' : 'none',
     amount: capitalised(exposure ?? 'none'),
-    more: '',
+    additionalLoss: '',
   };
 }
 

@@ -19,7 +19,7 @@ export function describeCosts(
   const { downtime, data } = runCostsAt(run, run.frameAt(stop));
   const outage = `Downtime: ${waitsFor ? WAITS[waitsFor] : (downtime ?? 'none')}`;
   if (data?.state === 'lost')
-    return [outage, `Data lost: ${[data.amount, data.more].filter(Boolean).join(' + ')}`];
+    return [outage, `Data lost: ${[data.amount, data.additionalLoss].filter(Boolean).join(' + ')}`];
   const isOver = state === 'restored' || state === 'repaired';
   return data && isOver ? [outage, 'Data lost: none'] : [outage];
 }

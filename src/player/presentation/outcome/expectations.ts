@@ -29,15 +29,15 @@ export interface ExpectationResult {
 }
 
 /** Checks the model's invariants at every instant of a run. Returns the first violation of each. */
-export function brokenInvariants(execution: Execution): { at: Instant; what: string }[] {
+export function brokenInvariants(execution: Execution): { at: Instant; message: string }[] {
   const { plan } = execution.run;
-  const broken: { at: Instant; what: string }[] = [];
+  const broken: { at: Instant; message: string }[] = [];
   const unbroken = new Set(INVARIANTS);
   forEachStateChange(execution, (at, world) => {
     for (const invariant of unbroken) {
-      const what = invariant.findViolation(plan, world);
-      if (what === null) continue;
-      broken.push({ at, what });
+      const message = invariant.findViolation(plan, world);
+      if (message === null) continue;
+      broken.push({ at, message });
       unbroken.delete(invariant);
     }
   });

@@ -98,7 +98,7 @@ export function formatRunMetric(name: RunMetricName, run: NarratedRun, at: Insta
   const mail = countMail(plan, world, at);
   switch (name) {
     case 'outage': {
-      if (run.isEndless && at >= execution.steadyAt) return 'until an administrator intervenes';
+      if (run.staysDown && at >= execution.steadyAt) return 'until an administrator intervenes';
       return describeDuration(runCostAt(run, at).downtimeMs);
     }
     case 'messages-lost':
@@ -128,7 +128,7 @@ export function runMetricForDisplay(
 ): { readonly run: NarratedRun; readonly instant: Instant; readonly text: string } {
   const start = narratedRun.firstActionAt ?? narratedRun.plan.scenario.start;
   const requestedAt = after === undefined ? narratedRun.end : start + after;
-  const run = narratedRun.isEndless ? narratedRun.watchedUntil(requestedAt) : narratedRun;
+  const run = narratedRun.staysDown ? narratedRun.extendedTo(requestedAt) : narratedRun;
   const instant = Math.min(requestedAt, run.end);
   // The state of a finished run is also known after the end of its timeline.
   const measuredAt = run.execution.unfinished ? instant : requestedAt;

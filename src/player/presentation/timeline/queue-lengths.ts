@@ -11,7 +11,7 @@ import {
 /** The copy queue length at an instant. */
 export interface QueueSample {
   readonly at: Instant;
-  readonly toCopy: number;
+  readonly copyQueueLength: number;
 }
 
 /**
@@ -46,6 +46,6 @@ export function sampleQueueLengths(
     .map((at) => {
       const { replication } = changes.findLast((one) => one.from <= at) ?? first;
       const { open, inspected } = logPositionOf(replication, at);
-      return { at, toCopy: hasLogQueues(replication.copy) ? open - 1 - inspected : 0 };
+      return { at, copyQueueLength: hasLogQueues(replication.copy) ? open - 1 - inspected : 0 };
     });
 }

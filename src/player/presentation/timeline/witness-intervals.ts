@@ -14,7 +14,8 @@ export function witnessIntervalsOf(execution: Execution): readonly WitnessInterv
   if (!plan.scenario.witness) return intervals;
   forEachStateChange(execution, (at, world) => {
     const view = witnessView(execution, world, at);
-    if (view && view.word !== intervals.at(-1)?.word) intervals.push({ ...view, from: at });
+    if (view && view.statusText !== intervals.at(-1)?.statusText)
+      intervals.push({ ...view, from: at });
   });
   return intervals;
 }

@@ -22,18 +22,18 @@ function nodeFor(node: NodeView, mailboxGroup: string, preparation: Preparation)
       ...node,
       activity: 'off',
       tone: 'offline',
-      word: 'powered off',
-      short: 'off',
+      statusText: 'powered off',
+      shortStatusText: 'off',
       hasPower: false,
-      plug: 0,
-      paths: node.paths.map((path) => ({ ...path, state: 'dead' })),
+      plugPosition: 0,
+      paths: node.paths.map((path) => ({ ...path, state: 'no-link' })),
       inventory: { notes: [NO_POWER_NOTE], groups: [] },
     };
   const groups = node.inventory?.groups.filter(({ id }) => isClustered && id !== mailboxGroup);
   return {
     ...node,
-    word: isClustered ? 'up' : 'powered on',
-    short: isClustered ? 'up' : 'on',
+    statusText: isClustered ? 'up' : 'powered on',
+    shortStatusText: isClustered ? 'up' : 'on',
     // Without a cluster to reserve the disks, any running node can use them.
     paths: isClustered ? node.paths : node.paths.map((path) => ({ ...path, state: 'used' })),
     inventory: { notes: notes?.(node.id) ?? [], groups: groups ?? [] },
@@ -45,7 +45,7 @@ function withNetworkRoles(frame: Frame): Frame {
   return {
     ...frame,
     publicNetwork: { ...publicNetwork, name: `${publicNetwork.name}: client and cluster traffic` },
-    heartbeats: heartbeats.map((one) => ({ ...one, word: 'Cluster traffic only' })),
+    heartbeats: heartbeats.map((one) => ({ ...one, statusText: 'Cluster traffic only' })),
   };
 }
 
@@ -60,7 +60,7 @@ export function stateBeforeExchange(finished: Scenario, preparation: Preparation
   });
   const frame: Frame = {
     ...partial,
-    moment: null,
+    narratedEvent: null,
     clients: { count: 0, connected: 0 },
     traffic: { isIdle: true, routes: [] },
     nodes: partial.nodes.map((node) => nodeFor(node, finished.subject, preparation)),

@@ -16,9 +16,9 @@ function diskRowsOf(cluster: ClusterState, group: ResolvedResourceGroup): Resour
   return resourceStatesOf(cluster, group)
     .filter(({ type }) => type === 'physical-disk')
     .map(({ id, name, state }) => {
-      const [tone, word] = DISK_STATES[state];
-      const labels = { label: name, shortLabel: name, word, shortWord: '' };
-      return { id, kind: 'disks', tone, done: null, lock: null, ...labels };
+      const [tone, statusText] = DISK_STATES[state];
+      const labels = { label: name, shortLabel: name, statusText, shortStatusText: '' };
+      return { id, kind: 'disks', tone, progress: null, startFault: null, ...labels };
     });
 }
 

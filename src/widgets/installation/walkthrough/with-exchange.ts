@@ -81,8 +81,8 @@ export function stateWithExchange(
     const notes = isIdle ? [layout.hasPassiveRole ? ROLE_NOTE : NO_ROLE_NOTE] : [];
     return {
       ...node,
-      ...(isIdle && !layout.hasPassiveRole && { word: 'up', short: 'up' }),
-      signal: null,
+      ...(isIdle && !layout.hasPassiveRole && { statusText: 'up', shortStatusText: 'up' }),
+      reservationCommand: null,
       inventory: {
         notes: node.hasPower ? notes : [NO_POWER_NOTE],
         groups: groupsOnNode(state, node),
@@ -90,13 +90,15 @@ export function stateWithExchange(
     };
   });
   const disks = frame.storage.disks.map((disk) =>
-    layout.areLogsMoved ? disk : { ...disk, word: CONTENTS_BEFORE_LOG_MOVE[disk.holds] ?? '' },
+    layout.areLogsMoved
+      ? disk
+      : { ...disk, statusText: CONTENTS_BEFORE_LOG_MOVE[disk.holds] ?? '' },
   );
   const storage = { ...frame.storage, disks };
   const mail = frame.mail && { ...frame.mail, late: 0 };
   const clients = { ...frame.clients, noun: 'test users' };
   return {
     ...state,
-    frame: { ...frame, clients, mail, nodes, storage, backup: null, handover: null },
+    frame: { ...frame, clients, mail, nodes, storage, backup: null, groupMove: null },
   };
 }

@@ -141,9 +141,9 @@ function expectTruePromise({ cost, forecast }: NextStep, from: Stop, to: Stop, l
 
 /** Checks that an outage is blamed on a part that is broken now, and in the way that is stated. */
 function expectPresentObstacle(stop: Stop, log: string): void {
-  const { names, headline } = stop.ending;
+  const { partNames, headline } = stop.ending;
   const { nodes, disks, arrays, networks, cables, paths } = stop.run.worldAt(stop.at);
-  const part = names[0] ?? '';
+  const part = partNames[0] ?? '';
   const state =
     { ...arrays, ...networks, ...cables, ...paths }[part] ??
     nodes.find(({ id }) => id === part)?.system ??
@@ -230,12 +230,12 @@ function expectProtection(stop: Stop, log: string): void {
 function expectAgreement({ run, at }: Stop, log: string): void {
   const { outages } = runCostAt(run, at);
   const moments = keyMomentsOf(run, { from: run.firstActionAt ?? at, until: at });
-  for (const { id, happened } of moments)
+  for (const { id, eventAt } of moments)
     if (run.execution.occurrences[id]?.kind === 'service-restored')
       expect(
         outages.map(({ to }) => to),
         log,
-      ).toContain(happened);
+      ).toContain(eventAt);
   const { data, downtime } = runCostsAt(run, run.frameAt(run.end));
   const summary = describeResultBriefly(run);
   expect(summary.includes('no outage'), log).toBe(downtime === null);

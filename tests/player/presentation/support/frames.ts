@@ -14,5 +14,5 @@ export function menuActionsAt(
   const { plan } = execution.run;
   return componentMenusOf(plan, worldAt(execution, at), at)
     .filter(({ id }) => part === undefined || id === part)
-    .flatMap(({ presses }) => presses);
+    .flatMap(({ buttons }) => buttons);
 }

@@ -20,7 +20,7 @@ export function replayedResultOf(
     applyDesignSettings(loadScenario(state.design.scenario), state.design, RANGES),
   );
   const linked = parseShareLink(plan, state.run ?? '');
-  if (!linked.actions) throw new Error(linked.objection);
+  if (!linked.actions) throw new Error(linked.error);
   const { end } = review.run;
   const replay = new NarratedRun(execute({ plan, actions: linked.actions }, end), end);
   const { downtimeMs, messagesLost } = finalOutcomeOfRun(replay);

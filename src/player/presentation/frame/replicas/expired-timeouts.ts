@@ -13,12 +13,12 @@ const TIMEOUT_BY_EVENT: Readonly<Partial<Record<EventKind, TimeoutId>>> = {
 
 export interface TimeoutExpiry {
   /** The event that recorded the expiry. */
-  readonly occurrence: EventId;
+  readonly eventId: EventId;
   readonly id: TimeoutId;
   /** The node that did not respond. */
   readonly node: string;
   readonly at: Instant;
-  readonly isHeard: boolean;
+  readonly isEnforced: boolean;
   /** True if the other replica closed the session, which therefore did not time out. */
   readonly wasClosed: boolean;
 }
@@ -26,9 +26,9 @@ export interface TimeoutExpiry {
 /** The node that was primary when the latest outage began, and the timeouts expired since then. */
 export interface TimeoutsExpiredInOutage {
   readonly node: string;
-  readonly rings: readonly TimeoutExpiry[];
+  readonly expiries: readonly TimeoutExpiry[];
   /** The timeout whose expiry made the replica lose its primary role, or null. */
-  readonly decides: TimeoutExpiry | null;
+  readonly decidingExpiry: TimeoutExpiry | null;
 }
 
 /** True if an event records a session that the other replica closed before it could time out. */
@@ -52,11 +52,11 @@ function expiriesFor(
     if ((id === 'lease' || id === 'health') && values.node !== node) return [];
     return [
       {
-        occurrence: event.id,
+        eventId: event.id,
         id,
         node: values.node,
         at,
-        isHeard: !('isHeard' in values) || values.isHeard,
+        isEnforced: !('isHeard' in values) || values.isHeard,
         wasClosed: isSessionClosure(event),
       },
     ];
@@ -78,7 +78,8 @@ export function timeoutsExpiredInLatestOutage(
   const node = owner.findLast((interval) => interval.from < from)?.value ?? '';
   const expiries = expiriesFor(events, node, from, at);
   const decidingExpiry =
-    expiries.find((expiry) => expiry.id !== 'session' && expiry.node === node && expiry.isHeard) ??
-    null;
-  return { node, rings: expiries, decides: decidingExpiry };
+    expiries.find(
+      (expiry) => expiry.id !== 'session' && expiry.node === node && expiry.isEnforced,
+    ) ?? null;
+  return { node, expiries, decidingExpiry };
 }

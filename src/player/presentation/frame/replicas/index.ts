@@ -57,14 +57,16 @@ export function replicasView(
   const takesWrites = world.service.value === 'online';
   const canCommit = host.role === 'primary' && canConfirmCommits({ plan, world }).holds;
   return {
-    on: ownerIndex,
+    ownerIndex,
     takesWrites,
     replicas: reports.map((report) => {
       const { paused, system } = getById(world.nodes, report.node);
       const view = replicaViewOf(report, owner, paused.value);
-      return system.value === 'booting' ? { ...view, isStarting: true, word: 'starting' } : view;
+      return system.value === 'booting'
+        ? { ...view, isStarting: true, statusText: 'starting' }
+        : view;
     }),
-    wires: replicationLinkViews(ownerIndex, reports, takesWrites || canCommit),
+    links: replicationLinkViews(ownerIndex, reports, takesWrites || canCommit),
     commitProgress: commitProgressAt(at),
     timeouts: timeoutStatesOf({ execution, timeline }, world, at, monitoredNode, reports).map(
       (timeout) =>

@@ -20,18 +20,19 @@ function timeoutLocationLabel({ id }: TimeoutReport, node: string, peerNode: str
 function dialStateOf(
   timeout: TimeoutState,
   outage: TimeoutsExpiredInOutage | null,
-): TimeoutCountdownView['look'] {
+): TimeoutCountdownView['state'] {
   const { id, remaining, isEnforced, isIdle } = timeout;
-  if (!outage) return remaining === null ? 'rests' : remaining === 0 ? 'rang' : 'runs';
-  const expiry = outage.rings.find((one) => one.id === id);
-  if (expiry && outage.decides?.id === id) return 'decides';
-  if (expiry) return expiry.isHeard ? 'rang' : 'unheard';
+  if (!outage)
+    return remaining === null ? 'initial' : remaining === 0 ? 'expired' : 'counting-down';
+  const expiry = outage.expiries.find((one) => one.id === id);
+  if (expiry && outage.decidingExpiry?.id === id) return 'decisive';
+  if (expiry) return expiry.isEnforced ? 'expired' : 'unenforced';
   if (isIdle) return 'idle';
-  if (remaining === null) return 'goes';
+  if (remaining === null) return 'healthy';
   // A session ends without a timeout event when no replica is the primary.
   if (id === 'session' && isEnforced && remaining === 0) return 'idle';
   // If a timeout reached zero but logged no event, its server was frozen at the time.
-  return isEnforced && remaining > 0 ? 'runs' : 'unheard';
+  return isEnforced && remaining > 0 ? 'counting-down' : 'unenforced';
 }
 
 /** Returns a dial. Like the event log, it gives the time of an expiry since the first action. */
@@ -43,35 +44,35 @@ export function timeoutCountdownView(
 ): TimeoutCountdownView {
   const { id, duration } = timeout;
   const dialState = dialStateOf(timeout, outage);
-  const hasExpired = outage?.rings.some((one) => one.id === id) ?? false;
+  const hasExpired = outage?.expiries.some((one) => one.id === id) ?? false;
   const left = hasExpired ? 0 : (timeout.remaining ?? duration);
   const expiry =
-    dialState === 'decides'
-      ? outage?.decides
-      : outage?.rings.find((one) => one.id === id && one.isHeard);
+    dialState === 'decisive'
+      ? outage?.decidingExpiry
+      : outage?.expiries.find((one) => one.id === id && one.isEnforced);
   const when = expiry ? ` at\u00a0${describeElapsedTime(expiry.at, firstActionAt)}` : '';
   // A frozen server detects an expired lease only when it resumes.
-  const isLate = outage?.rings.some((one) => one.id === id && !one.isHeard);
+  const isLate = outage?.expiries.some((one) => one.id === id && !one.isEnforced);
   const statusText = {
-    rests: timeoutLocationLabel(timeout, node, other),
-    runs: timeoutLocationLabel(timeout, node, other),
-    goes: 'not triggered',
+    initial: timeoutLocationLabel(timeout, node, other),
+    'counting-down': timeoutLocationLabel(timeout, node, other),
+    healthy: 'not triggered',
     idle: 'does not apply',
-    unheard: 'not enforced',
-    rang: `expired${when}`,
-    decides: `${isLate ? 'detected' : 'triggered'}${when}`,
+    unenforced: 'not enforced',
+    expired: `expired${when}`,
+    decisive: `${isLate ? 'detected' : 'triggered'}${when}`,
   }[dialState];
   // A session that was closed has no timeout left to monitor, so its dial does not show a failure.
   const closedOn =
-    dialState === 'rang' && (expiry ? expiry.wasClosed && expiry.node : timeout.closedOn);
+    dialState === 'expired' && (expiry ? expiry.wasClosed && expiry.node : timeout.closedOn);
   return {
     id,
     name: TIMEOUT_NAMES[id],
     node: id === 'heartbeat' ? null : id === 'session' ? partner : node,
-    look: closedOn ? 'idle' : dialState,
-    says: closedOn ? `closed by ${closedOn}` : statusText,
+    state: closedOn ? 'idle' : dialState,
+    statusText: closedOn ? `closed by ${closedOn}` : statusText,
     // Rounded like the time of the expiry, but never to 0 while the timeout is still running.
-    seconds: left > 0 ? Math.max(1, Math.round(left / 1_000)) : 0,
-    left: Math.round((left / duration) * 1_000) / 1_000,
+    remainingSeconds: left > 0 ? Math.max(1, Math.round(left / 1_000)) : 0,
+    remainingFraction: Math.round((left / duration) * 1_000) / 1_000,
   };
 }
