@@ -7,15 +7,15 @@ import { DiskShape, Drawing, Line, ServerShape } from '../shared/design-picture/
 interface BadgeProps {
   readonly x: number;
   readonly y: number;
-  readonly look?: 'working' | 'failed' | undefined;
+  readonly variant?: 'working' | 'failed' | undefined;
 }
 
 /** A tick in a circle, or a cross for a failure. */
-function Badge({ x, y, look }: BadgeProps): VNode {
+function Badge({ x, y, variant }: BadgeProps): VNode {
   return (
-    <g transform={`translate(${x} ${y})`} data-look={look}>
+    <g transform={`translate(${x} ${y})`} data-look={variant}>
       <circle class="solid" r="9" />
-      <Line path={look === 'failed' ? 'M-4-4l8 8m0-8-8 8' : 'M-5 0l4 4 6-8'} />
+      <Line path={variant === 'failed' ? 'M-4-4l8 8m0-8-8 8' : 'M-5 0l4 4 6-8'} />
     </g>
   );
 }
@@ -25,13 +25,13 @@ const Quorum = (): VNode => (
     {...PICTURE_SIZE}
     description="Two connected nodes have 2 of 3 votes. The third is cut off."
   >
-    <Line path="M72 74h10" look="active" />
+    <Line path="M72 74h10" variant="active" />
     <Line path="M132 74h36" />
-    <Badge x={150} y={74} look="failed" />
+    <Badge x={150} y={74} variant="failed" />
     {Object.entries({ A: 22, B: 82, C: 168 }).map(([label, x], index) => (
       <g key={label}>
         <ServerShape x={x} y={32} width={50} height={62} label={label} isActive={index < 2} />
-        <Badge x={x + 25} y={74} look={index < 2 ? 'working' : undefined} />
+        <Badge x={x + 25} y={74} variant={index < 2 ? 'working' : undefined} />
       </g>
     ))}
     <path class="line-shape" d="M22 101v5h110v-5" data-look="working" />
@@ -50,12 +50,12 @@ const SplitBrain = (): VNode => (
     description="Two active servers have lost contact, and both write to one database."
   >
     <Line path="M100 54h40" />
-    <Badge x={120} y={54} look="failed" />
+    <Badge x={120} y={54} variant="failed" />
     <ServerShape x={24} y={22} width={76} height={46} label="Active" isActive />
     <ServerShape x={140} y={22} width={76} height={46} label="Active" isActive />
-    <Line path="M62 68v40h21" arrow="right" look="active" />
-    <Line path="M178 68v40h-21" arrow="left" look="active" />
-    <DiskShape x={86} y={84} width={68} height={46} label="Database" look="failed" />
+    <Line path="M62 68v40h21" arrow="right" variant="active" />
+    <Line path="M178 68v40h-21" arrow="left" variant="active" />
+    <DiskShape x={86} y={84} width={68} height={46} label="Database" variant="failed" />
   </Drawing>
 );
 
@@ -69,7 +69,7 @@ const Timeouts = (): VNode => (
   >
     <ServerShape x={14} y={20} width={92} height={46} label="Primary" isActive />
     <ServerShape x={134} y={20} width={92} height={46} label="Secondary" isActive={false} />
-    <Line path="M110 52h20" arrow="right" look="active" />
+    <Line path="M110 52h20" arrow="right" variant="active" />
     {ELAPSED_ARCS.map((arc, index) => (
       <g key={arc} class="waiting" transform={`translate(${63 + 38 * index} 98)`}>
         <g data-look={index === 0 ? 'failed' : undefined}>
@@ -138,10 +138,10 @@ const Restart = (): VNode => (
           isActive={isOn}
           isOff={!isOn}
         />
-        <Line path="M29 30v12m-6-8a10 10 0 1 0 12 0" look={isOn ? 'active' : undefined} />
+        <Line path="M29 30v12m-6-8a10 10 0 1 0 12 0" variant={isOn ? 'active' : undefined} />
       </g>
     ))}
-    <Line path="M91 101v5h58v-5" look="active" />
+    <Line path="M91 101v5h58v-5" variant="active" />
     <text x="120" y="123" data-look="active">
       Stopped last
     </text>

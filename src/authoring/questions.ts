@@ -5,7 +5,7 @@ import { parseYaml } from './yaml/read.ts';
 
 interface Questions {
   /** The questions that sections answer, by the section's URL without its leading slash. */
-  readonly byAddress: Readonly<Record<string, readonly string[]>>;
+  readonly byUrl: Readonly<Record<string, readonly string[]>>;
   /** The URL of each section, for the link check. */
   readonly links: readonly ArticleLink[];
   readonly problems: readonly Problem[];
@@ -19,14 +19,14 @@ const QUESTION_ADVICE =
 /** Reads the optional file `content/questions.yaml`. */
 export function readQuestions(content: ContentFolder = locateProjectContent()): Questions {
   const file = readContentFile(content, 'content/questions.yaml');
-  if (!file) return { byAddress: {}, links: [], problems: [] };
+  if (!file) return { byUrl: {}, links: [], problems: [] };
   const { tree, problems: syntaxProblems } = parseYaml(file);
-  const byAddress: Record<string, string[]> = {};
+  const byUrl: Record<string, string[]> = {};
   const links: ArticleLink[] = [];
   const problems = [...syntaxProblems];
-  if (!tree || (tree.kind === 'leaf' && tree.value === null)) return { byAddress, links, problems };
+  if (!tree || (tree.kind === 'leaf' && tree.value === null)) return { byUrl, links, problems };
   if (tree.kind !== 'mapping')
-    return { byAddress, links, problems: [{ ...tree.location, message: SECTION_ADVICE }] };
+    return { byUrl, links, problems: [{ ...tree.location, message: SECTION_ADVICE }] };
   for (const [url, { keyLocation, value }] of tree.entries) {
     if (!url.startsWith('/') || value.kind !== 'list') {
       problems.push({ ...keyLocation, message: SECTION_ADVICE });
@@ -37,8 +37,8 @@ export function readQuestions(content: ContentFolder = locateProjectContent()): 
       if (item.kind === 'leaf' && typeof item.value === 'string') questions.push(item.value);
       else problems.push({ ...item.location, message: QUESTION_ADVICE });
     }
-    byAddress[url.slice(1)] = questions;
+    byUrl[url.slice(1)] = questions;
     links.push({ url, location: keyLocation });
   }
-  return { byAddress, links, problems };
+  return { byUrl, links, problems };
 }

@@ -12,8 +12,8 @@ export const Adjust = {
   },
   optional: SETTING_HELP,
   choices: SETTING_CHOICES,
-  allowedChildren: 'optional-words',
-  namesState: true,
+  allowedChildren: 'optional-text',
+  selectsState: true,
   example: '<Adjust figure="uptime-strip" mttr="2h">halve the MTTR</Adjust>',
   toMarkdown: ({ childrenMarkdown }) => childrenMarkdown,
 } satisfies Widget;

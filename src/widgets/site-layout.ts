@@ -11,7 +11,7 @@ export const SITE_LOCATIONS: readonly SiteLocation[] = [...MAIN_SITES, 'third'];
 
 export interface PlacedServer<Place extends SiteLocation = SiteLocation> {
   readonly id: string;
-  readonly place: Place;
+  readonly site: Place;
 }
 
 /** A cluster's nodes and the location of its witness, which is null if there is no witness. */

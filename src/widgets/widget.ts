@@ -11,13 +11,13 @@ export interface MdxComponentDefinition {
   /** The allowed values of enumerated attributes. */
   readonly choices?: Readonly<Record<string, readonly string[]>>;
   /** The allowed children: required or optional inline text, an optional list, or none. */
-  readonly allowedChildren: 'words' | 'optional-words' | 'list' | 'nothing';
+  readonly allowedChildren: 'text' | 'optional-text' | 'list' | 'nothing';
   /** True if the MDX component shows a simulated cluster that links in the text can refer to. */
   readonly isCluster?: true;
   /** True if the MDX component appears on the stage and counts as a simulation in listings. */
   readonly isInteractive?: true;
   /** True if the MDX component selects a simulation state, so the stage stays visible beside it. */
-  readonly namesState?: true;
+  readonly selectsState?: true;
   /** True if the MDX component spans the page, so that no text is placed beside it. */
   readonly isWide?: true;
   /** An example in MDX. */

@@ -11,7 +11,7 @@ test.each([
   ['/articles/a/#quorum:\n  - Why?\n  - How?\n', { 'articles/a/#quorum': ['Why?', 'How?'] }],
   ['# None yet\n', {}],
 ])('the questions file %j is read', (text, byAddress) => {
-  expect(readQuestions(createTempContent(filesWith(text))).byAddress).toEqual(byAddress);
+  expect(readQuestions(createTempContent(filesWith(text))).byUrl).toEqual(byAddress);
   expect(problemsForFiles(filesWith(text))).toEqual([]);
 });
 

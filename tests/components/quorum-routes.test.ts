@@ -6,7 +6,7 @@ const partitioned = stateAfterLinkFailure('2', 'second', 'windows-today');
 
 test('requests go to the site that has quorum, and also to one that is forced', () => {
   expect(quorumRoutesOf(partitioned)).toEqual([{ node: 'NODE2', failsAt: null }]);
-  const forced = applyQuorumAction(partitioned, { kind: 'force', place: 'first' });
+  const forced = applyQuorumAction(partitioned, { kind: 'force', site: 'first' });
   expect(quorumRoutesOf(forced).map(({ failsAt }) => failsAt)).toEqual([null, null]);
 });
 

@@ -25,9 +25,9 @@ export interface TextAttention {
   /** The ID of the figure on stage. */
   readonly figure: string | null;
   /** The names that the figure focuses on. Empty while it shows a run that the reader started. */
-  readonly names: readonly string[];
+  readonly focusedNames: readonly string[];
   /** The names to highlight. */
-  readonly subjects: readonly string[];
+  readonly highlightedNames: readonly string[];
   /** The values that the current paragraph or quiz names, also while its link plays a run. */
   readonly values: readonly string[];
   readonly pointedName: string;
@@ -42,8 +42,8 @@ export const $attention = computed(
     const shown = blockOfCue(cueToShow(state)) ?? null;
     return {
       figure: state.onStage,
-      names: namesIn(shown),
-      subjects: subjectsOf(shown),
+      focusedNames: namesIn(shown),
+      highlightedNames: subjectsOf(shown),
       values: valuesIn(shown ?? blockOfCue(heldCueOf(state)) ?? null),
       pointedName: mention?.getAttribute('data-mention') ?? '',
       revealedLayers: layersRevealedBy(shown ?? passage),

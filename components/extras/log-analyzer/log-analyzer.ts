@@ -215,8 +215,8 @@ class LogAnalyzer {
       ...(isTooLong || text.trim() === '' ? [] : [parseLog(text, this.#patterns)]),
     ];
     const analysis = analyzeLogs(logs, this.#knowledgeBase, {
-      yes: this.#followUpAnswers.flatMap((choice) => choice.yes ?? []),
-      no: this.#followUpAnswers.flatMap((choice) => choice.no ?? []),
+      confirmed: this.#followUpAnswers.flatMap((choice) => choice.confirmed ?? []),
+      ruledOut: this.#followUpAnswers.flatMap((choice) => choice.ruledOut ?? []),
       timeSettings: this.#timeSettings,
       incidentIndex: this.#incident,
     });

@@ -24,12 +24,12 @@ function NodeFields({ node, ...form }: ClusterFormProps & { readonly node: Clust
       />
       <SelectField
         label="Site"
-        value={node.place}
+        value={node.site}
         options={[
           ['first', 'First site'],
           ['second', 'Second site'],
         ]}
-        onChange={(place) => change({ place })}
+        onChange={(site) => change({ site })}
       />
       <VoteField {...form} label="Has a vote" nodes={[node]} />
       {cluster.workload === 'ag' && <ReplicaField {...form} label="Replica mode" nodes={[node]} />}

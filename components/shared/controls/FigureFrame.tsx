@@ -8,7 +8,7 @@ interface FigureFrameProps {
   readonly name: string;
   readonly class?: string;
   /** True while a run is paused, which also holds the diagram's traffic. */
-  readonly isHeld?: boolean;
+  readonly isPaused?: boolean;
   readonly rootRef?: Ref<HTMLElement>;
   readonly children: ComponentChildren;
 }
@@ -23,7 +23,7 @@ export function FigureFrame(props: FigureFrameProps): VNode {
       ref={rootRef}
       class={`figure-frame ${props.class ?? ''}`.trim()}
       data-widget={id}
-      data-held={props.isHeld || undefined}
+      data-held={props.isPaused || undefined}
       data-ready={String(ready)}
       aria-label={name}
     >

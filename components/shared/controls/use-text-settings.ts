@@ -4,7 +4,7 @@ import { useFigure } from './use-figure.ts';
 
 interface DisplayedValue<Value> {
   readonly value: Value;
-  readonly isReaders?: boolean;
+  readonly isSetByReader?: boolean;
 }
 
 /** Holds a concept figure's value, which both the reader and the text's `<Adjust>` tags can set. */
@@ -18,7 +18,7 @@ export function useTextSettings<Value>(
     valueOf({ ...initial, ...(JSON.parse(state ?? '{}') as FigureSettings) });
   useFigure(id, {
     show: (state) => display({ value: valueIn(state) }),
-    save: () => (displayed.isReaders ? () => display(displayed) : undefined),
+    save: () => (displayed.isSetByReader ? () => display(displayed) : undefined),
   });
-  return [displayed.value, (value) => display({ value, isReaders: true })];
+  return [displayed.value, (value) => display({ value, isSetByReader: true })];
 }

@@ -34,7 +34,7 @@ function ClusterLinks({ servers, sharedDisk }: DesignLayout): VNode[] {
         {sharedDisk && (
           <Line
             path={`M${centreOf(box)} ${bottomOf(box)}V${middleOf(sharedDisk)}H${centreOf(sharedDisk)}`}
-            look={isActive ? 'active' : undefined}
+            variant={isActive ? 'active' : undefined}
           />
         )}
       </Fragment>
@@ -53,7 +53,7 @@ function CopyArrows({ servers }: CopyArrowsProps): VNode | VNode[] | null {
   if (!active || !activeDisk) return null;
   const y = middleOf(activeDisk);
   const across = (from: Box, to: Box): VNode => (
-    <Line path={`M${rightOf(from) + 5} ${y}H${to.x - 5}`} arrow="right" look="active" />
+    <Line path={`M${rightOf(from) + 5} ${y}H${to.x - 5}`} arrow="right" variant="active" />
   );
   if (localCopy) return across(activeDisk, localCopy);
   const [first, second, third] = servers;
@@ -62,7 +62,7 @@ function CopyArrows({ servers }: CopyArrowsProps): VNode | VNode[] | null {
   return servers
     .filter((server) => server !== active && server.disks.length > 0)
     .map(({ box }) => (
-      <Line key={box.x} path={`${start}H${centreOf(box)}v-15`} arrow="up" look="active" />
+      <Line key={box.x} path={`${start}H${centreOf(box)}v-15`} arrow="up" variant="active" />
     ));
 }
 

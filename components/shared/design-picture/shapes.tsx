@@ -69,7 +69,7 @@ interface DiskShapeProps extends Box {
   readonly label: string;
   /** A second line, below the label. */
   readonly note?: string;
-  readonly look?: 'working' | 'failed' | 'offline';
+  readonly variant?: 'working' | 'failed' | 'offline';
   /** True if the label is at the top, to leave room for other shapes on the disk. */
   readonly hasContents?: boolean;
 }
@@ -81,7 +81,7 @@ export function DiskShape({
   height,
   label,
   note,
-  look = 'working',
+  variant = 'working',
   hasContents,
 }: DiskShapeProps): VNode {
   const arc = (sweep: 0 | 1, dx: number): string => `a${width / 2} ${LID} 0 0 ${sweep} ${dx} 0`;
@@ -90,7 +90,7 @@ export function DiskShape({
   const middle = x + width / 2;
   const baseline = hasContents ? y + 2 * LID + LINE_HEIGHT : y + height / 2 + (note ? 1 : 9);
   return (
-    <g class="disk-shape" data-look={look}>
+    <g class="disk-shape" data-look={variant}>
       <path d={body} />
       <text x={middle} y={baseline}>
         {label}
@@ -115,11 +115,13 @@ interface LineProps {
   readonly path: string;
   /** The direction of the arrowhead at the end of the path, if there is one. */
   readonly arrow?: keyof typeof ARROWHEADS;
-  readonly look?: 'active' | 'failed' | undefined;
+  readonly variant?: 'active' | 'failed' | undefined;
 }
 
-export function Line({ path, arrow, look }: LineProps): VNode {
-  return <path class="line-shape" d={arrow ? path + ARROWHEADS[arrow] : path} data-look={look} />;
+export function Line({ path, arrow, variant }: LineProps): VNode {
+  return (
+    <path class="line-shape" d={arrow ? path + ARROWHEADS[arrow] : path} data-look={variant} />
+  );
 }
 
 export const TAPE_SIZE = { width: 38, height: 24 } as const;

@@ -111,11 +111,11 @@ export function useFocus(
 ): void {
   const { frame } = view;
   const attention = useStore($attention);
-  const { names = [], subjects = [] } = attention.figure === id ? attention : {};
+  const { focusedNames = [], highlightedNames = [] } = attention.figure === id ? attention : {};
   const ending = endingOf(view);
   const values = focusOf(frame, useNamedValues(id, view), []);
-  const focus = [...new Set([...focusOf(frame, names, ending?.partNames), ...values])];
-  const chosen = attention.pointedName ? [attention.pointedName] : subjects;
+  const focus = [...new Set([...focusOf(frame, focusedNames, ending?.partNames), ...values])];
+  const chosen = attention.pointedName ? [attention.pointedName] : highlightedNames;
   // Unless the text chooses, a moment highlights its subject, and an ending nothing.
   const highlight =
     chosen.length > 0 || ending ? chosen.flatMap((name) => highlightOf(frame, name)) : undefined;

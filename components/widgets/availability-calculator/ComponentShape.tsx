@@ -59,16 +59,16 @@ const BOX: Shape = { body: boxAt(8, 12, 56, 48), solid: lampAt(19, 23) };
 interface ComponentShapeProps {
   readonly name: string;
   /** `offline` draws only the outline, for a spare that is missing. */
-  readonly look: 'working' | 'passive' | 'failed' | 'offline';
+  readonly variant: 'working' | 'passive' | 'failed' | 'offline';
 }
 
-export function ComponentShape({ name, look }: ComponentShapeProps): VNode {
+export function ComponentShape({ name, variant }: ComponentShapeProps): VNode {
   const { body, lines, solid } = SHAPES.find(([pattern]) => pattern.test(name))?.[1] ?? BOX;
   return (
     <svg class="drawing component-shape" viewBox="0 0 72 72" aria-hidden="true">
-      <g data-look={look}>
+      <g data-look={variant}>
         <path class="component-body" d={body} />
-        {look === 'offline' ? (
+        {variant === 'offline' ? (
           <path d="M29 37h14m-7-7v14" stroke-dasharray="none" />
         ) : (
           <>

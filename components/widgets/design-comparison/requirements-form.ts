@@ -30,10 +30,10 @@ function readTable(): ComparisonTable<FaultResult> {
       `[data-fault="${fault}"] [data-design="${design}"]`,
     );
     return {
-      recovery: cell?.dataset['back'] as RecoveryType,
-      lost: cell?.dataset['lost'] as DataLossLevel,
+      recovery: cell?.dataset['recovery'] as RecoveryType,
+      lossLevel: cell?.dataset['lossLevel'] as DataLossLevel,
       text: cell?.querySelector('span')?.textContent ?? '',
-      loss: cell?.querySelector('small')?.textContent ?? '',
+      lossText: cell?.querySelector('small')?.textContent ?? '',
     };
   });
 }

@@ -21,12 +21,15 @@ interface Knowledge extends Pick<Finding, 'tone'> {
 }
 
 interface Inspection extends ClusterState {
-  /** Returns what the reader knows about a part. Its statusText is empty if no check covers it. */
-  readonly about: (part: string) => Knowledge;
+  /** Returns what the reader knows about a part. Its status text is empty if no check covers it. */
+  readonly knowledgeOf: (part: string) => Knowledge;
 }
 
-function Cable({ id, about }: Pick<Inspection, 'about'> & { readonly id: string }): VNode {
-  const { tone, statusText } = about(id);
+function Cable({
+  id,
+  knowledgeOf,
+}: Pick<Inspection, 'knowledgeOf'> & { readonly id: string }): VNode {
+  const { tone, statusText } = knowledgeOf(id);
   const intactState = tone === 'offline' && statusText ? 'no-link' : 'idle';
   return (
     <div class="inspected-cable" data-tone={tone}>
@@ -40,11 +43,13 @@ function InspectedServer({
   node,
   plan,
   frame,
-  about,
+  knowledgeOf,
 }: Inspection & { readonly node: NodeView }): VNode {
   const { id, name } = node;
-  const { tone, statusText, isChecked } = plan.quorum ? about(id) : { ...node, isChecked: true };
-  const group = about(plan.subject.id);
+  const { tone, statusText, isChecked } = plan.quorum
+    ? knowledgeOf(id)
+    : { ...node, isChecked: true };
+  const group = knowledgeOf(plan.subject.id);
   const isOwner = frame.owner === id && (group.isChecked || !plan.quorum);
   // A standalone server has no cluster checks, so its state and its service are always shown.
   const service =
@@ -58,7 +63,7 @@ function InspectedServer({
     : { ...service, label: 'Mailbox database' };
   return (
     <div>
-      <Cable id={cableId(id, frame.publicNetwork.id)} about={about} />
+      <Cable id={cableId(id, frame.publicNetwork.id)} knowledgeOf={knowledgeOf} />
       <Server
         node={{
           id,
@@ -81,14 +86,14 @@ function InspectedServer({
       </Server>
       <div class="inspected-row">
         {plan.paths[id]?.map((path) => (
-          <Cable key={path.id} id={path.id} about={about} />
+          <Cable key={path.id} id={path.id} knowledgeOf={knowledgeOf} />
         ))}
       </div>
     </div>
   );
 }
 
-function InspectedArrays({ plan, frame: { copy }, about }: Inspection): VNode {
+function InspectedArrays({ plan, frame: { copy }, knowledgeOf }: Inspection): VNode {
   return (
     <div class="inspected-row">
       {plan.scenario.arrays.map(({ id, name }, array) => {
@@ -103,7 +108,7 @@ function InspectedArrays({ plan, frame: { copy }, about }: Inspection): VNode {
               <b>{name}</b> <i>{role}</i>
             </span>
             {disks.map((disk) => {
-              const { tone, statusText } = about(disk.id);
+              const { tone, statusText } = knowledgeOf(disk.id);
               return (
                 <Disk
                   key={disk.id}
@@ -125,9 +130,9 @@ function InspectedArrays({ plan, frame: { copy }, about }: Inspection): VNode {
   );
 }
 
-function LogShipping({ frame: { copy }, about }: Inspection): VNode | null {
+function LogShipping({ frame: { copy }, knowledgeOf }: Inspection): VNode | null {
   if (!copy) return null;
-  const status = about(copy.group);
+  const status = knowledgeOf(copy.group);
   const isBehind = status.isChecked && copy.hasPassiveCopy && copy.copyQueueLength > 1;
   return (
     <div class="inspected-shipping" data-tone={isBehind ? 'pending' : status.tone}>
@@ -159,7 +164,7 @@ export function InspectionDiagram({
   const known = findings.filter(
     ({ check, part }) => checked.includes(check) || reported.includes(part),
   );
-  const about = (id: string): Knowledge => {
+  const knowledgeOf = (id: string): Knowledge => {
     const finding = known.find(({ part }) => part === id);
     if (finding)
       return { tone: finding.tone, statusText: finding.status.toLowerCase(), isChecked: true };
@@ -169,7 +174,7 @@ export function InspectionDiagram({
       isChecked: false,
     };
   };
-  const inspection = { ...state, about };
+  const inspection = { ...state, knowledgeOf };
   const summary = known.map(({ cells, status }) => `${cells.join(' ')}: ${status}.`).join(' ');
   const { clients, publicNetwork, nodes } = state.frame;
   return (

@@ -39,7 +39,7 @@ export function BackupDrawing({ server, active, passive, description }: PassiveC
       <CopyDisks x={121} title="Passive copy" labels={passive} />
       <Line path="M98 85h20" arrow="right" />
       <Line path="M165 110v16" arrow="down" />
-      <Line path="M209 85h15v68h-15m15-34h12" arrow="right" look="active" />
+      <Line path="M209 85h15v68h-15m15-34h12" arrow="right" variant="active" />
       <text x="243" y="79" data-look="active">
         reads
       </text>

@@ -19,7 +19,7 @@ const TONES: Readonly<Record<TimeoutBar['state'], DisplayStatus>> = {
   unenforced: 'offline',
   late: 'offline',
   expired: 'offline',
-  decides: 'failed',
+  decisive: 'failed',
 };
 
 /** More intervals than this would make the axis's labels touch on a phone. */

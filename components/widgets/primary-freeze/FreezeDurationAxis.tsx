@@ -34,7 +34,7 @@ function displayOf({ kind, primary }: Pick<FreezeOutcome, 'kind' | 'primary'>) {
     {
       pause: { tone: 'online', text: 'Writes pause', short: '' },
       restart: { tone: 'pending', text: `Restart on ${primary}`, short: 'Restart' },
-      moves: { tone: 'owner', text: `Failover to ${primary}`, short: primary },
+      failover: { tone: 'owner', text: `Failover to ${primary}`, short: primary },
     } as const
   )[kind];
 }
@@ -107,7 +107,12 @@ function OutcomeRow({ zones, max, seconds, outcome }: OutcomeRowProps): VNode {
               )}
               {to > from && (
                 <g data-here={outcome !== null && !varies && isSameOutcome(outcome, zone)}>
-                  <Span {...ROW} {...display} {...{ from, to }} overhangs={zone.kind === 'moves'} />
+                  <Span
+                    {...ROW}
+                    {...display}
+                    {...{ from, to }}
+                    overhangs={zone.kind === 'failover'}
+                  />
                 </g>
               )}
             </g>

@@ -128,7 +128,7 @@ function FreezeNarration({ thresholds, view, outcome }: FreezeNarrationProps): V
 }
 
 const finalStatusOf = ({ kind, primary }: FreezeOutcome, group: string): Status => ({
-  tone: kind === 'moves' ? 'online' : 'pending',
+  tone: kind === 'failover' ? 'online' : 'pending',
   headline: OUTCOME_DESCRIPTIONS[kind](primary, group),
   detail: kind === 'pause' ? 'clients stay connected' : 'clients had to reconnect',
 });

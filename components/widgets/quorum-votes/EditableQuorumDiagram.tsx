@@ -25,7 +25,7 @@ function toggleOf({ cluster }: QuorumState, part: string): QuorumAction {
   if (part === 'link') return { kind: 'link', isCut: !cluster.isCut };
   if (part === 'witness') return { kind: 'witness', isOn: !cluster.isWitnessOn };
   const isOn = !cluster.servers.some(
-    (server) => server.isOn && (server.id === part || server.place === part),
+    (server) => server.isOn && (server.id === part || server.site === part),
   );
   return part === 'first' || part === 'second'
     ? { kind: 'site', site: part, isOn }
@@ -37,7 +37,7 @@ export function siteActionsOf({ quorumState, act }: QuorumController): readonly 
   const { isCut, servers } = quorumState.cluster;
   const toggle = (part: string) => () => act(toggleOf(quorumState, part));
   const sites = MAIN_SITES.flatMap((site) => {
-    const siteServers = servers.filter(({ place }) => place === site);
+    const siteServers = servers.filter((server) => server.site === site);
     const verb = siteServers.some(({ isOn }) => isOn) ? 'Power off' : 'Power on';
     return siteServers.length > 0 ? { label: `${verb} the ${site} site`, run: toggle(site) } : [];
   });
@@ -110,10 +110,10 @@ function Buttons({
     </button>
   );
   const hasOwnLink =
-    part === 'third' && (isThirdSiteCut || servers.some(({ place }) => place === part));
+    part === 'third' && (isThirdSiteCut || servers.some(({ site }) => site === part));
   return (
     <>
-      {canForceQuorum(quorumState, part) && button('Force quorum', { kind: 'force', place: part })}
+      {canForceQuorum(quorumState, part) && button('Force quorum', { kind: 'force', site: part })}
       {hasOwnLink &&
         button(isThirdSiteCut ? 'Reconnect this site' : 'Disconnect this site', {
           kind: 'third-link',

@@ -45,7 +45,7 @@ interface StateProps {
 }
 
 const serversIn = ({ cluster }: QuorumState, site: SiteLocation) =>
-  cluster.servers.filter(({ place }) => place === site);
+  cluster.servers.filter((server) => server.site === site);
 
 interface VotingServerProps extends StateProps {
   readonly id: string;
@@ -54,8 +54,8 @@ interface VotingServerProps extends StateProps {
 
 function VotingServer({ quorumState, id, isActive }: VotingServerProps): VNode {
   const { cluster, design } = quorumState;
-  const { isOn = false, place = 'first' } = cluster.servers.find((one) => one.id === id) ?? {};
-  const siteTone = siteToneOf(quorumState, place);
+  const { isOn = false, site = 'first' } = cluster.servers.find((one) => one.id === id) ?? {};
+  const siteTone = siteToneOf(quorumState, site);
   const hasQuorum = isActive || siteTone === 'online';
   const [tone, contents] = !isOn
     ? (['failed', 'No power'] as const)

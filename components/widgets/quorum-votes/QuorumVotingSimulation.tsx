@@ -138,7 +138,7 @@ export function QuorumVotingSimulation({
       name={isSimple ? 'Quorum diagram' : 'Quorum simulation'}
       class={isSimple ? 'simple-votes' : 'full-votes stays-inline'}
       rootRef={root}
-      isHeld={isPaused}
+      isPaused={isPaused}
     >
       <StatusBand
         tone={quorumToneOf(quorumState)}

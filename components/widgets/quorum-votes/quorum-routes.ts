@@ -12,11 +12,11 @@ import type { SiteRoute } from '../../simulation/diagram/sites/NetworkRequests.t
  */
 export function quorumRoutesOf(quorumState: QuorumState): readonly SiteRoute[] {
   const { servers, isCut } = quorumState.cluster;
-  const wired = MAIN_SITES.flatMap((site) => servers.filter(({ place }) => place === site));
+  const wired = MAIN_SITES.flatMap((site) => servers.filter((server) => server.site === site));
   const active = activeNodesOf(quorumState);
   if (active.length > 0 || quorumToneOf(quorumState) !== 'failed')
     return wired.flatMap(({ id }) => (active.includes(id) ? { node: id, failsAt: null } : []));
-  const reachable = wired.filter(({ place }) => place === 'first' || !isCut);
+  const reachable = wired.filter(({ site }) => site === 'first' || !isCut);
   const nearest = reachable.find(({ isOn }) => isOn) ?? reachable[0];
   return nearest ? [{ node: nearest.id, failsAt: 'server' }] : [];
 }

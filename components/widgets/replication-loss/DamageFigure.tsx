@@ -76,7 +76,7 @@ function DamagePicture({ accident, state }: DamagePictureProps): VNode {
   return (
     <Drawing width={240} height={234} description={description}>
       <Database accident={accident} copy="Active" y={2} isDamaged={isActiveDamaged} />
-      <Line path="M120 76V151" arrow="down" look="active" />
+      <Line path="M120 76V151" arrow="down" variant="active" />
       <g class="shipped-log">
         <rect x="34" y="81" width="172" height="36" rx="2" />
         <text x="120" y="95.5" data-look="active">

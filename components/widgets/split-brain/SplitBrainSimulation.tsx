@@ -160,7 +160,7 @@ export function SplitBrainSimulation({
       id={product}
       name={`Split-brain simulation: ${name}`}
       class="split-brain"
-      isHeld={isPaused}
+      isPaused={isPaused}
     >
       <StatusBand
         tone={serving === 'both' || serving === 'neither' ? 'failed' : 'online'}

@@ -46,7 +46,7 @@ export function useStep(id: string, source: WalkthroughSource, initial: Walkthro
     const state = stageOf(source, step);
     const sentence = step.number ? `Step ${step.number}: ${step.says}` : step.says;
     return {
-      pending: simulates ? schedule(state.leadUp?.() ?? []) : [],
+      pending: simulates ? schedule(state.precedingStates?.() ?? []) : [],
       result: { state, phase: 'after', sentence },
     };
   };

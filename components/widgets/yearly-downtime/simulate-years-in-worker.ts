@@ -23,7 +23,7 @@ export interface WorkerRequest {
 
 /** The details of one year, or the results so far. */
 export type WorkerResponse =
-  | { readonly opened: SelectedYear }
+  | { readonly selectedYear: SelectedYear }
   | { readonly rows: readonly ClusterPlotData[]; readonly yearCount: number };
 
 /** Yields to the event loop, so that a newer request can cancel the current one. */
@@ -55,7 +55,7 @@ export function createWorkerHandler(
     return cached.simulatedYears;
   };
   const respondWithYear = (year: SelectedYear | null): void => {
-    if (year) respond({ opened: year });
+    if (year) respond({ selectedYear: year });
   };
 
   return async (request) => {

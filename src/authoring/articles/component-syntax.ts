@@ -37,7 +37,7 @@ function explainTagEnd(
 ): string | undefined {
   const [end] = /^\s*\/?\s*>/.exec(text) ?? [];
   if (end === undefined) {
-    return `the <${name}> tag is not closed; add ${allowedChildren === 'words' ? '">"' : '"/>"'} here`;
+    return `the <${name}> tag is not closed; add ${allowedChildren === 'text' ? '">"' : '"/>"'} here`;
   }
   return allowedChildren === 'nothing' && !end.includes('/')
     ? `the <${name}> tag is missing its "/"; end it with "/>" instead of ">"`

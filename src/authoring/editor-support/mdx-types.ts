@@ -11,8 +11,8 @@ import {
 import { builtInScenarioIds } from '../scenarios/names.ts';
 
 const CHILDREN_TYPES: Readonly<Record<MdxComponentDefinition['allowedChildren'], string>> = {
-  words: 'children: unknown;',
-  'optional-words': 'children?: unknown;',
+  text: 'children: unknown;',
+  'optional-text': 'children?: unknown;',
   list: 'children?: unknown;',
   nothing: 'children?: never;',
 };

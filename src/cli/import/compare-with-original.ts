@@ -242,7 +242,7 @@ export function compareWithOriginal(
     articleEntries: unconverted.map(({ line, markup }) => ({
       message: UNCONVERTED_MESSAGE,
       detail: markup,
-      place: `${path}:${line}`,
+      location: `${path}:${line}`,
     })),
   };
 }

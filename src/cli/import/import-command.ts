@@ -38,14 +38,16 @@ function removeBrokenLinks(
       .map(({ line, column }) => `${line}:${column}`),
   );
   const before = readFileSync(join(root, path), 'utf8');
-  const after = rewriteLinksAndImages(before, ({ kind, url, place }) => {
-    if (kind !== 'link' || !unhandledPositions.delete(place)) return undefined;
-    const page = missingAnchors.has(place) ? /^(\/articles\/[^/#]+\/)#/.exec(url)?.[1] : undefined;
-    const [line = ''] = place.split(':');
+  const after = rewriteLinksAndImages(before, ({ kind, url, location }) => {
+    if (kind !== 'link' || !unhandledPositions.delete(location)) return undefined;
+    const page = missingAnchors.has(location)
+      ? /^(\/articles\/[^/#]+\/)#/.exec(url)?.[1]
+      : undefined;
+    const [line = ''] = location.split(':');
     entries.push({
       message: page ? MISSING_ANCHOR_MESSAGE : BROKEN_LINK_MESSAGE,
       detail: url,
-      place: `${path}:${line}`,
+      location: `${path}:${line}`,
     });
     return page ?? null;
   });
@@ -54,7 +56,7 @@ function removeBrokenLinks(
     const [frontMatter = ''] = /^---\n[\s\S]*?\n---\n/.exec(after) ?? [];
     const { text, warnings } = neutraliseCode(unwrapEmptyLinks(after.slice(frontMatter.length)));
     writeFileSync(join(root, path), frontMatter + text);
-    entries.push(...warnings.map((warning) => ({ ...warning, place: path })));
+    entries.push(...warnings.map((warning) => ({ ...warning, location: path })));
   }
   const remainingErrors = errors.filter(({ line, column }) =>
     unhandledPositions.has(`${line}:${column}`),
@@ -67,7 +69,7 @@ function toReportEntry({ file, line, message }: Problem): ImportReportEntry {
   return {
     message: message.replace(/"[^"]+"/, '"…"'),
     ...(detail === undefined ? {} : { detail }),
-    place: `${file}:${line}`,
+    location: `${file}:${line}`,
   };
 }
 
@@ -129,7 +131,7 @@ function importFrom(
   const { postsToImport, reportEntries } = assignSlugs(posts, new Set(articleSlugs({ root })));
   const skippedOrRenamed = [...found.skipped, ...reportEntries].map((each) => ({
     ...each,
-    place: displayPathOf(each.place),
+    location: displayPathOf(each.location),
   }));
   if (postsToImport.length === 0) {
     return invalidInputResult(

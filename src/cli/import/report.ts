@@ -29,15 +29,15 @@ export function toReportEntries(
   return warnings.map(({ message, detail, line }) => ({
     message,
     ...(detail === undefined ? {} : { detail }),
-    place: `${displayPathOf(post.file)}:${line ?? lineOf(post, detail)}`,
+    location: `${displayPathOf(post.file)}:${line ?? lineOf(post, detail)}`,
   }));
 }
 
 /** The number of locations printed in the terminal for each message. The report file lists all. */
 const MAX_LOCATIONS_SHOWN = 3;
 
-const formatLocation = ({ place, detail }: ImportReportEntry): string =>
-  `    ${place}${detail === undefined ? '' : `  ${detail.replaceAll(/\s+/g, ' ').slice(0, 120)}`}`;
+const formatLocation = ({ location, detail }: ImportReportEntry): string =>
+  `    ${location}${detail === undefined ? '' : `  ${detail.replaceAll(/\s+/g, ' ').slice(0, 120)}`}`;
 
 /** Groups the entries by message, with a count and up to `maxLocations` locations for each. */
 export function formatReportEntries(

@@ -150,7 +150,7 @@ export function assignSlugs(
     const metadata = readPostMetadata(post);
     const name = slugOf(post.name, Infinity) || slugOf(metadata.title) || 'post';
     if (existing.has(name)) {
-      reportEntries.push({ message: ALREADY_EXISTS_MESSAGE, detail: name, place: post.file });
+      reportEntries.push({ message: ALREADY_EXISTS_MESSAGE, detail: name, location: post.file });
       continue;
     }
     const { language, file } = post;
@@ -165,7 +165,11 @@ export function assignSlugs(
     }
     taken.add(slug);
     if (slug !== name)
-      reportEntries.push({ message: RENAMED_MESSAGE, detail: `/articles/${slug}/`, place: file });
+      reportEntries.push({
+        message: RENAMED_MESSAGE,
+        detail: `/articles/${slug}/`,
+        location: file,
+      });
     const isArticleUrl = (alias: string): boolean => alias === `/articles/${slug}/`;
     const aliases = metadata.aliases.filter(
       (alias) => !takenUrls.has(alias) && !isArticleUrl(alias),

@@ -40,9 +40,9 @@ export interface KnownCausesAndEventIds<Cause extends KnownFailureCause> {
 /** The reader's answers and settings, which supplement the logs. */
 export interface UserAnswersAndSettings {
   /** The events that the reader has confirmed in follow-up questions. */
-  readonly yes?: readonly LogEvidenceKey[];
+  readonly confirmed?: readonly LogEvidenceKey[];
   /** The events that the reader has ruled out. */
-  readonly no?: readonly LogEvidenceKey[];
+  readonly ruledOut?: readonly LogEvidenceKey[];
   readonly timeSettings?: DateAndTimeZoneOverrides;
   /** The index of the incident to diagnose. */
   readonly incidentIndex?: number | undefined;
@@ -305,7 +305,12 @@ function createEvidenceChecks({
 function collectEvidence(
   logs: readonly ParsedLog[],
   { isKnown, hasCause }: ReturnType<typeof createEvidenceChecks>,
-  { yes = [], no = [], timeSettings = {}, incidentIndex: chosenIndex = -1 }: UserAnswersAndSettings,
+  {
+    confirmed = [],
+    ruledOut = [],
+    timeSettings = {},
+    incidentIndex: chosenIndex = -1,
+  }: UserAnswersAndSettings,
 ) {
   const timeline = buildTimeline(logs, timeSettings);
   const incidents = splitIntoIncidents(timeline);
@@ -317,12 +322,12 @@ function collectEvidence(
   const evidence = evidenceOf([
     ...stops.unexplained,
     ...untimed,
-    { evidence: [...derived, ...yes] },
+    { evidence: [...derived, ...confirmed] },
   ]);
   const allEvidence = [...new Set([...timed, ...evidence])];
   const unconfirmedIds = [...new Set(logs.flatMap(({ doubtful }) => doubtful))].filter(
     (evidenceKey) =>
-      isKnown(evidenceKey) && !allEvidence.includes(evidenceKey) && !no.includes(evidenceKey),
+      isKnown(evidenceKey) && !allEvidence.includes(evidenceKey) && !ruledOut.includes(evidenceKey),
   );
   return {
     timeline,
@@ -352,7 +357,7 @@ export function analyzeLogs<Cause extends KnownFailureCause>(
   answers: UserAnswersAndSettings = {},
 ): LogAnalysis<Cause> {
   const { causes, meaning, usualCauses } = known;
-  const { yes = [], no = [] } = answers;
+  const { confirmed = [], ruledOut = [] } = answers;
   const checks = createEvidenceChecks(known);
   const { isKnown, hasCause, isListed } = checks;
   const { untimed, stops, evidence, allEvidence, unconfirmedIds, ...incidentsAndTimeline } =
@@ -364,17 +369,19 @@ export function analyzeLogs<Cause extends KnownFailureCause>(
   const isFromOtherProduct =
     hasNoEvents && !hasEntries && logs.some((log) => log.hasOtherPrograms && !log.isPhrase);
   const eventIds = allEvidence.filter((evidenceKey) => meaning(evidenceKey) !== undefined);
-  const inferredIds = listInferredIds(allEvidence, logs, yes);
+  const inferredIds = listInferredIds(allEvidence, logs, confirmed);
   const { statedCauses, otherStates } = orderStatedCauses(stops, untimed, timeline);
   const diagnostic = evidence.filter(isDiagnosticEvidence);
   const unreadOutput = findUnreadOutput(logs, statedCauses, diagnostic.some(hasCause));
   const unknownIds = listUnknownIds(diagnostic, [...timeline.entries, ...untimed], isKnown);
   const error = findUnrecognisedError(logs, incidentsAndTimeline);
   const isLookup = logs.every(({ isTyped }) => isTyped);
-  const matching = rankCauses(causes, evidence, no, usualCauses);
+  const matching = rankCauses(causes, evidence, ruledOut, usualCauses);
   const hasUnexplained = unknownIds.length > 0 || error !== undefined;
   const rankedCauses =
-    isLookup || yes.length > 0 ? matching : keepSupported(matching, statedCauses, hasUnexplained);
+    isLookup || confirmed.length > 0
+      ? matching
+      : keepSupported(matching, statedCauses, hasUnexplained);
   const hasStatedCause = statedCauses.some(({ isCause }) => isCause);
   const isAnswered = hasStatedCause || (statedCauses.length > 0 && rankedCauses.length === 0);
   const unsimulated = isAnswered ? [] : diagnostic.filter((id) => !hasCause(id) && isListed(id));
@@ -391,7 +398,7 @@ export function analyzeLogs<Cause extends KnownFailureCause>(
     hasNoEvents && !hasFindings && !isFromOtherProduct && describeNoEvents(logs),
   ].filter((note) => typeof note === 'string');
   const question = chooseFollowUpQuestion(
-    { unconfirmedIds, evidence, no, ranked: rankedCauses },
+    { unconfirmedIds, evidence, ruledOut, ranked: rankedCauses },
     known,
   );
   return {

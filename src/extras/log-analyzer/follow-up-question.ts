@@ -53,8 +53,8 @@ function chooseFollowUpEventId(
 
 export interface FollowUpChoice {
   readonly label: string;
-  readonly yes?: readonly LogEvidenceKey[];
-  readonly no?: readonly LogEvidenceKey[];
+  readonly confirmed?: readonly LogEvidenceKey[];
+  readonly ruledOut?: readonly LogEvidenceKey[];
 }
 
 export interface FollowUpQuestion {
@@ -68,7 +68,7 @@ interface QuestionContext {
   readonly unconfirmedIds: readonly LogEvidenceKey[];
   readonly evidence: readonly LogEvidenceKey[];
   /** Events that the reader says are not in the log. */
-  readonly no: readonly LogEvidenceKey[];
+  readonly ruledOut: readonly LogEvidenceKey[];
   readonly ranked: readonly RankedCause[];
 }
 
@@ -76,16 +76,16 @@ const UNKNOWN_TYPE = 'unknown-type';
 const RESOURCE_TYPE_QUESTION: FollowUpQuestion = {
   title: 'Which resource type appears in event 1069?',
   choices: [
-    ...Object.entries(RESOURCE_TYPE_NAMES).map(([type, label]) => ({ label, yes: [type] })),
-    { label: 'Another type', yes: ['type other'] },
-    { label: 'I don’t know', no: [UNKNOWN_TYPE] },
+    ...Object.entries(RESOURCE_TYPE_NAMES).map(([type, label]) => ({ label, confirmed: [type] })),
+    { label: 'Another type', confirmed: ['type other'] },
+    { label: 'I don’t know', ruledOut: [UNKNOWN_TYPE] },
   ],
 };
 
 /** Returns a short name for the question that a choice answers. */
 function questionTopicOf(choice: FollowUpChoice): string {
   if (RESOURCE_TYPE_QUESTION.choices.includes(choice)) return 'resource type';
-  const evidence = choice.yes ?? choice.no ?? [];
+  const evidence = choice.confirmed ?? choice.ruledOut ?? [];
   return evidence.join() === GROUP_MOVED_EVENT_ID ? 'group move' : describeEvidenceList(evidence);
 }
 
@@ -95,13 +95,13 @@ export function describeAnswer(choice: FollowUpChoice): string {
 }
 
 const yesOrNo = (evidence: readonly LogEvidenceKey[]): readonly FollowUpChoice[] => [
-  { label: 'Yes', yes: evidence },
-  { label: 'No', no: evidence },
+  { label: 'Yes', confirmed: evidence },
+  { label: 'No', ruledOut: evidence },
 ];
 
 /** Returns the question whose answer would narrow down the causes most. */
 export function chooseFollowUpQuestion(
-  { unconfirmedIds, evidence, no, ranked }: QuestionContext,
+  { unconfirmedIds, evidence, ruledOut, ranked }: QuestionContext,
   {
     causes,
     meaning,
@@ -118,9 +118,9 @@ export function chooseFollowUpQuestion(
         : `Is ${list} a cluster event ID?`;
     return { title, choices: yesOrNo(unconfirmedIds) };
   }
-  const hasType = evidence.some(identifiesWhatFailed) || no.includes(UNKNOWN_TYPE);
+  const hasType = evidence.some(identifiesWhatFailed) || ruledOut.includes(UNKNOWN_TYPE);
   if (evidence.includes('1069') && !hasType) return RESOURCE_TYPE_QUESTION;
-  const nextId = chooseFollowUpEventId(ranked, causes, [...evidence, ...no]);
+  const nextId = chooseFollowUpEventId(ranked, causes, [...evidence, ...ruledOut]);
   if (nextId === undefined) return undefined;
   return nextId === GROUP_MOVED_EVENT_ID
     ? { title: 'Did a resource group move to another node?', choices: yesOrNo([nextId]) }

@@ -1,8 +1,11 @@
 import type { NoteId } from './sources.ts';
 import type { DesignId, DocumentedResultCell, FaultId } from './types.ts';
 
-export const RECENT_CHANGES_LOST = { lost: 'newest', loss: 'Recent changes may be lost' } as const;
-const NO_DATA_LOSS = { lost: 'nothing', loss: '' } as const;
+export const RECENT_CHANGES_LOST = {
+  lossLevel: 'newest',
+  lossText: 'Recent changes may be lost',
+} as const;
+const NO_DATA_LOSS = { lossLevel: 'nothing', lossText: '' } as const;
 
 const documented = (
   note: NoteId,
@@ -17,27 +20,27 @@ const documented = (
 const SITE_LOST = documented('one-room', {
   recovery: 'never',
   text: 'Needs a rebuild',
-  brief: { text: 'Needs a rebuild', loss: 'mail lost' },
+  brief: { text: 'Needs a rebuild', lossText: 'mail lost' },
   reason: 'Everything is at one site',
-  lost: 'backup',
-  loss: 'Mail can be restored only from an off-site backup',
+  lossLevel: 'backup',
+  lossText: 'Mail can be restored only from an off-site backup',
 });
 
 /** A permanent deletion is replicated to every up-to-date copy like any other change. */
 const PURGED = documented('purge-follows', {
-  recovery: 'hand',
+  recovery: 'manual',
   text: 'Extract the mailbox from a backup',
-  brief: { text: 'Use a backup', loss: 'loss risk' },
+  brief: { text: 'Use a backup', lossText: 'loss risk' },
   reason: 'Restore it separately, and extract the mailbox',
-  lost: 'backup',
-  loss: 'Newer mail needs the logs before the deletion',
+  lossLevel: 'backup',
+  lossText: 'Newer mail needs the logs before the deletion',
 });
 
 /** A lagged standby still has the mailbox if an administrator suspends replay in time. */
 const PURGED_WITH_LAGGED_COPY = documented('purge-waits', {
-  recovery: 'hand',
+  recovery: 'manual',
   text: 'Extract the mailbox from a duplicate of the standby copy',
-  brief: { text: 'Extract the mailbox', loss: '' },
+  brief: { text: 'Extract the mailbox', lossText: '' },
   reason: 'Do not activate. Suspend replication, and replay earlier logs into a duplicate',
   ...NO_DATA_LOSS,
 });
@@ -53,9 +56,9 @@ export const DOCUMENTED_RESULTS: Readonly<
   scc: SINGLE_SITE_RESULTS,
   ccr: {
     'site-lost': documented('ccr-two-sites', {
-      recovery: 'hand',
+      recovery: 'manual',
       text: 'Service recovers only if the cluster spans two sites',
-      brief: { text: 'Only if stretched', loss: 'loss risk' },
+      brief: { text: 'Only if stretched', lossText: 'loss risk' },
       reason: 'Needs one node at each site',
       ...RECENT_CHANGES_LOST,
     }),

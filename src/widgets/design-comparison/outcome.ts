@@ -53,7 +53,7 @@ function simulatedPictureOf(
   };
   const outage = frameOf('service-lost');
   const restored = designStateOf(frameOf('service-restored'), outage);
-  const isProtected = cell.recovery === 'itself' || restored.disks[1] === 'in-use';
+  const isProtected = cell.recovery === 'automatic' || restored.disks[1] === 'in-use';
   return isProtected
     ? { isProtected, state: restored, moment: recoveryMomentOf(cell, restored) }
     : { isProtected, state: designStateOf(outage, outage), moment: DURING_OUTAGE };
@@ -79,8 +79,8 @@ function lostSitePictureOf({ nodes, copies }: Scenario, cell: Cell): Picture {
   return { isProtected: true, state, moment };
 }
 
-function purgePictureOf({ nodes, copies }: Scenario, { lost }: DocumentedResultCell): Picture {
-  const isProtected = lost === 'nothing';
+function purgePictureOf({ nodes, copies }: Scenario, { lossLevel }: DocumentedResultCell): Picture {
+  const isProtected = lossLevel === 'nothing';
   const state: DesignState = {
     servers: nodes.map((_, index) => (index === 0 ? 'active' : 'passive')),
     disks: ['purged', ...copies.map(() => (isProtected ? 'not-yet-purged' : 'purged'))],

@@ -24,12 +24,12 @@ interface ExclusionReason {
   readonly fault?: FaultId;
 }
 
-const RECOVERY_ORDER: readonly RecoveryType[] = ['itself', 'hand', 'repair', 'never'];
+const RECOVERY_ORDER: readonly RecoveryType[] = ['automatic', 'manual', 'repair', 'never'];
 const DATA_LOSS_ORDER: readonly DataLossLevel[] = ['nothing', 'newest', 'backup'];
 
 const RECOVERY_DESCRIPTIONS: Readonly<Record<RecoveryType, string>> = {
-  itself: 'the service recovers automatically',
-  hand: 'recovery needs an administrator',
+  automatic: 'the service recovers automatically',
+  manual: 'recovery needs an administrator',
   repair: 'the service stays down until the fault is repaired',
   never: 'the service does not recover',
 };
@@ -94,7 +94,7 @@ const checkAutomaticRecovery: RequirementCheck = (answers, resultFor) =>
   firstFailing(
     faultsNeedingAutomaticRecovery(answers),
     resultFor,
-    ({ recovery }) => recovery !== 'itself',
+    ({ recovery }) => recovery !== 'automatic',
     ({ recovery }) => RECOVERY_DESCRIPTIONS[recovery],
   );
 
@@ -105,8 +105,8 @@ const checkDataLoss: RequirementCheck = ({ lost, site }, resultFor) => {
   return firstFailing(
     faults,
     resultFor,
-    (result) => DATA_LOSS_ORDER.indexOf(result.lost) > maxLossIndex,
-    (result) => DATA_LOSS_DESCRIPTIONS[result.lost],
+    (result) => DATA_LOSS_ORDER.indexOf(result.lossLevel) > maxLossIndex,
+    (result) => DATA_LOSS_DESCRIPTIONS[result.lossLevel],
   );
 };
 
@@ -249,7 +249,7 @@ function compromiseFor(
   if (answers.alone !== 'server' || answers.lost !== 'nothing') return null;
   const { simplest, others } = matchingDesignsFor({ ...answers, lost: 'backup' }, table);
   const candidate = [...simplest, ...others].find((one) =>
-    SERVER_FAULTS.every((fault) => resultOf(table, one, fault).lost === 'nothing'),
+    SERVER_FAULTS.every((fault) => resultOf(table, one, fault).lossLevel === 'nothing'),
   );
   const exception = candidate && exclusionReasonFor(candidate, answers, table);
   return exception ? { candidate, exception } : null;

@@ -42,7 +42,8 @@ const RECOVERY_STEPS: Readonly<Record<string, string>> = {
 function describeRecovery({ recovery, text, lastVerb }: SimulatedResultCell): string {
   if (recovery === 'never')
     return 'With these settings, the service is still down at the end of the simulation.';
-  if (recovery === 'itself') return `The cluster restores the service automatically after ${text}.`;
+  if (recovery === 'automatic')
+    return `The cluster restores the service automatically after ${text}.`;
   const steps = [recovery === 'repair' && 'the fault is repaired', RECOVERY_STEPS[lastVerb]].filter(
     Boolean,
   );
@@ -50,22 +51,22 @@ function describeRecovery({ recovery, text, lastVerb }: SimulatedResultCell): st
 }
 
 function simulatedDetails(cell: SimulatedResultCell, hrefOf: RunHref): ResultDetails {
-  const { text, downtimeMs, run, otherwise } = cell;
+  const { text, downtimeMs, run, alternative } = cell;
   const note = cell.note && RESULT_NOTES[cell.note];
-  const alternative = otherwise
+  const otherResults = alternative
     ? [
-        `If you wait for a repair instead, the outage lasts ${otherwise.text}, with ${otherwise.loss || 'no data loss'}.`,
+        `If you wait for a repair instead, the outage lasts ${alternative.text}, with ${alternative.lossText || 'no data loss'}.`,
       ]
     : [];
   return {
     summary: text,
     downtime: downtimeMs,
     explanation: describeRecovery(cell),
-    caveats: note ? [...alternative, note.text] : alternative,
+    caveats: note ? [...otherResults, note.text] : otherResults,
     runs: [
       { label: 'Replay the failure', href: hrefOf(run) },
-      ...(otherwise
-        ? [{ label: 'Simulate waiting for the repair', href: hrefOf(otherwise.run) }]
+      ...(alternative
+        ? [{ label: 'Simulate waiting for the repair', href: hrefOf(alternative.run) }]
         : []),
     ],
     sources: note?.sources.map((id) => SOURCES[id]) ?? [],
@@ -87,7 +88,7 @@ function documentedDetails({ text, note }: DocumentedResultCell): ResultDetails 
 /** Ranks a result by its downtime. A documented result has no duration, and counts as a repair. */
 function outageRankOf(cell: Cell): number {
   if (cell.recovery === 'never') return Number.MAX_SAFE_INTEGER;
-  const minimum = cell.recovery === 'itself' ? 0 : ADMIN_RESPONSE_MS;
+  const minimum = cell.recovery === 'automatic' ? 0 : ADMIN_RESPONSE_MS;
   return Math.max(minimum, cell.kind === 'computed' ? cell.downtimeMs : REPAIR_TIME_MS);
 }
 
@@ -96,7 +97,7 @@ function verdictOf(design: DesignId, scenario: Scenario): string {
   const power = cellOf(design, scenario, 'server-without-power');
   const disk = cellOf(design, scenario, 'database-disk').text.toLowerCase();
   if (power.recovery === 'never') return 'Does not recover when a server loses power';
-  return power.recovery === 'itself'
+  return power.recovery === 'automatic'
     ? `Fails over in ${power.text} when a server loses power, but is down for ${disk} when the database disk fails`
     : `No automatic failover: down for ${power.text} after a long power failure, and for ${disk} when the database disk fails`;
 }
@@ -113,9 +114,9 @@ export function designReport(design: DesignId, scenario: Scenario, hrefOf: RunHr
       parts: [],
       title: FAULTS[fault],
       heading: SHORT_HEADINGS[fault],
-      outcome: cell.recovery === 'itself' ? 'recovers' : 'stays-down',
+      outcome: cell.recovery === 'automatic' ? 'recovers' : 'stays-down',
       category: RECOVERY_CATEGORIES[cell.recovery],
-      loss: cell.loss,
+      loss: cell.lossText,
       guide: article === undefined ? null : { title: name, article },
       ...(cell.kind === 'computed' ? simulatedDetails(cell, hrefOf) : documentedDetails(cell)),
     };

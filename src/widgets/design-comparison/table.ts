@@ -48,11 +48,11 @@ function recoveryTypeOf(
   responses: readonly TimedAction[],
   fault: TimedAction | undefined,
 ): RecoveryType {
-  if (responses.length === 0) return 'itself';
-  return responses.some((response) => isRepair(response, fault)) ? 'repair' : 'hand';
+  if (responses.length === 0) return 'automatic';
+  return responses.some((response) => isRepair(response, fault)) ? 'repair' : 'manual';
 }
 
-function dataLossOf(execution: Execution): { lost: DataLossLevel; loss: string } {
+function dataLossOf(execution: Execution): { lossLevel: DataLossLevel; lossText: string } {
   const { plan } = execution.run;
   const { messagePeriod } = plan.scenario.parameters;
   const at = endOf(execution);
@@ -67,18 +67,19 @@ function dataLossOf(execution: Execution): { lost: DataLossLevel; loss: string }
   const changes = messagesLost + edits;
   if (messagesLost > mailLost)
     return {
-      lost: 'backup',
-      loss: `${formatShortDuration(messagesLost * messagePeriod)} of mail lost`,
+      lossLevel: 'backup',
+      lossText: `${formatShortDuration(messagesLost * messagePeriod)} of mail lost`,
     };
-  if (changes > 0) return { lost: 'newest', loss: `${describeCount(changes, 'change')} lost` };
+  if (changes > 0)
+    return { lossLevel: 'newest', lossText: `${describeCount(changes, 'change')} lost` };
   // The current log can happen to be empty in one run.
-  return openLogLost ? RECENT_CHANGES_LOST : { lost: 'nothing', loss: '' };
+  return openLogLost ? RECENT_CHANGES_LOST : { lossLevel: 'nothing', lossText: '' };
 }
 
 /** Summarises a run as a table cell. */
 export function faultResultOf(
   execution: Execution,
-): Omit<SimulatedResultCell, 'kind' | 'otherwise'> {
+): Omit<SimulatedResultCell, 'kind' | 'alternative'> {
   const { run } = execution;
   const outages = endedOutagesIn(execution.occurrences);
   const downtimeMs = totalDowntimeOf(outages);
@@ -126,8 +127,8 @@ function simulatedCellOf(scenario: Scenario, fault: FaultId): SimulatedResultCel
   const result = results.get(fault);
   if (!result)
     throw new Error(`scenario "${scenario.id}" has no "try" entry with the id "${fault}"; add one`);
-  const otherwise = results.get(fault + ALTERNATIVE_SUFFIX);
-  return { kind: 'computed', ...result, ...(otherwise && { otherwise }) };
+  const alternative = results.get(fault + ALTERNATIVE_SUFFIX);
+  return { kind: 'computed', ...result, ...(alternative && { alternative }) };
 }
 
 /** Returns the ID of the built-in scenario that has a scripted run for each of a design's faults. */

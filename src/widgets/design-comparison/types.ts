@@ -46,12 +46,12 @@ export const EQUIPMENT_FAULTS = FAULT_IDS.filter(
 
 export type DesignId = 'one-server' | 'lcr' | 'scc' | 'ccr' | 'scr';
 
-/** The type of recovery: automatic, manual, after a repair, or none. */
-export type RecoveryType = 'itself' | 'hand' | 'repair' | 'never';
+/** `repair` means that the service returns only after the fault is repaired. */
+export type RecoveryType = 'automatic' | 'manual' | 'repair' | 'never';
 
 export const RECOVERY_CATEGORIES: Readonly<Record<RecoveryType, ResultCategory>> = {
-  itself: 'recovers',
-  hand: 'needs-administrator',
+  automatic: 'recovers',
+  manual: 'needs-administrator',
   repair: 'needs-repair',
   never: 'needs-repair',
 };
@@ -61,11 +61,11 @@ export type DataLossLevel = 'nothing' | 'newest' | 'backup';
 
 export interface FaultResult {
   readonly recovery: RecoveryType;
-  readonly lost: DataLossLevel;
+  readonly lossLevel: DataLossLevel;
   /** The downtime or the recovery method, such as `45 s` or `restore from backup`. */
   readonly text: string;
   /** A short description of the data loss. Empty if there is none. */
-  readonly loss: string;
+  readonly lossText: string;
 }
 
 export interface SimulationRunLink {
@@ -83,13 +83,13 @@ export interface SimulatedResultCell extends FaultResult {
   /** The note on a disputed assumption that the result depends on, if there is one. */
   readonly note?: NoteId;
   /** The result of an alternative response to the fault, if there is one. */
-  readonly otherwise?: FaultResult & { readonly run: SimulationRunLink };
+  readonly alternative?: FaultResult & { readonly run: SimulationRunLink };
 }
 
 export interface DocumentedResultCell extends FaultResult {
   readonly kind: 'documented';
   /** The result in few enough words for one line of the table. */
-  readonly brief: Pick<FaultResult, 'text' | 'loss'>;
+  readonly brief: Pick<FaultResult, 'text' | 'lossText'>;
   readonly reason: string;
   /** The note that explains the result and cites its sources. */
   readonly note: NoteId;

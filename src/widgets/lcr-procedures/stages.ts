@@ -29,7 +29,7 @@ const [DISK_F, DISK_M] = ['E-copy', 'L-copy'];
 /** By this time after the copy queue empties, the last log has been replayed. */
 const SETTLING_TIME = 5 * SECOND;
 
-type CommandStage = Stage & Required<Pick<Stage, 'leadUp'>>;
+type CommandStage = Stage & Required<Pick<Stage, 'precedingStates'>>;
 type EventKind = NarratedRun['execution']['occurrences'][number]['kind'];
 
 function timeOf({ execution }: NarratedRun, kind: EventKind): Instant {
@@ -58,7 +58,7 @@ function commandEffect(
   const run = runOf(scenario, actions);
   const start = timeOf(run, kind);
   const end = start + duration;
-  return { ...stateAt(run, end), leadUp: () => statesLeadingUp(run, start, end) };
+  return { ...stateAt(run, end), precedingStates: () => statesLeadingUp(run, start, end) };
 }
 
 /** Stops part of the way through, so that the disk is visibly filling. */
@@ -81,8 +81,8 @@ const notEnabled = (scenario: Scenario): Stage =>
   beforeEnabling(stateAfter(scenario, CREATION, 'seeding-started'));
 
 function firstSeeding(scenario: Scenario): Stage {
-  const { leadUp, ...state } = seeding(scenario, CREATION);
-  return { ...state, leadUp: () => leadUp().with(0, notEnabled(scenario)) };
+  const { precedingStates, ...state } = seeding(scenario, CREATION);
+  return { ...state, precedingStates: () => precedingStates().with(0, notEnabled(scenario)) };
 }
 
 /** Copying a log takes a second longer than filling one. */
@@ -112,7 +112,8 @@ function restoring(scenario: Scenario): WalkthroughState[] {
 function mounted(scenario: Scenario, relabel = (state: WalkthroughState) => state): Stage {
   return {
     ...relabel(activating(scenario, 'clients-reconnected')),
-    leadUp: () => [relocated(scenario), activating(scenario, 'recovery-started')].map(relabel),
+    precedingStates: () =>
+      [relocated(scenario), activating(scenario, 'recovery-started')].map(relabel),
   };
 }
 
@@ -143,7 +144,7 @@ export const LCR_STAGES: StageSet = {
     'verifying-logs': (scenario) => verifying(scenario, DISK_M),
     verified: (scenario) => resumed(scenario, VERIFICATION),
     'disk-failed': diskFailed,
-    restored: (scenario) => ({ ...restored(scenario), leadUp: () => restoring(scenario) }),
+    restored: (scenario) => ({ ...restored(scenario), precedingStates: () => restoring(scenario) }),
     'letters-swapped': (scenario) => ({
       ...withLettersSwapped(relocated(scenario)),
       highlight: [DISK_F, DISK_M],
@@ -153,7 +154,7 @@ export const LCR_STAGES: StageSet = {
     'running-in-place': (scenario) => activating(scenario, 'clients-reconnected'),
     'restored-in-place': (scenario) => ({
       ...relocated(scenario),
-      leadUp: () => restoring(scenario),
+      precedingStates: () => restoring(scenario),
     }),
     'mounted-in-place': mounted,
     'before-suspending': (scenario) => beforeSuspending(scenario, MAINTENANCE),

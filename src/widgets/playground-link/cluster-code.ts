@@ -50,14 +50,14 @@ interface SiteEntry extends Omit<ClusterNode, 'id'> {
   readonly count: number;
 }
 
-function parseSiteEntry(text: string, place: MainSite): SiteEntry {
+function parseSiteEntry(text: string, site: MainSite): SiteEntry {
   const [name = '', ...words] = text.split('.');
   const flags = words.map((word) => keyFor('node option', NODE_FLAGS, word));
   const isCount = /^\d+$/.test(name);
   return {
     name: isCount ? null : decodeNodeName(name),
     count: isCount ? Number(name) : 1,
-    place,
+    site,
     hasVote: !flags.includes('novote'),
     replica: flags.find((flag) => flag !== 'novote') ?? 'automatic',
   };
@@ -65,14 +65,14 @@ function parseSiteEntry(text: string, place: MainSite): SiteEntry {
 
 function parseNodes(workload: WorkloadId, sites: readonly string[]): readonly ClusterNode[] {
   const entries = MAIN_SITES.flatMap(
-    (place, index) => sites[index]?.split(',').map((text) => parseSiteEntry(text, place)) ?? [],
+    (site, index) => sites[index]?.split(',').map((text) => parseSiteEntry(text, site)) ?? [],
   );
   checkNodeCount(entries.reduce((sum, { count }) => sum + count, 0));
   return entries
     .flatMap((entry) => Array.from({ length: entry.count }, () => entry))
-    .map(({ name, place, hasVote, replica }, index) => ({
+    .map(({ name, site, hasVote, replica }, index) => ({
       id: name ?? defaultNodeName(workload, index),
-      place,
+      site,
       hasVote,
       replica,
     }));

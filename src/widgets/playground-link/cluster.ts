@@ -97,7 +97,7 @@ export function witnessChoiceOf({ witnessType, witness }: Cluster): WitnessChoic
 }
 
 export function nodesIn({ servers }: Cluster, site: MainSite): readonly ClusterNode[] {
-  return servers.filter(({ place }) => place === site);
+  return servers.filter((server) => server.site === site);
 }
 
 export function hasTwoSites(cluster: Cluster): boolean {
@@ -166,9 +166,9 @@ export function synchronousReplicaCount({ workload, servers }: Cluster): number 
 export const DEFAULT_CLUSTER: Cluster = {
   workload: 'ag',
   servers: [
-    { id: 'SQL1', place: 'first', hasVote: true, replica: 'automatic' },
-    { id: 'SQL2', place: 'first', hasVote: true, replica: 'automatic' },
-    { id: 'SQL3', place: 'second', hasVote: true, replica: 'async' },
+    { id: 'SQL1', site: 'first', hasVote: true, replica: 'automatic' },
+    { id: 'SQL2', site: 'first', hasVote: true, replica: 'automatic' },
+    { id: 'SQL3', site: 'second', hasVote: true, replica: 'async' },
   ],
   witnessType: 'share',
   witness: 'third',

@@ -59,15 +59,15 @@ export function withNodeSettings(
  * Adds a node with an unused default name and the settings of the site's last node. A replica that
  * would exceed the limit for synchronous commit is asynchronous.
  */
-export function withAddedNode(cluster: Cluster, place: MainSite): Cluster {
+export function withAddedNode(cluster: Cluster, site: MainSite): Cluster {
   const taken = namesOf(cluster.servers).map((name) => name.toUpperCase());
   let index = taken.length;
   while (taken.includes(defaultNodeName(cluster.workload, index))) index += 1;
-  const { hasVote = true, replica = 'automatic' } = nodesIn(cluster, place).at(-1) ?? {};
+  const { hasVote = true, replica = 'automatic' } = nodesIn(cluster, site).at(-1) ?? {};
   const isSurplus =
     replica !== 'async' && synchronousReplicaCount(cluster) >= MAX_SYNCHRONOUS_REPLICAS;
   const id = defaultNodeName(cluster.workload, index);
-  const node: ClusterNode = { id, place, hasVote, replica: isSurplus ? 'async' : replica };
+  const node: ClusterNode = { id, site, hasVote, replica: isSurplus ? 'async' : replica };
   return { ...cluster, servers: [...cluster.servers, node], withoutVote: null };
 }
 

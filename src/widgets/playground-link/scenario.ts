@@ -198,9 +198,9 @@ export function clusterScenario(
     parameters: parametersOf(cluster, defaults),
     quorum: witnessType ? QUORUM_MODELS[witnessType] : 'node-majority',
     ...(pick !== undefined && { withoutVote: pick }),
-    nodes: servers.map(({ id, place, hasVote }) => ({
+    nodes: servers.map(({ id, site, hasVote }) => ({
       id,
-      subnet: place === 'first' ? '1' : '2',
+      subnet: site === 'first' ? '1' : '2',
       ...(!hasVote && { weight: 0 }),
     })),
     networks: [{ id: network, name: 'Network', role: 'mixed' }],

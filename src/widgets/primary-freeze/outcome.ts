@@ -10,7 +10,7 @@ import {
 } from '#presentation';
 
 /** The type of outcome: writes only pause, the group restarts in place, or it fails over. */
-export type FreezeOutcomeKind = 'pause' | 'restart' | 'moves';
+export type FreezeOutcomeKind = 'pause' | 'restart' | 'failover';
 
 export interface FreezeOutcome {
   readonly kind: FreezeOutcomeKind;
@@ -70,7 +70,7 @@ export function freezeOutcomeOf(run: NarratedRun): FreezeOutcome {
     timeoutsExpiredInLatestOutage(execution.occurrences, timeline, finishedAt)?.decidingExpiry ??
     null;
   return withServerNames(plan, {
-    kind: primary !== plan.subject.owner ? 'moves' : decidingTimeout ? 'restart' : 'pause',
+    kind: primary !== plan.subject.owner ? 'failover' : decidingTimeout ? 'restart' : 'pause',
     primary: nameOf(plan, primary),
     finishedAt,
     outage: downtimeUntil(run, finishedAt),

@@ -32,7 +32,7 @@ export function timeoutBarLabel(bar: TimeoutBar, server: string): BarLabel {
     late: ['Detected too late', expiry],
     expired:
       id === 'session' ? ['Causes no failover', expired] : [expired, 'Another timeout was first'],
-    decides: ['Decides the outcome', expiry],
+    decisive: ['Decides the outcome', expiry],
   };
   return labels[state];
 }

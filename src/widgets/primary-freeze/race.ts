@@ -24,7 +24,7 @@ export type TimeoutBarState =
   /** The server resumed and found the timeout expired, after another had decided the outcome. */
   | 'late'
   | 'expired'
-  | 'decides';
+  | 'decisive';
 
 interface StateChange {
   readonly state: TimeoutBarState;
@@ -67,7 +67,7 @@ function expiriesOf(run: NarratedRun, id: TimeoutReport['id'], from: Instant): S
   );
   if (!first) return [];
   const change = (expiry: typeof first, state: TimeoutBarState): StateChange => ({
-    state: expiry === outage?.decidingExpiry ? 'decides' : state,
+    state: expiry === outage?.decidingExpiry ? 'decisive' : state,
     after: expiry.at - from,
   });
   if (first.isEnforced) return [change(first, 'expired')];

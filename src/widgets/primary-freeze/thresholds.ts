@@ -211,7 +211,7 @@ export const OUTCOME_DESCRIPTIONS: Readonly<
 > = {
   pause: () => 'Writes pause, then resume',
   restart: (primary, group) => `${group} restarts on ${primary}`,
-  moves: (primary) => `${primary} takes over`,
+  failover: (primary) => `${primary} takes over`,
 };
 
 /** Describes the shortest freeze that has a given outcome, such as "10 s or more". */

@@ -4,7 +4,7 @@ import { applyQuorumAction, initialQuorumState, type QuorumState } from './quoru
 
 const cut: QuorumAction = { kind: 'link', isCut: true };
 const reconnect: QuorumAction = { kind: 'link', isCut: false };
-const force = (place: SiteLocation): QuorumAction => ({ kind: 'force', place });
+const force = (site: SiteLocation): QuorumAction => ({ kind: 'force', site });
 const powerOffFirstSite: QuorumAction = { kind: 'site', site: 'first', isOn: false };
 const powerOff = (server: string): QuorumAction => ({ kind: 'power', server, isOn: false });
 
@@ -36,8 +36,8 @@ export const stateAfterLinkFailure = (
  */
 export function runQuorumActionSequence(text: string): QuorumState {
   const [servers, witness, product, sequenceId] = text.split(' ');
-  const place = witness === 'none' ? null : (witness as SiteLocation);
-  const design = evenlySplitDesign(Number(servers), place, product as QuorumProductId);
+  const site = witness === 'none' ? null : (witness as SiteLocation);
+  const design = evenlySplitDesign(Number(servers), site, product as QuorumProductId);
   const actions: readonly QuorumAction[] = QUORUM_ACTION_SEQUENCES[sequenceId as QuorumSequenceId];
   return actions.reduce(applyQuorumAction, initialQuorumState(design));
 }

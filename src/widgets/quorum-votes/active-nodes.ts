@@ -7,7 +7,9 @@ import {
 
 function activeNodesAfter(previous: readonly string[], quorumState: QuorumState): string[] {
   return activeSitesOf(quorumState).flatMap((site) => {
-    const running = quorumState.cluster.servers.filter(({ place, isOn }) => isOn && place === site);
+    const running = quorumState.cluster.servers.filter(
+      (server) => server.isOn && server.site === site,
+    );
     return (running.find(({ id }) => previous.includes(id)) ?? running[0])?.id ?? [];
   });
 }

@@ -45,7 +45,7 @@ export function evenlySplitDesign(
 /** Returns the cluster with everything powered on and connected. */
 export function buildCluster({ servers, witness, product }: QuorumDesign): QuorumCluster {
   return {
-    servers: servers.map((place, index) => ({ id: `NODE${index + 1}`, place, isOn: true })),
+    servers: servers.map((site, index) => ({ id: `NODE${index + 1}`, site, isOn: true })),
     witness: QUORUM_PRODUCTS[product].witness === null ? null : witness,
     isWitnessOn: true,
     isCut: false,
@@ -62,7 +62,7 @@ export type QuorumAction =
   | { readonly kind: 'site'; readonly site: MainSite; readonly isOn: boolean }
   | { readonly kind: 'witness'; readonly isOn: boolean }
   | { readonly kind: 'link' | 'third-link'; readonly isCut: boolean }
-  | { readonly kind: 'force'; readonly place: SiteLocation };
+  | { readonly kind: 'force'; readonly site: SiteLocation };
 
 function withPower(
   servers: readonly Server[],
@@ -84,7 +84,7 @@ export function applyActionToCluster(cluster: QuorumCluster, action: QuorumActio
     case 'site':
       return {
         ...cluster,
-        servers: withPower(servers, ({ place }) => place === action.site, action.isOn),
+        servers: withPower(servers, ({ site }) => site === action.site, action.isOn),
         isWitnessOn: witness === action.site ? action.isOn : isWitnessOn,
       };
     case 'witness':
@@ -94,6 +94,6 @@ export function applyActionToCluster(cluster: QuorumCluster, action: QuorumActio
     case 'third-link':
       return { ...cluster, isThirdSiteCut: action.isCut };
     case 'force':
-      return { ...cluster, forcedSites: [...forcedSites, action.place], wasForced: true };
+      return { ...cluster, forcedSites: [...forcedSites, action.site], wasForced: true };
   }
 }

@@ -44,11 +44,11 @@ function explainForcedQuorum(quorumState: QuorumState, forced: EvaluatedPartitio
   );
   if (others.length === 0)
     return `Forcing quorum did not cause split-brain, because no other node is running.${QUORUM_PRODUCTS[quorumState.design.product].hasFencing ? ' Keep the other nodes powered off.' : ''}`;
-  if (others.some(({ verdict }) => verdict === 'goes on'))
+  if (others.some(({ verdict }) => verdict === 'quorate'))
     return 'Forcing quorum caused split-brain. Two groups of nodes are now accepting writes independently.';
   if (QUORUM_PRODUCTS[quorumState.design.product].hasFencing)
     return 'Forced quorum is unsafe while an unreachable node is powered on, because that node might still use shared storage. Power off every unreachable node first.';
-  return others.some(({ verdict }) => verdict !== 'stops')
+  return others.some(({ verdict }) => verdict !== 'no-quorum')
     ? 'Forcing quorum might cause split-brain, because the unreachable nodes may still be accepting writes.'
     : 'Forcing quorum did not cause split-brain, because the unreachable nodes had stopped accepting writes. In a real outage, confirm that the unreachable nodes are stopped before you force quorum. The cluster cannot check this for you.';
 }
@@ -90,14 +90,14 @@ function explainChanceResult(
 function explainContestedWitness(
   quorumState: QuorumState,
   { hasWitness, votes, witnessVotes, needed }: EvaluatedPartition,
-  place: SiteLocation,
+  site: SiteLocation,
 ): string {
   const { cluster, design } = quorumState;
   const reaching = partitionsReachingWitness(cluster, evaluatedPartitionsOf(quorumState));
   const isContested =
     !hasWitness &&
     votes + witnessVotes >= needed &&
-    reaching.some(({ places }) => places.includes(place));
+    reaching.some(({ sites }) => sites.includes(site));
   return isContested && !QUORUM_PRODUCTS[design.product].witnessPrefersLargerPartition
     ? ` Both sites can reach the ${witnessNameOf(quorumState)}, but only one site can get the ${witnessNameOf(quorumState)}’s vote. In this simulation, the vote goes to the site that was running the service.`
     : '';
@@ -111,7 +111,7 @@ function explainOutdatedConfiguration(
   const { cluster, assignment } = quorumState;
   const isWitnessFree =
     partitionsReachingWitness(cluster, [partition]).length > 0 &&
-    evaluatedPartitionsOf(quorumState).every(({ verdict }) => verdict !== 'goes on');
+    evaluatedPartitionsOf(quorumState).every(({ verdict }) => verdict !== 'quorate');
   const wouldSuffice = partition.votes + partition.witnessVotes >= partition.needed;
   if (!isWitnessFree || !wouldSuffice || !isOutdated(partition, assignment)) return null;
   const current = cluster.servers
@@ -124,7 +124,7 @@ function explainOutdatedConfiguration(
 function describeShareOfVotes({ minVotes, votes, total, verdict }: EvaluatedPartition): string {
   if (votes === 0) return 'no votes';
   if (minVotes === total) return total === 2 ? 'both votes' : `all ${total} votes`;
-  const bound = verdict === 'stops' ? `at most ${votes}` : `at least ${minVotes}`;
+  const bound = verdict === 'no-quorum' ? `at most ${votes}` : `at least ${minVotes}`;
   return `${minVotes < votes ? bound : votes} of the ${total} votes`;
 }
 
@@ -132,18 +132,18 @@ function describeShareOfVotes({ minVotes, votes, total, verdict }: EvaluatedPart
 function explainPartition(
   quorumState: QuorumState,
   partition: EvaluatedPartition,
-  place: SiteLocation,
+  site: SiteLocation,
 ): string {
   const { cluster, design } = quorumState;
   const product: QuorumProduct = QUORUM_PRODUCTS[design.product];
   const { verdict, votes, total } = partition;
   if (partition.isForced) return explainForcedQuorum(quorumState, partition);
-  if (verdict === 'toss') return explainChanceResult(quorumState, partition);
-  if (verdict === 'open') return explainUndocumentedCase(quorumState, partition);
+  if (verdict === 'tie') return explainChanceResult(quorumState, partition);
+  if (verdict === 'undocumented') return explainUndocumentedCase(quorumState, partition);
   const outdated = explainOutdatedConfiguration(quorumState, partition);
   if (outdated) return outdated;
-  const otherSites = sitesWithRunningNodes(partition).filter((one) => one !== place);
-  const witness = describeVotingWitness(quorumState, partition, place);
+  const otherSites = sitesWithRunningNodes(partition).filter((one) => one !== site);
+  const witness = describeVotingWitness(quorumState, partition, site);
   const membersText = `This site has ${describeCount(partition.servers.length, 'running node')}${witness ? ` and also has the vote of ${witness}` : ''}`;
   if (otherSites.length > 0) {
     const sites = describeList(['this site', ...otherSites.map((one) => `the ${one} site`)]);
@@ -152,13 +152,13 @@ function explainPartition(
       : `${capitalised(sites)} are connected. Together, they have ${describeShareOfVotes(partition)}${witness ? `, including the vote of ${witness}` : ''}.`;
   }
   if (partition.isTwoNodeMode && partition.servers.length === 1)
-    return verdict === 'stops'
+    return verdict === 'no-quorum'
       ? 'Both nodes were down. After restarting, this node does not start any resources until it can contact the other node.'
       : 'With Corosync’s “two_node” option, one node is enough for quorum. This node fences (powers off) the other node to make sure that it has stopped.';
-  if (verdict === 'stops') {
+  if (verdict === 'no-quorum') {
     const nonVoters = nonVotersIn(partition, quorumState.assignment);
     const exception = nonVoters.length > 0 ? `, but ${describeList(nonVoters)} cannot vote` : '';
-    return `${membersText}${exception}. The site does not have a majority of the votes, so ${product.withoutQuorum}.${explainContestedWitness(quorumState, partition, place)}`;
+    return `${membersText}${exception}. The site does not have a majority of the votes, so ${product.withoutQuorum}.${explainContestedWitness(quorumState, partition, site)}`;
   }
   const splitBrain = isSplitBrain(quorumState)
     ? ' Forcing quorum in another site does not take this site offline, so the result is split-brain.'
@@ -243,7 +243,7 @@ function describeRecalculation(quorumState: QuorumState, isBrief: boolean): stri
 
 /** Says whose count applies in a split-brain. Returns null unless one side has dropped the other. */
 function describeSplitBrainVotes(quorumState: QuorumState): string | null {
-  const active = evaluatedPartitionsOf(quorumState).filter(({ verdict }) => verdict === 'goes on');
+  const active = evaluatedPartitionsOf(quorumState).filter(({ verdict }) => verdict === 'quorate');
   const isDropped = (partition: EvaluatedPartition): boolean =>
     partition.isForced &&
     nonVotersIn(partition, quorumState.nextAssignment).length === partition.servers.length;
@@ -286,27 +286,27 @@ export function describeVoters(quorumState: QuorumState, { isBrief = false } = {
 function voteCountFor(
   { cluster, assignment }: QuorumState,
   partition: EvaluatedPartition,
-  place: SiteLocation,
+  site: SiteLocation,
 ): string {
   const { votes, minVotes, witnessVotes, hasWitness } = partition;
   if (sitesWithRunningNodes(partition).length < 2)
     return minVotes < votes ? `${minVotes}–${votes}` : String(votes);
   const siteVoters = partition.servers.filter(
-    (server) => server.place === place && assignment.servers.includes(server.id),
+    (server) => server.site === site && assignment.servers.includes(server.id),
   );
-  const count = siteVoters.length + (hasWitness && cluster.witness === place ? witnessVotes : 0);
+  const count = siteVoters.length + (hasWitness && cluster.witness === site ? witnessVotes : 0);
   if (!partition.isVoteRemoved || count === 0) return String(count);
   // The removed vote is certain to be in this site only if all the voting nodes are.
   return count === assignment.servers.length ? String(count - 1) : `${count - 1}–${count}`;
 }
 
-function explainSite(quorumState: QuorumState, place: SiteLocation): NumberWithExplanation {
-  const name = SITE_NAMES[place];
-  const partition = partitionContainingSite(quorumState, place);
-  const siteServers = quorumState.cluster.servers.filter((server) => server.place === place);
+function explainSite(quorumState: QuorumState, site: SiteLocation): NumberWithExplanation {
+  const name = SITE_NAMES[site];
+  const partition = partitionContainingSite(quorumState, site);
+  const siteServers = quorumState.cluster.servers.filter((server) => server.site === site);
   if (!partition || !siteServers.some(({ isOn }) => isOn)) {
     const isWitnessVoting =
-      quorumState.cluster.witness === place &&
+      quorumState.cluster.witness === site &&
       evaluatedPartitionsOf(quorumState).some((one) => one.hasWitness && one.witnessVotes === 1);
     const nodes =
       siteServers.length === 0
@@ -321,16 +321,16 @@ function explainSite(quorumState: QuorumState, place: SiteLocation): NumberWithE
     };
   }
   const status = {
-    'goes on': partition.isForced ? 'forced quorum' : 'has quorum',
-    stops: 'no quorum',
-    toss: partition.isTwoNodeMode ? 'might be fenced' : 'might lose quorum',
-    open: 'might not have quorum',
-    dead: '',
+    quorate: partition.isForced ? 'forced quorum' : 'has quorum',
+    'no-quorum': 'no quorum',
+    tie: partition.isTwoNodeMode ? 'might be fenced' : 'might lose quorum',
+    undocumented: 'might not have quorum',
+    'no-nodes': '',
   }[partition.verdict];
-  const count = voteCountFor(quorumState, partition, place);
+  const count = voteCountFor(quorumState, partition, site);
   return {
     text: `${name} (${count} ${count === '1' ? 'vote' : 'votes'}): ${status}`,
-    why: explainPartition(quorumState, partition, place),
+    why: explainPartition(quorumState, partition, site),
     tone: partitionToneOf(partition),
   };
 }
@@ -375,8 +375,8 @@ export function explainVoteTotals(quorumState: QuorumState): readonly NumberWith
 /** Explains the result for each main site, and for the third site if it has nodes. */
 export function explainQuorumPerSite(quorumState: QuorumState): readonly NumberWithExplanation[] {
   const isThirdUsed =
-    evaluatedPartitionsOf(quorumState).some(({ places }) => places.includes('third')) &&
-    quorumState.cluster.servers.some(({ place }) => place === 'third');
-  const places: readonly SiteLocation[] = isThirdUsed ? [...MAIN_SITES, 'third'] : MAIN_SITES;
-  return places.map((place) => explainSite(quorumState, place));
+    evaluatedPartitionsOf(quorumState).some(({ sites }) => sites.includes('third')) &&
+    quorumState.cluster.servers.some(({ site }) => site === 'third');
+  const sites: readonly SiteLocation[] = isThirdUsed ? [...MAIN_SITES, 'third'] : MAIN_SITES;
+  return sites.map((site) => explainSite(quorumState, site));
 }

@@ -15,7 +15,7 @@ export interface FailureToleranceQuery {
 }
 
 const hasQuorum = (quorumState: QuorumState): boolean =>
-  evaluatedPartitionsOf(quorumState).some(({ verdict }) => verdict === 'goes on');
+  evaluatedPartitionsOf(quorumState).some(({ verdict }) => verdict === 'quorate');
 
 /**
  * Returns how many nodes can fail one at a time while the cluster is certain to keep quorum. The
@@ -47,11 +47,11 @@ export function maxSimultaneousFailures({
   product,
 }: FailureToleranceQuery): number {
   const survives = (failedCount: number): boolean => {
-    const places = Array.from({ length: servers }, (_, index): SiteLocation =>
+    const sites = Array.from({ length: servers }, (_, index): SiteLocation =>
       index < failedCount ? 'second' : 'first',
     );
     const healthyState = initialQuorumState({
-      servers: places,
+      servers: sites,
       witness: hasWitness ? 'third' : null,
       product,
     });

@@ -34,7 +34,7 @@ function actionsFor(before: QuorumState, quorumAction: QuorumAction): readonly s
   if (quorumAction.kind === 'force') {
     const forced = evaluatedPartitionsOf(before).find(
       ({ verdict, servers }) =>
-        verdict === 'stops' && servers.some(({ place }) => place === quorumAction.place),
+        verdict === 'no-quorum' && servers.some(({ site }) => site === quorumAction.site),
     );
     return forced ? [`force-quorum+${forced.servers.map(({ id }) => id).join('+')}`] : [];
   }
@@ -91,7 +91,7 @@ export function linkToFullSimulation({
     quorumState = applyQuorumAction(quorumState, quorumAction);
     if (
       evaluatedPartitionsOf(quorumState).some(
-        ({ verdict }) => verdict === 'toss' || verdict === 'open',
+        ({ verdict }) => verdict === 'tie' || verdict === 'undocumented',
       )
     )
       return null;

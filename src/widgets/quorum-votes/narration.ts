@@ -6,7 +6,7 @@ import { evaluatedPartitionsOf, type QuorumState } from './quorum-state.ts';
 import { quorumSubheading, sitesWithRunningNodes } from './status-text.ts';
 
 function describeAction({ design }: QuorumState, action: QuorumAction): string {
-  if (action.kind === 'force') return `An administrator forces quorum in the ${action.place} site`;
+  if (action.kind === 'force') return `An administrator forces quorum in the ${action.site} site`;
   if ('isCut' in action) {
     const link = action.kind === 'link' ? 'between the sites' : 'to the third site';
     return `The link ${link} ${action.isCut ? 'fails' : 'is reconnected'}`;
@@ -21,7 +21,9 @@ function describeAction({ design }: QuorumState, action: QuorumAction): string {
 
 /** Names the nodes that stop, if they are all in one site. The status band covers the other cases. */
 function describeStoppedSite(quorumState: QuorumState): string {
-  const stopped = evaluatedPartitionsOf(quorumState).filter(({ verdict }) => verdict === 'stops');
+  const stopped = evaluatedPartitionsOf(quorumState).filter(
+    ({ verdict }) => verdict === 'no-quorum',
+  );
   const [site, another] = stopped.flatMap(sitesWithRunningNodes);
   if (!site || another) return '';
   const nodes = describeList(stopped.flatMap(({ servers }) => servers.map(({ id }) => id)));

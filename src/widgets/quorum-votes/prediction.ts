@@ -26,9 +26,9 @@ export const predictionAnswersFor = ({
 /** Returns which sites lose quorum, worded as an answer to the reader's prediction question. */
 export function describeSitesLosingQuorum(quorumState: QuorumState): string {
   const verdicts = MAIN_SITES.map((site) => partitionContainingSite(quorumState, site)?.verdict);
-  if (verdicts.some((verdict) => verdict === 'toss' || verdict === 'open'))
+  if (verdicts.some((verdict) => verdict === 'tie' || verdict === 'undocumented'))
     return PREDICTION_LABELS.unpredictable;
-  const [first, second] = verdicts.map((verdict) => verdict === 'stops');
+  const [first, second] = verdicts.map((verdict) => verdict === 'no-quorum');
   if (first) return second ? PREDICTION_LABELS.both : PREDICTION_LABELS.first;
   return second ? PREDICTION_LABELS.second : PREDICTION_LABELS.neither;
 }

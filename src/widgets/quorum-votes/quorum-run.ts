@@ -43,7 +43,7 @@ export const withAction = (
 });
 
 function formatAction(action: QuorumAction): string {
-  if (action.kind === 'force') return `force-quorum+${action.place}`;
+  if (action.kind === 'force') return `force-quorum+${action.site}`;
   if ('isCut' in action) return `${action.isCut ? 'cut' : 'mend'}+${action.kind}`;
   const verb = action.isOn ? 'power-on' : 'power-off';
   if (action.kind === 'witness') return `${verb}+witness`;
@@ -54,7 +54,7 @@ function formatAction(action: QuorumAction): string {
 function possibleActions(): readonly QuorumAction[] {
   const nodes = Array.from({ length: MAX_NODES }, (_, index) => `NODE${index + 1}`);
   return [
-    ...SITE_LOCATIONS.map((place): QuorumAction => ({ kind: 'force', place })),
+    ...SITE_LOCATIONS.map((site): QuorumAction => ({ kind: 'force', site })),
     ...[true, false].flatMap((isOn): QuorumAction[] => [
       { kind: 'link', isCut: isOn },
       { kind: 'third-link', isCut: isOn },

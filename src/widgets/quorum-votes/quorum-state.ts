@@ -45,14 +45,12 @@ export function evaluatedPartitionsOf({
   return evaluatePartitions(cluster, QUORUM_PRODUCTS[design.product], assignment);
 }
 
-const hasQuorum = ({ verdict }: EvaluatedPartition): boolean => verdict === 'goes on';
+const hasQuorum = ({ verdict }: EvaluatedPartition): boolean => verdict === 'quorate';
 
 /** Returns the site in a network partition that runs the service, preferring the previous site. */
 function serviceSiteOf({ servers }: EvaluatedPartition, activeSite: SiteLocation): SiteLocation {
   const [first] = servers;
-  return servers.some(({ place }) => place === activeSite)
-    ? activeSite
-    : (first?.place ?? activeSite);
+  return servers.some(({ site }) => site === activeSite) ? activeSite : (first?.site ?? activeSite);
 }
 
 /** Returns the sites where the service runs: none, one, or two in a split-brain. */
@@ -69,8 +67,8 @@ export function canForceQuorum(quorumState: QuorumState, site: SiteLocation): bo
     QUORUM_PRODUCTS[quorumState.design.product].forcedStatus !== null &&
     evaluatedPartitionsOf(quorumState).some(
       ({ servers, verdict, isTwoNodeMode }) =>
-        servers.some(({ place }) => place === site) &&
-        (isTwoNodeMode ? verdict === 'stops' : verdict !== 'goes on'),
+        servers.some((server) => server.site === site) &&
+        (isTwoNodeMode ? verdict === 'no-quorum' : verdict !== 'quorate'),
     )
   );
 }
@@ -86,7 +84,7 @@ function nextVoteAssignment(
 ): VoteAssignment {
   const withQuorum = partitions.filter(hasQuorum);
   const [survivor] = withQuorum;
-  const isAllDown = partitions.every(({ verdict }) => verdict === 'dead');
+  const isAllDown = partitions.every(({ verdict }) => verdict === 'no-nodes');
   const wasAllDown = isAllDown || (assignment.wasAllDown && !survivor);
   const quorate = withQuorum.find(({ isForced }) => !isForced)?.servers.map(({ id }) => id) ?? [];
   const product = QUORUM_PRODUCTS[design.product];
@@ -96,7 +94,7 @@ function nextVoteAssignment(
       : assignment.outdated;
   const next = { ...assignment, wasAllDown, quorate, outdated };
   if (!product.hasDynamicQuorum) return next;
-  if (partitions.some(({ verdict }) => verdict === 'toss')) return { ...next, isUncertain: true };
+  if (partitions.some(({ verdict }) => verdict === 'tie')) return { ...next, isUncertain: true };
   if (!survivor || survivor.isForced || withQuorum.length > 1) return next;
   const hasWitness = partitionsReachingWitness(cluster, partitions).includes(survivor);
   return recalculateVotes(cluster, survivor, hasWitness, next);
@@ -111,11 +109,9 @@ function resolveSplitBrain(before: QuorumState, cluster: QuorumCluster): QuorumC
   const { activeSite } = before.cluster;
   const forced = evaluatedPartitionsOf(before).find(({ isForced }) => isForced);
   const winner = forced && serviceSiteOf(forced, activeSite);
-  const reachable = sitePartitionsOf(cluster).find(
-    ({ places }) => winner && places.includes(winner),
-  );
+  const reachable = sitePartitionsOf(cluster).find(({ sites }) => winner && sites.includes(winner));
   const loser = activeSitesOf(before).find(
-    (site) => site !== winner && reachable?.places.includes(site),
+    (site) => site !== winner && reachable?.sites.includes(site),
   );
   return winner && loser
     ? { ...cluster, activeSite: winner, overruledSite: loser }
@@ -143,7 +139,7 @@ export const isBeforeRecalculation = (quorumState: QuorumState): boolean =>
 export function applyQuorumAction(quorumState: QuorumState, action: QuorumAction): QuorumState {
   const { design, actions, nextAssignment: before } = quorumState;
   // An action that is replayed on another design may no longer be possible.
-  if (action.kind === 'force' && !canForceQuorum(quorumState, action.place))
+  if (action.kind === 'force' && !canForceQuorum(quorumState, action.site))
     return { ...quorumState, actions: [...actions, action] };
   const cluster = resolveSplitBrain(quorumState, applyActionToCluster(quorumState.cluster, action));
   const product = QUORUM_PRODUCTS[design.product];
@@ -155,9 +151,9 @@ export function applyQuorumAction(quorumState: QuorumState, action: QuorumAction
     ? cluster.activeSite
     : (servingSites[0] ?? cluster.activeSite);
   // Forced quorum ends when its nodes go down or have a majority again (TechNet dd197500).
-  const isStillForced = (place: SiteLocation): boolean =>
+  const isStillForced = (site: SiteLocation): boolean =>
     partitions.some(
-      ({ servers, isForced }) => isForced && servers.some((one) => one.place === place),
+      ({ servers, isForced }) => isForced && servers.some((one) => one.site === site),
     );
   const nextAssignment = nextVoteAssignment(cluster, partitions, quorumState);
   // After a voter fails, display the earlier votes, so that the lost vote is shown as missing.

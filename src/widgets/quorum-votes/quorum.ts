@@ -9,7 +9,7 @@ import type { QuorumRules } from './products.ts';
 
 /** A set of nodes that can all reach each other. */
 interface SitePartition {
-  readonly places: readonly SiteLocation[];
+  readonly sites: readonly SiteLocation[];
   /** The nodes that are powered on. */
   readonly servers: readonly Server[];
 }
@@ -21,11 +21,10 @@ interface SitePartition {
  */
 function groupConnectedSites(cluster: QuorumCluster): readonly (readonly SiteLocation[])[] {
   const { isCut, isThirdSiteCut, activeSite, servers } = cluster;
-  const runningNodesIn = (place: SiteLocation): number =>
-    servers.filter((one) => one.isOn && one.place === place).length;
+  const runningNodesIn = (site: SiteLocation): number =>
+    servers.filter((one) => one.isOn && one.site === site).length;
   if (!isCut) return isThirdSiteCut ? [MAIN_SITES, ['third']] : [SITE_LOCATIONS];
-  if (isThirdSiteCut || runningNodesIn('third') === 0)
-    return SITE_LOCATIONS.map((place) => [place]);
+  if (isThirdSiteCut || runningNodesIn('third') === 0) return SITE_LOCATIONS.map((site) => [site]);
   const firstSiteLead = runningNodesIn('first') - runningNodesIn('second');
   return firstSiteLead > 0 || (firstSiteLead === 0 && activeSite !== 'second')
     ? [['first', 'third'], ['second']]
@@ -34,13 +33,13 @@ function groupConnectedSites(cluster: QuorumCluster): readonly (readonly SiteLoc
 
 /** Returns the network partitions. The third site can be one by itself only if it has nodes. */
 export function sitePartitionsOf(cluster: QuorumCluster): readonly SitePartition[] {
-  const isUsed = ([place]: readonly SiteLocation[]): boolean =>
-    place !== 'third' || cluster.servers.some((server) => server.place === 'third');
+  const isUsed = ([site]: readonly SiteLocation[]): boolean =>
+    site !== 'third' || cluster.servers.some((server) => server.site === 'third');
   return groupConnectedSites(cluster)
     .filter(isUsed)
-    .map((places) => ({
-      places,
-      servers: cluster.servers.filter(({ isOn, place }) => isOn && places.includes(place)),
+    .map((sites) => ({
+      sites,
+      servers: cluster.servers.filter(({ isOn, site }) => isOn && sites.includes(site)),
     }));
 }
 
@@ -53,9 +52,9 @@ export function partitionsReachingWitness(
   if (witness === null || !isWitnessOn) return [];
   const running = partitions.filter(({ servers }) => servers.length > 0);
   const inWitnessSite = running.filter(
-    ({ places, servers }) =>
-      places.includes(witness) &&
-      (witness !== 'third' || servers.some((one) => one.place === 'third')),
+    ({ sites, servers }) =>
+      sites.includes(witness) &&
+      (witness !== 'third' || servers.some((one) => one.site === 'third')),
   );
   if (witness !== 'third' || inWitnessSite.length > 0) return inWitnessSite;
   return isThirdSiteCut ? [] : running;
@@ -138,10 +137,10 @@ export function recalculateVotes(
 }
 
 /**
- * Whether a network partition keeps quorum. `toss` means that either side could win. `open` means
+ * Whether a network partition keeps quorum. `tie` means that either side could win. `undocumented` means
  * that the documentation is contradictory or does not cover the case.
  */
-export type QuorumVerdict = 'goes on' | 'stops' | 'toss' | 'open' | 'dead';
+export type QuorumVerdict = 'quorate' | 'no-quorum' | 'tie' | 'undocumented' | 'no-nodes';
 
 /** A network partition with its vote count and whether it has quorum. */
 export interface EvaluatedPartition extends SitePartition, VoteTotals {
@@ -212,7 +211,7 @@ function partitionWithWitnessVote(
     (partition) => votersIn(partition, assignment) + witnessVotes === needed,
   );
   const candidates = needingWitness.length > 0 ? needingWitness : reaching;
-  return candidates.find(({ places }) => places.includes(cluster.activeSite)) ?? candidates[0];
+  return candidates.find(({ sites }) => sites.includes(cluster.activeSite)) ?? candidates[0];
 }
 
 /** Decides whether a network partition with running nodes has quorum. */
@@ -226,20 +225,20 @@ function quorumVerdictOf(
   const voterCount = votersIn(partition, assignment);
   const isHalf = voterCount * 2 === assignment.servers.length;
   if (totals.isTwoNodeMode) {
-    if (assignment.wasAllDown && partition.servers.length === 1) return 'stops';
+    if (assignment.wasAllDown && partition.servers.length === 1) return 'no-quorum';
     const hasOtherRunningNodes =
       cluster.servers.filter(({ isOn }) => isOn).length > partition.servers.length;
-    return hasOtherRunningNodes ? 'toss' : 'goes on';
+    return hasOtherRunningNodes ? 'tie' : 'quorate';
   }
   // With two nodes and a failed witness, the sources disagree on whether the witness keeps its
   // vote.
   if (totals.isVoteRemoved && isHalf)
-    return cluster.witness !== null && voterCount === 1 ? 'open' : 'toss';
-  if (votes >= totals.needed) return 'goes on';
-  if (assignment.isUncertain && voterCount > 0) return 'toss';
+    return cluster.witness !== null && voterCount === 1 ? 'undocumented' : 'tie';
+  if (votes >= totals.needed) return 'quorate';
+  if (assignment.isUncertain && voterCount > 0) return 'tie';
   const leftEarlier =
     voterCount === 0 && partition.servers.some(({ id }) => assignment.absent.includes(id));
-  return leftEarlier ? 'open' : 'stops';
+  return leftEarlier ? 'undocumented' : 'no-quorum';
 }
 
 /** Decides which network partitions have quorum, which requires more than half of all votes. */
@@ -260,24 +259,26 @@ export function evaluatePartitions(
     const isRunning = partition.servers.length > 0;
     const unforcedVerdict = isRunning
       ? quorumVerdictOf(partition, votes, totals, assignment, cluster)
-      : 'dead';
+      : 'no-nodes';
     const isForced =
       isRunning &&
-      unforcedVerdict !== 'goes on' &&
-      partition.servers.some(({ place }) => cluster.forcedSites.includes(place));
+      unforcedVerdict !== 'quorate' &&
+      partition.servers.some(({ site }) => cluster.forcedSites.includes(site));
     return {
       ...partition,
       ...totals,
       hasWitness,
       votes,
       minVotes: votes - Number(mayHaveLostVote),
-      verdict: isForced ? 'goes on' : unforcedVerdict,
+      verdict: isForced ? 'quorate' : unforcedVerdict,
       isForced,
     };
   });
   // Nodes without a vote cannot start the cluster while another partition has a majority.
-  const hasMajority = evaluated.some(({ verdict, isForced }) => verdict === 'goes on' && !isForced);
+  const hasMajority = evaluated.some(({ verdict, isForced }) => verdict === 'quorate' && !isForced);
   return evaluated.map((partition) =>
-    hasMajority && partition.verdict === 'open' ? { ...partition, verdict: 'stops' } : partition,
+    hasMajority && partition.verdict === 'undocumented'
+      ? { ...partition, verdict: 'no-quorum' }
+      : partition,
   );
 }

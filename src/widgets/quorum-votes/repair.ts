@@ -10,7 +10,7 @@ interface Repair {
 /** True if no partition can have quorum until an administrator acts. */
 export const isDownUntilRepaired = (quorumState: QuorumState): boolean =>
   evaluatedPartitionsOf(quorumState).every(
-    ({ verdict }) => verdict === 'stops' || verdict === 'dead',
+    ({ verdict }) => verdict === 'no-quorum' || verdict === 'no-nodes',
   );
 
 /** Links come first, so that a node never starts in isolation from a site with forced quorum. */
@@ -20,9 +20,9 @@ function firstRepairOf({ cluster, design }: QuorumState): Repair | null {
     return { label: 'Reconnect the sites', action: { kind: 'link', isCut: false } };
   if (cluster.isThirdSiteCut)
     return { label: 'Reconnect the third site', action: { kind: 'third-link', isCut: false } };
-  const voters = witness ? [...servers, { place: witness, isOn: isWitnessOn }] : servers;
+  const voters = witness ? [...servers, { site: witness, isOn: isWitnessOn }] : servers;
   const site = MAIN_SITES.find((one) => {
-    const inSite = voters.filter(({ place }) => place === one);
+    const inSite = voters.filter(({ site }) => site === one);
     return inSite.length > 1 && inSite.every(({ isOn }) => !isOn);
   });
   if (site)

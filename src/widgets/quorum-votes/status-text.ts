@@ -19,11 +19,11 @@ export const SITE_NAMES: Readonly<Record<SiteLocation, string>> = {
 export type PartitionTone = 'online' | 'failed' | 'pending' | 'offline';
 
 const TONES: Readonly<Record<QuorumVerdict, PartitionTone>> = {
-  'goes on': 'online',
-  stops: 'failed',
-  toss: 'pending',
-  open: 'pending',
-  dead: 'offline',
+  quorate: 'online',
+  'no-quorum': 'failed',
+  tie: 'pending',
+  undocumented: 'pending',
+  'no-nodes': 'offline',
 };
 
 /** Returns a network partition's status colour. Forced quorum is shown as a warning. */
@@ -35,23 +35,25 @@ export function partitionToneOf(partition: EvaluatedPartition | undefined): Part
 /** Returns the network partition that contains a site, or undefined for an empty third site. */
 export function partitionContainingSite(
   quorumState: QuorumState,
-  place: SiteLocation,
+  site: SiteLocation,
 ): EvaluatedPartition | undefined {
-  return evaluatedPartitionsOf(quorumState).find(({ places }) => places.includes(place));
+  return evaluatedPartitionsOf(quorumState).find(({ sites }) => sites.includes(site));
 }
 
 /** Returns a site's status colour, which is that of its partition while it has a running node. */
 export function siteToneOf(quorumState: QuorumState, site: SiteLocation): PartitionTone {
-  const isRunning = quorumState.cluster.servers.some(({ isOn, place }) => isOn && place === site);
+  const isRunning = quorumState.cluster.servers.some(
+    (server) => server.isOn && server.site === site,
+  );
   return isRunning ? partitionToneOf(partitionContainingSite(quorumState, site)) : 'offline';
 }
 
 /** Returns the sites in a network partition that have running nodes. */
 export function sitesWithRunningNodes({
-  places,
+  sites,
   servers,
 }: EvaluatedPartition): readonly SiteLocation[] {
-  return places.filter((place) => servers.some((server) => server.place === place));
+  return sites.filter((site) => servers.some((server) => server.site === site));
 }
 
 const reconfigurationOf = ({ design }: QuorumState): QuorumProduct['reconfiguration'] =>
@@ -71,22 +73,22 @@ export function quorumHeadline(quorumState: QuorumState): string {
     return reconfigurationOf(quorumState)
       ? 'The partitions have reconnected'
       : `The forced ${quorumState.cluster.activeSite} site keeps the service`;
-  const withQuorum = partitions.find(({ verdict }) => verdict === 'goes on');
+  const withQuorum = partitions.find(({ verdict }) => verdict === 'quorate');
   const { cluster, design } = quorumState;
   if (withQuorum?.servers.length === cluster.servers.length && !withQuorum.isForced)
     return cluster.witness === null || withQuorum.hasWitness
       ? 'All nodes are online and connected'
       : `The cluster keeps quorum without the ${QUORUM_PRODUCTS[design.product].witness?.toLowerCase()}`;
   if (withQuorum) {
-    const [place, another] = sitesWithRunningNodes(withQuorum);
-    const isOneSite = place && !another;
-    const name = isOneSite ? SITE_NAMES[place].toLowerCase() : 'cluster';
+    const [site, another] = sitesWithRunningNodes(withQuorum);
+    const isOneSite = site && !another;
+    const name = isOneSite ? SITE_NAMES[site].toLowerCase() : 'cluster';
     return `The ${name} ${withQuorum.isForced ? 'is running with forced quorum' : 'keeps quorum'}`;
   }
   const hasVerdict = (wanted: QuorumVerdict): boolean =>
     partitions.some(({ verdict }) => verdict === wanted);
-  if (hasVerdict('toss')) return 'The outcome is unpredictable';
-  return hasVerdict('open') ? 'The cluster may lose quorum' : 'The cluster loses quorum';
+  if (hasVerdict('tie')) return 'The outcome is unpredictable';
+  return hasVerdict('undocumented') ? 'The cluster may lose quorum' : 'The cluster loses quorum';
 }
 
 /** Returns a count such as "3", or "2 or 3" if the node without a vote may be in the partition. */
@@ -104,9 +106,9 @@ export function quorumSubheading(quorumState: QuorumState): string {
       'The other nodes rejoin and lose the data that they wrote while they were disconnected.'
     );
   const partitions = evaluatedPartitionsOf(quorumState);
-  const withQuorum = partitions.find(({ verdict }) => verdict === 'goes on');
+  const withQuorum = partitions.find(({ verdict }) => verdict === 'quorate');
   const { total = 0, needed = 0 } = partitions[0] ?? {};
-  if (total === 1 && partitions.some(({ verdict }) => verdict === 'toss'))
+  if (total === 1 && partitions.some(({ verdict }) => verdict === 'tie'))
     return 'Only one node has a vote';
   if (!withQuorum || withQuorum.isForced)
     return `Quorum ${withQuorum ? 'normally ' : ''}requires ${needed} of ${describeCount(total, 'vote')} in one partition`;
@@ -125,26 +127,26 @@ export function tallyNoteOf(quorumState: QuorumState): string {
 }
 
 /** Returns the status of a site's nodes in the product's own terms. */
-export function siteStatusOf(quorumState: QuorumState, place: SiteLocation): string {
+export function siteStatusOf(quorumState: QuorumState, site: SiteLocation): string {
   const { cluster, design } = quorumState;
   const product: QuorumProduct = QUORUM_PRODUCTS[design.product];
-  const siteServers = cluster.servers.filter((server) => server.place === place);
-  const partition = partitionContainingSite(quorumState, place);
+  const siteServers = cluster.servers.filter((server) => server.site === site);
+  const partition = partitionContainingSite(quorumState, site);
   if (!partition || siteServers.length === 0) return 'No nodes';
   if (!siteServers.some(({ isOn }) => isOn))
     return siteServers.length === 1
       ? `${siteServers[0]?.id} is powered off`
       : 'Its nodes are powered off';
-  const isReplica = partition.verdict === 'goes on' && !activeSitesOf(quorumState).includes(place);
+  const isReplica = partition.verdict === 'quorate' && !activeSitesOf(quorumState).includes(site);
   if (isReplica && product.replicaStatus) return product.replicaStatus;
   if (partition.isForced) return product.forcedStatus ?? '';
   const hasAllNodes = partition.servers.length === cluster.servers.length;
   const statuses: Readonly<Record<QuorumVerdict, string>> = {
-    'goes on': hasAllNodes ? product.healthyStatus : product.quorumStatus,
-    stops: product.noQuorumStatus,
-    toss: product.uncertainStatus,
-    open: 'May or may not have quorum',
-    dead: '',
+    quorate: hasAllNodes ? product.healthyStatus : product.quorumStatus,
+    'no-quorum': product.noQuorumStatus,
+    tie: product.uncertainStatus,
+    undocumented: 'May or may not have quorum',
+    'no-nodes': '',
   };
   return statuses[partition.verdict];
 }

@@ -6,11 +6,11 @@ import type { QuorumVerdict } from './quorum.ts';
 import { partitionToneOf, sitesWithRunningNodes } from './status-text.ts';
 
 const VERDICTS: Readonly<Record<QuorumVerdict, string>> = {
-  'goes on': 'Quorum',
-  stops: 'No quorum',
-  toss: 'Uncertain',
-  open: 'Uncertain',
-  dead: 'No quorum',
+  quorate: 'Quorum',
+  'no-quorum': 'No quorum',
+  tie: 'Uncertain',
+  undocumented: 'Uncertain',
+  'no-nodes': 'No quorum',
 };
 
 /** Returns the vote count of each partition that has a running node. */
@@ -28,7 +28,7 @@ export function talliesOf(quorumState: QuorumState): readonly TallyView[] {
       tone: partitionToneOf(partition),
       counted: minVotes,
       atMost: votes,
-      total: total,
+      total,
       needed,
       removed: QUORUM_PRODUCTS[design.product].hasDynamicQuorum ? configuredVotes - total : 0,
     };
@@ -53,5 +53,5 @@ export function voteOf(
     isWitness ? hasWitness : servers.some(({ id }) => id === voter),
   );
   if (!partition) return 'missing';
-  return partition.verdict === 'goes on' ? 'counted' : 'uncounted';
+  return partition.verdict === 'quorate' ? 'counted' : 'uncounted';
 }

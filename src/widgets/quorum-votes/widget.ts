@@ -33,8 +33,8 @@ export const Vote = {
     does: Object.keys(QUORUM_ACTION_SEQUENCES),
     product: productIds,
   },
-  allowedChildren: 'optional-words',
-  namesState: true,
+  allowedChildren: 'optional-text',
+  selectsState: true,
   example: '<Vote servers="2" witness="none" does="lose-one-server">power off one node</Vote>',
   toMarkdown: ({ childrenMarkdown }) => childrenMarkdown,
 } satisfies Widget;

@@ -66,11 +66,12 @@ function resourcesOf(
   node: NodeKey,
   state: SplitBrainNodeState,
 ): PictureNode['resources'] {
-  const { resource, activeWord, passiveWord, manager } = SPLIT_BRAIN_PRODUCTS[product].parts;
+  const { resource, activeLabel, passiveLabel, manager } =
+    SPLIT_BRAIN_PRODUCTS[product].diagramLabels;
   const states: Readonly<Record<SplitBrainNodeState, PartState>> = {
-    active: { tone: 'online', statusText: activeWord },
-    'no-traffic': { tone: 'online', statusText: activeWord },
-    passive: { tone: 'offline', statusText: passiveWord },
+    active: { tone: 'online', statusText: activeLabel },
+    'no-traffic': { tone: 'online', statusText: activeLabel },
+    passive: { tone: 'offline', statusText: passiveLabel },
     stopped: { tone: 'pending', statusText: 'read-only' },
     frozen: { tone: 'failed', statusText: 'frozen' },
     restarting: { tone: 'offline', statusText: 'stopped' },
@@ -139,18 +140,19 @@ function sharedArbitersOf(
   past: readonly SplitBrainEvent[],
   isLinked: boolean,
 ): readonly Arbiter[] {
-  const { arbiter } = SPLIT_BRAIN_PRODUCTS[product].parts;
+  const { arbiter } = SPLIT_BRAIN_PRODUCTS[product].diagramLabels;
   if (!arbiter) return [];
   const { name } = arbiter;
   if (fault === 'stop-etcd')
     return [{ name, tone: 'failed', statusText: 'not responding', cables: ['no-link', 'no-link'] }];
-  const statusText = past.findLast((event) => event.arbiter)?.arbiter ?? arbiter.word;
+  const statusText = past.findLast((event) => event.arbiter)?.arbiter ?? arbiter.statusText;
   const firstCable = fault === 'hang' ? 'no-link' : undefined;
   return [{ name, statusText, tone: 'online', cables: [isLinked ? firstCable : 'cut', undefined] }];
 }
 
 export function splitBrainPictureAt(run: SplitBrainRun, seconds: number): SplitBrainPicture {
-  const { address, heldTwice, link, hasFenceDevices } = SPLIT_BRAIN_PRODUCTS[run.product].parts;
+  const { address, duplicateAddressWarning, link, hasFenceDevices } =
+    SPLIT_BRAIN_PRODUCTS[run.product].diagramLabels;
   const past = simulateSplitBrain(run).filter(({ at }) => at <= seconds);
   const nodes = nodeStatesAtTime(past, seconds);
   const serving = nodesServingClients(nodes);
@@ -165,7 +167,7 @@ export function splitBrainPictureAt(run: SplitBrainRun, seconds: number): SplitB
       messages: messagesFrom(node, nodes, link, isLinked),
     })),
     address,
-    warning: serving === 'both' ? heldTwice : misdirected,
+    warning: serving === 'both' ? duplicateAddressWarning : misdirected,
     link,
     isLinked,
     ...(hasFenceDevices

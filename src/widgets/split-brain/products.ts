@@ -2,16 +2,16 @@ import type { FaultResponseEvent, SplitBrainSettings, SplitBrainProduct } from '
 
 const SAVE_WRITES = 'Save NODE1’s writes first';
 
-const VIRTUAL_IP = { address: '10.0.0.50', heldTwice: 'One address, two owners' };
+const VIRTUAL_IP = { address: '10.0.0.50', duplicateAddressWarning: 'One address, two owners' };
 
 const keepalived: SplitBrainProduct = {
   name: 'keepalived',
-  parts: {
+  diagramLabels: {
     ...VIRTUAL_IP,
     link: 'advertisements',
     resource: 'Virtual IP',
-    activeWord: 'held',
-    passiveWord: 'not held',
+    activeLabel: 'held',
+    passiveLabel: 'not held',
   },
   question: () =>
     'The link between the nodes fails. Which node has the virtual IP address 10 seconds later?',
@@ -35,7 +35,7 @@ const keepalived: SplitBrainProduct = {
     },
     {
       at: 6,
-      needs: { first: 'frozen' },
+      requiredStates: { first: 'frozen' },
       first: notifiesFirstNode ? 'active' : 'no-traffic',
       second: 'passive',
       text: 'NODE1 resumes, and NODE2 releases the IP address',
@@ -46,7 +46,7 @@ const keepalived: SplitBrainProduct = {
     {
       isRepair: true,
       at: 1,
-      if: fault === 'freeze',
+      applies: fault === 'freeze',
       first: 'active',
       text: 'NODE1 announces the IP address, and client traffic returns',
       why: 'Without this gratuitous ARP message, clients would wait for their ARP cache entries to expire.',
@@ -54,7 +54,7 @@ const keepalived: SplitBrainProduct = {
     {
       isRepair: true,
       at: 1,
-      if: fault === 'cut',
+      applies: fault === 'cut',
       second: 'passive',
       text: 'NODE2 receives an advertisement from NODE1 and releases the IP address',
       why: 'NODE1 has the higher priority, so it keeps the address.',
@@ -113,12 +113,12 @@ function pacemakerRepairSteps({
 
 const pacemaker: SplitBrainProduct = {
   name: 'Pacemaker',
-  parts: {
+  diagramLabels: {
     ...VIRTUAL_IP,
     link: 'heartbeats',
     resource: 'Service',
-    activeWord: 'running',
-    passiveWord: 'stopped',
+    activeLabel: 'running',
+    passiveLabel: 'stopped',
     hasFenceDevices: true,
   },
   question: ({ choices: [, fenceDevice] }) =>
@@ -177,7 +177,7 @@ const pacemaker: SplitBrainProduct = {
       {
         at: 8.6,
         decidedAt: 6.6,
-        needs: { first: 'active' },
+        requiredStates: { first: 'active' },
         second: 'restarting',
         fences: 'second',
         text: 'NODE1 fences NODE2',
@@ -188,7 +188,7 @@ const pacemaker: SplitBrainProduct = {
       {
         at,
         decidedAt,
-        needs: { second: 'passive' },
+        requiredStates: { second: 'passive' },
         first: isFirstNodeRunning ? 'restarting' : 'off',
         fences: 'first',
         text: 'NODE2 fences NODE1',
@@ -198,7 +198,7 @@ const pacemaker: SplitBrainProduct = {
       },
       {
         at,
-        needs: firstNodeFenced,
+        requiredStates: firstNodeFenced,
         second: 'active',
         text: 'NODE2 takes over now that NODE1 is confirmed to be off',
       },
@@ -209,15 +209,15 @@ const pacemaker: SplitBrainProduct = {
 
 const patroni: SplitBrainProduct = {
   name: 'Patroni',
-  parts: {
+  diagramLabels: {
     address: 'Primary',
-    heldTwice: 'Two primaries accept writes',
+    duplicateAddressWarning: 'Two primaries accept writes',
     link: 'replication',
     resource: 'Database',
-    activeWord: 'writable',
-    passiveWord: 'replica',
+    activeLabel: 'writable',
+    passiveLabel: 'replica',
     manager: 'Patroni',
-    arbiter: { name: 'etcd', word: 'NODE1 holds the lease' },
+    arbiter: { name: 'etcd', statusText: 'NODE1 holds the lease' },
   },
   question: () =>
     'A network partition separates NODE1 and some of its clients from the rest of the network. Which node accepts writes 25 seconds later?',
@@ -239,21 +239,21 @@ const patroni: SplitBrainProduct = {
   steps: ({ fault, choices: [hasWatchdog] }) => [
     {
       at: 20,
-      if: fault === 'cut' || fault === 'stop-etcd',
+      applies: fault === 'cut' || fault === 'stop-etcd',
       first: 'stopped',
       text: 'NODE1 stops accepting writes',
       why: 'NODE1 could not renew its leader lease in etcd, although it kept retrying for 10 s.',
     },
     {
       at: 25,
-      if: fault === 'hang' && hasWatchdog === 1,
+      applies: fault === 'hang' && hasWatchdog === 1,
       first: 'restarting',
       text: 'The watchdog restarts NODE1',
       why: 'Patroni is frozen, so it has not reset the watchdog.',
     },
     {
       at: 30,
-      if: fault !== 'stop-etcd',
+      applies: fault !== 'stop-etcd',
       second: 'active',
       arbiter: 'NODE2 holds the lease',
       text: 'The leader lease expires, and NODE2 takes over',
@@ -264,14 +264,14 @@ const patroni: SplitBrainProduct = {
     },
     {
       at: 30,
-      if: fault === 'stop-etcd',
+      applies: fault === 'stop-etcd',
       text: 'NODE2 cannot take over',
       why: 'Neither node can acquire the leader lease while etcd is down, so PostgreSQL stays read-only.',
     },
     {
       isRepair: true,
       at: 10,
-      if: fault === 'stop-etcd',
+      applies: fault === 'stop-etcd',
       first: 'active',
       text: 'NODE1 holds the lease again and accepts writes',
       why: 'An up-to-date replica could also acquire the lease. The simulation assumes that NODE1 is first.',
@@ -279,7 +279,7 @@ const patroni: SplitBrainProduct = {
     {
       isRepair: true,
       at: 10,
-      if: fault !== 'stop-etcd',
+      applies: fault !== 'stop-etcd',
       first: 'passive',
       text: 'NODE1 rejoins as a replica of NODE2',
       why: 'The simulation assumes that “use_pg_rewind” is enabled, so any writes that exist only on NODE1 are erased.',
@@ -289,14 +289,14 @@ const patroni: SplitBrainProduct = {
 
 const sentinel: SplitBrainProduct = {
   name: 'Redis Sentinel',
-  parts: {
+  diagramLabels: {
     address: 'Writable master',
-    heldTwice: 'Two masters accept writes',
+    duplicateAddressWarning: 'Two masters accept writes',
     link: 'replication',
     resource: 'Redis',
-    activeWord: 'writable',
-    passiveWord: 'replica',
-    arbiter: { name: 'Sentinels', word: 'NODE1 is the master' },
+    activeLabel: 'writable',
+    passiveLabel: 'replica',
+    arbiter: { name: 'Sentinels', statusText: 'NODE1 is the master' },
   },
   question: () =>
     'A network partition separates NODE1 and some of its clients from the rest of the network. Which node accepts writes a minute later?',
@@ -314,7 +314,12 @@ const sentinel: SplitBrainProduct = {
   // The timings use the Redis settings down-after-milliseconds=30000 and min-replicas-max-lag=10.
   // In a real test, the election took 1 to 2 s.
   steps: ({ choices: [hasFourSentinels, requiresReplica] }) => [
-    { at: 10, if: requiresReplica === 1, first: 'stopped', text: 'NODE1 stops accepting writes' },
+    {
+      at: 10,
+      applies: requiresReplica === 1,
+      first: 'stopped',
+      text: 'NODE1 stops accepting writes',
+    },
     {
       at: 30,
       arbiter: 'Two agree that NODE1 is down',
@@ -323,14 +328,14 @@ const sentinel: SplitBrainProduct = {
     },
     {
       at: 32,
-      if: hasFourSentinels === 1,
+      applies: hasFourSentinels === 1,
       arbiter: '2 of 4 are not a majority',
       text: 'The Sentinels cannot promote NODE2',
       why: 'A failover requires a majority: 3 of the 4 Sentinels.',
     },
     {
       at: 32,
-      if: hasFourSentinels === 0,
+      applies: hasFourSentinels === 0,
       second: requiresReplica ? 'stopped' : 'active',
       arbiter: '2 of 3 promoted NODE2',
       text: 'The Sentinels promote NODE2',
@@ -341,7 +346,7 @@ const sentinel: SplitBrainProduct = {
     {
       isRepair: true,
       at: 1,
-      if: hasFourSentinels === 1,
+      applies: hasFourSentinels === 1,
       first: 'active',
       arbiter: 'NODE1 is the master',
       text: 'NODE1 is still the master',
@@ -349,7 +354,7 @@ const sentinel: SplitBrainProduct = {
     {
       isRepair: true,
       at: 10,
-      if: hasFourSentinels === 0,
+      applies: hasFourSentinels === 0,
       first: 'passive',
       second: 'active',
       arbiter: 'NODE2 is the master',

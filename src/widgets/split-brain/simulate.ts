@@ -58,10 +58,14 @@ function applyStep(
   events: readonly SplitBrainEvent[],
   step: FaultResponseEvent,
 ): readonly SplitBrainEvent[] {
-  const { at, text, why = '', decidedAt = at, needs = {}, fences, arbiter } = step;
+  const { at, text, why = '', decidedAt = at, requiredStates = {}, fences, arbiter } = step;
   const statesAtDecision = nodeStatesAtTime(events, decidedAt);
-  const { first = statesAtDecision.first, second = statesAtDecision.second } = needs;
-  if (step.if === false || first !== statesAtDecision.first || second !== statesAtDecision.second)
+  const { first = statesAtDecision.first, second = statesAtDecision.second } = requiredStates;
+  if (
+    step.applies === false ||
+    first !== statesAtDecision.first ||
+    second !== statesAtDecision.second
+  )
     return events;
   const before = nodeStatesAtTime(events, at);
   const nodes = { first: step.first ?? before.first, second: step.second ?? before.second };

@@ -30,11 +30,11 @@ export interface FaultResponseEvent extends Partial<NodePairState> {
   readonly at: number;
   readonly text: string;
   readonly why?: string;
-  readonly if?: boolean;
+  readonly applies?: boolean;
   /** The states that the nodes must be in for this event to occur. */
-  readonly needs?: Partial<NodePairState>;
+  readonly requiredStates?: Partial<NodePairState>;
   /**
-   * The time at which `needs` is checked, if earlier than `at`. A fencing request completes even if
+   * The time at which `requiredStates` is checked, if earlier than `at`. A fencing request completes even if
    * its sender is fenced meanwhile.
    */
   readonly decidedAt?: number;
@@ -60,23 +60,23 @@ export type LinkTraffic = 'advertisements' | 'heartbeats' | 'replication';
 interface DiagramLabels {
   /** The address or role that clients connect to, and the warning if both nodes have it. */
   readonly address: string;
-  readonly heldTwice: string;
+  readonly duplicateAddressWarning: string;
   readonly link: LinkTraffic;
   /** The resource that fails over, and its state on the active and the passive node. */
   readonly resource: string;
-  readonly activeWord: string;
-  readonly passiveWord: string;
+  readonly activeLabel: string;
+  readonly passiveLabel: string;
   /** The process that manages the resource, if it can fail separately. */
   readonly manager?: string;
   readonly hasFenceDevices?: true;
   /** The service that chooses the active node, and its initial state. */
-  readonly arbiter?: { readonly name: string; readonly word: string };
+  readonly arbiter?: { readonly name: string; readonly statusText: string };
 }
 
 /** A high-availability product and its response when the nodes lose contact. */
 export interface SplitBrainProduct {
   readonly name: string;
-  readonly parts: DiagramLabels;
+  readonly diagramLabels: DiagramLabels;
   /** Asks which node serves clients `questionTime` seconds after a link failure. */
   readonly question: (settings: SplitBrainSettings) => string;
   readonly questionTime: number;

@@ -30,8 +30,8 @@ export const Fault = {
     setting: settings,
     until: ['mended'],
   },
-  allowedChildren: 'optional-words',
-  namesState: true,
+  allowedChildren: 'optional-text',
+  selectsState: true,
   example: '<Fault product="keepalived" does="freeze">freeze NODE1</Fault>',
   toMarkdown: ({ childrenMarkdown }) => childrenMarkdown,
 } satisfies Widget;

@@ -30,7 +30,9 @@ function stageInRun(scenario: Scenario, { run: id, at = 'end', from }: StateName
   const end = at === 'end' ? run.end : instantOf(at);
   return {
     ...stateAt(run, end),
-    ...(from !== undefined && { leadUp: () => statesLeadingUp(run, instantOf(from), end) }),
+    ...(from !== undefined && {
+      precedingStates: () => statesLeadingUp(run, instantOf(from), end),
+    }),
   };
 }
 

@@ -50,7 +50,7 @@ export const Step = {
   },
   choices: { still: ['true'] },
   allowedChildren: 'nothing',
-  namesState: true,
+  selectsState: true,
   example: '<Step run="suspend-and-resume" at="59s" says="Closed logs wait on disk L." />',
   toMarkdown({ attributes, earlier = [] }, scenarios) {
     const { says = '', check } = attributes;

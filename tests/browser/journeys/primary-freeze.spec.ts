@@ -96,7 +96,7 @@ test('The Freeze button starts the race between the four timeouts', async ({ pag
   await advanceClock(page, 500);
   await expect(bars('running')).toHaveCount(4);
   await advanceClock(page, 20_000);
-  await expect(bars('decides')).toHaveAttribute('data-term', 'heartbeat timeout');
+  await expect(bars('decisive')).toHaveAttribute('data-term', 'heartbeat timeout');
   await freeze.expectState({ owner: 'SQL2', playing: false });
 });
 

@@ -45,7 +45,7 @@ test('answers about a lookup are kept if text is added, and cleared if it is rep
   const questions = () => vi.mocked(FollowUpQuestions).mock.lastCall?.[0];
   const answersAfterEntering = (value: string) => {
     const field = openLookup();
-    questions()?.onAnswer({ label: 'Yes', yes: ['1177'] });
+    questions()?.onAnswer({ label: 'Yes', confirmed: ['1177'] });
     fireEvent.input(field, { target: { value } });
     vi.runOnlyPendingTimers();
     return questions()?.answerLabels;

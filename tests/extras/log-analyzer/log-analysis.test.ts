@@ -178,7 +178,7 @@ test.each([
     `12/20/2026 2:14:09 AM 1069 Error Cluster resource 'R' of type '${type}' in clustered role 'G' failed.`,
   );
   expect(found).not.toEqual([]);
-  expect(found).toEqual(analyze('1069', { yes: [answer] }).slugs);
+  expect(found).toEqual(analyze('1069', { confirmed: [answer] }).slugs);
 });
 
 test('generic events that appear after every kind of failure do not suggest a cause', () => {
@@ -188,10 +188,10 @@ test('generic events that appear after every kind of failure do not suggest a ca
 });
 
 test('answering the follow-up question updates the evidence for the top cause', () => {
-  const [askedEventId = ''] = analyze('1135').question?.choices[0]?.yes ?? [];
+  const [askedEventId = ''] = analyze('1135').question?.choices[0]?.confirmed ?? [];
   expect(isEventId(askedEventId)).toBe(true);
-  const rankedAfterYes = analyze('1135', { yes: [askedEventId] }).rankedCauses;
-  const rankedAfterNo = analyze('1135', { no: [askedEventId] }).rankedCauses;
+  const rankedAfterYes = analyze('1135', { confirmed: [askedEventId] }).rankedCauses;
+  const rankedAfterNo = analyze('1135', { ruledOut: [askedEventId] }).rankedCauses;
   expect(rankedAfterYes[0]?.matchedEvidence).toContain(askedEventId);
   expect(rankedAfterNo[0]?.missing).not.toContain(askedEventId);
 });
@@ -254,8 +254,8 @@ test.each(['PS C:\\> ', '[PS] C:\\>', '[N1]: PS C:\\Users> $events = '])(
 );
 
 test('the reader is not told to look for an event that they have ruled out', () => {
-  const missingWith = (no: string[]) =>
-    analyze('1135', { no }).rankedCauses.flatMap(({ missing }) => missing);
+  const missingWith = (ruledOut: string[]) =>
+    analyze('1135', { ruledOut }).rankedCauses.flatMap(({ missing }) => missing);
   expect(missingWith([])).toContain('1153');
   expect(missingWith(['1153'])).not.toContain('1153');
 });

@@ -39,7 +39,7 @@ export function articleFixture(
     tags: [tagFixture('SCC')],
     category: categoryFixture('Exchange Server'),
     appliesTo: ['Exchange Server 2007'],
-    also: [],
+    searchTerms: [],
     aliases: [],
     direction: undefined,
     minutes: 1,

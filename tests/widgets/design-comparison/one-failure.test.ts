@@ -28,11 +28,11 @@ test('the figure offers every failure that is simulated for all four designs', (
 test.each(comparisons)('$id has the results of the comparison table', ({ id, outcomes }) => {
   expect(outcomes).toHaveLength(4);
   for (const outcome of outcomes) {
-    const { text, loss } = table[outcome.design][id];
+    const { text, lossText } = table[outcome.design][id];
     const verdict = verdictOf(outcome);
     expect(outcome.cell).toEqual(table[outcome.design][id]);
     expect(verdict.text.replaceAll(/\s/g, ' ')).toContain(text);
-    expect(verdict.details?.[1] ?? '').toBe(loss);
+    expect(verdict.details?.[1] ?? '').toBe(lossText);
   }
 });
 
@@ -42,7 +42,7 @@ test.each(comparisons)(
     const [standalone = 0] = outcomes.map(downtimeOf);
     for (const outcome of outcomes) {
       const { tone } = verdictOf(outcome);
-      expect(tone === 'pending').toBe(outcome.cell.recovery === 'hand');
+      expect(tone === 'pending').toBe(outcome.cell.recovery === 'manual');
       expect(outcome.isProtected).toBe(downtimeOf(outcome) < standalone / 2);
       expect(tone === 'failed').toBe(outcome.cell.recovery === 'repair');
     }

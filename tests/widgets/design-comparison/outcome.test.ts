@@ -81,7 +81,7 @@ test('a purged mailbox is extracted, and SCR warns against activation', () => {
   const outcomes = outcomesOf('mailbox-purged');
   for (const { cell } of outcomes) expect(cell.text).toMatch(/^Extract/);
   expect(outcomes.at(-1)?.reason).toMatch(/not activate/);
-  expect(outcomes[0]?.cell.loss).toMatch(/needs the logs/);
+  expect(outcomes[0]?.cell.lossText).toMatch(/needs the logs/);
 });
 
 test('a downtime of an hour or more reads as it does in the player', () => {

@@ -25,7 +25,7 @@ test.each(settings)('$design has the results of the comparison table', ({ design
   ]);
   for (const { fault, verdict, loss } of cases.slice(0, 2)) {
     expect(verdict.replaceAll(/\s/g, ' ')).toContain(table[design][fault].text);
-    expect(loss).toBe(table[design][fault].loss);
+    expect(loss).toBe(table[design][fault].lossText);
   }
 });
 

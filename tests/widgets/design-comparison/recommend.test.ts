@@ -46,10 +46,22 @@ function unmetRequirements(
   const fails = (faults: readonly FaultId[], isWrong: (fault: FaultId) => boolean): string[] =>
     faults.filter(isWrong);
   return [
-    ...fails(alone === 'server' ? serverFaults : [], (fault) => row[fault].recovery !== 'itself'),
-    ...fails(alone === 'disks' ? equipmentFaults : [], (fault) => row[fault].recovery !== 'itself'),
-    ...fails(lost === 'newest' ? equipmentFaults : [], (fault) => row[fault].lost === 'backup'),
-    ...fails(lost === 'nothing' ? equipmentFaults : [], (fault) => row[fault].lost !== 'nothing'),
+    ...fails(
+      alone === 'server' ? serverFaults : [],
+      (fault) => row[fault].recovery !== 'automatic',
+    ),
+    ...fails(
+      alone === 'disks' ? equipmentFaults : [],
+      (fault) => row[fault].recovery !== 'automatic',
+    ),
+    ...fails(
+      lost === 'newest' ? equipmentFaults : [],
+      (fault) => row[fault].lossLevel === 'backup',
+    ),
+    ...fails(
+      lost === 'nothing' ? equipmentFaults : [],
+      (fault) => row[fault].lossLevel !== 'nothing',
+    ),
     ...fails(site === 'yes' ? ['site-lost'] : [], (fault) => row[fault].recovery === 'never'),
     ...(storage === 'no' && DESIGNS[design].sharesStorage ? ['shared storage'] : []),
     ...(cluster === 'no' && DESIGNS[design].infrastructure === 'a cluster' ? ['a cluster'] : []),
@@ -167,9 +179,9 @@ test('when no design meets the requirements, the suggested requirement changes a
 });
 
 test('the comparison table agrees with the advice on choosing between shared storage (SCC) and replication (CCR)', () => {
-  expect(serverFaults.filter((fault) => table.scc[fault].lost !== 'nothing')).toEqual([]);
-  expect(table.ccr['server-without-power'].lost).toBe('newest');
-  expect([table.scc['both-disks'].lost, table.ccr['both-disks'].lost]).toEqual([
+  expect(serverFaults.filter((fault) => table.scc[fault].lossLevel !== 'nothing')).toEqual([]);
+  expect(table.ccr['server-without-power'].lossLevel).toBe('newest');
+  expect([table.scc['both-disks'].lossLevel, table.ccr['both-disks'].lossLevel]).toEqual([
     'backup',
     'newest',
   ]);

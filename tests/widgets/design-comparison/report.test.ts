@@ -26,7 +26,7 @@ test.each(DESIGN_IDS)(
       const cell = table[design][fault];
       const result = singles.find(({ key }) => key === fault);
       expect(result?.explanation).toContain(cell.text);
-      expect(result?.loss).toBe(cell.loss);
+      expect(result?.loss).toBe(cell.lossText);
       expect(result?.runs[0]?.href).toBe(cell.kind === 'computed' ? cell.run.fragment : undefined);
       expect(result?.sources.length !== 0).toBe(cell.note !== undefined);
     }
@@ -51,7 +51,7 @@ test('a long log replay needs an administrator, not a repair', () => {
   const scenario = loadBuiltInScenario(faultScenarioOf('scr'));
   const busy = { ...scenario, parameters: { ...scenario.parameters, logGenerationPeriod: 2_000 } };
   const cell = cellOf('scr', busy, 'database-disk');
-  expect(cell).toMatchObject({ recovery: 'hand', lastVerb: 'activate-copy' });
+  expect(cell).toMatchObject({ recovery: 'manual', lastVerb: 'activate-copy' });
   expect(cell.kind === 'computed' && cell.downtimeMs).toBeGreaterThan(REPAIR_TIME_MS);
 });
 

@@ -38,12 +38,12 @@ describe('the design comparison table', () => {
     .filter(isComputed)
     .flatMap(({ name, cell }) => [
       { name, claimed: cell as FaultResult & { run: SimulationRunLink } },
-      ...(cell.otherwise ? [{ name: `${name}, otherwise`, claimed: cell.otherwise }] : []),
+      ...(cell.alternative ? [{ name: `${name}, otherwise`, claimed: cell.alternative }] : []),
     ]);
 
   test.each(runs)('$name matches the result of its linked run', ({ claimed }) => {
-    const { recovery, lost, text, loss } = claimed;
-    expect(resultOfLinkedRun(claimed.run)).toMatchObject({ recovery, lost, text, loss });
+    const { recovery, lossLevel, text, lossText } = claimed;
+    expect(resultOfLinkedRun(claimed.run)).toMatchObject({ recovery, lossLevel, text, lossText });
   });
 
   test('the table’s results for hardware faults and SCR site loss come from the simulator', () => {
@@ -68,7 +68,7 @@ describe('documented and simulated results', () => {
       'SCC recovers automatically from a power failure',
       'scc',
       'server-without-power',
-      { recovery: 'itself' },
+      { recovery: 'automatic' },
     ],
     [
       'LCR stays down until a power failure is repaired',
@@ -80,56 +80,56 @@ describe('documented and simulated results', () => {
       'LCR recovers manually from a database disk failure without data loss',
       'lcr',
       'database-disk',
-      { recovery: 'hand', lost: 'nothing' },
+      { recovery: 'manual', lossLevel: 'nothing' },
     ],
     [
       'SCC stays down until a failed database disk is repaired',
       'scc',
       'database-disk',
-      { recovery: 'repair', lost: 'nothing' },
+      { recovery: 'repair', lossLevel: 'nothing' },
     ],
     [
       'SCC loses 12 hours of mail when both disks fail',
       'scc',
       'both-disks',
-      { loss: '12 h of mail lost' },
+      { lossText: '12 h of mail lost' },
     ],
     [
       'LCR loses the newest log when both disks fail',
       'lcr',
       'both-disks',
-      { loss: '1 change lost' },
+      { lossText: '1 change lost' },
     ],
     [
       'CCR fails over automatically after a power failure and loses the newest log',
       'ccr',
       'server-without-power',
-      { recovery: 'itself', loss: '1 change lost' },
+      { recovery: 'automatic', lossText: '1 change lost' },
     ],
     [
       'CCR needs a manual move after a database disk failure',
       'ccr',
       'database-disk',
-      { recovery: 'hand' },
+      { recovery: 'manual' },
     ],
     ['SCC does not recover from the loss of its site', 'scc', 'site-lost', { recovery: 'never' }],
     [
       'SCR can recover a deleted mailbox from the lagged standby',
       'scr',
       'mailbox-purged',
-      { lost: 'nothing' },
+      { lossLevel: 'nothing' },
     ],
     [
       'CCR replicates a mailbox deletion, so only the backup has the mailbox',
       'ccr',
       'mailbox-purged',
-      { lost: 'backup' },
+      { lossLevel: 'backup' },
     ],
     [
       'SCR needs manual activation after the loss of a site',
       'scr',
       'site-lost',
-      { recovery: 'hand' },
+      { recovery: 'manual' },
     ],
   ])('the comparison table shows that %s', (_fact, design, fault, expected) => {
     expect(table[design][fault]).toMatchObject(expected);
@@ -143,9 +143,14 @@ test.each([
   ['array-away', 620, 'newest'],
 ] as const)(
   'CCR recovers from %s with a manual move in %i s (assumption: databaseAffectsGroup)',
-  (fault, seconds, lost) => {
+  (fault, seconds, lossLevel) => {
     const cell = table.ccr[fault];
-    expect(cell).toMatchObject({ recovery: 'hand', lastVerb: 'move', lost, note: 'ccr-disks' });
+    expect(cell).toMatchObject({
+      recovery: 'manual',
+      lastVerb: 'move',
+      lossLevel,
+      note: 'ccr-disks',
+    });
     expect(cell.kind === 'computed' && Math.round(cell.downtimeMs / 1_000)).toBe(seconds);
   },
 );

@@ -65,7 +65,7 @@ test('each bar is as long as its outage, and only the handoff begins with a clea
       outageIn(eventsOf(scenario, action)),
     ),
   );
-  expect(bars.map(({ steps }) => steps[0]?.look)).toEqual(['down', 'stopping']);
+  expect(bars.map(({ steps }) => steps[0]?.state)).toEqual(['down', 'stopping']);
   const moved = eventsOf(scenario, '0s move EXMBX NODE2').find(
     ({ kind }) => kind === 'group-moved',
   );

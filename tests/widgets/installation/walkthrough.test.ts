@@ -57,7 +57,7 @@ test.each([
 });
 
 test.each(['cable-disconnected', 'failed-over'])('%s plays an outage and its end', (name) => {
-  const states = [...(stage(name).leadUp?.() ?? []), stage(name)];
+  const states = [...(stage(name).precedingStates?.() ?? []), stage(name)];
   const isOnline = states.map(({ frame }) => frame.service === 'online');
   expect([isOnline[0], isOnline[1], isOnline.at(-1)]).toEqual([true, false, true]);
 });
@@ -69,7 +69,7 @@ test('the new cluster has only test users', () => {
 // Windows Server 2003 cannot add a dependency to an online resource (AddClusterResourceDependency).
 test('the dependencies are added one at a time while the database is offline', () => {
   const added = stage('dependencies-added');
-  const groups = [...(added.leadUp?.() ?? []), added].map(
+  const groups = [...(added.precedingStates?.() ?? []), added].map(
     ({ frame }) => frame.nodes[0]?.inventory?.groups[0],
   );
   expect(groups.map((group) => group?.requiredDisks)).toEqual([

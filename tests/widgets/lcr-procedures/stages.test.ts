@@ -7,7 +7,10 @@ import { outputOf, stageOf } from '#widgets/walkthrough/index.ts';
 
 const source = { scenario: loadBuiltInScenario('lcr'), set: LCR_STAGES };
 const stage = (name: string): Stage => stageOf(source, { stage: name });
-const played = (result: Stage): WalkthroughState[] => [...(result.leadUp?.() ?? []), result];
+const played = (result: Stage): WalkthroughState[] => [
+  ...(result.precedingStates?.() ?? []),
+  result,
+];
 const sidesOf = (state: WalkthroughState) => copyOf(state).logShipping.sides;
 const logNumbersOf = (state: WalkthroughState, side: 0 | 1): number[] =>
   sidesOf(state)[side].logs.map(({ log }) => log);

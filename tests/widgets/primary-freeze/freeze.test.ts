@@ -18,7 +18,7 @@ const plan = planOf(loadScenario('ag-three-replicas'));
 test.each<[FreezeTarget, number, string, string, string | null]>([
   ['machine', 8, 'pause', 'SQL1', null],
   ['machine', 15, 'restart', 'SQL1', 'lease'],
-  ['machine', 25, 'moves', 'SQL2', 'heartbeat'],
+  ['machine', 25, 'failover', 'SQL2', 'heartbeat'],
   ['process', 12, 'restart', 'SQL1', 'lease'],
   ['queries', 12, 'pause', 'SQL1', null],
   ['queries', 40, 'restart', 'SQL1', 'health'],
@@ -32,7 +32,7 @@ test.each<[FreezeTarget, number, string, string, string | null]>([
 
 test('when SQL Server freezes for a minute, the explanation mentions the failed restart', () => {
   const outcome = freezeOutcomeOf(simulateFreeze(plan, { target: 'process', seconds: 60 }));
-  expect(outcome).toMatchObject({ kind: 'moves', decidingTimeout: 'lease' });
+  expect(outcome).toMatchObject({ kind: 'failover', decidingTimeout: 'lease' });
   expect(outcome.why).toContain(
     'The cluster cannot restart AG1 on SQL1, because SQL Server is not responding.',
   );
@@ -48,7 +48,7 @@ test('once SQL2 takes over, a longer freeze does not lengthen the outage', () =>
 test('a longer freeze has a more severe outcome each time it exceeds another timeout, and never a milder one', () => {
   const { machine, process, queries } = findFreezeThresholds(plan);
   const outcomesOf = ({ zones }: typeof machine): string[] => zones.map(({ kind }) => kind);
-  expect(outcomesOf(machine)).toEqual(['pause', 'restart', 'moves']);
+  expect(outcomesOf(machine)).toEqual(['pause', 'restart', 'failover']);
   expect(outcomesOf(process).slice(0, 2)).toEqual(['pause', 'restart']);
   expect(outcomesOf(queries)).toEqual(['pause', 'restart']);
   const expiryOf = (id: string) => machine.expiries.find((expiry) => expiry.id === id)?.seconds;
@@ -69,7 +69,7 @@ test('two timeouts that have the same outcome each get a row in the table', () =
   ]);
 });
 
-test('the text says that the result depends on timing only for durations at which it can vary', () => {
+test('the text statusTexts that the result depends on timing only for durations at which it can vary', () => {
   const thresholds = findFreezeThresholds(plan);
   const descriptionOf = (target: FreezeTarget, seconds: number) => {
     const run = simulateFreeze(plan, { target, seconds });
@@ -123,13 +123,13 @@ test.each([
     title: 'after SQL Server crashes, the dials monitor SQL2 and show that the session has ended',
     done: ['0 crash SQL1.sql'],
     at: 15,
-    says: ['not triggered', 'closed by SQL1', 'not triggered', 'not triggered'],
+    statusTexts: ['not triggered', 'closed by SQL1', 'not triggered', 'not triggered'],
   },
   {
     title: 'after a power failure, the lease and health check are unmonitored',
     done: ['0 power-off SQL1'],
     at: 12,
-    says: ['not enforced', 'expired at 0:10', 'checked by every node', 'not enforced'],
+    statusTexts: ['not enforced', 'expired at 0:10', 'checked by every node', 'not enforced'],
   },
   {
     title:
@@ -137,56 +137,56 @@ test.each([
     scenario: 'ag-no-witness',
     done: ['0 power-off SQL2'],
     at: 60,
-    says: ['does not apply', 'expired at 0:10', 'expired at 0:20', 'does not apply'],
+    statusTexts: ['does not apply', 'expired at 0:10', 'expired at 0:20', 'does not apply'],
   },
   {
     title: 'after a second crash, heartbeats are healthy but there is no primary',
     scenario: 'ag-two-replicas',
     done: ['0 crash SQL1.sql', '600 start-service SQL1.sql', '7200 crash SQL2.sql'],
     at: 7_210,
-    says: ['does not apply', 'closed by SQL2', 'not triggered', 'does not apply'],
+    statusTexts: ['does not apply', 'closed by SQL2', 'not triggered', 'does not apply'],
   },
   {
     title: 'an expired session timeout is still shown once the replica has resynchronised',
     scenario: 'ag-silent-secondary',
     done: ['0 hang-service SQL2.sql', '30 wake SQL2.sql'],
     at: 40,
-    says: ['not triggered', 'expired at 0:10', 'not triggered', 'not triggered'],
+    statusTexts: ['not triggered', 'expired at 0:10', 'not triggered', 'not triggered'],
   },
   {
     title: 'after a failover, a timeout that expired without causing it is still shown',
     done: ['0 hang-service SQL1.sql', '60 wake SQL1.sql'],
     at: 70,
-    says: ['triggered at 0:09', 'expired at 0:10', 'not triggered', 'not triggered'],
+    statusTexts: ['triggered at 0:09', 'expired at 0:10', 'not triggered', 'not triggered'],
   },
   {
     title: 'a lease that expired on a frozen server is detected when the server resumes',
     done: ['0 hang SQL1', '15 wake SQL1'],
     at: 30,
-    says: ['detected at 0:15', 'expired at 0:10', 'not triggered', 'not triggered'],
+    statusTexts: ['detected at 0:15', 'expired at 0:10', 'not triggered', 'not triggered'],
   },
   {
     title: 'an expiry is timed from the first action, even if the outage began later',
     done: ['0 suspend-copy SQL3.sql', '60 power-off SQL1'],
     at: 72,
-    says: ['not enforced', 'expired at 1:10', 'checked by every node', 'not enforced'],
+    statusTexts: ['not enforced', 'expired at 1:10', 'checked by every node', 'not enforced'],
   },
   {
     title: 'a session that is closed long after the outage did not time out',
     done: ['0 move AG1 SQL2', '60 restart SQL3'],
     at: 200,
-    says: ['not triggered', 'closed by SQL3', 'not triggered', 'not triggered'],
+    statusTexts: ['not triggered', 'closed by SQL3', 'not triggered', 'not triggered'],
   },
   {
     title: 'a node that loses its network does not trigger the heartbeat timeout at once',
     scenario: 'ag-two-replicas',
     done: ['0 cut SQL2.public'],
     at: 0.5,
-    says: ['not triggered', 'checked by SQL1', 'checked by every node', 'not triggered'],
+    statusTexts: ['not triggered', 'checked by SQL1', 'checked by every node', 'not triggered'],
   },
 ])(
   'the timeout indicators show the expected status: $title',
-  ({ scenario = 'ag-three-replicas', done, at, says }) => {
+  ({ scenario = 'ag-three-replicas', done, at, statusTexts }) => {
     const scenarioPlan = planOf(loadScenario(scenario));
     const from = scenarioPlan.scenario.start + 1;
     const actions = done.map((line) => {
@@ -200,7 +200,7 @@ test.each([
     const dialLabels = replicas?.timeouts.map(
       (dial) => `${dial.name}: ${dial.statusText.replace('\u00a0', ' ')}`,
     );
-    expect(dialLabels).toEqual(DIAL_NAMES.map((name, index) => `${name}: ${says[index]}`));
+    expect(dialLabels).toEqual(DIAL_NAMES.map((name, index) => `${name}: ${statusTexts[index]}`));
   },
 );
 

@@ -52,7 +52,7 @@ test.each(['ag-three-replicas', 'ag-faults-2016', 'ag-faults-patient'])(
       for (const seconds of [5, 9, 10, 11, 20, 21, 26, 45, 70]) {
         const run = simulateFreeze(scenarioPlan, { target, seconds });
         const bars = barsOf(run, Infinity);
-        const deciding = bars.filter(({ state }) => state === 'decides').map(({ id }) => id);
+        const deciding = bars.filter(({ state }) => state === 'decisive').map(({ id }) => id);
         expect(deciding.join()).toBe(freezeOutcomeOf(run).decidingTimeout ?? '');
         for (const { state, length, used } of bars.filter((bar) => bar.state !== 'cancelled')) {
           expect(state === 'reset').toBe(length >= seconds * 1_000);
@@ -68,7 +68,7 @@ test.each([25, 40])(
   (seconds) => {
     const run = simulateFreeze(plan, { target: 'process', seconds });
     const [lease, , , health] = barsOf(run, Infinity);
-    expect(lease?.state).toBe('decides');
+    expect(lease?.state).toBe('decisive');
     expect(health).toMatchObject({ state: 'cancelled', after: lease?.after, used: lease?.after });
   },
 );
@@ -80,7 +80,7 @@ test('a higher heartbeat threshold lengthens its bar, so the lease decides a 25 
     [95_201, 'wake SQL1'],
   );
   const [lease, , heartbeat] = barsOf(run, Infinity);
-  expect(lease).toMatchObject({ state: 'decides', after: 25_000 });
+  expect(lease).toMatchObject({ state: 'decisive', after: 25_000 });
   expect(heartbeat).toMatchObject({ state: 'reset', duration: 41_000, used: 25_000 });
   expect(heartbeat?.length).toBeGreaterThan(40_000);
 });

@@ -147,7 +147,7 @@ test('a total of one vote is described in the singular', () => {
   expect(quorumSubheading(stateAfter(1, null, [off(1)]))).toContain('1 of 1 vote in');
 });
 
-const force = (place: SiteLocation): QuorumAction => ({ kind: 'force', place });
+const force = (site: SiteLocation): QuorumAction => ({ kind: 'force', site });
 const witnessPower = (isOn: boolean): QuorumAction => ({ kind: 'witness', isOn });
 
 test.each<[SiteLocation | null, QuorumAction[]]>([

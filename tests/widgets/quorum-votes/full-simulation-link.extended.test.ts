@@ -24,17 +24,17 @@ import {
 } from '#widgets/quorum-votes/index.ts';
 
 const dependsOnChance = (quorumState: QuorumState): boolean =>
-  evaluatedPartitionsOf(quorumState).some(({ verdict }) => verdict === 'toss');
+  evaluatedPartitionsOf(quorumState).some(({ verdict }) => verdict === 'tie');
 
 /** Returns the available actions. Testing one of the two nodes in each site is enough. */
 function availableQuorumActions(quorumState: QuorumState): readonly QuorumAction[] {
   const { servers, isWitnessOn, isCut } = quorumState.cluster;
   const isRunning = (site: string): boolean =>
-    servers.some(({ place, isOn }) => isOn && place === site);
+    servers.some((server) => server.isOn && server.site === site);
   const forceable = MAIN_SITES.filter((site) =>
     evaluatedPartitionsOf(quorumState).some(
       ({ verdict, servers: members }) =>
-        verdict === 'stops' && members.some(({ place }) => place === site),
+        verdict === 'no-quorum' && members.some((server) => server.site === site),
     ),
   );
   return [
@@ -44,7 +44,7 @@ function availableQuorumActions(quorumState: QuorumState): readonly QuorumAction
     ...MAIN_SITES.map((site): QuorumAction => ({ kind: 'site', site, isOn: !isRunning(site) })),
     { kind: 'witness', isOn: !isWitnessOn },
     { kind: 'link', isCut: !isCut },
-    ...forceable.map((place): QuorumAction => ({ kind: 'force', place })),
+    ...forceable.map((site): QuorumAction => ({ kind: 'force', site })),
   ];
 }
 
@@ -64,7 +64,7 @@ function endOfRun(plan: Plan, run: string): { running: readonly string[]; owner:
 
 const onlineNodesOf = (quorumState: QuorumState): readonly string[] =>
   evaluatedPartitionsOf(quorumState)
-    .filter(({ verdict }) => verdict === 'goes on')
+    .filter(({ verdict }) => verdict === 'quorate')
     .flatMap(({ servers }) => servers.map(({ id }) => id));
 
 /** Applies seeded random failures and repairs, skipping any whose result cannot be predicted. */
@@ -132,20 +132,20 @@ test.each(CASES)(
 test.each(CASES)(
   'the site with forced quorum wins after reconnection in both simulations (event 5396): $product, witness in the $witness site',
   ({ product, witness, scenario }) => {
-    const place = witness === 'first' ? 'second' : 'first';
+    const site = witness === 'first' ? 'second' : 'first';
     const quorumState = (
       [
         { kind: 'link', isCut: true },
-        { kind: 'force', place },
+        { kind: 'force', site },
         { kind: 'link', isCut: false },
       ] as const
     ).reduce(applyQuorumAction, initialQuorumState(evenlySplitDesign(4, witness, product)));
-    expect(activeSitesOf(quorumState)).toEqual([place]);
+    expect(activeSitesOf(quorumState)).toEqual([site]);
     const plan = planOf(loadScenario(scenario));
     const run = linkToFullSimulation(quorumState)?.run ?? '';
     const { owner, running } = endOfRun(plan, run);
     expect(running).toEqual(['NODE1', 'NODE2', 'NODE3', 'NODE4']);
-    expect(place === 'first' ? ['NODE1', 'NODE2'] : ['NODE3', 'NODE4']).toContain(owner);
+    expect(site === 'first' ? ['NODE1', 'NODE2'] : ['NODE3', 'NODE4']).toContain(owner);
   },
 );
 
@@ -175,7 +175,7 @@ test('there is no link to the full simulation if no scenario matches or the surv
     expect(
       linkToFullSimulation(applyQuorumAction(initialQuorumState(unsupportedDesign), cut)),
     ).toBeNull();
-  const forced = [cut, { kind: 'force', place: 'first' } as const].reduce(
+  const forced = [cut, { kind: 'force', site: 'first' } as const].reduce(
     applyQuorumAction,
     initialQuorumState(design),
   );

@@ -75,9 +75,9 @@ function runningNodesAfter(plan: Plan, actions: readonly string[]): string[] {
 function onlineNodesInSimulator(design: QuorumDesign, actions: readonly QuorumAction[]): string[] {
   const isCut = actions.some(({ kind }) => kind === 'link');
   const plan = planOf(parseScenarioFile(scenarioYaml(design, isCut), 'votes.yaml'));
-  const setupActions = design.servers.flatMap((place, index) =>
+  const setupActions = design.servers.flatMap((site, index) =>
     plan.scenario.networks
-      .filter(({ id }) => id !== 'outside' && !NETWORKS[place].includes(id))
+      .filter(({ id }) => id !== 'outside' && !NETWORKS[site].includes(id))
       .map(({ id }) => `0s cut NODE${index + 1}.${id}`),
   );
   const timedActions = actions.flatMap((quorumAction, index) =>
@@ -91,7 +91,7 @@ function onlineNodesByQuorum(design: QuorumDesign, actions: readonly QuorumActio
     actions.reduce(applyQuorumAction, initialQuorumState(design)),
   );
   return partitions
-    .filter(({ verdict }) => verdict === 'goes on')
+    .filter(({ verdict }) => verdict === 'quorate')
     .flatMap(({ servers }) => servers.map(({ id }) => id));
 }
 
@@ -157,7 +157,11 @@ function randomActions(
       quorumState,
       actions[seededRandomIntegerBelow(actions.length, seed, 'deed', step)] as QuorumAction,
     );
-    if (evaluatedPartitionsOf(next).some(({ verdict }) => verdict === 'open' || verdict === 'toss'))
+    if (
+      evaluatedPartitionsOf(next).some(
+        ({ verdict }) => verdict === 'undocumented' || verdict === 'tie',
+      )
+    )
       break;
     quorumState = next;
   }
@@ -181,7 +185,7 @@ test.each(PRODUCTS)(
     const blocked = [...off(1, 2), ...on(1)].reduce(applyQuorumAction, initialQuorumState(design));
     expect(explainQuorumPerSite(blocked)[0]?.why).toMatch(/NODE1 is outdated.*NODE2/);
     expect(
-      onlineNodesByQuorum(design, [...blocked.actions, { kind: 'force', place: 'first' }]),
+      onlineNodesByQuorum(design, [...blocked.actions, { kind: 'force', site: 'first' }]),
     ).toEqual(['NODE1']);
   },
 );

@@ -27,7 +27,7 @@ const off = (...numbers: number[]): QuorumAction[] =>
 const on = (...numbers: number[]): QuorumAction[] =>
   numbers.map((number) => ({ kind: 'power', server: `NODE${number}`, isOn: true }));
 const lose = (site: 'first' | 'second'): QuorumAction => ({ kind: 'site', site, isOn: false });
-const force = (place: SiteLocation): QuorumAction => ({ kind: 'force', place });
+const force = (site: SiteLocation): QuorumAction => ({ kind: 'force', site });
 const noWitness: QuorumAction = { kind: 'witness', isOn: false };
 const cut: QuorumAction = { kind: 'link', isCut: true };
 const cutThird: QuorumAction = { kind: 'third-link', isCut: true };
@@ -46,13 +46,15 @@ function stateAfter(
   return actions.reduce(applyQuorumAction, initialQuorumState(design));
 }
 
-/** Returns the numbers of the online nodes, or `toss` or `open` if the result is uncertain. */
+/** Returns the numbers of the online nodes, or `tie` or `undocumented` if the result is uncertain. */
 function onlineNodes(quorumState: QuorumState): string {
   const partitions = evaluatedPartitionsOf(quorumState);
-  const uncertain = partitions.find(({ verdict }) => verdict === 'toss' || verdict === 'open');
+  const uncertain = partitions.find(
+    ({ verdict }) => verdict === 'tie' || verdict === 'undocumented',
+  );
   if (uncertain) return uncertain.verdict;
   const online = partitions
-    .filter(({ verdict }) => verdict === 'goes on')
+    .filter(({ verdict }) => verdict === 'quorate')
     .flatMap((partition) => partition.servers);
   return online.map(({ id }) => id.replace('NODE', '')).join(' ');
 }
@@ -106,7 +108,7 @@ test.each<Case>([
 test.each<Case>([
   // One of the two nodes has no vote, and either node could be the one that crashes (Microsoft,
   // Understanding quorum).
-  ['the result is unpredictable when one of two nodes crashes', 2, null, off(2), 'toss'],
+  ['the result is unpredictable when one of two nodes crashes', 2, null, off(2), 'tie'],
   [
     'four nodes with a witness survive three failures, one at a time',
     4,
@@ -126,21 +128,15 @@ test.each<Case>([
     3,
     null,
     off(3, 2),
-    'toss',
+    'tie',
   ],
-  [
-    'either site may survive when four nodes without a witness split evenly',
-    4,
-    null,
-    [cut],
-    'toss',
-  ],
+  ['either site may survive when four nodes without a witness split evenly', 4, null, [cut], 'tie'],
   [
     'the result stays unknown if a node fails after an even split',
     4,
     null,
     [cut, ...off(1)],
-    'toss',
+    'tie',
   ],
   // With a witness, the total never falls below three votes (AskCore blog on dynamic witness).
   ['the last node stops when its witness fails', 2, 'third', [...off(2), noWitness], ''],
@@ -150,14 +146,14 @@ test.each<Case>([
     4,
     'third',
     [noWitness, cut],
-    'toss',
+    'tie',
   ],
   [
     'the result is unknown when the witness and then one of two nodes fail, because sources disagree',
     2,
     'third',
     [noWitness, ...off(2)],
-    'open',
+    'undocumented',
   ],
   // Forced quorum ends as soon as there are enough votes again (Microsoft, Manage quorum).
   [
@@ -172,7 +168,7 @@ test.each<Case>([
     4,
     'third',
     [...off(4, 3, 2, 1), ...on(4)],
-    'open',
+    'undocumented',
   ],
 ])(
   'the expected nodes stay online under the quorum rules of Windows Server 2012 R2 and later: %s',
@@ -184,7 +180,7 @@ test.each<Case>([
 test.each<Case>([
   // The two-node cases follow the two_node option in the votequorum(5) manual page.
   ['one of two nodes stays online when the other fails', 2, null, off(2), '1'],
-  ['either of two partitioned nodes may fence the other first', 2, null, [cut], 'toss'],
+  ['either of two partitioned nodes may fence the other first', 2, null, [cut], 'tie'],
   ['after a full shutdown, one node waits for the other', 2, null, [...off(1, 2), ...on(1)], ''],
   [
     'after a full shutdown, the cluster starts once both nodes are back',
@@ -264,7 +260,7 @@ test('votes never exceed the total, and at most one partition has quorum unless 
           const partitions = evaluatedPartitionsOf(
             stateAfter(servers, witness, [...off(...failedNodes), cut], product),
           );
-          expect(partitions.filter(({ verdict }) => verdict === 'goes on').length).toBeLessThan(2);
+          expect(partitions.filter(({ verdict }) => verdict === 'quorate').length).toBeLessThan(2);
           for (const { votes, minVotes, total } of partitions) {
             expect(votes).toBeLessThanOrEqual(total);
             expect(minVotes).toBeGreaterThanOrEqual(0);

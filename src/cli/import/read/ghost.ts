@@ -60,7 +60,7 @@ export function readGhostExport(text: string, file: string): FoundPosts {
   const postsAndPages = tables['posts'] ?? [];
   const skipped = postsAndPages.filter(isPage).map(({ title }) => {
     const detail = scalarToString(title);
-    return { message: SKIPPED_PAGE_MESSAGE, detail, place: `${file}:${lineOf(detail)}` };
+    return { message: SKIPPED_PAGE_MESSAGE, detail, location: `${file}:${lineOf(detail)}` };
   });
   const posts = postsAndPages
     .filter((post) => !isPage(post))

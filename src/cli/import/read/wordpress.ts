@@ -247,7 +247,7 @@ export function readWordpressExport(text: string, file: string): FoundPosts {
       skipped.push({
         message: type === '' ? DAMAGED_ENTRY_MESSAGE : SKIPPED_PAGE_MESSAGE,
         detail,
-        place: `${file}:${line}`,
+        location: `${file}:${line}`,
       });
     }
     return type === 'post' && !isTrashed ? [postOf(item, line, site)] : [];
@@ -258,7 +258,7 @@ export function readWordpressExport(text: string, file: string): FoundPosts {
     skipped.push({
       message: TRUNCATED_EXPORT_MESSAGE,
       detail,
-      place: `${file}:${text.trimEnd().split('\n').length}`,
+      location: `${file}:${text.trimEnd().split('\n').length}`,
     });
   }
   return { posts, skipped };

@@ -18,7 +18,7 @@ export interface LinkReference {
   /** True if the link contains only an image. */
   readonly wrapsImage: boolean;
   /** Line and column, such as `12:3`. */
-  readonly place: string;
+  readonly location: string;
 }
 
 type Kind = LinkReference['kind'];
@@ -91,7 +91,7 @@ export function rewriteLinksAndImages(text: string, rewriteUrl: UrlRewriter): st
     if (node.type === 'definition') return '';
     const { line = 1, column = 1 } = node.position?.start ?? {};
     const replacementFor = (kind: Kind, url: string, wrapsImage = false): UrlReplacement =>
-      rewriteUrl({ kind, url, wrapsImage, place: `${line}:${column}` });
+      rewriteUrl({ kind, url, wrapsImage, location: `${line}:${column}` });
     if (node.type === 'html') {
       const newHtml = rewriteHtmlUrls(node.value, (kind, url, precedingHtml) => {
         const lines = precedingHtml.split('\n');
@@ -100,7 +100,7 @@ export function rewriteLinksAndImages(text: string, rewriteUrl: UrlRewriter): st
           kind,
           url,
           wrapsImage: false,
-          place: `${line + lines.length - 1}:${tagColumn}`,
+          location: `${line + lines.length - 1}:${tagColumn}`,
         });
       });
       if (newHtml === node.value) return undefined;

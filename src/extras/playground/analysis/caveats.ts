@@ -11,7 +11,7 @@ const hasFailedOver = ({ outcome, owners: [before, after] }: RunResult): boolean
 function changesSite({ servers }: Cluster, run: RunResult): boolean {
   const [before, after] = run.owners;
   const newOwner = hasFailedOver(run) ? after : run.recovery?.owner;
-  const siteOf = (node: string) => servers.find(({ id }) => id === node)?.place;
+  const siteOf = (node: string) => servers.find(({ id }) => id === node)?.site;
   return newOwner !== undefined && siteOf(before) !== siteOf(newOwner);
 }
 

@@ -32,7 +32,7 @@ export interface Change {
 /** True if the second site is only for disaster recovery, because it never takes over automatically. */
 function hasRecoverySite(cluster: Cluster): boolean {
   return (
-    hasTwoSites(cluster) && automaticFailoverNodes(cluster).every(({ place }) => place === 'first')
+    hasTwoSites(cluster) && automaticFailoverNodes(cluster).every(({ site }) => site === 'first')
   );
 }
 
@@ -100,7 +100,7 @@ function witnessChanges(cluster: Cluster): readonly Change[] {
 
 function voteChanges(cluster: Cluster): readonly Change[] {
   const nonVoters = cluster.servers.filter(
-    ({ hasVote, place }) => !hasVote && (place === 'first' || !hasRecoverySite(cluster)),
+    ({ hasVote, site }) => !hasVote && (site === 'first' || !hasRecoverySite(cluster)),
   );
   const secondSiteVoters = secondSiteVotersOf(cluster);
   const restore: Change = {
@@ -148,12 +148,12 @@ function replicaChanges(cluster: Cluster): readonly Change[] {
     .filter((change) => synchronousReplicaCount(change.cluster) <= limit);
 }
 
-function nodeAddition(cluster: Cluster, place: ClusterNode['place']): Change {
+function nodeAddition(cluster: Cluster, site: ClusterNode['site']): Change {
   const licence =
     cluster.servers.length === 2 ? WORKLOADS[cluster.workload].thirdNodeLicence : undefined;
   // A DAG starts to use a witness when its number of members becomes even.
   const needsWitness = ignoresWitness(cluster) && cluster.witness === null;
-  const changed = withAddedNode(cluster, place);
+  const changed = withAddedNode(cluster, site);
   const witnessNote = needsWitness
     ? ` With an even number of members, the DAG also uses a witness server${hasTwoSites(cluster) ? ', here in the first site' : ''}.`
     : '';
@@ -163,7 +163,7 @@ function nodeAddition(cluster: Cluster, place: ClusterNode['place']): Change {
       : '';
   return {
     subject: 'nodes',
-    title: hasTwoSites(cluster) ? `Add a node to the ${place} site` : 'Add a node',
+    title: hasTwoSites(cluster) ? `Add a node to the ${site} site` : 'Add a node',
     cost: replicaNote + (licence ?? `This change requires one more licensed server.${witnessNote}`),
     cluster: needsWitness ? withWitness(changed, 'first') : changed,
   };
@@ -172,19 +172,19 @@ function nodeAddition(cluster: Cluster, place: ClusterNode['place']): Change {
 function nodeChanges(cluster: Cluster): readonly Change[] {
   const moves = (['first', 'second'] as const).flatMap((from): Change[] => {
     const nodes = nodesIn(cluster, from);
-    const place = from === 'first' ? 'second' : 'first';
+    const site = from === 'first' ? 'second' : 'first';
     // Leave a node in each site, so that the cluster still has a site for disaster recovery.
     if (!hasTwoSites(cluster) || nodes.length < 2) return [];
     return nodes.slice(-1).map((node) => ({
       subject: 'nodes',
-      title: `Move ${node.id} to the ${place} site`,
+      title: `Move ${node.id} to the ${site} site`,
       cost: `The ${from} site will have fewer nodes, and therefore less capacity.`,
-      cluster: withNodeSettings(cluster, [node], { place }),
+      cluster: withNodeSettings(cluster, [node], { site }),
     }));
   });
   if (cluster.servers.length >= MAX_NODES) return moves;
   const sites = hasTwoSites(cluster) ? (['first', 'second'] as const) : (['first'] as const);
-  return [...moves, ...sites.map((place) => nodeAddition(cluster, place))];
+  return [...moves, ...sites.map((site) => nodeAddition(cluster, site))];
 }
 
 /** Surviving the loss of either site takes both equal sites and a witness outside them. */

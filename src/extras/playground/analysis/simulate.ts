@@ -164,7 +164,7 @@ export class FailureSimulator {
       return [];
     const isSplit = actions.includes('cut link');
     const nodesByGroup = eligible.map(
-      ({ id, place }) => [isSplit ? place : actions.includes(`power-off ${id}`), id] as const,
+      ({ id, site }) => [isSplit ? site : actions.includes(`power-off ${id}`), id] as const,
     );
     return [...new Map(nodesByGroup).values()];
   }

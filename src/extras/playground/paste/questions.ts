@@ -210,7 +210,7 @@ export function completeFindings(
   const servers = nodes
     .map(({ name }, index): ClusterNode => ({
       id: name,
-      place: secondSiteNodes?.includes(name) ? 'second' : 'first',
+      site: secondSiteNodes?.includes(name) ? 'second' : 'first',
       hasVote: !removedVotes.includes(name),
       replica: modes[index] ?? 'automatic',
     }))

@@ -39,10 +39,13 @@ const marked =
   (build: StageBuilder, ...highlight: DiagramParts): StageBuilder =>
   (scenario) => ({ ...build(scenario), highlight });
 
-/** Returns the result of a command. `leadUp` starts with the state before the command. */
+/** Returns the result of a command. `precedingStates` starts with the state before the command. */
 const command =
   (leadUp: readonly StageBuilder[], result: StageBuilder): StageBuilder =>
-  (scenario) => ({ ...result(scenario), leadUp: () => leadUp.map((build) => build(scenario)) });
+  (scenario) => ({
+    ...result(scenario),
+    precedingStates: () => leadUp.map((build) => build(scenario)),
+  });
 
 function adapterSettings(node: string): Notes {
   const isFirst = node === 'NODE1';
