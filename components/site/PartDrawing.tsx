@@ -13,7 +13,7 @@ interface BadgeProps {
 /** A tick in a circle, or a cross for a failure. */
 function Badge({ x, y, variant }: BadgeProps): VNode {
   return (
-    <g transform={`translate(${x} ${y})`} data-look={variant}>
+    <g transform={`translate(${x} ${y})`} data-variant={variant}>
       <circle class="solid" r="9" />
       <Line path={variant === 'failed' ? 'M-4-4l8 8m0-8-8 8' : 'M-5 0l4 4 6-8'} />
     </g>
@@ -34,8 +34,8 @@ const Quorum = (): VNode => (
         <Badge x={x + 25} y={74} variant={index < 2 ? 'working' : undefined} />
       </g>
     ))}
-    <path class="line-shape" d="M22 101v5h110v-5" data-look="working" />
-    <text x="77" y="123" data-look="working">
+    <path class="line-shape" d="M22 101v5h110v-5" data-variant="working" />
+    <text x="77" y="123" data-variant="working">
       2 of 3 votes
     </text>
     <text x="193" y="123">
@@ -72,7 +72,7 @@ const Timeouts = (): VNode => (
     <Line path="M110 52h20" arrow="right" variant="active" />
     {ELAPSED_ARCS.map((arc, index) => (
       <g key={arc} class="waiting" transform={`translate(${63 + 38 * index} 98)`}>
-        <g data-look={index === 0 ? 'failed' : undefined}>
+        <g data-variant={index === 0 ? 'failed' : undefined}>
           <Line path="M-4-18h8M0-14a14 14 0 1 0 .1 0z" />
           <path class="solid" d={`M0 0v-10a10 10 0 ${arc}z`} />
         </g>
@@ -93,7 +93,7 @@ const DatabaseCopies = (): VNode => (
       <g key={server} transform={`translate(${70 * server - 52} 26)`}>
         <ServerShape x={0} y={0} width={64} height={100} label={`MBX${server}`} isActive />
         {[1, 2, 3].map((copy) => (
-          <g key={copy} transform={`translate(7 ${23 * copy + 5})`} data-look="working">
+          <g key={copy} transform={`translate(7 ${23 * copy + 5})`} data-variant="working">
             <rect class={copy === server ? 'solid' : 'faint'} width="50" height="19" rx="5" />
             <text x="25" y="14">{`DB${copy}`}</text>
           </g>
@@ -142,7 +142,7 @@ const Restart = (): VNode => (
       </g>
     ))}
     <Line path="M91 101v5h58v-5" variant="active" />
-    <text x="120" y="123" data-look="active">
+    <text x="120" y="123" data-variant="active">
       Stopped last
     </text>
   </Drawing>

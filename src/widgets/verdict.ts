@@ -1,5 +1,5 @@
 /** The result of one case in a figure that compares cases. */
-export interface Verdict {
+export interface FigureVerdict {
   /** `pending` is for a result that is neither good nor bad. */
   readonly tone: 'online' | 'pending' | 'failed';
   readonly text: string;

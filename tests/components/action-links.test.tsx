@@ -11,15 +11,15 @@ import { powerLossHeadline } from '../player/presentation/support/power-loss.ts'
 const packed = packScenario(loadScenario('scc-two-nodes'));
 
 const ARTICLE = `
-  <a id="plug" data-in="test" data-do="power-off NODE1" href="#presentation">pull the plug</a>
-  <a id="move" data-in="test" data-do="move EXMBX NODE2" href="#presentation">move it</a>
+  <a id="plug" data-figure-id="test" data-do="power-off NODE1" href="#presentation">pull the plug</a>
+  <a id="move" data-figure-id="test" data-do="move EXMBX NODE2" href="#presentation">move it</a>
   <div class="predict" data-answer="1">
-    <a class="guess" data-in="test" data-do="move EXMBX NODE2" data-try="planned-move" href="#presentation">see it</a>
-    <a class="guess" data-in="test" data-do="move EXMBX NODE2" data-try="planned-move" href="#presentation">24 s</a>
-    <details id="why" data-in="test"><span class="quiz-reason">The reason.</span></details>
+    <a class="guess" data-figure-id="test" data-do="move EXMBX NODE2" data-try="planned-move" href="#presentation">see it</a>
+    <a class="guess" data-figure-id="test" data-do="move EXMBX NODE2" data-try="planned-move" href="#presentation">24 s</a>
+    <details id="why" data-figure-id="test"><span class="quiz-reason">The reason.</span></details>
     <span aria-live="polite"></span>
   </div>
-  <a class="parameter" data-in="test" data-turns="missedHeartbeatsUntilNodeDown" data-choices="6=6,10=10"
+  <a class="parameter" data-figure-id="test" data-editable-parameter="missedHeartbeatsUntilNodeDown" data-choices="6=6,10=10"
     href="/parameters/">6</a>`;
 
 let isMotionReduced = true;
@@ -107,10 +107,10 @@ test('changing a parameter starts a new run that can be compared with the previo
 
 test('a changed parameter recalculates each reading for its own run, and other mentions of it', async () => {
   await openArticle(`${ARTICLE}
-    <output id="total" data-in="test" data-reading="outage" data-begins="power-off NODE1">45 seconds</output>
-    <span id="owner" class="reading-fixed" data-in="test" data-value="service" data-run="pull-the-plug" data-after="47000">online</span>
-    <span id="other" class="reading-fixed" data-in="test" data-value="owner" data-run="planned-move">NODE2</span>
-    <a id="mention" class="parameter" data-in="test" href="/parameters/#missedHeartbeatsUntilNodeDown">6</a>`);
+    <output id="total" data-figure-id="test" data-reading="outage" data-first-action="power-off NODE1">45 seconds</output>
+    <span id="owner" class="reading-fixed" data-figure-id="test" data-value="service" data-run="pull-the-plug" data-after="47000">online</span>
+    <span id="other" class="reading-fixed" data-figure-id="test" data-value="owner" data-run="planned-move">NODE2</span>
+    <a id="mention" class="parameter" data-figure-id="test" href="/parameters/#missedHeartbeatsUntilNodeDown">6</a>`);
   const texts = (): readonly string[] =>
     ['#total', '#owner', '#other', '#mention'].map((id) =>
       find(id).textContent.replaceAll(/\s/g, ' '),
@@ -127,7 +127,7 @@ test('a changed parameter recalculates each reading for its own run, and other m
 test('a reading without a run or a time follows the playback position', async () => {
   isMotionReduced = false;
   await openArticle(`${ARTICLE}
-    <output id="owner" data-in="test" data-reading="owner" data-begins="power-off NODE1">NODE2</output>`);
+    <output id="owner" data-figure-id="test" data-reading="owner" data-first-action="power-off NODE1">NODE2</output>`);
   await click(inlineButton('pull the plug'));
   expect(find('#owner').textContent).toBe('NODE1');
   await seekToEnd();

@@ -23,7 +23,9 @@ test('the outcome bands are hidden while a shared run changes a timeout', async 
   fireEvent.input(getByLabelText('Freeze duration', { selector: 'input' }), {
     target: { value: 30 },
   });
-  expect(container.querySelector('.outcome-row [data-here="true"]')?.textContent).toContain('SQL2');
+  expect(container.querySelector('.outcome-row [data-current-zone="true"]')?.textContent).toContain(
+    'SQL2',
+  );
 });
 
 test('a duration whose result depends on the start time highlights only “Varies”', async () => {
@@ -42,6 +44,6 @@ test('a duration whose result depends on the start time highlights only “Varie
   await waitFor(() => expect(slider).toHaveProperty('disabled', false));
   fireEvent.click(getByText('SQL Server'));
   fireEvent.input(slider, { target: { value: 60 } });
-  expect(textsOf('[data-here="true"]')).toEqual(['?']);
+  expect(textsOf('[data-current-zone="true"]')).toEqual(['?']);
   expect(textsOf('.outcome-row > text')).toEqual(['5 s', '10 s', '56 s', '61 s', '70 s']);
 });

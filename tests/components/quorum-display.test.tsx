@@ -66,8 +66,8 @@ test.each([
   ['2 none windows-today lose-one-server', 'uncertain removed'],
 ])('only dynamic quorum removes a coin: %s', (sequence, states) => {
   const { container } = render(<QuorumDiagram quorumState={runQuorumActionSequence(sequence)} />);
-  const coins = [...container.querySelectorAll<HTMLElement>('[data-coin]')];
-  expect(coins.map(({ dataset }) => dataset['coin']).join(' ')).toBe(states);
+  const coins = [...container.querySelectorAll<HTMLElement>('[data-vote]')];
+  expect(coins.map(({ dataset }) => dataset['vote']).join(' ')).toBe(states);
 });
 
 test('the narration names the event and the node that stops', () => {

@@ -19,7 +19,7 @@ test('the content of scripts, styles and titles is not parsed as markup', () => 
 });
 
 test('changing one attribute preserves the others exactly', () => {
-  const otherAttributes = String.raw`title="C:\new 'x' &amp;lt; &quot;" data-also="\\" hidden`;
+  const otherAttributes = String.raw`title="C:\new 'x' &amp;lt; &quot;" data-search-terms="\\" hidden`;
   const link = transformHtml(`<a ${otherAttributes} href="/x">x</a>`, (page) => {
     page.querySelector('a')?.setAttribute('href', '../x');
   });

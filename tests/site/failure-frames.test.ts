@@ -91,7 +91,7 @@ test('a frame replaces a repeated player, unless the player poses a quiz', () =>
       .querySelectorAll('[data-replaced]')
       .map(({ id }) => id);
   expect(replaced(action(LOG_DISK, '', 'second'), '')).toEqual(['second']);
-  expect(replaced(action(LOG_DISK, '', 'second'), 'posing-quiz')).toEqual([]);
+  expect(replaced(action(LOG_DISK, '', 'second'), 'has-opening-quiz')).toEqual([]);
   expect(replaced('', '')).toEqual([]);
 });
 

@@ -63,7 +63,7 @@ export function playableStateOf(marker: HTMLElement, plan: Plan): PlayableState 
   const stop = Math.min(stopTimesOf(run)[0] ?? run.end, first.at + Number(until ?? Infinity));
   const link = {
     href: control.getAttribute('href') ?? `#${id}`,
-    'data-in': id,
+    'data-figure-id': id,
     'data-do': formatAction(first.action),
     'data-try': scriptedRun?.id,
     'data-from': control.getAttribute('data-from'),

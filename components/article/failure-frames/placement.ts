@@ -92,7 +92,7 @@ export function playersReplacedBy(
   return players.filter(
     (player, index) =>
       frames.some(({ marker }) => marker.getAttribute('data-names-state') === player.id) &&
-      !player.closest('.posing-quiz') &&
+      !player.closest('.has-opening-quiz') &&
       players.slice(0, index).some(({ id }) => hardwareOf(id) === hardwareOf(player.id)),
   );
 }

@@ -37,16 +37,16 @@ export function toActionButton(link: HTMLElement): HTMLElement {
 }
 
 export const actionButtonsOf = (id: string): readonly HTMLElement[] =>
-  [...replacedLinks.keys()].filter(({ dataset }) => dataset['in'] === id);
+  [...replacedLinks.keys()].filter(({ dataset }) => dataset['figureId'] === id);
 
 export function replaceLinksWithButtons(id: string): void {
-  const selector = `a[data-do][data-in="${CSS.escape(id)}"]`;
+  const selector = `a[data-do][data-figure-id="${CSS.escape(id)}"]`;
   for (const link of document.querySelectorAll<HTMLElement>(selector)) toActionButton(link);
 }
 
 export function restoreLinks(id: string): void {
   for (const [button, link] of replacedLinks) {
-    if (button.dataset['in'] !== id) continue;
+    if (button.dataset['figureId'] !== id) continue;
     replace(button, link);
     replacedLinks.delete(button);
   }

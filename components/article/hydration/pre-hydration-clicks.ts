@@ -31,7 +31,7 @@ export function queuePreHydrationClicks(): void {
       'a[data-do], [data-ready="false"] :is([data-start], button[data-press])',
     );
     const id =
-      control?.dataset['in'] ??
+      control?.dataset['figureId'] ??
       control?.closest('[data-simulation]')?.getAttribute('data-simulation');
     if (!control || !id || queue.unavailable.has(id)) return;
     event.preventDefault();

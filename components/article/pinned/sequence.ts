@@ -55,7 +55,7 @@ export function findSequence(
   );
   const position = figurePositionIn(scene, blocks);
   // The text above the opening quiz introduces both the figure and the question.
-  const earliest = scene.matches('.opening > .posing-quiz:first-child') ? position : 0;
+  const earliest = scene.matches('.opening > .has-opening-quiz:first-child') ? position : 0;
   const firstCue = cuedIds.findIndex((ids, index) => index >= earliest && ids.includes(id));
   if (firstCue === -1 || !pinnableIds.has(id)) return null;
   const hasTableFirst = blocks.slice(position, firstCue).some((block) => block.matches('.table'));

@@ -31,7 +31,7 @@ const fitsBelowHeader = (root: HTMLElement): boolean =>
 
 /** True if a control belongs to a figure or its quiz, or if the middle of the diagram is on screen. */
 function isAtFigure(root: HTMLElement, control: Element): boolean {
-  const quiz = root.closest('.posing-quiz')?.querySelector('.scene-quiz');
+  const quiz = root.closest('.has-opening-quiz')?.querySelector('.scene-quiz');
   if (root.contains(control) || quiz?.contains(control)) return true;
   const { top, height } = (root.querySelector('.diagram-area') ?? root).getBoundingClientRect();
   const middle = top + height / 2;
@@ -65,7 +65,7 @@ export function showInPlace(root: HTMLElement): void {
   root.toggleAttribute(IN_USE, true);
   if (!fitsBelowHeader(root)) releaseHeader(figure);
   const { top } = root.getBoundingClientRect();
-  const roomBelow = root.closest('.posing-quiz') ? QUIZ_IN_VIEW_PX : 0;
+  const roomBelow = root.closest('.has-opening-quiz') ? QUIZ_IN_VIEW_PX : 0;
   if (top < headerHeightAbove(figure) - EDGE_PX || !fitsWindow(root, top + roomBelow))
     scrollToPlayer(root, roomBelow);
 }

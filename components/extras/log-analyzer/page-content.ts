@@ -37,12 +37,13 @@ export function readKnowledgeBaseFromPage(): KnownCausesAndEventIds<ListedSympto
       title: symptomTitle(element.id) ?? '',
       explanation: element.querySelector('.symptom-explanation')?.textContent ?? '',
       slug: element.id,
-      expectedEvidence: splitOnSpaces(element.dataset['has']),
+      expectedEvidence: splitOnSpaces(element.dataset['evidence']),
       isWindows2003: 'old' in element.dataset,
     })),
     meaning: (evidenceKey) =>
       findEventIdRow(evidenceKey)?.querySelector('.event-meaning')?.textContent ?? undefined,
-    usualCauses: (evidenceKey) => splitOnSpaces(findEventIdRow(evidenceKey)?.dataset['usually']),
+    usualCauses: (evidenceKey) =>
+      splitOnSpaces(findEventIdRow(evidenceKey)?.dataset['usualCauses']),
   };
 }
 

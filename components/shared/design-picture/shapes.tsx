@@ -50,7 +50,11 @@ export function ServerShape({
   const side = SERVER_TITLE_HEIGHT - CORNER;
   const title = `M${x} ${y + SERVER_TITLE_HEIGHT}v-${side}q0-${CORNER} ${CORNER}-${CORNER}h${width - 2 * CORNER}q${CORNER} 0 ${CORNER} ${CORNER}v${side}z`;
   return (
-    <g class="server-shape" data-look={hasFailed ? 'failed' : look} data-off={isOff || undefined}>
+    <g
+      class="server-shape"
+      data-variant={hasFailed ? 'failed' : look}
+      data-off={isOff || undefined}
+    >
       <rect {...box} rx={CORNER} />
       <path d={title} />
       {hasFailed ? (
@@ -90,7 +94,7 @@ export function DiskShape({
   const middle = x + width / 2;
   const baseline = hasContents ? y + 2 * LID + LINE_HEIGHT : y + height / 2 + (note ? 1 : 9);
   return (
-    <g class="disk-shape" data-look={variant}>
+    <g class="disk-shape" data-variant={variant}>
       <path d={body} />
       <text x={middle} y={baseline}>
         {label}
@@ -120,7 +124,7 @@ interface LineProps {
 
 export function Line({ path, arrow, variant }: LineProps): VNode {
   return (
-    <path class="line-shape" d={arrow ? path + ARROWHEADS[arrow] : path} data-look={variant} />
+    <path class="line-shape" d={arrow ? path + ARROWHEADS[arrow] : path} data-variant={variant} />
   );
 }
 

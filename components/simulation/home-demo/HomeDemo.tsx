@@ -51,7 +51,7 @@ export function HomeDemo(props: HomeDemoProps): VNode {
   return (
     <>
       <StatusBar run={view.narratedRun} frame={view.frame} ending={ending} />
-      {mode === 'idle' && <span class="invites-pull" hidden />}
+      {mode === 'idle' && <span class="plug-hint" hidden />}
       <InteractiveDiagram
         frame={displayedFrameOf(view, isPlaying)}
         detail={detail}

@@ -29,7 +29,7 @@ function createParameterSelect(
   }
   select.addEventListener('change', () => {
     if (isSingleColumn()) keepInPlace(select);
-    setParameter(link.dataset['turns'] as EditableParameterName, Number(select.value));
+    setParameter(link.dataset['editableParameter'] as EditableParameterName, Number(select.value));
   });
   return select;
 }
@@ -79,11 +79,13 @@ export function connectEditableParameters(
   setParameter: PlayerCommands['changeParameter'],
 ): EditableParameters {
   const { $view, plan } = simulation;
-  const simulationSelector = `[data-in="${CSS.escape(id)}"]`;
-  const links = document.querySelectorAll<HTMLAnchorElement>(`a[data-turns]${simulationSelector}`);
+  const simulationSelector = `[data-figure-id="${CSS.escape(id)}"]`;
+  const links = document.querySelectorAll<HTMLAnchorElement>(
+    `a[data-editable-parameter]${simulationSelector}`,
+  );
   if (links.length > 0) adoptStyles(styles);
   const controls = [...links].map((link) => {
-    const name = link.dataset['turns'] as EditableParameterName;
+    const name = link.dataset['editableParameter'] as EditableParameterName;
     const select: HTMLSelectElement = createParameterSelect(link, (_, value) => {
       showRunOfParagraph(select, simulation);
       setParameter(name, value);
@@ -100,7 +102,7 @@ export function connectEditableParameters(
     wrapper.append(plainValue, select, createSourceLink(link), undo);
     link.replaceWith(wrapper);
     const mentions = document.querySelectorAll(
-      `a.parameter[href$="#${name}"]:not([data-turns])${simulationSelector}`,
+      `a.parameter[href$="#${name}"]:not([data-editable-parameter])${simulationSelector}`,
     );
     return { link, name, select, undo, wrapper, mentions: [plainValue, ...mentions] };
   });

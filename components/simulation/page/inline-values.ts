@@ -76,7 +76,7 @@ export function syncInlineValuesWithSimulation(
   id: string,
   simulation: SimulationStore,
 ): () => void {
-  const simulationSelector = `[data-in="${CSS.escape(id)}"]`;
+  const simulationSelector = `[data-figure-id="${CSS.escape(id)}"]`;
   const readings = [
     ...document.querySelectorAll<HTMLElement>(
       `:is([data-reading], .reading-fixed)${simulationSelector}`,
@@ -94,7 +94,7 @@ export function syncInlineValuesWithSimulation(
     if (isNewPlan) for (const update of chartUpdaters) update(plan);
     for (const { element, update } of readings) {
       const { dataset } = element;
-      if (dataset['begins'] === firstAction && isPointInTimeMetric(metricNameOf(element))) {
+      if (dataset['firstAction'] === firstAction && isPointInTimeMetric(metricNameOf(element))) {
         const value = simulation.formatMetric(metricNameOf(element));
         showValue(element, value, value);
         dataset['live'] = 'true';

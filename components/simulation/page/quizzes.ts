@@ -45,7 +45,7 @@ async function copyQuestionLink(link: HTMLAnchorElement): Promise<void> {
 
 function handleQuestionLink(event: Event, id: string): void {
   const target = event.target as HTMLAnchorElement;
-  if (!target.matches(`[data-in="${CSS.escape(id)}"] > .question-link`)) return;
+  if (!target.matches(`[data-figure-id="${CSS.escape(id)}"] > .question-link`)) return;
   event.preventDefault();
   void copyQuestionLink(target);
 }

@@ -66,7 +66,7 @@ export function ComponentShape({ name, variant }: ComponentShapeProps): VNode {
   const { body, lines, solid } = SHAPES.find(([pattern]) => pattern.test(name))?.[1] ?? BOX;
   return (
     <svg class="drawing component-shape" viewBox="0 0 72 72" aria-hidden="true">
-      <g data-look={variant}>
+      <g data-variant={variant}>
         <path class="component-body" d={body} />
         {variant === 'offline' ? (
           <path d="M29 37h14m-7-7v14" stroke-dasharray="none" />

@@ -66,7 +66,7 @@ function markExcludedDesigns(recommendation: Recommendation): void {
     const isOffered = isClosest || recommendation.simplest.flat().includes(design);
     const exclusionReason = recommendation.exclusionReasons[design];
     for (const element of document.querySelectorAll(`[data-design="${design}"]`)) {
-      element.toggleAttribute('data-out', exclusionReason !== undefined && !isOffered);
+      element.toggleAttribute('data-excluded', exclusionReason !== undefined && !isOffered);
       element.toggleAttribute('data-closest', isClosest);
       const rowFault = element.closest('[data-fault]')?.getAttribute('data-fault');
       element.toggleAttribute(

@@ -40,7 +40,7 @@ export function BackupDrawing({ server, active, passive, description }: PassiveC
       <Line path="M98 85h20" arrow="right" />
       <Line path="M165 110v16" arrow="down" />
       <Line path="M209 85h15v68h-15m15-34h12" arrow="right" variant="active" />
-      <text x="243" y="79" data-look="active">
+      <text x="243" y="79" data-variant="active">
         reads
       </text>
       <TapeShape x={238} y={107} />

@@ -94,7 +94,7 @@ function OutcomeRow({ zones, max, seconds, outcome }: OutcomeRowProps): VNode {
           return (
             <g key={index}>
               {from > uncertainFrom && (
-                <g data-here={outcome !== null && dependsOnStartTime(zone, seconds)}>
+                <g data-current-zone={outcome !== null && dependsOnStartTime(zone, seconds)}>
                   <Span
                     {...ROW}
                     from={uncertainFrom}
@@ -106,7 +106,7 @@ function OutcomeRow({ zones, max, seconds, outcome }: OutcomeRowProps): VNode {
                 </g>
               )}
               {to > from && (
-                <g data-here={outcome !== null && !varies && isSameOutcome(outcome, zone)}>
+                <g data-current-zone={outcome !== null && !varies && isSameOutcome(outcome, zone)}>
                   <Span
                     {...ROW}
                     {...display}

@@ -29,18 +29,18 @@ export function startDrag(
   const end = (): void => {
     listeners.abort();
     highlight(undefined);
-    dragged.removeAttribute('data-carried');
+    dragged.removeAttribute('data-dragging');
     dragged.style.transform = '';
   };
   const move = (event: PointerEvent): void => {
     const [x, y] = [event.clientX - start.clientX, event.clientY - start.clientY];
-    if (!('carried' in dragged.dataset) && Math.hypot(x, y) < DRAG_THRESHOLD_PX) return;
-    dragged.dataset['carried'] = '';
+    if (!('dragging' in dragged.dataset) && Math.hypot(x, y) < DRAG_THRESHOLD_PX) return;
+    dragged.dataset['dragging'] = '';
     dragged.style.transform = `translate(${x}px, ${y}px)`;
     highlight(siteElementUnder(event));
   };
   const release = (event: PointerEvent): void => {
-    const isDragged = 'carried' in dragged.dataset;
+    const isDragged = 'dragging' in dragged.dataset;
     const site = siteElementUnder(event)?.dataset['site'] as SiteLocation | undefined;
     end();
     if (!isDragged) return;

@@ -79,10 +79,10 @@ function DamagePicture({ accident, state }: DamagePictureProps): VNode {
       <Line path="M120 76V151" arrow="down" variant="active" />
       <g class="shipped-log">
         <rect x="34" y="81" width="172" height="36" rx="2" />
-        <text x="120" y="95.5" data-look="active">
+        <text x="120" y="95.5" data-variant="active">
           Log
         </text>
-        <text x="120" y="111" data-look={isLogged ? 'failed' : undefined}>
+        <text x="120" y="111" data-variant={isLogged ? 'failed' : undefined}>
           {contents}
         </text>
       </g>

@@ -1,7 +1,7 @@
 import { describeCount } from '#model';
 import { formatAvailability } from '../availability-format.ts';
 import { availabilityVerdictOf } from '../availability-verdict.ts';
-import type { Verdict } from '../verdict.ts';
+import type { FigureVerdict } from '../verdict.ts';
 import type { BlockDiagram, BlockGroup } from './block-diagram.ts';
 
 export const LESSONS = {
@@ -25,7 +25,7 @@ function describeRedundancy(groups: readonly BlockGroup[]): string {
 export function verdictOf(
   { groups, isOnline, unavailability }: BlockDiagram,
   showsNumbers: boolean,
-): Verdict {
+): FigureVerdict {
   if (!isOnline) {
     const detail = showsNumbers
       ? `${formatAvailability(unavailability)} available on average`

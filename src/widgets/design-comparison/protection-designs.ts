@@ -1,6 +1,6 @@
 // The designs and failures of the protection figure. The browser loads this file without the model.
 import type { SETTING_CHOICES } from '../figure-settings.ts';
-import type { Verdict } from '../verdict.ts';
+import type { FigureVerdict } from '../verdict.ts';
 import type { DesignState } from './design-state.ts';
 
 export type Spares = (typeof SETTING_CHOICES.spares)[number];
@@ -55,7 +55,7 @@ export function sparesOf(hasServer: boolean, hasCopy: boolean): Spares {
 export interface ProtectionCase {
   readonly fault: keyof typeof PROTECTION_FAILURES;
   /** `failed` if the design needs a repair or a backup. */
-  readonly tone: Verdict['tone'];
+  readonly tone: FigureVerdict['tone'];
   readonly verdict: string;
   readonly remedy: string;
   /** Any data loss that the verdict does not mention. */

@@ -8,7 +8,7 @@ import {
 } from '#model';
 import { narrateRun } from '#presentation';
 import { SETTING_CHOICES } from '../figure-settings.ts';
-import type { Verdict } from '../verdict.ts';
+import type { FigureVerdict } from '../verdict.ts';
 import type { Table } from '../widget.ts';
 
 export const HEARTBEATS_SCENARIO = 'scc-two-nodes';
@@ -23,7 +23,7 @@ export interface Silence {
   readonly missed: number | null;
   /** The time from the failure until NODE2 declares NODE1 down, or null if it never does. */
   readonly declaredAfter: string | null;
-  readonly verdict: Verdict;
+  readonly verdict: FigureVerdict;
 }
 
 export interface ThresholdResult {

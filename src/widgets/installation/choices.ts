@@ -1,11 +1,11 @@
 import type { SOURCES } from './sources.ts';
 
 /** The result of an installation choice: blocked, unsupported, harmful later, or supported. */
-type Verdict = 'refused' | 'unsupported' | 'risky' | 'fine';
+type ChoiceVerdict = 'refused' | 'unsupported' | 'risky' | 'fine';
 
 interface InstallChoice {
   readonly choice: string;
-  readonly verdict: Verdict;
+  readonly verdict: ChoiceVerdict;
   readonly why: string;
   /** The event that reveals the problem. */
   readonly revealedBy?: string;
@@ -293,7 +293,7 @@ const CHOICE_DEFINITIONS = {
 
 export type InstallChoiceId = keyof typeof CHOICE_DEFINITIONS;
 
-export const VERDICT_LABELS: Readonly<Record<Verdict, string>> = {
+export const VERDICT_LABELS: Readonly<Record<ChoiceVerdict, string>> = {
   refused: 'Blocked.',
   unsupported: 'Not supported.',
   risky: 'Risky.',

@@ -2,7 +2,7 @@
 import { actionsOfScriptedRun, type Instant, type Plan } from '#model';
 import { narrateRun, type CopySideView, type NarratedRun } from '#presentation';
 import { SettingError, type FigureSettings } from '../figure-settings.ts';
-import type { Verdict } from '../verdict.ts';
+import type { FigureVerdict } from '../verdict.ts';
 import { copiesAt, localCopyOf } from './activation.ts';
 
 export const DAMAGE_TITLE = 'Which damage reaches the passive copy?';
@@ -14,7 +14,7 @@ export interface DamageState {
   readonly isPassiveDamaged: boolean;
   /** True if a log records the accident. */
   readonly isLogged: boolean;
-  readonly verdict: Verdict;
+  readonly verdict: FigureVerdict;
 }
 
 export interface Accident {
@@ -45,7 +45,7 @@ function accidentOf(id: Accident['id'], run: NarratedRun, replayedAt: Instant): 
     const [active, passive] = copiesAt(run, at);
     const [isActiveDamaged, isPassiveDamaged] = [isDamaged(active), isDamaged(passive)];
     const isLogged = active.logs.some(({ deletions }) => deletions > 0);
-    let verdict: Verdict = { tone: 'online', text: 'Both copies are intact' };
+    let verdict: FigureVerdict = { tone: 'online', text: 'Both copies are intact' };
     if (isPassiveDamaged) verdict = { tone: 'failed', text: WORDING[id].both };
     else if (at === replayedAt) verdict = { tone: 'online', text: 'The passive copy is intact' };
     else if (isActiveDamaged) verdict = { tone: 'failed', text: WORDING[id].active };

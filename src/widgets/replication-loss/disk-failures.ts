@@ -2,7 +2,7 @@ import { describeCount, describeDuration, HOUR, type Instant, type Plan } from '
 import type { CopySideView, DiskView, LogFileView } from '#presentation';
 import { formatHours } from '../availability-format.ts';
 import type { FigureSettings } from '../figure-settings.ts';
-import type { Verdict } from '../verdict.ts';
+import type { FigureVerdict } from '../verdict.ts';
 import type { Table } from '../widget.ts';
 import {
   RESPONSE_TIME,
@@ -23,7 +23,7 @@ export interface CopyState {
 export interface DiskFailureState {
   readonly copies: readonly CopyState[];
   readonly canCopyLogs: boolean;
-  readonly verdict: Verdict;
+  readonly verdict: FigureVerdict;
 }
 
 export interface DiskFailure {

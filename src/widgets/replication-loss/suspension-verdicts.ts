@@ -1,8 +1,8 @@
 import { describeCount, formatCount } from '#model';
-import type { Verdict } from '../verdict.ts';
+import type { FigureVerdict } from '../verdict.ts';
 import type { Suspension } from './dumpster.ts';
 
-function lossVerdictOf({ messagesLost, changesLost }: Suspension): Verdict {
+function lossVerdictOf({ messagesLost, changesLost }: Suspension): FigureVerdict {
   const details = [`${describeCount(changesLost, 'other change')} lost`];
   return messagesLost > 0
     ? { tone: 'failed', text: `${describeCount(messagesLost, 'message')} lost`, details }
@@ -10,7 +10,7 @@ function lossVerdictOf({ messagesLost, changesLost }: Suspension): Verdict {
 }
 
 /** Returns the verdicts on the lost data and on the redelivered mail. */
-export function suspensionVerdictsOf(suspension: Suspension): readonly Verdict[] {
+export function suspensionVerdictsOf(suspension: Suspension): readonly FigureVerdict[] {
   const { redelivered } = suspension;
   return [
     lossVerdictOf(suspension),

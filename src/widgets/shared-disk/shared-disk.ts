@@ -1,6 +1,6 @@
 // The states and words of the picture in which two nodes share a database but have lost contact.
 import type { FigureSettings } from '../figure-settings.ts';
-import type { Verdict } from '../verdict.ts';
+import type { FigureVerdict } from '../verdict.ts';
 import type { Table } from '../widget.ts';
 
 export type TakeoverFailure = 'power' | 'network';
@@ -37,7 +37,7 @@ export const TAKEOVER_RULES = [
 ] as const;
 
 /** Mail needs exactly one writer. */
-export function verdictOf({ writers }: SharedDiskState): Verdict {
+export function verdictOf({ writers }: SharedDiskState): FigureVerdict {
   if (writers.length === 0) return { tone: 'failed', text: 'Mail stays down' };
   if (writers.length > 1) return { tone: 'failed', text: 'The database is corrupted' };
   return {

@@ -2,7 +2,7 @@ import { getById } from '#model';
 import { formatHours, formatNumber } from '../availability-format.ts';
 import { CCR_DISK_CAVEAT } from '../ccr-disk-caveat.ts';
 import type { FigureSettings } from '../figure-settings.ts';
-import type { Verdict } from '../verdict.ts';
+import type { FigureVerdict } from '../verdict.ts';
 import type { Table } from '../widget.ts';
 
 export type RecoveryDesign = NonNullable<FigureSettings['design']>;
@@ -72,7 +72,7 @@ export interface Incident extends Required<Pick<FigureSettings, 'design' | 'age'
   readonly lostItems: string;
   readonly meetsRpo: boolean;
   readonly meetsRto: boolean;
-  readonly verdicts: readonly [rpo: Verdict, rto: Verdict];
+  readonly verdicts: readonly [rpo: FigureVerdict, rto: FigureVerdict];
 }
 
 const count = (amount: number, noun: string): string =>
@@ -85,7 +85,7 @@ function describeLostItems([, , messages, changes, redelivered]: RecoveryResult)
   return `${count(changes, 'mailbox change')}, such as a draft${alsoLost}. Exchange redelivers ${count(redelivered, 'message')}`;
 }
 
-const verdictOf = (objective: string, isMet: boolean, detail: string): Verdict => ({
+const verdictOf = (objective: string, isMet: boolean, detail: string): FigureVerdict => ({
   tone: isMet ? 'online' : 'failed',
   text: `${isMet ? 'Meets' : 'Misses'} the ${objective}`,
   details: [detail],

@@ -14,7 +14,7 @@ const expected = ExpectedRun.of(FIRST_SIMULATION_ID, POWER_OFF_NODE1);
 
 test('A sentence about a control is hidden without JavaScript', async ({ page }) => {
   await page.goto('articles/votes/');
-  const instruction = page.locator('p:has([data-turns]) .on-screen');
+  const instruction = page.locator('p:has([data-editable-parameter]) .on-screen');
   await expect(instruction).toBeAttached();
   await expect(instruction).toBeHidden();
 });

@@ -56,7 +56,7 @@ for (const slug of readdirSync('content/articles').map((name) => name.replace(/\
 for (const key of ['Enter', 'Space']) {
   test(`an action in a sentence is a button that responds to ${key} @desktop`, async ({ page }) => {
     const player = await openPlayer(page);
-    const action = page.locator(`.do[data-in="${player.id}"]`).first();
+    const action = page.locator(`.do[data-figure-id="${player.id}"]`).first();
     await expect(action).toHaveRole('button');
     await action.press(key);
     await expect(action).toContainClass('done');

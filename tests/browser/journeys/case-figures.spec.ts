@@ -27,7 +27,7 @@ test('Each paragraph selects the state that it describes @desktop', async ({ pag
     if (!page.url().endsWith(path)) await page.goto(path);
     const cases = page.locator(`#${id} .cases`);
     for (const [index, setting] of settings.entries()) {
-      await scrollToReadingLine(page.locator(`p:has(.do[data-in="${id}"])`).nth(index));
+      await scrollToReadingLine(page.locator(`p:has(.do[data-figure-id="${id}"])`).nth(index));
       await expect(cases).toHaveAttribute('data-setting', setting);
       await expect(cases).toBeVisible();
     }

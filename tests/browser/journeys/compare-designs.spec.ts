@@ -144,7 +144,7 @@ test('If no design meets the requirements, the closest is emphasised instead of 
   const closest = page.locator(`${PANEL} [data-closest]`);
   await expect(closest).toHaveAttribute('data-design', 'ccr');
   await expect(closest.locator('h3 a')).toHaveCSS('text-decoration-line', 'none');
-  await expect(page.locator(`${PANEL} [data-out]`)).toHaveCount(4);
+  await expect(page.locator(`${PANEL} [data-excluded]`)).toHaveCount(4);
   await expect(page.locator('td[data-design="ccr"][data-decides]')).toHaveCount(1);
   await expect(page.locator('.alternatives a')).toHaveText('database availability group (DAG)');
   await page.locator('[name="alone"][value="server"]').check();
@@ -179,6 +179,6 @@ test('An answer selects the failure that decides the recommendation', async ({ p
   await expect(page.locator(PANEL)).toHaveAttribute('data-failure', 'both-disks');
   await page.locator('[name="site"][value="yes"]').check();
   await expect(page.locator(PANEL)).toHaveAttribute('data-failure', 'site-lost');
-  await expect(page.locator(`${PANEL} [data-design="scr"]`)).not.toHaveAttribute('data-out');
+  await expect(page.locator(`${PANEL} [data-design="scr"]`)).not.toHaveAttribute('data-excluded');
   await expect(page.locator('.support-note')).toBeVisible();
 });

@@ -39,11 +39,11 @@ test('A reader explores nines, recovery objectives and spares beside the text', 
       'uptime-strip',
     );
     await expect(figure.locator('.uptime-outage')).toHaveCount(4);
-    await scrollToReadingLine(page.locator('p:has([data-in="uptime-strip"])').first());
+    await scrollToReadingLine(page.locator('p:has([data-figure-id="uptime-strip"])').first());
     await expect(figure.getByRole('status')).toContainText('99.9%');
     await figure.getByRole('slider', { name: 'MTBF' }).press('Home');
     await expect(figure.locator('.uptime-outage')).toHaveCount(52);
-    await page.locator('[role="button"][data-in="uptime-strip"]').first().press('Enter');
+    await page.locator('[role="button"][data-figure-id="uptime-strip"]').first().press('Enter');
     await expect(figure.getByRole('status')).toContainText('4.38 hours');
   });
 
@@ -69,9 +69,9 @@ test('A reader explores nines, recovery objectives and spares beside the text', 
     await figure.getByRole('button', { name: 'Add a spare for Power' }).click();
     await expectTone(figure, 'online');
     const spare = figure.locator('[data-block="2-spare"] g');
-    await expect(spare).toHaveAttribute('data-look', 'working');
+    await expect(spare).toHaveAttribute('data-variant', 'working');
     await figure.getByRole('button', { name: 'None' }).press('Enter');
-    await expect(spare).toHaveAttribute('data-look', 'passive');
+    await expect(spare).toHaveAttribute('data-variant', 'passive');
     await expect(figure).not.toContainText('%');
   });
 

@@ -72,7 +72,7 @@ for (const [width, height, colorScheme] of [
       await expect(figure).toHaveJSProperty('clientHeight', before);
       await expectAccessible(page, '#dumpster');
       await figure.getByRole('slider').press('Home');
-      await page.locator('.do[data-in="dumpster"]').press('Enter');
+      await page.locator('.do[data-figure-id="dumpster"]').press('Enter');
       await expect(figure.locator('.case-verdict b').first()).toContainText('7,437');
     });
   });
@@ -83,12 +83,14 @@ test('The text moves the draft, and adds the queues even after a drag @desktop',
   await page.goto(LCR);
   const figure = page.locator('#one-change [data-ready="true"]');
   const queues = figure.locator('[data-queue]');
-  await scrollToReadingLine(page.locator('li:has([data-in="one-change"])').nth(2));
+  await scrollToReadingLine(page.locator('li:has([data-figure-id="one-change"])').nth(2));
   await expect(figure.getByRole('status')).toHaveAttribute('data-fate', 'unchecked');
   await expect(queues).toHaveCount(0);
   await figure.getByRole('slider').fill('5.5');
   await expect(figure.locator('[data-after="inspect"]')).toHaveCSS('--progress', '0.5');
-  await scrollToReadingLine(page.locator('.do[data-in="one-change"][data-do*="queues"]').last());
+  await scrollToReadingLine(
+    page.locator('.do[data-figure-id="one-change"][data-do*="queues"]').last(),
+  );
   await expect(queues).toHaveText([/0$/, /0$/]);
   await expect(figure.getByRole('status')).toHaveAttribute('data-fate', 'lost');
 });

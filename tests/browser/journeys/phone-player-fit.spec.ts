@@ -78,7 +78,9 @@ for (const article of [...CORE_ARTICLES, ...OTHER_PARTS])
         await expect(page.locator('[aria-busy="true"]')).toHaveCount(0);
         // A figure whose diagram is on screen stays in the page.
         if ((await root.count()) === 0) {
-          const figure = page.locator(`#${await control.getAttribute('data-in')} [data-ready]`);
+          const figure = page.locator(
+            `#${await control.getAttribute('data-figure-id')} [data-ready]`,
+          );
           await expect(figure, name).toBeInViewport({ ratio: 0.99 });
           if ((await figure.getAttribute('data-simulation')) !== null)
             await expectRunToFit(figure, name, false);

@@ -39,7 +39,7 @@ for (const [slug, actions] of Object.entries(FRAMES)) {
     for (const [index, action] of actions.entries()) {
       await test.step(`the frame of "${action}" plays to the result that it states`, async () => {
         const button = frames.nth(index).locator(`[data-do="${action}"]`);
-        const player = new PlayerDriver(page, (await button.getAttribute('data-in')) ?? '');
+        const player = new PlayerDriver(page, (await button.getAttribute('data-figure-id')) ?? '');
         const [result = ''] = (await frames.nth(index).locator('figcaption').innerText()).split(
           '\n',
         );

@@ -153,7 +153,7 @@ test.describe('With reduced motion', () => {
   }) => {
     await page.setViewportSize(TABLET);
     const player = await openPlayer(page, IN_PLACE_SIMULATION_ID);
-    const link = page.locator(`.do[data-in="${player.id}"]`).first();
+    const link = page.locator(`.do[data-figure-id="${player.id}"]`).first();
     await centre(player.diagram);
     await link.dispatchEvent('click');
     await player.expectEnding();

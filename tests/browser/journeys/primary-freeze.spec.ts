@@ -37,7 +37,7 @@ async function expectFitsSmallPhone(page: Page, root: Locator): Promise<void> {
   await expect(root.locator('.outcome-row > text')).toHaveText(['5 s', '10 s', '21 s', '70 s']);
   await expectReadable(page);
   await root.getByRole('button', { name: 'Health check', exact: true }).click();
-  const selected = root.locator('.outcome-row [data-here="true"]');
+  const selected = root.locator('.outcome-row [data-current-zone="true"]');
   await expect(selected).toContainText('Writes pause');
   await root.getByRole('button', { name: 'Server', exact: true }).click();
   if (viewport) await page.setViewportSize(viewport);
@@ -69,7 +69,7 @@ for (const deviceTag of ['@phone', '@desktop @deep'])
     await durationSlider.fill('15');
     await expect(narration).toHaveText('The lease timeout determines the outcome');
     await expect(status).toContainText('AG1 restarts on SQL1');
-    const outcome = freeze.root.locator('.outcome-row [data-here="true"]');
+    const outcome = freeze.root.locator('.outcome-row [data-current-zone="true"]');
     await expect(outcome).toContainText('Restart');
     if (project.name === 'phone') await expectFitsSmallPhone(page, freeze.root);
     await durationSlider.press('End');

@@ -21,7 +21,7 @@ const expectDesign = (figure: Locator, design: string): Promise<void> =>
 test('The text and then the keyboard build each design @desktop', async ({ page }) => {
   const figure = await openFigure(page, 'spare-servers-copies-and-backups');
   for (const [index, design] of ['one-server', 'scc', 'lcr', 'ccr'].entries()) {
-    await scrollToReadingLine(page.locator('p:has(.do[data-in="protection"])').nth(index));
+    await scrollToReadingLine(page.locator('p:has(.do[data-figure-id="protection"])').nth(index));
     await expectDesign(figure, design);
   }
   await figure.getByRole('switch', { checked: true }).first().press('Space');

@@ -49,7 +49,7 @@ test('Beside a quiz, the player asks no question, and one click still starts a f
   page,
 }) => {
   const player = await openPlayer(page);
-  await expect(player.narration.locator('.own-question')).toBeHidden();
+  await expect(player.narration.locator('.custom-question')).toBeHidden();
   await player.narration.locator('[data-start]').first().click();
   await player.expectState({ playing: true });
   await expect(player.root.locator('.status .cost')).toHaveCount(2);

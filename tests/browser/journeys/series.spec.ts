@@ -30,18 +30,18 @@ for (const [concept, path, simulation, selector] of CONCEPTS)
 
 /** A phone pins only a figure's status line, so the figure must adjoin its text. */
 const ADJOINING = [
-  ['log shipping', LCR, '#one-change', 'ol:has([data-in="one-change"])'],
+  ['log shipping', LCR, '#one-change', 'ol:has([data-figure-id="one-change"])'],
   [
     'the transport dumpster',
     LCR,
     '#redelivery',
-    'p:has([data-in="redelivery"][data-do*="activation"])',
+    'p:has([data-figure-id="redelivery"][data-do*="activation"])',
   ],
   [
     'the failover steps',
     SCC,
     '.waterfall .static-diagram',
-    '.waterfall .editable-parameter, .waterfall [data-turns]',
+    '.waterfall .editable-parameter, .waterfall [data-editable-parameter]',
   ],
   ['redundant storage', SCC, '#two-of-each', 'p [data-do="cut switch-1"]'],
 ] as const;

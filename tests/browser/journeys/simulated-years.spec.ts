@@ -12,7 +12,7 @@ async function openYears(page: Page): Promise<Locator> {
   const years = page.getByRole('region', { name: 'Downtime in 1,000 simulated years' });
   await years.scrollIntoViewIfNeeded();
   await expect(years).toHaveAttribute('data-ready', 'true');
-  await page.locator('.do[data-in="years"]').last().press('Enter');
+  await page.locator('.do[data-figure-id="years"]').last().press('Enter');
   return years;
 }
 
@@ -77,7 +77,7 @@ test('Each paragraph adds one idea to the chart @desktop', async ({ page }) => {
     ['average', 0, 1, 1],
     ['complete', 0, 2, 2],
   ] as const) {
-    await scrollToReadingLine(page.locator(`p:has([data-in="years"][data-do*="${plot}"])`));
+    await scrollToReadingLine(page.locator(`p:has([data-figure-id="years"][data-do*="${plot}"])`));
     await expect(years.locator('.first-years g')).toHaveCount(numberedDots);
     await expect(years.locator('.dots .typical')).toHaveCount(typicalLines);
     await expect(years.locator('.dots .average')).toHaveCount(averageLines);

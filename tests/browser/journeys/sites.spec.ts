@@ -29,7 +29,7 @@ test('The reader cuts the site link, sees a tally for each site and reconnects i
   await expectAccessible(page);
   await player.part('link').press('Enter');
   await player.partMenu.getByRole('button', { name: /^Reconnect/ }).press('Enter');
-  await expect(player.part('link')).toHaveAttribute('data-whole', 'true');
+  await expect(player.part('link')).toHaveAttribute('data-connected', 'true');
 });
 
 test('At 390 px, the arrow keys reach all eight nodes, and a site can be failed @desktop', async ({

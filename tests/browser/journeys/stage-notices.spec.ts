@@ -39,11 +39,11 @@ test('A button whose result is already on the stage replays the change @desktop'
 }) => {
   await page.goto('articles/high-availability-fundamentals/');
   // The first button of the protection figure names its initial state.
-  const buttons = await page.locator('.do[data-do^="{"]:not([data-in="protection"])').all();
+  const buttons = await page.locator('.do[data-do^="{"]:not([data-figure-id="protection"])').all();
   expect(buttons.length).toBeGreaterThan(0);
   for (const button of buttons) {
     const status = page.locator(
-      `[data-widget="${await button.getAttribute('data-in')}"] [role="status"]`,
+      `[data-widget="${await button.getAttribute('data-figure-id')}"] [role="status"]`,
     );
     await scrollToReadingLine(button);
     await expect(status).toBeVisible();

@@ -68,7 +68,7 @@ test('A split-brain simulation that loads late shows the selected state @desktop
 }) => {
   const releaseScripts = await holdScripts(page, 'SplitBrainSimulation');
   await page.goto('articles/two-masters/');
-  await scrollToReadingLine(page.locator('.do[data-in="patroni"][data-do="stop-etcd"]'));
+  await scrollToReadingLine(page.locator('.do[data-figure-id="patroni"][data-do="stop-etcd"]'));
   releaseScripts();
   const widget = page.locator('[data-widget="patroni"]');
   await expect(widget.locator('.status b').first()).toHaveText('No node is serving clients');

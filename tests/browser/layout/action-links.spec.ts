@@ -61,7 +61,7 @@ interface InlineActionClick {
 async function startRunWith(link: Locator, player: Locator): Promise<void> {
   // With reduced motion, a run goes straight to its ending.
   const hasStarted = (): Promise<boolean> =>
-    player.locator('[data-ending], .outcome-row [data-here="true"]').first().isVisible();
+    player.locator('[data-ending], .outcome-row [data-current-zone="true"]').first().isVisible();
   await expect(async () => {
     if (!(await player.getAttribute('popover'))) await link.click();
     await expect.poll(hasStarted, { timeout: 2_000 }).toBe(true);
@@ -73,7 +73,9 @@ async function* clickInlineActions(page: Page, article: string): AsyncGenerator<
   await installClock(page);
   await page.goto(`articles/${article}/`);
   const inlineActions = locate(page, '.scene-text [data-do]');
-  const ids = await inlineActions.evaluateAll((all) => all.map((one) => one.dataset['in'] ?? ''));
+  const ids = await inlineActions.evaluateAll((all) =>
+    all.map((one) => one.dataset['figureId'] ?? ''),
+  );
   for (const [index, id] of ids.entries()) {
     if (index - ids.indexOf(id) >= LINKS_PER_SIMULATION) continue;
     // A link that adjusts a concept figure starts no run.

@@ -15,7 +15,7 @@ for (const width of [320, 390, 1440]) {
     const { id } = player;
     const heights = (selector: string): Promise<readonly number[]> =>
       page
-        .locator(`:is(p, .guesses):has(${selector}[data-do][data-in="${id}"])`)
+        .locator(`:is(p, .guesses):has(${selector}[data-do][data-figure-id="${id}"])`)
         .evaluateAll((all) => all.map((one) => one.getBoundingClientRect().height));
     const before = await heights('a');
     expect(before.length).toBeGreaterThan(1);

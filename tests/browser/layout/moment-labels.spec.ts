@@ -46,7 +46,7 @@ for (const { form, tags, ...size } of SCREENS)
       const guess = quiz
         .locator('.guess')
         .nth((await quiz.getAttribute('data-answer')) === '0' ? 1 : 0);
-      const player = new PlayerDriver(page, (await guess.getAttribute('data-in')) ?? '');
+      const player = new PlayerDriver(page, (await guess.getAttribute('data-figure-id')) ?? '');
       await scrollToReadingLine(quiz);
       await expect(guess).toHaveRole('button');
       await guess.press('Enter');

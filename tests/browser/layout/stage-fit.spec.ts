@@ -65,7 +65,9 @@ const heightsOfDiagram = (figure: Locator): Promise<number[]> =>
 
 /** The inline actions, and one answer to each quiz. */
 async function actionsIn(page: Page): Promise<Locator[]> {
-  const actions = await page.locator('.scene-text :is(.do, .guess:first-child)[data-in]').all();
+  const actions = await page
+    .locator('.scene-text :is(.do, .guess:first-child)[data-figure-id]')
+    .all();
   expect(actions.length).toBeGreaterThan(0);
   return actions;
 }
@@ -76,7 +78,7 @@ for (const [article, slug] of CORE_ARTICLES.entries()) {
   }) => {
     await page.goto(`articles/${slug}/`);
     for (const [index, action] of (await actionsIn(page)).entries()) {
-      const figure = page.locator(`figure#${await action.getAttribute('data-in')}`);
+      const figure = page.locator(`figure#${await action.getAttribute('data-figure-id')}`);
       for (const size of await windowSizes(100 * article + index, 2)) {
         const name = `${await action.textContent()} at ${size.width}×${size.height}`;
         await page.setViewportSize(size);
@@ -119,7 +121,9 @@ for (const [article, slug] of CORE_ARTICLES.entries()) {
     await page.setViewportSize({ width: 390, height: 664 });
     await page.goto(`articles/${slug}/`);
     for (const action of await actionsIn(page)) {
-      const player = page.locator(`[data-simulation="${await action.getAttribute('data-in')}"]`);
+      const player = page.locator(
+        `[data-simulation="${await action.getAttribute('data-figure-id')}"]`,
+      );
       if ((await player.count()) === 0) continue;
       await action.press('Enter');
       await expect(player.locator('[data-ending]')).toBeVisible();

@@ -61,9 +61,9 @@ test('Action links and parameters that arrive after their simulation has hydrate
   await expect(handoff).toHaveClass(/restart/);
 
   stalled.sendThrough('</html>');
-  await expect(page.locator(`a:is([data-do], [data-turns])[data-in="${player.id}"]`)).toHaveCount(
-    0,
-  );
+  await expect(
+    page.locator(`a:is([data-do], [data-editable-parameter])[data-figure-id="${player.id}"]`),
+  ).toHaveCount(0);
   await expect(page.locator('select.parameter').first()).toBeVisible();
 });
 

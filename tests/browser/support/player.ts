@@ -64,7 +64,7 @@ export class PlayerDriver {
 
   /** Returns the action link (or its button) in the article that runs `action` in this simulation. */
   actionLink(action: string): Locator {
-    return locate(this.page, `[data-do="${action}"][data-in="${this.id}"]`).first();
+    return locate(this.page, `[data-do="${action}"][data-figure-id="${this.id}"]`).first();
   }
 
   button(name: string | RegExp): Locator {

@@ -96,7 +96,7 @@ export const PHONE_JOURNEY_PAGE_HTML = journeyPage(
     await until('a caption', () => find(simulation + ' .pinned-caption'));
     results.actionOpensSheet = find('[data-full-screen]') !== null;
 
-    read('[data-in="takeover"][data-do*="quorum-disk"]');
+    read('[data-figure-id="takeover"][data-do*="quorum-disk"]');
     await until('the last rule', () => find('#takeover [data-setting="quorum-disk"]'));
     results.widgetFits = box('#takeover .case-verdict').bottom <= box('#takeover .segments').top;`,
 );

@@ -6,7 +6,7 @@ import { parseHtmlPage } from '#hosting';
 test('a quiz that opens a simulation links to its first static run', () => {
   const targets = globSync('dist/articles/*/index.html').flatMap((path) => {
     const links = parseHtmlPage(readFileSync(path, 'utf8')).querySelectorAll('a[data-do]');
-    const bySimulation = Map.groupBy(links, (link) => link.getAttribute('data-in'));
+    const bySimulation = Map.groupBy(links, (link) => link.getAttribute('data-figure-id'));
     return [...bySimulation.values()].flatMap(([first]) =>
       first?.classList.contains('guess') ? [first.getAttribute('href')] : [],
     );

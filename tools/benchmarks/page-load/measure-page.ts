@@ -77,7 +77,10 @@ async function measureClick(page: Page, session: CDPSession): Promise<ClickResul
   // Playback on arrival would be taken for the result of the click.
   await page.locator('[data-playing="true"]').waitFor({ state: 'detached' });
   const id = await page.locator('[data-simulation]').first().getAttribute('data-simulation');
-  const clickResponse = await timeClickOn(page, page.locator(`[data-do][data-in="${id}"]`).first());
+  const clickResponse = await timeClickOn(
+    page,
+    page.locator(`[data-do][data-figure-id="${id}"]`).first(),
+  );
 
   let frames = 0;
   const playingTime = await cpuTimeDuring(session, async () => {

@@ -114,7 +114,7 @@ export function ClientNetwork(props: ClientNetworkProps): VNode {
   return (
     <div
       class="client-network"
-      data-whole={publicNetwork.isConnected}
+      data-connected={publicNetwork.isConnected}
       data-mail={mail !== null}
       data-uses-second-switch={
         (route && route.switch === publicNetwork.switches[1]?.id) || undefined

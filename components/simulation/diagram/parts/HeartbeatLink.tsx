@@ -3,7 +3,7 @@ import { useContext } from 'preact/hooks';
 import type { HeartbeatView } from '#presentation';
 import { memo } from '../../../shared/rendering/memo.ts';
 import { withNonBreakingUnits } from '../non-breaking-units.ts';
-import { Hearts } from '../traffic/Traffic.tsx';
+import { HeartbeatDots } from '../traffic/Traffic.tsx';
 import { DiagramModeContext, Label, Part } from './Part.tsx';
 
 /** Draws the heartbeats that two nodes exchange, in a live diagram. */
@@ -13,7 +13,7 @@ export function HeartbeatLanes({
 }: HeartbeatView): VNode | null {
   const mode = useContext(DiagramModeContext);
   if (mode !== 'live' && mode !== 'animated') return null;
-  return <Hearts interval={interval} forward={forward?.delivery} back={back?.delivery} />;
+  return <HeartbeatDots interval={interval} forward={forward?.delivery} back={back?.delivery} />;
 }
 
 type HeartbeatState = Pick<
@@ -60,7 +60,7 @@ export const HeartbeatLink = memo(({ heartbeat }: { heartbeat: HeartbeatView }):
       id={network}
       class="heartbeat-link"
       data-tone={isConnected ? tone : 'failed'}
-      data-flows={directions.every(({ isLinkUp }) => isLinkUp)}
+      data-flowing={directions.every(({ isLinkUp }) => isLinkUp)}
     >
       <span>
         <Label full={name} short={name.split(' ')[0] ?? name} />

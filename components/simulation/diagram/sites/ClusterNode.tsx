@@ -9,7 +9,7 @@ import { StoragePaths } from '../parts/StoragePaths.tsx';
 import { Vote } from '../parts/Vote.tsx';
 import { Wire } from '../parts/Wire.tsx';
 import { busyRoutesOf } from '../traffic/busy-routes.ts';
-import { Hearts, Refusals, Requests } from '../traffic/Traffic.tsx';
+import { HeartbeatDots, Refusals, Requests } from '../traffic/Traffic.tsx';
 import { DatabaseCopies, GroupSummary, Replica } from './ServerContents.tsx';
 import { Timeout } from './Timeout.tsx';
 import { isGroupMoving, servingNodesOf, showsDisks } from './frame-queries.ts';
@@ -52,10 +52,13 @@ function Uplinks({ frame, node, isLive, isSmall }: ClusterNodeProps): VNode {
                 key={network}
                 class="cable-heartbeat"
                 data-private={network !== publicNetwork.id}
-                data-heard={tap.reachesNetwork}
+                data-reaches-network={tap.reachesNetwork}
               >
                 {isLive && tap.reachesNetwork && (
-                  <Hearts interval={interval} forward={tap.reachesPeer ? 'received' : 'lost'} />
+                  <HeartbeatDots
+                    interval={interval}
+                    forward={tap.reachesPeer ? 'received' : 'lost'}
+                  />
                 )}
               </span>
             ),

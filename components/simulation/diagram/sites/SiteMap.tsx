@@ -36,7 +36,7 @@ interface SiteMapProps {
 
 function SiteLink({ isLinked }: Pick<SiteMapProps, 'isLinked'>): VNode {
   return (
-    <Part id="link" class="site-link" data-whole={isLinked}>
+    <Part id="link" class="site-link" data-connected={isLinked}>
       <span>{isLinked ? 'Site link' : 'Link cut'}</span>
     </Part>
   );

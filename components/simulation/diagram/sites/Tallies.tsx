@@ -9,19 +9,19 @@ const MAX_TALLIES = 2;
 /** In a narrow or a wide diagram, a longer list of members is replaced by their number. */
 const MAX_LIST_LENGTH = { narrow: 12, wide: 28 } as const;
 
-function coinStateOf({ counted, atMost = counted, total }: TallyView, index: number): string {
+function voteStateOf({ counted, atMost = counted, total }: TallyView, index: number): string {
   if (index < counted) return 'held';
   if (index < atMost) return 'uncertain';
   return index < total ? 'missing' : 'removed';
 }
 
-/** Draws a coin for each vote. A removed vote keeps its element, so that it is seen to leave. */
-function Coins(tally: TallyView): VNode {
+/** Draws a marker for each vote. A removed vote keeps its element, so that it is seen to leave. */
+function VoteMarkers(tally: TallyView): VNode {
   const { total, removed } = tally;
   return (
-    <span class="vote-coins" aria-hidden="true">
+    <span class="vote-markers" aria-hidden="true">
       {Array.from({ length: total + removed }, (_, index) => (
-        <i key={index} data-coin={coinStateOf(tally, index)} />
+        <i key={index} data-vote={voteStateOf(tally, index)} />
       ))}
       {removed > 0 && <span>{describeCount(removed, 'vote')} removed</span>}
     </span>
@@ -66,7 +66,7 @@ function Tally({ tally, siteName, hasOtherPartitions }: TallyProps): VNode {
       data-votes={counted}
       data-side={siteName && site}
     >
-      {!isSuspended && <Coins {...tally} />}
+      {!isSuspended && <VoteMarkers {...tally} />}
       <span class="tally-text">
         <span>
           {hasOtherPartitions &&

@@ -35,7 +35,7 @@ export function Refusals(): VNode {
   return <span class="traffic refusals" />;
 }
 
-interface HeartsProps {
+interface HeartbeatDotsProps {
   readonly interval: Milliseconds;
   /** The heartbeats from the start of the wire, and those from its end. */
   readonly forward: OneWayHeartbeatView['delivery'] | undefined;
@@ -43,10 +43,10 @@ interface HeartsProps {
 }
 
 /** Draws heartbeats in slow motion: each takes one interval to cross its wire. */
-export const Hearts = memo(({ interval, forward, back }: HeartsProps): VNode => (
+export const HeartbeatDots = memo(({ interval, forward, back }: HeartbeatDotsProps): VNode => (
   <span
     ref={withProperties({ interval: `${interval}ms` })}
-    class="traffic hearts"
+    class="traffic heartbeat-dots"
     data-forward={forward}
     data-back={back}
   />

@@ -34,7 +34,7 @@ export const CauseChain = memo(({ narratedRun, narratedEvent }: CauseChainProps)
           <p>Causes, most recent first</p>
           <ol>
             {shown.map(({ id, happened, text }, index) => (
-              <li key={id} data-yours={id === causeEvents.at(-1)?.id}>
+              <li key={id} data-root-cause={id === causeEvents.at(-1)?.id}>
                 <span>{describeElapsedTime(happened, firstActionAt ?? 0)}</span>
                 {text}
                 {index === 1 && causeEvents.length > 4 && (

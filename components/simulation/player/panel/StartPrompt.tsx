@@ -30,15 +30,17 @@ export function StartPrompt({
       ),
     [plan, startRuns],
   );
-  const invitation = choices.some(({ isRoutine }) => isRoutine) ? 'Try an action' : 'Try a failure';
-  if (hidesButtons) return <p class="headline">{question ?? invitation}</p>;
+  const defaultPrompt = choices.some(({ isRoutine }) => isRoutine)
+    ? 'Try an action'
+    : 'Try a failure';
+  if (hidesButtons) return <p class="headline">{question ?? defaultPrompt}</p>;
   return (
     <>
       <p class="headline">
-        {question && <span class="own-question">{question}</span>}
-        <span class="invitation">{invitation}</span>
+        {question && <span class="custom-question">{question}</span>}
+        <span class="default-prompt">{defaultPrompt}</span>
       </p>
-      <div class="start-choices" role="group" aria-label={invitation}>
+      <div class="start-choices" role="group" aria-label={defaultPrompt}>
         {choices.map((choice) => (
           <button
             key={choice.label}

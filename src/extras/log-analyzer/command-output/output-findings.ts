@@ -4,7 +4,7 @@ import { quoteEntry, type CauseMatch } from '../stated-causes/match-causes.ts';
 import type { OutputRecord } from './output-record.ts';
 import { ReportedStates } from './reported-states.ts';
 import { MAX_QUOTED_ROWS, UnreadTextCollector } from './unread-text.ts';
-import type { Verdict } from './verdicts.ts';
+import type { CellVerdict } from './verdicts.ts';
 
 /** Collects the verdicts on command output, with the rows that show each one. */
 export class OutputFindings {
@@ -13,7 +13,7 @@ export class OutputFindings {
   readonly #states = new ReportedStates();
 
   /** No record replaces another, because a repeated command may have run on a different server. */
-  addRecord(record: OutputRecord, verdicts: readonly Verdict[]): void {
+  addRecord(record: OutputRecord, verdicts: readonly CellVerdict[]): void {
     this.unread.startOutput();
     if (!verdicts.every(Boolean)) this.unread.addRow(record.text);
     for (const column of record.otherColumns) this.unread.addColumn(column);
@@ -23,7 +23,7 @@ export class OutputFindings {
     }
   }
 
-  #add({ slug, queueLength = 0 }: NonNullable<Verdict>, text: string): void {
+  #add({ slug, queueLength = 0 }: NonNullable<CellVerdict>, text: string): void {
     const found = this.#bySlug.get(slug) ?? { rows: [], count: 0 };
     this.#bySlug.set(slug, found);
     found.count += 1;

@@ -6,7 +6,7 @@ import type { ReportedState } from './reported-states.ts';
 import { causeOfState, STATES, type States } from './states.ts';
 
 /** The finding for one cell, or undefined if the cell was not understood. */
-export type Verdict =
+export type CellVerdict =
   | { readonly slug: string; readonly queueLength?: number; readonly reported?: ReportedState }
   | undefined;
 
@@ -20,7 +20,7 @@ export interface OutputKind {
   readonly isCertain: (has: HasColumn) => boolean;
   /** Identifies the output if its columns are common ones and the command was not pasted. */
   readonly isLikely?: (has: HasColumn, record: OutputRecord) => boolean;
-  readonly judge: (record: OutputRecord) => Verdict[];
+  readonly judge: (record: OutputRecord) => CellVerdict[];
 }
 
 /** Active Manager prefers a copy whose queues are below these limits. */
@@ -31,18 +31,18 @@ const HIGHEST_MOUNT_DIAL = 6;
 /** The copy queue length of a copy that is protecting itself is just below this. */
 const MAX_INT64 = 2 ** 63;
 
-function judgeState(states: States, printed = ''): Verdict {
+function judgeState(states: States, printed = ''): CellVerdict {
   const slug = causeOfState(states, printed);
   return slug === undefined ? undefined : { slug };
 }
 
 /** Judges the state of the object that a record is about. */
-function judgeObject(states: States, state = '', noun: string, plural = `${noun}s`): Verdict {
+function judgeObject(states: States, state = '', noun: string, plural = `${noun}s`): CellVerdict {
   const verdict = judgeState(states, state);
   return verdict && { ...verdict, reported: { nouns: [noun, plural], state } };
 }
 
-function judgeQueue(cell: string | undefined, limit: number, slug: string): Verdict[] {
+function judgeQueue(cell: string | undefined, limit: number, slug: string): CellVerdict[] {
   if (cell === undefined) return [];
   const queueLength = parseCount(cell);
   if (queueLength === undefined) return [undefined];
@@ -50,7 +50,7 @@ function judgeQueue(cell: string | undefined, limit: number, slug: string): Verd
   return queueLength >= limit ? [{ slug, queueLength }] : [];
 }
 
-function judgeCopy({ keys, cells }: OutputRecord): Verdict[] {
+function judgeCopy({ keys, cells }: OutputRecord): CellVerdict[] {
   const status = judgeObject(STATES.copy, cells.state, 'copy', 'copies');
   if ((parseCount(cells.copyQueue ?? '') ?? 0) > MAX_INT64 / 2)
     return [status, { slug: 'copy-queue-unknown' }];
@@ -73,21 +73,21 @@ const CAUSE_BY_CHECK = new Map(
   ),
 );
 
-function judgeHealthCheck({ cells, text }: OutputRecord): Verdict[] {
+function judgeHealthCheck({ cells, text }: OutputRecord): CellVerdict[] {
   const result = judgeObject(STATES.check, cells.state, 'check');
   if (result?.slug !== 'health-check-failed') return [result];
   const words = text.toLowerCase().split(/\W+/);
   return [{ slug: words.map((word) => CAUSE_BY_CHECK.get(word)).find(Boolean) ?? result.slug }];
 }
 
-function judgeGroup({ cells: { state = '' }, text }: OutputRecord): Verdict[] {
+function judgeGroup({ cells: { state = '' }, text }: OutputRecord): CellVerdict[] {
   // This group holds the unassigned disks, and is Offline if there are none.
   const isEmptyStorage = /available storage/i.test(text) && /^offline$/i.test(state);
   const verdict = judgeObject(STATES.group, state, 'group');
   return [isEmptyStorage ? { ...verdict, slug: 'cluster-working' } : verdict];
 }
 
-const judgeMailboxServer = ({ cells }: OutputRecord): Verdict[] => [
+const judgeMailboxServer = ({ cells }: OutputRecord): CellVerdict[] => [
   { slug: 'mailbox-server-listing' },
   // Online does not rule out a fault, because a node that is down is just left out of the output.
   ...[judgeState(STATES.group, cells.state)].filter((state) => state?.slug !== 'cluster-working'),
@@ -95,7 +95,7 @@ const judgeMailboxServer = ({ cells }: OutputRecord): Verdict[] => [
   ...(/\w/.test(cells.failedHostNames ?? '') ? [{ slug: 'network-not-up' }] : []),
 ];
 
-function judgeReplica({ cells }: OutputRecord): Verdict[] {
+function judgeReplica({ cells }: OutputRecord): CellVerdict[] {
   const states = [cells.connection, cells.synchronization, cells.replicaHealth];
   const slugs = new Set(
     states
@@ -197,7 +197,7 @@ export function kindOfCommand(line: string): OutputKind | undefined {
 const MOUNT_STATES = new Map(Object.entries({ true: 'Mounted', false: 'Dismounted' }));
 
 /** Returns no verdicts if the record is not from a known command. */
-export function judgeRecord(record: OutputRecord, command: OutputKind | undefined): Verdict[] {
+export function judgeRecord(record: OutputRecord, command: OutputKind | undefined): CellVerdict[] {
   const has: HasColumn = (...keys) => keys.some((key) => record.keys.includes(key));
   const kind =
     OUTPUT_KINDS.find(({ isCertain }) => isCertain(has)) ??

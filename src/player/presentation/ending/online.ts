@@ -17,12 +17,12 @@ import { clauseFor, clausesFor } from './fault-summary.ts';
 import { nextRepairOf, rescueStepOf, skipsRestore } from './next-step.ts';
 import type { RunState } from './run-state.ts';
 import type { Ending } from './types.ts';
-import { hasRestoration, verdictOf, type Verdict } from './verdict.ts';
+import { hasRestoration, verdictOf, type EndingVerdict } from './verdict.ts';
 import { warningsOf } from './warning.ts';
 import { fitBeside, paragraph, type Sentences } from './wording.ts';
 
 /** Returns the sentences about data, the most important first. */
-function dataNotesOf(present: RunState, { state, topic }: Verdict): Sentences {
+function dataNotesOf(present: RunState, { state, topic }: EndingVerdict): Sentences {
   const { situation, faults, recent, actions } = present;
   if (actions.some(({ action }) => skipsRestore(situation.plan, action)))
     return ['The new disk would need a restore, which is not simulated.'];
@@ -43,7 +43,7 @@ function dataNotesOf(present: RunState, { state, topic }: Verdict): Sentences {
 /** Returns the gaps in the protection, or else the next fault unless the verdict has stated it. */
 function gapsOf(
   present: RunState,
-  { topic }: Verdict,
+  { topic }: EndingVerdict,
   pending: Fault | undefined,
 ): readonly string[] {
   const { plan, world } = present.situation;
@@ -55,7 +55,7 @@ function gapsOf(
 
 function explain(
   { situation, faults }: RunState,
-  { state }: Verdict,
+  { state }: EndingVerdict,
   nextFault: Fault | undefined,
 ): string {
   const { plan } = situation;

@@ -20,7 +20,7 @@ export const hasRestoration = (events: readonly SimulationEvent[]): boolean =>
   events.some(({ kind }) => kind === 'service-restored');
 
 /** The clauses that open an ending. */
-export interface Verdict {
+export interface EndingVerdict {
   readonly state: Ending['state'];
   readonly headline: string;
   /** One clause for each sentence. */
@@ -29,7 +29,7 @@ export interface Verdict {
   readonly topic?: 'deletion' | 'fault';
 }
 
-function restorationVerdict(present: RunState, pending: Fault | undefined): Verdict {
+function restorationVerdict(present: RunState, pending: Fault | undefined): EndingVerdict {
   const { situation, actions, isRepair } = present;
   const loss = describeLossInOutage(present);
   const isCausePending = !isRepair && pending?.part === actions.at(-1)?.action.part;
@@ -41,7 +41,7 @@ function restorationVerdict(present: RunState, pending: Fault | undefined): Verd
   };
 }
 
-function absorptionVerdict({ situation, faults, actions }: RunState, fault: Fault): Verdict {
+function absorptionVerdict({ situation, faults, actions }: RunState, fault: Fault): EndingVerdict {
   const latent = describeLatentFault(situation, fault);
   const caused = faults.filter(
     (one) => !(latent && one === fault) && actions.some(({ action }) => action.part === one.part),
@@ -58,7 +58,7 @@ function absorptionVerdict({ situation, faults, actions }: RunState, fault: Faul
   };
 }
 
-function repairVerdict(present: RunState, pending: Fault | undefined): Verdict {
+function repairVerdict(present: RunState, pending: Fault | undefined): EndingVerdict {
   const { situation, recent, faults } = present;
   if (!pending) {
     // A reseed is a story of its own.
@@ -80,7 +80,7 @@ function repairVerdict(present: RunState, pending: Fault | undefined): Verdict {
 }
 
 /** `pending` is the fault to repair next. */
-export function verdictOf(present: RunState, pending: Fault | undefined): Verdict {
+export function verdictOf(present: RunState, pending: Fault | undefined): EndingVerdict {
   const { situation, faults, actions, recent, isRepair } = present;
   const action = actions.at(-1)?.action;
   const verb = action && verbOf(action);

@@ -19,7 +19,7 @@ function buttonsOn(path: string): readonly ButtonData[] {
     const scenario = attributes['data-scenario'];
     const { plan, $view } = createTestSimulation(scenario);
     const links = page
-      .querySelectorAll(`[data-do][data-in="${attributes['data-simulation']}"]`)
+      .querySelectorAll(`[data-do][data-figure-id="${attributes['data-simulation']}"]`)
       .map((link) => ({
         action: link.getAttribute('data-do'),
         scriptedRun: link.getAttribute('data-try'),
