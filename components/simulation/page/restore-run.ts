@@ -7,6 +7,7 @@ import { $savedRuns, giveControlToReader } from '../../article/article-store.ts'
 /** A run saved in session storage: its share link and any parameters that the reader changed. */
 interface SavedRun {
   readonly link: string;
+  /** The parameters that the reader changed. */
   readonly numbers: Readonly<Partial<Parameters>>;
 }
 

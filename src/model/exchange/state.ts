@@ -71,7 +71,7 @@ export interface DatabaseFiles {
 export interface MessageBatch {
   readonly from: Instant;
   readonly to: Instant | null;
-  /** The delivery outcome. `owed` means lost from the mailbox but due for redelivery. */
+  /** The delivery outcome. `prompt`: on time. `owed`: lost from the mailbox, but due for redelivery. */
   readonly fate: 'prompt' | 'waiting' | 'late' | 'owed' | 'lost';
   /** The event that stopped or resumed delivery at `from`. */
   readonly since: EventId;

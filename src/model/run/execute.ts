@@ -16,6 +16,7 @@ export interface Run {
 /** The result of executing a run up to an instant. */
 export interface Execution {
   readonly run: Run;
+  /** The events of the run, in order. */
   readonly occurrences: readonly SimulationEvent[];
   readonly refusals: readonly RefusedAction[];
   /** The time of the last action or task. Nothing changes after it unless `unfinished` is true. */

@@ -33,6 +33,7 @@ interface SqlServerEvents {
    * if a new process started, and absent if a frozen or stalled process resumed.
    */
   'sql-server-answers': OnNode & {
+    /** The time for which SQL Server was unresponsive. */
     stillMs: number;
     leaseEnded: boolean;
     startedBy?: 'administrator' | 'boot';

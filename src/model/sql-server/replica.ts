@@ -14,6 +14,7 @@ import type { ReadContext, Node, RunContext } from '../subsystem.ts';
 export interface SqlServer extends ScheduledTaskTarget, Omit<ReplicaDefinition, 'node'> {
   /** The index of its node. */
   readonly node: number;
+  /** The state of the SQL Server process. `runs` means running. */
   process: ValueWithCause<'runs' | 'hung' | 'stopped'>;
   /** `stuck` blocks reads, writes and health reports (sp_server_diagnostics). */
   queries: ValueWithCause<'answered' | 'stuck'>;

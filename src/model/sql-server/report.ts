@@ -24,7 +24,7 @@ export interface ReplicaReport {
   readonly id: string;
   readonly node: string;
   readonly role: 'primary' | 'secondary' | 'resolving';
-  /** `off` means that the node is not running, and `frozen` means that the whole node hangs. */
+  /** `runs`: running normally. `off`: the node is not running. `frozen`: the whole node hangs. */
   readonly process: 'runs' | 'hung' | 'stopped' | 'stuck' | 'frozen' | 'off';
   readonly mode: ReplicaDefinition['commits'];
   readonly state: 'synchronized' | 'synchronizing' | 'not-synchronizing' | 'suspended';

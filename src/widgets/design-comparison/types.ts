@@ -56,7 +56,7 @@ export const RECOVERY_CATEGORIES: Readonly<Record<RecoveryType, ResultCategory>>
   never: 'needs-repair',
 };
 
-/** The data loss: none, the newest logs, or everything since the last backup. */
+/** The data loss. `newest`: the most recent logs. `backup`: everything since the last backup. */
 export type DataLossLevel = 'nothing' | 'newest' | 'backup';
 
 export interface FaultResult {

@@ -17,6 +17,7 @@ export interface StateName {
 }
 
 export interface WalkthroughStep extends StateName {
+  /** The caption of the figure at this step. */
   readonly says: string;
   /** The step's number in its list, if it is in one. */
   readonly number?: string | undefined;

@@ -26,7 +26,7 @@ export interface GroupEvents {
   'group-failed': {
     group: string;
     resource: string;
-    /** Why the group could not fail over: it reached its failover limit, or no node is eligible. */
+    /** `used-up`: the group reached its failover limit. `no-member`: no node is eligible. */
     obstacle: 'used-up' | 'no-member';
   };
   /**
@@ -49,6 +49,7 @@ export interface ResourceEvents {
   'resource-online': { resource: string; node: string; tookMs: number };
   'resource-going-offline': { resource: string; node: string };
   'resource-offline': { resource: string; node: string };
+  /** `how` is the way in which the failure was detected. */
   'resource-failed': { resource: string; node: string; failures: number; how: FailureDetection };
   /** The cluster retries a failed resource some time after its restarts and failovers ran out. */
   'resource-retried': { resource: string };

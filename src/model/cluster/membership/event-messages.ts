@@ -41,7 +41,7 @@ import { sentenceCase } from '../../core/wording/sentences.ts';
 import { you } from '../../core/wording/reader-actions.ts';
 
 interface MembershipEvents {
-  /** Too many consecutive heartbeats are lost. `ways` holds space-separated network or link IDs. */
+  /** `inARow` consecutive heartbeats are lost. `ways` holds space-separated network or link IDs. */
   'heartbeats-unanswered': { ways: string; inARow: number; isLast: boolean };
   /** The first heartbeat that was due did not arrive. */
   'heartbeat-missed': { by: string; node: string; network: string };

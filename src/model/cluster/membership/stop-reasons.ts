@@ -35,6 +35,7 @@ export type ServiceStopTrigger = 'farewell' | 'no-quorum-disk';
 export type ServiceStartBlocker =
   | 'no-account'
   | 'no-network'
+  /** A running cluster refuses the node’s request to join. */
   | 'not-let-in'
   | 'evicted'
   | 'no-quorum-disk'

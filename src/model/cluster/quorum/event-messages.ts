@@ -33,6 +33,7 @@ interface QuorumEvents {
   'votes-counted': {
     node: string;
     votes: number;
+    /** The total number of votes. */
     of: number;
     needed: number;
     /** Says whether the witness's vote is needed, and whether the witness is known to be lost. */
@@ -51,6 +52,7 @@ interface QuorumEvents {
     state: WitnessState;
     /** The number of votes currently available. */
     votes: number;
+    /** The total number of votes. */
     of: number;
     needed: number;
   };

@@ -4,6 +4,7 @@ import { getOrThrow } from './lookup.ts';
 /** The result of a condition: whether it holds, and the events that caused that result. */
 export interface ConditionResult {
   readonly holds: boolean;
+  /** The events that caused the result. */
   readonly since: readonly EventId[];
   /** A sentence that explains why the condition does not hold. Can be empty. */
   readonly why: string;

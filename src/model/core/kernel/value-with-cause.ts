@@ -7,6 +7,7 @@ export const INITIAL_EVENT_ID: EventId = -1;
 /** A piece of simulation state, with the ID of the event that last set it. */
 export interface ValueWithCause<Value> {
   readonly value: Value;
+  /** The event that last set the value. It is an event ID, not a time. */
   readonly since: EventId;
 }
 

@@ -6,6 +6,7 @@ import type { Scenario } from './types.ts';
 /** A set of clients with the same retry period, and their sorted offsets within that period. */
 export interface RetrySchedule {
   readonly period: Milliseconds;
+  /** The offset of each client within the retry period. */
   readonly places: readonly Milliseconds[];
 }
 

@@ -97,8 +97,9 @@ export interface Plan
   readonly distances: readonly boolean[];
   /** Every ordered pair of different nodes, in file order. */
   readonly pairs: readonly HeartbeatPair[];
-  /** Node pairs by receiving node's index. `pairsHearing` has them by sending node's index. */
+  /** Node pairs by receiving node's index. */
   readonly pairsOf: readonly (readonly HeartbeatPair[])[];
+  /** Node pairs by sending node's index. */
   readonly pairsHearing: readonly (readonly HeartbeatPair[])[];
   /** For each node index, the node pairs in which it either receives or sends heartbeats. */
   readonly pairsAround: readonly (readonly HeartbeatPair[])[];

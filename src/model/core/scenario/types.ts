@@ -252,5 +252,6 @@ export interface Scenario {
   readonly replicas: readonly ReplicaDefinition[];
   /** The databases of the database availability group. Empty if there is no such group. */
   readonly databases: readonly DatabaseDefinition[];
+  /** The scripted runs: the `try` entries of the scenario file. */
   readonly tries: readonly Try[];
 }

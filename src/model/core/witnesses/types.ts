@@ -53,7 +53,7 @@ export interface RemoteWitnessType<Model extends string = string> extends Common
   readonly actions: { readonly fail: WitnessAction; readonly repair: WitnessAction };
   /** The Windows event IDs that Windows Server 2008 and later log for this witness. */
   readonly eventIds: {
-    /** The event IDs for a change of state, keyed by the new state. */
+    /** The event IDs for a change of state, keyed by the new state. `there` means available. */
     readonly state: Readonly<Partial<Record<'there' | 'lost' | 'failed', readonly number[]>>>;
     /** The event IDs for a failed attempt to lock the witness, keyed by the reason. */
     readonly refusal: Readonly<Partial<Record<string, readonly number[]>>>;

@@ -60,6 +60,7 @@ interface DagEvents {
   'member-left-out': { readonly node: string };
   'member-taken-back': { readonly node: string };
   'purged-by-mistake': { readonly database: string };
+  /** A lagged copy starts its automatic play-down. */
   'late-copy-hurried': { readonly copy: string };
   'purge-replayed-late': { readonly copy: string; readonly afterMs: number };
 }
@@ -284,6 +285,7 @@ export const dagEventMessages = {
     headline: fault(`a script deletes a mailbox from ${values.database}`),
     why: 'The deletion reaches the passive copies within seconds. If the database has a lagged copy, that copy keeps the mailbox until it replays the deletion.',
   })),
+  /** A lagged copy starts its automatic play-down. */
   'late-copy-hurried': ({ values }, plan) => ({
     text: `The lagged copy of ${copyName(plan, values.copy)} starts to catch up`,
     headline: turningPoint('pending', 'the lagged copy starts to catch up automatically'),

@@ -29,8 +29,9 @@ export interface DatabaseCopy extends ScheduledTaskTarget {
   replaysUntil: Instant;
   /** The number of the copy's newest log when it was last mounted. */
   mountedAt: number;
-  /** The replay lag of a lagged copy. `hurriesFrom` is when its automatic play-down starts. */
+  /** The replay lag of a lagged copy. */
   readonly lag: Milliseconds;
+  /** The time at which a lagged copy's automatic play-down starts, or null. */
   hurriesFrom: Instant | null;
   /** The newest log that a lagged copy has replayed early, by play-down or by being mounted. */
   replayedLog: number | null;

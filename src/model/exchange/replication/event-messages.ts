@@ -27,6 +27,7 @@ interface ReplicationEvents {
   /** Copying has restarted. The copy is initializing until its first log is copied. */
   'copying-started': { group: string; logsToCopy: number };
   'copy-healthy': { group: string; log: number };
+  /** The passive copy has caught up with the active copy. */
   'copy-in-step': { group: string; log: number };
   /** A partly filled log is closed so that it can be copied (a log roll). */
   'quiet-log-closed': { group: string; log: number; quietMs: number };

@@ -70,6 +70,7 @@ export interface Backup {
 /** The state of a storage group: its log stream and the notable changes in it. */
 export interface StorageGroup extends ScheduledTaskTarget {
   stream: LogStream;
+  /** The messages and mailbox deletions that actions have written to the logs. */
   deeds: readonly LoggedChange[];
   deliveries: readonly Delivery[];
   backup: Backup | null;
@@ -154,6 +155,7 @@ export interface PassiveCopy extends ScheduledTaskTarget {
     readonly asks: boolean;
     readonly by: 'administrator' | 'cluster';
   } | null;
+  /** The outcome of the copy's activation, or null if it has not been activated. */
   fetched: ActivationOutcome | null;
   /** The log at which the copy's last seed began, or 0 if it has never been reseeded. */
   oldest: LogNumber;
@@ -305,6 +307,7 @@ function initialStorageGroup(
         period,
       },
     ],
+    /** The messages and mailbox deletions that actions have written to the logs. */
     deeds: [],
     deliveries: [],
     backup: null,
@@ -346,6 +349,7 @@ function initialPassiveCopy(
     awaited: null,
     waits: null,
     activation: null,
+    /** The outcome of the copy's activation, or null if it has not been activated. */
     fetched: null,
     oldest: 0,
     loss: null,

@@ -11,7 +11,7 @@ import {
 } from '#model';
 import { partitionHostingGroup, hostNodeOf, isNodeRunning } from '../outcome/service-state.ts';
 
-/** The phases of a failure and its recovery. */
+/** The phases of a failure and its recovery. `rest` is normal operation before the failure. */
 export type PhaseKey =
   | 'rest'
   | 'fault'
