@@ -1,4 +1,4 @@
-import { copyText } from '../shared/browser/clipboard.ts';
+import { copyText } from '../browser/clipboard.ts';
 
 const FEEDBACK_MS = 2_000;
 

@@ -1,5 +1,5 @@
 import { breakpoints } from '#styles/breakpoints.ts';
-import { followFragment, replaceUrlFragment, urlFragment } from '../article/url/url-fragment.ts';
+import { followFragment, replaceUrlFragment, urlFragment } from '../browser/url-fragment.ts';
 
 const detailsMatching = (selector: string): NodeListOf<HTMLDetailsElement> =>
   document.querySelectorAll(selector);

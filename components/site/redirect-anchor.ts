@@ -1,4 +1,4 @@
-import { urlFragment } from '../article/url/url-fragment.ts';
+import { urlFragment } from '../browser/url-fragment.ts';
 
 /** The footnotes heading is the fallback for a footnote that has been removed. */
 const FOOTNOTES_ANCHOR = '#footnote-label';

@@ -1,6 +1,6 @@
 import { beforeEach, expect, test } from 'vitest';
-import { replaceUrlFragment } from '#components/article/url/url-fragment.ts';
-import { readFromHistory, saveInHistory } from '../../components/article/url/history-state.ts';
+import { replaceUrlFragment } from '#components/browser/url-fragment.ts';
+import { readFromHistory, saveInHistory } from '../../components/browser/history-state.ts';
 
 beforeEach(() => history.replaceState(null, ''));
 

@@ -1,6 +1,6 @@
 import { parse } from 'node-html-parser';
 import { expect, test } from 'vitest';
-import { markSequences } from '#components/article/pinned/mark-sequences.ts';
+import { markSequences } from '#components/annotation/sequences/mark-sequences.ts';
 
 const BLOCKS: Record<string, string> = {
   text: '<p></p>',

@@ -1,11 +1,11 @@
 import { parse } from 'node-html-parser';
 import { expect, test } from 'vitest';
 import { linkToSimulationState, loadReferencedScenario, scriptedRunOfLink } from '#authoring';
-import { addFailureFrames } from '#components/article/failure-frames/add-frames.ts';
+import { addFailureFrames } from '#components/annotation/failure-frames/add-frames.ts';
 import {
   frameContentOf,
   playableStateOf,
-} from '#components/article/failure-frames/frame-content.ts';
+} from '#components/annotation/failure-frames/frame-content.ts';
 import { planOf } from '#model';
 import { endingAt } from '#presentation';
 

@@ -1,8 +1,8 @@
 import { parse } from 'node-html-parser';
 import { expect, test } from 'vitest';
 import { loadBuiltInScenario, runTimedActions } from '#authoring';
-import { annotateMentions } from '#components/article/mentions/annotate.ts';
-import { mentionFinderFor } from '#components/article/mentions/phrases.ts';
+import { annotateMentions } from '#components/annotation/mentions/annotate.ts';
+import { mentionFinderFor } from '#components/annotation/mentions/phrases.ts';
 import { planOf } from '#model';
 
 /** Annotates one paragraph beside a simulation of a scenario. */

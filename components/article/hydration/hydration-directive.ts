@@ -3,7 +3,7 @@ import { FIGURE_ROOT } from '../figure-elements.ts';
 import { showLoadError } from './load-error.ts';
 import { loadOnQueuedClick, markFigureUnavailable } from './pre-hydration-clicks.ts';
 import { isSimulationTargetedByUrl } from '../url/linked-figure.ts';
-import { followFragment } from '../url/url-fragment.ts';
+import { followFragment } from '../../browser/url-fragment.ts';
 
 /**
  * The `client:wanted` directive. It hydrates a page's opening figure at once, and any other island

@@ -1,5 +1,5 @@
 // Applies the article's state to the page. The attributes that it sets are output only.
-import { prefersReducedMotion } from '../../shared/browser/reduced-motion.ts';
+import { prefersReducedMotion } from '../../browser/reduced-motion.ts';
 import { figures, setSavedRun } from '../article-store.ts';
 import { STAGE_FIGURE, stageFigureOf } from '../figure-elements.ts';
 import {

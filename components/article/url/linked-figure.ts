@@ -1,5 +1,5 @@
 import { cleanUrlFragment } from '#presentation';
-import { urlFragment } from './url-fragment.ts';
+import { urlFragment } from '../../browser/url-fragment.ts';
 
 const fragment = (): string => cleanUrlFragment(urlFragment().slice(1));
 

@@ -2,7 +2,7 @@ import { scrollToPlayer } from '../scroll-to-player.ts';
 import { $article, giveControlToReader } from '../article-store.ts';
 import { STAGE_FIGURE, isBesideText } from '../figure-elements.ts';
 import { isPinned } from '../pinned/pinned-elements.ts';
-import { urlFragment } from './url-fragment.ts';
+import { urlFragment } from '../../browser/url-fragment.ts';
 
 /**
  * Until the page has loaded, the browser keeps jumping to the URL's target. A figure on stage moves

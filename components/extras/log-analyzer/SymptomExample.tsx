@@ -4,7 +4,7 @@ import { useEffect } from 'preact/hooks';
 import { parseShareLink } from '#presentation';
 import type { SimulationStore } from '#stores';
 import { runFromUrlFragment } from '../../article/url/linked-figure.ts';
-import { prefersReducedMotion } from '../../shared/browser/reduced-motion.ts';
+import { prefersReducedMotion } from '../../browser/reduced-motion.ts';
 import { adoptStyles } from '../../shared/styles/adopt-styles.ts';
 import figure from '../../shared/styles/figure.css?inline';
 import parts from '../../simulation/diagram/parts/index.css?inline';

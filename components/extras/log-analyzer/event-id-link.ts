@@ -1,5 +1,5 @@
 import { isEventId, type LogEvidenceKey } from '#log-analyzer';
-import { copyText } from '../../shared/browser/clipboard.ts';
+import { copyText } from '../../browser/clipboard.ts';
 
 /**
  * Makes a link copy its URL, because following it would replace the reader's logs with their event

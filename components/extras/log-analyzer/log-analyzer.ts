@@ -9,8 +9,8 @@ import {
   type LogAnalysis,
   type DateAndTimeZoneOverrides,
 } from '#log-analyzer';
-import { onFragmentChange, urlFragment } from '../../article/url/url-fragment.ts';
-import { interceptLongText } from '../../shared/browser/long-text.ts';
+import { onFragmentChange, urlFragment } from '../../browser/url-fragment.ts';
+import { interceptLongText } from '../../browser/long-text.ts';
 import { AddedLogList } from './AddedLogList.tsx';
 import { AddedLogStore, LOG_TOO_LONG_MESSAGE, type AddedLog } from './added-logs.ts';
 import { connectEventIdLink } from './event-id-link.ts';

@@ -1,9 +1,5 @@
 import { h } from 'preact';
-import {
-  pushUrlFragment,
-  replaceUrlFragment,
-  urlFragment,
-} from '../../article/url/url-fragment.ts';
+import { pushUrlFragment, replaceUrlFragment, urlFragment } from '../../browser/url-fragment.ts';
 import { renderLive } from '../../shared/rendering/render-live.ts';
 import { readScenarioFromPage, requireElement } from './page-content.ts';
 

@@ -1,7 +1,7 @@
 // Keeps the event IDs of the added logs in the history entry, for a reader who leaves the page and
 // comes back. Log text, file names, server names and times are never saved.
 import { isEventId, type LogEvidenceKey, type ParsedLog } from '#log-analyzer';
-import { readFromHistory, saveInHistory } from '../../article/url/history-state.ts';
+import { readFromHistory, saveInHistory } from '../../browser/history-state.ts';
 
 /** Returns undefined if no log was added, and an empty list if the logs had no known event ID. */
 export function readSavedEventIds(): readonly string[] | undefined {

@@ -9,7 +9,7 @@ import { scrollToPlayer } from '../../article/scroll-to-player.ts';
 import { figureRootOf } from '../../article/figure-elements.ts';
 import { showFigure, showLinkedFigure, takeFollowedLink } from '../../article/show-figure.ts';
 import { redirectBackButton } from '../../article/single-column/sheet.ts';
-import { urlFragment } from '../../article/url/url-fragment.ts';
+import { urlFragment } from '../../browser/url-fragment.ts';
 import { continuePlayback } from '../../simulation/player/commands.ts';
 import { ErrorBoundary } from '../../simulation/player/ErrorBoundary.tsx';
 import { RunView } from '../../simulation/player/RunView.tsx';

@@ -10,7 +10,7 @@ import {
   type Findings,
 } from '#playground';
 import { InputError, validated, type Cluster } from '#widgets/playground-link/index.ts';
-import { interceptLongText } from '../../shared/browser/long-text.ts';
+import { interceptLongText } from '../../browser/long-text.ts';
 import { SelectField } from './fields.tsx';
 
 /** Runs a task. Returns the message of the `InputError` that it throws, or an empty string. */

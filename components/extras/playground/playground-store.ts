@@ -16,7 +16,7 @@ import { createAnalysisStore, type AnalysisView } from './analysis-store.ts';
 import type { AnalysisRequest } from './analysis.worker.ts';
 import { EXAMPLE_CLUSTERS } from './DesignChooser.tsx';
 import { seriesDesignOf, type SiteData } from './site-data.ts';
-import { onFragmentChange, urlFragment } from '../../article/url/url-fragment.ts';
+import { onFragmentChange, urlFragment } from '../../browser/url-fragment.ts';
 
 export interface PlaygroundView {
   /** The last valid state, and its scenario. */

@@ -1,4 +1,4 @@
-import { urlFragment } from '../../article/url/url-fragment.ts';
+import { urlFragment } from '../../browser/url-fragment.ts';
 
 export const BACK_TO_ARTICLE = 'Back to the article';
 

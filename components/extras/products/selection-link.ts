@@ -1,4 +1,4 @@
-import { followFormInUrl, replaceFormInUrl } from '../../article/url/form-in-url.ts';
+import { followFormInUrl, replaceFormInUrl } from '../../browser/form-in-url.ts';
 
 const FRAGMENT_PREFIX = '#compare=';
 

@@ -1,5 +1,5 @@
-import { sectionIdInUrl } from '../../article/url/form-in-url.ts';
-import { followFragment } from '../../article/url/url-fragment.ts';
+import { sectionIdInUrl } from '../../browser/form-in-url.ts';
+import { followFragment } from '../../browser/url-fragment.ts';
 
 /** Shows only the topic that the URL names, or in which the browser's Find command has a match. */
 export function connectTopicBrowser(root: Element): void {

@@ -1,6 +1,6 @@
 import type { VNode } from 'preact';
-import { $isAnimationOn, setAnimationOn } from '../browser/animation.ts';
-import { prefersReducedMotion } from '../browser/reduced-motion.ts';
+import { $isAnimationOn, setAnimationOn } from '../../browser/animation.ts';
+import { prefersReducedMotion } from '../../browser/reduced-motion.ts';
 import { useStore } from '../rendering/use-store.ts';
 
 interface AnimationSwitchProps {

@@ -1,6 +1,6 @@
 import type { VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { copyText } from '../browser/clipboard.ts';
+import { copyText } from '../../browser/clipboard.ts';
 
 const CONFIRMATION_MS = 3_000;
 

@@ -1,5 +1,5 @@
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { $mayAnimate } from '../browser/animation.ts';
+import { $mayAnimate } from '../../browser/animation.ts';
 
 const GLIDE_MS = 700;
 

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'preact/hooks';
 import type { Fraction } from '#presentation';
-import { $mayAnimate } from '../browser/animation.ts';
+import { $mayAnimate } from '../../browser/animation.ts';
 
 /** Rises from 0 to 1 each time that `key` changes. It is 1 at first, and whenever animation is off. */
 export function useProgress(key: unknown, durationMs: number): Fraction {

@@ -4,7 +4,7 @@ import { giveControlToReader } from '../../article/article-store.ts';
 import { figureRootOf } from '../../article/figure-elements.ts';
 import { showLinkedFigure } from '../../article/show-figure.ts';
 import { runFromUrlFragment } from '../../article/url/linked-figure.ts';
-import { followFragment } from '../../article/url/url-fragment.ts';
+import { followFragment } from '../../browser/url-fragment.ts';
 
 /**
  * Opens the share link `#<id>=…` of the widget whose `data-widget` is `id`, on load and whenever the

@@ -6,7 +6,7 @@ import { showLinkedFigure } from '../../article/show-figure.ts';
 import { $article, giveControlToReader } from '../../article/article-store.ts';
 import { heldCueOf } from '../../article/stage/stage-rules.ts';
 import { figureRootOf } from '../../article/figure-elements.ts';
-import { followFragment, urlFragment } from '../../article/url/url-fragment.ts';
+import { followFragment, urlFragment } from '../../browser/url-fragment.ts';
 
 /** Loads the shared run from the URL fragment whenever it changes. Returns a cleanup function. */
 export function openRunOnUrlChange(id: string, simulation: SimulationStore): () => void {

@@ -1,7 +1,7 @@
 import type { SimulationStore } from '#stores';
 import { $article } from '../../article/article-store.ts';
 import { figureRootOf, isSingleColumn } from '../../article/figure-elements.ts';
-import { $mayAnimate } from '../../shared/browser/animation.ts';
+import { $mayAnimate } from '../../browser/animation.ts';
 import { showSimulationState } from './show-simulation-state.ts';
 
 /**

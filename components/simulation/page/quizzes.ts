@@ -1,8 +1,8 @@
 import type { QuizAnswer, SimulationStore, SimulationView } from '#stores';
-import { copyText } from '../../shared/browser/clipboard.ts';
-import { prefersReducedMotion } from '../../shared/browser/reduced-motion.ts';
+import { copyText } from '../../browser/clipboard.ts';
+import { prefersReducedMotion } from '../../browser/reduced-motion.ts';
 import { trackAbove } from '../../article/pinned/pinned-elements.ts';
-import { replaceUrlFragment } from '../../article/url/url-fragment.ts';
+import { replaceUrlFragment } from '../../browser/url-fragment.ts';
 import { describeQuizResult, spokenQuizResult, verdictOn } from '../player/panel/quiz-result.ts';
 
 const textOf = (element: Element | null | undefined): string => element?.textContent.trim() ?? '';

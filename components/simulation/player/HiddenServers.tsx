@@ -3,7 +3,7 @@ import { isAtEnding, type SimulationView } from '#stores';
 import type { VNode } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { describeList, nameOf, type Plan } from '#model';
-import { prefersReducedMotion } from '../../shared/browser/reduced-motion.ts';
+import { prefersReducedMotion } from '../../browser/reduced-motion.ts';
 
 /** Returns the server that the current step is about. After a failover, the default is the new owner. */
 function serverOfStep(view: SimulationView): string | undefined {

@@ -1,4 +1,4 @@
-import { readFromHistory, saveInHistory } from '../../article/url/history-state.ts';
+import { readFromHistory, saveInHistory } from '../../browser/history-state.ts';
 
 const HISTORY_KEY = 'failure:compare';
 

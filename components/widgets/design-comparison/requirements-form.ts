@@ -19,8 +19,8 @@ import {
   type FaultResult,
   type ComparisonTable,
 } from '#widgets/design-comparison/index.ts';
-import { followFormInUrl } from '../../article/url/form-in-url.ts';
-import { replaceUrlFragment } from '../../article/url/url-fragment.ts';
+import { followFormInUrl } from '../../browser/form-in-url.ts';
+import { replaceUrlFragment } from '../../browser/url-fragment.ts';
 import { hasSavedFailure, selectFailure } from './failure-explorer.ts';
 
 /** Reads the comparison results from the HTML table, so that the script needs no copy of them. */

@@ -14,7 +14,7 @@ import {
 import { StatusBar } from '../../simulation/player/status/StatusBar.tsx';
 import { InspectionDiagram } from './InspectionDiagram.tsx';
 import { OutputLog } from './OutputLog.tsx';
-import { prefersReducedMotion } from '../../shared/browser/reduced-motion.ts';
+import { prefersReducedMotion } from '../../browser/reduced-motion.ts';
 
 const reportedPartsOf = (log: Progress['log']): readonly string[] =>
   log.flatMap((entry) => ('choice' in entry ? entry.scheduled.map(({ part }) => part) : []));

@@ -1,9 +1,9 @@
 import type { ExerciseDefinition } from '#widgets/exercise/index.ts';
 import { showLoadError } from '../../article/hydration/load-error.ts';
-import { readFromHistory } from '../../article/url/history-state.ts';
+import { readFromHistory } from '../../browser/history-state.ts';
 import { holdScrollPosition } from '../../shared/controls/hold-scroll-position.ts';
 import { urlFromArticle } from './url-from-article.ts';
-import { followFragment, urlFragment } from '../../article/url/url-fragment.ts';
+import { followFragment, urlFragment } from '../../browser/url-fragment.ts';
 
 async function fetchExercise(name: string): Promise<ExerciseDefinition> {
   const response = await fetch(urlFromArticle(`/exercises/${name}.json`));

@@ -6,9 +6,9 @@ import {
   type Attempt,
   type ExerciseDefinition,
 } from '#widgets/exercise/index.ts';
-import { onFragmentChange, replaceUrlFragment } from '../../article/url/url-fragment.ts';
+import { onFragmentChange, replaceUrlFragment } from '../../browser/url-fragment.ts';
 import { runFromUrlFragment } from '../../article/url/linked-figure.ts';
-import { readFromHistory, saveInHistory } from '../../article/url/history-state.ts';
+import { readFromHistory, saveInHistory } from '../../browser/history-state.ts';
 
 interface SavedAttempt {
   readonly attempt: Attempt;

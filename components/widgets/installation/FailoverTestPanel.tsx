@@ -13,7 +13,7 @@ import {
   type InstallConfiguration,
   type InstallSetting,
 } from '#widgets/installation/index.ts';
-import { replaceUrlFragment } from '../../article/url/url-fragment.ts';
+import { replaceUrlFragment } from '../../browser/url-fragment.ts';
 import { CopyButton } from '../../shared/controls/CopyButton.tsx';
 import { StateIcon } from '../../shared/controls/StateIcon.tsx';
 import type { SuggestedAction } from '../../simulation/player/panel/narration-props.ts';

@@ -19,7 +19,7 @@ import {
 } from '#widgets/installation/index.ts';
 import { adoptStyles } from '../../shared/styles/adopt-styles.ts';
 import { StateIcon } from '../../shared/controls/StateIcon.tsx';
-import { prefersReducedMotion } from '../../shared/browser/reduced-motion.ts';
+import { prefersReducedMotion } from '../../browser/reduced-motion.ts';
 import { Diagram } from '../../simulation/diagram/Diagram.tsx';
 import { usePlaybackClock } from '../../shared/controls/use-playback-clock.ts';
 import { WidgetControls } from '../../shared/controls/WidgetControls.tsx';

@@ -20,11 +20,11 @@ import type { SuggestedAction } from '../../simulation/player/panel/narration-pr
 import { markFigureUnavailable } from '../../article/hydration/pre-hydration-clicks.ts';
 import { installationAnswersInUrl, runFromUrlFragment } from '../../article/url/linked-figure.ts';
 import { scrollToPlayer } from '../../article/scroll-to-player.ts';
-import { readFromHistory, saveInHistory } from '../../article/url/history-state.ts';
+import { readFromHistory, saveInHistory } from '../../browser/history-state.ts';
 import { InstallWizard } from './InstallWizard.tsx';
 import styles from './FailoverTestPanel.css?inline';
 import { FailoverTestPanel, type OriginalAndFixedConfigurations } from './FailoverTestPanel.tsx';
-import { followFragment, replaceUrlFragment } from '../../article/url/url-fragment.ts';
+import { followFragment, replaceUrlFragment } from '../../browser/url-fragment.ts';
 
 const NO_CLUSTER: { built: OriginalAndFixedConfigurations | null; error: string } = {
   built: null,

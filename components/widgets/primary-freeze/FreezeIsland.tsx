@@ -36,7 +36,7 @@ import { withNonBreakingUnits } from '../../simulation/diagram/non-breaking-unit
 import { FreezeDurationAxis } from './FreezeDurationAxis.tsx';
 import { DiagramWithDefinitions } from '../../simulation/diagram/DiagramWithDefinitions.tsx';
 import { FreezeDiagram } from './FreezeDiagram.tsx';
-import { prefersReducedMotion } from '../../shared/browser/reduced-motion.ts';
+import { prefersReducedMotion } from '../../browser/reduced-motion.ts';
 import { StatusBar } from '../../simulation/player/status/StatusBar.tsx';
 import type { Status } from '../../shared/controls/StatusBand.tsx';
 

@@ -1,6 +1,6 @@
 import type { SimulationStore } from '#stores';
 import { nextKeyEventTime } from '#widgets/primary-freeze/index.ts';
-import { prefersReducedMotion } from '../../shared/browser/reduced-motion.ts';
+import { prefersReducedMotion } from '../../browser/reduced-motion.ts';
 import type { PlaybackCommands } from '../../shared/controls/PlaybackRow.tsx';
 
 /** Takes one playback step, skipping events unrelated to the timeouts, such as vote counts. */

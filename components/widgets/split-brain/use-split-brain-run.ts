@@ -11,7 +11,7 @@ import {
   type SplitBrainProductId,
   type SplitBrainRun,
 } from '#widgets/split-brain/index.ts';
-import { prefersReducedMotion } from '../../shared/browser/reduced-motion.ts';
+import { prefersReducedMotion } from '../../browser/reduced-motion.ts';
 import { usePlaybackClock } from '../../shared/controls/use-playback-clock.ts';
 import { useFigure } from '../../shared/controls/use-figure.ts';
 import { useShareLink } from '../../shared/controls/use-share-link.tsx';

@@ -6,7 +6,7 @@ import {
   type WalkthroughStep,
 } from '#widgets/walkthrough/index.ts';
 import { REPLAY_MS } from '../../article/stage/stage-rules.ts';
-import { prefersReducedMotion } from '../../shared/browser/reduced-motion.ts';
+import { prefersReducedMotion } from '../../browser/reduced-motion.ts';
 import { useFigure } from '../../shared/controls/use-figure.ts';
 
 /** The longest time that the states between a command and its result take together. */

@@ -1,5 +1,5 @@
 import { useEffect, useRef } from 'preact/hooks';
-import { readFromHistory, saveInHistory } from '../../article/url/history-state.ts';
+import { readFromHistory, saveInHistory } from '../../browser/history-state.ts';
 import { parseDowntimePlotLink, type DowntimePlotLinkState } from './share-link.ts';
 
 /** Browsers limit how often a page may update its history, and a held arrow key would exceed that. */

@@ -1,6 +1,6 @@
 import { lineAt, type Rule } from './source-file.ts';
 
-const FRAGMENT_MODULE = 'components/article/url/url-fragment.ts';
+const FRAGMENT_MODULE = 'components/browser/url-fragment.ts';
 
 /** Reports components that read the URL fragment, or listen for changes to it, themselves. */
 export const checkFragmentAccess: Rule = (files) =>

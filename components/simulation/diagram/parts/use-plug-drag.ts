@@ -1,6 +1,6 @@
 import type { TargetedPointerEvent } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { prefersReducedMotion } from '../../../shared/browser/reduced-motion.ts';
+import { prefersReducedMotion } from '../../../browser/reduced-motion.ts';
 import { GRIP, LOOSE, makesContact, SEATED, withinReach, type Point } from './cord-geometry.ts';
 
 /** A press that moves no further than this is a click, unless it has already switched the power. */

@@ -1,4 +1,4 @@
-import { $mayAnimate } from '../../../shared/browser/animation.ts';
+import { $mayAnimate } from '../../../browser/animation.ts';
 import { adoptStyles } from '../../../shared/styles/adopt-styles.ts';
 import { trafficStyles } from './traffic-styles.ts';
 

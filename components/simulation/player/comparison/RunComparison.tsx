@@ -7,7 +7,7 @@ import { useStore } from '../../../shared/rendering/use-store.ts';
 import { ComparisonTimelines } from './ComparisonTimelines.tsx';
 import { StateIcon } from '../../../shared/controls/StateIcon.tsx';
 import { PlaybackRow } from '../../../shared/controls/PlaybackRow.tsx';
-import { prefersReducedMotion } from '../../../shared/browser/reduced-motion.ts';
+import { prefersReducedMotion } from '../../../browser/reduced-motion.ts';
 import { SERVICE_STATUS_LABELS } from '../status/service-status-labels.ts';
 import { Diagram } from '../../diagram/Diagram.tsx';
 import { withNonBreakingUnits } from '../../diagram/non-breaking-units.ts';

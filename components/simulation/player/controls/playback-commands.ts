@@ -1,9 +1,9 @@
 import type { SimulationStore } from '#stores';
 import type { PlaybackCommands } from '../../../shared/controls/PlaybackRow.tsx';
-import { $isAnimationOn, setAnimationOn } from '../../../shared/browser/animation.ts';
+import { $isAnimationOn, setAnimationOn } from '../../../browser/animation.ts';
 import { useStore } from '../../../shared/rendering/use-store.ts';
 import { playToEnding } from '../commands.ts';
-import { prefersReducedMotion } from '../../../shared/browser/reduced-motion.ts';
+import { prefersReducedMotion } from '../../../browser/reduced-motion.ts';
 
 /** Returns the commands of the playback row. Before the first action, Play calls `playAtRest`. */
 export function playbackCommandsFor(

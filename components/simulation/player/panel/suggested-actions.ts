@@ -2,7 +2,7 @@
 import { DAY } from '#model';
 import type { Ending, NextStep } from '#presentation';
 import type { SimulationStore } from '#stores';
-import { prefersReducedMotion } from '../../../shared/browser/reduced-motion.ts';
+import { prefersReducedMotion } from '../../../browser/reduced-motion.ts';
 import { continuePlayback } from '../commands.ts';
 import { hasChangedParameters } from '../current-run-queries.ts';
 import type { NarrationProps, SuggestedAction } from './narration-props.ts';
