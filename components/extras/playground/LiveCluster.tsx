@@ -5,10 +5,14 @@ import { parseShareLink } from '#presentation';
 import type { SimulationStore } from '#stores';
 import { breakpoints } from '#styles/breakpoints.ts';
 import { formatPlaygroundLink } from '#widgets/playground-link/index.ts';
-import { scrollToPlayer } from '../../article/scroll-to-player.ts';
-import { figureRootOf } from '../../article/figure-elements.ts';
-import { showFigure, showLinkedFigure, takeFollowedLink } from '../../article/show-figure.ts';
-import { redirectBackButton } from '../../article/single-column/sheet.ts';
+import {
+  figureRootOf,
+  redirectBackButton,
+  scrollToPlayer,
+  showFigure,
+  showLinkedFigure,
+  takeFollowedLink,
+} from '../../article/index.ts';
 import { urlFragment } from '../../browser/url-fragment.ts';
 import { continuePlayback } from '../../simulation/player/commands.ts';
 import { ErrorBoundary } from '../../simulation/player/ErrorBoundary.tsx';

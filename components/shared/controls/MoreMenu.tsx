@@ -1,5 +1,5 @@
 import type { ComponentChildren, VNode } from 'preact';
-import { $sheet } from '../../article/single-column/sheet.ts';
+import { $sheet } from '../../article/index.ts';
 import { ToolPanel } from './ToolPanel.tsx';
 
 /** Copies the parts of the figure that are not on display: its static version's link, caption and legend. */

@@ -1,5 +1,5 @@
 import type { ComponentChildren, VNode } from 'preact';
-import { announceRunStart } from '../../article/show-figure.ts';
+import { announceRunStart } from '../../article/index.ts';
 import { Icon } from './Icon.tsx';
 
 /** The state and commands of anything that plays in steps. A null command disables its button. */
@@ -35,8 +35,8 @@ export function PlaybackRow(props: PlaybackRowProps): VNode {
   const startIcon = isOver ? 'replay' : 'play';
   const icon = isPlaying ? 'pause' : startIcon;
   const playLabel = `${PLAY_LABELS[icon]}${isIdle ? ' animation' : ''}`;
-  const start = (command: (() => void) | null): void => {
-    if (command && !isIdle) announceRunStart();
+  const start = (button: Element, command: (() => void) | null): void => {
+    if (command && !isIdle) announceRunStart(button);
     command?.();
   };
   const stepButton = (direction: 'previous' | 'next', label: string): VNode => (
@@ -48,7 +48,7 @@ export function PlaybackRow(props: PlaybackRowProps): VNode {
       disabled={!ready}
       // Unlike `disabled`, this attribute lets the button keep the focus.
       aria-disabled={!playback[direction]}
-      onClick={() => start(playback[direction])}
+      onClick={({ currentTarget }) => start(currentTarget, playback[direction])}
     >
       <Icon name={direction} />
     </button>
@@ -61,7 +61,7 @@ export function PlaybackRow(props: PlaybackRowProps): VNode {
         title={playLabel}
         data-idle={isIdle}
         disabled={!ready}
-        onClick={() => (isPlaying ? pause() : start(play))}
+        onClick={({ currentTarget }) => (isPlaying ? pause() : start(currentTarget, play))}
       >
         <Icon name={icon} />
         <span class="visually-hidden">{playLabel}</span>

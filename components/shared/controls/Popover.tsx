@@ -1,6 +1,6 @@
 import type { ComponentChildren, VNode } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { isBesideText } from '../../article/figure-elements.ts';
+import { isBesideText } from '../../article/index.ts';
 import { adoptStyles } from '../styles/adopt-styles.ts';
 import { Icon } from './Icon.tsx';
 import { POPOVER_GAP, placeAsSheet, placeAtAnchor, placeBeside } from './popover-placement.ts';

@@ -1,5 +1,5 @@
 import type { VNode } from 'preact';
-import { announceRunStart } from '../../article/show-figure.ts';
+import { announceRunStart } from '../../article/index.ts';
 
 interface PredictionQuestionProps<Answer extends string> {
   readonly question: string;
@@ -22,7 +22,7 @@ export function PredictionQuestion<Answer extends string>(
             type="button"
             class="guess"
             onClick={({ currentTarget }) => {
-              announceRunStart();
+              announceRunStart(currentTarget);
               // The button is about to be removed.
               currentTarget.closest<HTMLElement>('.figure-note')?.focus({ preventScroll: true });
               onAnswer(answer);

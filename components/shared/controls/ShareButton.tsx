@@ -2,7 +2,7 @@ import type { ComponentChildren, VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import { MAX_LINK_LENGTH } from '#presentation';
 import { copyText } from '../../browser/clipboard.ts';
-import { $sheet } from '../../article/single-column/sheet.ts';
+import { $sheet } from '../../article/index.ts';
 import { replaceUrlFragment } from '../../browser/url-fragment.ts';
 import { TextToCopy } from './CopyButton.tsx';
 import { Popover } from './Popover.tsx';

@@ -1,6 +1,6 @@
 import type { ComponentChildren, VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { $sheet } from '../../article/single-column/sheet.ts';
+import { $sheet } from '../../article/index.ts';
 import { Icon } from './Icon.tsx';
 import { Popover } from './Popover.tsx';
 

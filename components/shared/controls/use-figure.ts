@@ -1,10 +1,14 @@
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { actionButtonsOf } from '../../article/hydration/action-links.ts';
-import { $article, type Figure } from '../../article/article-store.ts';
-import { stateBefore } from '../../article/stage/cues.ts';
-import { $sheet } from '../../article/single-column/sheet.ts';
-import { registerFigure } from '../../article/register-figure.ts';
-import { REPLAY_MS, controlOf } from '../../article/stage/stage-rules.ts';
+import {
+  $article,
+  $sheet,
+  REPLAY_MS,
+  actionButtonsOf,
+  controlOf,
+  registerFigure,
+  stateBefore,
+  type Figure,
+} from '../../article/index.ts';
 import type { PlaybackCommands } from './PlaybackRow.tsx';
 
 interface WidgetFigure extends Pick<Figure, 'save'> {

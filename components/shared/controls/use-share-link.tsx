@@ -1,9 +1,11 @@
 import type { VNode } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { giveControlToReader } from '../../article/article-store.ts';
-import { figureRootOf } from '../../article/figure-elements.ts';
-import { showLinkedFigure } from '../../article/show-figure.ts';
-import { runFromUrlFragment } from '../../article/url/linked-figure.ts';
+import {
+  figureRootOf,
+  giveControlToReader,
+  runFromUrlFragment,
+  showLinkedFigure,
+} from '../../article/index.ts';
 import { followFragment } from '../../browser/url-fragment.ts';
 
 /**

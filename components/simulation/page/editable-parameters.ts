@@ -1,7 +1,6 @@
 import type { SimulationStore } from '#stores';
 import { adoptStyles } from '../../shared/styles/adopt-styles.ts';
-import { isSingleColumn } from '../../article/figure-elements.ts';
-import type { PlayerCommands } from '../player/commands.ts';
+import { isSingleColumn } from '../../article/index.ts';
 import { hasChangedParameters } from '../player/current-run-queries.ts';
 import { showSimulationState } from './show-simulation-state.ts';
 import styles from './editable-parameters.css?inline';
@@ -17,7 +16,7 @@ function keepInPlace(control: Element): void {
 /** Creates a `<select>` with the values that a parameter link offers. */
 function createParameterSelect(
   link: HTMLAnchorElement,
-  setParameter: PlayerCommands['changeParameter'],
+  setParameter: SimulationStore['changeParameter'],
 ): HTMLSelectElement {
   const select = document.createElement('select');
   select.className = link.className;
@@ -76,7 +75,7 @@ interface EditableParameters {
 export function connectEditableParameters(
   id: string,
   simulation: SimulationStore,
-  setParameter: PlayerCommands['changeParameter'],
+  setParameter: SimulationStore['changeParameter'],
 ): EditableParameters {
   const { $view, plan } = simulation;
   const simulationSelector = `[data-figure-id="${CSS.escape(id)}"]`;

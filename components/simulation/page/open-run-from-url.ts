@@ -1,11 +1,14 @@
 import { parseShareLink } from '#presentation';
 import type { SimulationStore } from '#stores';
 import { continuePlayback } from '../player/commands.ts';
-import { runFromUrlFragment } from '../../article/url/linked-figure.ts';
-import { showLinkedFigure } from '../../article/show-figure.ts';
-import { $article, giveControlToReader } from '../../article/article-store.ts';
-import { heldCueOf } from '../../article/stage/stage-rules.ts';
-import { figureRootOf } from '../../article/figure-elements.ts';
+import {
+  $article,
+  figureRootOf,
+  giveControlToReader,
+  heldCueOf,
+  runFromUrlFragment,
+  showLinkedFigure,
+} from '../../article/index.ts';
 import { followFragment, urlFragment } from '../../browser/url-fragment.ts';
 
 /** Loads the shared run from the URL fragment whenever it changes. Returns a cleanup function. */

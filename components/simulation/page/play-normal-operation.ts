@@ -1,6 +1,5 @@
 import type { SimulationStore } from '#stores';
-import { $article } from '../../article/article-store.ts';
-import { figureRootOf, isSingleColumn } from '../../article/figure-elements.ts';
+import { $article, figureRootOf, isSingleColumn } from '../../article/index.ts';
 import { $mayAnimate } from '../../browser/animation.ts';
 import { showSimulationState } from './show-simulation-state.ts';
 

@@ -1,7 +1,7 @@
 import type { QuizAnswer, SimulationStore, SimulationView } from '#stores';
 import { copyText } from '../../browser/clipboard.ts';
 import { prefersReducedMotion } from '../../browser/reduced-motion.ts';
-import { trackAbove } from '../../article/pinned/pinned-elements.ts';
+import { trackAbove } from '../../article/index.ts';
 import { replaceUrlFragment } from '../../browser/url-fragment.ts';
 import { describeQuizResult, spokenQuizResult, verdictOn } from '../player/panel/quiz-result.ts';
 

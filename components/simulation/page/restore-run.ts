@@ -2,7 +2,7 @@ import { buildShareLinkFragment, parseShareLink } from '#presentation';
 import type { Parameters } from '#model';
 import type { SimulationStore } from '#stores';
 import { firstUserActionOf } from '../player/current-run-queries.ts';
-import { $savedRuns, giveControlToReader } from '../../article/article-store.ts';
+import { $savedRuns, giveControlToReader } from '../../article/index.ts';
 
 /** A run saved in session storage: its share link and any parameters that the reader changed. */
 interface SavedRun {

@@ -2,8 +2,7 @@ import type { Instant } from '#model';
 import { parseShareLink, type ParsedShareLink } from '#presentation';
 import type { SimulationStore } from '#stores';
 import { hasChangedParameters } from '../player/current-run-queries.ts';
-import { $article } from '../../article/article-store.ts';
-import { REPLAY_MS, controllerOf, type Transition } from '../../article/stage/stage-rules.ts';
+import { $article, REPLAY_MS, controllerOf, type Transition } from '../../article/index.ts';
 
 /** The duration of the animation between two states of the same run, in milliseconds. */
 const TRANSITION_MS = 600;

@@ -9,7 +9,7 @@ import {
   type DiagramParts,
 } from '#presentation';
 import { endingOf, type SimulationStore, type SimulationView } from '#stores';
-import { $attention, $hasHighlight } from '../../article/stage/attention.ts';
+import { $attention, $hasHighlight } from '../../article/index.ts';
 import { useStore } from '../../shared/rendering/use-store.ts';
 import { markParts, NAMED_ELEMENTS } from '../diagram/mark-parts.ts';
 

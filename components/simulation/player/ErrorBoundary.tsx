@@ -1,5 +1,5 @@
 import { Component, type ComponentChildren } from 'preact';
-import { markFigureUnavailable } from '../../article/hydration/pre-hydration-clicks.ts';
+import { markFigureUnavailable } from '../../article/index.ts';
 
 interface ErrorBoundaryProps {
   /** The simulation's id, used to link to its static fallback. */

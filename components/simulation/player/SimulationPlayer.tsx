@@ -1,4 +1,4 @@
-import type { VNode } from 'preact';
+import type { RefObject, VNode } from 'preact';
 import { useEffect, useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import { unpackScenario, type Scenario } from '#model';
 import type { RunChoice } from '#presentation';
@@ -27,7 +27,7 @@ import { usePauseOutOfSight } from './pause-out-of-sight.ts';
 import { useIsLedByText } from './led-by-text.ts';
 import { useFocusRecovery } from './focus-recovery.ts';
 import { openRunOnUrlChange } from '../page/open-run-from-url.ts';
-import { scrollToPlayer } from '../../article/scroll-to-player.ts';
+import { announceRunStart, scrollToPlayer } from '../../article/index.ts';
 import type { DetailLevel } from '../diagram/diagram-props.ts';
 import { useFocus, useWithheldLayers, type LayerOptions } from '../page/use-attention.ts';
 
@@ -60,19 +60,22 @@ interface CustomPlayerProps extends SimulationPlayerProps {
 }
 
 /** Creates the simulation and connects it to the article text and the page URL. */
-function useSimulation(id: string, packedScenario: string) {
+function useSimulation(id: string, packedScenario: string, root: RefObject<HTMLElement>) {
   const [ready, setReady] = useState(false);
   const simulation = useMemo(
     () => createSimulation(unpackScenario(packedScenario)),
     [packedScenario],
   );
-  const commands = useMemo(() => createPlayerCommands(simulation), [simulation]);
+  const commands = useMemo(
+    () => createPlayerCommands(simulation, () => announceRunStart(root.current)),
+    [simulation, root],
+  );
   const comparison = useMemo(() => createRunComparisonStore(simulation), [simulation]);
   // Enables the playback controls and the article's action links together, after hydration.
   useLayoutEffect(() => {
     setReady(true);
     // This reads the scroll position, which is cheap only before the styles change.
-    const disconnectText = connectArticleTextToSimulation(id, simulation, commands);
+    const disconnectText = connectArticleTextToSimulation(id, simulation);
     adoptStyles(playerStyles);
     const cleanups = [
       disconnectText,
@@ -81,7 +84,7 @@ function useSimulation(id: string, packedScenario: string) {
     ];
     precomputeFirstAction(id, simulation);
     return () => cleanups.forEach((cleanup) => cleanup());
-  }, [id, simulation, commands]);
+  }, [id, simulation]);
   return { ready, simulation, commands, comparison };
 }
 
@@ -102,8 +105,8 @@ export function SimulationPlayer(props: CustomPlayerProps): VNode {
     renderBelow,
     announcementFor,
   } = props;
-  const { ready, simulation, commands, comparison } = useSimulation(id, packedScenario);
   const root = useFocusRecovery();
+  const { ready, simulation, commands, comparison } = useSimulation(id, packedScenario, root);
   const { scenario } = simulation.plan;
   const view = useStore(simulation.$view);
   const playing = useStore(simulation.$playing);

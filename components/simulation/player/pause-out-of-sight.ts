@@ -1,9 +1,7 @@
 import type { RefObject } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import type { RunComparisonStore, SimulationStore, SimulationView } from '#stores';
-import { $article } from '../../article/article-store.ts';
-import { isPinned } from '../../article/pinned/pinned-elements.ts';
-import { $sheet } from '../../article/single-column/sheet.ts';
+import { $article, $sheet, isPinned } from '../../article/index.ts';
 
 /**
  * Pauses a player when it scrolls out of view, leaves the stage or is closed. Returns false from then until

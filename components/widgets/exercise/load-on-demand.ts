@@ -1,5 +1,5 @@
 import type { ExerciseDefinition } from '#widgets/exercise/index.ts';
-import { showLoadError } from '../../article/hydration/load-error.ts';
+import { showLoadError } from '../../article/index.ts';
 import { readFromHistory } from '../../browser/history-state.ts';
 import { holdScrollPosition } from '../../shared/controls/hold-scroll-position.ts';
 import { urlFromArticle } from './url-from-article.ts';

@@ -7,7 +7,7 @@ import {
   type ExerciseDefinition,
 } from '#widgets/exercise/index.ts';
 import { onFragmentChange, replaceUrlFragment } from '../../browser/url-fragment.ts';
-import { runFromUrlFragment } from '../../article/url/linked-figure.ts';
+import { runFromUrlFragment } from '../../article/index.ts';
 import { readFromHistory, saveInHistory } from '../../browser/history-state.ts';
 
 interface SavedAttempt {

@@ -19,7 +19,7 @@ import { StateIcon } from '../../shared/controls/StateIcon.tsx';
 import type { SuggestedAction } from '../../simulation/player/panel/narration-props.ts';
 import { matchesScriptedRun } from '../../simulation/player/current-run-queries.ts';
 import type { PlayerCommands } from '../../simulation/player/commands.ts';
-import { scrollToPlayer } from '../../article/scroll-to-player.ts';
+import { scrollToPlayer } from '../../article/index.ts';
 import { RemainingRisksList, FailureDiagnosis, scrollToVerdict } from './FailureDiagnosis.tsx';
 
 /** True once the failover test has played to its end, or the cluster has rejected its action. */

@@ -17,9 +17,12 @@ import { adoptStyles } from '../../shared/styles/adopt-styles.ts';
 import { ErrorBoundary } from '../../simulation/player/ErrorBoundary.tsx';
 import { SimulationPlayer } from '../../simulation/player/SimulationPlayer.tsx';
 import type { SuggestedAction } from '../../simulation/player/panel/narration-props.ts';
-import { markFigureUnavailable } from '../../article/hydration/pre-hydration-clicks.ts';
-import { installationAnswersInUrl, runFromUrlFragment } from '../../article/url/linked-figure.ts';
-import { scrollToPlayer } from '../../article/scroll-to-player.ts';
+import {
+  installationAnswersInUrl,
+  markFigureUnavailable,
+  runFromUrlFragment,
+  scrollToPlayer,
+} from '../../article/index.ts';
 import { readFromHistory, saveInHistory } from '../../browser/history-state.ts';
 import { InstallWizard } from './InstallWizard.tsx';
 import styles from './FailoverTestPanel.css?inline';

@@ -19,7 +19,7 @@ import {
   type FreezeOutcome,
   type FreezeThresholds,
 } from '#widgets/primary-freeze/index.ts';
-import { announceRunStart } from '../../article/show-figure.ts';
+import { announceRunStart } from '../../article/index.ts';
 import { useStore } from '../../shared/rendering/use-store.ts';
 import { ErrorBoundary } from '../../simulation/player/ErrorBoundary.tsx';
 import { SimulationPlayer } from '../../simulation/player/SimulationPlayer.tsx';
@@ -83,8 +83,8 @@ function useFreeze(simulation: SimulationStore) {
     freeze,
     outcome,
     change,
-    start: (): void => {
-      announceRunStart();
+    start: (button: Element): void => {
+      announceRunStart(button);
       if (prefersReducedMotion()) return change({});
       restart();
       simulation.play();
@@ -169,7 +169,12 @@ function FreezeRun({ simulation, ready, linkName, thresholds }: FreezeRunProps):
           selected={freeze.target}
           onSelect={(target) => change({ target })}
         />
-        <button type="button" class="button main-action" disabled={!ready} onClick={start}>
+        <button
+          type="button"
+          class="button main-action"
+          disabled={!ready}
+          onClick={({ currentTarget }) => start(currentTarget)}
+        >
           Freeze
         </button>
         <FreezeDurationAxis

@@ -5,7 +5,7 @@ import {
   type WalkthroughSource,
   type WalkthroughStep,
 } from '#widgets/walkthrough/index.ts';
-import { REPLAY_MS } from '../../article/stage/stage-rules.ts';
+import { REPLAY_MS } from '../../article/index.ts';
 import { prefersReducedMotion } from '../../browser/reduced-motion.ts';
 import { useFigure } from '../../shared/controls/use-figure.ts';
 

@@ -1,5 +1,6 @@
 import { checkImportDirection } from './import-direction.ts';
 import { checkDynamicCycles } from './dynamic-import-cycles.ts';
+import { checkFiguresAndPage } from './figures-and-page.ts';
 import { checkFileLength } from './file-length.ts';
 import { checkKnownFolders } from './known-folders.ts';
 import { checkMachinePaths } from './machine-paths.ts';
@@ -12,6 +13,7 @@ import { checkFragmentAccess } from './url-fragment.ts';
 export const rules: Readonly<Record<string, Rule>> = {
   'every folder in src is a layer': checkKnownFolders,
   'imports follow the layer order and use entry points': checkImportDirection,
+  'figures use the page’s interface, and the page imports no figure': checkFiguresAndPage,
   'dynamic imports do not create cycles': checkDynamicCycles,
   'the pure layers use Date, Math and ** only in deterministic ways': checkPurity,
   'no file exceeds the line limit': checkFileLength,

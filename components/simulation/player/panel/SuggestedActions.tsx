@@ -1,4 +1,5 @@
 import type { VNode } from 'preact';
+import { announceRunStart } from '../../../article/index.ts';
 import type { SuggestedAction } from './narration-props.ts';
 
 interface ActionButtonProps extends SuggestedAction {
@@ -7,14 +8,18 @@ interface ActionButtonProps extends SuggestedAction {
 
 /** The button ignores the second click of a double click, which could start a different action. */
 export function SuggestedActionButton(props: ActionButtonProps): VNode {
-  const { label, cost, action, onClick } = props;
+  const { label, cost, action, startsPlayback, onClick } = props;
   return (
     <button
       type="button"
       class={props.class}
       data-suggests={action}
       data-breaks={props.isFailure}
-      onClick={({ detail }) => detail < 2 && onClick()}
+      onClick={({ detail, currentTarget }) => {
+        if (detail > 1) return;
+        if (startsPlayback) announceRunStart(currentTarget);
+        onClick();
+      }}
     >
       {label}
       {cost && <small> {cost}</small>}

@@ -1,7 +1,7 @@
 import type { VNode } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { NarratedRun } from '#presentation';
-import { isSingleColumn } from '../../../article/figure-elements.ts';
+import { isSingleColumn } from '../../../article/index.ts';
 
 /**
  * A focused button must disappear at once, so that the player can move the focus. In a single

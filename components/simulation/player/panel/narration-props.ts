@@ -12,6 +12,8 @@ export interface SuggestedAction {
   readonly action?: string;
   /** True if the action breaks something, so that it must not look like a repair. */
   readonly isFailure?: boolean;
+  /** True if the action starts or continues playback. */
+  readonly startsPlayback?: boolean;
   readonly onClick: () => void;
 }
 

@@ -9,6 +9,7 @@ import type { NarrationProps, SuggestedAction } from './narration-props.ts';
 
 export const stepAction = (step: NextStep, simulation: SimulationStore): SuggestedAction => ({
   ...step,
+  startsPlayback: Boolean(step.action),
   onClick() {
     simulation.takeStep(step);
     if (step.action) continuePlayback(simulation);
@@ -28,7 +29,10 @@ export function undoAction(simulation: SimulationStore): SuggestedAction | null 
     simulation.restoreParameters();
     if (simulation.$view.get().episode) continuePlayback(simulation);
   };
-  return hasChangedParameters(simulation) ? { label: 'Undo change', onClick } : null;
+  const startsPlayback = simulation.$view.get().episode !== null;
+  return hasChangedParameters(simulation)
+    ? { label: 'Undo change', startsPlayback, onClick }
+    : null;
 }
 
 export function skipAction({ simulation, view }: NarrationProps): SuggestedAction {
@@ -47,7 +51,7 @@ export function endingActionsOf(
   const hasMore = canContinue && view.cursor < (view.episode?.end ?? 0);
   const main = suggestedAction ?? (next && stepAction(next, simulation));
   const resume = hasMore
-    ? { label: 'Continue', onClick: () => continuePlayback(simulation) }
+    ? { label: 'Continue', startsPlayback: true, onClick: () => continuePlayback(simulation) }
     : null;
   return [main ?? resume, main && resume];
 }

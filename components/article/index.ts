@@ -1,0 +1,32 @@
+// The page's interface for figures. A figure imports no other module of this folder, and this
+// folder imports no figure.
+
+// Following the text
+export { $article, $savedRuns, giveControlToReader, type Figure } from './article-store.ts';
+export { actionButtonsOf } from './hydration/action-links.ts';
+export { registerFigure } from './register-figure.ts';
+export { $attention, $hasHighlight } from './stage/attention.ts';
+export { cueOfLink, stateBefore } from './stage/cues.ts';
+export {
+  REPLAY_MS,
+  controlOf,
+  controllerOf,
+  heldCueOf,
+  type Transition,
+} from './stage/stage-rules.ts';
+
+// The figure's place in the layout
+export { figureRootOf, followsText, isBesideText, isSingleColumn } from './figure-elements.ts';
+export { $pinnedScenes, isPinned, trackAbove } from './pinned/pinned-elements.ts';
+export { $sheet, redirectBackButton } from './single-column/sheet.ts';
+
+// Coming into view
+export { scrollToPlayer } from './scroll-to-player.ts';
+export { announceRunStart, showFigure, showLinkedFigure, takeFollowedLink } from './show-figure.ts';
+
+// Share links
+export { installationAnswersInUrl, runFromUrlFragment } from './url/linked-figure.ts';
+
+// Failing to load
+export { showLoadError } from './hydration/load-error.ts';
+export { markFigureUnavailable } from './hydration/pre-hydration-clicks.ts';
