@@ -1,5 +1,6 @@
 import type { Scenario } from '#model';
 import type { ExerciseDefinition } from './exercise/index.ts';
+import type { Settings } from './figure-settings.ts';
 
 /** Describes an MDX component's attributes and content. The authors' reference is built from it. */
 export interface MdxComponentDefinition {
@@ -10,6 +11,10 @@ export interface MdxComponentDefinition {
   readonly optional: Readonly<Record<string, string>>;
   /** The allowed values of enumerated attributes. */
   readonly choices?: Readonly<Record<string, readonly string[]>>;
+  /** The optional attributes that `<Adjust>` can also set. */
+  readonly settings?: Settings;
+  /** The ID by which `<Adjust>` finds the figure if the author gives it none. */
+  readonly defaultId?: string;
   /** The allowed children: required or optional inline text, an optional list, or none. */
   readonly allowedChildren: 'text' | 'optional-text' | 'list' | 'nothing';
   /** True if the MDX component shows a simulated cluster that links in the text can refer to. */

@@ -4,14 +4,17 @@ import { loadBuiltInScenario, runTimedActions } from '#authoring';
 import { DiskFailurePair } from '#components/widgets/replication-loss/DiskFailurePair.tsx';
 import { OneChangeFigure } from '#components/widgets/replication-loss/OneChangeFigure.tsx';
 import { planOf } from '#model';
-import type { FigureSettings } from '#widgets/figure-settings.ts';
-import { simulateDiskFailures, simulateOneChange } from '#widgets/replication-loss/index.ts';
+import {
+  simulateDiskFailures,
+  simulateOneChange,
+  type OneChangeSettings,
+} from '#widgets/replication-loss/index.ts';
 
 const plan = planOf(loadBuiltInScenario('lcr'));
 const journey = simulateOneChange(plan);
 const count = (selector: string): number => document.querySelectorAll(selector).length;
 
-function renderOneChange(initial: FigureSettings): void {
+function renderOneChange(initial: OneChangeSettings): void {
   render(<OneChangeFigure id="one-change" initial={initial} results={JSON.stringify(journey)} />);
 }
 

@@ -1,4 +1,5 @@
-import { DEFAULT_FIGURE_IDS } from '#widgets/figure-settings.ts';
+import { WIDGETS } from '#widgets';
+import type { Widget } from '#widgets/widget.ts';
 
 const usedByPage = new WeakMap<object, readonly string[]>();
 
@@ -11,6 +12,8 @@ function takeId(page: object, id: string): string {
 }
 
 /** Takes the default ID of a figure that `<Adjust>` can change. */
-export function takeDefaultId(page: object, component: keyof typeof DEFAULT_FIGURE_IDS): string {
-  return takeId(page, DEFAULT_FIGURE_IDS[component]);
+export function takeDefaultId(page: object, component: keyof typeof WIDGETS): string {
+  const { defaultId }: Widget = WIDGETS[component];
+  if (!defaultId) throw new Error(`<${component}> has no default ID`);
+  return takeId(page, defaultId);
 }

@@ -1,5 +1,4 @@
 import { useState } from 'preact/hooks';
-import type { FigureSettings } from '#widgets/figure-settings.ts';
 import { useFigure } from './use-figure.ts';
 
 interface DisplayedValue<Value> {
@@ -8,14 +7,14 @@ interface DisplayedValue<Value> {
 }
 
 /** Holds a concept figure's value, which both the reader and the text's `<Adjust>` tags can set. */
-export function useTextSettings<Value>(
+export function useTextSettings<Settings extends object, Value>(
   id: string,
-  initial: FigureSettings,
-  valueOf: (settings: FigureSettings) => Value,
+  initial: Settings,
+  valueOf: (settings: Settings) => Value,
 ): readonly [value: Value, setValue: (value: Value) => void] {
   const [displayed, display] = useState<DisplayedValue<Value>>(() => ({ value: valueOf(initial) }));
   const valueIn = (state: string | null): Value =>
-    valueOf({ ...initial, ...(JSON.parse(state ?? '{}') as FigureSettings) });
+    valueOf({ ...initial, ...(JSON.parse(state ?? '{}') as Settings) });
   useFigure(id, {
     show: (state) => display({ value: valueIn(state) }),
     save: () => (displayed.isSetByReader ? () => display(displayed) : undefined),

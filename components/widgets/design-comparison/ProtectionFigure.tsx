@@ -5,8 +5,8 @@ import {
   PROTECTION_TITLE,
   sparesOf,
   type ProtectionResults,
+  type ProtectionSettings,
 } from '#widgets/design-comparison/index.ts';
-import type { FigureSettings } from '#widgets/figure-settings.ts';
 import { CaseFrame } from '../../shared/controls/CaseFrame.tsx';
 import { useTextSettings } from '../../shared/controls/use-text-settings.ts';
 import { ResponsiveDrawing } from './OutcomeDrawing.tsx';
@@ -29,7 +29,7 @@ function SpareSwitch({ label, isOn, onToggle }: SpareSwitchProps): VNode {
 
 interface ProtectionFigureProps {
   readonly id: string;
-  readonly initial: FigureSettings;
+  readonly initial: ProtectionSettings;
   readonly results: ProtectionResults;
 }
 

@@ -1,7 +1,10 @@
 import type { VNode } from 'preact';
 import { useMemo } from 'preact/hooks';
-import type { FigureSettings } from '#widgets/figure-settings.ts';
-import type { Silence, ThresholdResult } from '#widgets/failover-steps/index.ts';
+import type {
+  Silence,
+  ThresholdResult,
+  HeartbeatsSettings,
+} from '#widgets/failover-steps/index.ts';
 import { CaseFrame } from '../../shared/controls/CaseFrame.tsx';
 import { Slider } from '../../shared/controls/Slider.tsx';
 import { useTextSettings } from '../../shared/controls/use-text-settings.ts';
@@ -70,7 +73,7 @@ function HeartbeatRow({ silence: { missed, declaredAfter }, threshold }: Heartbe
 interface HeartbeatsFigureProps {
   readonly id: string;
   readonly name: string;
-  readonly initial: FigureSettings;
+  readonly initial: HeartbeatsSettings;
   /** Each `ThresholdResult`, as JSON to keep the page small. */
   readonly results: string;
 }

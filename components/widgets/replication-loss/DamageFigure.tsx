@@ -1,7 +1,6 @@
 import type { VNode } from 'preact';
 import { useMemo } from 'preact/hooks';
-import type { FigureSettings } from '#widgets/figure-settings.ts';
-import type { Accident, DamageState } from '#widgets/replication-loss/index.ts';
+import type { Accident, DamageState, DamageSettings } from '#widgets/replication-loss/index.ts';
 import { CaseFrame } from '../../shared/controls/CaseFrame.tsx';
 import { SegmentedControl } from '../../shared/controls/SegmentedControl.tsx';
 import { useTextSettings } from '../../shared/controls/use-text-settings.ts';
@@ -94,7 +93,7 @@ function DamagePicture({ accident, state }: DamagePictureProps): VNode {
 interface DamageFigureProps {
   readonly id: string;
   readonly name: string;
-  readonly initial: FigureSettings;
+  readonly initial: DamageSettings;
   /** Each `Accident`, as JSON to keep the page small. */
   readonly results: string;
 }

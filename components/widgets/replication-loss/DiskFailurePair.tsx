@@ -1,8 +1,12 @@
 import type { VNode } from 'preact';
 import { useMemo } from 'preact/hooks';
 import type { LogFileView } from '#presentation';
-import type { FigureSettings } from '#widgets/figure-settings.ts';
-import type { CopyState, DiskFailure, DiskFailureState } from '#widgets/replication-loss/index.ts';
+import type {
+  CopyState,
+  DiskFailure,
+  DiskFailureState,
+  StepSettings,
+} from '#widgets/replication-loss/index.ts';
 import { Canvas } from '../../simulation/diagram/parts/Canvas.tsx';
 import { Disk } from '../../simulation/diagram/parts/Disk.tsx';
 import { LogFile } from '../../simulation/diagram/parts/LogFile.tsx';
@@ -69,7 +73,7 @@ function ServerPicture({ copies, canCopyLogs }: DiskFailureState): VNode {
 
 interface DiskFailurePairProps {
   readonly id: string;
-  readonly initial: FigureSettings;
+  readonly initial: StepSettings;
   /** Each `DiskFailure`, as JSON to keep the page small. */
   readonly results: string;
 }

@@ -1,12 +1,12 @@
 import type { VNode } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { describeCount } from '#model';
-import type { FigureSettings } from '#widgets/figure-settings.ts';
 import {
   envelopeGridOf,
   suspensionVerdictsOf,
   type DumpsterResults,
   type EnvelopeGrid,
+  type DumpsterSettings,
 } from '#widgets/replication-loss/index.ts';
 import { changeSymbolAt } from '../../simulation/diagram/parts/Changes.tsx';
 import { PictureFrame } from '../../shared/controls/CaseFrame.tsx';
@@ -69,7 +69,7 @@ function MissingMail({
 
 interface DumpsterOverflowProps {
   readonly id: string;
-  readonly initial: FigureSettings;
+  readonly initial: DumpsterSettings;
   /** The `DumpsterResults`, as JSON to keep the page small. */
   readonly results: string;
 }

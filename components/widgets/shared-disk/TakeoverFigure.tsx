@@ -1,11 +1,11 @@
 import type { VNode } from 'preact';
-import type { FigureSettings } from '#widgets/figure-settings.ts';
 import {
   FAILURE_TITLES,
   TAKEOVER_QUESTION,
   TAKEOVER_RULES,
   verdictOf,
   type TakeoverResults,
+  type TakeoverSettings,
 } from '#widgets/shared-disk/index.ts';
 import { CaseFrame } from '../../shared/controls/CaseFrame.tsx';
 import { SegmentedControl } from '../../shared/controls/SegmentedControl.tsx';
@@ -14,7 +14,7 @@ import { SharedDiskDrawing } from './SharedDiskDrawing.tsx';
 
 interface TakeoverFigureProps {
   readonly id: string;
-  readonly initial: FigureSettings;
+  readonly initial: TakeoverSettings;
   readonly results: TakeoverResults;
 }
 

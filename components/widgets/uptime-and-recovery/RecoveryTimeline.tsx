@@ -8,8 +8,8 @@ import {
   incidentOf,
   type Incident,
   type RecoveryResults,
+  type RecoverySettings,
 } from '#widgets/uptime-and-recovery/index.ts';
-import type { FigureSettings } from '#widgets/figure-settings.ts';
 import { Canvas } from '../../simulation/diagram/parts/Canvas.tsx';
 import { changeSymbolAt } from '../../simulation/diagram/parts/Changes.tsx';
 import { SegmentedControl } from '../../shared/controls/SegmentedControl.tsx';
@@ -107,7 +107,7 @@ function IncidentPlot(incident: Incident): VNode {
 
 interface RecoveryTimelineProps {
   readonly id: string;
-  readonly initial: FigureSettings;
+  readonly initial: RecoverySettings;
   /** The `RecoveryResults`, as JSON to keep the page small. */
   readonly results: string;
 }

@@ -7,8 +7,8 @@ import {
   formatMeanTime,
   uptimeYearOf,
   type UptimeYear,
+  type UptimeSettings,
 } from '#widgets/uptime-and-recovery/index.ts';
-import type { FigureSettings } from '#widgets/figure-settings.ts';
 import { percent } from '../../shared/rendering/percent.ts';
 import { Canvas } from '../../simulation/diagram/parts/Canvas.tsx';
 import { PictureFrame } from '../../shared/controls/CaseFrame.tsx';
@@ -113,7 +113,7 @@ export function UptimeStrip({
   initial,
 }: {
   readonly id: string;
-  readonly initial: FigureSettings;
+  readonly initial: UptimeSettings;
 }): VNode {
   const [settings, setSettings] = useTextSettings(id, initial, (named) => named);
   const year = uptimeYearOf(settings);

@@ -1,9 +1,9 @@
 // The designs and failures of the protection figure. The browser loads this file without the model.
-import type { SETTING_CHOICES } from '../figure-settings.ts';
 import type { FigureVerdict } from '../verdict.ts';
 import type { DesignState } from './design-state.ts';
+import type { ProtectionSettings } from './settings.ts';
 
-export type Spares = (typeof SETTING_CHOICES.spares)[number];
+export type Spares = NonNullable<ProtectionSettings['spares']>;
 
 export const PROTECTION_TITLE = 'Three failures, and what protects against each';
 export const DELETED_MAILBOX = 'Kim';

@@ -7,9 +7,9 @@ import {
   type Scenario,
 } from '#model';
 import { narrateRun } from '#presentation';
-import { SETTING_CHOICES } from '../figure-settings.ts';
 import type { FigureVerdict } from '../verdict.ts';
 import type { Table } from '../widget.ts';
+import { HEARTBEATS_SETTINGS } from './settings.ts';
 
 export const HEARTBEATS_SCENARIO = 'scc-two-nodes';
 export const HEARTBEATS_TITLE = 'How long should NODE2 wait?';
@@ -90,7 +90,7 @@ function resultOf(scenario: Scenario, threshold: number): ThresholdResult {
 
 /** Simulates every threshold that the reader can choose, in ascending order. */
 export const simulateThresholds = (scenario: Scenario): readonly ThresholdResult[] =>
-  SETTING_CHOICES.threshold.map((threshold) => resultOf(scenario, Number(threshold)));
+  HEARTBEATS_SETTINGS.threshold.choices.map((threshold) => resultOf(scenario, Number(threshold)));
 
 /** Lists the lowest, the default and the highest threshold, for print and the Markdown export. */
 export function thresholdTableOf(

@@ -15,3 +15,4 @@ export const SWEEPS = {
 };
 
 export type SweepName = keyof typeof SWEEPS;
+export type { SweepSettings } from './settings.ts';

@@ -1,9 +1,10 @@
 // Applies a disk error and a permanent deletion to the active copy, and looks at the passive copy.
 import { actionsOfScriptedRun, type Instant, type Plan } from '#model';
 import { narrateRun, type CopySideView, type NarratedRun } from '#presentation';
-import { SettingError, type FigureSettings } from '../figure-settings.ts';
+import { SettingError } from '../figure-settings.ts';
 import type { FigureVerdict } from '../verdict.ts';
 import { copiesAt, localCopyOf } from './activation.ts';
+import type { DamageSettings } from './settings.ts';
 
 export const DAMAGE_TITLE = 'Which damage reaches the passive copy?';
 /** Follows the author's caption. */
@@ -20,7 +21,7 @@ export interface DamageState {
 export interface Accident {
   readonly id: 'page' | 'deletion';
   readonly title: string;
-  readonly moments: Readonly<Record<NonNullable<FigureSettings['moment']>, DamageState>>;
+  readonly moments: Readonly<Record<NonNullable<DamageSettings['moment']>, DamageState>>;
 }
 
 const WORDING = {

@@ -1,7 +1,6 @@
 import { describeCount, describeDuration, HOUR, type Instant, type Plan } from '#model';
 import type { CopySideView, DiskView, LogFileView } from '#presentation';
 import { formatHours } from '../availability-format.ts';
-import type { FigureSettings } from '../figure-settings.ts';
 import type { FigureVerdict } from '../verdict.ts';
 import type { Table } from '../widget.ts';
 import {
@@ -11,6 +10,7 @@ import {
   type Activation,
   type FailedDisk,
 } from './activation.ts';
+import type { StepSettings } from './settings.ts';
 
 export interface CopyState {
   readonly role: string;
@@ -29,7 +29,7 @@ export interface DiskFailureState {
 export interface DiskFailure {
   readonly disk: FailedDisk;
   readonly title: string;
-  readonly steps: Readonly<Record<NonNullable<FigureSettings['step']>, DiskFailureState>>;
+  readonly steps: Readonly<Record<NonNullable<StepSettings['step']>, DiskFailureState>>;
 }
 
 type Picture = Pick<DiskFailureState, 'copies' | 'canCopyLogs'>;

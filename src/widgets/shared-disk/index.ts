@@ -10,3 +10,5 @@ export {
 } from './shared-disk.ts';
 export type { SharedDiskState, TakeoverResults } from './shared-disk.ts';
 export { TAKEOVER_SCENARIO, takeoverResultsOf } from './takeover.ts';
+export { TAKEOVER_SETTINGS } from './settings.ts';
+export type { TakeoverSettings } from './settings.ts';

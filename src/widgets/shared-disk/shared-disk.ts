@@ -1,10 +1,10 @@
 // The states and words of the picture in which two nodes share a database but have lost contact.
-import type { FigureSettings } from '../figure-settings.ts';
 import type { FigureVerdict } from '../verdict.ts';
 import type { Table } from '../widget.ts';
+import type { TakeoverSettings } from './settings.ts';
 
 export type TakeoverFailure = 'power' | 'network';
-type TakeoverRule = NonNullable<FigureSettings['rule']>;
+type TakeoverRule = NonNullable<TakeoverSettings['rule']>;
 
 export interface SharedDiskState {
   readonly failure: TakeoverFailure;

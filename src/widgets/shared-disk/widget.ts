@@ -1,8 +1,9 @@
-import { FIGURE_ID_HELP, SETTING_CHOICES, SETTING_HELP } from '../figure-settings.ts';
+import { adjustableFigure } from '../figure-settings.ts';
 import { PICTURE_CAPTION, captionOf, tableToMarkdown, type Widget } from '../widget.ts';
 import { SPLIT_BRAIN_NOTE, SPLIT_BRAIN_PANELS } from './split-brain-panels.ts';
 import { TAKEOVER_NOTE, TAKEOVER_QUESTION, takeoverTableOf } from './shared-disk.ts';
 import { TAKEOVER_SCENARIO, takeoverResultsOf } from './takeover.ts';
+import { TAKEOVER_SETTINGS } from './settings.ts';
 
 export const SplitBrainIllustration = {
   description:
@@ -23,8 +24,7 @@ export const Takeover = {
   description:
     'Shows a power failure and a network partition side by side. They look the same to the passive node, and the reader chooses the rule that it follows. If the page is printed or JavaScript is off, a table compares the rules.',
   required: PICTURE_CAPTION,
-  optional: { id: FIGURE_ID_HELP, rule: SETTING_HELP.rule },
-  choices: { rule: SETTING_CHOICES.rule },
+  ...adjustableFigure('takeover', TAKEOVER_SETTINGS),
   allowedChildren: 'nothing',
   isInteractive: true,
   example: '<Takeover caption="Only one rule works in both cases." />',

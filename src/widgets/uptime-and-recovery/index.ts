@@ -4,3 +4,5 @@ export type { Incident, RecoveryResults } from './recovery.ts';
 export { simulateRecoveries } from './simulate-recoveries.ts';
 export { MTBF_STOPS, MTTR_STOPS, UPTIME_NOTE, formatMeanTime, uptimeYearOf } from './uptime.ts';
 export type { UptimeYear } from './uptime.ts';
+export { RECOVERY_SETTINGS, UPTIME_SETTINGS } from './settings.ts';
+export type { RecoverySettings, UptimeSettings } from './settings.ts';

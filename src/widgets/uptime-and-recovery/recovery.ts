@@ -1,11 +1,11 @@
 import { getById } from '#model';
 import { formatHours, formatNumber } from '../availability-format.ts';
 import { CCR_DISK_CAVEAT } from '../ccr-disk-caveat.ts';
-import type { FigureSettings } from '../figure-settings.ts';
 import type { FigureVerdict } from '../verdict.ts';
 import type { Table } from '../widget.ts';
+import type { RecoverySettings } from './settings.ts';
 
-export type RecoveryDesign = NonNullable<FigureSettings['design']>;
+export type RecoveryDesign = NonNullable<RecoverySettings['design']>;
 
 export const RECOVERY_DESIGNS: readonly {
   readonly id: RecoveryDesign;
@@ -64,7 +64,9 @@ export type RecoveryResult = readonly [
 export type RecoveryResults = Readonly<Record<RecoveryDesign, readonly RecoveryResult[]>>;
 
 /** One failure, measured against the objectives. Durations are in hours. */
-export interface Incident extends Required<Pick<FigureSettings, 'design' | 'age' | 'rpo' | 'rto'>> {
+export interface Incident extends Required<
+  Pick<RecoverySettings, 'design' | 'age' | 'rpo' | 'rto'>
+> {
   readonly downtime: number;
   /** The period before the failure from which data is lost. */
   readonly loss: number;
@@ -91,7 +93,7 @@ const verdictOf = (objective: string, isMet: boolean, detail: string): FigureVer
   details: [detail],
 });
 
-export function incidentOf(results: RecoveryResults, settings: FigureSettings): Incident {
+export function incidentOf(results: RecoveryResults, settings: RecoverySettings): Incident {
   const { design = 'backup', age = 12, rpo = 4, rto = 8 } = settings;
   const result = results[design][(age - BACKUP_AGES.min) / BACKUP_AGES.step];
   if (!result) throw new RangeError(`there is no result for a backup that is ${age} hours old`);
@@ -122,7 +124,7 @@ export function incidentOf(results: RecoveryResults, settings: FigureSettings): 
 /** Compares all designs for one failure, for print and the Markdown export. */
 export function recoveryTableOf(
   results: RecoveryResults,
-  settings: FigureSettings,
+  settings: RecoverySettings,
 ): Table & { readonly caption: string } {
   const { age, rpo, rto } = incidentOf(results, settings);
   return {

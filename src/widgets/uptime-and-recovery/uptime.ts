@@ -7,7 +7,7 @@ import {
   formatNumber,
 } from '../availability-format.ts';
 import { TARGET_NINES } from '../availability-verdict.ts';
-import type { FigureSettings } from '../figure-settings.ts';
+import type { UptimeSettings } from './settings.ts';
 
 /** The values of the two sliders, in hours. */
 export const MTBF_STOPS: readonly number[] = [
@@ -55,7 +55,7 @@ function describeNextNine(mtbf: number, unavailability: number): string {
 }
 
 /** Lays out a year in which every failure and repair takes exactly the mean time. */
-export function uptimeYearOf({ mtbf = 90 * 24, mttr = 8 }: FigureSettings): UptimeYear {
+export function uptimeYearOf({ mtbf = 90 * 24, mttr = 8 }: UptimeSettings): UptimeYear {
   const cycle = mtbf + mttr;
   const unavailability = mttr / cycle;
   const outages = Array.from({ length: Math.round(HOURS_PER_YEAR / cycle) }, (_, index) => {

@@ -6,6 +6,7 @@ import {
 import type { Scenario } from '#model';
 
 export { buildDowntimeQuiz } from './quiz.ts';
+export type { YearsSettings } from './settings.ts';
 
 /** The inputs for the first 1,000 years, which an article shows by default. */
 export const DEFAULT_YEAR_INPUTS = {

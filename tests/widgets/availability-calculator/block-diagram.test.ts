@@ -7,11 +7,12 @@ import {
   parseCalculatorInput,
   toggleFailure,
   toggleSpare,
+  CALCULATOR_SETTINGS,
 } from '#widgets/availability-calculator/index.ts';
-import { parseFigureSettings } from '#widgets/figure-settings.ts';
+import { parseSettings } from '#widgets/figure-settings.ts';
 
 const cluster = calculatorInputOf(
-  parseFigureSettings({ components: 'Switch, Node + spare, Disk array' }),
+  parseSettings(CALCULATOR_SETTINGS, { components: 'Switch, Node + spare, Disk array' }),
 );
 
 // The formulas are those of https://www.pixelbeat.org/docs/reliability_calculator/.

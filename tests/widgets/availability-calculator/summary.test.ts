@@ -7,12 +7,13 @@ import {
   parseCalculatorInput,
   setAvailability,
   verdictOf,
+  CALCULATOR_SETTINGS,
   type CalculatorInput,
 } from '#widgets/availability-calculator/index.ts';
-import { parseFigureSettings } from '#widgets/figure-settings.ts';
+import { parseSettings } from '#widgets/figure-settings.ts';
 
 const inputOf = (components: string): CalculatorInput =>
-  calculatorInputOf(parseFigureSettings({ components }));
+  calculatorInputOf(parseSettings(CALCULATOR_SETTINGS, { components }));
 
 test.each([
   ['A, B', [], 'online', 'path'],

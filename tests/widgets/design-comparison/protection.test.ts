@@ -5,13 +5,13 @@ import {
   computeDesignTable,
   protectionResultsOf,
   sparesOf,
+  PROTECTION_SETTINGS,
 } from '#widgets/design-comparison/index.ts';
-import { SETTING_CHOICES } from '#widgets/figure-settings.ts';
 import { WIDGETS } from '#widgets/index.ts';
 
 const table = computeDesignTable(loadBuiltInScenario);
 const results = protectionResultsOf(loadBuiltInScenario);
-const settings = SETTING_CHOICES.spares.map((spares) => ({
+const settings = PROTECTION_SETTINGS.spares.choices.map((spares) => ({
   spares,
   cases: results[spares],
   ...PROTECTION_DESIGNS[spares],
