@@ -48,7 +48,7 @@ export function ResultDetails({ result, articles }: ResultDetailsProps): VNode {
           {sources.map((source, index) => (
             <span key={source.title}>
               {index > 0 && '; '}
-              {source.url ? <a href={source.url}>{source.title}</a> : source.title}
+              {source.address ? <a href={source.address}>{source.title}</a> : source.title}
             </span>
           ))}
           .

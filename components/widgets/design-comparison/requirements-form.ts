@@ -93,7 +93,7 @@ function showRecommendation(recommendation: Recommendation, answers: Requirement
   const modernLinks = findModernAlternatives(recommendation, answers).flatMap(
     ({ text: [before, product, after], source }) => {
       const link = document.createElement('a');
-      link.href = SOURCES[source].url;
+      link.href = SOURCES[source].address;
       link.textContent = product;
       return [before, link, `${after} `];
     },

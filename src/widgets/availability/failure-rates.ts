@@ -13,7 +13,7 @@ export interface FailureRate {
 
 const DISK_FAILURE_STUDY: Source = {
   title: 'Schroeder and Gibson, Disk failures in the real world (FAST 2007)',
-  url: 'https://www.usenix.org/legacy/event/fast07/tech/schroeder/schroeder_html/index.html',
+  address: 'https://www.usenix.org/legacy/event/fast07/tech/schroeder/schroeder_html/index.html',
 };
 
 /** Rates of random failures. Human error is excluded, except for unplugged cables. */

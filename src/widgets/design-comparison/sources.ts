@@ -8,27 +8,27 @@ const EXCHANGE_2007 =
 export const SOURCES = {
   strategies: {
     title: 'Microsoft, High Availability Strategies (Exchange Server 2007)',
-    url: 'https://technet.microsoft.com/en-us/library/bb123523(v=exchg.80)',
+    address: 'https://technet.microsoft.com/en-us/library/bb123523(v=exchg.80)',
   },
   lcr: {
     title: 'Microsoft, Local Continuous Replication (Exchange Server 2007)',
-    url: `${EXCHANGE_2007}/bb125195(v=exchg.80)`,
+    address: `${EXCHANGE_2007}/bb125195(v=exchg.80)`,
   },
   scc: {
     title: 'Microsoft, Single Copy Cluster Recovery Behavior (Exchange Server 2007)',
-    url: 'https://technet.microsoft.com/en-us/library/aa997195(v=exchg.80).aspx',
+    address: 'https://technet.microsoft.com/en-us/library/aa997195(v=exchg.80).aspx',
   },
   ccr: {
     title: 'Microsoft, Cluster Continuous Replication (Exchange Server 2007)',
-    url: `${EXCHANGE_2007}/bb124521(v=exchg.80)`,
+    address: `${EXCHANGE_2007}/bb124521(v=exchg.80)`,
   },
   movesForDatabase: {
     title: 'SearchExchange: CCR overview (describes failover after a database failure)',
-    url: 'http://searchexchange.techtarget.com/generic/0,295582,sid43_gci1304351,00.html',
+    address: 'http://searchexchange.techtarget.com/generic/0,295582,sid43_gci1304351,00.html',
   },
   partlyOnline: {
     title: 'Microsoft, Get-ClusteredMailboxServerStatus (describes the Partially Online state)',
-    url: `${EXCHANGE_2007}/aa998632(v=exchg.80)`,
+    address: `${EXCHANGE_2007}/aa998632(v=exchg.80)`,
   },
   handoff: {
     title: 'Exchange Server 2007 help, Scheduled and Unscheduled Outages (CCR)',
@@ -36,39 +36,45 @@ export const SOURCES = {
   twoSites: {
     title:
       'Henrik Walther, “Exchange Queue & A” column in TechNet Magazine (covers CCR across two sites)',
-    url: 'https://docs.microsoft.com/en-us/previous-versions/technet-magazine/dd440969(v=msdn.10)',
+    address:
+      'https://docs.microsoft.com/en-us/previous-versions/technet-magazine/dd440969(v=msdn.10)',
   },
   scr: {
     title: 'Microsoft, Activating Standby Continuous Replication Targets (Exchange Server 2007)',
-    url: `${EXCHANGE_2007}/bb691321(v=exchg.80)`,
+    address: `${EXCHANGE_2007}/bb691321(v=exchg.80)`,
   },
   standbyLogs: {
     title: 'Ben Goodacre, Standby Continuous Replication',
-    url: 'https://ben.goodacre.name/tech/Standby_Continuous_Replication_(Exchange_2007)',
+    address: 'https://ben.goodacre.name/tech/Standby_Continuous_Replication_(Exchange_2007)',
   },
   recoveryMode: {
     title: 'Microsoft, Eseutil /R Recovery Mode (Exchange Server 2007)',
-    url: `${EXCHANGE_2007}/bb123479(v=exchg.80)`,
+    address: `${EXCHANGE_2007}/bb123479(v=exchg.80)`,
   },
   laggedCopy: {
     title: 'Microsoft, Activate a lagged mailbox database copy (Exchange Server)',
-    url: 'https://learn.microsoft.com/exchange/high-availability/manage-ha/activate-lagged-db-copies',
+    address:
+      'https://learn.microsoft.com/exchange/high-availability/manage-ha/activate-lagged-db-copies',
   },
   instance: {
     title: 'Microsoft, Always On Failover Cluster Instances (SQL Server)',
-    url: 'https://learn.microsoft.com/en-us/sql/sql-server/failover-clusters/windows/always-on-failover-cluster-instances-sql-server',
+    address:
+      'https://learn.microsoft.com/en-us/sql/sql-server/failover-clusters/windows/always-on-failover-cluster-instances-sql-server',
   },
   availabilityGroup: {
     title: 'Microsoft, Availability modes of an Always On availability group (SQL Server)',
-    url: 'https://learn.microsoft.com/en-us/sql/database-engine/availability-groups/windows/availability-modes-always-on-availability-groups',
+    address:
+      'https://learn.microsoft.com/en-us/sql/database-engine/availability-groups/windows/availability-modes-always-on-availability-groups',
   },
   databaseGroup: {
     title: 'Microsoft, Database availability groups (Exchange Server)',
-    url: 'https://learn.microsoft.com/en-us/exchange/high-availability/database-availability-groups/database-availability-groups',
+    address:
+      'https://learn.microsoft.com/en-us/exchange/high-availability/database-availability-groups/database-availability-groups',
   },
   logShipping: {
     title: 'Microsoft, About Log Shipping (SQL Server)',
-    url: 'https://learn.microsoft.com/en-us/sql/database-engine/log-shipping/about-log-shipping-sql-server',
+    address:
+      'https://learn.microsoft.com/en-us/sql/database-engine/log-shipping/about-log-shipping-sql-server',
   },
 } as const satisfies Record<string, Source>;
 

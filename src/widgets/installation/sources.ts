@@ -35,21 +35,23 @@ export const SOURCES = {
   seed: { title: 'P. Cunningham, “Single Copy Clusters”, theemailadmin.com, 30 July 2009' },
   onePath: {
     title: 'Experts Exchange: Adventures in Exchange 2007 Clustering',
-    url: 'https://www.experts-exchange.com/articles/19639/Adventures-in-Exchange-2007-Clustering.html',
+    address:
+      'https://www.experts-exchange.com/articles/19639/Adventures-in-Exchange-2007-Clustering.html',
   },
   singleCopy: technetSource('aa997195(v=exchg.80).aspx', 'Single Copy Cluster Recovery Behavior'),
   mountPoints: {
     title: 'Mount points in Exchange 2007 clusters (T. McMichael, Microsoft, 21 September 2009)',
-    url: 'https://blogs.technet.microsoft.com/timmcmic/2009/09/21/considerations-when-using-mountpoints-with-exchange-2007-clusters/',
+    address:
+      'https://blogs.technet.microsoft.com/timmcmic/2009/09/21/considerations-when-using-mountpoints-with-exchange-2007-clusters/',
   },
   changes: {
     title: 'Exchange 2007 Single Copy Cluster Changes (TechNet blog by benw)',
-    url: 'https://blogs.technet.microsoft.com/benw/exchange-2007-single-copy-cluster-changes',
+    address: 'https://blogs.technet.microsoft.com/benw/exchange-2007-single-copy-cluster-changes',
   },
   q168948: { title: 'Microsoft KB Q168948: Resources in the default Cluster Group' },
   wizard: {
     title: 'TechGenix: A practical look at migrating to Exchange 2007, part 2',
-    url: 'https://techgenix.com/practical-look-migrating-exchange-2003-exchange-2007-part2/',
+    address: 'https://techgenix.com/practical-look-migrating-exchange-2003-exchange-2007-part2/',
   },
   wrox: { title: 'Wrox, Professional Windows PowerShell for Exchange Server 2007, chapter 92' },
   dataPath: {
@@ -62,7 +64,8 @@ export const SOURCES = {
   accounts: {
     title:
       'Exchange 2007 SP1 cluster install and recovery issues (TechNet blog by benw, 19 February 2009)',
-    url: 'https://blogs.technet.microsoft.com/benw/2009/02/19/exchange-2007-sp1-cluster-installrecovery-issues/',
+    address:
+      'https://blogs.technet.microsoft.com/benw/2009/02/19/exchange-2007-sp1-cluster-installrecovery-issues/',
   },
   phases: technetSource(
     'bb124899(v=exchg.80).aspx',

@@ -8,9 +8,11 @@ import { BlockedLabel } from '../parts/Blocked.tsx';
 import { Part } from '../parts/Part.tsx';
 import { Resource } from '../parts/Resource.tsx';
 
-const COPY_TERMS: Readonly<Partial<Record<string, string>>> = {
+type CopyState = DagDatabasesView['rows'][number]['copies'][number]['state'];
+
+const COPY_TERMS: Readonly<Partial<Record<CopyState, string>>> = {
   mounted: 'active copy',
-  late: 'lagged copy',
+  lagged: 'lagged copy',
 };
 
 interface DatabaseCopiesProps extends Pick<DagDatabasesView, 'rows'> {

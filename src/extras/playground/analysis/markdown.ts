@@ -16,7 +16,8 @@ function rowOf({ title, category, explanation, loss, caveats, sources }: Failure
   const details = [
     ...[explanation, ...caveats].map(escapeMarkdown),
     ...sources.map(
-      (source) => `Source: ${source.url ? `[${source.title}](${source.url})` : source.title}.`,
+      (source) =>
+        `Source: ${source.address ? `[${source.title}](${source.address})` : source.title}.`,
     ),
   ];
   return [escapeMarkdown(title), CATEGORY_LABELS[category], details.join(' '), loss];

@@ -118,7 +118,8 @@ function primaryDiskResult({ servers }: Cluster): FailureResult {
     sources: [
       {
         title: 'Microsoft, Failover and failover modes',
-        url: 'https://learn.microsoft.com/sql/database-engine/availability-groups/windows/failover-and-failover-modes-always-on-availability-groups',
+        address:
+          'https://learn.microsoft.com/sql/database-engine/availability-groups/windows/failover-and-failover-modes-always-on-availability-groups',
       },
     ],
     guide: null,

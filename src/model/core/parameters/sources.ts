@@ -4,13 +4,13 @@ import type { Source } from './types.ts';
 /** Creates a source for a page of the Failover Cluster API reference. */
 const clusterApiSource = (topic: string, page: string): Source => ({
   title: `Failover Cluster API: ${topic}`,
-  url: `https://learn.microsoft.com/en-us/previous-versions/windows/desktop/mscs/${page}`,
+  address: `https://learn.microsoft.com/en-us/previous-versions/windows/desktop/mscs/${page}`,
 });
 
 /** Creates a source for a TechNet article. `page` begins with the article ID. */
 export const technetSource = (page: string, topic: string): Source => ({
   title: `Microsoft TechNet ${page.slice(0, 'cc000000'.length)}: ${capitalised(topic)}`,
-  url: `https://technet.microsoft.com/en-us/library/${page}`,
+  address: `https://technet.microsoft.com/en-us/library/${page}`,
 });
 
 /** The documents that parameter defaults are taken from. */
@@ -29,24 +29,28 @@ export const SOURCES = {
   },
   leaseAndHealth: {
     title: 'Lease, cluster and health check timeouts of availability groups (Microsoft)',
-    url: 'https://learn.microsoft.com/en-us/sql/database-engine/availability-groups/windows/availability-group-lease-healthcheck-timeout',
+    address:
+      'https://learn.microsoft.com/en-us/sql/database-engine/availability-groups/windows/availability-group-lease-healthcheck-timeout',
   },
   availabilityModes: {
     title: 'Availability modes of an availability group (Microsoft)',
-    url: 'https://learn.microsoft.com/en-us/sql/database-engine/availability-groups/windows/availability-modes-always-on-availability-groups',
+    address:
+      'https://learn.microsoft.com/en-us/sql/database-engine/availability-groups/windows/availability-modes-always-on-availability-groups',
   },
   createAvailabilityGroup: {
     title: 'CREATE AVAILABILITY GROUP (Microsoft)',
-    url: 'https://learn.microsoft.com/en-us/sql/t-sql/statements/create-availability-group-transact-sql',
+    address:
+      'https://learn.microsoft.com/en-us/sql/t-sql/statements/create-availability-group-transact-sql',
   },
   kb309186: {
     title: 'Microsoft KB 309186: How the Cluster service reserves a disk and brings a disk online',
-    url: 'https://learn.microsoft.com/en-us/troubleshoot/windows-server/high-availability/cluster-service-reserves-brings-disk',
+    address:
+      'https://learn.microsoft.com/en-us/troubleshoot/windows-server/high-availability/cluster-service-reserves-brings-disk',
   },
   kb947712: {
     title:
       'Microsoft KB 947712: Failover cluster resource recovery behavior in Windows Server 2008',
-    url: 'https://support.microsoft.com/en-us/kb/947712',
+    address: 'https://support.microsoft.com/en-us/kb/947712',
   },
   arbitrationTimeMax: clusterApiSource(
     'QuorumArbitrationTimeMax',
@@ -63,15 +67,17 @@ export const SOURCES = {
   witnessRestart: clusterApiSource('WitnessRestartInterval', 'witnessrestartinterval'),
   failedShare: {
     title: 'File share witness failures on Windows Server 2008 (T. McMichael, 22 January 2009)',
-    url: 'https://learn.microsoft.com/en-us/archive/blogs/timmcmic/exchange-2007-sp1-ccr-windows-2008-clusters-file-share-witness-fsw-failures',
+    address:
+      'https://learn.microsoft.com/en-us/archive/blogs/timmcmic/exchange-2007-sp1-ccr-windows-2008-clusters-file-share-witness-fsw-failures',
   },
   lostShare: {
     title: 'Failure of the file share witness moves the cluster group (expta.com, 12 June 2009)',
-    url: 'https://blog.expta.com/2009/06/failure-of-fsw-causes-cluster-group-to.html',
+    address: 'https://blog.expta.com/2009/06/failure-of-fsw-causes-cluster-group-to.html',
   },
   patched: {
     title: 'Prevent unexpected failovers when patching AGs (J. Darnell, 21 May 2020)',
-    url: 'https://www.joshthecoder.com/2020/05/21/prevent-unexpected-failovers-when-patching-ags.html',
+    address:
+      'https://www.joshthecoder.com/2020/05/21/prevent-unexpected-failovers-when-patching-ags.html',
   },
   dd197562: technetSource(
     'dd197562(WS.10).aspx',
@@ -79,17 +85,18 @@ export const SOURCES = {
   ),
   thresholds: {
     title: 'Heartbeat thresholds for SQL Server on Azure virtual machines (Microsoft Learn)',
-    url: 'https://learn.microsoft.com/en-us/azure/azure-sql/virtual-machines/windows/hadr-cluster-best-practices',
+    address:
+      'https://learn.microsoft.com/en-us/azure/azure-sql/virtual-machines/windows/hadr-cluster-best-practices',
   },
   thresholds2016: {
     title:
       'Latency defaults of Windows Server 2016 failover clusters (Windows IT Pro, 1 March 2017)',
-    url: 'http://windowsitpro.com/windows-server-2016/what-are-defaults-2016-latency-settings',
+    address: 'http://windowsitpro.com/windows-server-2016/what-are-defaults-2016-latency-settings',
   },
   recorded: {
     title:
       'Test results from a two-node Windows Server 2019 cluster (published on GitHub by DocteurAtomic)',
-    url: 'https://github.com/DocteurAtomic/sqlserver-hadr',
+    address: 'https://github.com/DocteurAtomic/sqlserver-hadr',
   },
   hangTimeout: clusterApiSource('ClusSvcHangTimeout', 'clusters-clussvchangtimeout'),
   q252974: {
@@ -97,7 +104,8 @@ export const SOURCES = {
   },
   cc740098: {
     title: 'Microsoft TechNet cc740098: Setting group properties (Windows Server 2003)',
-    url: 'https://learn.microsoft.com/en-us/previous-versions/windows/it-pro/windows-server-2003/cc740098(v=ws.10)',
+    address:
+      'https://learn.microsoft.com/en-us/previous-versions/windows/it-pro/windows-server-2003/cc740098(v=ws.10)',
   },
   restartDelay2012: clusterApiSource(
     'RestartDelay (Windows Server 2012)',
@@ -108,11 +116,12 @@ export const SOURCES = {
   quarantineThreshold: clusterApiSource('QuarantineThreshold', 'quarantinethreshold'),
   quarantine: {
     title: 'Microsoft, June 2015: Virtual Machine Compute Resiliency in Windows Server 2016',
-    url: 'https://blogs.msdn.microsoft.com/clustering/2015/06/03/virtual-machine-compute-resiliency-in-windows-server-2016/',
+    address:
+      'https://blogs.msdn.microsoft.com/clustering/2015/06/03/virtual-machine-compute-resiliency-in-windows-server-2016/',
   },
   sharedMonitor: {
     title: 'joshthecoder.com, 3 December 2018: Troubleshooting an AG Failure',
-    url: 'https://www.joshthecoder.com/2018/12/03/always-run-rhs-in-separate-process.html',
+    address: 'https://www.joshthecoder.com/2018/12/03/always-run-rhs-in-separate-process.html',
   },
   deadlockTimeout: clusterApiSource('DeadlockTimeout', 'deadlocktimeout'),
   kb244331: {
@@ -141,7 +150,7 @@ export const SOURCES = {
   checkpointDepth: {
     title:
       'Checkpoint depth is 20 MB per storage group (blog post on smtp25.blogspot.com, May 2007)',
-    url: 'https://smtp25.blogspot.com/2007/05/checkpoint-depth-is-20mg-per-storage.html',
+    address: 'https://smtp25.blogspot.com/2007/05/checkpoint-depth-is-20mg-per-storage.html',
   },
   q257925: {
     title: 'Microsoft KB Q257925: Cluster Server Does Not Detect Network Problems in Windows NT',
@@ -153,11 +162,13 @@ export const SOURCES = {
   standby: technetSource('bb676465(EXCHG.80).aspx', 'enabling standby continuous replication'),
   damagedLog: {
     title: 'Log replay for corrupt files (D. Kenyon-Smith, Microsoft, 2008)',
-    url: 'http://blogs.technet.com/danielkenyon-smith/archive/2008/12/23/log-replay-for-corrupt-files-ccr.aspx',
+    address:
+      'http://blogs.technet.com/danielkenyon-smith/archive/2008/12/23/log-replay-for-corrupt-files-ccr.aspx',
   },
   messageSize: {
     title: 'Capacity planning of transaction logs (Exchange Team Blog, 2010)',
-    url: 'https://techcommunity.microsoft.com/t5/Exchange-Team-Blog/Capacity-Planning-8211-Yes-Transaction-Log-Space-is-Critical-to/ba-p/602717',
+    address:
+      'https://techcommunity.microsoft.com/t5/Exchange-Team-Blog/Capacity-Planning-8211-Yes-Transaction-Log-Space-is-Critical-to/ba-p/602717',
   },
   dumpster: technetSource('aa997963.aspx', 'the transport dumpster'),
 } as const satisfies Record<string, Source>;

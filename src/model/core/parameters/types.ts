@@ -9,7 +9,8 @@ export type SourceConfidenceLevel = 'documented' | 'reported' | 'derived' | 'ass
 /** A document in which a reader can verify a value. */
 export interface Source {
   readonly title: string;
-  readonly url?: string;
+  /** The URL. Glossary and symptom files use the same key. */
+  readonly address?: string;
 }
 
 /** The unit of a parameter. A `switch` is 0 (off) or 1 (on). */

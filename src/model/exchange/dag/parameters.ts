@@ -10,7 +10,8 @@ export const dagParameters = {
     confidence: 'documented',
     source: {
       title: 'Microsoft, “Datacenter Activation Coordination mode”',
-      url: 'https://learn.microsoft.com/exchange/high-availability/database-availability-groups/dac-mode',
+      address:
+        'https://learn.microsoft.com/exchange/high-availability/database-availability-groups/dac-mode',
     },
     note: 'In DAC mode, a server that has just started must contact the other members of its database availability group before it mounts databases. The mode is controlled by the DatacenterActivationMode property and is off by default.',
   },
