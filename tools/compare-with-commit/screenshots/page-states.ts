@@ -32,7 +32,11 @@ const article = (slug: string, steps: PageStates['steps'] = {}): PageStates => (
   steps,
 });
 
-const rewind: Step = (page) => page.getByRole('slider', { name: 'Timeline' }).first().press('Home');
+/** A pinned figure has no timeline, so a phone stays at the result. */
+const rewind: Step = async (page) => {
+  if (await page.locator('[data-pinning]').count()) return;
+  await page.getByRole('slider', { name: 'Timeline' }).first().press('Home');
+};
 
 export const pageStates: readonly PageStates[] = [
   {
