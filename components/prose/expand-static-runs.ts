@@ -14,7 +14,7 @@ export function expandStaticRunsOnDemand(
     for (const contents of document.querySelectorAll('.static-run > noscript')) {
       if (!isNeeded(contents.parentElement?.id ?? '')) continue;
       const close = document.createElement('a');
-      close.className = 'secondary-button close-static-run';
+      close.className = 'button large close-static-run';
       close.href = `#${contents.closest('figure')?.id ?? ''}`;
       close.textContent = 'Close';
       contents.before(close);

@@ -26,9 +26,14 @@ function element<Name extends keyof HTMLElementTagNameMap>(
   return created;
 }
 
-const field = element('input', { type: 'search', autocomplete: 'off', spellcheck: false });
+const field = element('input', {
+  className: 'form-control',
+  type: 'search',
+  autocomplete: 'off',
+  spellcheck: false,
+});
 field.setAttribute('enterkeyhint', 'search');
-const closeButton = element('button', { type: 'button' }, 'Close');
+const closeButton = element('button', { className: 'button', type: 'button' }, 'Close');
 const status = element('p', { role: 'status' });
 const list = element('ol', {});
 const shortcutCheckbox = element('input', { type: 'checkbox', checked: isSlashShortcutEnabled() });

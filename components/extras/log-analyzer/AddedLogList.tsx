@@ -45,7 +45,7 @@ export function AddedLogList({ logs, onRemove }: Props): VNode {
           </span>
           <button
             type="button"
-            class="secondary-button"
+            class="button large"
             aria-label={`Remove ${added.name}`}
             onClick={() => onRemove(added)}
           >

@@ -24,7 +24,7 @@ export function FollowUpQuestions(props: Props): VNode {
             <button
               key={choice.label}
               type="button"
-              class="secondary-button"
+              class="button large"
               onClick={() => onAnswer(choice)}
             >
               {choice.label}
@@ -36,12 +36,7 @@ export function FollowUpQuestions(props: Props): VNode {
         <p class="given-answers">
           Your answers:
           {answerLabels.map((label, index) => (
-            <button
-              key={label}
-              type="button"
-              class="secondary-button"
-              onClick={() => onUndo(index)}
-            >
+            <button key={label} type="button" class="button large" onClick={() => onUndo(index)}>
               <span class="visually-hidden">Remove your answer: </span>
               {label} <span aria-hidden="true">×</span>
             </button>

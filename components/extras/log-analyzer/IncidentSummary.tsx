@@ -26,6 +26,7 @@ export function IncidentSummary({ analysis, onIncident }: Props): VNode {
           <label>
             Incident to diagnose:{' '}
             <select
+              class="form-control"
               value={incidentIndex}
               onChange={({ currentTarget }) => onIncident(Number(currentTarget.value))}
             >

@@ -12,7 +12,7 @@ export function RankedCauseList({ rankedCauses, inferredIds }: Props): VNode {
         <li key={cause.slug} class="cause page-card">
           <a href={`#${cause.slug}`}>{cause.title}</a>
           <p>{cause.explanation}</p>
-          <p class="aside">
+          <p class="aside muted-label">
             This could be the cause of {describeEvidenceList(matchedEvidence, inferredIds)}.
             {missing.length > 0 &&
               ` If this is the cause, your logs may also contain ${describeEvidenceList(missing.slice(0, 4))}.`}

@@ -47,7 +47,7 @@ function Explanation({
       {[cause.source, cause.otherSource].map(
         (source) =>
           source && (
-            <p key={source.url} class="aside">
+            <p key={source.url} class="aside muted-label">
               Reference: <a href={source.url}>{source.title}</a>
             </p>
           ),
@@ -70,7 +70,9 @@ export function StatedCauses({ findings: [first, ...others], isLookup }: Props):
   if (!first) return null;
   return (
     <section class="finding stated" aria-labelledby="stated-cause">
-      <p class="aside">{isLookup ? `Result for “${first.quote}”` : labelInLog(first)}</p>
+      <p class="aside muted-label">
+        {isLookup ? `Result for “${first.quote}”` : labelInLog(first)}
+      </p>
       <h2 id="stated-cause">{first.cause.title}</h2>
       <Explanation finding={first} isLookup={isLookup} />
       {others.length > 0 && <h3>{isLookup ? 'Other results' : 'Also in the log'}</h3>}

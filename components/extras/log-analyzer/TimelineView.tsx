@@ -48,6 +48,7 @@ export function DateAndTimeZoneNotes({ notes, settings, onSetting }: NotesProps)
               <label>
                 {SETTINGS[setting.kind].label}{' '}
                 <select
+                  class="form-control"
                   value={settings[setting.key] ?? ''}
                   onChange={({ currentTarget: { value } }) =>
                     onSetting(setting.key, value === '' ? undefined : Number(value))

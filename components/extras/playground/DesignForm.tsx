@@ -57,17 +57,17 @@ export function DesignForm({ design, scenario, onChange }: DesignFormProps): VNo
       ))}
       {scenario.replicas.length > 0 && (
         <>
-          <p class="hint">
+          <p class="hint muted-label">
             Windows Server 2016 and later declare a node down one heartbeat interval after the
             heartbeat threshold is reached.
           </p>
-          <p class="hint">
+          <p class="hint muted-label">
             A lease is valid for only half of the lease timeout. For example, with a timeout of 20
             s, the lease timer in the diagram counts down from 10 s.
           </p>
         </>
       )}
-      {warning && <p class="configuration-warning">{warning}</p>}
+      {warning && <p class="notice">{warning}</p>}
     </div>
   );
 }

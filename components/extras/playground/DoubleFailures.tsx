@@ -97,7 +97,7 @@ function Matrix({
           ))}
         </tbody>
       </table>
-      <p class="hint keyboard-hint">Use the arrow keys to move between results.</p>
+      <p class="hint muted-label keyboard-hint">Use the arrow keys to move between results.</p>
     </div>
   );
 }

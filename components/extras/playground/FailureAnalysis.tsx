@@ -94,7 +94,7 @@ export function FailureAnalysis(props: FailureAnalysisProps): VNode {
         <h2 id="failure-analysis" tabIndex={-1} aria-live="polite">
           {withNonBreakingUnits(report?.verdict || status)}
         </h2>
-        {report?.warning && <p class="configuration-warning">{report.warning}</p>}
+        {report?.warning && <p class="notice">{report.warning}</p>}
         {report && <Recommendations report={report} />}
       </div>
       {report && <Results key={link} report={report} {...props} />}

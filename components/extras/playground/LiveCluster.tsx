@@ -95,7 +95,7 @@ export function LiveCluster({
   return (
     <figure class="simulation-figure">
       {'cluster' in state && state.skipsWitnessActions && (
-        <p class="configuration-warning" role="alert">
+        <p class="notice" role="alert">
           This link’s actions on the witness were left out, because a DAG with an odd number of
           members does not use its witness. The result can differ from the one that was shared.
         </p>

@@ -53,7 +53,7 @@ function Questions({ findings, onSubmit }: QuestionsProps): VNode {
           />
         ))}
       </div>
-      <button class="primary-button">Analyse this cluster</button>
+      <button class="button large primary">Analyse this cluster</button>
     </form>
   );
 }
@@ -84,6 +84,7 @@ function OutputField({ onChange }: { readonly onChange: (text: string) => void }
     <div class="field">
       <label htmlFor="cluster-output">PowerShell output</label>
       <textarea
+        class="form-control"
         ref={field}
         id="cluster-output"
         rows={8}
@@ -94,7 +95,7 @@ function OutputField({ onChange }: { readonly onChange: (text: string) => void }
         onInput={() => update(longText)}
       />
       {longText !== '' && (
-        <p class="hint">
+        <p class="hint muted-label">
           Your last long paste is included, but is too long to show here.{' '}
           <button type="button" class="link-button" onClick={remove}>
             Remove the long paste
@@ -132,14 +133,14 @@ export function PasteForm({ onChange }: { readonly onChange: (cluster: Cluster) 
         required. The commands do not change the cluster, and the output stays in your browser.
       </p>
       <pre>{SUGGESTED_COMMANDS}</pre>
-      <p class="hint">
+      <p class="hint muted-label">
         You can also paste the node list from <code>cluster node</code>,{' '}
         <code>Get-DatabaseAvailabilityGroup</code> or <code>sys.dm_hadr_cluster_members</code>.
       </p>
       <OutputField onChange={read} />
       <p role="status">{summary}</p>
       {findings && <Questions key={summary} findings={findings} onSubmit={submit} />}
-      <p id="paste-problem" class="problem" role="alert">
+      <p id="paste-problem" class="notice problem" data-tone="failed" role="alert">
         {problem}
       </p>
     </details>

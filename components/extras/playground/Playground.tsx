@@ -82,7 +82,7 @@ export function Playground({ site }: { readonly site: SiteData }): VNode {
           <Settings view={view} open={store.open} simulationRef={simulation} />
         </fieldset>
       </div>
-      <p class="problem" role="alert">
+      <p class="notice problem" data-tone="failed" role="alert">
         {problem}
       </p>
       <SettingsSummary rows={settings} />

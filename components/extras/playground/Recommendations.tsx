@@ -13,7 +13,7 @@ export function Recommendations({
   if (!recommendations) return null;
   if (recommendations.length === 0)
     return (
-      <p class="recommendations hint">
+      <p class="recommendations hint muted-label">
         {isComplete
           ? 'No change is recommended. The playground found no change that prevents a lasting outage without making another result worse.'
           : 'Checking possible changes…'}

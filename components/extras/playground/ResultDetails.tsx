@@ -38,12 +38,12 @@ export function ResultDetails({ result, articles }: ResultDetailsProps): VNode {
         </p>
       )}
       {caveats.map((caveat) => (
-        <p key={caveat} class="hint">
+        <p key={caveat} class="hint muted-label">
           <b>Caveat:</b> {caveat}
         </p>
       ))}
       {sources.length > 0 && (
-        <p class="hint">
+        <p class="hint muted-label">
           <b>Not simulated.</b> This result is based on{' '}
           {sources.map((source, index) => (
             <span key={source.title}>

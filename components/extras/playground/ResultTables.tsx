@@ -40,7 +40,7 @@ export function ResultTables({ report: { singles, matrices }, results }: ResultT
     <div class="result-tables" data-long-names={hasLongNames}>
       <div class="results-heading">
         <h3 id="one-failure">One failure</h3>
-        <span class="hint needs-script">Select a result to watch it</span>
+        <span class="hint muted-label needs-script">Select a result to watch it</span>
       </div>
       <ResultLegend categories={results.map(({ category }) => category)}>
         <ChangeCount direction="better" />
@@ -61,7 +61,7 @@ export function ResultTables({ report: { singles, matrices }, results }: ResultT
         </tbody>
       </table>
       {matrices.length > 0 && <DoubleFailures matrices={matrices} />}
-      <p class="hint">{DATA_LOSS_NOTE}</p>
+      <p class="hint muted-label">{DATA_LOSS_NOTE}</p>
     </div>
   );
 }

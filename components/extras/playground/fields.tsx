@@ -34,6 +34,7 @@ export function SelectField<Value extends string>(props: SelectFieldProps<Value>
   return (
     <Field id={id} {...props}>
       <select
+        class="form-control"
         id={id}
         required
         value={isChosen ? value : ''}
@@ -86,6 +87,7 @@ export function InputField(props: InputFieldProps): VNode {
   return (
     <Field id={id} {...props}>
       <input
+        class="form-control"
         id={id}
         type={typeof value === 'number' ? 'number' : 'text'}
         step={typeof value === 'number' ? 'any' : undefined}

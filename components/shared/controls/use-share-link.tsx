@@ -35,7 +35,7 @@ export function useShareLink<State>(
   }, [id]);
   if (!isInvalid) return null;
   return (
-    <p class="link-error" role="alert">
+    <p class="notice" role="alert">
       The link that you opened is incomplete or invalid, so it was ignored. Check that you copied
       the whole link.
     </p>

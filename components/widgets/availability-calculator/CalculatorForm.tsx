@@ -86,6 +86,7 @@ function ComponentFields({ name, entry, change, onSpare, remove }: ComponentFiel
           {FIELD_LABELS[field]}
           <input
             type="text"
+            class="form-control"
             inputMode="decimal"
             name={field}
             value={entry[field] ?? ''}
@@ -100,7 +101,7 @@ function ComponentFields({ name, entry, change, onSpare, remove }: ComponentFiel
         Has a spare
       </label>
       {remove && (
-        <button type="button" onClick={remove}>
+        <button type="button" class="button" onClick={remove}>
           Remove {name.toLowerCase()}
         </button>
       )}
@@ -166,7 +167,11 @@ export function CalculatorForm({ input, onChange }: CalculatorFormProps): VNode 
         />
       ))}
       {entries.length < MAX_COMPONENTS ? (
-        <button type="button" onClick={() => changeRows(addComponent(input), entries.length)}>
+        <button
+          type="button"
+          class="button"
+          onClick={() => changeRows(addComponent(input), entries.length)}
+        >
           Add a component
         </button>
       ) : (

@@ -20,7 +20,13 @@ interface SpareSwitchProps {
 /** The label must not change, or a quick second click would be ignored as accidental. */
 function SpareSwitch({ label, isOn, onToggle }: SpareSwitchProps): VNode {
   return (
-    <button type="button" class="spare-switch" role="switch" aria-checked={isOn} onClick={onToggle}>
+    <button
+      type="button"
+      class="button spare-switch"
+      role="switch"
+      aria-checked={isOn}
+      onClick={onToggle}
+    >
       <i />
       {label}
     </button>

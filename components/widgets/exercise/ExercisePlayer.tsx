@@ -62,7 +62,7 @@ export function ExercisePlayer({ exercise, root }: ExercisePlayerProps): VNode {
   return (
     <>
       {isLinkInvalid && (
-        <p class="link-error" role="alert">
+        <p class="notice" role="alert">
           The link that you opened is incomplete or invalid, so the exercise starts from the
           beginning. Check that you copied the whole link.
         </p>

@@ -42,6 +42,7 @@ function NameAndAddressFields({ wizardState, navigate }: WizardNavigationProps):
           <label key={field}>
             <b>{label}</b>
             <input
+              class="form-control"
               name={field}
               value={text}
               required

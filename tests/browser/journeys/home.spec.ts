@@ -33,7 +33,7 @@ test('Answering the opening quiz on a phone starts the outage, and the correct a
   await expect(button).toBeHidden();
   const next = player.button('Next step');
 
-  const startLink = page.locator('.home > .primary-button:visible');
+  const startLink = page.locator('.home > .primary:visible');
   const clippedHeight = (): Promise<number> =>
     player.narration.evaluate((narration) =>
       Math.max(

@@ -222,9 +222,9 @@ test.describe('Without JavaScript', () => {
     await page.goto('/articles/years-quiz/');
     const feedback = page.locator('.years-quiz [data-feedback]:visible');
     await expect(feedback).toHaveCount(0);
-    await page.locator('.years-quiz label:not([data-correct]) input').first().check();
+    await page.locator('.years-quiz label:not(.correct) input').first().check();
     await expect(feedback).toHaveText(/^Incorrect\./);
-    await page.locator('.years-quiz [data-correct] input').check();
+    await page.locator('.years-quiz .correct input').check();
     await expect(feedback).toHaveText(/^Correct\./);
   });
 });

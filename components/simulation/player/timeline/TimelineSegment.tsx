@@ -1,6 +1,7 @@
 import { render, type ComponentChildren, type VNode } from 'preact';
 import { useLayoutEffect } from 'preact/hooks';
 import type { ServiceStatus } from '#presentation';
+import { SERVICE_STATUS_LABELS } from '../status/service-status-labels.ts';
 
 /** The approximate timeline width on a laptop, in pixels, used to decide whether a label fits. */
 const TIMELINE_WIDTH_PX = 1_100;
@@ -76,7 +77,7 @@ export function TimelineSegment({ name, service, from, to }: TimelineSegmentProp
   return (
     <LabelledInterval
       class="segment"
-      data-service={service}
+      data-tone={SERVICE_STATUS_LABELS[service].tone}
       from={from}
       to={to}
       labels={name ? [name] : []}
