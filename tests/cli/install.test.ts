@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import packageJson from '../../package.json' with { type: 'json' };
 import { installMissingPackages, missingPackages } from '../../src/cli/setup/install.mjs';
 import { isSupportedNodeVersion } from '../../src/cli/setup/node.mjs';
 import { parseStartOptions } from '../../src/cli/start/options.mjs';
@@ -49,10 +50,10 @@ test('the npm start options default to 127.0.0.1:4321 and include --port and --h
   });
 });
 
-test('npm test runs all stages, or the selected stages in their usual order', () => {
+test('npm test runs the build and the tests, or the selected stages in their usual order', () => {
   expect(parseTestOptions([])).toEqual({
     type: 'run',
-    stages: stageNames,
+    stages: ['unit', 'build', 'budgets', 'browser'],
     suite: 'quick',
     deep: false,
   });
@@ -79,7 +80,15 @@ test('npm test --deep enables deep tests in all stages or the selected ones', ()
   });
 });
 
-test('the extended suite builds the site but does not repeat the static checks', () => {
+test('--suite all runs every stage, and npm run lint those that npm test leaves out', () => {
+  expect(parseTestOptions(['--suite', 'all'])).toMatchObject({ stages: stageNames });
+  const stages = [[], packageJson.scripts.lint.split(' ').slice(2)]
+    .map(parseTestOptions)
+    .flatMap((options) => (options.type === 'run' ? options.stages : []));
+  expect(stages.toSorted()).toEqual(stageNames.toSorted());
+});
+
+test('the extended suite builds the site but does not run the static checks', () => {
   expect(parseTestOptions(['--suite', 'extended'])).toMatchObject({
     suite: 'extended',
     stages: ['unit', 'build', 'budgets', 'browser'],

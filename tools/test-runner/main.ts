@@ -54,13 +54,15 @@ const finished = [
   ...(build ? [await build] : []),
   ...(options.stages.includes('browser') ? [await runStage('browser')] : []),
   ...(await staticChecks),
-].toSorted((one, other) => options.stages.indexOf(one.name) - options.stages.indexOf(other.name));
+];
 
 const passed = finished.reduce((sum, { result }) => sum + result.passed, 0);
 const failed = finished.reduce((sum, { result }) => sum + result.failed, 0);
-console.log(`\n${[...finished.map(summaryLineOf), ...slowFiles()].join('\n')}`);
+const failedStages = finished.filter(({ result }) => result.failed > 0).map(({ name }) => name);
+for (const line of slowFiles()) console.log(line);
 console.log(`\nTotal time: ${process.uptime().toFixed(0)} s. Stages can overlap.`);
 if (passed + failed === 0) console.log('\nNo tests ran, so the run has failed.');
+if (failedStages.length > 0) console.log(`\nFailed stages: ${failedStages.join(', ')}`);
 console.log(`\n${passed} passed, ${failed} failed`);
 process.exitCode = failed > 0 || passed === 0 ? 1 : 0;
 
@@ -82,7 +84,7 @@ async function runStage(name: StageName): Promise<FinishedStage> {
   const stage = { name, result, seconds: (performance.now() - started) / 1000 };
   console.log(summaryLineOf(stage));
   if (result.failed > 0) console.log(`\n${result.output.trim()}\n`);
-  else if (result.note) console.log(result.note);
+  if (result.note) console.log(result.note);
   return stage;
 }
 

@@ -1,4 +1,4 @@
-/** The result of a stage. `output` is printed on failure and `note` on success. */
+/** The result of a stage. `output` is printed only on failure, and `note` always. */
 export interface StageResult {
   readonly passed: number;
   readonly failed: number;

@@ -110,11 +110,10 @@ export const stages: Readonly<Record<StageName, Stage>> = {
   },
   budgets: {
     needsBuild: true,
-    run: async (context) =>
-      withNotes(
-        await runVitest(['budgets'], 'reports/budgets.json', context),
-        'budget-summary.txt',
-      ),
+    run: async (context) => {
+      const result = await runVitest(['budgets'], 'reports/budgets.json', context);
+      return result.failed > 0 ? withNotes(result, 'budget-summary.txt') : result;
+    },
   },
   browser: { needsBuild: true, run: runBrowserTests },
 };
