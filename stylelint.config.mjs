@@ -1,4 +1,4 @@
-// The conventions that these rules enforce are in the Styles section of CONTRIBUTING.md.
+// The conventions that these rules enforce are in the Styles section of docs/architecture.md.
 import stylelint from 'stylelint';
 import { cascadeLayers } from '#styles/cascade-layers.ts';
 

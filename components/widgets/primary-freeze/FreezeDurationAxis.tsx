@@ -139,7 +139,7 @@ interface FreezeAxisProps extends Pick<AxisProps, 'max'> {
 export function FreezeDurationAxis(props: FreezeAxisProps): VNode {
   const { ready, max, seconds, thresholds, hasRun, outcome, onChange } = props;
   useLayoutEffect(() => adoptStyles(plotStyles), []);
-  // The content security policy blocks a style attribute in the HTML, so this waits for hydration.
+  // This waits for hydration, because a style attribute in the HTML adds a hash to the security policy.
   const ends = {
     '--shortest': positionOf(MIN_FREEZE_SECONDS, max),
     '--longest': positionOf(max, max),

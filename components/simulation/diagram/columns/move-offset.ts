@@ -2,7 +2,7 @@ import type { Frame } from '#presentation';
 
 /**
  * Returns the style that holds a moving resource group back from its new owner, in columns. Only a
- * live diagram gets one: the Content Security Policy forbids style attributes in built pages.
+ * live diagram gets one: in built HTML, each style attribute adds a hash to the security policy.
  */
 export function moveOffsetOf(
   { groupMove, clusteredServer }: Frame,

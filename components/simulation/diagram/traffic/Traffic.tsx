@@ -4,7 +4,7 @@ import type { Milliseconds } from '#model';
 import type { OneWayHeartbeatView } from '#presentation';
 import { memo } from '../../../shared/rendering/memo.ts';
 
-/** Sets custom properties in the browser only, because a built page may have no style attributes. */
+/** Sets custom properties in the browser only, so that the page's security policy needs no hashes for them. */
 export const withProperties =
   (properties: Readonly<Record<string, string | number>>): Ref<HTMLElement> =>
   (element) => {
