@@ -17,8 +17,8 @@ test.each([20, 30])(
       'SQL1',
     );
     expect(reports.find(({ id }) => id === 'heartbeat')).toMatchObject({
-      allowance: (threshold + 1) * 1_000,
-      left: 1,
+      duration: (threshold + 1) * 1_000,
+      remaining: 1,
     });
   },
 );

@@ -30,15 +30,15 @@ const runOf = (...steps: readonly (readonly [at: number, action: string])[]): Na
 test.each([
   ['machine', 25, -1, 'ready ready ready ready'],
   ['machine', 25, 16, 'unenforced expired running running'],
-  ['machine', 25, 22, 'unenforced expired decides running'],
-  ['machine', 25, 30, 'late expired decides reset'],
-  ['machine', 40, 30, 'unenforced expired decides unenforced'],
+  ['machine', 25, 22, 'unenforced expired decisive running'],
+  ['machine', 25, 30, 'late expired decisive reset'],
+  ['machine', 40, 30, 'unenforced expired decisive unenforced'],
   ['machine', 15, 14, 'unenforced expired running running'],
-  ['machine', 15, 15, 'decides expired reset reset'],
+  ['machine', 15, 15, 'decisive expired reset reset'],
   ['machine', 8, 30, 'reset reset reset reset'],
-  ['process', 40, 30, 'decides expired unaffected cancelled'],
+  ['process', 40, 30, 'decisive expired unaffected cancelled'],
   ['queries', 25, 30, 'unaffected expired unaffected reset'],
-  ['queries', 40, 30, 'unaffected expired unaffected decides'],
+  ['queries', 40, 30, 'unaffected expired unaffected decisive'],
 ] as const)('a %s freeze of %d s has these bars at %d s: %s', (target, seconds, at, states) => {
   const bars = barsOf(simulateFreeze(plan, { target, seconds }), at);
   expect(bars.map(({ state }) => state).join(' ')).toBe(states);
