@@ -35,7 +35,7 @@ export function PlaybackRow(props: PlaybackRowProps): VNode {
   const startIcon = isOver ? 'replay' : 'play';
   const icon = isPlaying ? 'pause' : startIcon;
   const playLabel = `${PLAY_LABELS[icon]}${isIdle ? ' animation' : ''}`;
-  const start = (button: Element, command: (() => void) | null): void => {
+  const start = (button: HTMLElement, command: (() => void) | null): void => {
     if (command && !isIdle) announceRunStart(button);
     command?.();
   };

@@ -83,7 +83,7 @@ function useFreeze(simulation: SimulationStore) {
     freeze,
     outcome,
     change,
-    start: (button: Element): void => {
+    start: (button: HTMLElement): void => {
       announceRunStart(button);
       if (prefersReducedMotion()) return change({});
       restart();
