@@ -10,8 +10,8 @@ const filesWith = (questions: string): Record<string, string> => ({
 test.each([
   ['/articles/a/#quorum:\n  - Why?\n  - How?\n', { 'articles/a/#quorum': ['Why?', 'How?'] }],
   ['# None yet\n', {}],
-])('the questions file %j is read', (text, byAddress) => {
-  expect(readQuestions(createTempContent(filesWith(text))).byUrl).toEqual(byAddress);
+])('the questions file %j is read', (text, byUrl) => {
+  expect(readQuestions(createTempContent(filesWith(text))).byUrl).toEqual(byUrl);
   expect(problemsForFiles(filesWith(text))).toEqual([]);
 });
 

@@ -6,9 +6,9 @@ const scene = (id: string, text = ''): string =>
 
 test.each([
   ['', 'lcr'],
-  ['<span data-names-state="damage" data-do="{}"></span>', 'damage'],
+  ['<span data-selects-state="damage" data-do="{}"></span>', 'damage'],
 ])('an inline action after %j leaves %s on the stage', (marker, figure) => {
-  const action = '<a class="do" data-names-state="lcr" data-do="fail L">Fail the disk</a>';
+  const action = '<a class="do" data-selects-state="lcr" data-do="fail L">Fail the disk</a>';
   document.body.innerHTML = `<section class="with-stage">${scene('lcr')}${scene('damage', `<p>${marker}${action}</p>`)}</section>`;
   const boxes = Object.assign([new DOMRect()], { item: () => null });
   const spy = vi.spyOn(Element.prototype, 'getClientRects').mockReturnValue(boxes);

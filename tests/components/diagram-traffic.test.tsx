@@ -37,7 +37,7 @@ test.each([
   ['patch-night', 'SQL1'],
 ])('in %s, no heart is answered while %s is off', (scenario, node) => {
   const hearts = draw(scenario, '3s', `0s power-off ${node}`).querySelectorAll<HTMLElement>(
-    '.heartbeat-dots',
+    '.heartbeat-icons',
   );
   const beats = [...hearts].map(({ dataset }) => dataset['forward'] ?? dataset['back']);
   expect(new Set(beats)).toEqual(new Set(['lost']));
@@ -46,7 +46,7 @@ test.each([
 test('hearts stop on a cut private network, and continue on the public one', () => {
   const diagram = draw('scc-two-nodes', '1m', '0s cut private');
   const beatOn = (network: string) =>
-    diagram.querySelector(`${network} .heartbeat-dots`)?.getAttribute('data-forward');
+    diagram.querySelector(`${network} .heartbeat-icons`)?.getAttribute('data-forward');
   expect([beatOn('.heartbeat-link'), beatOn('.client-network')]).toEqual(['lost', 'received']);
 });
 

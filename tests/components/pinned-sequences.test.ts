@@ -4,9 +4,9 @@ import { markSequences } from '#components/annotation/sequences/mark-sequences.t
 
 const BLOCKS: Record<string, string> = {
   text: '<p></p>',
-  cue: '<p><span data-names-state="own"></span></p>',
-  unknown: '<p><span data-names-state="elsewhere"></span></p>',
-  marker: '<span data-names-state="own"></span>',
+  cue: '<p><span data-selects-state="own"></span></p>',
+  unknown: '<p><span data-selects-state="elsewhere"></span></p>',
+  marker: '<span data-selects-state="own"></span>',
   still: '<figure class="failure-frame"></figure>',
   table: '<div class="table"></div>',
   procedure: '<ol><li><div class="code"></div></li></ol>',

@@ -64,10 +64,10 @@ test.each([
   ['4 third windows-today lose-three-servers', 'held held missing removed removed'],
   ['4 third windows-2008 lose-three-servers', 'held held missing missing missing'],
   ['2 none windows-today lose-one-server', 'uncertain removed'],
-])('only dynamic quorum removes a coin: %s', (sequence, states) => {
+])('only dynamic quorum removes a marker: %s', (sequence, states) => {
   const { container } = render(<QuorumDiagram quorumState={runQuorumActionSequence(sequence)} />);
-  const coins = [...container.querySelectorAll<HTMLElement>('[data-vote]')];
-  expect(coins.map(({ dataset }) => dataset['vote']).join(' ')).toBe(states);
+  const markers = [...container.querySelectorAll<HTMLElement>('[data-vote]')];
+  expect(markers.map(({ dataset }) => dataset['vote']).join(' ')).toBe(states);
 });
 
 test('the narration names the event and the node that stops', () => {

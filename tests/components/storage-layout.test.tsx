@@ -95,7 +95,7 @@ test.each([
   ['scc-split', 1],
   ['scc-two-nodes', 2],
 ])('%s draws heartbeats on %i networks', (scenario, count) => {
-  expect(draw(scenario).querySelectorAll('.heartbeat-dots')).toHaveLength(count);
+  expect(draw(scenario).querySelectorAll('.heartbeat-icons')).toHaveLength(count);
 });
 
 test('a failed switch and a failed storage path are drawn beside their spares', () => {

@@ -15,7 +15,7 @@ const [LOG_DISK, POWER] = ['log-disk-dies', 'power-fails'];
 const HEADING = '<h2>Heading</h2>';
 
 const state = (run: string, id = 'first') =>
-  `data-names-state="${id}" data-moment="${linkToSimulationState({ scenario, run })}"`;
+  `data-selects-state="${id}" data-moment="${linkToSimulationState({ scenario, run })}"`;
 const action = (run: string, attributes = '', id = 'first') =>
   `<p><a class="do" ${state(run, id)} ${attributes}>Fail</a></p>`;
 const quiz = (run: string) => `<div class="predict" ${state(run)}></div>`;
@@ -71,7 +71,7 @@ test.each([
   const oneServer = planOf(loadReferencedScenario(reference));
   const run = scriptedRunOfLink(oneServer, text)?.id;
   const moment = linkToSimulationState({ ...reference, run, do: `0s ${text}` });
-  const link = `<p><a class="do" data-names-state="first" data-moment="${moment}">Fail</a></p>`;
+  const link = `<p><a class="do" data-selects-state="first" data-moment="${moment}">Fail</a></p>`;
   const article = parse(scene('first', HEADING + link));
   addFailureFrames(article, new Map([['first', oneServer]]));
   expect(run).toBe(expected);

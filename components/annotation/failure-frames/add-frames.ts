@@ -13,7 +13,7 @@ import { layersWithheldAt } from './withheld-layers.ts';
 function withholdLayersOfSteps(article: HTMLElement): void {
   for (const diagram of article.querySelectorAll('li .static-diagram')) {
     const item = diagram.closest('li');
-    const marker = item?.querySelector('[data-names-state]') ?? item;
+    const marker = item?.querySelector('[data-selects-state]') ?? item;
     const layers = marker ? layersLeftWithheld(layersWithheldAt(marker, article)) : [];
     if (layers.length > 0) diagram.setAttribute('data-withheld', layers.join(' '));
   }
@@ -25,7 +25,7 @@ function withholdLayersOfSteps(article: HTMLElement): void {
  */
 export function addFailureFrames(article: HTMLElement, plans: ReadonlyMap<string, Plan>): void {
   const stateOf = (marker: HTMLElement): PlayableState | undefined => {
-    const id = marker.getAttribute('data-names-state') ?? '';
+    const id = marker.getAttribute('data-selects-state') ?? '';
     const plan = plans.get(id);
     const isPlayer = article.getElementById(id)?.matches(':not([data-figure], [data-set-up])');
     return plan && isPlayer ? playableStateOf(marker, plan) : undefined;

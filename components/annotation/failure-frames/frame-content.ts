@@ -58,7 +58,7 @@ export function playableStateOf(marker: HTMLElement, plan: Plan): PlayableState 
   if (!scriptedRun && actions.length > 1) return undefined;
   const run = scriptedRun ? runTimedActions(plan, scriptedRun.do) : narrateRun({ plan, actions });
   const control = marker.querySelector('[data-do]') ?? marker;
-  const id = marker.getAttribute('data-names-state');
+  const id = marker.getAttribute('data-selects-state');
   const until = control.getAttribute('data-until');
   const stop = Math.min(stopTimesOf(run)[0] ?? run.end, first.at + Number(until ?? Infinity));
   const link = {

@@ -1,7 +1,7 @@
 // Decides which states of an article get a failure frame, and which players the frames replace.
 import type { HTMLElement } from 'node-html-parser';
 
-const MARKER = '[data-names-state][data-moment*=";do="]';
+const MARKER = '[data-selects-state][data-moment*=";do="]';
 /** Matches the figures that show their section's failure without a tap. */
 const OWN_PICTURE = '.static-diagram, [data-figure]';
 
@@ -34,7 +34,7 @@ function blockBeforeFrame(marker: HTMLElement, blocks: readonly HTMLElement[]): 
   const mustComeFirst = (block: HTMLElement): boolean =>
     within([block], MARKER).includes(marker) ||
     (block.matches('.predict') && runOf(block) === runOf(marker)) ||
-    block.querySelector('.simulation-figure')?.id === marker.getAttribute('data-names-state');
+    block.querySelector('.simulation-figure')?.id === marker.getAttribute('data-selects-state');
   const block = blocks.findLast(mustComeFirst) ?? marker;
   const item = marker.closest('li');
   if (item?.parentNode === block) return item;
@@ -91,7 +91,7 @@ export function playersReplacedBy(
   const players = article.querySelectorAll('.scene-figure > .simulation-figure');
   return players.filter(
     (player, index) =>
-      frames.some(({ marker }) => marker.getAttribute('data-names-state') === player.id) &&
+      frames.some(({ marker }) => marker.getAttribute('data-selects-state') === player.id) &&
       !player.closest('.has-opening-quiz') &&
       players.slice(0, index).some(({ id }) => hardwareOf(id) === hardwareOf(player.id)),
   );

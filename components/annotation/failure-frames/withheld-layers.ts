@@ -5,7 +5,7 @@ import type { DiagramLayer } from '#presentation';
 /** Returns the layers that a marker's player withholds while the reader is at the marker. */
 export function layersWithheldAt(marker: HTMLElement, article: HTMLElement): DiagramLayer[] {
   const player = article
-    .getElementById(marker.getAttribute('data-names-state') ?? '')
+    .getElementById(marker.getAttribute('data-selects-state') ?? '')
     ?.querySelector('[data-simulation]');
   const revealed = article
     .querySelectorAll('[data-reveals]')

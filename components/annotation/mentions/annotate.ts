@@ -90,7 +90,8 @@ function noteValues(block: HTMLElement, names: readonly string[]): void {
 
 /** A quiz highlights nothing, because that could give away its answer. */
 function annotateQuiz(quiz: HTMLElement, finders: ReadonlyMap<string, MentionFinder>): void {
-  const mentions = finders.get(quiz.getAttribute('data-names-state') ?? '')?.find(quiz.text) ?? [];
+  const mentions =
+    finders.get(quiz.getAttribute('data-selects-state') ?? '')?.find(quiz.text) ?? [];
   noteValues(
     quiz,
     mentions.map(({ name }) => name),
@@ -116,7 +117,7 @@ function annotateScene(scene: HTMLElement, finders: ReadonlyMap<string, MentionF
   for (const block of scene.querySelectorAll('h2, h3, p, li')) {
     if (block.matches('h2, h3')) figure = sceneFigure;
     if (block.matches('h2, h3') || block.closest(NO_FOCUS)) continue;
-    figure = markerAttribute(block, 'data-names-state') ?? figure;
+    figure = markerAttribute(block, 'data-selects-state') ?? figure;
     const finder = finders.get(figure ?? '');
     if (finder) annotateBlock(block, finder);
   }

@@ -1,7 +1,7 @@
 // Decides at build time which figures a phone pins, and above which text.
 import type { HTMLElement } from 'node-html-parser';
 
-const CUE = '[data-names-state], [data-chosen-focus]:not([data-chosen-focus="none"])';
+const CUE = '[data-selects-state], [data-chosen-focus]:not([data-chosen-focus="none"])';
 /** Matches the pictures that have a compact form. */
 const COMPACT_PICTURE = `.case-frame, .one-change, .sequence-view, .dependency-view,
   .simulation:has(> .player-panel) [data-elastic]`;
@@ -51,7 +51,7 @@ export function findSequence(
   const { id = '' } = scene.querySelector('.scene-figure > figure') ?? {};
   const blocks = textBlocksOf(scene);
   const cuedIds = blocks.map((block) =>
-    matchesIn(block, CUE).map((cue) => cue.getAttribute('data-names-state') ?? id),
+    matchesIn(block, CUE).map((cue) => cue.getAttribute('data-selects-state') ?? id),
   );
   const position = figurePositionIn(scene, blocks);
   // The text above the opening quiz introduces both the figure and the question.

@@ -46,13 +46,13 @@ export function ServerShape({
   ...box
 }: ServerShapeProps): VNode {
   const { x, y, width } = box;
-  const look = isActive ? 'active' : undefined;
+  const variant = isActive ? 'active' : undefined;
   const side = SERVER_TITLE_HEIGHT - CORNER;
   const title = `M${x} ${y + SERVER_TITLE_HEIGHT}v-${side}q0-${CORNER} ${CORNER}-${CORNER}h${width - 2 * CORNER}q${CORNER} 0 ${CORNER} ${CORNER}v${side}z`;
   return (
     <g
       class="server-shape"
-      data-variant={hasFailed ? 'failed' : look}
+      data-variant={hasFailed ? 'failed' : variant}
       data-off={isOff || undefined}
     >
       <rect {...box} rx={CORNER} />

@@ -9,7 +9,7 @@ import { showSimulationState } from './show-simulation-state.ts';
  */
 export function connectNormalOperation(id: string, simulation: SimulationStore): () => void {
   const { normalOperation } = simulation;
-  const firstTag = document.querySelector(`[data-names-state="${CSS.escape(id)}"]`);
+  const firstTag = document.querySelector(`[data-selects-state="${CSS.escape(id)}"]`);
   if (firstTag?.hasAttribute('data-plays'))
     showSimulationState(simulation, firstTag.getAttribute('data-moment'), 'cut');
   let isInSight = false;

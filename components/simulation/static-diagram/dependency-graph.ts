@@ -67,12 +67,12 @@ export function dependencyGraphOf(
     const isWaiting = isStarting && box.tone === 'offline' && awaited.length > 0;
     const { onlineAt, failure } = histories?.get(box.id) ?? {};
     const online = onlineAt ? `online at\u00a0${onlineAt.replace(' ', '\u00a0')}` : 'online';
-    const word = box.tone === 'online' ? online : box.statusText;
+    const status = box.tone === 'online' ? online : box.statusText;
     const [left, , right] = box.gridArea;
     return {
       box,
       dependencies,
-      state: isWaiting ? `waits for ${describeList(awaited).replaceAll(':', '')}` : word,
+      state: isWaiting ? `waits for ${describeList(awaited).replaceAll(':', '')}` : status,
       failure,
       row: rowOf(box),
       column: left - 1,

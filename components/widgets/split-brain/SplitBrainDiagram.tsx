@@ -4,7 +4,7 @@ import { Canvas } from '../../simulation/diagram/parts/Canvas.tsx';
 import { Resource } from '../../simulation/diagram/parts/Resource.tsx';
 import { Server } from '../../simulation/diagram/parts/Server.tsx';
 import { Users } from '../../simulation/diagram/parts/Users.tsx';
-import { HeartbeatDots, Refusals, Requests } from '../../simulation/diagram/traffic/Traffic.tsx';
+import { HeartbeatIcons, Refusals, Requests } from '../../simulation/diagram/traffic/Traffic.tsx';
 
 const LINK_LABELS: Readonly<Record<SplitBrainPicture['link'], string>> = {
   advertisements: 'Advertisements',
@@ -53,7 +53,7 @@ function LinkMessages({ picture: { nodes, link } }: PictureProps): VNode | null 
   return link === 'replication' ? (
     <Requests leg="replicated" direction={forward ? 'right' : 'left'} />
   ) : (
-    <HeartbeatDots interval={MESSAGE_INTERVAL_MS} forward={forward} back={back} />
+    <HeartbeatIcons interval={MESSAGE_INTERVAL_MS} forward={forward} back={back} />
   );
 }
 

@@ -65,7 +65,7 @@ class LimitGuard {
 
   countStep(): void {
     this.#steps += 1;
-    this.#checkLimit(this.#steps, LIMITS.stepsInAnInstant, 'steps at the same simulated time');
+    this.#checkLimit(this.#steps, LIMITS.stepsPerInstant, 'steps at the same simulated time');
   }
 
   checkEventLimits(): void {

@@ -35,9 +35,9 @@ const EVENTS_BETWEEN_SNAPSHOTS = 128;
 /** Returns the actions in time order. Throws if there are too many or a time is invalid. */
 function sortedActionsOf(run: Run): readonly TimedAction[] {
   const { scenario } = run.plan;
-  if (run.actions.length > LIMITS.actionsInARun)
+  if (run.actions.length > LIMITS.actionsPerRun)
     throw new RunLimitError(
-      `the run exceeded the limit of ${LIMITS.actionsInARun} actions`,
+      `the run exceeded the limit of ${LIMITS.actionsPerRun} actions`,
       scenario,
       0,
     );

@@ -74,9 +74,9 @@ const checkActions: ScenarioConsistencyCheck = (file) => {
   return definedItemsWithIndex(file.try).flatMap(([index, scriptedRun]) => {
     const path = ['try', index, 'do'];
     const actionCount = scriptedRun.do?.length ?? 0;
-    const limitMessage = `a run can have at most ${LIMITS.actionsInARun} actions, but this one has ${actionCount}`;
+    const limitMessage = `a run can have at most ${LIMITS.actionsPerRun} actions, but this one has ${actionCount}`;
     return [
-      ...(actionCount > LIMITS.actionsInARun ? invalidValueProblem(path, limitMessage) : []),
+      ...(actionCount > LIMITS.actionsPerRun ? invalidValueProblem(path, limitMessage) : []),
       ...definedItemsWithIndex(scriptedRun.do).flatMap(([position, text]) => {
         try {
           const { after } = parseTimedActionWithHints(parseContext, text);

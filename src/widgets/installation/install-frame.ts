@@ -130,16 +130,16 @@ function partiallyInstalledStorage(storage: StorageView, stage: InstallStage): S
   const isFormatted = hasReached(stage, 'disks');
   const isClustered = hasReached(stage, 'cluster');
   const unformatted = hasReached(stage, 'array') ? 'unformatted' : 'powered off';
-  const word = isFormatted ? 'empty' : unformatted;
+  const status = isFormatted ? 'empty' : unformatted;
   return {
     ...storage,
-    caption: isClustered ? storage.caption : ['Shared disks:', word],
+    caption: isClustered ? storage.caption : ['Shared disks:', status],
     disks: storage.disks.map((disk) => ({
       ...disk,
       owner: isClustered ? disk.owner : null,
       statusText: hasReached(stage, disk.holds === 'quorum' ? 'cluster' : 'database')
         ? disk.statusText
-        : word,
+        : status,
       ...(!isFormatted && { tone: 'offline', letter: '' }),
     })),
   };

@@ -110,7 +110,7 @@ test('The sequence view follows the text and moves the playback position', async
   await page.goto(SCC);
   const figure = await readSection(page, 'arbitration-step-by-step', 'scc-arbitration');
   const disk = figure.locator('[data-lane="Disk Q"] [data-reached="true"]').last();
-  const steps = page.locator('li:has([data-names-state="scc-arbitration"])');
+  const steps = page.locator('li:has([data-selects-state="scc-arbitration"])');
   await scrollToReadingLine(steps.first());
   await expect(disk).toContainText('Free');
   await expect(figure.getByRole('slider')).toHaveCount(1);

@@ -32,11 +32,11 @@ const scrollBlockTo = (block: Locator, position: number) =>
 /** Returns the figure and state of a block's first tag. A `<Reading>` counts only if it is alone. */
 const tagOf = (block: Locator) =>
   block.evaluate((element) => {
-    const own = element.closest<HTMLElement>('li[data-names-state], .procedure-step');
-    const [tag] = ['[data-names-state]:not(.reading-fixed)', '[data-names-state]'].flatMap(
+    const own = element.closest<HTMLElement>('li[data-selects-state], .procedure-step');
+    const [tag] = ['[data-selects-state]:not(.reading-fixed)', '[data-selects-state]'].flatMap(
       (selector) => element.querySelector<HTMLElement>(selector) ?? own ?? [],
     );
-    return { figure: tag?.dataset['namesState'], moment: tag?.dataset['moment'] };
+    return { figure: tag?.dataset['selectsState'], moment: tag?.dataset['moment'] };
   });
 
 /** Returns a widget's text once the reader has scrolled to a block from the state before it. */

@@ -53,7 +53,7 @@ for (const [width, height] of [
     await page.setViewportSize({ width, height });
     await page.goto(SCR);
     const figure = page.locator('#one-failure [data-ready="true"]');
-    await scrollToReadingLine(page.locator('p:has([data-names-state="one-failure"])').last());
+    await scrollToReadingLine(page.locator('p:has([data-selects-state="one-failure"])').last());
     await expect(figure.locator('.cases')).toHaveAttribute('data-setting', 'mailbox-purged');
     for (const part of ['.cases', '.segments'])
       await expect(figure.locator(part)).toBeInViewport({ ratio: 0.99 });

@@ -6,13 +6,13 @@ const paragraphWith = (page: Page, selector: string): Locator =>
 
 /** The paragraph whose `<Do>` or `<Fault>` performs `action` in a simulation. */
 export function paragraphWithAction(page: Page, simulation: string, action: string): Locator {
-  return paragraphWith(page, `[data-names-state="${simulation}"][data-do="${action}"]`);
+  return paragraphWith(page, `[data-selects-state="${simulation}"][data-do="${action}"]`);
 }
 
 /** The first paragraph whose `<Show>` selects a run that ends with `action`. */
 export function paragraphWithState(page: Page, simulation: string, action: string): Locator {
   const run = `[data-moment$=":${action.replaceAll(' ', '+')}"]`;
-  return paragraphWith(page, `[data-names-state="${simulation}"]${run}:not([data-do])`).first();
+  return paragraphWith(page, `[data-selects-state="${simulation}"]${run}:not([data-do])`).first();
 }
 
 /** The first paragraph that links to a glossary entry. */

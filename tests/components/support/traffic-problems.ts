@@ -64,7 +64,7 @@ function checkRequests(diagram: Element, frame: Frame, plan: Plan, world: World)
 }
 
 function checkHearts(diagram: Element, frame: Frame, plan: Plan, world: World): readonly Check[] {
-  return [...diagram.querySelectorAll<HTMLElement>('.heartbeat-dots')].flatMap((hearts) => {
+  return [...diagram.querySelectorAll<HTMLElement>('.heartbeat-icons')].flatMap((hearts) => {
     const slot = hearts.closest('.server-slot')?.querySelector<HTMLElement>('[data-server]');
     const ends = slot ? [getById(world.nodes, slot.dataset['server'] ?? '')] : world.nodes;
     const network =

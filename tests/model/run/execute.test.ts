@@ -72,7 +72,7 @@ test('actions are sorted by time, and simultaneous actions keep their order', ()
 });
 
 test('too many actions or an invalid time throw an error with the scenario, seed and time', () => {
-  const tooManyActions = Array.from({ length: LIMITS.actionsInARun + 1 }, (_, index) => cut(index));
+  const tooManyActions = Array.from({ length: LIMITS.actionsPerRun + 1 }, (_, index) => cut(index));
   expect(() => execute({ plan, actions: tooManyActions })).toThrow(RunLimitError);
   for (const at of [-1, 0.5, Number.NaN, LIMITS.longestRun + 1]) {
     expect(() => execute({ plan, actions: [cut(at)] })).toThrow(
@@ -84,7 +84,7 @@ test('too many actions or an invalid time throw an error with the scenario, seed
 test('200 actions can occur at one instant without exceeding the event limit', () => {
   const flapping = Array.from({ length: 200 }, (_, index) => (index % 2 ? reconnect(9) : cut(9)));
   expect(execute({ plan, actions: flapping }).occurrences).toHaveLength(200);
-  expect(LIMITS.eventsPerInstant).toBeGreaterThan(LIMITS.actionsInARun);
+  expect(LIMITS.eventsPerInstant).toBeGreaterThan(LIMITS.actionsPerRun);
 });
 
 test('a run that repeats itself for ever is cut off an hour after the last action', () => {

@@ -18,7 +18,7 @@ test('narrateRun caches the four most recently used runs of a scenario', () => {
   expect(narrateRun(runWithAction('power-off NODE1'))).not.toBe(powerCut);
 });
 
-test('watchedUntil extends the timeline of an ongoing outage to the requested playback time', () => {
+test('extendedTo extends the timeline of an ongoing outage to the requested playback time', () => {
   const { actions } = runWithAction('power-off NODE2');
   const narrated = narrateRun({
     plan,

@@ -74,7 +74,7 @@ test('invalid action text is refused with the valid values, or a link to them', 
 
 test('an action beyond the run’s action limit shows a message instead of throwing', () => {
   const scenario = loadScenario('scc-two-nodes');
-  const maxActions = Array.from({ length: LIMITS.actionsInARun }, () => '0s mend private');
+  const maxActions = Array.from({ length: LIMITS.actionsPerRun }, () => '0s mend private');
   const tries = [{ id: 'much', label: 'Do much', do: maxActions, expect: [] }];
   const simulation = createSimulation({ ...scenario, tries }, new FakeFrameScheduler());
   simulation.playScriptedRun('much');

@@ -3,7 +3,7 @@ import { useContext } from 'preact/hooks';
 import type { HeartbeatView } from '#presentation';
 import { memo } from '../../../shared/rendering/memo.ts';
 import { withNonBreakingUnits } from '../non-breaking-units.ts';
-import { HeartbeatDots } from '../traffic/Traffic.tsx';
+import { HeartbeatIcons } from '../traffic/Traffic.tsx';
 import { DiagramModeContext, Label, Part } from './Part.tsx';
 
 /** Draws the heartbeats that two nodes exchange, in a live diagram. */
@@ -13,7 +13,7 @@ export function HeartbeatLanes({
 }: HeartbeatView): VNode | null {
   const mode = useContext(DiagramModeContext);
   if (mode !== 'live' && mode !== 'animated') return null;
-  return <HeartbeatDots interval={interval} forward={forward?.delivery} back={back?.delivery} />;
+  return <HeartbeatIcons interval={interval} forward={forward?.delivery} back={back?.delivery} />;
 }
 
 type HeartbeatState = Pick<

@@ -9,7 +9,7 @@ import { StoragePaths } from '../parts/StoragePaths.tsx';
 import { Vote } from '../parts/Vote.tsx';
 import { Wire } from '../parts/Wire.tsx';
 import { busyRoutesOf } from '../traffic/busy-routes.ts';
-import { HeartbeatDots, Refusals, Requests } from '../traffic/Traffic.tsx';
+import { HeartbeatIcons, Refusals, Requests } from '../traffic/Traffic.tsx';
 import { DatabaseCopies, GroupSummary, Replica } from './ServerContents.tsx';
 import { Timeout } from './Timeout.tsx';
 import { isGroupMoving, servingNodesOf, showsDisks } from './frame-queries.ts';
@@ -55,7 +55,7 @@ function Uplinks({ frame, node, isLive, isSmall }: ClusterNodeProps): VNode {
                 data-reaches-network={tap.reachesNetwork}
               >
                 {isLive && tap.reachesNetwork && (
-                  <HeartbeatDots
+                  <HeartbeatIcons
                     interval={interval}
                     forward={tap.reachesPeer ? 'received' : 'lost'}
                   />

@@ -49,7 +49,7 @@ export function arrange(sites: readonly (readonly string[])[], maxColumns: numbe
   let rows = 1;
   while (sum(columnsFor(rows)) > Math.max(maxColumns, sites.length)) rows += 1;
   const columns = columnsFor(rows);
-  const taps = sites.flatMap((servers, site) => {
+  const connectionPoints = sites.flatMap((servers, site) => {
     const left = sum(columns.slice(0, site)) + site * LINK_WIDTH;
     const perRow = columns[site] ?? 1;
     return servers.map((id, index): [string, Tap] => [
@@ -57,7 +57,7 @@ export function arrange(sites: readonly (readonly string[])[], maxColumns: numbe
       { site, x: left + (index % perRow) + 0.5, row: Math.floor(index / perRow) },
     ]);
   });
-  return { columns, rows, connectionPoints: new Map(taps) };
+  return { columns, rows, connectionPoints: new Map(connectionPoints) };
 }
 
 /** Returns the position of the line that joins a site's rows, on the side of the site link. */
@@ -94,10 +94,12 @@ export function pointAlong(route: readonly Point[], fraction: Fraction): Point {
 
 /** Returns the lines of a network inside the sites. `reach` extends them past the outer servers. */
 export function networkLines(arrangement: Arrangement, reach: number): readonly Point[][] {
-  const taps = [...arrangement.connectionPoints.values()];
-  const outermost = taps.filter(
+  const connectionPoints = [...arrangement.connectionPoints.values()];
+  const outermost = connectionPoints.filter(
     ({ site, row, x }) =>
-      !taps.some((one) => one.site === site && one.row === row && (site ? one.x > x : one.x < x)),
+      !connectionPoints.some(
+        (one) => one.site === site && one.row === row && (site ? one.x > x : one.x < x),
+      ),
   );
   return outermost.map(({ site, x, row }) => [
     [site === 0 ? x - reach : x + reach, row],

@@ -35,7 +35,7 @@ export function Refusals(): VNode {
   return <span class="traffic refusals" />;
 }
 
-interface HeartbeatDotsProps {
+interface HeartbeatIconsProps {
   readonly interval: Milliseconds;
   /** The heartbeats from the start of the wire, and those from its end. */
   readonly forward: OneWayHeartbeatView['delivery'] | undefined;
@@ -43,10 +43,10 @@ interface HeartbeatDotsProps {
 }
 
 /** Draws heartbeats in slow motion: each takes one interval to cross its wire. */
-export const HeartbeatDots = memo(({ interval, forward, back }: HeartbeatDotsProps): VNode => (
+export const HeartbeatIcons = memo(({ interval, forward, back }: HeartbeatIconsProps): VNode => (
   <span
     ref={withProperties({ interval: `${interval}ms` })}
-    class="traffic heartbeat-dots"
+    class="traffic heartbeat-icons"
     data-forward={forward}
     data-back={back}
   />

@@ -17,6 +17,6 @@ export function RunButton({
     const timer = setTimeout(() => setWasSkip(false), LATE_TAP_MS);
     return () => clearTimeout(timer);
   }, [isMain]);
-  const look = isMain ? `button main-action ${wasSkip ? 'ignores-taps' : ''}` : 'text-button';
-  return <SuggestedActionButton class={`run-action ${look}`} {...action} />;
+  const variant = isMain ? `button main-action ${wasSkip ? 'ignores-taps' : ''}` : 'text-button';
+  return <SuggestedActionButton class={`run-action ${variant}`} {...action} />;
 }

@@ -14,7 +14,7 @@ export function SuggestedActionButton(props: ActionButtonProps): VNode {
       type="button"
       class={props.class}
       data-suggests={action}
-      data-breaks={props.isFailure}
+      data-causes-fault={props.isFailure}
       onClick={({ detail, currentTarget }) => {
         if (detail > 1) return;
         if (startsPlayback) announceRunStart(currentTarget);

@@ -5,8 +5,8 @@ export const LIMITS = {
   eventsPerRun: 100_000,
   eventsPerInstant: 1_000,
   /** The maximum number of tasks and actions at one instant, including those that record no event. */
-  stepsInAnInstant: 10_000,
-  actionsInARun: 500,
+  stepsPerInstant: 10_000,
+  actionsPerRun: 500,
   longestRun: 11 * 366 * 24 * 3_600_000,
 } as const;
 

@@ -61,8 +61,8 @@ export const redundancyChange = (tone: Headline['tone'], wording: Wording): Head
 const MAX_LIST_LENGTH = 30;
 
 /** Lists parts, or counts them if their names would not fit in a headline. */
-function listOrCount(parts: readonly string[], noun: string, isInTurn = false): string {
-  const list = isInTurn ? parts.join(', then ') : describeList(parts);
+function listOrCount(parts: readonly string[], noun: string, isSequential = false): string {
+  const list = isSequential ? parts.join(', then ') : describeList(parts);
   return parts.length > 1 && list.length > MAX_LIST_LENGTH ? `${parts.length} ${noun}` : list;
 }
 

@@ -20,7 +20,7 @@ import type { DisplayStatus } from './display-status.ts';
 type CopyDisplayState = 'mounted' | 'passive' | 'lagged' | Exclude<DisplayStatus, 'online'>;
 /** The states that some views treat differently from others with the same look. */
 type CopyCondition = 'behind' | 'up-to-date' | 'server-down';
-type CopyCell = readonly [look: CopyDisplayState, statusText: string, condition?: CopyCondition];
+type CopyCell = readonly [state: CopyDisplayState, statusText: string, condition?: CopyCondition];
 
 /** The table of database copies in a database availability group (DAG). */
 export interface DagDatabasesView {

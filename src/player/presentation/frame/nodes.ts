@@ -64,8 +64,8 @@ function nodeLabelsFor(
 export function describeNodeState(plan: Plan, world: World, id: string): string {
   if (isTryingToJoin(plan, world, id)) return 'trying to join the cluster';
   const activity = nodeActivityOf(plan, world, id);
-  const [, word] = nodeLabelsFor(plan, world, getById(world.nodes, id), activity, false);
-  return activity === 'stopped' ? `running, ${word}` : word;
+  const [, status] = nodeLabelsFor(plan, world, getById(world.nodes, id), activity, false);
+  return activity === 'stopped' ? `running, ${status}` : status;
 }
 
 /** True if an administrator shut down the node or stopped its cluster service, which is no failure. */

@@ -43,15 +43,15 @@ function rowOf(plan: Plan, kind: RowKind, boxes: Boxes): ResourceRowView | null 
   const { id, tone, progress, replay } = box;
   const [label, shortLabel] =
     worstBoxes.length === 1 ? [box.label, box.label] : sharedLabelsOf(plan, kind, boxes);
-  const word = tone === 'online' && kind !== 'database' ? '' : box.statusText;
+  const status = tone === 'online' && kind !== 'database' ? '' : box.statusText;
   return {
     id,
     kind,
     // The longest label leaves no room for a state.
-    label: word && kind === 'identity' ? shortLabel : label,
+    label: status && kind === 'identity' ? shortLabel : label,
     shortLabel,
     tone,
-    statusText: replay ? `replaying ${word}` : word,
+    statusText: replay ? `replaying ${status}` : status,
     shortStatusText: replay ?? '',
     progress,
     startFault: boxes.find(({ startFault }) => startFault)?.startFault ?? null,

@@ -41,10 +41,10 @@ const marked =
 
 /** Returns the result of a command. `precedingStates` starts with the state before the command. */
 const command =
-  (leadUp: readonly StageBuilder[], result: StageBuilder): StageBuilder =>
+  (statesBefore: readonly StageBuilder[], result: StageBuilder): StageBuilder =>
   (scenario) => ({
     ...result(scenario),
-    precedingStates: () => leadUp.map((build) => build(scenario)),
+    precedingStates: () => statesBefore.map((build) => build(scenario)),
   });
 
 function adapterSettings(node: string): Notes {
