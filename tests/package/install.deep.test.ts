@@ -10,15 +10,9 @@ const project = join(import.meta.dirname, '../..');
 const scratch = mkdtempSync(join(tmpdir(), 'package-'));
 afterAll(() => rmSync(scratch, { recursive: true }));
 
-/** Packs the project and returns the path of the tarball. */
-async function createTarball(): Promise<string> {
-  await runAsUser(project, 'npm', 'pack', '--pack-destination', scratch);
-  return join(scratch, readdirSync(scratch).find((name) => name.endsWith('.tgz')) ?? '');
-}
-
-/** Commits the working tree to a temporary repository and returns its git URL. */
-async function createRepository(): Promise<string> {
-  const folder = join(scratch, 'repository');
+/** Copies the working tree, because packing rebuilds the site, which other tests are reading. */
+function copyWorkingTree(name: string): string {
+  const folder = join(scratch, name);
   const git = (...args: readonly string[]): string =>
     execFileSync('git', args, { cwd: project, encoding: 'utf8' });
   const files = git(
@@ -33,6 +27,18 @@ async function createRepository(): Promise<string> {
     mkdirSync(dirname(join(folder, file)), { recursive: true });
     cpSync(join(project, file), join(folder, file));
   }
+  return folder;
+}
+
+/** Packs the project and returns the path of the tarball. */
+async function createTarball(): Promise<string> {
+  await runAsUser(copyWorkingTree('packed'), 'npm', 'pack', '--pack-destination', scratch);
+  return join(scratch, readdirSync(scratch).find((name) => name.endsWith('.tgz')) ?? '');
+}
+
+/** Commits the working tree to a temporary repository and returns its git URL. */
+async function createRepository(): Promise<string> {
+  const folder = copyWorkingTree('repository');
   await runAsUser(folder, 'git', 'init', '--quiet');
   await runAsUser(folder, 'git', 'add', '--all');
   const author = ['-c', 'user.name=Somebody', '-c', 'user.email=somebody@example.org'];
