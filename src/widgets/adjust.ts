@@ -2,10 +2,13 @@ import { describeList } from '#model';
 import { attributesFor, type Settings } from './figure-settings.ts';
 import type { Widget } from './widget.ts';
 
+interface AdjustWidget extends Widget {
+  readonly required: { readonly figure: string };
+  readonly settings: Settings;
+}
+
 /** Defines `<Adjust>`, which takes the settings of all the given widgets. */
-export function adjustWidgetFor(
-  widgets: Readonly<Record<string, Widget>>,
-): Widget & { readonly settings: Settings } {
+export function adjustWidgetFor(widgets: Readonly<Record<string, Widget>>): AdjustWidget {
   const defaultIds = Object.entries(widgets).flatMap(([name, { defaultId }]) =>
     defaultId ? `"${defaultId}" for <${name}>` : [],
   );
