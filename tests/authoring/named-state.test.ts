@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { linkToSimulationState } from '#authoring';
+import { frameOfSimulationState, linkToSimulationState } from '#authoring';
 import { articleSource, problemsForArticle } from './support/content.ts';
 
 const scenario = 'scc-two-nodes';
@@ -55,9 +55,11 @@ test.each([
   );
 });
 
-test('"recovered" is the moment when the service is restored, and needs an outage that ends', () => {
+test('"recovered" is the moment when the clients have reconnected, and needs an outage that ends', () => {
   const state = { scenario: 'ccr-handoff', at: 'recovered' };
-  expect(encodedStateOf({ ...state, run: 'move-it' })).toMatch(/^at=371500;/);
+  const { frame } = frameOfSimulationState({ ...state, run: 'move-it' });
+  expect(frame).toMatchObject({ service: 'online', owner: 'NODE2' });
+  expect(frame.clients.connected).toBe(frame.clients.count);
   expect(() => encodedStateOf(state)).toThrow(/needs an outage that ends.*use "end"/);
   const text = `${SIMULATION}\n\nText.<Show run="pull-the-plug" at="recovered" />`;
   expect(problemsForArticle(articleSource(text))).toEqual([]);

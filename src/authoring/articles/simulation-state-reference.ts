@@ -27,8 +27,11 @@ import {
 } from './run-reference.ts';
 import { parseTimeAfterFirstAction, timeAttributeProblems } from './static-figures.ts';
 
-function endOfFirstOutage({ plan, execution }: NarratedRun): Instant {
-  const event = execution.occurrences.find(({ kind }) => kind === 'service-restored');
+/** Waits for the clients, so that the diagram does not show an online service with no users. */
+function endOfFirstOutage({ plan, execution: { occurrences: events } }: NarratedRun): Instant {
+  const event =
+    events.find(({ kind }) => kind === 'clients-reconnected') ??
+    events.find(({ kind }) => kind === 'service-restored');
   if (event) return event.at;
   throw new Error(
     `at="recovered" needs an outage that ends, but this run of scenario "${plan.scenario.id}" has none; use "end" or a time such as "25s"`,
