@@ -41,6 +41,16 @@ test.each([
   expect(pinnedBlocksOf(outline)).toEqual(expected);
 });
 
+test('a pinned caption leaves out links and folded details', () => {
+  const caption = '<figcaption>Text. <a>Table</a><details><p>Rates</p></details></figcaption>';
+  const figure = `<div class="scene-figure"><figure id="own"><div class="case-frame"></div>${caption}</figure></div>`;
+  const article = parse(
+    `<section class="with-stage"><div class="scene">${figure}<div class="scene-text">${BLOCKS['cue']}</div></div></section>`,
+  );
+  markSequences(article);
+  expect(article.querySelector('.scene')?.getAttribute('data-caption')).toBe('Text.');
+});
+
 test('a comparison is pinned only with two or five designs', () => {
   const pinned = [2, 3, 4, 5].filter((count) => {
     const picture = `<div class="case-frame"><div class="cases" data-count="${count}"></div></div>`;

@@ -6,10 +6,10 @@ import { STAGE_FIGURE } from '../../article/figure-elements.ts';
 import { PinnedTools } from './PinnedTools.tsx';
 import { canPin, findSequence, textBlocksOf, type Sequence } from './sequence.ts';
 
-/** A caption's links lead to other forms of the figure. */
-const textWithoutLinks = ({ childNodes }: HTMLElement): string =>
+/** Leaves out a caption's links and folded details, which the figure's More menu has. */
+const plainTextOf = ({ childNodes }: HTMLElement): string =>
   childNodes
-    .map((node) => (node.rawTagName === 'a' ? '' : node.text))
+    .map((node) => (['a', 'details'].includes(node.rawTagName) ? '' : node.text))
     .join('')
     .trim();
 
@@ -22,7 +22,7 @@ function markScene(scene: HTMLElement, figure: HTMLElement, { start, end }: Sequ
   scene.setAttribute('data-pinned', rows);
   // A player's caption is in its More menu.
   const caption = figure.querySelector('.simulation') ? null : figure.querySelector('figcaption');
-  if (caption) scene.setAttribute('data-caption', textWithoutLinks(caption));
+  if (caption) scene.setAttribute('data-caption', plainTextOf(caption));
   figure.insertAdjacentHTML('beforeend', renderToString(h(PinnedTools, {})));
   const rules = [`[data-pinned="${rows}"]{--figure-row:${figureRow};--end-row:${endRow}}`];
   for (const [index, block] of textBlocksOf(scene).entries()) {
