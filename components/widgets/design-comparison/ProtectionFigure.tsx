@@ -46,8 +46,7 @@ export function ProtectionFigure({ id, initial, results }: ProtectionFigureProps
   const cases = results[spares].map((one) => ({
     id: one.fault,
     title: PROTECTION_FAILURES[one.fault],
-    // The key starts the animation again.
-    picture: <ResponsiveDrawing key={spares} state={one.state} />,
+    picture: <ResponsiveDrawing animationKey={spares} state={one.state} />,
     verdict: {
       tone: one.tone,
       text: one.verdict,
