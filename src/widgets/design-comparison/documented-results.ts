@@ -5,7 +5,6 @@ export const RECENT_CHANGES_LOST = {
   lossLevel: 'newest',
   lossText: 'Recent changes may be lost',
 } as const;
-const NO_DATA_LOSS = { lossLevel: 'nothing', lossText: '' } as const;
 
 const documented = (
   note: NoteId,
@@ -36,13 +35,16 @@ const PURGED = documented('purge-follows', {
   lossText: 'Newer mail needs the logs before the deletion',
 });
 
-/** A lagged standby still has the mailbox if an administrator suspends replay in time. */
+/**
+ * A lagged standby still has the mailbox if an administrator suspends replay in time. Mail in the same
+ * log as the deletion is lost.
+ */
 const PURGED_WITH_LAGGED_COPY = documented('purge-waits', {
   recovery: 'manual',
   text: 'Extract the mailbox from a duplicate of the standby copy',
-  brief: { text: 'Extract the mailbox', lossText: '' },
+  brief: { text: 'Extract the mailbox', lossText: 'loss risk' },
   reason: 'Do not activate. Suspend replication, and replay earlier logs into a duplicate',
-  ...NO_DATA_LOSS,
+  ...RECENT_CHANGES_LOST,
 });
 
 const SINGLE_SITE_RESULTS = { 'site-lost': SITE_LOST, 'mailbox-purged': PURGED };

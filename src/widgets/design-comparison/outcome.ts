@@ -80,7 +80,7 @@ function lostSitePictureOf({ nodes, copies }: Scenario, cell: Cell): Picture {
 }
 
 function purgePictureOf({ nodes, copies }: Scenario, { lossLevel }: DocumentedResultCell): Picture {
-  const isProtected = lossLevel === 'nothing';
+  const isProtected = lossLevel !== 'backup';
   const state: DesignState = {
     servers: nodes.map((_, index) => (index === 0 ? 'active' : 'passive')),
     disks: ['purged', ...copies.map(() => (isProtected ? 'not-yet-purged' : 'purged'))],

@@ -114,10 +114,10 @@ describe('documented and simulated results', () => {
     ],
     ['SCC does not recover from the loss of its site', 'scc', 'site-lost', { recovery: 'never' }],
     [
-      'SCR can recover a deleted mailbox from the lagged standby',
+      'SCR can recover a deleted mailbox from the lagged standby, up to the last log before the deletion',
       'scr',
       'mailbox-purged',
-      { lossLevel: 'nothing' },
+      { lossLevel: 'newest' },
     ],
     [
       'CCR replicates a mailbox deletion, so only the backup has the mailbox',
