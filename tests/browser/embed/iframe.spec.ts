@@ -68,6 +68,9 @@ test('An iframe that blocks scripts shows the static fallback @desktop', async (
 /** Returns the embed code of an article's first simulation, as soon as it is shown. */
 async function embedCodeOf(page: Page, article: string): Promise<string> {
   await page.goto(article);
+  // On a phone, Share is in the sheet.
+  const allControls = page.getByRole('button', { name: 'All controls' }).first();
+  if (await allControls.isVisible()) await allControls.press('Enter');
   await pressTool(page.locator('[data-simulation]').first(), 'Share');
   const embedSection = page.locator('.embed-code');
   await embedSection.locator('summary').click();
