@@ -15,16 +15,22 @@ for (const javaScriptEnabled of [true, false]) {
       expectedErrors: javaScriptEnabled ? [] : [/^failed: \S+\.js csp$/],
     });
 
-    test('an old anchor scrolls to its renamed section, below the site header', async ({
+    test('an old anchor scrolls to its renamed section, below the site header and any pinned figure', async ({
       page,
     }) => {
       await page.goto(RENAMED);
       const heading = page.getByRole('heading', { name: 'Failover step by step' });
       await expect(heading).toBeInViewport({ ratio: 1 });
-      const header = await page.locator('.site-header').boundingBox();
-      const headingTop = async (): Promise<number> => (await heading.boundingBox())?.y ?? NaN;
-      await expect.poll(headingTop).toBeLessThan(200);
-      expect(await headingTop()).toBeGreaterThanOrEqual(header?.height ?? NaN);
+      // On a phone, the pinned figure covers more of the window than the header does.
+      const covers = page.locator('.site-header, [data-pinning] [data-pinned] #scc-two-nodes');
+      const gap = async (): Promise<number> => {
+        const bottoms = await covers.evaluateAll((all) =>
+          all.map((one) => one.getBoundingClientRect().bottom),
+        );
+        return ((await heading.boundingBox())?.y ?? NaN) - Math.max(...bottoms);
+      };
+      await expect.poll(gap).toBeLessThan(150);
+      expect(await gap()).toBeGreaterThanOrEqual(0);
     });
 
     test('an anchor near the end of an article is in view after the fonts load late', async ({
