@@ -77,10 +77,9 @@ async function measureClick(page: Page, session: CDPSession): Promise<ClickResul
   // Playback on arrival would be taken for the result of the click.
   await page.locator('[data-playing="true"]').waitFor({ state: 'detached' });
   const id = await page.locator('[data-simulation]').first().getAttribute('data-simulation');
-  const clickResponse = await timeClickOn(
-    page,
-    page.locator(`[data-do][data-figure-id="${id}"]`).first(),
-  );
+  // Releases up to b153dbec name an action's figure in `data-in`.
+  const actions = page.locator(`[data-do]:is([data-figure-id="${id}"], [data-in="${id}"])`);
+  const clickResponse = await timeClickOn(page, actions.first());
 
   let frames = 0;
   const playingTime = await cpuTimeDuring(session, async () => {
