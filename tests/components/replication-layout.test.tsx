@@ -155,3 +155,26 @@ test('a lost Hub Transport server is drawn in the site that was lost, even after
     expect(list('.site-area:has([data-term="hub transport"])', 'place')).toEqual(['0']);
   }
 });
+
+// Mounting a database needs a running Information Store (Mount-Database).
+test('a CCR failover shows the Information Store starting before NODE2 is called active', () => {
+  const at = (when: string) => {
+    const frame = frameOf('ccr', when, '0s power-off NODE1');
+    const { container } = render(<Diagram frame={frame} detail="parts" />);
+    const node = container.querySelector('[data-server="NODE2"]');
+    return {
+      store: frame.nodes[1]?.rows.find(({ kind }) => kind === 'services')?.id,
+      starting: node?.querySelector<HTMLElement>('.resource-bar[data-tone="pending"]')?.dataset[
+        'part'
+      ],
+      serviceCount: node?.querySelectorAll('.resource-bar').length,
+      title: node?.querySelector('.server-title')?.textContent,
+    };
+  };
+  const during = at('25s');
+  const after = at('40s');
+  expect(during.starting).toBeDefined();
+  expect(during).toMatchObject({ starting: during.store, serviceCount: 2 });
+  expect(after).toMatchObject({ starting: undefined, serviceCount: 2 });
+  expect(during.title).not.toBe(after.title);
+});

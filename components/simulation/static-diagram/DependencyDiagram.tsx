@@ -3,7 +3,7 @@ import type { Frame } from '#presentation';
 import type { ResourceHistory } from '#widgets/failover-steps/index.ts';
 import { Canvas } from '../diagram/parts/Canvas.tsx';
 import { Server } from '../diagram/parts/Server.tsx';
-import { nodeHeaderOf } from '../diagram/storage/node-header.ts';
+import { nodeHeaderOf } from '../diagram/parts/node-header.ts';
 import { StateIcon } from '../../shared/controls/StateIcon.tsx';
 import {
   countTo,

@@ -59,10 +59,12 @@ function Services({
   );
   // A standby server runs its own Information Store, which the model does not include.
   const store = services ?? (database && { id: database.id, tone: node.tone });
+  // A node starts the Information Store before its copy becomes the active one.
+  const isStoreStarting = isClustered && services?.tone === 'pending';
   return (
     <div class="copy-services">
       {isClustered ? (blocked ?? clusterRow) : role === 'former' && blocked}
-      {role === 'active' && store && (
+      {(role === 'active' || isStoreStarting) && store && (
         <Resource
           {...store}
           label="Information Store"
@@ -70,7 +72,7 @@ function Services({
           {...(services?.tone === 'failed' && services)}
         />
       )}
-      {replicationService && (
+      {replicationService && !isStoreStarting && (
         <Resource
           id={replicationService.id}
           label="Replication service"

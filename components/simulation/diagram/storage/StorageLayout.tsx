@@ -9,11 +9,11 @@ import { Backup } from '../parts/Backup.tsx';
 import { DiskArray } from '../parts/DiskArray.tsx';
 import { NodeContents } from '../parts/NodeContents.tsx';
 import { Resource } from '../parts/Resource.tsx';
+import { nodeHeaderOf } from '../parts/node-header.ts';
 import { Server } from '../parts/Server.tsx';
 import { StoragePaths } from '../parts/StoragePaths.tsx';
 import { busyRoutesOf } from '../traffic/busy-routes.ts';
 import { LocalDisks } from './LocalDisks.tsx';
-import { nodeHeaderOf } from './node-header.ts';
 import { NodeInventory } from './NodeInventory.tsx';
 import { StorageFooter } from './StorageFooter.tsx';
 
