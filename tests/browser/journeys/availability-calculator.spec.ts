@@ -30,6 +30,7 @@ test('A reader compares series and parallel availability, corrects a value, and 
   await field(2, 'MTBF').fill('often');
   await expect(field(2, 'MTBF')).toHaveAccessibleDescription(/^Enter the MTBF as a number/);
   await expect(calculator.getByRole('alert')).toBeVisible();
+  await expect(calculator.getByRole('alert')).not.toHaveCSS('padding-left', '0px');
   await expect(totals).toHaveText(/99\.9999%.+31\.5 seconds.+6 nines/);
   await expectAccessible(page, '#calculator');
   await field(2, 'MTBF').fill('99');
