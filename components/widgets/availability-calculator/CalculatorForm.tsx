@@ -102,7 +102,7 @@ function ComponentFields({ name, entry, change, onSpare, remove }: ComponentFiel
       </label>
       {remove && (
         <button type="button" class="button" onClick={remove}>
-          Remove {name.toLowerCase()}
+          Remove <span class="visually-hidden">{name.toLowerCase()}</span>
         </button>
       )}
       {fields.map(
