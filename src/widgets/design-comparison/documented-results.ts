@@ -43,7 +43,7 @@ const PURGED_WITH_LAGGED_COPY = documented('purge-waits', {
   recovery: 'manual',
   text: 'Extract the mailbox from a duplicate of the standby copy',
   brief: { text: 'Extract the mailbox', lossText: 'loss risk' },
-  reason: 'Do not activate. Replay earlier logs into a duplicate',
+  reason: 'Suspend replication in time, and do not activate',
   ...RECENT_CHANGES_LOST,
 });
 
