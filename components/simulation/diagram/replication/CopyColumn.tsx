@@ -60,11 +60,11 @@ function Services({
   // A standby server runs its own Information Store, which the model does not include.
   const store = services ?? (database && { id: database.id, tone: node.tone });
   // A node starts the Information Store before its copy becomes the active one.
-  const isStoreStarting = isClustered && services?.tone === 'pending';
+  const showsStore = role === 'active' || (isClustered && services?.tone === 'pending');
   return (
     <div class="copy-services">
       {isClustered ? (blocked ?? clusterRow) : role === 'former' && blocked}
-      {(role === 'active' || isStoreStarting) && store && (
+      {showsStore && store && (
         <Resource
           {...store}
           label="Information Store"
@@ -72,7 +72,7 @@ function Services({
           {...(services?.tone === 'failed' && services)}
         />
       )}
-      {replicationService && !isStoreStarting && (
+      {!showsStore && replicationService && (
         <Resource
           id={replicationService.id}
           label="Replication service"
