@@ -341,13 +341,18 @@ function collectEvidence(
   };
 }
 
-/** The linked procedures use Exchange 2007's commands, which a DAG does not have. */
+/** Exchange 2007 and DAGs have different commands, so a log gets the procedures for only one of them. */
 function withApplicableProcedures(
   findings: readonly StatedFinding[],
   logs: readonly ParsedLog[],
 ): readonly StatedFinding[] {
-  if (!logs.some(({ isFromDag }) => isFromDag)) return findings;
-  return findings.map((finding) => ({ ...finding, cause: { ...finding.cause, procedures: [] } }));
+  const isDag = logs.some(({ isFromDag }) => isFromDag);
+  return findings.map(({ cause, ...finding }) => {
+    const procedures = (cause.procedures ?? []).filter(
+      ({ isForDag = false }) => isForDag === isDag,
+    );
+    return { ...finding, cause: { ...cause, procedures } };
+  });
 }
 
 /** Analyses one or more logs. It lists the causes that they state, and ranks other possible ones. */

@@ -61,3 +61,11 @@ test.each([
 test('event 2095 can be looked up', () => {
   expect(analyze('2095').statedSlugs).toEqual(['reseed-required']);
 });
+
+test.each([
+  ['first-site-lost', /quorum.*Mount-Database/],
+  ['eseutil-on-mounted-database', /^If Eseutil.*mounted/],
+])('the advice for %s checks the usual cause first', (id, expected) => {
+  const [finding] = analyze(cases.find((one) => one.id === id)?.input ?? '').statedCauses;
+  expect(finding?.cause.nextStep).toMatch(expected);
+});

@@ -141,3 +141,24 @@ test.each([
   expect(analyze(text).statedSlugs[0]).toMatch(/failed|suspended|corrupt/);
   expect(proceduresOf(text)).toEqual([]);
 });
+
+// TechNet aa996024: Restore-StorageGroupCopy replaces an active copy that has failed.
+test.each(['Failed', 'Suspended', 'Healthy'])(
+  'a dismounted database with a %s copy links to activation first',
+  (status) => {
+    const procedures = proceduresOf(copy('SG1', status) + mounted('DB1', 'False'));
+    expect(procedures[0]?.url).toContain('#activating-the-passive-copy');
+    expect(procedures.filter(({ url }) => url.includes('availability-groups'))).toEqual([]);
+  },
+);
+
+// Microsoft, "Datacenter switchovers"
+test.each([
+  ['ServiceDown', 'Dismounted'],
+  ['ServiceDown', 'DisconnectedAndHealthy'],
+  ['DisconnectedAndHealthy', 'DisconnectedAndHealthy'],
+])('DAG copies that are %s and %s link to the datacentre switchover', (first, second) => {
+  const [procedure] = proceduresOf(dagCopies(first, second));
+  expect(procedure?.url).toContain('#perform-a-datacentre-switchover');
+  expect(procedure?.title).toContain('only if');
+});

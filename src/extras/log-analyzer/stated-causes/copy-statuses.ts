@@ -1,4 +1,10 @@
-import { RESEED_PROCEDURES, RESUME_PROCEDURES } from './procedures.ts';
+import {
+  ACTIVATION_PROCEDURES,
+  LOSSY_MOUNT_PROCEDURES,
+  RESEED_PROCEDURES,
+  RESUME_PROCEDURES,
+  SITE_FAILURE_PROCEDURES,
+} from './procedures.ts';
 import {
   COPY_SELF_PROTECTION,
   DAG_MONITORING,
@@ -10,6 +16,8 @@ import { ACTIVE_MANAGER, DAC_MODE, DATABASE_COPIES } from './sources.ts';
 import type { StatedCauses } from './stated-cause.ts';
 
 const BOTH_VERSIONS = { source: DAG_MONITORING, otherSource: STORAGE_GROUP_COPY_STATUS };
+const CHECK_QUORUM =
+  'If a DAG member is unreachable, check with `Get-ClusterNode` that the cluster is running, because no database can mount without quorum.';
 
 /** The copy statuses of Exchange 2007 and of DAGs, and the problems that Healthy can hide, starting with the most serious. */
 export const COPY_STATUS_CAUSES: StatedCauses = {
@@ -29,8 +37,8 @@ export const COPY_STATUS_CAUSES: StatedCauses = {
     title: 'The active copy of a database is dismounted',
     meaning:
       'The active copy is offline (Dismounted) or is going offline (Dismounting). If the database serves users, they cannot open their mailboxes. A recovery database (`Recovery : True`) does not serve users.',
-    nextStep:
-      'Unless an administrator dismounted the database deliberately, look for the reason in the Application log. Fix that fault, check that the database file is at its path, and then run `Mount-Database`. If Exchange offers to create an empty database, decline.',
+    nextStep: `Unless an administrator dismounted the database deliberately, look for the reason in the Application log. ${CHECK_QUORUM} Fix the fault, check that the database file is at its path, and then run \`Mount-Database\`. If Exchange offers to create an empty database, decline. If the active copy is lost or damaged, save any files that remain and activate an intact passive copy. Do not reseed until the active copy is healthy and mounted.`,
+    procedures: [...ACTIVATION_PROCEDURES, ...SITE_FAILURE_PROCEDURES, ...LOSSY_MOUNT_PROCEDURES],
     source: DAG_MONITORING,
   },
   'copy-failed': {
@@ -55,8 +63,8 @@ export const COPY_STATUS_CAUSES: StatedCauses = {
     title: 'The Replication service for a database copy is unavailable',
     meaning:
       'The status ServiceDown means that the Microsoft Exchange Replication service is not running, or cannot be reached, on the server that hosts the copy.',
-    nextStep:
-      'Check that the server is running and reachable. Then check its `MSExchangeRepl` service, and start the service if it has stopped.',
+    nextStep: `Check that the server is running and reachable. Then check its \`MSExchangeRepl\` service, and start the service if it has stopped. ${CHECK_QUORUM}`,
+    procedures: SITE_FAILURE_PROCEDURES,
     ...BOTH_VERSIONS,
   },
   'copy-disconnected': {
@@ -66,8 +74,8 @@ export const COPY_STATUS_CAUSES: StatedCauses = {
     title: 'A database copy cannot reach the active server',
     meaning:
       'The copy receives no new logs. When it lost its connection to the active copy, it was either healthy (DisconnectedAndHealthy) or being checked for divergence (DisconnectedAndResynchronizing).',
-    nextStep:
-      'Check that the active server is running. Then check the replication network, and that the firewalls allow the replication port (TCP 64327 by default).',
+    nextStep: `Check that the active server is running. Then check the replication network, and that the firewalls allow the replication port (TCP 64327 by default). ${CHECK_QUORUM}`,
+    procedures: SITE_FAILURE_PROCEDURES,
     source: DAG_MONITORING,
   },
   'copy-suspended': {

@@ -1,10 +1,10 @@
 // The sections of this site's articles that several causes link to.
-import type { Source } from './stated-cause.ts';
+import type { Procedure } from './stated-cause.ts';
 
-const onlyIf = (condition: string, procedures: readonly Source[]): readonly Source[] =>
-  procedures.map(({ title, url }) => ({ title: `${title}, only if ${condition}`, url }));
+const onlyIf = (condition: string, procedures: readonly Procedure[]): readonly Procedure[] =>
+  procedures.map((one) => ({ ...one, title: `${one.title}, only if ${condition}` }));
 
-export const RESUME_PROCEDURES: readonly Source[] = [
+export const RESUME_PROCEDURES: readonly Procedure[] = [
   {
     title: 'Suspend and resume replication in LCR (CCR uses the same commands)',
     url: '/articles/managing-local-continuous-replication/#suspend-and-resume-replication',
@@ -15,7 +15,7 @@ export const RESUME_PROCEDURES: readonly Source[] = [
   },
 ];
 /** A reseed deletes the passive copy, which may be the only good one. */
-export const RESEED_PROCEDURES: readonly Source[] = onlyIf(
+export const RESEED_PROCEDURES: readonly Procedure[] = onlyIf(
   'the active copy is healthy and mounted',
   [
     {
@@ -28,7 +28,7 @@ export const RESEED_PROCEDURES: readonly Source[] = onlyIf(
     },
   ],
 );
-export const ACTIVATION_PROCEDURES: readonly Source[] = onlyIf(
+export const ACTIVATION_PROCEDURES: readonly Procedure[] = onlyIf(
   'the active copy is lost or damaged',
   [
     {
@@ -42,6 +42,30 @@ export const ACTIVATION_PROCEDURES: readonly Source[] = onlyIf(
     {
       title: 'Activate an SCR target',
       url: '/articles/standby-continuous-replication/#activate-an-scr-target',
+    },
+  ],
+);
+export const LOSSY_MOUNT_PROCEDURES: readonly Procedure[] = onlyIf(
+  'you cannot wait for the failed server and accept the data loss',
+  [
+    {
+      title: 'Mount a database after a lossy failover in CCR',
+      url: '/articles/cluster-continuous-replication/#mount-a-database-after-a-lossy-failover',
+    },
+    {
+      title: 'Activate a DAG copy that is missing logs',
+      url: '/articles/managing-database-availability-groups/#activate-a-copy-that-is-missing-logs',
+      isForDag: true,
+    },
+  ],
+);
+export const SITE_FAILURE_PROCEDURES: readonly Procedure[] = onlyIf(
+  'a site has failed, its members are confirmed to be stopped and the DAG has lost quorum',
+  [
+    {
+      title: 'Perform a datacentre switchover',
+      url: '/articles/managing-database-availability-groups/#perform-a-datacentre-switchover',
+      isForDag: true,
     },
   ],
 );

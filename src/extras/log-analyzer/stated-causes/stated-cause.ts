@@ -26,6 +26,12 @@ export interface Source {
   readonly url: string;
 }
 
+/** An article section with steps. Its URL starts at the site's root. */
+export interface Procedure extends Source {
+  /** By default, the steps are for Exchange 2007. */
+  readonly isForDag?: boolean;
+}
+
 /** A cause that a log message names outright. In its texts, backticks enclose code. */
 export interface StatedCause {
   readonly level: (typeof LEVELS)[number];
@@ -50,8 +56,7 @@ export interface StatedCause {
   readonly titleWithQueue?: (length: string) => string;
   readonly meaning: string;
   readonly nextStep: string;
-  /** The article sections that give the steps for Exchange 2007. The URLs start at the site's root. */
-  readonly procedures?: readonly Source[];
+  readonly procedures?: readonly Procedure[];
   /** Missing only if the finding makes no claim about a product. */
   readonly source?: Source;
   /** The reference for a product version that `source` does not cover. */
