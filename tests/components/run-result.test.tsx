@@ -9,9 +9,9 @@ const plan = planOf(loadBuiltInScenario('ag-no-witness'));
 
 test.each([
   ['0s shut-down SQL2', 'online', /^No outage$/],
-  ['0s power-off SQL1', 'online', /^26\ss$/],
-  ['0s fail-over SQL2.sql', 'online', /^5\.2\ss$/],
-  ['0s hang SQL1, 6s wake SQL1', 'online', /^6\ss$/],
+  ['0s power-off SQL1', null, /^26\ss$/],
+  ['0s fail-over SQL2.sql', null, /^5\.2\ss$/],
+  ['0s hang SQL1, 6s wake SQL1', null, /^6\ss$/],
   ['0s power-off SQL2, 1h power-on SQL2', 'pending', /^1\sh/],
   ['0s power-off SQL2', 'failed', /^No automatic recovery$/],
 ])(

@@ -19,10 +19,12 @@ function categoryOf(run: NarratedRun, outcome: ResultSummary['outcome']): Result
 export function RunResult({ run }: { readonly run: NarratedRun }): VNode {
   const { outcome, downtime, note, loss } = summariseResult(run);
   const category = categoryOf(run, outcome);
+  // The rows can be choices, and a green outage would make a bad choice look safe.
+  const isNeutral = category === 'recovers';
   return (
-    <div class="result-link" data-tone={RESULT_TONES[category]}>
+    <div class="result-link" data-tone={isNeutral ? undefined : RESULT_TONES[category]}>
       <b>
-        <ResultIcon category={category} />
+        {!isNeutral && <ResultIcon category={category} />}
         {capitalised(downtime)}
       </b>{' '}
       {outcome === 'restored' && <span class="visually-hidden">of downtime. </span>}
