@@ -1,11 +1,12 @@
 # Tests each fault against SCR; see all-faults-one-server. An administrator activates the standby
 # after 10 min. A run ending in -otherwise waits for the repair instead.
 title: Failures with standby continuous replication (SCR)
-version: 4
+version: 5
 changes:
   2: The current log now contains two messages when the first action occurs. Previously, the log was empty.
   3: You can now wait for a failed cable or disk array to be repaired instead of activating the standby copy.
   4: Exchange now starts even if the network is disconnected, a frozen server no longer closes a log, and a shutdown no longer tries to move Exchange to the standby server.
+  5: After the network cable fails, SERVER1’s database is now dismounted before the standby copy is activated.
 extends: scr
 try:
   - id: server-without-power
@@ -30,8 +31,8 @@ try:
     expect:
       - { outage: { atLeast: 10m, atMost: 11m }, messagesLost: 0 }
   - id: network-cable
-    label: The network cable fails, and the standby copy is activated
-    do: [0s cut SERVER1.public, 10m activate-copy SG1 force]
+    label: The network cable fails, the database is dismounted, and the standby copy is activated
+    do: [0s cut SERVER1.public, 10m take-offline mailbox-database, 10m activate-copy SG1 force]
     expect:
       - { outage: { atLeast: 55m, atMost: 65m } }
   - id: network-cable-otherwise

@@ -59,9 +59,9 @@ export const DOCUMENTED_RESULTS: Readonly<
   ccr: {
     'site-lost': documented('ccr-two-sites', {
       recovery: 'manual',
-      text: 'Service recovers only if the cluster spans two sites',
+      text: 'Without SCR, service recovers only if the cluster spans two sites',
       brief: { text: 'Only if stretched', lossText: 'loss risk' },
-      reason: 'Needs one node at each site',
+      reason: 'Needs a node at each site, or SCR as well',
       ...RECENT_CHANGES_LOST,
     }),
     'mailbox-purged': PURGED,

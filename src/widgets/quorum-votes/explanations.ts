@@ -117,7 +117,7 @@ function explainOutdatedConfiguration(
   const current = cluster.servers
     .map(({ id }) => id)
     .filter((id) => !assignment.outdated.includes(id));
-  return `The cluster configuration on ${describeList(partition.servers.map(({ id }) => id))} is outdated. A file share witness records the configuration’s latest version but holds no copy, so the cluster cannot form. Bring back ${describeList(current)}, or force quorum.`;
+  return `The cluster configuration on ${describeList(partition.servers.map(({ id }) => id))} is outdated. A file share witness records the configuration’s latest version but holds no copy, so the cluster cannot form. Bring back ${describeList(current)}, or confirm that the missing nodes are off and force quorum.`;
 }
 
 /** Returns a phrase such as "all 5 votes" or "at least 2 of the 3 votes". */

@@ -73,6 +73,9 @@ test.each([
   ['ag-silent-secondary', 'lose-two', /50 .*SQL1/],
   ['dag-two-sites', 'power-before-line', /first site/],
   ['one-server', '0s fill L 160kB', /delete log/],
+  ['dag-two-sites', 'power-before-line', /dismount the first site.*copy/],
+  ['dag-two-sites', '0s power-off MBX1; 0s power-off MBX2; 0s fail share', /are off.*can lose/],
+  ['scr', '0s cut SERVER1.public', /dismount.*SERVER1/],
 ])('in %s after %s, a precaution about the data is visible', (scenario, script, subject) => {
   expect(play(scenario, script).ending.detail).toMatch(subject);
 });
@@ -135,4 +138,14 @@ test('a DAG is down from the moment at which its network carries no traffic', ()
 test('a DAG’s status counts the copies that are down before those that are behind', () => {
   const { run, at } = play('dag', 'accept-the-loss');
   expect(run.frameAt(at).databases?.status[1]).toMatch(/^5 /);
+});
+
+// TechNet bb738132: the source's database is dismounted before the target is activated.
+test('a source that is only cut off is dismounted before the standby copy is activated', () => {
+  const { run } = play('all-faults-scr', 'network-cable');
+  const actions = run.execution.occurrences.filter(({ rule }) => rule === null);
+  expect(actions.slice(-2).map(({ kind }) => kind)).toEqual([
+    'resource-taken-offline',
+    'activation-started',
+  ]);
 });

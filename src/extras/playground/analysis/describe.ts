@@ -114,9 +114,12 @@ function describeRecovery(recovery: ManualRecovery, procedure: ProcedureId): str
   }[failover ?? 'none'];
   const reassurance =
     describeLoss(recovery) || recovery.atRisk ? '' : ' In the simulation, this loses no data.';
+  const precaution = forcesQuorum
+    ? ' Before you force quorum, confirm that the missing nodes are off.'
+    : '';
   return alternatives.length > 0
-    ? `To restore service, ${describeRepairs(alternatives)}. If you cannot, ${action}.${reassurance}`
-    : `To restore service, ${action}.${reassurance}`;
+    ? `To restore service, ${describeRepairs(alternatives)}. If you cannot, ${action}.${reassurance}${precaution}`
+    : `To restore service, ${action}.${reassurance}${precaution}`;
 }
 
 /** Explains an outcome that depends on how Windows breaks a tie. */

@@ -1,6 +1,8 @@
 // What an administrator should know before carrying out the suggested step on a real system.
 import {
+  activeCopyHostOf,
   copyRoleOf,
+  databaseFilesOf,
   describeCount,
   describeDuration,
   traitsOf,
@@ -87,15 +89,32 @@ function describeOldSide({ plan, world, events }: Situation): string {
   );
 }
 
-/** Says how to avoid destroying data with the next step, or returns an empty string. */
-export function precautionFor(
+/** Says how to keep a recovery from leaving two servers active. */
+function splitBrainPrecautionFor(
+  { plan, world }: Situation,
+  recoveries: readonly Recovery[],
+): string {
+  const verbs = recoveries.map(({ actions }) => verbOf(actions[0]));
+  if (verbs.includes('force-quorum')) return 'Switch over only if the missing nodes are off.';
+  const copy = plan.copies.find(({ kind }) => kind.keptBy === 'standby');
+  return copy &&
+    verbs.includes('activate-copy') &&
+    databaseFilesOf(world, copy.group.database).state.value === 'mounted'
+    ? `Before activating, dismount the database or turn off ${activeCopyHostOf({ plan, world, copy }).id}.`
+    : '';
+}
+
+function dataPrecautionFor(
   situation: Situation,
   faults: readonly Fault[],
-  recoveries: readonly Recovery[] = [],
+  recoveries: readonly Recovery[],
 ): string {
   const { plan, world } = situation;
   if (dataBalanceIn(situation).atRisk.hasDivergedMail)
-    return `Mail is at risk. Copy ${describeOldSide(situation)}’s database files before rejoining.`;
+    // Once the sites are connected, a dismount could reach the wrong copy.
+    return faults.some(({ kind }) => kind === 'connection')
+      ? `Before reconnecting, dismount ${describeOldSide(situation)}’s databases and copy their files.`
+      : `Mail is at risk. Copy ${describeOldSide(situation)}’s database files before rejoining.`;
   const commits = unsavedCommitsIn(situation);
   const holder = commits > 0 && world.sqlServers.find(({ own }) => own === commits);
   if (holder)
@@ -114,3 +133,14 @@ export function precautionFor(
     ? 'Keep a copy of the database file before you restore.'
     : '';
 }
+
+/** Says how to avoid destroying data with the next step, or returns an empty string. */
+export const precautionFor = (
+  situation: Situation,
+  faults: readonly Fault[],
+  recoveries: readonly Recovery[] = [],
+): string =>
+  paragraph(
+    splitBrainPrecautionFor(situation, recoveries),
+    dataPrecautionFor(situation, faults, recoveries),
+  );
