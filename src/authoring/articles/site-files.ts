@@ -33,6 +33,13 @@ export function siteFilePaths(pages: readonly string[], content: ContentFolder):
   return [...publicFilePaths(content), ...generated];
 }
 
+/** Returns the condition for saving a file that can run scripts, or an empty string for other files. */
+export function scriptCautionFor(url: string): string {
+  return /\.(?:svgz?|[msx]?html?|xht|xml|xslt?|m?js)(?:[?#]|$)/i.test(url)
+    ? ' only if you trust it, because it can run scripts on your site'
+    : '';
+}
+
 /** Explains that the site has no file at a URL path, or returns undefined if it has one. */
 export function explainMissingFile(path: string, files: readonly string[]): string | undefined {
   if (files.includes(normalizeUnicode(path))) return undefined;
@@ -44,6 +51,7 @@ export function explainMissingFile(path: string, files: readonly string[]): stri
     return other.dir === dir && other.ext === ext && didYouMeanIfClose(base, [other.base]);
   });
   const hint =
-    didYouMeanIfClose(path, candidates) ?? `save the file as public${path}, or change the link`;
+    didYouMeanIfClose(path, candidates) ??
+    `save the file as public${path}${scriptCautionFor(path)}, or change the link`;
   return `there is no file "${path}"; ${hint}`;
 }

@@ -1,5 +1,5 @@
 // No imported text may run: not in the browser, and not in the build after a rename to .mdx.
-import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import * as fc from 'fast-check';
@@ -139,6 +139,43 @@ test('an SVG image is drawn without the local file that it links to', async () =
   });
   const { channels } = await sharp(join(root, 'content/articles/one/chart.png')).stats();
   expect(channels.map(({ max }) => max)).toEqual([0, 0, 255, 255]);
+});
+
+test.each([
+  '![A chart](/img/chart.svg) [Open it](/img/chart.svg)',
+  '[Open it](../static/img/chart.svg#top)',
+  '<div><a href="/img/chart.svg?v=1"><img src="/img/chart.svg" alt="A chart"></a></div>',
+])('the link in %j leads to a PNG version', (text) => {
+  const { root, read, names, report, problems } = importFixture({
+    'posts/one.md': post(text),
+    'static/img/chart.svg': svgWith('<script>payload()</script>'),
+  });
+  const page = pageOf(read(names.includes('one') ? 'one/index.md' : 'one.md'));
+  expect(page.querySelector('a')?.getAttribute('href')).toBe('/imported/one/chart.png');
+  expect(readdirSync(join(root, 'public/imported/one'))).toEqual(['chart.png']);
+  expect(report).not.toContain('public');
+  expect(problems).toEqual([]);
+});
+
+test('an SVG file that a draft links to is not published', () => {
+  const { root } = importFixture({
+    'posts/one.md': post('[Open it](/chart.svg)').replace('title:', 'draft: true\ntitle:'),
+    'static/chart.svg': svgWith(''),
+  });
+  expect(existsSync(join(root, 'public'))).toBe(false);
+});
+
+test.each([
+  '[Open it](/missing.svg)',
+  '[Open it](/demo.html#top)',
+  '<iframe src="/demo.xhtml"></iframe>',
+  '<video src="/clip.svg"></video>',
+  '![A chart](https://example.org/chart.svg?v=1)',
+])('all advice to copy the file in %j warns about scripts', (text) => {
+  const { report } = importFixture({ 'posts/one.md': post(text) });
+  const advice = report.split('\n').filter((line) => /\b(?:copy|save|put) /.test(line));
+  expect(advice).not.toEqual([]);
+  for (const line of advice) expect(line).toContain('run scripts');
 });
 
 test('an invalid SVG image is reported and not copied', () => {

@@ -36,12 +36,15 @@ import { escapeUnknownTags } from './unknown-tags.ts';
 export interface ConvertedPost extends ConversionResult {
   /** Maps the file names used in the text to their content. */
   readonly images: ReadonlyMap<string, Uint8Array>;
+  /** The PNG versions of linked SVG files, to publish in `linkedImageFolder`. */
+  readonly linkedImages: ReadonlyMap<string, Uint8Array>;
 }
 
 /** Returns the new URL for a link, or undefined if its target was not imported. */
 export type ArticleUrlResolver = (url: string, from: Post) => string | undefined;
 
 const IMAGE_URL = /\.(?:avif|gif|jpe?g|png|svg|tiff?|webp)(?:\?.*)?$/i;
+const SVG_URL = /\.svg(?:[?#]|$)/i;
 
 /** Matches the placeholders that Pelican and Ghost put before the path of a file or post. */
 const PATH_PLACEHOLDER = /^(?:[{|](?:static|attach|filename)[}|]|__GHOST_URL__)/;
@@ -53,7 +56,7 @@ const MICROSOFT_LEARN_URL = 'https://learn.microsoft.com';
 const FILE_URL = /^\/(?!\/)[^?#]*\.[a-z\d]+(?:[?#]|$)/;
 
 const LINKED_FILE_MESSAGE =
-  'A linked file was not imported; if it is missing, copy it to the same path in the "public" folder, or change the link';
+  'A linked file was not imported; change the link, or copy the file to the same path in the "public" folder only if you trust it, because files such as SVG and HTML can run scripts on your site';
 const MISSING_IMAGE_MESSAGE = 'A missing image was replaced with its alternative text';
 const NOT_AN_IMAGE_MESSAGE =
   'An image was replaced with its alternative text because its file extension is not supported; use a format such as PNG, JPEG or SVG';
@@ -111,10 +114,23 @@ function convertGeneratorSyntax(post: Post): ConversionResult {
   return { text: restoreLiteralText(escaped.text), warnings: [...warnings, ...escaped.warnings] };
 }
 
-export function convertPostBody(post: Post, findArticle: ArticleUrlResolver): ConvertedPost {
+/** @param linkedImageFolder A URL path. Without it, links to SVG files are only reported. */
+export function convertPostBody(
+  post: Post,
+  findArticle: ArticleUrlResolver,
+  linkedImageFolder?: string,
+): ConvertedPost {
   const converted = convertGeneratorSyntax(post);
   const warnings = [...converted.warnings];
   const images = new ArticleImages();
+  const linkedImages = new ArticleImages();
+  const pngUrlOf = (url: string): string | undefined => {
+    const file = linkedImageFolder && SVG_URL.test(url) && findImageFile(url, post.file);
+    const png = file && rasteriseSvg(file);
+    if (!png) return undefined;
+    warnings.push({ message: RASTERISED_IMAGE_MESSAGE, detail: url });
+    return linkedImageFolder + encodeURIComponent(linkedImages.add(file, png));
+  };
   const rewriteUrl = ({ kind, url, wrapsImage }: LinkReference): string | null | undefined => {
     const path = url.replace(PATH_PLACEHOLDER, '');
     if (kind === 'image') {
@@ -139,8 +155,8 @@ export function convertPostBody(post: Post, findArticle: ArticleUrlResolver): Co
     if (wrapsImage && IMAGE_URL.test(url)) return null;
     // Add the missing scheme to a link such as `www.example.com`.
     if (/^(?:www\.|[\w-]+\.(?:com|io|net|org)(?:\/|$))/.test(url)) return `https://${url}`;
-    const articleUrl = findArticle(path, post);
-    if (articleUrl !== undefined) return articleUrl;
+    const newUrl = pngUrlOf(path) ?? findArticle(path, post);
+    if (newUrl !== undefined) return newUrl;
     if (url.startsWith('//')) return `https:${url}`;
     if (post.sourceSite.generator === 'microsoft' && url.startsWith('/'))
       return `${MICROSOFT_LEARN_URL}${url}`;
@@ -150,5 +166,10 @@ export function convertPostBody(post: Post, findArticle: ArticleUrlResolver): Co
   const masked = maskCode(rewriteLinksAndImages(converted.text, rewriteUrl), false);
   const text = masked.restore(masked.text.replaceAll(/\n(?:[ \t]*\n)+/g, '\n\n').trim());
   const safe = neutraliseCode(text);
-  return { text: safe.text, warnings: [...warnings, ...safe.warnings], images: images.files };
+  return {
+    text: safe.text,
+    warnings: [...warnings, ...safe.warnings],
+    images: images.files,
+    linkedImages: linkedImages.files,
+  };
 }
