@@ -178,6 +178,20 @@ test.each([
   for (const line of advice) expect(line).toContain('run scripts');
 });
 
+test.each([
+  ['width="500" height="100"', 500, 100],
+  ['width="4in" height="25.4mm"', 384, 96],
+  ['width="150pt" height="75pt" viewBox="0 0 150 75"', 200, 100],
+  ['width="900" height="300"', 1800, 600],
+])('an SVG image with %s becomes %i by %i pixels', async (size, width, height) => {
+  const { root } = importFixture({
+    'posts/one.md': post('![A chart](chart.svg)'),
+    'posts/chart.svg': `<svg xmlns="http://www.w3.org/2000/svg" ${size}/>`,
+  });
+  const png = sharp(join(root, 'content/articles/one/chart.png'));
+  expect(await png.metadata()).toMatchObject({ width, height });
+});
+
 test('an invalid SVG image is reported and not copied', () => {
   const { names, report } = importFixture({
     'posts/one.md': post('![A chart](chart.svg)'),
