@@ -49,6 +49,18 @@ export function buildSeries(
   return { ...definition, slug, path, href, parts: seriesPartsOf(slug, parts, articles) };
 }
 
+const hasArticle = ({ articles }: SeriesPart): boolean => articles.length > 0;
+
+/** Leaves out each series that has no article, and any next step that leads to one. */
+export function withoutEmptySeries(allSeries: readonly Series[]): Series[] {
+  const emptyPaths = new Set<string | undefined>(
+    allSeries.filter(({ parts }) => !parts.some(hasArticle)).map(({ path }) => path),
+  );
+  return allSeries
+    .filter(({ path }) => !emptyPaths.has(path))
+    .map((series) => (emptyPaths.has(series.next?.url) ? { ...series, next: undefined } : series));
+}
+
 /** Returns the articles of all series in reading order, and the other articles in their given order. */
 export function splitBySeries(
   articles: readonly ArticleSummary[],
@@ -100,12 +112,12 @@ function ownPictureOf({ picture, articles: [article] }: SeriesPart): SeriesPartP
   return article?.scenario ? { scenario: article.scenario } : undefined;
 }
 
-/** Returns a part's picture. A series has pictures for all its parts or for none. */
+/** Returns a part's picture. A series has pictures for all its published parts or for none. */
 export function partPictureOf(
   { parts }: Pick<Series, 'parts'>,
   part: SeriesPart,
 ): SeriesPartPicture | undefined {
-  return parts.every(ownPictureOf) ? ownPictureOf(part) : undefined;
+  return parts.filter(hasArticle).every(ownPictureOf) ? ownPictureOf(part) : undefined;
 }
 
 const LETTER_A = 0x61;
@@ -182,8 +194,8 @@ export function articleNeighboursOf(
   const entries = series ? seriesEntriesOf(series.parts) : [];
   const index = entries.findIndex(({ article }) => article?.slug === slug);
   const later = entries.slice(index + 1);
-  const previous = entries.slice(0, index).findLast(({ isCompanion }) => !isCompanion);
-  const next = later.find(({ isCompanion }) => !isCompanion);
+  const previous = nearestPartIn(entries.slice(0, index).toReversed());
+  const next = nearestPartIn(later);
   const companions = later.filter(({ part }) => part === entries[index]?.part);
   const linked = new Set([previous, ...companions].map((entry) => entry?.article));
   const nextStep = next ? undefined : series?.next;
@@ -191,6 +203,12 @@ export function articleNeighboursOf(
     (next?.article ?? nextStep) ? [] : adjacentItems(articles, (article) => article.slug === slug);
   const [newer, older] = byDate.map((one) => (linked.has(one) ? undefined : one));
   return { previous, next, nextStep, companions, older, newer };
+}
+
+/** Returns the first published part, or else the first unpublished one. */
+function nearestPartIn(entries: readonly SeriesEntry[]): SeriesEntry | undefined {
+  const parts = entries.filter(({ isCompanion }) => !isCompanion);
+  return parts.find(({ article }) => article) ?? parts[0];
 }
 
 /** Returns the items before and after the matching item, or an empty array if none matches. */

@@ -2,6 +2,7 @@ import {
   articleNeighboursOf,
   sortNewestFirst,
   buildSeries,
+  withoutEmptySeries,
   type ArticleSummary,
   type Series,
 } from '#site';
@@ -31,15 +32,15 @@ function neighbourLabels(article: ArticleSummary) {
   return [previous?.position, next?.position, older?.slug, newer?.slug];
 }
 
-test('an article in a series has previous and next links both in the series and by date', () => {
-  expect(neighbourLabels(two)).toEqual(['1 of 4', '3 of 4', 'loose', undefined]);
-  expect(neighbourLabels(four)).toEqual(['3 of 4', undefined, 'one', 'loose']);
+test('previous and next skip an unpublished part, and the last part also has links by date', () => {
+  expect(neighbourLabels(two)).toEqual(['1 of 4', '4 of 4', undefined, undefined]);
+  expect(neighbourLabels(four)).toEqual(['2 of 4', undefined, 'one', 'loose']);
 });
 
-test('the "next" entry of a series can be a planned instalment that has no article yet', () => {
-  expect(articleNeighboursOf(two, articles, series).next).toMatchObject({
-    position: '3 of 4',
-    title: '3',
+test('previous and next name the adjacent part if none in that direction is published', () => {
+  expect(articleNeighboursOf(two, [two], seriesWith([two]))).toMatchObject({
+    previous: { position: '1 of 4', article: undefined },
+    next: { position: '3 of 4', title: '3', article: undefined },
   });
 });
 
@@ -56,9 +57,9 @@ test('series navigation leads from part to part, and offers companions separatel
   });
   expect(links).toEqual([
     [undefined, '2 of 4: two'],
-    ['1 of 4: one', '3 of 4: 3', '2b: more'],
-    ['2 of 4: two', '3 of 4: 3'],
-    ['3 of 4: 3', undefined],
+    ['1 of 4: one', '4 of 4: four', '2b: more'],
+    ['2 of 4: two', '4 of 4: four'],
+    ['2 of 4: two', undefined],
   ]);
 });
 
@@ -91,4 +92,16 @@ test('only the last part leads to the next step of its series, in place of its n
   const { nextStep, older, newer } = articleNeighboursOf(four, articles, { ...series, next });
   expect([nextStep, older, newer]).toEqual([next, undefined, undefined]);
   expect(articleNeighboursOf(two, articles, { ...series, next }).nextStep).toBeUndefined();
+});
+
+test('a series without articles is neither listed nor offered as the next step', () => {
+  const empty = buildSeries('empty', { title: 'C', description: 'D', parts: plannedParts }, []);
+  const leadingTo = (url: string): Series => ({
+    ...series,
+    next: { title: 'C', description: 'D', url },
+  });
+  expect(withoutEmptySeries([leadingTo(empty.path), empty])).toEqual([series]);
+  expect(withoutEmptySeries([leadingTo('/playground/'), empty])).toEqual([
+    leadingTo('/playground/'),
+  ]);
 });
