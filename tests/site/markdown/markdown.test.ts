@@ -51,6 +51,28 @@ test.each([
   expect(compiled).toBe(await moduleOf(severalLines));
 });
 
+test.each([
+  '<Show run="pull-the-plug" at="25s" />',
+  '<Adjust figure="calculator" />',
+  '<Focus on="none" />',
+  '<Show />\n<Focus on="none" />',
+])('%j directly below a sentence and above a blank line belongs to that sentence', async (tags) => {
+  for (const rest of ['', '\n\nSecond.']) {
+    const onOneLine = await moduleOf(`First. ${tags.replace('\n', ' ')}${rest}`);
+    expect(await moduleOf(`First.\n${tags}${rest}`)).toBe(onOneLine);
+  }
+});
+
+test.each([
+  'First.\n<Show />\nSecond.',
+  'First.\n\n<Show />\nSecond.',
+  'First.\n<Show />\n- Second.',
+  '## First\n<Show />\n\nSecond.',
+  'First.\n<Step />\n\nSecond.',
+])('the marker in %j stays outside the paragraphs', async (text) => {
+  expect(await moduleOf(text)).toBe(await moduleOf(text.replaceAll(/\n+/g, '\n\n')));
+});
+
 test.each(['a', 'span'])(
   'a heading keeps an explicit <%s> anchor as well as its own ID',
   async (tag) => {
