@@ -46,3 +46,16 @@ test('actions that exceed the limits of a run are reported instead of stopping t
     expect.stringContaining('a.mdx:8:12: warning: these actions cannot be simulated'),
   ]);
 });
+
+test.each([
+  ['<Show at="25h" run="pull-the-plug" />', true],
+  ['<Show at="25h" do="0s power-off NODE1" />', true],
+  ['<Show at="25h" />', true],
+  ['<Do at="25h" action="power-off NODE1">off</Do>', true],
+  ['<Show at="25s" run="pull-the-plug" />', false],
+  ['<Show at="end" run="pull-the-plug" />', false],
+  ['<Show at="25h" do="0s power-off NODE1, 0s power-off NODE2" />', false],
+])('the time in %s is reported as after the end of the run: %s', (tag, isLate) => {
+  const warning: unknown = expect.stringContaining('warning: 25h');
+  expect(problemsForTag(tag)).toEqual(isLate ? [warning] : []);
+});

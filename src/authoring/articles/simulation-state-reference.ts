@@ -23,6 +23,7 @@ import {
   executeReferencedRun,
   loadReferencedScenario,
   runTimedActions,
+  startsWithAction,
   type ScriptedRunReference,
 } from './run-reference.ts';
 import { parseTimeAfterFirstAction, timeAttributeProblems } from './static-figures.ts';
@@ -146,4 +147,27 @@ export function refusedActionWarnings({ attributes }: MdxComponentUsage, plan: P
     if (!(error instanceof RunLimitError)) throw error;
     return [warning(`these actions cannot be simulated: ${error.message}`)];
   }
+}
+
+/** Returns the actions of each run that a tag may show. A `<Do>` can continue the simulation's default run. */
+function possibleRunsOf({ attributes }: MdxComponentUsage, plan: Plan): (readonly string[])[] {
+  const { action, do: actions, run } = attributes;
+  const { tries } = plan.scenario;
+  if (run) return tries.filter(({ id }) => id === run.value).map((script) => script.do);
+  if (!action) return [timedActionsOf(actions?.value)];
+  const ownAction = formatAction(parseAction(plan, action.value));
+  const scripts = tries.filter((script) => startsWithAction(plan, script, ownAction));
+  return [[`0s ${ownAction}`], ...scripts.map((script) => script.do)];
+}
+
+/** Warns if the player cannot reach the time in a valid `<Do>` or `<Show>`. A lasting outage has no end. */
+export function lateTimeWarnings(use: MdxComponentUsage, plan: Plan): Problem[] {
+  const { at } = use.attributes;
+  if (!at || NAMED_MOMENTS.has(at.value)) return [];
+  const isReachable = possibleRunsOf(use, plan).some((timedActions) => {
+    const run = runTimedActions(plan, timedActions);
+    return run.staysDown || instantOf(run, at.value) <= run.end;
+  });
+  const message = `${at.value} is after the end of the run, so the simulation shows the end; use an earlier time or at="end"`;
+  return isReachable ? [] : [{ ...at.location, message, isWarning: true }];
 }
