@@ -64,3 +64,10 @@ test('the Astro integration sets outDir through updateConfig without mutating th
     expect.objectContaining({ outDir: new URL('.astro/site/', root) }),
   );
 });
+
+test('Astro’s base setting is rejected at once, with the setting that replaces it', () => {
+  const setUp = hostingIntegration().hooks['astro:config:setup'] as (options: object) => void;
+  expect(() => setUp({ command: 'build', config: { base: '/blog/' } })).toThrow(
+    'content/site.yaml',
+  );
+});
