@@ -66,6 +66,14 @@ test('a placeholder in Markdown gets a warning, and HTML does not', () => {
   ]);
 });
 
+test('text between two prices is checked as text if single dollars are not maths', () => {
+  adoptMarkdownSyntax({ options: { features: { math: { singleDollarTextMath: false } } } });
+  onTestFinished(() => adoptMarkdownSyntax(undefined));
+  expect(problemsIn('$500 [and](/nowhere/) $9000, or $$\\frac{a}{b} < 1$$.')).toEqual([
+    expect.stringContaining('/nowhere/'),
+  ]);
+});
+
 test('the check reads the optional syntax that the build is configured with', () => {
   const text =
     'A ratio: $\\frac{a}{b} < 1$.\n\n<Simulation scenario="scc-two-node" caption="A." />';
