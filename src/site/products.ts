@@ -18,7 +18,7 @@ export const EVIDENCE_LEVEL_LABELS: Readonly<
   measured: {
     label: 'Measured',
     meaning:
-      'Measured in a test cluster whose nodes all ran on one computer. The test may have used an earlier product version. Times will differ on a real network.',
+      'Measured in a test cluster whose nodes all ran on one computer. The test may have used an earlier product version. Times will differ on a real network. Only the time until writes resume has a published script.',
   },
   'source-code': { label: 'From source code', meaning: 'Based on the product’s source code.' },
   reported: {

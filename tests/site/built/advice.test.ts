@@ -42,6 +42,7 @@ test('each measured time has its versions and runs beside the chart, and agrees 
     (row) => row.writesResume,
   );
   expect(rows).not.toEqual([]);
+  expect(method).toContain('tools/measurements/');
   for (const { writesResume = 0, writesResumeAtBest = writesResume, repeatedTest } of rows) {
     expect(method).toContain(repeatedTest?.version);
     for (const run of repeatedTest?.runs ?? []) {
