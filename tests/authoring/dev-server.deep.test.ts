@@ -29,8 +29,8 @@ test('the dev server follows changes to articles, pages and settings', async () 
   await waitForPage('plain', 'First wording.');
   await waitForPage('rich', 'Text in MDX.');
 
-  writeFileSync(articlePath('plain.md'), article('Plain', 'Second wording.'));
-  await waitForPage('plain', 'Second wording.');
+  writeFileSync(articlePath('plain.md'), article('Plain', 'Second [wording](/missing.pdf).'));
+  await waitForPage('plain', /plain\.md:\d+:\d+: warning.*Second /s);
   writeFileSync(articlePath('rich.mdx'), article('Second title', 'Text in MDX.'));
   await waitForPage('rich', 'Second title');
 

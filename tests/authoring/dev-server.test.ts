@@ -1,9 +1,9 @@
 import { EventEmitter } from 'node:events';
-import { writeFileSync } from 'node:fs';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { RefreshContentOptions } from 'astro';
 import { expect, test, vi } from 'vitest';
-import { textLoader, authoringIntegration } from '#authoring';
+import { textLoader, authoringIntegration, previewWarningsFor } from '#authoring';
 import { articleSource, createTempContent } from './support/content.ts';
 
 /** Sets up the integration with a fake dev server. `isIgnored` is called for each refresh request. */
@@ -21,7 +21,7 @@ function startFakeServer(isIgnored: () => boolean) {
   };
   const watcher = new EventEmitter();
   const send = vi.fn<(payload: object) => void>();
-  const logger = { error: vi.fn<(message: string) => void>() };
+  const logger = { error: vi.fn<(message: string) => void>(), warn: () => {} };
   const hot = { send, on: () => {} };
   const server = { watcher, environments: { client: { hot } } };
   const serverSetupHook = authoringIntegration(content).hooks['astro:server:setup'];
@@ -32,7 +32,7 @@ function startFakeServer(isIgnored: () => boolean) {
     watcher.emit('all', 'add', path);
   };
   const reportChange = (path: string) => watcher.emit('all', 'change', join(content.root, path));
-  return { addArticle, reportChange, entries, logger, hot, send };
+  return { content, addArticle, reportChange, entries, logger, hot, send };
 }
 
 const POLLING = { timeout: 60_000 };
@@ -101,4 +101,25 @@ test('a tag name in an error is escaped, because the overlay reads the message a
   await expect
     .poll(() => JSON.stringify(send.mock.calls), POLLING)
     .toContain('&#60;servername&#62;');
+});
+
+test('the preview has the warnings of a page and of its scenarios, until they are fixed', async () => {
+  const { content, addArticle } = startFakeServer(() => false);
+  const articlePath = 'content/articles/b.mdx';
+  const scenarioPath = 'content/scenarios/mine.yaml';
+  mkdirSync(join(content.root, 'content/scenarios'), { recursive: true });
+  writeFileSync(
+    join(content.root, scenarioPath),
+    `title: Mine
+version: 1
+extends: scc-base
+try: [{ id: a, label: A, do: [0s power-off NODE1], expect: [{ at: 5m, owner: NODE1 }] }]`,
+  );
+  const tag = '<Simulation scenario="mine" caption="Two nodes." />';
+  const warnedFiles = (): string[] => previewWarningsFor(articlePath, tag).map(({ file }) => file);
+  addArticle('b', articleSource(`[A file](/missing.pdf)\n\n${tag}`));
+  await expect.poll(warnedFiles, POLLING).toEqual([articlePath, scenarioPath]);
+  expect(previewWarningsFor('content/articles/a.mdx', 'This is mine.')).toEqual([]);
+  addArticle('b', articleSource(tag));
+  await expect.poll(warnedFiles, POLLING).toEqual([scenarioPath]);
 });
