@@ -11,7 +11,7 @@ import { rolldown } from 'rolldown';
 const PAGE_LOAD = 'page-load';
 const BENCHMARKS = ['model', 'endings', 'playground', 'log-analyzer', PAGE_LOAD, 'drag'];
 /** The release that the page-load benchmark compares with by default. */
-const DEFAULT_BASELINE = 'b153dbec';
+const DEFAULT_BASELINE = 'ec29c20c';
 
 const pathOf = (file: string): string => fileURLToPath(new URL(file, import.meta.url));
 
