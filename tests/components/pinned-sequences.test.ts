@@ -13,12 +13,12 @@ const BLOCKS: Record<string, string> = {
 };
 
 /** Returns the positions of the blocks that scroll below the figure, which stands at the bar. */
-function pinnedBlocksOf(outline: string, picture = '<div class="case-frame"></div>'): number[] {
+function pinnedBlocksOf(outline: string, attributes = 'data-pinnable'): number[] {
   const [before, after] = outline.split('|').map((names) => {
     const blocks = names.replaceAll(/\w+/g, (name) => BLOCKS[name] ?? '');
     return `<div class="scene-text">${blocks}</div>`;
   });
-  const figure = `<div class="scene-figure"><figure id="own" data-figure="designs">${picture}</figure></div>`;
+  const figure = `<div class="scene-figure"><figure id="own" ${attributes}></figure></div>`;
   const article = parse(
     `<section class="with-stage"><div class="scene">${before}${figure}${after}</div></section>`,
   );
@@ -43,7 +43,7 @@ test.each([
 
 test('a pinned caption leaves out links and folded details', () => {
   const caption = '<figcaption>Text. <a>Table</a><details><p>Rates</p></details></figcaption>';
-  const figure = `<div class="scene-figure"><figure id="own"><div class="case-frame"></div>${caption}</figure></div>`;
+  const figure = `<div class="scene-figure"><figure id="own" data-pinnable>${caption}</figure></div>`;
   const article = parse(
     `<section class="with-stage"><div class="scene">${figure}<div class="scene-text">${BLOCKS['cue']}</div></div></section>`,
   );
@@ -51,14 +51,6 @@ test('a pinned caption leaves out links and folded details', () => {
   expect(article.querySelector('.scene')?.getAttribute('data-caption')).toBe('Text.');
 });
 
-test('a comparison is pinned only with two or five designs', () => {
-  const pinned = [2, 3, 4, 5].filter((count) => {
-    const picture = `<div class="case-frame"><div class="cases" data-count="${count}"></div></div>`;
-    return pinnedBlocksOf('| cue', picture).length > 0;
-  });
-  expect(pinned).toEqual([2, 5]);
-});
-
-test('an author’s own island is not pinned, because its size is unknown', () => {
-  expect(pinnedBlocksOf('| cue', '<div class="own-figure"></div>')).toEqual([]);
+test('a figure is not pinned unless it says that it fits', () => {
+  expect(pinnedBlocksOf('| cue', '')).toEqual([]);
 });

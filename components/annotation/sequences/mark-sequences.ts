@@ -4,7 +4,7 @@ import { h } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import { STAGE_FIGURE } from '../../article/figure-elements.ts';
 import { PinnedTools } from './PinnedTools.tsx';
-import { canPin, findSequence, textBlocksOf, type Sequence } from './sequence.ts';
+import { findSequence, textBlocksOf, type Sequence } from './sequence.ts';
 
 /** Leaves out a caption's links and folded details, which the figure's More menu has. */
 const plainTextOf = ({ childNodes }: HTMLElement): string =>
@@ -39,7 +39,7 @@ function markScene(scene: HTMLElement, figure: HTMLElement, { start, end }: Sequ
  */
 export function markSequences(article: HTMLElement): string {
   const rules = article.querySelectorAll('.with-stage').flatMap((stage) => {
-    const figures = stage.querySelectorAll(STAGE_FIGURE).filter(canPin);
+    const figures = stage.querySelectorAll(`${STAGE_FIGURE}[data-pinnable]`);
     const ids = new Set(figures.map(({ id }) => id));
     return figures.flatMap((figure) => {
       const scene = figure.closest('.scene');

@@ -2,20 +2,6 @@
 import type { HTMLElement } from 'node-html-parser';
 
 const CUE = '[data-selects-state], [data-chosen-focus]:not([data-chosen-focus="none"])';
-/** Matches the pictures that have a compact form. */
-const COMPACT_PICTURE = `.case-frame, .one-change, .sequence-view, .dependency-view,
-  .simulation:has(> .player-panel) [data-elastic]`;
-/** Matches the figures, and the parts of a diagram, that need more than half a phone's window. */
-const TOO_LARGE = [
-  '[data-set-up]',
-  '[data-figure="walkthrough"]',
-  '[data-figure="disks"]',
-  // Two designs fit, and five are a list without drawings.
-  '[data-figure="designs"]:has(.cases[data-count="3"], .cases[data-count="4"])',
-  '.sites-layout > [data-wraps~="narrow"]',
-  '.sites-layout > .disk-array',
-  '.sites-layout[data-detail="timeouts"]',
-].join();
 
 /** The blocks of a scene that scroll below its figure, as indices. `end` is exclusive. */
 export interface Sequence {
@@ -28,9 +14,6 @@ export const textBlocksOf = (scene: HTMLElement): readonly HTMLElement[] =>
 
 const matchesIn = (block: HTMLElement, selector: string): readonly HTMLElement[] =>
   block.matches(selector) ? [block] : block.querySelectorAll(selector);
-
-export const canPin = (figure: HTMLElement): boolean =>
-  matchesIn(figure, TOO_LARGE).length === 0 && figure.querySelector(COMPACT_PICTURE) !== null;
 
 /** Returns the index of the block below the figure. A single column shows a figure above its quiz. */
 function figurePositionIn(scene: HTMLElement, blocks: readonly HTMLElement[]): number {

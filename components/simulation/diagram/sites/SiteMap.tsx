@@ -11,6 +11,11 @@ const MAX_COLUMNS = {
   compact: { narrow: 4, medium: 4, wide: WIDE_COLUMNS },
 } as const;
 
+const isLongName = (name: string): boolean => name.length > MAX_SHORT_NAME_LENGTH;
+
+export const maxColumnsFor = (names: readonly string[], siteCount: number): Record<Width, number> =>
+  MAX_COLUMNS[names.some(isLongName) || siteCount > 1 ? 'crowded' : 'oneSite'];
+
 interface MappedSite {
   readonly id: string;
   /** The IDs of the site's servers. */
@@ -51,12 +56,10 @@ export function SiteMap({
   renderWiring,
 }: SiteMapProps): VNode {
   const servers = sites.map(({ nodes }) => nodes);
-  const hasLongNames = (names ?? servers.flat()).some(
-    ({ length }) => length > MAX_SHORT_NAME_LENGTH,
-  );
+  const serverNames = names ?? servers.flat();
+  const hasLongNames = serverNames.some(isLongName);
   const isCompact = useContext(DiagramModeContext) === 'compact' && !hasLongNames;
-  const maxColumns =
-    MAX_COLUMNS[isCompact ? 'compact' : hasLongNames || sites.length > 1 ? 'crowded' : 'oneSite'];
+  const maxColumns = isCompact ? MAX_COLUMNS.compact : maxColumnsFor(serverNames, sites.length);
   const at = (width: Width): Arrangement => arrange(servers, maxColumns[width]);
   const wiring = WIDTHS.map((width) => {
     const alike = WIDTHS.filter((other) => at(other).rows === at(width).rows);

@@ -1,0 +1,23 @@
+import { diagramLayoutOf, type DiagramLayoutName } from './diagram-layout.ts';
+import type { DiagramLayoutProps } from './diagram-props.ts';
+import { showsDisks } from './sites/frame-queries.ts';
+import { maxColumnsFor } from './sites/SiteMap.tsx';
+import { isStorageElastic } from './storage/StorageLayout.tsx';
+
+type Diagram = Pick<DiagramLayoutProps, 'frame' | 'detail'>;
+
+function isOneRowOfServers({ frame, detail }: Diagram): boolean {
+  const names = frame.nodes.map(({ name }) => name);
+  const wraps = names.length > maxColumnsFor(names, frame.sites.length).narrow;
+  return !wraps && detail !== 'timeouts' && !showsDisks(frame, false);
+}
+
+const FITS: Readonly<Record<DiagramLayoutName, (diagram: Diagram) => boolean>> = {
+  replication: () => true,
+  sites: isOneRowOfServers,
+  storage: isStorageElastic,
+};
+
+/** True if a diagram fits in half a phone's window, where it can stay above its text. */
+export const isPinnable = (diagram: Diagram): boolean =>
+  FITS[diagramLayoutOf(diagram.frame)](diagram);
