@@ -118,3 +118,12 @@ for (const article of CORE_ARTICLES)
       }
     }
   });
+
+test('The sheet of a cluster with three nodes shows its shared disks @phone', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await page.goto('articles/patch-night/');
+  await page.locator('.do[data-figure-id="failback"]').first().dispatchEvent('click');
+  await expect(sheetOf(page).locator('[data-ending]')).toBeVisible();
+  await expectRunToFit(sheetOf(page), 'failback', false);
+  await expect(sheetOf(page).locator('.disk-array')).toBeInViewport({ ratio: 1 });
+});
