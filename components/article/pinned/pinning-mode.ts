@@ -4,11 +4,13 @@
  * This function is inlined in the page, so it cannot use imports.
  * @param singleColumn the media query for a window without a stage
  */
-export function followWindowWidth(singleColumn: string): void {
+export function followWindowSize(singleColumn: string): void {
   const MIN_WIDTH_REM = 22;
   const MIN_HEIGHT_REM = 38.5;
+  const MAX_TOOLBARS_PX = 128;
   const root = document.documentElement;
   let lastWidth = 0;
+  let lastHeight = 0;
   const update = (): void => {
     if (matchMedia('print').matches) return;
     if (!matchMedia(singleColumn).matches) {
@@ -17,8 +19,10 @@ export function followWindowWidth(singleColumn: string): void {
     }
     const rem = Number.parseFloat(getComputedStyle(root).fontSize);
     const [width, height] = [root.clientWidth / rem, root.clientHeight / rem];
-    if (width === lastWidth) return;
-    lastWidth = width;
+    const mayBeToolbars = Math.abs(height - lastHeight) * rem <= MAX_TOOLBARS_PX;
+    const mayBeKeyboard = document.activeElement?.matches(':read-write');
+    if (width === lastWidth && (mayBeToolbars || mayBeKeyboard)) return;
+    [lastWidth, lastHeight] = [width, height];
     root.style.setProperty('--half-window', `${height / 2}rem`);
     const hasRoom = width >= MIN_WIDTH_REM && height >= Math.max(MIN_HEIGHT_REM, width);
     root.toggleAttribute('data-pinning', hasRoom);
