@@ -4,6 +4,7 @@
 type HistoryKey =
   | 'eventIds'
   | 'sheetUrl'
+  | 'shownFragment'
   | 'setUp'
   | 'years'
   | `exercise:${string}`

@@ -2,13 +2,14 @@ import { scrollToPlayer } from '../scroll-to-player.ts';
 import { $article, giveControlToReader } from '../article-store.ts';
 import { STAGE_FIGURE, isBesideText } from '../figure-elements.ts';
 import { isPinned } from '../pinned/pinned-elements.ts';
+import { readFromHistory, saveInHistory } from '../../browser/history-state.ts';
 import { urlFragment } from '../../browser/url-fragment.ts';
 
 /**
  * Until the page has loaded, the browser keeps jumping to the URL's target. A figure on stage moves
  * with the window, so these jumps can end beside another figure's text.
  */
-function returnAfterLoad(figure: Element): void {
+function returnAfterLoad(target: Element, figure: Element): void {
   const fragment = urlFragment();
   const pending = new AbortController();
   const options = { signal: pending.signal, passive: true };
@@ -18,7 +19,7 @@ function returnAfterLoad(figure: Element): void {
     pending.abort();
     if (urlFragment() !== fragment || $article.get().onStage === figure.id) return;
     figure.closest('.scene')?.scrollIntoView();
-    showFigureTargetedByUrl();
+    showTarget(target, figure);
   };
   // The last jump happens in the next frame, and its scroll event follows a frame later.
   addEventListener(
@@ -28,12 +29,18 @@ function returnAfterLoad(figure: Element): void {
   );
 }
 
-/** A link leads to the start of a pinned figure's text. A transcript is too long to pin. */
-function showPinnedTarget(target: Element, figure: Element): void {
-  const isTranscript = target.closest('.static-run') !== null;
-  if (isTranscript) figure.closest('.scene')?.removeAttribute('data-pinned');
-  (isTranscript ? target : figure.parentElement)?.scrollIntoView();
+function showTarget(target: Element, figure: Element): void {
+  giveControlToReader(figure.id);
+  // A link leads to the start of a pinned figure's text.
+  if (isPinned(figure)) return figure.parentElement?.scrollIntoView();
+  if (!isBesideText(figure)) return;
+  if (document.readyState !== 'complete') returnAfterLoad(target, figure);
+  scrollToPlayer(target);
+  if (target.matches('.static-run')) target.scrollIntoView({ block: 'nearest' });
 }
+
+/** True after Back, Forward or a reload, when the browser restores the reader's place. */
+const wasTargetShown = (): boolean => readFromHistory('shownFragment') === urlFragment();
 
 /** Puts the figure that the URL refers to on its stage, where it stops following the text. */
 export function showFigureTargetedByUrl(): void {
@@ -42,10 +49,10 @@ export function showFigureTargetedByUrl(): void {
   const target = name ? document.querySelector(`.scene-figure #${CSS.escape(name)}`) : null;
   const figure = target?.closest(STAGE_FIGURE);
   if (!target || !figure) return;
-  giveControlToReader(figure.id);
-  if (isPinned(figure)) return showPinnedTarget(target, figure);
-  if (!isBesideText(figure)) return;
-  if (document.readyState !== 'complete') returnAfterLoad(figure);
-  scrollToPlayer(target);
-  if (target.matches('.static-run')) target.scrollIntoView({ block: 'nearest' });
+  const isTooLongToPin = isPinned(figure) && target.closest('.static-run') !== null;
+  if (isTooLongToPin) figure.closest('.scene')?.removeAttribute('data-pinned');
+  if (wasTargetShown()) return;
+  saveInHistory('shownFragment', urlFragment());
+  showTarget(target, figure);
+  if (isTooLongToPin) target.scrollIntoView();
 }
