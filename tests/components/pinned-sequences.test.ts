@@ -48,7 +48,7 @@ test('a pinned caption leaves out links and folded details', () => {
     `<section class="with-stage"><div class="scene">${figure}<div class="scene-text">${BLOCKS['cue']}</div></div></section>`,
   );
   markSequences(article);
-  expect(article.querySelector('.scene')?.getAttribute('data-caption')).toBe('Text.');
+  expect(article.querySelector('.scene-caption')?.text).toBe('Text.');
 });
 
 test('a figure is not pinned unless it says that it fits', () => {

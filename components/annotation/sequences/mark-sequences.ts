@@ -22,7 +22,12 @@ function markScene(scene: HTMLElement, figure: HTMLElement, { start, end }: Sequ
   scene.setAttribute('data-pinned', rows);
   // A player's caption is in its More menu.
   const caption = figure.querySelector('.simulation') ? null : figure.querySelector('figcaption');
-  if (caption) scene.setAttribute('data-caption', plainTextOf(caption));
+  if (caption) {
+    // This copy scrolls with the text. It stays hidden in every other layout.
+    const copy = h('p', { class: 'scene-caption', hidden: true }, plainTextOf(caption));
+    figure.parentNode.insertAdjacentHTML('afterend', renderToString(copy));
+    scene.setAttribute('data-caption', '');
+  }
   figure.insertAdjacentHTML('beforeend', renderToString(h(PinnedTools, {})));
   const rules = [`[data-pinned="${rows}"]{--figure-row:${figureRow};--end-row:${endRow}}`];
   for (const [index, block] of textBlocksOf(scene).entries()) {

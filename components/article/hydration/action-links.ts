@@ -9,7 +9,7 @@ function replace(old: HTMLElement, element: HTMLElement): void {
   element.append(...old.childNodes);
   const focused = document.activeElement === old;
   old.replaceWith(element);
-  if (focused) element.focus();
+  if (focused) element.focus({ preventScroll: true });
   forgetCues();
 }
 

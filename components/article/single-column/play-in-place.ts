@@ -1,5 +1,5 @@
 // Lets a figure play where it stands in a single column, if the window has room for it.
-import { headerHeightAbove } from '../figure-elements.ts';
+import { stickyHeaderHeight } from '../figure-elements.ts';
 import { scrollToPlayer } from '../scroll-to-player.ts';
 
 /** The margin of a figure that can be off screen without hiding any content, in pixels. */
@@ -26,8 +26,7 @@ function fitsWindow(root: HTMLElement, otherHeight: number): boolean {
   return height > 0 && otherHeight + height <= innerHeight + EDGE_PX;
 }
 
-const fitsBelowHeader = (root: HTMLElement): boolean =>
-  fitsWindow(root, headerHeightAbove(root.closest('figure') ?? root));
+const fitsBelowHeader = (root: HTMLElement): boolean => fitsWindow(root, stickyHeaderHeight());
 
 /** True if a control belongs to a figure or its quiz, or if the middle of the diagram is on screen. */
 function isAtFigure(root: HTMLElement, control: Element): boolean {
@@ -47,13 +46,12 @@ function releaseHeader(figure: HTMLElement): void {
   const header = document.querySelector<HTMLElement>('.site-header');
   if (!header) return;
   header.style.position = 'static';
-  figure.style.scrollMarginTop = '0';
   const distanceFromTop = (): number => Math.abs(figure.getBoundingClientRect().top);
   let nearest = distanceFromTop();
   const restore = (): void => {
     nearest = Math.min(nearest, distanceFromTop());
     if (distanceFromTop() <= nearest + header.offsetHeight) return;
-    header.style.position = figure.style.scrollMarginTop = '';
+    header.style.position = '';
     document.removeEventListener('scroll', restore);
   };
   document.addEventListener('scroll', restore, { passive: true });
@@ -66,6 +64,6 @@ export function showInPlace(root: HTMLElement): void {
   if (!fitsBelowHeader(root)) releaseHeader(figure);
   const { top } = root.getBoundingClientRect();
   const roomBelow = root.closest('.has-opening-quiz') ? QUIZ_IN_VIEW_PX : 0;
-  if (top < headerHeightAbove(figure) - EDGE_PX || !fitsWindow(root, top + roomBelow))
+  if (top < stickyHeaderHeight() - EDGE_PX || !fitsWindow(root, top + roomBelow))
     scrollToPlayer(root, roomBelow);
 }

@@ -17,6 +17,7 @@ import {
   type WizardState,
   type InstallStage,
 } from '#widgets/installation/index.ts';
+import { stickyHeaderHeight } from '../../article/index.ts';
 import { adoptStyles } from '../../shared/styles/adopt-styles.ts';
 import { StateIcon } from '../../shared/controls/StateIcon.tsx';
 import { prefersReducedMotion } from '../../browser/reduced-motion.ts';
@@ -186,9 +187,11 @@ function WizardStatus({ page, refused }: WizardState): VNode {
 /** Aligns the wizard with the site header, so that nothing sticky covers the page's first lines. */
 function showStartOfPage(panel: HTMLElement): void {
   const figure = panel.closest('figure') ?? panel;
-  const headerHeight = Number.parseFloat(getComputedStyle(figure).scrollMarginTop) || 0;
   figure.scrollTo({ top: 0 });
-  window.scrollBy({ top: figure.getBoundingClientRect().top - headerHeight, behavior: 'instant' });
+  window.scrollBy({
+    top: figure.getBoundingClientRect().top - stickyHeaderHeight(),
+    behavior: 'instant',
+  });
   const heading = panel.querySelector<HTMLElement>('.heading');
   heading?.focus({ preventScroll: true });
   // In a short viewport, the diagram pushes the heading off the screen.

@@ -9,7 +9,7 @@ import { expect, test as base, type Page } from '@playwright/test';
 import { handleStaticRequest } from '../../../src/cli/serve/request-handler.ts';
 
 const SITE_FOLDER = resolve('dist');
-const PIECE_BYTES = 4_000;
+const PIECE_LENGTH = 4_000;
 const PATHS = [
   '/',
   '/articles/high-availability-fundamentals/',
@@ -49,6 +49,13 @@ const test = base.extend<{ slowSite: SlowSite }>({
   },
 });
 
+/** A whole introduction would fit in one piece, so it is also cut at each sentence. */
+function piecesOf(body: string): readonly string[] {
+  const figureStart = body.indexOf('<figure');
+  const parts = [...body.slice(0, figureStart).split(/(?<=\. )/), body.slice(figureStart)];
+  return parts.flatMap((part) => part.match(new RegExp(`.{1,${PIECE_LENGTH}}`, 'gsu')) ?? []);
+}
+
 function waitForPaint(page: Page): Promise<void> {
   return page.evaluate(async () => {
     await new Promise(requestAnimationFrame);
@@ -78,15 +85,15 @@ for (const device of ['@phone', '@desktop']) {
       page,
       slowSite,
     }) => {
-      const html = readFileSync(join(SITE_FOLDER, path, 'index.html'));
+      const html = readFileSync(join(SITE_FOLDER, path, 'index.html'), 'utf8');
       const navigation = page.goto(slowSite.origin + path, { waitUntil: 'commit' });
       const response = await slowSite.pageResponse;
       // The browser paints nothing until the body starts.
       const bodyStart = html.indexOf('<body');
-      response.write(html.subarray(0, bodyStart));
+      response.write(html.slice(0, bodyStart));
       await navigation;
-      for (let start = bodyStart; start < html.length; start += PIECE_BYTES) {
-        response.write(html.subarray(start, start + PIECE_BYTES));
+      for (const piece of piecesOf(html.slice(bodyStart))) {
+        response.write(piece);
         await waitForPaint(page);
       }
       response.end();
