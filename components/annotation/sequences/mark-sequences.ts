@@ -25,7 +25,7 @@ function markScene(scene: HTMLElement, figure: HTMLElement, { start, end }: Sequ
   if (caption) {
     // This copy scrolls with the text. It stays hidden in every other layout.
     const copy = h('p', { class: 'scene-caption', hidden: true }, plainTextOf(caption));
-    figure.parentNode.insertAdjacentHTML('afterend', renderToString(copy));
+    figure.parentNode?.insertAdjacentHTML('afterend', renderToString(copy));
     scene.setAttribute('data-caption', '');
   }
   figure.insertAdjacentHTML('beforeend', renderToString(h(PinnedTools, {})));
