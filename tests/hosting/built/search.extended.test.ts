@@ -50,6 +50,11 @@ test.each([
     'activate a lagged copy',
     'articles/managing-database-availability-groups/#activate-a-lagged-copy',
   ],
+  [
+    'main server room lost, DAG copies say disconnected and healthy',
+    'articles/managing-database-availability-groups/#perform-a-datacentre-switchover',
+  ],
+  ['enable SCR', 'articles/standby-continuous-replication/#enable-scr'],
   ['LCR copy failed', 'symptoms/#passive-copy-failed'],
   ['BSOD', 'symptoms/#cause-bugcheck'],
   ['veeam', 'symptoms/#removed-while-running'],

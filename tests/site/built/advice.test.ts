@@ -51,3 +51,10 @@ test('each measured time has its versions and runs beside the chart, and agrees 
     }
   }
 });
+
+// TechNet bb676465
+test('the SCR article gives the command that enables SCR with a replay lag', () => {
+  const page = pageAt('articles/standby-continuous-replication');
+  expect(page.text).toMatch(/Enable-StorageGroupCopy.*-StandbyMachine.*-ReplayLagTime/);
+  expect(page.querySelector('.prose ol a[href="#enable-scr"]')).not.toBeNull();
+});
