@@ -39,6 +39,7 @@ test.each(FAILURES)(
       Number(survives),
     );
     expect(count('.draft.missing')).toBe(Number(!survives));
+    expect(count('.draft-target .draft-log:not([data-tone="failed"])')).toBe(Number(survives));
   },
 );
 
