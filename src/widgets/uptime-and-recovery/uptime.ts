@@ -14,7 +14,7 @@ export const MTBF_STOPS: readonly number[] = [
   7, 10, 15, 20, 30, 45, 60, 90, 120, 180, 240, 365,
 ].map((days) => days * 24);
 export const MTTR_STOPS: readonly number[] = [
-  1, 2, 5, 10, 15, 30, 60, 120, 240, 480, 720, 1_440, 2_880, 4_320,
+  0.5, 1, 2, 5, 10, 15, 30, 60, 120, 240, 480, 720, 1_440, 2_880, 4_320,
 ].map((minutes) => minutes / 60);
 
 /** Formats an MTBF or MTTR. A value such as 999 hours is not rounded to days. */

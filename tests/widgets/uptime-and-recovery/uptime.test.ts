@@ -57,3 +57,9 @@ test('at every slider position, the suggested MTTR is shorter and gives the next
     expect(nines).toBeCloseTo(next, 1);
   }
 });
+
+test.each([{}, { mtbf: 999 }])('from %j, the MTTR slider alone reaches five nines', (settings) => {
+  expect(uptimeYearOf({ ...settings, mttr: Math.min(...MTTR_STOPS) }).nines).toBeGreaterThan(
+    TARGET_NINES,
+  );
+});
