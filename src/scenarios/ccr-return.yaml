@@ -12,7 +12,7 @@ parameters:
 try:
   - id: few-logs-lost
     label: Power off NODE1 for an hour
-    ending: NODE1’s copy caught up without a reseed.
+    ending: NODE1’s copy caught up without a full reseed.
     do: [0s power-off NODE1, 1h power-on NODE1, 2h stop-writing SG1]
     expect:
       - {

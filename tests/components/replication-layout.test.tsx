@@ -178,3 +178,21 @@ test('a CCR failover shows the Information Store starting before NODE2 is called
   expect(after).toMatchObject({ starting: undefined, serviceCount: 2 });
   expect(during.title).not.toBe(after.title);
 });
+
+// TechNet bb288910: the database stays dismounted if the loss exceeds AutoDatabaseMountDial.
+test.each(['power-off NODE1', 'move EXMBX NODE2'])(
+  'after "%s", a node is not called active while its copy is passive',
+  (action) => {
+    const labelAt = (when: string) =>
+      frameOf('ccr-dial', when, `0s ${action}`, '30m power-on NODE1').nodes[1]?.statusText;
+    expect([labelAt('1m'), labelAt('1h')]).toEqual(['not mounted', 'active']);
+  },
+);
+
+// Microsoft, "Availability modes": after the session timeout, the primary replica commits alone.
+test('a hung secondary replica is shown as behind once the session has timed out', () => {
+  const toneAt = (when: string) =>
+    frameOf('ag-silent-secondary', when, '0s hang-service SQL2.sql').replicas?.replicas[1]
+      ?.databaseState.tone;
+  expect([toneAt('5s'), toneAt('25s')]).toEqual(['offline', 'pending']);
+});

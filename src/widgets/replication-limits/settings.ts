@@ -1,6 +1,6 @@
 import { choiceSetting, type SettingValues } from '../figure-settings.ts';
 
-/** Each figure has one of these settings. */
+/** Each figure has a control for one of these settings. */
 export const SWEEP_SETTINGS = {
   dial: choiceSetting(
     ['0', '3', '6', 'force'],
@@ -32,4 +32,10 @@ export const SWEEP_SETTINGS = {
     'The time of day at which the main site fails. The default is "17:00".',
   ),
 };
-export type SweepSettings = SettingValues<typeof SWEEP_SETTINGS>;
+export const DIVERGENCE_SETTINGS = {
+  logs: choiceSetting(
+    ['diverged', 'replaced'],
+    'Shows the logs before or after an automatic repair. The default is "diverged".',
+  ),
+};
+export type SweepSettings = SettingValues<typeof SWEEP_SETTINGS & typeof DIVERGENCE_SETTINGS>;

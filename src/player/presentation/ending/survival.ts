@@ -105,7 +105,7 @@ export function describeCompletion(
   const seed = lastOf(events, 'copy-reseed-ended');
   if (seed) return `seeding rebuilt ${partName(plan, seed.subject)}`;
   if (lastOf(events, 'tail-discarded'))
-    return 'Exchange repaired the returning copy without a reseed';
+    return 'Exchange repaired the returning copy without a full reseed';
   if (lastOf(events, 'backup-ended')) return 'the new backup is complete';
   if (lastOf(events, 'backups-scheduled')) return 'regular backups now truncate the logs';
   const host = hostNodeOf(plan, world);

@@ -1,0 +1,16 @@
+import { render } from '@testing-library/preact';
+import { expect, test } from 'vitest';
+import { DivergenceDrawing } from '#components/widgets/replication-limits/ccr-drawings.tsx';
+
+// TechNet bb288910: only divergence within the depth of lost log resilience is repaired automatically.
+test.each([
+  { lost: 3, isRepaired: false, differing: 3 },
+  { lost: 3, isRepaired: true, differing: 0 },
+  { lost: 12, isRepaired: true, differing: 12 },
+])(
+  '$differing of $lost lost logs differ if isRepaired is $isRepaired',
+  ({ lost, isRepaired, differing }) => {
+    render(<DivergenceDrawing picture={{ lost, depth: 10 }} isImmediate isRepaired={isRepaired} />);
+    expect(document.querySelectorAll('.sweep-sign[data-variant="failed"]')).toHaveLength(differing);
+  },
+);
