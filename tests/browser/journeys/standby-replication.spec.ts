@@ -32,21 +32,3 @@ for (const deviceTag of ['@phone', '@desktop @deep'])
     await expect(diagram.getByText('✓ 4,560')).toBeVisible();
     await expectStableLayout();
   });
-
-test('With a replay lag of 0, the standby copy still waits for 50 more logs before replaying a mailbox deletion @phone', async ({
-  page,
-}, { project }) => {
-  await page.goto('articles/standby-continuous-replication/');
-  const player = new PlayerDriver(page, 'scr');
-  await player.ready();
-  const { diagram, narration } = player;
-  await page.getByLabel('Select a different value').selectOption('0 seconds');
-  await player.explainEachStep();
-  await expect(narration).toContainText('You permanently delete a mailbox');
-  await expect(diagram).toContainText('13 min');
-  await expectUsable(page, project);
-  await player.step();
-  await expect(narration).toContainText('even if ReplayLagTime is 0');
-  await expect(narration).toContainText('holds back the newest 50 logs');
-  await expect(diagram.locator('del')).toHaveCount(2);
-});

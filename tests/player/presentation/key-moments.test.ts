@@ -197,3 +197,15 @@ describe('the span', () => {
     expect(kindsOf(run, momentsOf(run, move, cut))).toBe('move-started network-cut');
   });
 });
+
+// TechNet bb676465: a ReplayLagTime of 0 does not remove the lag of 50 logs.
+test('with no replay lag, the delay of a deletion is explained by the minimum of 50 logs', () => {
+  const scr = loadBuiltInScenario('scr');
+  const plan = planOf({ ...scr, parameters: { ...scr.parameters, replayLagTime: 0 } });
+  const run = narrateRun({
+    plan,
+    actions: actionsOfScriptedRun(plan, { do: ['0s purge-mailbox SG1'] }),
+  });
+  const replay = momentsOf(run).find((one) => /50\slogs/.test(explainKeyMoment(run, one).why));
+  expect(((replay?.at ?? 0) - scr.start) / 60_000).toBeCloseTo(13, 0);
+});
