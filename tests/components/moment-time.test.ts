@@ -1,6 +1,9 @@
 import { expect, test } from 'vitest';
 import { describeDuration } from '#model';
-import { describeMomentTime } from '../../components/simulation/player/timeline/markers.ts';
+import {
+  describeMomentTime,
+  describeMomentTimes,
+} from '../../components/simulation/player/timeline/markers.ts';
 
 const from = 60_200;
 
@@ -18,4 +21,14 @@ test('the moment that ends a long outage has the same time as the downtime', () 
     expect(describeMomentTime({ eventAt: from + downtime }, { from })).toBe(
       describeDuration(downtime),
     );
+});
+
+test('no two moments in a list have the same time', () => {
+  const moments = [0, 721_000, 723_000, 723_001].map((eventAt) => ({ eventAt }));
+  expect(describeMomentTimes(moments, { from: 0 })).toEqual([
+    '0 s',
+    '12 min',
+    '12 min 3 s',
+    'Then',
+  ]);
 });

@@ -1,4 +1,4 @@
-import { describeDuration, type Milliseconds } from '#model';
+import { SECOND, describeDuration, describeDurationIn, type Milliseconds } from '#model';
 import type { KeyMoment } from '#presentation';
 import type { Episode } from '#stores';
 
@@ -12,6 +12,22 @@ export function describeMomentTime(
 ): string {
   const elapsed: Milliseconds = Math.round((eventAt - from) / 1_000) * 1_000;
   return describeDuration(elapsed < 600_000 ? elapsed : elapsed - (elapsed % 60_000));
+}
+
+/** Labels a list of moments. One in the same minute as the last gets its seconds, and one in the same second no time. */
+export function describeMomentTimes(
+  moments: readonly Pick<KeyMoment, 'eventAt'>[],
+  episode: Pick<Episode, 'from'>,
+): readonly string[] {
+  const times = moments.map((moment) => describeMomentTime(moment, episode));
+  const exactTimes = moments.map(({ eventAt }) =>
+    describeDurationIn(SECOND, eventAt - episode.from),
+  );
+  return times.map((time, index) => {
+    if (time !== times[index - 1]) return time;
+    const exact = exactTimes[index] ?? time;
+    return exact === time || exact === exactTimes[index - 1] ? 'Then' : exact;
+  });
 }
 
 export interface Marker extends KeyMoment {
@@ -41,6 +57,7 @@ export function markersOf(episode: Episode, limit = Infinity): readonly Marker[]
     moments.find(({ role }) => role === 'fault') ?? moments[0],
     lastAction,
     latest.find(({ role }) => role === 'recovery'),
+    ...latest.filter(({ role }) => role === 'fault'),
     ...earlierActions,
     ...latest.filter(({ role }) => role === 'loss'),
   ].filter((moment) => moment !== undefined);

@@ -254,6 +254,13 @@ function describeIntactData({ plan, world }: Situation, faults: readonly Fault[]
   return isArrayOutage ? 'The data on the disks is intact.' : '';
 }
 
+/** Explains why a button takes longer than the same plug or cable does in the diagram. */
+function describeResponseTime(best: Recovery | null): string {
+  return best && best.waitsMs > 0 && ['power-on', 'mend'].includes(verbOf(best.actions[0]))
+    ? `The estimate assumes a ${describeDuration(ADMIN_RESPONSE_MS)} wait for an administrator.`
+    : '';
+}
+
 const WAITS = {
   repair: 'the fault is repaired',
   restore: 'the backup is restored',
@@ -298,7 +305,10 @@ export function outageEndingOf(
       describeOtherFault(faults, obstacle, best) ||
       describeWayOn(situation, best, alternative) ||
       describeWait(situation, waitsFor, willRecover),
-    detail: precautionFor(situation, faults, recoveries) || describeIntactData(situation, faults),
+    detail:
+      precautionFor(situation, faults, recoveries) ||
+      describeIntactData(situation, faults) ||
+      describeResponseTime(best),
     warning: '',
     why: paragraph(
       best && paragraph(describeRecoverySteps(best), describeRecoveryTime(best)),

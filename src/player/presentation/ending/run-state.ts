@@ -34,12 +34,15 @@ export function isResponseToFault(execution: Execution, { at, action }: TimedAct
   );
 }
 
-/** Returns the actions since the system was last online and free of faults. */
+/** True if the system is online and free of faults. */
+export function isHealthyAt(execution: Execution, at: Instant): boolean {
+  const situation = situationAt(execution, at);
+  return isOnline(situation) && faultsIn(situation).length === 0;
+}
+
+/** Returns the actions since the system was last healthy. */
 export function incidentActionsOf({ execution, actions }: RunState): readonly TimedAction[] {
-  const first = actions.findLast(({ at }) => {
-    const before = situationAt(execution, at - 1);
-    return isOnline(before) && faultsIn(before).length === 0;
-  });
+  const first = actions.findLast(({ at }) => isHealthyAt(execution, at - 1));
   return actions.filter(({ at }) => at >= (first?.at ?? 0));
 }
 
