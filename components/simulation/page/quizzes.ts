@@ -22,7 +22,7 @@ function markAnswers(question: HTMLElement, guess: HTMLElement): void {
     button.ariaPressed = String(isGuess);
     button.toggleAttribute('data-correct', isCorrect);
     if (isGuess) button.dataset['verdict'] = isCorrect ? 'Correct guess' : 'Your guess';
-    else if (isCorrect) button.dataset['verdict'] = 'Correct';
+    else if (isCorrect) button.dataset['verdict'] = 'Correct answer';
     else delete button.dataset['verdict'];
   }
 }
@@ -54,12 +54,21 @@ function handleQuestionLink(event: Event, id: string): void {
 const hasAnswered = ({ cursor, narratedRun }: SimulationView, question: HTMLElement): boolean =>
   cursor - (narratedRun.firstActionAt ?? cursor) >= Number(question.dataset['answeredAfter']);
 
-/** Below a pinned figure, the explanation can open outside the window. */
-function keepResultInView(question: HTMLElement): void {
-  const { top } = question.getBoundingClientRect();
-  if (!trackAbove(question) || top < 0 || top > window.innerHeight) return;
-  const behavior = prefersReducedMotion() ? 'instant' : 'smooth';
-  question.querySelector('.quiz-result')?.scrollIntoView({ block: 'nearest', behavior });
+/** The room to leave for a guess's badge, and below the explanation. */
+const MARGIN_PX = 16;
+
+/** Below a pinned figure, the explanation can open outside the window. The guess must stay in view too. */
+function keepResultInView({ question, guess }: OpenQuestion): void {
+  const picture = trackAbove(question)?.querySelector('figure')?.getBoundingClientRect();
+  const result = question.querySelector('.quiz-result')?.getBoundingClientRect();
+  const { top } = guess.getBoundingClientRect();
+  if (!picture || !result || top > window.innerHeight) return;
+  const distance = Math.min(
+    result.bottom + MARGIN_PX - window.innerHeight,
+    top - MARGIN_PX - picture.height,
+  );
+  if (distance > 0)
+    window.scrollBy({ top: distance, behavior: prefersReducedMotion() ? 'instant' : 'smooth' });
 }
 
 /** A question whose run has not reached the result. */
@@ -111,10 +120,10 @@ export function connectQuizzes(id: string, simulation: SimulationStore): Quizzes
     abandon();
   };
   const finish = (): void => {
-    const question = open?.question;
+    const answered = open;
     openExplanation();
     reveal();
-    if (question) keepResultInView(question);
+    if (answered) keepResultInView(answered);
   };
   const answer = (guess: HTMLElement): void => {
     const question = guess.closest<HTMLElement>('.predict, [data-downtimes]');
