@@ -29,8 +29,8 @@ test.each([
 });
 
 test('an action that the reader adds to such a run addresses the reader', () => {
-  const { act, explainFromStart, $view } = showFromText('cut private');
+  const { act, seek, $view } = showFromText('cut private');
   act('power-off NODE1');
-  explainFromStart();
+  seek($view.get().cursor);
   expect($view.get().frame.narratedEvent?.text).toBe('You power off NODE1');
 });

@@ -1,0 +1,95 @@
+import type { Page } from '@playwright/test';
+import { expectAccessible } from '../support/accessibility.ts';
+import { ARTICLE_PATH, PlayerDriver } from '../support/player.ts';
+import { scrollToReadingLine } from '../support/scrolling.ts';
+import { expect, test } from '../support/test.ts';
+
+async function open(page: Page, path: string, id?: string) {
+  await page.goto(path);
+  const first = await page.locator('[data-simulation]').first().getAttribute('data-simulation');
+  const player = new PlayerDriver(page, id ?? first ?? '');
+  await player.ready();
+  return {
+    player,
+    openTray: () => player.root.locator('[data-opens=actions]').first().press('Enter'),
+    tile: (action: string) => player.actions.locator(`[data-action="${action}"]`),
+    results: player.actions.locator('[data-failure-result]'),
+  };
+}
+
+for (const [path, colorScheme] of [
+  [ARTICLE_PATH, 'light'],
+  ['', 'dark'],
+  ['embed/scc-two-nodes/', 'light'],
+] as const)
+  test(`At /${path}, failures add up, and Reset shows what each one costs alone @desktop`, async ({
+    page,
+  }) => {
+    await page.emulateMedia({ reducedMotion: 'reduce', colorScheme });
+    const { player, openTray, tile, results } = await open(page, path);
+    const diagram = await player.diagram.boundingBox();
+    await openTray();
+    expect(await player.diagram.boundingBox()).toEqual(diagram);
+    await tile('power-off NODE2').hover();
+    await expect(player.nodeBox('NODE2').locator('[data-defined]').first()).toBeVisible();
+    await tile('power-off NODE1').press('Enter');
+    await player.expectEnding('restored');
+
+    await openTray();
+    await expect(tile('power-off NODE1')).toBeDisabled();
+    await expect(results).toHaveAttribute('data-failure-result', 'automatic');
+    await tile('power-off NODE2').press('Enter');
+    await player.expectEnding('down');
+
+    await openTray();
+    await expect(player.actions.locator('button').first()).toHaveAttribute(
+      'data-suggests',
+      /power-on/,
+    );
+    await expect(results).toHaveCount(0);
+    await expectAccessible(page, '.tray');
+    await player.actions.locator('.reset').press('Enter');
+    await player.expectState({ service: 'online', owner: 'NODE1' });
+    await expect(results).toHaveAttribute('data-failure-result', 'automatic');
+    await expectAccessible(page, '.tray');
+    await player.showAllActions();
+    await expectAccessible(page, '.tray');
+  });
+
+test('During log shipping, the log disk’s tile loses what the quiz says @desktop', async ({
+  page,
+}) => {
+  const { player, openTray, tile } = await open(page, 'articles/local-continuous-replication/');
+  const start = await player.playbackPosition();
+  await expect.poll(() => player.playbackPosition()).toBeGreaterThan(start);
+  await openTray();
+  await tile('fail L').press('Enter');
+  await player.expectEnding('down');
+  await expect(player.mainButton).toContainText(/1.change/);
+});
+
+test('Below a pinned figure, a run ends in the tray’s space, and reading on closes it @phone', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  const { player, openTray, tile } = await open(page, ARTICLE_PATH);
+  const steps = page.locator('.waterfall > li');
+  const ending = player.root.locator('.run-tray');
+  await scrollToReadingLine(steps.nth(6));
+  await player.expectState({ owner: 'NODE2' });
+  await openTray();
+  await tile('power-off NODE2').tap();
+  await expect(ending.locator('[data-suggests^="power-on"]')).toBeInViewport({ ratio: 1 });
+  await expectAccessible(page, '[data-simulation="scc-two-nodes"]');
+  const instant = await player.playbackPosition();
+
+  for (const opener of ['[data-opens=actions]', '.open-sheet']) {
+    await scrollToReadingLine(steps.nth(opener === '.open-sheet' ? 2 : 0));
+    await expect(ending).toBeHidden();
+    await expect(page.locator('.waterfall > [data-now]')).toBeVisible();
+    await page.locator(`#scc-two-nodes ${opener}`).press('Enter');
+    await player.root.locator('[data-offers=run]').press('Enter');
+    await player.expectState({ instant });
+  }
+});
