@@ -3,6 +3,7 @@
 
 type HistoryKey =
   | 'eventIds'
+  | 'scrollY'
   | 'sheetUrl'
   | 'shownFragment'
   | 'setUp'

@@ -4,6 +4,7 @@ import { STAGE_FIGURE, isBesideText } from '../figure-elements.ts';
 import { isPinned } from '../pinned/pinned-elements.ts';
 import { readFromHistory, saveInHistory } from '../../browser/history-state.ts';
 import { urlFragment } from '../../browser/url-fragment.ts';
+import { returnToPlaceOnBack } from './return-to-place.ts';
 
 /**
  * Until the page has loaded, the browser keeps jumping to the URL's target. A figure on stage moves
@@ -44,6 +45,7 @@ const wasTargetShown = (): boolean => readFromHistory('shownFragment') === urlFr
 
 /** Puts the figure that the URL refers to on its stage, where it stops following the text. */
 export function showFigureTargetedByUrl(): void {
+  returnToPlaceOnBack();
   // This can run before the browser sets `:target`. A widget's share link is `#<id>=…`.
   const [name = ''] = urlFragment().slice(1).split('=');
   const target = name ? document.querySelector(`.scene-figure #${CSS.escape(name)}`) : null;

@@ -60,15 +60,17 @@ for (const { path, keys, ...size } of [
 for (const device of ['@phone', '@desktop'])
   test(`Back returns to the reader’s place, and not to the anchor ${device}`, async ({ page }) => {
     for (const anchor of ['takeover', 'failover-step-by-step']) {
+      await page.goto('about:blank');
       await open(page, `${SCC}#${anchor}`);
       const paragraph = page.locator('p:has(.do[data-figure-id="scc-storage"])').first();
       await scrollToReadingLine(paragraph);
       const top = await topOf(paragraph);
-      for (const destination of [`${SCC}#heartbeats`, 'archive/']) {
-        await page.goto(destination);
+      for (const link of ['.outline a', '.eyebrow a']) {
+        await page.locator(link).first().dispatchEvent('click');
+        await page.waitForURL(({ hash }) => hash !== `#${anchor}`);
         await page.goBack();
         await expect(paragraph).toHaveAttribute('data-now');
-        expect(await topOf(paragraph), `${anchor}, ${destination}`).toBeCloseTo(top, -1);
+        expect(await topOf(paragraph), `${anchor}, ${link}`).toBeCloseTo(top, -1);
       }
     }
   });
