@@ -209,3 +209,12 @@ test('with no replay lag, the delay of a deletion is explained by the minimum of
   const replay = momentsOf(run).find((one) => /50\slogs/.test(explainKeyMoment(run, one).why));
   expect(((replay?.at ?? 0) - scr.start) / 60_000).toBeCloseTo(13, 0);
 });
+
+test('a cold start keeps both the forced quorum and the forced failover', () => {
+  const script =
+    '0s shut-down SQL3, 2m shut-down SQL2, 4m shut-down SQL1, 10m power-on SQL2, 10m power-on SQL3, 15m force-quorum SQL2 SQL3, 16m force-failover SQL2.sql';
+  const run = runOf('ag-silent-secondary', ...script.split(', '));
+  expect(momentsOf(run).map(({ eventAt }) => eventAt)).toEqual(
+    expect.arrayContaining(run.timeline.actionTimes.slice(-2)),
+  );
+});
