@@ -1,5 +1,6 @@
 // The ending of a run whose service is down: the present obstacle and the way around it.
 import {
+  MINUTE,
   getOrThrow,
   sqlServerId,
   databaseCopiesOf,
@@ -23,7 +24,7 @@ import {
   type Recovery,
 } from '../recovery/recovery-actions.ts';
 import type { Situation } from '../recovery/trial.ts';
-import { ADMIN_RESPONSE_MS, REPAIR_TIME_MS } from '../recovery/waits.ts';
+import { ADMIN_RESPONSE_MS, REPAIR_TIME_MS, readyTimeOf } from '../recovery/waits.ts';
 import { adviceOn, hasDatabaseFile, precautionFor } from './advice.ts';
 import { clauseFor, clausesFor } from './fault-summary.ts';
 import { describeRecoveryTime, recoveryStepOf } from './next-step.ts';
@@ -255,9 +256,12 @@ function describeIntactData({ plan, world }: Situation, faults: readonly Fault[]
 }
 
 /** Explains why a button takes longer than the same plug or cable does in the diagram. */
-function describeResponseTime(best: Recovery | null): string {
-  return best && best.waitsMs > 0 && ['power-on', 'mend'].includes(verbOf(best.actions[0]))
-    ? `The estimate assumes a ${describeDuration(ADMIN_RESPONSE_MS)} wait for an administrator.`
+function describeResponseTime(situation: Situation, best: Recovery | null): string {
+  const first = best?.actions[0];
+  if (!first || !['power-on', 'mend'].includes(verbOf(first))) return '';
+  const minutes = Math.round((readyTimeOf(situation, first.action) - situation.at) / MINUTE);
+  return minutes > 0
+    ? `The estimate assumes ${describeDuration(minutes * MINUTE)} until an administrator acts.`
     : '';
 }
 
@@ -308,7 +312,7 @@ export function outageEndingOf(
     detail:
       precautionFor(situation, faults, recoveries) ||
       describeIntactData(situation, faults) ||
-      describeResponseTime(best),
+      describeResponseTime(situation, best),
     warning: '',
     why: paragraph(
       best && paragraph(describeRecoverySteps(best), describeRecoveryTime(best)),
