@@ -1,6 +1,8 @@
 import { parse } from 'node-html-parser';
 import { expect, test } from 'vitest';
 import { markSequences } from '#components/annotation/sequences/mark-sequences.ts';
+import { isPinnable } from '#components/simulation/diagram/pinnable.ts';
+import { frameOf } from './support/diagram-frames.ts';
 
 const BLOCKS: Record<string, string> = {
   text: '<p></p>',
@@ -54,3 +56,18 @@ test('a pinned caption leaves out links and folded details', () => {
 test('a figure is not pinned unless it says that it fits', () => {
   expect(pinnedBlocksOf('| cue', '')).toEqual([]);
 });
+
+test.each([
+  ['scc-two-nodes', 'parts', true],
+  ['scc-two-nodes', 'first', false],
+  ['lcr', 'parts', true],
+  ['ag-two-replicas', 'parts', true],
+  ['ag-two-replicas', 'timeouts', false],
+  ['three-nodes', 'parts', false],
+  ['dag-two-sites', 'parts', false],
+] as const)(
+  'whether the diagram of %s with detail "%s" is pinnable: %s',
+  (scenario, detail, expected) => {
+    expect(isPinnable({ frame: frameOf(scenario), detail })).toBe(expected);
+  },
+);

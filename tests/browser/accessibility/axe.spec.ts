@@ -1,7 +1,9 @@
 import { expectAccessible } from '../support/accessibility.ts';
 import { ARTICLE_PATH, FIRST_SIMULATION_ID, openPlayer } from '../support/player.ts';
 import { expect, test } from '../support/test.ts';
+import { WITH_PANEL } from '../support/windows.ts';
 
+test.use(WITH_PANEL);
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
 for (const colorScheme of ['light', 'dark'] as const) {

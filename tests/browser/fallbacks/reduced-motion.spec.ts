@@ -1,7 +1,9 @@
 import { ExpectedRun } from '../support/expected-run.ts';
 import { FIRST_SIMULATION_ID, openPlayer } from '../support/player.ts';
 import { expect, test } from '../support/test.ts';
+import { WITH_PANEL } from '../support/windows.ts';
 
+test.use(WITH_PANEL);
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
 const POWER_OFF_NODE1 = 'power-off NODE1';

@@ -2,9 +2,9 @@ import type { Locator, Page } from '@playwright/test';
 import { expectAccessible } from '../support/accessibility.ts';
 import { expect, test } from '../support/test.ts';
 import { pressTool } from '../support/tools.ts';
-import { unpinFigures } from '../support/pinned.ts';
+import { NARROW_PHONE, WITH_PANEL } from '../support/windows.ts';
 
-test.beforeEach(unpinFigures);
+test.use(WITH_PANEL);
 
 const ARTICLE = 'articles/high-availability-fundamentals/';
 
@@ -46,7 +46,7 @@ test('A reader compares series and parallel availability, corrects a value, and 
   await page.keyboard.press('Escape');
   await expect(calculator.getByRole('button', { name: 'More' })).toBeFocused();
 
-  await page.setViewportSize({ width: 390, height: 844 });
+  await page.setViewportSize(NARROW_PHONE);
   await calculator.scrollIntoViewIfNeeded();
   await pressTool(calculator, 'Enter exact values');
   expect(await calculator.evaluate((root) => root.scrollWidth - root.clientWidth)).toBe(0);

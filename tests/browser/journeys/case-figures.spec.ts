@@ -3,9 +3,7 @@ import type { Locator } from '@playwright/test';
 import { expectAccessible } from '../support/accessibility.ts';
 import { scrollToAndMeasure, scrollToReadingLine } from '../support/scrolling.ts';
 import { expect, test } from '../support/test.ts';
-import { unpinFigures } from '../support/pinned.ts';
-
-test.beforeEach(unpinFigures);
+import { openSheetIfPinned } from '../support/pinned.ts';
 
 const SCC = 'articles/single-copy-clusters/';
 const LCR = 'articles/local-continuous-replication/';
@@ -44,6 +42,7 @@ for (const [width, height, colorScheme] of [
     test('A reader moves the heartbeat deadline by keyboard, on one screen', async ({ page }) => {
       await page.goto(`${SCC}#heartbeats`);
       const figure = page.locator('#heartbeats [data-ready="true"]');
+      await openSheetIfPinned(figure);
       await figure.getByRole('slider').press('End');
       await scrollToAndMeasure(figure);
       const before = await figure.evaluate((one) => one.scrollHeight);

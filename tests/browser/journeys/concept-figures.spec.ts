@@ -3,9 +3,8 @@ import { expectAccessible } from '../support/accessibility.ts';
 import { PlayerDriver } from '../support/player.ts';
 import { scrollToAndMeasure, scrollToReadingLine } from '../support/scrolling.ts';
 import { expect, test } from '../support/test.ts';
-import { unpinFigures } from '../support/pinned.ts';
-
-test.beforeEach(unpinFigures);
+import { openSheetIfPinned } from '../support/pinned.ts';
+import { leaveSheet } from '../support/sheet.ts';
 
 const FUNDAMENTALS = 'articles/high-availability-fundamentals/';
 const SCC = 'articles/single-copy-clusters/';
@@ -91,6 +90,7 @@ for (const { tags, ...viewport } of [
         await page.goto(`${FUNDAMENTALS}#${id}`);
         const figure = page.locator(`#${id} [data-ready="true"]`);
         await expect(figure).toBeVisible();
+        await openSheetIfPinned(figure);
         const height = await figure.evaluate((one) => one.clientHeight);
         expect(height).toBeLessThan(viewport.height);
         const press = async (control: Locator, key: string): Promise<void> => {
@@ -103,6 +103,7 @@ for (const { tags, ...viewport } of [
         for (const slider of await figure.locator('.figure-slider input, .plot-slider').all())
           for (const key of ['End', 'Home']) await press(slider, key);
         await expectAccessible(page, `#${id}`);
+        await leaveSheet(page);
       });
   });
 
@@ -209,6 +210,7 @@ test.describe('On a phone', () => {
     await scrollToAndMeasure(figure);
     await figure.getByRole('button', { name: 'Fail Disk array' }).tap();
     await expectTone(figure, 'failed');
+    await openSheetIfPinned(figure);
     await figure.getByRole('button', { name: 'More' }).tap();
     await figure.getByRole('button', { name: 'Enter exact values' }).tap();
     await expect(figure.getByRole('radio').first()).toBeInViewport();

@@ -2,9 +2,7 @@ import type { Page } from '@playwright/test';
 import { PlayerDriver } from '../support/player.ts';
 import { expectUsable } from '../support/layout.ts';
 import { expect, test } from '../support/test.ts';
-import { unpinFigures } from '../support/pinned.ts';
-
-test.beforeEach(unpinFigures);
+import { openSheetIfPinned } from '../support/pinned.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
@@ -28,6 +26,7 @@ test('A passive database copy falls behind when a link in the article suspends i
   const player = await openLcrSimulation(page);
   await expect(player.diagram).toContainText('Copy queue 0');
   await player.actionLink('suspend-copy SG1').first().click();
+  await openSheetIfPinned(player.root);
   await player.explainEachStep();
   await expect(player.diagram).toContainText('Copy queue 4');
   await expect(player.diagram).toContainText('Suspended');
@@ -40,6 +39,7 @@ test('The recovery button shows in advance how much data the recovery will lose'
   page,
 }) => {
   const player = await openLcrSimulation(page);
+  await openSheetIfPinned(player.root);
   await player.revealControls();
   await player.button('Fail log disk L').click();
   await expect(player.mainButton).toContainText('loses 1 change');
@@ -78,6 +78,7 @@ for (const width of [320, 390, 1440]) {
     };
     await expectStableLayout();
     await player.actionLink('suspend-copy SG1').first().click();
+    await openSheetIfPinned(player.root);
     await player.explainEachStep();
     await expect(player.diagram).toContainText('Copy queue 4');
     await expectStableLayout();

@@ -4,9 +4,7 @@ import { ExpectedRun } from '../support/expected-run.ts';
 import { tabTo } from '../support/keyboard.ts';
 import { ARTICLE_PATH, FIRST_SIMULATION_ID, PlayerDriver, openPlayer } from '../support/player.ts';
 import { expect, test } from '../support/test.ts';
-import { unpinFigures } from '../support/pinned.ts';
-
-test.beforeEach(unpinFigures);
+import { NARROW_PHONE } from '../support/windows.ts';
 
 const expected = ExpectedRun.of(FIRST_SIMULATION_ID, 'power-off NODE1');
 const { keyMoments, ending } = expected;
@@ -49,7 +47,13 @@ async function watchToEnding(player: PlayerDriver) {
 
 const PLACES = [
   { name: 'In an article', path: ARTICLE_PATH, start: '.guess', tags: '@desktop @quick' },
-  { name: 'In a single column', path: ARTICLE_PATH, start: '.guess', tags: '@phone' },
+  {
+    name: 'In a single column',
+    path: ARTICLE_PATH,
+    start: '.guess',
+    tags: '@phone',
+    size: NARROW_PHONE,
+  },
   { name: 'On the home page', path: './', start: '.guess', tags: '' },
   {
     name: 'In the playground',
@@ -66,10 +70,11 @@ const PLACES = [
   },
 ];
 
-for (const { name, path, id, start, tags } of PLACES)
+for (const { name, path, id, start, tags, size } of PLACES)
   test(`${name}, key moments accumulate up to the ending, whose main button repairs the cluster ${tags}`, async ({
     page,
   }) => {
+    if (size) await page.setViewportSize(size);
     const player = await openWithClockPaused(page, path, id);
     await page.locator(start).first().click();
     const failover = await watchToEnding(player);

@@ -1,9 +1,7 @@
 import { expectAccessible } from '../support/accessibility.ts';
 import { scrollToReadingLine } from '../support/scrolling.ts';
 import { expect, test } from '../support/test.ts';
-import { unpinFigures } from '../support/pinned.ts';
-
-test.beforeEach(unpinFigures);
+import { openSheetIfPinned } from '../support/pinned.ts';
 
 const LCR = 'articles/local-continuous-replication/';
 
@@ -17,6 +15,7 @@ for (const [width, height, colorScheme] of [
     test('A reader follows one change by keyboard, on one screen', async ({ page }) => {
       await page.goto(`${LCR}#one-change`);
       const figure = page.locator('#one-change [data-ready="true"]');
+      await openSheetIfPinned(figure);
       const slider = figure.getByRole('slider');
       await figure.getByRole('button').first().press('Enter');
       const before = await figure.evaluate((one) => one.scrollHeight);
@@ -38,6 +37,7 @@ for (const [width, height, colorScheme] of [
     test('A reader fails each disk and activates the copy by keyboard', async ({ page }) => {
       await page.goto(`${LCR}#one-change`);
       const figure = page.locator('#one-change [data-ready="true"]');
+      await openSheetIfPinned(figure);
       const buttons = figure.locator('.draft-actions button');
       await figure.getByRole('slider').press('Home');
       const before = await figure.evaluate((one) => one.clientHeight);

@@ -2,6 +2,9 @@ import type { Locator } from '@playwright/test';
 import { advanceClock } from '../support/clock.ts';
 import { openPlayerWithClockPaused } from '../support/player.ts';
 import { expect, test } from '../support/test.ts';
+import { WITH_PANEL } from '../support/windows.ts';
+
+test.use(WITH_PANEL);
 
 for (const [gesture, tag] of [
   ['click', '@desktop'],

@@ -1,6 +1,8 @@
 import { openPlayer } from '../support/player.ts';
 import { expect, test } from '../support/test.ts';
+import { WITH_PANEL } from '../support/windows.ts';
 
+test.use(WITH_PANEL);
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
 test('An outage with no automatic recovery continues after waiting a day and ends when the fault is fixed', async ({

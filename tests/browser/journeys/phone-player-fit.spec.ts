@@ -10,9 +10,8 @@ import {
 import { expect, test } from '../support/test.ts';
 import { pressTool } from '../support/tools.ts';
 import { waitForSimulation } from '../support/wait-for-simulation.ts';
-import { unpinFigures } from '../support/pinned.ts';
-
-test.beforeEach(unpinFigures);
+import { openSheetIfPinned } from '../support/pinned.ts';
+import { LOW_PHONE } from '../support/windows.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
@@ -60,7 +59,12 @@ async function expectRunToFit(root: Locator, name: string, mayScroll: boolean): 
 }
 
 for (const article of [...CORE_ARTICLES, ...OTHER_PARTS])
-  for (const viewport of [{ width: 390, height: 664 }, { width: 360, height: 640 }, TABLET]) {
+  for (const viewport of [
+    LOW_PHONE,
+    { width: 390, height: 664 },
+    { width: 360, height: 640 },
+    TABLET,
+  ]) {
     const isCore = CORE_ARTICLES.includes(article);
     const deepTag = isCore && viewport.width !== 390 ? '' : ' @deep';
     test(`Every action in ${article} fits ${viewport.width}×${viewport.height}, and closing returns to it @phone${deepTag}`, async ({
@@ -82,7 +86,12 @@ for (const article of [...CORE_ARTICLES, ...OTHER_PARTS])
             `#${await control.getAttribute('data-figure-id')} [data-ready]`,
           );
           await expect(figure, name).toBeInViewport({ ratio: 0.99 });
-          if ((await figure.getAttribute('data-simulation')) !== null)
+          await openSheetIfPinned(figure);
+          if ((await root.count()) > 0) {
+            await expectRunToFit(root, name, !isCore);
+            await leaveSheet(page);
+            await expect(control, name).toBeInViewport();
+          } else if ((await figure.getAttribute('data-simulation')) !== null)
             await expectRunToFit(figure, name, false);
           continue;
         }
@@ -108,14 +117,15 @@ for (const article of CORE_ARTICLES)
     for (const id of ids) {
       await waitForSimulation(page, id);
       const root = page.locator(`[data-simulation="${id}"]`);
+      await openSheetIfPinned(root);
       for (const button of await root.locator('[data-start]:visible').all()) {
         const name = `${id}: ${await button.innerText()}`;
         await button.press('Enter');
         await expect(root.locator('[data-ending]')).toBeVisible();
         await expectRunToFit(root, name, false);
-        await leaveSheet(page);
         await pressTool(root, 'Reset');
       }
+      await leaveSheet(page);
     }
   });
 

@@ -2,13 +2,11 @@ import type { Locator } from '@playwright/test';
 import { findLabelProblems } from '../support/diagram-labels.ts';
 import { ARTICLE_PATH, openPlayer, PlayerDriver } from '../support/player.ts';
 import { expect, test } from '../support/test.ts';
-import { unpinFigures } from '../support/pinned.ts';
-
-test.beforeEach(unpinFigures);
+import { LANDSCAPE_TABLET, SMALL_PHONE } from '../support/windows.ts';
 
 const SCREEN = { width: 390, height: 664 };
 
-test.use({ viewport: SCREEN, contextOptions: { reducedMotion: 'reduce' } });
+test.use({ viewport: SMALL_PHONE, contextOptions: { reducedMotion: 'reduce' } });
 
 /** The action of each frame, by article. */
 const FRAMES = {
@@ -21,18 +19,22 @@ const boxOf = (element: Locator): Promise<DOMRect> =>
   element.first().evaluate((one) => one.getBoundingClientRect().toJSON());
 
 for (const [slug, actions] of Object.entries(FRAMES)) {
+  test(`The first diagram of ${slug} starts on the first screen, and shares a screen with its quiz @phone`, async ({
+    page,
+  }) => {
+    await page.setViewportSize(SCREEN);
+    await page.goto(`articles/${slug}/`);
+    const diagram = await boxOf(page.locator('.cluster-diagram'));
+    const answers = await boxOf(page.locator('.guesses'));
+    const header = await boxOf(page.getByRole('banner'));
+    expect(SCREEN.height - diagram.top).toBeGreaterThanOrEqual(150);
+    expect(answers.top).toBeGreaterThan(diagram.bottom);
+    expect(answers.bottom - diagram.top).toBeLessThanOrEqual(SCREEN.height - header.height);
+    await expect(page.locator('.panel-prompt').first()).toBeHidden();
+  });
+
   test(`A reader who scrolls through ${slug} sees its failures @phone`, async ({ page }) => {
     await page.goto(`articles/${slug}/`);
-
-    await test.step('the diagram starts on the first screen, and shares a screen with its quiz', async () => {
-      const diagram = await boxOf(page.locator('.cluster-diagram'));
-      const answers = await boxOf(page.locator('.guesses'));
-      const header = await boxOf(page.getByRole('banner'));
-      expect(SCREEN.height - diagram.top).toBeGreaterThanOrEqual(150);
-      expect(answers.top).toBeGreaterThan(diagram.bottom);
-      expect(answers.bottom - diagram.top).toBeLessThanOrEqual(SCREEN.height - header.height);
-      await expect(page.locator('.panel-prompt').first()).toBeHidden();
-    });
 
     const frames = page.locator('.failure-frame:visible');
     await expect(frames).toHaveCount(actions.length);
@@ -81,7 +83,7 @@ test('The step diagrams stay when the reader changes a parameter @phone', async 
 });
 
 test('On a tablet, stills are as wide as the text @phone', async ({ page }) => {
-  await page.setViewportSize({ width: 820, height: 1180 });
+  await page.setViewportSize(LANDSCAPE_TABLET);
   await page.goto(ARTICLE_PATH);
   const text = await boxOf(page.locator('.scene-text > p'));
   for (const selector of ['.failure-frame', '.waterfall']) {
@@ -98,6 +100,6 @@ test('The handle of the arbitration chart stays clear of the edges of the screen
   for (const key of ['End', 'Home']) {
     await player.root.locator('.plot-slider').press(key);
     const { left, right } = await boxOf(player.root.locator('.plot-handle'));
-    expect(Math.min(left, SCREEN.width - right), key).toBeGreaterThanOrEqual(12);
+    expect(Math.min(left, SMALL_PHONE.width - right), key).toBeGreaterThanOrEqual(12);
   }
 });

@@ -4,19 +4,15 @@ import { advanceClock, installClock } from '../support/clock.ts';
 import { IN_PLACE_SIMULATION_ID, PlayerDriver, openPlayer } from '../support/player.ts';
 import { centre, sheetOf } from '../support/sheet.ts';
 import { expect, test } from '../support/test.ts';
-import { unpinFigures } from '../support/pinned.ts';
+import { LANDSCAPE_TABLET, NARROW_PHONE } from '../support/windows.ts';
 
-test.beforeEach(unpinFigures);
-
-const PHONE = { width: 390, height: 664 };
-const TABLET = { width: 820, height: 1180 };
 const OPENING_PLAYERS = {
   'high-availability-fundamentals': 'one-server',
   'local-continuous-replication': 'lcr',
   'single-copy-clusters': 'scc-two-nodes',
 };
 
-test.use({ viewport: PHONE });
+test.use({ viewport: NARROW_PHONE });
 
 const scrollOffsetOf = (page: Page): Promise<number> => page.evaluate(() => scrollY);
 
@@ -47,26 +43,39 @@ async function doubleTap(control: Locator): Promise<void> {
     });
 }
 
+async function startOpeningQuiz(page: Page, slug: string, id: string): Promise<PlayerDriver> {
+  await installClock(page);
+  await page.goto(`articles/${slug}/`);
+  const player = new PlayerDriver(page, id);
+  await player.ready();
+  await page.clock.pauseAt(Date.now() + 60_000);
+  const guess = page.locator('.guess').first();
+  await guess.evaluate((one) => one.scrollIntoView({ block: 'nearest' }));
+  await doubleTap(guess);
+  await advanceClock(page, 500);
+  await expectInPlace(player);
+  await player.expectState({ playing: true });
+  await expect(player.root.locator('.popover')).toHaveCount(0);
+  return player;
+}
+
 for (const [slug, id] of Object.entries(OPENING_PLAYERS))
-  for (const viewport of [PHONE, TABLET]) {
+  test(`On a portrait tablet, a double tap on the opening quiz of ${slug} does not scroll the page @phone`, async ({
+    page,
+  }) => {
+    await page.setViewportSize({ width: 820, height: 1180 });
+    await startOpeningQuiz(page, slug, id);
+    expect(await scrollOffsetOf(page)).toBe(0);
+  });
+
+for (const [slug, id] of Object.entries(OPENING_PLAYERS))
+  for (const viewport of [NARROW_PHONE, LANDSCAPE_TABLET]) {
     test(`At ${viewport.width}×${viewport.height}, a double tap on the opening quiz of ${slug} plays its run in place @phone`, async ({
       page,
     }) => {
       await page.setViewportSize(viewport);
-      await installClock(page);
-      await page.goto(`articles/${slug}/`);
-      const player = new PlayerDriver(page, id);
-      await player.ready();
-      await page.clock.pauseAt(Date.now() + 60_000);
+      const player = await startOpeningQuiz(page, slug, id);
       const guess = page.locator('.guess').first();
-      await guess.evaluate((one) => one.scrollIntoView({ block: 'nearest' }));
-      await doubleTap(guess);
-      await advanceClock(page, 500);
-      await expectInPlace(player);
-      await player.expectState({ playing: true });
-      await expect(player.root.locator('.popover')).toHaveCount(0);
-      if (viewport === TABLET) expect(await scrollOffsetOf(page)).toBe(0);
-
       await advanceClock(page, 20_000);
       await player.expectEnding();
       await expectInPlace(player);
@@ -151,7 +160,7 @@ test.describe('With reduced motion', () => {
   test('an inline action plays in place while the diagram is on screen, and otherwise in a sheet @phone', async ({
     page,
   }) => {
-    await page.setViewportSize(TABLET);
+    await page.setViewportSize(LANDSCAPE_TABLET);
     const player = await openPlayer(page, IN_PLACE_SIMULATION_ID);
     const link = page.locator(`.do[data-figure-id="${player.id}"]`).first();
     await centre(player.diagram);

@@ -5,9 +5,6 @@ import { scrollToAndMeasure, scrollWithGesture } from '../support/scrolling.ts';
 import { PlayerDriver } from '../support/player.ts';
 import { expectReadable, expectUsable } from '../support/layout.ts';
 import { expect, test } from '../support/test.ts';
-import { unpinFigures } from '../support/pinned.ts';
-
-test.beforeEach(unpinFigures);
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 

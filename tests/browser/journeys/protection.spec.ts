@@ -2,9 +2,6 @@ import type { Locator, Page } from '@playwright/test';
 import { expectAccessible } from '../support/accessibility.ts';
 import { scrollToAndMeasure, scrollToReadingLine } from '../support/scrolling.ts';
 import { expect, test } from '../support/test.ts';
-import { unpinFigures } from '../support/pinned.ts';
-
-test.beforeEach(unpinFigures);
 
 const ARTICLE = 'articles/high-availability-fundamentals/';
 

@@ -4,6 +4,9 @@ import { advanceClock } from '../support/clock.ts';
 import { openPlayerWithClockPaused } from '../support/player.ts';
 import { scrollToAndMeasure } from '../support/scrolling.ts';
 import { expect, test } from '../support/test.ts';
+import { WITH_PANEL } from '../support/windows.ts';
+
+test.use(WITH_PANEL);
 
 const POWER_OFF_NODE1 = 'power-off NODE1';
 

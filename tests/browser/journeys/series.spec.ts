@@ -2,9 +2,7 @@
 import { PlayerDriver } from '../support/player.ts';
 import { scrollToReadingLine } from '../support/scrolling.ts';
 import { expect, test } from '../support/test.ts';
-import { unpinFigures } from '../support/pinned.ts';
-
-test.beforeEach(unpinFigures);
+import { SMALL_PHONE } from '../support/windows.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
@@ -28,7 +26,7 @@ for (const [concept, path, simulation, selector] of CONCEPTS)
     await expect(text).toBeInViewport();
   });
 
-/** A phone pins only a figure's status line, so the figure must adjoin its text. */
+/** A figure that is not pinned must adjoin its text. */
 const ADJOINING = [
   ['log shipping', LCR, '#one-change', 'ol:has([data-figure-id="one-change"])'],
   [
@@ -47,8 +45,10 @@ const ADJOINING = [
 ] as const;
 
 for (const [concept, path, figure, text] of ADJOINING)
-  test(`At 390 px, the text on ${concept} is next to its figure @phone`, async ({ page }) => {
-    await page.setViewportSize({ width: 390, height: 844 });
+  test(`On a small phone, the text on ${concept} is next to its figure @phone`, async ({
+    page,
+  }) => {
+    await page.setViewportSize(SMALL_PHONE);
     await page.goto(path);
     const edgeOf = (selector: string, edge: 'top' | 'bottom'): Promise<number> =>
       page

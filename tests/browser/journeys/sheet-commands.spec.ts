@@ -8,13 +8,11 @@ import {
 } from '../support/player.ts';
 import { distantActionOf } from '../support/sheet.ts';
 import { expect, test } from '../support/test.ts';
-import { unpinFigures } from '../support/pinned.ts';
-
-test.beforeEach(unpinFigures);
+import { SMALL_PHONE } from '../support/windows.ts';
 
 const SHEET = '[data-full-screen]';
 
-test.use({ viewport: { width: 390, height: 664 } });
+test.use({ viewport: SMALL_PHONE });
 
 test.beforeEach(async ({ page }) => {
   await page.goto('archive/');

@@ -1,15 +1,16 @@
 import type { Locator, Page } from '@playwright/test';
-import { unpinFigures } from '../support/pinned.ts';
 import { expectAccessible } from '../support/accessibility.ts';
 import { expectNothingClipped } from '../support/layout.ts';
 import { scrollToReadingLine } from '../support/scrolling.ts';
 import { leaveSheet } from '../support/sheet.ts';
 import { expect, test } from '../support/test.ts';
 import { pressTool } from '../support/tools.ts';
+import { openSheetIfPinned } from '../support/pinned.ts';
 
 async function openYears(page: Page): Promise<Locator> {
   await page.goto('articles/high-availability-fundamentals/#years');
-  const years = page.getByRole('region', { name: 'Downtime in 1,000 simulated years' });
+  const years = page.locator('[data-widget="years"]');
+  await expect(years).toHaveAccessibleName('Downtime in 1,000 simulated years');
   await years.scrollIntoViewIfNeeded();
   await expect(years).toHaveAttribute('data-ready', 'true');
   await page.locator('.do[data-figure-id="years"]').last().press('Enter');
@@ -43,9 +44,9 @@ test('Selecting a simulated year lists its faults, which link to a simulation', 
 test('Another 1,000 years can be simulated, and the worst year fits 320 and 1440 px @deep', async ({
   page,
 }) => {
-  await unpinFigures({ page });
   const years = await openYears(page);
   await leaveSheet(page);
+  await openSheetIfPinned(years);
   await pressTool(years, 'Simulate another 1,000 years');
   await expect(years.locator('.previous-plot')).toHaveCount(2);
   await expect(years.locator('.frame-verdicts')).toHaveAttribute('aria-hidden', 'false');

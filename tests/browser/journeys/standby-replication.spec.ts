@@ -1,9 +1,6 @@
 import { PlayerDriver } from '../support/player.ts';
 import { expectUsable } from '../support/layout.ts';
 import { expect, test } from '../support/test.ts';
-import { unpinFigures } from '../support/pinned.ts';
-
-test.beforeEach(unpinFigures);
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 

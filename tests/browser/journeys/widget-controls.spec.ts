@@ -1,10 +1,9 @@
 import type { Locator, Page } from '@playwright/test';
 import { expect, test } from '../support/test.ts';
 import { pressTool } from '../support/tools.ts';
-import { unpinFigures } from '../support/pinned.ts';
+import { WITH_PANEL } from '../support/windows.ts';
 
-test.beforeEach(unpinFigures);
-
+test.use(WITH_PANEL);
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
 const PLAYBACK = ['Play', 'Previous step', 'Next step'];

@@ -5,9 +5,7 @@ import { locate } from '../support/light-dom.ts';
 import { scrollToAndMeasure } from '../support/scrolling.ts';
 import { waitForSimulation } from '../support/wait-for-simulation.ts';
 import { expect, test } from '../support/test.ts';
-import { unpinFigures } from '../support/pinned.ts';
-
-test.beforeEach(unpinFigures);
+import { LANDSCAPE_TABLET, SMALL_PHONE } from '../support/windows.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
@@ -16,8 +14,8 @@ const WIDE = [
   [1024, 768],
 ] as const;
 const NARROW = [
-  [390, 844],
-  [820, 1180],
+  [SMALL_PHONE.width, SMALL_PHONE.height],
+  [LANDSCAPE_TABLET.width, LANDSCAPE_TABLET.height],
   [1366, 550],
 ] as const;
 const ARTICLES = [
@@ -33,7 +31,7 @@ const ARTICLES = [
 /** Without --deep, one article is tested at a desktop size and another at a phone size. */
 const DEFAULT_WIDTHS: Readonly<Record<string, number>> = {
   'single-copy-clusters': 1440,
-  'local-continuous-replication': 390,
+  'local-continuous-replication': SMALL_PHONE.width,
 };
 
 /** Without --deep, only this many action links of each simulation are clicked. */

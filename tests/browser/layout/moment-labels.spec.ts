@@ -3,9 +3,8 @@ import { panelProblemsOf } from '../support/panel.ts';
 import { PlayerDriver } from '../support/player.ts';
 import { scrollToReadingLine } from '../support/scrolling.ts';
 import { expect, test } from '../support/test.ts';
-import { unpinFigures } from '../support/pinned.ts';
-
-test.beforeEach(unpinFigures);
+import { openSheetIfPinned } from '../support/pinned.ts';
+import { LOW_PHONE } from '../support/windows.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
@@ -19,7 +18,7 @@ const SERIES = [
 const SCREENS = [
   { width: 1440, height: 900, form: 'labels', tags: '@desktop' },
   { width: 820, height: 1180, form: 'labels', tags: '@phone' },
-  { width: 390, height: 664, form: 'markers', tags: '@phone' },
+  { ...LOW_PHONE, form: 'markers', tags: '@phone' },
 ];
 
 /** Returns the greatest distance from the centre of a marker to the edge of its label, in pixels. */
@@ -50,6 +49,7 @@ for (const { form, tags, ...size } of SCREENS)
       await scrollToReadingLine(quiz);
       await expect(guess).toHaveRole('button');
       await guess.press('Enter');
+      await openSheetIfPinned(player.root);
       await player.expectEnding();
       await expect.poll(() => panelProblemsOf(player.root)).toEqual([]);
       await expect(player.narration.locator('.moment-marker').first()).toBeInViewport();

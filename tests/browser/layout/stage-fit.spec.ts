@@ -4,9 +4,7 @@ import { openPlayer } from '../support/player.ts';
 import { scrollToReadingLine } from '../support/scrolling.ts';
 import { leaveSheet } from '../support/sheet.ts';
 import { expect, test } from '../support/test.ts';
-import { unpinFigures } from '../support/pinned.ts';
-
-test.beforeEach(unpinFigures);
+import { openSheetIfPinned } from '../support/pinned.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
@@ -126,6 +124,7 @@ for (const [article, slug] of CORE_ARTICLES.entries()) {
       );
       if ((await player.count()) === 0) continue;
       await action.press('Enter');
+      await openSheetIfPinned(player);
       await expect(player.locator('[data-ending]')).toBeVisible();
       expect.soft(await fitProblemsOf(player), `${await action.textContent()}`).toEqual([]);
       await leaveSheet(page);

@@ -1,6 +1,7 @@
 import { openPlayer, type PlayerDriver } from '../support/player.ts';
 import { expectNothingClipped, expectReadable, expectMinTargetSize } from '../support/layout.ts';
 import { expect, test } from '../support/test.ts';
+import { openSheetIfPinned } from '../support/pinned.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
@@ -10,7 +11,9 @@ const MIN_TARGET_SIZE = { desktop: 24, phone: 44 };
 const steps: readonly ((player: PlayerDriver) => Promise<void>)[] = [
   async () => undefined,
   async (player) => {
+    await player.leaveSheet();
     await player.actionLink('power-off NODE1').click();
+    await openSheetIfPinned(player.root);
     await player.explainEachStep();
     await player.expectState({ service: 'down' });
   },
@@ -39,6 +42,7 @@ for (const width of [320, 390, 768, 1440, 2560]) {
   }, { project }) => {
     await page.setViewportSize({ width, height: 900 });
     const player = await openPlayer(page);
+    await openSheetIfPinned(player.root);
     for (const performStep of steps) {
       await performStep(player);
       await expectReadable(page);

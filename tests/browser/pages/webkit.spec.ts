@@ -2,9 +2,9 @@
 import { FIRST_SIMULATION_ID } from '../support/player.ts';
 import { waitForSimulation } from '../support/wait-for-simulation.ts';
 import { expect, test } from '../support/test.ts';
-import { unpinFigures } from '../support/pinned.ts';
+import { WITH_PANEL } from '../support/windows.ts';
 
-test.beforeEach(unpinFigures);
+test.use(WITH_PANEL);
 
 test('The search results list is sized by its content', async ({ page }) => {
   await page.goto('./');
