@@ -52,31 +52,40 @@ test('finished normal operation stays on its frame until the text begins it agai
   expect(frames.hasPendingRequest).toBe(true);
 });
 
-test('fewer than half of the frames are requested, but a log crosses the link in small steps', () => {
-  const frameMs = 16;
-  vi.useFakeTimers({ now: 0 });
-  vi.stubGlobal('requestAnimationFrame', (callback: (now: number) => void) =>
-    setTimeout(() => callback(Date.now()), frameMs - (Date.now() % frameMs)),
-  );
-  vi.stubGlobal('cancelAnimationFrame', clearTimeout);
-  onTestFinished(() => {
-    vi.unstubAllGlobals();
-    vi.useRealTimers();
-  });
-  const { $view, normalOperation } = createSimulation(createTestSimulation('lcr').plan.scenario);
-  const positions: number[] = [];
-  $view.listen(({ frame }) => {
-    const transit = frame.copy?.logShipping.transit;
-    positions.push(transit?.stage === 'copy' ? transit.progress : Number.NaN);
-  });
-  normalOperation.begin();
-  normalOperation.play();
-  vi.runAllTimers();
-  const frameCount = Date.now() / frameMs;
-  expect(positions.length).toBeLessThan(frameCount / 2);
-  const steps = positions
-    .map((at, index) => at - (positions[index - 1] ?? at))
-    .filter(Number.isFinite);
-  expect(steps.length).toBeGreaterThan(50);
-  expect(Math.max(...steps)).toBeLessThan(0.03);
-});
+test.each([
+  { mail: 'visible', share: 0.5 },
+  { mail: 'hidden', share: 0.25 },
+])(
+  'with $mail mail, under $share of the frames are requested, but a log moves in small steps',
+  ({ mail, share }) => {
+    const frameMs = 16;
+    vi.useFakeTimers({ now: 0 });
+    vi.stubGlobal('requestAnimationFrame', (callback: (now: number) => void) =>
+      setTimeout(() => callback(Date.now()), frameMs - (Date.now() % frameMs)),
+    );
+    vi.stubGlobal('cancelAnimationFrame', clearTimeout);
+    onTestFinished(() => {
+      vi.unstubAllGlobals();
+      vi.useRealTimers();
+    });
+    const { $view, normalOperation } = createSimulation(createTestSimulation('lcr').plan.scenario);
+    normalOperation.skipMailWhile(() => mail === 'hidden');
+    const positions: number[] = [];
+    $view.listen(({ frame }) => {
+      const transit = frame.copy?.logShipping.transit;
+      positions.push(transit?.stage === 'copy' ? transit.progress : Number.NaN);
+    });
+    normalOperation.begin();
+    normalOperation.play();
+    vi.runAllTimers();
+    const frameCount = Date.now() / frameMs;
+    expect(positions.length).toBeLessThan(frameCount * share);
+    const starts = positions.filter((at, index) => at >= 0 && Number.isNaN(positions[index - 1]));
+    expect(starts.map((at) => at < 0.06)).toEqual([true, true]);
+    const steps = positions
+      .map((at, index) => at - (positions[index - 1] ?? at))
+      .filter(Number.isFinite);
+    expect(steps.length).toBeGreaterThan(50);
+    expect(Math.max(...steps)).toBeLessThan(0.03);
+  },
+);
