@@ -25,6 +25,10 @@ const breakpointAdvice = { message: 'Use a named breakpoint from src/styles/brea
 /** Matches a size that is not relative to the parent's, before any `/ line-height`. */
 const LITERAL_FONT_SIZE = /^[^/]*\d(?:rem|px|pt)\b/;
 
+const REPEATED_PART = /([.#:][\w-]+|\[[^\]]+\])\1(?![\w-])/;
+/** Matches `div + div`, `* ~ span` or a nested `+ *`: a common element, with no class on either side. */
+const COMMON_SIBLING = /(?:^&?|(?:^|[\s>(])(?:[a-z]\w*|\*))\s*[+~]\s*(?:div|span|\*)(?![\w.#[-])/;
+
 /** @type {import('stylelint').Config} */
 export default {
   extends: 'stylelint-config-recommended',
@@ -34,8 +38,13 @@ export default {
   rules: {
     [REQUIRE_LAYER]: true,
     'selector-disallowed-list': [
-      [/([.#:][\w-]+|\[[^\]]+\])\1(?![\w-])/],
-      { message: 'Use a later layer instead of repeating part of a selector' },
+      [REPEATED_PART, COMMON_SIBLING],
+      {
+        message: (/** @type {string} */ selector) =>
+          REPEATED_PART.test(selector)
+            ? 'Use a later layer instead of repeating part of a selector'
+            : 'Use a class or :not(:first-child). With this sibling selector, adding any element can restyle hundreds of others',
+      },
     ],
     'declaration-no-important': true,
     'media-feature-name-disallowed-list': [[/width|height/], breakpointAdvice],

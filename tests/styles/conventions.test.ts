@@ -13,6 +13,10 @@ const resolveBreakpoints = (css: string): string => postcss(namedBreakpoints).pr
 test.each([
   ['.a.a { top: 0 }', 'selector-disallowed-list'],
   [':root:root { top: 0 }', 'selector-disallowed-list'],
+  ['.a > div + div { top: 0 }', 'selector-disallowed-list'],
+  ['.a span ~ span { top: 0 }', 'selector-disallowed-list'],
+  ['.a > * + * { top: 0 }', 'selector-disallowed-list'],
+  ['div { + div { top: 0 } }', 'selector-disallowed-list'],
   ['.a { top: 0 !important }', 'declaration-no-important'],
   ['.a { top: 0 } .a { top: 0 }', 'no-duplicate-selectors'],
   ['@media (width < 50em) { .a { top: 0 } }', 'media-feature-name-disallowed-list'],
@@ -31,8 +35,9 @@ test.each(['.a { top: 0 }', '@layer other { .a { top: 0 } }'])(
   },
 );
 
-test('Stylelint accepts tokens and named breakpoints', async () => {
-  const rule = '.a.a-b { z-index: var(--z-bar); font: var(--text-s) / 1rem serif }';
+test('Stylelint accepts tokens, named breakpoints and siblings with a class', async () => {
+  const rule =
+    '.a.a-b, .a + div, div + div.a { z-index: var(--z-bar); font: var(--text-s) / 1rem serif }';
   expect(await brokenRules(`@layer components { @media (--stage) { ${rule} } }`)).toEqual([]);
 });
 
