@@ -8,9 +8,10 @@ import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { rolldown } from 'rolldown';
 
-const PAGE_LOAD = 'page-load';
-const BENCHMARKS = ['model', 'endings', 'playground', 'log-analyzer', PAGE_LOAD, 'drag'];
-/** The release that the page-load benchmark compares with by default. */
+/** The benchmarks that compare this checkout with another build. */
+const COMPARISONS = ['page-load', 'scrolling'];
+const BENCHMARKS = ['model', 'endings', 'playground', 'log-analyzer', ...COMPARISONS, 'drag'];
+/** The release that the comparisons use by default. */
 const DEFAULT_BASELINE = 'ec29c20c';
 
 const pathOf = (file: string): string => fileURLToPath(new URL(file, import.meta.url));
@@ -56,8 +57,14 @@ if (unknown !== undefined) {
   process.exit(2);
 }
 for (const name of positionals.length > 0 ? positionals : BENCHMARKS) {
-  if (name === PAGE_LOAD)
-    runScript(pathOf('page-load/main.ts'), values.against, values.rounds, String(values.build));
+  if (COMPARISONS.includes(name))
+    runScript(
+      pathOf('page-load/main.ts'),
+      name,
+      values.against,
+      values.rounds,
+      String(values.build),
+    );
   else if (name === 'drag') runScript(pathOf('drag.ts'), String(values.build));
   else await runBundled(name);
 }

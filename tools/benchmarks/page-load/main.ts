@@ -1,8 +1,8 @@
-// Compares how two articles load and play in this checkout and in another commit or built folder.
+// Compares how two articles load, play and scroll in this checkout and in another commit or built folder.
 // ../run.ts reads the options and starts this script.
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { chromium } from '@playwright/test';
+import { chromium, type Browser } from '@playwright/test';
 import { startStaticServer } from '../../../src/cli/serve/static-server.ts';
 import { projectRoot } from '../../../src/cli/tools/run-tool.ts';
 import { buildSite } from '../../compare-with-commit/build-site.ts';
@@ -11,11 +11,18 @@ import { DISABLE_FEATURES_FLAG } from '../../test-runner/programs/chromium-featu
 import { findProgram, installPrograms } from '../../test-runner/programs/find-program.ts';
 import { medianOf } from '../measure.ts';
 import { formatValue, printHeading, printMeasurement } from '../print.ts';
-import { measurePage, type PageResults } from './measure-page.ts';
+import {
+  measurePage,
+  measureScrolledPage,
+  type PageResults,
+  type ScrollingResults,
+} from './measure-page.ts';
 
 const ARTICLES = ['articles/single-copy-clusters/', 'articles/local-continuous-replication/'];
 
-const METRICS: readonly (readonly [keyof PageResults, label: string, unit: string])[] = [
+type Metrics<Name> = readonly (readonly [name: Name, label: string, unit: string])[];
+
+const LOAD_METRICS: Metrics<keyof PageResults> = [
   ['loadTime', 'main-thread CPU time to load, at full speed', 'ms'],
   ['arrivalTime', 'the same for the animation on arrival', 'ms'],
   ['actionsReady', 'time until inline actions work', 'ms'],
@@ -30,6 +37,14 @@ const METRICS: readonly (readonly [keyof PageResults, label: string, unit: strin
   ['requests', 'requests', ''],
   ['layoutShift', 'layout shift', ''],
   ['elements', 'elements', ''],
+];
+
+const SCROLLING_METRICS: Metrics<keyof ScrollingResults> = [
+  ['laptopScrollTime', 'laptop: scrolling to the end with a script', 'ms'],
+  ['phoneScrollTime', 'phone: scrolling to the end with a script', 'ms'],
+  ['phoneSwipeTime', 'phone: scrolling to the end by touch', 'ms'],
+  ['phoneLoadTime', 'phone: loading', 'ms'],
+  ['phoneLayoutShift', 'phone: layout shift while loading', ''],
 ];
 
 function exitWithError(message: string): never {
@@ -57,8 +72,12 @@ function serve(folder: string): Promise<string> {
 const rangeOf = (values: readonly number[]): string =>
   `(${formatValue(Math.min(...values))} to ${formatValue(Math.max(...values))})`;
 
-function printComparison(current: readonly PageResults[], baseline: readonly PageResults[]): void {
-  for (const [name, label, unit] of METRICS) {
+function printComparison<Name extends string>(
+  metrics: Metrics<Name>,
+  current: readonly Record<Name, number>[],
+  baseline: readonly Record<Name, number>[],
+): void {
+  for (const [name, label, unit] of metrics) {
     const currentValues = current.map((results) => results[name]);
     const baselineValues = baseline.map((results) => results[name]);
     const [now, before] = [medianOf(currentValues), medianOf(baselineValues)];
@@ -68,7 +87,7 @@ function printComparison(current: readonly PageResults[], baseline: readonly Pag
   }
 }
 
-const [against = 'HEAD', rounds = '', shouldBuild] = process.argv.slice(2);
+const [benchmark, against = 'HEAD', rounds = '', shouldBuild] = process.argv.slice(2);
 if (!/^[1-9]\d*$/.test(rounds)) exitWithError('--rounds needs a whole number of at least 1.');
 const baselineSite = await serve(await builtFolderOf(against));
 const currentSite = await serve(
@@ -78,21 +97,30 @@ await installPrograms('chromium');
 const program = findProgram('chromium');
 const browser = await chromium.launch({
   ...(program.type === 'found' && { executablePath: program.path }),
-  args: ['--disable-gpu', DISABLE_FEATURES_FLAG],
+  args: ['--disable-gpu', '--font-render-hinting=none', DISABLE_FEATURES_FLAG],
 });
-for (const article of ARTICLES) {
-  printHeading(
-    `/${article} against ${against} (1440×900, CPU slowed 4×, median and range of ${rounds})`,
-  );
-  const baseline: PageResults[] = [];
-  const current: PageResults[] = [];
-  // The builds alternate, so that other activity on the machine affects both equally.
-  for (let round = 0; round < Number(rounds); round += 1) {
-    baseline.push(await measurePage(browser, baselineSite + article));
-    current.push(await measurePage(browser, currentSite + article));
+
+async function compare<Name extends string>(
+  conditions: string,
+  metrics: Metrics<Name>,
+  measure: (browser: Browser, url: string) => Promise<Record<Name, number>>,
+): Promise<void> {
+  for (const article of ARTICLES) {
+    printHeading(`/${article} against ${against} (${conditions}, median and range of ${rounds})`);
+    const baseline: Record<Name, number>[] = [];
+    const current: Record<Name, number>[] = [];
+    // The builds alternate, so that other activity on the machine affects both equally.
+    for (let round = 0; round < Number(rounds); round += 1) {
+      baseline.push(await measure(browser, baselineSite + article));
+      current.push(await measure(browser, currentSite + article));
+    }
+    printComparison(metrics, current, baseline);
   }
-  printComparison(current, baseline);
 }
+
+if (benchmark === 'scrolling')
+  await compare('main-thread CPU time', SCROLLING_METRICS, measureScrolledPage);
+else await compare('1440×900, CPU slowed 4×', LOAD_METRICS, measurePage);
 await browser.close();
 // The static servers would keep the process running.
 process.exit(0);
