@@ -154,9 +154,9 @@ export const EXCHANGE_CAUSES: StatedCauses = {
     eseErrors: { FileAccessDenied: -1032 },
     title: 'Exchange cannot access a database or log file',
     meaning:
-      'Another process has locked the file, or Exchange does not have permission to access it. Eseutil cannot open a mounted database or its current log, so the error is expected in that case.',
+      'Another process has locked the file, or Exchange does not have permission to access it. Eseutil cannot open a mounted database, so the error is expected in that case.',
     nextStep:
-      'If Eseutil reported the error, check whether the database is mounted or is a passive copy that is replaying logs. Dismounting it for the check disconnects its users; for a passive copy, suspend replication instead. Otherwise, check the antivirus exclusions and the folder’s permissions. Also check whether a backup is running.',
+      'If Eseutil reported the error, check whether the database is mounted. Dismounting it for the check disconnects its users. Otherwise, check the antivirus exclusions and the folder’s permissions. Also check whether a backup is running.',
     source: ESE_ERRORS,
   },
   'witness-server': {
