@@ -12,7 +12,7 @@ const LIBRARY = readFileSync(
   'utf8',
 );
 const TEXT_BLOCK =
-  '.prose :is(h2, h3, h4, p, li, pre, td):not(figure *, [aria-hidden] *, :has(p, div))';
+  '.prose :is(h2, h3, h4, p, li, pre, td):not(figure *, .scene-caption, [aria-hidden] *, :has(p, div))';
 
 // Cloning the document creates each `<style>` empty, which matches no hash in the page's policy.
 test.use({ expectedErrors: [/^console: Applying inline style violates/] });

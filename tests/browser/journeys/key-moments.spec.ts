@@ -129,7 +129,7 @@ test('The home page has one pause control at a time', async ({ page }) => {
   await expect(player.button(/^Pause/)).toHaveCount(1);
   await player.button('Skip to the result').press('Enter');
   await player.expectEnding();
-  await expect(player.button(/^Pause/)).toHaveCount(1);
+  await expect(await player.tool(/^Pause/)).toHaveCount(1);
 });
 
 test('A late tap on Skip does not press the button that has replaced it', async ({ page }) => {
