@@ -14,6 +14,7 @@ async function openYears(page: Page): Promise<Locator> {
   await years.scrollIntoViewIfNeeded();
   await expect(years).toHaveAttribute('data-ready', 'true');
   await page.locator('.do[data-figure-id="years"]').last().press('Enter');
+  await expect(years.locator('.cluster-years')).toHaveCount(2);
   return years;
 }
 
