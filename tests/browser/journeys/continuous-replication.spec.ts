@@ -3,6 +3,7 @@ import { PlayerDriver } from '../support/player.ts';
 import { expectUsable } from '../support/layout.ts';
 import { expect, test } from '../support/test.ts';
 import { openSheetIfPinned } from '../support/pinned.ts';
+import { LOW_PHONE } from '../support/windows.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
@@ -64,7 +65,8 @@ for (const width of [320, 390, 1440]) {
   test(`At ${width} px the LCR simulation stays usable and keeps its height throughout a run ${deviceTag} ${deepTag}`, async ({
     page,
   }, { project }) => {
-    await page.setViewportSize({ width, height: 900 });
+    // A pinned diagram is scaled down, and `pinned-fit.spec.ts` has its limits.
+    await page.setViewportSize(width === LOW_PHONE.width ? LOW_PHONE : { width, height: 900 });
     const player = await openLcrSimulation(page);
     // On a phone, the first action opens the player, which has its own layout.
     const firstHeights: Record<string, number[]> = {};

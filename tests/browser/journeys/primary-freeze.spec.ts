@@ -5,7 +5,9 @@ import { scrollToAndMeasure, scrollWithGesture } from '../support/scrolling.ts';
 import { PlayerDriver } from '../support/player.ts';
 import { expectReadable, expectUsable } from '../support/layout.ts';
 import { expect, test } from '../support/test.ts';
+import { WITH_PANEL } from '../support/windows.ts';
 
+test.use(WITH_PANEL);
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
 async function openFreeze(page: Page, fragment = '') {

@@ -2,6 +2,7 @@ import { openPlayer, type PlayerDriver } from '../support/player.ts';
 import { expectNothingClipped, expectReadable, expectMinTargetSize } from '../support/layout.ts';
 import { expect, test } from '../support/test.ts';
 import { openSheetIfPinned } from '../support/pinned.ts';
+import { LOW_PHONE } from '../support/windows.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
@@ -40,7 +41,8 @@ for (const width of [320, 390, 768, 1440, 2560]) {
   test(`At ${width} px text is readable and targets are large enough throughout a run ${deviceTag} ${deepTag}`, async ({
     page,
   }, { project }) => {
-    await page.setViewportSize({ width, height: 900 });
+    // A pinned diagram is scaled down, and `pinned-fit.spec.ts` has its limits.
+    await page.setViewportSize(width === LOW_PHONE.width ? LOW_PHONE : { width, height: 900 });
     const player = await openPlayer(page);
     await openSheetIfPinned(player.root);
     for (const performStep of steps) {
