@@ -37,7 +37,7 @@ export const COPY_STATUS_CAUSES: StatedCauses = {
     title: 'The active copy of a database is dismounted',
     meaning:
       'The active copy is offline (Dismounted) or is going offline (Dismounting). If the database serves users, they cannot open their mailboxes. A recovery database (`Recovery : True`) does not serve users.',
-    nextStep: `Unless an administrator dismounted the database deliberately, look for the reason in the Application log. ${CHECK_QUORUM} Fix the fault, check that the database file is at its path, and then run \`Mount-Database\`. If Exchange offers to create an empty database, decline. If the active copy is lost or damaged, save any files that remain and activate an intact passive copy. Do not reseed until the active copy is healthy and mounted.`,
+    nextStep: `Unless an administrator dismounted the database deliberately, look for the reason in the Application log. ${CHECK_QUORUM} Fix the fault, check that the database file is at its path, and then run \`Mount-Database\`. If Exchange offers to create an empty database, decline. If the active copy is lost or damaged, save any files that remain and activate an intact passive copy, which loses any logs that cannot be copied. Check a Failed copy for damage first, and restore a backup if no copy is intact. Do not reseed until the active copy is healthy and mounted.`,
     procedures: [...ACTIVATION_PROCEDURES, ...SITE_FAILURE_PROCEDURES, ...LOSSY_MOUNT_PROCEDURES],
     source: DAG_MONITORING,
   },

@@ -10,7 +10,7 @@ export const RESUME_PROCEDURES: readonly Procedure[] = [
     url: '/articles/managing-local-continuous-replication/#suspend-and-resume-replication',
   },
   {
-    title: 'Suspend, resume or reseed an SCR target',
+    title: 'Suspend and resume an SCR target',
     url: '/articles/standby-continuous-replication/#suspend-and-resume-scr',
   },
 ];
@@ -26,17 +26,21 @@ export const RESEED_PROCEDURES: readonly Procedure[] = onlyIf(
       title: 'Reseed the passive copy in CCR',
       url: '/articles/cluster-continuous-replication/#reseed-the-passive-copy',
     },
+    {
+      title: 'Reseed an SCR target',
+      url: '/articles/standby-continuous-replication/#seed-an-scr-target',
+    },
   ],
 );
 export const ACTIVATION_PROCEDURES: readonly Procedure[] = onlyIf(
-  'the active copy is lost or damaged',
+  'the active copy is lost or damaged, and the passive copy is intact',
   [
     {
       title: 'Activate the passive copy in LCR',
       url: '/articles/managing-local-continuous-replication/#activating-the-passive-copy',
     },
     {
-      title: 'Activate the passive copy in CCR with a handoff',
+      title: 'Activate a Healthy copy in CCR with a handoff',
       url: '/articles/cluster-continuous-replication/#perform-a-handoff',
     },
     {
