@@ -35,7 +35,7 @@ import { takeoverBlockerIn, type TakeoverBlocker } from './takeover-blocker.ts';
 import type { Ending } from './types.ts';
 import { paragraph, serviceName } from './wording.ts';
 
-const ASSUMED_WAITS = `The simulation assumes that an administrator responds after ${describeDuration(ADMIN_RESPONSE_MS)}, and that failed storage is replaced after ${describeDuration(REPAIR_TIME_MS)}. The administrator then needs another ${describeDuration(ADMIN_RESPONSE_MS)} to prepare the next step. Restoring power or reconnecting a cable takes no extra time here. The Compare designs page assumes that such hardware must be replaced too.`;
+const ASSUMED_WAITS = `The simulation assumes that an administrator responds after ${describeDuration(ADMIN_RESPONSE_MS)}, and that failed storage is replaced after ${describeDuration(REPAIR_TIME_MS)}. The administrator then needs another ${describeDuration(ADMIN_RESPONSE_MS)} to prepare any further step. Restoring power or reconnecting a cable takes no extra time here. The Compare designs page assumes that such hardware must be replaced too.`;
 
 const everyNode = ({ nodes }: Plan): string => (nodes.length === 2 ? 'both nodes' : 'all nodes');
 
