@@ -1,5 +1,5 @@
 import { scrollToPlayer } from '../scroll-to-player.ts';
-import { $article, giveControlToReader } from '../article-store.ts';
+import { $article, giveControlToReader, putOnStage } from '../article-store.ts';
 import { STAGE_FIGURE, isBesideText } from '../figure-elements.ts';
 import { isPinned } from '../pinned/pinned-elements.ts';
 import { readFromHistory, saveInHistory } from '../../browser/history-state.ts';
@@ -53,7 +53,11 @@ export function showFigureTargetedByUrl(): void {
   if (!target || !figure) return;
   const isTooLongToPin = isPinned(figure) && target.closest('.static-run') !== null;
   if (isTooLongToPin) figure.closest('.scene')?.removeAttribute('data-pinned');
-  if (wasTargetShown()) return;
+  if (wasTargetShown()) {
+    // The figure keeps any state that it restores, but the stage shows the reader's place.
+    giveControlToReader(figure.id);
+    return putOnStage($article.get().cue?.figure ?? figure.id);
+  }
   saveInHistory('shownFragment', urlFragment());
   showTarget(target, figure);
   if (isTooLongToPin) target.scrollIntoView();
