@@ -37,7 +37,7 @@ test('Selecting a simulated year lists its faults, which link to a simulation', 
 
   await test.step('Back restores the selected year', async () => {
     await page.goBack();
-    await years.scrollIntoViewIfNeeded();
+    await expect(years).toBeInViewport();
     await expect(yearDetails).toHaveText(selectedText ?? '', { timeout: 60_000 });
   });
 });
