@@ -17,7 +17,7 @@ import type { StatedCauses } from './stated-cause.ts';
 
 const BOTH_VERSIONS = { source: DAG_MONITORING, otherSource: STORAGE_GROUP_COPY_STATUS };
 const CHECK_QUORUM =
-  'If a DAG member is unreachable, check with `Get-ClusterNode` that the cluster is running, because no database can mount without quorum.';
+  'If a DAG member is unreachable, check that the cluster is running, because no database can mount without quorum.';
 
 /** The copy statuses of Exchange 2007 and of DAGs, and the problems that Healthy can hide, starting with the most serious. */
 export const COPY_STATUS_CAUSES: StatedCauses = {
