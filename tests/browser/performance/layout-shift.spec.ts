@@ -30,6 +30,9 @@ interface LayoutShift extends PerformanceEntry {
 }
 
 const test = base.extend<{ slowSite: SlowSite }>({
+  // Headless Chromium on Linux rounds each letter's width to whole pixels, which changes the line breaks.
+  launchOptions: ({ launchOptions }, use) =>
+    use({ ...launchOptions, args: [...(launchOptions.args ?? []), '--font-render-hinting=none'] }),
   async slowSite({ page }, use) {
     const pageResponse = Promise.withResolvers<ServerResponse>();
     const fonts = Promise.withResolvers<void>();
