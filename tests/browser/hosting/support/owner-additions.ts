@@ -32,7 +32,7 @@ export default {
   markdown: { ...config.markdown, processor },
 };`;
 
-const FORMULA = '$\\frac{a}{b}$ is <b class="mine" style="top:3px">styled</b>.';
+const FORMULA = '$$\\frac{a}{b}$$ is <b class="mine" style="top:3px">styled</b>.';
 
 /** Returns the files. `otherSite` is the origin of a server that stands in for other sites. */
 export const ownerAdditions = (otherSite: string): Record<string, string | Uint8Array> => ({
