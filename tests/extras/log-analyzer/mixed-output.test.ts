@@ -121,12 +121,13 @@ test('a Failed copy links to resuming and reseeding, but not to activation', () 
     'suspend',
     'reseed',
     'reseed',
+    'seed',
   ]);
 });
 
 test('each link to an activation or a reseed states its condition', () => {
   const procedures = proceduresOf('MSExchangeIS (2100) SG1: failed with error -1018.');
-  expect(procedures).toHaveLength(5);
+  expect(procedures).toHaveLength(6);
   for (const { title } of procedures) expect(title).toContain('only if the active copy');
 });
 
