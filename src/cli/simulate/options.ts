@@ -29,6 +29,8 @@ export interface SimulateOptions {
   readonly profile: Profile | undefined;
   readonly parameters: Partial<Parameters>;
   readonly json: boolean;
+  /** True to print only the key moments and the result. */
+  readonly summary: boolean;
 }
 
 export type SimulateRequest =
@@ -57,6 +59,8 @@ first "try" entry in the scenario.
                        windows-server-2016 or windows-server-2019. Settings that the
                        scenario does not specify use the defaults of that profile.
   --set NAME=VALUE     Override a parameter, such as regroupDuration=5s. Can be repeated.
+  --summary            Print only the key moments and the result, as the site’s player
+                       shows them. Cannot be combined with --json or --at.
   --json               Print JSON instead of text.
   --list               List the scenarios and their "try" entries.
   --help               Show this help.
@@ -70,6 +74,7 @@ const OPTIONS = {
   seed: { type: 'string' },
   profile: { type: 'string' },
   set: { type: 'string', multiple: true, default: [] as string[] },
+  summary: { type: 'boolean', default: false },
   json: { type: 'boolean', default: false },
   list: { type: 'boolean', default: false },
   help: { type: 'boolean', default: false },
@@ -127,6 +132,11 @@ export function parseSimulateRequest(args: readonly string[]): SimulateRequest {
       `unexpected argument "${extra}"; put each action in quotes, such as --do "60.2s power-off NODE1"`,
     );
   }
+  if (values.summary && (values.json || values.at.length > 0)) {
+    throw new UsageError(
+      `--summary cannot be combined with ${values.json ? '--json' : '--at'}; remove one of these options`,
+    );
+  }
   return {
     type: 'run',
     options: {
@@ -139,6 +149,7 @@ export function parseSimulateRequest(args: readonly string[]): SimulateRequest {
       profile: readProfile(values.profile),
       parameters: readParameters(values.set),
       json: values.json,
+      summary: values.summary,
     },
   };
 }

@@ -9,8 +9,9 @@ import {
 } from '#presentation';
 import { catchInputErrors, type CommandResult } from '../command-result.ts';
 import { finalClusterStateOf } from './final-state.ts';
-import { parseSimulateRequest, simulateUsage } from './options.ts';
+import { parseSimulateRequest, simulateUsage, type SimulateOptions } from './options.ts';
 import { runRequestedSimulation, type SimulationResult } from './run-simulation.ts';
+import { formatRunAsSummary } from './summary-output.ts';
 import { formatRunAsText } from './text-output.ts';
 
 /** Formats a run as JSON. Times are in milliseconds from the start of the scenario. */
@@ -47,6 +48,15 @@ function formatRunAsJson(simulation: SimulationResult): string {
     end: finalClusterStateOf(simulation),
   };
   return JSON.stringify(data, null, 2);
+}
+
+function formatRun(
+  simulation: SimulationResult,
+  { json, summary }: SimulateOptions,
+  columns: number,
+): string {
+  if (json) return formatRunAsJson(simulation);
+  return summary ? formatRunAsSummary(simulation, columns) : formatRunAsText(simulation, columns);
 }
 
 interface CommandContext {
@@ -101,9 +111,7 @@ function handleRequest(
   const failures = describeRunFailures(simulation);
   return {
     code: failures.length > 0 ? 1 : 0,
-    output: request.options.json
-      ? formatRunAsJson(simulation)
-      : formatRunAsText(simulation, columns),
+    output: formatRun(simulation, request.options, columns),
     errorOutput: failures.join('\n'),
   };
 }

@@ -94,7 +94,7 @@ function formatHeader({ run, scriptedRun }: SimulationResult): string[] {
 }
 
 /** Explains a run that --until stopped before its first action. */
-function formatEarlyStop({ run, hasTimeLimit }: SimulationResult): string[] {
+export function formatEarlyStop({ run, hasTimeLimit }: SimulationResult): string[] {
   const [firstAction] = run.execution.run.actions;
   if (!hasTimeLimit || !firstAction || run.end >= firstAction.at) return [];
   const until = formatDuration(run.end);
