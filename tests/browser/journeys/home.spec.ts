@@ -1,6 +1,7 @@
 import type { Locator } from '@playwright/test';
 import { FIRST_SIMULATION_ID, PlayerDriver } from '../support/player.ts';
 import { expect, test } from '../support/test.ts';
+import { pressTool } from '../support/tools.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
@@ -99,7 +100,7 @@ test('A guess is pinned on the timeline until Reset, and points past its end if 
     await player.button(guess).press('Enter');
     await expect(pin).toContainText(guess);
     await expect(pin).toHaveAttribute('data-marked', isMarked);
-    await player.button('Reset').press('Enter');
+    await pressTool(player.root, 'Reset');
     await expect(pin).toHaveCount(0);
   }
 });
