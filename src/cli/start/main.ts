@@ -1,6 +1,7 @@
 // Builds and serves the site. start.mjs runs this file with the project's Node version.
 import { join } from 'node:path';
 import { startStaticServer } from '../serve/static-server.ts';
+import { buildIfChanged, REUSE_MESSAGE } from '../tools/build-if-changed.ts';
 import { exitWithParent } from '../tools/exit-with-parent.ts';
 import { projectRoot, runTool } from '../tools/run-tool.ts';
 import { parseStartOptions } from './options.mjs';
@@ -16,8 +17,11 @@ async function start(): Promise<void> {
   if (options.type !== 'serve')
     throw new Error('Internal error: the options should already have been validated.');
 
-  console.log('Building the site …');
-  const buildResult = await runTool('astro', ['build']);
+  const buildResult = await buildIfChanged(() => {
+    console.log('Building the site …');
+    return runTool('astro', ['build']);
+  });
+  if (buildResult.isReused) console.log(REUSE_MESSAGE);
   if (buildResult.code !== 0) {
     console.error(
       `${buildResult.output}\nThe site could not be built. Fix the errors above and try again.`,

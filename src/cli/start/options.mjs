@@ -3,7 +3,7 @@ import { parseArgs } from 'node:util';
 
 export const usage = `npm start -- [--port N] [--host ADDRESS]
 
-Installs any missing packages, builds the site and serves it.
+Installs any missing packages, builds the site if it has changed, and serves it.
   --port N         The port to listen on. If it is in use, the next free port is used.
                    Default: 4321.
   --host ADDRESS   The address to listen on. Use 0.0.0.0 to allow access from other
