@@ -37,7 +37,7 @@ test('invalid content fails the build with all error messages', () => {
   expect(start).toThrow(messages);
 });
 
-test('the site content passes the build check without warnings', () => {
+test('the site content passes the build check without warnings', { tags: 'content' }, () => {
   expect(runBuildHooks(authoringIntegration())).toEqual([]);
 });
 

@@ -8,7 +8,7 @@ import { articleSource, createTempContent } from './support/content.ts';
 
 const { terms } = readGlossary();
 
-describe('the site glossary', () => {
+describe('the site glossary', { tags: 'content' }, () => {
   test('the glossary defines the core terms of the article series', () => {
     const acronyms = terms.flatMap((term) => term.short ?? []);
     expect(acronyms).toEqual(
@@ -68,7 +68,7 @@ test.each([
   ['SCSI reservation', 'reservation'],
   ['network partition', 'partition'],
   ['active/passive', 'active-passive'],
-])('findTerm resolves "%s" to %s', (query, slug) => {
+])('findTerm resolves "%s" to %s', { tags: 'content' }, (query, slug) => {
   expect(findTerm(terms, query)?.slug).toBe(slug);
 });
 
@@ -79,31 +79,39 @@ test('findTerm returns undefined for an unknown or empty term', () => {
 
 const { symptoms } = readSymptoms();
 
-test('a symptom uses a scenario from an article, unless it needs parameters of its own', () => {
-  const articleScenarios = articleSlugs(locateProjectContent()).flatMap((slug) =>
-    indexArticleSimulations(slug).simulations.map(({ scenario }) => scenario),
-  );
-  expect(symptoms.length).toBeGreaterThan(10);
-  const scenarios = symptoms.map(({ scenario }) => scenario);
-  expect(scenarios.filter((scenario) => !articleScenarios.includes(scenario))).toEqual([
-    'stale-arp',
-  ]);
-});
+test(
+  'a symptom uses a scenario from an article, unless it needs parameters of its own',
+  { tags: 'content' },
+  () => {
+    const articleScenarios = articleSlugs(locateProjectContent()).flatMap((slug) =>
+      indexArticleSimulations(slug).simulations.map(({ scenario }) => scenario),
+    );
+    expect(symptoms.length).toBeGreaterThan(10);
+    const scenarios = symptoms.map(({ scenario }) => scenario);
+    expect(scenarios.filter((scenario) => !articleScenarios.includes(scenario))).toEqual([
+      'stale-arp',
+    ]);
+  },
+);
 
-test('symptom explanations contain no hard-coded numbers', () => {
+test('symptom explanations contain no hard-coded numbers', { tags: 'content' }, () => {
   expect(symptoms.filter(({ explanation }) => /\d/.test(explanation))).toEqual([]);
 });
 
-test('every cause that the event ID table lists has a troubleshooting entry', () => {
-  const rows = readFileSync('src/extras/log-analyzer/event-ids.md', 'utf8').matchAll(
-    /^\| \d+ .*$/gm,
-  );
-  const causeSlugs = [...rows].flatMap(([row]) => row.split('|')[5]?.match(/[\w-]+/g) ?? []);
-  expect(causeSlugs.length).toBeGreaterThan(10);
-  expect(causeSlugs.filter((slug) => !symptoms.some((symptom) => symptom.slug === slug))).toEqual(
-    [],
-  );
-});
+test(
+  'every cause that the event ID table lists has a troubleshooting entry',
+  { tags: 'content' },
+  () => {
+    const rows = readFileSync('src/extras/log-analyzer/event-ids.md', 'utf8').matchAll(
+      /^\| \d+ .*$/gm,
+    );
+    const causeSlugs = [...rows].flatMap(([row]) => row.split('|')[5]?.match(/[\w-]+/g) ?? []);
+    expect(causeSlugs.length).toBeGreaterThan(10);
+    expect(causeSlugs.filter((slug) => !symptoms.some((symptom) => symptom.slug === slug))).toEqual(
+      [],
+    );
+  },
+);
 
 test('mentions are counted, and the first links to its own section even after a heading inside a quotation', () => {
   const content = createTempContent({
@@ -156,22 +164,30 @@ test.each([
   ['mine', 'term: zone\nshort: SAN', 'SANs'],
   ['mine', 'term: zone\nalso: [cloud witness]', 'cloud witness'],
   ['uptime', 'term: uptime\nalso: [SLA]', 'SLA'],
-])('an author’s %s.md with %j takes precedence over a newer supplied name', (slug, keys, name) => {
-  const supplied = terms.map((term) => `content/glossary/${term.slug}.md`);
-  const glossary = readGlossary(
-    createTempContent({
-      ...Object.fromEntries(supplied.map((path) => [path, readFileSync(path, 'utf8')])),
-      [`content/glossary/${slug}.md`]: `---\n${keys}\ncommonplace: true\n---\nA definition.\n`,
-    }),
-  );
-  expect(findTerm(glossary.terms, name)?.slug).toBe(slug);
-  expect(glossary.problems).toMatchObject([
-    { isWarning: true, message: expect.stringContaining(`${slug}.md, so <Term> links to that`) },
-  ]);
-});
+])(
+  'an author’s %s.md with %j takes precedence over a newer supplied name',
+  { tags: 'content' },
+  (slug, keys, name) => {
+    const supplied = terms.map((term) => `content/glossary/${term.slug}.md`);
+    const glossary = readGlossary(
+      createTempContent({
+        ...Object.fromEntries(supplied.map((path) => [path, readFileSync(path, 'utf8')])),
+        [`content/glossary/${slug}.md`]: `---\n${keys}\ncommonplace: true\n---\nA definition.\n`,
+      }),
+    );
+    expect(findTerm(glossary.terms, name)?.slug).toBe(slug);
+    expect(glossary.problems).toMatchObject([
+      { isWarning: true, message: expect.stringContaining(`${slug}.md, so <Term> links to that`) },
+    ]);
+  },
+);
 
-test('the removed name "sentinel" links to quorum, unless another entry has that name', () => {
-  expect(findTerm(terms, 'Sentinel')?.slug).toBe('quorum');
-  const own = { ...terms[0], slug: 'sentinel' } as (typeof terms)[number];
-  expect(findTerm([...terms, own], 'Sentinel')).toBe(own);
-});
+test(
+  'the removed name "sentinel" links to quorum, unless another entry has that name',
+  { tags: 'content' },
+  () => {
+    expect(findTerm(terms, 'Sentinel')?.slug).toBe('quorum');
+    const own = { ...terms[0], slug: 'sentinel' } as (typeof terms)[number];
+    expect(findTerm([...terms, own], 'Sentinel')).toBe(own);
+  },
+);

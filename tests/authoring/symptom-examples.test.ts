@@ -1,4 +1,5 @@
 // Checks the simulation beside each symptom against the symptom's text.
+/** @module-tag content */
 import { assert, expect, test } from 'vitest';
 import { readSymptoms, simulateSymptom } from '#authoring';
 import { worldAt } from '#model';

@@ -20,8 +20,8 @@ test.each([
   ['scc-two-nodes', '1s', 'isolate public', { failsAt: 'network' }],
   ['scc-two-nodes', '1s', 'isolate NODE1.public', { node: 'NODE1', failsAt: 'cable' }],
   // The router still has NODE1's MAC address (KB 244331).
-  ['stale-arp', '2m', 'power-off NODE1', { node: 'NODE1', failsAt: 'server' }],
-  ['stale-arp', '10m', 'power-off NODE1', { node: 'NODE2', failsAt: null }],
+  ['ignored-arp', '2m', 'power-off NODE1', { node: 'NODE1', failsAt: 'server' }],
+  ['ignored-arp', '10m', 'power-off NODE1', { node: 'NODE2', failsAt: null }],
   ['two-of-each', '1m', 'cut switch-1', { switch: 'switch-2', failsAt: null }],
 ])('in %s, %s after "%s", requests take the route %o', (scenario, when, action, route) => {
   expect(frameOf(scenario, when, `0s ${action}`).traffic.routes).toMatchObject([route]);
@@ -34,7 +34,7 @@ test.each(['1s', '5m'])('%s after a DAG’s network is isolated, all requests fa
 
 test.each([
   ['scc-two-nodes', 'NODE1'],
-  ['patch-night', 'SQL1'],
+  ['two-replicas-and-witness', 'SQL1'],
 ])('in %s, no heart is answered while %s is off', (scenario, node) => {
   const hearts = draw(scenario, '3s', `0s power-off ${node}`).querySelectorAll<HTMLElement>(
     '.heartbeat-icons',

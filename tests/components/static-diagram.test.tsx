@@ -46,13 +46,17 @@ test('a static diagram names the failed hardware in text', () => {
   );
 });
 
-test('a static diagram of a service without users shows the state of the service', () => {
-  const still = staticDiagramFrameAt({ scenario: 'failback', run: 'back-at-noon', at: '11h' });
-  const { container } = render(<StaticClusterDiagram {...still} />);
-  const status = `${still.frame.clusteredServer.name} is online`;
-  expect(container.querySelector('.static-status b')?.textContent).toBe(status);
-  expect(container.innerHTML).not.toContain('0 of 0');
-});
+test(
+  'a static diagram of a service without users shows the state of the service',
+  { tags: 'content' },
+  () => {
+    const still = staticDiagramFrameAt({ scenario: 'failback', run: 'back-at-noon', at: '11h' });
+    const { container } = render(<StaticClusterDiagram {...still} />);
+    const status = `${still.frame.clusteredServer.name} is online`;
+    expect(container.querySelector('.static-status b')?.textContent).toBe(status);
+    expect(container.innerHTML).not.toContain('0 of 0');
+  },
+);
 
 test('a static diagram shows that the copy on an idle server is still Initializing', () => {
   const instant = { scenario: 'lcr-night', run: 'service-restarts', at: '7h' };

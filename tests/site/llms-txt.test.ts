@@ -2,7 +2,7 @@ import { renderLlmsTxt, articleToMarkdown } from '#site';
 import { expect, test } from 'vitest';
 import { articleFixture } from './support/articles.ts';
 
-test('llms.txt links to the Markdown export of every article', () => {
+test('llms.txt links to the Markdown export of every article', { tags: 'content' }, () => {
   const text = renderLlmsTxt([articleFixture('one'), articleFixture('two')]);
   expect(text).toMatch(/^# Pull the Plug\n\n> /);
   expect(text).toContain(

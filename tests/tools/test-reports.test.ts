@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { projectRoot } from '../../src/cli/tools/run-tool.ts';
 import {
+  contentTestStatuses,
   countPlaywrightResults,
   countVitestResults,
   slowestTestFiles,
@@ -51,4 +52,19 @@ test('the slowest test files are ranked across the Vitest and Playwright reports
   ];
   expect(slowestTestFiles([vitest, playwright, join(folder, 'none.json')], 10)).toEqual(expected);
   expect(slowestTestFiles([vitest, playwright], 1)).toEqual(expected.slice(0, 1));
+});
+
+test('the tests of the supplied content are found by their tag in both kinds of report', () => {
+  const assertionResults = [
+    { status: 'failed', tags: [] },
+    { status: 'skipped', tags: ['content'] },
+  ];
+  const vitest = writeReport({ testResults: [{ assertionResults }] });
+  expect(contentTestStatuses(vitest)).toEqual(['skipped']);
+  const specs = [
+    { ok: true, tags: ['quick'] },
+    { ok: false, tags: ['quick', 'content'] },
+  ];
+  const playwright = writeReport({ suites: [{ specs: [], suites: [{ specs }] }] });
+  expect(contentTestStatuses(playwright)).toEqual(['failed']);
 });

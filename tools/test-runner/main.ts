@@ -7,9 +7,14 @@ import { projectRoot } from '../../src/cli/tools/run-tool.ts';
 import { parseTestOptions, type StageName } from './options.mjs';
 import { ensureBrowser } from './programs/ensure-browser.ts';
 import { installBrowserPrograms } from './run-browser-tests.ts';
-import { slowestTestFiles } from './test-reports.ts';
+import { OWN_CONTENT_ADVICE } from './supplied-content.ts';
+import { contentTestStatuses, slowestTestFiles } from './test-reports.ts';
 import type { StageResult } from './stage-result.ts';
 import { stages } from './stages.ts';
+
+const REPORTS = ['unit', 'budgets', 'browser'].map((name) =>
+  join(projectRoot, `reports/${name}.json`),
+);
 
 exitWithParent();
 process.on('SIGINT', () => process.exit(130));
@@ -17,16 +22,16 @@ process.on('SIGTERM', () => process.exit(143));
 
 const options = parseTestOptions(process.argv.slice(2));
 if (options.type !== 'run') throw new Error('Invalid options: run.mjs should have rejected them.');
-const { suite, deep, paths = [] } = options;
+const { stages: selectedStages, ...selection } = options;
 
-if (options.stages.includes('browser')) {
+if (selectedStages.includes('browser')) {
   // Report a missing browser now, rather than after the other stages.
   const browser = await ensureBrowser();
   if (browser.type === 'none') {
     console.error(browser.reason);
     process.exit(1);
   }
-  void installBrowserPrograms(options);
+  void installBrowserPrograms(selection);
 }
 
 // The tools start Node dozens of times. With this cache, each module is compiled only once.
@@ -46,13 +51,13 @@ interface FinishedStage {
 const isVitestStage = (name: StageName): boolean => ['unit', 'budgets'].includes(name);
 const isStaticCheck = (name: StageName): boolean =>
   !isVitestStage(name) && name !== 'build' && name !== 'browser';
-const hasForegroundStages = !options.stages.every(isStaticCheck);
-const build = options.stages.includes('build') ? runStage('build') : undefined;
-const staticChecks = runSequentially(options.stages.filter(isStaticCheck));
+const hasForegroundStages = !selectedStages.every(isStaticCheck);
+const build = selectedStages.includes('build') ? runStage('build') : undefined;
+const staticChecks = runSequentially(selectedStages.filter(isStaticCheck));
 const finished = [
-  ...(await Promise.all(options.stages.filter(isVitestStage).map(runStage))),
+  ...(await Promise.all(selectedStages.filter(isVitestStage).map(runStage))),
   ...(build ? [await build] : []),
-  ...(options.stages.includes('browser') ? [await runStage('browser')] : []),
+  ...(selectedStages.includes('browser') ? [await runStage('browser')] : []),
   ...(await staticChecks),
 ];
 
@@ -63,6 +68,7 @@ for (const line of slowFiles()) console.log(line);
 console.log(`\nTotal time: ${process.uptime().toFixed(0)} s. Stages can overlap.`);
 if (passed + failed === 0) console.log('\nNo tests ran, so the run has failed.');
 if (failedStages.length > 0) console.log(`\nFailed stages: ${failedStages.join(', ')}`);
+for (const line of contentNotes()) console.log(line);
 console.log(`\n${passed} passed, ${failed} failed`);
 process.exitCode = failed > 0 || passed === 0 ? 1 : 0;
 
@@ -80,7 +86,7 @@ async function runStage(name: StageName): Promise<FinishedStage> {
   const result: StageResult =
     needsBuild && !isBuilt
       ? { passed: 0, failed: 1, output: 'Skipped because the site failed to build.' }
-      : await run({ suite, deep, paths, isBuilt });
+      : await run({ ...selection, isBuilt });
   const stage = { name, result, seconds: (performance.now() - started) / 1000 };
   console.log(summaryLineOf(stage));
   if (result.failed > 0) console.log(`\n${result.output.trim()}\n`);
@@ -96,13 +102,19 @@ function summaryLineOf({ name, result, seconds }: FinishedStage): string {
 }
 
 function slowFiles(): readonly string[] {
-  const reports = ['unit', 'budgets', 'browser'].map((name) =>
-    join(projectRoot, `reports/${name}.json`),
-  );
-  const rows = slowestTestFiles(reports, 10).map(
+  const rows = slowestTestFiles(REPORTS, 10).map(
     ({ file, seconds }) => `${seconds.toFixed(0).padStart(4)} s  ${file}`,
   );
   return rows.length > 0 ? ['', 'Slowest test files:', ...rows] : [];
+}
+
+function contentNotes(): readonly string[] {
+  const statuses = REPORTS.flatMap(contentTestStatuses);
+  if (!selection.ownContent) return statuses.includes('failed') ? ['', OWN_CONTENT_ADVICE] : [];
+  return [
+    '',
+    `Left out ${statuses.length} tests of the supplied content, and the browser tests of its articles.`,
+  ];
 }
 
 function formatCounts(result: StageResult): string {

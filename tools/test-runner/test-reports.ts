@@ -1,6 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { projectRoot } from '../../src/cli/tools/run-tool.ts';
+import { CONTENT_TAG } from './supplied-content.ts';
 
 export interface TestCounts {
   readonly passed: number;
@@ -36,23 +37,46 @@ export interface TestFileDuration {
   readonly seconds: number;
 }
 
-/** A report's timings: start and end per file for Vitest, duration per attempt for Playwright. */
-interface ReportTimings {
-  readonly testResults?: readonly { name: string; startTime: number; endTime: number }[];
+/** A report's details: Vitest lists files under `testResults`, and Playwright under `suites`. */
+interface ReportDetails {
+  readonly testResults?: readonly VitestFile[];
   readonly suites?: readonly Suite[];
+}
+interface VitestFile {
+  readonly name: string;
+  readonly startTime: number;
+  readonly endTime: number;
+  readonly assertionResults: readonly { status: string; tags: readonly string[] }[];
 }
 interface Suite {
   readonly file: string;
   readonly suites?: readonly Suite[];
-  readonly specs: readonly { tests: readonly { results: readonly { duration: number }[] }[] }[];
+  readonly specs: readonly Spec[];
+}
+interface Spec {
+  readonly tags: readonly string[];
+  readonly ok: boolean;
+  readonly tests: readonly { results: readonly { duration: number }[] }[];
 }
 
-function durationOf({ suites = [], specs }: Suite): number {
-  const attempts = specs.flatMap(({ tests }) => tests.flatMap(({ results }) => results));
-  return [...attempts.map(({ duration }) => duration), ...suites.map(durationOf)].reduce(
-    (sum, one) => sum + one,
-    0,
-  );
+const specsOf = ({ suites = [], specs }: Suite): readonly Spec[] => [
+  ...specs,
+  ...suites.flatMap(specsOf),
+];
+
+/** Returns the status, such as `failed` or `skipped`, of each reported test that needs the supplied content. */
+export function contentTestStatuses(path: string): readonly string[] {
+  const { testResults = [], suites = [] } = (readReport(path) ?? {}) as ReportDetails;
+  const tests = [
+    ...testResults.flatMap(({ assertionResults }) => assertionResults),
+    ...suites.flatMap(specsOf).map(({ tags, ok }) => ({ tags, status: ok ? 'passed' : 'failed' })),
+  ];
+  return tests.filter(({ tags }) => tags.includes(CONTENT_TAG)).map(({ status }) => status);
+}
+
+function durationOf(suite: Suite): number {
+  const attempts = specsOf(suite).flatMap(({ tests }) => tests.flatMap(({ results }) => results));
+  return attempts.reduce((sum, { duration }) => sum + duration, 0);
 }
 
 /** Returns the slowest test files in the given reports, slowest first. */
@@ -61,7 +85,7 @@ export function slowestTestFiles(
   limit: number,
 ): readonly TestFileDuration[] {
   const durations = paths.flatMap((path): TestFileDuration[] => {
-    const { testResults = [], suites = [] } = (readReport(path) ?? {}) as ReportTimings;
+    const { testResults = [], suites = [] } = (readReport(path) ?? {}) as ReportDetails;
     return [
       ...testResults.map((one) => ({
         file: relative(projectRoot, one.name),

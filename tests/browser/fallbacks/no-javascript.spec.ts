@@ -19,7 +19,7 @@ test('A sentence about a control is hidden without JavaScript', async ({ page })
   await expect(instruction).toBeHidden();
 });
 
-test('An article can be read without JavaScript @quick', async ({ page, isMobile }) => {
+test('An article can be read without JavaScript @quick @content', async ({ page, isMobile }) => {
   await page.goto(ARTICLE_PATH);
 
   await test.step('the initial diagram is shown, and controls that need scripts are not', async () => {

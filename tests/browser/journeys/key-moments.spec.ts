@@ -46,7 +46,7 @@ async function watchToEnding(player: PlayerDriver) {
 }
 
 const PLACES = [
-  { name: 'In an article', path: ARTICLE_PATH, start: '.guess', tags: '@desktop @quick' },
+  { name: 'In an article', path: ARTICLE_PATH, start: '.guess', tags: '@desktop @quick @content' },
   {
     name: 'In a single column',
     path: ARTICLE_PATH,

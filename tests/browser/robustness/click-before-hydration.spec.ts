@@ -23,7 +23,7 @@ async function waitForHydration({ page, root }: PlayerDriver): Promise<void> {
   await expect.poll(ready).toBe('true');
 }
 
-test('A click before hydration is queued and then run @quick', async ({ page }) => {
+test('A click before hydration is queued and then run @quick @content', async ({ page }) => {
   const releaseScripts = await holdScripts(page);
   await openWithClockPaused(page);
   const player = new PlayerDriver(page);

@@ -1,4 +1,5 @@
 import { expect, test as base } from '@playwright/test';
+import { CONTENT_TAG, OWN_CONTENT_ADVICE } from '../../../tools/test-runner/supplied-content.ts';
 import { limitFrameRate } from './frame-rate.ts';
 
 // Playwright records a stack trace for every call, and passes each frame through a source map. Node
@@ -22,7 +23,7 @@ interface ErrorWatchFixture {
 export const test = base.extend<Options & ErrorWatchFixture>({
   expectedErrors: [[], { option: true }],
   watch: [
-    async ({ context, baseURL, expectedErrors }, use) => {
+    async ({ context, baseURL, expectedErrors }, use, { tags }) => {
       await limitFrameRate(context);
       const errors: string[] = [];
       context.on('console', (message) => {
@@ -39,6 +40,12 @@ export const test = base.extend<Options & ErrorWatchFixture>({
         // Navigating away aborts a page's pending requests, which is not a failure.
         const reason = request.failure()?.errorText ?? '';
         if (reason !== 'net::ERR_ABORTED') errors.push(`failed: ${request.url()} ${reason}`);
+      });
+      // Without its article, a test would only wait for its timeout.
+      context.on('response', (response) => {
+        const isMissingPage = response.status() === 404 && response.request().isNavigationRequest();
+        if (isMissingPage && tags.includes(`@${CONTENT_TAG}`))
+          void context.close({ reason: `${response.url()} is missing. ${OWN_CONTENT_ADVICE}` });
       });
       await use();
       const unexpected = errors.filter(

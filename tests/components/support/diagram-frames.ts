@@ -1,10 +1,10 @@
-import { loadScenario } from '#authoring';
 import { parseDuration, parseTimedAction, planOf } from '#model';
 import { narrateRun, type Frame } from '#presentation';
+import { loadTestScenario } from '../../model/support/test-scenarios.ts';
 
-/** Returns a built-in scenario's frame. All times count from the start of the scenario. */
+/** Returns a scenario's frame. All times count from the start of the scenario. */
 export function frameOf(scenario: string, when = '0s', ...lines: readonly string[]): Frame {
-  const plan = planOf(loadScenario(scenario));
+  const plan = planOf(loadTestScenario(scenario));
   const { start } = plan.scenario;
   const actions = lines.map((line) => ({
     at: start + parseDuration(line.split(' ')[0] ?? ''),

@@ -74,6 +74,7 @@ test.each([
 
 test.each([1557, 1558, 1562, 1658, 1659])(
   'witness event %i long before a loss of quorum shows that the witness failed first',
+  { tags: 'content' },
   (id) => {
     const { slugs } = analyze(event('3:00:00', 'N1', id, 'The witness resource failed.') + OUTAGE);
     expect(slugs[0]).toBe('witness-gone-then-a-node');

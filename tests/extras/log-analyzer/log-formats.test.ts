@@ -172,6 +172,10 @@ test.each([
     '[10/24/2008 2:17:15 PM] [1] [ERROR] Failed to bring cluster resource Network name (A) in cluster group A online.',
     'no-rights-to-the-name',
   ],
-])('an Exchange error without an event ID leads to its symptom: %s', (text, slug) => {
-  expect(analyze(text).slugs[0]).toBe(slug);
-});
+])(
+  'an Exchange error without an event ID leads to its symptom: %s',
+  { tags: 'content' },
+  (text, slug) => {
+    expect(analyze(text).slugs[0]).toBe(slug);
+  },
+);

@@ -22,7 +22,7 @@ test.each([
   ['afterwards', restart('9/14/2026 4:07:00 AM')],
   ['on another node', restart('9/14/2026 4:04:30 AM', 'N3')],
   ['without a time', `${RESTART}\n\n`],
-])('a restart %s does not explain the removal of a node', (_when, text) => {
+])('a restart %s does not explain the removal of a node', { tags: 'content' }, (_when, text) => {
   expect(analyze(text + removal).slugs).toContain('failed-over-by-itself');
 });
 
@@ -44,17 +44,21 @@ test('a requested stop of SQL Server explains the lost connection, and names no 
   );
 });
 
-test('quorum loss after a planned restart is still diagnosed', () => {
+test('quorum loss after a planned restart is still diagnosed', { tags: 'content' }, () => {
   const quorum = event('9/14/2026 4:05:12 AM', 'N1', 1177, '…');
   const { slugs } = analyze(restart('9/14/2026 4:04:30 AM') + removal + quorum);
   expect(slugs[0]).toBe('witness-gone-then-a-node');
 });
 
-test('incidents on different days are diagnosed separately, the latest first', () => {
-  const text = `2026-09-01 04:05:21.00 Server      Error: 19407, Severity: 16, State: 1.\n\n${removal}`;
-  expect(analyze(text).slugs[0]).toBe('failed-over-by-itself');
-  expect(analyze(text, { incidentIndex: 0 }).slugs[0]).toBe('lease-expired');
-});
+test(
+  'incidents on different days are diagnosed separately, the latest first',
+  { tags: 'content' },
+  () => {
+    const text = `2026-09-01 04:05:21.00 Server      Error: 19407, Severity: 16, State: 1.\n\n${removal}`;
+    expect(analyze(text).slugs[0]).toBe('failed-over-by-itself');
+    expect(analyze(text, { incidentIndex: 0 }).slugs[0]).toBe('lease-expired');
+  },
+);
 
 test.each(['NT AUTHORITY\\NETWORK SERVICE', 'CONTOSO\\John Smith'])(
   'the requester %s is named in full',

@@ -11,14 +11,20 @@ const messages = readProductComparison().products.flatMap(({ slug, logMessages }
 const patterns = messages.map(({ message }) => splitAtPlaceholders(message));
 const analyzeText = (text: string) => analyze([parseLog(text, patterns)]);
 
-test('each product message is recognised, and only Windows products get a Windows diagnosis', () => {
-  for (const [index, { slug, message }] of messages.entries()) {
-    const line = `2026-12-14 03:12:00 1135 warning ${message.replaceAll(/<[^>]+>/g, '1177')}`;
-    const { productMessages, slugs, eventIds } = analyzeText(`${line}\n\nThe cluster logged 1069.`);
-    expect(productMessages, message).toContain(index);
-    expect(WINDOWS_PRODUCTS.includes(slug) ? [] : [...slugs, ...eventIds], message).toEqual([]);
-  }
-});
+test(
+  'each product message is recognised, and only Windows products get a Windows diagnosis',
+  { tags: 'content' },
+  () => {
+    for (const [index, { slug, message }] of messages.entries()) {
+      const line = `2026-12-14 03:12:00 1135 warning ${message.replaceAll(/<[^>]+>/g, '1177')}`;
+      const { productMessages, slugs, eventIds } = analyzeText(
+        `${line}\n\nThe cluster logged 1069.`,
+      );
+      expect(productMessages, message).toContain(index);
+      expect(WINDOWS_PRODUCTS.includes(slug) ? [] : [...slugs, ...eventIds], message).toEqual([]);
+    }
+  },
+);
 
 test('healthy and unrelated logs contain no product message', () => {
   const texts = [...Object.values(cases.withoutCause), 'The job cannot run anywhere.'];

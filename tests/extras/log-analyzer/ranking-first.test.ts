@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { SAMPLE_LOG } from '#components/extras/log-analyzer/sample-log.ts';
 import { analyze } from './support/analyze.ts';
 
-test('a cause that explains every finding comes before them', () => {
+test('a cause that explains every finding comes before them', { tags: 'content' }, () => {
   expect(analyze(SAMPLE_LOG).isRankingFirst).toBe(true);
 });
 

@@ -116,19 +116,23 @@ test('an excerpt without a recognised entry still has its times, and its error i
   expect(notes[0]).toContain('“ERR [RCM] Something new”');
 });
 
-test('after a crash and a loss of quorum, the causes of quorum loss rank above a normal failover', () => {
-  const event = (time: string, id: number, source = 'FailoverClustering'): string =>
-    `ProviderName : Microsoft-Windows-${source}\nTimeCreated : 9/14/2026 ${time} AM\nId : ${id}\n\n`;
-  const crash = event('4:05:11', 1135) + event('4:08:12', 41, 'Kernel-Power');
-  expect(analyze(crash).slugs).toEqual(['failed-over-by-itself']);
-  const quorumLoss = event('4:05:17', 1564) + event('4:05:19', 1177);
-  const replicaTimeout = errorLogLine('04:05:08', 'Error: 35206, Severity: 16, State: 1.');
-  expect(analyze(crash + quorumLoss + replicaTimeout).slugs).toEqual([
-    'witness-gone-then-a-node',
-    'other-machine-had-the-vote',
-    'failed-over-by-itself',
-  ]);
-});
+test(
+  'after a crash and a loss of quorum, the causes of quorum loss rank above a normal failover',
+  { tags: 'content' },
+  () => {
+    const event = (time: string, id: number, source = 'FailoverClustering'): string =>
+      `ProviderName : Microsoft-Windows-${source}\nTimeCreated : 9/14/2026 ${time} AM\nId : ${id}\n\n`;
+    const crash = event('4:05:11', 1135) + event('4:08:12', 41, 'Kernel-Power');
+    expect(analyze(crash).slugs).toEqual(['failed-over-by-itself']);
+    const quorumLoss = event('4:05:17', 1564) + event('4:05:19', 1177);
+    const replicaTimeout = errorLogLine('04:05:08', 'Error: 35206, Severity: 16, State: 1.');
+    expect(analyze(crash + quorumLoss + replicaTimeout).slugs).toEqual([
+      'witness-gone-then-a-node',
+      'other-machine-had-the-vote',
+      'failed-over-by-itself',
+    ]);
+  },
+);
 
 test.each([
   ['error 5', 1],

@@ -32,7 +32,7 @@ test.each(['Event ID: 1135, 1177', 'Event ID: 1135 and 1177'])('%j looks up both
 test.each([
   ['1561', 'shut-down-one-by-one'],
   ['5398', 'cluster-does-not-start'],
-])('%s suggests the symptom that mentions it', (text, slug) => {
+])('%s suggests the symptom that mentions it', { tags: 'content' }, (text, slug) => {
   expect(analyze(text)).toMatchObject({ slugs: [slug], notes: [] });
 });
 

@@ -27,16 +27,20 @@ test('every stated cause has advice for Windows Server 2003, unless its messages
   ]);
 });
 
-test('every symptom has advice for Windows Server 2003, unless it is about a DAG or an availability group', () => {
-  const symptoms = knowledgeBase.causes.filter(({ check, now, later }) =>
-    [check, now, later].some((advice) => lacksAlternative(advice)),
-  );
-  expect(symptoms.map(({ slug }) => slug)).toEqual([
-    'databases-do-not-mount',
-    'replica-does-not-connect',
-    'secondary-silent',
-  ]);
-});
+test(
+  'every symptom has advice for Windows Server 2003, unless it is about a DAG or an availability group',
+  { tags: 'content' },
+  () => {
+    const symptoms = knowledgeBase.causes.filter(({ check, now, later }) =>
+      [check, now, later].some((advice) => lacksAlternative(advice)),
+    );
+    expect(symptoms.map(({ slug }) => slug)).toEqual([
+      'databases-do-not-mount',
+      'replica-does-not-connect',
+      'secondary-silent',
+    ]);
+  },
+);
 
 test('the advice for the cluster events below 1500, which older versions share, works on Windows Server 2003', () => {
   const rows = [...parseEventIdTable(readFileSync('src/extras/log-analyzer/event-ids.md', 'utf8'))];

@@ -1,4 +1,5 @@
 // Links from other sites rely on every anchor that a release has published.
+/** @module-tag content */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { fallbackAnchors } from '#components/site/redirect-anchor.ts';

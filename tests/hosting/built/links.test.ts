@@ -1,13 +1,16 @@
 // Checks the links in every built page and every Markdown export.
 import { expect, test } from 'vitest';
+import { readSiteSettings } from '#authoring';
 import { brokenLinks, createLinkChecker } from '../support/links.ts';
 import { files, pages, site } from '../support/pages.ts';
 
-const checkLink = createLinkChecker(site);
+const siteUrl = process.env['SITE_URL'] || readSiteSettings().settings.url;
+const basePath = siteUrl ? new URL(siteUrl).pathname.replace(/\/?$/, '/') : '/';
+const checkLink = createLinkChecker(site, basePath);
 
 test('every link, fragment and file that a page refers to exists', () => {
   expect(pages.length).toBeGreaterThan(10);
-  expect(brokenLinks(site)).toEqual([]);
+  expect(brokenLinks(site, basePath)).toEqual([]);
 });
 
 const markdownExports = [...files].filter(([path]) => path.endsWith('.md'));

@@ -1,7 +1,9 @@
 // Checks the structure and metadata that screen readers, feeds and old links rely on.
-import { readGlossary } from '#authoring';
+import { readGlossary, readSiteSettings } from '#authoring';
 import { expect, test } from 'vitest';
 import { PLACEHOLDER_ORIGIN, redirects, pages } from '../support/pages.ts';
+
+const { name = 'Pull the Plug' } = readSiteSettings().settings;
 
 test('every page has one h1 and skips no heading level', () => {
   for (const { address, tree } of pages) {
@@ -18,25 +20,31 @@ test('every page has one h1 and skips no heading level', () => {
 
 test('every page has a title, a description, Open Graph tags and a feed link', () => {
   for (const { address, tree } of pages.filter((page) => page.address !== '/404.html')) {
-    expect(tree.querySelector('title')?.text, address).toContain('Pull the Plug');
+    expect(tree.querySelector('title')?.text, address).toContain(name);
     const metaContent = (key: string): string | undefined =>
       tree.querySelector(`[name="${key}"], [property="${key}"]`)?.getAttribute('content');
     for (const key of ['description', 'og:title', 'og:type']) {
       expect(metaContent(key), `${key} of ${address}`).toMatch(/\S/);
     }
     expect(tree.querySelector('link[type="application/atom+xml"]'), address).not.toBeNull();
-    // Absolute URLs are emitted only when the build is given the site URL.
-    expect(tree.querySelector('link[rel=canonical]'), address).toBeNull();
-    expect(metaContent('og:image'), address).toBeUndefined();
   }
 });
 
+test('without a site URL, no page has an absolute URL', { tags: 'content' }, () => {
+  for (const { address, tree } of pages)
+    expect(
+      tree.querySelector('link[rel=canonical], [property="og:image"], [name="og:image"]'),
+      address,
+    ).toBeNull();
+});
+
+test('the singular form of a tag’s URL redirects', { tags: 'content' }, () => {
+  expect(redirects.find(({ address }) => address === '/tag/scc/')?.redirectTarget).toBe(
+    '/tags/scc/',
+  );
+});
+
 test('every redirect page has a fallback link to its target', () => {
-  const redirectPairs = redirects.map(({ address, redirectTarget }) => ({
-    from: address,
-    to: redirectTarget,
-  }));
-  expect(redirectPairs).toContainEqual({ from: '/tag/scc/', to: '/tags/scc/' });
   for (const { address, redirectTarget, tree } of redirects) {
     const links = tree.querySelectorAll('a').map((link) => link.getAttribute('href') ?? '');
     const linkTargets = links.map((link) => new URL(link, PLACEHOLDER_ORIGIN + address).pathname);

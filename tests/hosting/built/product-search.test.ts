@@ -1,4 +1,5 @@
 // Checks that searches about the compared products find the right section of the built site.
+/** @module-tag content */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';

@@ -36,7 +36,7 @@ test.each([
     /^NODE1 froze, so NODE2 took over\. An administrator repaired the public/,
   ],
   ['dag', '0s power-off MBX1; 5s power-on MBX1', /^MBX1 lost power, so MBX3 mounted [^.]*\.$/],
-])('in %s after %s, the cause is %s', (scenario, script, cause) => {
+])('in %s after %s, the cause is %s', { tags: 'content' }, (scenario, script, cause) => {
   expect(play(scenario, script).ending.cause).toMatch(cause);
 });
 
@@ -93,7 +93,7 @@ test.each(['one-server', 'lcr'])('in %s, a mount that starts the Store says so',
 test.each(['suspend-copy SQL2.sql', 'shut-down SQL2', 'crash SQL2.sql'])(
   'after "%s", the warning does not repeat the fault',
   (action) => {
-    const { cause, warning } = play('patch-order', `0s ${action}`).ending;
+    const { cause, warning } = play('three-replicas-and-witness', `0s ${action}`).ending;
     expect(cause).toContain('SQL2');
     expect(warning).toMatch(/^If SQL1 fails(?!.*SQL2)/);
   },

@@ -25,7 +25,7 @@ test.each([
   ['dag-two-sites', 'power-before-line', /^Split-brain/],
   ['ag-two-replicas', 'fail-twice', /failover limit/],
   ['patch-night', 'driver', /SQL1 had no quorum while SQL2 restarted/],
-])('%s, %s: the ending is short and says %s', (scenario, id, expected) => {
+])('%s, %s: the ending is short and says %s', { tags: 'content' }, (scenario, id, expected) => {
   const script = getById(loadScenario(scenario).tries, id).do;
   const { ending } = playFrom(startOf(scenario, ...script));
   expect(textOf(ending)).toMatch(expected);

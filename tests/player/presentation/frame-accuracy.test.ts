@@ -18,7 +18,7 @@ test('the panel and the disk give the same percentage for a reseed', () => {
 test('a node that loses quorum keeps its own vote while the witness’s claimant restarts', () => {
   const { quorum, witness } = frameAfter(
     '25s',
-    'patch-night',
+    'two-replicas-and-witness',
     '0s cut SQL2.public',
     '1s mend SQL2.public',
     '8s restart SQL2',

@@ -9,7 +9,11 @@ test.each(CORE_SCENARIOS)('in %s, the main button repairs the loss of the active
 
 test.each([
   ['dag', 'logs', ['0s power-off MBX3', '5m fail DB4.MBX1']],
-  ['patch-order', 'commits', ['0s shut-down SQL2', '5m power-off SQL1', '15m power-on SQL2']],
+  [
+    'three-replicas-and-witness',
+    'commits',
+    ['0s shut-down SQL2', '5m power-off SQL1', '15m power-on SQL2'],
+  ],
 ] as const)('in %s, a forced recovery loses the %s that its button promises', (id, unit, lines) => {
   const start = startOf(id, ...lines);
   const { next, alternative } = playFrom(start).ending;

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { loadScenario } from '#authoring';
 import { actionsOfScriptedRun, planOf } from '#model';
 import { describeFrame, narrateRun, witnessIntervalsOf } from '#presentation';
 import { cluster } from '../../model/support/cluster.ts';
 import { START } from '../../model/support/scenario.ts';
+import { loadTestScenario } from '../../model/support/test-scenarios.ts';
 import { frameOfExecution } from './support/frames.ts';
 
 const quorum = 'node-and-file-share-majority';
@@ -115,7 +115,7 @@ test('the vote of the witness is lost to a node that the other node has dropped 
 });
 
 function frameOf(scenario: string, seconds: number, ...actions: string[]) {
-  const plan = planOf(loadScenario(scenario));
+  const plan = planOf(loadTestScenario(scenario));
   const run = narrateRun({ plan, actions: actionsOfScriptedRun(plan, { do: actions }) });
   return run.frameAt(plan.scenario.start + seconds * 1_000);
 }
@@ -127,7 +127,7 @@ test('the majority stays in view when an owner that it has dropped wakes up', ()
 
 test('a joining node counts only if its vote helped to form the cluster', () => {
   const restarts = ['0s restart SQL1', '0s restart SQL2', '0s restart SQL3'];
-  expect(frameOf('patch-order', 40, ...restarts).votes).toMatchObject({
+  expect(frameOf('three-replicas-and-witness', 40, ...restarts).votes).toMatchObject({
     counted: 3,
     hasRemovedVote: false,
   });
@@ -151,7 +151,7 @@ test('a forced partition and the original one each have a tally', () => {
 test('the witness is unavailable while every booted node is outdated', () => {
   const stops = ['0s shut-down SQL3', '2m shut-down SQL2', '4m shut-down SQL1'];
   const frame = frameOf(
-    'starting-again-share',
+    'three-replicas-and-witness',
     700,
     ...stops,
     '10m power-on SQL2',

@@ -1,3 +1,4 @@
+/** @module-tag content */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { parseHtmlPage } from '#hosting';

@@ -90,7 +90,7 @@ describe('Atom', () => {
     ]);
   });
 
-  test('the Atom feed includes only the first 40 articles', () => {
+  test('the Atom feed includes only the first 40 articles', { tags: 'content' }, () => {
     const articles = Array.from({ length: 100 }, (_, index) => articleFixture(`post-${index}`));
     const ids = texts(parse(renderAtomFeed({ ...feed, articles }, undefined)), 'entry > id');
     expect(ids).toHaveLength(40);

@@ -1,3 +1,4 @@
+/** @module-tag content */
 import { expect, test } from 'vitest';
 import { MAX_LINK_LENGTH } from '#presentation';
 import {

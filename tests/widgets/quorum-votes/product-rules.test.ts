@@ -160,14 +160,18 @@ test('the votes in a Patroni cluster are attributed to etcd', () => {
   );
 });
 
-test('each share link on a product page opens the quorum simulation with that product', () => {
-  const links = readProductComparison()
-    .topics.flatMap(({ simulations }) => simulations)
-    .filter(({ link }) => link.includes('#quorum-simulator='));
-  expect(
-    links.map(({ link }) => parseQuorumRun(link.slice(link.indexOf('=') + 1))?.design.product),
-  ).toEqual(links.map(({ product }) => product));
-});
+test(
+  'each share link on a product page opens the quorum simulation with that product',
+  { tags: 'content' },
+  () => {
+    const links = readProductComparison()
+      .topics.flatMap(({ simulations }) => simulations)
+      .filter(({ link }) => link.includes('#quorum-simulator='));
+    expect(
+      links.map(({ link }) => parseQuorumRun(link.slice(link.indexOf('=') + 1))?.design.product),
+    ).toEqual(links.map(({ product }) => product));
+  },
+);
 
 test('the table of tolerated failures has no witness columns for a product without a witness', () => {
   const { headings, rows } = failureToleranceTable('etcd');

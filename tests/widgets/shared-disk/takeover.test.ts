@@ -22,6 +22,6 @@ test('only the quorum disk passes both failures', () => {
   ]);
 });
 
-test('the figure agrees with the arbitration sequence that follows it', () => {
+test('the figure agrees with the arbitration sequence that follows it', { tags: 'content' }, () => {
   expect(takeoverResultsOf(loadScenario('scc-arbitration'))).toEqual(results);
 });

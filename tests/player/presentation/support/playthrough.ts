@@ -1,7 +1,7 @@
 // Plays runs as the player does: act, play to the stop time, and show the ending.
-import { loadScenario } from '#authoring';
 import { actionsOfScriptedRun, parseAction, planOf, type Instant } from '#model';
 import { endingAt, narrateRun, stopTimesOf, type Ending, type NarratedRun } from '#presentation';
+import { loadTestScenario } from '../../../model/support/test-scenarios.ts';
 
 export interface Position {
   readonly run: NarratedRun;
@@ -31,7 +31,7 @@ export function playFrom({ run, at: from }: Position): Stop {
 
 /** Returns the start of a run with the given timed actions. */
 export function startOf(scenario: string, ...lines: readonly string[]): Position {
-  const plan = planOf(loadScenario(scenario));
+  const plan = planOf(loadTestScenario(scenario));
   const run = narrateRun({ plan, actions: actionsOfScriptedRun(plan, { do: lines }) });
   return { run, at: plan.scenario.start };
 }
@@ -77,7 +77,7 @@ export function followButton(
 /** Plays a scripted run, or timed actions that are separated by semicolons, past the last action. */
 export function play(scenario: string, script: string): Stop {
   const lines =
-    loadScenario(scenario).tries.find(({ id }) => id === script)?.do ?? script.split('; ');
+    loadTestScenario(scenario).tries.find(({ id }) => id === script)?.do ?? script.split('; ');
   const { run } = startOf(scenario, ...lines);
   return playFrom({ run, at: run.execution.run.actions.at(-1)?.at ?? 0 });
 }

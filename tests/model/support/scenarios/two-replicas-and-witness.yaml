@@ -1,0 +1,6 @@
+title: Two replicas and a file share witness
+version: 1
+extends: ag-two-replicas
+quorum: node-and-file-share-majority
+witness: { id: share, name: File share, network: public }
+parameters: { bootDuration: 17s }
