@@ -18,7 +18,7 @@ function canonicalRunKey(plan: Plan, timedActions: readonly string[]): string {
 }
 
 function scriptedRunsWithIds(scriptedRuns: readonly Try[], ids: readonly string[]): readonly Try[] {
-  return ids.flatMap((id) => scriptedRuns.find((one) => one.id === id) ?? []);
+  return ids.flatMap((id) => scriptedRuns.find((scriptedRun) => scriptedRun.id === id) ?? []);
 }
 
 /**
@@ -41,7 +41,9 @@ export function staticFallbackRunsOf(
     ? [{ id: `${id}-story`, title: first.label, timedActions: first.do }]
     : [];
   const singleActions = actions.map((text) => [`0s ${formatAction(parseAction(plan, text))}`]);
-  const scriptedActions = scriptedRunsWithIds(tries, scriptedRunIds).map((one) => one.do);
+  const scriptedActions = scriptedRunsWithIds(tries, scriptedRunIds).map(
+    (scriptedRun) => scriptedRun.do,
+  );
   for (const timedActions of [...singleActions, ...scriptedActions]) {
     const key = canonicalRunKey(plan, timedActions);
     if (runs.some((run) => canonicalRunKey(plan, run.timedActions) === key)) continue;

@@ -53,14 +53,13 @@ export function withoutWarnings(problems: readonly Problem[]): Problem[] {
 export function sortProblems(problems: readonly Problem[]): Problem[] {
   const unique = new Map(problems.map((problem) => [formatProblem(problem), problem]));
   return [...unique.values()].sort(
-    (one, other) =>
-      compare(one.file, other.file) || one.line - other.line || one.column - other.column,
+    (a, b) => compare(a.file, b.file) || a.line - b.line || a.column - b.column,
   );
 }
 
-function compare(one: string, other: string): number {
-  if (one === other) return 0;
-  return one < other ? -1 : 1;
+function compare(a: string, b: string): number {
+  if (a === b) return 0;
+  return a < b ? -1 : 1;
 }
 
 /** Thrown when content files are invalid. The message has one line for each problem. */

@@ -16,7 +16,7 @@ export function readSiteFiles(folder: string): SiteFile[] {
       path: relative(folder, file).split(sep).join('/'),
       bytes: readFileSync(file),
     }))
-    .sort((one, other) => (one.path < other.path ? -1 : 1));
+    .sort((a, b) => (a.path < b.path ? -1 : 1));
 }
 
 /** Returns the URL path of an HTML file, or undefined for other files. */

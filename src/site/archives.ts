@@ -42,11 +42,13 @@ export function topicArchivesOf(
     .map((topic) => ({
       ...topic,
       articles: articles.filter(({ tags, category }) =>
-        [...tags, category].some((one) => one?.kind === topic.kind && one.id === topic.id),
+        [...tags, category].some(
+          (articleTopic) => articleTopic?.kind === topic.kind && articleTopic.id === topic.id,
+        ),
       ),
     }))
     .filter((archive) => archive.articles.length > 0)
-    .sort((one, other) => one.title.localeCompare(other.title, siteConfiguration.language));
+    .sort((a, b) => a.title.localeCompare(b.title, siteConfiguration.language));
 }
 
 /** Returns a title such as "Articles tagged SCC" or "Articles in the Clusters category". */

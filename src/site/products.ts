@@ -49,7 +49,7 @@ export function detectionChartRows(products: readonly Product[]): DetectionChart
         timing ? [{ ...timing, name, evidence, path: productPath(slug, id) }] : [],
       ),
     )
-    .sort((one, other) => one.detection - other.detection);
+    .sort((a, b) => a.detection - b.detection);
 }
 
 /** True if a link leads to one of the articles. Authors may delete or unpublish any article. */

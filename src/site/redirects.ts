@@ -64,5 +64,5 @@ export function redirectsOf({
       ({ from }) => !hasOwnPage(from) && !aliases.some((alias) => alias.from === from),
     ),
   ];
-  return redirects.sort((one, other) => (one.from < other.from ? -1 : 1));
+  return redirects.sort((a, b) => (a.from < b.from ? -1 : 1));
 }

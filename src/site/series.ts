@@ -33,7 +33,7 @@ export function seriesPartsOf(
     return {
       ...part,
       number,
-      articles: partArticles.toSorted((one, other) => one.order - other.order),
+      articles: partArticles.toSorted((a, b) => a.order - b.order),
     };
   });
 }
@@ -201,7 +201,7 @@ export function articleNeighboursOf(
   const nextStep = next ? undefined : series?.next;
   const byDate =
     (next?.article ?? nextStep) ? [] : adjacentItems(articles, (article) => article.slug === slug);
-  const [newer, older] = byDate.map((one) => (linked.has(one) ? undefined : one));
+  const [newer, older] = byDate.map((article) => (linked.has(article) ? undefined : article));
   return { previous, next, nextStep, companions, older, newer };
 }
 

@@ -77,7 +77,9 @@ function checkGroup(cluster: ClusterState, group: ResolvedResourceGroup): Findin
   const partition = partitionHostingGroup(plan, world, group);
   const owner = getGroupState(partition, group).owner.value;
   const row = { part: group.id, cells: [group.name, nameOf(plan, owner)] };
-  const states = group.resources.map((one) => getResourceState(partition, one).state.value);
+  const states = group.resources.map(
+    (resource) => getResourceState(partition, resource).state.value,
+  );
   if (!isMember(getById(world.nodes, owner))) return { ...row, ...bad('Offline') };
   const lacksAddress = group === plan.quorum?.group && hasClusterAddressFailed(cluster);
   if (lacksAddress || states.includes('failed')) return { ...row, ...bad('Failed') };

@@ -67,7 +67,7 @@ export function designOf(scenario: Scenario): Design {
     return { siteIndex, role: isActive ? activeRole : otherRole, isActive, copies, site };
   });
   return {
-    servers: servers.toSorted((one, other) => one.siteIndex - other.siteIndex),
+    servers: servers.toSorted((a, b) => a.siteIndex - b.siteIndex),
     dataLabel: hasCopies || plan.databases.length > 0 ? 'Database' : 'Data',
     hasSharedStorage,
     hasOnlyBackup: isStandalone && !hasCopies && plan.databases.length > 0,

@@ -99,9 +99,7 @@ const secondsOf = ({ downtime }: FailureResult): number => Math.round(downtime /
 
 /** Sorts results by outcome, and then by downtime in whole seconds. */
 export const worstFirst = (results: readonly FailureResult[]): readonly FailureResult[] =>
-  results.toSorted(
-    (one, other) => severityOf(other) - severityOf(one) || secondsOf(other) - secondsOf(one),
-  );
+  results.toSorted((a, b) => severityOf(b) - severityOf(a) || secondsOf(b) - secondsOf(a));
 
 /** Lists the single failures and then the double failures, each worst first. */
 export function resultsOf({ singles, matrices }: FailureReport): readonly FailureResult[] {

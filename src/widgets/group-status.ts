@@ -20,7 +20,7 @@ export function resourceStatesOf(
 ): readonly (ResolvedResource & { readonly state: ResourceState })[] {
   const partition = partitionHostingGroup(plan, world, group);
   return group.resources
-    .toSorted((one, other) => (one.name < other.name ? -1 : 1))
+    .toSorted((a, b) => (a.name < b.name ? -1 : 1))
     .map((resource) => ({ ...resource, state: getResourceState(partition, resource).state.value }));
 }
 

@@ -56,7 +56,7 @@ test.each(['5m', '20m'])('a log disk that is replaced after %s is empty', (when)
     '30m',
     '0s fail L',
     ...['10m activate-copy SG1', `${when} repair L`].toSorted(
-      (one, other) => Number.parseInt(one) - Number.parseInt(other),
+      (a, b) => Number.parseInt(a) - Number.parseInt(b),
     ),
   );
   expect(copy?.logShipping.sides[0]).toMatchObject({ role: 'former', logs: [] });

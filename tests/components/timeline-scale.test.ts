@@ -83,7 +83,7 @@ test('an outage without an end leaves room after the last instant', () => {
 
 const arbitraryLandmarks = fc
   .uniqueArray(fc.nat(100 * HOUR), { minLength: 2, maxLength: 5 })
-  .map((instants) => instants.toSorted((one, other) => one - other));
+  .map((instants) => instants.toSorted((a, b) => a - b));
 const gapsOf = (places: readonly number[]): number[] =>
   places.slice(1).map((place, index) => place - (places[index] ?? 0));
 
@@ -107,7 +107,7 @@ test('each label has its width, a longer interval is never narrower, and break m
       expect(Math.min(...widths)).toBeGreaterThan(15.98);
       const byDuration = gapsOf(landmarks)
         .map((duration, index) => ({ duration, width: widths[index] ?? 0 }))
-        .toSorted((one, other) => one.duration - other.duration);
+        .toSorted((a, b) => a.duration - b.duration);
       expect(Math.min(...gapsOf(byDuration.map(({ width }) => width)))).toBeGreaterThan(-0.03);
       expect(breaks).toEqual(scaleOf(landmarks, end, isOpenEnded).breaks);
     }),

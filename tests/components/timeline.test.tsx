@@ -32,9 +32,11 @@ function renderTimeline(simulation: SimulationStore, isFollowing = false): Eleme
 test('moments that show the same time share one marker', () => {
   const { episode } = afterThreeRepairs().$view.get();
   assert(episode);
-  const times = new Set(episode.moments.map((one) => describeMomentTime(one, episode)));
+  const times = new Set(episode.moments.map((moment) => describeMomentTime(moment, episode)));
   expect(times.size).toBeLessThan(episode.moments.length);
-  expect(markersOf(episode).map((one) => describeMomentTime(one, episode))).toEqual([...times]);
+  expect(markersOf(episode).map((marker) => describeMomentTime(marker, episode))).toEqual([
+    ...times,
+  ]);
 });
 
 test('the fault, the repair, the return of service and the loss are labelled first, and then the latest', () => {

@@ -57,12 +57,16 @@ test('an article is labelled with its part number, even if an earlier part has s
     seriesArticleFixture('next', 1, '2026-11-24', 2),
     seriesArticleFixture('alone', 2),
   ];
-  const parts = plannedParts.map((one, index) => (index === 1 ? { ...one, short: 'LCR' } : one));
+  const parts = plannedParts.map((part, index) => (index === 1 ? { ...part, short: 'LCR' } : part));
   const series = buildSeries('availability', { title: 'A', description: 'B', parts }, articles);
-  expect(articles.map((one) => seriesPositionOf(series, one))).toEqual(['1 of 3', '1b', '2 of 3']);
-  expect([...articles, articleFixture('loose')].map((one) => seriesLabelOf([series], one))).toEqual(
-    ['Part 1', 'Companion to part 1', 'Part 2 · LCR', undefined],
-  );
+  expect(articles.map((article) => seriesPositionOf(series, article))).toEqual([
+    '1 of 3',
+    '1b',
+    '2 of 3',
+  ]);
+  expect(
+    [...articles, articleFixture('loose')].map((article) => seriesLabelOf([series], article)),
+  ).toEqual(['Part 1', 'Companion to part 1', 'Part 2 · LCR', undefined]);
   const other = buildSeries('other', { title: 'C', description: 'D', parts }, articles);
   expect(seriesLabelOf([other, series], { slug: 'first' })).toBe('Part 1 · A');
 });

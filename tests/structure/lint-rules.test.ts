@@ -91,8 +91,8 @@ afterAll(() => rmSync(folder, { recursive: true }));
 function brokenRulesIn(path: string): string[] {
   const lineOf = ({ labels }: Diagnostic): number => labels[0]?.span.line ?? 0;
   return diagnostics
-    .filter((one) => pathOf(one) === path)
-    .toSorted((first, second) => lineOf(first) - lineOf(second))
+    .filter((diagnostic) => pathOf(diagnostic) === path)
+    .toSorted((a, b) => lineOf(a) - lineOf(b))
     .map(({ code }) => code);
 }
 

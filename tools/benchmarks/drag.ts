@@ -48,7 +48,7 @@ async function measureDrag(page: Page, slider: Locator): Promise<number[]> {
       steps: MOVES_PER_SWEEP,
     });
   await page.mouse.up();
-  return (await times.jsonValue()).toSorted((one, other) => one - other);
+  return (await times.jsonValue()).toSorted((a, b) => a - b);
 }
 
 /** Pulls the plug and keeps moving it, while the failover plays. */
@@ -65,7 +65,7 @@ async function measurePlug(page: Page): Promise<number[]> {
     });
   await page.mouse.up();
   await page.locator('[data-plug="out"]').waitFor();
-  return (await times.jsonValue()).toSorted((one, other) => one - other);
+  return (await times.jsonValue()).toSorted((a, b) => a - b);
 }
 
 /** Measures a figure that has buttons instead of a slider. */
@@ -74,7 +74,7 @@ async function measureClicks(page: Page, buttons: Locator): Promise<number[]> {
   const times = await page.evaluateHandle(recordUpdateTimes, 'click');
   for (let sweep = 0; sweep < SWEEPS; sweep += 1)
     for (const button of await buttons.all()) await button.click();
-  return (await times.jsonValue()).toSorted((one, other) => one - other);
+  return (await times.jsonValue()).toSorted((a, b) => a - b);
 }
 
 const folder =

@@ -18,7 +18,7 @@ const results = ALL_DESIGNS.flatMap((design) => {
     const { user, system } = process.threadCpuUsage(before);
     return { name: `${design}: ${action}`, ms: (user + system) / 1_000 };
   });
-}).toSorted((one, other) => other.ms - one.ms);
+}).toSorted((a, b) => b.ms - a.ms);
 
 printHeading(`The ending after each of ${results.length} menu actions`);
 printMeasurement('median', medianOf(results.map(({ ms }) => ms)), 'ms');

@@ -5,7 +5,7 @@ export function cpuMs(): number {
 }
 
 export function medianOf(values: readonly number[]): number {
-  return values.toSorted((one, other) => one - other)[values.length >> 1] ?? Number.NaN;
+  return values.toSorted((a, b) => a - b)[values.length >> 1] ?? Number.NaN;
 }
 
 const ROUNDS = 11;

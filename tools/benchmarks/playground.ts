@@ -40,7 +40,7 @@ function sampleInNewProcess(code: string): Sample {
 
 function reportCluster(code: string): void {
   const samples = Array.from({ length: SAMPLES }, () => sampleInNewProcess(code));
-  const median = (key: keyof Sample): number => medianOf(samples.map((one) => one[key]));
+  const median = (key: keyof Sample): number => medianOf(samples.map((timing) => timing[key]));
   printHeading(`Failure analysis of ${code}, from a cold start`);
   printMeasurement('first row', median('firstRow'), 'ms', 'target: at most 500');
   printMeasurement(

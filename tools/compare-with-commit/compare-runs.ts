@@ -75,7 +75,7 @@ function transcriptOf(checkout: Checkout, script: RunScript): readonly string[] 
     const { run, occurrences, refusals, steadyAt } = executeScript(checkout, script);
     const { sentenceFor } = checkout.product;
     return [
-      ...occurrences.map((one) => JSON.stringify({ ...one, ...sentenceFor(run.plan, one) })),
+      ...occurrences.map((event) => JSON.stringify({ ...event, ...sentenceFor(run.plan, event) })),
       ...refusals.map(({ at, reason }) => JSON.stringify({ at, ...reason })),
       `steady at ${steadyAt}`,
     ];

@@ -70,10 +70,10 @@ export function compareSites(baselineSite: string, currentSite: string): Compari
     } else if (before.length !== after.length)
       differences.push(`${name}: ${after.length > before.length ? 'added' : 'removed'}`);
     else {
-      const fileDifferences = before.map((one, index) =>
-        differenceIn(name, one, after[index] ?? one),
+      const fileDifferences = before.map((file, index) =>
+        differenceIn(name, file, after[index] ?? file),
       );
-      const [first] = fileDifferences.filter((one) => one !== null);
+      const [first] = fileDifferences.filter((difference) => difference !== null);
       if (first !== undefined) differences.push(`${name}\n${first}`);
     }
   }

@@ -50,7 +50,7 @@ function buildGraph(checker: ts.TypeChecker, exported: readonly Feature[]): ApiG
   const unions = new Map<string, { index: number; variants: readonly ts.Type[] }>();
   const indexOf = (types: readonly ts.Type[]): number => {
     const variants = variantsOf(checker, types);
-    const key = String(variants.map(idOf).sort((one, other) => one - other));
+    const key = String(variants.map(idOf).sort((a, b) => a - b));
     const union = unions.get(key) ?? { index: unions.size, variants };
     unions.set(key, union);
     return union.index;

@@ -87,17 +87,17 @@ export function slowestTestFiles(
   const durations = paths.flatMap((path): TestFileDuration[] => {
     const { testResults = [], suites = [] } = (readReport(path) ?? {}) as ReportDetails;
     return [
-      ...testResults.map((one) => ({
-        file: relative(projectRoot, one.name),
-        seconds: (one.endTime - one.startTime) / 1000,
+      ...testResults.map((result) => ({
+        file: relative(projectRoot, result.name),
+        seconds: (result.endTime - result.startTime) / 1000,
       })),
-      ...suites.map((one) => ({
-        file: join('tests/browser', one.file),
-        seconds: durationOf(one) / 1000,
+      ...suites.map((suite) => ({
+        file: join('tests/browser', suite.file),
+        seconds: durationOf(suite) / 1000,
       })),
     ];
   });
-  return durations.toSorted((one, other) => other.seconds - one.seconds).slice(0, limit);
+  return durations.toSorted((a, b) => b.seconds - a.seconds).slice(0, limit);
 }
 
 function readReport(path: string): unknown {

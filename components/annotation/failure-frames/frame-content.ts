@@ -52,8 +52,9 @@ export function playableStateOf(marker: HTMLElement, plan: Plan): PlayableState 
   if (!state.actions || !first) return undefined;
   const { actions, at } = state;
   const scriptedRun = plan.scenario.tries.find(
-    (one) =>
-      buildShareLinkFragment({ plan, actions: actionsOfScriptedRun(plan, one) }, at) === fragment,
+    (candidate) =>
+      buildShareLinkFragment({ plan, actions: actionsOfScriptedRun(plan, candidate) }, at) ===
+      fragment,
   );
   if (!scriptedRun && actions.length > 1) return undefined;
   const run = scriptedRun ? runTimedActions(plan, scriptedRun.do) : narrateRun({ plan, actions });

@@ -72,14 +72,15 @@ function markSubject(block: HTMLElement, finder: MentionFinder, subject: string)
     const isSamePart = finder.count([subject, words.getAttribute('data-mention') ?? '']) === 1;
     return isSamePart && words.closest('p, li') === block && !words.closest('.do');
   });
-  const words = mentions.find((one) => one.hasAttribute('data-chosen-focus')) ?? mentions[0];
+  const words =
+    mentions.find((mention) => mention.hasAttribute('data-chosen-focus')) ?? mentions[0];
   words?.setAttribute('data-subject', '');
 }
 
 /** Returns an attribute of the block, or of a marker in its own text. */
 function markerAttribute(block: HTMLElement, attribute: string): string | undefined {
   const markers = block.querySelectorAll(`[${attribute}]`);
-  const marker = markers.find((one) => one.closest('p, li') === block) ?? block;
+  const marker = markers.find((candidate) => candidate.closest('p, li') === block) ?? block;
   return marker.getAttribute(attribute);
 }
 

@@ -48,10 +48,12 @@ export function findSequence(
   );
   const lastCue = cuedIds
     .slice(0, procedure === -1 ? undefined : procedure)
-    .findLastIndex((ids) => ids.some((one) => pinnableIds.has(one)));
+    .findLastIndex((ids) => ids.some((cuedId) => pinnableIds.has(cuedId)));
   if (lastCue < firstCue) return null;
   // A marker on its own line describes the next block.
   const described = lastCue + Number(blocks[lastCue]?.matches('span'));
-  const end = blocks.findIndex((one, index) => index > described && !one.matches('.failure-frame'));
+  const end = blocks.findIndex(
+    (block, index) => index > described && !block.matches('.failure-frame'),
+  );
   return { start, end: end === -1 ? blocks.length : end };
 }

@@ -34,7 +34,7 @@ export function ResultTables({ report: { singles, matrices }, results }: ResultT
   );
   // A result from the documentation has no run to watch, so it follows those that have one.
   const rows = singles.toSorted(
-    (one, other) => Number(one.runs.length === 0) - Number(other.runs.length === 0),
+    (a, b) => Number(a.runs.length === 0) - Number(b.runs.length === 0),
   );
   return (
     <div class="result-tables" data-long-names={hasLongNames}>

@@ -30,7 +30,7 @@ interface SelectFieldProps<Value extends string> extends FieldProps {
 export function SelectField<Value extends string>(props: SelectFieldProps<Value>): VNode {
   const { value, options, placeholder = 'Choose…', onChange } = props;
   const id = useId();
-  const isChosen = options.some(([one]) => one === value);
+  const isChosen = options.some(([candidate]) => candidate === value);
   return (
     <Field id={id} {...props}>
       <select

@@ -7,7 +7,7 @@ const usedByPage = new WeakMap<object, readonly string[]>();
 function takeId(page: object, id: string): string {
   const used = [...(usedByPage.get(page) ?? []), id];
   usedByPage.set(page, used);
-  const count = used.filter((one) => one === id).length;
+  const count = used.filter((other) => other === id).length;
   return count > 1 ? `${id}-${count}` : id;
 }
 

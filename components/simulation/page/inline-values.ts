@@ -29,7 +29,9 @@ function readingUpdater(element: HTMLElement): (plan: Plan) => void {
   const original = element.textContent;
   const { run: id, after } = element.dataset;
   return (plan) => {
-    const scripted = plan.scenario.tries.find((one) => id === undefined || one.id === id);
+    const scripted = plan.scenario.tries.find(
+      (scriptedRun) => id === undefined || scriptedRun.id === id,
+    );
     if (!scripted) return;
     const narratedRun = narrateRun({ plan, actions: actionsOfScriptedRun(plan, scripted) });
     const delay = after === undefined ? undefined : Number(after);

@@ -47,7 +47,7 @@ function withSessionStorage(use: (storage: Storage) => string | null | void): st
 const isHistoryNavigation = (): boolean =>
   performance
     .getEntriesByType('navigation')
-    .some((one) => 'type' in one && one.type === 'back_forward');
+    .some((entry) => 'type' in entry && entry.type === 'back_forward');
 
 /**
  * Saves the run on leaving the page and restores it on going back. An embedded simulation stores

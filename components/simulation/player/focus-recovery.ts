@@ -16,7 +16,9 @@ export function useFocusRecovery(): RefObject<HTMLElement> {
   // This is read before the update, because playback can remove a button without a click.
   const focused = root.current?.contains(document.activeElement) ? document.activeElement : null;
   useLayoutEffect(() => {
-    const wasRemoved = [lastClicked.current, focused].some((one) => one?.isConnected === false);
+    const wasRemoved = [lastClicked.current, focused].some(
+      (element) => element?.isConnected === false,
+    );
     if (focused?.closest('[hidden]') || (wasRemoved && document.activeElement === document.body))
       root.current?.querySelector<HTMLElement>('.playback .play')?.focus({ preventScroll: true });
     if (wasRemoved) lastClicked.current = null;

@@ -19,11 +19,11 @@ function GraphTable({ resources, arrows }: DependencyGraph): VNode {
   const columns = countTo(Math.max(0, ...resources.map(({ column, colSpan }) => column + colSpan)));
   const cellAt = (row: number, column: number): VNode | null => {
     const cell = cells.find(
-      (one) =>
-        one.row <= row &&
-        row < one.row + one.rowSpan &&
-        one.column <= column &&
-        column < one.column + one.colSpan,
+      (candidate) =>
+        candidate.row <= row &&
+        row < candidate.row + candidate.rowSpan &&
+        candidate.column <= column &&
+        column < candidate.column + candidate.colSpan,
     );
     if (!cell) return <td key={column} aria-hidden="true" />;
     if (cell.row !== row || cell.column !== column) return null;

@@ -39,7 +39,7 @@ function arrowsOf(boxes: readonly ResourceBoxView[]): GraphArrow[] {
   for (const column of countTo(columnCount)) {
     const chain = boxes
       .filter(({ gridArea: [left, , right] }) => left <= column + 1 && column + 1 < right)
-      .toSorted((one, other) => rowOf(one) - rowOf(other));
+      .toSorted((a, b) => rowOf(a) - rowOf(b));
     for (const [index, to] of chain.entries()) {
       const from = chain[index + 1];
       if (!from) continue;
@@ -86,7 +86,7 @@ export function dependencyGraphOf(
 /** Returns the text alternative of the graph, in the order in which the resources start. */
 export function describeDependencyGraph({ resources }: DependencyGraph): string {
   return resources
-    .toSorted((one, other) => other.row - one.row || one.column - other.column)
+    .toSorted((a, b) => b.row - a.row || a.column - b.column)
     .map(({ box, dependencies, state, failure }) => {
       const needs = describeList(dependencies.map(({ label }) => label));
       return `${box.label} (${failure ? `${failure}, then ` : ''}${state})${needs && ` depends on ${needs}`}.`;

@@ -43,14 +43,14 @@ interface ProtectionFigureProps {
 export function ProtectionFigure({ id, initial, results }: ProtectionFigureProps): VNode {
   const [spares, setSpares] = useTextSettings(id, initial, (named) => named.spares ?? 'none');
   const { design, hasServer, hasCopy, lesson } = PROTECTION_DESIGNS[spares];
-  const cases = results[spares].map((one) => ({
-    id: one.fault,
-    title: PROTECTION_FAILURES[one.fault],
-    picture: <ResponsiveDrawing animationKey={spares} state={one.state} />,
+  const cases = results[spares].map((result) => ({
+    id: result.fault,
+    title: PROTECTION_FAILURES[result.fault],
+    picture: <ResponsiveDrawing animationKey={spares} state={result.state} />,
     verdict: {
-      tone: one.tone,
-      text: one.verdict,
-      details: [one.loss || one.remedy],
+      tone: result.tone,
+      text: result.verdict,
+      details: [result.loss || result.remedy],
     },
   }));
   return (

@@ -53,7 +53,9 @@ function ResultTable({ reviews }: { readonly reviews: readonly NamedReview[] }):
             {reviews.map((review) => (
               <td
                 key={review.name}
-                data-missed={review.missedTargets.some((one) => target && target in one)}
+                data-missed={review.missedTargets.some(
+                  (missedTarget) => target && target in missedTarget,
+                )}
               >
                 {describe(review)}
               </td>

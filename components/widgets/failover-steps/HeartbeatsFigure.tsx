@@ -81,7 +81,7 @@ interface HeartbeatsFigureProps {
 /** Applies the reader's heartbeat threshold to a power failure and a short hang. */
 export function HeartbeatsFigure({ id, name, initial, results }: HeartbeatsFigureProps): VNode {
   const all = useMemo(() => JSON.parse(results) as readonly ThresholdResult[], [results]);
-  const thresholds = all.map((one) => one.threshold);
+  const thresholds = all.map((result) => result.threshold);
   const standard = all.find(({ isDefault }) => isDefault)?.threshold ?? 0;
   const [threshold, setThreshold] = useTextSettings(id, initial, (named) =>
     Number(named.threshold ?? standard),

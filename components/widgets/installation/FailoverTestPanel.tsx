@@ -130,7 +130,7 @@ type TestVerdict = 'passed' | 'failed' | 'inapplicable';
 const VERDICT_TONES = { passed: 'online', failed: 'failed', inapplicable: 'offline' } as const;
 
 function verdictOf(cluster: Scenario, reference: Scenario, id: string): TestVerdict {
-  if (!cluster.tries.some((one) => one.id === id)) return 'inapplicable';
+  if (!cluster.tries.some((scriptedRun) => scriptedRun.id === id)) return 'inapplicable';
   return isWorseTestResult(runFailoverTest(cluster, id), runFailoverTest(reference, id))
     ? 'failed'
     : 'passed';

@@ -31,8 +31,9 @@ interface FailureDiagnosisProps {
 
 function stepOf(setting: InstallSetting): WizardStep {
   return (
-    ALL_WIZARD_STEPS.find(({ questions }) => questions.some((one) => one.question === setting)) ??
-    REVIEW_STEP
+    ALL_WIZARD_STEPS.find(({ questions }) =>
+      questions.some((question) => question.question === setting),
+    ) ?? REVIEW_STEP
   );
 }
 

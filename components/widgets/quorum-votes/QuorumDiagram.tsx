@@ -54,7 +54,7 @@ interface VotingServerProps extends StateProps {
 
 function VotingServer({ quorumState, id, isActive }: VotingServerProps): VNode {
   const { cluster, design } = quorumState;
-  const { isOn = false, site = 'first' } = cluster.servers.find((one) => one.id === id) ?? {};
+  const { isOn = false, site = 'first' } = cluster.servers.find((server) => server.id === id) ?? {};
   const siteTone = siteToneOf(quorumState, site);
   const hasQuorum = isActive || siteTone === 'online';
   const [tone, contents] = !isOn

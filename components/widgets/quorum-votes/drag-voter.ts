@@ -5,7 +5,9 @@ const DRAG_THRESHOLD_PX = 8;
 
 function siteElementUnder({ clientX, clientY }: PointerEvent): HTMLElement | undefined {
   const found = document.elementsFromPoint(clientX, clientY);
-  return found.find((one): one is HTMLElement => 'site' in (one as HTMLElement).dataset);
+  return found.find(
+    (element): element is HTMLElement => 'site' in (element as HTMLElement).dataset,
+  );
 }
 
 /** Handles dragging a node or the witness to another site. A very short drag counts as a click. */

@@ -69,7 +69,8 @@ export function problemsIncludingFootnotes(
   const warnings = footnotesMissingFrom(tree, file)
     .flatMap(check)
     .filter(
-      ({ line, column }) => !problems.some((one) => one.line === line && one.column === column),
+      ({ line, column }) =>
+        !problems.some((problem) => problem.line === line && problem.column === column),
     )
     .map((problem) => ({ ...problem, isWarning: true }));
   return [...problems, ...warnings];

@@ -66,7 +66,7 @@ export function simulateOutcomes(scenarios: string): OutcomeRuns {
     rows: (plans[0]?.scenario.tries ?? []).map(({ id, label }) => ({
       label,
       runs: plans.flatMap((plan) => {
-        const scriptedRun = plan.scenario.tries.find((one) => one.id === id);
+        const scriptedRun = plan.scenario.tries.find((candidate) => candidate.id === id);
         return scriptedRun ? [runTimedActions(plan, scriptedRun.do)] : [];
       }),
     })),

@@ -45,8 +45,7 @@ function secondsIn(answer: string): number | undefined {
 export function sortedAnswers(right: string, wrong: string): readonly string[] {
   const rankOf = (answer: string): number => secondsIn(answer) ?? Number.MAX_VALUE;
   return [right.trim(), ...wrongAnswers(wrong)].toSorted(
-    (one, other) =>
-      rankOf(one) - rankOf(other) || one.localeCompare(other, 'en', { numeric: true }),
+    (a, b) => rankOf(a) - rankOf(b) || a.localeCompare(b, 'en', { numeric: true }),
   );
 }
 

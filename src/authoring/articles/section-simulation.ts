@@ -15,7 +15,7 @@ function simulationBeside(
 ): string | undefined {
   const previous = uses.slice(0, uses.indexOf(use)).findLast(isSimulation);
   const inSection = [previous, ...uses.filter(isSimulation)].find(
-    (one) => one?.section === use.section,
+    (candidate) => candidate?.section === use.section,
   );
   const simulation = inSection ?? previous;
   return simulation && idOfSimulation(simulation)?.value;

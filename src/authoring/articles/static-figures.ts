@@ -122,7 +122,8 @@ export function thumbnailProblems(
 }
 
 function phaseNumberProblems(stills: AttributeWithLocation | undefined): Problem[] {
-  if (!stills || stills.value.split(',').every((one) => /^[1-9]\d*$/.test(one.trim()))) return [];
+  if (!stills || stills.value.split(',').every((still) => /^[1-9]\d*$/.test(still.trim())))
+    return [];
   const message = `"${stills.value}" is not a list of phase numbers; use the form stills="1, 3, 6"`;
   return [{ ...stills.location, message }];
 }

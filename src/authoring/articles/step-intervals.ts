@@ -24,7 +24,7 @@ export function stepIntervalWarnings(
   if (!run || !place) return [];
   const plan = planOf(scenario);
   const actions = actionsOfScriptedRun(plan, getById(scenario.tries, run.value))
-    .toSorted((one, other) => one.at - other.at)
+    .toSorted((a, b) => a.at - b.at)
     .map((timed, _index, [first = timed]) => ({
       time: timed.at - first.at,
       text: withAuthorNames(plan, formatAction(timed.action)),

@@ -59,7 +59,9 @@ function timeProblems({ attributes: { run, at, from } }: MdxComponentUsage): Pro
   if (time && !run)
     return problemAt(time, 'a time needs a scripted run; add run="…" or remove the time');
   const end = at?.value === 'end' ? undefined : at;
-  const problems = [from, end].flatMap((one) => (one ? timeAttributeProblems(one) : []));
+  const problems = [from, end].flatMap((attribute) =>
+    attribute ? timeAttributeProblems(attribute) : [],
+  );
   if (problems.length > 0 || !from || !end) return problems;
   return parseTimeAfterFirstAction(from.value) > parseTimeAfterFirstAction(end.value)
     ? problemAt(

@@ -67,7 +67,7 @@ function readChecks({ checks }: ExerciseFile, plan: Plan, report: Report): Check
   };
   return checks.flatMap((name, index) => {
     const path = ['checks', index];
-    const id = CHECK_IDS.find((one) => one === name);
+    const id = CHECK_IDS.find((candidate) => candidate === name);
     if (!id) return report(path, `there is no check "${name}"; ${didYouMean(name, CHECK_IDS)}`);
     const { needs } = CHECKS[id];
     return needs && !has[needs]
@@ -128,7 +128,7 @@ export function convertExercise(
   const incident = [
     ...readActions(['hidden'], file.hidden, 'start', start),
     ...readActions(['scheduled'], file.scheduled, 'until', until),
-  ].toSorted((one, other) => one.after - other.after);
+  ].toSorted((a, b) => a.after - b.after);
   // A replay cannot have actions before the scenario starts, so an earlier exercise is delayed as a whole.
   const delay = Math.max(0, scenario.start - Math.min(start, incident[0]?.after ?? start));
   return {

@@ -239,7 +239,7 @@ export function readProductComparison(
       .flatMap(({ slug, file }) =>
         file.completeData && topicIds ? [{ ...file.completeData, slug }] : [],
       )
-      .sort((one, other) => one.name.localeCompare(other.name, 'en')),
+      .sort((a, b) => a.name.localeCompare(b.name, 'en')),
     pages: new Map(paths.map((path) => [path, [...(topicIds ?? []), ...SECTION_ANCHORS]])),
     articleLinks: [
       ...simulationLinks(topicsFile),

@@ -52,7 +52,7 @@ export function suggestIndentationsForLine(
     Math.abs(indent - indentOf(lineText));
   return [...firstAtEachLevel(above), ...firstAtEachLevel(below)]
     .filter((target) => distance(target) > 0)
-    .sort((one, other) => distance(one) - distance(other));
+    .sort((a, b) => distance(a) - distance(b));
 }
 
 /**

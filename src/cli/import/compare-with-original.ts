@@ -121,7 +121,7 @@ export function findWordsLostInConversion(
   // Most posts lose no words, so skip the expensive diff for them.
   if ([...missingCounts.values()].every((count) => count <= 0)) return [];
   const changes = diffArrays(sourceWords, convertedWords, {
-    comparator: (one, other) => one.word === other.word,
+    comparator: (a, b) => a.word === b.word,
   });
   return changes.flatMap(({ value, removed }) => {
     const missing = value.filter(({ word }) => {

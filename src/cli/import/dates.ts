@@ -54,7 +54,7 @@ function dayWithMonthName(text: string): string | undefined {
   const numbers = date.match(/\d+/g) ?? [];
   // Any additional month or number makes the date ambiguous.
   if (months.size !== 1 || numbers.length !== 2) return undefined;
-  const [day, year] = numbers.toSorted((one, other) => one.length - other.length);
+  const [day, year] = numbers.toSorted((a, b) => a.length - b.length);
   return parseDay([year, ...months, day].join('-'));
 }
 

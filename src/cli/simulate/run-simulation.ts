@@ -80,7 +80,7 @@ export function runRequestedSimulation(
   const actions = [
     ...(scriptedRun ? actionsOfScriptedRun(plan, scriptedRun) : []),
     ...extraActions,
-  ].sort((one, other) => one.at - other.at);
+  ].sort((a, b) => a.at - b.at);
   const instantOf = ({ at, isRelativeToFirstAction }: TimeOption): Instant =>
     isRelativeToFirstAction ? at + (actions[0]?.at ?? scenario.start) : at;
   const until = options.until && instantOf(options.until);

@@ -118,7 +118,7 @@ function formatEvents(simulation: SimulationResult, from: Instant, columns: numb
     why: reason.text,
   }));
   const rows = [...entries, ...refused]
-    .sort((one, other) => one.at - other.at)
+    .sort((a, b) => a.at - b.at)
     .map(({ at, text, why }) => [formatElapsed(from, at), text, why]);
   if (rows.length === 0) return ['No events occurred.', ''];
   const longest = Math.max(...rows.map(([, text = '']) => text.length));

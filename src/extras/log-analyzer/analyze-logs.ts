@@ -137,7 +137,7 @@ function simulatedCausesFor<Cause extends KnownFailureCause>(
   const onQuorumLoss = symptomsOnQuorumLoss
     .flatMap(withSlug)
     .filter(({ matchedEvidence }) => matchedEvidence.includes(QUORUM_LOST_ID))
-    .toSorted((one, other) => other.matchedEvidence.length - one.matchedEvidence.length);
+    .toSorted((a, b) => b.matchedEvidence.length - a.matchedEvidence.length);
   return [...onQuorumLoss, ...withSlug(symptom)];
 }
 
@@ -155,7 +155,7 @@ function keepSupported<Cause extends KnownFailureCause>(
   const leading = stated.find(({ isCause }) => isCause);
   if (leading) return simulatedCausesFor(ranked, leading.cause);
   const specific = ranked.filter(
-    (one) => !matchesOnlyGenericEvents(one, hasUnexplained ? ['1135'] : []),
+    (match) => !matchesOnlyGenericEvents(match, hasUnexplained ? ['1135'] : []),
   );
   if (specific.length > 0 || stated.length > 0 || hasUnexplained) return specific;
   return ranked.filter(({ matchedEvidence }) => matchedEvidence.some(identifiesWhatFailed));

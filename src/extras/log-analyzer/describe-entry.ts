@@ -11,7 +11,8 @@ export function describeEntry(
   meaning: (evidenceKey: LogEvidenceKey) => string | undefined,
   inferred: readonly LogEvidenceKey[],
 ): string {
-  const evidenceKey = evidence.find((one) => meaning(one) !== undefined) ?? evidence[0] ?? '';
+  const evidenceKey =
+    evidence.find((candidate) => meaning(candidate) !== undefined) ?? evidence[0] ?? '';
   const description =
     meaning(evidenceKey) ?? STATED_CAUSES[causes?.[0]?.slug ?? '']?.title ?? quote;
   const suffix = inferred.includes(evidenceKey) ? ' (inferred)' : '';

@@ -39,7 +39,9 @@ export function nodesRemovedEachOther(incident: Incident): boolean {
   const removals = new Map<string, number>();
   for (const { at, evidence, names, loggedBy } of incident) {
     if (!evidence.includes('1135') || loggedBy === undefined) continue;
-    for (const name of names.filter((one) => one.toLowerCase() !== loggedBy.toLowerCase())) {
+    for (const name of names.filter(
+      (nodeName) => nodeName.toLowerCase() !== loggedBy.toLowerCase(),
+    )) {
       const reverseRemovalAt = removals.get(`${name} ${loggedBy}`.toLowerCase());
       if (reverseRemovalAt !== undefined && at - reverseRemovalAt <= MS_PER_MINUTE) return true;
       removals.set(`${loggedBy} ${name}`.toLowerCase(), at);

@@ -54,9 +54,9 @@ function countMatches(matchedEvidence: readonly LogEvidenceKey[]): number {
 }
 
 /** Compares two `order` arrays lexicographically. */
-export function compareBySortKeys(one: Ordered, other: Ordered): number {
-  const firstDifference = one.order.findIndex((value, index) => value !== other.order[index]);
-  return (one.order[firstDifference] ?? 0) - (other.order[firstDifference] ?? 0);
+export function compareBySortKeys(a: Ordered, b: Ordered): number {
+  const firstDifference = a.order.findIndex((value, index) => value !== b.order[index]);
+  return (a.order[firstDifference] ?? 0) - (b.order[firstDifference] ?? 0);
 }
 interface Ordered {
   readonly order: readonly number[];

@@ -31,10 +31,12 @@ function alignedHeadings(line: string): Headings {
 /** Returns the ways to read a line as headings, most likely first. */
 export function possibleHeadings(line: string): Headings[] {
   if (line.length > MAX_LENGTH || line.includes(':') || /\d\b/.test(line)) return [];
-  const delimited = DELIMITERS.filter((one) => line.trim().includes(one)).map((delimiter) => ({
-    names: splitDelimited(line, delimiter).cells,
-    delimiter,
-  }));
+  const delimited = DELIMITERS.filter((delimiter) => line.trim().includes(delimiter)).map(
+    (delimiter) => ({
+      names: splitDelimited(line, delimiter).cells,
+      delimiter,
+    }),
+  );
   return /[,\\]/.test(line) ? delimited : [...delimited, alignedHeadings(line)];
 }
 

@@ -110,7 +110,9 @@ export class OpenTable {
     const { delimiter, vocabulary } = this.#layout;
     const pairs = fields.map(({ value }, column) => [value, last.fields[column]?.value ?? '']);
     const hasGaps = text.trim().includes(delimiter ?? '  ');
-    const hasNewSpaces = pairs.some(([one, other]) => one?.includes(' ') && !other?.includes(' '));
+    const hasNewSpaces = pairs.some(
+      ([value, previous]) => value?.includes(' ') && !previous?.includes(' '),
+    );
     // A sentence such as "SQL1 is down" also ends with a state.
     if (!hasGaps && (delimiter !== undefined || hasNewSpaces)) return false;
     const isCount = (value: string): boolean => parseCount(value) !== undefined;

@@ -74,7 +74,7 @@ function extend(reading: Reading, { type }: Column, words: readonly Word[]): Rea
   return readings;
 }
 
-const byCost = (one: Reading, other: Reading): number => one.cost - other.cost;
+const byCost = (a: Reading, b: Reading): number => a.cost - b.cost;
 
 /** Returns the best reading of one row. A cell on which equally good readings differ is left empty. */
 function bestReading(words: readonly Word[], columns: Columns): Reading | undefined {
@@ -125,9 +125,10 @@ function rowOf(words: readonly Word[], columns: Columns, placed: Reading['values
     if (columns[column]?.type === 'text') textColumns.push(column);
     if (!word && column < columns.length) continue;
     const end = word ? words.indexOf(word) : words.length;
-    const keys = textColumns.map((one) => columns[one]?.key ?? '');
+    const keys = textColumns.map((textColumn) => columns[textColumn]?.key ?? '');
     const cells = shareOutWords(textsOf(words.slice(start, end)), keys);
-    for (const [index, one] of textColumns.entries()) values[one] = cells[index] ?? '';
+    for (const [index, textColumn] of textColumns.entries())
+      values[textColumn] = cells[index] ?? '';
     [textColumns, start] = [[], end + 1];
   }
   return { values, text: textsOf(words).join(' ') };

@@ -32,8 +32,8 @@ function findCacheKey(
 ): string | undefined {
   const [bareUrl = ''] = url.split(/[?#]/);
   return [bareUrl, `${bareUrl}/`, bareUrl.replace(/\/index\.html$/, '/')]
-    .filter((one) => one.startsWith(root))
-    .map((one) => one.slice(root.length))
+    .filter((candidate) => candidate.startsWith(root))
+    .map((candidate) => candidate.slice(root.length))
     .find((name) => Object.hasOwn(pages, name) || Object.hasOwn(files, name));
 }
 

@@ -37,7 +37,7 @@ export function resourcesRunByOwner(
   { resources }: ResolvedResourceGroup,
 ): readonly ResolvedResource[] {
   const standbyResources = resources.filter(
-    (one) => getResourceState(view, one).aloneSince !== null,
+    (resource) => getResourceState(view, resource).aloneSince !== null,
   );
   return standbyResources.length > 0 ? standbyResources : resources;
 }

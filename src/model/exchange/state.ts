@@ -158,7 +158,7 @@ function initialDatabaseFiles(
 /** Returns the initial state: databases mounted, all clients connected and no mail queued. */
 export function initialExchangeState(plan: Plan): ExchangeWorld {
   return {
-    databases: plan.allDatabases.map((one) => initialDatabaseFiles(plan, one)),
+    databases: plan.allDatabases.map((database) => initialDatabaseFiles(plan, database)),
     service: initialValueWithoutCause('online'),
     serviceSince: 0,
     databasesLeft: null,

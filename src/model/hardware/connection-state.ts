@@ -18,7 +18,8 @@ function cableEventValues({ scenario, nodes, uplinks }: Plan, cable: string) {
 }
 
 function pathEventValues({ nodes, paths }: Plan, path: string) {
-  const node = nodes.find((one) => getOrThrow(paths, one).some(({ id }) => id === path)) ?? '';
+  const node =
+    nodes.find((candidate) => getOrThrow(paths, candidate).some(({ id }) => id === path)) ?? '';
   return { node, path };
 }
 

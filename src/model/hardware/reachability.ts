@@ -83,8 +83,8 @@ export function isInterfaceHealthy(
   const ownResult = reachesExternalHost(node);
   if (ownResult.holds) return every(connected, ownResult);
   const otherNodeReaches = anyOf(
-    world.nodes.filter((one) => one !== node),
-    (one) => every(checkStateHasValue(one.system, 'up'), reachesExternalHost(one)),
+    world.nodes.filter((other) => other !== node),
+    (other) => every(checkStateHasValue(other.system, 'up'), reachesExternalHost(other)),
   );
   const failsAlone = every(not(ownResult), otherNodeReaches);
   return failsAlone.holds

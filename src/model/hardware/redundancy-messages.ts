@@ -23,7 +23,7 @@ export function describeCableLoss(
 ): string {
   if (world.networks[network]?.value === 'cut') return 'The whole network is already disconnected.';
   const connected = world.nodes
-    .filter((one) => isConnectedToNetwork(plan, world, one, network).holds)
+    .filter((server) => isConnectedToNetwork(plan, world, server, network).holds)
     .filter(({ id, power }) => id === node || power.value === 'on')
     .map(({ id }) => id);
   if (getOrThrow(plan.uplinks, cableId(node, network)).length > 1)
@@ -67,7 +67,8 @@ export function describePathLoss({ plan, world }: RunContext, node: string, path
     return canReachStorageArray(plan, world, server, array).holds
       ? `${node} uses its other path for disk reads and writes.`
       : `${node} has another path, but the disk array is unavailable.`;
-  return getOrThrow(plan.paths, node).filter((one) => one.array === array).length > 1
+  return getOrThrow(plan.paths, node).filter((storagePath) => storagePath.array === array).length >
+    1
     ? `This was the last working path, so ${node} can no longer read from or write to the disks.`
     : `${node} keeps running, but it can no longer read from or write to the disks.`;
 }

@@ -50,7 +50,7 @@ function sortedActionsOf(run: Run): readonly TimedAction[] {
       scenario,
       invalidAction.at,
     );
-  return run.actions.toSorted((one, other) => one.at - other.at);
+  return run.actions.toSorted((a, b) => a.at - b.at);
 }
 
 export function startRun(run: Run): RunProgress {

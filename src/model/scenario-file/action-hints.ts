@@ -25,9 +25,9 @@ function alternativeVerbs(verb: string, kind: ClusterComponentKind): readonly st
   if (!family) return [];
   const sharedWordCount = (other: string): number =>
     wordsOf(other).filter((word) => wordsOf(verb).includes(word)).length;
-  return VERBS.filter((one) => traitsOf({ verb: one }).family === family)
-    .filter((one) => targetKindsForVerb(one).includes(kind))
-    .toSorted((one, other) => sharedWordCount(other) - sharedWordCount(one));
+  return VERBS.filter((candidate) => traitsOf({ verb: candidate }).family === family)
+    .filter((candidate) => targetKindsForVerb(candidate).includes(kind))
+    .toSorted((a, b) => sharedWordCount(b) - sharedWordCount(a));
 }
 
 const splitAtSpaces = (text: string): string[] => text.trim().split(/\s+/);

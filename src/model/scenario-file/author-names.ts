@@ -13,7 +13,7 @@ export function withAuthorNames(context: ServerNameContext, text: string): strin
   // Names are matched too, so that an ID inside a name is left alone.
   const words = servers
     .flatMap(({ id, name }) => [id, name])
-    .toSorted((one, other) => other.length - one.length);
+    .toSorted((a, b) => b.length - a.length);
   return text.replaceAll(
     new RegExp(String.raw`(?<![\w-])(?:${words.map(asPattern).join('|')})(?![\w-])`, 'g'),
     (word) => servers.find(({ id }) => id === word)?.name ?? word,

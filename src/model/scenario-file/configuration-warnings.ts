@@ -78,14 +78,15 @@ const storagePaths: WarningCheck = ({ nodes, arrays: [array] }) => {
 const powerFeeds: WarningCheck = ({ feeds, nodes, switches, arrays: [array], networks }) =>
   feeds.flatMap(({ id: feed }) => {
     const dependsOnFeed = (part: { readonly feeds: readonly string[] }): boolean =>
-      part.feeds.length > 0 && part.feeds.every((one) => one === feed);
+      part.feeds.length > 0 && part.feeds.every((partFeed) => partFeed === feed);
     const unpowered = switches.filter(dependsOnFeed).map(({ id }) => id);
     const lost = [
       ...(nodes.every(dependsOnFeed) ? ['every node'] : []),
       ...(array && dependsOnFeed(array) ? ['the disk array'] : []),
       ...networks
         .filter(
-          (one) => one.switches.length > 0 && one.switches.every((id) => unpowered.includes(id)),
+          (network) =>
+            network.switches.length > 0 && network.switches.every((id) => unpowered.includes(id)),
         )
         .map(({ id }) => `the network "${id}"`),
     ];
@@ -97,7 +98,8 @@ const powerFeeds: WarningCheck = ({ feeds, nodes, switches, arrays: [array], net
 const commonSwitches: WarningCheck = ({ networks, switches }) =>
   switches.flatMap(({ id }) => {
     const dependentNetworks = networks.filter(
-      (one) => one.switches.length > 0 && one.switches.every((switchId) => switchId === id),
+      (network) =>
+        network.switches.length > 0 && network.switches.every((switchId) => switchId === id),
     );
     const heartbeatNetworks = networks.filter(carriesHeartbeats);
     return heartbeatNetworks.length > 1 &&
@@ -192,7 +194,9 @@ const quorumModel: WarningCheck = ({ quorum, profile, nodes, arrays: [array] }) 
 const possibleOwners: WarningCheck = ({ groups, nodes }) =>
   groups.flatMap(({ id, owner, resources }) => {
     const failoverTargets = nodes.filter(
-      (node) => node.id !== owner && resources.every((one) => one.possibleOwners.includes(node.id)),
+      (node) =>
+        node.id !== owner &&
+        resources.every((resource) => resource.possibleOwners.includes(node.id)),
     );
     return failoverTargets.length > 0
       ? []

@@ -26,13 +26,13 @@ export function declaredComponents(file: PartialScenarioFile): readonly ClusterC
   const array = { id: storage?.id ?? '', node: storage?.node, controllers };
   // Components are built from IDs and a few counts, so the rest of the scenario is not needed.
   const scenario = {
-    nodes: partsIn(file.nodes).map((one) =>
-      'paths' in one ? { ...one, paths: one.paths ?? 2 } : one,
+    nodes: partsIn(file.nodes).map((node) =>
+      'paths' in node ? { ...node, paths: node.paths ?? 2 } : node,
     ),
     feeds: partsIn(file.feeds),
     switches: partsIn(file.switches),
-    networks: partsIn(file.networks).map((one) =>
-      'teamed' in one ? { ...one, teamed: one.teamed ?? true } : one,
+    networks: partsIn(file.networks).map((network) =>
+      'teamed' in network ? { ...network, teamed: network.teamed ?? true } : network,
     ),
     arrays: [...('storage' in file ? [array] : []), ...partsIn(file.arrays)],
     disks: partsIn(storage?.disks),

@@ -74,7 +74,7 @@ export function parseParameter(
       throw new ParameterError(error.message);
     throw error;
   }
-  const [from, to] = [min, max].map((one) => formatParameter(name, one));
+  const [from, to] = [min, max].map((limit) => formatParameter(name, limit));
   throw new ParameterError(
     `${name} cannot be ${describeValue(value)}; use a value from ${from} to ${to}`,
   );
@@ -165,7 +165,7 @@ export function findParameterConflicts(
     return [{ name: isGiven ? larger : smaller, message, pair: [larger, smaller] }];
   });
   return conflicts.filter(
-    ({ name }, index) => conflicts.findIndex((one) => one.name === name) === index,
+    ({ name }, index) => conflicts.findIndex((conflict) => conflict.name === name) === index,
   );
 }
 

@@ -154,7 +154,7 @@ const checkDiskResources: ScenarioConsistencyCheck = (file) => {
   return definedItemsWithIndex(file.storage?.disks).flatMap(
     ([index, { id, holds }]): ScenarioProblem[] => {
       if (id === undefined) return [];
-      const count = usedDisks.filter((one) => one === id).length;
+      const count = usedDisks.filter((other) => other === id).length;
       const path = ['storage', 'disks', index, 'id'];
       if (count > 1) {
         return invalidValueProblem(

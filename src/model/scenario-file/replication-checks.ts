@@ -75,7 +75,9 @@ const checkReplicas: ScenarioConsistencyCheck = (file) => {
   const replicaEntries = definedItemsWithIndex(file.replicas);
   return replicaEntries.flatMap(([index, { node, commits, failover }]): ScenarioProblem[] => {
     const path = ['replicas', index];
-    const isDuplicate = replicaEntries.some(([other, one]) => other < index && one.node === node);
+    const isDuplicate = replicaEntries.some(
+      ([other, replica]) => other < index && replica.node === node,
+    );
     return [
       ...checkReference([...path, 'node'], node, 'node', nodes),
       ...(isDuplicate && node !== undefined
@@ -117,8 +119,8 @@ function databasesIn({ groups, subject }: PartialScenarioFile): readonly string[
     .filter(([, { id }]) => id === subject)
     .flatMap(([, { resources }]) =>
       idsOf(
-        definedItemsWithIndex(resources).flatMap(([, one]) =>
-          one.type === 'mailbox-database' ? one : [],
+        definedItemsWithIndex(resources).flatMap(([, resource]) =>
+          resource.type === 'mailbox-database' ? resource : [],
         ),
       ),
     );
@@ -129,9 +131,9 @@ const arraysOf = (
   { storage, arrays }: PartialScenarioFile,
   node: string,
 ): readonly (string | undefined)[] =>
-  [storage, ...definedItemsWithIndex(arrays).map(([, one]) => one)]
-    .filter((one) => one?.node === node)
-    .map((one) => one?.id);
+  [storage, ...definedItemsWithIndex(arrays).map(([, array]) => array)]
+    .filter((array) => array?.node === node)
+    .map((array) => array?.id);
 
 /** Checks that a remote copy is on the passive node of a two-node setup, on that node's own disks. */
 function serverProblems(

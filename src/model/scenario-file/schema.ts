@@ -99,9 +99,9 @@ export function checkScenario(
   const allProblems = [
     ...problems,
     ...checkUniqueIds(partial),
-    ...CHECKS.flatMap((check) => check(partial)).map((one) => ({
-      ...one,
-      message: withAuthorNames(names, one.message),
+    ...CHECKS.flatMap((check) => check(partial)).map((problem) => ({
+      ...problem,
+      message: withAuthorNames(names, problem.message),
     })),
   ];
   if (file === null || allProblems.length > 0) return { scenario: null, problems: allProblems };

@@ -18,7 +18,7 @@ function nearestVersion(given: string, names: readonly string[]): string | undef
     .filter(
       (name) => YEAR.test(name) && name.toLowerCase().slice(0, -4).endsWith(given.slice(0, -4)),
     )
-    .toSorted((one, other) => gapTo(other) - gapTo(one))
+    .toSorted((a, b) => gapTo(b) - gapTo(a))
     .at(-1);
 }
 
@@ -36,7 +36,7 @@ function closestName(
     // Two swapped letters take two edits, but are only one typing mistake.
     return edits === 2 && sortedLetters(given) === sortedLetters(name.toLowerCase()) ? 1 : edits;
   };
-  const [name] = names.toSorted((one, other) => distanceTo(one) - distanceTo(other));
+  const [name] = names.toSorted((a, b) => distanceTo(a) - distanceTo(b));
   if (name === undefined) return [name, false];
   return [
     name,

@@ -217,7 +217,7 @@ export const sqlServerEventMessages = {
       happensTo(node, 'is synchronised again', 'are synchronised again'),
     ),
     why: `${node} now has all the changes from ${by} and can take over without losing data.${
-      scenario.replicas.some((one) => one.node === by && one.commits === 'asynchronous')
+      scenario.replicas.some((replica) => replica.node === by && replica.commits === 'asynchronous')
         ? ` The simulation assumes that an administrator has switched the current primary replica, ${by}, to synchronous commit.`
         : ''
     }`,
@@ -259,7 +259,7 @@ export const sqlServerEventMessages = {
     }),
   },
   'replica-suspended': defineUndetectedFaultMessage(({ values: { node } }, { scenario }) => {
-    const replica = scenario.replicas.find((one) => one.node === node);
+    const replica = scenario.replicas.find((candidate) => candidate.node === node);
     const waiting = replica?.commits === 'synchronous' ? ' and no longer waits for it' : '';
     const effect =
       replica?.failover === 'automatic'

@@ -349,8 +349,8 @@ export function performForcedFailover(replica: Replica): Refusal | null {
   const reason = eventReasonForUserAction(node.service, node.agreement, state.desiredState);
   const values = { node: node.id, gone: missingCommitsOf(replica), regained: sql.own };
   const since = context.record('failover-forced', sql.id, values, reason);
-  for (const one of getSecondaryReplicas(context))
-    if (one.sql.catchUpSince !== null) stopReceivingCommits(one);
+  for (const other of getSecondaryReplicas(context))
+    if (other.sql.catchUpSince !== null) stopReceivingCommits(other);
   const sharedCommits = sql.has ?? confirmedCommitCount(context);
   suspendOthers(replica, sharedCommits, since);
   world.commits = { count: sharedCommits + sql.own, since: null };

@@ -96,7 +96,7 @@ function heartbeatTimeoutOf(
     intervalsUntilHeartbeatMiss(plan, heartbeatThresholdFor(context, link).value);
   const links = plan.heartbeatLinks
     .filter(({ sender }) => sender === node)
-    .toSorted((one, other) => lengthOf(one) - lengthOf(other));
+    .toSorted((a, b) => lengthOf(a) - lengthOf(b));
   const silentLink = links.find(
     ({ receiver, number }) =>
       isServiceResponsive(world.nodes[receiver] as World['nodes'][number]) &&
@@ -123,9 +123,9 @@ export function timeoutReportsAt(
   const { sql } = replica;
   const { parameters } = plan.scenario;
   const isNodeResponsive = replica.node.system.value !== 'hung';
-  const others = listReplicas(readContext).filter((one) => one.sql !== sql);
+  const others = listReplicas(readContext).filter((other) => other.sql !== sql);
   const sessionPeer = (
-    others.find((one) => hasSessionDeadline(one.sql)) ?? getSecondaryReplicas(readContext)[0]
+    others.find((other) => hasSessionDeadline(other.sql)) ?? getSecondaryReplicas(readContext)[0]
   )?.sql;
   const timeoutReport = (
     id: TimeoutReport['id'],
@@ -151,7 +151,7 @@ export function timeoutReportsAt(
       'session',
       parameters.sessionTimeout,
       sessionPeer && hasSessionDeadline(sessionPeer) ? sessionPeer.sessionEndsAt : null,
-      others.some((one) => isReplicaResponsive(one).holds),
+      others.some((other) => isReplicaResponsive(other).holds),
     ),
     timeoutReport('heartbeat', heartbeat.length, heartbeat.endsAt, true),
     timeoutReport('health', parameters.healthCheckTimeout, sql.healthEndsAt, isNodeResponsive),

@@ -40,7 +40,7 @@ function stepTimesOf(
   const stops = moments.flatMap(({ at }, index) =>
     isSkipped[index] || at >= end ? [] : reducedMotion ? endOf(at, index) : at,
   );
-  return [...stops, until, end].toSorted((one, other) => one - other);
+  return [...stops, until, end].toSorted((a, b) => a - b);
 }
 
 function prepareToPlay({ $view, show }: ViewStore): void {

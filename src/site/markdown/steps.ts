@@ -29,7 +29,9 @@ const slot = (name: string, children: readonly HastContent[]): Tag => ({
 /** Returns the attributes that tell a step which walkthrough it belongs to. */
 function inheritedFrom({ attributes }: Tag): Tag['attributes'] {
   const named = (...names: string[]): Tag['attributes'] =>
-    attributes.filter((one) => one.type === 'mdxJsxAttribute' && names.includes(one.name));
+    attributes.filter(
+      (candidate) => candidate.type === 'mdxJsxAttribute' && names.includes(candidate.name),
+    );
   const [id = attribute('id', DEFAULT_WALKTHROUGH_ID)] = named('id');
   return [id, ...named('scenario', 'stages')];
 }

@@ -59,7 +59,7 @@ export function spellingOnSite(
     if (!wordSequence.includes(` ${form}`)) continue;
     // Normalising can change the last letter, as in "policies", but not the ones before it.
     const words = `${heading} ${text}`.toLowerCase().split(/\P{L}+/u);
-    for (const word of words.filter((one) => one.startsWith(form.slice(0, -1)))) {
+    for (const word of words.filter((candidate) => candidate.startsWith(form.slice(0, -1)))) {
       if (tokenize(word)[0]?.form !== form) continue;
       if (differsByTypo(word, typed.toLowerCase())) return word;
       spellings.push(word);
@@ -74,20 +74,20 @@ export function spellingOnSite(
 export function joinSplitWords(dictionary: Dictionary, query: string): string {
   const isKnown = (form: string): boolean => dictionary.vocabulary.includes(form);
   const tokens = tokenize(query);
-  for (const [index, one] of tokens.entries()) {
+  for (const [index, token] of tokens.entries()) {
     const next = tokens[index + 1];
-    if (!next || (isKnown(one.form) && isKnown(next.form))) continue;
-    const joined = query.slice(0, one.end) + query.slice(next.start);
+    if (!next || (isKnown(token.form) && isKnown(next.form))) continue;
+    const joined = query.slice(0, token.end) + query.slice(next.start);
     const form = tokenize(joined)[index]?.form ?? '';
     if (!/\d/.test(form) && isKnown(form)) return joinSplitWords(dictionary, joined);
   }
   return query;
 }
 
-function differsByOneLetter(one: string, other: string): boolean {
+function differsByOneLetter(a: string, b: string): boolean {
   return (
-    one.length === other.length &&
-    one.length >= MIN_SUBSTITUTION_LENGTH &&
-    one.split('').filter((letter, index) => letter !== other[index]).length === 1
+    a.length === b.length &&
+    a.length >= MIN_SUBSTITUTION_LENGTH &&
+    a.split('').filter((letter, index) => letter !== b[index]).length === 1
   );
 }

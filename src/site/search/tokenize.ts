@@ -34,13 +34,13 @@ const KEYBOARD_ROWS = ['qwertyuiop', 'asdfghjkl', 'zxcvbnm'];
 const LONG_WORD_LENGTH = 8;
 
 /** True if two letters are easily confused: adjacent keys, or vowels in a long word. */
-function areConfusable(one: string, other: string, length: number): boolean {
+function areConfusable(a: string, b: string, length: number): boolean {
   const keyPosition = (letter: string): readonly [row: number, column: number] => {
     const row = KEYBOARD_ROWS.findIndex((keys) => keys.includes(letter));
     return [row, (KEYBOARD_ROWS[row]?.indexOf(letter) ?? 0) + row / 2];
   };
-  const [[row, column], [otherRow, otherColumn]] = [keyPosition(one), keyPosition(other)];
-  if (length >= LONG_WORD_LENGTH && /^[aeiou]{2}$/.test(one + other)) return true;
+  const [[row, column], [otherRow, otherColumn]] = [keyPosition(a), keyPosition(b)];
+  if (length >= LONG_WORD_LENGTH && /^[aeiou]{2}$/.test(a + b)) return true;
   return Math.abs(row - otherRow) <= 1 && Math.abs(column - otherColumn) <= 1;
 }
 
@@ -48,8 +48,8 @@ function areConfusable(one: string, other: string, length: number): boolean {
  * True if the words differ by one inserted, omitted, confusable or transposed letter. Other
  * substitutions, such as "master" and "faster", are treated as different words.
  */
-export function differsByTypo(one: string, other: string): boolean {
-  const [short, long] = one.length <= other.length ? [one, other] : [other, one];
+export function differsByTypo(a: string, b: string): boolean {
+  const [short, long] = a.length <= b.length ? [a, b] : [b, a];
   if (long.length - short.length > 1) return false;
   let prefixLength = 0;
   while (prefixLength < short.length && short[prefixLength] === long[prefixLength])

@@ -14,7 +14,7 @@ function medianOf(sorted: readonly number[]): number {
 /** Computes availability statistics. `years` must not be empty. */
 export function availabilityStatsOf(years: readonly SimulatedYear[]): AvailabilityStats {
   const count = years.length;
-  const downtimes = years.map(({ downtimeMs }) => downtimeMs).sort((one, other) => one - other);
+  const downtimes = years.map(({ downtimeMs }) => downtimeMs).sort((a, b) => a - b);
   const mean = downtimes.reduce((sum, downtime) => sum + downtime, 0) / count;
   const sumOfSquares = downtimes.reduce(
     (sum, downtime) => sum + (downtime - mean) * (downtime - mean),
@@ -35,7 +35,7 @@ export function availabilityStatsOf(years: readonly SimulatedYear[]): Availabili
     medianMs: medianOf(downtimes),
     byKind: Object.fromEntries(
       [...totals]
-        .sort(([, one], [, other]) => other - one)
+        .sort(([, a], [, b]) => b - a)
         .map(([kind, total]) => [kind, total / count / MINUTE]),
     ),
   };

@@ -72,7 +72,7 @@ export class YearSimulation {
     for (const failureMode of this.#inputs.failureModes)
       for (const at of randomTimesInYear(failureMode.perYear, this.#seed, failureMode.stream))
         failures.push({ at, failureMode });
-    return failures.sort((one, other) => one.at - other.at);
+    return failures.sort((a, b) => a.at - b.at);
   }
 
   /** Performs all repairs and recovery actions that are due before the given time. */

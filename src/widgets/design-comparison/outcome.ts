@@ -45,7 +45,7 @@ function simulatedPictureOf(
   const actions = actionsOfScriptedRun(plan, getById(scenario.tries, fault));
   const narrated = narrateRun({ plan, actions });
   const frameOf = (kind: 'service-lost' | 'service-restored'): Frame => {
-    const event = narrated.execution.occurrences.find((one) => one.kind === kind);
+    const event = narrated.execution.occurrences.find((occurrence) => occurrence.kind === kind);
     if (event) return narrated.frameAt(event.at);
     throw new Error(
       `the run "${fault}" of scenario "${scenario.id}" must have an outage that ends`,

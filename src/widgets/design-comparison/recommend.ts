@@ -79,7 +79,7 @@ function firstFailing(
   fails: (result: FaultResult) => boolean,
   describeResult: (result: FaultResult) => string,
 ): Omit<ExclusionReason, 'question'> | null {
-  const fault = faults.find((one) => fails(resultFor(one)));
+  const fault = faults.find((candidate) => fails(resultFor(candidate)));
   return fault === undefined
     ? null
     : { fault, text: `If ${FAULT_CONDITIONS[fault]}, ${describeResult(resultFor(fault))}` };
@@ -222,15 +222,15 @@ function closestOf(
   faults: readonly FaultId[],
   table: ComparisonTable<FaultResult>,
 ): ClosestDesign | null {
-  const repairsOf = (one: DesignCandidate): readonly FaultId[] =>
+  const repairsOf = (design: DesignCandidate): readonly FaultId[] =>
     faults.filter(
-      (fault) => RECOVERY_CATEGORIES[resultOf(table, one, fault).recovery] === 'needs-repair',
+      (fault) => RECOVERY_CATEGORIES[resultOf(table, design, fault).recovery] === 'needs-repair',
     );
   const [candidate, rival] = candidates.toSorted(
-    (one, other) => repairsOf(one).length - repairsOf(other).length,
+    (a, b) => repairsOf(a).length - repairsOf(b).length,
   );
   if (!candidate || !rival || repairsOf(candidate).length === repairsOf(rival).length) return null;
-  const fault = repairsOf(rival).find((one) => !repairsOf(candidate).includes(one));
+  const fault = repairsOf(rival).find((rivalFault) => !repairsOf(candidate).includes(rivalFault));
   if (fault === undefined) return null;
   return {
     candidate,
@@ -248,8 +248,8 @@ function compromiseFor(
 ): Compromise | null {
   if (answers.alone !== 'server' || answers.lost !== 'nothing') return null;
   const { simplest, others } = matchingDesignsFor({ ...answers, lost: 'backup' }, table);
-  const candidate = [...simplest, ...others].find((one) =>
-    SERVER_FAULTS.every((fault) => resultOf(table, one, fault).lossLevel === 'nothing'),
+  const candidate = [...simplest, ...others].find((design) =>
+    SERVER_FAULTS.every((fault) => resultOf(table, design, fault).lossLevel === 'nothing'),
   );
   const exception = candidate && exclusionReasonFor(candidate, answers, table);
   return exception ? { candidate, exception } : null;

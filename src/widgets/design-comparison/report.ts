@@ -127,7 +127,7 @@ export function designReport(design: DesignId, scenario: Scenario, hrefOf: RunHr
     verdict: verdictOf(design, scenario),
     warning: '',
     recommendations: null,
-    singles: FAULT_IDS.toSorted((one, other) => rankOf(other) - rankOf(one)).map(resultOf),
+    singles: FAULT_IDS.toSorted((a, b) => rankOf(b) - rankOf(a)).map(resultOf),
     matrices: [],
     assumptions: [
       RESPONSE_TIMES_NOTE,

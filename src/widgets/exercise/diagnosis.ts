@@ -31,7 +31,9 @@ export function diagnosisOf(exercise: ExerciseDefinition, log: Progress['log']):
   );
   const hasActed = firstAction >= 0;
   const earlier = hasActed ? log.slice(0, firstAction) : log;
-  const done = revealing.filter((id) => earlier.some((one) => 'check' in one && one.check === id));
+  const done = revealing.filter((id) =>
+    earlier.some((entry) => 'check' in entry && entry.check === id),
+  );
   const skipped = revealing.filter((id) => !done.includes(id));
   const when = hasActed ? 'Before you acted' : 'Before you finished';
   if (skipped.length === 0)

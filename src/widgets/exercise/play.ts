@@ -86,11 +86,11 @@ function choose(
 ): Progress {
   const { plan, execution, end: at } = before;
   const added = choice.actions.map(({ after, action }) => ({ at: at + after, action }));
-  const actions = [...execution.run.actions, ...added].toSorted((one, other) => one.at - other.at);
+  const actions = [...execution.run.actions, ...added].toSorted((a, b) => a.at - b.at);
   const complete = runUntil({ plan, actions }, at + choice.takes);
   const refused = complete.execution.refusals
     .slice(execution.refusals.length)
-    .filter(({ action }) => added.some((one) => one.action === action));
+    .filter(({ action }) => added.some((step) => step.action === action));
   const abandonedAt = refused.length === added.length ? refused.at(-1)?.at : undefined;
   const run = abandonedAt === undefined ? complete : runUntil({ plan, actions }, abandonedAt);
   const state = clusterStateOf(run);
@@ -101,7 +101,7 @@ function choose(
     isNeedlessRepair: refused.length > 0 && refused.every(isNeedlessRepair),
     scheduled: describeScheduled(
       run,
-      incident.filter((one) => one.at > at),
+      incident.filter((action) => action.at > at),
     ),
     endedAt: run.end,
     service: state.frame.displayedService,

@@ -94,18 +94,20 @@ export function scenarioForConfiguration(
   const groupDisks = mailboxGroupDisks(answers);
   const isDisk = ({ type }: ResourceDefinition): boolean => type === 'physical-disk';
   const resources = documented.groups.flatMap((group) => group.resources);
-  const diskResources = resources.filter((one) => disks.some(({ id }) => one.disk === id));
+  const diskResources = resources.filter((resource) =>
+    disks.some(({ id }) => resource.disk === id),
+  );
   const isInMailboxGroup = ({ disk = '' }: ResourceDefinition): boolean =>
     groupDisks.includes(disk);
   const groupFor = (group: GroupDefinition): GroupDefinition => {
     if (group.id !== documented.subject)
       return { ...group, resources: diskResources.filter((drive) => !isInMailboxGroup(drive)) };
-    const otherResources = group.resources.filter((one) => !isDisk(one));
+    const otherResources = group.resources.filter((resource) => !isDisk(resource));
     return {
       ...group,
       name: answers.name,
-      resources: [...diskResources.filter(isInMailboxGroup), ...otherResources].map((one) =>
-        resourceFor(one, answers),
+      resources: [...diskResources.filter(isInMailboxGroup), ...otherResources].map((resource) =>
+        resourceFor(resource, answers),
       ),
     };
   };

@@ -88,7 +88,7 @@ export function summarizeAnswer(wizardQuestion: WizardQuestion, answers: AnswerV
 
 export function summarizeStep({ questions }: WizardStep, answers: AnswerValues): string {
   return questions
-    .map((one) => summarizeAnswer(one, answers))
+    .map((question) => summarizeAnswer(question, answers))
     .filter((summary) => summary !== '')
     .join('; ');
 }

@@ -150,7 +150,9 @@ export function restoreWizardState(saved: unknown): WizardState {
     question === 'address' ||
     ALL_WIZARD_STEPS.some(({ questions }) =>
       questions.some(
-        (one) => one.question === question && one.options.some(({ value }) => value === answer),
+        (candidate) =>
+          candidate.question === question &&
+          candidate.options.some(({ value }) => value === answer),
       ),
     );
   return page <= REVIEW_PAGE && Object.entries(answers).every(isValidAnswer)

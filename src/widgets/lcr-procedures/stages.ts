@@ -33,7 +33,7 @@ type CommandStage = Stage & Required<Pick<Stage, 'precedingStates'>>;
 type EventKind = NarratedRun['execution']['occurrences'][number]['kind'];
 
 function timeOf({ execution }: NarratedRun, kind: EventKind): Instant {
-  const event = execution.occurrences.find((one) => one.kind === kind);
+  const event = execution.occurrences.find((occurrence) => occurrence.kind === kind);
   if (!event) throw new Error(`the run has no ${kind} event`);
   return event.at;
 }

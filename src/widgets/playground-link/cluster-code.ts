@@ -24,7 +24,7 @@ export const decodeNodeName = (text: string): string => text.replaceAll(/[+ ]/g,
 
 /** Returns the key that matches a word in a link, ignoring case. Throws `InputError` if none does. */
 export function keyFor<Key extends string>(label: string, keys: readonly Key[], text: string): Key {
-  const key = keys.find((one) => one.toLowerCase() === text.toLowerCase());
+  const key = keys.find((candidate) => candidate.toLowerCase() === text.toLowerCase());
   if (key !== undefined) return key;
   throw new InputError(`${quoted(text)} is not a known ${label}. Use one of: ${keys.join(', ')}.`);
 }

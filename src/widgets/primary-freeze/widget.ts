@@ -20,8 +20,8 @@ export const Freeze = {
   toMarkdown({ attributes }, { listed }) {
     const { scenario = '', caption = '' } = attributes;
     const rows = listed(scenario)
-      .flatMap((one) => outcomeTableRows(findFreezeThresholds(planOf(one))))
-      .flatMap((one) => one.rows.map((cells) => [one.targetLabel, ...cells]));
+      .flatMap((listedScenario) => outcomeTableRows(findFreezeThresholds(planOf(listedScenario))))
+      .flatMap((table) => table.rows.map((cells) => [table.targetLabel, ...cells]));
     const headings = ['Frozen component', ...OUTCOME_TABLE_HEADINGS];
     return `**Freeze simulation.** ${caption}\n\n${tableToMarkdown({ headings, rows })}`;
   },

@@ -142,11 +142,14 @@ function explainPartition(
   if (verdict === 'undocumented') return explainUndocumentedCase(quorumState, partition);
   const outdated = explainOutdatedConfiguration(quorumState, partition);
   if (outdated) return outdated;
-  const otherSites = sitesWithRunningNodes(partition).filter((one) => one !== site);
+  const otherSites = sitesWithRunningNodes(partition).filter((other) => other !== site);
   const witness = describeVotingWitness(quorumState, partition, site);
   const membersText = `This site has ${describeCount(partition.servers.length, 'running node')}${witness ? ` and also has the vote of ${witness}` : ''}`;
   if (otherSites.length > 0) {
-    const sites = describeList(['this site', ...otherSites.map((one) => `the ${one} site`)]);
+    const sites = describeList([
+      'this site',
+      ...otherSites.map((otherSite) => `the ${otherSite} site`),
+    ]);
     return total === 1 && votes === 1
       ? `${capitalised(sites)} are connected, and one of their nodes has the cluster’s only vote.`
       : `${capitalised(sites)} are connected. Together, they have ${describeShareOfVotes(partition)}${witness ? `, including the vote of ${witness}` : ''}.`;
@@ -307,7 +310,9 @@ function explainSite(quorumState: QuorumState, site: SiteLocation): NumberWithEx
   if (!partition || !siteServers.some(({ isOn }) => isOn)) {
     const isWitnessVoting =
       quorumState.cluster.witness === site &&
-      evaluatedPartitionsOf(quorumState).some((one) => one.hasWitness && one.witnessVotes === 1);
+      evaluatedPartitionsOf(quorumState).some(
+        (other) => other.hasWitness && other.witnessVotes === 1,
+      );
     const nodes =
       siteServers.length === 0
         ? 'This site has no nodes'

@@ -153,7 +153,7 @@ export function applyQuorumAction(quorumState: QuorumState, action: QuorumAction
   // Forced quorum ends when its nodes go down or have a majority again (TechNet dd197500).
   const isStillForced = (site: SiteLocation): boolean =>
     partitions.some(
-      ({ servers, isForced }) => isForced && servers.some((one) => one.site === site),
+      ({ servers, isForced }) => isForced && servers.some((server) => server.site === site),
     );
   const nextAssignment = nextVoteAssignment(cluster, partitions, quorumState);
   // After a voter fails, display the earlier votes, so that the lost vote is shown as missing.

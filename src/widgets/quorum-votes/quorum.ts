@@ -22,7 +22,7 @@ interface SitePartition {
 function groupConnectedSites(cluster: QuorumCluster): readonly (readonly SiteLocation[])[] {
   const { isCut, isThirdSiteCut, activeSite, servers } = cluster;
   const runningNodesIn = (site: SiteLocation): number =>
-    servers.filter((one) => one.isOn && one.site === site).length;
+    servers.filter((server) => server.isOn && server.site === site).length;
   if (!isCut) return isThirdSiteCut ? [MAIN_SITES, ['third']] : [SITE_LOCATIONS];
   if (isThirdSiteCut || runningNodesIn('third') === 0) return SITE_LOCATIONS.map((site) => [site]);
   const firstSiteLead = runningNodesIn('first') - runningNodesIn('second');
@@ -54,7 +54,7 @@ export function partitionsReachingWitness(
   const inWitnessSite = running.filter(
     ({ sites, servers }) =>
       sites.includes(witness) &&
-      (witness !== 'third' || servers.some((one) => one.site === 'third')),
+      (witness !== 'third' || servers.some((server) => server.site === 'third')),
   );
   if (witness !== 'third' || inWitnessSite.length > 0) return inWitnessSite;
   return isThirdSiteCut ? [] : running;
@@ -167,10 +167,10 @@ function chosenByQuorumDevice(
   const hadQuorum = ({ servers }: SitePartition): number =>
     Number(servers.some(({ id }) => quorate.includes(id)));
   return partitions.toSorted(
-    (one, other) =>
-      other.servers.length - one.servers.length ||
-      hadQuorum(other) - hadQuorum(one) ||
-      (one.servers[0]?.id ?? '').localeCompare(other.servers[0]?.id ?? ''),
+    (a, b) =>
+      b.servers.length - a.servers.length ||
+      hadQuorum(b) - hadQuorum(a) ||
+      (a.servers[0]?.id ?? '').localeCompare(b.servers[0]?.id ?? ''),
   )[0];
 }
 

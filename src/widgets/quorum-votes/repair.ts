@@ -21,8 +21,8 @@ function firstRepairOf({ cluster, design }: QuorumState): Repair | null {
   if (cluster.isThirdSiteCut)
     return { label: 'Reconnect the third site', action: { kind: 'third-link', isCut: false } };
   const voters = witness ? [...servers, { site: witness, isOn: isWitnessOn }] : servers;
-  const site = MAIN_SITES.find((one) => {
-    const inSite = voters.filter(({ site }) => site === one);
+  const site = MAIN_SITES.find((candidate) => {
+    const inSite = voters.filter(({ site }) => site === candidate);
     return inSite.length > 1 && inSite.every(({ isOn }) => !isOn);
   });
   if (site)

@@ -24,7 +24,7 @@ export function talliesOf(quorumState: QuorumState): readonly TallyView[] {
     return {
       verdict: isForced ? 'Forced quorum' : VERDICTS[partition.verdict],
       members: partition.servers.map(({ id }) => id),
-      site: another ? -1 : MAIN_SITES.findIndex((one) => one === site),
+      site: another ? -1 : MAIN_SITES.findIndex((candidate) => candidate === site),
       tone: partitionToneOf(partition),
       counted: minVotes,
       atMost: votes,

@@ -17,7 +17,9 @@ export interface EnvelopeGrid {
 }
 
 export function envelopeGridOf(shown: Suspension, all: readonly Suspension[]): EnvelopeGrid {
-  const mostMessages = Math.max(...all.map((one) => one.messagesLost + one.redelivered));
+  const mostMessages = Math.max(
+    ...all.map((suspension) => suspension.messagesLost + suspension.redelivered),
+  );
   let messagesPerEnvelope = 1;
   while (mostMessages / messagesPerEnvelope > MAX_ENVELOPES) messagesPerEnvelope *= 10;
   const envelopesFor = (messages: number): number =>
@@ -25,7 +27,9 @@ export function envelopeGridOf(shown: Suspension, all: readonly Suspension[]): E
   const redelivered = envelopesFor(shown.redelivered);
   const lost = envelopesFor(shown.messagesLost);
   const capacity =
-    lost > 0 ? redelivered : envelopesFor(Math.max(...all.map((one) => one.redelivered)));
+    lost > 0
+      ? redelivered
+      : envelopesFor(Math.max(...all.map((suspension) => suspension.redelivered)));
   const rows = Math.max(MIN_ROWS, Math.ceil(Math.sqrt((capacity + lost) / COLUMNS_PER_ROW)));
   return {
     messagesPerEnvelope,

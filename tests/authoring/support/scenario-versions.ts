@@ -20,7 +20,7 @@ function canonicalJson(data: unknown): string {
   return JSON.stringify(data, (key, value: unknown) => {
     if (DISPLAY_TEXT_KEYS.includes(key)) return undefined;
     return typeof value === 'object' && value !== null && !Array.isArray(value)
-      ? Object.fromEntries(Object.entries(value).sort(([one], [other]) => (one < other ? -1 : 1)))
+      ? Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)))
       : value;
   });
 }
@@ -57,7 +57,7 @@ export function recordNewVersions(
   recorded: ScenarioVersionHashes,
 ): void {
   const all = Object.entries({ ...current, ...recorded });
-  const sorted = all.sort(([one], [other]) => (one < other ? -1 : 1));
+  const sorted = all.sort(([a], [b]) => (a < b ? -1 : 1));
   writeFileSync(VERSIONS_FILE, `${JSON.stringify(Object.fromEntries(sorted), null, 2)}\n`);
 }
 

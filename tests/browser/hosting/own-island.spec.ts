@@ -98,7 +98,7 @@ test('An author’s additions work under a base path @desktop', async ({
   await test.step('a wide table starts below the stage, however short the text is', async () => {
     await page.goto('articles/short/');
     const edgesOf = (selector: string) =>
-      page.locator(selector).evaluate((one) => one.getBoundingClientRect().toJSON());
+      page.locator(selector).evaluate((element) => element.getBoundingClientRect().toJSON());
     const [stage, table] = [await edgesOf('.scene-figure'), await edgesOf('.with-stage ~ .wide')];
     expect(Math.round(table.top - stage.bottom)).toBeGreaterThanOrEqual(0);
   });

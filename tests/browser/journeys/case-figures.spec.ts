@@ -45,7 +45,7 @@ for (const [width, height, colorScheme] of [
       await openSheetIfPinned(figure);
       await figure.getByRole('slider').press('End');
       await scrollToAndMeasure(figure);
-      const before = await figure.evaluate((one) => one.scrollHeight);
+      const before = await figure.evaluate((element) => element.scrollHeight);
       for (const [key, setting, tone] of [
         ['Home', '2', 'failed'],
         ['End', '10', 'online'],
@@ -71,7 +71,7 @@ for (const [width, height, colorScheme] of [
         await page.goto(`${LCR}#${id}`);
         const figure = page.locator(`#${id} [data-ready="true"]`);
         await scrollToAndMeasure(figure);
-        const before = await figure.evaluate((one) => one.scrollHeight);
+        const before = await figure.evaluate((element) => element.scrollHeight);
         for (const [step, tones] of tonesByStep.entries()) {
           await figure.getByRole('button').nth(step).press('Enter');
           await expect.poll(async () => (await tonesOf(figure)).join()).toBe(tones);

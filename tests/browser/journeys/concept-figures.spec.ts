@@ -91,7 +91,7 @@ for (const { tags, ...viewport } of [
         const figure = page.locator(`#${id} [data-ready="true"]`);
         await expect(figure).toBeVisible();
         await openSheetIfPinned(figure);
-        const height = await figure.evaluate((one) => one.clientHeight);
+        const height = await figure.evaluate((element) => element.clientHeight);
         expect(height).toBeLessThan(viewport.height);
         const press = async (control: Locator, key: string): Promise<void> => {
           await control.press(key);

@@ -74,7 +74,9 @@ for (const width of [320, 390, 1440]) {
       await expectUsable(page, project);
       const { layout, heights } = await player.root.evaluate((root) => ({
         layout: root.role ?? 'in the page',
-        heights: [root, root.querySelector('.diagram-area')].map((one) => one?.clientHeight ?? 0),
+        heights: [root, root.querySelector('.diagram-area')].map(
+          (element) => element?.clientHeight ?? 0,
+        ),
       }));
       expect(heights).toEqual((firstHeights[layout] ??= heights));
     };

@@ -41,9 +41,9 @@ test('two faults look and sound the same until they are checked, which works by 
 }) => {
   const exercise = await open(page, ARTICLE);
   const twin = page.locator('[data-exercise=dead-database-disk]');
-  for (const one of [twin, exercise]) {
-    await button(one, 'Start').press('Enter');
-    await expect(one.locator('[data-step=copy]')).toBeFocused();
+  for (const locator of [twin, exercise]) {
+    await button(locator, 'Start').press('Enter');
+    await expect(locator.locator('[data-step=copy]')).toBeFocused();
   }
   expect(await exercise.locator('.exercise-body').innerHTML()).toBe(
     await twin.locator('.exercise-body').innerHTML(),

@@ -12,7 +12,7 @@ const POWER_OFF_LABEL = 'Power off NODE1';
 const GUESS = '5 s';
 
 const bottomOf = (element: Locator): Promise<number> =>
-  element.evaluate((one) => one.getBoundingClientRect().bottom);
+  element.evaluate((node) => node.getBoundingClientRect().bottom);
 
 test('Answering the opening quiz on a phone starts the outage, and the correct answer appears after recovery @phone', async ({
   page,

@@ -35,10 +35,14 @@ async function watchToEnding(player: PlayerDriver) {
   for (let second = 0; second < MAX_SECONDS; second += 1) {
     lists.add(
       await player.moments.evaluateAll((all) =>
-        all.map((one) => one.querySelector('span')?.textContent).join(),
+        all.map((element) => element.querySelector('span')?.textContent).join(),
       ),
     );
-    sizes.add(await player.diagram.evaluate((one) => `${one.clientWidth} × ${one.clientHeight}`));
+    sizes.add(
+      await player.diagram.evaluate(
+        (element) => `${element.clientWidth} × ${element.clientHeight}`,
+      ),
+    );
     if (await player.ending.isVisible()) break;
     await advanceClock(player.page, 1_000);
   }

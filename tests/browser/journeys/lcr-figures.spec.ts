@@ -18,7 +18,7 @@ for (const [width, height, colorScheme] of [
       await openSheetIfPinned(figure);
       const slider = figure.getByRole('slider');
       await figure.getByRole('button').first().press('Enter');
-      const before = await figure.evaluate((one) => one.scrollHeight);
+      const before = await figure.evaluate((element) => element.scrollHeight);
       for (const [after, fate, drafts] of [
         ['close', 'lost', 1],
         ['copy', 'unchecked', 2],
@@ -40,7 +40,7 @@ for (const [width, height, colorScheme] of [
       await openSheetIfPinned(figure);
       const buttons = figure.locator('.draft-actions button');
       await figure.getByRole('slider').press('Home');
-      const before = await figure.evaluate((one) => one.clientHeight);
+      const before = await figure.evaluate((element) => element.clientHeight);
       for (const [button, holds, tone] of [
         [1, 'database', 'online'],
         [0, 'logs', 'failed'],
@@ -66,7 +66,7 @@ for (const [width, height, colorScheme] of [
       const lostMail = figure.locator('path[data-tone="failed"]');
       await figure.getByRole('slider').press('Home');
       await expect(lostMail).toHaveAttribute('d', '');
-      const before = await figure.evaluate((one) => one.clientHeight);
+      const before = await figure.evaluate((element) => element.clientHeight);
       await figure.getByRole('slider').press('End');
       await expect(lostMail).toBeVisible();
       await expect(figure).toHaveJSProperty('clientHeight', before);

@@ -9,9 +9,9 @@ const header = (page: Page): Locator => page.getByRole('banner');
 const tableOfContents = (page: Page): Locator =>
   page.getByRole('navigation', { name: 'On this page' });
 const topOf = (element: Locator): Promise<number> =>
-  element.evaluate((one) => one.getBoundingClientRect().top);
+  element.evaluate((node) => node.getBoundingClientRect().top);
 const headerBottom = (page: Page): Promise<number> =>
-  header(page).evaluate((one) => one.getBoundingClientRect().bottom);
+  header(page).evaluate((element) => element.getBoundingClientRect().bottom);
 
 async function scrollHalfway(page: Page): Promise<void> {
   await page
@@ -97,7 +97,7 @@ test('The site header can be used halfway down an article on a phone @phone', as
     const scrollingLists = await page
       .locator('#article-contents, #article-contents nav')
       .evaluateAll((all) =>
-        all.filter((one) => one.scrollHeight > one.clientHeight).map(({ id }) => id),
+        all.filter((element) => element.scrollHeight > element.clientHeight).map(({ id }) => id),
       );
     expect(scrollingLists).toEqual(['article-contents']);
     await page.keyboard.press('Escape');

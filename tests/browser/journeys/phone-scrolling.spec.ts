@@ -16,7 +16,7 @@ const FRAMES = {
 };
 
 const boxOf = (element: Locator): Promise<DOMRect> =>
-  element.first().evaluate((one) => one.getBoundingClientRect().toJSON());
+  element.first().evaluate((node) => node.getBoundingClientRect().toJSON());
 
 for (const [slug, actions] of Object.entries(FRAMES)) {
   test(`The first diagram of ${slug} starts on the first screen, and shares a screen with its quiz @phone`, async ({

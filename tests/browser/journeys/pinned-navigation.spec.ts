@@ -12,7 +12,7 @@ const PAGE_TURNS = 7;
 test.use({ reducedMotion: 'reduce' });
 
 const scrollYOf = (page: Page) => page.evaluate(() => scrollY);
-const topOf = (element: Locator) => element.evaluate((one) => one.getBoundingClientRect().top);
+const topOf = (element: Locator) => element.evaluate((node) => node.getBoundingClientRect().top);
 const nextFrame = (page: Page) => page.evaluate(() => new Promise(requestAnimationFrame));
 
 async function open(page: Page, path: string): Promise<void> {
@@ -117,7 +117,7 @@ test.describe('On a phone', () => {
     await page.goto(LCR);
     const caption = page.getByText('The oldest mail is lost first').filter({ visible: true });
     await expect(caption).toHaveCount(1);
-    await caption.evaluate((one) => one.scrollIntoView());
+    await caption.evaluate((element) => element.scrollIntoView());
     await expectUncovered(caption);
     await page.emulateMedia({ media: 'print' });
     await expect(caption).toHaveCount(1);

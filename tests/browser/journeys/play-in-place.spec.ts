@@ -50,7 +50,7 @@ async function startOpeningQuiz(page: Page, slug: string, id: string): Promise<P
   await player.ready();
   await page.clock.pauseAt(Date.now() + 60_000);
   const guess = page.locator('.guess').first();
-  await guess.evaluate((one) => one.scrollIntoView({ block: 'nearest' }));
+  await guess.evaluate((element) => element.scrollIntoView({ block: 'nearest' }));
   await doubleTap(guess);
   await advanceClock(page, 500);
   await expectInPlace(player);
@@ -123,7 +123,7 @@ test.describe('With reduced motion', () => {
     const player = await openPlayer(page);
     const entries = await page.evaluate(() => history.length);
     for (const guess of await page.locator('.predict').first().locator('.guess').all()) {
-      await guess.evaluate((one) => one.scrollIntoView());
+      await guess.evaluate((element) => element.scrollIntoView());
       await expect(player.diagram).not.toBeInViewport();
       await guess.press('Enter');
       await expectInPlace(player);

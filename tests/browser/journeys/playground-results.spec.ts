@@ -98,7 +98,9 @@ test('In a short window, the panel does not cover the disks @desktop', async ({ 
   await player.root.locator('[data-start]').first().click();
   await player.expectEnding('restored');
   const edgeOf = (selector: string, edge: 'top' | 'bottom') =>
-    player.root.locator(selector).evaluate((one, name) => one.getBoundingClientRect()[name], edge);
+    player.root
+      .locator(selector)
+      .evaluate((element, name) => element.getBoundingClientRect()[name], edge);
   expect(await edgeOf('[data-elastic]', 'bottom')).toBeLessThanOrEqual(
     await edgeOf('.player-panel', 'top'),
   );

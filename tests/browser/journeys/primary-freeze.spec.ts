@@ -74,7 +74,7 @@ for (const deviceTag of ['@phone', '@desktop @deep'])
     await durationSlider.press('End');
     const [handle = 0, tick = Infinity] = await freeze.root
       .locator('.figure-slider text, .outcome-row > text:last-child')
-      .evaluateAll((labels) => labels.map((one) => one.getBoundingClientRect().x));
+      .evaluateAll((labels) => labels.map((label) => label.getBoundingClientRect().x));
     expect(Math.abs(handle - tick), 'the handle is above the last tick').toBeLessThan(5);
     await expect(status).toContainText('SQL2 takes over');
     await freeze.button('Health check').press('Enter');

@@ -54,7 +54,7 @@ for (const [concept, path, figure, text] of ADJOINING)
       page
         .locator(selector)
         .first()
-        .evaluate((one, side) => one.getBoundingClientRect()[side], edge);
+        .evaluate((element, side) => element.getBoundingClientRect()[side], edge);
     await expect(page.locator(figure).first()).toBeVisible();
     expect((await edgeOf(text, 'top')) - (await edgeOf(figure, 'bottom'))).toBeLessThan(200);
     expect((await edgeOf(figure, 'top')) - (await edgeOf(text, 'bottom'))).toBeLessThan(200);

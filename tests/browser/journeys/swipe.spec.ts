@@ -32,7 +32,7 @@ for (const [slug, selector] of [
     await page.goto(`articles/${slug}/`);
     const figure = page.locator(selector);
     // From the bottom of the window, the swipe reaches no paragraph that would change the figure.
-    await figure.evaluate((one) => one.scrollIntoView({ block: 'end' }));
+    await figure.evaluate((element) => element.scrollIntoView({ block: 'end' }));
     await expect(figure.locator('[data-ready="true"]')).toBeAttached();
     const slider = figure.getByRole('slider').first();
     const value = await slider.inputValue();

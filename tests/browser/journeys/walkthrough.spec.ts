@@ -79,8 +79,8 @@ test('Simulate shows the state before a command and then its effect, without scr
     ['Update-', 'stopped', 'seeding', 'Space'],
   ] as const) {
     const button = stepWith(page, command).locator('.simulate');
-    await button.evaluate((one) =>
-      scrollBy(0, one.getBoundingClientRect().top - 0.4 * innerHeight),
+    await button.evaluate((element) =>
+      scrollBy(0, element.getBoundingClientRect().top - 0.4 * innerHeight),
     );
     await expect(link).toHaveAttribute('data-link', after);
     const box = await button.boundingBox();
@@ -127,7 +127,7 @@ test('the whole command stays in view above the sheet @phone', async ({ page }) 
   await expect(sheetOf(page)).toHaveAttribute('data-ready', 'true');
   const command = step.locator('pre > code');
   await expect(command).toBeInViewport({ ratio: 1 });
-  const commandEnd = await command.evaluate((one) => one.getBoundingClientRect().bottom);
+  const commandEnd = await command.evaluate((element) => element.getBoundingClientRect().bottom);
   expect((await sheetOf(page).boundingBox())?.y).toBeGreaterThanOrEqual(commandEnd);
 });
 
@@ -135,7 +135,7 @@ test('simulated tables fit without scrolling sideways @phone', async ({ page }) 
   await page.goto(INSTALLATION_PATH);
   const overflows = await page
     .locator('.command-output > pre')
-    .evaluateAll((outputs) => outputs.map((one) => one.scrollWidth - one.clientWidth));
+    .evaluateAll((outputs) => outputs.map((output) => output.scrollWidth - output.clientWidth));
   expect(Math.max(...overflows)).toBe(0);
 });
 

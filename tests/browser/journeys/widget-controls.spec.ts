@@ -17,7 +17,7 @@ async function expectControls(widget: Locator, names: readonly string[]): Promis
   await expect(button(widget, names.at(-1) ?? '')).toBeEnabled();
   const labels = await widget
     .locator('.widget-controls button')
-    .evaluateAll((buttons) => buttons.map((one) => one.ariaLabel ?? one.textContent));
+    .evaluateAll((buttons) => buttons.map((element) => element.ariaLabel ?? element.textContent));
   expect(labels).toEqual(names);
 }
 

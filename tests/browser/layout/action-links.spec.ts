@@ -39,7 +39,7 @@ const LINKS_PER_SIMULATION = process.env['DEEP'] ? Infinity : 2;
 
 /** Returns the element's distance from the top of the viewport. */
 const topOf = (element: Locator): Promise<number> =>
-  element.evaluate((one) => one.getBoundingClientRect().top);
+  element.evaluate((node) => node.getBoundingClientRect().top);
 
 const isInView = (top: number, page: Page): boolean =>
   top >= 0 && top < (page.viewportSize()?.height ?? 0);
@@ -72,7 +72,7 @@ async function* clickInlineActions(page: Page, article: string): AsyncGenerator<
   await page.goto(`articles/${article}/`);
   const inlineActions = locate(page, '.scene-text [data-do]');
   const ids = await inlineActions.evaluateAll((all) =>
-    all.map((one) => one.dataset['figureId'] ?? ''),
+    all.map((link) => link.dataset['figureId'] ?? ''),
   );
   for (const [index, id] of ids.entries()) {
     if (index - ids.indexOf(id) >= LINKS_PER_SIMULATION) continue;
@@ -80,7 +80,11 @@ async function* clickInlineActions(page: Page, article: string): AsyncGenerator<
     if ((await locate(page, `[data-simulation="${id}"]`).count()) === 0) continue;
     const link = inlineActions.nth(index);
     // Only a single column has failure frames.
-    if (await link.evaluate((one) => one.closest('.failure-frame')?.checkVisibility() === false))
+    if (
+      await link.evaluate(
+        (element) => element.closest('.failure-frame')?.checkVisibility() === false,
+      )
+    )
       continue;
     if (id !== ids[index - 1]) await waitForSimulation(page, id);
     await skipClickGuard(page);
@@ -113,7 +117,7 @@ for (const article of ARTICLES) {
       for await (const { topBefore, topAfter } of clickInlineActions(page, article))
         shifts.push(Math.abs(topAfter - topBefore));
       expect(shifts).not.toEqual([]);
-      expect(shifts.reduce((sum, one) => sum + one, 0) / shifts.length).toBeLessThanOrEqual(80);
+      expect(shifts.reduce((sum, shift) => sum + shift, 0) / shifts.length).toBeLessThanOrEqual(80);
     });
   }
   for (const [width, height] of NARROW) {

@@ -53,7 +53,9 @@ for (const [viewportIndex, viewport] of VIEWPORTS.entries())
       await test.step('the text column does not move sideways', async () => {
         const edges = await page
           .locator('h1, :is(.prose:not(.ending), .scene-text) > :is(h2, h3, p):visible')
-          .evaluateAll((blocks) => blocks.map((one) => Math.round(one.getBoundingClientRect().x)));
+          .evaluateAll((blocks) =>
+            blocks.map((block) => Math.round(block.getBoundingClientRect().x)),
+          );
         expect(new Set(edges).size).toBe(1);
       });
 
@@ -61,7 +63,9 @@ for (const [viewportIndex, viewport] of VIEWPORTS.entries())
         const clipped = await page
           .locator('.command pre')
           .evaluateAll((blocks) =>
-            blocks.filter((one) => one.scrollWidth > one.clientWidth).map((one) => one.textContent),
+            blocks
+              .filter((block) => block.scrollWidth > block.clientWidth)
+              .map((block) => block.textContent),
           );
         expect(clipped).toEqual([]);
       });
@@ -73,11 +77,11 @@ for (const [viewportIndex, viewport] of VIEWPORTS.entries())
           .locator('.text-stretch, .three-columns .prose:not(:has(.sources))')
           .last();
         // Some stretches hold only subsections, which belong to an earlier section.
-        const id = await text.evaluate((one) => {
+        const id = await text.evaluate((element) => {
           const sections = [...document.querySelectorAll('.prose h2')];
-          const { bottom } = one.getBoundingClientRect();
+          const { bottom } = element.getBoundingClientRect();
           const heading = sections.findLast((each) => each.getBoundingClientRect().top < bottom);
-          (heading && one.contains(heading) ? heading : one).scrollIntoView();
+          (heading && element.contains(heading) ? heading : element).scrollIntoView();
           return heading?.id;
         });
         const current = page.locator('main .outline [aria-current]').last();

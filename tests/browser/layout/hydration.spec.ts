@@ -16,7 +16,7 @@ for (const width of [320, 390, 1440]) {
     const heights = (selector: string): Promise<readonly number[]> =>
       page
         .locator(`:is(p, .guesses):has(${selector}[data-do][data-figure-id="${id}"])`)
-        .evaluateAll((all) => all.map((one) => one.getBoundingClientRect().height));
+        .evaluateAll((all) => all.map((element) => element.getBoundingClientRect().height));
     const before = await heights('a');
     expect(before.length).toBeGreaterThan(1);
     releaseScripts();

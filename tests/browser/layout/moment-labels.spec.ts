@@ -25,7 +25,7 @@ const SCREENS = [
 const labelOffsetIn = (panel: Locator): Promise<number> =>
   panel.evaluate((root) => {
     const boxesOf = (selector: string): DOMRect[] =>
-      [...root.querySelectorAll(selector)].map((one) => one.getBoundingClientRect());
+      [...root.querySelectorAll(selector)].map((element) => element.getBoundingClientRect());
     const markers = boxesOf('.moment-marker').map(({ x, width }) => x + width / 2);
     return Math.max(
       ...boxesOf('.moment-labels li').map(({ x }, index) =>

@@ -34,18 +34,18 @@ async function windowSizes(seed: number, count: number): Promise<(typeof SMALLES
 const fitProblemsOf = (figure: Locator): Promise<string[]> =>
   figure.evaluate((root) => {
     const scrolling = [root, ...root.querySelectorAll('*')].filter(
-      (one) =>
-        one.scrollHeight > one.clientHeight + 1 &&
-        /auto|scroll/.test(getComputedStyle(one).overflowY),
+      (element) =>
+        element.scrollHeight > element.clientHeight + 1 &&
+        /auto|scroll/.test(getComputedStyle(element).overflowY),
     );
     const clipped = [
       ...root.querySelectorAll(
         '.status, .cluster-diagram, .panel-text, .main-action, .player-panel, .controls',
       ),
-    ].filter((one) => {
-      const { top, bottom, height } = one.getBoundingClientRect();
+    ].filter((element) => {
+      const { top, bottom, height } = element.getBoundingClientRect();
       const row = (
-        one.parentElement?.closest('.diagram-area, .player-panel') ?? root
+        element.parentElement?.closest('.diagram-area, .player-panel') ?? root
       ).getBoundingClientRect();
       return (
         height > 0 &&
@@ -53,8 +53,8 @@ const fitProblemsOf = (figure: Locator): Promise<string[]> =>
       );
     });
     return [
-      ...scrolling.map((one) => `${one.classList.value} scrolls`),
-      ...clipped.map((one) => `${one.classList.value} is clipped`),
+      ...scrolling.map((element) => `${element.classList.value} scrolls`),
+      ...clipped.map((element) => `${element.classList.value} is clipped`),
     ];
   });
 

@@ -25,7 +25,7 @@ for (const javaScriptEnabled of [true, false]) {
       const covers = page.locator('.site-header, [data-pinning] [data-pinned] #scc-two-nodes');
       const gap = async (): Promise<number> => {
         const bottoms = await covers.evaluateAll((all) =>
-          all.map((one) => one.getBoundingClientRect().bottom),
+          all.map((element) => element.getBoundingClientRect().bottom),
         );
         return ((await heading.boundingBox())?.y ?? NaN) - Math.max(...bottoms);
       };

@@ -72,7 +72,8 @@ test('The dev server reloads once for each save, and shows edits to articles and
   const player = new PlayerDriver(page);
   let requests: Request[] = [];
   page.on('request', (request) => requests.push(request));
-  const pageLoads = (): number => requests.filter((one) => one.isNavigationRequest()).length;
+  const pageLoads = (): number =>
+    requests.filter((request) => request.isNavigationRequest()).length;
   const playFailover = async (): Promise<void> => {
     await player.ready();
     await player.mainButton.press('Enter');

@@ -95,7 +95,7 @@ test('The stage and its text do not move while the HTML arrives', async ({ page,
     await paint();
   }
   await new PlayerDriver(page).expectState({ ready: true });
-  expect((await shifts.jsonValue()).reduce((sum, one) => sum + one, 0)).toBeLessThan(0.002);
+  expect((await shifts.jsonValue()).reduce((sum, shift) => sum + shift, 0)).toBeLessThan(0.002);
 });
 
 test.describe('the playground', () => {

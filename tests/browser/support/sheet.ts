@@ -9,9 +9,9 @@ export const distantActionOf = (page: Page): Locator => page.locator('.scene-tex
 
 /** Centres an element, and returns its distance from the top of the viewport. */
 export async function centre(element: Locator): Promise<number> {
-  const top = await element.evaluate((one) => {
-    one.scrollIntoView({ block: 'center' });
-    return one.isConnected ? one.getBoundingClientRect().top : null;
+  const top = await element.evaluate((node) => {
+    node.scrollIntoView({ block: 'center' });
+    return node.isConnected ? node.getBoundingClientRect().top : null;
   });
   // Hydration can replace a link with a button after the locator has found it.
   return top ?? centre(element);
@@ -36,8 +36,8 @@ export async function expectBackAt(control: Locator, top: number): Promise<void>
 /** Expects a control to be covered by neither the site's header nor the open figure. */
 export async function expectAboveSheet(control: Locator): Promise<void> {
   const coveredHeight = (): Promise<number> =>
-    control.evaluate((one) => {
-      const { top, bottom } = one.getBoundingClientRect();
+    control.evaluate((element) => {
+      const { top, bottom } = element.getBoundingClientRect();
       const header = document.querySelector('.site-header')?.getBoundingClientRect();
       const sheet = document.querySelector('[data-full-screen]')?.getBoundingClientRect();
       return Math.max(-top, (header?.bottom ?? 0) - top, bottom - (sheet?.top ?? 0));

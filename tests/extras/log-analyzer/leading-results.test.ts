@@ -66,6 +66,6 @@ test.each([
   ['first-site-lost', /quorum.*Mount-Database/],
   ['eseutil-on-mounted-database', /^If Eseutil.*mounted/],
 ])('the advice for %s checks the usual cause first', (id, expected) => {
-  const [finding] = analyze(cases.find((one) => one.id === id)?.input ?? '').statedCauses;
+  const [finding] = analyze(cases.find((testCase) => testCase.id === id)?.input ?? '').statedCauses;
   expect(finding?.cause.nextStep).toMatch(expected);
 });

@@ -26,7 +26,7 @@ export function clusterOf(code: string): Cluster {
 /** Simulates one failure, such as `server SQL1`. */
 export function rowOf(code: string, key: string): AnalysisRow {
   const cluster = clusterOf(code);
-  const failure = failuresOf(cluster).find((one) => failureKey(one) === key);
+  const failure = failuresOf(cluster).find((candidate) => failureKey(candidate) === key);
   if (!failure) throw new Error(`${code} has no failure "${key}"`);
   return new FailureSimulator(cluster, DEFAULTS).simulate(failure);
 }

@@ -59,8 +59,8 @@ describe('votes follow "WSFC quorum modes and voting configuration"', () => {
     'the recovery site of %s gets no votes, and the witness goes in the first site',
     (code) => {
       const cluster = clusterOf(code);
-      const recoveryVotes = (one: Cluster) =>
-        nodesIn(one, 'second').filter(({ hasVote, replica }) => hasVote && replica === 'async')
+      const recoveryVotes = (variant: Cluster) =>
+        nodesIn(variant, 'second').filter(({ hasVote, replica }) => hasVote && replica === 'async')
           .length;
       expect(bestChangeFor(code).cluster).toEqual(clusterOf('ag-2-2.async.novote-first'));
       for (const { cluster: changed } of candidateChanges(cluster)) {
@@ -186,7 +186,7 @@ test.each([
 ])(
   '%s, %s can lose data that was not yet copied: %s ("Active Manager", "Availability modes")',
   (code, key, canLose) => {
-    const result = reportOfRow(code, key).singles.find((one) => one.key === key);
+    const result = reportOfRow(code, key).singles.find((single) => single.key === key);
     expect(result?.loss !== '').toBe(canLose);
     expect(result?.explanation.includes('asynchronous')).toBe(canLose);
   },

@@ -21,7 +21,7 @@ const isDeletedContent = (address: string): boolean =>
 test.each(Object.entries(published).filter(([address]) => !isDeletedContent(address)))(
   'each published anchor of %s leads to exactly one element',
   (address, anchors) => {
-    const page = pages.find((one) => one.address === address);
+    const page = pages.find((candidate) => candidate.address === address);
     const ids = page?.tree.querySelectorAll('[id]').map(({ id }) => `#${id}`) ?? [];
     const broken = anchors.split(' ').filter((name) => {
       const candidates = MAY_FALL_BACK.test(name) ? fallbackAnchors(`#${name}`) : [`#${name}`];

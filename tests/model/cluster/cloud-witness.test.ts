@@ -31,7 +31,7 @@ function run(...actionLines: readonly string[]) {
   const plan = planOf(scenario);
   const execution = execute({ plan, actions: actionsOfScriptedRun(plan, { do: actionLines }) });
   const { nodes, service } = worldAt(execution, execution.steadyAt);
-  const sentences = execution.occurrences.map((one) => sentenceFor(plan, one));
+  const sentences = execution.occurrences.map((event) => sentenceFor(plan, event));
   return {
     execution,
     service: service.value,

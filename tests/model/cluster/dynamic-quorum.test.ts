@@ -17,7 +17,7 @@ test('an unreachable witness loses its vote and regains it when it returns', () 
   const run = cluster(withWitness).at('0s', 'fail witness').at('30s', 'repair witness').run();
   expect(voters(run, '20s')).toEqual(['NODE1']);
   expect(voters(run)).toEqual(['NODE1', 'NODE2', 'witness']);
-  expect(run.all('votes-counted-again').map((one) => sentenceFor(run.plan, one))).toEqual([
+  expect(run.all('votes-counted-again').map((event) => sentenceFor(run.plan, event))).toEqual([
     {
       text: 'NODE1 is now the only node with a quorum vote',
       why: 'Dynamic quorum has removed the vote from NODE2 to prevent a tie. A real cluster might remove a different node’s vote.',

@@ -6,7 +6,7 @@ import { runScenario } from '../support/run-scenario.ts';
 
 /** Returns the log messages about groups that were left offline. */
 function leftOfflineMessages(run: TestRun): readonly string[] {
-  return run.all('group-left-offline').map((one) => sentenceFor(run.plan, one).text);
+  return run.all('group-left-offline').map((event) => sentenceFor(run.plan, event).text);
 }
 
 const withJobsGroup: ClusterOptions = {

@@ -68,7 +68,7 @@ test('a hung node that is left as the only side of a split-brain starts no resou
     .do('90s power-off NODE1', '120s wake NODE2')
     .run();
   const eventTimes = run.occurrences.map(({ at }) => at);
-  expect(eventTimes).toEqual(eventTimes.toSorted((one, other) => one - other));
+  expect(eventTimes).toEqual(eventTimes.toSorted((a, b) => a - b));
   const resumedAt = run.single('node-woke').at;
   const onlineEvents = run.all('resource-online').filter(({ values }) => values.node === 'NODE2');
   expect(onlineEvents.length).toBeGreaterThan(0);

@@ -54,12 +54,15 @@ function processesOf({ scenario }: Plan, world: World): PeriodicProcess[] {
   ];
 }
 
-function greatestCommonDivisor(one: number, other: number): number {
-  return other === 0 ? one : greatestCommonDivisor(other, one % other);
+function greatestCommonDivisor(a: number, b: number): number {
+  return b === 0 ? a : greatestCommonDivisor(b, a % b);
 }
 
 function leastCommonMultiple(periods: readonly Milliseconds[]): Milliseconds {
-  return periods.reduce((one, other) => (one / greatestCommonDivisor(one, other)) * other, 1);
+  return periods.reduce(
+    (multiple, period) => (multiple / greatestCommonDivisor(multiple, period)) * period,
+    1,
+  );
 }
 
 /** One full period of an idle cluster's repeating activity. */
@@ -79,7 +82,7 @@ export function cycleOf(plan: Plan, world: World, from: Instant): IdleCycle {
     for (let at = firstTickAtOrAfter(process, from); at < from + length; at += process.period)
       boundaries.add(at);
   }
-  const sorted = [...boundaries].sort((one, other) => one - other);
+  const sorted = [...boundaries].sort((a, b) => a - b);
   const gaps = sorted.flatMap((at, index) => {
     const next = sorted[index + 1] ?? (sorted[0] ?? at) + length;
     return sampleInstantBetween(plan, at, next) ?? [];

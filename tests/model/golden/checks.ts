@@ -112,7 +112,7 @@ export const neverWith = (pattern: EventPattern, values: Values): Check =>
 /** Checks that the event happens at least once with these values. */
 export function happensWith(pattern: EventPattern, values: Values): Check {
   return (run) => {
-    const actualValues = matchingEvents(run, pattern).map((one) => one.values);
+    const actualValues = matchingEvents(run, pattern).map((event) => event.values);
     ensure(
       matchingEvents(run, pattern, values).length > 0,
       describePattern(pattern, values),
@@ -143,7 +143,7 @@ export function inOrder(...patterns: readonly EventPattern[]): Check {
     let from = 0;
     for (const pattern of patterns) {
       const matchIndex = run.occurrences.findIndex(
-        (one, index) => index >= from && matchesPattern(one, pattern),
+        (event, index) => index >= from && matchesPattern(event, pattern),
       );
       ensure(
         matchIndex >= 0,
@@ -165,7 +165,9 @@ export function isCausedBy(effect: EventPattern, cause: EventPattern): Check {
       if (!chain.has(id)) continue;
       for (const causeId of run.occurrences[id]?.because ?? []) chain.add(causeId);
     }
-    const passes = run.occurrences.some((one) => chain.has(one.id) && matchesPattern(one, cause));
+    const passes = run.occurrences.some(
+      (event) => chain.has(event.id) && matchesPattern(event, cause),
+    );
     ensure(passes, `${effect} because of ${cause}`, [...chain]);
   };
 }
@@ -196,7 +198,7 @@ function outagesOf(run: TestRun): number[] {
 export function outage(from: TimeText, to: TimeText = from): Check {
   return (run) => {
     const outages = outagesOf(run);
-    const total = outages.reduce((sum, one) => sum + one, 0);
+    const total = outages.reduce((sum, duration) => sum + duration, 0);
     const outageCount = run.all('service-lost').length;
     const passes = outages.length === outageCount && isBetween(total, from, to);
     ensure(passes, `outage of ${from} to ${to}`, { lost: outageCount, outages });

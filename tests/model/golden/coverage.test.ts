@@ -14,7 +14,7 @@ const actions = goldens.flatMap((golden) => golden.actions.map((action) => actio
 /** Returns the wanted values that were not found. */
 function missing(wanted: readonly string[], found: Iterable<string>): readonly string[] {
   const foundSet = new Set(found);
-  return wanted.filter((one) => !foundSet.has(one));
+  return wanted.filter((name) => !foundSet.has(name));
 }
 
 const keys = <Key extends string>(byKey: Readonly<Record<Key, true>>): readonly string[] =>
@@ -59,8 +59,8 @@ test('golden cases cover every cluster service stop reason and every resource fa
   });
   const valuesOf = (kind: string): string[] =>
     events
-      .filter((one) => one.kind === kind)
-      .flatMap((one) => Object.values(one.values).map(String));
+      .filter((event) => event.kind === kind)
+      .flatMap((event) => Object.values(event.values).map(String));
   expect(missing(reasons, valuesOf('cluster-service-stopped'))).toEqual([]);
   expect(missing(failureModes, valuesOf('resource-failed'))).toEqual([]);
 });

@@ -34,7 +34,7 @@ function valuesOf<Key extends string>(
   })[],
   key: Key,
 ): [string, unknown][] {
-  return components.map((one) => [one.id, one[key].value]);
+  return components.map((component) => [component.id, component[key].value]);
 }
 
 /** Describes the final state of the cluster, the mail and the clients. */

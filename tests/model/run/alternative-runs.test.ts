@@ -45,7 +45,10 @@ test('an action added after rewinding starts an alternative run and keeps the or
 
 test('a new action replaces later actions that playback has not yet reached', () => {
   const ahead = act(act(emptyHistory, 0), 200);
-  const rewound = { ...ahead, branches: ahead.branches.map((one) => ({ ...one, seenUntil: 20 })) };
+  const rewound = {
+    ...ahead,
+    branches: ahead.branches.map((branch) => ({ ...branch, seenUntil: 20 })),
+  };
   const history = act(rewound, 20, powerOff);
   expect(history.branches).toHaveLength(1);
   expect(currentAlternativeRun(history).actions.map(({ at }) => at)).toEqual([1, 21]);

@@ -59,7 +59,7 @@ test('in random runs, replaying only the actions that caused an event reproduces
         prevented += 1;
         const line = formatEventLine(event, execution.occurrences);
         const hasExtraEvent = replay.occurrences.some(
-          (one) => one.at <= event.at && !originalEvents.has(eventKey(one)),
+          (other) => other.at <= event.at && !originalEvents.has(eventKey(other)),
         );
         expect(hasExtraEvent, `a cause is missing: ${line}`).toBe(true);
       }

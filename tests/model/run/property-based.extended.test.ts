@@ -60,7 +60,7 @@ test('the causes of each event are sorted and precede it in both ID and time', a
       const { occurrences } = execute(run);
       for (const [index, { id, at, because, rule }] of occurrences.entries()) {
         expect(id).toBe(index);
-        expect(because).toEqual([...new Set(because)].toSorted((one, other) => one - other));
+        expect(because).toEqual([...new Set(because)].toSorted((a, b) => a - b));
         for (const cause of because) {
           expect(cause).toBeLessThan(id);
           expect(occurrences[cause]?.at).toBeLessThanOrEqual(at);
@@ -75,7 +75,7 @@ test('event times never decrease', async () => {
   await fc.assert(
     fc.property(randomRuns(everyAction, 12), (run) => {
       const instants = execute(run).occurrences.map(({ at }) => at);
-      expect(instants).toEqual(instants.toSorted((one, other) => one - other));
+      expect(instants).toEqual(instants.toSorted((a, b) => a - b));
     }),
     { numRuns: runCount(500) },
   );
@@ -96,7 +96,7 @@ test('the state that worldAt returns for a time equals the final state of a run 
           const truncatedRun = execute(run, at);
           expect(worldAt(fullRun, at)).toEqual(worldAt(truncatedRun, at));
           expect(truncatedRun.occurrences).toEqual(
-            fullRun.occurrences.filter((one) => one.at <= at),
+            fullRun.occurrences.filter((event) => event.at <= at),
           );
         }
       },

@@ -23,7 +23,7 @@ test('replaying from a snapshot gives the same state as replaying from the start
   expect(execution.snapshots.length).toBeGreaterThan(1);
   const withoutSnapshots: Execution = { ...execution, snapshots: [] };
   const instants = execution.occurrences.map(({ at }) => at);
-  for (const at of new Set([...instants, ...instants.map((one) => one + 700)]))
+  for (const at of new Set([...instants, ...instants.map((instant) => instant + 700)]))
     expect(stateAt(execution, at)).toEqual(stateAt(withoutSnapshots, at));
 });
 

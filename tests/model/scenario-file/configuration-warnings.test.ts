@@ -128,7 +128,7 @@ describe('power and storage validation', () => {
   test('warns if every switch of a network depends on the same power feed', () => {
     const file = { ...largeFile(), quorum: 'disk' };
     const feedWarnings = (data: object) =>
-      warningsFor(data).filter((one) => one.startsWith('A failure of'));
+      warningsFor(data).filter((warning) => warning.startsWith('A failure of'));
     expect(feedWarnings(file)).toEqual([]);
     expect(feedWarnings(withValue(file, 'switches.1.feeds', ['feed-1']))[0]).toMatch(
       /cuts power to the network "public"\./,
@@ -150,7 +150,7 @@ describe('power and storage validation', () => {
   test('warns if all mount points are on one disk (Tim McMichael’s TechNet blog, 21 September 2009)', () => {
     const file = largeFile();
     const mountPointWarnings = (data: object) =>
-      warningsFor(data).filter((one) => one.includes('mount point'));
+      warningsFor(data).filter((warning) => warning.includes('mount point'));
     expect(mountPointWarnings(file)).toEqual([]);
     const letter = String.raw`R:\SG1-logs`;
     const disk = { id: 'L1', letter, holds: 'logs', root: 'R' };

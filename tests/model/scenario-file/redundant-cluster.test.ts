@@ -255,7 +255,7 @@ test('a scripted run can target teamed cables, storage paths, switches, controll
   expect(
     problemsWith(
       'try',
-      actions.map((one, id) => ({ ...scriptedRunOf(one), id: `t${id}` })),
+      actions.map((action, id) => ({ ...scriptedRunOf(action), id: `t${id}` })),
       largeFile(),
     ),
   ).toEqual([]);
@@ -263,9 +263,9 @@ test('a scripted run can target teamed cables, storage paths, switches, controll
 
 test('an invalid component definition causes no follow-on error in actions that target it', () => {
   const file = withValue(largeFile(), 'try', [scriptedRunOf('fail feed-2')]);
-  expect(problemsWith('feeds.1.id', 'feed 2', file).filter((one) => one.startsWith('try'))).toEqual(
-    [],
-  );
+  expect(
+    problemsWith('feeds.1.id', 'feed 2', file).filter((problem) => problem.startsWith('try')),
+  ).toEqual([]);
   const withPathAction = withValue(largeFile(), 'try', [scriptedRunOf('cut NODE1.path-2')]);
   expect(problemsWith('nodes.0.paths', 'two', withPathAction)).toEqual([
     'nodes.0.paths: expected the number 1 or 2 but found "two"',

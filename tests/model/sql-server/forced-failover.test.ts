@@ -21,7 +21,9 @@ describe('a forced quorum also requires a forced failover (Microsoft: Perform a 
 
   test('no event message claims that a node has taken over the group while it stays offline', () => {
     const { execution } = runAvailabilityGroup(SITE_LOSS_ACTIONS);
-    const messages = execution.occurrences.map((one) => sentenceFor(execution.run.plan, one).text);
+    const messages = execution.occurrences.map(
+      (event) => sentenceFor(execution.run.plan, event).text,
+    );
     expect(messages).toContain('SQL3 takes ownership of AG1 but leaves it offline');
     expect(messages.filter((text) => /take.* over/u.test(text))).toEqual([]);
   });

@@ -113,7 +113,7 @@ export class TestRun {
 
   /** The run as text, with one line for each event. */
   get text(): string {
-    return this.occurrences.map((one) => formatEventLine(one, this.occurrences)).join('\n');
+    return this.occurrences.map((event) => formatEventLine(event, this.occurrences)).join('\n');
   }
 
   private instant(when?: TimeText): number {
@@ -148,7 +148,7 @@ export function formatEventLine(
   const earlierEvents = events.slice(0, id);
   const causes = because
     .flatMap((cause) => earlierEvents[cause] ?? [])
-    .map((one) => causeLabel(one, earlierEvents));
+    .map((event) => causeLabel(event, earlierEvents));
   const causeSuffix = causes.length > 0 ? ` because ${causes.join(', ')}` : '';
   const ruleSuffix = rule === null ? '' : ` (${rule})`;
   return `${[`${secondsOf(at).padStart(9)}  ${kind} ${subject}`, ...fields].join(' ')}${ruleSuffix}${causeSuffix}`;

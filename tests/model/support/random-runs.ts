@@ -123,7 +123,7 @@ export function actionLists(
   const step = fc.record({
     pause,
     action: fc.constantFrom(...actions),
-    isOnTick: fc.integer({ min: 0, max: 4 }).map((one) => one === 0),
+    isOnTick: fc.integer({ min: 0, max: 4 }).map((roll) => roll === 0),
     scheduleIndex: fc.nat(1_000),
   });
   return fc.array(step, { minLength: 1, maxLength }).map((steps) => {

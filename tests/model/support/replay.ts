@@ -16,7 +16,7 @@ function actionsByEventId(execution: Execution): ReadonlyMap<number, TimedAction
 function withoutRefused({ run, refusals }: Execution): readonly TimedAction[] {
   const remainingRefusals = [...refusals];
   return run.actions
-    .toSorted((one, other) => one.at - other.at)
+    .toSorted((a, b) => a.at - b.at)
     .filter(({ at, action }) => {
       if (remainingRefusals[0]?.at !== at || remainingRefusals[0].action !== action) return true;
       remainingRefusals.shift();

@@ -20,14 +20,14 @@ export function runScenario(source: Scenario | string, lines: readonly string[],
   const end = { plan, world, at, parameters };
   const all = (kind: EventKind, subject?: string) =>
     execution.occurrences.filter(
-      (one) => one.kind === kind && (subject === undefined || one.subject === subject),
+      (event) => event.kind === kind && (subject === undefined || event.subject === subject),
     );
   return {
     end,
     all,
     refusals: execution.refusals.map(({ reason }) => reason),
     messages: (kind: EventKind, subject?: string) =>
-      all(kind, subject).map((one) => sentenceFor(plan, one)),
+      all(kind, subject).map((event) => sentenceFor(plan, event)),
     /** Returns the labels of a component's buttons at the end of the run. */
     buttons: (part: string) => availableActions(end, part).map(({ label }) => label),
   };

@@ -75,11 +75,11 @@ function pick<Item>(draw: Draw, items: readonly Item[]): Item {
 
 /** Picks the verb first, so that node faults are as common as faults in the many cables. */
 function pickFault(draw: Draw, actions: readonly Action[]): Action {
-  const verbs = FAULT_VERBS.filter((verb) => actions.some((one) => one.verb === verb));
+  const verbs = FAULT_VERBS.filter((verb) => actions.some((action) => action.verb === verb));
   const verb = pick(draw, verbs);
   return pick(
     draw,
-    actions.filter((one) => one.verb === verb),
+    actions.filter((action) => action.verb === verb),
   );
 }
 
@@ -95,10 +95,10 @@ function faultsAndRepairs(draw: Draw, plan: Plan): readonly TimedAction[] {
     const action = pickFault(draw, actions);
     faults.push({ at, action });
     const verb = REPAIRS[action.verb as FaultVerb];
-    const repair = actions.find((one) => one.verb === verb && one.part === action.part);
+    const repair = actions.find((other) => other.verb === verb && other.part === action.part);
     if (repair) repairs.push({ at: at + pause() + pause(), action: repair });
   }
-  const timedActions = [...faults, ...repairs].toSorted((one, other) => one.at - other.at);
+  const timedActions = [...faults, ...repairs].toSorted((a, b) => a.at - b.at);
   // A repair can be refused, for example during a shutdown, so each is tried twice more.
   const lastActionAt = timedActions.at(-1)?.at ?? at;
   const repairRetries = [1, 2].flatMap((round) =>

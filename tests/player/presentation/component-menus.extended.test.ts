@@ -125,7 +125,7 @@ test('menus never offer a duplicate action or one that would be refused', async 
   await fc.assert(
     fc.property(randomRuns(), offsets, ({ plan, actions }, after) => {
       const at = START + after;
-      const pastActions = actions.filter((one) => one.at <= at);
+      const pastActions = actions.filter((action) => action.at <= at);
       const offers = menuActionsAt(execute({ plan, actions: pastActions }), at);
       expect(new Set(offers.map(({ action }) => action)).size).toBe(offers.length);
       for (const { action, label } of offers) {

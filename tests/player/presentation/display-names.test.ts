@@ -31,8 +31,8 @@ test('the name of a node’s only storage path has no number', () => {
 test('networkName formats a network name for use in a sentence', () => {
   const formattedName = (name: string): string => {
     const scenario = clusterScenario();
-    const networks = scenario.networks.map((one) =>
-      one.id === 'private' ? { ...one, name } : one,
+    const networks = scenario.networks.map((network) =>
+      network.id === 'private' ? { ...network, name } : network,
     );
     return networkName(planOf({ ...scenario, networks }), 'private');
   };

@@ -20,12 +20,14 @@ const explanationOf = ({ plan }: TestRun, event: SimulationEvent): string =>
 function explanationsOf(run: TestRun, kind: EventKind): readonly string[] {
   const events = run.all(kind);
   if (events.length === 0) throw new Error(`the run has no ${kind} event`);
-  return events.map((one) => explanationOf(run, one as SimulationEvent));
+  return events.map((event) => explanationOf(run, event as SimulationEvent));
 }
 
 /** Returns the explanation of the last event of the given kind for a component. */
 function lastExplanationOf(run: TestRun, kind: EventKind, subject: string): string {
-  const event = run.occurrences.findLast((one) => one.kind === kind && one.subject === subject);
+  const event = run.occurrences.findLast(
+    (occurrence) => occurrence.kind === kind && occurrence.subject === subject,
+  );
   if (!event) throw new Error(`the run has no ${kind} event for ${subject}`);
   return explanationOf(run, event);
 }

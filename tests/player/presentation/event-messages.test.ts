@@ -41,7 +41,7 @@ describe('in the sample runs', () => {
 
 /** Returns all headlines and explanations of a run. */
 function messageTextsOf({ plan, occurrences }: TestRun): readonly string[] {
-  return occurrences.flatMap((one) => Object.values(sentenceFor(plan, one)) as string[]);
+  return occurrences.flatMap((event) => Object.values(sentenceFor(plan, event)) as string[]);
 }
 
 describe('messages match the cluster configuration', () => {
@@ -60,7 +60,7 @@ describe('messages match the cluster configuration', () => {
       .at('0s', 'cut NODE1.private')
       .run();
     for (const message of messageTextsOf(run)) expect(message).not.toContain('quorum disk');
-    const headlines = run.all('votes-counted').map((one) => sentenceFor(run.plan, one).text);
+    const headlines = run.all('votes-counted').map((event) => sentenceFor(run.plan, event).text);
     expect(headlines).toEqual([
       'NODE1 has only 1 of the 3 votes',
       'NODE2’s partition has 2 of the 3 votes',
@@ -88,7 +88,7 @@ describe('messages match the cluster configuration', () => {
 
   test('the same decision made by several nodes is narrated only once', () => {
     const run = cluster({ nodes: 4 }).at('0s', 'power-off NODE1').run();
-    const announced = run.occurrences.filter((one) => logLevelOf(run.plan, one) === 'decision');
+    const announced = run.occurrences.filter((event) => logLevelOf(run.plan, event) === 'decision');
     const aboutFailedNode = announced.filter(
       ({ subject, kind }) => subject === 'NODE1' && kind !== 'node-powered-off',
     );
@@ -105,7 +105,7 @@ describe('messages match the cluster configuration', () => {
 
   test('a disk is named by its drive letter', () => {
     const run = cluster().at('0s', 'cut NODE1.path-1').run();
-    const texts = run.all('reservation-lost').map((one) => sentenceFor(run.plan, one).text);
+    const texts = run.all('reservation-lost').map((event) => sentenceFor(run.plan, event).text);
     expect(texts[0]).toMatch(/ on disk [ELQ]$/);
   });
 
@@ -143,8 +143,8 @@ test('the narration mentions every user action but not each missed heartbeat', a
   await fc.assert(
     fc.property(randomRuns(), (run) => {
       const { occurrences } = execute(run);
-      const logLevelsOf = (matches: (one: SimulationEvent) => boolean): ReadonlySet<string> =>
-        new Set(occurrences.filter(matches).map((one) => logLevelOf(run.plan, one)));
+      const logLevelsOf = (matches: (event: SimulationEvent) => boolean): ReadonlySet<string> =>
+        new Set(occurrences.filter(matches).map((event) => logLevelOf(run.plan, event)));
       const actionLevels = logLevelsOf(({ because }) => because.length === 0);
       const heartbeatLevels = logLevelsOf(({ kind }) => kind === 'heartbeat-missed');
       expect(actionLevels.isSubsetOf(new Set(['decision']))).toBe(true);

@@ -15,9 +15,9 @@ function explanationsOf(
   const { plan, occurrences } = cluster(options)
     .do(...actions)
     .run();
-  const events = occurrences.filter((one) => one.kind === kind);
+  const events = occurrences.filter((event) => event.kind === kind);
   if (events.length === 0) throw new Error(`the run has no ${kind} event`);
-  return events.map((one: SimulationEvent) => sentenceFor(plan, one).why);
+  return events.map((event: SimulationEvent) => sentenceFor(plan, event).why);
 }
 
 describe('after a node boots', () => {

@@ -52,7 +52,9 @@ function expectWithinLimits(run: NarratedRun): void {
       happened: moment.eventAt,
     });
   });
-  for (const { eventAt } of moments.filter((one) => kindsOf(run, [one]) === 'service-restored'))
+  for (const { eventAt } of moments.filter(
+    (moment) => kindsOf(run, [moment]) === 'service-restored',
+  ))
     expect(run.worldAt(eventAt).service.value).toBe('online');
 }
 
@@ -60,7 +62,7 @@ describe('limits', () => {
   test('every action has a headline, and every headline is short and in the third person', () => {
     for (const { plan, execution } of SAMPLE_RUNS) {
       const { occurrences: events } = execution;
-      expect(events.filter((one) => one.rule === null && !headlineOf(plan, one))).toEqual([]);
+      expect(events.filter((event) => event.rule === null && !headlineOf(plan, event))).toEqual([]);
       events.flatMap((event) => clausesOf(plan, [event])).forEach(expectShortHeadline);
     }
   });
@@ -206,7 +208,9 @@ test('with no replay lag, the delay of a deletion is explained by the minimum of
     plan,
     actions: actionsOfScriptedRun(plan, { do: ['0s purge-mailbox SG1'] }),
   });
-  const replay = momentsOf(run).find((one) => /50\slogs/.test(explainKeyMoment(run, one).why));
+  const replay = momentsOf(run).find((moment) =>
+    /50\slogs/.test(explainKeyMoment(run, moment).why),
+  );
   expect(((replay?.at ?? 0) - scr.start) / 60_000).toBeCloseTo(13, 0);
 });
 

@@ -44,7 +44,7 @@ test.each([
   (actions, isQuiet) => {
     const buttons = availableActions(runScenario('scc-two-nodes', actions).end, 'private');
     expect(
-      buttons.filter(({ action }) => action === 'isolate private').map((one) => one.isLatent),
+      buttons.filter(({ action }) => action === 'isolate private').map((button) => button.isLatent),
     ).toEqual([isQuiet]);
   },
 );

@@ -94,6 +94,6 @@ test.each([
 ])('in %s, the button for %s names the %s, as its key moment does', (scenario, action, subject) => {
   const run = runOf(scenario, `0s ${action}`);
   const { buttons } = componentMenuOf(run.plan, run.worldAt(0), 0, action.split(' ')[1] ?? '');
-  expect(buttons.find((one) => one.action === action)?.label).toContain(subject);
+  expect(buttons.find((button) => button.action === action)?.label).toContain(subject);
   expect(keyMomentsOf(run, { from: 0, until: run.end })[0]?.headline).toContain(subject);
 });

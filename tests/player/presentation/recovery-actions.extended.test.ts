@@ -79,7 +79,7 @@ function lostIn(execution: Execution): number {
   const world = worldAt(execution, at);
   const lostChanges = world.copies.map(({ loss }) => loss?.editsLost ?? 0);
   const lostMessages = countMail(run.plan, world, at).lost;
-  return [...losses, ...lostChanges].reduce((sum, one) => sum + one, lostMessages);
+  return [...losses, ...lostChanges].reduce((sum, count) => sum + count, lostMessages);
 }
 
 const parseTimedActions = (plan: Plan, lines: readonly string[]): TimedAction[] =>
@@ -103,7 +103,7 @@ test.each(everyScenario)(
         );
         expect(endsInOutage(run, recoveryActions.at(-1)?.at) ? actionLog : []).toEqual([]);
         const unnecessary = recoveryActions.filter((recoveryAction) => {
-          const actions = run.run.actions.filter((one) => one !== recoveryAction);
+          const actions = run.run.actions.filter((action) => action !== recoveryAction);
           const runWithoutAction = execute({ plan, actions });
           const recoveredAt = recoveryTimeAfter(runWithoutAction, recoveryActions[0]?.at ?? 0);
           return recoveredAt < run.steadyAt + DAY && lostIn(runWithoutAction) <= lostIn(run);

@@ -84,7 +84,9 @@ test.each(everyScenario)(
           trial.advanceTo(at + FOUR_HOURS);
           return hasRecovered(trial, at);
         });
-        const actionLog = actions.map((one) => `${one.at - start}ms ${formatAction(one.action)}`);
+        const actionLog = actions.map(
+          (action) => `${action.at - start}ms ${formatAction(action.action)}`,
+        );
         expect(
           canRecover
             ? []

@@ -12,11 +12,8 @@ function restsOn(
   return upper[3] === lower[1] && upper[0] < lower[2] && lower[0] < upper[2];
 }
 
-function overlap(
-  { gridArea: one }: ResourceBoxView,
-  { gridArea: other }: ResourceBoxView,
-): boolean {
-  return one[0] < other[2] && other[0] < one[2] && one[1] < other[3] && other[1] < one[3];
+function overlap({ gridArea: a }: ResourceBoxView, { gridArea: b }: ResourceBoxView): boolean {
+  return a[0] < b[2] && b[0] < a[2] && a[1] < b[3] && b[1] < a[3];
 }
 
 test('in the diagram, each resource is drawn directly above the resources that it depends on and no others', () => {

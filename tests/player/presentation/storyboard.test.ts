@@ -85,7 +85,7 @@ test('a run without events has no storyboard and no transcript', () => {
 
 test('the transcript lists every event except minor details, in order', () => {
   const narrated = powerCut.occurrences.filter(
-    (one) => logLevelOf(powerCut.plan, one) !== 'detail',
+    (event) => logLevelOf(powerCut.plan, event) !== 'detail',
   );
   expect(transcriptOf(powerCut.execution).map(({ text }) => text)).toEqual(
     narrated.map((event) => sentenceFor(powerCut.plan, event).text),
@@ -100,7 +100,7 @@ test('a storyboard has at most four frames, in chronological order', async () =>
       expect(frames.length > 0).toBe(narrated.execution.occurrences.length > 0);
       expect(frames.length).toBeLessThanOrEqual(4);
       const instants = frames.map(({ frame }) => frame.at);
-      expect(instants).toEqual(instants.toSorted((one, other) => one - other));
+      expect(instants).toEqual(instants.toSorted((a, b) => a - b));
       for (const { text } of frames) expectWellFormedText(text);
     }),
     { numRuns: 60 },

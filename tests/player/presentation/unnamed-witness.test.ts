@@ -21,7 +21,7 @@ test('with an unnamed witness, no event message of a random run has a missing va
   await fc.assert(
     fc.property(actionLists(plan), (actions) => {
       const { occurrences, refusals } = execute({ plan, actions });
-      const sentences = occurrences.map((one) => sentenceFor(plan, one));
+      const sentences = occurrences.map((event) => sentenceFor(plan, event));
       for (const { text, why } of sentences) expectWellFormedText(`${text} ${why}`);
       for (const { reason } of refusals) expectWellFormedText(reason.text);
     }),

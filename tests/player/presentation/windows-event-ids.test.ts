@@ -150,7 +150,7 @@ test('moving a group that was taken offline manually logs no offline or online e
   for (const kind of ['move-started', 'group-moved'] as const) {
     const [first, second] = run
       .all(kind)
-      .map((one) => windowsEventIdsForEvent(one, 'windows-server-2008').length);
+      .map((event) => windowsEventIdsForEvent(event, 'windows-server-2008').length);
     expect(first).toBe(0);
     expect(second).toBeGreaterThan(0);
   }
@@ -159,7 +159,7 @@ test('moving a group that was taken offline manually logs no offline or online e
 test('a standalone server logs no cluster events', () => {
   const standaloneRuns = SAMPLE_RUNS.filter(({ plan }) => plan.quorum === null);
   const explanations = standaloneRuns.flatMap(({ plan, occurrences }) =>
-    occurrences.map((one) => sentenceFor(plan, one).why),
+    occurrences.map((event) => sentenceFor(plan, event).why),
   );
   expect(explanations.length).toBeGreaterThan(50);
   for (const why of explanations) expect(why).not.toMatch(/(?<!\(ESE\) )\bevents? (?:IDs?:? )?\d/);

@@ -33,7 +33,7 @@ test('when a power cut is compared with a planned move, the differences per outa
   const { comparison } = setUpTwoRuns('power-off NODE1', 'move EXMBX NODE2');
   comparison.open();
   const { headline, rows, sum, seconds, shared } = currentComparisonView(comparison).difference;
-  const [powerCutSeconds = 0, moveSeconds = 0] = seconds.map((one) => one ?? 0);
+  const [powerCutSeconds = 0, moveSeconds = 0] = seconds.map((duration) => duration ?? 0);
   expect(powerCutSeconds).toBeGreaterThan(moveSeconds);
   expect(headline).toContain(`${powerCutSeconds - moveSeconds} s more mail downtime`);
   expect(rows.reduce((all, row) => all + (row.seconds ?? 0), 0)).toBe(

@@ -38,7 +38,9 @@ test('a repair during playback drops the moments that it prevents', () => {
   simulation.seek(simulation.$view.get().cursor + 1_000);
   const moments = perform(simulation, 'wake NODE1');
   const { occurrences } = simulation.$view.get().narratedRun.execution;
-  expect(moments.map(({ id }) => occurrences[id]?.at)).toEqual(moments.map((one) => one.eventAt));
+  expect(moments.map(({ id }) => occurrences[id]?.at)).toEqual(
+    moments.map((moment) => moment.eventAt),
+  );
   expect(moments.map(({ id }) => occurrences[id]?.kind)).not.toContain('node-declared-down');
 });
 

@@ -158,9 +158,9 @@ test.each([
   ['sending', 'seeding', false],
   ['arbitration', 'arbitretion', true],
   ['quorum', 'qorumm', false],
-])('%s and %s differ by at most one typo: %s', (one, other, expected) => {
-  expect(differsByTypo(one, other)).toBe(expected);
-  expect(differsByTypo(other, one)).toBe(expected);
+])('%s and %s differ by at most one typo: %s', (a, b, expected) => {
+  expect(differsByTypo(a, b)).toBe(expected);
+  expect(differsByTypo(b, a)).toBe(expected);
 });
 
 test.each([

@@ -64,7 +64,7 @@ describe('a simulated year', () => {
   test('a simulated year lists its faults in time order, and their outages add up to the year’s downtime', () => {
     for (const { faults, downtimeMs } of yearsOf('scc-two-nodes', 20)) {
       const instants = faults.map(({ atMs }) => atMs);
-      expect(instants).toEqual(instants.toSorted((one, next) => one - next));
+      expect(instants).toEqual(instants.toSorted((a, b) => a - b));
       expect(faults.reduce((sum, { outageMs }) => sum + outageMs, 0)).toBe(downtimeMs);
     }
   });

@@ -30,8 +30,8 @@ function resultOfLinkedRun({ scenario, fragment }: SimulationRunLink): FaultResu
 }
 
 const isComputed = (
-  one: (typeof cells)[number],
-): one is { name: string; cell: SimulatedResultCell } => one.cell.kind === 'computed';
+  cell: (typeof cells)[number],
+): cell is { name: string; cell: SimulatedResultCell } => cell.cell.kind === 'computed';
 
 describe('the design comparison table', () => {
   const runs = cells
@@ -47,7 +47,7 @@ describe('the design comparison table', () => {
   });
 
   test('the table’s results for hardware faults and SCR site loss come from the simulator', () => {
-    const documented = cells.filter((one) => !isComputed(one)).map(({ name }) => name);
+    const documented = cells.filter((cell) => !isComputed(cell)).map(({ name }) => name);
     expect(documented.filter((name) => !/site-lost|mailbox-purged/.test(name))).toEqual([]);
     expect(documented).not.toContain('scr, site-lost');
   });

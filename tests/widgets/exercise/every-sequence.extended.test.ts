@@ -29,7 +29,9 @@ test.each([
       const text = [...missReasons, ...choices.flatMap(({ refusals }) => refusals)].join(' ');
       expect(text, attempt).not.toMatch(/`|undefined|NaN/);
     }
-    const unexplained = exercise.choices.filter((one) => one.actions.length && !one.explanation);
+    const unexplained = exercise.choices.filter(
+      (choice) => choice.actions.length && !choice.explanation,
+    );
     expect(unexplained).toEqual([]);
   },
   300_000,

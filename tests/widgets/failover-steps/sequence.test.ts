@@ -9,7 +9,9 @@ function draw(scenario: string, ...actions: string[]) {
   const sequences = arbitrationSequencesOf(run);
   const { lanes = [], requests = [] } = sequences.at(-1) ?? {};
   const timesOf = (kind: string, node: string): number[] =>
-    requests.filter((one) => one.kind === kind && one.node === node).map(({ at }) => at);
+    requests
+      .filter((request) => request.kind === kind && request.node === node)
+      .map(({ at }) => at);
   return {
     events: run.execution.occurrences,
     sequences,

@@ -95,7 +95,7 @@ test('the number of diagram elements never decreases as the installation progres
       nodes.filter(({ strayDisks }) => strayDisks).length
     );
   });
-  expect(elementCounts).toEqual(elementCounts.toSorted((one, other) => one - other));
+  expect(elementCounts).toEqual(elementCounts.toSorted((a, b) => a - b));
   expect(elementCounts[0]).toBe(0);
 });
 
@@ -175,8 +175,8 @@ test('a second storage path prevents the outage when one path fails', () => {
 test('with the logs on the database disk, a disk failure loses the mail since the last backup', () => {
   const groups = documented.groups.map((group) => ({
     ...group,
-    resources: group.resources.map((one) =>
-      one.type === 'mailbox-database' ? { ...one, disks: ['E'] } : one,
+    resources: group.resources.map((resource) =>
+      resource.type === 'mailbox-database' ? { ...resource, disks: ['E'] } : resource,
     ),
   }));
   const actions = ['0s fail E', '10m repair E', '12m restore-backup mailbox-database'];

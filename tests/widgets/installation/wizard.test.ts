@@ -120,7 +120,7 @@ test('with the database on the quorum disk, the review step offers to move only 
     path: 'Q',
     disks: 'E',
   });
-  expect(commands.filter((one) => one.includes('/adddep'))).toEqual([]);
+  expect(commands.filter((command) => command.includes('/adddep'))).toEqual([]);
 });
 
 test('with the database on the quorum disk, the summary says that only the log disk moved', () => {
@@ -200,7 +200,7 @@ test('the wizard shows command-line equivalents of the answers given so far', ()
   const commands = installCommandsFor('review', { ...DOCUMENTED_CONFIGURATION, disks: 'both' });
   expect(commands[0]).toContain('/offline');
   expect(commands.at(-1)).toContain('/online');
-  expect(commands.filter((one) => one.includes('/adddep'))).toHaveLength(2);
+  expect(commands.filter((command) => command.includes('/adddep'))).toHaveLength(2);
 });
 
 test('every completed step has a summary of its answers', () => {

@@ -43,7 +43,7 @@ test.each([0, 1] as const)('the newest log number on side %i never goes down', (
   const newest = Object.keys(LCR_STAGES.stages)
     .filter((name) => !name.endsWith('-in-place'))
     .flatMap((name) => logNumbersOf(stage(name), side).slice(-1));
-  expect(newest).toEqual(newest.toSorted((one, other) => one - other));
+  expect(newest).toEqual(newest.toSorted((a, b) => a - b));
 });
 
 test('a slow copy stays healthy, and its output reports the queue in the diagram', () => {

@@ -101,11 +101,11 @@ test.each(CASES)(
     const afterOneAction = availableQuorumActions(healthy).map((action) =>
       applyQuorumAction(healthy, action),
     );
-    const afterTwoActions = afterOneAction.flatMap((one) =>
-      availableQuorumActions(one).map((action) => applyQuorumAction(one, action)),
+    const afterTwoActions = afterOneAction.flatMap((state) =>
+      availableQuorumActions(state).map((action) => applyQuorumAction(state, action)),
     );
     for (const quorumState of [...afterOneAction, ...afterTwoActions].filter(
-      (one) => !dependsOnChance(one),
+      (state) => !dependsOnChance(state),
     )) {
       const link = linkToFullSimulation(quorumState);
       expect(link?.scenario).toBe(scenario);

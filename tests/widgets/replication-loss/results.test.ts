@@ -63,11 +63,11 @@ test.each([0, 1])(
 test('log shipping copies a deletion, but not a damaged page', () => {
   const plan = planWith();
   const damage = simulateAccidents(plan).map(({ moments }) =>
-    Object.values(moments).map((one) => [
-      one.isActiveDamaged,
-      one.isLogged,
-      one.isPassiveDamaged,
-      one.verdict.tone,
+    Object.values(moments).map((moment) => [
+      moment.isActiveDamaged,
+      moment.isLogged,
+      moment.isPassiveDamaged,
+      moment.verdict.tone,
     ]),
   );
   expect(damage).toEqual([
@@ -104,7 +104,9 @@ test.each([
   'a suspension of %s with service pack %i has the verdicts %j (aa997963)',
   (id, exchangeServicePack, tones) => {
     const { suspensions } = simulateSuspensions(planWith({ exchangeServicePack }));
-    const verdicts = suspensions.filter((one) => one.id === id).flatMap(suspensionVerdictsOf);
+    const verdicts = suspensions
+      .filter((suspension) => suspension.id === id)
+      .flatMap(suspensionVerdictsOf);
     expect(verdicts.map(({ tone }) => tone)).toEqual(tones);
   },
 );

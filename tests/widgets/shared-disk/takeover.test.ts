@@ -11,7 +11,9 @@ const results = takeoverResultsOf(loadScenario(TAKEOVER_SCENARIO));
 
 // KB 309186: a running owner renews its reservation, and a dead one loses the disk to the challenger.
 test('only the quorum disk passes both failures', () => {
-  expect(TAKEOVER_RULES.map(({ id }) => results[id].map((one) => verdictOf(one).tone))).toEqual([
+  expect(
+    TAKEOVER_RULES.map(({ id }) => results[id].map((result) => verdictOf(result).tone)),
+  ).toEqual([
     ['failed', 'online'],
     ['online', 'failed'],
     ['online', 'online'],

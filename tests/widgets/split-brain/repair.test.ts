@@ -13,7 +13,8 @@ test.each(Object.keys(SPLIT_BRAIN_PRODUCTS) as SplitBrainProductId[])(
   (product) => {
     const { faults, choices } = SPLIT_BRAIN_PRODUCTS[product];
     const texts = choices.reduce(
-      (starts, [, ...values]) => starts.flatMap((start) => values.map((one) => `${start}; ${one}`)),
+      (starts, [, ...values]) =>
+        starts.flatMap((start) => values.map((value) => `${start}; ${value}`)),
       Object.keys(faults),
     );
     for (const text of texts) {

@@ -7,7 +7,8 @@ interface LinesProps {
   readonly isCut?: boolean;
 }
 
-const formatPoint = (point: Point): string => point.map((one) => Number(one.toFixed(3))).join(' ');
+const formatPoint = (point: Point): string =>
+  point.map((coordinate) => Number(coordinate.toFixed(3))).join(' ');
 
 /** Draws lines whose corners are measured in server slots. */
 export function Lines({ kind, lines, isCut }: LinesProps): VNode | null {

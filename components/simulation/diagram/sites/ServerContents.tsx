@@ -30,7 +30,7 @@ export const DatabaseCopies = memo(({ rows, server, isSmall }: DatabaseCopiesPro
       const { id, state, statusText, rank, condition, preference } = copy;
       const isClearFromSymbol = condition === 'up-to-date' || condition === 'server-down';
       // If a copy is behind, Exchange may not activate the copy that the administrator prefers.
-      const hasCopyBehind = copies.some((one) => one.condition === 'behind');
+      const hasCopyBehind = copies.some((other) => other.condition === 'behind');
       const isCandidate = state === 'passive' || state === 'pending';
       const isRoutine = state === 'passive' && !hasCopyBehind;
       const tone =

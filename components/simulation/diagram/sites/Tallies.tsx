@@ -104,7 +104,8 @@ interface TalliesProps {
 export const Tallies = memo(({ tallies, sites }: TalliesProps): VNode => {
   const viable = tallies.filter(({ tone }) => tone !== 'failed');
   const shown = tallies.length > MAX_TALLIES ? viable.slice(0, MAX_TALLIES) : tallies;
-  const others = shown.length < MAX_TALLIES ? tallies.filter((one) => !shown.includes(one)) : [];
+  const others =
+    shown.length < MAX_TALLIES ? tallies.filter((tally) => !shown.includes(tally)) : [];
   const isBySite = sites.length > 1 && tallies.every(({ site }) => site >= 0);
   const [left = 0, right = left] = isBySite
     ? arrange(

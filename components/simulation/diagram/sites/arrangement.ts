@@ -33,7 +33,8 @@ export interface Arrangement {
   readonly connectionPoints: ReadonlyMap<string, Tap>;
 }
 
-const sum = (values: readonly number[]): number => values.reduce((total, one) => total + one, 0);
+const sum = (values: readonly number[]): number =>
+  values.reduce((total, value) => total + value, 0);
 
 /** Returns the point at which the clients' cable joins the network of a site. */
 export const clientTapOf = ({ columns: [first = 1] }: Arrangement, site: number): Tap => ({
@@ -98,7 +99,7 @@ export function networkLines(arrangement: Arrangement, reach: number): readonly 
   const outermost = connectionPoints.filter(
     ({ site, row, x }) =>
       !connectionPoints.some(
-        (one) => one.site === site && one.row === row && (site ? one.x > x : one.x < x),
+        (point) => point.site === site && point.row === row && (site ? point.x > x : point.x < x),
       ),
   );
   return outermost.map(({ site, x, row }) => [

@@ -48,7 +48,7 @@ function SharedPhases({
   shared,
   scale,
 }: Pick<RunDifference, 'shared'> & { readonly scale: TimelineScale }): VNode {
-  const [longest] = shared.toSorted((one, other) => other.length - one.length);
+  const [longest] = shared.toSorted((a, b) => b.length - a.length);
   return (
     <div class="shared-spans" aria-hidden="true">
       <svg viewBox="0 0 100 100" preserveAspectRatio="none">

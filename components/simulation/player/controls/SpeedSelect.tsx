@@ -15,12 +15,14 @@ export function SpeedSelect({ simulation }: { readonly simulation: SimulationSto
         aria-label="Playback speed"
         value={speed}
         onChange={({ currentTarget: { value } }) =>
-          simulation.setSpeed(PLAYBACK_SPEEDS.find((one) => String(one) === value) ?? 'reading')
+          simulation.setSpeed(
+            PLAYBACK_SPEEDS.find((candidate) => String(candidate) === value) ?? 'reading',
+          )
         }
       >
-        {PLAYBACK_SPEEDS.map((one) => (
-          <option key={one} value={one} selected={one === speed}>
-            {speedLabel(one)}
+        {PLAYBACK_SPEEDS.map((option) => (
+          <option key={option} value={option} selected={option === speed}>
+            {speedLabel(option)}
           </option>
         ))}
       </select>

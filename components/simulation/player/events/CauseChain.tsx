@@ -21,7 +21,8 @@ export const CauseChain = memo(({ narratedRun, narratedEvent }: CauseChainProps)
   );
   const causeEvents = timeline.moments
     .filter(
-      (one) => one.id !== narratedEvent.id && one.at <= narratedEvent.at && causeIds.has(one.id),
+      (moment) =>
+        moment.id !== narratedEvent.id && moment.at <= narratedEvent.at && causeIds.has(moment.id),
     )
     .toReversed();
   // A long chain is shortened to the two latest causes and the reader's action.

@@ -17,7 +17,9 @@ export function withoutMinorEvents(
   { execution, plan }: NarratedRun,
   count: number,
 ): readonly SimulationEvent[] {
-  return execution.occurrences.slice(0, count).filter((one) => logLevelOf(plan, one) !== 'detail');
+  return execution.occurrences
+    .slice(0, count)
+    .filter((event) => logLevelOf(plan, event) !== 'detail');
 }
 
 /** Counts the events that the reader has seen in the current run. */

@@ -33,9 +33,7 @@ function sectionsOf(breakdown: readonly OutageStepDuration[]): readonly Section[
     return { label, seconds, ...(recoveringSeconds > seconds / 2 && { isRecovering: true }) };
   });
   if (sections.length <= MAX_SECTIONS) return sections;
-  const shortest = sections
-    .toSorted((one, other) => other.seconds - one.seconds)
-    .slice(MAX_SECTIONS - 1);
+  const shortest = sections.toSorted((a, b) => b.seconds - a.seconds).slice(MAX_SECTIONS - 1);
   return [
     ...sections.filter((section) => !shortest.includes(section)),
     { label: 'for other steps', seconds: totalDowntimeSeconds(shortest) },

@@ -16,7 +16,9 @@ export function EventAnnouncer({ statements }: { readonly statements: readonly s
     const announce = (): void => {
       timer.current = 0;
       if (latest.current.join('') === announced.current.join('')) return;
-      const text = latest.current.filter((one) => !announced.current.includes(one)).join(' ');
+      const text = latest.current
+        .filter((message) => !announced.current.includes(message))
+        .join(' ');
       announced.current = latest.current;
       setSpoken(text);
       if (text) timer.current = window.setTimeout(announce, MIN_ANNOUNCEMENT_GAP_MS);

@@ -41,7 +41,7 @@ function recoveryActionsOf(episode: Episode): readonly KeyMoment[] {
   const earlier = episode.moments.slice(1, Math.max(0, end));
   const start = earlier.findLastIndex(({ role }) => role === 'fault' || role === 'recovery');
   const actions = earlier.slice(start + 1).filter(({ role }) => role === 'action');
-  const times = Map.groupBy(actions, (one) => describeMomentTime(one, episode));
+  const times = Map.groupBy(actions, (moment) => describeMomentTime(moment, episode));
   return [...times.values()].flatMap((shared) => shared.slice(0, 1)).toReversed();
 }
 
@@ -61,13 +61,13 @@ export function markersOf(episode: Episode, limit = Infinity): readonly Marker[]
     ...earlierActions,
     ...latest.filter(({ role }) => role === 'loss'),
   ].filter((moment) => moment !== undefined);
-  const times = Map.groupBy([...essential, ...latest], (one) => {
-    const isSeparate = lastAction && one.role === 'recovery';
-    return isSeparate ? one : describeMomentTime(one, episode);
+  const times = Map.groupBy([...essential, ...latest], (moment) => {
+    const isSeparate = lastAction && moment.role === 'recovery';
+    return isSeparate ? moment : describeMomentTime(moment, episode);
   });
   return [...times.values()]
     .flatMap((shared) => shared.find(({ role }) => role !== 'progress') ?? shared.slice(0, 1))
     .slice(0, limit)
     .map((moment, rank) => ({ ...moment, rank }))
-    .toSorted((one, other) => one.at - other.at);
+    .toSorted((a, b) => a.at - b.at);
 }

@@ -25,7 +25,7 @@ function tablesOf(text: string, file: string): Tables {
 function relatedRows(tables: Tables, post: Row, [table, key]: readonly [string, string]): Row[] {
   return (tables[`posts_${table}`] ?? [])
     .filter((row) => row['post_id'] === post['id'])
-    .toSorted((one, other) => Number(one['sort_order'] ?? 0) - Number(other['sort_order'] ?? 0))
+    .toSorted((a, b) => Number(a['sort_order'] ?? 0) - Number(b['sort_order'] ?? 0))
     .flatMap((row) => {
       const rows = tables[table === 'authors' ? 'users' : table] ?? [];
       const found = rows.find(({ id }) => id === row[key]);

@@ -84,7 +84,7 @@ export function rewriteLinksAndImages(text: string, rewriteUrl: UrlRewriter): st
   const definitions = new Map(
     [...walk<MdastNode>(tree)]
       .filter((node) => node.type === 'definition')
-      .map((one) => [one.identifier.toLowerCase(), one] as const),
+      .map((definition) => [definition.identifier.toLowerCase(), definition] as const),
   );
   return rewriteNodes<MdastNode>(text, tree, (node, content) => {
     // Reference-style links are inlined, so their definitions can be removed.

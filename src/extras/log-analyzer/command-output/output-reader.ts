@@ -61,7 +61,7 @@ export class CommandOutputReader {
   }
 
   #passOnLine({ gap, text }: Line): void {
-    for (const one of [...gap, text]) this.#passOn(one);
+    for (const line of [...gap, text]) this.#passOn(line);
   }
 
   #readRow(row: TextRecord): void {

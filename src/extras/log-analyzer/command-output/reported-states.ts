@@ -54,7 +54,9 @@ export class ReportedStates {
       const subject = others.length > 0 ? `${first.nouns[1]} report` : `${first.nouns[0]} reports`;
       return `${count} ${subject} ${first.state}`;
     });
-    return new Intl.ListFormat('en-GB').format(clauses).replace(/^./, (one) => one.toUpperCase());
+    return new Intl.ListFormat('en-GB')
+      .format(clauses)
+      .replace(/^./, (letter) => letter.toUpperCase());
   }
 
   /** Finds the databases that have more than one mounted copy. */

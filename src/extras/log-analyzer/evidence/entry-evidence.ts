@@ -103,7 +103,7 @@ function findEvidenceKeys(entry: RawEntry, isTyped: boolean): TimedAndUntimedEvi
   const id = idFromField ?? (kind === 'prose' ? undefined : labelled[0]);
   if (id === undefined) {
     const ids = labelled.filter(
-      (one) => checkEventIdMatchesSource(Number(one), source, '') === 'relevant',
+      (labelledId) => checkEventIdMatchesSource(Number(labelledId), source, '') === 'relevant',
     );
     return { timed: toEvidence([...ids, ...messages], text) };
   }
@@ -115,11 +115,12 @@ function findEvidenceKeys(entry: RawEntry, isTyped: boolean): TimedAndUntimedEvi
   // The description of a complete record can refer to an event that never occurred.
   const isCompleteRecord = idFromField !== undefined && source !== undefined;
   const references = isCompleteRecord
-    ? labelled.filter((one) => one !== id && !isSqlServerError(Number(one)))
+    ? labelled.filter((labelledId) => labelledId !== id && !isSqlServerError(Number(labelledId)))
     : [];
-  const mentionedIds = [...labelled.filter((one) => !references.includes(one)), ...messages].filter(
-    (evidenceKey) => evidenceKey !== id && !belongsToEntry(evidenceKey),
-  );
+  const mentionedIds = [
+    ...labelled.filter((labelledId) => !references.includes(labelledId)),
+    ...messages,
+  ].filter((evidenceKey) => evidenceKey !== id && !belongsToEntry(evidenceKey));
   return {
     timed: toEvidence(
       [...(verdict === 'relevant' ? [id] : []), ...messages.filter(belongsToEntry)],

@@ -40,7 +40,7 @@ export function parseTableRow(row: string, header: TableHeader): TableRow | unde
   const { delimiter, positions = [], roles } = header;
   const cells = delimiter ? splitDelimited(row, delimiter).cells : cutAtColumns(row, positions);
   const cellsOf = (role: LogFieldKind): string[] =>
-    roles.flatMap((one, index) => (one === role ? (cells[index] ?? '') : []));
+    roles.flatMap((candidate, index) => (candidate === role ? (cells[index] ?? '') : []));
   const times = cellsOf('time');
   const id = cellsOf('id')[0]?.replace(/[.,]0$/, '');
   if (id !== undefined && !/^\d+$/.test(id)) return undefined;

@@ -164,9 +164,7 @@ export class LogReader {
       isExcerpt && !events.some(({ time }) => time) ? this.#unrecognised : [];
     return {
       name: this.#name,
-      events: [...events, ...unrecognisedEntries].sort(
-        (one, other) => one.position - other.position,
-      ),
+      events: [...events, ...unrecognisedEntries].sort((a, b) => a.position - b.position),
       sections: this.#sections.sections,
       dates: [...this.#dates.values()],
       mentioned: isExcerpt ? [...this.#mentioned] : [],
@@ -254,7 +252,7 @@ export class LogReader {
   #addWrittenIds({ id, text, time }: RawEntry, evidence: readonly LogEvidenceKey[]): void {
     if (time?.format === 'cluster-log') return;
     for (const evidenceKey of evidence.filter(
-      (one) => isEventId(one) && !this.#writtenIds.has(one),
+      (key) => isEventId(key) && !this.#writtenIds.has(key),
     )) {
       const isWritten =
         Number(id) % 65_536 === Number(evidenceKey) ||

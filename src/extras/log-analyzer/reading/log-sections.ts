@@ -40,12 +40,12 @@ const MAX_BACKWARD_STEP = 5_000;
 /** SQL Server writes its version banner and then its UTC adjustment within this time. */
 const MAX_HEADER_DURATION = 1_000;
 
-const isSameDay = (one: UnresolvedLogTimestamp, other: UnresolvedLogTimestamp): boolean =>
-  one.first === other.first && one.second === other.second;
+const isSameDay = (a: UnresolvedLogTimestamp, b: UnresolvedLogTimestamp): boolean =>
+  a.first === b.first && a.second === b.second;
 const sortKeyOf = ({ year = 0, first, second, msOfDay }: UnresolvedLogTimestamp): number =>
   Date.UTC(year, first - 1, second) + msOfDay;
-const isSameHeader = (one: UnresolvedLogTimestamp, other: UnresolvedLogTimestamp): boolean =>
-  Math.abs(sortKeyOf(one) - sortKeyOf(other)) <= MAX_HEADER_DURATION;
+const isSameHeader = (a: UnresolvedLogTimestamp, b: UnresolvedLogTimestamp): boolean =>
+  Math.abs(sortKeyOf(a) - sortKeyOf(b)) <= MAX_HEADER_DURATION;
 
 /** Tracks the sections of a log, which can be several servers' logs pasted one after the other. */
 export class LogSectionTracker {

@@ -127,7 +127,9 @@ export function orderStatedCauses(
   const matchesBySlug = Map.groupBy(
     [
       ...incident.flatMap((entry) => (entry.causes ?? []).map((match) => ({ ...match, entry }))),
-      ...untimed.flatMap(({ causes = [] }) => causes.map((one) => ({ ...one, entry: undefined }))),
+      ...untimed.flatMap(({ causes = [] }) =>
+        causes.map((cause) => ({ ...cause, entry: undefined })),
+      ),
     ],
     ({ slug }) => slug,
   );
@@ -137,7 +139,7 @@ export function orderStatedCauses(
   const byLevel = Object.entries(STATED_CAUSES)
     .flatMap(([slug, cause]) => {
       const causeMatches = (matchesBySlug.get(slug) ?? []).toSorted(
-        (one, other) => (other.queueLength ?? 0) - (one.queueLength ?? 0),
+        (a, b) => (b.queueLength ?? 0) - (a.queueLength ?? 0),
       );
       const fitting = causeMatches.filter(({ entry }) => !entry || fitsOutage(entry, cause));
       const candidates = fitting.length > 0 ? fitting : causeMatches;

@@ -2,7 +2,10 @@
 import type { Procedure } from './stated-cause.ts';
 
 const onlyIf = (condition: string, procedures: readonly Procedure[]): readonly Procedure[] =>
-  procedures.map((one) => ({ ...one, title: `${one.title}, only if ${condition}` }));
+  procedures.map((procedure) => ({
+    ...procedure,
+    title: `${procedure.title}, only if ${condition}`,
+  }));
 
 export const RESUME_PROCEDURES: readonly Procedure[] = [
   {

@@ -26,7 +26,9 @@ export function withoutDuplicateEntries(entries: readonly TimelineEntry[]): Time
     const named = group.filter(({ names }) => names.length > 0);
     const kept = named.length > 0 ? named : group;
     return [
-      ...new Map(kept.map((one) => [`${one.names.join()} ${one.evidence.join()}`, one])).values(),
+      ...new Map(
+        kept.map((event) => [`${event.names.join()} ${event.evidence.join()}`, event]),
+      ).values(),
     ];
   });
 }

@@ -41,7 +41,7 @@ export const ALL_UTC_OFFSETS: readonly number[] = Array.from(
 const MATCH_TOLERANCE_SECONDS = 3;
 
 const toSeconds = (times: readonly number[]): number[] =>
-  [...new Set(times.map((at) => Math.floor(at / 1000)))].sort((one, other) => one - other);
+  [...new Set(times.map((at) => Math.floor(at / 1000)))].sort((a, b) => a - b);
 
 /**
  * For each offset, counts the local times that match a UTC time. Each UTC time is matched at most
@@ -64,7 +64,7 @@ function countMatches(
     }
     return { offset, count };
   });
-  return counts.sort((one, other) => other.count - one.count);
+  return counts.sort((a, b) => b.count - a.count);
 }
 
 /** Returns the offset that aligns clearly more events than any other. */
@@ -114,7 +114,7 @@ class TimeZoneResolver {
     for (const clock of clocks) this.#applyStatedOffset(clock, overrides[clock.key]);
     this.shownOffset ??= timesWithOffset.localOffset;
     const unresolvedClocks = (): TimestampsWithoutUtcOffset[] =>
-      clocks.filter((one) => !this.offsets.has(one) && one.times.length > 0);
+      clocks.filter((clock) => !this.offsets.has(clock) && clock.times.length > 0);
     const headerless = unresolvedClocks().filter(mayBeUtcClusterLog);
     for (const clock of headerless) this.#resolveHeaderlessClusterLog(clock);
     for (const clock of unresolvedClocks()) this.#inferFromMatchingEvents(clock);
@@ -220,7 +220,7 @@ class TimeZoneResolver {
     if (clock.section.serverOffset !== undefined) return;
     const clusterLogClocks = this.#clocks.filter(({ section }) => section.format === 'cluster-log');
     const [offset, ...others] = new Set(
-      clusterLogClocks.flatMap((one) => possibleOffsets(one, clock.times)),
+      clusterLogClocks.flatMap((other) => possibleOffsets(other, clock.times)),
     );
     if (offset === undefined || others.length > 0) return;
     this.offsets.set(clock, offset);

@@ -70,7 +70,7 @@ function describeTimeline(
   { entries, offset }: Pick<Timeline, 'entries' | 'offset'>,
 ): TimeInterpretationNote[] {
   const filesWithOffsets = datedEvents
-    .filter((one) => one.offset !== undefined)
+    .filter((event) => event.offset !== undefined)
     .map(({ section }) => section.file);
   const timedEvidence = new Set(entries.flatMap(({ evidence }) => evidence));
   const hasUntimed = logs.some(({ events }) =>
@@ -116,18 +116,18 @@ function dateEvents(
       const impliedOffset = event.utcTime && offsetBetween(written, toMs(event.utcTime));
       return [{ event, section, written, offset: event.time.offset ?? impliedOffset }];
     });
-    for (const one of logEvents) datedEvents.push(one);
+    for (const event of logEvents) datedEvents.push(event);
     const bySection = Map.groupBy(logEvents, ({ section }) => section);
     const usedSections = sections.filter(
-      (one) => bySection.has(one) || one.serverOffset !== undefined,
+      (section) => bySection.has(section) || section.serverOffset !== undefined,
     );
     for (const [sectionIndex, section] of usedSections.entries()) {
       clocks.set(section, {
         key: `offset ${name} ${sectionIndex}`,
         label: labelOf(section, usedSections),
         section,
-        times: (bySection.get(section) ?? []).flatMap((one) =>
-          one.offset === undefined ? [one.written] : [],
+        times: (bySection.get(section) ?? []).flatMap((event) =>
+          event.offset === undefined ? [event.written] : [],
         ),
         statedAt: section.statedAt && toMs(section.statedAt),
       });
@@ -171,7 +171,7 @@ export function buildTimeline(
         file: section.file,
       };
     })
-    .sort((one, other) => one.at - other.at);
+    .sort((a, b) => a.at - b.at);
   const offset = zones.shownOffset;
   const notes = [
     ...dateResolver.notes,
@@ -191,7 +191,7 @@ export function buildTimeline(
  * entries have the same `zone`.
  */
 export const haveComparableTimestamps = (
-  one: TimelineEntry,
-  other: TimelineEntry,
+  a: TimelineEntry,
+  b: TimelineEntry,
   { offset }: Timeline,
-): boolean => offset !== undefined || one.zone === other.zone;
+): boolean => offset !== undefined || a.zone === b.zone;

@@ -168,5 +168,5 @@ export function failuresOf(configured: Cluster): readonly Failure[] {
     ...witnessFailures(cluster),
     ...siteFailures(cluster),
     ...storageFailures(cluster),
-  ].toSorted((one, other) => FAULT_KINDS.indexOf(one.fault) - FAULT_KINDS.indexOf(other.fault));
+  ].toSorted((a, b) => FAULT_KINDS.indexOf(a.fault) - FAULT_KINDS.indexOf(b.fault));
 }

@@ -31,7 +31,9 @@ class ChangeCheck {
   constructor(change: Change, defaults: DefaultParameters) {
     this.change = change;
     this.#simulator = new FailureSimulator(change.cluster, defaults);
-    this.#failures = new Map(failuresOf(change.cluster).map((one) => [failureKey(one), one]));
+    this.#failures = new Map(
+      failuresOf(change.cluster).map((failure) => [failureKey(failure), failure]),
+    );
   }
 
   /** Ranks the change: by single failures, then by the vendor's guidance, then by double failures. */
@@ -80,7 +82,7 @@ export function* recommend(
     if ((yield* check.repeat(lastingOutages)) && check.benefit > 0) checks.push(check);
   }
   const recommendations: Recommendation[] = [];
-  for (const check of checks.toSorted((one, other) => other.benefit - one.benefit)) {
+  for (const check of checks.toSorted((a, b) => b.benefit - a.benefit)) {
     if (recommendations.length === MAX_RECOMMENDATIONS) break;
     const { change, improved, worsened } = check;
     if (recommendations.some(({ subject }) => subject === change.subject)) continue;

@@ -187,7 +187,7 @@ export function clusterReport(
     verdict: doubles.length > 0 ? verdictOf(singles) : '',
     warning: warnings.filter(Boolean).join(' '),
     recommendations: (recommendations ?? [])
-      .toSorted((one, other) => Number(isNetLoss(one)) - Number(isNetLoss(other)))
+      .toSorted((a, b) => Number(isNetLoss(a)) - Number(isNetLoss(b)))
       .map((change) => ({
         title: change.title,
         isNetLoss: isNetLoss(change),

@@ -66,8 +66,7 @@ function askSecondSite(
 ) {
   // The first site is the one that runs the workload.
   const [first = [], second = []] = (sites?.groups ?? []).toSorted(
-    (one, other) =>
-      Number(other.includes(activeNode ?? '')) - Number(one.includes(activeNode ?? '')),
+    (a, b) => Number(b.includes(activeNode ?? '')) - Number(a.includes(activeNode ?? '')),
   );
   if (sites?.basis === 'fault domains' || sites?.basis === 'disk witness') return second;
   const suggested = `${describeList(first)} in the first site, ${describeList(second)} in the second (based on the ${sites?.basis})`;
@@ -214,7 +213,7 @@ export function completeFindings(
       hasVote: !removedVotes.includes(name),
       replica: modes[index] ?? 'automatic',
     }))
-    .toSorted((one, other) => Number(other.id === activeNode) - Number(one.id === activeNode));
+    .toSorted((a, b) => Number(b.id === activeNode) - Number(a.id === activeNode));
   const { witness, witnessType } = WITNESS_CHOICES[witnessChoice];
   const withoutVote = nodeWithoutDynamicVote(nodes, removedVotes);
   return {

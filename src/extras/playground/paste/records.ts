@@ -55,7 +55,9 @@ const cmdletOf = (command: string): string =>
 
 /** Pairs each block with its command: in order if their numbers agree, or else with the last command. */
 function outputsOf({ commands, blocks }: Batch): readonly Output[] {
-  const queries = commands.flatMap((line) => line.split(';')).filter((one) => cmdletOf(one) !== '');
+  const queries = commands
+    .flatMap((line) => line.split(';'))
+    .filter((command) => cmdletOf(command) !== '');
   const last = commands.at(-1) ?? '';
   // An earlier Get-ClusterNode may have printed any of the blocks, so their columns must decide.
   const isAmbiguous =

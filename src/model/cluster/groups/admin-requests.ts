@@ -159,9 +159,9 @@ function bringOnlineRefusal(
   requested = chain,
 ): Refusal | null {
   if (state.awaitsForce) return FORCED_FAILOVER_REQUIRED_REFUSAL;
-  const ownersOf = (one: ResolvedResource): readonly string[] =>
-    possibleOwnersOf(context, one).value;
-  const barredResource = chain.find((one) => !ownersOf(one).includes(owner.id));
+  const ownersOf = (resource: ResolvedResource): readonly string[] =>
+    possibleOwnersOf(context, resource).value;
+  const barredResource = chain.find((resource) => !ownersOf(resource).includes(owner.id));
   if (barredResource?.type === 'availability-group')
     return createRefusal(
       'not-a-possible-owner',
@@ -241,7 +241,7 @@ function dependencyChainOf(
   for (const { providers } of dependencies)
     for (const providerIndex of providers)
       dependencies.add(context.plan.allResources[providerIndex] as ResolvedResource);
-  return resource.group.resources.filter((one) => dependencies.has(one));
+  return resource.group.resources.filter((dependency) => dependencies.has(dependency));
 }
 
 function failedOrTakenOffline(
@@ -249,7 +249,7 @@ function failedOrTakenOffline(
   resources: readonly ResolvedResource[],
 ): readonly ClusterResource[] {
   return resources
-    .map((one) => getResourceState(view, one))
+    .map((resource) => getResourceState(view, resource))
     .filter(
       ({ state, desiredState }) => state.value === 'failed' || desiredState.value === 'offline',
     );
@@ -300,8 +300,8 @@ export function isGroupLeftOffline(
   const groupContext = groupContextForAdminRequest(buttonContext, group);
   const { state, partitionState } = groupContext;
   const isLeftOffline = checkManualOffline
-    ? resourcesRunByOwner(partitionState, group).some((one) =>
-        isOfflineByRequest(getResourceState(partitionState, one)),
+    ? resourcesRunByOwner(partitionState, group).some((resource) =>
+        isOfflineByRequest(getResourceState(partitionState, resource)),
       )
     : state.desiredState.value !== 'online';
   return (

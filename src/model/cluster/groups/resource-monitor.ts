@@ -106,7 +106,9 @@ function detectsLostNetwork(
   const interfaceHealthy = isInterfaceHealthy(plan, world, node, network);
   if (interfaceHealthy.holds) return not(interfaceHealthy);
   const interfaceState = node.interfaces[plan.internalNetworks.indexOf(network)];
-  const hasPeers = world.nodes.some((one) => one !== node && peerStateOf(node, one).value === 'up');
+  const hasPeers = world.nodes.some(
+    (other) => other !== node && peerStateOf(node, other).value === 'up',
+  );
   const linkLossSuffices = conditionResult(
     true,
     interfaceState ? membershipViewCauseIds(node) : [],

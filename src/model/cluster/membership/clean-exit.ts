@@ -140,7 +140,7 @@ function departureCauses(context: RunContext, node: Node): readonly EventId[] {
     return [
       owner.since,
       ...targetCauses,
-      ...states.flatMap((one) => [one.state.since, one.health.since]),
+      ...states.flatMap((state) => [state.state.since, state.health.since]),
     ];
   });
 }

@@ -134,14 +134,14 @@ function declareDown(
 ): void {
   const heartbeatLinks = heartbeatLinksBetweenNodes(context, node, peer);
   const lastHeartbeatTimes = heartbeatLinks.map(
-    (one) => heartbeatLinkStateOf(context, one).lastHeard,
+    (heartbeatLink) => heartbeatLinkStateOf(context, heartbeatLink).lastHeard,
   );
   const [link] = heartbeatLinks;
   if (!link) return;
   const threshold = heartbeatThresholdFor(context, link);
   const silentMs = context.at - Math.max(...lastHeartbeatTimes);
   const hasReachedThreshold = heartbeatLinks.every(
-    (one) => heartbeatLinkStateOf(context, one).level.value === 'silent',
+    (heartbeatLink) => heartbeatLinkStateOf(context, heartbeatLink).level.value === 'silent',
   );
   const missed = hasReachedThreshold ? threshold.value : 0;
   const values = { by: node.id, node: peer.id, missed, silentMs };

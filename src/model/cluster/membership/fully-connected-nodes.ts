@@ -4,21 +4,21 @@ import { haveAllLinksTimedOut, heartbeatLinksBetweenNodes } from './heartbeat-li
 import { peerStateOf } from './members.ts';
 
 /** True if each node considers the other up and receives its heartbeats on at least one network. */
-function areExchangingHeartbeats(context: RunContext, one: Node, other: Node): boolean {
+function areExchangingHeartbeats(context: RunContext, a: Node, b: Node): boolean {
   const receivesHeartbeats = (node: Node, peer: Node): boolean =>
     peerStateOf(node, peer).value === 'up' &&
     !haveAllLinksTimedOut(context, heartbeatLinksBetweenNodes(context, node, peer));
-  return receivesHeartbeats(one, other) && receivesHeartbeats(other, one);
+  return receivesHeartbeats(a, b) && receivesHeartbeats(b, a);
 }
 
 /** Returns the largest set of mutually connected nodes. In a tie, `winsTie` picks the winner. */
 export function largestConnectedSet(
   nodes: readonly Node[],
-  areLinked: (one: Node, other: Node) => boolean,
+  areLinked: (a: Node, b: Node) => boolean,
   winsTie: (node: Node) => boolean = () => false,
 ): readonly Node[] {
-  const isFullyConnected = nodes.every((one, index) =>
-    nodes.every((other, otherIndex) => otherIndex <= index || areLinked(one, other)),
+  const isFullyConnected = nodes.every((node, index) =>
+    nodes.every((other, otherIndex) => otherIndex <= index || areLinked(node, other)),
   );
   if (isFullyConnected) return nodes;
   let best: readonly Node[] = [];
@@ -28,7 +28,8 @@ export function largestConnectedSet(
     // Stop searching if adding all remaining nodes still could not beat the best set so far.
     if ((set.length + rest.length) * 2 + 1 <= score(best)) return;
     for (const [index, node] of rest.entries())
-      if (set.every((one) => areLinked(one, node))) grow([...set, node], rest.slice(index + 1));
+      if (set.every((member) => areLinked(member, node)))
+        grow([...set, node], rest.slice(index + 1));
   };
   grow([], nodes);
   return best;
@@ -47,7 +48,7 @@ export function largestFullyConnectedMembers(
   const owner = group ? ownerOf(world, getGroupState(world, group)) : null;
   return largestConnectedSet(
     members,
-    (one, other) => areExchangingHeartbeats(context, one, other),
+    (a, b) => areExchangingHeartbeats(context, a, b),
     (node) => node === owner,
   );
 }

@@ -78,7 +78,9 @@ export function membershipViewOfNode({ world }: RunContext, node: Node): readonl
 
 /** Holds if quorum is forced on the node, or on a peer that it believes to be up. */
 export function isInForcedCluster({ world }: RunContext, node: Node): ConditionResult {
-  const member = world.nodes.find((one) => one.forced && peerStateOf(node, one).value === 'up');
+  const member = world.nodes.find(
+    (candidate) => candidate.forced && peerStateOf(node, candidate).value === 'up',
+  );
   return member ? conditionResultFromEvent(true, member.service.since) : CONDITION_NOT_MET;
 }
 
@@ -87,10 +89,10 @@ export function membershipViewCauseIds({ peers }: Node): number[] {
   return peers.map(({ since }) => since);
 }
 
-export function seeEachOtherAsMembers(one: Node, other: Node): ConditionResult {
+export function seeEachOtherAsMembers(a: Node, b: Node): ConditionResult {
   return every(
-    checkStateHasValue(peerStateOf(one, other), 'up'),
-    checkStateHasValue(peerStateOf(other, one), 'up'),
+    checkStateHasValue(peerStateOf(a, b), 'up'),
+    checkStateHasValue(peerStateOf(b, a), 'up'),
   );
 }
 
@@ -98,7 +100,7 @@ export function seeEachOtherAsMembers(one: Node, other: Node): ConditionResult {
 export function transitivelyConnectedNodes(
   { world }: RunContext,
   node: Node,
-  areLinked: (one: Node, other: Node) => ConditionResult,
+  areLinked: (member: Node, other: Node) => ConditionResult,
 ): readonly Node[] {
   const found = [node];
   for (const reached of found)
@@ -113,9 +115,9 @@ export function transitivelyConnectedNodes(
  * member.
  */
 export function regroupParticipantsOf(context: RunContext, leader: Node): readonly Node[] {
-  return transitivelyConnectedNodes(context, leader, (one, other) =>
+  return transitivelyConnectedNodes(context, leader, (member, other) =>
     other.leader === leader.id && other.agreement.value !== 'settled'
-      ? seeEachOtherAsMembers(one, other)
+      ? seeEachOtherAsMembers(member, other)
       : CONDITION_NOT_MET,
   );
 }

@@ -107,7 +107,7 @@ export function updateLinkInterfaceStates(
   const heartbeatLinks = heartbeatLinksBetweenNodes(context, node, peer);
   const contactCauses = heartbeatLevelCauses(
     context,
-    heartbeatLinks.filter((one) => !isContactLost(context, one)),
+    heartbeatLinks.filter((heartbeatLink) => !isContactLost(context, heartbeatLink)),
   );
   const hasFailed = interfaceStateOf(node, networkNumber).value === 'failed';
   if (receiverInterfaceHealthy.holds === hasFailed)
@@ -133,7 +133,7 @@ export function updateLinkInterfaceStates(
   ) {
     if (
       regroupEndEvent !== INITIAL_EVENT_ID ||
-      !heartbeatLinks.every((one) => isContactLost(context, one))
+      !heartbeatLinks.every((heartbeatLink) => isContactLost(context, heartbeatLink))
     )
       markPeerUnreachable(context, link, [
         ...receiverInterfaceHealthy.since,
@@ -149,7 +149,7 @@ function heartbeatLevelCauses(
   context: RunContext,
   heartbeatLinks: readonly HeartbeatLink[],
 ): readonly EventId[] {
-  return heartbeatLinks.map((one) => heartbeatLinkStateOf(context, one).level.since);
+  return heartbeatLinks.map((link) => heartbeatLinkStateOf(context, link).level.since);
 }
 
 /** Marks a peer's interface as unreachable, unless the peer has already marked it as failed. */

@@ -97,7 +97,7 @@ function scheduleNetworkBursts(context: RunContext): void {
   const { internalNetworks } = context.plan;
   const [first = '', ...others] = internalNetworks;
   const combinedLossRate = internalNetworks.reduce(
-    (product, one) => product * lossRateOn(context, one),
+    (product, network) => product * lossRateOn(context, network),
     1,
   );
   // If all networks lose packets (independently, by assumption), only simultaneous loss matters.
@@ -149,7 +149,7 @@ function beginBurst(context: RunContext, networkIndex: number, scope: number): v
   const values = { ways: paths.join(' '), inARow: threshold.value, isLast };
   const because = causeIdsOf(
     (counter === 'link' ? paths : plan.internalNetworks).map(
-      (one) => world.traffic[one]?.since ?? INITIAL_EVENT_ID,
+      (path) => world.traffic[path]?.since ?? INITIAL_EVENT_ID,
     ),
     period,
     threshold,

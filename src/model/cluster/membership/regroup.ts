@@ -53,19 +53,19 @@ function joinsRegroupThrough(
 
 /** True if a node can still reach the node that leads its regroup, directly or indirectly. */
 export function isConnectedToLeader(context: RunContext, node: Node): boolean {
-  const areLinked = (one: Node, other: Node): ConditionResult =>
-    joinsRegroupThrough(context, node, one, other);
+  const areLinked = (member: Node, other: Node): ConditionResult =>
+    joinsRegroupThrough(context, node, member, other);
   return transitivelyConnectedNodes(context, node, areLinked).some(({ id }) => id === node.leader);
 }
 
 /** Starts a regroup, in which the nodes connected to `leader` agree on the new membership. */
 export function beginRegroup(context: RunContext, leader: Node, reason: EventReason): EventId {
   const { nodes } = context.world;
-  const areLinked = (one: Node, other: Node): ConditionResult =>
-    joinsRegroupThrough(context, leader, one, other);
+  const areLinked = (member: Node, other: Node): ConditionResult =>
+    joinsRegroupThrough(context, leader, member, other);
   const members = transitivelyConnectedNodes(context, leader, areLinked);
   const absent = nodes.filter((node) => !members.includes(node));
-  const absenceReasons = absent.flatMap((node) => members.map((one) => areLinked(one, node)));
+  const absenceReasons = absent.flatMap((node) => members.map((member) => areLinked(member, node)));
   const because = causeIdsOf(reason.because, combinedCauses(absenceReasons));
   const values = { node: leader.id, members: joinNodeIds(members) };
   const since = context.record('regroup-started', leader.id, values, { ...reason, because });
@@ -131,7 +131,7 @@ function removeNonMembers(
 ): void {
   for (const node of context.world.nodes) {
     if (survivors.includes(node)) continue;
-    const peerStates = survivors.map((one) => peerStateOf(one, node));
+    const peerStates = survivors.map((survivor) => peerStateOf(survivor, node));
     let since = regroupEndEvent;
     // Do not log a node that an earlier regroup has already removed.
     const isNewlyRemoved =

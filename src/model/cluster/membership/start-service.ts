@@ -163,7 +163,7 @@ export function completeJoin(context: RunContext, node: Node): void {
   for (const peer of membershipViewOfNode(context, admittingMember)) {
     setPeerState(node, peer, 'up', since);
     setPeerState(peer, node, 'up', since);
-    peer.missing = peer.missing.filter((one) => one !== node.id);
+    peer.missing = peer.missing.filter((id) => id !== node.id);
     startHeartbeatMonitoring(context, node, peer, since);
     startHeartbeatMonitoring(context, peer, node, since);
   }

@@ -32,13 +32,19 @@ function recordDeparture(context: RunContext, { id, at, values }: EventOf<'node-
 function recheck(context: RunContext): void {
   if (context.parameters.quarantineThreshold === 0) return;
   for (const node of context.world.nodes)
-    if (node.departures.some((one) => !one.isCounted && isNodeRemovalConfirmed(context, one)))
+    if (
+      node.departures.some(
+        (departure) => !departure.isCounted && isNodeRemovalConfirmed(context, departure),
+      )
+    )
       context.schedule(context.at, 'departures-counted', node);
 }
 
 function countDepartures(context: RunContext, node: Node): void {
-  node.departures = node.departures.map((one) =>
-    one.isCounted || !isNodeRemovalConfirmed(context, one) ? one : { ...one, isCounted: true },
+  node.departures = node.departures.map((departure) =>
+    departure.isCounted || !isNodeRemovalConfirmed(context, departure)
+      ? departure
+      : { ...departure, isCounted: true },
   );
   const verdict = evaluateRule(quarantineRule, { context, node });
   if (!verdict.holds) return;

@@ -35,7 +35,7 @@ export function recentNodeRemovals(
   { at, parameters }: RunContext,
   { departures }: Node,
 ): readonly UnexpectedNodeRemoval[] {
-  return departures.filter((one) => one.at > at - parameters.quarantinePeriod);
+  return departures.filter((departure) => departure.at > at - parameters.quarantinePeriod);
 }
 
 export function confirmedNodeRemovals(

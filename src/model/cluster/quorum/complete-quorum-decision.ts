@@ -224,7 +224,7 @@ function dropFromPreviousOwner(groupContext: GroupContext, since: EventId): void
   const isOwnerRunningOrHung =
     previousOwner.service.value === 'running' || previousOwner.service.value === 'hung';
   const onlineResources = group.resources.filter(
-    (one) => getResourceState(partitionState, one).state.value === 'online',
+    (resource) => getResourceState(partitionState, resource).state.value === 'online',
   );
   if (isOwnerRunningOrHung && previousOwner.partition === partitionIndex)
     previousOwner.claims = [...previousOwner.claims, ...onlineResources.map(({ id }) => id)];

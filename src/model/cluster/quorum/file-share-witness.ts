@@ -157,7 +157,7 @@ function beginShareArbitration(
   const holder = members.find(
     (node) => node.id === world.witnessHolder.value && canReachShare(node).holds,
   );
-  const node = holder ?? members.find((one) => canReachShare(one).holds) ?? leader;
+  const node = holder ?? members.find((member) => canReachShare(member).holds) ?? leader;
   // A node that still believes it owns the file share witness tries to lock it immediately.
   const isAttemptingLock = members.some(({ id }) => id === world.witnessLostBy);
   const obstacle = obstacleFor(context, node, isAttemptingLock);

@@ -81,7 +81,7 @@ export function forceQuorum(
   initialiseClusterService(context, node, 'running', since);
   for (const target of [node, ...others])
     if (!target.startsItself.value) target.startsItself = { value: true, since };
-  for (const one of others) one.restartBase = context.at;
+  for (const other of others) other.restartBase = context.at;
   node.forced = true;
   node.forcedWith = otherIds;
   if (!isClusterDown) {

@@ -51,10 +51,7 @@ export function peersReadyToFormCluster(context: RunContext, node: Node): readon
   const ready = otherNodesOf(context, node).filter(
     (other) => isReadyToFormWith(context, node, other).holds,
   );
-  return largestConnectedSet(
-    ready,
-    (one, other) => canServicesCommunicate(context, one, other).holds,
-  );
+  return largestConnectedSet(ready, (a, b) => canServicesCommunicate(context, a, b).holds);
 }
 
 /** Holds if the node, the peers waiting to start and the witness together have a vote majority. */

@@ -26,7 +26,7 @@ export function recheckShareWitness(context: RunContext): void {
   const holder = value === null ? null : getById(world.nodes, value);
   if (holder && lacksRequiredShare(context, holder)) scheduleShareCheck(context, holder);
   if (!hasForcedQuorum(world.nodes)) return;
-  const node = world.nodes.find((one) => canEndForcedQuorum(context, one));
+  const node = world.nodes.find((candidate) => canEndForcedQuorum(context, candidate));
   if (node) scheduleShareCheck(context, node);
 }
 
@@ -82,10 +82,10 @@ function canEndForcedQuorum(context: RunContext, node: Node): boolean {
     world.witnessState.value === 'there' &&
     canReachWitness(plan, world, node).holds &&
     canReachAllMembers(context, node) &&
-    world.nodes.every((one) =>
-      members.includes(one)
-        ? one.agreement.value === 'settled' && one.evicted.value.length === 0
-        : one.service.value === 'stopped',
+    world.nodes.every((peer) =>
+      members.includes(peer)
+        ? peer.agreement.value === 'settled' && peer.evicted.value.length === 0
+        : peer.service.value === 'stopped',
     )
   );
 }

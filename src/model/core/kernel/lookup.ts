@@ -18,7 +18,7 @@ export function getById<Item extends { readonly id: string }>(
 export function indexById<Item extends { readonly id: string }>(
   items: readonly Item[],
 ): Record<string, Item> {
-  return Object.fromEntries(items.map((one) => [one.id, one]));
+  return Object.fromEntries(items.map((item) => [item.id, item]));
 }
 
 /** Builds a record by computing a value for each key, in order. */

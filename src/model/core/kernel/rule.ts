@@ -50,7 +50,7 @@ export function causeIdsOf(...causes: readonly Cause[]): readonly EventId[] {
 /** Inserts the event IDs behind a cause into a sorted list. `flat` and `sort` are much slower. */
 function addCause(ids: EventId[], cause: Cause): void {
   if (typeof cause === 'number') insertId(ids, cause);
-  else if (isList(cause)) for (const one of cause) addCause(ids, one);
+  else if (isList(cause)) for (const part of cause) addCause(ids, part);
   else addCause(ids, cause.since);
 }
 

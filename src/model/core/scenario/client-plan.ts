@@ -39,7 +39,7 @@ function retrySchedulesIn(
 ): RetrySchedule[] {
   const { clientRetryPeriod, webRetryPeriod, webAccessClients } = parameters;
   const sorted = (values: readonly Milliseconds[]): Milliseconds[] =>
-    values.toSorted((one, other) => one - other);
+    values.toSorted((a, b) => a - b);
   return [
     { period: webRetryPeriod, places: sorted(offsets.slice(0, webAccessClients)) },
     { period: clientRetryPeriod, places: sorted(offsets.slice(webAccessClients)) },

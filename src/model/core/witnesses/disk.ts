@@ -9,7 +9,7 @@ export const diskWitness: StorageWitnessType<'node-and-disk-majority'> = {
   arbitration: 'reservation',
   storesConfiguration: true,
   stateIn({ disks }, id) {
-    const disk = disks.find((one) => one.id === id);
+    const disk = disks.find((candidate) => candidate.id === id);
     return { isWorking: disk?.state.value === 'working', holder: disk?.renewer.value ?? null };
   },
 };

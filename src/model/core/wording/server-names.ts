@@ -35,7 +35,7 @@ export function withServerNames<View>({ scenario }: Plan, view: View): View {
     ...renamed.map(({ id, name }) => [id, name] as const),
     ...scenario.nodes.map(({ name }) => [name, name] as const),
   ]);
-  const words = [...names.keys()].toSorted((one, other) => other.length - one.length);
+  const words = [...names.keys()].toSorted((a, b) => b.length - a.length);
   const pattern = new RegExp(
     String.raw`${QUOTED_ACTION}|(?<![\w.-])(?:${words.map(asPattern).join('|')})(?![.-]?\w)`,
     'g',

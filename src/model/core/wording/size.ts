@@ -23,7 +23,8 @@ export function parseSize(text: string): number {
 /** Formats a size in the syntax that `parseSize` accepts. */
 export function formatSize(bytes: number): string {
   const [unit = 'kB', unitBytes = 2 ** 10] =
-    Object.entries(BYTES_PER_UNIT).findLast(([, one]) => bytes >= one && bytes % one === 0) ?? [];
+    Object.entries(BYTES_PER_UNIT).findLast(([, size]) => bytes >= size && bytes % size === 0) ??
+    [];
   return `${bytes / unitBytes}${unit}`;
 }
 

@@ -20,7 +20,7 @@ export function latestActiveServerRecord(
   database: number,
 ): ValueWithCause<number> {
   const records = members.flatMap(({ actives }) => actives[database] ?? []);
-  return records.reduce((one, other) => (other.since > one.since ? other : one));
+  return records.reduce((latest, record) => (record.since > latest.since ? record : latest));
 }
 
 /** Returns the index of the server that the members believe has the active copy. */
@@ -85,10 +85,9 @@ function inActivationOrder(
     ];
     return { copy, order: sortKey };
   });
-  const compare = (one: readonly number[], other: readonly number[]): number =>
-    one.map((value, index) => value - (other[index] ?? 0)).find((difference) => difference !== 0) ??
-    0;
-  return ranked.toSorted((one, other) => compare(one.order, other.order)).map(({ copy }) => copy);
+  const compare = (a: readonly number[], b: readonly number[]): number =>
+    a.map((value, index) => value - (b[index] ?? 0)).find((difference) => difference !== 0) ?? 0;
+  return ranked.toSorted((a, b) => compare(a.order, b.order)).map(({ copy }) => copy);
 }
 
 export interface BestCopySelectionResult {
@@ -151,7 +150,7 @@ export function selectBestCopy(
     const regainedLogs = isActiveUnreachable ? 0 : Math.max(0, -behind);
     return { copy, missingLogs: Math.max(0, behind), regainedLogs, isActiveUnreachable, ranking };
   });
-  const byLoss = choices.toSorted((one, other) => one.missingLogs - other.missingLogs);
+  const byLoss = choices.toSorted((a, b) => a.missingLogs - b.missingLogs);
   return (
     choices.find((choice) => canMountAutomatically(context, choice)) ??
     byLoss.find(({ copy }) => copy.activation.value === 'allowed') ??

@@ -124,7 +124,7 @@ function scheduleOrCancel(
 
 export function markCopyDiskFull(context: RunContext, copy: DatabaseCopy): void {
   const [straggler] = copiesBlockingTruncation(context, copy).toSorted(
-    (one, other) => Number(one.needs) - Number(other.needs),
+    (a, b) => Number(a.needs) - Number(b.needs),
   );
   if (!straggler || copy.disk.value !== 'works') return;
   const { service } = serverHostingCopy(context.world, straggler);

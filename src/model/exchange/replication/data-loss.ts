@@ -216,7 +216,7 @@ export function newestLogReports(
   const { messages: dumpsterMessages } = transportDumpsterContents(plan, world, kind, at);
   const copyTimes = logCopyTimes(replicationState);
   const { damagedLogs } = databaseFilesOf(world, copyContext.copy.group.database);
-  const damaged = damagedLogs.map((one) => currentLogAtTime(group.stream, one.at));
+  const damaged = damagedLogs.map((damage) => currentLogAtTime(group.stream, damage.at));
   // Copying of a log starts when the previous log is done.
   const isBeingCopied = (log: LogNumber): boolean =>
     log === inspected + 1 &&

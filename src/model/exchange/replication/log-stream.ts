@@ -143,7 +143,7 @@ export function logProcessingEndTime(
   const { durationPerLog, arrival, rateChangeLogs } = times;
   const endTimeFrom = (firstLog: LogNumber): Instant =>
     Math.max(from, arrival(firstLog)) + (log - firstLog + 1) * durationPerLog;
-  const rateChanges = rateChangeLogs.filter((one) => one > next && one < log);
+  const rateChanges = rateChangeLogs.filter((changeLog) => changeLog > next && changeLog < log);
   return Math.max(endTimeFrom(next), endTimeFrom(log), ...rateChanges.map(endTimeFrom));
 }
 

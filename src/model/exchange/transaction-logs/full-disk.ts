@@ -58,8 +58,8 @@ export function passiveCopiesUsingLogDisk(
 /** Counts the logs written to a disk, from an arbitrary origin. Only differences are meaningful. */
 export function countLogsWrittenToDisk(readContext: ReadContext, disk: Disk, at: Instant): number {
   const { plan, world } = readContext;
-  const activeLogs = databasesLoggingTo(readContext, disk).map((one) =>
-    currentLogAtTime(logStreamOf(readContext, one), at),
+  const activeLogs = databasesLoggingTo(readContext, disk).map((database) =>
+    currentLogAtTime(logStreamOf(readContext, database), at),
   );
   const copiedLogs = passiveCopiesUsingLogDisk(readContext, disk).map(
     (copy) => logPositionOf(replicationStateOf({ plan, world, copy }), at).inspected,
@@ -163,10 +163,10 @@ function isWrittenTo(context: RunContext, disk: Disk): boolean {
   const { world } = context;
   return (
     databasesLoggingTo(context, disk).some(
-      (one) => databaseFilesOf(world, one).state.value === 'mounted',
+      (database) => databaseFilesOf(world, database).state.value === 'mounted',
     ) ||
-    passiveCopiesUsingLogDisk(context, disk).some((one) => {
-      const { copying, lacksRoom } = getPassiveCopy(world, one);
+    passiveCopiesUsingLogDisk(context, disk).some((copy) => {
+      const { copying, lacksRoom } = getPassiveCopy(world, copy);
       return copying.from !== null && lacksRoom === null;
     })
   );

@@ -56,7 +56,7 @@ export function hasPassiveCopy({ storageGroups }: Plan, database: ResolvedResour
 }
 
 export function logStreamOf({ plan, world }: ReadContext, database: ResolvedResource): LogStream {
-  const group = plan.storageGroups.find((one) => one.database === database);
+  const group = plan.storageGroups.find((candidate) => candidate.database === database);
   return group ? getStorageGroup(world, group).stream : unreplicatedLogsOf(world, database).stream;
 }
 

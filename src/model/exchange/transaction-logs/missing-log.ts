@@ -44,7 +44,7 @@ export function removeLog(
       `${atSentenceStart(name)} is not a database, so it has no logs.`,
     );
   const files = databaseFilesOf(world, database);
-  if (missingLogsOf(files).some((one) => one.missing === missing))
+  if (missingLogsOf(files).some((damage) => damage.missing === missing))
     return createRefusal(
       'already-so',
       `You have already removed ${missing === 'open' ? 'the current log' : 'a closed log'} of ${inSentence(name)}. Put that log back before you remove another one.`,
@@ -59,7 +59,7 @@ export function removeLog(
   const writtenAt =
     missing === 'open' ? at : logStartTime(stream, currentLogAtTime(stream, at)) - 1;
   files.damagedLogs = [...files.damagedLogs, { at: writtenAt, since, missing }].toSorted(
-    (one, other) => one.at - other.at,
+    (a, b) => a.at - b.at,
   );
   return null;
 }
@@ -78,7 +78,7 @@ export function restoreMissingLogs(context: RunContext, part: string): Refusal |
   const positions = copies.map((copy) =>
     logPositionOf(replicationStateOf({ plan, world, copy }), at),
   );
-  files.damagedLogs = files.damagedLogs.filter((one) => !missingLogs.includes(one));
+  files.damagedLogs = files.damagedLogs.filter((damage) => !missingLogs.includes(damage));
   files.logsReturnedSince = since;
   // Record the returned log as a cause of the next mount.
   if (files.state.value !== 'mounted') files.state = { ...files.state, since };

@@ -32,7 +32,7 @@ function preventStart(context: RunContext, { part, option, on }: NodeScopedActio
   const name = inSentence(nameOf(plan, part));
   if (defaultReason === undefined)
     return createRefusal('always-starts', `The simulation cannot make ${name} fail at startup.`);
-  const reason = reasons.find((one) => one === (option ?? defaultReason));
+  const reason = reasons.find((candidate) => candidate === (option ?? defaultReason));
   if (reason === undefined)
     return createRefusal(
       'other-reason',
@@ -57,7 +57,7 @@ function preventStart(context: RunContext, { part, option, on }: NodeScopedActio
 /** Removes all start faults from a component. */
 function repairStart(context: RunContext, part: string): Refusal | null {
   const { plan, world } = context;
-  const partFaults = world.startFaults.filter((one) => one.part === part);
+  const partFaults = world.startFaults.filter((startFault) => startFault.part === part);
   const [first] = partFaults;
   if (!first)
     return createRefusal(
@@ -70,14 +70,14 @@ function repairStart(context: RunContext, part: string): Refusal | null {
     { part, reason: first.reason },
     eventReasonForUserAction(partFaults),
   );
-  world.startFaults = world.startFaults.filter((one) => one.part !== part);
+  world.startFaults = world.startFaults.filter((startFault) => startFault.part !== part);
   // Let resources and replicas that the fault was blocking try again.
   context.recheck();
   return null;
 }
 
 const hasStartFault = ({ world, part }: ButtonContext): boolean =>
-  world.startFaults.some((one) => one.part === part);
+  world.startFaults.some((startFault) => startFault.part === part);
 
 /** Returns the startup fault that a component's button injects by default. */
 function defaultReasonOf({ plan, part }: ButtonContext): StartFailureReason | undefined {
@@ -107,7 +107,7 @@ export const startFaultActions = {
     targetKinds: ['resource', 'node', 'sql-server'],
     button: {
       label({ plan, world, part }) {
-        const fault = world.startFaults.find((one) => one.part === part);
+        const fault = world.startFaults.find((candidate) => candidate.part === part);
         return capitalised(
           START_FAULT_DEFINITIONS[fault?.reason ?? 'fails'].repairPhrase(
             withDefiniteArticle(nameOf(plan, part)),

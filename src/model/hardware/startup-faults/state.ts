@@ -32,7 +32,7 @@ export function startFaultOf(
   part: string,
   node: string,
 ): StartFault | undefined {
-  return startFaults.find((one) => one.part === part && (one.only ?? node) === node);
+  return startFaults.find((fault) => fault.part === part && (fault.only ?? node) === node);
 }
 
 /** Holds if the component has no start fault on the node. */

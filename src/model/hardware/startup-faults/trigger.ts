@@ -33,8 +33,8 @@ export function triggerStartFault(
     { part, node, reason },
     { because: causeIdsOf(fault, since), rule: 'refuse-start' },
   );
-  context.world.startFaults = context.world.startFaults.map((one) =>
-    one === fault ? { ...one, isMet: true } : one,
+  context.world.startFaults = context.world.startFaults.map((other) =>
+    other === fault ? { ...other, isMet: true } : other,
   );
   const startResult = withFailureReason(
     conditionResultFromEvent(false, refusedEvent),

@@ -125,7 +125,9 @@ class ArgumentParser {
   parseOptionAndNode(part: string, words: readonly string[]): Action {
     const { kind } = this.#parts.find(({ id }) => id === part) as ClusterComponent;
     const options = actionOptionsFor(this.#verb, kind);
-    const nodeIds = this.#parts.filter((one) => one.kind === 'node').map(({ id }) => id);
+    const nodeIds = this.#parts
+      .filter((candidate) => candidate.kind === 'node')
+      .map(({ id }) => id);
     const [first = '', second] = words;
     const firstNode = findIgnoringCase(nodeIds, first);
     if (firstNode && second && !findIgnoringCase(options, second))

@@ -21,7 +21,7 @@ export const serversOf = ({ nodes = [], groups = [] }: ServerNameContext['scenar
  * `YORK-A.public`. A name is left alone if it is also an ID, or if several servers have it.
  */
 export function withServerIds({ parts, scenario }: ServerNameContext, text: string): string {
-  const isSame = (one: string, other: string): boolean => one.toLowerCase() === other.toLowerCase();
+  const isSame = (a: string, b: string): boolean => a.toLowerCase() === b.toLowerCase();
   const isId = (word: string): boolean => Object.keys(parts).some((id) => isSame(id, word));
   return serversOf(scenario)
     .filter(
@@ -29,7 +29,7 @@ export function withServerIds({ parts, scenario }: ServerNameContext, text: stri
         name !== id &&
         !scenario.nodes?.some((other) => other.id !== id && isSame(other.name, name)),
     )
-    .toSorted((one, other) => other.name.length - one.name.length)
+    .toSorted((a, b) => b.name.length - a.name.length)
     .reduce((result, { id, name }) => {
       const pattern = String.raw`(?<![^\s,])(|[^\s,]+\.)${asPattern(name)}(|\.[^\s,]+)(?![^\s,])`;
       return result.replaceAll(new RegExp(pattern, 'gi'), (word, before: string, after: string) =>

@@ -15,14 +15,14 @@ import { totalDowntimeOf, downtimeStepsOf, type DowntimeStep } from '../timeline
  */
 function roundSecondsToSum(times: readonly Milliseconds[], sum: number): readonly number[] {
   const floors = times.map((time) => Math.floor(time / 1_000));
-  const missing = sum - floors.reduce((one, other) => one + other, 0);
+  const missing = sum - floors.reduce((total, floor) => total + floor, 0);
   const remainders = times.map((time, index) => ({
     index,
     rest: time / 1_000 - (floors[index] ?? 0),
   }));
   const roundedUpIndexes = new Set(
     remainders
-      .toSorted((one, other) => other.rest - one.rest)
+      .toSorted((a, b) => b.rest - a.rest)
       .slice(0, Math.max(0, missing))
       .map(({ index }) => index),
   );

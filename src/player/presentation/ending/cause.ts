@@ -33,8 +33,8 @@ export function describeFailures(state: RunState, all: readonly TimedAction[]): 
   // Only a part's first failure counts. A frozen server is powered off in order to restart it.
   const actions = all
     .map(({ action }) => action)
-    .filter((one) => traitsOf(one).cause)
-    .filter((one, _, list) => one === list.find(({ part }) => part === one.part));
+    .filter((action) => traitsOf(action).cause)
+    .filter((action, _, list) => action === list.find(({ part }) => part === action.part));
   if (actions.some(({ verb, part }) => verb === 'power-off' && standsForSite(plan, part ?? '')))
     return 'the main site was destroyed';
   const site = all[0] && failedSiteName(plan, actionEventsAt(state, all[0].at));
@@ -44,7 +44,7 @@ export function describeFailures(state: RunState, all: readonly TimedAction[]): 
     return 'several parts failed';
   return describeList(
     verbs.flatMap((verb) => {
-      const parts = actions.flatMap((one) => (one.verb === verb && one.part) || []);
+      const parts = actions.flatMap((action) => (action.verb === verb && action.part) || []);
       const names = describeList(parts.map((id) => partName(plan, id)));
       // Unlike a failed disk, an array keeps its data.
       if (parts.every((id) => plan.parts[id]?.kind === 'array')) return `${names} had an outage`;

@@ -18,7 +18,7 @@ export function describeServers(plan: Plan, ids: readonly string[]): string {
 /** Returns a fault's clause. It covers every server that is also powered off. */
 export function clauseFor(fault: Fault, faults: readonly Fault[]): string {
   const off = faults
-    .filter((one) => isPoweredOff(one) && !one.isInLostSite)
+    .filter((other) => isPoweredOff(other) && !other.isInLostSite)
     .map(({ part }) => part);
   if (!isPoweredOff(fault) || fault.isInLostSite || off.length < 2) return fault.text;
   return `${off.length > MAX_NAMED_SERVERS ? `${off.length} servers` : describeList(off)} are powered off`;

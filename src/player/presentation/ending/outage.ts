@@ -203,7 +203,7 @@ function explainOutage(
   if ((isClientNetwork || partKind === 'link') && !fault.isPartial)
     return [`users are cut off from ${serviceName(plan)}`, text];
   // A cluster usually survives one lost connection, so the second is part of the explanation.
-  const second = faults.find((one) => one !== fault && one.kind === 'connection');
+  const second = faults.find((other) => other !== fault && other.kind === 'connection');
   return second && kind === 'connection' ? [text, `also, ${second.text}`] : [text];
 }
 
@@ -218,7 +218,9 @@ function describeWayOn(
   const last = best.actions.slice(1).at(-1);
   if (last)
     return `After the repair, an administrator must ${labelOf(situation, last).replace(/^./, (letter) => letter.toLowerCase())}.`;
-  const verbs = [best, alternative].flatMap((one) => (one ? verbOf(one.actions[0]) : []));
+  const verbs = [best, alternative].flatMap((recovery) =>
+    recovery ? verbOf(recovery.actions[0]) : [],
+  );
   const [copy] = plan.copies;
   if (copy && verbs.includes('activate-copy') && !plan.quorum)
     return `Exchange never activates ${partName(plan, copy.id)} automatically.`;
@@ -294,7 +296,7 @@ export function outageEndingOf(
 ): Omit<Ending, 'canContinue'> {
   const { plan } = situation;
   const { best, alternative } = findRecoveries(situation);
-  const recoveries = [best, alternative].flatMap((one) => one ?? []);
+  const recoveries = [best, alternative].flatMap((recovery) => recovery ?? []);
   const obstacle = obstacleOf(situation, faults, best);
   const [headline, cause] = explainOutage(situation, obstacle, faults);
   // A new disk is empty, so the repair does not end an outage that also needs a restore.

@@ -28,7 +28,7 @@ const cableFailureOn = (network: string): Failure => ({
 
 /** Unlike the loss of a node, these failures count towards the failover limit. */
 function resourceFailuresOf({ scenario, subject, parts }: Plan): readonly Failure[] {
-  const network = subject.resources.find((one) => one.network)?.network;
+  const network = subject.resources.find((resource) => resource.network)?.network;
   return [
     ...(scenario.replicas.length > 0 ? [SQL_CRASH] : []),
     ...(network && cableId(subject.owner, network) in parts ? [cableFailureOn(network)] : []),

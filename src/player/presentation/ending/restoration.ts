@@ -112,10 +112,10 @@ function describePowerWait(
   const [wait = 0, ...others] = steps
     .filter(({ action }) => action.verb === 'power-on')
     .map(({ at, action }) => {
-      const stop = actions.findLast((one) => one.at < at && one.action.part === action.part);
+      const stop = actions.findLast((other) => other.at < at && other.action.part === action.part);
       return stop?.at === from ? at - from : 0;
     });
-  return wait >= MINUTE && others.every((one) => one === wait)
+  return wait >= MINUTE && others.every((other) => other === wait)
     ? ` after ${describeDuration(wait)}`
     : '';
 }
@@ -135,7 +135,9 @@ function describeManualSteps(
     return last.at === from && !wasDelayed
       ? `a planned move to ${host} caused the outage`
       : `an administrator moved ${service} to ${host}`;
-  const verb = steps.map(({ action }) => verbOf(action)).findLast((one) => one in MANUAL_STEPS);
+  const verb = steps
+    .map(({ action }) => verbOf(action))
+    .findLast((candidate) => candidate in MANUAL_STEPS);
   const namesOf = (ids: readonly string[]): string =>
     describeList(ids.map((id) => partName(plan, id)));
   const [parts, repaired] = [partsOf(steps, [verb]), partsOf(steps, REPAIR_VERBS)];
@@ -151,19 +153,21 @@ function describeManualSteps(
 const isWorkaround = ({ action }: TimedAction): boolean => traitsOf(action).role === 'workaround';
 
 /** True for a workaround, and for a repair without which the outage would have gone on. */
-function isManualStep({ execution }: RunState, one: TimedAction): boolean {
-  if (isWorkaround(one)) return true;
+function isManualStep({ execution }: RunState, action: TimedAction): boolean {
+  if (isWorkaround(action)) return true;
   // A freeze ends of its own accord.
-  if (one.action.verb === 'wake' || !isResponseToFault(execution, one)) return false;
-  const { events } = aftermathAt(execution, one.at - 1);
-  return !events.some(({ kind, at }) => kind === 'service-restored' && at >= one.at);
+  if (action.action.verb === 'wake' || !isResponseToFault(execution, action)) return false;
+  const { events } = aftermathAt(execution, action.at - 1);
+  return !events.some(({ kind, at }) => kind === 'service-restored' && at >= action.at);
 }
 
 /** True if an administrator had to act during an outage. A planned move that starts one does not count. */
 export function wasRestoredManually(run: NarratedRun): boolean {
   const state = runStateAt(run.execution, run.end);
   return runCostAt(run).outages.some(({ from, to }) =>
-    state.actions.some((one) => one.at > from && one.at <= to && isManualStep(state, one)),
+    state.actions.some(
+      (action) => action.at > from && action.at <= to && isManualStep(state, action),
+    ),
   );
 }
 
@@ -219,15 +223,15 @@ export function describeRestoration(state: RunState): readonly string[] {
   const failback = lastOf(outage, 'failback-started');
   if (failback?.at === loss.at)
     return [`${failback.values.to} returned, so failback interrupted ${serviceName(plan)}`];
-  const steps = state.actions.filter((one) => one.at >= from && isManualStep(state, one));
+  const steps = state.actions.filter((action) => action.at >= from && isManualStep(state, action));
   const causes = actionsBehind(state, end);
   const failures = incidentActionsOf(state).filter(
-    (one) => causes.includes(one) && !steps.includes(one),
+    (action) => causes.includes(action) && !steps.includes(action),
   );
   const [clause, event] =
-    automaticStepsOf(state, outage, steps.length === 0).find(([, one]) => one) ?? [];
+    automaticStepsOf(state, outage, steps.length === 0).find(([, stepEvent]) => stepEvent) ?? [];
   const isAutomatic =
-    clause && event && steps.every((one) => !isWorkaround(one) && one.at > event.at);
+    clause && event && steps.every((step) => !isWorkaround(step) && step.at > event.at);
   const delay = describeDelay(state, outage, end);
   return [
     ...(isAutomatic
@@ -235,7 +239,7 @@ export function describeRestoration(state: RunState): readonly string[] {
       : [describeFailures(state, failures)]),
     describeManualSteps(state, steps, from, delay !== ''),
     delay,
-  ].flatMap((one) => one || []);
+  ].flatMap((text) => text || []);
 }
 
 /** Describes the last outage, if it belongs to the latest incident. */

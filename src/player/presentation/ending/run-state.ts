@@ -50,13 +50,13 @@ export function runStateAt(execution: Execution, at: Instant): RunState {
   const situation = situationAt(execution, at);
   const actions = execution.run.actions
     .filter(
-      (one) =>
-        one.at <= at &&
+      (action) =>
+        action.at <= at &&
         !execution.refusals.some(
-          (refused) => refused.at === one.at && refused.action === one.action,
+          (refused) => refused.at === action.at && refused.action === action.action,
         ),
     )
-    .toSorted((one, other) => one.at - other.at);
+    .toSorted((a, b) => a.at - b.at);
   const last = actions.at(-1);
 
   return {

@@ -29,7 +29,7 @@ export function labelOf(situation: Situation, { action, label }: ActionButton): 
   if (verb === 'restore-backup' && isOnlyDatabase) return 'Restore the backup';
   if (verb !== 'bring-online' || !(isOnlyDatabase || kind === 'storage-group')) return label;
   const isStoreDown = faultsIn(situation).some(
-    (one) => one.kind === 'process' && plan.resources[one.part]?.type === 'information-store',
+    (fault) => fault.kind === 'process' && plan.resources[fault.part]?.type === 'information-store',
   );
   return isStoreDown ? 'Start the Store and mount the database' : 'Mount the database';
 }

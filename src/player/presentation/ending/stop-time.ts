@@ -35,7 +35,7 @@ export function messageReplayTimeOf({ plan, world }: Situation): Instant | undef
 /** Returns the aftermath of the actions at an instant. Heartbeats and log shipping extend it. */
 function simulateAftermath(execution: Execution, at: Instant): Aftermath {
   const { plan, actions } = execution.run;
-  const isFault = actions.some((one) => one.at === at && !isRepairAction(one.action));
+  const isFault = actions.some((action) => action.at === at && !isRepairAction(action.action));
   const situation = situationAt(execution, at);
   const aftermath = aftermathOf(situation.simulation, at, isFault);
   const kinds = [...situation.events.filter((event) => event.at === at), ...aftermath.events].map(
@@ -71,7 +71,7 @@ function aftermathOfActions(execution: Execution, at: Instant): Aftermath {
 }
 
 const lastActionTimeAt = ({ run }: Execution, at: Instant): Instant =>
-  Math.max(0, ...run.actions.map((one) => one.at).filter((time) => time <= at));
+  Math.max(0, ...run.actions.map((action) => action.at).filter((time) => time <= at));
 
 /** Returns the aftermath of the last action up to `at`, or of a later incident that has begun by then. */
 export function aftermathAt(execution: Execution, at: Instant): Aftermath {
@@ -110,11 +110,11 @@ export function needsAdministrator({ execution, timeline }: NarratedRun, at: Ins
 function decisionTimesOf(execution: Execution): readonly Instant[] {
   return execution.occurrences.flatMap(({ kind, at, subject }) => {
     if (!EVENT_MESSAGES[kind].needsDecision) return [];
-    const remaining = execution.run.actions.filter((one) => one.at > at);
+    const remaining = execution.run.actions.filter((action) => action.at > at);
     if (remaining.some(({ action }) => action.part === subject)) return [];
     const { endsAt, events } = aftermathAt(execution, at);
-    const isResolved = events.some((one) => one.kind === 'service-restored' && one.at > at);
-    return isResolved || remaining.some((one) => one.at <= endsAt) ? [] : endsAt;
+    const isResolved = events.some((event) => event.kind === 'service-restored' && event.at > at);
+    return isResolved || remaining.some((action) => action.at <= endsAt) ? [] : endsAt;
   });
 }
 
@@ -127,7 +127,7 @@ function findStopTimes({ execution, end }: NarratedRun): readonly Instant[] {
     ...laterIncidentsAt(execution, lastActionAt),
   ];
   const times = [...decisionTimesOf(execution), ...incidents.map(({ endsAt }) => endsAt)];
-  return [...new Set(times.map((at) => Math.min(at, end)))].toSorted((one, other) => one - other);
+  return [...new Set(times.map((at) => Math.min(at, end)))].toSorted((a, b) => a - b);
 }
 
 const stopTimes = new WeakMap<NarratedRun, readonly Instant[]>();

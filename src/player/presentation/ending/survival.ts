@@ -64,7 +64,7 @@ export function describeLatentFault(
 ): string | undefined {
   const partKind = getOrThrow(plan.parts, part).kind;
   if (kind === 'startup' && partKind !== 'sql-server')
-    return `${partKind === 'node' ? `${part}’s cluster service` : partName(plan, part)} ${world.startFaults.some((one) => one.part === part && one.isMet) ? 'could not start' : 'will fail the next time it starts'}`;
+    return `${partKind === 'node' ? `${part}’s cluster service` : partName(plan, part)} ${world.startFaults.some((fault) => fault.part === part && fault.isMet) ? 'could not start' : 'will fail the next time it starts'}`;
   if (kind === 'dirty')
     return `${partName(plan, part)} works, but chkdsk will delay its next start`;
   return kind === 'disk-filling' ? text : undefined;

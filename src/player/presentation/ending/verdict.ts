@@ -44,7 +44,8 @@ function restorationVerdict(present: RunState, pending: Fault | undefined): Endi
 function absorptionVerdict({ situation, faults, actions }: RunState, fault: Fault): EndingVerdict {
   const latent = describeLatentFault(situation, fault);
   const caused = faults.filter(
-    (one) => !(latent && one === fault) && actions.some(({ action }) => action.part === one.part),
+    (other) =>
+      !(latent && other === fault) && actions.some(({ action }) => action.part === other.part),
   );
   const clauses = clausesFor(caused);
   const cause = describeList(clauses);
@@ -100,7 +101,7 @@ export function verdictOf(present: RunState, pending: Fault | undefined): Ending
       headline: 'the corrupt log failed inspection, so replication stopped',
     };
   if (isRepair) return repairVerdict(present, pending);
-  const fault = faults.find((one) => one.part === action?.part);
+  const fault = faults.find((candidate) => candidate.part === action?.part);
   return fault && verb !== 'write' && verb !== 'back-up'
     ? absorptionVerdict(present, fault)
     : { state: 'changed', headline: describeChange(situation, recent) };

@@ -101,7 +101,7 @@ function networkAndWitnessParts(plan: Plan, world: World): readonly SelectableDi
       name,
       statusText: getOrThrow(world.networks, id).value === 'up' ? 'connected' : 'disconnected',
       subcomponentIds: [
-        ...switches.flatMap((one) => failedPowerFeedsOf(plan, world, one)),
+        ...switches.flatMap((networkSwitch) => failedPowerFeedsOf(plan, world, networkSwitch)),
         ...failedComponentsOf(world.switches, switches),
       ],
     })),
@@ -170,7 +170,7 @@ export function componentMenuOf(
   const siteMenu = siteMenusOf(plan, world).find((menu) => menu.id === id);
   if (siteMenu && !(id in plan.parts)) return withServerNames(plan, siteMenu);
   const part =
-    diagramPartsOf(plan, world, at).find((one) => one.id === id) ??
+    diagramPartsOf(plan, world, at).find((candidate) => candidate.id === id) ??
     describeSubcomponent(plan, world, id);
   return withServerNames(plan, {
     id,
@@ -178,10 +178,10 @@ export function componentMenuOf(
     statusText: part.statusText,
     definition: componentDefinitionsOf(plan)[id] ?? part.definition ?? '',
     buttons: [id, ...(part.subcomponentIds ?? [])]
-      .filter((one) => one in plan.parts)
-      .flatMap((one) =>
-        menuActionsOf({ plan, world, at }, one).filter(
-          (button) => !isForAnotherDisk(plan, world, id, one, button),
+      .filter((partId) => partId in plan.parts)
+      .flatMap((partId) =>
+        menuActionsOf({ plan, world, at }, partId).filter(
+          (button) => !isForAnotherDisk(plan, world, id, partId, button),
         ),
       ),
   });

@@ -55,7 +55,7 @@ function copyCellOf(
   at: Instant,
 ): CopyCell {
   const { world } = context;
-  const copy = world.databaseCopies.find((one) => one.id === id);
+  const copy = world.databaseCopies.find((candidate) => candidate.id === id);
   if (!copy) return ['passive', ''];
   const { disk, state, movement, lag } = copy;
   const { system, service, partition } = serverHostingCopy(world, copy);
@@ -75,7 +75,7 @@ function copyCellOf(
   const isDismounted =
     source !== undefined &&
     databaseCopiesOf(world, copy.database).every(
-      (one) => !isMounted(one) && one.state.value !== 'mounting',
+      (other) => !isMounted(other) && other.state.value !== 'mounting',
     );
   if (lag > 0 && !isDismounted)
     return ['lagged', lag % DAY === 0 ? `${lag / DAY}-day lag` : `${describeDuration(lag)} lag`];
@@ -84,7 +84,7 @@ function copyCellOf(
     (other) => serverHostingCopy(world, other).partition === partition,
   );
   const logsBehind =
-    Math.max(...reachableCopies.map((one) => newestLogAtTime(context, one, at))) -
+    Math.max(...reachableCopies.map((other) => newestLogAtTime(context, other, at))) -
     newestLogAtTime(context, copy, at);
   if (logsBehind > 0) return ['pending', `${describeCount(logsBehind, 'log')} behind`, 'behind'];
   if (isDismounted) return ['offline', 'dismounted'];

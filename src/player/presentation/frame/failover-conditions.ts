@@ -20,7 +20,9 @@ function contactsOf(plan: Plan, world: World, node: string): readonly PeerContac
   const { peers } = getById(world.nodes, node);
   return plan.nodes.flatMap((sender, number) => {
     if (peers[number]?.value !== 'up') return [];
-    const links = plan.heartbeatLinks.filter((one) => one.node === node && one.sender === number);
+    const links = plan.heartbeatLinks.filter(
+      (link) => link.node === node && link.sender === number,
+    );
     const networks = links.map(({ network, number: link }) => ({
       network,
       level: world.heartbeatLinks[link]?.level.value,

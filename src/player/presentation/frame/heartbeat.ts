@@ -62,7 +62,9 @@ function heartbeatSettingsOf(
   world: World,
   links: readonly ReceivedHeartbeats[],
 ): { period: Milliseconds; limit: number } {
-  const link = { acrossSubnets: links.length > 0 && links.every((one) => one.acrossSubnets) };
+  const link = {
+    acrossSubnets: links.length > 0 && links.every((heartbeatLink) => heartbeatLink.acrossSubnets),
+  };
   return {
     period: heartbeatPeriodFor({ plan, world }, link).value,
     limit: heartbeatThresholdFor({ plan, world }, link).value,
@@ -93,7 +95,7 @@ function describeNetworkWithoutMembers(
   received: readonly ReceivedHeartbeats[],
 ): string {
   if (received.some(({ isFlowing }) => isFlowing)) return 'Heartbeats not monitored';
-  const [sender = '', ...others] = new Set(received.map((one) => plan.nodes[one.sender]));
+  const [sender = '', ...others] = new Set(received.map((link) => plan.nodes[link.sender]));
   return others.length === 0
     ? `No heartbeat from ${diagramNameOf(plan, sender)}`
     : 'No heartbeats received';
@@ -147,6 +149,6 @@ export function heartbeatViews(plan: Plan, world: World, at: Instant): readonly 
   const isInternal = (id: string): boolean =>
     getById(plan.scenario.networks, id).role === 'internal';
   return plan.internalNetworks
-    .toSorted((one, other) => Number(isInternal(other)) - Number(isInternal(one)))
+    .toSorted((a, b) => Number(isInternal(b)) - Number(isInternal(a)))
     .map((network) => heartbeatView(plan, world, network, at));
 }

@@ -28,17 +28,17 @@ function strandedPartitionsOf(
     // A server that is shutting down will not try to form a cluster.
     return system.value === 'up' && !isWithdrawn;
   });
-  const canReach = (one: Node, other: Node): boolean =>
-    one === other ||
+  const canReach = (a: Node, b: Node): boolean =>
+    a === b ||
     plan.internalNetworks.some(
       (network) =>
-        canReachOnNetwork(plan, world, one, other, network).holds &&
-        canHeartbeatsPass({ plan, world }, one, other, network).holds,
+        canReachOnNetwork(plan, world, a, b, network).holds &&
+        canHeartbeatsPass({ plan, world }, a, b, network).holds,
     );
   const stranded: PartitionVotes[] = [];
-  for (const node of candidates.filter((one) => !isIn(running, one))) {
+  for (const node of candidates.filter((candidate) => !isIn(running, candidate))) {
     const group = candidates.filter((other) => canReach(node, other));
-    if (group.some((one) => isIn([...running, ...stranded], one))) continue;
+    if (group.some((member) => isIn([...running, ...stranded], member))) continue;
     const members = group.map(({ id }) => id);
     const votes = votesOfMembers(plan, world, members);
     if (votes.counted < votes.needed)
@@ -93,7 +93,7 @@ export function quorumView(execution: Execution, world: World): QuorumView | nul
   const found = [...running, ...strandedPartitionsOf(execution, world, running)];
   const partitions =
     found.length > 0
-      ? found.toSorted((one, other) => positionOf(one) - positionOf(other))
+      ? found.toSorted((a, b) => positionOf(a) - positionOf(b))
       : [{ members: [], votes: votesOfMembers(plan, world, []) }];
   return {
     votes: Object.fromEntries(world.voters.value.map((id) => [id, voteStateOf(id, partitions)])),

@@ -36,7 +36,9 @@ const TONES: Readonly<Record<string, DisplayStatus>> = {
 
 function labelOf({ subject, quorum, diskOf }: Plan, resource: ResolvedResource): string {
   const { type, name, id, disk = '' } = resource;
-  const isOnlyOfType = subject.resources.every((one) => one.id === id || one.type !== type);
+  const isOnlyOfType = subject.resources.every(
+    (candidate) => candidate.id === id || candidate.type !== type,
+  );
   if (type === 'information-store') return 'Information Store';
   if (type === 'system-attendant') return 'System Attendant';
   // A failover changes the owner of a shared disk, but the disk itself does not move.

@@ -27,7 +27,7 @@ function mergeBoxes(
   const isPartlyOnline = worst === 'offline' && tones.includes('online');
   const slowestBox = boxes
     .filter(({ progress }) => progress !== null)
-    .toSorted((one, other) => (one.progress ?? 0) - (other.progress ?? 0))[0];
+    .toSorted((a, b) => (a.progress ?? 0) - (b.progress ?? 0))[0];
   return {
     id: label,
     label,

@@ -38,7 +38,7 @@ function sharedLabelsOf(plan: Plan, kind: RowKind, boxes: Boxes): readonly [stri
 function rowOf(plan: Plan, kind: RowKind, boxes: Boxes): ResourceRowView | null {
   const worstTone = TONES_WORST_FIRST.find((tone) => boxes.some((box) => box.tone === tone));
   const worstBoxes = boxes.filter(({ tone }) => tone === worstTone);
-  const [box] = worstBoxes.toSorted((one, other) => (one.progress ?? 0) - (other.progress ?? 0));
+  const [box] = worstBoxes.toSorted((a, b) => (a.progress ?? 0) - (b.progress ?? 0));
   if (!box) return null;
   const { id, tone, progress, replay } = box;
   const [label, shortLabel] =

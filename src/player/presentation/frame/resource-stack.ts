@@ -41,15 +41,13 @@ function dependencyPathsOf(
     const order = isFirst ? 1 : -1;
     return dependenciesOf(id)
       .toSorted(
-        (one, other) =>
-          order *
-          (maxDependentCount(one) - maxDependentCount(other) || levelOf(one) - levelOf(other)),
+        (a, b) => order * (maxDependentCount(a) - maxDependentCount(b) || levelOf(a) - levelOf(b)),
       )
       .flatMap((provider) => pathsFrom(provider, isFirst).map((rest) => [id, ...rest]));
   };
   return boxes
     .filter(({ id }) => dependentCount(id) === 0)
-    .toSorted((one, other) => levelOf(other.id) - levelOf(one.id))
+    .toSorted((a, b) => levelOf(b.id) - levelOf(a.id))
     .flatMap(({ id }, index) => pathsFrom(id, index === 0));
 }
 
@@ -65,7 +63,7 @@ export function layOutResourceStack(
     const dependents = boxes.filter(({ dependsOn }) => dependsOn.includes(id));
     return dependents.length === 0
       ? levelOf(id)
-      : Math.min(...dependents.map((one) => levelOf(one.id))) - 1;
+      : Math.min(...dependents.map((dependent) => levelOf(dependent.id))) - 1;
   };
   // Use a half-width column for a resource, such as a disk, that spans several rows by itself.
   const widthOf = (path: readonly string[]): number =>

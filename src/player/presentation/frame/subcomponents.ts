@@ -35,7 +35,7 @@ export function describeSubcomponent(
   world: World,
   id: string,
 ): SelectableDiagramElement {
-  const diskIndex = plan.scenario.disks.findIndex((one) => one.id === id);
+  const diskIndex = plan.scenario.disks.findIndex((candidate) => candidate.id === id);
   const disk = plan.scenario.disks[diskIndex];
   if (disk)
     return {
@@ -51,7 +51,7 @@ export function describeSubcomponent(
   if (unnamed)
     return { id, name: unnamed[0], statusText: nameOf(plan, id), definition: unnamed[1] };
   const named = plan.allGroups.flatMap((group) => [group, ...group.resources]);
-  return { id, name: named.find((one) => one.id === id)?.name ?? id, statusText: '' };
+  return { id, name: named.find((part) => part.id === id)?.name ?? id, statusText: '' };
 }
 
 /** The actions on a database that change only its log files. */
@@ -65,7 +65,7 @@ export function isForAnotherDisk(
   databaseId: string,
   { action }: ActionButton,
 ): boolean {
-  const disk = world.disks.find((one) => one.id === id);
+  const disk = world.disks.find((candidate) => candidate.id === id);
   const database = plan.resources[databaseId];
   if (!disk || !database || !LOG_ACTION.test(action)) return false;
   return !databaseDisksOf({ plan, world }, database, 'logs').includes(disk.number);

@@ -31,7 +31,7 @@ function dagDestinationsOf(plan: Plan, world: World, network: string): readonly 
     const all = databaseCopiesOf(world, number);
     return all.some(isMounted)
       ? all.filter(isMounted)
-      : all.toSorted((one, other) => other.state.since - one.state.since).slice(0, 1);
+      : all.toSorted((a, b) => b.state.since - a.state.since).slice(0, 1);
   });
   return world.nodes.flatMap((server) => {
     const hosted = copies.filter((copy) => serverHostingCopy(world, copy) === server);

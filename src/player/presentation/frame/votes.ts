@@ -39,7 +39,7 @@ function partitionAround({ occurrences }: Execution, world: World, node: Node): 
   );
   const formedAt = members.map(startOf).find((event) => event?.kind === 'cluster-formed')?.at;
   const founders = running.filter(
-    (one) => one.service.value === 'joining' && startOf(one)?.at === formedAt,
+    (candidate) => candidate.service.value === 'joining' && startOf(candidate)?.at === formedAt,
   );
   return [...members, ...founders].map(({ id }) => id);
 }
@@ -89,14 +89,12 @@ export function runningPartitionsOf(execution: Execution, world: World): readonl
     world.voters.value.includes(id) ? Number(id !== host) : 2;
   const counts = world.nodes
     .filter(({ id, service }) => service.value === 'running' && isNodeRunning(world, id))
-    .toSorted((one, other) => rankOf(one) - rankOf(other))
+    .toSorted((a, b) => rankOf(a) - rankOf(b))
     .map((node) => {
       const members = partitionAround(execution, world, node);
       return { members, votes: votesOfMembers(plan, world, members) };
     })
-    .toSorted(
-      (one, other) => Number(one.votes.tone === 'failed') - Number(other.votes.tone === 'failed'),
-    );
+    .toSorted((a, b) => Number(a.votes.tone === 'failed') - Number(b.votes.tone === 'failed'));
   const partitions: PartitionVotes[] = [];
   for (const count of counts)
     if (!partitions.some(({ members }) => members.some((id) => count.members.includes(id))))
@@ -118,9 +116,7 @@ export function votesOfMembers(plan: Plan, world: World, members: readonly strin
   });
   const voters = [...nodes, ...(witness ? [witness] : [])]
     .filter(({ id }) => world.voters.value.includes(id))
-    .toSorted(
-      (one, other) => VOTE_STATE_ORDER.indexOf(one.state) - VOTE_STATE_ORDER.indexOf(other.state),
-    );
+    .toSorted((a, b) => VOTE_STATE_ORDER.indexOf(a.state) - VOTE_STATE_ORDER.indexOf(b.state));
   const { total, needed } = quorumThreshold(world);
   const counted = voters.filter(({ state }) => state === 'counted').length;
   const possibleVotes = voters.filter(({ state }) => state !== 'missing').length;

@@ -16,11 +16,11 @@ export function endOfSetUp(
   return candidates
     .filter(isAction)
     .findLast(
-      (one, index, actions) =>
-        one.event.at - (actions[index - 1]?.event.at ?? Infinity) >= MIN_PAUSE_AFTER_SET_UP &&
-        one.headline.tone !== 'online' &&
-        intervalValueAtTime(run.timeline.service, one.event.at - 1) === 'online' &&
-        hasOutageAfter(run, one),
+      (candidate, index, actions) =>
+        candidate.event.at - (actions[index - 1]?.event.at ?? Infinity) >= MIN_PAUSE_AFTER_SET_UP &&
+        candidate.headline.tone !== 'online' &&
+        intervalValueAtTime(run.timeline.service, candidate.event.at - 1) === 'online' &&
+        hasOutageAfter(run, candidate),
     )?.event.at;
 }
 
@@ -53,7 +53,7 @@ export function describeSetUp(run: NarratedRun, setUp: readonly Candidate[], end
   const summaries = [
     ...(move ? [`${describe([first])}; ${move}`] : []),
     describe(actions),
-    describe(actions.filter((one) => one === first || one === actions.at(-1))),
+    describe(actions.filter((action) => action === first || action === actions.at(-1))),
   ];
   return (
     summaries.map((summary) => `Set-up: ${summary}`).find(fitsInHeadline) ??

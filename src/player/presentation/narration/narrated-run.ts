@@ -45,7 +45,7 @@ export class NarratedRun {
   /** Returns the simulation state after all events at the given time. */
   worldAt(at: Instant): World {
     if (!this.#cachedWorld || at < this.#cachedWorld.from || at >= this.#cachedWorld.to) {
-      const next = this.execution.occurrences.find((one) => one.at > at);
+      const next = this.execution.occurrences.find((event) => event.at > at);
       this.#cachedWorld = {
         world: this.#readWorld(at),
         from: at,

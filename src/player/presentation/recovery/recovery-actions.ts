@@ -114,8 +114,8 @@ class RecoverySearch {
     return isIncomplete ? 2 * (count + 1) : count;
   }
 
-  /** Returns a negative number if `one` has cost less so far than `other`. */
-  #compare(one: Trial, other: Trial): number {
+  /** Returns a negative number if `a` has cost less so far than `b`. */
+  #compare(a: Trial, b: Trial): number {
     const hoursOf = (trial: Trial): number =>
       Math.round(((isOnline(trial) ? trial.world.serviceSince : trial.at) - this.#start.at) / HOUR);
     const sacrificesOf = (trial: Trial): number =>
@@ -124,10 +124,10 @@ class RecoverySearch {
     const removalsOf = ({ buttons }: Trial): number =>
       buttons.filter((button) => verbOf(button) === 'remove-copy').length;
     return (
-      this.#lossOf(one) - this.#lossOf(other) ||
-      removalsOf(one) - removalsOf(other) ||
-      hoursOf(one) - hoursOf(other) ||
-      sacrificesOf(one) - sacrificesOf(other)
+      this.#lossOf(a) - this.#lossOf(b) ||
+      removalsOf(a) - removalsOf(b) ||
+      hoursOf(a) - hoursOf(b) ||
+      sacrificesOf(a) - sacrificesOf(b)
     );
   }
 
@@ -142,10 +142,10 @@ class RecoverySearch {
   /** Picks the cheapest trial, then the one with the fewest actions, then the earliest. */
   #cheapest(trials: readonly Trial[]): Trial | undefined {
     return trials.toSorted(
-      (one, other) =>
-        this.#compare(one, other) ||
-        one.buttons.length - other.buttons.length ||
-        one.world.serviceSince - other.world.serviceSince,
+      (a, b) =>
+        this.#compare(a, b) ||
+        a.buttons.length - b.buttons.length ||
+        a.world.serviceSince - b.world.serviceSince,
     )[0];
   }
 
@@ -157,7 +157,7 @@ class RecoverySearch {
         buttons
           .toSpliced(index, 1)
           .reduce(
-            (trial, one) => (isOnline(trial) ? trial : this.#perform(trial, one)),
+            (trial, button) => (isOnline(trial) ? trial : this.#perform(trial, button)),
             this.#start,
           ),
       )
@@ -254,8 +254,8 @@ export interface Recoveries {
 
 function alternativeTo({ actions: [first] }: Recovery, start: Trial): Trial | null | undefined {
   if (isSacrifice(first)) {
-    const isRepair = (one: ActionButton): boolean =>
-      !isWorkaround(one) && verbOf(one) !== 'restore-backup';
+    const isRepair = (candidate: ActionButton): boolean =>
+      !isWorkaround(candidate) && verbOf(candidate) !== 'restore-backup';
     const [button] = new RecoverySearch(start, isRepair).find()?.buttons ?? [];
     const repaired = button && continueTrial(start, button);
     return repaired && followSuggestions(repaired);

@@ -14,7 +14,8 @@ const isDown = (fault: Fault): boolean =>
 const lostSitesOf = ({ scenario }: Plan, faults: readonly Fault[]): readonly Site[] =>
   scenario.sites.filter(
     ({ parts }) =>
-      parts.length > 1 && parts.every((id) => faults.some((one) => one.part === id && isDown(one))),
+      parts.length > 1 &&
+      parts.every((id) => faults.some((fault) => fault.part === id && isDown(fault))),
   );
 
 /** Gives all the faults of a lost site the same clause and the same repair. */
@@ -24,7 +25,7 @@ export function withSiteFaults(plan: Plan, faults: readonly Fault[]): readonly F
     const site = sites.find(({ parts }) => parts.includes(fault.part));
     if (!site || !fault.repair) return fault;
     const action = faults
-      .filter((one) => site.parts.includes(one.part) && isDown(one))
+      .filter((other) => site.parts.includes(other.part) && isDown(other))
       .flatMap(({ repair }) => repair?.action ?? [])
       .join('\n');
     const repair = { ...fault.repair, action, label: `Restore ${siteName(site)}` };

@@ -39,12 +39,12 @@ export function sampleQueueLengths(
   const evenTimes = Array.from({ length: sampleCount }, (_, index) =>
     Math.round(from + ((to - from) * index) / (sampleCount - 1)),
   );
-  const changeTimes = new Set(changes.flatMap((one) => [one.from - 1, one.from]));
+  const changeTimes = new Set(changes.flatMap((change) => [change.from - 1, change.from]));
   const times = [...evenTimes, ...[...changeTimes].filter((at) => at > from && at < to)];
   return times
-    .toSorted((one, other) => one - other)
+    .toSorted((a, b) => a - b)
     .map((at) => {
-      const { replication } = changes.findLast((one) => one.from <= at) ?? first;
+      const { replication } = changes.findLast((change) => change.from <= at) ?? first;
       const { open, inspected } = logPositionOf(replication, at);
       return { at, copyQueueLength: hasLogQueues(replication.copy) ? open - 1 - inspected : 0 };
     });

@@ -45,7 +45,10 @@ function withNetworkRoles(frame: Frame): Frame {
   return {
     ...frame,
     publicNetwork: { ...publicNetwork, name: `${publicNetwork.name}: client and cluster traffic` },
-    heartbeats: heartbeats.map((one) => ({ ...one, statusText: 'Cluster traffic only' })),
+    heartbeats: heartbeats.map((heartbeat) => ({
+      ...heartbeat,
+      statusText: 'Cluster traffic only',
+    })),
   };
 }
 

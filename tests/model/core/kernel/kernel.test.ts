@@ -62,7 +62,7 @@ test('the order of the event queue does not depend on insertion order', async ()
 test('the event queue sorts by time and then by order key', async () => {
   await fc.assert(
     fc.property(entries, (list) => {
-      const sorted = list.toSorted((one, other) => one.at - other.at || one.order - other.order);
+      const sorted = list.toSorted((a, b) => a.at - b.at || a.order - b.order);
       expect(drain(queueOf(list))).toEqual(sorted);
     }),
   );

@@ -58,7 +58,8 @@ describe('manually activating a passive copy', () => {
       '1h activate-copy SG1',
     ]).execution;
     const hasLogs = [seededBeforeBackup, seededAfterBackup].map(
-      ({ occurrences }) => occurrences.find((one) => one.kind === 'restore-ended')?.values.hasLogs,
+      ({ occurrences }) =>
+        occurrences.find((event) => event.kind === 'restore-ended')?.values.hasLogs,
     );
     expect(hasLogs).toEqual([true, false]);
   });
@@ -74,7 +75,7 @@ test.each([
     const { execution } = run(['0s suspend-copy SG1', `4h ${fault}`, `245m ${activation}`]);
     const { copyRestoreDuration, copyDurationPerLog } = execution.run.plan.scenario.parameters;
     const timeOf = (kind: string) =>
-      execution.occurrences.find((one) => one.kind === kind)?.at ?? 0;
+      execution.occurrences.find((event) => event.kind === kind)?.at ?? 0;
     expect(timeOf('copy-restored') - timeOf('activation-started')).toBe(
       copyRestoreDuration + logs * copyDurationPerLog,
     );

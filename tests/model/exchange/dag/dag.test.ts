@@ -55,7 +55,7 @@ const twoServers = {
 const twoSites = loadBuiltInScenario('dag-two-sites');
 const dac = loadBuiltInScenario('dag-dac');
 const actionLinesOf = ({ tries }: Scenario, id: string) =>
-  tries.find((one) => one.id === id)?.do ?? [];
+  tries.find((scriptedRun) => scriptedRun.id === id)?.do ?? [];
 
 const losslessParameters = { ...dag.parameters, autoDatabaseMountDial: 0 };
 const LOSE_DB1 = ['0s fail DB1.MBX1', '1m fail DB1.MBX3', '2m fail DB1.MBX2'];
@@ -207,7 +207,7 @@ function runForMessages(scenario: Scenario, actionLines: readonly string[]) {
     actions: actionsOfScriptedRun(plan, { do: actionLines }),
   });
   const messages = (...kinds: readonly EventKind[]) =>
-    occurrences.filter(({ kind }) => kinds.includes(kind)).map((one) => sentenceFor(plan, one));
+    occurrences.filter(({ kind }) => kinds.includes(kind)).map((event) => sentenceFor(plan, event));
   return { messages, refusalCodes: refusals.map(({ reason }) => reason.code) };
 }
 

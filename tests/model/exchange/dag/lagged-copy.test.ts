@@ -15,7 +15,7 @@ function hoursOf(
   const { start } = plan.scenario;
   const run = { plan, actions: actionsOfScriptedRun(plan, { do: actionLines }) };
   return execute(run, start + 240 * HOUR)
-    .occurrences.filter((one) => one.kind === kind)
+    .occurrences.filter((event) => event.kind === kind)
     .map(({ at, subject }) => [(at - start) / HOUR, subject]);
 }
 

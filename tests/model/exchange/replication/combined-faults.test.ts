@@ -27,7 +27,7 @@ test('two deleted mailboxes are both replayed, and the first is reported on time
   const { occurrences } = attempt('scr', '0s purge-mailbox SG1', '4h purge-mailbox SG1');
   const hoursUntil = (kind: string): number[] =>
     occurrences
-      .filter((one) => one.kind === kind)
+      .filter((event) => event.kind === kind)
       .map(({ at }) => Math.round((at - (occurrences[0]?.at ?? 0)) / 3_600_000));
   expect(hoursUntil('purge-noticed')).toEqual([5]);
   expect(hoursUntil('purge-replayed')).toEqual([24, 28]);
@@ -47,7 +47,8 @@ test('replication cannot resume after uncopied logs were lost with their disk', 
 
 test('a seed is interrupted if its source server stays frozen for the timeout', () => {
   const { occurrences } = attempt('scr', ...SEED, '3m hang SERVER1');
-  const timeOf = (kind: string): number => occurrences.find((one) => one.kind === kind)?.at ?? NaN;
+  const timeOf = (kind: string): number =>
+    occurrences.find((event) => event.kind === kind)?.at ?? NaN;
   expect(timeOf('seeding-interrupted') - timeOf('node-hung')).toBe(60_000);
 });
 
@@ -68,7 +69,7 @@ test.each([
 
 test('a seed that is due to end during a freeze ends when the server responds again', () => {
   const { occurrences } = attempt('scr', ...SEED, '1910s hang SERVER1', '1940s wake SERVER1');
-  const timeOf = (kind: string) => occurrences.find((one) => one.kind === kind)?.at;
+  const timeOf = (kind: string) => occurrences.find((event) => event.kind === kind)?.at;
   expect(timeOf('seeding-ended')).toBe(timeOf('node-woke'));
 });
 

@@ -45,7 +45,9 @@ test.each(CLUSTERS)(
       fc.property(runsOf(everyAction(plans[0])), ({ usesSecondPlan, actions }) => {
         const plan = plans[usesSecondPlan ? 1 : 0];
         const execution = execute({ plan, actions });
-        const violations = [firstInvariantViolation(execution)].filter((one) => one !== null);
+        const violations = [firstInvariantViolation(execution)].filter(
+          (violation) => violation !== null,
+        );
         forEachStateChange(execution, (at, world) => {
           for (const copy of plan.copies) {
             const { open, inspected, replayed } = logPositionOf(

@@ -65,7 +65,7 @@ describe('mail that was written to many logs in one burst', () => {
     const changesAtRisk = [0, 20, 40, 60].map(
       (seconds) => at(`${deliveredAt + seconds * 1_000}ms`).changesAtRisk ?? 0,
     );
-    expect(changesAtRisk.toSorted((one, other) => other - one)).toEqual(changesAtRisk);
+    expect(changesAtRisk.toSorted((a, b) => b - a)).toEqual(changesAtRisk);
     expect(new Set(changesAtRisk).size).toBe(changesAtRisk.length);
   });
 });
@@ -94,7 +94,7 @@ test.each([
 describe('a restored backup', () => {
   const runRestore = (...lines: readonly string[]) => {
     const { execution, at } = run([...lines, '21m restore-backup mailbox-database']);
-    const find = (kind: string) => execution.occurrences.find((one) => one.kind === kind);
+    const find = (kind: string) => execution.occurrences.find((event) => event.kind === kind);
     return { ended: find('restore-ended'), recovered: find('recovery-ended'), end: at('3h') };
   };
 

@@ -8,4 +8,4 @@ export const withJobsGroup = (options: ClusterOptions = {}): ClusterOptions => (
 
 /** Returns actions that crash `job` at each of the given times. */
 export const crashJobAt = (...times: readonly string[]): string[] =>
-  times.map((one) => `${one} crash job`);
+  times.map((time) => `${time} crash job`);

@@ -26,7 +26,7 @@ const fourNodesWithJob = (
 });
 
 const crashJobAt = (...times: readonly string[]): string[] =>
-  times.map((one) => `${one} crash job`);
+  times.map((time) => `${time} crash job`);
 
 /** Selection of the next owner of a group (KB 299631). */
 export const groupOwnerCases: readonly GoldenCase[] = [

@@ -25,9 +25,9 @@ function buttonsOn(path: string): readonly ButtonData[] {
         scriptedRun: link.getAttribute('data-try'),
         until: link.getAttribute('data-until'),
       }));
-    return [...links, ...startChoicesOf(plan, $view.get().world)].map((one) => ({
+    return [...links, ...startChoicesOf(plan, $view.get().world)].map((link) => ({
       scenario,
-      ...one,
+      ...link,
     }));
   });
   return [...new Map(buttons.map((button) => [JSON.stringify(button), button])).values()];

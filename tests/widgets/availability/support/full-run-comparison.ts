@@ -51,7 +51,7 @@ export function downtimeDifferencesIn(scenario: string, years: number): number[]
 /** Returns the mean and its standard error. */
 export function meanAndErrorOf(numbers: readonly number[]): { mean: number; error: number } {
   const { length } = numbers;
-  const mean = numbers.reduce((sum, one) => sum + one, 0) / length;
-  const sumOfSquares = numbers.reduce((sum, one) => sum + (one - mean) ** 2, 0);
+  const mean = numbers.reduce((sum, number) => sum + number, 0) / length;
+  const sumOfSquares = numbers.reduce((sum, number) => sum + (number - mean) ** 2, 0);
   return { mean, error: Math.sqrt(sumOfSquares / (length - 1) / length) };
 }

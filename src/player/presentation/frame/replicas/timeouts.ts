@@ -44,8 +44,8 @@ export function timeoutStatesOf(
   node: string,
   replicas: readonly ReplicaReport[] = replicaReportsAt(execution.run.plan, world, at),
 ): readonly TimeoutState[] {
-  const timeoutsFor = (one: string): readonly TimeoutReport[] =>
-    timeoutReportsAt(execution.run.plan, world, at, one);
+  const timeoutsFor = (replicaNode: string): readonly TimeoutReport[] =>
+    timeoutReportsAt(execution.run.plan, world, at, replicaNode);
   const primary = replicas.find(({ role }) => role === 'primary')?.node;
   const primaryTimeouts = primary === undefined ? null : timeoutsFor(primary);
   const isOff = intervalValueAtTime(timeline.nodes[node] ?? [], at) === 'off';
@@ -60,9 +60,10 @@ export function timeoutStatesOf(
       const closedOn = closure?.kind === 'session-lost' ? closure.values.node : undefined;
       return { ...nodeTimeout, isEnforced, isIdle: !isEnforced && !primaryTimeouts, closedOn };
     }
-    const runningTimeout = [nodeTimeout, ...replicas.flatMap((one) => timeoutsFor(one.node))].find(
-      ({ id, remaining }) => id === nodeTimeout.id && remaining !== null,
-    );
+    const runningTimeout = [
+      nodeTimeout,
+      ...replicas.flatMap((replica) => timeoutsFor(replica.node)),
+    ].find(({ id, remaining }) => id === nodeTimeout.id && remaining !== null);
     return { ...(runningTimeout ?? nodeTimeout), isIdle: false };
   });
 }
